@@ -1,4 +1,4 @@
-"""How configurations and changes of them are written in scenario files."""
+"""Parses and formats the configurations and membership changes in scenario files."""
 
 from bitebyte.raft import ChangeKind, ConfChange, ConfState, SingleChange, Transition
 
@@ -11,7 +11,7 @@ TRANSITIONS = {"implicit": Transition.JOINT_IMPLICIT, "explicit": Transition.JOI
 
 
 def parse_change(words: list[str]) -> ConfChange:
-    """`voter 1, learner 2, remove 3 explicit`, or `leave`; commas are decoration."""
+    """Parses `voter 1, learner 2, remove 3 explicit` or `leave`. Commas are optional."""
     words = [word.strip(",") for word in words if word != "leave"]
     flags = [word for word in words if word in {*TRANSITIONS, "void"}]
     words = [word for word in words if word not in flags]
@@ -24,7 +24,7 @@ def parse_change(words: list[str]) -> ConfChange:
 
 
 def show_change(change: ConfChange) -> str:
-    """What `parse_change` reads."""
+    """Formats a change in the syntax of `parse_change`."""
     kinds = {kind: word for word, kind in KINDS.items()}
     parts = [f"{kinds[ChangeKind(part.kind)]} {part.member_id}" for part in change.changes]
     flags = [word for word, value in TRANSITIONS.items() if value == change.transition]
@@ -32,7 +32,7 @@ def show_change(change: ConfChange) -> str:
 
 
 def parse_conf_state(words: list[str]) -> ConfState:
-    """`voters=1,2 outgoing=1 learners=3 next=4 auto-leave`; other words are ignored."""
+    """Parses `voters=1,2 outgoing=1 learners=3 next=4 auto-leave`, ignoring other words."""
     options = dict(word.split("=", 1) for word in words if "=" in word)
     voters, learners, outgoing, learners_next = (
         tuple(int(member_id) for member_id in options.get(name, "").split(",") if member_id)
@@ -42,7 +42,7 @@ def parse_conf_state(words: list[str]) -> ConfState:
 
 
 def show_conf_state(conf_state: ConfState) -> str:
-    """What `parse_conf_state` reads, in the same order."""
+    """Formats a configuration in the syntax of `parse_conf_state`."""
     groups = {
         "voters": conf_state.voters,
         "outgoing": conf_state.voters_outgoing,

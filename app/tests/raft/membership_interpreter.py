@@ -19,7 +19,7 @@ from bitebyte.raft.quorum import Quorum
 
 
 class MembershipInterpreter:
-    """Holds one configuration."""
+    """Runs scenario commands against a single configuration."""
 
     def __init__(self) -> None:
         self.conf_state = ConfState(())

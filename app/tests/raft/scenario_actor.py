@@ -1,4 +1,4 @@
-"""A member of a scenario, with everything that waits between it and its disk and peers."""
+"""A member in a scenario, with its queues of pending disk work and outgoing messages."""
 
 from random import Random
 
@@ -20,7 +20,7 @@ from bitebyte.raft.messages import (
 
 
 class Actor:
-    """Each `process_*` does one piece of work and returns its output; none if there is none."""
+    """One member. Each `process_*` method does one pending task and returns its output, if any."""
 
     def __init__(self, config: RaftConfig, disk: MemoryDisk, network: list[PeerMessage]) -> None:
         self.config = config
@@ -30,11 +30,11 @@ class Actor:
         self._fetches: list[StorageFetch] = []
         self._snapshots: list[SnapshotRequest] = []
         self.snapshot_statuses: list[SnapshotStatus] = []
-        """How snapshots that left here have ended, not yet told to the core."""
+        """The results of sent snapshots that have not been reported to the core yet."""
         self.restart()
 
     def restart(self) -> None:
-        """Starts from the disk; what is not durable is gone."""
+        """Restarts the member from its disk, losing everything that is not durable."""
         self.disk.crash()
         self._applies.clear()
         self._fetches.clear()
@@ -43,7 +43,7 @@ class Actor:
         self.node: RawNode = self.disk.start(self.config, random=Random(self.config.id))
 
     def send_snapshot(self, peer_id: int) -> str:
-        """Puts a snapshot of the applied state on the way, asked for or not."""
+        """Sends a snapshot of the applied state, whether or not the core requested one."""
         snapshot = self.disk.snapshot()
         own_id = self.node.id
         self._network.append(
@@ -52,7 +52,7 @@ class Actor:
         return f"send to {peer_id}: {show_snapshot(snapshot)}"
 
     def end_snapshot(self, message: MsgSnap, *, is_failed: bool) -> None:
-        """The snapshot has arrived or was lost; the core will be told."""
+        """Queues the result of a snapshot transfer, to be reported to the core."""
         own_id = self.node.id
         self.snapshot_statuses.append(
             SnapshotStatus(

@@ -1,4 +1,4 @@
-"""How a scenario file is compared with what happens, or written anew."""
+"""Runs a scenario file and compares or rewrites its expected output."""
 
 import os
 from collections.abc import Callable
@@ -8,10 +8,10 @@ from scenario_text import Case, parse, render
 
 
 def play(path: Path, run: Callable[[str], list[str]]) -> None:
-    """Runs every command of the file in order and compares all output with what is written there.
+    """Runs the file's commands in order and compares their output with the expected output.
 
-    With REWRITE_SCENARIOS=1 the file is written anew instead: read the difference like prose.
-    An error of a command carries the line of the file.
+    With REWRITE_SCENARIOS=1, rewrites the file instead, so review the diff. An exception from a
+    command is annotated with its line number.
     """
     text = path.read_text()
     played: list[Case] = []

@@ -61,7 +61,7 @@ from bitebyte.raft.messages import MsgSnap, PeerMessage, PeerUnreachable
 
 STABILIZE_ROUNDS_MAX = 200
 ELECTION_STEPS = 5
-"""Question, answers, votes on the disk and out, answers, and the winner's first Ready."""
+"""The steps of an election: pre-vote, responses, vote, responses, and the winner's first Ready."""
 
 
 WORK: tuple[tuple[str, Callable[[Actor], list[str]]], ...] = (
@@ -72,7 +72,7 @@ WORK: tuple[tuple[str, Callable[[Actor], list[str]]], ...] = (
     ("snapshot", Actor.process_snapshot),
     ("snapshot", Actor.process_snapshot_status),
 )
-"""What a member can have to do, in the order in which it does it where nothing says otherwise."""
+"""The kinds of pending work that a member can have, in their default processing order."""
 
 
 class Interpreter:
@@ -104,7 +104,7 @@ class Interpreter:
             output = [f"refused: {error}"]
         return ["ok"] if is_quiet or not output else output
 
-    # Building.
+    # Commands that create and alter members.
 
     def cmd_add_nodes(self, count: str, learners: str = "", **options: str) -> list[str]:
         voters = range(1, int(count) + 1)
@@ -160,7 +160,7 @@ class Interpreter:
         actor.node.compact(int(through_index))
         return []
 
-    # Inputs.
+    # Commands that give input to a core.
 
     def cmd_campaign(self, member_id: str) -> list[str]:
         self._actor(member_id).node.campaign()
@@ -220,7 +220,7 @@ class Interpreter:
         self._actor(member_id).node.core.randomized_election_timeout_ticks = int(ticks)
         return []
 
-    # Work.
+    # Commands that process pending work.
 
     def cmd_process_ready(self, *member_ids: str) -> list[str]:
         return self._for_each(member_ids, "ready", Actor.process_ready)
@@ -303,7 +303,7 @@ class Interpreter:
                 output += [f"{member_id} {name}:", *(f"  {line}" for line in lines)]
         return output
 
-    # Looking.
+    # Commands that inspect state.
 
     def cmd_raft_log(self, member_id: str) -> list[str]:
         actor = self._actor(member_id)

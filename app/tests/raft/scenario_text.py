@@ -1,7 +1,8 @@
-"""How a scenario file is read and written, and how messages look in it.
+"""Parses and formats scenario files, including the Raft messages in them.
 
-A file is a row of cases, parted by blank lines. A case is prose behind `#`, one command, `----` and
-the output, which a run with REWRITE_SCENARIOS=1 replaces. Entries are shown as term/index.
+A file is a sequence of cases separated by blank lines. A case has `#` comments, one command,
+`----` and the expected output, which REWRITE_SCENARIOS=1 replaces. Entries are shown as
+term/index.
 """
 
 from dataclasses import dataclass
@@ -30,7 +31,7 @@ from bitebyte.raft.messages import (
 
 @dataclass
 class Case:
-    """One command with the prose before it and the output that is expected."""
+    """One command, with its preceding comments and its expected output."""
 
     prose: list[str]
     command: str
@@ -39,7 +40,7 @@ class Case:
 
 
 def parse(text: str) -> list[Case]:
-    """The cases of a file. Raises ValueError naming the line that makes no sense."""
+    """Parses a file into cases. Raises a ValueError that names the invalid line."""
     cases: list[Case] = []
     prose: list[str] = []
     lines = text.split("\n")
@@ -66,7 +67,7 @@ def parse(text: str) -> list[Case]:
 
 
 def render(cases: list[Case]) -> str:
-    """The file that `parse` would read into these cases."""
+    """Formats cases as a file. This is the inverse of `parse`."""
     lines: list[str] = []
     for case in cases:
         lines += case.prose
@@ -81,7 +82,7 @@ def show_entry(entry: Entry) -> str:
 
 
 def show_data(data: bytes, kind: int) -> str:
-    """A command in quotes, a change of the configuration in parentheses."""
+    """Formats a command in quotes, or a membership change in parentheses."""
     if kind == EntryKind.CONF_CHANGE:
         return f"({show_change(decode_change(data))})"
     return f'"{data.decode()}"'
@@ -92,7 +93,7 @@ def show_entries(entries: tuple[Entry, ...]) -> str:
 
 
 def show_message(message: PeerMessage | StorageAppendResp) -> str:
-    """`1->2 MsgApp term=1 ...`, or `MsgVoteResp to itself` where a member answers itself."""
+    """Formats a message as `1->2 MsgApp term=1 ...`, or with `itself` if sent to the sender."""
     name = type(message).__name__
     if isinstance(message, StorageAppendResp):
         return f"durable {message.entry_term}/{message.index} (write {message.sequence})"
@@ -146,7 +147,7 @@ def show_role(role: Role) -> str:
 
 
 def show_append(append: StorageAppend) -> list[str]:
-    """The write, then indented what waits for it."""
+    """Formats a write, followed by the responses that wait for it."""
     what: list[str] = []
     if append.hard_state is not None:
         what.append(show_hard_state(append.hard_state))

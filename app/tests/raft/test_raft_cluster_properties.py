@@ -1,6 +1,6 @@
-"""Whole clusters under random faults keep every promise of the paper's figure 3, and recover.
+"""Clusters under random faults keep the safety properties of the paper's Figure 3, and recover.
 
-A failing seed is part of the test's name and of its message. `seeded_cluster` says what is checked.
+A failing seed appears in the test's id and message. `seeded_cluster` lists the checks.
 """
 
 import pytest
@@ -33,7 +33,7 @@ def test_five_members_stay_safe_and_recover(seed: int) -> None:
     run(seed, size=5)
 
 
-def test_the_first_seeds_stay_safe_and_reach_the_paths_that_the_faults_are_meant_for() -> None:
+def test_first_seeds_stay_safe_and_exercise_elections_commits_reads_and_fetches() -> None:
     clusters = [run(seed, size=3) for seed in range(8)]
     assert sum(cluster.judge.terms_led for cluster in clusters) > 8, "leaders change"
     assert sum(len(cluster.judge.committed) for cluster in clusters) > 100, "entries commit"
@@ -41,6 +41,6 @@ def test_the_first_seeds_stay_safe_and_reach_the_paths_that_the_faults_are_meant
     assert sum(cluster.counts["fetched"] for cluster in clusters) > 10, "slow peers need the disk"
 
 
-def test_one_seed_gives_one_trace() -> None:
+def test_same_seed_gives_the_same_trace() -> None:
     first, again, other = (run(seed, size=3).trace.digest() for seed in (7, 7, 8))
     assert first == again != other

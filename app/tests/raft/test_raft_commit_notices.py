@@ -1,4 +1,4 @@
-"""Followers learn what is committed with as few messages as that takes."""
+"""A leader sends its commit index to followers in as few messages as possible."""
 
 from prompt_member import (
     PromptMember,
@@ -17,7 +17,7 @@ def accept(sender: int, index: int) -> MsgAppResp:
     return MsgAppResp(to=1, sender=sender, term=1, index=index)
 
 
-def test_a_commit_index_that_nobody_waits_for_is_told_when_the_driver_asks() -> None:
+def test_commit_notice_is_deferred_until_the_driver_asks_if_no_follower_waits() -> None:
     member = elected_leader(defers_commit_notices=True)
     member.step(accept(2, 1))
     member.step(accept(3, 1))
@@ -32,7 +32,7 @@ def test_a_commit_index_that_nobody_waits_for_is_told_when_the_driver_asks() -> 
     assert [(m.commit, m.is_notice) for m in notices] == [(2, True)]
 
 
-def test_a_commit_index_that_a_follower_waits_for_is_told_at_once() -> None:
+def test_commit_notice_is_sent_at_once_to_a_follower_that_forwarded_the_proposal() -> None:
     member = elected_leader(defers_commit_notices=True)
     member.step(accept(2, 1))
     member.step(MsgProp(to=1, sender=2, term=1, proposals=(b"forwarded",)))
@@ -40,7 +40,7 @@ def test_a_commit_index_that_a_follower_waits_for_is_told_at_once() -> None:
     assert [(m.commit, m.is_notice) for m in notices] == [(2, True)]
 
 
-def test_a_notice_of_the_commit_index_is_not_answered() -> None:
+def test_follower_does_not_respond_to_a_commit_notice() -> None:
     node = PromptMember(2, terms=(1, 1)).node
     notice = MsgApp(to=2, sender=1, term=1, prev_index=2, prev_term=1, commit=2, is_notice=True)
     node.step(notice)

@@ -1,4 +1,4 @@
-"""Changes of the configuration agree with a model that is slow and plainly right."""
+"""Compares membership changes with a simple reference model."""
 
 from itertools import combinations
 
@@ -49,7 +49,8 @@ founders = st.sets(st.sampled_from(MEMBERS), min_size=1, max_size=5).map(
 
 @st.composite
 def configurations(draw: st.DrawFn) -> ConfState:
-    """Where some legal way has led to; also the empty one of a member that knows nothing yet."""
+    """Generates a configuration reachable by valid changes, or the empty one of a joining
+    member."""
     conf_state = draw(st.one_of(founders, st.just(ConfState(()))))
     for change in draw(st.lists(changes, max_size=5)):
         conf_state = after(conf_state, change)
@@ -57,7 +58,7 @@ def configurations(draw: st.DrawFn) -> ConfState:
 
 
 def after(conf_state: ConfState, change: ConfChange) -> ConfState:
-    """As a member does it: what is not possible changes nothing."""
+    """Applies a change as a member does: an invalid change has no effect."""
     try:
         return apply_change(conf_state, change)
     except ConfChangeRefused:
@@ -65,8 +66,8 @@ def after(conf_state: ConfState, change: ConfChange) -> ConfState:
 
 
 def expected(conf_state: ConfState, change: ConfChange) -> ConfState | None:
-    """By definition: the last word about a member counts, those not named stay what they are.
-    None where the rules allow no such change."""
+    """Computes the result of a change from its definition, or None if it is invalid. The last
+    part that names a member wins, and other members keep their role."""
     if change.is_void:
         return conf_state
     is_joint = bool(conf_state.voters_outgoing)
@@ -103,7 +104,7 @@ def subsets(members: set[int]) -> list[set[int]]:
 
 
 def is_quorum(conf_state: ConfState, members: set[int]) -> bool:
-    """More than half of the incoming voters, and of the outgoing ones if there are any."""
+    """Returns whether `members` is a majority of the incoming voters and of any outgoing ones."""
     return all(
         2 * len(members & set(half)) > len(half)
         for half in (conf_state.voters, conf_state.voters_outgoing)
@@ -113,7 +114,7 @@ def is_quorum(conf_state: ConfState, members: set[int]) -> bool:
 
 @repeatably
 @given(configurations(), changes)
-def test_a_change_leads_where_its_definition_says(
+def test_apply_change_matches_the_reference_model(
     conf_state: ConfState, change: ConfChange
 ) -> None:
     goal = expected(conf_state, change)
@@ -129,17 +130,16 @@ def test_a_change_leads_where_its_definition_says(
 
 @repeatably
 @given(configurations())
-def test_every_reachable_configuration_obeys_the_rules(conf_state: ConfState) -> None:
+def test_every_reachable_configuration_is_valid(conf_state: ConfState) -> None:
     assert find_violation(conf_state) is None
 
 
 @repeatably
 @given(founders, st.lists(changes, max_size=6))
-def test_any_quorum_before_a_change_meets_any_quorum_after_it(
+def test_any_quorum_before_a_change_overlaps_any_quorum_after_it(
     conf_state: ConfState, way: list[ConfChange]
 ) -> None:
-    """Of two neighbours on a legal way no two quorums are apart: nobody can be elected, and
-    nothing committed, by one of them without a witness in the other."""
+    """Otherwise consecutive configurations could elect leaders or commit entries independently."""
     for change in way:
         changed = after(conf_state, change)
         everyone = {
@@ -156,7 +156,9 @@ def test_any_quorum_before_a_change_meets_any_quorum_after_it(
 
 @repeatably
 @given(founders, changes)
-def test_a_simple_change_moves_one_voter_at_most(conf_state: ConfState, change: ConfChange) -> None:
+def test_simple_change_adds_or_removes_at_most_one_voter(
+    conf_state: ConfState, change: ConfChange
+) -> None:
     changed = after(conf_state, change)
     assume(not changed.voters_outgoing)
     assert len(set(conf_state.voters) ^ set(changed.voters)) <= 1
@@ -164,7 +166,7 @@ def test_a_simple_change_moves_one_voter_at_most(conf_state: ConfState, change: 
 
 @repeatably
 @given(configurations(), changes)
-def test_the_quorums_of_a_reachable_configuration_are_those_of_its_definition(
+def test_quorums_of_a_reachable_configuration_match_the_reference_model(
     conf_state: ConfState, change: ConfChange
 ) -> None:
     conf_state = after(conf_state, change)
@@ -176,7 +178,7 @@ def test_the_quorums_of_a_reachable_configuration_are_those_of_its_definition(
 
 @repeatably
 @given(founders, parts)
-def test_saying_it_twice_is_saying_it_once(conf_state: ConfState, part: SingleChange) -> None:
+def test_repeating_a_single_change_is_idempotent(conf_state: ConfState, part: SingleChange) -> None:
     once = after(conf_state, ConfChange((part,)))
     assert after(once, ConfChange((part,))) == once
     twice = ConfChange((part, part), Transition.JOINT_EXPLICIT)
@@ -187,13 +189,13 @@ def test_saying_it_twice_is_saying_it_once(conf_state: ConfState, part: SingleCh
 
 @repeatably
 @given(changes)
-def test_a_change_survives_its_encoding(change: ConfChange) -> None:
+def test_change_survives_an_encoding_round_trip(change: ConfChange) -> None:
     assert decode_change(encode_change(change)) == change
 
 
 @repeatably
 @given(st.one_of(st.binary(max_size=64), changes.map(encode_change).map(lambda data: data[:-1])))
-def test_foreign_bytes_are_refused_or_mean_a_change(data: bytes) -> None:
+def test_arbitrary_bytes_are_rejected_or_decode_to_a_valid_change(data: bytes) -> None:
     try:
         change = decode_change(data)
     except ConfChangeUnreadable:
@@ -212,7 +214,7 @@ def test_foreign_bytes_are_refused_or_mean_a_change(data: bytes) -> None:
         (ConfChange((), 0, b"x" * (CONTEXT_BYTES_MAX + 1)), "context"),
     ],
 )
-def test_a_change_out_of_bounds_is_neither_applied_nor_written_nor_read(
+def test_out_of_bounds_change_is_rejected_by_apply_encode_and_decode(
     change: ConfChange, rule: str
 ) -> None:
     with pytest.raises(ConfChangeRefused, match=rule):
@@ -223,7 +225,7 @@ def test_a_change_out_of_bounds_is_neither_applied_nor_written_nor_read(
         decode_change(msgspec.msgpack.encode(change))
 
 
-def test_the_largest_change_is_taken() -> None:
+def test_change_of_the_maximum_size_is_accepted() -> None:
     change = ConfChange(
         tuple(SingleChange(ChangeKind.ADD_VOTER, MEMBER_ID_MAX - n) for n in range(16)),
         context=b"x" * CONTEXT_BYTES_MAX,
@@ -247,7 +249,7 @@ def test_the_largest_change_is_taken() -> None:
         (ConfState((), voters_outgoing=(1,)), "without incoming voters"),
     ],
 )
-def test_a_configuration_that_breaks_a_rule_is_named_and_never_changed(
+def test_invalid_configuration_is_diagnosed_and_cannot_be_changed(
     conf_state: ConfState, rule: str
 ) -> None:
     assert rule in (find_violation(conf_state) or "")

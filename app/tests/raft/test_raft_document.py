@@ -1,4 +1,4 @@
-"""docs/internals/raft.md names code; what it names exists."""
+"""Checks that the code named in docs/internals/raft.md exists."""
 
 import importlib
 import re
@@ -18,14 +18,14 @@ CLASSES = {
 
 
 def named() -> list[tuple[str, str]]:
-    """(name, file it is said to be in, or nothing) of all code in the table of rules."""
+    """Returns (name, file or "") for each identifier in the document's table of rules."""
     section = DOCUMENT.read_text("utf-8").split("## Where each rule lives")[1].split("\n## ")[0]
     rows = "\n".join(line for line in section.splitlines() if line.startswith("|"))
     return sorted(set(re.findall(r"`([A-Za-z_.]+)`(?: in `([a-z_/]+)\.py`)?", rows)))
 
 
 @pytest.mark.parametrize(("name", "file"), named())
-def test_the_code_that_a_rule_is_said_to_live_in_exists(name: str, file: str) -> None:
+def test_identifier_in_the_table_of_rules_exists(name: str, file: str) -> None:
     names = name.split(".")
     if not file:
         file = f"raft/{CLASSES.get(names[0], names[0])}"
@@ -35,5 +35,5 @@ def test_the_code_that_a_rule_is_said_to_live_in_exists(name: str, file: str) ->
     assert reduce(getattr, names, module)
 
 
-def test_the_table_names_code_at_all() -> None:
+def test_table_of_rules_yields_enough_identifiers() -> None:
     assert len(named()) > 35

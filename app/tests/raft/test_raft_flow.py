@@ -1,4 +1,4 @@
-"""Nothing that a member sends, keeps or hands out at once is without bound."""
+"""Tests flow control: the limits on what a member sends, buffers and applies at once."""
 
 import pytest
 from memory_disk import MemoryDisk
@@ -21,18 +21,18 @@ def accept(sender: int, index: int) -> MsgAppResp:
 
 
 def sizes(member: PromptMember, payloads: list[bytes], to: int = 2) -> list[int]:
-    """Payload of each append that a proposal sends to that member."""
+    """Proposes the payloads, and returns the payload size of each append sent to member `to`."""
     sent = only(member.propose(*payloads), MsgApp, to=to)
     return [sum(len(entry.data) for entry in append.entries) for append in sent]
 
 
-def test_payload_under_way_is_bounded() -> None:
+def test_in_flight_payload_bytes_are_limited() -> None:
     member = elected_leader(size_per_message_bytes_max=10, inflight_bytes_max=25)
     assert sizes(member, [b"x" * 10] * 6) == [10, 10, 10], "the last one may exceed the bound"
     assert [len(m.entries) for m in only(member.step(accept(2, 2)), MsgApp, to=2)] == [1]
 
 
-def test_an_acknowledgement_frees_what_it_covers() -> None:
+def test_acknowledgement_frees_the_in_flight_appends_that_it_covers() -> None:
     inflights = Inflights(4, 100)
     for index in range(1, 5):
         inflights.add(index, 10)
@@ -43,13 +43,13 @@ def test_an_acknowledgement_frees_what_it_covers() -> None:
     assert (len(inflights), inflights.payload_bytes) == (0, 0)
 
 
-def test_one_append_larger_than_the_bound_still_goes_alone() -> None:
+def test_append_larger_than_the_in_flight_limit_is_sent_alone() -> None:
     member = elected_leader(inflight_bytes_max=5)
     assert sizes(member, [b"x" * 50]) == [50]
     assert sizes(member, [b"y"]) == []
 
 
-def test_lost_appends_free_their_place_when_the_follower_is_probed() -> None:
+def test_rejection_frees_the_in_flight_slots_of_lost_appends() -> None:
     member = elected_leader(inflight_messages_max=1)
     assert sizes(member, [b"lost"]) == [4]
     assert sizes(member, [b"waits"]) == []
@@ -73,7 +73,7 @@ def test_an_unreachable_peer_is_probed_and_not_flooded() -> None:
     assert member.node.progress()[2].state is ProgressState.REPLICATE
 
 
-def test_entries_read_from_disk_count_as_under_way() -> None:
+def test_entries_fetched_from_disk_count_as_in_flight() -> None:
     member = elected_leader(
         log_cache_bytes_max=1, size_per_message_bytes_max=5, inflight_bytes_max=9
     )
@@ -89,14 +89,14 @@ def test_entries_read_from_disk_count_as_under_way() -> None:
     assert member.node.core.log.window_first > 2, "they had left memory"
 
 
-def test_answers_to_fetches_nobody_waits_for_are_dropped() -> None:
+def test_unrequested_fetch_response_is_dropped() -> None:
     member = elected_leader()
     for peer_id in (2, 9):
         answer = StorageFetchResp(to=1, sender=1, peer_id=peer_id, low=1, entries=(Entry(1, 1),))
         assert member.step(answer) == []
 
 
-def test_forwarded_proposals_are_bounded_like_own_ones() -> None:
+def test_forwarded_proposals_obey_the_unapplied_bytes_limit() -> None:
     member = elected_leader(unapplied_bytes_max=10)
     member.propose(b"x" * 11)
     member.step(MsgProp(to=1, sender=2, term=1, proposals=(b"y",)))
@@ -104,7 +104,7 @@ def test_forwarded_proposals_are_bounded_like_own_ones() -> None:
 
 
 @pytest.mark.parametrize("option", ["inflight_bytes_max", "disk_stall_ticks"])
-def test_bounds_of_zero_are_refused_by_name(option: str) -> None:
+def test_limit_of_zero_raises_a_config_error_naming_the_option(option: str) -> None:
     config = RaftConfig(**{"id": 1, option: 0})  # pyright: ignore[reportArgumentType]
     with pytest.raises(ConfigError, match=option):
         MemoryDisk().start(config, random=_Never())

@@ -1,7 +1,7 @@
-"""Cases on elections that other implementations found worth a test of their own, by their names.
+"""Election cases from the test suites of other Raft implementations, under their original names.
 
-Each docstring says what the case shows and who has it. Those on replication, storage and reads are
-in test_raft_known_replication.py; more are scenario files.
+Each docstring names the source and the expected behaviour. See also
+test_raft_known_replication.py and the scenario files.
 """
 
 import pytest
@@ -29,7 +29,7 @@ from bitebyte.raft.messages import (
 
 
 def let_lease_run_out(group: Group, *member_ids: int) -> None:
-    """They hear nobody for an election timeout; what they say meanwhile is lost."""
+    """Ticks the members through an election timeout, dropping the messages that they send."""
     for member_id in member_ids:
         group[member_id].tick(ELECTION_TICKS)
 
@@ -39,8 +39,9 @@ def leaders(group: Group) -> list[int]:
 
 
 def test_leader_election_overwrite_newer_logs() -> None:
-    """etcd: entries of an unfinished later term lose against a leader whose term is later still.
-    Members 1, 2, 4 have one entry; 3 was elected by 4 and 5, wrote an entry of term 2 and died."""
+    """From etcd: a new leader overwrites uncommitted entries even if their term is higher than
+    its last entry's. Members 1 and 2 have an entry of term 1. Member 3 was elected by 4 and 5,
+    wrote an entry of term 2 and crashed."""
     group = Group(
         *(PromptMember(m, voters=range(1, 6), terms=[1], seed=m) for m in (1, 2)),
         PromptMember(3, voters=range(1, 6), terms=[2], hard_state=HardState(2, 3)),
@@ -55,8 +56,8 @@ def test_leader_election_overwrite_newer_logs() -> None:
 
 
 def test_dueling_pre_candidates() -> None:
-    """etcd: of two that ask at the same time without hearing each other one wins, and the other
-    one raises nobody's term when it comes back."""
+    """From etcd: of two pre-candidates that cannot reach each other, one wins, and the other
+    does not raise any term when it reconnects."""
     group = three()
     group.is_lost = lambda message: {message.to, message.sender} == {1, 3}
     group.elect(1)
@@ -69,7 +70,7 @@ def test_dueling_pre_candidates() -> None:
 
 
 def test_dueling_candidates() -> None:
-    """etcd: two candidates of one term: the one without a majority gives up when it hears."""
+    """From etcd: of two candidates in one term, the loser becomes a follower of the winner."""
     group = three()
     for member_id in (1, 3):
         group[member_id].campaign()
@@ -81,8 +82,8 @@ def test_dueling_candidates() -> None:
 
 
 def test_free_stuck_candidate_with_check_quorum() -> None:
-    """etcd: a member whose term is higher than the leader's, because an election of its own came
-    to nothing, is not stuck: the leader hears of its term, and the next election is above it."""
+    """From etcd: a member whose failed election left it in a higher term than the leader can
+    rejoin. The leader learns of that term, and the next election uses a higher one."""
     group = three()
     group.elect(1)
     group.isolate(3)
@@ -101,7 +102,7 @@ def test_free_stuck_candidate_with_check_quorum() -> None:
 
 
 def test_pre_vote_with_split_vote() -> None:
-    """etcd: two that win their questions and then split the votes try again, and one succeeds."""
+    """From etcd: two members that win the pre-vote and then split the vote retry, and one wins."""
     group = three()
     group.elect(1)
     group.isolate(1)
@@ -119,8 +120,8 @@ def test_pre_vote_with_split_vote() -> None:
 
 @pytest.mark.parametrize("size", [3, 5])
 def test_leader_partitions(size: int) -> None:
-    """hashicorp: a leader that is cut off with a minority steps down, the majority elects another,
-    and when the cut heals everyone follows that one and what was not committed is gone."""
+    """From hashicorp: a leader in a minority partition steps down and the majority elects
+    another. After healing, all follow the new leader and uncommitted entries are gone."""
     group = Group(*(PromptMember(m, voters=range(1, size + 1), seed=m) for m in range(1, size + 1)))
     group.elect(1)
     group.isolate(1)
@@ -140,8 +141,7 @@ def test_leader_partitions(size: int) -> None:
 
 
 def test_slow_send_vote_and_slow_receive_vote() -> None:
-    """hashicorp: a vote that comes after its election, or after its leader has gone, counts for
-    nothing."""
+    """From hashicorp: a vote that arrives after its election has ended is ignored."""
     member = PromptMember(1)
     member.campaign()
     member.step(MsgVoteResp(to=1, sender=2, term=1, is_pre=True))
@@ -156,7 +156,7 @@ def test_slow_send_vote_and_slow_receive_vote() -> None:
 
 
 def test_pre_vote_leader_spam() -> None:
-    """hashicorp: a member that asks for votes again and again moves nothing in a sound cluster."""
+    """From hashicorp: repeated pre-votes from one member do not disrupt a healthy cluster."""
     group = three()
     group.elect(1)
     for _ in range(50):
@@ -167,8 +167,8 @@ def test_pre_vote_leader_spam() -> None:
 
 
 def test_cluster_can_regain_stability_when_non_voter_with_higher_term_joins() -> None:
-    """hashicorp: a learner that comes back with a higher term than the cluster's is not ignored for
-    ever: the leader hears of it, a new one is elected above it, and the learner follows."""
+    """From hashicorp: a learner that returns with a higher term than the cluster's forces an
+    election above that term, and then follows the new leader."""
     learner = PromptMember(4, voters=(1, 2, 3), learners=(4,), hard_state=HardState(term=9))
     group = Group(
         *(PromptMember(m, voters=(1, 2, 3), learners=(4,), seed=m) for m in (1, 2, 3)), learner
@@ -185,8 +185,8 @@ def test_cluster_can_regain_stability_when_non_voter_with_higher_term_joins() ->
 
 
 def test_remove_follower_split_cluster() -> None:
-    """hashicorp: a leader that is cut off with half of the cluster proposes a removal. It is not
-    committed, the other half gains nothing by it either, and it is finished after the cut."""
+    """From hashicorp: a removal proposed during an even split is not committed, does not let the
+    other half elect a leader, and completes after the partition heals."""
     group = Group(*(PromptMember(m, voters=range(1, 5), seed=m) for m in range(1, 5)))
     group.elect(1)
     group.is_lost = lambda message: (message.to in (1, 2)) != (message.sender in (1, 2))
@@ -205,8 +205,7 @@ def test_remove_follower_split_cluster() -> None:
 
 @pytest.mark.parametrize("is_deaf", [True, False])
 def test_one_way_isolation(is_deaf: bool) -> None:
-    """openraft: a leader that hears nobody gives up for lack of answers; one that is not heard is
-    replaced, and learns of its successor."""
+    """From openraft: a leader that can only send or only receive is replaced and steps down."""
 
     def is_lost(message: PeerMessage) -> bool:
         return message.to == 1 if is_deaf else message.sender == 1
@@ -223,7 +222,7 @@ def test_one_way_isolation(is_deaf: bool) -> None:
 
 
 def test_non_voter_leader_restart() -> None:
-    """openraft: a leader that was removed and restarts is no leader, and does not become one."""
+    """From openraft: a removed leader that restarts stays a follower and never campaigns."""
     group = three()
     group.elect(1)
     group.change(1, SingleChange(ChangeKind.REMOVE, 1))
@@ -233,7 +232,7 @@ def test_non_voter_leader_restart() -> None:
 
 
 def test_leader_transfer_after_snapshot() -> None:
-    """etcd: leadership goes to a member that first has to catch up by a snapshot."""
+    """From etcd: leadership can be transferred to a member that first needs a snapshot."""
     group = three()
     group.elect(1)
     group.isolate(3)
@@ -248,8 +247,8 @@ def test_leader_transfer_after_snapshot() -> None:
 
 
 def test_write_when_leader_quits() -> None:
-    """openraft: what a leader was asked just before it steps down is not committed by answers that
-    come late, and what it is asked afterwards goes to the next leader."""
+    """From openraft: late acknowledgements do not commit a deposed leader's proposal, and its
+    later proposals are forwarded to the new leader."""
     leader = elected_leader()
     leader.propose(b"spritz")
     leader.step(MsgHeartbeat(to=1, sender=2, term=2, commit=1))

@@ -1,8 +1,8 @@
-"""Cases on replication, storage and reads that other implementations found worth a test of their
-own, by their names.
+"""Replication, storage and read cases from the test suites of other Raft implementations, under
+their original names.
 
-Each docstring says what the case shows and who has it. Those on elections are in
-test_raft_known_elections.py; more are scenario files.
+Each docstring names the source and the expected behaviour. See also test_raft_known_elections.py
+and the scenario files.
 """
 
 from random import Random
@@ -40,8 +40,8 @@ from bitebyte.raft.messages import (
 
 
 def test_leader_msg_app_self_ack_after_term_change() -> None:
-    """etcd: the own disk finishes a write of an earlier term late, when this member leads no more.
-    What is durable is durable; nothing is committed by it."""
+    """From etcd: a leader's own write that finishes after it was deposed makes the entry
+    durable, but does not commit it."""
     leader = elected_leader()
     leader.node.propose([b"spritz"])
     ready = leader.node.ready()
@@ -61,7 +61,7 @@ def test_leader_msg_app_self_ack_after_term_change() -> None:
 
 @pytest.mark.parametrize("seed", range(5))
 def test_log_replication_with_reordered_messages(seed: int) -> None:
-    """etcd: messages overtake each other, and some come twice; all logs become the same."""
+    """From etcd: all logs converge although messages are reordered and duplicated."""
     random = Random(seed)
     group = three(size_per_message_bytes_max=2)
     group.elect(1)
@@ -94,7 +94,7 @@ def test_log_replication_with_reordered_messages(seed: int) -> None:
 def test_fast_log_rejection(
     leader_terms: list[int], follower_terms: list[int], rejections_expected: int
 ) -> None:
-    """etcd: hints with terms on both sides find the place where two logs part in few steps."""
+    """From etcd: term hints in rejections find the point where two logs diverge in few steps."""
     leader = PromptMember(1, voters=(1, 2), terms=leader_terms, hard_state=HardState(term=7))
     follower = PromptMember(2, voters=(1, 2), terms=follower_terms, hard_state=HardState(term=7))
     group = Group(leader, follower)
@@ -108,8 +108,7 @@ def test_fast_log_rejection(
 
 
 def test_commit_pagination_after_restart() -> None:
-    """etcd: after a restart the committed entries are handed out in bounded pages, and none is
-    skipped between two of them."""
+    """From etcd: after a restart, committed entries are applied in bounded pages without gaps."""
     member = PromptMember(1, voters=(1,), apply_size_bytes_max=100)
     member.disk.entries = [Entry(1, index, b"x" * 40) for index in range(1, 11)]
     member.disk.hard_state = HardState(term=1, commit=10)
@@ -127,7 +126,7 @@ def test_commit_pagination_after_restart() -> None:
 
 
 def propose_until_dropped(leader: PromptMember) -> int:
-    """How many proposals of 100 bytes were taken; more than 1,000 would be a leak."""
+    """Returns how many 100-byte proposals the leader accepts. Fails if it accepts 1,000."""
     for taken in range(1000):
         try:
             leader.propose(b"x" * 100)
@@ -137,7 +136,7 @@ def propose_until_dropped(leader: PromptMember) -> int:
 
 
 def test_bounded_log_growth_with_partition() -> None:
-    """etcd: a leader that cannot commit does not take proposals for ever."""
+    """From etcd: a leader that cannot commit eventually refuses proposals."""
     group = three(unapplied_bytes_max=1000)
     group.elect(1)
     group.isolate(1)
@@ -150,7 +149,7 @@ def test_bounded_log_growth_with_partition() -> None:
 
 
 def test_read_only_duplicate_request() -> None:
-    """etcd: the same request id twice is two reads, and neither confirms the other."""
+    """From etcd: two reads with the same request id each need their own confirmation."""
     leader = elected_leader()
     leader.read(7)
     leader.read(7)
@@ -161,7 +160,7 @@ def test_read_only_duplicate_request() -> None:
 
 
 def test_raft_frees_read_only_memory() -> None:
-    """etcd: reads that were answered, or died with the leadership, leave nothing behind."""
+    """From etcd: a read's memory is freed when it is confirmed or leadership is lost."""
     leader = elected_leader(pending_reads_max=4)
     for number in range(1, 100):
         leader.read(number)
@@ -175,7 +174,8 @@ def test_raft_frees_read_only_memory() -> None:
 
 
 def test_hung_follower_blocks_nobody() -> None:
-    """openraft: a follower that answers nothing costs bounded messages and holds nobody up."""
+    """From openraft: an unresponsive follower gets a bounded number of appends and blocks no
+    commit."""
     group = three(inflight_messages_max=3)
     group.elect(1)
     sent_to_3: list[PeerMessage] = []
@@ -188,7 +188,7 @@ def test_hung_follower_blocks_nobody() -> None:
 
 
 def test_building_a_snapshot_blocks_neither_append_nor_apply() -> None:
-    """openraft: while a snapshot is being made and sent, orders are appended and applied."""
+    """From openraft: entries are appended and applied while a snapshot is built and sent."""
     group = three()
     group.elect(1)
     group.isolate(3)
@@ -205,8 +205,8 @@ def test_building_a_snapshot_blocks_neither_append_nor_apply() -> None:
 
 
 def test_lost_snapshot_trigger() -> None:
-    """openraft: nobody ever says how a snapshot ended. When the peer is silent too it is given up,
-    and when the peer is heard again it is asked for anew."""
+    """From openraft: a snapshot whose result is never reported is abandoned if the peer is
+    silent, and is requested again when the peer responds."""
     leader = elected_leader()
     leader.propose(b"spritz")
     leader.step(MsgAppResp(to=1, sender=2, term=1, index=2))
@@ -229,7 +229,7 @@ def test_lost_snapshot_trigger() -> None:
 
 
 def test_replication_of_one_voter_to_an_isolated_learner() -> None:
-    """openraft: one voter commits alone, whatever becomes of its learner."""
+    """From openraft: a single voter commits even while its learner is partitioned."""
     group = Group(
         PromptMember(1, voters=(1,), learners=(2,)), PromptMember(2, voters=(1,), learners=(2,))
     )
@@ -246,16 +246,16 @@ def test_replication_of_one_voter_to_an_isolated_learner() -> None:
 
 
 def test_restore_committed_logs() -> None:
-    """hashicorp: what was committed is applied again after a restart, also without a leader, as far
-    as the stored hint says."""
+    """From hashicorp: a restarted member applies entries up to its stored commit index, even
+    without a leader."""
     member = PromptMember(1, terms=[1, 1, 1], hard_state=HardState(term=1, commit=2))
     member.work()
     assert (member.node.applied_index, member.node.leader_id) == (2, 0)
 
 
 def test_raw_node_overwrite_entries() -> None:
-    """raft-rs: entries that were handed to the disk and not yet durable are replaced by those of a
-    later leader; the last write wins, on disk as in memory."""
+    """From raft-rs: a later leader's entries replace those still being written, both on disk and
+    in memory."""
     member = PromptMember(3)
     writes = [
         request_append(member, sender=1, term=1, entries=(Entry(1, 1, b"a"), Entry(1, 2, b"b"))),

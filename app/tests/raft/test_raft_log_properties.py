@@ -1,8 +1,8 @@
-"""The log window agrees with a model that keeps everything in plain lists.
+"""Compares the in-memory Raft log with a model that keeps everything in plain lists.
 
-The machine does what leaders and followers do to a log, in any order: append, truncate on a
-conflict, write, finish writes late, commit, apply, evict. The model knows, entry by entry, what the
-disk holds, so a late write that vouches for replaced entries is seen at once.
+The state machine interleaves appends, truncations, writes, late write completions, commits,
+applies and evictions. The model tracks the disk's contents, so it detects a late write that
+marks replaced entries as durable.
 """
 
 import pytest
@@ -17,7 +17,7 @@ sizes = st.lists(st.integers(0, 5), min_size=1, max_size=4)
 
 
 class LogMachine(RuleBasedStateMachine):
-    """`entries` is the whole log, `disk` what is stored, `pending` the writes under way."""
+    """`entries` is the whole log, `disk` the stored entries and `pending` the in-flight writes."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -146,7 +146,7 @@ class LogMachine(RuleBasedStateMachine):
         assert not rest or (found and size + len(rest[0].data) > bytes_max)
 
 
-# Derandomized, so that a red run is the fault of the change at hand; raise max_examples to search.
+# Derandomized, so that only a code change can cause a failure. Raise max_examples to search.
 LogMachine.TestCase.settings = settings(
     max_examples=80, stateful_step_count=40, deadline=None, derandomize=True
 )
@@ -166,18 +166,18 @@ def stored_log(**changed: object) -> RaftLog:
     return RaftLog(**{**stored, **changed})  # pyright: ignore[reportArgumentType]
 
 
-def test_a_stored_log_is_taken_up_where_it_was_left() -> None:
+def test_log_resumes_from_its_stored_indexes_and_terms() -> None:
     log = stored_log()
     assert (log.applied, log.committed, log.stable, log.last_index) == (1, 2, 3, 3)
     assert [log.term(index) for index in range(4)] == [0, 1, 1, 3]
 
 
-def test_a_stored_commit_index_is_only_a_hint() -> None:
+def test_stored_commit_index_is_clamped_between_applied_and_last_index() -> None:
     assert stored_log(commit_index=9).committed == 3
     assert stored_log(commit_index=0).committed == 1
 
 
-def test_a_stored_log_that_contradicts_itself_is_refused_by_name() -> None:
+def test_inconsistent_stored_log_raises_a_specific_config_error() -> None:
     with pytest.raises(ConfigError, match=r"entries are not exactly 2\.\.3"):
         stored_log(entries=[Entry(3, 3)])
     with pytest.raises(ConfigError, match="applied_index 7"):

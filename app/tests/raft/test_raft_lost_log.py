@@ -1,4 +1,4 @@
-"""A member whose disk forgot what it had acknowledged goes on as a copy, and only as that."""
+"""A member whose disk lost acknowledged entries keeps replicating, but never votes or leads."""
 
 from prompt_member import (
     ELECTION_TICKS,
@@ -21,7 +21,7 @@ from bitebyte.raft.messages import (
 
 
 def group_with_loss() -> Group:
-    """Member 3 has acknowledged four entries and comes back with two."""
+    """Returns a group in which member 3 acknowledged four entries and restarted with two."""
     group = three()
     group.elect(1)
     for payload in (b"a", b"b", b"c"):
@@ -34,7 +34,7 @@ def group_with_loss() -> Group:
     return group
 
 
-def test_a_heartbeat_that_counts_on_more_than_the_log_holds_reveals_the_loss() -> None:
+def test_heartbeat_with_a_match_index_beyond_the_log_reveals_lost_entries() -> None:
     group = group_with_loss()
     assert not group[3].node.has_lost_log
     (answer,) = group[3].step(
@@ -47,7 +47,7 @@ def test_a_heartbeat_that_counts_on_more_than_the_log_holds_reveals_the_loss() -
     assert group[3].node.commit_index <= 2
 
 
-def test_a_whole_log_reveals_nothing() -> None:
+def test_intact_log_is_not_reported_as_lost() -> None:
     group = three()
     group.elect(1)
     group.propose(1, b"a")
@@ -55,7 +55,7 @@ def test_a_whole_log_reveals_nothing() -> None:
     assert not any(group[i].node.has_lost_log for i in (1, 2, 3))
 
 
-def test_its_log_is_filled_again_and_the_leader_takes_nothing_back() -> None:
+def test_leader_refills_a_lost_log_without_lowering_its_commit_index() -> None:
     group = group_with_loss()
     committed = group[1].node.commit_index
     group.tick(1, HEARTBEAT_TICKS)
@@ -68,7 +68,7 @@ def test_its_log_is_filled_again_and_the_leader_takes_nothing_back() -> None:
     assert group[3].payloads[-1] == b"d"
 
 
-def test_it_never_votes_nor_campaigns_again_not_even_after_a_restart() -> None:
+def test_member_with_a_lost_log_never_votes_or_campaigns_even_after_a_restart() -> None:
     group = group_with_loss()
     group.tick(1, HEARTBEAT_TICKS)
     for _ in range(2):
@@ -87,9 +87,9 @@ def test_it_never_votes_nor_campaigns_again_not_even_after_a_restart() -> None:
         assert member.node.has_lost_log
 
 
-def test_its_new_acknowledgements_count() -> None:
-    """No quorum of votes contains it, so every one meets every quorum of acknowledgements in a
-    member that holds the entry."""
+def test_new_acknowledgements_from_a_member_with_a_lost_log_count_for_commit() -> None:
+    """This is safe because the member never votes, so every election quorum overlaps every
+    commit quorum in a member that has the entry."""
     group = group_with_loss()
     group.tick(1, HEARTBEAT_TICKS)
     group.isolate(2)
@@ -97,7 +97,7 @@ def test_its_new_acknowledgements_count() -> None:
     assert group[1].node.commit_index == 5
 
 
-def test_only_the_flag_lowers_what_was_acknowledged() -> None:
+def test_only_the_lost_log_flag_lowers_a_peers_match_index() -> None:
     member = elected_leader()
     member.propose(b"a")
     member.step(MsgAppResp(to=1, sender=2, term=1, index=2))
@@ -110,7 +110,7 @@ def test_only_the_flag_lowers_what_was_acknowledged() -> None:
     assert member.node.commit_index == 2
 
 
-def test_a_rejection_that_admits_the_loss_starts_replication_anew() -> None:
+def test_rejection_with_the_lost_log_flag_resets_the_match_index() -> None:
     member = elected_leader()
     member.propose(b"a")
     member.step(MsgAppResp(to=1, sender=2, term=1, index=2))
@@ -129,7 +129,7 @@ def test_a_rejection_that_admits_the_loss_starts_replication_anew() -> None:
     assert member.node.progress()[2].match_index == 0
 
 
-def test_a_leader_does_not_hand_over_to_it() -> None:
+def test_stalled_leader_does_not_transfer_to_a_member_with_a_lost_log() -> None:
     group = group_with_loss()
     group.tick(1, HEARTBEAT_TICKS)
     assert group[1].node.progress()[3].has_lost_log

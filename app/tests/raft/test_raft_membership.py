@@ -1,6 +1,8 @@
-"""Changes of the membership: when they are taken, when they take effect, and on whom.
+"""Tests when membership changes are accepted, when they take effect, and how they affect
+members.
 
-What whole groups do is in the scenario files; what a configuration becomes, in the arithmetic ones.
+The scenario files cover whole groups, and `scenarios_arithmetic` covers the resulting
+configurations.
 """
 
 import pytest
@@ -71,13 +73,13 @@ def change_entry(change: ConfChange, *, term: int, index: int) -> Entry:
 
 
 def commit(member: PromptMember, *senders: int) -> None:
-    """These members acknowledge all that the leader has."""
+    """Makes the given members acknowledge the leader's whole log."""
     index = member.node.last_index
     member.step(*(accept(sender, index) for sender in senders))
 
 
 def changed(change: ConfChange, **options: int) -> PromptMember:
-    """A leader on which the change has taken effect."""
+    """Returns a leader that has applied the change."""
     member = elected_leader(**options)
     member.node.propose_conf_change(change)
     member.work()
@@ -85,7 +87,7 @@ def changed(change: ConfChange, **options: int) -> PromptMember:
     return member
 
 
-# When a change is taken
+# Accepting a change
 
 
 def test_a_change_takes_effect_when_its_entry_is_applied_and_not_before() -> None:
@@ -103,7 +105,7 @@ def test_a_change_takes_effect_when_its_entry_is_applied_and_not_before() -> Non
     assert node.conf_state == ConfState((1, 2, 3), (4,))
 
 
-def test_only_one_change_may_be_on_its_way() -> None:
+def test_only_one_membership_change_may_be_pending() -> None:
     member = elected_leader()
     member.node.propose_conf_change(add_learner(4))
     assert member.node.pending_conf_index == 2
@@ -117,7 +119,7 @@ def test_only_one_change_may_be_on_its_way() -> None:
 
 
 def test_a_new_leader_takes_no_change_before_an_entry_of_its_term_is_committed() -> None:
-    """The bug of single-server changes (raft-dev, 2015)."""
+    """This prevents the single-server membership change bug (raft-dev, 2015)."""
     member = PromptMember(1)
     member.campaign()
     for is_pre in (True, False):
@@ -128,7 +130,7 @@ def test_a_new_leader_takes_no_change_before_an_entry_of_its_term_is_committed()
     member.node.propose_conf_change(add_learner(4))
 
 
-def test_a_change_that_leads_nowhere_is_refused_by_the_rule_it_breaks() -> None:
+def test_invalid_membership_change_is_refused_with_the_rule_it_breaks() -> None:
     member = elected_leader(voters=(1, 2))  # pyright: ignore[reportArgumentType]
     with pytest.raises(ConfChangeRefused, match="no voter would be left"):
         member.node.propose_conf_change(ConfChange((*remove(1).changes, *remove(2).changes)))
@@ -137,7 +139,7 @@ def test_a_change_that_leads_nowhere_is_refused_by_the_rule_it_breaks() -> None:
     assert member.node.last_index == 1
 
 
-def test_while_joint_only_leaving_is_taken() -> None:
+def test_joint_configuration_accepts_only_the_change_that_leaves_it() -> None:
     member = changed(replace(3, 4, Transition.JOINT_EXPLICIT))
     assert member.node.conf_state.voters_outgoing == (1, 2, 3)
     with pytest.raises(ConfChangeRefused, match="joint change is under way"):
@@ -148,7 +150,7 @@ def test_while_joint_only_leaving_is_taken() -> None:
     assert member.node.conf_state == ConfState((1, 2, 4))
 
 
-def test_a_change_without_a_leader_is_dropped_for_certain() -> None:
+def test_membership_change_without_a_leader_raises_proposal_dropped() -> None:
     with pytest.raises(ProposalDropped):
         PromptMember(1).node.propose_conf_change(add_learner(4))
 
@@ -161,8 +163,8 @@ def test_a_follower_forwards_a_change() -> None:
     assert {group[i].node.conf_state for i in (1, 2, 3)} == {ConfState((1, 2, 3), (4,))}
 
 
-def test_a_forwarded_change_that_cannot_be_taken_becomes_a_void_entry() -> None:
-    """So its proposer learns from the log that it has no effect."""
+def test_refused_forwarded_change_becomes_a_void_entry() -> None:
+    """The void entry tells the proposer, through the log, that its change had no effect."""
     member = elected_leader()
     member.node.propose_conf_change(add_learner(4))
     member.step(
@@ -191,7 +193,7 @@ def test_a_forwarded_change_that_cannot_be_read_is_dropped() -> None:
 # Leaving a joint configuration
 
 
-def test_a_joint_configuration_is_left_by_itself_exactly_once() -> None:
+def test_leader_leaves_a_joint_configuration_automatically_exactly_once() -> None:
     member = changed(replace(3, 4))
     assert member.node.conf_state.auto_leave
     assert member.node.last_index == 3
@@ -216,11 +218,11 @@ def test_a_new_leader_leaves_the_joint_configuration_that_it_finds() -> None:
     assert (member.node.last_index, member.node.pending_conf_index) == (4, 4)
 
 
-# Who campaigns, who votes
+# Campaigning and voting
 
 
-def test_nobody_campaigns_while_a_committed_change_is_not_applied() -> None:
-    """Two leaders in one term, if it did (etcd #7280, #11284)."""
+def test_member_does_not_campaign_until_a_committed_change_is_applied() -> None:
+    """Campaigning earlier could elect two leaders in one term (etcd #7280, #11284)."""
     node = PromptMember(2).node
     node.step(
         MsgApp(
@@ -246,8 +248,8 @@ def test_nobody_campaigns_while_a_committed_change_is_not_applied() -> None:
     assert node.role is Role.PRE_CANDIDATE
 
 
-def test_that_a_change_is_committed_is_written_down() -> None:
-    """Or a restart would forget that it stands against a campaign."""
+def test_commit_index_of_a_membership_change_is_persisted() -> None:
+    """Otherwise a restarted member could campaign before it has applied the change."""
     member = PromptMember(2)
     entries = (change_entry(add_learner(4), term=1, index=1), Entry(1, 2))
     member.step(request_append(member, sender=1, term=1, entries=entries))
@@ -256,7 +258,7 @@ def test_that_a_change_is_committed_is_written_down() -> None:
     assert member.disk.hard_state.commit == 1
 
 
-def test_of_two_changes_in_a_log_the_first_is_known_to_be_committed() -> None:
+def test_restart_with_two_changes_in_the_log_treats_the_first_as_committed() -> None:
     member = PromptMember(2, terms=(1, 1))
     member.disk.entries = [
         change_entry(add_learner(4), term=1, index=1),
@@ -277,7 +279,7 @@ def test_a_change_that_is_truncated_away_never_takes_effect() -> None:
 
 
 def test_a_learner_never_campaigns_but_votes() -> None:
-    """It may have been promoted and not know it yet (etcd PR #10998)."""
+    """A learner may have been promoted without knowing it yet (etcd PR #10998)."""
     member = PromptMember(4, learners=(4,))
     assert not member.node.is_promotable
     member.campaign()
@@ -288,7 +290,7 @@ def test_a_learner_never_campaigns_but_votes() -> None:
 
 
 @pytest.mark.parametrize("voters", [(), (1, 2, 3)], ids=["joins", "was removed"])
-def test_a_member_that_its_own_configuration_does_not_know_never_votes(
+def test_member_outside_its_own_configuration_never_votes(
     voters: tuple[int, ...],
 ) -> None:
     member = PromptMember(4, voters=voters)
@@ -299,20 +301,20 @@ def test_a_member_that_its_own_configuration_does_not_know_never_votes(
 
 
 def test_a_candidate_that_the_voter_does_not_know_may_get_its_vote() -> None:
-    """It may be a member already, and the voter not know it yet."""
+    """The candidate may have been added by a change that the voter has not applied yet."""
     member = PromptMember(1)
     answers = only(member.step(request_vote(member, sender=9, term=1)), MsgVoteResp)
     assert [answer.is_rejected for answer in answers] == [False]
 
 
-def test_votes_of_strangers_count_for_nothing() -> None:
+def test_votes_from_non_members_are_not_counted() -> None:
     member = PromptMember(1)
     member.campaign()
     member.step(*(MsgVoteResp(to=1, sender=stranger, term=1, is_pre=True) for stranger in (8, 9)))
     assert member.node.role is Role.PRE_CANDIDATE
 
 
-def test_a_leader_does_not_even_look_at_vote_requests_of_strangers() -> None:
+def test_leader_ignores_vote_requests_from_non_members() -> None:
     member = elected_leader()
     for is_forced in (False, True):
         request = MsgVote(to=1, sender=9, term=5, last_index=9, last_term=4, is_forced=is_forced)
@@ -320,9 +322,9 @@ def test_a_leader_does_not_even_look_at_vote_requests_of_strangers() -> None:
     assert (member.node.role, member.node.term) == (Role.LEADER, 1)
 
 
-def test_who_refuses_a_vote_tells_what_is_committed() -> None:
-    """The leader of two has demoted itself and stopped. The other does not know that it stands
-    alone, and its log is the shorter one (etcd #12359)."""
+def test_vote_rejection_carries_the_commit_index() -> None:
+    """The leader of two members has demoted itself and stopped. The other member has the shorter
+    log and does not know that it is now the only voter (etcd #12359)."""
     demotion = change_entry(add_learner(2), term=1, index=2)
     ahead = PromptMember(2, voters=(1, 2), terms=(1, 1, 1), hard_state=HardState(1, 2, commit=2))
     ahead.disk.entries[1] = demotion
@@ -342,7 +344,7 @@ def test_who_refuses_a_vote_tells_what_is_committed() -> None:
 # New members
 
 
-def test_a_new_member_is_probed_and_counts_as_heard_at_first() -> None:
+def test_new_member_is_probed_and_initially_counts_as_active() -> None:
     member = changed(add_learner(4))
     view = member.node.progress()[4]
     assert (view.state, view.match_index, view.is_learner) == (ProgressState.PROBE, 0, True)
@@ -350,8 +352,8 @@ def test_a_new_member_is_probed_and_counts_as_heard_at_first() -> None:
     assert list(member.node.progress()) == [1, 2, 3, 4]
 
 
-def test_a_member_without_a_configuration_takes_no_entries_but_a_snapshot() -> None:
-    """Entries from the first one on would not tell it who was a member when the log began."""
+def test_member_without_a_configuration_asks_for_a_snapshot_instead_of_entries() -> None:
+    """The log does not contain the initial configuration, so entries alone are not enough."""
     leader = changed(add_learner(4))
     joiner = PromptMember(4, voters=())
     (probe,) = only(leader.tick(HEARTBEAT_TICKS) + leader.work(), MsgHeartbeat, to=4)
@@ -371,16 +373,16 @@ def test_a_member_without_a_configuration_takes_no_entries_but_a_snapshot() -> N
     assert (joiner.node.conf_state, joiner.node.applied_index) == (conf_state, 2)
 
 
-# Members that leave
+# Removed members
 
 
-def test_answers_of_a_removed_member_are_dropped() -> None:
+def test_responses_from_a_removed_member_are_dropped() -> None:
     member = changed(remove(3))
     assert list(member.node.progress()) == [1, 2]
     assert member.step(accept(3, 2), MsgHeartbeatResp(to=1, sender=3, term=1)) == []
 
 
-def test_a_smaller_quorum_commits_at_once_and_tells_it() -> None:
+def test_removal_that_shrinks_the_quorum_commits_pending_entries_at_once() -> None:
     member = elected_leader()
     member.node.propose_conf_change(remove(3))
     member.propose(b"a")
@@ -400,7 +402,7 @@ def test_a_smaller_quorum_commits_at_once_and_tells_it() -> None:
     assert only(sent, MsgApp, to=2)[-1].commit >= 2, "who was removed hears of it"
 
 
-def test_a_smaller_quorum_confirms_the_reads_that_wait() -> None:
+def test_removal_that_shrinks_the_quorum_confirms_pending_reads() -> None:
     member = PromptMember(1, voters=(1, 2))
     member.campaign()
     for is_pre in (True, False):
@@ -415,7 +417,7 @@ def test_a_smaller_quorum_confirms_the_reads_that_wait() -> None:
 
 
 @pytest.mark.parametrize("change", [remove(1), add_learner(1)], ids=["removed", "demoted"])
-def test_a_leader_without_a_vote_hands_over_and_steps_down(change: ConfChange) -> None:
+def test_removed_or_demoted_leader_transfers_leadership_and_steps_down(change: ConfChange) -> None:
     group = three()
     group.elect(1)
     group[1].node.propose_conf_change(change)
@@ -441,7 +443,7 @@ def test_a_removed_leader_does_not_count_itself() -> None:
     assert not member.node.is_promotable
 
 
-def test_a_removed_member_is_not_sent_anything_any_more() -> None:
+def test_leader_sends_nothing_to_a_removed_member() -> None:
     member = changed(remove(3))
     member.work()
     assert [m for m in member.tick(2 * HEARTBEAT_TICKS) if m.to == 3] == []

@@ -1,7 +1,7 @@
-"""One test per rule sentence of the paper (Ongaro and Ousterhout, extended version): elections.
+"""One test per election rule in the Raft paper (Ongaro and Ousterhout, extended version).
 
-Each docstring quotes no text; it restates the rule and names the section it stands in. Replication
-is in test_raft_paper_replication.py.
+Each docstring paraphrases the rule and cites its section. For replication, see
+test_raft_paper_replication.py.
 """
 
 import pytest
@@ -71,7 +71,7 @@ def test_a_leader_sends_heartbeats_to_all_followers_periodically() -> None:
         assert [heartbeat.to for heartbeat in only(sent, MsgHeartbeat)] == [2, 3]
 
 
-def test_a_follower_stays_one_while_it_hears_a_leader() -> None:
+def test_follower_does_not_campaign_while_it_receives_heartbeats() -> None:
     """§5.2: a server remains a follower as long as it receives valid RPCs from a leader."""
     member = PromptMember(1)
     for _ in range(10):
@@ -81,8 +81,8 @@ def test_a_follower_stays_one_while_it_hears_a_leader() -> None:
 
 
 def test_a_follower_that_hears_nothing_starts_an_election() -> None:
-    """§5.2: without communication over the election timeout it begins an election: it increments
-    its term, votes for itself and asks all others for votes (after a pre-vote, thesis §9.6)."""
+    """§5.2: after an election timeout without messages, a follower increments its term, votes
+    for itself and requests votes from all others (after a pre-vote, thesis §9.6)."""
     member = PromptMember(1, terms=[1], hard_state=HardState(term=1))
     sent = member.tick(2 * ELECTION_TICKS)
     assert member.node.role is Role.PRE_CANDIDATE
@@ -122,7 +122,7 @@ def test_a_candidate_wins_with_the_votes_of_a_majority(
 
 
 def test_a_repeated_vote_counts_once() -> None:
-    """§5.2: a majority is one of servers, not of messages."""
+    """§5.2: a majority is counted in servers, not in messages."""
     member = PromptMember(1, voters=range(1, 6))
     member.campaign()
     for peer in (2, 3):
@@ -133,7 +133,7 @@ def test_a_repeated_vote_counts_once() -> None:
 
 
 def test_each_server_votes_at_most_once_in_a_term_first_come_first_served() -> None:
-    """§5.2: at most one vote in a given term, also after a restart."""
+    """§5.2: a server votes at most once in a term, even across a restart."""
     member = PromptMember(1)
     assert not only(member.step(request_vote(member, sender=2, term=1)), MsgVoteResp)[0].is_rejected
     assert only(member.step(request_vote(member, sender=3, term=1)), MsgVoteResp)[0].is_rejected
@@ -153,8 +153,8 @@ def test_a_vote_is_durable_before_it_is_given() -> None:
     assert only(ready.append.responses, MsgVoteResp)  # pyright: ignore[reportArgumentType]
 
 
-def test_a_new_leader_tells_everyone_at_once() -> None:
-    """§5.2: once it wins, it sends heartbeats to all others to prevent new elections."""
+def test_new_leader_sends_heartbeats_and_appends_at_once() -> None:
+    """§5.2: an election's winner sends heartbeats to all others to prevent new elections."""
     member = PromptMember(1)
     member.campaign()
     member.step(MsgVoteResp(to=1, sender=2, term=1, is_pre=True))
@@ -174,7 +174,7 @@ def test_a_candidate_recognises_a_leader_of_its_own_or_a_later_term(term: int) -
 
 
 def test_a_candidate_ignores_a_leader_of_an_older_term() -> None:
-    """§5.2: if the term in the RPC is smaller it rejects the RPC and remains a candidate."""
+    """§5.2: a candidate rejects an RPC with a smaller term and remains a candidate."""
     member = PromptMember(1, hard_state=HardState(term=4))
     member.campaign()
     member.step(MsgVoteResp(to=1, sender=2, term=5, is_pre=True))
@@ -194,7 +194,7 @@ def test_a_split_vote_times_out_and_a_new_election_begins() -> None:
     assert (member.node.role, member.node.term) == (Role.CANDIDATE, 2)
 
 
-def test_election_timeouts_are_chosen_anew_from_a_fixed_interval() -> None:
+def test_election_timeout_is_randomized_for_each_election() -> None:
     """§5.2: randomized election timeouts, restarted at each election, make split votes rare."""
     timeouts: list[int] = []
     member = PromptMember(1, seed=3)
@@ -207,7 +207,7 @@ def test_election_timeouts_are_chosen_anew_from_a_fixed_interval() -> None:
     assert set(timeouts) == set(range(ELECTION_TICKS, 2 * ELECTION_TICKS))
 
 
-# §5.4 Safety: who may lead
+# §5.4 Safety: the election restriction
 
 
 @pytest.mark.parametrize(
@@ -235,7 +235,7 @@ def test_a_voter_denies_its_vote_to_a_log_less_up_to_date(
     assert answer.is_pre == is_pre
 
 
-# §6 and §8, thesis §9.6: what keeps a working leader in office, and reads fresh
+# §6 and §8, thesis §9.6: leader stability and fresh reads
 
 
 def test_votes_are_refused_while_a_leader_is_alive() -> None:
@@ -251,8 +251,8 @@ def test_votes_are_refused_while_a_leader_is_alive() -> None:
     assert member.node.term == 9
 
 
-def test_votes_are_free_again_when_the_leader_has_fallen_silent() -> None:
-    """§6: the rule holds for the minimum election timeout and no longer."""
+def test_votes_are_granted_again_after_the_leader_falls_silent() -> None:
+    """§6: a server refuses votes only for the minimum election timeout after hearing a leader."""
     member = PromptMember(1, voters=(2, 3), learners=(1,))
     member.step(MsgHeartbeat(to=1, sender=2, term=1, commit=0))
     member.tick(5 * ELECTION_TICKS)
@@ -278,7 +278,7 @@ def test_a_leader_without_a_quorum_steps_down() -> None:
 
 
 def test_a_new_leader_commits_a_no_op_at_the_start_of_its_term() -> None:
-    """§8: it commits a blank no-op entry so that it knows which entries are committed."""
+    """§8: a new leader commits a no-op entry to find out which entries are committed."""
     group = three()
     group.elect(1)
     assert group[1].applied == [Entry(1, 1, b"")]
@@ -286,7 +286,7 @@ def test_a_new_leader_commits_a_no_op_at_the_start_of_its_term() -> None:
     assert len(group[1].applied) == 1, "a leader does not campaign"
 
 
-def test_a_member_that_was_cut_off_does_not_disturb_when_it_returns() -> None:
+def test_partitioned_member_does_not_depose_the_leader_when_it_returns() -> None:
     """Thesis §9.6: with pre-vote a partitioned server does not raise its term."""
     group = three()
     group.elect(1)
@@ -299,7 +299,7 @@ def test_a_member_that_was_cut_off_does_not_disturb_when_it_returns() -> None:
     assert group[3].payloads == [b"a"]
 
 
-def test_a_learner_never_campaigns_and_does_not_count() -> None:
+def test_learner_never_campaigns_or_counts_towards_a_majority() -> None:
     """Thesis §4.2.1: non-voting members receive the log and count for no majority."""
     learner = PromptMember(3, voters=(1, 2), learners=(3,))
     assert only(learner.tick(10 * ELECTION_TICKS), MsgVote) == []

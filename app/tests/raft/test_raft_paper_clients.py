@@ -1,7 +1,7 @@
-"""One test per rule sentence on clients and their reads (paper §8, thesis chapter 6), as far as the
-core takes part in them. Reads in detail are in test_raft_read_index.py.
+"""One test per rule on clients and reads that involves the core (paper §8, thesis chapter 6).
 
-Each docstring quotes no text; it restates the rule and names the section it stands in.
+Each docstring paraphrases the rule and cites its section. For more on reads, see
+test_raft_read_index.py.
 """
 
 import pytest
@@ -29,8 +29,8 @@ from bitebyte.raft.messages import (
 # §8 and thesis §6.2: finding the leader
 
 
-def test_a_server_that_is_not_leader_knows_who_is() -> None:
-    """§8: it supplies information about the most recent leader it has heard from."""
+def test_follower_knows_the_current_leader() -> None:
+    """§8: a server can tell clients about the most recent leader that it has heard from."""
     member = PromptMember(2)
     member.step(MsgHeartbeat(to=2, sender=3, term=1, commit=0))
     assert member.node.leader_id == 3
@@ -45,14 +45,14 @@ def test_a_server_that_is_not_leader_may_proxy_to_the_leader() -> None:
 
 
 def test_without_a_leader_a_request_is_refused_at_once() -> None:
-    """§8: a client whose request cannot be served tries again, so it has to be told."""
+    """§8: a server reports that it cannot serve a request, so that the client can retry."""
     with pytest.raises(ProposalDropped):
         PromptMember(2).propose(b"spritz")
 
 
-def test_a_leader_that_lost_its_quorum_delays_nobody_for_ever() -> None:
-    """Thesis §6.2: it steps down when an election timeout passes without a round of heartbeats to
-    a majority, so that clients try another server."""
+def test_leader_without_a_quorum_steps_down_and_refuses_proposals() -> None:
+    """Thesis §6.2: a leader steps down after an election timeout without a heartbeat round to a
+    majority, so that clients try another server."""
     leader = elected_leader()
     leader.tick(2 * ELECTION_TICKS)
     assert leader.node.role is not Role.LEADER
@@ -60,7 +60,7 @@ def test_a_leader_that_lost_its_quorum_delays_nobody_for_ever() -> None:
         leader.propose(b"spritz")
 
 
-def test_who_leads_is_forgotten_when_a_new_term_begins() -> None:
+def test_follower_forgets_its_leader_when_an_election_or_new_term_begins() -> None:
     """Thesis §6.2: followers keep track of the leader's identity, and discard it when starting a
     new election or when the term changes; otherwise they could point at each other for ever."""
     member = PromptMember(2)
@@ -71,13 +71,13 @@ def test_who_leads_is_forgotten_when_a_new_term_begins() -> None:
     assert (member.node.term, member.node.leader_id) == (5, 0)
 
 
-# §8 and thesis §6.3: each command once
+# §8 and thesis §6.3: exactly-once commands
 
 
-def test_a_proposal_is_bound_to_the_term_of_its_leader() -> None:
-    """§8: a command may be executed more than once if it is simply retried; what makes a retry
-    safe here is that a forwarded proposal dies with its term, and that the session table, outside
-    the core, knows the rest."""
+def test_forwarded_proposal_from_an_earlier_term_is_dropped() -> None:
+    """§8: a naively retried command may be executed twice. Here a retry is safe because a
+    forwarded proposal is valid only in its term, and the session table outside the core detects
+    other duplicates."""
     leader = elected_leader()
     leader.step(MsgProp(to=1, sender=2, term=0, proposals=(b"late",)))
     assert leader.node.last_index == 1
@@ -86,7 +86,7 @@ def test_a_proposal_is_bound_to_the_term_of_its_leader() -> None:
 
 
 def test_every_member_executes_the_same_commands_in_the_same_order() -> None:
-    """Thesis §6.3: duplicates are filtered alike everywhere because all see the same log."""
+    """Thesis §6.3: all members filter the same duplicates, because they all see the same log."""
     group = three()
     group.elect(1)
     group.propose(2, b"a")
@@ -126,7 +126,7 @@ def test_a_new_leader_first_commits_an_entry_of_its_term() -> None:
 
 
 def test_the_read_index_is_the_commit_index_when_the_round_begins() -> None:
-    """Thesis §6.4 step 2: what is committed later need not be seen, what was before must be."""
+    """Thesis §6.4 step 2: a read must see earlier commits, but need not see later ones."""
     leader = elected_leader()
     leader.read(7)
     leader.propose(b"spritz")
@@ -136,7 +136,7 @@ def test_the_read_index_is_the_commit_index_when_the_round_begins() -> None:
 
 
 def test_a_leader_exchanges_heartbeats_with_a_majority_before_it_answers() -> None:
-    """§8, thesis §6.4 step 3: it may have been deposed, and must find out first."""
+    """§8, thesis §6.4 step 3: a leader must check that it has not been deposed before a read."""
     group = three()
     group.elect(1)
     group.isolate(1)
@@ -151,8 +151,8 @@ def test_a_leader_exchanges_heartbeats_with_a_majority_before_it_answers() -> No
 
 
 def test_a_read_is_served_only_when_the_read_index_is_applied() -> None:
-    """Thesis §6.4 step 4: the leader waits for its state machine; the core hands both out, and the
-    index says what to wait for."""
+    """Thesis §6.4 step 4: a read waits for the state machine. The core returns the read index,
+    and the driver waits until that index is applied."""
     member = PromptMember(2)
     member.step(
         request_append(member, sender=1, term=1, entries=(Entry(1, 1), Entry(1, 2, b"a")), commit=1)
@@ -176,7 +176,7 @@ def test_one_round_of_heartbeats_serves_many_reads() -> None:
     assert [answer.request_id for answer in only(sent, MsgReadIndexResp)] == [9]
 
 
-def test_followers_share_the_load_of_reads() -> None:
+def test_follower_serves_a_read_with_the_leaders_read_index() -> None:
     """Thesis §6.4: a follower asks the leader for a read index only and serves the read itself."""
     group = three()
     group.elect(1)

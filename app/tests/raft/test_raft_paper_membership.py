@@ -1,9 +1,9 @@
-"""One test per rule sentence on changes of the membership (paper §6, thesis chapter 4) and on the
-transfer of leadership (thesis §3.10).
+"""One test per rule on membership changes (paper §6, thesis chapter 4) and leadership transfer
+(thesis §3.10).
 
-Each docstring quotes no text; it restates the rule and names the section it stands in. One
-difference is on purpose and as in etcd: a configuration is in force when its entry is applied,
-not when it is appended, so nobody ever has to take one back.
+Each docstring paraphrases the rule and cites its section. One deviation is deliberate and
+follows etcd: a configuration takes effect when its entry is applied, not appended, so it is
+never rolled back.
 """
 
 import pytest
@@ -55,7 +55,7 @@ def joiner(member_id: int) -> PromptMember:
 
 
 def cluster(size: int, *joiners: int) -> Group:
-    """Members 1 to `size` vote, member 1 leads; the joiners know nothing yet."""
+    """Returns a group with voters 1 to `size`, led by member 1, plus empty joining members."""
     voters = range(1, size + 1)
     members = [PromptMember(member_id, voters=voters, seed=member_id) for member_id in voters]
     group = Group(*members, *map(joiner, joiners))
@@ -83,7 +83,7 @@ def test_a_configuration_is_replicated_as_an_entry_of_the_log() -> None:
 
 
 def test_a_configuration_is_in_force_when_its_entry_is_applied() -> None:
-    """§4.1, with the moment moved to the applying: until then the old quorum decides."""
+    """§4.1, adapted: the old quorum decides until the configuration entry is applied."""
     member = elected_leader()
     member.propose_change(remove(3))
     assert member.conf_state == ConfState((1, 2, 3))
@@ -120,7 +120,7 @@ def test_a_change_waits_for_an_entry_of_the_leaders_term() -> None:
     member.propose_change(remove(3))
 
 
-def test_one_part_moves_one_voter_and_needs_no_joint_configuration() -> None:
+def test_single_voter_change_needs_no_joint_configuration() -> None:
     """§4.1: adding or removing one server at a time keeps any two majorities overlapping."""
     group = cluster(3, 4)
     for part, voters in ((voter(4), (1, 2, 3, 4)), (remove(3), (1, 2, 4))):
@@ -145,16 +145,16 @@ def test_a_server_votes_for_a_candidate_outside_its_configuration() -> None:
 
 
 def test_a_server_that_is_no_member_of_its_own_configuration_starts_no_election() -> None:
-    """§4.2.2: a server that is not part of its own latest configuration should not start one."""
+    """§4.2.2: a server outside its own latest configuration should not start an election."""
     for stranger in (PromptMember(4, voters=(1, 2, 3)), joiner(4)):
         assert only(stranger.tick(5 * ELECTION_TICKS), MsgVote) == []
         stranger.campaign()
         assert stranger.node.role is Role.FOLLOWER
 
 
-def test_who_has_no_configuration_yet_gives_no_vote() -> None:
-    """§4.1, with member ids that are never used twice: a server that was never told that it is a
-    member cannot know that it is asked rightly."""
+def test_server_without_a_configuration_does_not_vote() -> None:
+    """§4.1, with member ids that are never reused: a server that has not learned that it is a
+    member cannot tell whether a vote request is legitimate."""
     assert only(joiner(4).step(request_vote(joiner(4), sender=1, term=1)), MsgVoteResp) == [
         MsgVoteResp(to=1, sender=4, term=1, is_rejected=True)
     ]
@@ -164,7 +164,7 @@ def test_who_has_no_configuration_yet_gives_no_vote() -> None:
 
 
 def test_a_new_server_catches_up_without_a_vote() -> None:
-    """§4.2.1: it joins as a non-voting member, gets the log, and counts for no majority."""
+    """§4.2.1: a new server joins as a learner, gets the log, and counts towards no majority."""
     group = cluster(2, 3)
     group.propose(1, b"spritz")
     group.change(1, learner(3))
@@ -186,7 +186,7 @@ def test_a_removed_leader_steps_down_once_its_removal_is_committed() -> None:
 
 
 def test_a_leader_that_is_removed_does_not_count_itself() -> None:
-    """§4.2.2: it replicates entries but does not count itself in majorities."""
+    """§4.2.2: a removed leader replicates entries but does not count itself in majorities."""
     member = elected_leader()
     member.propose_change(remove(1))
     member.node.propose([b"spritz"])
@@ -214,7 +214,7 @@ def test_a_removed_server_does_not_disrupt_the_cluster() -> None:
     assert (group[1].node.role, group[1].node.term) == (Role.LEADER, 1)
 
 
-def test_a_leader_does_not_listen_to_a_stranger_even_when_a_transfer_is_claimed() -> None:
+def test_leader_ignores_a_forced_vote_request_from_a_non_member() -> None:
     """§4.2.3: a request for a vote within the minimum election timeout of hearing a leader is
     dropped; only leadership transfer is exempt, and a leader transfers to voters only."""
     member = elected_leader()
@@ -237,8 +237,8 @@ def test_a_joint_configuration_replicates_to_all_servers_of_both_halves() -> Non
     assert set(member.node.progress()) == {1, 2, 3, 4}
 
 
-def test_agreement_needs_a_majority_of_both_halves() -> None:
-    """§4.3: for commitment separate majorities from both the old and the new configuration."""
+def test_joint_commit_needs_a_majority_of_both_configurations() -> None:
+    """§4.3: a commit needs separate majorities from both the old and the new configuration."""
     member = elected_leader()
     member.propose_change(voter(4), voter(5), remove(2), remove(3))
     member.step(MsgAppResp(to=1, sender=2, term=1, index=2))
@@ -250,8 +250,8 @@ def test_agreement_needs_a_majority_of_both_halves() -> None:
     assert member.node.commit_index == 3
 
 
-def test_an_election_needs_a_majority_of_both_halves() -> None:
-    """§4.3: for elections separate majorities from both the old and the new configuration."""
+def test_joint_election_needs_a_majority_of_both_configurations() -> None:
+    """§4.3: an election needs separate majorities from both the old and the new configuration."""
     member = PromptMember(1)
     member.disk.conf_state = ConfState((1, 4, 5), voters_outgoing=(1, 2, 3))
     member.restart()
@@ -264,7 +264,7 @@ def test_an_election_needs_a_majority_of_both_halves() -> None:
     assert member.node.role is Role.CANDIDATE
 
 
-def test_any_server_of_either_half_may_lead() -> None:
+def test_any_server_of_either_joint_configuration_may_lead() -> None:
     """§4.3: any server from either configuration may serve as leader."""
     group = cluster(3, 4)
     group.change(1, voter(4), remove(3), transition=Transition.JOINT_EXPLICIT)
@@ -277,7 +277,7 @@ def test_any_server_of_either_half_may_lead() -> None:
 
 
 def test_the_joint_configuration_is_left_when_it_is_committed() -> None:
-    """§4.3: once it is committed, the leader creates the entry that describes the new one."""
+    """§4.3: once the joint configuration is committed, the leader appends the new one."""
     group = cluster(3, 4, 5)
     group.change(1, voter(4), voter(5), remove(2), remove(3))
     assert group[1].conf_state == ConfState((1, 4, 5))
@@ -333,7 +333,7 @@ def test_no_election_while_a_committed_change_is_not_applied() -> None:
 # Thesis §3.10 Leadership transfer
 
 
-def test_a_leader_that_transfers_takes_no_requests() -> None:
+def test_leader_refuses_proposals_during_a_transfer() -> None:
     """§3.10: the prior leader stops accepting new client requests."""
     member = elected_leader()
     member.transfer(3)
@@ -341,7 +341,7 @@ def test_a_leader_that_transfers_takes_no_requests() -> None:
         member.propose(b"spritz")
 
 
-def test_the_target_is_brought_up_to_date_first() -> None:
+def test_transferee_is_brought_up_to_date_before_timeout_now() -> None:
     """§3.10: the prior leader fully updates the target's log before it sends TimeoutNow."""
     member = elected_leader()
     member.propose(b"spritz")
@@ -351,7 +351,7 @@ def test_the_target_is_brought_up_to_date_first() -> None:
     assert [timeout.to for timeout in only(sent, MsgTimeoutNow)] == [3]
 
 
-def test_the_target_campaigns_at_once_in_the_next_term() -> None:
+def test_transferee_campaigns_at_once_in_the_next_term() -> None:
     """§3.10: TimeoutNow has the same effect as the election timer firing: it starts an election."""
     member = PromptMember(3)
     member.step(request_append(member, sender=1, term=1))
@@ -360,7 +360,7 @@ def test_the_target_campaigns_at_once_in_the_next_term() -> None:
     assert all(request.is_forced and not request.is_pre for request in only(sent, MsgVote))
 
 
-def test_the_prior_leader_steps_down_when_it_hears_the_next() -> None:
+def test_prior_leader_steps_down_after_a_transfer() -> None:
     """§3.10: the target's term is higher, so the prior leader steps down when it receives it."""
     group = three()
     group.elect(1)
@@ -369,9 +369,9 @@ def test_the_prior_leader_steps_down_when_it_hears_the_next() -> None:
     assert group[3].node.term == 2
 
 
-def test_a_transfer_that_takes_an_election_timeout_is_given_up() -> None:
-    """§3.10: if it does not complete after about an election timeout, the prior leader aborts it
-    and takes client requests again."""
+def test_transfer_is_aborted_after_an_election_timeout() -> None:
+    """§3.10: the prior leader aborts a transfer after about an election timeout, and accepts
+    client requests again."""
     member = elected_leader()
     member.transfer(3)
     for _ in range(ELECTION_TICKS):

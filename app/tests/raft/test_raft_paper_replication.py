@@ -1,7 +1,6 @@
-"""One test per rule sentence of the paper (Ongaro and Ousterhout, extended version): replication.
+"""One test per replication rule in the Raft paper (Ongaro and Ousterhout, extended version).
 
-Each docstring quotes no text; it restates the rule and names the section it stands in. Elections
-are in test_raft_paper.py.
+Each docstring paraphrases the rule and cites its section. For elections, see test_raft_paper.py.
 """
 
 import pytest
@@ -36,7 +35,8 @@ def test_a_proposal_is_appended_and_sent_in_parallel() -> None:
 
 
 def test_an_entry_is_committed_once_a_majority_stores_it_and_only_then_applied() -> None:
-    """§5.3: committed once the leader that created it has replicated it on a majority."""
+    """§5.3: an entry is committed once the leader that created it has replicated it on a
+    majority."""
     member = elected_leader()
     member.propose(b"mojito")
     assert (member.node.commit_index, member.payloads) == (1, [])
@@ -45,7 +45,7 @@ def test_an_entry_is_committed_once_a_majority_stores_it_and_only_then_applied()
     assert {m.commit for m in only(sent, MsgApp, to=3)} == {2}
 
 
-def test_the_own_disk_is_one_of_the_majority_and_counts_when_it_is_done() -> None:
+def test_leader_counts_itself_only_after_its_own_write_is_durable() -> None:
     """§5.3: a leader that has not stored an entry itself must not count itself."""
     member = elected_leader()
     member.node.propose([b"mojito"])
@@ -58,8 +58,8 @@ def test_the_own_disk_is_one_of_the_majority_and_counts_when_it_is_done() -> Non
     assert member.node.commit_index == 2
 
 
-def test_committing_an_entry_commits_all_before_it_also_those_of_earlier_leaders() -> None:
-    """§5.3: this also commits all preceding entries in the log, including of previous leaders."""
+def test_committing_an_entry_also_commits_earlier_entries_of_previous_leaders() -> None:
+    """§5.3: a commit covers all preceding entries, including those of previous leaders."""
     member = PromptMember(1, terms=[1, 2])
     member.campaign()
     for is_pre in (True, False):
@@ -69,7 +69,7 @@ def test_committing_an_entry_commits_all_before_it_also_those_of_earlier_leaders
     assert [entry.term for entry in member.applied] == [1, 2, 3]
 
 
-def test_a_follower_applies_what_it_learns_to_be_committed_in_log_order() -> None:
+def test_follower_applies_committed_entries_in_log_order() -> None:
     """§5.3: a follower that learns that an entry is committed applies it in log order."""
     member = PromptMember(2)
     entries = (Entry(1, 1, b"a"), Entry(1, 2, b"b"), Entry(1, 3, b"c"))
@@ -93,7 +93,7 @@ def test_a_follower_commits_only_what_the_leader_has_shown_to_match() -> None:
 def test_a_follower_checks_that_the_previous_entry_matches(
     prev: tuple[int, int], is_accepted: bool
 ) -> None:
-    """§5.3: without an entry of that index and term in its log it refuses the new entries."""
+    """§5.3: a follower rejects new entries unless it has the preceding index and term."""
     member = PromptMember(2, terms=[1, 2])
     answer = only(member.step(request_append(member, sender=1, term=3, prev=prev)), MsgAppResp)[0]
     assert answer.is_rejected == (not is_accepted)
@@ -114,8 +114,8 @@ def test_a_follower_checks_that_the_previous_entry_matches(
 def test_a_conflicting_entry_and_all_after_it_are_replaced_and_nothing_else(
     prev: tuple[int, int], new_terms: list[int], expected: list[int]
 ) -> None:
-    """§5.3: conflicting entries are overwritten; figure 2: same index but different term. Entries
-    that are merely beyond a short or late message stay."""
+    """§5.3, figure 2: entries with the same index but a different term are overwritten. Entries
+    that merely lie beyond a short or late message are kept."""
     member = PromptMember(2, terms=[1, 2])
     entries = tuple(Entry(term, prev[0] + i) for i, term in enumerate(new_terms, 1))
     member.step(request_append(member, sender=1, term=5, prev=prev, entries=entries))
@@ -144,7 +144,7 @@ FIGURE_7 = {
 
 
 @pytest.mark.parametrize("case", sorted(FIGURE_7))
-def test_a_leader_brings_every_log_of_figure_7_to_its_own(case: str) -> None:
+def test_leader_repairs_every_follower_log_of_figure_7(case: str) -> None:
     """§5.3: the leader finds the latest entry where the two logs agree, deletes what follows and
     sends its own. The third voter is out of reach; figure 7's leader has term 8."""
     leader_terms = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
@@ -177,7 +177,7 @@ def test_a_rejection_lets_the_leader_skip_whole_terms() -> None:
     assert len(probes) <= 4
 
 
-def test_a_late_append_does_not_take_back_what_was_acknowledged() -> None:
+def test_late_append_does_not_remove_acknowledged_entries() -> None:
     """§5.3: AppendEntries is idempotent: a request for entries already in the log is ignored."""
     member = PromptMember(2)
     entries = (Entry(1, 1, b"a"), Entry(1, 2, b"b"), Entry(1, 3, b"c"))
@@ -188,7 +188,7 @@ def test_a_late_append_does_not_take_back_what_was_acknowledged() -> None:
 
 
 def test_a_leader_retries_until_all_followers_store_all_entries() -> None:
-    """§5.3: if followers crash, run slowly, or packets are lost, it retries indefinitely."""
+    """§5.3: a leader retries indefinitely if followers crash or lag, or packets are lost."""
     group = three()
     group.elect(1)
     group.isolate(3)
@@ -207,7 +207,7 @@ def test_a_leader_never_overwrites_its_own_log() -> None:
     assert [entry.data for entry in member.disk.entries] == [b"", b"a", b"b"]
 
 
-# §5.4 Safety: what is committed
+# §5.4 Safety: the commit rule
 
 
 def test_only_entries_of_the_current_term_are_committed_by_counting() -> None:
@@ -238,7 +238,7 @@ def test_a_crashed_follower_catches_up_after_its_restart() -> None:
     assert group[3].payloads == [b"a", b"b"]
 
 
-def test_repeated_requests_do_no_harm() -> None:
+def test_repeated_append_is_idempotent() -> None:
     """§5.5: Raft RPCs are idempotent."""
     member = PromptMember(2)
     request = request_append(member, sender=1, term=1, entries=(Entry(1, 1, b"a"),), commit=1)

@@ -1,7 +1,7 @@
-"""One test per rule sentence on log compaction and snapshots (paper §7, thesis chapter 5).
+"""One test per rule on log compaction and snapshots (paper §7, thesis chapter 5).
 
-Each docstring quotes no text; it restates the rule and names the section it stands in. The rows of
-a snapshot travel outside the core, so chunks and offsets are not tested here.
+Each docstring paraphrases the rule and cites its section. A snapshot's rows are transferred
+outside the core, so chunks and offsets are not tested here.
 """
 
 import pytest
@@ -29,7 +29,7 @@ from bitebyte.raft.messages import (
 def install(
     member: PromptMember, index: int, term: int, conf_state: ConfState | None = None
 ) -> MsgSnap:
-    """A snapshot that the leader, member 1, has sent to `member`."""
+    """Returns a snapshot message from the leader, member 1, to `member`."""
     return MsgSnap(
         to=member.node.id,
         sender=1,
@@ -39,7 +39,7 @@ def install(
 
 
 def leader_with_compacted_log() -> PromptMember:
-    """Member 1 leads; entries up to 5 are compacted, and nobody was heard of member 3."""
+    """Returns leader 1, with its log compacted through index 5 and no response from member 3."""
     leader = PromptMember(1, after=(5, 1), hard_state=HardState(term=1))
     leader.campaign()
     for is_pre in (True, False):
@@ -61,8 +61,8 @@ def test_each_server_compacts_its_log_by_itself() -> None:
     assert group[2].payloads == [b"spritz", b"negroni"]
 
 
-def test_what_is_not_applied_is_never_compacted() -> None:
-    """§7: the snapshot replaces what the state machine has applied, nothing else."""
+def test_unapplied_entries_cannot_be_compacted() -> None:
+    """§7: a snapshot replaces only the entries that the state machine has applied."""
     member = elected_leader()
     member.propose(b"spritz")
     assert member.node.applied_index == 1
@@ -71,7 +71,8 @@ def test_what_is_not_applied_is_never_compacted() -> None:
 
 
 def test_index_and_term_of_the_last_compacted_entry_stay_known() -> None:
-    """§7: they are kept for the consistency check of the first AppendEntries after the snapshot."""
+    """§7: the last included index and term are kept for the next AppendEntries consistency
+    check."""
     leader = elected_leader()
     leader.propose(b"spritz")
     for peer in (2, 3):
@@ -98,8 +99,8 @@ def test_the_configuration_is_part_of_a_snapshot() -> None:
     assert member.conf_state == ConfState((1, 3), (2,))
 
 
-def test_a_leader_sends_a_snapshot_when_it_has_discarded_what_a_follower_needs() -> None:
-    """§7: this happens when the leader has already discarded the next log entry to send."""
+def test_leader_sends_a_snapshot_when_a_follower_needs_compacted_entries() -> None:
+    """§7: a leader sends a snapshot when it has discarded the next entry that a follower needs."""
     leader = leader_with_compacted_log()
     leader.step(MsgHeartbeatResp(to=1, sender=3, term=2))
     assert leader.snapshot_requests == []
@@ -109,8 +110,8 @@ def test_a_leader_sends_a_snapshot_when_it_has_discarded_what_a_follower_needs()
     assert leader.node.progress()[3].state is ProgressState.SNAPSHOT
 
 
-def test_nothing_is_appended_while_a_snapshot_is_under_way() -> None:
-    """§7: the snapshot brings the follower up to date; entries after it follow when it is there."""
+def test_leader_sends_no_appends_to_a_follower_during_its_snapshot() -> None:
+    """§7: the snapshot brings the follower up to date, and later entries follow once it arrives."""
     leader = leader_with_compacted_log()
     leader.step(MsgHeartbeatResp(to=1, sender=3, term=2))
     leader.step(MsgAppResp(to=1, sender=3, term=2, index=5, is_rejected=True))
@@ -120,9 +121,9 @@ def test_nothing_is_appended_while_a_snapshot_is_under_way() -> None:
     assert [entry.index for entry in only(sent, MsgApp, to=3)[0].entries] == [7]
 
 
-def test_a_snapshot_of_what_is_new_replaces_the_whole_log() -> None:
-    """§7: usually it contains information not already in the log; the follower discards its entire
-    log, even uncommitted entries that conflict with it."""
+def test_snapshot_beyond_the_log_replaces_the_whole_log() -> None:
+    """§7: if a snapshot has new information, the follower discards its entire log, including
+    uncommitted entries that conflict with it."""
     member = PromptMember(2, terms=[1, 1, 1], hard_state=HardState(term=1))
     sent = member.step(install(member, 7, 2))
     assert (member.node.first_index, member.node.last_index) == (8, 7)
@@ -132,15 +133,16 @@ def test_a_snapshot_of_what_is_new_replaces_the_whole_log() -> None:
 
 
 def test_a_conflicting_log_longer_than_the_snapshot_is_replaced_too() -> None:
-    """§7: what follows the snapshot's last entry is kept only where that entry itself agrees."""
+    """§7: entries after the snapshot are kept only if the log contains the snapshot's last
+    entry."""
     member = PromptMember(2, terms=[1] * 9, hard_state=HardState(term=1))
     member.step(install(member, 7, 2))
     assert member.node.last_index == 7
 
 
-def test_a_snapshot_of_a_prefix_of_the_log_keeps_what_follows() -> None:
-    """§7: if the follower has that entry, entries covered by the snapshot are done with, but
-    entries following it are still valid and must be retained."""
+def test_snapshot_of_a_log_prefix_keeps_the_later_entries() -> None:
+    """§7: if the follower has the snapshot's last entry, the entries after it are still valid
+    and must be retained."""
     member = PromptMember(2, terms=[1, 1, 2, 2], hard_state=HardState(term=2))
     sent = member.step(install(member, 3, 2))
     assert member.log_terms == [1, 1, 2, 2]
@@ -148,8 +150,8 @@ def test_a_snapshot_of_a_prefix_of_the_log_keeps_what_follows() -> None:
     assert only(sent, MsgAppResp)[0].index == 3
 
 
-def test_a_snapshot_never_takes_anything_back() -> None:
-    """§7: one that was retransmitted, or sent by mistake, describes a prefix of what is there."""
+def test_outdated_snapshot_does_not_roll_back_the_follower() -> None:
+    """§7: a retransmitted or mistaken snapshot describes a prefix of the follower's log."""
     member = PromptMember(2, terms=[1, 1, 1], hard_state=HardState(term=1, commit=3))
     member.work()
     assert member.node.applied_index == 3
@@ -180,9 +182,10 @@ def test_a_snapshot_of_an_older_term_is_refused() -> None:
     assert member.node.last_index == 0
 
 
-def test_a_candidate_that_gets_a_snapshot_follows_again() -> None:
-    """Figure 13 and §5.2: a snapshot of the own term or a later one comes from a legitimate leader.
-    But it was long on its way, so who leads now is learnt from the next append or heartbeat."""
+def test_candidate_becomes_a_follower_on_receiving_a_snapshot() -> None:
+    """Figure 13 and §5.2: a snapshot from the current or a later term comes from a legitimate
+    leader. A transfer is slow, though, so the member learns its leader from the next append or
+    heartbeat."""
     member = PromptMember(2)
     member.campaign()
     member.step(install(member, 7, 2))
@@ -192,7 +195,7 @@ def test_a_candidate_that_gets_a_snapshot_follows_again() -> None:
 
 
 def test_a_lagging_follower_is_caught_up_by_snapshot_and_log() -> None:
-    """§7: the ordinary way of a follower that is exceptionally slow, or new, from end to end."""
+    """§7: an exceptionally slow or new follower catches up from a snapshot and the log after it."""
     group: Group = three()
     group.elect(1)
     group.isolate(3)
@@ -206,7 +209,7 @@ def test_a_lagging_follower_is_caught_up_by_snapshot_and_log() -> None:
     assert group[3].payloads[-1] == b"five"
 
 
-def test_a_snapshot_that_failed_is_asked_for_again() -> None:
+def test_failed_snapshot_is_retried_after_a_heartbeat() -> None:
     """§5.3, §7: requests that fail are retried indefinitely, here once per heartbeat at most."""
     leader = leader_with_compacted_log()
     leader.step(MsgHeartbeatResp(to=1, sender=3, term=2))

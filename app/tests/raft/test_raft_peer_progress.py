@@ -1,4 +1,4 @@
-"""Members know how far the others have come, and tell one whose disk was put back."""
+"""Members track each other's progress, and so can detect a member whose disk was rolled back."""
 
 import copy
 
@@ -11,7 +11,7 @@ from bitebyte.raft.messages import MsgVoteResp
 
 
 def exchange_reports(group: Group) -> None:
-    """What drivers do twice a second."""
+    """Tells every member each other member's applied index, as drivers do twice a second."""
     for witness in group.members.values():
         for member_id, member in group.members.items():
             witness.node.note_held(member_id, member.node.applied_index)
@@ -33,8 +33,8 @@ def lose_leader(group: Group) -> None:
 
 
 def group_with_old_volume(*, is_witnessed: bool = True) -> Group:
-    """Members 1 and 2 have confirmed an order without 3. Then 1 is away, and 2 is put back to a
-    time before 3 saw it last."""
+    """Returns a group in which members 1 and 2 committed an order without member 3. Member 1 is
+    then partitioned, and member 2's disk is rolled back to before member 3 last saw it."""
     group = three()
     group.elect(1)
     old = copy.deepcopy(group[2].disk)
@@ -57,7 +57,7 @@ def test_without_a_witness_an_old_volume_elects_a_leader_that_lacks_an_order() -
 
 
 @pytest.mark.parametrize("first_id", [2, 3])
-def test_whichever_of_the_two_asks_the_old_volume_is_told_and_nobody_wins(first_id: int) -> None:
+def test_witness_detects_a_rolled_back_member_whichever_of_them_campaigns(first_id: int) -> None:
     group = group_with_old_volume()
     group.elect(first_id)
     assert group[2].disk.hard_state.has_lost_log
@@ -72,7 +72,7 @@ def test_whichever_of_the_two_asks_the_old_volume_is_told_and_nobody_wins(first_
     assert [group[one].payloads[-1] for one in (1, 2, 3)] == [b"order"] * 3
 
 
-def test_a_grant_that_reveals_the_loss_is_not_counted() -> None:
+def test_candidate_steps_down_when_a_vote_reveals_that_it_lost_entries() -> None:
     member = PromptMember(1, terms=[1, 1])
     member.campaign()
     member.step(MsgVoteResp(to=1, sender=2, term=2, is_pre=True))
@@ -80,7 +80,7 @@ def test_a_grant_that_reveals_the_loss_is_not_counted() -> None:
     assert (member.node.role, member.node.has_lost_log) == (Role.FOLLOWER, True)
 
 
-def test_a_new_leader_that_never_counted_on_it_tells_it_before_it_catches_up() -> None:
+def test_new_leader_tells_a_rolled_back_member_of_its_loss_and_catches_it_up() -> None:
     group = three()
     group.elect(1)
     old = copy.deepcopy(group[2].disk)
@@ -95,7 +95,7 @@ def test_a_new_leader_that_never_counted_on_it_tells_it_before_it_catches_up() -
     assert group[2].log_terms == group[3].log_terms
 
 
-def test_a_log_that_a_new_leader_cuts_back_raises_no_alarm() -> None:
+def test_log_truncated_by_a_new_leader_is_not_reported_as_lost() -> None:
     group = three()
     group.elect(1)
     confirm(group, 1, b"a")
@@ -111,7 +111,7 @@ def test_a_log_that_a_new_leader_cuts_back_raises_no_alarm() -> None:
     assert not group[1].node.has_lost_log
 
 
-def test_only_the_highest_index_of_other_members_is_kept_and_only_while_they_are() -> None:
+def test_held_indexes_keep_only_the_highest_index_of_each_current_peer() -> None:
     group = three()
     group.elect(1)
     node = group[1].node
@@ -123,7 +123,7 @@ def test_only_the_highest_index_of_other_members_is_kept_and_only_while_they_are
 
 
 def group_with_one_sound_voter(size: int) -> Group:
-    """All but member 1 are put back, to a term before its own."""
+    """Returns a group in which all disks except member 1's are rolled back to an earlier term."""
     ids = range(1, size + 1)
     group = Group(*(PromptMember(one, voters=ids, seed=one) for one in ids))
     group.elect(2)
@@ -138,7 +138,7 @@ def group_with_one_sound_voter(size: int) -> Group:
 
 
 @pytest.mark.parametrize("size", [2, 3, 5])
-def test_where_too_few_may_vote_the_newest_log_wins_by_the_consent_of_all(size: int) -> None:
+def test_newest_log_wins_by_unanimous_consent_when_too_few_members_may_vote(size: int) -> None:
     group = group_with_one_sound_voter(size)
     group.elect(1)
     confirm(group, 1, b"next")
@@ -149,14 +149,14 @@ def test_where_too_few_may_vote_the_newest_log_wins_by_the_consent_of_all(size: 
 
 
 @pytest.mark.parametrize("size", [3, 5])
-def test_consents_count_for_nothing_while_one_voter_is_away(size: int) -> None:
+def test_consents_elect_no_leader_while_one_voter_is_unreachable(size: int) -> None:
     group = group_with_one_sound_voter(size)
     group.isolate(size)
     group.tick(1, 4 * ELECTION_TICKS)
     assert (group[1].node.role, group[1].node.term) == (Role.PRE_CANDIDATE, 2)
 
 
-def test_nobody_consents_to_a_log_that_is_behind_its_own() -> None:
+def test_member_does_not_consent_to_a_candidate_with_an_older_log() -> None:
     group = Group(PromptMember(1, voters=(1, 2), terms=[1]), PromptMember(2, terms=[1, 1]))
     group[1].node.note_held(2, 3)
     group.elect(1)
@@ -165,7 +165,9 @@ def test_nobody_consents_to_a_log_that_is_behind_its_own() -> None:
 
 
 @pytest.mark.parametrize(("is_pre", "consent_term"), [(True, 2), (False, 1)])
-def test_a_consent_to_another_question_is_not_counted(is_pre: bool, consent_term: int) -> None:
+def test_consent_for_another_term_or_election_phase_is_not_counted(
+    is_pre: bool, consent_term: int
+) -> None:
     def consent(*, is_pre: bool, consent_term: int) -> MsgVoteResp:
         return MsgVoteResp(
             to=1, sender=2, term=1, is_pre=is_pre, is_rejected=True, consent_term=consent_term

@@ -1,4 +1,4 @@
-"""Quorum arithmetic agrees with a model that is slow and plainly right."""
+"""Compares quorum arithmetic with a simple reference model."""
 
 from itertools import combinations
 
@@ -21,7 +21,7 @@ ballots = st.dictionaries(st.sampled_from(MEMBERS), st.booleans())
 
 
 def quorums_of(voters: tuple[int, ...]) -> list[set[int]]:
-    """Every subset with more than half of the voters."""
+    """Returns every subset that contains more than half of the voters."""
     sizes = range(len(voters) // 2 + 1, len(voters) + 1)
     return [set(subset) for size in sizes for subset in combinations(voters, size)]
 
@@ -78,7 +78,7 @@ def test_two_quorums_always_share_a_member(
 
 @repeatably
 @given(voter_sets, voter_sets, ballots)
-def test_the_order_in_which_voters_are_named_means_nothing(
+def test_quorum_does_not_depend_on_the_order_of_voters(
     voters: tuple[int, ...], outgoing: tuple[int, ...], votes: dict[int, bool]
 ) -> None:
     forward = Quorum(ConfState(voters, voters_outgoing=outgoing))
@@ -87,5 +87,5 @@ def test_the_order_in_which_voters_are_named_means_nothing(
     assert forward.vote_result(votes) is backward.vote_result(votes)
 
 
-def test_nobody_commits_anything_without_voters() -> None:
+def test_configuration_without_voters_commits_nothing() -> None:
     assert Quorum(ConfState(())).committed_index(lambda _member: 9) == 0

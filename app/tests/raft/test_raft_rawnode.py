@@ -1,4 +1,4 @@
-"""What the driver is promised by RawNode and Ready, duty by duty."""
+"""Tests the guarantees that RawNode and Ready give to the driver."""
 
 from random import Random
 
@@ -52,20 +52,20 @@ def entries(*terms: int, first: int = 1) -> tuple[Entry, ...]:
 # Ready
 
 
-def test_a_fresh_member_has_nothing_to_do() -> None:
+def test_new_member_has_an_empty_ready() -> None:
     node = PromptMember(1).node
     assert not node.has_ready()
     assert node.ready() == Ready()
 
 
-def test_work_is_handed_out_once() -> None:
+def test_ready_returns_pending_work_only_once() -> None:
     member = elected_leader()
     member.node.propose([b"a"])
     assert member.node.ready() != Ready()
     assert not member.node.has_ready()
 
 
-def test_what_arrives_between_two_readys_becomes_one_message_per_peer() -> None:
+def test_proposals_between_two_readys_become_one_append_per_peer() -> None:
     member = elected_leader()
     for number in range(10):
         member.node.propose([b"%d" % number])
@@ -75,7 +75,7 @@ def test_what_arrives_between_two_readys_becomes_one_message_per_peer() -> None:
     assert len(ready.append.entries) == 10
 
 
-def test_a_message_is_bounded_but_a_single_larger_entry_still_goes() -> None:
+def test_append_size_is_limited_but_an_oversized_entry_is_sent_alone() -> None:
     member = elected_leader(size_per_message_bytes_max=10)
     member.node.propose([b"1234", b"5678", b"90", b"x" * 50, b"y"])
     sent = only(member.node.ready().messages, MsgApp, to=2)
@@ -94,7 +94,7 @@ def test_a_changed_commit_index_alone_writes_nothing() -> None:
     assert member.disk.hard_state == stored
 
 
-def test_a_commit_index_adds_no_row_to_a_write_but_rides_along_with_a_vote() -> None:
+def test_commit_index_is_persisted_with_a_vote_but_not_with_entries() -> None:
     member = elected_leader()
     member.propose(b"a")
     member.step(accept(2, 2))
@@ -104,7 +104,7 @@ def test_a_commit_index_adds_no_row_to_a_write_but_rides_along_with_a_vote() -> 
     assert member.disk.hard_state == HardState(term=2, vote=2, commit=2)
 
 
-def test_a_new_leader_or_role_is_told_once() -> None:
+def test_ready_reports_a_new_leader_or_role_only_once() -> None:
     node = PromptMember(1).node
     node.step(MsgHeartbeat(to=1, sender=2, term=1, commit=0))
     assert node.ready().soft_state == SoftState(leader_id=2, role=Role.FOLLOWER)
@@ -115,7 +115,7 @@ def test_a_new_leader_or_role_is_told_once() -> None:
 # Durability
 
 
-def test_answers_that_need_no_write_overtake_nothing_that_is_being_written() -> None:
+def test_response_to_a_duplicate_append_waits_for_the_pending_write() -> None:
     member = PromptMember(2)
     first = MsgApp(to=2, sender=1, term=1, prev_index=0, prev_term=0, entries=entries(1))
     member.node.step(first)
@@ -134,10 +134,10 @@ def test_answers_that_need_no_write_overtake_nothing_that_is_being_written() -> 
     assert only(member.node.ready().messages, MsgAppResp), "all durable: the answer goes at once"
 
 
-def test_a_late_write_does_not_vouch_for_entries_that_replaced_it() -> None:
-    """The ABA race: index 1 is written in term 1, replaced in term 2, and put back by a leader of
-    term 3 that has the entry of term 1. The answer to the very first write names the same index
-    and term as the third."""
+def test_late_write_does_not_mark_replacement_entries_as_durable() -> None:
+    """The ABA race: index 1 is written in term 1, replaced in term 2, and restored by a leader
+    of term 3 that has the entry of term 1. The responses to the first and third writes then name
+    the same index and term."""
     node = PromptMember(3, voters=(1, 2, 3)).node
     writes: list[StorageAppendResp] = []
     for term, sender, entry in ((1, 1, Entry(1, 1)), (2, 2, Entry(2, 1)), (3, 1, Entry(1, 1))):
@@ -157,8 +157,8 @@ def test_a_late_write_does_not_vouch_for_entries_that_replaced_it() -> None:
         assert (node.ready().apply is not None) == is_durable
 
 
-def test_an_acknowledgement_that_has_not_left_dies_with_its_term() -> None:
-    """The next leader may take the entries back before they were ever written."""
+def test_unsent_acknowledgement_is_dropped_when_the_term_changes() -> None:
+    """The next leader may replace the entries before they are ever written."""
     node = PromptMember(2, terms=(1,)).node
     node.step(
         MsgApp(to=2, sender=1, term=2, prev_index=1, prev_term=1, entries=entries(2, first=2))
@@ -172,7 +172,7 @@ def test_an_acknowledgement_that_has_not_left_dies_with_its_term() -> None:
     assert sent == [MsgAppResp(to=3, sender=2, term=3, index=2)]
 
 
-def test_an_entry_is_applied_only_when_it_is_durable_here() -> None:
+def test_entry_is_applied_only_after_it_is_durable_locally() -> None:
     node = PromptMember(2).node
     node.step(
         MsgApp(to=2, sender=1, term=1, prev_index=0, prev_term=0, entries=entries(1), commit=1)
@@ -202,7 +202,7 @@ def test_a_request_for_votes_waits_until_term_and_vote_are_durable() -> None:
     ]
 
 
-def test_a_vote_for_oneself_from_a_lost_election_counts_for_nothing() -> None:
+def test_own_vote_from_a_lost_election_is_ignored() -> None:
     node = PromptMember(1, voters=(1, 2, 3)).node
     node.campaign()
     node.step(MsgVoteResp(to=1, sender=2, term=1, is_pre=True))
@@ -218,7 +218,7 @@ def test_a_vote_for_oneself_from_a_lost_election_counts_for_nothing() -> None:
 # Apply
 
 
-def test_apply_comes_in_bounded_batches_in_order_and_once() -> None:
+def test_entries_are_applied_once_in_order_in_bounded_batches() -> None:
     member = PromptMember(1, voters=(1,), apply_size_bytes_max=4)
     member.campaign()
     member.node.propose([b"aa", b"bb", b"cc", b"ddddddd", b"e"])
@@ -246,7 +246,7 @@ def test_a_slow_state_machine_is_given_no_more_than_two_batches_ahead() -> None:
     assert apply.entries[0].data == b"cccc"
 
 
-def test_after_a_restart_apply_goes_on_behind_the_applied_index() -> None:
+def test_apply_resumes_after_the_applied_index_on_restart() -> None:
     member = PromptMember(1, terms=[1, 1, 1, 1], hard_state=HardState(term=1, commit=3))
     node = member.disk.start(member.config, member.conf_state, random=Random(0), applied_index=1)
     apply = node.ready().apply
@@ -257,7 +257,7 @@ def test_after_a_restart_apply_goes_on_behind_the_applied_index() -> None:
 # Proposals
 
 
-def test_a_follower_forwards_to_the_leader_of_its_term() -> None:
+def test_follower_forwards_proposals_to_its_leader() -> None:
     group = three()
     group.elect(1)
     sent = group[2].propose(b"a", b"b")
@@ -266,7 +266,7 @@ def test_a_follower_forwards_to_the_leader_of_its_term() -> None:
     assert group[3].payloads == [b"a", b"b"]
 
 
-def test_a_proposal_without_a_leader_is_dropped_for_certain() -> None:
+def test_proposal_without_a_leader_raises_proposal_dropped() -> None:
     member = PromptMember(1)
     with pytest.raises(ProposalDropped):
         member.propose(b"a")
@@ -293,7 +293,7 @@ def test_a_follower_drops_proposals_that_were_meant_for_a_leader() -> None:
     assert (member.node.last_index, member.node.role) == (0, Role.FOLLOWER)
 
 
-def test_proposals_are_refused_while_too_much_is_not_applied() -> None:
+def test_proposals_are_refused_above_the_unapplied_bytes_limit() -> None:
     member = elected_leader(unapplied_bytes_max=10)
     member.propose(b"x" * 11)
     with pytest.raises(ProposalDropped, match="not applied yet"):
@@ -326,7 +326,7 @@ def test_appends_in_flight_are_capped_and_resume_when_answered() -> None:
     assert [[entry.data for entry in m.entries] for m in resumed] == [[b"2", b"3"]]
 
 
-def test_appends_that_were_lost_are_found_by_an_empty_one() -> None:
+def test_leader_detects_lost_appends_with_an_empty_append() -> None:
     member = elected_leader(inflight_messages_max=2)
     for number in range(4):
         member.propose(b"%d" % number)
@@ -341,7 +341,7 @@ def test_appends_that_were_lost_are_found_by_an_empty_one() -> None:
     assert only(member.step(refusal), MsgApp, to=3) == [], "a repeated refusal is no news"
 
 
-def test_a_commit_index_is_told_once_and_not_beyond_the_cap() -> None:
+def test_commit_index_is_sent_once_and_within_the_in_flight_limit() -> None:
     member = elected_leader()
     member.propose(b"a")
     assert [m.commit for m in only(member.step(accept(2, 2)), MsgApp)] == [2, 2]
@@ -352,7 +352,7 @@ def test_a_commit_index_is_told_once_and_not_beyond_the_cap() -> None:
     assert [m.to for m in only(sent, MsgApp)] == [2], "member 3 has its one append in flight"
 
 
-def test_entries_that_left_memory_are_fetched_once_and_sent_on() -> None:
+def test_evicted_entries_are_fetched_once_and_sent_to_the_peer() -> None:
     member = elected_leader(log_cache_bytes_max=8, size_per_message_bytes_max=12)
     for number in range(10):
         member.propose(b"drink-%d" % number)
@@ -377,7 +377,7 @@ def test_entries_that_left_memory_are_fetched_once_and_sent_on() -> None:
     assert [fetch.low for fetch in ready.fetches] == [3]
 
 
-def test_a_fetch_that_failed_is_tried_again_after_a_sign_of_life() -> None:
+def test_failed_fetch_is_retried_after_a_heartbeat_response() -> None:
     member = elected_leader(log_cache_bytes_max=1)
     for number in range(5):
         member.propose(b"drink-%d" % number)
@@ -396,7 +396,7 @@ def test_a_fetch_that_failed_is_tried_again_after_a_sign_of_life() -> None:
     assert [fetch.low for fetch in node.ready().fetches] == [2]
 
 
-def test_a_leader_shows_what_it_knows_of_everyone() -> None:
+def test_leader_reports_the_progress_of_every_member() -> None:
     member = elected_leader()
     member.propose(b"a")
     views = member.node.progress()
@@ -406,10 +406,10 @@ def test_a_leader_shows_what_it_knows_of_everyone() -> None:
     assert PromptMember(1).node.progress() == {}
 
 
-# Who is heard
+# Message filtering
 
 
-def test_foreign_mail_and_the_answers_of_strangers_are_ignored() -> None:
+def test_misaddressed_messages_and_responses_from_non_members_are_ignored() -> None:
     member = elected_leader()
     for answer in (
         MsgAppResp(to=1, sender=9, term=7, index=0, is_rejected=True),
@@ -423,7 +423,7 @@ def test_foreign_mail_and_the_answers_of_strangers_are_ignored() -> None:
     assert (member.node.role, member.node.term) == (Role.LEADER, 1)
 
 
-def test_a_leader_is_followed_before_the_configuration_knows_it() -> None:
+def test_member_follows_a_leader_that_is_not_in_its_configuration() -> None:
     """A member that joins has no configuration yet."""
     member = PromptMember(4, voters=())
     member.step(MsgHeartbeat(to=4, sender=1, term=3, commit=0))
@@ -440,7 +440,7 @@ def test_malformed_appends_are_ignored() -> None:
     assert member.node.last_index == 0
 
 
-def test_the_age_of_the_last_contact_with_the_leader_is_known() -> None:
+def test_leader_contact_age_counts_ticks_since_the_last_contact() -> None:
     member = PromptMember(1)
     member.tick(3)
     assert member.node.leader_contact_age_ticks == 3
@@ -466,7 +466,9 @@ def test_the_age_of_the_last_contact_with_the_leader_is_known() -> None:
         ({"pending_reads_max": -1}, "pending_reads_max"),
     ],
 )
-def test_options_out_of_bounds_are_refused_by_name(changed: dict[str, int], named: str) -> None:
+def test_out_of_range_option_raises_a_config_error_naming_it(
+    changed: dict[str, int], named: str
+) -> None:
     config = RaftConfig(**{"id": 1, **changed})
     with pytest.raises(ConfigError, match=named):
         MemoryDisk().start(config, ConfState((1,)), random=Random(0))
@@ -477,6 +479,6 @@ def test_a_log_ahead_of_the_stored_term_is_refused() -> None:
         PromptMember(1, terms=[1, 2], hard_state=HardState(term=1))
 
 
-def test_a_member_is_known_by_its_id() -> None:
+def test_raw_node_exposes_its_id_and_configuration() -> None:
     node: RawNode = PromptMember(42, voters=(42,)).node
     assert (node.id, node.conf_state) == (42, ConfState((42,)))

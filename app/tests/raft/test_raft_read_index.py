@@ -1,4 +1,4 @@
-"""Reads are confirmed by rounds, never by ids, and see all that was committed before them."""
+"""Reads are confirmed by heartbeat round, not by request id, and see all earlier commits."""
 
 import pytest
 from prompt_member import (
@@ -58,11 +58,11 @@ def test_a_read_that_arrives_during_a_round_needs_the_next_one(leader: PromptMem
     assert [read.request_id for read in leader.reads] == [1, 2]
 
 
-def test_a_late_answer_to_an_old_round_confirms_no_newer_read_and_loses_none(
+def test_late_response_to_an_old_round_neither_confirms_nor_drops_newer_reads(
     leader: PromptMember,
 ) -> None:
-    """The trap of etcd #20418: a paused network delivers old heartbeat answers, perhaps sent
-    before another leader took over, after the client has asked again under the same id."""
+    """This is etcd #20418: a paused network delivers old heartbeat responses, perhaps from
+    before a leader change, after the client has retried with the same request id."""
     leader.read(7)
     late = ack(2, read_seq=1)
     leader.step(ack(3, read_seq=1))
@@ -80,7 +80,7 @@ def test_a_late_answer_to_an_old_round_confirms_no_newer_read_and_loses_none(
     assert [read.request_id for read in leader.reads] == [7, 7, 8]
 
 
-def test_answers_of_one_member_are_one_voice() -> None:
+def test_repeated_responses_from_one_member_count_once_for_a_read() -> None:
     five = PromptMember(1, voters=range(1, 6))
     five.campaign()
     for is_pre in (True, False):
@@ -93,8 +93,8 @@ def test_answers_of_one_member_are_one_voice() -> None:
     assert len(five.reads) == 1
 
 
-def test_a_new_leader_keeps_reads_until_its_no_op_is_committed() -> None:
-    """etcd #7331: its commit index may still lag behind what clients have seen."""
+def test_new_leader_delays_reads_until_its_no_op_is_committed() -> None:
+    """A new leader's commit index may lag behind what clients have seen (etcd #7331)."""
     member = PromptMember(1, terms=[1, 1])
     member.campaign()
     for is_pre in (True, False):
@@ -107,13 +107,13 @@ def test_a_new_leader_keeps_reads_until_its_no_op_is_committed() -> None:
     assert member.reads == [ReadState(5, 3)]
 
 
-def test_a_lost_round_is_repeated_by_the_regular_heartbeat(leader: PromptMember) -> None:
+def test_lost_read_round_is_retried_by_the_next_heartbeat(leader: PromptMember) -> None:
     leader.read(1)
     sent = leader.tick(HEARTBEAT_TICKS)
     assert {m.read_seq for m in only(sent, MsgHeartbeat)} == {1}
 
 
-def test_a_single_voter_confirms_itself_at_once() -> None:
+def test_single_voter_confirms_a_read_at_once() -> None:
     member = PromptMember(1, voters=(1,))
     member.campaign()
     member.read(1)
@@ -150,7 +150,7 @@ def test_waiting_reads_are_bounded() -> None:
     assert only(sent, MsgReadIndexResp) == []
 
 
-def test_reads_die_with_the_leadership(leader: PromptMember) -> None:
+def test_pending_reads_are_dropped_when_leadership_is_lost(leader: PromptMember) -> None:
     leader.read(1)
     leader.step(MsgHeartbeat(to=1, sender=2, term=2, commit=0))
     leader.step(ack(2, 1), ack(3, 1), ack(2, 1, term=2))
@@ -164,7 +164,7 @@ def test_reads_die_with_the_leadership(leader: PromptMember) -> None:
 
 
 def test_a_deposed_leader_cannot_confirm_a_stale_read() -> None:
-    """Figure 3's promise for readers: nobody reads less than what was committed before."""
+    """A read must reflect everything that was committed before it began."""
     group = Group(*(PromptMember(i, seed=i) for i in (1, 2, 3)))
     group.elect(1)
     group.isolate(1)

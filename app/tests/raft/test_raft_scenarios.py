@@ -1,6 +1,6 @@
-"""Every scenario file plays out exactly as it is written.
+"""Runs every scenario file and compares its output with the expected output.
 
-To accept a changed behaviour, run with REWRITE_SCENARIOS=1 and read the difference like prose.
+To accept a change in behaviour, run with REWRITE_SCENARIOS=1 and review the diff.
 """
 
 from pathlib import Path
@@ -17,32 +17,32 @@ ARITHMETIC = sorted((HERE / "scenarios_arithmetic").glob("*.txt"))
 
 
 @pytest.mark.parametrize("path", SCENARIOS, ids=lambda path: path.stem)
-def test_scenario_plays_out_as_written(path: Path) -> None:
+def test_scenario_produces_its_expected_output(path: Path) -> None:
     play(path, Interpreter().run)
 
 
 @pytest.mark.parametrize("path", ARITHMETIC, ids=lambda path: path.stem)
-def test_arithmetic_of_members_and_quorums_comes_out_as_written(path: Path) -> None:
+def test_membership_arithmetic_scenario_produces_its_expected_output(path: Path) -> None:
     play(path, MembershipInterpreter().run)
 
 
-def test_a_case_without_its_rule_is_refused_by_line() -> None:
+def test_command_without_a_separator_is_reported_with_its_line_number() -> None:
     with pytest.raises(ValueError, match="line 3"):
         parse("# prose\n\nadd-nodes 3\nok\n")
 
 
 @pytest.mark.parametrize("path", [*SCENARIOS, *ARITHMETIC], ids=lambda path: path.stem)
-def test_a_file_is_rendered_as_it_was_parsed(path: Path) -> None:
+def test_scenario_file_survives_a_parse_and_render_round_trip(path: Path) -> None:
     assert render(parse(path.read_text())) == path.read_text()
 
 
 @pytest.mark.parametrize("path", [*SCENARIOS, *ARITHMETIC], ids=lambda path: path.stem)
-def test_a_file_says_first_what_it_shows(path: Path) -> None:
+def test_scenario_file_begins_with_a_description(path: Path) -> None:
     first, *_ = parse(path.read_text())
     assert len(" ".join(line for line in first.prose if line.startswith("#"))) > 60
 
 
-def test_an_output_that_differs_is_not_accepted(
+def test_scenario_with_wrong_expected_output_fails(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.delenv("REWRITE_SCENARIOS", raising=False)

@@ -1,4 +1,4 @@
-"""Snapshots in place of compacted entries: who gets one, and how it is taken in."""
+"""Tests when a leader sends a snapshot instead of entries, and how a follower installs it."""
 
 from prompt_member import (
     ELECTION_TICKS,
@@ -58,7 +58,7 @@ def entries(*terms: int, first: int = 1) -> tuple[Entry, ...]:
 
 
 def compacted_leader(**options: int) -> PromptMember:
-    """A leader of six entries, four of them compacted; member 3 has the first two at most."""
+    """Returns a leader with six entries, four of them compacted. Member 3 has at most two."""
     member = elected_leader(**options)
     for number in range(2, 7):
         member.propose(b"%d" % number)
@@ -70,7 +70,7 @@ def compacted_leader(**options: int) -> PromptMember:
 
 
 def leader_at_snapshot(**options: int) -> PromptMember:
-    """The same, after member 3 has said that it lacks what is compacted."""
+    """Returns `compacted_leader` after member 3's rejection has triggered a snapshot request."""
     member = compacted_leader(**options)
     member.node.step(reject(3, 6, 2))
     assert member.node.ready().snapshots == (SnapshotRequest(peer_id=3, index_min=4, term=1),)
@@ -108,20 +108,20 @@ def test_compaction_forgets_entries_but_not_the_term_before_the_first() -> None:
     assert member.node.first_index == 5, "what is compacted already is no error"
 
 
-def test_a_compacted_log_is_taken_up_after_a_restart() -> None:
+def test_compacted_log_is_restored_after_a_restart() -> None:
     member = compacted_leader()
     member.restart()
     assert (member.node.first_index, member.node.last_index) == (5, 6)
     assert member.node.core.log.term(4) == 1
 
 
-def test_entries_from_the_boundary_on_still_go_out() -> None:
+def test_entries_just_after_the_compaction_boundary_are_sent_as_appends() -> None:
     member = compacted_leader()
     sent = only(member.step(reject(3, 6, 4)), MsgApp, to=3)
     assert [(m.prev_index, m.prev_term) for m in sent] == [(4, 1)]
 
 
-# Who gets a snapshot
+# Sending snapshots
 
 
 def test_a_peer_that_needs_compacted_entries_is_sent_a_snapshot_and_nothing_else() -> None:
@@ -147,7 +147,7 @@ def test_a_silent_peer_gets_no_snapshot() -> None:
     assert member.node.ready().snapshots == ()
 
 
-def test_an_arrived_snapshot_is_followed_by_a_probe_behind_it() -> None:
+def test_leader_probes_after_the_snapshot_index_once_the_snapshot_is_delivered() -> None:
     member = leader_at_snapshot()
     member.step(ended(6))
     assert view(member) == (ProgressState.PROBE, 1, 7)
@@ -156,7 +156,7 @@ def test_an_arrived_snapshot_is_followed_by_a_probe_behind_it() -> None:
     assert only(sent, MsgApp, to=3)[-1].commit == 6
 
 
-def test_a_failed_snapshot_is_asked_for_again_after_a_heartbeat_and_not_before() -> None:
+def test_failed_snapshot_is_retried_only_after_a_heartbeat_response() -> None:
     member = leader_at_snapshot()
     member.node.step(ended(0, is_failed=True))
     assert member.node.ready().snapshots == ()
@@ -167,8 +167,8 @@ def test_a_failed_snapshot_is_asked_for_again_after_a_heartbeat_and_not_before()
     assert len(member.node.ready().snapshots) == 1
 
 
-def test_an_acknowledgement_alone_ends_it_even_of_an_older_snapshot() -> None:
-    """etcd: snapshot_succeed_via_app_resp and _behind."""
+def test_acknowledgement_at_the_compaction_boundary_ends_the_snapshot_state() -> None:
+    """Mirrors etcd's snapshot_succeed_via_app_resp and snapshot_succeed_via_app_resp_behind."""
     member = leader_at_snapshot()
     member.step(accept(3, 3))
     assert view(member)[0] is ProgressState.SNAPSHOT, "the log does not reach so far back"
@@ -177,7 +177,7 @@ def test_an_acknowledgement_alone_ends_it_even_of_an_older_snapshot() -> None:
     assert [(m.prev_index, len(m.entries)) for m in only(sent, MsgApp, to=3)] == [(4, 2)]
 
 
-def test_it_is_given_up_when_the_peer_is_silent_for_an_election_timeout() -> None:
+def test_snapshot_is_abandoned_when_the_peer_is_silent_for_an_election_timeout() -> None:
     member = leader_at_snapshot()
     for _ in range(2 * ELECTION_TICKS):
         member.node.tick()
@@ -188,7 +188,7 @@ def test_it_is_given_up_when_the_peer_is_silent_for_an_election_timeout() -> Non
     assert len(member.node.ready().snapshots) == 1, "asked for again when it is back"
 
 
-def test_a_fetch_that_compaction_overtook_becomes_a_snapshot() -> None:
+def test_fetch_of_entries_compacted_meanwhile_triggers_a_snapshot() -> None:
     member = elected_leader(log_cache_bytes_max=1)
     for number in range(2, 7):
         member.propose(b"%d" % number)
@@ -201,17 +201,17 @@ def test_a_fetch_that_compaction_overtook_becomes_a_snapshot() -> None:
     assert [request.index_min for request in member.node.ready().snapshots] == [5]
 
 
-def test_a_status_that_nobody_waits_for_changes_nothing() -> None:
+def test_unexpected_snapshot_status_is_ignored() -> None:
     member = compacted_leader()
     before = view(member)
     assert member.step(ended(6)) == []
     assert view(member) == before
 
 
-# How it is taken in
+# Installing snapshots
 
 
-def test_a_snapshot_counts_when_it_is_durable() -> None:
+def test_snapshot_takes_effect_only_when_it_is_durable() -> None:
     node = PromptMember(2, voters=()).node
     node.step(install(5))
     append = node.ready().append
@@ -227,7 +227,7 @@ def test_a_snapshot_counts_when_it_is_durable() -> None:
     assert (node.applied_index, node.first_index, node.conf_state) == (5, 6, CONF)
 
 
-def test_nothing_is_written_or_applied_beside_an_installation() -> None:
+def test_nothing_is_written_or_applied_during_a_snapshot_installation() -> None:
     node = PromptMember(2).node
     node.step(install(5))
     append = node.ready().append
@@ -258,7 +258,7 @@ def test_nothing_is_written_or_applied_beside_an_installation() -> None:
     assert [entry.index for entry in apply.entries] == [6]
 
 
-def test_entries_that_follow_at_once_go_into_the_same_write() -> None:
+def test_entries_right_after_a_snapshot_share_its_write() -> None:
     node = PromptMember(2).node
     node.step(install(5))
     node.step(
@@ -273,8 +273,8 @@ def test_entries_that_follow_at_once_go_into_the_same_write() -> None:
     assert [m.index for m in append.responses if isinstance(m, MsgAppResp)] == [6]
 
 
-def test_it_waits_until_the_state_machine_has_come_to_rest() -> None:
-    """etcd and camunda PR #10463: an apply that runs on would write into replaced rows."""
+def test_snapshot_installation_waits_for_the_apply_in_progress() -> None:
+    """An apply that kept running would write into replaced rows (etcd, camunda PR #10463)."""
     node = PromptMember(2, terms=(1, 1), hard_state=HardState(term=2, commit=2)).node
     assert node.ready().apply is not None
     node.step(install(5))
@@ -289,7 +289,7 @@ def test_it_waits_until_the_state_machine_has_come_to_rest() -> None:
     assert append.snapshot is not None
 
 
-def test_writes_that_began_before_make_nothing_stable() -> None:
+def test_writes_begun_before_a_snapshot_do_not_advance_the_stable_index() -> None:
     node = PromptMember(2).node
     node.step(MsgApp(to=2, sender=1, term=1, prev_index=0, prev_term=0, entries=entries(1, 1, 1)))
     old = node.ready().append
@@ -301,14 +301,14 @@ def test_writes_that_began_before_make_nothing_stable() -> None:
     assert (node.core.log.stable, node.applied_index) == (5, 5)
 
 
-def test_a_log_that_conflicts_with_it_is_replaced() -> None:
+def test_log_that_conflicts_with_a_snapshot_is_replaced() -> None:
     member = PromptMember(2, terms=(1, 1, 1, 1, 1, 1, 1))
     member.step(install(5, term=2))
     assert (member.node.first_index, member.node.last_index) == (6, 5)
     assert (member.disk.first_index, member.disk.last_index, member.disk.base_term) == (6, 5, 2)
 
 
-def test_a_log_that_holds_its_last_entry_is_kept() -> None:
+def test_log_that_contains_the_snapshots_last_entry_is_kept() -> None:
     member = PromptMember(2, terms=(1, 1, 1, 1, 1, 1, 1))
     (answer,) = only(member.step(install(5)), MsgAppResp)
     assert answer.index == 5
@@ -316,7 +316,7 @@ def test_a_log_that_holds_its_last_entry_is_kept() -> None:
     assert (member.node.commit_index, member.node.applied_index) == (5, 5)
 
 
-def test_an_old_snapshot_takes_nothing_back() -> None:
+def test_old_snapshot_does_not_lower_the_commit_or_applied_index() -> None:
     member = PromptMember(2, terms=(1, 1, 1, 1), hard_state=HardState(term=1, commit=4))
     member.work()
     (answer,) = only(member.step(install(2)), MsgAppResp)
@@ -325,7 +325,7 @@ def test_an_old_snapshot_takes_nothing_back() -> None:
     assert member.node.first_index == 1
 
 
-def test_appends_go_on_behind_it() -> None:
+def test_appends_continue_after_an_installed_snapshot() -> None:
     member = PromptMember(2, voters=())
     member.step(install(5))
     sent = member.step(
@@ -335,8 +335,8 @@ def test_appends_go_on_behind_it() -> None:
     assert [entry.index for entry in member.applied] == [6]
 
 
-def test_one_that_waited_into_the_next_term_is_installed_and_not_acknowledged() -> None:
-    """Its sender does not lead that term, and the acknowledgement would say so."""
+def test_snapshot_delayed_into_the_next_term_is_installed_but_not_acknowledged() -> None:
+    """An acknowledgement would imply that the snapshot's sender leads the new term."""
     node = PromptMember(2, terms=(1, 1), hard_state=HardState(term=2, commit=2)).node
     node.ready()
     node.step(install(5))
@@ -363,28 +363,28 @@ def test_a_second_snapshot_waits_for_the_first() -> None:
     assert node.applied_index == 9
 
 
-def test_restore_ignores_a_snapshot_without_a_sound_configuration() -> None:
+def test_snapshot_with_an_invalid_configuration_is_ignored() -> None:
     member = PromptMember(2)
     for broken in (ConfState(()), ConfState((1, 2), (2,)), ConfState((2, 1))):
         assert only(member.step(install(5, conf_state=broken)), MsgAppResp) == []
     assert member.node.last_index == 0
 
 
-def test_who_is_not_in_it_follows_and_never_campaigns() -> None:
+def test_member_missing_from_a_snapshots_configuration_never_campaigns() -> None:
     member = PromptMember(2)
     member.step(install(5, conf_state=CONF_WITHOUT_2))
     member.tick(3 * ELECTION_TICKS)
     assert (member.node.role, member.node.is_promotable) == (Role.FOLLOWER, False)
 
 
-def test_restore_voter_to_learner() -> None:
+def test_snapshot_can_demote_a_voter_to_learner() -> None:
     member = PromptMember(2)
     assert member.node.is_promotable
     member.step(install(5, conf_state=ConfState((1, 3), (2,))))
     assert not member.node.is_promotable
 
 
-def test_restore_with_voters_outgoing() -> None:
+def test_snapshot_restores_a_joint_configuration() -> None:
     member = PromptMember(2, voters=())
     joint = ConfState((2, 3), voters_outgoing=(1, 2))
     member.step(install(5, conf_state=joint))
@@ -392,7 +392,7 @@ def test_restore_with_voters_outgoing() -> None:
     assert member.node.core.quorum.voters == (1, 2, 3)
 
 
-def test_a_vote_during_an_installation_waits_for_it_and_is_kept() -> None:
+def test_vote_during_a_snapshot_installation_is_persisted_after_it() -> None:
     node = PromptMember(2).node
     node.step(install(5))
     append = node.ready().append

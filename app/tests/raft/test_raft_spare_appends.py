@@ -1,4 +1,4 @@
-"""Entries go at once to a quorum only, and a little later, together, to the others."""
+"""A leader sends entries at once only to a quorum, and later in batches to the spare members."""
 
 import pytest
 from prompt_member import PromptMember, elected_leader, only
@@ -23,7 +23,7 @@ def accept(sender: int, index: int) -> MsgAppResp:
 
 
 def leader_with_spare() -> PromptMember:
-    """Members 2 and 3 hold the no-op; 2 was first."""
+    """Returns a leader whose no-op was acknowledged first by member 2 and then by member 3."""
     member = elected_leader(defers_spare_appends=True, defers_commit_notices=True)
     member.step(accept(2, 1))
     member.node.tell_followers()
@@ -45,7 +45,7 @@ def test_only_a_quorum_is_sent_an_entry_at_once() -> None:
     assert member.node.commit_index == 2
 
 
-def test_the_others_get_them_together_when_the_driver_says_so() -> None:
+def test_spare_member_gets_deferred_entries_in_one_append_when_the_driver_asks() -> None:
     member = leader_with_spare()
     member.propose(b"a")
     member.propose(b"b")
@@ -54,21 +54,21 @@ def test_the_others_get_them_together_when_the_driver_says_so() -> None:
     assert [len(append.entries) for append in appends] == [2]
 
 
-def test_many_entries_do_not_wait() -> None:
+def test_deferred_entries_are_sent_once_they_exceed_the_limit() -> None:
     member = leader_with_spare()
     for number in range(SPARE_ENTRIES_MAX):
         assert entries_to(3, member.propose(b"x")) == [], f"before {number}"
     assert entries_to(3, member.propose(b"last")) == list(range(2, SPARE_ENTRIES_MAX + 3))
 
 
-def test_a_member_at_which_somebody_waits_gets_its_entry_at_once() -> None:
+def test_spare_member_gets_the_entry_that_it_forwarded_at_once() -> None:
     member = leader_with_spare()
     sent = member.step(MsgProp(to=1, sender=3, term=1, proposals=(b"forwarded",)))
     assert entries_to(3, sent) == [2]
 
 
 @pytest.mark.parametrize(("origin", "first"), [(2, 2), (3, 2), (3, 3)])
-def test_who_forwarded_hears_of_the_commitment_at_once(origin: int, first: int) -> None:
+def test_forwarding_member_gets_the_commit_index_at_once(origin: int, first: int) -> None:
     member = leader_with_spare()
     member.step(MsgProp(to=1, sender=origin, term=1, proposals=(b"forwarded",)))
     sent = member.step(accept(first, 2))
@@ -76,7 +76,7 @@ def test_who_forwarded_hears_of_the_commitment_at_once(origin: int, first: int) 
     assert entries_to(3, member.propose(b"own")) == []
 
 
-def test_a_spare_member_that_has_the_entries_hears_at_once_what_a_read_there_waits_for() -> None:
+def test_spare_member_with_a_pending_read_gets_the_commit_index_at_once() -> None:
     member = leader_with_spare()
     member.propose(b"a")
     member.node.tell_followers()
@@ -88,7 +88,7 @@ def test_a_spare_member_that_has_the_entries_hears_at_once_what_a_read_there_wai
     assert [notice.commit for notice in only(sent, MsgApp, to=3)] == [2]
 
 
-def test_between_equals_the_quorum_has_the_member_at_which_somebody_waits() -> None:
+def test_quorum_prefers_the_forwarding_member_among_equal_followers() -> None:
     member = leader_with_spare()
     forwarded = MsgProp(to=1, sender=3, term=1, proposals=(b"forwarded",))
     member.step(forwarded)
@@ -97,7 +97,7 @@ def test_between_equals_the_quorum_has_the_member_at_which_somebody_waits() -> N
     assert [one.to for one in member.step(forwarded)] == [3]
 
 
-def test_a_quorum_member_that_stalls_loses_its_place() -> None:
+def test_stalled_quorum_member_is_replaced_by_the_spare() -> None:
     member = leader_with_spare()
     member.propose(b"a")
     member.node.tell_followers()
@@ -111,7 +111,7 @@ def test_a_quorum_member_that_stalls_loses_its_place() -> None:
     assert entries_to(2, sent) == []
 
 
-def test_all_get_entries_at_once_without_the_option() -> None:
+def test_all_followers_get_entries_at_once_unless_spare_appends_are_deferred() -> None:
     member = elected_leader()
     member.step(accept(2, 1))
     member.step(accept(3, 1))
@@ -119,7 +119,7 @@ def test_all_get_entries_at_once_without_the_option() -> None:
     assert entries_to(2, sent) == entries_to(3, sent) == [2]
 
 
-def test_who_refuses_a_pre_vote_to_a_shorter_log_campaigns_itself() -> None:
+def test_member_that_rejects_a_pre_vote_from_a_shorter_log_campaigns_itself() -> None:
     member = PromptMember(2, terms=(1, 1), defers_spare_appends=True)
     question = MsgVote(to=2, sender=3, term=2, last_index=1, last_term=1, is_pre=True)
     sent = member.step(question)

@@ -1,4 +1,4 @@
-"""Whom a leader hands over to, whoever asks and whenever in its quorum check's period."""
+"""Tests how a leader chooses its successor, at any point in its quorum check interval."""
 
 import pytest
 from prompt_member import ELECTION_TICKS, Group, three
@@ -17,7 +17,7 @@ def group() -> Group:
 
 @pytest.mark.parametrize("dies_at_tick", range(ELECTION_TICKS))
 @pytest.mark.parametrize(("dead", "alive"), [(2, 3), (3, 2)])
-def test_the_living_voter_is_chosen_at_every_tick(
+def test_successor_is_the_live_voter_at_every_tick(
     group: Group, dead: int, alive: int, dies_at_tick: int
 ) -> None:
     group.tick(1, dies_at_tick)
@@ -29,21 +29,21 @@ def test_the_living_voter_is_chosen_at_every_tick(
         group.deliver(unanswered)
 
 
-def test_the_longest_log_comes_before_the_lowest_id(group: Group) -> None:
+def test_successor_with_the_longest_log_is_preferred_over_the_lowest_id(group: Group) -> None:
     assert group[1].node.best_successor() == 2
     group.is_lost = lambda message: message.to == 2 and isinstance(message, MsgApp)
     group.propose(1, b"not for the second")
     assert group[1].node.best_successor() == 3
 
 
-def test_a_limited_choice_never_falls_on_a_dead_voter(group: Group) -> None:
+def test_dead_voter_is_not_chosen_even_if_it_is_the_only_allowed_successor(group: Group) -> None:
     assert group[1].node.best_successor([3]) == 3
     group.isolate(3)
     group.tick(1, 2 * ELECTION_TICKS)
     assert group[1].node.best_successor([3]) == NONE_ID
 
 
-def test_a_follower_leaves_the_choice_to_its_leader(group: Group) -> None:
+def test_follower_lets_the_leader_choose_the_successor(group: Group) -> None:
     assert group[2].node.best_successor() == NONE_ID
     group.is_lost = lambda message: message.to == 2 and isinstance(message, MsgApp)
     group.propose(1, b"not for the second")

@@ -1,6 +1,6 @@
-"""Leadership goes where it is asked to go, and away from where it should not be.
+"""Tests requested leadership transfers, and automatic ones from a leader with a stalled disk.
 
-The names of etcd's tests of leader transfer are kept where they fit.
+Tests that correspond to etcd's leader transfer tests keep their names.
 """
 
 import pytest
@@ -58,12 +58,12 @@ def transfer(group: Group, to: int, *, asked: int = 1) -> None:
     group.deliver(group[asked].work())
 
 
-# Transfers that were asked for
+# Requested transfers
 
 
 @pytest.mark.parametrize("asked", [1, 2, 3], ids=["leader", "transferee", "third"])
 def test_leader_transfer_to_up_to_date_node(asked: int) -> None:
-    """Thesis §3.10; whoever is asked passes it on to the leader."""
+    """Thesis §3.10. A follower forwards the transfer request to the leader."""
     group = led_by_1()
     transfer(group, 2, asked=asked)
     assert [group[i].node.role is Role.LEADER for i in (1, 2, 3)] == [False, True, False]
@@ -72,7 +72,7 @@ def test_leader_transfer_to_up_to_date_node(asked: int) -> None:
     assert group[3].payloads == [b"a"]
 
 
-def test_the_votes_of_a_transfer_are_not_refused_for_the_live_leader() -> None:
+def test_transfer_votes_are_granted_despite_a_live_leader() -> None:
     group = led_by_1()
     group.tick(1, HEARTBEAT_TICKS)
     sent = group[2].step(MsgTimeoutNow(to=2, sender=1, term=1))
@@ -85,7 +85,7 @@ def test_the_votes_of_a_transfer_are_not_refused_for_the_live_leader() -> None:
 
 
 def test_leader_transfer_to_slow_follower() -> None:
-    """It is brought up to date first."""
+    """The leader brings the transferee up to date before it hands over."""
     group = led_by_1()
     group.isolate(3)
     group.propose(1, b"a")
@@ -110,7 +110,7 @@ def test_leader_transfer_ignores_proposals() -> None:
 
 
 def test_leader_transfer_timeout() -> None:
-    """After an election timeout the leader goes on."""
+    """The leader aborts the transfer after an election timeout and accepts proposals again."""
     member = elected_leader()
     member.node.transfer_leader(2)
     member.work()
@@ -123,7 +123,7 @@ def test_leader_transfer_timeout() -> None:
     assert member.node.last_index == 2
 
 
-def test_the_order_to_campaign_is_repeated_after_a_heartbeat() -> None:
+def test_timeout_now_is_resent_after_a_heartbeat_interval() -> None:
     member = elected_leader()
     member.node.transfer_leader(2)
     assert len(only(member.work(), MsgTimeoutNow, to=2)) == 1
@@ -136,7 +136,7 @@ def test_the_order_to_campaign_is_repeated_after_a_heartbeat() -> None:
     [(1, "the leader already"), (4, "not a voter"), (9, "not a voter")],
     ids=["itself", "a learner", "a stranger"],
 )
-def test_transfers_that_lead_nowhere_are_refused(transferee: int, reason: str) -> None:
+def test_transfer_to_the_leader_or_a_non_voter_is_refused(transferee: int, reason: str) -> None:
     member = elected_leader(learners=(4,))  # pyright: ignore[reportArgumentType]
     with pytest.raises(TransferRefused, match=reason):
         member.node.transfer_leader(transferee)
@@ -150,7 +150,7 @@ def test_without_a_leader_a_transfer_is_refused() -> None:
 
 
 def test_leader_transfer_second_transfer_to_same_node() -> None:
-    """It does not begin anew."""
+    """A repeated request does not restart the transfer's timeout."""
     member = elected_leader()
     member.node.transfer_leader(2)
     member.tick(ELECTION_TICKS - 1)
@@ -181,7 +181,7 @@ def test_leader_transfer_remove_or_demote_node(kind: ChangeKind) -> None:
 
 
 def test_leader_transfer_receives_higher_term_vote() -> None:
-    """Another election ends it."""
+    """An election in a higher term ends the transfer."""
     member = elected_leader()
     member.node.transfer_leader(2)
     request = MsgVote(to=1, sender=3, term=2, last_index=9, last_term=1, is_forced=True)
@@ -189,14 +189,14 @@ def test_leader_transfer_receives_higher_term_vote() -> None:
     assert (member.node.role, member.node.lead_transferee) == (Role.FOLLOWER, NONE_ID)
 
 
-def test_a_late_order_to_campaign_changes_nothing() -> None:
+def test_timeout_now_from_an_earlier_term_is_ignored() -> None:
     group = led_by_1()
     transfer(group, 2)
     group.deliver([MsgTimeoutNow(to=3, sender=1, term=1)])
     assert group[2].node.role is Role.LEADER
 
 
-def test_an_order_to_campaign_waits_for_a_committed_change_to_be_applied() -> None:
+def test_timeout_now_waits_for_a_committed_change_to_be_applied() -> None:
     node = PromptMember(2).node
     change = ConfChange((SingleChange(ChangeKind.REMOVE, 1),))
     entry = Entry(1, 1, encode_change(change), EntryKind.CONF_CHANGE)
@@ -215,7 +215,7 @@ def test_an_order_to_campaign_waits_for_a_committed_change_to_be_applied() -> No
 
 
 def stalled_leader() -> PromptMember:
-    """A leader whose write of an own entry never ends."""
+    """Returns a leader whose write of its own entry never completes."""
     member = elected_leader(disk_stall_ticks=DISK_STALL_TICKS)
     member.node.propose([b"a"])
     assert member.node.ready().append is not None
@@ -223,7 +223,7 @@ def stalled_leader() -> PromptMember:
 
 
 def tick_heard(member: PromptMember, count: int, *, newest_index: int = 2) -> None:
-    """Ticks during which both followers answer; the log of one has come so far."""
+    """Ticks `count` times while both followers respond, member 3 with `newest_index`."""
     for _ in range(count):
         if member.node.role is Role.LEADER:
             member.node.step(accept(3, newest_index))
@@ -240,7 +240,7 @@ def test_a_leader_whose_disk_stalls_hands_over_to_the_most_caught_up() -> None:
     assert member.node.lead_transferee == 3
 
 
-def test_it_steps_down_if_nobody_takes_over_and_does_not_campaign_meanwhile() -> None:
+def test_stalled_leader_steps_down_if_the_transfer_fails_and_does_not_campaign() -> None:
     member = stalled_leader()
     tick_heard(member, 2 * DISK_STALL_TICKS)
     assert member.node.role is Role.FOLLOWER
@@ -249,7 +249,7 @@ def test_it_steps_down_if_nobody_takes_over_and_does_not_campaign_meanwhile() ->
     assert (member.node.role, member.node.term) == (Role.FOLLOWER, 1)
 
 
-def test_while_all_disks_stall_the_leader_stays_and_its_time_runs_from_the_first_answer() -> None:
+def test_leader_stays_while_all_disks_stall_until_a_follower_gets_ahead() -> None:
     member = stalled_leader()
     tick_heard(member, 3 * DISK_STALL_TICKS, newest_index=1)
     tick_heard(member, DISK_STALL_TICKS - 1)
@@ -258,7 +258,7 @@ def test_while_all_disks_stall_the_leader_stays_and_its_time_runs_from_the_first
     assert member.node.lead_transferee == 3
 
 
-def test_in_the_end_it_steps_down_although_nobody_is_ahead_of_its_disk() -> None:
+def test_stalled_leader_eventually_steps_down_even_if_no_follower_is_ahead() -> None:
     member = stalled_leader()
     tick_heard(member, SHARED_STALL_FACTOR * DISK_STALL_TICKS - 1, newest_index=1)
     assert member.node.role is Role.LEADER
@@ -266,7 +266,7 @@ def test_in_the_end_it_steps_down_although_nobody_is_ahead_of_its_disk() -> None
     assert member.node.role is Role.FOLLOWER
 
 
-def test_a_slow_disk_that_makes_progress_is_no_stall() -> None:
+def test_slow_disk_that_makes_progress_does_not_count_as_stalled() -> None:
     member = elected_leader(disk_stall_ticks=DISK_STALL_TICKS)
     for number in range(2, 8):
         member.node.propose([b"a"])
@@ -279,7 +279,7 @@ def test_a_slow_disk_that_makes_progress_is_no_stall() -> None:
     assert (member.node.role, member.node.lead_transferee) == (Role.LEADER, NONE_ID)
 
 
-def test_who_stands_alone_keeps_leading_on_a_stalled_disk() -> None:
+def test_single_voter_keeps_leading_on_a_stalled_disk() -> None:
     member = PromptMember(1, voters=(1,), disk_stall_ticks=DISK_STALL_TICKS)
     member.campaign()
     member.node.propose([b"a"])
