@@ -1,4 +1,4 @@
-"""One member on a disk in memory, which is as slow or broken as a test wants, and without peers."""
+"""A single node without peers, on an in-memory disk that a test can stall or break."""
 
 import asyncio
 import contextlib
@@ -24,17 +24,17 @@ from bitebyte_simulation.disk import Disk
 
 
 async def write_at_once() -> None:
-    """What a good disk does."""
+    """A write hook that returns immediately, like a healthy disk."""
 
 
 async def hang() -> None:
-    """What a stuck one does."""
+    """A write hook that never returns, like a stalled disk."""
     await asyncio.Event().wait()
 
 
 class MemoryStorage:
-    """The node's Log, StateStorage and EventArchive. What is put in place of `before_append` and
-    `before_flush` is awaited before each write."""
+    """Implements the node's Log, StateStorage and EventArchive in memory. A test can replace the
+    `before_append` and `before_flush` hooks, which are awaited before each write."""
 
     def __init__(self, disk: Disk) -> None:
         self.disk = disk
@@ -67,7 +67,7 @@ class MemoryStorage:
 
 
 class SentLinks:
-    """Keeps what was sent, which nobody receives."""
+    """Fake peer links that record outgoing messages without delivering them."""
 
     def __init__(self) -> None:
         self.messages: list[PeerMessage] = []
@@ -75,7 +75,7 @@ class SentLinks:
 
     def send(self, peer_id: int, messages: Sequence[PeerMessage]) -> None:
         del peer_id
-        encode_frame(Messages(tuple(messages)))  # as real links do: it must fit
+        encode_frame(Messages(tuple(messages)))  # as on a real link, the frame must fit
         self.messages += messages
 
     def broadcast(self, report: StatusReport) -> None:
@@ -94,7 +94,7 @@ class SentLinks:
 
 
 class LoneNode:
-    """A member, and what it stands on."""
+    """A node together with its fake storage and links."""
 
     def __init__(self, voters: tuple[int, ...], **parts: Any) -> None:
         self.storage = MemoryStorage(Disk(ConfState(voters=voters)))
@@ -128,14 +128,14 @@ class LoneNode:
         self.node = Node(loop)
 
     async def failure(self) -> BaseException:
-        """Why it cannot go on, once it says so."""
+        """Waits until the node fails, and returns the error."""
         await until(self.node.failed.done, "the member to fail")
         return await expected_failure(self.node)
 
 
 @contextlib.asynccontextmanager
 async def lone_node(voters: tuple[int, ...] = (1,), **parts: Any) -> AsyncGenerator[LoneNode]:
-    """Runs it; as the only voter it leads. `parts`: more of what a node is built from."""
+    """Runs a node, which leads if it is the only voter. `parts` are extra NodeLoop arguments."""
     lone = LoneNode(voters, **parts)
     watch_member(lone.node)
     lone.node.start(lone.links)

@@ -1,4 +1,4 @@
-"""A bar in memory, and a log applied to it."""
+"""An in-memory bar, and an applier that applies log entries to it."""
 
 from collections.abc import Collection, Sequence
 from uuid import UUID
@@ -52,7 +52,7 @@ ROWS = (ANNA, BAR, GIN, LIME, GIMLET, NEAT)
 
 
 def order(number: int, **changes: object) -> PlaceOrder:
-    """Of one of each drink."""
+    """Returns a command that orders one of each drink."""
     command = PlaceOrder(
         id=id_of(1000 + number),
         at_ms=AT_MS + number,
@@ -67,7 +67,7 @@ def order(number: int, **changes: object) -> PlaceOrder:
 
 
 class Member:
-    """An applier on rows in a dictionary. Remembers all that it told anybody."""
+    """An applier whose rows are stored in a dictionary. It records all results and flushes."""
 
     def __init__(
         self, rows: Sequence[Entity], *, has_filter: bool = True, member_id: int = 0
@@ -122,7 +122,7 @@ class Member:
         ]
 
     async def apply(self, commands: Sequence[AnyCommand]) -> None:
-        """As one batch of the log, of which two commands in three are this member's."""
+        """Applies the commands as one batch, in which two of every three come from this member."""
         entries = self._next_entries(commands)
         self.applier.submit(entries)
         await self.applier.applied.wait(entries[-1].index, timeout_s=DEADLINE_S)
@@ -131,8 +131,8 @@ class Member:
         self.applier.want_flush()
         await self.applier.flushed.wait(self.applier.applied_index, timeout_s=DEADLINE_S)
 
-    async def all_that_is_known(self) -> dict[str, object]:
-        """Ends it."""
+    async def stop_and_dump(self) -> dict[str, object]:
+        """Stops the applier, and returns its applied entries and stored rows."""
         await self.applier.stop()
         return {
             "entries": [entry for batch in self.batches for entry in batch.applied],

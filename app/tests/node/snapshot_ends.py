@@ -1,4 +1,4 @@
-"""A snapshot store and both ends of a stream, in memory, which a test can hold at every step."""
+"""An in-memory snapshot store, sender and receiver, which a test can pause at every step."""
 
 import asyncio
 import hashlib
@@ -19,7 +19,7 @@ TURNS = 100
 
 
 async def settle() -> None:
-    """Lets everything happen that waits for no timer and no gate."""
+    """Runs the event loop until only work that waits for a timer or an event remains."""
     for _ in range(TURNS):
         await asyncio.sleep(0)
 
@@ -74,7 +74,7 @@ class Stage:
 
 
 class Store:
-    """As the real one, it has a single stage."""
+    """A fake snapshot store. Like the real one, it can stage only one snapshot at a time."""
 
     def __init__(self) -> None:
         self.disk = Disk(None)
@@ -100,7 +100,7 @@ class Store:
 
 
 class Intake:
-    """Pauses at `may_end` after its pieces."""
+    """A fake incoming snapshot, which waits for `may_end` after its last chunk."""
 
     def __init__(self, index: int, *, term: int = 2, sha256: bytes = DIGEST) -> None:
         self.begin = begin_of(meta_at(index), term)

@@ -1,4 +1,4 @@
-"""Batches of orders on their way through the applier into the database."""
+"""Tests how the applier applies batches of orders and flushes them to the database."""
 
 import pytest
 from plain_order_scene import ANNA, AT_MS, GIMLET, ROWS, Member, id_of, order
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.anyio
 
 
 @pytest.mark.parametrize("has_filter", [True, False], ids=["new by the filter", "looked up"])
-async def test_a_key_that_comes_twice_in_one_batch_makes_one_order(has_filter: bool) -> None:
+async def test_idempotency_key_repeated_within_a_batch_creates_one_order(has_filter: bool) -> None:
     member = Member(ROWS, has_filter=has_filter)
     await member.apply([order(0)])
     await member.apply([order(1), order(2), order(2, id=id_of(77)), order(3)])
@@ -23,7 +23,7 @@ async def test_a_key_that_comes_twice_in_one_batch_makes_one_order(has_filter: b
     assert member.accepted_indexes == [1, 2, 3, 5]
 
 
-async def test_a_new_key_needs_no_database_read() -> None:
+async def test_order_with_a_new_idempotency_key_needs_no_database_read() -> None:
     member = Member(ROWS)
     await member.apply([order(0)])
     member.load = None
@@ -32,7 +32,7 @@ async def test_a_new_key_needs_no_database_read() -> None:
     assert (member.accepted_indexes, member.failures) == ([1, 2], [])
 
 
-async def test_rows_that_have_left_memory_are_read_again_for_the_next_order() -> None:
+async def test_evicted_rows_are_reloaded_for_the_next_order() -> None:
     member = Member(ROWS)
     member.applier.rows = IdentityMap(rows_per_other_kind_max=0)
     for number in range(3):
@@ -62,7 +62,7 @@ LOGS = {
 
 
 @pytest.mark.parametrize("log", LOGS.values(), ids=LOGS)
-async def test_the_database_holds_what_was_applied(
+async def test_database_contains_exactly_the_flushed_rows(
     postgres_dsn: str, log: list[list[AnyCommand]], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(idempotency_filter, "FILTER_KEYS_MAX", 2)

@@ -1,4 +1,4 @@
-"""In a rush a leader writes one batch at a time, and waits a moment for those it just answered."""
+"""Under high load, a leader writes one batch at a time and briefly waits for returning clients."""
 
 import asyncio
 
@@ -24,7 +24,7 @@ class Leader:
         self._under_way = []
 
     def writes_after(self, arriving_count: int) -> int:
-        """One turn: how many commands it hands on."""
+        """Queues commands, runs one loop turn and returns how many commands it proposes."""
         for _ in range(arriving_count):
             self.proposals.add(register("a@b.org"), deadline_s=1)
         batch = () if self._gathering.holds_back() else self.proposals.next_batch()
@@ -37,28 +37,28 @@ class Leader:
             self.proposals.resolve(self._under_way.pop().sequence, 1, None)
 
 
-async def test_in_a_quiet_bar_nothing_waits() -> None:
+async def test_commands_are_not_held_back_under_low_load() -> None:
     leader = Leader(is_rush=False)
     assert [leader.writes_after(count) for count in (3, 2)] == [3, 2]
     leader.answer()
     assert leader.writes_after(1) == 1
 
 
-async def test_one_caller_never_waits_however_fast_it_asks() -> None:
+async def test_single_client_is_never_held_back() -> None:
     leader = Leader()
     for _ in range(3):
         assert leader.writes_after(1) == 1
         leader.answer()
 
 
-async def test_two_batches_that_take_turns_become_one() -> None:
+async def test_two_alternating_batches_merge_into_one() -> None:
     leader = Leader()
     assert [leader.writes_after(count) for count in (5, 3)] == [5, 0]
     leader.answer()
     assert [leader.writes_after(count) for count in (0, 4, 1)] == [0, 0, 8]
 
 
-async def test_who_does_not_come_back_is_waited_for_some_milliseconds_and_only_once() -> None:
+async def test_batcher_waits_briefly_and_only_once_for_clients_that_do_not_return() -> None:
     leader = Leader()
     assert [leader.writes_after(count) for count in (5, 3)] == [5, 0]
     leader.answer()
@@ -70,7 +70,7 @@ async def test_who_does_not_come_back_is_waited_for_some_milliseconds_and_only_o
     assert leader.writes_after(3) == 3
 
 
-async def test_a_full_batch_does_not_wait_for_the_one_before() -> None:
+async def test_full_batch_does_not_wait_for_the_previous_batch() -> None:
     leader = Leader()
     arriving = (1, BATCH_COMMANDS_MIN - 1, 1)
     assert [leader.writes_after(count) for count in arriving] == [1, 0, BATCH_COMMANDS_MIN]

@@ -1,4 +1,4 @@
-"""A digest that cannot be had is an answer: it holds up no order, and ends no member."""
+"""A failed checkpoint digest is reported as an error, without blocking orders or the node."""
 
 import asyncio
 
@@ -28,7 +28,7 @@ class View:
 
 
 class Source:
-    """Gives views as of `index`, whose digests end when they may."""
+    """A fake digest source at `index`, whose digests finish once `may_end` is set."""
 
     def __init__(self) -> None:
         self.index = 0
@@ -41,7 +41,7 @@ class Source:
         return View(self.index, self.may_end)
 
 
-async def test_a_checkpoint_during_the_digest_of_another_does_not_wait_for_it() -> None:
+async def test_checkpoint_during_an_unfinished_digest_reports_an_error_without_waiting() -> None:
     source = Source()
     checkpoints = Checkpoints(source, hash_at=str)
     async with asyncio.timeout(DEADLINE_S):
@@ -55,7 +55,7 @@ async def test_a_checkpoint_during_the_digest_of_another_does_not_wait_for_it() 
     await until(lambda: checkpoints.reports[0].digests == {"order": "01"}, "the first digest")
 
 
-async def test_a_database_that_takes_no_connection_is_told_of_and_tried_again() -> None:
+async def test_unavailable_database_fails_one_checkpoint_and_the_next_succeeds() -> None:
     source = Source()
     source.may_end.set()
     source.is_full = True

@@ -1,4 +1,4 @@
-"""Three members with real databases: any of them takes commands, all agree, one may be missing."""
+"""Tests replication and failover on three members with real databases."""
 
 import asyncio
 from pathlib import Path
@@ -44,7 +44,7 @@ def test_any_member_takes_commands_and_all_agree_on_the_state(tmp_path: Path) ->
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_a_read_at_a_follower_sees_what_was_confirmed_before_it(tmp_path: Path) -> None:
+def test_linearizable_read_at_a_follower_sees_earlier_confirmed_writes(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         leader = cluster.members[cluster.number_of_leader()].node
         followers = [cluster.members[n].node for n in cluster.numbers_of_followers()]
@@ -59,8 +59,8 @@ def test_a_read_at_a_follower_sees_what_was_confirmed_before_it(tmp_path: Path) 
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_a_command_outlives_the_leader_that_it_was_meant_for(tmp_path: Path) -> None:
-    """It is proposed again to the next leader, once it is certain that the first is lost."""
+def test_command_sent_to_a_failed_leader_is_committed_by_the_next(tmp_path: Path) -> None:
+    """The follower proposes the command again once the first proposal is certainly lost."""
 
     async def scenario(cluster: Cluster) -> None:
         leader, follower = cluster.number_of_leader(), cluster.numbers_of_followers()[0]
@@ -73,8 +73,8 @@ def test_a_command_outlives_the_leader_that_it_was_meant_for(tmp_path: Path) -> 
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_a_command_waits_until_the_leader_can_be_spoken_to(tmp_path: Path) -> None:
-    """A member hears the leader over the leader's connection, and may have none of its own yet."""
+def test_follower_holds_a_command_until_it_is_connected_to_the_leader(tmp_path: Path) -> None:
+    """A member can receive from the leader before its own outgoing connection is open."""
 
     async def scenario(cluster: Cluster) -> None:
         leader, follower = cluster.number_of_leader(), cluster.numbers_of_followers()[0]
@@ -84,7 +84,7 @@ def test_a_command_waits_until_the_leader_can_be_spoken_to(tmp_path: Path) -> No
         proposing = asyncio.create_task(
             member.node.propose(register("early@example.org"), timeout_s=DEADLINE_S)
         )
-        for n in range(5):  # the term goes on: nobody could tell that something in it was lost
+        for n in range(5):  # the term stays the same, so a lost proposal would go unnoticed
             await cluster.leader.propose(register(f"{n}@example.org"), timeout_s=DEADLINE_S)
         member.links.set_peers(peers)
         proposed = await proposing
@@ -93,7 +93,7 @@ def test_a_command_waits_until_the_leader_can_be_spoken_to(tmp_path: Path) -> No
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_a_member_that_was_away_catches_up_from_its_own_disk_and_its_peers(
+def test_restarted_member_catches_up_to_the_same_state_hash(
     tmp_path: Path,
 ) -> None:
     async def scenario(cluster: Cluster) -> None:
@@ -111,7 +111,7 @@ def test_a_member_that_was_away_catches_up_from_its_own_disk_and_its_peers(
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_without_a_quorum_nothing_is_confirmed_and_the_caller_is_told(tmp_path: Path) -> None:
+def test_writes_and_reads_fail_without_a_quorum(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         leader = cluster.number_of_leader()
         for follower in cluster.numbers_of_followers():
@@ -120,7 +120,7 @@ def test_without_a_quorum_nothing_is_confirmed_and_the_caller_is_told(tmp_path: 
         with pytest.raises((OutcomeUnknown, NoLeader)):
             await node.propose(register("a@example.org"), timeout_s=EXPIRING_S)
         await until(lambda: node.status().role != "leader", "the leader to step down")
-        # From now on it is certain that nothing is written.
+        # After the leader has stepped down, the error is definite: nothing was written.
         with pytest.raises(NoLeader):
             await node.propose(register("b@example.org"), timeout_s=EXPIRING_S)
         with pytest.raises(NoLeader):
@@ -129,7 +129,9 @@ def test_without_a_quorum_nothing_is_confirmed_and_the_caller_is_told(tmp_path: 
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_an_empty_database_never_becomes_a_member_by_itself(tmp_path: Path) -> None:
+def test_node_refuses_an_empty_database_without_bootstrap_or_one_of_another_cluster(
+    tmp_path: Path,
+) -> None:
     async def whole() -> None:
         cluster = Cluster(tmp_path, 1)
         with pytest.raises(ForeignDatabase, match="--bootstrap"):

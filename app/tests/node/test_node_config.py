@@ -1,4 +1,4 @@
-"""A wrong configuration is refused as a whole, with every problem and its remedy."""
+"""An invalid node configuration is rejected with a list of every problem and its remedy."""
 
 import subprocess
 import sys
@@ -16,7 +16,7 @@ def good(tmp_path: Path) -> dict[str, object]:
     return {"name": "node-1", "cluster_id": 5, "member": MEMBERS, "data_dir": tmp_path}
 
 
-def test_a_good_configuration_is_taken_from_flags_and_environment(
+def test_valid_configuration_is_read_from_flags_and_environment(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("BITEBYTE_HTTP_LISTEN", "[::1]:9000")
@@ -72,12 +72,14 @@ def test_a_good_configuration_is_taken_from_flags_and_environment(
         ({"log_format": "xml"}, "log_format"),
     ],
 )
-def test_each_mistake_is_named(tmp_path: Path, change: dict[str, object], text: str) -> None:
+def test_invalid_option_is_named_in_the_error(
+    tmp_path: Path, change: dict[str, object], text: str
+) -> None:
     with pytest.raises(ConfigProblems, match=text):
         load_node_config(**{**good(tmp_path), **change})
 
 
-def test_the_program_lists_all_mistakes_at_once_and_exits_with_2() -> None:
+def test_node_command_lists_all_invalid_options_and_exits_with_2() -> None:
     result = subprocess.run(
         [
             *(sys.executable, "-m", "bitebyte", "node", "--name", "node-1"),

@@ -1,4 +1,4 @@
-"""Taking a member's vote while the leader gives it one."""
+"""Tests demoting a member while the leader is promoting it."""
 
 import asyncio
 
@@ -13,7 +13,7 @@ from bitebyte_e2e.waiting import DEADLINE_S
 
 
 class PromotingNode:
-    """A node in whose log the promotion of learner 3 stands right before the next command."""
+    """A fake node that promotes learner 3 just before it applies the next command."""
 
     leader_id = 1
     conf_state = ConfState(voters=(1, 2), learners=(3,))
@@ -34,7 +34,7 @@ class PromotingNode:
         return Proposed(4, Accepted(None))
 
 
-def test_a_learner_that_is_promoted_while_it_is_demoted_ends_without_a_vote() -> None:
+def test_learner_promoted_during_its_demotion_ends_as_a_learner() -> None:
     node = PromotingNode()
     commands = InternalCommands(member_id=1, random_base=0, log_time_ms=lambda: 0)
 

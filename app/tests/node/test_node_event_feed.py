@@ -1,4 +1,4 @@
-"""Streams see every event once and in order, wherever they start and however slow they are."""
+"""Event streams get every event once and in order, regardless of start position and speed."""
 
 import asyncio
 from collections.abc import Sequence
@@ -15,7 +15,7 @@ EVENT = Event("order.placed", "bar", "", False, {})
 
 
 class Archive:
-    """Keeps what was published, from `oldest` on."""
+    """A fake event archive, which stores the published events from index `oldest` on."""
 
     def __init__(self, oldest: int = 1) -> None:
         self.oldest = oldest
@@ -79,7 +79,7 @@ def test_streams_that_resume_from_the_archive_take_one_database_connection() -> 
     assert max(reading) == 1
 
 
-def test_a_slow_stream_that_falls_out_of_memory_misses_nothing() -> None:
+def test_slow_stream_misses_no_events_after_they_leave_memory() -> None:
     async def scenario() -> None:
         archive = Archive()
         feed = EventFeed(archive, last_index=0)
@@ -94,7 +94,7 @@ def test_a_slow_stream_that_falls_out_of_memory_misses_nothing() -> None:
     asyncio.run(scenario())
 
 
-def test_events_that_are_not_flushed_yet_are_missed_by_nobody() -> None:
+def test_stream_receives_events_that_are_not_flushed_yet() -> None:
     async def scenario() -> None:
         archive = Archive()
         feed = EventFeed(archive, last_index=0)
@@ -107,7 +107,7 @@ def test_events_that_are_not_flushed_yet_are_missed_by_nobody() -> None:
     asyncio.run(scenario())
 
 
-def test_a_position_that_is_no_longer_kept_is_told() -> None:
+def test_resuming_from_a_trimmed_position_raises_events_expired() -> None:
     async def scenario() -> None:
         feed = EventFeed(Archive(oldest=100), last_index=500)
         with pytest.raises(EventsExpired):

@@ -1,4 +1,4 @@
-"""Work that nobody waits for is deferred, and for longer under load."""
+"""Flushes and applies that no client waits for are deferred, and for longer under load."""
 
 import asyncio
 from itertools import pairwise
@@ -23,13 +23,13 @@ from bitebyte_simulation.loop import Scheduler, SimulatedLoop
 pytestmark = pytest.mark.part("components")
 
 
-class Evening:
+class SimulatedLoad:
     def __init__(self) -> None:
         self.now_s = 0.0
         self.pace = LoadDetector(lambda: self.now_s)
 
     def second_of(self, entries: int) -> set[float]:
-        """What a delay of 1 was at each of them."""
+        """Applies `entries` entries over one second, and returns the delay factors seen."""
         delays = set[float]()
         for _ in range(entries):
             self.now_s += 1 / entries
@@ -42,16 +42,16 @@ class Evening:
 def test_delays_are_ten_times_as_long_from_a_hundred_entries_a_second(
     entries_per_s: int, delay: int
 ) -> None:
-    evening = Evening()
-    evening.second_of(entries_per_s)
-    assert evening.second_of(entries_per_s) | evening.second_of(entries_per_s) == {delay}
+    load = SimulatedLoad()
+    load.second_of(entries_per_s)
+    assert load.second_of(entries_per_s) | load.second_of(entries_per_s) == {delay}
 
 
-def test_a_second_after_a_rush_nothing_is_left_of_it() -> None:
-    evening = Evening()
-    evening.second_of(5000)
-    evening.now_s += 1
-    assert evening.pace.stretch(1) == 1
+def test_delays_return_to_normal_one_second_after_high_load() -> None:
+    load = SimulatedLoad()
+    load.second_of(5000)
+    load.now_s += 1
+    assert load.pace.stretch(1) == 1
 
 
 def flushes(entries_per_s: int, *, member_id: int = 1, learners: tuple[int, ...] = ()) -> list[int]:
@@ -82,7 +82,7 @@ def flushes(entries_per_s: int, *, member_id: int = 1, learners: tuple[int, ...]
         pytest.param(1000, (), 160, id="a full batch does not wait"),
     ],
 )
-def test_how_much_gathers_for_a_flush(
+def test_flush_batch_size_depends_on_load_and_learners(
     entries_per_s: int, learners: tuple[int, ...], size: int
 ) -> None:
     sizes = [b - a for a, b in pairwise(flushes(entries_per_s, learners=learners))]
@@ -95,7 +95,7 @@ def test_under_high_load_voters_take_turns_to_flush() -> None:
 
 
 class Follower:
-    """The queue of one at which nobody waits, in a rush and on a clock that stands still."""
+    """The apply queue of a follower with no waiting clients, under high load on a fake clock."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
         self.now_s = 0.0
@@ -113,13 +113,13 @@ class Follower:
             self.queue = ApplyQueue(self.applied.extend, rush)
 
     def turn(self, *, committed: int = 0, is_writing: bool = False) -> int:
-        """How many entries are applied after it."""
+        """Runs one loop turn and returns the total number of applied entries."""
         self.queue.add(committed * [Entry(1, 1, b"")])
         self.queue.plan(is_awaited=False, is_writing=is_writing)
         return len(self.applied)
 
 
-def test_in_a_rush_a_follower_holds_back_only_what_comes_soon_after_it_has_applied(
+def test_follower_under_high_load_delays_longer_only_soon_after_an_apply(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     follower = Follower(monkeypatch)
@@ -130,7 +130,7 @@ def test_in_a_rush_a_follower_holds_back_only_what_comes_soon_after_it_has_appli
     assert follower.delays_ms == [4, 30, 4]
 
 
-def test_at_a_quiet_bar_a_follower_applies_at_once_unless_it_has_just_done_so(
+def test_follower_under_low_load_applies_at_once_unless_it_has_just_applied(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     follower = Follower(monkeypatch)
@@ -171,7 +171,9 @@ def stop_ticking(cluster: Cluster) -> None:
         node._loop._ticker.cancel()
 
 
-def test_a_command_waits_for_no_heartbeat_when_the_faster_follower_stalls(tmp_path: Path) -> None:
+def test_command_commits_without_a_heartbeat_when_the_faster_follower_stalls(
+    tmp_path: Path,
+) -> None:
     async def scenario(cluster: Cluster) -> None:
         leader = cluster.leader
         await leader.propose(register("ada@a.org"), timeout_s=DEADLINE_S)
@@ -189,7 +191,7 @@ def test_a_command_waits_for_no_heartbeat_when_the_faster_follower_stalls(tmp_pa
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_nobody_who_reads_their_own_write_waits_for_the_notice(tmp_path: Path) -> None:
+def test_read_your_write_does_not_wait_for_the_deferred_commit_notice(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         stop_ticking(cluster)
         for number, node in enumerate(2 * cluster.nodes):
@@ -201,13 +203,11 @@ def test_nobody_who_reads_their_own_write_waits_for_the_notice(tmp_path: Path) -
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_an_anonymous_list_asks_for_a_flush(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_stale_list_read_triggers_a_flush(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(applier, "FLUSH_INTERVAL_S", 3600)
 
     async def scenario(cluster: Cluster) -> None:
-        # The leader's background work asks for flushes by itself.
+        # Use a follower, because the leader's background tasks trigger flushes anyway.
         follower = next(node for node in cluster.nodes if node is not cluster.leader)
         flushed = follower._loop.applier.flushed
         written = await follower.propose(register("ada@a.org"), timeout_s=DEADLINE_S)

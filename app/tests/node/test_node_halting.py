@@ -35,7 +35,7 @@ NewOrder = Callable[[], PlaceOrder]
 
 
 def plant_in_apply(monkeypatch: pytest.MonkeyPatch, *only: Node) -> None:
-    """Orders whose key holds POISON raise, on these nodes or on all."""
+    """Makes orders whose idempotency key contains POISON raise, on the given nodes or on all."""
 
     def buggy(view: Any, command: AnyCommand, index: int) -> Applied[Any]:
         is_hit = not only or any(node._loop.applier.rows is view for node in only)
@@ -55,7 +55,7 @@ async def plant_in_flush(cluster: Cluster, table: str, column: str) -> None:
 
 
 async def halted_at(*nodes: Node) -> int:
-    """Once each of them has halted, flushed the rest, and heard it of the others."""
+    """Waits until the nodes have halted, flushed and told each other. Returns the failed index."""
 
     def is_known(node: Node) -> bool:
         heard = sum(one.is_reachable and one.halt is not None for one in node.halting.others())
@@ -88,8 +88,8 @@ async def take_an_order_and_agree(cluster: Cluster, new_order: NewOrder) -> Orde
     return done.result.answer
 
 
-def beside(order: PlaceOrder, kind: Any, /, **fields: Any) -> Any:
-    """Another command of the same owner and bar."""
+def sibling_command(order: PlaceOrder, kind: Any, /, **fields: Any) -> Any:
+    """Returns a command of type `kind` with the same actor and bar as `order`."""
     new_id = Uuid7Source().new_id(order.at_ms)
     return kind(
         id=new_id, at_ms=order.at_ms, actor_id=order.actor_id, bar_id=order.bar_id, **fields
@@ -101,7 +101,7 @@ async def count(cluster: Cluster, rows: str) -> set[int]:
     return {await one.fetchval(f"SELECT count(*) FROM {rows}") for one in readers}
 
 
-def test_an_entry_that_fails_everywhere_is_voided_and_stays_so_in_a_fixed_program(
+def test_entry_that_fails_on_all_members_is_voided_and_stays_void_after_the_fix(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def scenario(cluster: Cluster) -> None:
@@ -136,7 +136,7 @@ def test_an_entry_that_fails_everywhere_is_voided_and_stays_so_in_a_fixed_progra
         await cluster.start(away)
         assert (await take_an_order_and_agree(cluster, new_order)).number == 3
 
-        # This one logs the next void, but stops before it has applied it.
+        # This member logs the next void, but stops before applying it.
         again = replace(new_order(), idempotency_key=f"{POISON}-2")
         placing = asyncio.create_task(cluster.leader.propose(again, timeout_s=DEADLINE_S))
         index = await halted_at(*cluster.nodes)
@@ -153,7 +153,7 @@ def test_an_entry_that_fails_everywhere_is_voided_and_stays_so_in_a_fixed_progra
     run_cluster(tmp_path, 3, scenario, insecure_cookie=True)
 
 
-def test_a_refused_flush_is_traced_to_its_entry_and_confirmed_orders_are_kept(
+def test_failed_flush_halts_at_the_faulty_entry_and_voiding_keeps_confirmed_orders(
     tmp_path: Path,
 ) -> None:
     async def scenario(cluster: Cluster) -> None:
@@ -170,7 +170,7 @@ def test_a_refused_flush_is_traced_to_its_entry_and_confirmed_orders_are_kept(
 
         fields = {"name": POISON, "unit": "ml", "base_unit": "ul", "tracking": "exact"}
         first, bad, second = await confirm(
-            new_order(), beside(new_order(), CreateIngredient, **fields), new_order()
+            new_order(), sibling_command(new_order(), CreateIngredient, **fields), new_order()
         )
         assert await halted_at(*cluster.nodes) == bad.index
         assert await count(cluster, "orders") == {1}
@@ -186,7 +186,7 @@ def test_a_refused_flush_is_traced_to_its_entry_and_confirmed_orders_are_kept(
         for order in (first.result.answer, second.result.answer):
             assert await cluster.leader.rows([order.key]) == {order.key: order}
 
-        # An order that was confirmed only thanks to the entry is not given up unasked.
+        # An order that depends on the voided entry is discarded only with explicit consent.
         gin = await cluster.members[number].database.state._readers.fetchval(
             "SELECT id::text FROM ingredients"
         )
@@ -194,7 +194,7 @@ def test_a_refused_flush_is_traced_to_its_entry_and_confirmed_orders_are_kept(
 
         def moving(kind: str, quantity_base: int, reason: str) -> AnyCommand:
             told = {"amount": "1", "unit": "l", "reason": reason, "request_hash": ""}
-            return beside(
+            return sibling_command(
                 new_order(),
                 RecordStockMovement,
                 ingredient_id=gin,
@@ -218,7 +218,7 @@ def test_a_refused_flush_is_traced_to_its_entry_and_confirmed_orders_are_kept(
     run_cluster(tmp_path, 3, scenario, insecure_cookie=True)
 
 
-def test_a_failure_on_one_member_alone_is_never_skipped(
+def test_entry_that_fails_on_only_one_member_cannot_be_voided(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def scenario(cluster: Cluster) -> None:
@@ -230,7 +230,7 @@ def test_a_failure_on_one_member_alone_is_never_skipped(
             replace(new_order(), idempotency_key=POISON), timeout_s=DEADLINE_S
         )
         assert isinstance(done.result, Accepted)
-        # An election can make it a follower before it has halted or heard from the others.
+        # An election can depose the leader before it has halted or heard from the others.
         await until(lambda: alone.halting.is_left_behind, "it to learn that the others went on")
         await until(lambda: alone.role == "follower" and alone.has_leader, "the hand-over")
         assert not alone.is_caught_up

@@ -1,4 +1,4 @@
-"""The rows in memory always agree with the database plus what is not flushed yet."""
+"""The cached rows always match the database plus the unflushed changes."""
 
 import pytest
 from hypothesis import strategies as st
@@ -19,7 +19,7 @@ def key_of(name: str) -> Key:
 
 
 class IdentityMapAgainstADatabase(RuleBasedStateMachine):
-    """A database, reads of it that take their time, changes, flushes, and very little memory."""
+    """Interleaves slow database reads, changes and flushes on a cache of two rows."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -65,13 +65,13 @@ class IdentityMapAgainstADatabase(RuleBasedStateMachine):
         self.flush = None
 
     @invariant()
-    def what_is_in_memory_is_the_newest(self) -> None:
+    def cached_rows_are_current(self) -> None:
         for name in NAMES:
             key = key_of(name)
             try:
                 row = self.rows.get(key)
             except NotLoaded:
-                # Then the database must be able to answer.
+                # A row that is not cached must be current in the database.
                 assert self.database.get(key) == self.truth.get(key)
                 continue
             assert row == self.truth.get(key)
@@ -80,7 +80,7 @@ class IdentityMapAgainstADatabase(RuleBasedStateMachine):
 TestIdentityMap = IdentityMapAgainstADatabase.TestCase
 
 
-def test_clean_rows_beyond_the_bound_leave_memory_and_changed_ones_stay() -> None:
+def test_cache_evicts_clean_rows_over_its_limit_and_keeps_dirty_ones() -> None:
     rows = IdentityMap(rows_per_kind_max={}, rows_per_other_kind_max=2)
     rows.put_changes([BarMember("bar", f"{n}", "owner") for n in range(5)])
     rows.begin_flush()
@@ -90,7 +90,7 @@ def test_clean_rows_beyond_the_bound_leave_memory_and_changed_ones_stay() -> Non
     assert in_memory == [0, 4]
 
 
-def test_a_key_that_was_never_used_is_known_to_be_new_without_the_database() -> None:
+def test_unused_idempotency_key_is_known_to_be_new_without_a_database_read() -> None:
     seen_keys = SeenKeys()
     seen_keys.add(("ada", "old"))
     rows = IdentityMap(rows_per_kind_max={}, rows_per_other_kind_max=1, seen_keys=seen_keys)
@@ -103,7 +103,7 @@ def test_a_key_that_was_never_used_is_known_to_be_new_without_the_database() -> 
     rows.put_changes(used)
     rows.begin_flush()
     rows.end_flush()
-    # Those that left memory must be looked up: they are in the database.
+    # Evicted keys must be looked up in the database.
     with pytest.raises(NotLoaded):
         rows.get(used[0].key)
     assert rows.get(used[2].key) == used[2]

@@ -1,4 +1,4 @@
-"""Whoever waits for an index is woken by it, or gives up and leaves nothing behind."""
+"""Waiters for a log index are woken when it is reached, and are removed when they time out."""
 
 import asyncio
 
@@ -13,7 +13,7 @@ pytestmark = pytest.mark.anyio
 NEVER = 2**63 - 1
 
 
-async def test_those_that_gave_up_are_forgotten_and_the_others_woken() -> None:
+async def test_timed_out_waiters_are_removed_and_the_others_are_woken() -> None:
     waiters = IndexWaiters(0)
     patient = [asyncio.create_task(waiters.wait(n, timeout_s=DEADLINE_S)) for n in (3, 2)]
     given_up = await asyncio.gather(
@@ -30,7 +30,7 @@ async def test_those_that_gave_up_are_forgotten_and_the_others_woken() -> None:
     assert not waiters.has_waiters
 
 
-async def test_nobody_waits_any_more_once_the_last_one_gave_up() -> None:
+async def test_has_waiters_is_false_after_the_last_waiter_times_out() -> None:
     waiters = IndexWaiters(0)
     with pytest.raises(TooFarBehind):
         await waiters.wait(NEVER, timeout_s=0)

@@ -1,4 +1,4 @@
-"""A new leader's work goes on from all that the one before has written down."""
+"""A new leader's background tasks start from everything that the previous leader committed."""
 
 import asyncio
 from pathlib import Path
@@ -15,7 +15,7 @@ from bitebyte_e2e.waiting import DEADLINE_S
 pytestmark = pytest.mark.part("components")
 
 
-def test_at_its_first_look_its_database_has_all_that_was_confirmed(tmp_path: Path) -> None:
+def test_leader_task_first_runs_after_all_confirmed_entries_are_flushed(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         flushed_indexes = list[int]()
         followers = [cluster.members[number].node for number in cluster.numbers_of_followers()]
@@ -25,7 +25,7 @@ def test_at_its_first_look_its_database_has_all_that_was_confirmed(tmp_path: Pat
 
         backends = [Backend(node=node, queries=None, clock=None, ids=None) for node in followers]
         for node in followers:
-            node._loop.applier._pump_waits = True  # as behind a slow read
+            node._loop.applier._pump_waits = True  # as if blocked by a slow read
         confirmed = await cluster.leader.propose(register("ada@example.org"), timeout_s=DEADLINE_S)
         await cluster.stop(cluster.number_of_leader())
         await until(lambda: any(node.leading_term for node in followers), "another leads")
@@ -45,7 +45,9 @@ def test_at_its_first_look_its_database_has_all_that_was_confirmed(tmp_path: Pat
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_it_rests_also_if_another_has_led_only_between_two_looks(tmp_path: Path) -> None:
+def test_leader_task_is_reset_if_leadership_moved_away_and_back_between_polls(
+    tmp_path: Path,
+) -> None:
     async def scenario(cluster: Cluster) -> None:
         node, other = cluster.leader, cluster.members[cluster.numbers_of_followers()[0]].node
         calls = list[str]()

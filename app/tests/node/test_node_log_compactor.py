@@ -1,4 +1,4 @@
-"""The log is kept short, also after a snapshot or a stop came in between."""
+"""Log compaction resumes after a snapshot or a stop has interrupted it."""
 
 from types import SimpleNamespace
 from typing import Any, cast
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.anyio
 
 
 class Log:
-    """Notes through which index it was compacted."""
+    """A fake log that records the index of each compaction."""
 
     def __init__(self) -> None:
         self.compacted: list[int] = []
@@ -27,7 +27,7 @@ class Log:
         self.compacted.append(through_index)
 
 
-async def test_a_compaction_that_never_began_is_not_the_last_one() -> None:
+async def test_compaction_cancelled_before_it_began_does_not_block_the_next() -> None:
     log = Log()
     errors: list[BaseException] = []
     keeper = LogCompactor(

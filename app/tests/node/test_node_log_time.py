@@ -1,4 +1,4 @@
-"""Log time goes back only by its own command, and alike on all members."""
+"""Log time moves back only through ResetLogTime, and identically on all members."""
 
 import re
 
@@ -26,7 +26,7 @@ from bitebyte.node.members.peer_clocks import PeerClocks
 FUTURE_MS = AT_MS + 3 * 365 * 24 * 3600 * 1000
 
 
-def test_a_member_that_has_pruned_and_one_that_has_not_agree_after_a_reset() -> None:
+def test_members_agree_after_a_log_time_reset_whether_or_not_they_pruned() -> None:
     async def hash_of(*, has_pruned: bool) -> bytes:
         member = Member(ROWS)
         await member.apply([order(1), order(2, at_ms=FUTURE_MS), order(3)])
@@ -45,14 +45,14 @@ def test_a_member_that_has_pruned_and_one_that_has_not_agree_after_a_reset() -> 
     assert uvloop.run(hash_of(has_pruned=True)) == uvloop.run(hash_of(has_pruned=False))
 
 
-def test_times_in_the_future_are_replaced_wherever_they_are_in_a_row() -> None:
+def test_redating_replaces_future_times_nested_in_a_row() -> None:
     row = FailedAttempts("abc", (FailedAttempt("a", AT_MS - 5), FailedAttempt("b", FUTURE_MS)))
     assert redated(row, Redating(row.key, AT_MS), AT_MS) == FailedAttempts(
         "abc", (FailedAttempt("a", AT_MS - 5), FailedAttempt("b", AT_MS))
     )
 
 
-def test_only_an_expiry_that_the_wrong_clock_has_set_is_moved() -> None:
+def test_redating_moves_only_an_expiry_set_by_the_wrong_clock() -> None:
     def expiry(expires_at_ms: int) -> int:
         before = Session("a", ANNA.id, FUTURE_MS, expires_at_ms)
         after = redated(before, Redating(before.key, AT_MS), AT_MS)
@@ -63,7 +63,7 @@ def test_only_an_expiry_that_the_wrong_clock_has_set_is_moved() -> None:
     assert expiry(AT_MS + 7) == AT_MS + 7
 
 
-def test_rows_of_the_past_and_unknown_kinds_are_left_alone() -> None:
+def test_redating_ignores_past_rows_and_unknown_kinds() -> None:
     state = MemoryState()
     old = IdempotencyRecord(ANNA.id, "key", "", b"", AT_MS - 1)
     state.store([old])
@@ -71,7 +71,7 @@ def test_rows_of_the_past_and_unknown_kinds_are_left_alone() -> None:
     assert state.execute(RedateRows(at_ms=AT_MS, rows=rows)).changes == ()
 
 
-def test_a_clock_that_differs_is_seen_even_if_it_is_behind_the_log() -> None:
+def test_clock_skew_is_measured_even_for_a_peer_behind_log_time() -> None:
     clocks = PeerClocks(1, lambda: 0.0)
     clocks.note(2, AT_MS - 90_000)
     clocks.note(3, FUTURE_MS)
@@ -81,7 +81,7 @@ def test_a_clock_that_differs_is_seen_even_if_it_is_behind_the_log() -> None:
 
 
 @pytest.mark.parametrize("name", ORDER_CONTENTS)
-def test_the_parts_of_an_order_that_redating_skips_hold_no_time(name: str) -> None:
+def test_order_fields_that_redating_skips_contain_no_timestamps(name: str) -> None:
     field = next(one for one in msgspec.structs.fields(Order) if one.name == name)
     names = re.findall(r"name='(\w+)'", repr(msgspec.inspect.type_info(field.type)))
     assert "ingredient_id" in names

@@ -1,4 +1,4 @@
-"""One write at a time, by one task that ends with the writer."""
+"""The log writer performs one write at a time, in a task that ends when the writer stops."""
 
 import asyncio
 from collections.abc import Sequence
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.anyio
 
 
 class Disk:
-    """Tells of each write, and finishes it when it is let."""
+    """A fake disk that reports each write and finishes it only when the test allows."""
 
     def __init__(self) -> None:
         self.begun = asyncio.Queue[list[int]]()
@@ -42,7 +42,7 @@ def indexes_of(appends: Sequence[StorageAppend]) -> list[int]:
     return [append.entries[0].index for append in appends]
 
 
-async def test_what_comes_during_a_write_is_the_next_one_also_after_a_rest() -> None:
+async def test_appends_submitted_during_a_write_form_the_next_write() -> None:
     disk, tasks_before = Disk(), asyncio.all_tasks()
     for first in (1, 4):
         disk.submit(first)
@@ -57,7 +57,7 @@ async def test_what_comes_during_a_write_is_the_next_one_also_after_a_rest() -> 
     assert asyncio.all_tasks() <= tasks_before
 
 
-async def test_a_writer_that_stops_writes_what_it_was_given_before() -> None:
+async def test_stopping_writer_finishes_only_the_appends_submitted_before_the_stop() -> None:
     disk = Disk()
     disk.submit(1)
     await disk.begun.get()

@@ -1,4 +1,4 @@
-"""What changes about a member while its cluster goes on: its disk, its program, its address."""
+"""Tests a member whose disk, program version or address changes while the cluster runs."""
 
 import asyncio
 import shutil
@@ -22,16 +22,16 @@ pytestmark = pytest.mark.part("components", order=2)
 
 
 ELECTIONS_S = 3.0
-"""Two at least, at the default timeouts."""
+"""The time for at least two elections at the default timeouts."""
 
 EXPIRING_S = 0.2
 """The timeout of a command that cannot succeed. The test waits for it to expire."""
 
 
-def test_a_member_without_its_disk_is_refused_and_never_votes_under_its_id(
+def test_member_with_a_wiped_disk_is_refused_and_never_votes_under_its_old_id(
     tmp_path: Path,
 ) -> None:
-    """Not even when it is told, by mistake, to begin the cluster once more."""
+    """The member does not vote even if it is mistakenly bootstrapped again."""
 
     async def scenario(cluster: Cluster) -> None:
         await cluster.leader.propose(register("before@example.org"), timeout_s=DEADLINE_S)
@@ -43,7 +43,7 @@ def test_a_member_without_its_disk_is_refused_and_never_votes_under_its_id(
         forgetful = await cluster.start(wiped, bootstrap=True)
         await until(lambda: forgetful.status().has_lost_log, "the loss to be noticed")
 
-        # Beside it only one member is left, which needs one more vote than its own.
+        # Leave only one other member running, which cannot win without the wiped member's vote.
         leader = cluster.number_of_leader()
         await cluster.stop(leader)
         await cluster.stop(other)
@@ -58,10 +58,10 @@ def test_a_member_without_its_disk_is_refused_and_never_votes_under_its_id(
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_a_new_cluster_takes_newer_commands_as_soon_as_its_last_member_is_there(
+def test_new_cluster_accepts_newer_commands_once_its_last_member_has_started(
     tmp_path: Path,
 ) -> None:
-    """Until then that one may be older."""
+    """Until the last member has started, it might be running an older version."""
 
     async def whole() -> None:
         cluster = Cluster(tmp_path, 3)
@@ -86,7 +86,7 @@ def test_a_new_cluster_takes_newer_commands_as_soon_as_its_last_member_is_there(
     uvloop.run(whole())
 
 
-def test_one_older_program_holds_the_level_back_until_it_is_upgraded(tmp_path: Path) -> None:
+def test_one_older_member_holds_back_the_command_level_until_it_is_upgraded(tmp_path: Path) -> None:
     async def whole() -> None:
         cluster = Cluster(tmp_path, 3)
         for number in (1, 2):
@@ -102,7 +102,7 @@ def test_one_older_program_holds_the_level_back_until_it_is_upgraded(tmp_path: P
                 patch("bitebyte.node.node.LEVEL_WAIT_S_MAX", NEVER_S),
                 pytest.raises(NotYetSupported, match="upgrade them all first"),
             ):
-                # Nobody is kept waiting for an upgrade.
+                # The command is refused at once, instead of waiting for the upgrade.
                 await asyncio.wait_for(
                     leader.propose(leader.keeper.commands.new(Checkpoint), timeout_s=NEVER_S),
                     DEADLINE_S,
@@ -123,7 +123,7 @@ def test_one_older_program_holds_the_level_back_until_it_is_upgraded(tmp_path: P
     uvloop.run(whole())
 
 
-def test_a_member_is_found_where_it_says_it_is_now(tmp_path: Path) -> None:
+def test_member_restarted_at_a_new_address_is_reached_there(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         moved, other = cluster.numbers_of_followers()
         await cluster.stop(moved)
@@ -136,7 +136,7 @@ def test_a_member_is_found_where_it_says_it_is_now(tmp_path: Path) -> None:
             return all(row is not None and row.peer_address == address for row in rows)
 
         await until(is_written_down, "all to have written the new address down")
-        # Whoever leads next has to dial it there, and needs its answer for a quorum.
+        # The next leader needs the moved member for a quorum, so it must use the new address.
         await cluster.stop(cluster.number_of_leader())
         proposed = await cluster.members[other].node.propose(
             register("there@example.org"), timeout_s=DEADLINE_S

@@ -1,4 +1,4 @@
-"""Elections and snapshots are traces of their own, told once."""
+"""Each election and snapshot is exported once, as a separate trace."""
 
 from types import SimpleNamespace
 from typing import Any, cast
@@ -10,8 +10,8 @@ from bitebyte.raft.types import ConfState, Role, Snapshot, SoftState
 from bitebyte.telemetry.tracing import Sampler, Span, Tracer
 
 
-class Told:
-    """A member, and the spans that it has told."""
+class RecordedTraces:
+    """A member's tracer, with the spans that it has exported."""
 
     def __init__(self) -> None:
         self.spans: list[Span] = []
@@ -25,24 +25,24 @@ class Told:
         return [span.name for span in self.spans]
 
 
-def test_who_wins_an_election_tells_of_it() -> None:
-    told = Told()
-    assert told.roles(Role.PRE_CANDIDATE, Role.CANDIDATE, Role.LEADER) == ["raft.election"]
-    assert told.spans[0].attributes == {"bitebyte.raft.term": 7}
+def test_election_winner_exports_an_election_span() -> None:
+    recorded = RecordedTraces()
+    assert recorded.roles(Role.PRE_CANDIDATE, Role.CANDIDATE, Role.LEADER) == ["raft.election"]
+    assert recorded.spans[0].attributes == {"bitebyte.raft.term": 7}
 
 
-def test_who_does_not_win_it_tells_nothing() -> None:
-    assert Told().roles(Role.PRE_CANDIDATE, Role.CANDIDATE, Role.FOLLOWER) == []
+def test_election_loser_exports_no_span() -> None:
+    assert RecordedTraces().roles(Role.PRE_CANDIDATE, Role.CANDIDATE, Role.FOLLOWER) == []
 
 
-def test_a_snapshot_is_told_by_who_sends_it_and_by_who_takes_it_in() -> None:
-    told = Told()
-    told.traces.note_ready(Ready(snapshots=(SnapshotRequest(peer_id=2, index_min=5),)))
-    told.traces.note_step(SnapshotStatus(to=1, sender=1, peer_id=2, index=9, is_failed=True))
+def test_snapshot_sender_and_receiver_each_export_a_span() -> None:
+    recorded = RecordedTraces()
+    recorded.traces.note_ready(Ready(snapshots=(SnapshotRequest(peer_id=2, index_min=5),)))
+    recorded.traces.note_step(SnapshotStatus(to=1, sender=1, peer_id=2, index=9, is_failed=True))
     append = StorageAppend((), None, (), Snapshot(9, 1, ConfState(voters=(1, 2))))
-    told.traces.note_ready(Ready(append=append))
-    told.traces.note_durable([StorageAppend((), None, ())])
-    assert [span.name for span in told.spans] == ["raft.send_snapshot"]
-    assert told.spans[0].error_type == "not_taken"
-    told.traces.note_durable([append])
-    assert [span.name for span in told.spans[1:]] == ["raft.install_snapshot"]
+    recorded.traces.note_ready(Ready(append=append))
+    recorded.traces.note_durable([StorageAppend((), None, ())])
+    assert [span.name for span in recorded.spans] == ["raft.send_snapshot"]
+    assert recorded.spans[0].error_type == "not_taken"
+    recorded.traces.note_durable([append])
+    assert [span.name for span in recorded.spans[1:]] == ["raft.install_snapshot"]

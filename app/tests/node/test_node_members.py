@@ -1,4 +1,4 @@
-"""Members come, vote, are replaced and go, while the cluster serves."""
+"""Tests adding, promoting, replacing and removing members of a running cluster."""
 
 import asyncio
 from pathlib import Path
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.part("components", order=1)
 
 
 async def join(cluster: Cluster, number: int, **wishes: object) -> Node:
-    """Starts an empty member and has the cluster add it."""
+    """Starts an empty member and adds it to the cluster as a learner."""
     node = await cluster.start(number)
     await cluster.leader.members.add_learner(
         node.identity.member_id,
@@ -38,14 +38,14 @@ def has_settled(node: Node) -> bool:
 
 
 async def until_all_agree(cluster: Cluster) -> None:
-    """All members have applied the same index and have the same state hash there."""
+    """Asserts that all members flush a new entry and have the same state hash at its index."""
     proposed = await cluster.nodes[0].propose(register("agree@example.org"), timeout_s=DEADLINE_S)
     for node in cluster.nodes:
         await node.progress.wait_flushed(proposed.index, timeout_s=DEADLINE_S)
     assert len({node.progress.hash_at(proposed.index) for node in cluster.nodes}) == 1
 
 
-def test_a_member_that_joins_gets_the_state_and_stays_without_a_vote(tmp_path: Path) -> None:
+def test_joining_member_receives_the_state_and_stays_a_learner(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         await cluster.leader.propose(register("before@example.org"), timeout_s=DEADLINE_S)
         node = await join(cluster, 2)
@@ -58,7 +58,7 @@ def test_a_member_that_joins_gets_the_state_and_stays_without_a_vote(tmp_path: P
         assert status[node.identity.member_id].state == "learner"
         assert status[node.identity.member_id].name == "node-2"
 
-        # What the leader tells a member to be committed is never more than that member has.
+        # Readiness needs status reports: the commit index sent to a member never exceeds its log.
         await until(lambda: node.is_caught_up, "it to be ready")
         far_ahead = StatusReport(node.applied_index + LAG_ENTRIES_MAX, 0, 0, "0")
         node.receive_status(cluster.leader.identity.member_id, far_ahead)
@@ -67,7 +67,7 @@ def test_a_member_that_joins_gets_the_state_and_stays_without_a_vote(tmp_path: P
     run_cluster(tmp_path, 1, scenario)
 
 
-def test_one_voter_becomes_three_and_one_again(tmp_path: Path) -> None:
+def test_cluster_grows_from_one_voter_to_three_and_shrinks_back(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         second = await join(cluster, 2, wants_vote=True)
         third = await join(cluster, 3, wants_vote=True)
@@ -88,7 +88,7 @@ def test_one_voter_becomes_three_and_one_again(tmp_path: Path) -> None:
     run_cluster(tmp_path, 1, scenario)
 
 
-def test_a_member_that_stops_is_told_with_the_time_since_when(tmp_path: Path) -> None:
+def test_status_reports_how_long_a_stopped_member_has_been_silent(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         leader = cluster.leader
         stopped = cluster.numbers_of_followers()[0]
@@ -107,8 +107,8 @@ def test_a_member_that_stops_is_told_with_the_time_since_when(tmp_path: Path) ->
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_a_leader_that_has_handed_over_sends_its_clients_on(tmp_path: Path) -> None:
-    """They came because it led, and it may be removed next."""
+def test_former_leader_sends_its_clients_elsewhere_after_a_transfer(tmp_path: Path) -> None:
+    """Its clients connected because it was the leader, and it may be removed next."""
 
     async def scenario(cluster: Cluster) -> None:
         old = cluster.leader
@@ -120,7 +120,7 @@ def test_a_leader_that_has_handed_over_sends_its_clients_on(tmp_path: Path) -> N
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_a_learner_is_promoted_by_a_leader_that_was_not_there_when_it_was_wished(
+def test_pending_promotion_is_completed_by_the_next_leader(
     tmp_path: Path,
 ) -> None:
     async def scenario(cluster: Cluster) -> None:
@@ -149,13 +149,13 @@ def test_a_dead_member_is_replaced_by_one_command(tmp_path: Path) -> None:
         )
         await until(lambda: dead in node.cluster.retired_ids, "the old id to be used up")
         await until_all_agree(cluster)
-        # Said again it is done already.
+        # Repeating the command succeeds without any change.
         await node.members.replace(dead, new_id, timeout_s=DEADLINE_S)
 
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_a_removed_member_never_comes_back_and_disturbs_nobody(tmp_path: Path) -> None:
+def test_removed_member_cannot_rejoin_or_disrupt_the_leader(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         gone = cluster.numbers_of_followers()[0]
         await cluster.stop(gone)
@@ -177,7 +177,7 @@ def test_a_removed_member_never_comes_back_and_disturbs_nobody(tmp_path: Path) -
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_a_leader_that_is_removed_hands_over_first(tmp_path: Path) -> None:
+def test_leader_transfers_leadership_before_it_is_removed(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         old = cluster.number_of_leader()
         follower = cluster.members[cluster.numbers_of_followers()[0]].node
@@ -190,7 +190,7 @@ def test_a_leader_that_is_removed_hands_over_first(tmp_path: Path) -> None:
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_a_demoted_member_stays_a_copy_without_a_vote(tmp_path: Path) -> None:
+def test_demoted_member_keeps_replicating_as_a_learner(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         demoted = cluster.numbers_of_followers()[0]
         leader = cluster.leader
@@ -202,7 +202,7 @@ def test_a_demoted_member_stays_a_copy_without_a_vote(tmp_path: Path) -> None:
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_what_would_lose_the_quorum_is_refused(tmp_path: Path) -> None:
+def test_removal_that_would_lose_the_quorum_is_refused(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         dead, living = cluster.numbers_of_followers()
         await cluster.stop(dead)
@@ -219,7 +219,7 @@ def test_what_would_lose_the_quorum_is_refused(tmp_path: Path) -> None:
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_leadership_goes_where_it_is_sent_under_load(tmp_path: Path) -> None:
+def test_leadership_transfer_reaches_its_target_under_load(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         is_done = False
 

@@ -1,4 +1,4 @@
-"""What a node measures of itself adds up, and names what there is."""
+"""Tests the node's metrics for proposals, elections and state divergence."""
 
 from bitebyte.domain.accounts.sessions import EndSession
 from bitebyte.domain.commands import HANDLERS
@@ -27,7 +27,7 @@ def meter_with(clock: Clock) -> NodeMeter:
 
 
 def values(meter: NodeMeter, name: str) -> dict[str, float]:
-    """Of one metric, by the value of its only label."""
+    """Returns one metric's samples, keyed by the value of its only label."""
     found: dict[str, float] = {}
     for family in (meter.metrics.proposal_stage_duration, meter.metrics.elections):
         assert isinstance(family, Family)
@@ -43,11 +43,11 @@ def entries(first: int, last: int, term: int = 1) -> StorageAppend:
     return StorageAppend(made, None, ())
 
 
-def test_every_command_is_counted_as_something() -> None:
+def test_command_areas_match_the_proposal_metric_kinds() -> None:
     assert {one.area for one in HANDLERS.values()} == set(PROPOSAL_KINDS)
 
 
-def test_the_stages_of_a_proposal_are_where_its_time_went() -> None:
+def test_each_proposal_stage_records_its_own_duration() -> None:
     clock = Clock()
     meter = meter_with(clock)
     times = ProposalTimes(clock())
@@ -88,7 +88,7 @@ def test_entries_that_a_new_leader_replaces_do_not_make_a_stage_negative() -> No
     assert min(stages.values()) == 0
 
 
-def test_a_campaign_counts_once_whatever_roles_it_goes_through() -> None:
+def test_campaign_is_counted_once_across_its_role_changes() -> None:
     meter = meter_with(Clock())
     for role, leader_id in (
         (Role.PRE_CANDIDATE, NONE_ID),
@@ -103,7 +103,7 @@ def test_a_campaign_counts_once_whatever_roles_it_goes_through() -> None:
     assert meter.metrics.leader_changes.value == 2
 
 
-def test_a_member_with_another_state_is_found_when_both_are_at_one_index() -> None:
+def test_diverged_peer_is_detected_once_both_reach_the_same_index() -> None:
     meter = meter_with(Clock())
     hashes = {3: "aa", 5: "bb"}
     agreement = DivergenceDetector(meter.metrics, hash_at=hashes.get)

@@ -1,4 +1,4 @@
-"""An old copy of a volume is put back, and no leader is left that counted on the member."""
+"""Tests restoring an old copy of a volume when no running leader can detect the rollback."""
 
 import shutil
 from pathlib import Path
@@ -28,7 +28,8 @@ def put_back(cluster: Cluster, number: int) -> None:
 
 
 async def confirm_for_all(cluster: Cluster, email: str) -> str:
-    """Returns the account's id when each running member has heard that the others hold it."""
+    """Registers an account, and returns its id once each running member knows all others have
+    it."""
     command = register(email)
     index = (await cluster.nodes[0].propose(command, timeout_s=DEADLINE_S)).index
     await until(
@@ -52,8 +53,10 @@ async def is_known_to_all(cluster: Cluster, account_id: str) -> bool:
     return True
 
 
-def test_an_old_volume_elects_nobody_who_lacks_what_was_confirmed(tmp_path: Path) -> None:
-    """Member 3 is the only witness, and has been stopped and started since it saw member 2."""
+def test_rolled_back_member_cannot_elect_a_leader_that_lacks_confirmed_writes(
+    tmp_path: Path,
+) -> None:
+    """Member 3 is the only witness of member 2's progress, and has restarted since."""
 
     async def scenario(cluster: Cluster) -> None:
         await copy_volume(cluster, 2)
@@ -73,7 +76,7 @@ def test_an_old_volume_elects_nobody_who_lacks_what_was_confirmed(tmp_path: Path
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_volumes_of_different_moments_go_on_with_the_newest(tmp_path: Path) -> None:
+def test_volumes_restored_from_different_times_continue_from_the_newest(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         await copy_volume(cluster, 1)
         await copy_volume(cluster, 2)
@@ -94,7 +97,9 @@ def test_volumes_of_different_moments_go_on_with_the_newest(tmp_path: Path) -> N
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_volumes_of_one_moment_raise_no_alarm_and_a_majority_of_them_elects(tmp_path: Path) -> None:
+def test_volumes_restored_from_the_same_time_elect_a_leader_without_reporting_loss(
+    tmp_path: Path,
+) -> None:
     async def scenario(cluster: Cluster) -> None:
         await confirm_for_all(cluster, "first@example.org")
         await cluster.stop(3)
@@ -118,7 +123,7 @@ def test_volumes_of_one_moment_raise_no_alarm_and_a_majority_of_them_elects(tmp_
     run_cluster(tmp_path, 3, scenario)
 
 
-def test_hearsay_is_passed_on_and_only_what_a_voter_holds_itself_outlasts_a_restart(
+def test_peer_progress_is_relayed_and_a_restart_keeps_only_what_a_voter_holds(
     tmp_path: Path,
 ) -> None:
     async def whole() -> None:

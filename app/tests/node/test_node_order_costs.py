@@ -1,5 +1,5 @@
-"""What orders cost a leader, counted: a ratchet that no machine's speed moves. Who saves something
-lowers the figure here; who raises one says why."""
+"""Counts a leader's statements, rows and messages per order, which do not depend on machine
+speed. Lower a figure when you reduce it, and give a reason if you raise one."""
 
 import asyncio
 from collections import Counter
@@ -30,11 +30,11 @@ COSTS = {
     1: {"statements": 2, "rows": 4, "messages": 2, "entry bytes": 800},
     32: {"statements": 2, "rows": 66, "messages": 2, "entry bytes": 25_600},
 }
-"""By orders that arrive together. Each statement is one round trip and one flush of the disk: one
-for the log, one for the state. Messages and bytes are those with entries, to both followers."""
+"""The costs by batch size. Each statement is one round trip and one disk flush: one for the log
+and one for the state. Messages and bytes count the appends with entries to both followers."""
 
 ROUNDS = 7
-"""The least of these counts: a leader's other duties can only add to one."""
+"""The number of measurements. The lowest counts, since background work can only add to a cost."""
 
 
 def test_thirty_two_orders_cost_the_statements_and_messages_of_one(
@@ -69,7 +69,7 @@ def test_thirty_two_orders_cost_the_statements_and_messages_of_one(
 
 
 async def open_bar(client: Client) -> Callable[[], PlaceOrder]:
-    """With one drink of one counted ingredient. Returns what makes an order of it."""
+    """Opens a bar with one drink of one tracked ingredient, and returns a factory for orders."""
     _, token = await client.register(0, "olga", "merchant")
 
     async def post(path: str, **body: Any) -> str:
@@ -100,7 +100,7 @@ async def open_bar(client: Client) -> Callable[[], PlaceOrder]:
 
 
 def _count_at(member: OpenMember, monkeypatch: pytest.MonkeyPatch) -> Counter[str]:
-    """Counts from now on, and changes nothing."""
+    """Returns a counter of the member's statements, rows and messages from now on."""
     counts = Counter[str]()
 
     def watch(owner: object, name: str, costs: Callable[..., dict[str, int]]) -> None:

@@ -1,4 +1,4 @@
-"""What a member does besides its orders goes on when it has too many, or too large ones."""
+"""A node keeps working when it has too many commands, or very large ones."""
 
 import asyncio
 
@@ -16,7 +16,7 @@ from bitebyte_e2e.waiting import DEADLINE_S
 pytestmark = pytest.mark.anyio
 
 
-async def test_a_leader_whose_queue_is_full_goes_on_telling_how_it_is(
+async def test_leader_with_a_full_proposal_queue_keeps_sending_status_reports(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(proposals, "PROPOSALS_OPEN_MAX", 0)
@@ -25,7 +25,7 @@ async def test_a_leader_whose_queue_is_full_goes_on_telling_how_it_is(
         await until(lambda: lone.links.report_count > count + 2, "reports beside a duty")
 
 
-async def test_large_commands_that_gathered_without_a_leader_are_sent_to_the_next_one() -> None:
+async def test_large_commands_queued_without_a_leader_are_all_forwarded_to_the_next() -> None:
     commands = [
         msgspec.structs.replace(register(f"{n}@b.org"), password_hash="x" * (FRAME_BYTES_MAX // 4))
         for n in range(5)

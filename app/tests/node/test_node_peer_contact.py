@@ -1,4 +1,4 @@
-"""Right after a quorum check nobody has answered yet; a leader still knows who is there."""
+"""A leader can tell live peers from dead ones even just after a quorum check has reset them."""
 
 import pytest
 from member_waiting import until

@@ -1,4 +1,5 @@
-"""A caller learns what became of its command, or that nobody knows; never a wrong answer."""
+"""A caller gets its command's result, a definite failure or an unknown outcome, never a wrong
+one."""
 
 import asyncio
 from pathlib import Path
@@ -32,7 +33,7 @@ def proposals() -> Proposals:
     return Proposals(member_id=7, sequence_base=100, meter=NodeMeter())
 
 
-def test_an_applied_command_answers_its_caller() -> None:
+def test_applied_command_resolves_its_callers_future() -> None:
     async def scenario() -> None:
         p = proposals()
         future = p.add(COMMAND, deadline_s=10)
@@ -45,7 +46,7 @@ def test_an_applied_command_answers_its_caller() -> None:
     asyncio.run(scenario())
 
 
-def test_a_command_that_was_never_handed_on_ends_as_no_leader() -> None:
+def test_command_that_was_never_sent_expires_with_no_leader() -> None:
     async def scenario() -> None:
         p = proposals()
         future = p.add(COMMAND, deadline_s=10)
@@ -57,7 +58,7 @@ def test_a_command_that_was_never_handed_on_ends_as_no_leader() -> None:
     asyncio.run(scenario())
 
 
-def test_a_change_that_the_leader_could_not_take_in_time_says_what_it_waited_for() -> None:
+def test_membership_change_that_times_out_reports_what_blocked_it() -> None:
     async def scenario() -> None:
         leader = PromptMember(1)
         leader.campaign()
@@ -72,7 +73,7 @@ def test_a_change_that_the_leader_could_not_take_in_time_says_what_it_waited_for
             await future
         assert refused.value.code == "change_under_way"
 
-        # Without a leader that is the reason.
+        # Without a leader, the error is NoLeader.
         future = changes.add(parts, ChangeMembers(id="d", at_ms=1), deadline_s=20)
         changes.hand_on(PromptMember(2).node, ())
         changes.expire(20)
@@ -82,7 +83,7 @@ def test_a_change_that_the_leader_could_not_take_in_time_says_what_it_waited_for
     asyncio.run(scenario())
 
 
-def test_a_change_that_waited_does_not_bring_back_who_was_removed_meanwhile() -> None:
+def test_queued_membership_change_cannot_add_back_a_member_removed_meanwhile() -> None:
     async def scenario() -> None:
         changes = MembershipChanges(member_id=1, sequence_base=100, meter=NodeMeter())
         demotion = [SingleChange(ChangeKind.ADD_LEARNER, 9)]
@@ -96,7 +97,7 @@ def test_a_change_that_waited_does_not_bring_back_who_was_removed_meanwhile() ->
     asyncio.run(scenario())
 
 
-def test_a_command_that_was_handed_on_ends_as_unknown_not_as_refused() -> None:
+def test_command_that_was_sent_expires_with_an_unknown_outcome() -> None:
     async def scenario() -> None:
         p = proposals()
         future = p.add(COMMAND, deadline_s=10)
@@ -118,7 +119,7 @@ def test_a_command_of_an_earlier_term_is_proposed_again_once_a_later_term_is_app
         current = p.add(COMMAND, deadline_s=10)
         p.mark_handed_on(p.next_batch(), term=4)
         p.requeue_lost(applied_term=4)
-        # Only the one of term 3 is certain to be lost.
+        # Only the command from term 3 is certainly lost.
         assert open_envelope_sequences(p) == [100]
         p.requeue_lost(applied_term=4)
         assert open_envelope_sequences(p) == [100]
@@ -135,7 +136,7 @@ def open_envelope_sequences(p: Proposals) -> list[int]:
     return [decode_envelope(one.data)[0].sequence for one in p.next_batch()]
 
 
-def test_the_queue_is_bounded_and_says_so() -> None:
+def test_full_proposal_queue_raises_overloaded() -> None:
     async def scenario() -> None:
         p = proposals()
         for _ in range(PROPOSALS_OPEN_MAX):
@@ -146,7 +147,7 @@ def test_the_queue_is_bounded_and_says_so() -> None:
     asyncio.run(scenario())
 
 
-def test_a_stopping_node_tells_the_two_kinds_apart() -> None:
+def test_stop_fails_sent_commands_as_unknown_and_queued_ones_as_stopped() -> None:
     async def scenario() -> None:
         p = proposals()
         handed_on = p.add(COMMAND, deadline_s=10)
@@ -163,7 +164,7 @@ def test_a_stopping_node_tells_the_two_kinds_apart() -> None:
     asyncio.run(scenario())
 
 
-def test_of_a_group_that_a_new_leader_keeps_in_part_only_the_rest_is_proposed_again() -> None:
+def test_only_the_lost_part_of_a_batch_is_proposed_again_after_failover() -> None:
     async def scenario() -> None:
         p = proposals()
         group = asyncio.gather(
@@ -181,7 +182,7 @@ def test_of_a_group_that_a_new_leader_keeps_in_part_only_the_rest_is_proposed_ag
     asyncio.run(scenario())
 
 
-def test_each_of_a_group_is_told_what_is_known_of_its_own_command() -> None:
+def test_each_command_of_a_batch_gets_its_own_outcome() -> None:
     async def scenario() -> None:
         p = proposals()
         group = asyncio.gather(
@@ -195,7 +196,7 @@ def test_each_of_a_group_is_told_what_is_known_of_its_own_command() -> None:
     asyncio.run(scenario())
 
 
-def test_an_entry_of_another_member_answers_nobody_here(tmp_path: Path) -> None:
+def test_entry_from_another_member_does_not_resolve_a_local_proposal(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         loop = cluster.leader._loop
         own_id, sequence = loop.identity.member_id, loop.proposals._next_sequence

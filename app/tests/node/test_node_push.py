@@ -1,5 +1,4 @@
-"""Whoever leads tells browsers: no news are lost with a leader, and what was written down as sent
-does not come again."""
+"""The leader sends push notifications. A failover loses none and repeats none recorded as sent."""
 
 from collections import Counter
 from pathlib import Path
@@ -20,7 +19,7 @@ from bitebyte.service.accounts.administrators import OPERATOR
 pytestmark = pytest.mark.part("components", order=2)
 
 
-def test_a_new_leader_sends_what_is_left_and_only_that(tmp_path: Path) -> None:
+def test_new_leader_sends_exactly_the_undelivered_push_notifications(tmp_path: Path) -> None:
     async def whole() -> None:
         cluster = Cluster(tmp_path, 3)
         cluster.webhook_pace = FAST
@@ -33,7 +32,7 @@ def test_a_new_leader_sends_what_is_left_and_only_that(tmp_path: Path) -> None:
     uvloop.run(whole())
 
 
-def test_news_that_are_old_are_not_sent_any_more(tmp_path: Path) -> None:
+def test_expired_push_notifications_are_not_sent(tmp_path: Path) -> None:
     async def whole() -> None:
         cluster = Cluster(tmp_path, 1)
         cluster.webhook_pace = msgspec.structs.replace(FAST, give_up_after_s=1.0)
@@ -47,7 +46,7 @@ def test_news_that_are_old_are_not_sent_any_more(tmp_path: Path) -> None:
 
 
 class Bar:
-    """One whose owner orders, too."""
+    """A bar whose owner also places the orders."""
 
     def __init__(self, client: Client) -> None:
         self.client = client
@@ -60,11 +59,11 @@ class Bar:
         drink = {"name": "Water", "section": "All", "price_minor": 100}
         product = await self.client.post(0, "/bars/owl/products", drink, token=self.owner)
         self._lines = {"lines": [{"product_id": product["id"], "quantity": 1}]}
-        # Refused as long as the leader has not heard that all members know of it.
+        # The endpoint fails until the leader knows that all members support push.
         await self.client.until_all_respond(200, "/push-key", self.owner)
 
     async def accepted(self) -> str:
-        """The id of one more order, which the bar has accepted."""
+        """Places and accepts a new order, and returns its id."""
         self._count += 1
         key = {"Idempotency-Key": f"order-{self._count}"}
         placed = await self.client.send(
@@ -80,7 +79,7 @@ class Bar:
 
 
 def entries_left(cluster: Cluster) -> list[int]:
-    """By the leader's notes, one for each browser that waits for one."""
+    """Returns the log index of each pending delivery, as the leader has recorded them."""
     sender = cluster.leader.row_in_memory(PUSH_SENDER_KEY)
     assert isinstance(sender, PushSender)
     return [waiting.index for waiting in sender.waiting]
@@ -96,7 +95,7 @@ async def _leader_dies(cluster: Cluster) -> None:
             await bar.client.post(1, "/me/push-subscriptions", one.subscription, token=bar.owner)
         told = [await bar.accepted() for _ in range(5)]
         await receiver.until_count(5)
-        # Five are left for one of the two browsers, and the other has everything.
+        # Five notifications are pending for one browser, and the other has received them all.
         await until(
             lambda: len(left := entries_left(cluster)) == len(set(left)) == 5, "notes of that"
         )
@@ -132,7 +131,7 @@ async def _push_service_is_away(cluster: Cluster) -> None:
         assert [message["order_id"] for message in browser.messages] == [newer]
 
 
-def test_a_new_leader_reports_the_lost_one_and_repeats_no_alert(tmp_path: Path) -> None:
+def test_new_leader_alerts_about_the_failed_leader_and_repeats_no_alert(tmp_path: Path) -> None:
     async def whole() -> None:
         cluster = Cluster(tmp_path, 3)
         cluster.webhook_pace = FAST

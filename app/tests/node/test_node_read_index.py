@@ -1,4 +1,4 @@
-"""Who shares a read index, and for how long they wait."""
+"""Tests which linearizable reads may share a read index, and how they retry and time out."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from bitebyte.node.types import NoLeader
 pytestmark = pytest.mark.anyio
 
 
-async def test_a_read_never_gets_an_index_that_was_asked_for_before_it() -> None:
+async def test_read_never_uses_a_read_index_requested_before_it_began() -> None:
     barriers = ReadBarriers(lambda _: True, first_id=0)
     left, early = barriers.join(deadline_s=9), barriers.join(deadline_s=9)
     barriers.ask(0)
@@ -18,7 +18,7 @@ async def test_a_read_never_gets_an_index_that_was_asked_for_before_it() -> None
     assert (early.result(), late.done()) == (40, False)
 
 
-async def test_a_lost_request_is_asked_again_for_those_who_still_wait() -> None:
+async def test_lost_read_index_request_is_retried_for_reads_that_still_wait() -> None:
     barriers = ReadBarriers(lambda _: True, first_id=0)
     hasty, patient = barriers.join(deadline_s=RETRY_S / 2), barriers.join(deadline_s=9)
     barriers.ask(0)

@@ -1,4 +1,4 @@
-"""After recovery one member goes on alone, with all that it held, and the old ones stay outside."""
+"""After `bitebyte recover`, one member continues alone with its data and old members are fenced."""
 
 import asyncio
 import json
@@ -20,7 +20,7 @@ pytestmark = pytest.mark.part("components", order=2)
 
 
 async def recover(data_dir: Path, *arguments: str) -> Any:
-    """What the command says of, or does with, the database of a stopped member."""
+    """Runs `bitebyte recover` on a stopped member's data directory and returns its JSON output."""
     command = ["recover", "--data-dir", str(data_dir), "--json", *arguments]
     result = await asyncio.to_thread(CliRunner().invoke, app, command)
     assert result.exit_code == 0, result.output
@@ -49,11 +49,11 @@ def test_a_recovered_member_starts_alone_and_old_members_are_fenced(tmp_path: Pa
         key = Key("account", (command.id,))
         assert key in await alone.rows([key])
 
-        # Whoever comes after the old members may have their names, as pods do.
+        # New members may reuse the old members' names, as pods do.
         await alone.members.add_learner(77, "node-2", "127.0.0.1:1", timeout_s=DEADLINE_S)
         await alone.members.remove(77, timeout_s=DEADLINE_S)
 
-        # An old member still believes in the old cluster, and that this one belongs to it.
+        # An old member keeps the old cluster id and still lists the recovered member as a peer.
         with pytest.raises(ForeignDatabase, match="belongs to"):
             await cluster.start(2, **new)
         old = await cluster.start(2)

@@ -1,4 +1,4 @@
-"""Rows that are not in memory are read: all that exist, by few reads, and within memory's bound."""
+"""Uncached rows are loaded completely, in few database reads and within the cache limit."""
 
 import asyncio
 
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.anyio
 
 @pytest.fixture
 async def forgetful():
-    """Keeps no clean account, bar, product or ingredient."""
+    """Yields a member that caches no clean account, bar, product or ingredient."""
     member = Member(ROWS)
     member.applier.rows = IdentityMap(rows_per_other_kind_max=0)
     yield member
@@ -23,7 +23,7 @@ async def forgetful():
 
 
 def hold_next(member: Member, method: str) -> tuple[asyncio.Event, asyncio.Event]:
-    """The next load or flush sets the first event, and waits for the second."""
+    """Pauses the next load or flush: it sets the first event, then waits for the second."""
     has_begun, may_end, real = asyncio.Event(), asyncio.Event(), getattr(member, method)
 
     async def held(argument: object) -> object:
@@ -36,7 +36,7 @@ def hold_next(member: Member, method: str) -> tuple[asyncio.Event, asyncio.Event
     return has_begun, may_end
 
 
-async def test_a_row_that_leaves_memory_while_another_is_read_still_exists(forgetful) -> None:
+async def test_row_evicted_during_another_rows_load_is_still_returned(forgetful) -> None:
     await forgetful.apply([order(0)])
     has_begun, may_end = hold_next(forgetful, "load")
     reading = asyncio.create_task(forgetful.applier.load_rows([ANNA.key, Account.at(id_of(77))]))
@@ -46,14 +46,14 @@ async def test_a_row_that_leaves_memory_while_another_is_read_still_exists(forge
     assert await reading == {ANNA.key: ANNA}
 
 
-async def test_reads_do_not_fill_the_memory_of_a_member_that_writes_nothing(forgetful) -> None:
+async def test_reads_on_an_idle_member_respect_the_cache_limit(forgetful) -> None:
     for number in range(100, 200):
         found = await forgetful.applier.load_rows([ANNA.key, Account.at(id_of(number))])
         assert found == {ANNA.key: ANNA}
     assert forgetful.applier.rows.count == 0
 
 
-async def test_a_read_beside_a_flush_forgets_no_reservation(forgetful) -> None:
+async def test_read_during_a_flush_does_not_lose_a_stock_reservation(forgetful) -> None:
     has_begun, may_end = hold_next(forgetful, "flush")
     await forgetful.apply([order(0)])
     await has_begun.wait()
@@ -63,7 +63,7 @@ async def test_a_read_beside_a_flush_forgets_no_reservation(forgetful) -> None:
     assert found[GIN.key].reserved == 80_000
 
 
-async def test_reads_take_no_rows_from_an_order_that_waits_for_more(forgetful) -> None:
+async def test_read_does_not_evict_rows_of_an_order_that_is_still_loading(forgetful) -> None:
     load, kept = forgetful.load, []
 
     async def beside_a_reader(keys):
@@ -77,7 +77,7 @@ async def test_reads_take_no_rows_from_an_order_that_waits_for_more(forgetful) -
     assert kept == [BAR]
 
 
-async def test_new_customers_are_read_together_and_what_else_one_needs_afterwards() -> None:
+async def test_customers_of_a_batch_are_loaded_in_one_read_and_other_rows_in_a_second() -> None:
     customers = [replace(ANNA, id=id_of(number)) for number in range(100, 120)]
     new_drink = replace(NEAT, id=id_of(77))
     member = Member([*ROWS, *customers, new_drink])

@@ -1,4 +1,4 @@
-"""However many keys a member has seen, it takes no used one for new, and doubts few new ones."""
+"""The idempotency key filter has no false negatives and few false positives at any size."""
 
 from unittest.mock import AsyncMock
 
@@ -20,14 +20,14 @@ def filters_of_two(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @given(st.sets(st.tuples(st.text(), st.text()), max_size=50))
-def test_a_key_that_was_added_is_never_called_new(keys: set[tuple[str, str]]) -> None:
+def test_key_filter_has_no_false_negatives(keys: set[tuple[str, str]]) -> None:
     seen_keys = SeenKeys()
     for key in keys:
         seen_keys.add(key)
     assert all(seen_keys.may_hold(key) for key in keys)
 
 
-def test_few_new_keys_are_taken_for_used_ones() -> None:
+def test_key_filter_has_few_false_positives() -> None:
     seen_keys = SeenKeys()
     for n in range(100_000):
         seen_keys.add(("ada", f"{n}"))
@@ -36,7 +36,7 @@ def test_few_new_keys_are_taken_for_used_ones() -> None:
 
 
 @pytest.mark.part("components")
-def test_few_new_keys_are_taken_for_used_ones_after_millions() -> None:
+def test_key_filter_has_few_false_positives_after_millions_of_keys() -> None:
     seen_keys = SeenKeys()
     for number in range(2 * FILTER_KEYS_MAX):
         seen_keys.add(("ada", f"{number}"))
@@ -44,7 +44,7 @@ def test_few_new_keys_are_taken_for_used_ones_after_millions() -> None:
 
 
 @pytest.mark.usefixtures("filters_of_two")
-def test_full_filters_go_when_their_records_may_and_the_last_takes_all_that_are_too_many() -> None:
+def test_full_filters_expire_with_their_records_and_the_last_takes_the_overflow() -> None:
     seen_keys = SeenKeys()
     for key in KEYS:
         assert not seen_keys.may_hold(key)
@@ -59,7 +59,7 @@ def test_full_filters_go_when_their_records_may_and_the_last_takes_all_that_are_
 
 @pytest.mark.anyio
 @pytest.mark.usefixtures("filters_of_two")
-async def test_days_later_an_old_key_is_new_and_a_new_one_is_known() -> None:
+async def test_days_later_expired_keys_count_as_new_and_recent_keys_as_used() -> None:
     later_ms = AT_MS + 2 * IDEMPOTENCY_DELETE_AFTER_MS
     late = [order(number, at_ms=later_ms) for number in (3, 4, 5)]
     again = [order(number, at_ms=later_ms, id=id_of(70 + number)) for number in (0, 3, 4, 5)]
@@ -73,12 +73,12 @@ async def test_days_later_an_old_key_is_new_and_a_new_one_is_known() -> None:
         await one.flush_now()
         await one.apply(again)
     assert not member.seen_keys.may_hold((order(1).actor_id, order(1).idempotency_key))
-    known, expected = await member.all_that_is_known(), await reference.all_that_is_known()
+    known, expected = await member.stop_and_dump(), await reference.stop_and_dump()
     assert (known["entries"], known["stored"]) == (expected["entries"], expected["stored"])
 
 
 @pytest.mark.anyio
-async def test_keys_in_doubt_share_a_read() -> None:
+async def test_possibly_used_keys_of_a_batch_are_looked_up_in_one_read() -> None:
     member = Member(ROWS, has_filter=False)
     await member.apply([order(0)])
     member.load = load = AsyncMock(wraps=member.load)

@@ -1,4 +1,4 @@
-"""What ends or is used up at one node ends at all of them: three members, one story."""
+"""Sessions, rights, one-time codes and idempotency keys apply across all three members."""
 
 import time
 from pathlib import Path
@@ -62,7 +62,7 @@ async def _codes_and_guesses_count_everywhere(client: Client) -> None:
 
 
 @pytest.mark.security_check(11, 13)
-def test_what_ends_or_is_used_up_at_one_node_is_so_at_all(tmp_path: Path) -> None:
+def test_revocations_used_codes_and_sign_in_limits_apply_at_every_node(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         client = Client(cluster)
         await _sessions_end_everywhere(client)
@@ -72,11 +72,11 @@ def test_what_ends_or_is_used_up_at_one_node_is_so_at_all(tmp_path: Path) -> Non
     run_cluster(tmp_path, 3, scenario, insecure_cookie=True)
 
 
-def test_any_node_takes_an_order_and_it_is_one(
+def test_order_retried_at_other_nodes_and_after_failover_is_placed_once(
     tmp_path: Path,
 ) -> None:
-    """The predecessor's followers sent the browser to localhost, which ordered anew there; and what
-    kept an order from being applied twice was only that one node did the work."""
+    """In BiteByte's predecessor, followers redirected the browser to localhost, where it ordered
+    again, and only the use of a single node prevented duplicate orders."""
 
     async def scenario(cluster: Cluster) -> None:
         client = Client(cluster)

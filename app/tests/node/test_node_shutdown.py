@@ -1,4 +1,4 @@
-"""A member that cannot go on ends, and one that was told to stop does, whatever else is broken."""
+"""A node stops after a fatal error, and stops on request even if its storage is broken."""
 
 import asyncio
 from types import SimpleNamespace
@@ -38,7 +38,7 @@ async def stop_in_time(lone: LoneNode) -> None:
         await lone.node.stop()
 
 
-async def test_a_turn_that_fails_for_whatever_reason_ends_the_member() -> None:
+async def test_unexpected_error_in_the_node_loop_fails_the_node() -> None:
     def fail(*_: object) -> None:
         raise OSError("nobody foresaw this")
 
@@ -47,7 +47,7 @@ async def test_a_turn_that_fails_for_whatever_reason_ends_the_member() -> None:
         assert "nobody foresaw" in str(await lone.failure())
 
 
-def test_the_end_does_not_depend_on_a_line_about_it(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_node_fails_and_stops_even_if_logging_raises(monkeypatch: pytest.MonkeyPatch) -> None:
     def fail(*_: object, **__: object) -> None:
         raise OSError("the disk of the log lines is full, too")
 
@@ -66,7 +66,7 @@ def test_the_end_does_not_depend_on_a_line_about_it(monkeypatch: pytest.MonkeyPa
 
 
 class BrokenStore:
-    """Takes a snapshot in, and then cannot install it."""
+    """A fake snapshot store that stages a snapshot but fails to install it."""
 
     async def stage(self, _meta: object) -> Any:
         async def finish(_sha256: bytes) -> None:
@@ -79,7 +79,7 @@ class BrokenStore:
 
 
 class Intake:
-    """A snapshot that is there already."""
+    """A fake incoming snapshot that has already arrived completely."""
 
     begin = SnapshotBegin(9, 500, 9, ConfState(voters=(1, 2)), b"", 0, 1)
     sha256 = b""
@@ -95,7 +95,7 @@ class Intake:
         raise AssertionError(reason)
 
 
-async def test_a_snapshot_that_cannot_be_installed_does_not_keep_the_process(
+async def test_node_stops_in_time_after_a_snapshot_fails_to_install(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(applier, "FLUSH_INTERVAL_S", NEVER_S)
@@ -107,7 +107,7 @@ async def test_a_snapshot_that_cannot_be_installed_does_not_keep_the_process(
         await stop_in_time(lone)
 
 
-async def test_a_database_that_hangs_does_not_keep_the_process(
+async def test_node_stops_in_time_when_its_database_hangs(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(ending, "STOP_S_MAX", 0.05)
@@ -120,7 +120,7 @@ async def test_a_database_that_hangs_does_not_keep_the_process(
         await asyncio.gather(proposing, return_exceptions=True)
 
 
-async def test_a_stop_in_the_middle_of_a_checkpoint_is_no_failure() -> None:
+async def test_stop_during_a_checkpoint_is_not_reported_as_a_failure() -> None:
     flushes = asyncio.Event()
 
     async def flush_late() -> None:

@@ -1,4 +1,4 @@
-"""Entries that take long leave the event loop free, and do what they would have done on it."""
+"""Slow entries are applied in a thread, with the same results and without blocking the loop."""
 
 import asyncio
 import threading
@@ -24,7 +24,7 @@ LONG = (OrderLineInput(GIMLET.id, 1),) * ORDER_LINES_MAX
 
 
 @pytest.mark.parametrize("has_filter", [True, False])
-def test_the_loop_turns_while_a_long_order_is_applied(
+def test_event_loop_keeps_running_while_a_large_order_is_applied(
     monkeypatch: pytest.MonkeyPatch, *, has_filter: bool
 ) -> None:
     log = [order(1), order(2, lines=LONG), order(3), order(2, lines=LONG), order(4, lines=LONG)]
@@ -60,7 +60,9 @@ def test_the_loop_turns_while_a_long_order_is_applied(
     assert (member.applier.state_hash, member.stored) == (plain.state_hash, plain.rows)
 
 
-def test_a_turn_ends_when_its_time_is_up(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_applier_yields_to_the_event_loop_when_its_time_slice_ends(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     async def run() -> None:
         member = Member(ROWS)
         await member.apply([order(1)])

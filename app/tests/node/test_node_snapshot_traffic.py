@@ -1,5 +1,5 @@
-"""Sending, staging and installing, held at every step; and planted bugs that these tests catch.
-The simulator's are in `mutants_snapshots.py`."""
+"""Tests each step of sending, staging and installing snapshots, and mutants that these tests
+catch. The simulator's snapshot mutants are in `mutants_snapshots.py`."""
 
 import asyncio
 import contextlib
@@ -29,7 +29,7 @@ BUSY = "another snapshot is arriving, or waits to be installed"
 
 @pytest.fixture(autouse=True)
 def no_timers(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A sender retries at once, and a follower applies only what somebody waits for."""
+    """Makes a sender retry at once, and a follower apply only entries that a client waits for."""
     monkeypatch.setattr(apply_queue, "APPLY_DELAY_S", 3600.0)
     monkeypatch.setattr(snapshots, "RETRY_DELAY_S", 0)
 
@@ -59,7 +59,7 @@ def acknowledged(lone: LoneNode) -> list[tuple[int, int]]:
     return [(one.to, one.index) for one in lone.links.messages if isinstance(one, MsgAppResp)]
 
 
-async def test_snapshots_in_turn_are_installed_and_then_acknowledged() -> None:
+async def test_consecutive_snapshots_are_each_installed_and_then_acknowledged() -> None:
     async with follower() as (lone, store):
         store.may_install.clear()
         assert (await offer(lone, Intake(10))).answers == ["accepted"]
@@ -85,7 +85,7 @@ async def test_a_second_snapshot_is_refused_while_the_first_arrives() -> None:
 
 async def test_a_second_snapshot_is_refused_before_the_core_has_seen_the_first() -> None:
     async with follower() as (lone, store):
-        lone.node._loop._ticker.cancel()  # A tick could show the first to the core too early.
+        lone.node._loop._ticker.cancel()  # A tick could deliver the first snapshot too early.
         second, start = Intake(20), lone.node.traffic.receiver.start
         store.on_staged = lambda: asyncio.get_running_loop().call_soon(start, 3, second)
         await offer(lone, Intake(10))
@@ -130,7 +130,7 @@ async def test_a_broken_or_damaged_snapshot_is_dropped_and_the_next_is_taken() -
         assert store.installed == [10]
 
 
-async def test_a_snapshot_that_brings_nothing_new_is_acknowledged_without_staging() -> None:
+async def test_outdated_snapshot_is_acknowledged_without_staging() -> None:
     async with follower() as (lone, store):
         for index in (10, 10, 5):
             assert (await offer(lone, Intake(index))).answers == ["accepted"]
@@ -148,7 +148,7 @@ async def test_a_snapshot_of_a_deposed_leader_is_acknowledged_to_the_new_one() -
         assert (store.installed, acknowledged(lone)) == ([10], [(3, 10)])
 
 
-async def test_a_node_that_stops_drops_what_arrives_and_takes_nothing_more() -> None:
+async def test_stopping_node_aborts_the_incoming_snapshot_and_refuses_new_ones() -> None:
     async with follower() as (lone, store):
         intake = Intake(10)
         intake.may_end.clear()
@@ -192,7 +192,7 @@ class Sending:
 
 @contextlib.asynccontextmanager
 async def sending() -> AsyncGenerator[Sending]:
-    """However it ends, no view of the database and no connection stays open."""
+    """Yields a snapshot sender, then checks that it closed every reader and connection."""
     made = Sending()
     try:
         yield made
@@ -218,7 +218,7 @@ async def test_a_snapshot_waits_for_the_flush_holds_the_log_and_is_sent_whole() 
         assert (tuple(sink.pieces), sink.sha256, out.ended) == (PIECES, DIGEST, [(2, 40, False)])
 
 
-async def test_peers_take_turns_and_a_refusal_holds_up_nobody() -> None:
+async def test_snapshots_are_sent_one_at_a_time_and_a_refusal_does_not_block_the_next() -> None:
     async with sending() as out:
         out.links.may_send.clear()
         out.links.refusing.add(2)
@@ -229,7 +229,7 @@ async def test_peers_take_turns_and_a_refusal_holds_up_nobody() -> None:
         assert sorted(out.ended) == [(2, 0, True), (3, 40, False)]
 
 
-async def test_a_new_request_replaces_the_stream_under_way_to_that_peer() -> None:
+async def test_new_snapshot_request_replaces_the_active_stream_to_that_peer() -> None:
     async with sending() as out:
         out.links.may_send.clear()
         await out.start(2)
@@ -240,7 +240,7 @@ async def test_a_new_request_replaces_the_stream_under_way_to_that_peer() -> Non
         assert out.ended == [(2, 40, False)]
 
 
-async def test_a_state_that_has_lost_rows_never_passes_for_a_sound_one() -> None:
+async def test_snapshot_of_a_database_that_lost_rows_is_never_completed() -> None:
     async with sending() as out:
         out.links.may_send.clear()
         await out.start(2)
@@ -251,7 +251,7 @@ async def test_a_state_that_has_lost_rows_never_passes_for_a_sound_one() -> None
         assert out.ended == [(2, 0, True), (3, 0, True)]
 
 
-async def test_a_sender_that_stops_gives_up_its_streams() -> None:
+async def test_stopping_snapshot_sender_cancels_its_streams() -> None:
     async with sending() as out:
         out.links.may_send.clear()
         await out.start(2)
@@ -264,7 +264,7 @@ async def test_a_sender_that_stops_gives_up_its_streams() -> None:
 _R, _S = SnapshotReceiver, SnapshotSender
 
 CAUGHT_BY: dict[Callable[[], Awaitable[None]], tuple[Edit, ...]] = {
-    test_snapshots_in_turn_are_installed_and_then_acknowledged: (
+    test_consecutive_snapshots_are_each_installed_and_then_acknowledged: (
         Edit(_R.note_installed, "self._is_installing = False", "pass"),
         Edit(_R._run, "self._task = None", "pass"),
         Edit(_R._take, "intake.accept()", "pass"),
@@ -291,13 +291,13 @@ CAUGHT_BY: dict[Callable[[], Awaitable[None]], tuple[Edit, ...]] = {
         Edit(_R._run, "intake.refuse(reason)", "pass"),
         Edit(_R._run, "self.incoming = None", "pass"),
     ),
-    test_a_snapshot_that_brings_nothing_new_is_acknowledged_without_staging: (
+    test_outdated_snapshot_is_acknowledged_without_staging: (
         Edit(_R._take, "begin.index > self", "begin.index >= self"),
     ),
     test_a_snapshot_of_a_deposed_leader_is_acknowledged_to_the_new_one: (
         Edit(_R._take, "not leader_id or term < begin.term", "True"),
     ),
-    test_a_node_that_stops_drops_what_arrives_and_takes_nothing_more: (
+    test_stopping_node_aborts_the_incoming_snapshot_and_refuses_new_ones: (
         Edit(_R.stop, "self._is_stopped = True", "pass"),
         Edit(_R._run, "reason = STOPPING", "pass"),
         Edit(_R._stage, "except BaseException", "except Exception"),
@@ -312,19 +312,19 @@ CAUGHT_BY: dict[Callable[[], Awaitable[None]], tuple[Edit, ...]] = {
         Edit(_S.held_from, "outgoing.index + 1", "outgoing.index + 2"),
         Edit(begin_of, "entry_term=meta.term", "entry_term=term"),
     ),
-    test_peers_take_turns_and_a_refusal_holds_up_nobody: (
+    test_snapshots_are_sent_one_at_a_time_and_a_refusal_does_not_block_the_next: (
         Edit(_S._run, "async with self._turns:", "if True:"),
         Edit(_S._run, "is_failed=reached is None,\n", "is_failed=False,\n"),
     ),
-    test_a_new_request_replaces_the_stream_under_way_to_that_peer: (
+    test_new_snapshot_request_replaces_the_active_stream_to_that_peer: (
         Edit(_S.start, "earlier.cancel()", "pass"),
         Edit(_S._run, "self.outgoing.get(peer_id) is outgoing", "peer_id in self.outgoing"),
     ),
-    test_a_state_that_has_lost_rows_never_passes_for_a_sound_one: (
+    test_snapshot_of_a_database_that_lost_rows_is_never_completed: (
         Edit(_S._stream, "self.require_all_rows()\n    await self._wait", "await self._wait"),
         Edit(_S._stream, "self.require_all_rows()\n            await sink", "await sink"),
     ),
-    test_a_sender_that_stops_gives_up_its_streams: (
+    test_stopping_snapshot_sender_cancels_its_streams: (
         Edit(
             _S.stop, "await asyncio.gather(*self._tasks.values(), return_exceptions=True)", "pass"
         ),
@@ -336,7 +336,9 @@ CAUGHT_BY: dict[Callable[[], Awaitable[None]], tuple[Edit, ...]] = {
     ("test", "edit"),
     [pytest.param(test, edit, id=edit.old) for test, edits in CAUGHT_BY.items() for edit in edits],
 )
-async def test_a_planted_bug_is_caught(test: Callable[[], Awaitable[None]], edit: Edit) -> None:
+async def test_snapshot_transfer_mutant_is_caught(
+    test: Callable[[], Awaitable[None]], edit: Edit
+) -> None:
     with mutated(edit), pytest.raises(AssertionError):
         await test()
     take_deaths()  # A planted bug may stop the member.

@@ -1,4 +1,4 @@
-"""Logs stay short, whoever lags gets the state instead, and copies can be compared."""
+"""Tests log compaction, catching up by snapshot, checkpoints and command levels on a cluster."""
 
 from pathlib import Path
 
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.part("components", order=2)
 SHORT_LOG = NodeOptions(kept_entries_max=20)
 
 
-def test_whoever_lags_behind_the_compacted_log_gets_the_state(tmp_path: Path) -> None:
+def test_member_behind_the_compacted_log_catches_up_by_snapshot(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         away = cluster.numbers_of_followers()[0]
         await cluster.stop(away)
@@ -59,7 +59,7 @@ def test_a_checkpoint_finds_equal_rows_on_all_members(tmp_path: Path) -> None:
     run_cluster(tmp_path, 3, scenario, NodeOptions())
 
 
-def test_what_the_older_program_does_not_know_is_not_written(tmp_path: Path) -> None:
+def test_command_unknown_to_older_members_is_refused_until_all_are_upgraded(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         leader = cluster.leader
         command = leader.keeper.commands.new(Checkpoint)

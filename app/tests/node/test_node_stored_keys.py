@@ -1,4 +1,4 @@
-"""A member serves before it has read all idempotency keys, and takes no used one for new."""
+"""A member serves while it loads its idempotency keys, and never treats a used key as new."""
 
 import asyncio
 from collections.abc import AsyncGenerator
@@ -29,7 +29,7 @@ async def pages_of(late: asyncio.Future) -> AsyncGenerator[list]:
 
 
 @pytest.mark.anyio
-async def test_no_key_is_certainly_new_until_the_last_one_is_read() -> None:
+async def test_filter_reports_no_key_as_new_until_all_stored_keys_are_loaded() -> None:
     late = asyncio.Future()
     seen_keys = await read_stored_keys(pages_of(late))
     assert seen_keys.may_hold(NEW)
@@ -41,7 +41,7 @@ async def test_no_key_is_certainly_new_until_the_last_one_is_read() -> None:
 
 
 @pytest.mark.anyio
-async def test_a_failure_ends_a_start_that_still_waits_and_later_leaves_all_keys_in_doubt() -> None:
+async def test_key_load_failure_aborts_startup_if_early_and_disables_the_filter_if_late() -> None:
     early, late = asyncio.Future(), asyncio.Future()
     early.set_exception(DatabaseUnavailable("gone"))
     with pytest.raises(DatabaseUnavailable):
@@ -55,13 +55,13 @@ async def test_a_failure_ends_a_start_that_still_waits_and_later_leaves_all_keys
 
 
 @pytest.mark.part("components")
-def test_a_member_that_is_still_reading_knows_a_repeat_takes_a_snapshot_and_stops(
+def test_member_still_loading_keys_detects_retries_installs_snapshots_and_stops(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     read, reading = StateStore.idempotency_keys, set()
 
     async def never_ending(store: StateStore) -> AsyncGenerator[list]:
-        """With its transaction open, as on a slow disk."""
+        """Hangs after the first page with its transaction open, as on a slow disk."""
         pages = read(store)
         reading.add(pages)
         try:

@@ -1,4 +1,4 @@
-"""Members that trust each other by certificates come and go like others."""
+"""Membership changes work in a cluster whose members use mutual TLS."""
 
 from pathlib import Path
 
@@ -54,13 +54,13 @@ def test_peers_with_certificates_are_added_and_replaced(tmp_path: Path) -> None:
         voters = {1, third.identity.member_id}
         await until(lambda: set(first.conf_state.voters) == voters, "the third in its place")
         await until(lambda: set(third.conf_state.voters) == voters, "the third to know it")
-        # While the change is joint, the two voters before it have no majority without the second.
+        # In the joint configuration, the two outgoing voters have no majority without member 2.
         await until(lambda: not third.conf_state.voters_outgoing, "the change to be complete")
         await cluster.stop(2)
         proposed = await third.propose(register("tls@example.org"), timeout_s=DEADLINE_S)
         await until(lambda: first.applied_index >= proposed.index, "both to have it")
 
-        # Whoever has a certificate of somebody else is added in vain.
+        # A member with a certificate from another CA can be added, but never receives data.
         fourth = await cluster.start(4, **tls_options(stranger.issue("node-4")))
         await first.members.add_learner(
             fourth.identity.member_id, "node-4", cluster.address(4), timeout_s=DEADLINE_S

@@ -1,4 +1,4 @@
-"""Whoever leads delivers: no event is lost with a leader, and its id stays what it was."""
+"""The leader delivers webhooks. A failover loses no event and changes no event id."""
 
 import asyncio
 from pathlib import Path
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.part("components")
 ORDERS_EACH = 10
 
 
-def test_no_event_is_lost_with_a_leader_and_a_dead_receiver_is_given_up(tmp_path: Path) -> None:
+def test_webhook_events_survive_failover_and_a_dead_receiver_is_disabled(tmp_path: Path) -> None:
     async def whole() -> None:
         cluster = Cluster(tmp_path, 3)
         cluster.webhook_pace = msgspec.structs.replace(FAST, give_up_after_s=2.0)
@@ -51,7 +51,7 @@ async def _scenario(cluster: Cluster) -> None:
         webhook = {"url": receiver.url, "events": ["order.placed"]}
         await client.post(2, "/bars/owl/webhooks", webhook, token=owner)
         placed = [await order(client, number) for number in range(ORDERS_EACH)]
-        # In the middle: some are delivered, and not all of that is written down.
+        # Stop the leader when some events are delivered but not all are recorded as delivered.
         await receiver.until_count(2)
         await cluster.stop(cluster.number_of_leader())
         await cluster.until_ready()

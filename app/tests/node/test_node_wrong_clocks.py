@@ -1,4 +1,4 @@
-"""One member's wall clock is wrong, and no order is made twice."""
+"""A wrong wall clock on one member does not expire idempotency keys and so duplicate writes."""
 
 import time
 from pathlib import Path
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.part("components", order=2)
 
 NOW_MS = 1_800_000_000_000
 DAY_MS = 25 * 3600 * 1000
-"""More than a key is kept."""
+"""An offset longer than the lifetime of an idempotency key."""
 
 
 @pytest.mark.parametrize(
@@ -54,7 +54,7 @@ DAY_MS = 25 * 3600 * 1000
         "nor has an older program",
     ],
 )
-def test_a_member_goes_by_its_own_clock_unless_that_is_ahead_of_most(
+def test_member_uses_its_own_clock_unless_it_is_ahead_of_the_majority(
     own_ms: int, others_ms: tuple[int, ...], used_ms: int
 ) -> None:
     clocks = PeerClocks(1, lambda: 5.0)
@@ -65,7 +65,7 @@ def test_a_member_goes_by_its_own_clock_unless_that_is_ahead_of_most(
     assert clocks.vouched_ms(NOW_MS + own_ms) == NOW_MS + used_ms
 
 
-def test_the_word_of_a_silent_member_goes_on_ticking_and_ends_with_its_vote() -> None:
+def test_silent_peers_clock_is_extrapolated_until_it_stops_being_a_voter() -> None:
     now_s = [5.0]
     clocks = PeerClocks(1, lambda: now_s[0])
     clocks.weigh({1, 2}, NOW_MS)
@@ -85,7 +85,7 @@ class WrongClock(SystemClock):
         return super().now_ms() + self.ahead_ms
 
 
-def test_a_key_outlasts_a_member_whose_clock_is_a_day_ahead(
+def test_idempotency_key_survives_a_member_whose_clock_is_a_day_ahead(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     clocks = list[WrongClock]()
@@ -122,7 +122,9 @@ def test_a_key_outlasts_a_member_whose_clock_is_a_day_ahead(
     run_cluster(tmp_path, 3, scenario, insecure_cookie=True)
 
 
-def test_a_member_that_starts_with_such_a_clock_asks_the_others_first(tmp_path: Path) -> None:
+def test_member_started_with_a_fast_clock_proposes_only_after_hearing_its_peers(
+    tmp_path: Path,
+) -> None:
     async def scenario(cluster: Cluster) -> None:
         await Client(cluster).register(0, "olga", "merchant")
         await cluster.stop(3)
