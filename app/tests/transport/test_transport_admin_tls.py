@@ -1,4 +1,4 @@
-"""Off the machine, the admin API is for whoever holds a certificate of its CA, and nobody else."""
+"""Over TLS, the admin API accepts only clients with a certificate from its own CA."""
 
 import ssl
 from pathlib import Path
@@ -14,7 +14,7 @@ from bitebyte.transport import ReloadingTls
 pytestmark = pytest.mark.anyio
 
 
-async def test_without_a_certificate_of_the_operators_nobody_gets_in(tmp_path: Path) -> None:
+async def test_admin_api_refuses_clients_without_a_certificate_from_its_ca(tmp_path: Path) -> None:
     authority, foreign = Authority(tmp_path / "ours"), Authority(tmp_path / "foreign")
     tls = authority.issue("localhost")
     nobody = ssl.create_default_context(cafile=tls.ca_file)

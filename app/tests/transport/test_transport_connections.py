@@ -1,4 +1,4 @@
-"""What a member hears of a connection that is refused, or whose other end is gone."""
+"""Tests how a member detects a refused peer connection or a dead peer."""
 
 import asyncio
 import socket
@@ -28,7 +28,7 @@ def links_of(own: PeerAddress, peer: PeerAddress, *, cluster_id: int) -> PeerLin
     )
 
 
-async def test_why_a_peer_refuses_is_told_also_if_it_was_unreachable_before() -> None:
+async def test_peer_refusal_is_logged_even_after_the_peer_was_unreachable() -> None:
     one, two = (
         PeerAddress(number, f"node-{number}", "127.0.0.1", port)
         for number, port in enumerate(free_ports(2), 1)
@@ -47,8 +47,8 @@ async def test_why_a_peer_refuses_is_told_also_if_it_was_unreachable_before() ->
     await foreign.stop()
 
 
-def test_a_peer_that_is_silent_is_asked_whether_it_is_there() -> None:
-    """An accepted connection would never hear of a partition: nothing is sent on it."""
+def test_accepted_connection_uses_tcp_keepalive() -> None:
+    """A member sends nothing on an accepted connection, so only keepalive detects a partition."""
     with socket.socket() as sock:
         transport = cast("asyncio.Transport", SimpleNamespace(get_extra_info=lambda _: sock))
         tune(transport, is_accepted=True)

@@ -1,4 +1,4 @@
-"""The byte stream between peers: what goes in comes out, however it is cut; rubbish is refused."""
+"""Peer frames are decoded correctly however the stream is split, and invalid data is rejected."""
 
 import pytest
 from hypothesis import given
@@ -33,7 +33,9 @@ FRAMES: list[Frame] = [
 
 
 @given(st.lists(st.sampled_from(FRAMES)), st.lists(st.integers(1, 40)))
-def test_frames_survive_any_cut_of_the_stream(frames: list[Frame], cuts: list[int]) -> None:
+def test_frames_are_decoded_however_the_stream_is_split(
+    frames: list[Frame], cuts: list[int]
+) -> None:
     stream = b"".join(encode_frame(frame) for frame in frames)
     reader = FrameReader()
     received: list[Frame] = []
@@ -50,7 +52,7 @@ def test_a_frame_longer_than_the_bound_is_refused_before_it_is_buffered() -> Non
 
 
 @given(st.binary(min_size=1, max_size=200))
-def test_rubbish_is_a_frame_error_and_nothing_else(rubbish: bytes) -> None:
+def test_random_bytes_raise_only_frame_error(rubbish: bytes) -> None:
     stream = len(rubbish).to_bytes(4, "big") + rubbish
     try:
         frames = FrameReader().feed(stream)

@@ -1,4 +1,4 @@
-"""Peer links over real sockets: they deliver in order, come back, and admit members only."""
+"""Peer links over real sockets deliver in order, reconnect, and accept only members."""
 
 import asyncio
 import socket
@@ -27,7 +27,7 @@ async def until(condition: Callable[[], bool]) -> None:
 
 
 class Member:
-    """Peer links that remember what they received."""
+    """A member's peer links, which record the messages and reports that they receive."""
 
     def __init__(
         self,
@@ -60,7 +60,7 @@ def beat(sender: int, to: int, commit: int) -> MsgHeartbeat:
     return MsgHeartbeat(to=to, sender=sender, term=1, commit=commit)
 
 
-def test_messages_arrive_in_order_and_the_link_comes_back_after_a_restart() -> None:
+def test_messages_arrive_in_order_and_the_link_reconnects_after_a_restart() -> None:
     async def scenario() -> None:
         a, b = two_addresses()
         one, two = Member(a, [a, b]), Member(b, [a, b])
@@ -75,7 +75,7 @@ def test_messages_arrive_in_order_and_the_link_comes_back_after_a_restart() -> N
 
         await two.links.stop()
         await until(lambda: not one.links.is_connected(2))
-        one.links.send(2, [beat(1, 2, 1000)])  # lost, and nobody is hurt
+        one.links.send(2, [beat(1, 2, 1000)])  # dropped without an error
         two = Member(b, [a, b])
         await two.links.start()
         await until(lambda: one.links.is_connected(2))
@@ -87,7 +87,7 @@ def test_messages_arrive_in_order_and_the_link_comes_back_after_a_restart() -> N
     uvloop.run(scenario())
 
 
-def test_a_link_that_is_lost_while_messages_are_sent_only_loses_messages() -> None:
+def test_sending_while_a_link_disconnects_raises_no_error() -> None:
     async def scenario() -> None:
         a, b = two_addresses()
         one, two = Member(a, [a, b]), Member(b, [a, b])
@@ -98,7 +98,7 @@ def test_a_link_that_is_lost_while_messages_are_sent_only_loses_messages() -> No
             stopping = asyncio.create_task(two.links.stop())
             async with asyncio.timeout(DEADLINE_S):
                 while one.links.is_connected(2):
-                    # In every turn of the loop, also in the one in which it is lost.
+                    # Send in every loop iteration, including the one in which the link drops.
                     one.links.send(2, [beat(1, 2, 1)])
                     one.links.broadcast(StatusReport(3, 2, 1, "0"))
                     await asyncio.sleep(0)
@@ -110,7 +110,7 @@ def test_a_link_that_is_lost_while_messages_are_sent_only_loses_messages() -> No
 
 
 def refused(intruder_tls: PeerTls | None, member_tls: PeerTls | None, **intruder: object) -> None:
-    """Asserts that a member receives nothing from an intruder who sends all the time."""
+    """Asserts that a member receives nothing from an unauthorised peer that keeps sending."""
 
     async def scenario() -> None:
         a, b = two_addresses()
@@ -138,7 +138,7 @@ def test_a_peer_of_another_cluster_is_refused() -> None:
     refused(None, None, cluster_id=98)
 
 
-def test_mutual_tls_links_members_of_one_authority(tmp_path: Path) -> None:
+def test_members_with_certificates_from_the_same_ca_connect(tmp_path: Path) -> None:
     async def scenario() -> None:
         a, b = two_addresses()
         authority = Authority(tmp_path)
@@ -155,7 +155,7 @@ def test_mutual_tls_links_members_of_one_authority(tmp_path: Path) -> None:
     uvloop.run(scenario())
 
 
-def test_a_link_that_is_dialled_again_shows_the_renewed_certificate(tmp_path: Path) -> None:
+def test_reconnecting_link_presents_the_renewed_certificate(tmp_path: Path) -> None:
     async def scenario() -> None:
         a, b = two_addresses()
         authority = Authority(tmp_path)
@@ -186,7 +186,7 @@ def test_a_peer_without_a_certificate_is_refused(tmp_path: Path) -> None:
     refused(None, Authority(tmp_path).issue("node-1"))
 
 
-def test_a_peer_of_another_authority_is_refused(tmp_path: Path) -> None:
+def test_peer_with_a_certificate_from_another_ca_is_refused(tmp_path: Path) -> None:
     refused(
         Authority(tmp_path / "other").issue("node-2"), Authority(tmp_path / "own").issue("node-1")
     )

@@ -1,4 +1,4 @@
-"""Certificates end, and a node does not: what comes next is shown to whoever connects next."""
+"""A running node reloads renewed certificates and uses them for new connections."""
 
 import ssl
 from pathlib import Path
@@ -12,8 +12,8 @@ from bitebyte.transport import PeerTls, ReloadingTls
 
 
 def serials(server: ssl.SSLContext, client: ssl.SSLContext, name: str) -> tuple[int, int]:
-    """A handshake, without a network: what the server `name` has shown, and what the client has.
-    Raises ssl.SSLError if one refuses the other."""
+    """Performs an in-memory handshake, and returns the serial numbers of the server's and the
+    client's certificates. Raises ssl.SSLError if either side rejects the other."""
     up, down = ssl.MemoryBIO(), ssl.MemoryBIO()
     dialling = client.wrap_bio(down, up, server_hostname=name)
     accepting = server.wrap_bio(up, down, server_side=True)
@@ -35,7 +35,7 @@ def serial_in(files: PeerTls) -> int:
     return x509.load_pem_x509_certificate(files.certificate_file.read_bytes()).serial_number
 
 
-def test_connections_that_begin_later_use_the_renewed_certificate(tmp_path: Path) -> None:
+def test_new_connections_use_the_renewed_certificate(tmp_path: Path) -> None:
     authority = Authority(tmp_path)
     files, peer = authority.issue("node-1"), authority.issue("node-2")
     tls = ReloadingTls(files)
@@ -51,7 +51,7 @@ def test_connections_that_begin_later_use_the_renewed_certificate(tmp_path: Path
         assert [line["event"] for line in lines] == ["certificate.renewed"]
 
 
-def test_files_that_do_not_fit_together_change_nothing_until_they_do(tmp_path: Path) -> None:
+def test_old_certificate_is_kept_until_the_new_one_matches_its_key(tmp_path: Path) -> None:
     authority = Authority(tmp_path)
     files, peer = authority.issue("node-1"), authority.issue("node-2")
     tls = ReloadingTls(files)
@@ -71,7 +71,7 @@ def test_files_that_do_not_fit_together_change_nothing_until_they_do(tmp_path: P
     assert serials(tls.server_context, peer.client_context(), "node-1")[0] == second
 
 
-def test_files_that_are_gone_change_nothing(tmp_path: Path) -> None:
+def test_old_certificate_is_kept_if_its_file_is_deleted(tmp_path: Path) -> None:
     authority = Authority(tmp_path)
     files, peer = authority.issue("node-1"), authority.issue("node-2")
     tls = ReloadingTls(files)
@@ -83,14 +83,14 @@ def test_files_that_are_gone_change_nothing(tmp_path: Path) -> None:
     assert serials(tls.server_context, peer.client_context(), "node-1")[0] == first
 
 
-def test_another_authority_takes_the_place_of_the_old_one(tmp_path: Path) -> None:
+def test_reloaded_ca_replaces_the_old_ca(tmp_path: Path) -> None:
     old, new = Authority(tmp_path / "old"), Authority(tmp_path / "new")
     files, coming = old.issue("node-1"), new.issue("node-1")
     old_peer, new_peer = old.issue("node-2"), new.issue("node-2")
     tls = ReloadingTls(files)
     for name in ("ca_file", "certificate_file", "key_file"):
         getattr(files, name).write_bytes(getattr(coming, name).read_bytes())
-    # Its own context knows the new authority; it shows a certificate of the old one.
+    # This client trusts the new CA, but presents a certificate from the old one.
     old_client = old_peer.client_context()
     old_client.load_verify_locations(new_peer.ca_file)
     tls.look()

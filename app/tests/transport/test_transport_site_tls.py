@@ -1,4 +1,4 @@
-"""Files of a site that cannot be used are named, and nobody waits for a passphrase."""
+"""An unusable site key is reported by file name, and never causes a passphrase prompt."""
 
 from pathlib import Path
 
@@ -10,7 +10,7 @@ from bitebyte.transport import SiteTls, TlsConfigError
 
 
 def test_a_key_with_a_passphrase_is_refused(tmp_path: Path) -> None:
-    """OpenSSL would ask for it in the terminal of a node that has none."""
+    """Otherwise OpenSSL would prompt for the passphrase, although a node has no terminal."""
     files = Authority(tmp_path).issue("bar.example")
     key = serialization.load_pem_private_key(files.key_file.read_bytes(), password=None)
     locked = serialization.BestAvailableEncryption(b"a secret")

@@ -1,4 +1,4 @@
-"""A snapshot takes as long as its receiver needs."""
+"""A snapshot transfer does not time out while its receiver is busy."""
 
 import asyncio
 from types import SimpleNamespace
@@ -15,7 +15,7 @@ INDEXES_S = 0.05
 
 
 class BusyReceiver:
-    """The writer's side of a connection to a member that builds indexes."""
+    """A fake stream writer whose receiver reads slowly, because it is building indexes."""
 
     transport = SimpleNamespace(set_write_buffer_limits=lambda **_: None)
 
@@ -30,7 +30,7 @@ class BusyReceiver:
         self.taken += 1
 
 
-async def test_a_receiver_that_builds_indexes_is_waited_for(
+async def test_snapshot_sender_waits_for_a_receiver_that_is_building_indexes(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(snapshot_link, "PROGRESS_TIMEOUT_S", INDEXES_S / 10)

@@ -1,4 +1,4 @@
-"""Who can read and write the network between members, and has no key, gets nothing through."""
+"""An attacker on the peer network who has no key cannot read, replay or inject messages."""
 
 import asyncio
 import contextlib
@@ -18,7 +18,7 @@ ORDER = MsgProp(to=2, sender=1, term=1, proposals=(b"one gin and tonic",))
 
 
 class Tap:
-    """Stands between a dialler and a member, and keeps what the dialler sent."""
+    """A TCP proxy in front of a member, which records what the connecting peer sends."""
 
     def __init__(self, member: PeerAddress) -> None:
         self.member = member
@@ -50,7 +50,7 @@ async def _copy(
 
 @contextlib.asynccontextmanager
 async def tapped(folder: Path) -> AsyncGenerator[tuple[Member, Member, Tap]]:
-    """A sender whose link to a receiver leads through a tap, and has carried one message."""
+    """Yields a sender and a receiver that have exchanged one message through a `Tap`."""
     a, b = two_addresses()
     authority, tap = Authority(folder), Tap(b)
     async with await asyncio.start_server(tap.serve, "127.0.0.1", 0) as server:
@@ -77,7 +77,7 @@ async def hangs_up_on(member: PeerAddress, data: bytes) -> None:
     writer.close()
 
 
-def test_a_message_that_is_played_again_on_its_link_ends_the_link(tmp_path: Path) -> None:
+def test_replayed_message_closes_the_link_and_is_not_delivered(tmp_path: Path) -> None:
     async def scenario() -> None:
         async with tapped(tmp_path) as (sender, receiver, tap):
             before = len(tap.recorded)
@@ -91,7 +91,7 @@ def test_a_message_that_is_played_again_on_its_link_ends_the_link(tmp_path: Path
     uvloop.run(scenario())
 
 
-def test_a_whole_connection_that_is_played_again_delivers_nothing(tmp_path: Path) -> None:
+def test_replayed_connection_delivers_nothing(tmp_path: Path) -> None:
     async def scenario() -> None:
         async with tapped(tmp_path) as (_, receiver, tap):
             await hangs_up_on(tap.member, bytes(tap.recorded))
@@ -100,7 +100,7 @@ def test_a_whole_connection_that_is_played_again_delivers_nothing(tmp_path: Path
     uvloop.run(scenario())
 
 
-def test_a_stranger_who_knows_the_protocol_and_all_ids_is_hung_up_on(tmp_path: Path) -> None:
+def test_plaintext_peer_with_valid_ids_is_disconnected(tmp_path: Path) -> None:
     async def scenario() -> None:
         async with tapped(tmp_path) as (sender, receiver, tap):
             hello = encode_frame(Hello(1, 99, 1, "node-1", "0"))
@@ -111,7 +111,7 @@ def test_a_stranger_who_knows_the_protocol_and_all_ids_is_hung_up_on(tmp_path: P
     uvloop.run(scenario())
 
 
-def test_a_link_carries_nothing_in_the_name_of_another_member(tmp_path: Path) -> None:
+def test_message_with_another_members_sender_id_closes_the_link(tmp_path: Path) -> None:
     async def scenario() -> None:
         async with tapped(tmp_path) as (sender, receiver, tap):
             sender.links.send(2, [beat(3, 2, 2)])
