@@ -1,4 +1,4 @@
-"""Runs the commands of the files that are only about sets of members and their majorities.
+"""Runs the commands of the scenario files that test configuration and quorum arithmetic.
 
 given voters=1,2 learners=3     the configuration from here on; also outgoing=, next= and the
                                 word auto-leave
