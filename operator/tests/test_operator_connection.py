@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
-from bitebyte_e2e.apiserver.api_server import Authority
+from bitebyte_e2e.apiserver.api_server import CertificateAuthority
 from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.connection import (
     Connection,
@@ -126,7 +126,7 @@ def test_the_first_context_wins_and_stays_while_its_token_changes(tmp_path: Path
 
 
 def test_a_pod_uses_its_service_account(tmp_path: Path) -> None:
-    Authority(tmp_path)
+    CertificateAuthority(tmp_path)
     (tmp_path / "token").write_text("mine\n")
     environment = {"KUBERNETES_SERVICE_HOST": "2001:db8::1", "KUBERNETES_SERVICE_PORT": "443"}
     found = asyncio.run(ConnectionLoader(environment, tmp_path).find())

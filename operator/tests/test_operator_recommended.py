@@ -21,7 +21,7 @@ from bitebyte_e2e.k8s.recommended import (
     WITH_THE_PLUGIN,
     WITHOUT_AN_OPERATOR,
     in_pages,
-    walked,
+    walkthrough_commands,
 )
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_operator.decide import remedies
@@ -31,7 +31,7 @@ def test_every_command_of_a_page_is_typed_by_a_test() -> None:
     new_volume = remedies.recreate_volume(msgspec.structs.replace(bar(), namespace="bar"), 2)
     single = {*WITH_THE_PLUGIN, *ON_A_CLUSTER, *WITHOUT_AN_OPERATOR, *BACKED_UP, *NEEDS_STORAGE}
     single |= {REPLACE_TRIAL_CERTIFICATE, *IN_A_POD, *SHOW_ADDRESSES, RESET_PASSWORD}
-    typed = {*walked(), *single, GIVE_SEALING_KEYS, KEPT_VOLUMES, new_volume}
+    typed = {*walkthrough_commands(), *single, GIVE_SEALING_KEYS, KEPT_VOLUMES, new_volume}
     found = list(in_pages())
     assert len(found) > 50
     untyped = [one for one in found if one.text not in typed]

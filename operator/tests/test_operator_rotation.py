@@ -19,7 +19,7 @@ from small_api_server import SmallApiServer
 from test_operator_tls_secrets import NAMING, make_all, play, secret
 
 from bitebyte.transport import PeerTls
-from bitebyte_e2e.apiserver.intermediate_ca import given_authority
+from bitebyte_e2e.apiserver.intermediate_ca import intermediate_ca_secret
 from bitebyte_operator import tls_secrets
 from bitebyte_operator.admin_client import PodAddress
 from bitebyte_operator.certificates import Authority, make_authority
@@ -126,7 +126,7 @@ def test_all_accept_each_other_throughout_though_operators_die(cause: str, tmp_p
             pods.annotate({ROTATE: "1"})
         if cause == "given":
             for name in ("peer", "admin"):
-                server.put(given_authority(name, "bars"))
+                server.put(intermediate_ca_secret(name, "bars"))
             pods.cluster = replace(bar(), spec=replace(bar().spec, certificates=NAMED))
         for turn in range(30):
             await pods.a_pass(chance.randint(1, 3))
@@ -152,7 +152,7 @@ def test_what_is_no_authority_is_named_and_changes_nothing(tmp_path: Path) -> No
     async def scene(server: SmallApiServer, kube: Kube) -> None:
         await make_all(kube, now())
         pods, writes = Pods(server, kube, tmp_path), len(server.writes)
-        server.put(given_authority("peer", "bars", is_ca=False))
+        server.put(intermediate_ca_secret("peer", "bars", is_ca=False))
         pods.cluster = replace(bar(), spec=replace(bar().spec, certificates=NAMED))
         await pods.a_pass()
         peer, admin = (one["note"] for one in server.objects.values() if one["kind"] == "Event")
@@ -174,14 +174,14 @@ def test_a_renewed_ca_is_noticed_within_a_minute(tmp_path: Path) -> None:
         for name in ("peer", "admin"):
             own = secret(server, f"{name}-ca")["data"]
             in_use = {"tls.crt": own["ca.crt"], "tls.key": own["ca.key"]}
-            server.put(given_authority(name, "bars") | {"data": in_use})
+            server.put(intermediate_ca_secret(name, "bars") | {"data": in_use})
         events = EventPoster(kube, instance="test", now_s=time.time)
         rotator = Rotator(kube, events, cast("Any", pods), lambda: now() + ahead)
         look: Any = SimpleNamespace(observed=SimpleNamespace(pods=[], stateful_set=True))
         await rotator.reconcile(cluster, pods.manifest, look)
         assert "next.crt" not in secret(server, "peer-ca")["data"]
 
-        server.put(given_authority("peer", "bars"))
+        server.put(intermediate_ca_secret("peer", "bars"))
         ahead = timedelta(minutes=1)
         await rotator.reconcile(cluster, pods.manifest, look)
         assert "next.crt" in secret(server, "peer-ca")["data"]
@@ -213,6 +213,6 @@ def test_who_is_away_is_waited_for_a_while_and_who_is_late_for_ever() -> None:
     ]
     assert late == ["abcd", "abc", "a"]
     given = tls_secrets.supplied_authority(
-        given_authority("peer", "bars"), NAMING, "peer-ca", now()
+        intermediate_ca_secret("peer", "bars"), NAMING, "peer-ca", now()
     )
     assert blocking_pods(replace(own, successor=given), "new", sights, YEAR) == ["a", "b"]

@@ -14,7 +14,7 @@ import pytest
 from api_scene import PASSWORD, Bar, Http, open_bar, order, sign_up
 
 from bitebyte.cli.merchant_session import MerchantSession, keep_session
-from bitebyte_e2e.manual.runbook_shell import of_message
+from bitebyte_e2e.manual.runbook_shell import command_from_message
 from bitebyte_e2e.manual.walkthrough import REPOSITORY, blocks
 
 pytestmark = [pytest.mark.part("components", order=2), pytest.mark.anyio]
@@ -152,7 +152,7 @@ async def test_the_sign_in_is_kept_for_its_owner_only_and_ends_with_the_session(
 ) -> None:
     told = await new_terminal.run("bitebyte bar export", status=1)
     assert "not signed in" in told
-    sign_in = of_message(told, "bitebyte bar sign-in")
+    sign_in = command_from_message(told, "bitebyte bar sign-in")
     refused = await new_terminal.run(
         "bitebyte bar sign-in", status=1, BITEBYTE_PASSWORD="wrong guess"
     )
@@ -165,11 +165,11 @@ async def test_the_sign_in_is_kept_for_its_owner_only_and_ends_with_the_session(
     kept.chmod(0o640)
     told = await new_terminal.run("bitebyte bar export", status=1)
     assert "can be read by others" in told
-    await new_terminal.run(of_message(told, "chmod 600"))
+    await new_terminal.run(command_from_message(told, "chmod 600"))
     await new_terminal.run("cp .config/bitebyte/session.json copy && bitebyte bar sign-out")
     over = await new_terminal.run("bitebyte bar export --session copy", status=1)
     assert "your session has ended" in over
-    await new_terminal.run(of_message(over, "bitebyte bar sign-in"))
+    await new_terminal.run(command_from_message(over, "bitebyte bar sign-in"))
     nobody = await new_terminal.run("bitebyte bar sign-in", status=2, BITEBYTE_PASSWORD="")
     assert "set BITEBYTE_PASSWORD" in nobody
 

@@ -37,7 +37,7 @@ from bitebyte.repository.maintenance.backup_source import BackupSource
 from bitebyte.repository.maintenance.restoring import is_restore_unfinished
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys, parse_keys
-from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.runbook_shell import command_from_page
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.waiting import DEADLINE_S
 
@@ -213,7 +213,9 @@ async def test_a_standalone_node_recovers_its_keys_from_the_store(
         path = f"/bars/{lost.slug}/tables/{lost.table['id']}/guests"
         await Http(node.http).post(path, body, status=503)
         with capture_logs() as lines:
-            command = of_page(REPOSITORY / "docs" / "operating" / "encryption.md", RECOVER)
+            command = command_from_page(
+                REPOSITORY / "docs" / "operating" / "encryption.md", RECOVER
+            )
             await asyncio.to_thread(lost.run, tmp_path, *command.split()[1:-2])
             await until(lambda: any(one.get("resealed") for one in lines), "the new key")
         await lost.assert_works_on(node)

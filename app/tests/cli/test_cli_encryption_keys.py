@@ -11,7 +11,7 @@ from api_scene import Http, device, open_bar, order, set_up_table, sign_up, sit_
 from bitebyte.cli import app
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys, parse_keys
-from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.runbook_shell import command_from_page
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 pytestmark = pytest.mark.part("components")
@@ -31,7 +31,8 @@ def file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def typed(command: str, exit_code: int = 0) -> str:
     result = RUNNER.invoke(
-        app, of_page(REPOSITORY / "docs" / "operating" / "encryption.md", command).split()[1:]
+        app,
+        command_from_page(REPOSITORY / "docs" / "operating" / "encryption.md", command).split()[1:],
     )
     assert result.exit_code == exit_code, result.output
     return result.output

@@ -8,7 +8,7 @@ from urllib.parse import unquote, urlsplit
 
 import pytest
 
-from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.runbook_shell import command_from_page
 
 pytestmark = pytest.mark.part("components", order=2)
 
@@ -44,7 +44,7 @@ class Page(HTMLParser):
 @pytest.fixture(scope="module")
 def pages(tmp_path_factory: pytest.TempPathFactory) -> dict[Path, Page]:
     build = tmp_path_factory.mktemp("docs")
-    make_docs = of_page(ROOT / "README.md", "make docs").split()
+    make_docs = command_from_page(ROOT / "README.md", "make docs").split()
     # Never reinstall the environment that the tests are running in.
     command = [*make_docs, "--old-file=.venv/.installed", f"DOCS_BUILD={build}"]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)

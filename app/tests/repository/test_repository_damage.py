@@ -13,7 +13,7 @@ from bitebyte.repository.errors import DamagedDatabase, DataDirInUse, EmbeddedPo
 from bitebyte.repository.maintenance.scrubbing import Scrubber
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres, find_damage, set_database_aside
 from bitebyte.repository.postgres.quarantine import run_script
-from bitebyte_e2e.faults.disk_faults import file_of, rot, sql
+from bitebyte_e2e.faults.disk_faults import corrupt_file, file_of, sql
 from bitebyte_e2e.nodes.database_template import make_data_dir
 
 pytestmark = pytest.mark.part("components")
@@ -83,7 +83,7 @@ async def test_a_running_server_has_its_damage_found_before_anybody_meets_it(pg_
             await scrubber.check_files()
             await scrubber.check_tables()
             assert sum([count async for count in scrubber.check_pages()]) > 500
-            rot(file)
+            corrupt_file(file)
             with pytest.raises(DamagedDatabase, match=r"page 0 of t .* wrong checksum"):
                 _ = [count async for count in scrubber.check_pages()]
             file.unlink()

@@ -30,7 +30,7 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.postgres.launch import find_bin_dir
 from bitebyte.repository.types import AppliedEntry, FlushBatch, Identity
 from bitebyte.repository.write_guard import WriteGuard
-from bitebyte_e2e.manual.runbook_shell import of_message
+from bitebyte_e2e.manual.runbook_shell import command_from_message
 from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
@@ -101,7 +101,7 @@ async def test_a_server_without_checksums_is_refused_until_it_has_some(
     with pytest.raises(UnsafeDatabase, match="data_checksums is off") as refused:
         await Database.open(server.dsn)
     await server.stop()
-    told = of_message(str(refused.value), "pg_checksums --enable")
+    told = command_from_message(str(refused.value), "pg_checksums --enable")
     program, *arguments = told.replace("ITS-DIRECTORY", str(tmp_path / "postgres")).split()
     enable = await asyncio.create_subprocess_exec(
         find_bin_dir() / program, *arguments, stdout=asyncio.subprocess.DEVNULL

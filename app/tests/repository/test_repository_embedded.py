@@ -21,7 +21,7 @@ from bitebyte.repository.postgres import upgrade as postgres_upgrade
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.postgres.launch import Launch, find_launch
 from bitebyte.repository.postgres.settings import build_postgresql_conf
-from bitebyte_e2e.manual.runbook_shell import of_message
+from bitebyte_e2e.manual.runbook_shell import command_from_message
 from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
@@ -203,7 +203,9 @@ async def test_a_server_that_does_not_go_away_is_named(data_dir: Path) -> None:
     with pytest.raises(EmbeddedPostgresError, match=f"process {stray.pid}.* still runs") as refused:
         await EmbeddedPostgres.start(data_dir, takeover_timeout_s=0.1)
 
-    told = await asyncio.create_subprocess_shell(of_message(str(refused.value), "kill -KILL"))
+    told = await asyncio.create_subprocess_shell(
+        command_from_message(str(refused.value), "kill -KILL")
+    )
     assert await told.wait() == 0
     await stray.wait()
     server = await EmbeddedPostgres.start(data_dir)

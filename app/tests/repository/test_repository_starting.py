@@ -17,7 +17,7 @@ from bitebyte.repository.database import find_refusal
 from bitebyte.repository.errors import EmbeddedPostgresError
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.telemetry.logs import TEXT_CHARACTERS_MAX
-from bitebyte_e2e.manual.runbook_shell import of_message
+from bitebyte_e2e.manual.runbook_shell import command_from_message
 
 pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
@@ -70,7 +70,7 @@ async def test_wrong_permissions_are_named_with_a_command_that_fixes_them(
         await EmbeddedPostgres.start(data_dir)
     assert f"{data_dir / 'postgres' / path} has permissions {mode:04o}" in str(caught.value)
     assert read_database(data_dir).access_problem is not None
-    command = of_message(str(caught.value), "chmod -R")
+    command = command_from_message(str(caught.value), "chmod -R")
     await asyncio.to_thread(subprocess.run, ["sh", "-c", command], check=True)
     assert read_database(data_dir).access_problem is None
     await (await EmbeddedPostgres.start(data_dir)).stop()

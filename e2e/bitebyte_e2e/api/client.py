@@ -19,7 +19,7 @@ Json = dict[str, Any]
 
 
 @dataclass(frozen=True)
-class Answer:
+class ApiResponse:
     """An HTTP answer, read to its end."""
 
     status: int
@@ -44,7 +44,7 @@ class Answer:
         return self.headers.get("Idempotent-Replayed") == "true"
 
 
-class UnexpectedAnswer(AssertionError):
+class UnexpectedResponse(AssertionError):
     """The server answered something that this step cannot go on with."""
 
 
@@ -89,7 +89,7 @@ class Client:
         headers: Mapping[str, str | bytes] | None = None,
         params: dict[str, str] | None = None,
         base_url: str | None = None,
-    ) -> Answer:
+    ) -> ApiResponse:
         """One request, one answer, whatever its status. Raises httpx.TransportError."""
         sent = httpx.Headers({} if self._host is None else {"Host": self._host})
         if self.min_index:
@@ -108,7 +108,7 @@ class Client:
         )
         self._http.cookies.clear()  # the token is all that this client is known by
         is_json = "json" in response.headers.get("Content-Type", "") and response.content
-        answer = Answer(
+        answer = ApiResponse(
             response.status_code,
             response.headers,
             response.content,
@@ -121,7 +121,7 @@ class Client:
         """The decoded body of an answer that must have this status; UnexpectedAnswer if not."""
         answer = self.request(method, path, **request)
         if answer.status != status:
-            raise UnexpectedAnswer(
+            raise UnexpectedResponse(
                 f"{method} {path} → {answer.status}, expected {status}: {answer.content[:500]!r}"
             )
         return answer.body
@@ -161,7 +161,7 @@ class Client:
 
     def place_order(
         self, bar_id: str, body: Json, *, key: str, base_url: str | None = None
-    ) -> Answer:
+    ) -> ApiResponse:
         return self.request(
             "POST",
             f"/bars/{bar_id}/orders",
@@ -170,7 +170,7 @@ class Client:
             base_url=base_url,
         )
 
-    def transition(self, order: Json, to: str, **more: Any) -> Answer:
+    def transition(self, order: Json, to: str, **more: Any) -> ApiResponse:
         return self.request(
             "POST",
             f"/orders/{order['id']}/transitions",

@@ -39,7 +39,7 @@ rules:
 """
 
 
-class Refusal(Exception):
+class ApiError(Exception):
     """The API server said no."""
 
     def __init__(self, status: int, reason: str, message: str) -> None:
@@ -60,7 +60,9 @@ class Credentials:
 class ApiServer:
     """A running API server. Calls are made as an administrator, unless told otherwise."""
 
-    def __init__(self, url: str, folder: Path, authority: "Authority", etcd_url: str) -> None:
+    def __init__(
+        self, url: str, folder: Path, authority: "CertificateAuthority", etcd_url: str
+    ) -> None:
         self._etcd_url = etcd_url
         self.url = url
         self.folder = folder
@@ -138,7 +140,7 @@ class ApiServer:
         is_json = answer.headers.get("Content-Type", "").startswith("application/json")
         told: dict[str, Any] = answer.json() if is_json else {"message": answer.text}
         if answer.status_code >= 400:
-            raise Refusal(answer.status_code, told.get("reason", ""), told.get("message", ""))
+            raise ApiError(answer.status_code, told.get("reason", ""), told.get("message", ""))
         return told
 
     def apply(
@@ -159,7 +161,7 @@ class ApiServer:
         """The object at `path`, or None."""
         try:
             return self.call("GET", path)
-        except Refusal as error:
+        except ApiError as error:
             if error.status == 404:
                 return None
             raise
@@ -178,7 +180,7 @@ class ApiServer:
             client.close()
 
 
-class Authority:
+class CertificateAuthority:
     """The certificate authority of one API server."""
 
     def __init__(self, folder: Path) -> None:
@@ -249,7 +251,7 @@ class Authority:
 def running_api_server(folder: Path, programs: Mapping[str, Path]) -> Generator[ApiServer]:
     """etcd and an API server for the length of the context; logs are in `folder`. `programs` are
     those of the cluster's level `apiserver`."""
-    authority = Authority(folder)
+    authority = CertificateAuthority(folder)
     etcd_client, etcd_peer, port = free_ports(3)
     with contextlib.ExitStack() as stack:
         etcd_url = f"http://127.0.0.1:{etcd_client}"
@@ -288,7 +290,7 @@ def running_api_server(folder: Path, programs: Mapping[str, Path]) -> Generator[
 
 
 def _api_server_options(
-    folder: Path, authority: Authority, *, etcd_url: str, port: int
+    folder: Path, authority: CertificateAuthority, *, etcd_url: str, port: int
 ) -> list[str]:
     policy = folder / "audit-policy.yaml"
     policy.write_text(_AUDIT_POLICY)

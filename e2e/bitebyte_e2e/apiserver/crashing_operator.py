@@ -38,7 +38,7 @@ class SingleWriteProxy:
         """Nothing passes any more. May be called from any thread."""
         self.is_over = True
 
-    async def pass_on(self, request: web.BaseRequest) -> web.StreamResponse:
+    async def forward(self, request: web.BaseRequest) -> web.StreamResponse:
         """One call."""
         body = await request.read()
         is_write = request.method != "GET"
@@ -75,7 +75,7 @@ class CrashingOperator:
         self._key = (namespace, name)
         self.lives = 0
 
-    def end_life(self) -> None:
+    def crash(self) -> None:
         """The one at work has changed something at a node."""
         self._way.end()
 
@@ -110,12 +110,12 @@ class CrashingOperator:
 
 
 @contextlib.asynccontextmanager
-async def mortal_operators(
+async def crashing_operators(
     api_server: ApiServer, namespace: str, name: str
 ) -> AsyncGenerator[CrashingOperator]:
     """For the length of the context."""
     way = SingleWriteProxy(api_server)
-    handler: Callable[[web.BaseRequest], Awaitable[web.StreamResponse]] = way.pass_on
+    handler: Callable[[web.BaseRequest], Awaitable[web.StreamResponse]] = way.forward
     runner = web.ServerRunner(web.Server(handler), handle_signals=False, shutdown_timeout=0.1)
     await runner.setup()
     await web.TCPSite(runner, "127.0.0.1", 0).start()

@@ -16,9 +16,9 @@ from collections.abc import Generator
 from pathlib import Path
 from typing import Any
 
-from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.api_server import ApiError, ApiServer
 from bitebyte_e2e.apiserver.fake_nodes import AdminServer, FakeCluster, FakeNode
-from bitebyte_e2e.apiserver.fake_provisioner import provide
+from bitebyte_e2e.apiserver.fake_provisioner import provision_volume
 
 ROUND_S = 0.2
 ADMIN_PORT = 9080
@@ -47,7 +47,7 @@ class FakeKubelets:
         self.failures: list[Exception] = []
 
     @contextlib.contextmanager
-    def at_work(self) -> Generator["FakeKubelets"]:
+    def running(self) -> Generator["FakeKubelets"]:
         """For the length of the context. What went wrong is raised at its end."""
         stop = threading.Event()
 
@@ -55,7 +55,7 @@ class FakeKubelets:
             while not stop.wait(ROUND_S):
                 try:
                     self.round()
-                except Refusal as error:
+                except ApiError as error:
                     if error.status not in (404, 409):
                         self.failures.append(error)
                 except Exception as error:  # noqa: BLE001  the test's own thread raises it
@@ -153,7 +153,7 @@ class FakeKubelets:
                 self.bar.lose_disk(metadata["name"].removeprefix("data-"))
                 self._patch(f"{path}/{metadata['name']}", {"metadata": {"finalizers": None}})
             else:
-                provide(self._api, f"{path}/{metadata['name']}", claim)
+                provision_volume(self._api, f"{path}/{metadata['name']}", claim)
 
     def _own(self, pod: Manifest, owners: list[Manifest] | None) -> None:
         change = {"metadata": {"ownerReferences": owners}}

@@ -8,7 +8,7 @@ VOLUMES = "/api/v1/persistentvolumes"
 _MERGE = "application/merge-patch+json"
 
 
-def provide(api: ApiServer, path: str, claim: dict[str, Any]) -> None:
+def provision_volume(api: ApiServer, path: str, claim: dict[str, Any]) -> None:
     """Gives the claim at that path a volume, as large as it asks for by now."""
     metadata, spec = claim["metadata"], claim["spec"]
     wanted = spec["resources"]["requests"]

@@ -12,7 +12,7 @@ from cryptography.hazmat.primitives.asymmetric import ec, rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 
-def given_authority(
+def intermediate_ca_secret(
     name: str, namespace: str, *, is_ca: bool = True, is_rsa: bool = False
 ) -> dict[str, Any]:
     """Unlike the operator's own it has a chain, and another kind of key identifier."""

@@ -47,7 +47,7 @@ def open_busy_bar(url: str, *, slug: str, webhook_url: str) -> BusyBar:
         guest.sign_in(email=bartender_email, password=PASSWORD)
         guest.expect(201, "POST", f"{path}/staff", json={"code": hired["code"]})
         guest.sign_in(email=guest_email, password=PASSWORD)
-        keep_tabs(owner, slug)
+        enable_tabs(owner, slug)
         orders = _order(owner, guest, bar)
         tab = guest.expect(200, "GET", f"{path}/my-tabs")["items"][0]
         part = {"method": "cash", "amount_minor": 2000, "tip_minor": 200, "payments_seen": 0}
@@ -108,7 +108,7 @@ def promote(admin_url: str, email: str) -> None:
     subprocess.run(command, check=True, timeout=DEADLINE_S)
 
 
-def keep_tabs(owner: Client, slug: str, **settings: Any) -> None:
+def enable_tabs(owner: Client, slug: str, **settings: Any) -> None:
     """Switches tabs on: with VAT, transfers, and a deposit on long drinks, unless it says else."""
     usual = {
         "is_on": True,

@@ -139,7 +139,7 @@ class Person:
     def _count_load(self) -> None:
         self.loads += 1
 
-    def shoot(self, name: str) -> None:
+    def screenshot(self, name: str) -> None:
         """Keeps a picture of the whole page, for a person to look at."""
         self._screenshots.mkdir(parents=True, exist_ok=True)
         path = self._screenshots / f"{name}-{self._prefix}.png"

@@ -30,7 +30,7 @@ _FOCUSED = """async () => {
 }"""
 
 
-class FocusUnseen(AssertionError):
+class FocusNotVisible(AssertionError):
     """The focus went where nobody sees it (WCAG 2.4.7 and 2.4.11)."""
 
 
@@ -44,7 +44,7 @@ def tab_to(page: Page, name: str) -> None:
         if focused is None:
             continue  # behind the last control, where the browser's own begin
         if not (focused["hasOutline"] and focused["isOnTop"]):
-            raise FocusUnseen(f"{focused} after {stops}")
+            raise FocusNotVisible(f"{focused} after {stops}")
         if focused["name"] == name:
             return
         stops.append(focused["name"])

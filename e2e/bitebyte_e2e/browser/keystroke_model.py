@@ -15,7 +15,7 @@ KEY_S: Final = 0.75
 READING_WORDS_PER_S: Final = 238 / 60
 
 
-class Thumb:
+class KeystrokeModel:
     """Taps and types on a phone, and counts."""
 
     def __init__(self, page: Page) -> None:

@@ -12,7 +12,7 @@ from playwright.sync_api import Browser
 from bitebyte_e2e.browser.busy_bar import BusyBar, open_busy_bar
 from bitebyte_e2e.browser.chromium import DESKTOP, PHONE, Person, Scheme, running_chromium
 from bitebyte_e2e.browser.site_steps import add_to_order, sign_in
-from bitebyte_e2e.browser.site_walk import PEOPLE, Walk, pages_of
+from bitebyte_e2e.browser.site_walk import PEOPLE, SiteWalker, pages_of
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.cluster import running_cluster
 from bitebyte_e2e.servers.webhook_receiver import receiving
@@ -21,7 +21,7 @@ PICTURES_DIR: Final = REPOSITORY / "build" / "pages"
 
 
 @dataclass(frozen=True)
-class Look:
+class Appearance:
     """How the site is looked at."""
 
     name: str
@@ -31,11 +31,11 @@ class Look:
 
 
 LOOKS: Final = (
-    Look("phone-dark", PHONE, "dark", "en"),
-    Look("phone-light", PHONE, "light", "en"),
-    Look("phone-chinese", PHONE, "dark", "zh-CN"),
-    Look("phone-german", PHONE, "light", "de"),
-    Look("desktop", DESKTOP, "dark", "en"),
+    Appearance("phone-dark", PHONE, "dark", "en"),
+    Appearance("phone-light", PHONE, "light", "en"),
+    Appearance("phone-chinese", PHONE, "dark", "zh-CN"),
+    Appearance("phone-german", PHONE, "light", "de"),
+    Appearance("desktop", DESKTOP, "dark", "en"),
 )
 
 _STYLE: Final = """
@@ -65,7 +65,7 @@ def _photograph(
     site_dir: Path,
     folder: Path,
     who: str,
-    look: Look,
+    look: Appearance,
 ) -> dict[str, str]:
     """The files that were made, by the page's address without ids."""
     person = Person(chromium, url, size=look.size, scheme=look.scheme, screenshots=folder)
@@ -76,8 +76,8 @@ def _photograph(
         if who == "guest":
             person.page.goto(f"/bars/{busy.bar.slug}")
             add_to_order(person.page, "Daiquiri")
-        walk = Walk(person, pages_of(who, busy, site_dir))
-        walk.speak(look.language)
+        walk = SiteWalker(person, pages_of(who, busy, site_dir))
+        walk.set_language(look.language)
         for path in walk.pages():
             title = busy.title_of(path)
             file = f"{who}{title.replace('/', '-')}-{look.name}.png"

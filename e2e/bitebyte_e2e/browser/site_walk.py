@@ -103,7 +103,7 @@ def pages_of(who: str, busy: BusyBar, site_dir: Path) -> list[str]:
             return [*ACCOUNT, "/", menu, f"{menu}/cart", "/orders", "/no/such/page"]
 
 
-class Walk:
+class SiteWalker:
     """One person in one language. Pages follow each other as by links, without a new document."""
 
     def __init__(self, person: Person, paths: Sequence[str], *, axe: Path | None = None) -> None:
@@ -115,7 +115,7 @@ class Walk:
             # Not by a tag in the page: the site's content policy stays as strict as it is.
             self.page.add_init_script(path=axe)
 
-    def speak(self, language: str) -> None:
+    def set_language(self, language: str) -> None:
         """Loads the site anew in a language that this device has chosen, `en-XB` among them."""
         self.page.goto("/")
         chosen = json.dumps(language)
@@ -151,7 +151,7 @@ class Walk:
                 f" has no response to {sorted(waiting)}, and logged {self._person.complaints[-5:]}"
             ) from error
 
-    def barriers(self, rules: Sequence[str] = ()) -> list[str]:
+    def axe_violations(self, rules: Sequence[str] = ()) -> list[str]:
         """What axe-core finds by all of STANDARD, or by these `rules` alone."""
         only: dict[str, Any] = {"type": "tag", "values": list(STANDARD)}
         if rules:

@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Locator, Page, expect
 
 from bitebyte_e2e.api.bar import open_bar, register_customers
 from bitebyte_e2e.api.client import Client, Json
-from bitebyte_e2e.browser.busy_bar import keep_tabs
+from bitebyte_e2e.browser.busy_bar import enable_tabs
 from bitebyte_e2e.browser.chromium import PHONE, Person, Scheme
 from bitebyte_e2e.browser.site_steps import open_session
 
@@ -19,7 +19,7 @@ BARTENDER = "guest-2"
 """Registered as a guest like the two before, and then hired."""
 
 
-class Evening:
+class TabScenario:
     """An owner, a bartender and two guests. Made by `an_evening`."""
 
     def __init__(self, stack: ExitStack, browser: Browser, url: str, pictures: Path) -> None:
@@ -30,14 +30,14 @@ class Evening:
         self._tokens = {"owner": self._client.token}
         tokens = register_customers(self._client, slug=self.bar.slug, count=3)
         self._tokens |= {f"guest-{number}": token for number, token in enumerate(tokens)}
-        invitation = self.ask("POST /invitations", {"role": "bartender"})
-        self.ask("POST /staff", {"code": invitation["code"]}, by=BARTENDER)
+        invitation = self.request("POST /invitations", {"role": "bartender"})
+        self.request("POST /staff", {"code": invitation["code"]}, by=BARTENDER)
 
-    def keep_tabs(self, **settings: Any) -> None:
+    def enable_tabs(self, **settings: Any) -> None:
         self._client.token = self._tokens["owner"]
-        keep_tabs(self._client, self.bar.slug, **settings)
+        enable_tabs(self._client, self.bar.slug, **settings)
 
-    def ask(self, target: str, body: Any = None, *, by: str = "owner") -> Any:
+    def request(self, target: str, body: Any = None, *, by: str = "owner") -> Any:
         """The answer of the API to `GET /till` or the like, below the bar's path or a product's."""
         method, path = target.split(" ")
         self._client.token = self._tokens[by]
@@ -51,7 +51,7 @@ class Evening:
         lines = [
             {"product_id": self.bar.products[name], "quantity": n} for name, n in drinks.items()
         ]
-        self.ask("POST /orders", {"lines": lines}, by=by)
+        self.request("POST /orders", {"lines": lines}, by=by)
 
     def move(self, order: Json, status: str) -> Json:
         """Moves the order to `status` as the owner, and returns it."""
@@ -60,7 +60,7 @@ class Evening:
 
     def receipts(self) -> list[tuple[str, int]]:
         """Method and total of each, the oldest first."""
-        items = self.ask("GET /receipts?consistency=linearizable")["items"]
+        items = self.request("GET /receipts?consistency=linearizable")["items"]
         return [(one["method"], one["total_minor"]) for one in reversed(items)]
 
     def phone(self, who: str, path: str, scheme: Scheme = "dark") -> Person:
@@ -79,10 +79,10 @@ class Evening:
 
 
 @contextmanager
-def an_evening(browser: Browser, url: str, artifacts_dir: Path) -> Generator[Evening]:
+def tab_scenario(browser: Browser, url: str, artifacts_dir: Path) -> Generator[TabScenario]:
     """At a new bar, whose tabs are still off."""
     with ExitStack() as stack:
-        yield Evening(stack, browser, url, artifacts_dir.parent / "screenshots")
+        yield TabScenario(stack, browser, url, artifacts_dir.parent / "screenshots")
 
 
 def tap(where: Page | Locator, *names: str) -> None:
@@ -100,6 +100,6 @@ def open_tab(page: Page, number: int) -> None:
     page.get_by_test_id("tab").filter(has_text=re.compile(rf"Tab {number}\b")).click()
 
 
-def expect_words(where: Locator, *words: str) -> None:
+def expect_texts(where: Locator, *words: str) -> None:
     for one in words:
         expect(where).to_contain_text(one)

@@ -19,7 +19,7 @@ CHARTS = Path(__file__).resolve().parents[3] / "charts"
 Json = dict[str, Any]
 
 
-class HelmRefused(Exception):
+class HelmError(Exception):
     """Helm ended with an error; the text is what a user would read."""
 
 
@@ -102,7 +102,7 @@ class Helm:
                 env={"HOME": home, "KUBECONFIG": str(known), "PATH": ""},
             )
         if done.returncode != 0:
-            raise HelmRefused(done.stdout + done.stderr)
+            raise HelmError(done.stdout + done.stderr)
         return done.stdout
 
 

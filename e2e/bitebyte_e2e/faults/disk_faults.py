@@ -31,7 +31,7 @@ def file_of(pg_data: Path, relation: str, database: str = "postgres") -> Path:
     )
 
 
-def rot(file: Path, at: int = 8000) -> None:
+def corrupt_file(file: Path, at: int = 8000) -> None:
     """A few bytes become others."""
     with file.open("r+b") as opened:
         opened.seek(at)

@@ -54,7 +54,7 @@ class LostCluster:
     lost: Moment
 
 
-def lose(
+def lose_cluster(
     folder: Path,
     store: Path,
     password_file: Path,
@@ -128,7 +128,7 @@ def lost_orders(lost: LostCluster, state: NodeState) -> list[Operation]:
     return [one for one in lost.history.confirmed if one.key not in found]
 
 
-def broken_promises(lost: LostCluster, state: NodeState) -> list[str]:
+def invariant_violations(lost: LostCluster, state: NodeState) -> list[str]:
     """What a restored bar holds that it must not: whatever was lost, what is there is right."""
     gone = {operation.key for operation in lost_orders(lost, state)}
     kept = [operation for operation in lost.history.operations if operation.key not in gone]

@@ -14,7 +14,7 @@ from bitebyte_e2e.waiting import wait_until
 TRANSFERS = 8
 
 
-def planned(work: Callable[[Cluster, Workload, random.Random], None]) -> Fault:
+def planned_operation(work: Callable[[Cluster, Workload, random.Random], None]) -> Fault:
     """Measures the longest time without a confirmed order while the work goes on."""
 
     def fault(cluster: Cluster, workload: Workload, chance: random.Random) -> Outage:
@@ -54,7 +54,7 @@ def grow_and_shrink(cluster: Cluster, _: Workload, chance: random.Random) -> Non
     for name in ("node-4", "node-5"):
         joiner = cluster.start_joiner(name)
         wait_until(
-            lambda node=joiner: cluster.answers_admin(node),
+            lambda node=joiner: cluster.is_admin_api_up(node),
             what=f"{name} waits to be added",
         )
         member_commands.add(cluster, joiner)
@@ -73,7 +73,7 @@ def replace_dead_member(cluster: Cluster, workload: Workload, chance: random.Ran
     workload.run_for(0.5)
     joiner = cluster.start_joiner(f"{victim}b")
     wait_until(
-        lambda: cluster.answers_admin(joiner),
+        lambda: cluster.is_admin_api_up(joiner),
         what=f"{joiner.spec.name} waits to be added",
     )
     member_commands.replace(cluster, victim, joiner)

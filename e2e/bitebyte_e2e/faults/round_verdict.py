@@ -4,17 +4,19 @@ import json
 import random
 from pathlib import Path
 
-from bitebyte_e2e.faults.rounds import Fault, Round, broken_promises, play_round
+from bitebyte_e2e.faults.rounds import Fault, Round, invariant_violations, run_round
 from bitebyte_e2e.nodes.cluster import Cluster
 
 
-def judged(cluster: Cluster, name: str, fault: Fault, seed: int, artifacts_dir: Path) -> Round:
+def run_checked_round(
+    cluster: Cluster, name: str, fault: Fault, seed: int, artifacts_dir: Path
+) -> Round:
     """A round that broke no promise; else an error with all that is known."""
     print(f"BITEBYTE_E2E_SEED={seed}")
     chance = random.Random(f"{seed}-{name}")
     try:
-        played = play_round(cluster, name, fault, chance)
-        broken = broken_promises(cluster, played, chance)
+        played = run_round(cluster, name, fault, chance)
+        broken = invariant_violations(cluster, played, chance)
         assert broken == [], f"{name}: {len(broken)} broken promises"
     except AssertionError as problem:
         problem.add_note(cluster.logs())

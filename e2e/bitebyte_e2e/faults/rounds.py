@@ -98,7 +98,7 @@ class Round(Evidence):
     outage: Outage
 
 
-def play_round(cluster: Cluster, slug: str, fault: Fault, chance: random.Random) -> Round:
+def run_round(cluster: Cluster, slug: str, fault: Fault, chance: random.Random) -> Round:
     """Opens a bar of its own, lets customers order, lets the fault happen while they do, and
     lets them order on."""
     with Client(chance.choice(sorted(cluster.urls.values()))) as client:
@@ -150,7 +150,7 @@ def replay_some(
     return broken
 
 
-def broken_promises(
+def invariant_violations(
     cluster: Cluster,
     played: Evidence,
     chance: random.Random,
@@ -179,7 +179,7 @@ def broken_promises(
     return broken + checks.check_hashes({at: cluster.state_hashes(at) for at in sampled})
 
 
-def why_void(played: Round) -> list[str]:
+def inconclusive_reasons(played: Round) -> list[str]:
     """Reasons why the round has shown nothing, whatever the checks say."""
     reasons: list[str] = []
     if played.after.term <= played.before.term:

@@ -64,7 +64,7 @@ OWNED_KINDS = (
 """Everything that an operator makes for a BarCluster."""
 
 
-class Refused(Exception):
+class ApiError(Exception):
     """The API server said no; `status` is its HTTP status, the text its message."""
 
     def __init__(self, status: int, message: str) -> None:
@@ -91,7 +91,7 @@ class Api:
         """The object, or None if there is none."""
         try:
             return self._call("GET", f"{_collection(kind, namespace)}/{name}")
-        except Refused as problem:
+        except ApiError as problem:
             if problem.status == 404:
                 return None
             raise
@@ -141,7 +141,7 @@ class Api:
         params = {} if grace_s is None else {"gracePeriodSeconds": str(grace_s)}
         try:
             self._call("DELETE", f"{_collection(kind, namespace)}/{name}", params=params)
-        except Refused as problem:
+        except ApiError as problem:
             if problem.status != 404:
                 raise
 
@@ -155,7 +155,7 @@ class Api:
         }
         try:
             self._call("POST", f"{_collection('Pod', namespace)}/{pod}/eviction", body=eviction)
-        except Refused as problem:
+        except ApiError as problem:
             if problem.status == 429:
                 return True
             raise
@@ -196,7 +196,7 @@ class Api:
                 message = str(answer.json().get("message"))
             except ValueError:
                 message = answer.text[:500]
-            raise Refused(answer.status_code, message)
+            raise ApiError(answer.status_code, message)
         return answer.json()
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import httpx
 
 from bitebyte_cluster.commands import ClusterError, run
-from bitebyte_e2e.k8s.api import Api, Json, Refused
+from bitebyte_e2e.k8s.api import Api, ApiError, Json
 
 _KINDS = (
     "BarCluster",
@@ -24,7 +24,9 @@ _EVIDENCE_S_MAX = 30.0
 """The test has already failed, and the cluster may not respond at all."""
 
 
-def keep(api: Api, kubectl: Path, kubeconfig: Path, folder: Path, namespaces: list[str]) -> None:
+def save_diagnostics(
+    api: Api, kubectl: Path, kubeconfig: Path, folder: Path, namespaces: list[str]
+) -> None:
     """Objects, events, `kubectl describe` and logs of these namespaces, one file each. What cannot
     be had is left out: this runs when things are broken."""
     folder.mkdir(parents=True, exist_ok=True)
@@ -32,7 +34,7 @@ def keep(api: Api, kubectl: Path, kubeconfig: Path, folder: Path, namespaces: li
         try:
             _keep_objects(api, folder, namespace)
             _keep_logs(api, folder, namespace)
-        except (Refused, httpx.HTTPError) as problem:
+        except (ApiError, httpx.HTTPError) as problem:
             (folder / f"{namespace}.missing.txt").write_text(repr(problem))
         what = "barclusters,statefulsets,pods,events"
         for verb in (("get", what, "-o", "wide"), ("describe", "barclusters,pods")):

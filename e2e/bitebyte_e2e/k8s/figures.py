@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from bitebyte_e2e.k8s.steps import say
+from bitebyte_e2e.k8s.steps import report_observation
 
 
 class Figures:
@@ -20,7 +20,9 @@ class Figures:
         line = json.dumps({"test": test, "at": time.strftime("%FT%T%z")} | figures)
         with self._path.open("a") as file:
             file.write(line + "\n")
-        say(f"measured: {', '.join(f'{name} = {value}' for name, value in figures.items())}")
+        report_observation(
+            f"measured: {', '.join(f'{name} = {value}' for name, value in figures.items())}"
+        )
 
 
 def check_time(what: str, measured_s: float, limit_s: float) -> None:

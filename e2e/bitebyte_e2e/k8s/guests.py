@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from bitebyte_e2e.api.bar import PASSWORD, open_bar, register_customers, zone_at_noon
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.steps import report_observation, step
 from bitebyte_e2e.orders import checks
 from bitebyte_e2e.orders.history import History
 from bitebyte_e2e.orders.node_states import node_state
@@ -36,7 +36,7 @@ class Disturbance:
     confirmed: int
 
 
-class Guests:
+class GuestLoad:
     """A bar of its own with customers at it. `with` lets them order; `judge` must follow."""
 
     def __init__(
@@ -84,7 +84,7 @@ class Guests:
     def history(self) -> History:
         return self.workload.history
 
-    def __enter__(self) -> "Guests":
+    def __enter__(self) -> "GuestLoad":
         self.workload.__enter__()
         self.wait_more()
         return self
@@ -115,7 +115,7 @@ class Guests:
         end_ns = time.monotonic_ns()
         gaps = self.history.gaps_s(begin_ns, end_ns)
         longest = [f"{gap_s:.3f} s after {at_s:.1f} s" for gap_s, at_s in gaps[:_GAPS_TOLD]]
-        say(f"without an answer to an order: {', '.join(longest)}")
+        report_observation(f"without an answer to an order: {', '.join(longest)}")
         confirmed = [op for op in self.history.confirmed if begin_ns <= op.ended_ns <= end_ns]
         return Disturbance(
             gap_s=gaps[0][0],
@@ -123,12 +123,12 @@ class Guests:
             confirmed=len(confirmed),
         )
 
-    def judge(self, *, pods: int) -> None:
+    def check_invariants(self, *, pods: int) -> None:
         """After the load: every node holds every confirmed order once, as promised; nothing was
         sold twice; all nodes have the same state. `pods` is how many must agree."""
         with step(f"{pods} nodes agree, and no confirmed order is lost, doubled or oversold"):
             summary = self.history.summary()
-            say(f"{summary}")
+            report_observation(f"{summary}")
             assert summary["confirmed"] >= CONFIRMED_MIN, f"too few orders: {summary}"
             urls = self._wait_settled(pods)
             index = max(self._applied(url) or 0 for url in urls.values())

@@ -77,7 +77,9 @@ def _configuration(url: str, certificate: Path, namespaces: list[str]) -> Json:
 
 
 @contextmanager
-def given_ids(kubernetes: Kubernetes, namespaces: list[str], folder: Path) -> Generator[None]:
+def assigned_user_ids(
+    kubernetes: Kubernetes, namespaces: list[str], folder: Path
+) -> Generator[None]:
     """Meanwhile every new pod of these namespaces runs as USER_ID, in the group 0."""
     address = kubernetes.paths.network.address_of("host")
     assert kubernetes.paths.network is not IPV6, "the webhook listens on IPv4"

@@ -166,7 +166,7 @@ def guide_commands() -> list[Command]:
     return [command for command in found if command.text.startswith(("kubectl ", "helm "))]
 
 
-def walked() -> frozenset[str]:
+def walkthrough_commands() -> frozenset[str]:
     """The commands of the pages that are walked, and of the runbooks."""
     whole = (command for page in WALKED for command in commands(page))
     found = frozenset(command.text for command in (*whole, *guide_commands()))

@@ -7,9 +7,9 @@ from collections.abc import Generator
 
 from bitebyte_e2e.k8s.bar_cluster import CHANGE_TIMEOUT_S, BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.polling import poll_until
-from bitebyte_e2e.k8s.steps import say
+from bitebyte_e2e.k8s.steps import report_observation
 from bitebyte_e2e.waiting import WaitExpired
 
 
@@ -27,14 +27,14 @@ def volume_names(cluster: BarCluster) -> dict[str, str]:
     }
 
 
-def told_to_type(cluster: BarCluster, condition: str, holding: str) -> str:
+def wait_for_suggested_command(cluster: BarCluster, condition: str, holding: str) -> str:
     """Waits until that condition recommends a command with these words in it; the command."""
 
     def found() -> str | None:
         told = cluster.condition(condition)[2]
         match = re.search(rf"kubectl .*{re.escape(holding)}.*", told)
         if match:
-            say(told)
+            report_observation(told)
         return match[0] if match else None
 
     try:
@@ -54,8 +54,8 @@ def wait_replaced(cluster: BarCluster, *old_ids: str) -> None:
 
 
 @contextlib.contextmanager
-def healing(
-    cluster: BarCluster, guests: Guests, figures: Figures, what: str, *, deleted: str = ""
+def expecting_repair(
+    cluster: BarCluster, guests: GuestLoad, figures: Figures, what: str, *, deleted: str = ""
 ) -> Generator[None]:
     """From a fault to full redundancy. No volume that there was may be gone afterwards, but that
     of the pod `deleted`, which the fault destroys."""

@@ -108,7 +108,7 @@ def split_log_search(command: str) -> tuple[str, str] | None:
     return None if found is None else (found[1], found[2])
 
 
-class OnCall:
+class OnCallShell:
     """A reader of the runbooks, who has installed the plugin and works in `folder`.
 
     Commands run with the `admin` role in the cluster's namespace. Only those for the operator or

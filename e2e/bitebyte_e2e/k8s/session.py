@@ -36,7 +36,7 @@ class Kubernetes:
         return AuditLog(self.paths.machine(CONTROL_PLANE) / "log" / "audit.log")
 
     def keep_evidence(self, folder: Path) -> None:
-        evidence.keep(
+        evidence.save_diagnostics(
             self.api,
             self.paths.bin / "kubectl",
             self.paths.kubeconfig,

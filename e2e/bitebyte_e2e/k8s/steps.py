@@ -21,6 +21,6 @@ def step(sentence: str) -> Generator[None]:
     print(f"              {time.monotonic() - began_s:.1f} s", flush=True)
 
 
-def say(sentence: str) -> None:
+def report_observation(sentence: str) -> None:
     """Something that was seen or measured."""
     print(f"              {sentence}", flush=True)

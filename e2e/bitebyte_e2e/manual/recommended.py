@@ -77,7 +77,7 @@ def in_messages() -> Iterator[Recommended]:
             yield from _quoted(str(file.relative_to(REPOSITORY)), text)
 
 
-def typed() -> frozenset[str]:
+def tested_commands() -> frozenset[str]:
     """What tests type: all of the pages that are walked, and what they ask pages and messages
     for."""
     pages = [page for pattern in WALKED for page in REPOSITORY.glob(pattern)]

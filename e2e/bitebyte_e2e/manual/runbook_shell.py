@@ -63,10 +63,10 @@ class RunbookShell:
 
     def type(self, line: str, *, exit_code: int = 0) -> str:
         """What the line says, on both ways. It must end with that code."""
-        return type_line(f"{self._exports}\n{line}", exit_code=exit_code)
+        return run_line(f"{self._exports}\n{line}", exit_code=exit_code)
 
 
-def type_line(line: str, *, exit_code: int = 0, folder: Path = REPOSITORY, **variables: str) -> str:
+def run_line(line: str, *, exit_code: int = 0, folder: Path = REPOSITORY, **variables: str) -> str:
     """The same in a shell in which nothing is set but these variables."""
     done = subprocess.run(
         ["bash", "-euo", "pipefail", "-c", line],
@@ -83,7 +83,7 @@ def type_line(line: str, *, exit_code: int = 0, folder: Path = REPOSITORY, **var
     return done.stdout
 
 
-def of_page(page: Path, command: str) -> str:
+def command_from_page(page: Path, command: str) -> str:
     """That command, which the page has to tell its reader to run, in a block or in a sentence."""
     lines = {without_comment(one.text) for one in commands(page)}
     is_said = command in lines or f"`{command}`" in " ".join(page.read_text().split())
@@ -101,14 +101,14 @@ def standalone_commands(runbook: Path) -> list[str]:
 def _translate(command: str) -> str:
     for pattern, form in _STANDALONE_FORMS.items():
         if found := re.match(pattern, command):
-            return of_page(RUNBOOKS / "README.md", form) + command[found.end() :]
+            return command_from_page(RUNBOOKS / "README.md", form) + command[found.end() :]
     # The runbook that dumps a database has other steps for standalone nodes.
     if command.startswith("kubectl exec ") and "pg_dump" not in command:
         return command.partition(" -- ")[2].replace("/var/lib/bitebyte", '"$MEMBER_DATA"')
     return command
 
 
-def of_message(message: str, beginning: str) -> str:
+def command_from_message(message: str, beginning: str) -> str:
     """The command in a message, between backticks, that begins so."""
     text = " ".join(message.split())
     found = re.search(rf"`({re.escape(beginning)}[^`]*)`", text)

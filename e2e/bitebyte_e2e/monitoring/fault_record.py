@@ -42,7 +42,7 @@ class FaultRecord:
         """From its beginning until now."""
         return Span(self.began_s, time.time())
 
-    def suffer(
+    def inject(
         self,
         fault: Fault,
         cause: AbstractContextManager[object],
@@ -55,7 +55,7 @@ class FaultRecord:
         """
         wait_until(self.is_quiet, what="alerts have ended")
         pause(RATE_WINDOW_S)  # what is averaged still shows what was before
-        before = look(self.calm_s)
+        before = observe_for(self.calm_s)
         start_s = time.time()
         with cause:
             self.record(fault, before, start_s, is_seen)
@@ -83,7 +83,7 @@ class FaultRecord:
         """Names of the alerts that the fault made fire."""
         return {name for name, state, _ in self._alerts(fault) if state == "firing"}
 
-    def story(self, fault: Fault) -> str:
+    def alert_timeline(self, fault: Fault) -> str:
         """Which alerts were there during the fault, since when and about whom: for a person."""
         _, during = self.faults[fault]
         lasted = f"{fault.value} for {during.end_s - during.start_s:.0f} s"
@@ -106,7 +106,7 @@ class FaultRecord:
         return told
 
 
-def look(duration_s: float) -> Span:
+def observe_for(duration_s: float) -> Span:
     """Lets so much time pass."""
     start_s = time.time()
     pause(duration_s)

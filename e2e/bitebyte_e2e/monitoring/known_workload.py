@@ -9,7 +9,7 @@ from typing import Final
 
 from bitebyte_e2e.api.client import Client, Json
 from bitebyte_e2e.monitoring.monitored_cluster import MonitoredCluster
-from bitebyte_e2e.monitoring.monitored_faults import PLENTY, RARE, SCARCE, Scene, following
+from bitebyte_e2e.monitoring.monitored_faults import PLENTY, RARE, SCARCE, FaultContext, following
 from bitebyte_e2e.waiting import pause
 from bitebyte_monitoring.boards import database, orders, overview, raft
 from bitebyte_monitoring.panels import Panel
@@ -34,7 +34,7 @@ class Expectations:
     """The legend is as Grafana shows it, without trailing spaces."""
 
 
-def run_known_workload(monitored: MonitoredCluster, scene: Scene) -> Expectations:
+def run_known_workload(monitored: MonitoredCluster, scene: FaultContext) -> Expectations:
     """Needs an otherwise idle cluster, after `Fault.SOLD_OUT` has restocked the scarce bottle."""
     with Client(scene.url, token=scene.guests.merchant_token) as merchant, following(scene):
         pause(1)
@@ -96,7 +96,7 @@ def run_known_workload(monitored: MonitoredCluster, scene: Scene) -> Expectation
     return Expectations(end_s, end_s - start_s, lines)
 
 
-def _send_requests(scene: Scene, merchant: Client) -> None:
+def _send_requests(scene: FaultContext, merchant: Client) -> None:
     bar = scene.guests.bar
 
     def one(product: str) -> Json:

@@ -7,9 +7,15 @@ from pathlib import Path
 from typing import Final
 
 from bitebyte_e2e.manual.runbook_shell import RunbookShell, backup_options
-from bitebyte_e2e.monitoring.fault_record import FaultRecord, look
-from bitebyte_e2e.monitoring.monitored_faults import CAUSES, Scene, following, open_doors, ordering
-from bitebyte_e2e.monitoring.panel_checks import shows
+from bitebyte_e2e.monitoring.fault_record import FaultRecord, observe_for
+from bitebyte_e2e.monitoring.monitored_faults import (
+    CAUSES,
+    FaultContext,
+    following,
+    open_monitored_bar,
+    ordering,
+)
+from bitebyte_e2e.monitoring.panel_checks import shows_fault
 from bitebyte_e2e.monitoring.prometheus import RATE_WINDOW_S, Prometheus, Target, running_prometheus
 from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 from bitebyte_e2e.waiting import pause, wait_until
@@ -41,17 +47,17 @@ class MonitoredCluster(FaultRecord):
     def __init__(self, cluster: Cluster, prometheus: Prometheus) -> None:
         super().__init__(prometheus)
         self.cluster = cluster
-        self.scene: Scene | None = None
+        self.scene: FaultContext | None = None
         """Set once the bar has been opened."""
 
     @contextlib.contextmanager
     def opened(self, *, seed: int) -> Generator[Callable[[Fault], None]]:
         """The bar is open and guests order for the length of a `with`. What it gives causes a fault
         and ends it; afterwards the record tells of it."""
-        self.scene = scene = Scene(self.cluster, open_doors(self.cluster))
+        self.scene = scene = FaultContext(self.cluster, open_monitored_bar(self.cluster))
         self._wait_seen()
         pause(RATE_WINDOW_S + 2)  # what is averaged still shows how the bar was set up
-        before = look(self.calm_s)
+        before = observe_for(self.calm_s)
         with ordering(scene, seed=seed, think_s_max=THINK_S_MAX) as guests, following(scene):
             wait_until(
                 lambda: guests.history.summary()["confirmed"] >= ORDERS_MIN,
@@ -63,14 +69,14 @@ class MonitoredCluster(FaultRecord):
             def cause(fault: Fault) -> None:
                 # Until ready nodes are seen there is no calm time to compare with.
                 self._wait_seen()
-                self.suffer(fault, CAUSES[fault](scene), is_seen=lambda: self._is_seen(fault))
+                self.inject(fault, CAUSES[fault](scene), is_seen=lambda: self._is_seen(fault))
 
             yield cause
 
     def _is_seen(self, fault: Fault) -> bool:
         """Whether every alert and every panel has told that promises to."""
         return alerts_of(fault) <= self.fired(fault) and all(
-            shows(self, panel, fault) for panel in PANELS if fault in panel.moved_by
+            shows_fault(self, panel, fault) for panel in PANELS if fault in panel.moved_by
         )
 
     def _wait_seen(self) -> None:

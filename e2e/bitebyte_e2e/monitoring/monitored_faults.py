@@ -64,7 +64,7 @@ class Guests:
 
 
 @dataclass(frozen=True)
-class Scene:
+class FaultContext:
     """Where it happens."""
 
     cluster: Cluster
@@ -81,10 +81,10 @@ class Scene:
         return next(name for name in self.cluster.nodes if name != leader)
 
 
-Cause = Callable[[Scene], AbstractContextManager[None]]
+Cause = Callable[[FaultContext], AbstractContextManager[None]]
 
 
-def open_doors(cluster: Cluster) -> Guests:
+def open_monitored_bar(cluster: Cluster) -> Guests:
     """A bar with enough of everything but one ingredient."""
     # The nodes are still deriving the backup key and making their first backup.
     with Client(next(iter(cluster.urls.values()))) as client:
@@ -95,7 +95,7 @@ def open_doors(cluster: Cluster) -> Guests:
     return Guests(bar, merchant_token, tokens)
 
 
-def ordering(scene: Scene, *, seed: int, think_s_max: float) -> Workload:
+def ordering(scene: FaultContext, *, seed: int, think_s_max: float) -> Workload:
     """People who order what there is enough of."""
     guests = scene.guests
     return Workload(
@@ -109,7 +109,7 @@ def ordering(scene: Scene, *, seed: int, think_s_max: float) -> Workload:
 
 
 @contextlib.contextmanager
-def following(scene: Scene) -> Generator[None]:
+def following(scene: FaultContext) -> Generator[None]:
     """A browser of the staff at every node, until its node ends."""
     told = threading.Event()
 
@@ -136,31 +136,31 @@ def following(scene: Scene) -> Generator[None]:
 
 
 @contextlib.contextmanager
-def _leader_killed(scene: Scene) -> Generator[None]:
+def _leader_killed(scene: FaultContext) -> Generator[None]:
     with _killed(scene, scene.cluster.wait_leader().name):
         yield
 
 
 @contextlib.contextmanager
-def _member_stopped(scene: Scene) -> Generator[None]:
+def _member_stopped(scene: FaultContext) -> Generator[None]:
     with _killed(scene, scene.follower()):
         yield
 
 
 @contextlib.contextmanager
-def _quorum_lost(scene: Scene) -> Generator[None]:
+def _quorum_lost(scene: FaultContext) -> Generator[None]:
     with _killed(scene, *sorted(scene.cluster.nodes)[:2]):
         yield
 
 
 @contextlib.contextmanager
-def _all_stopped(scene: Scene) -> Generator[None]:
+def _all_stopped(scene: FaultContext) -> Generator[None]:
     with _killed(scene, *scene.cluster.nodes):
         yield
 
 
 @contextlib.contextmanager
-def _killed(scene: Scene, *names: str) -> Generator[None]:
+def _killed(scene: FaultContext, *names: str) -> Generator[None]:
     for name in names:
         scene.cluster.kill(name)
     try:
@@ -172,7 +172,7 @@ def _killed(scene: Scene, *names: str) -> Generator[None]:
 
 
 @contextlib.contextmanager
-def _member_frozen(scene: Scene) -> Generator[None]:
+def _member_frozen(scene: FaultContext) -> Generator[None]:
     node = scene.cluster.nodes[scene.follower()]
     node.freeze()
     try:
@@ -184,7 +184,7 @@ def _member_frozen(scene: Scene) -> Generator[None]:
 
 
 @contextlib.contextmanager
-def _restarted(scene: Scene) -> Generator[None]:
+def _restarted(scene: FaultContext) -> Generator[None]:
     for name, node in scene.cluster.nodes.items():
         node.stop()
         scene.cluster.start(name)
@@ -193,7 +193,7 @@ def _restarted(scene: Scene) -> Generator[None]:
 
 
 @contextlib.contextmanager
-def _sold_out(scene: Scene) -> Generator[None]:
+def _sold_out(scene: FaultContext) -> Generator[None]:
     """The only bottle falls. Were it sold, the staff might reject those orders, and all of it would
     be there again."""
     guests = scene.guests
@@ -210,7 +210,7 @@ def _sold_out(scene: Scene) -> Generator[None]:
 
 
 @contextlib.contextmanager
-def _bad_requests(scene: Scene) -> Generator[None]:
+def _bad_requests(scene: FaultContext) -> Generator[None]:
     """A scanner that tries one address after the other."""
     told = threading.Event()
 
@@ -230,7 +230,7 @@ def _bad_requests(scene: Scene) -> Generator[None]:
 
 
 @contextlib.contextmanager
-def _database_locked(scene: Scene) -> Generator[None]:
+def _database_locked(scene: FaultContext) -> Generator[None]:
     """Somebody takes a lock in psql and goes home; somebody else waits for it. It is none of the
     node's own locks, whose loss would end it."""
     dsn = dsn_of(scene.cluster.nodes[scene.follower()].spec.data_dir)
@@ -251,7 +251,7 @@ def _database_locked(scene: Scene) -> Generator[None]:
 
 
 @contextlib.contextmanager
-def _disks_slow(scene: Scene) -> Generator[None]:
+def _disks_slow(scene: FaultContext) -> Generator[None]:
     """All databases stand still most of the time, as with a disk that hangs."""
     told = threading.Event()
 

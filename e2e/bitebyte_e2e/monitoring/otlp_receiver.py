@@ -18,7 +18,7 @@ from opentelemetry.proto.trace.v1.trace_pb2 import Span as WireSpan
 
 
 @dataclass(frozen=True)
-class SeenSpan:
+class ReceivedSpan:
     """A span as it arrived."""
 
     name: str
@@ -43,7 +43,7 @@ class Receiver:
     """What has arrived so far. May be read from any thread."""
 
     url: str = ""
-    spans: list[SeenSpan] = field(default_factory=list[SeenSpan])
+    spans: list[ReceivedSpan] = field(default_factory=list[ReceivedSpan])
     resources: list[dict[str, Any]] = field(default_factory=list[dict[str, Any]])
 
     def take(self, request: ExportTraceServiceRequest) -> None:
@@ -55,7 +55,7 @@ class Receiver:
             for scope in batch.scope_spans:
                 self.spans.extend(_seen(span, node) for span in scope.spans)
 
-    def trace(self, trace_id: str) -> list[SeenSpan]:
+    def trace(self, trace_id: str) -> list[ReceivedSpan]:
         """All spans of that trace so far, in order of their start."""
         found = [span for span in list(self.spans) if span.trace_id == trace_id]
         return sorted(found, key=lambda span: (span.start_ns, -span.end_ns))
@@ -103,11 +103,11 @@ def receiving(port: int = 0, *, tls: ssl.SSLContext | None = None) -> Generator[
         server.server_close()
 
 
-def shape(spans: list[SeenSpan], names: dict[str, str]) -> str:
+def shape(spans: list[ReceivedSpan], names: dict[str, str]) -> str:
     """Which spans there are, children below their parents; the same for equal runs. `names`: what
     to call the nodes."""
 
-    def text(span: SeenSpan, depth: int) -> str:
+    def text(span: ReceivedSpan, depth: int) -> str:
         line = f"{'  ' * depth}{span.name} [{names[span.node]}]"
         below = sorted(text(child, depth + 1) for child in spans if child.parent_id == span.span_id)
         return "\n".join([line, *below])
@@ -116,13 +116,13 @@ def shape(spans: list[SeenSpan], names: dict[str, str]) -> str:
     return "\n".join(sorted(text(span, 0) for span in spans if span.parent_id not in known))
 
 
-def timed_tree(spans: list[SeenSpan]) -> str:
+def timed_tree(spans: list[ReceivedSpan]) -> str:
     """The same for people, with begin and length of each."""
     first_ns = min(span.start_ns for span in spans)
     known = {span.span_id for span in spans}
     lines: list[str] = []
 
-    def add(span: SeenSpan, depth: int) -> None:
+    def add(span: ReceivedSpan, depth: int) -> None:
         begin_ms, took_ms = (span.start_ns - first_ns) / 1e6, (span.end_ns - span.start_ns) / 1e6
         name = f"{'  ' * depth}{span.name}"
         lines.append(f"{name:<44}{span.node:<8}{begin_ms:7.1f} ms{took_ms:8.1f} ms")
@@ -136,8 +136,8 @@ def timed_tree(spans: list[SeenSpan]) -> str:
     return "\n".join(lines)
 
 
-def _seen(span: WireSpan, node: str) -> SeenSpan:
-    return SeenSpan(
+def _seen(span: WireSpan, node: str) -> ReceivedSpan:
+    return ReceivedSpan(
         name=span.name,
         kind=WireSpan.SpanKind.Name(span.kind).removeprefix("SPAN_KIND_"),
         node=node,

@@ -21,30 +21,32 @@ LINES_TOLD_MAX: Final = 6
 Band = tuple[float, float]
 
 
-def answers(record: FaultRecord, query: Query, span: Span) -> list[Series]:
+def query_series(record: FaultRecord, query: Query, span: Span) -> list[Series]:
     """The lines that the query draws in that time."""
     return record.prometheus.query_range(query.expr, start_s=span.start_s, end_s=span.end_s)
 
 
-def broken_claims(record: FaultRecord, panel: Panel) -> list[str]:
+def panel_violations(record: FaultRecord, panel: Panel) -> list[str]:
     """What the panel says of all the faults that were there, and is not so."""
-    return [claim for fault in record.faults for claim in broken_claims_about(record, panel, fault)]
+    return [
+        claim for fault in record.faults for claim in panel_violations_for(record, panel, fault)
+    ]
 
 
-def broken_claims_about(record: FaultRecord, panel: Panel, fault: Fault) -> Iterator[str]:
+def panel_violations_for(record: FaultRecord, panel: Panel, fault: Fault) -> Iterator[str]:
     """The same of one of them, with the lines that say so."""
-    if fault in panel.moved_by and not shows(record, panel, fault):
+    if fault in panel.moved_by and not shows_fault(record, panel, fault):
         yield f'"{panel.title}" does not show that {fault.value}{_told(record, panel, fault)}'
-    if fault in panel.unmoved_by and has_moved(record, panel, fault):
+    if fault in panel.unmoved_by and has_left_band(record, panel, fault):
         yield f'"{panel.title}" moves when {fault.value}{_told(record, panel, fault)}'
 
 
-def shows(record: FaultRecord, panel: Panel, fault: Fault) -> bool:
+def shows_fault(record: FaultRecord, panel: Panel, fault: Fault) -> bool:
     """Whether anything in the panel is different from before the fault."""
-    return comes_or_goes(record, panel, fault) or has_moved(record, panel, fault)
+    return has_series_changed(record, panel, fault) or has_left_band(record, panel, fault)
 
 
-def comes_or_goes(record: FaultRecord, panel: Panel, fault: Fault) -> bool:
+def has_series_changed(record: FaultRecord, panel: Panel, fault: Fault) -> bool:
     """Whether there are other lines than before. A missing line alone is no proof of a
     fault: on a busy machine Prometheus may not have got an answer in time."""
     before, during = record.faults[fault]
@@ -53,7 +55,7 @@ def comes_or_goes(record: FaultRecord, panel: Panel, fault: Fault) -> bool:
     return bool(calm.keys() - now.keys() or new - bands(record, panel, before, values_min=1).keys())
 
 
-def has_moved(record: FaultRecord, panel: Panel, fault: Fault) -> bool:
+def has_left_band(record: FaultRecord, panel: Panel, fault: Fault) -> bool:
     """Whether a line left its band when the fault was there."""
     before, during = record.faults[fault]
     calm, now = bands(record, panel, before), bands(record, panel, during)
@@ -70,7 +72,7 @@ def bands(
     return {
         f"{query.legend} {sorted(series.labels.items())}": _band(series.values)
         for query in panel.queries
-        for series in answers(record, query, span)
+        for series in query_series(record, query, span)
         if len(series.values) >= values_min
     }
 

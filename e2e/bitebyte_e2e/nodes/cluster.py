@@ -121,15 +121,15 @@ class Cluster:
     def start_joiner(self, name: str) -> NodeProcess:
         """Starts a node with an empty database that waits to be added. It takes part, for this
         harness, only after `admit`."""
-        node = self.lay_out_joiner(name)
+        node = self.create_joiner(name)
         node.start()
         return node
 
-    def lay_out_joiner(self, name: str) -> NodeProcess:
+    def create_joiner(self, name: str) -> NodeProcess:
         """The same before its start, for who has to know its ports first."""
         return self._node(self._lay_out(name, member_id=0), "--join")
 
-    def answers_admin(self, node: NodeProcess) -> bool:
+    def is_admin_api_up(self, node: NodeProcess) -> bool:
         """Whether it takes orders of operators, member or not. An error if it has ended."""
         if not node.is_running:
             raise AssertionError(f"{node.spec.name} ended ({node.exit_code}); {node.log_tail()}")
@@ -139,11 +139,11 @@ class Cluster:
             return False
         return answer.status_code == 200
 
-    def admit(self, node: NodeProcess) -> None:
+    def track(self, node: NodeProcess) -> None:
         """From now on customers may ask it, and it is judged like the others."""
         self.nodes = {**self.nodes, node.spec.name: node}
 
-    def dismiss(self, name: str) -> None:
+    def stop_and_forget(self, name: str) -> None:
         """It is no member any more: stops it, if it runs, and forgets it."""
         node = self.nodes[name]
         self.nodes = {other: node for other, node in self.nodes.items() if other != name}

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Final
 
 from bitebyte_e2e.environment import child_environment
-from bitebyte_e2e.manual.runbook_shell import type_line
+from bitebyte_e2e.manual.runbook_shell import run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.node_deaths import last_lines, report_death
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
@@ -26,7 +26,7 @@ NEEDED: Final = {
 }
 
 
-class Composer:
+class ComposeShell:
     """Types lines beside the compose files."""
 
     def __init__(self, variables: dict[str, str]) -> None:
@@ -36,7 +36,7 @@ class Composer:
     def type(self, line: str, **variables: str) -> str:
         """What the line says. It must succeed."""
         self._report_restarts()
-        return type_line(line, exit_code=0, folder=COMPOSE, **(self._variables | variables))
+        return run_line(line, exit_code=0, folder=COMPOSE, **(self._variables | variables))
 
     def _report_restarts(self) -> None:
         """Podman restarts only a node that has exited by itself. This looks before each line,
@@ -67,7 +67,7 @@ class Composer:
 
 
 @contextlib.contextmanager
-def composer(folder: Path, **variables: str) -> Generator[Composer]:
+def compose_shell(folder: Path, **variables: str) -> Generator[ComposeShell]:
     """With an engine of its own for the length of the context. `folder` is empty; `variables` are
     those of the compose files. The images are there already."""
     missing = [f"{name} ({how})" for name, how in NEEDED.items() if shutil.which(name) is None]
@@ -89,7 +89,7 @@ def composer(folder: Path, **variables: str) -> Generator[Composer]:
         )
     try:
         wait_until(socket.exists, what="Podman listens")
-        yield Composer(own | {"PATH": f"{folder}:{os.environ['PATH']}"} | variables)
+        yield ComposeShell(own | {"PATH": f"{folder}:{os.environ['PATH']}"} | variables)
     finally:
         engine.terminate()
         engine.wait(DEADLINE_S)

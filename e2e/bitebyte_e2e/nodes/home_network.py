@@ -46,7 +46,7 @@ class RunningCommand:
     def said(self) -> str:
         return self._output.read_text(errors="replace")
 
-    def wait_said(self, pattern: str, *, timeout_s: float = DEADLINE_S) -> str:
+    def wait_for_output(self, pattern: str, *, timeout_s: float = DEADLINE_S) -> str:
         """What the pattern finds (its first group, if it has one). Fails if the command ends
         without having said it."""
 

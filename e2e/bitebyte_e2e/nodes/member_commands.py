@@ -50,20 +50,20 @@ def _member(cluster: Cluster, *arguments: str) -> Any:
 def add(cluster: Cluster, joiner: NodeProcess) -> None:
     """Makes a waiting node a member, and waits until it votes."""
     _member(cluster, "add", joiner.spec.admin_url)
-    cluster.admit(joiner)
+    cluster.track(joiner)
 
 
 def remove(cluster: Cluster, name: str) -> None:
     """Takes a member out of the configuration, then stops its process."""
     _member(cluster, "remove", name)
-    cluster.dismiss(name)
+    cluster.stop_and_forget(name)
 
 
 def replace(cluster: Cluster, name: str, joiner: NodeProcess) -> None:
     """Puts a waiting node in a dead member's place, in one change; waits until it votes."""
-    cluster.dismiss(name)
+    cluster.stop_and_forget(name)
     _member(cluster, "replace", name, joiner.spec.admin_url)
-    cluster.admit(joiner)
+    cluster.track(joiner)
 
 
 def transfer(cluster: Cluster, name: str) -> None:

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from bitebyte_e2e.api.bar import Bar
-from bitebyte_e2e.api.client import Answer, Json
+from bitebyte_e2e.api.client import ApiResponse, Json
 from bitebyte_e2e.orders.history import History, Operation
 from bitebyte_e2e.orders.workload import ConfirmedTransition
 
@@ -176,7 +176,7 @@ def check_same_everywhere(states: Sequence[NodeState]) -> list[str]:
     return broken
 
 
-def check_replay(operation: Operation, answer: Answer) -> list[str]:
+def check_replay(operation: Operation, answer: ApiResponse) -> list[str]:
     """A repeat with the same key gives the first answer: byte for byte if it was confirmed, the
     same refusal if it was refused; and says that it is a repeat."""
     first = operation.last

@@ -11,7 +11,7 @@ from bitebyte_e2e.api.bar import (
     register_customers,
     zone_at_noon,
 )
-from bitebyte_e2e.api.client import Answer, Client, Json
+from bitebyte_e2e.api.client import ApiResponse, Client, Json
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import pause
 
@@ -22,7 +22,7 @@ REPEAT_AFTER_S = 0.1
 
 
 @dataclass(frozen=True)
-class Rush:
+class ContentionResult:
     """What became of it."""
 
     winners: tuple[Json, ...]
@@ -35,7 +35,9 @@ class Rush:
     """Of the one ingredient."""
 
 
-def rush(cluster: Cluster, *, slug: str, attempts: int, servings: int, at_once: int) -> Rush:
+def run_contended_orders(
+    cluster: Cluster, *, slug: str, attempts: int, servings: int, at_once: int
+) -> ContentionResult:
     """`attempts` orders of one drink each, every one with a key of its own, sent by `at_once`
     customers who take the nodes in turn."""
     keg = IngredientPlan("Keg", "ml", str(servings * SERVING_ML), "1")
@@ -49,7 +51,7 @@ def rush(cluster: Cluster, *, slug: str, attempts: int, servings: int, at_once: 
         tokens = register_customers(client, slug=slug, count=at_once)
     body: Json = {"lines": [{"product_id": bar.products["Pint"], "quantity": 1}]}
 
-    def one_customer(number: int) -> list[Answer]:
+    def one_customer(number: int) -> list[ApiResponse]:
         with Client(urls[0], token=tokens[number]) as client:
             return [
                 _order(client, bar.id, body, f"rush-{attempt}", urls[attempt % len(urls)])
@@ -66,7 +68,7 @@ def rush(cluster: Cluster, *, slug: str, attempts: int, servings: int, at_once: 
             (ingredient,) = merchant.every(f"/bars/{bar.id}/ingredients")
             seen.append((tuple(merchant.every(f"/bars/{bar.id}/orders")), ingredient["stock"]))
     assert seen == [seen[0]] * len(urls), "the nodes tell different things"
-    return Rush(
+    return ContentionResult(
         winners=tuple(answer.body for answer in answers if answer.status == 201),
         refusals=Counter(
             (answer.status, answer.code, _names_short(answer))
@@ -78,19 +80,19 @@ def rush(cluster: Cluster, *, slug: str, attempts: int, servings: int, at_once: 
     )
 
 
-def judge(rush: Rush, *, attempts: int, servings: int) -> None:
+def check_contention(result: ContentionResult, *, attempts: int, servings: int) -> None:
     """Exactly as many winners as servings, the right answer for all others, and balanced books."""
-    assert len(rush.winners) == servings
-    assert rush.refusals == {(409, "insufficient_stock", "Keg"): attempts - servings}
-    assert {order["id"] for order in rush.queue} == {order["id"] for order in rush.winners}
-    assert len(rush.queue) == servings
-    assert sorted(order["number"] for order in rush.queue) == list(range(1, servings + 1))
+    assert len(result.winners) == servings
+    assert result.refusals == {(409, "insufficient_stock", "Keg"): attempts - servings}
+    assert {order["id"] for order in result.queue} == {order["id"] for order in result.winners}
+    assert len(result.queue) == servings
+    assert sorted(order["number"] for order in result.queue) == list(range(1, servings + 1))
     base = servings * SERVING_ML * 1000
-    held = {name: quantity["base"] for name, quantity in rush.stock.items()}
+    held = {name: quantity["base"] for name, quantity in result.stock.items()}
     assert (held["on_hand"], held["reserved"], held["available"]) == (base, base, 0)
 
 
-def _order(client: Client, bar_id: str, body: Json, key: str, url: str) -> Answer:
+def _order(client: Client, bar_id: str, body: Json, key: str, url: str) -> ApiResponse:
     for _ in range(REPEATS_MAX):
         answer = client.place_order(bar_id, body, key=key, base_url=url)
         if answer.status != 503:
@@ -99,5 +101,5 @@ def _order(client: Client, bar_id: str, body: Json, key: str, url: str) -> Answe
     raise AssertionError(f"no definite answer after {REPEATS_MAX} tries")
 
 
-def _names_short(answer: Answer) -> str:
+def _names_short(answer: ApiResponse) -> str:
     return ", ".join(short["name"] for short in answer.body.get("shortages", ()))

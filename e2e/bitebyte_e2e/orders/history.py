@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import Any
 
-from bitebyte_e2e.api.client import Answer, Json
+from bitebyte_e2e.api.client import ApiResponse, Json
 
 
 @dataclass(frozen=True)
@@ -66,7 +66,7 @@ class Operation:
         return self.last.ended_ns
 
 
-def attempt_of(node: str, invoked_ns: int, outcome: Answer | Exception) -> Attempt:
+def attempt_of(node: str, invoked_ns: int, outcome: ApiResponse | Exception) -> Attempt:
     """An attempt that ends now, with an answer or with a transport error."""
     now = time.monotonic_ns()
     if isinstance(outcome, Exception):

@@ -15,7 +15,7 @@ from bitebyte_e2e.api.bad_input import (
     missing_fields,
 )
 from bitebyte_e2e.api.bar import Bar, open_bar, register_customers
-from bitebyte_e2e.api.client import Answer, Client, Json
+from bitebyte_e2e.api.client import ApiResponse, Client, Json
 from bitebyte_e2e.api.endpoints import ENDPOINTS, Endpoint
 from bitebyte_e2e.nodes.cluster import Cluster
 
@@ -83,7 +83,7 @@ def snapshot(evening: Evening) -> dict[str, Any]:
     return found
 
 
-def faults_of(answer: Answer, why: str) -> list[str]:
+def faults_of(answer: ApiResponse, why: str) -> list[str]:
     """How an answer to bad input falls short; empty if it is a proper refusal."""
     if not 400 <= answer.status < 500:
         return [f"{why}: {answer.status} {answer.content[:200]!r}"]

@@ -16,10 +16,10 @@ from bitebyte_e2e.api.bar import (
     open_bar,
     register_customers,
 )
-from bitebyte_e2e.api.client import Answer, Client, Json
+from bitebyte_e2e.api.client import ApiResponse, Client, Json
 from bitebyte_e2e.api.event_stream import StreamEvent, open_events, wait_event
 from bitebyte_e2e.nodes.cluster import Cluster
-from bitebyte_e2e.orders.contended_stock import judge, rush
+from bitebyte_e2e.orders.contended_stock import check_contention, run_contended_orders
 from bitebyte_e2e.waiting import wait_until
 
 AT_ONCE = 24
@@ -50,11 +50,13 @@ def order_of(bar: Bar, drink: str) -> Json:
     return {"lines": [{"product_id": bar.products[drink], "quantity": 1, "note": ""}]}
 
 
-def at_once(cluster: Cluster, tokens: list[str], job: Callable[[Client], Answer]) -> list[Answer]:
+def at_once(
+    cluster: Cluster, tokens: list[str], job: Callable[[Client], ApiResponse]
+) -> list[ApiResponse]:
     """Lets everybody do the same at the same time, nodes in turn."""
     urls = sorted(cluster.urls.values())
 
-    def one(number: int) -> Answer:
+    def one(number: int) -> ApiResponse:
         with Client(urls[number % len(urls)], token=tokens[number]) as client:
             return job(client)
 
@@ -107,8 +109,8 @@ def test_the_last_bottle_is_sold_once(cluster: Cluster, place: Place) -> None:
 def test_every_node_computes_the_same_from_a_rush(cluster: Cluster) -> None:
     """The predecessor's followers applied nothing: there was one database behind all nodes.
     Here each has its own, and after hundreds of orders for thirty servings all hold the same."""
-    came = rush(cluster, slug="rush", attempts=300, servings=30, at_once=12)
-    judge(came, attempts=300, servings=30)
+    came = run_contended_orders(cluster, slug="rush", attempts=300, servings=30, at_once=12)
+    check_contention(came, attempts=300, servings=30)
     hashes = cluster.state_hashes(cluster.wait_settled())
     assert len(hashes) == len(cluster.urls)
     assert None not in hashes.values()

@@ -11,7 +11,12 @@ import pytest
 
 from bitebyte_cluster.paths import default_paths
 from bitebyte_cluster.programs import LEVELS, find_programs
-from bitebyte_e2e.apiserver.api_server import ApiServer, Authority, Refusal, running_api_server
+from bitebyte_e2e.apiserver.api_server import (
+    ApiError,
+    ApiServer,
+    CertificateAuthority,
+    running_api_server,
+)
 from bitebyte_e2e.charts.helm import parsed
 from bitebyte_e2e.waiting import wait_until
 
@@ -37,7 +42,7 @@ KINDS = {
 def small_trust_store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
     """One unrelated CA instead of the system's: every new client would spend 50 ms loading those,
     and the crash tests create hundreds of clients."""
-    unrelated = Authority(tmp_path_factory.mktemp("trust"))
+    unrelated = CertificateAuthority(tmp_path_factory.mktemp("trust"))
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("SSL_CERT_FILE", str(unrelated.certificate_file))
         yield
@@ -89,7 +94,7 @@ def _wait_for_policies(server: ApiServer) -> None:
 def _is_served(server: ApiServer) -> bool:
     try:
         return all(server.find(f"{OURS}/{resource}") is not None for resource in RESOURCES)
-    except Refusal as error:
+    except ApiError as error:
         if error.status != 429:  # what it answers while it begins to serve them
             raise
         return False

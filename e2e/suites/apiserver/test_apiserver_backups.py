@@ -16,7 +16,7 @@ from test_apiserver_remedies import RBAC, typist
 
 from bitebyte_e2e.api.bar import open_bar
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.api_server import ApiError, ApiServer
 from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
 from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.apiserver.process_kubelets import ProcessKubelets
@@ -107,7 +107,7 @@ def kept(
 ) -> Iterator[Kept]:
     folder = tmp_path_factory.mktemp("kept")
     machines = ProcessKubelets(api_server, "kept", folder, network=43)
-    with running_fake_s3() as storage, machines.at_work():
+    with running_fake_s3() as storage, machines.running():
         with running_operator(operator_kubeconfig, folder / "operator.log"):
             create(api_server, "kept", backup=place_in(api_server, storage, "kept"))
             wait_until_ready(api_server, machines, "kept", voters=3)
@@ -164,7 +164,7 @@ def test_a_bar_of_another_name_begins_as_a_backup_shows_it(
     with (
         running_operator(kept.kubeconfig, tmp_path / "operator.log"),
         running_fake_s3() as own,
-        copy.at_work(),
+        copy.running(),
     ):
         with Client(kept.machines.urls["kept-0"]) as client:
             open_bar(client, slug="before")
@@ -199,7 +199,7 @@ def test_a_bar_of_another_name_begins_as_a_backup_shows_it(
 
 @pytest.mark.parametrize("schedule", ["", "daily", "* * * *", "0 0 0 * * *", "TZ=UTC 0 0 * *"])
 def test_what_is_no_schedule_is_refused(api_server: ApiServer, schedule: str) -> None:
-    with pytest.raises(Refusal, match="must have five fields"):
+    with pytest.raises(ApiError, match="must have five fields"):
         make(api_server, "BarBackupSchedule", "wrong", schedule=schedule)
 
 
@@ -214,7 +214,7 @@ def test_an_operator_without_the_rights_for_backups_serves_bars(
     api_server.call("PATCH", path, {"rules": fewer}, content_type=merge)
     try:
         with (
-            FakeKubelets(api_server, "default", "plain", network=45).at_work() as machines,
+            FakeKubelets(api_server, "default", "plain", network=45).running() as machines,
             running_operator(operator_kubeconfig, log),
         ):
             create(api_server, "plain", replicas=1)

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.api_server import ApiError, ApiServer
 
 BARCLUSTERS = "/apis/bitebyte.io/v1alpha1/namespaces/default/barclusters"
 
@@ -151,7 +151,7 @@ REFUSED: list[tuple[str, Manifest, tuple[str, ...]]] = [
 def test_the_refusal_names_the_field_and_what_is_allowed(
     api_server: ApiServer, manifest: Manifest, said: tuple[str, ...]
 ) -> None:
-    with pytest.raises(Refusal) as refused:
+    with pytest.raises(ApiError) as refused:
         create(api_server, manifest)
 
     for words in said:
@@ -173,7 +173,7 @@ def test_volumes_may_grow_and_move_but_never_shrink(
     api_server.call("PUT", f"{BARCLUSTERS}/stored", stored, dryRun="All")
 
     stored["spec"]["storage"] = {"size": "10G"}
-    with pytest.raises(Refusal, match=r"spec\.storage\.size can only be increased"):
+    with pytest.raises(ApiError, match=r"spec\.storage\.size can only be increased"):
         api_server.call("PUT", f"{BARCLUSTERS}/stored", stored, dryRun="All")
 
 
@@ -221,7 +221,7 @@ def test_a_cluster_begins_once(api_server: ApiServer, stored: Manifest) -> None:
         ),
     ):
         changed = {key: value for key, value in {**begun, **otherwise}.items() if value is not None}
-        with pytest.raises(Refusal) as refused:
+        with pytest.raises(ApiError) as refused:
             written_status(api_server, changed)
         assert said in refused.value.message
 
@@ -239,7 +239,7 @@ def test_kubectl_scale_works_on_it(api_server: ApiServer, stored: Manifest) -> N
     assert scale["status"] == {"replicas": 3, "selector": "app.kubernetes.io/instance=stored"}
 
     scale["spec"]["replicas"] = 4
-    with pytest.raises(Refusal, match=r"spec\.replicas must be 1, 3, 5 or 7"):
+    with pytest.raises(ApiError, match=r"spec\.replicas must be 1, 3, 5 or 7"):
         api_server.call("PUT", f"{BARCLUSTERS}/stored/scale", scale)
     scale["spec"]["replicas"] = 5
     api_server.call("PUT", f"{BARCLUSTERS}/stored/scale", scale)

@@ -13,7 +13,7 @@ from test_apiserver_remedies import typist
 from bitebyte_e2e.api.bar import open_bar, register_customers
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.apiserver.api_server import ApiServer
-from bitebyte_e2e.apiserver.intermediate_ca import given_authority
+from bitebyte_e2e.apiserver.intermediate_ca import intermediate_ca_secret
 from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.apiserver.process_kubelets import ProcessKubelets
 from bitebyte_e2e.k8s.polling import poll_until
@@ -48,7 +48,7 @@ def test_authorities_rotate_without_a_dropped_connection_though_a_kubelet_is_lat
     )
     machines = ProcessKubelets(api_server, "turns", tmp_path, network=41)
     troubles = ("peer.disconnected", "peer.refused", "node.started")
-    with machines.at_work(), running_operator(operator_kubeconfig, tmp_path / "operator.log"):
+    with machines.running(), running_operator(operator_kubeconfig, tmp_path / "operator.log"):
         create(api_server, "turns")
         wait_until_ready(api_server, machines, "turns", voters=3)
         with Client(machines.urls["turns-0"]) as client:
@@ -101,7 +101,7 @@ def test_a_bar_whose_certificates_have_all_ended_comes_back_and_takes_a_companys
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
 ) -> None:
     machines = ProcessKubelets(api_server, "ended", tmp_path, network=42)
-    with machines.at_work():
+    with machines.running():
         with running_operator(operator_kubeconfig, tmp_path / "operator.log"):
             create(api_server, "ended")
             wait_until_ready(api_server, machines, "ended", voters=3)
@@ -123,7 +123,7 @@ def test_a_bar_whose_certificates_have_all_ended_comes_back_and_takes_a_companys
                 api_server.call(
                     "POST",
                     f"{CORE}/secrets",
-                    given_authority(role, "default", is_rsa=role == "peer"),
+                    intermediate_ca_secret(role, "default", is_rsa=role == "peer"),
                 )
             named = {"peerAuthoritySecretName": "peer", "adminAuthoritySecretName": "admin"}
             change(api_server, "ended", certificates=named)

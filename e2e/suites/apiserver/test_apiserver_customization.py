@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from test_apiserver_operator import BARCLUSTERS, CORE, SPEC, Manifest, status_of
 
-from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.api_server import ApiError, ApiServer
 from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
 from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.charts.helm import CHARTS, Helm, parsed
@@ -54,7 +54,7 @@ def dry_run(api_server: ApiServer, spec: Manifest) -> Manifest:
 def test_a_wrong_field_is_refused_by_name(
     api_server: ApiServer, spec: Manifest, error: str
 ) -> None:
-    with pytest.raises(Refusal, match=error):
+    with pytest.raises(ApiError, match=error):
         dry_run(api_server, spec)
 
 
@@ -66,7 +66,7 @@ def test_whatever_the_operator_sets_on_a_pod_is_reserved(api_server: ApiServer) 
         *({"podLabels": {key: "x"}} for key in pod["metadata"]["labels"]),
         *({"podAnnotations": {key: "x"}} for key in pod["metadata"]["annotations"]),
     ):
-        with pytest.raises(Refusal, match="reserved"):
+        with pytest.raises(ApiError, match="reserved"):
             dry_run(api_server, spec)
 
 
@@ -105,7 +105,7 @@ def test_a_release_is_awaited_reapplied_without_change_and_stripped_of_its_extra
     trust = {"metadata": {"name": "trust"}, "data": {"ca.crt": "unused"}}
     api_server.call("POST", f"{CORE}/configmaps", trust)
     with (
-        FakeKubelets(api_server, "default", "owl", network=47).at_work(),
+        FakeKubelets(api_server, "default", "owl", network=47).running(),
         running_operator(operator_kubeconfig, tmp_path / "operator.log", read_nodes="true"),
     ):
         *owned, policy, stateful_set, secret = release(plain | EXTRAS)

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from bitebyte.kubernetes.endpoint_slice import MEMBER_ANNOTATION, parse_slice, patch_to_challenge
-from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.api_server import ApiError, ApiServer
 from bitebyte_e2e.waiting import wait_until
 
 SLICES = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices"
@@ -76,7 +76,7 @@ def _write(api_server: ApiServer, change: Manifest) -> Manifest:
 def _refusal(api_server: ApiServer, change: Manifest) -> str:
     try:
         _write(api_server, change)
-    except Refusal as error:
+    except ApiError as error:
         return error.message if "ValidatingAdmissionPolicy" in error.message else ""
     return ""
 
@@ -136,7 +136,7 @@ def test_a_member_cannot_send_clients_elsewhere(
 @pytest.mark.usefixtures("member_slice")
 def test_a_member_may_touch_no_other_slice(api_server: ApiServer) -> None:
     for method, path in (("GET", SLICES), ("GET", f"{SLICES}/other"), ("DELETE", SLICES)):
-        with pytest.raises(Refusal, match="403"):
+        with pytest.raises(ApiError, match="403"):
             api_server.call(method, path, user=MEMBER)
 
 

@@ -89,7 +89,7 @@ def operator(
 
 @pytest.fixture(scope="module")
 def played(api_server: ApiServer, operator: OperatorProcess) -> Iterator[FakeKubelets]:
-    with FakeKubelets(api_server, "default", NAME, network=71).at_work() as machines:
+    with FakeKubelets(api_server, "default", NAME, network=71).running() as machines:
         storage_class = {"metadata": {"name": NAME}, "provisioner": "played"}
         api_server.call("POST", "/apis/storage.k8s.io/v1/storageclasses", storage_class)
         create(api_server, NAME, storage={"size": "1Gi", "storageClassName": NAME})

@@ -11,7 +11,7 @@ from bitebyte_e2e.apiserver.api_server import ApiServer
 from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
 from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.monitoring.fault_record import FaultRecord
-from bitebyte_e2e.monitoring.panel_checks import answers, broken_claims
+from bitebyte_e2e.monitoring.panel_checks import panel_violations, query_series
 from bitebyte_e2e.monitoring.prometheus import Target, running_prometheus
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_monitoring.alerts import GROUPS
@@ -34,7 +34,7 @@ def record(
     """A bar grows from one member to seven, then the operator dies."""
     folder = tmp_path_factory.mktemp("monitoring")
     with (
-        FakeKubelets(api_server, "default", "watched", network=60).at_work() as machines,
+        FakeKubelets(api_server, "default", "watched", network=60).running() as machines,
         running_operator(operator_kubeconfig, folder / "operator.log") as operator,
         running_prometheus(
             folder,
@@ -60,17 +60,17 @@ def record(
             operator.kill()
             yield
 
-        record.suffer(Fault.SPEC_CHANGED, grows())
-        record.suffer(Fault.OPERATOR_STOPPED, dies())
+        record.inject(Fault.SPEC_CHANGED, grows())
+        record.inject(Fault.OPERATOR_STOPPED, dies())
         yield record
 
 
 @by_title
 def test_every_query_has_an_answer(record: FaultRecord, panel: Panel) -> None:
     for query in panel.queries:
-        assert answers(record, query, record.whole), query.expr
+        assert query_series(record, query, record.whole), query.expr
 
 
 @by_title
 def test_a_panel_moves_when_it_says_and_not_otherwise(record: FaultRecord, panel: Panel) -> None:
-    assert broken_claims(record, panel) == []
+    assert panel_violations(record, panel) == []

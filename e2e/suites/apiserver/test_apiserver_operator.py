@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.api_server import ApiError, ApiServer
 from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
 from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.k8s.api import conditions
@@ -98,7 +98,7 @@ def test_a_cluster_begins_once_grows_and_shrinks(
     api_server: ApiServer, operator_kubeconfig: Path, logs: Path
 ) -> None:
     with (
-        FakeKubelets(api_server, "default", "grows", network=1).at_work() as machines,
+        FakeKubelets(api_server, "default", "grows", network=1).running() as machines,
         running_operator(operator_kubeconfig, logs) as operator,
     ):
         operator.wait_until_leading()
@@ -139,7 +139,7 @@ def test_a_changed_image_goes_round_and_a_bad_one_stops_at_the_first_pod(
         wait_until_ready(api_server, machines, "rolls", voters=3)
 
     with (
-        FakeKubelets(api_server, "default", "rolls", network=2).at_work() as machines,
+        FakeKubelets(api_server, "default", "rolls", network=2).running() as machines,
         running_operator(operator_kubeconfig, logs),
     ):
         create(api_server, "rolls")
@@ -166,7 +166,7 @@ def test_an_operator_that_is_killed_again_and_again_still_makes_one_cluster(
     api_server: ApiServer, operator_kubeconfig: Path, logs: Path
 ) -> None:
     """Power is cut right after each of its writes in turn, until nothing is left to be done."""
-    with FakeKubelets(api_server, "default", "dies", network=3).at_work() as machines:
+    with FakeKubelets(api_server, "default", "dies", network=3).running() as machines:
         create(api_server, "dies")
         kills = 0
         while condition(api_server, "dies", "Ready").get("status") != "True":
@@ -198,7 +198,7 @@ def test_of_two_operators_one_acts_and_the_other_takes_over(
     api_server: ApiServer, operator_kubeconfig: Path, logs: Path
 ) -> None:
     with (
-        FakeKubelets(api_server, "default", "pair", network=4).at_work() as machines,
+        FakeKubelets(api_server, "default", "pair", network=4).running() as machines,
         running_operator(operator_kubeconfig, logs, pod_name="first") as first,
     ):
         first.wait_until_leading()
@@ -232,7 +232,7 @@ def test_an_operator_at_rest_writes_nothing_but_its_lease(
     what is empty."""
     odd = {"requests": {"cpu": "0.7", "memory": "100.5M"}, "limits": {"memory": "0.7Gi"}}
     with (
-        FakeKubelets(api_server, "default", "rests", network=5).at_work() as machines,
+        FakeKubelets(api_server, "default", "rests", network=5).running() as machines,
         running_operator(operator_kubeconfig, logs) as operator,
     ):
         secret = {"metadata": {"name": "c"}, "stringData": {"password": "not a real password"}}
@@ -263,7 +263,7 @@ def test_what_somebody_deletes_or_changes_comes_back(
     api_server: ApiServer, operator_kubeconfig: Path, logs: Path
 ) -> None:
     with (
-        FakeKubelets(api_server, "default", "mends", network=6).at_work() as machines,
+        FakeKubelets(api_server, "default", "mends", network=6).running() as machines,
         running_operator(operator_kubeconfig, logs),
     ):
         create(api_server, "mends", replicas=1, ingress={"host": "bar.example.com"})
@@ -361,7 +361,7 @@ def test_data_is_kept_unless_its_owner_says_otherwise(
         return [name for name in names if name.startswith("data-keeps-")]
 
     with (
-        FakeKubelets(api_server, "default", "keeps", network=7).at_work() as machines,
+        FakeKubelets(api_server, "default", "keeps", network=7).running() as machines,
         running_operator(operator_kubeconfig, logs),
     ):
         create(api_server, "keeps", replicas=1)
@@ -412,7 +412,7 @@ def collect(api_server: ApiServer, machines: FakeKubelets, name: str) -> None:
     for pod in machines.pods():
         try:
             api_server.call("DELETE", f"{CORE}/pods/{pod['metadata']['name']}")
-        except Refusal as error:
+        except ApiError as error:
             if error.status != 404:  # its machine may have been faster
                 raise
     wait_until(lambda: not machines.pods(), what="the pods are gone")

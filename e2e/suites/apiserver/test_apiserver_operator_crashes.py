@@ -7,7 +7,7 @@ import pytest
 from test_apiserver_operator import change, condition, create, delete, status_of
 
 from bitebyte_e2e.apiserver.api_server import ApiServer
-from bitebyte_e2e.apiserver.crashing_operator import CrashingOperator, mortal_operators
+from bitebyte_e2e.apiserver.crashing_operator import CrashingOperator, crashing_operators
 from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
 from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.waiting import DEADLINE_S
@@ -60,8 +60,8 @@ def test_a_bar_lives_through_every_change_though_each_operator_dies_with_its_fir
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
 ) -> None:
     async def told(machines: FakeKubelets) -> None:
-        async with mortal_operators(api_server, "default", NAME) as operators:
-            machines.bar.after_change = operators.end_life
+        async with crashing_operators(api_server, "default", NAME) as operators:
+            machines.bar.after_change = operators.crash
             story = Story(api_server, machines, operators)
             create(api_server, NAME)
             await story.until_ready("create", voters=3)
@@ -76,7 +76,7 @@ def test_a_bar_lives_through_every_change_though_each_operator_dies_with_its_fir
             change(api_server, NAME, replicas=3)
             await story.until_ready("5 to 3", voters=3)
 
-    with FakeKubelets(api_server, "default", NAME, network=8).at_work() as machines:
+    with FakeKubelets(api_server, "default", NAME, network=8).running() as machines:
         asyncio.run(told(machines))
         assert len(machines.bar.bootstraps) == 1
         assert len(machines.bar.removed) == 3

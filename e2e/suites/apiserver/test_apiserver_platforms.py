@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from test_apiserver_operator import SPEC
 
-from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.api_server import ApiError, ApiServer
 from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.charts.helm import Helm, only
 from bitebyte_e2e.waiting import wait_until
@@ -55,6 +55,6 @@ def test_a_leader_on_openshift_may_name_its_address_of_ipv6(
         review = {"spec": {"user": member, "resourceAttributes": asked}}
         told = api_server.call("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", review)
         assert told["status"]["allowed"] == (name == "six-leader")
-    with pytest.raises(Refusal, match="openShift cannot be changed"):
+    with pytest.raises(ApiError, match="openShift cannot be changed"):
         api_server.apply(path("BarCluster", "six"), bar | {"spec": SPEC})
     api_server.call("DELETE", path("BarCluster", "six"))

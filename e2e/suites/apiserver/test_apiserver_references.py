@@ -36,7 +36,7 @@ def test_typos_and_a_quota_are_named_and_restart_no_pod(
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
 ) -> None:
     with (
-        FakeKubelets(api_server, "default", "typos", network=83).at_work() as machines,
+        FakeKubelets(api_server, "default", "typos", network=83).running() as machines,
         running_operator(operator_kubeconfig, tmp_path / "operator.log"),
     ):
         create(api_server, "rejected")
@@ -93,7 +93,7 @@ def test_a_real_member_reports_a_store_that_never_worked_and_a_wrong_key(
     machines = ProcessKubelets(api_server, "real", tmp_path, network=84)
     with (
         running_fake_s3() as storage,
-        machines.at_work(),
+        machines.running(),
         running_operator(operator_kubeconfig, tmp_path / "operator.log"),
     ):
         storage.refuses = HEADER_PATH

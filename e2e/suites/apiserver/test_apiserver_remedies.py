@@ -132,7 +132,7 @@ def test_after_a_volume_is_deleted_there_is_nothing_to_type(
     api_server: ApiServer, type_: Type
 ) -> None:
     """With its pod, or before it: then it goes with the next restart."""
-    with FakeKubelets(api_server, "default", "heals", network=9).at_work() as machines:
+    with FakeKubelets(api_server, "default", "heals", network=9).running() as machines:
         create(api_server, "heals")
         wait_until_ready(api_server, machines, "heals", voters=3)
         for number, command in enumerate(
@@ -155,7 +155,7 @@ def test_after_a_volume_is_deleted_there_is_nothing_to_type(
 def test_a_member_whose_machine_is_gone_for_good_gets_a_new_volume(
     api_server: ApiServer, type_: Type
 ) -> None:
-    with FakeKubelets(api_server, "default", "strands", network=10).at_work() as machines:
+    with FakeKubelets(api_server, "default", "strands", network=10).running() as machines:
         create(api_server, "strands")
         wait_until_ready(api_server, machines, "strands", voters=3)
         claim = api_server.call("GET", f"{CORE}/persistentvolumeclaims/data-strands-2")
@@ -171,7 +171,7 @@ def test_a_member_whose_machine_is_gone_for_good_gets_a_new_volume(
 
 
 def test_a_volume_of_another_cluster_makes_room(api_server: ApiServer, type_: Type) -> None:
-    with FakeKubelets(api_server, "default", "foreign", network=11).at_work() as machines:
+    with FakeKubelets(api_server, "default", "foreign", network=11).running() as machines:
         create(api_server, "foreign", replicas=1)
         wait_until_ready(api_server, machines, "foreign", voters=1)
         claim = api_server.call("GET", f"{CORE}/persistentvolumeclaims/data-foreign-0")
@@ -193,7 +193,7 @@ def test_a_volume_of_another_cluster_makes_room(api_server: ApiServer, type_: Ty
 
 
 def test_the_only_volume_is_copied_before_it_goes(api_server: ApiServer, type_: Type) -> None:
-    with FakeKubelets(api_server, "default", "doomed", network=16).at_work() as machines:
+    with FakeKubelets(api_server, "default", "doomed", network=16).running() as machines:
         create(api_server, "doomed", replicas=1)
         wait_until_ready(api_server, machines, "doomed", voters=1)
         type_("kubectl delete pvc/data-doomed-0 --wait=false")
@@ -216,7 +216,7 @@ def test_the_only_volume_is_copied_before_it_goes(api_server: ApiServer, type_: 
 def test_whoever_asks_about_a_silent_member_sees_its_pod(
     api_server: ApiServer, type_: Type
 ) -> None:
-    with FakeKubelets(api_server, "default", "silent", network=12).at_work() as machines:
+    with FakeKubelets(api_server, "default", "silent", network=12).running() as machines:
         create(api_server, "silent")
         wait_until_ready(api_server, machines, "silent", voters=3)
         machines.bar.nodes["silent-2"].is_up = False
@@ -227,7 +227,7 @@ def test_whoever_asks_about_a_silent_member_sees_its_pod(
 
 
 def test_a_bar_of_one_that_lost_its_volume_begins_anew(api_server: ApiServer, type_: Type) -> None:
-    with FakeKubelets(api_server, "default", "alone", network=13).at_work() as machines:
+    with FakeKubelets(api_server, "default", "alone", network=13).running() as machines:
         create(api_server, "alone", replicas=1)
         wait_until_ready(api_server, machines, "alone", voters=1)
         before = status_of(api_server, "alone")["clusterID"]
@@ -255,7 +255,7 @@ def test_the_copy_of_a_pod_for_recovery_has_its_volume_and_runs_no_node(
         return text.replace("--namespace bar ", "").replace("night-owl", "survives")
 
     restricted = {"pod-security.kubernetes.io/enforce": "restricted"}
-    with FakeKubelets(api_server, "default", "survives", network=15).at_work() as machines:
+    with FakeKubelets(api_server, "default", "survives", network=15).running() as machines:
         create(api_server, "survives", replicas=1)
         wait_until_ready(api_server, machines, "survives", voters=1)
         label_namespace(api_server, restricted)
@@ -347,7 +347,7 @@ def test_a_bar_without_an_operator_is_cleared_away_as_the_guide_says(
 
     claims = "/api/v1/namespaces/bar/persistentvolumeclaims"
     make_claim(api_server, claims)
-    with FakeKubelets(api_server, "bar", "night-owl", network=14).at_work():
+    with FakeKubelets(api_server, "bar", "night-owl", network=14).running():
         type_(delete_claims)
     assert api_server.call("GET", claims)["items"] == []
     admin = typist(programs, api_server.kubeconfig("admin", ("system:masters",)), tmp_path)

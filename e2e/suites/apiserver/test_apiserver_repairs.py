@@ -14,7 +14,7 @@ from bitebyte_e2e.apiserver.crashing_operator import (
     ACCOUNT,
     GROUPS,
     CrashingOperator,
-    mortal_operators,
+    crashing_operators,
 )
 from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
 from bitebyte_e2e.apiserver.fake_provisioner import VOLUMES
@@ -134,8 +134,8 @@ def test_every_repair_ends_well_and_no_volume_is_lost(
     create(api_server, NAME, storage={"size": "1Gi", "storageClassName": "slow"})
 
     async def told(machines: FakeKubelets) -> None:
-        async with mortal_operators(api_server, "default", NAME) as operators:
-            machines.bar.after_change = operators.end_life
+        async with crashing_operators(api_server, "default", NAME) as operators:
+            machines.bar.after_change = operators.crash
             story = Story(api_server, machines, operators, type_)
             await story.until_ready("create")
             await story.machine_gone()
@@ -144,7 +144,7 @@ def test_every_repair_ends_well_and_no_volume_is_lost(
             await story.fence_and_hibernation()
             await story.quorum_lost()
 
-    with FakeKubelets(api_server, "default", NAME, network=90).at_work() as machines:
+    with FakeKubelets(api_server, "default", NAME, network=90).running() as machines:
         asyncio.run(told(machines))
         assert len(machines.bar.bootstraps) == 1
         delete(api_server, NAME)

@@ -142,7 +142,7 @@ def scene(
     content["clusters"][0]["cluster"] = {"server": proxy.url.result(DEADLINE_S)}
     (folder / "kubeconfig").write_text(yaml.safe_dump(content))
     with (
-        FakeKubelets(api_server, "default", NAME, network=70).at_work() as machines,
+        FakeKubelets(api_server, "default", NAME, network=70).running() as machines,
         running_operator(folder / "kubeconfig", folder / "operator.log") as operator,
     ):
         operator.wait_until_leading()

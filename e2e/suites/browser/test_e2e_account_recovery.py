@@ -68,7 +68,7 @@ def sees(person: Person, text: str, screenshot: str) -> None:
     person.page.get_by_text(text).first.wait_for()
     assert not person.overflows_sideways()
     assert person.small_targets() == []
-    person.shoot(f"recovery-{screenshot}")
+    person.screenshot(f"recovery-{screenshot}")
 
 
 def test_without_mail_the_command_line_lets_in_someone_who_lost_both_factors(
@@ -118,11 +118,11 @@ def test_an_administrators_link_lets_in_someone_whom_another_node_has_throttled(
         expect(page.locator("input[name=current_password]")).to_have_attribute(
             "aria-invalid", "true"
         )
-        person.shoot("recovery-admin-form")
+        person.screenshot("recovery-admin-form")
         submit(page, "Create reset link", current_password=PASSWORD)
         page.get_by_text("Share this link").wait_for()
         assert not person.overflows_sideways()
-        person.shoot("recovery-admin-link")
+        person.screenshot("recovery-admin-link")
         page.goto(page.get_by_test_id("reset-link").inner_text())
         submit(page, "Change password", new_password=NEW_PASSWORD)
         page.wait_for_url(lambda url: "/reset-password" not in url)

@@ -11,7 +11,7 @@ from smtp_server import SmtpServer, smtp_server
 
 from bitebyte_e2e.api.bar import Bar, open_bar
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.browser.busy_bar import keep_tabs
+from bitebyte_e2e.browser.busy_bar import enable_tabs
 from bitebyte_e2e.browser.chromium import PHONE, Person
 from bitebyte_e2e.browser.site_steps import sign_in
 from bitebyte_e2e.nodes.cluster import Cluster
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.part("browser", order=3)
 def sees(owner: Person, text: str, screenshot: str) -> None:
     owner.page.get_by_text(text).first.wait_for()
     assert not owner.overflows_sideways()
-    owner.shoot(f"alerts-{screenshot}")
+    owner.screenshot(f"alerts-{screenshot}")
 
 
 def set_up_mail(owner: Person, smtp: SmtpServer) -> None:
@@ -80,7 +80,7 @@ def mistype_a_service(owner: Person) -> None:
 
 
 def mail_a_receipt(owner: Person, smtp: SmtpServer, client: Client, bar: Bar) -> None:
-    keep_tabs(client, bar.slug)
+    enable_tabs(client, bar.slug)
     lines = [{"product_id": bar.products["Daiquiri"], "quantity": 1}]
     client.place_order(bar.id, {"lines": lines}, key="daiquiri")
     (tab,) = client.expect(200, "GET", f"/bars/{bar.id}/tabs")["items"]

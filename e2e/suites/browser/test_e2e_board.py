@@ -12,7 +12,7 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar, register_customers
 from bitebyte_e2e.api.client import Client, Json
 from bitebyte_e2e.browser.chromium import DESKTOP, PHONE, TABLET, Person
-from bitebyte_e2e.browser.tab_steps import BARTENDER, an_evening, tap
+from bitebyte_e2e.browser.tab_steps import BARTENDER, tab_scenario, tap
 from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
@@ -202,7 +202,7 @@ def test_an_evening_is_worked_by_keys_alone(people: People, cluster: Cluster, ba
 def test_a_double_tap_does_not_advance_the_next_order(
     chromium: Browser, cluster: Cluster, artifacts_dir: Path
 ) -> None:
-    with an_evening(chromium, cluster.urls["node-1"], artifacts_dir) as evening:
+    with tab_scenario(chromium, cluster.urls["node-1"], artifacts_dir) as evening:
         evening.order("guest-0", Negroni=1)
         evening.order("guest-1", Negroni=1)
         page = evening.device(BARTENDER, evening.work, TABLET).page
@@ -216,8 +216,8 @@ def test_a_double_tap_does_not_advance_the_next_order(
 def test_every_staff_page_announces_new_orders_and_requested_bills(
     chromium: Browser, cluster: Cluster, artifacts_dir: Path
 ) -> None:
-    with an_evening(chromium, cluster.urls["node-1"], artifacts_dir) as evening:
-        evening.keep_tabs()
+    with tab_scenario(chromium, cluster.urls["node-1"], artifacts_dir) as evening:
+        evening.enable_tabs()
         owner = evening.device("owner", "about:blank", TABLET)
         page = owner.page
         page.add_init_script(AUDIO)
@@ -232,8 +232,8 @@ def test_every_staff_page_announces_new_orders_and_requested_bills(
         evening.order("guest-0", Negroni=1)
         expect(page).to_have_title("(1) Stock · BiteByte")
         expect(body).to_have_attribute("data-chimes", "1")
-        tab = evening.ask("GET /my-tabs", by="guest-0")["items"][0]
-        evening.ask(f"PUT /tabs/{tab['id']}/bill-request", by="guest-0")
+        tab = evening.request("GET /my-tabs", by="guest-0")["items"][0]
+        evening.request(f"PUT /tabs/{tab['id']}/bill-request", by="guest-0")
         for name, description in (("Orders", "1 new order"), ("Tabs", "1 bill requested")):
             link = tasks.get_by_role("link", name=name)
             expect(link).to_have_accessible_description(description)
@@ -257,8 +257,8 @@ def test_every_staff_page_announces_new_orders_and_requested_bills(
 def test_at_home_done_keeps_the_top_of_the_next_ticket_in_view(
     chromium: Browser, cluster: Cluster, artifacts_dir: Path
 ) -> None:
-    with an_evening(chromium, cluster.urls["node-1"], artifacts_dir) as evening:
-        evening.ask("PATCH ", {"kind": "home"})
+    with tab_scenario(chromium, cluster.urls["node-1"], artifacts_dir) as evening:
+        evening.request("PATCH ", {"kind": "home"})
         evening.order("guest-0", Negroni=1)
         for guest in ("guest-1", BARTENDER):  # Their tickets are taller than the screen.
             evening.order(guest, Aviation=1, Mojito=1, Daiquiri=1, Americano=1, Gimlet=1)
@@ -273,7 +273,7 @@ def test_at_home_done_keeps_the_top_of_the_next_ticket_in_view(
             top = cards(page).first.evaluate("(card) => card.getBoundingClientRect().top")
             assert 60 <= top < PHONE[1] / 2, "the ticket starts below the site's header"
 
-        (order,) = evening.ask("GET /queue")["items"]
+        (order,) = evening.request("GET /queue")["items"]
         for status in WAY[WAY.index(order["status"]) + 1 : -1]:
             order = evening.move(order, status)
         expect(cards(page)).to_contain_text("Ready for pickup")

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import expect
 from test_e2e_tab_evenings import evening
 
-from bitebyte_e2e.browser.tab_steps import Evening, expect_words, tap
+from bitebyte_e2e.browser.tab_steps import TabScenario, expect_texts, tap
 
 pytestmark = pytest.mark.shared_cluster
 
@@ -21,31 +21,33 @@ PRINTABLE_PX = 189
 FITS = "paper => paper.clientWidth > 0 && paper.scrollWidth <= paper.clientWidth"
 
 
-def settle_a_tab(evening: Evening) -> str:
+def settle_a_tab(evening: TabScenario) -> str:
     """Three drinks at 11.50 with one void, 5.00 off, an item of 3.00, and a tip of 2.00."""
-    evening.keep_tabs()
+    evening.enable_tabs()
     evening.order("guest-0", Negroni=3)
-    (tab,) = evening.ask("GET /tabs?consistency=linearizable")["items"]
+    (tab,) = evening.request("GET /tabs?consistency=linearizable")["items"]
     path = f"/tabs/{tab['id']}"
     for body in ({"kind": "void", "lines": [1]}, {"kind": "discount", "amount_minor": 500}):
-        evening.ask(f"POST {path}/corrections", {"reason": "Asked", **body})
-    evening.ask(f"POST {path}/charges", {"kind": "extra", "name": LONG_WORD, "price_minor": 300})
+        evening.request(f"POST {path}/corrections", {"reason": "Asked", **body})
+    evening.request(
+        f"POST {path}/charges", {"kind": "extra", "name": LONG_WORD, "price_minor": 300}
+    )
     paid = {"method": "cash", "amount_minor": 2100, "tip_minor": 200, "payments_seen": 0}
-    evening.ask(f"POST {path}/payments", paid)
+    evening.request(f"POST {path}/payments", paid)
     return path
 
 
-def test_report_export_and_till_show_the_same_net_sales(evening: Evening) -> None:
+def test_report_export_and_till_show_the_same_net_sales(evening: TabScenario) -> None:
     settle_a_tab(evening)
     evening.order("guest-1", Negroni=2)
     lines = ("Gross sales €37.50", "Discounts -€5.00", "Voids -€11.50", "Net sales €21.00")
     owner = evening.phone("owner", f"{evening.work}/till", "light")
     page = owner.page
-    expect_words(page.get_by_role("main"), *lines, "1 tab, not in net sales €23.00")
-    owner.shoot("books-till")
+    expect_texts(page.get_by_role("main"), *lines, "1 tab, not in net sales €23.00")
+    owner.screenshot("books-till")
     page.goto(f"{evening.work}/reports")
-    expect_words(page.get_by_test_id("sales-summary"), *lines, "Total collected €23.00")
-    expect_words(page.get_by_test_id("sales-money"), "€21.00", "On open tabs", "€23.00")
+    expect_texts(page.get_by_test_id("sales-summary"), *lines, "Total collected €23.00")
+    expect_texts(page.get_by_test_id("sales-money"), "€21.00", "On open tabs", "€23.00")
     page.get_by_role("region", name="Best sellers").get_by_text("View data").click()
     with page.expect_download() as download:
         tap(page, "Export CSV: Sales by drink")
@@ -55,23 +57,23 @@ def test_report_export_and_till_show_the_same_net_sales(evening: Evening) -> Non
         assert sum(Decimal(row[column]) for row in rows) == total
     for width in (390, 1024):
         page.set_viewport_size({"width": width, "height": 1400})
-        owner.shoot(f"books-report-{width}")
+        owner.screenshot(f"books-report-{width}")
         assert not owner.overflows_sideways()
     page.goto(f"{evening.work}/audit")
     page.get_by_role("searchbox", name="Search activity").fill("voided")
     expect(page.get_by_test_id("audit-event")).to_have_count(1)
-    expect_words(page.get_by_test_id("audit-event"), "voided items on tab #1", "1 × Negroni")
-    owner.shoot("books-activity")
+    expect_texts(page.get_by_test_id("audit-event"), "voided items on tab #1", "1 × Negroni")
+    owner.screenshot("books-activity")
 
 
 @pytest.mark.part("browser-variants", cases=["others"])
 @pytest.mark.parametrize("languages", [("de",), ("en", "es", "fr", "zh-CN")], ids=["de", "others"])
 def test_receipts_and_tickets_fit_the_paper_in_every_language(
-    evening: Evening, languages: tuple[str, ...]
+    evening: TabScenario, languages: tuple[str, ...]
 ) -> None:
     tab_path = settle_a_tab(evening)
     line = {"product_id": evening.bar.products["Gimlet"], "quantity": 1, "note": LONG_WORD}
-    evening.ask("POST /sales", {"lines": [line], "is_served": False})
+    evening.request("POST /sales", {"lines": [line], "is_served": False})
     owner = evening.phone("owner", evening.work + tab_path, "light")
     page = owner.page
     page.add_init_script("window.print = () => {}")  # The ticket stays until printing has ended.
@@ -88,6 +90,6 @@ def test_receipts_and_tickets_fit_the_paper_in_every_language(
         expect(paper).to_contain_text("2 × Negroni")
         page.emulate_media(media="print")
         paper.evaluate(f"paper => paper.style.width = '{PRINTABLE_PX}px'")
-        owner.shoot(f"books-receipt-{language}")
+        owner.screenshot(f"books-receipt-{language}")
         assert paper.evaluate(FITS), language
         page.emulate_media(media="screen")

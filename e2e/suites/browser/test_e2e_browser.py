@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, Locator, Page, expect
 
 from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar, register_customers
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.browser.busy_bar import keep_tabs
+from bitebyte_e2e.browser.busy_bar import enable_tabs
 from bitebyte_e2e.browser.chromium import DESKTOP, PHONE, Person, Scheme
 from bitebyte_e2e.browser.site_routes import every_route
 from bitebyte_e2e.browser.site_steps import (
@@ -148,7 +148,7 @@ def test_a_page_recovers_when_its_node_is_killed(visit: Visit, bar: Bar, cluster
     cluster.kill("node-1")
     banner = page.get_by_test_id("connection-banner")
     expect(banner).to_be_visible()
-    guest.shoot("reconnecting")
+    guest.screenshot("reconnecting")
     arrived = card(merchant.page, order_id)
     arrived.get_by_role("button", name=re.compile("^Start")).click()
     expect(arrived).to_have_attribute("data-status", "preparing")
@@ -186,7 +186,7 @@ def test_a_shortage_is_explained_and_nothing_is_ordered(
         assert client.place_order(bar.id, body, key="all-the-eggs").status == 201
     page.get_by_role("button", name="Place order").click()
     expect(page.get_by_test_id("shortages")).to_contain_text("Egg white")
-    guest.shoot("shortage")
+    guest.screenshot("shortage")
     page.goto("/orders")
     expect(page.get_by_text("You haven’t ordered yet")).to_be_visible()
 
@@ -254,7 +254,7 @@ def test_a_merchant_fills_a_bar_with_a_file_and_a_delivery(visit: Visit) -> None
     fault = page.get_by_test_id("import-errors").get_by_role("row").nth(1)
     expect(fault).to_contain_text("2")
     expect(fault).to_contain_text("amount")
-    merchant.shoot("menu-upload-broken")
+    merchant.screenshot("menu-upload-broken")
     page.get_by_role("button", name="Choose another file").click()
     upload(page, "menu.csv", GOOD_MENU)
     expect(page.get_by_test_id("import-preview")).to_contain_text("Sours, Long")
@@ -286,7 +286,7 @@ def test_a_merchant_imports_recipes_as_people_write_them(visit: Visit) -> None:
     page.get_by_text("Amounts to check (2)").click()
     expect(preview).to_contain_text("2-3 dashes → 3 dash = 2.7 ml (2,700 µl)")
     expect(preview).to_contain_text("used the upper end of 2 to 3")
-    merchant.shoot("menu-upload-messy")
+    merchant.screenshot("menu-upload-messy")
     page.get_by_label("shot (1 line)").fill("4 cl")
     page.get_by_role("button", name="Update preview").click()
     expect(page.get_by_test_id("import-sizes")).to_have_count(0)
@@ -320,7 +320,7 @@ def test_a_drink_gets_a_picture_and_what_cannot_be_undone_is_asked_first(
     shown = page.get_by_role("img", name="Americano")
     expect(shown).to_be_visible()
     assert shown.evaluate("image => image.decode().then(() => image.naturalWidth)") > 0
-    merchant.shoot("drink-with-picture")
+    merchant.screenshot("drink-with-picture")
     page.get_by_role("button", name="Remove photo").click()
     page.get_by_role("button", name="Go back").click()
     expect(shown).to_be_visible()
@@ -333,7 +333,7 @@ def test_a_drink_gets_a_picture_and_what_cannot_be_undone_is_asked_first(
     page.get_by_label("Name").fill("Terrace")
     page.get_by_role("button", name="Add table").click()
     choose_action(page, "Remove", of="Terrace")
-    merchant.shoot("table-removal")
+    merchant.screenshot("table-removal")
     page.get_by_role("button", name="Remove table").click()
     expect(page.get_by_test_id("table").filter(has_text="Terrace")).to_have_count(0)
     assert merchant.complaints == []
@@ -395,7 +395,7 @@ def test_every_page_is_quiet_and_fits(visit: Visit, bar: Bar, who: str, pages: P
         expect(person.page.get_by_role("heading").first).to_be_visible()
         for scheme in ("light", "dark"):
             person.use_scheme(scheme)
-            person.shoot(name)
+            person.screenshot(name)
         if person.overflows_sideways():
             faults.append(f"{name} is wider than the screen")
     assert faults + person.complaints == []
@@ -408,7 +408,7 @@ def test_every_route_opens_for_a_merchant(
     failed to load, and it fits a phone."""
     with Client(cluster.urls["node-3"]) as owner:
         owner.sign_in(email=bar.merchant_email, password=PASSWORD)
-        keep_tabs(owner, bar.slug, deposits=[])
+        enable_tabs(owner, bar.slug, deposits=[])
     merchant = visit("node-3", size=PHONE)
     page = merchant.page
     open_session(page, bar.merchant_email)
@@ -448,11 +448,11 @@ def test_a_paused_bar_says_so_at_once_and_keeps_the_cart(visit: Visit, bar: Bar)
     merchant.page.get_by_role("button", name="More actions").click()
     merchant.page.get_by_role("menuitem", name="Pause ordering").click()
     expect(merchant.page.get_by_role("button", name="Resume ordering")).to_be_visible()
-    merchant.shoot("board-paused")
+    merchant.screenshot("board-paused")
     expect(guest.page.get_by_text("The bar isn’t taking orders right now")).to_be_visible()
-    guest.shoot("menu-paused")
+    guest.screenshot("menu-paused")
     guest.page.goto(f"/bars/{bar.slug}/cart")
     expect(guest.page.get_by_text("We’ve saved your drinks for later")).to_be_visible()
-    guest.shoot("cart-paused")
+    guest.screenshot("cart-paused")
     merchant.page.get_by_role("button", name="Resume ordering").click()
     expect(merchant.page.get_by_role("button", name="Resume ordering")).to_have_count(0)

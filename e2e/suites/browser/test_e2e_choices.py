@@ -21,7 +21,7 @@ SLUG = "as-you-like-it"
 def look_at(person: Person, name: str) -> None:
     for scheme in ("dark", "light"):
         person.use_scheme(scheme)
-        person.shoot(f"choices-{name}")
+        person.screenshot(f"choices-{name}")
     assert not person.overflows_sideways()
     assert person.small_targets() == []
 
@@ -122,7 +122,7 @@ def test_a_double_is_chosen_never_costs_more_than_was_shown_and_is_mixed_as_chos
         owner.page.goto(f"/work/{SLUG}")
         card = owner.page.get_by_test_id("board-order")
         expect(card).to_have_count(1)
-        owner.shoot("choices-board")
+        owner.screenshot("choices-board")
         card.get_by_text("Size: Double · Rum: Aged").click()
         poured = owner.page.get_by_test_id("recipe").get_by_role("listitem").first
         expect(poured).to_have_text("120 mlAged rum")

@@ -12,8 +12,8 @@ from bitebyte_e2e.browser.busy_bar import open_busy_bar, promote
 from bitebyte_e2e.browser.chromium import DESKTOP, PHONE, Person
 from bitebyte_e2e.browser.double_taps import Pointer, double_tap
 from bitebyte_e2e.browser.site_steps import add_to_order, open_session
-from bitebyte_e2e.browser.site_walk import Walk, pages_of
-from bitebyte_e2e.browser.tab_steps import BARTENDER, an_evening, expect_words, open_tab, tap
+from bitebyte_e2e.browser.site_walk import SiteWalker, pages_of
+from bitebyte_e2e.browser.tab_steps import BARTENDER, expect_texts, open_tab, tab_scenario, tap
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.servers.webhook_receiver import receiving
 
@@ -64,8 +64,8 @@ window.fetch = (...request) => {
 def test_a_double_tap_neither_settles_a_tab_nor_hides_the_change(
     pointer: Pointer, chromium: Browser, worker_cluster: Cluster, artifacts_dir: Path
 ) -> None:
-    with an_evening(chromium, worker_cluster.urls["node-1"], artifacts_dir) as evening:
-        evening.keep_tabs()
+    with tab_scenario(chromium, worker_cluster.urls["node-1"], artifacts_dir) as evening:
+        evening.enable_tabs()
         evening.order("guest-0", Negroni=2, Daiquiri=1)
         page = evening.device(BARTENDER, f"{evening.work}/tabs", SIZES[pointer]).page
         sheet = page.get_by_role("dialog")
@@ -75,7 +75,7 @@ def test_a_double_tap_neither_settles_a_tab_nor_hides_the_change(
         assert double_tap(settle, pointer, between=take.wait_for) == []
         tap(sheet, "€50.00")
         assert double_tap(take, pointer, between=sheet.get_by_text("recorded.").wait_for) == []
-        expect_words(sheet, "Change due €16.50")
+        expect_texts(sheet, "Change due €16.50")
         assert evening.receipts() == [("cash", 3350)]
 
         page.goto(f"{evening.work}/register")
@@ -166,7 +166,7 @@ def test_no_button_on_any_page_lets_a_second_tap_through(
         page.context.route("**/api/**", refuse_harmful_changes)
         buttons = ButtonWalk(page, pointer)
         paths = pages_of(who, busy, site_dir)[share]
-        faults = [one for path in Walk(person, paths).pages() for one in buttons.faults(path)]
+        faults = [one for path in SiteWalker(person, paths).pages() for one in buttons.faults(path)]
         person.close()
     print(f"{buttons.count} buttons on {len(paths)} pages")
     assert buttons.count > len(paths)

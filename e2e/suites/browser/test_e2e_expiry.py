@@ -71,8 +71,8 @@ def test_board_and_guest_see_expiry_coming_and_staff_restore_the_order(
                 expect(shown).to_have_count(ORDERS_COUNT // 2)
             expect(cards.first).to_contain_text("Expires at")
             expect(phone.get_by_text("It expires at")).to_be_visible()
-            staff.shoot("expiry-warning")
-            guest.shoot("expiry-warning")
+            staff.screenshot("expiry-warning")
+            guest.screenshot("expiry-warning")
 
             fast.let_pass(11)
             status = phone.get_by_test_id("order-status")
@@ -89,10 +89,10 @@ def test_board_and_guest_see_expiry_coming_and_staff_restore_the_order(
             board.get_by_role("button", name="Restore order 2", exact=True).click()
             refusal = "Order 2 can’t be restored. Not enough in stock: Gin."
             expect(board.get_by_text(refusal).first).to_be_visible()
-            staff.shoot("expiry-restore")
+            staff.screenshot("expiry-restore")
             board.set_viewport_size({"width": PHONE[0], "height": PHONE[1]})
             assert not staff.overflows_sideways()
-            staff.shoot("expiry-restore-narrow")
+            staff.screenshot("expiry-restore-narrow")
 
             # Orders that staff have started never expire, and are still open the next day.
             board.get_by_role("button", name="Start").last.click()
@@ -112,8 +112,8 @@ def test_board_and_guest_see_expiry_coming_and_staff_restore_the_order(
             for width in (PHONE[0], 1024):
                 board.set_viewport_size({"width": width, "height": PHONE[1]})
                 assert not staff.overflows_sideways()
-                staff.shoot(f"left-over-{width}")
-            guest.shoot("left-over")
+                staff.screenshot(f"left-over-{width}")
+            guest.screenshot("left-over")
             question.get_by_role("button", name="Made: Order 1", exact=True).click()
             expect(status).to_have_attribute("data-status", "completed")
             question.get_by_role("button", name="Not made: Order 21").click()

@@ -80,12 +80,12 @@ def test_a_guest_reads_and_finds_the_menu_in_their_language(bar: Bar, devices: D
     negroni = page.get_by_test_id("drink").filter(has_text="尼格罗尼", visible=True)
     expect(negroni.locator("bdi")).to_have_text("Negroni")
     expect(negroni.locator("bdi")).to_have_attribute("lang", "en")
-    guest.shoot("menu-in-chinese")
+    guest.screenshot("menu-in-chinese")
     page.get_by_role("searchbox").fill("尼罗")
     expect(page.get_by_test_id("drink").filter(visible=True)).to_have_count(1)
     negroni.get_by_role("button").first.click()
     expect(page.get_by_role("dialog")).to_contain_text("苦中带甜")
-    guest.shoot("drink-in-chinese")
+    guest.screenshot("drink-in-chinese")
     assert guest.complaints == []
 
 
@@ -100,7 +100,7 @@ def test_a_drink_keeps_its_readers_name_from_the_cart_to_the_board_and_back(
     page.get_by_role("button", name=re.compile(r"添加.*尼格罗尼")).click()
     page.get_by_role("link", name="去下单").click()
     expect(page.get_by_test_id("cart-line")).to_contain_text("尼格罗尼 Negroni")
-    guest.shoot("cart-in-chinese")
+    guest.screenshot("cart-in-chinese")
     page.get_by_role("button", name="下单", exact=True).click()
     receipt = page.get_by_role("region", name="你点的")
     expect(receipt).to_contain_text("尼格罗尼 Negroni")
@@ -112,12 +112,12 @@ def test_a_drink_keeps_its_readers_name_from_the_cart_to_the_board_and_back(
     card = board.get_by_test_id("board-order").filter(has_text="尼格罗尼")
     card.get_by_role("button", name="1 尼格罗尼 未标注过敏原", exact=True).click()
     expect(board.get_by_test_id("recipe")).to_contain_text("金酒 Gin")
-    bartender.shoot("recipe-in-chinese")
+    bartender.screenshot("recipe-in-chinese")
     board.keyboard.press("Escape")
     for step in ("preparing", "ready"):
         card.locator(f"[data-step={step}]").click()
     expect(page.get_by_test_id("order-status")).to_have_attribute("data-status", "ready")
-    guest.shoot("ready-in-chinese")
+    guest.screenshot("ready-in-chinese")
     card.locator("[data-step=completed]").click()
 
     page.get_by_role("link", name="全部订单").click()
@@ -129,7 +129,7 @@ def test_a_drink_keeps_its_readers_name_from_the_cart_to_the_board_and_back(
     page.context.set_offline(True)
     page.reload()
     expect(ordered).to_be_visible()
-    guest.shoot("orders-in-chinese")
+    guest.screenshot("orders-in-chinese")
     ordered.click()
     expect(receipt).to_contain_text("尼格罗尼 Negroni")
 
@@ -145,7 +145,7 @@ def test_a_field_says_what_is_wrong_in_the_language_just_chosen(devices: Devices
     page.get_by_label("邮箱").fill("ming@example.org")
     password.press("Enter")
     expect(password).to_have_accessible_description(re.compile("这个密码太常见了"))
-    guest.shoot("fault-in-chinese")
+    guest.screenshot("fault-in-chinese")
 
 
 def test_the_bars_colour_is_worn_on_its_pages_only(bar: Bar, devices: Devices) -> None:
@@ -158,7 +158,7 @@ def test_the_bars_colour_is_worn_on_its_pages_only(bar: Bar, devices: Devices) -
     # The build has replaced light-dark(), which older browsers lack, with the theme's colour.
     accent = page.evaluate("getComputedStyle(document.body).getPropertyValue('--accent')")
     assert accent.strip().startswith("#")
-    guest.shoot("menu-in-yellow")
+    guest.screenshot("menu-in-yellow")
     page.get_by_role("link", name="Sign in").click()
     wait_until(lambda: page.evaluate(worn) == "", what="the site's own colour")
     assert guest.complaints == []
@@ -173,7 +173,7 @@ def test_favourites_of_a_guest_move_to_their_account(bar: Bar, devices: Devices)
     expect(heart).to_have_attribute("aria-pressed", "false")
     heart.click()
     expect(heart).to_have_attribute("aria-pressed", "true")
-    phone.shoot("favourite")
+    phone.screenshot("favourite")
     page.reload()
     favourites = page.get_by_role("region", name="Your favourites")
     expect(favourites.get_by_test_id("drink")).to_contain_text("Aviation")

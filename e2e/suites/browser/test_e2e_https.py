@@ -19,7 +19,7 @@ from bitebyte_e2e.api.http_client import readiness_status
 from bitebyte_e2e.browser.chromium import DEADLINE_MS, PHONE, Person, running_chromium
 from bitebyte_e2e.browser.site_steps import add_to_order, check_out_as
 from bitebyte_e2e.browser.webdrivers import Device, running_webkit
-from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.node_process import NodeProcess, NodeSpec
 from bitebyte_e2e.nodes.served_bar import ServedBar
@@ -76,7 +76,7 @@ def plain_url() -> Iterator[str]:
 def site_port(tmp_path_factory: pytest.TempPathFactory, site_dir: Path) -> Iterator[int]:
     """Of a bar that has just opened, with a certificate."""
     folder = tmp_path_factory.mktemp("https")
-    type_line(of_page(PAGE, MAKE_CERTIFICATE), folder=folder)
+    run_line(command_from_page(PAGE, MAKE_CERTIFICATE), folder=folder)
     files = ("--site-certificate-file", str(folder / "site.crt"))
     with single_node(folder, site_dir, *files, "--site-key-file", str(folder / "site.key")) as port:
         yield port
@@ -218,7 +218,7 @@ def test_a_bar_at_home_speaks_https_as_soon_as_the_files_are_there(tmp_path: Pat
     bar = ServedBar(REPOSITORY / ".venv" / "bin" / "bitebyte", tmp_path / "counter")
     bar.start()
     try:
-        type_line(of_page(PAGE, MAKE_CERTIFICATE), folder=tmp_path / "counter" / "bar")
+        run_line(command_from_page(PAGE, MAKE_CERTIFICATE), folder=tmp_path / "counter" / "bar")
         told = wait_until(
             lambda: re.search(r"on this machine (https://[\w.:]+)", bar.output),
             what="the new address",

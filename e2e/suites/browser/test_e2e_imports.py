@@ -46,7 +46,7 @@ def test_files_are_mapped_and_imported_on_a_phone(cluster: Cluster, artifacts_di
             if shot:
                 for size, name in ((TABLET, f"{shot}-tablet"), (PHONE, shot)):
                     page.set_viewport_size({"width": size[0], "height": size[1]})
-                    person.shoot(name)
+                    person.screenshot(name)
 
         open_session(page, bar.merchant_email)
 

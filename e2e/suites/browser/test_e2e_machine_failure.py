@@ -27,7 +27,7 @@ from bitebyte_e2e.browser.site_steps import (
     order_id_of,
     sign_in,
 )
-from bitebyte_e2e.browser.site_walk import Walk
+from bitebyte_e2e.browser.site_walk import SiteWalker
 from bitebyte_e2e.nodes.home_network import (
     NETWORK,
     HomeNetwork,
@@ -96,12 +96,12 @@ def home(tmp_path: Path, site_dir: Path) -> Iterator[HomeBar]:
     with running_home_network(tmp_path) as made:
         counter, *others = (made.machine(name) for name in ("counter", "kitchen", "attic"))
         serving = {"counter": counter.start("bitebyte serve")}
-        name = serving["counter"].wait_said(r"on phones +http://(bitebyte-\w{4}\.local):8080")
+        name = serving["counter"].wait_for_output(r"on phones +http://(bitebyte-\w{4}\.local):8080")
         for machine in others:
             inviting = counter.start("bitebyte invite")
-            line = inviting.wait_said(r"\n  (\S*bitebyte join .*)\n")
+            line = inviting.wait_for_output(r"\n  (\S*bitebyte join .*)\n")
             serving[machine.name] = machine.start(line)
-            serving[machine.name].wait_said(f"(?s){name}:8080.*{machine.address}:8080")
+            serving[machine.name].wait_for_output(f"(?s){name}:8080.*{machine.address}:8080")
             assert inviting.process.wait(DEADLINE_S) == 0
         with Client(counter.url) as client:
             bar = open_bar(client, slug=SLUG)
@@ -243,7 +243,7 @@ def sign_in_and_order(page: Page) -> None:
 def open_pages(person: Person, paths: list[str]) -> None:
     """Opens each page without loading the site again, and returns to the current one."""
     page, loads = person.page, person.loads
-    for path in Walk(person, [*paths, urlsplit(page.url).path]).pages():
+    for path in SiteWalker(person, [*paths, urlsplit(page.url).path]).pages():
         assert "Something went wrong" not in page.locator("body").inner_text(), path
         assert person.loads == loads, f"{path} reloaded the site"
 
@@ -253,7 +253,7 @@ def look_at_a_bar_without_quorum(board: Person, pickup: Person, guest: Person) -
     for name, person in {"board": board, "pickup": pickup, "order": guest}.items():
         notice = person.page.get_by_test_id("stale-notice")
         expect(notice).to_contain_text("Not connected")
-        person.shoot(f"disconnected-{name}")
+        person.screenshot(f"disconnected-{name}")
     ready = board.page.get_by_test_id("board-column-ready")
     expect(ready).to_contain_text("Unknown until reconnected")
     expect(ready).not_to_contain_text("No orders")

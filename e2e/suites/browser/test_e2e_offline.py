@@ -81,10 +81,10 @@ def test_the_menu_and_own_orders_are_read_without_a_network(guest: Person, bar: 
     page.goto(f"/bars/{bar.slug}")
     expect(page.get_by_test_id("drink").first).to_be_visible()
     expect(page.get_by_test_id("connection-banner")).to_be_visible()
-    guest.shoot("offline-menu")
+    guest.screenshot("offline-menu")
     page.goto("/orders")
     expect(page.get_by_test_id("history-order")).to_contain_text("Negroni")
-    guest.shoot("offline-orders")
+    guest.screenshot("offline-orders")
 
     page.context.set_offline(False)
     expect(page.get_by_test_id("connection-banner")).to_have_count(0)
@@ -103,7 +103,7 @@ def test_an_order_without_a_network_waits_and_arrives_once(guest: Person, bar: B
     expect(page.get_by_test_id("connection-banner")).to_be_visible()
     page.get_by_role("button", name="Place order").click()
     expect(page.get_by_test_id("waiting-order")).to_contain_text("waiting for a connection")
-    guest.shoot("offline-order")
+    guest.screenshot("offline-order")
     page.reload()
     expect(page.get_by_test_id("waiting-order")).to_contain_text("waiting for a connection")
 

@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, ViewportSize, expect
 from bitebyte_e2e.api.bar import PASSWORD
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.browser.chromium import PHONE, Person
-from bitebyte_e2e.browser.keystroke_model import Thumb
+from bitebyte_e2e.browser.keystroke_model import KeystrokeModel
 from bitebyte_e2e.browser.shelf_steps import add_classics, correction, low_stock_strip, tick_bottles
 from bitebyte_e2e.browser.site_steps import add_to_order, expect_status
 from bitebyte_e2e.browser.staff_steps import choose_action
@@ -51,7 +51,7 @@ def photograph(person: Person, name: str) -> None:
     """In light and in dark, for a person to look at."""
     for scheme in ("light", "dark"):
         person.use_scheme(scheme)
-        person.shoot(name)
+        person.screenshot(name)
     assert not person.overflows_sideways(), f"{name} is wider than the screen"
     assert person.small_targets() == [], name
 
@@ -60,7 +60,7 @@ def expect_no_prices(person: Person) -> None:
     assert MONEY.findall(person.page.locator("body").inner_text()) == []
 
 
-def open_bar(host: Person, thumb: Thumb) -> None:
+def open_bar(host: Person, thumb: KeystrokeModel) -> None:
     """Registers, and opens a bar with the default answers."""
     page = host.page
     page.goto("/register")
@@ -80,7 +80,7 @@ def open_bar(host: Person, thumb: Thumb) -> None:
 
 def check_allergens(host: Person) -> None:
     """The host may skip this step, so it has a time limit of its own."""
-    page, thumb = host.page, Thumb(host.page)
+    page, thumb = host.page, KeystrokeModel(host.page)
     step = page.get_by_role("dialog", name="Check allergens")
     expect(step.get_by_role("button", name="Skip for now")).to_be_visible()
     thumb.read(step)
@@ -90,7 +90,7 @@ def check_allergens(host: Person) -> None:
     assert thumb.seconds < ALLERGEN_STEP_S_MAX
 
 
-def fill_shelf_and_share(host: Person, thumb: Thumb) -> str:
+def fill_shelf_and_share(host: Person, thumb: KeystrokeModel) -> str:
     """Returns the link that the share sheet was given."""
     page = host.page
     expect(page.get_by_role("checkbox", name="Gin", exact=True)).to_be_visible()
@@ -115,7 +115,7 @@ def view_as_guest(host: Person) -> None:
     page.get_by_role("link", name="My bar").tap()
 
 
-def order_first(guest: Person, thumb: Thumb, link: str) -> None:
+def order_first(guest: Person, thumb: KeystrokeModel, link: str) -> None:
     page = guest.page
     page.goto(link)
     thumb.tap(page.get_by_role("button", name="Add Negroni", exact=True))
@@ -170,7 +170,7 @@ def restock(owner: Person) -> None:
     page.get_by_role("button", name="More", exact=True).tap()
     page.get_by_role("dialog").get_by_role("link", name="Settings").tap()
     expect(page.get_by_role("radio", name="Home bar")).to_be_checked()
-    owner.shoot("opening-8-settings")
+    owner.screenshot("opening-8-settings")
     party = page.get_by_role("checkbox", name="Drinks are free")
     party.tap()
     expect(party).not_to_be_checked()
@@ -216,7 +216,7 @@ def restock(owner: Person) -> None:
     page.get_by_role("button", name="No sulphites").tap()
     expect(page.get_by_text("allergens are not declared. Ask your host.")).to_be_visible()
     expect(page.get_by_role("list", name="Search results")).to_contain_text("Gin and Tonic")
-    owner.shoot("opening-12-filter")
+    owner.screenshot("opening-12-filter")
 
 
 def confirm_seltzer(owner: Person, url: str) -> None:
@@ -248,12 +248,12 @@ def grow_menu(url: str) -> None:
         client.expect(200, "POST", f"{bar}/classics", json={"drinks": drinks})
 
 
-def plan_party(host: Person, thumb: Thumb) -> None:
+def plan_party(host: Person, thumb: KeystrokeModel) -> None:
     """Goes from the full menu to the party's shopping list, menu and card."""
     page = host.page
     thumb.tap(page.get_by_role("link", name="Menu", exact=True))
     expect(page.get_by_test_id("bar-drink")).to_have_count(FULL_MENU_DRINKS)
-    host.shoot("party-0-drinks")
+    host.screenshot("party-0-drinks")
     thumb.tap(page.get_by_role("button", name="Plan a party"))
     for drink in PARTY_DRINKS:
         row = page.get_by_test_id("bar-drink").filter(has=page.get_by_text(drink, exact=True))
@@ -273,7 +273,7 @@ def plan_party(host: Person, thumb: Thumb) -> None:
     card = page.get_by_role("dialog").get_by_test_id("menu-card")
     expect(card.get_by_role("listitem")).to_have_count(len(PARTY_DRINKS))
     expect(card.get_by_role("img", name="QR code for")).to_have_js_property("complete", value=True)
-    host.shoot("party-2-card")
+    host.screenshot("party-2-card")
     thumb.tap(page.get_by_role("button", name="Print"))
 
 
@@ -288,15 +288,15 @@ def shop_and_pour(host: Person) -> None:
         expect(limes).to_be_checked(checked=is_bought)
 
     page.get_by_role("link", name=re.compile("^Orders")).tap()
-    thumb = Thumb(page)
+    thumb = KeystrokeModel(page)
     thumb.tap(page.get_by_role("button", name="Pour a drink"))
     daiquiri = page.get_by_role("dialog").get_by_role("button", name="Daiquiri")
     expect(daiquiri).to_be_visible()
-    host.shoot("party-3-pour")
+    host.screenshot("party-3-pour")
     thumb.tap(daiquiri)
     expect(page.get_by_text("Poured: Daiquiri")).to_be_visible()
     assert thumb.taps <= POUR_TAPS_MAX
-    host.shoot("party-4-poured")
+    host.screenshot("party-4-poured")
     page.get_by_role("button", name="Pour a drink").tap()
     page.get_by_role("button", name="Undo last pour: Daiquiri").tap()
     expect(page.get_by_text("Pour undone: Daiquiri")).to_be_visible()
@@ -305,7 +305,7 @@ def shop_and_pour(host: Person) -> None:
 def throw_party(host: Person, guest: Person, url: str, artifacts_dir: Path) -> None:
     slug = "a-ming-de-jiu-ba"
     grow_menu(url)
-    page, thumb = host.page, Thumb(host.page)
+    page, thumb = host.page, KeystrokeModel(host.page)
     page.add_init_script(WITHOUT_HTTPS)
     page.set_viewport_size(ViewportSize(width=PHONE[0], height=PHONE[1]))
     page.goto(f"/work/{slug}")
@@ -325,7 +325,7 @@ def throw_party(host: Person, guest: Person, url: str, artifacts_dir: Path) -> N
     photograph(host, "party-5-tablet")
     choose_action(page, "Change drinks")
     expect(page.get_by_role("group", name="Selected drinks")).to_contain_text("8 selected")
-    host.shoot("party-6-tablet-drinks")
+    host.screenshot("party-6-tablet-drinks")
     page.get_by_role("button", name="Back to full menu").tap()
     expect(guest.page.get_by_text("Black Russian", exact=True)).to_be_attached()
 
@@ -344,7 +344,7 @@ def test_a_host_opens_a_bar_and_runs_out_of_gin_while_the_leader_fails(
             for url in (here, there, here)
         )
         host.page.add_init_script(SHARE_SHEET)
-        hosts, guests = Thumb(host.page), Thumb(noor.page)
+        hosts, guests = KeystrokeModel(host.page), KeystrokeModel(noor.page)
         open_bar(host, hosts)
         link = fill_shelf_and_share(host, hosts).removeprefix(here)
         assert re.fullmatch(r"/t#\w{12}", link)

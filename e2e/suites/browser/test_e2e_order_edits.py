@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from bitebyte_e2e.browser.staff_steps import choose_action
-from bitebyte_e2e.browser.tab_steps import an_evening, expect_words, fill, tap
+from bitebyte_e2e.browser.tab_steps import expect_texts, fill, tab_scenario, tap
 from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
@@ -16,11 +16,11 @@ pytestmark = pytest.mark.shared_cluster
 def test_a_round_is_edited_served_in_parts_and_refunded_in_cash(
     chromium: Browser, cluster: Cluster, artifacts_dir: Path
 ) -> None:
-    with an_evening(chromium, cluster.urls[cluster.wait_leader().name], artifacts_dir) as evening:
-        evening.keep_tabs()
+    with tab_scenario(chromium, cluster.urls[cluster.wait_leader().name], artifacts_dir) as evening:
+        evening.enable_tabs()
         evening.order("guest-0", Negroni=4)
-        (order,) = evening.ask("GET /orders")["items"]
-        (tab,) = evening.ask("GET /tabs")["items"]
+        (order,) = evening.request("GET /orders")["items"]
+        (tab,) = evening.request("GET /tabs")["items"]
         guest, staff = (
             evening.phone("guest-0", f"/orders/{order['id']}"),
             evening.phone("owner", evening.work),
@@ -33,17 +33,17 @@ def test_a_round_is_edited_served_in_parts_and_refunded_in_cash(
             sheet.get_by_role("radio", name=action).check()
 
         def finish(button: str, *on_card: str) -> None:
-            staff.shoot(f"edit-{button.split(maxsplit=1)[0].lower()}")
+            staff.screenshot(f"edit-{button.split(maxsplit=1)[0].lower()}")
             assert not staff.overflows_sideways()
             tap(sheet, button)
             expect(sheet).to_have_count(0)
-            expect_words(card, *on_card)
+            expect_texts(card, *on_card)
 
-        expect_words(summary, "4 ×")
-        evening.ask(
+        expect_texts(summary, "4 ×")
+        evening.request(
             f"POST /tabs/{tab['id']}/corrections", {"kind": "void", "lines": [1], "reason": "Left"}
         )
-        expect_words(card, "3 Negroni")
+        expect_texts(card, "3 Negroni")
         begin("Change quantity")
         tap(sheet, "Increase Negroni")
         finish("Change to 4 × Negroni", "4 Negroni")
@@ -55,9 +55,9 @@ def test_a_round_is_edited_served_in_parts_and_refunded_in_cash(
         page.set_viewport_size({"width": 1024, "height": 768})
         begin("Void")
         finish("Void 1 × Negroni", "1 Negroni")
-        expect_words(summary, "2 ×", "1 served", "Daiquiri", "The bar changed this order.")
-        guest.shoot("edit-guest")
-        staff.shoot("edit-board")
+        expect_texts(summary, "2 ×", "1 served", "Daiquiri", "The bar changed this order.")
+        guest.screenshot("edit-guest")
+        staff.screenshot("edit-board")
         for status in ("ready", "completed"):
             card.locator(f"[data-step={status}]").click()
         expect(card).to_have_count(0)
@@ -65,18 +65,18 @@ def test_a_round_is_edited_served_in_parts_and_refunded_in_cash(
         sheet.get_by_role("radio", name="Daiquiri").check()
         finish("Remake 1 × Daiquiri")
 
-        (order,) = evening.ask("GET /orders")["items"]
+        (order,) = evening.request("GET /orders")["items"]
         assert order["edits"][-1]["kind"] == "remade"
-        total_minor = evening.ask(f"GET /tabs/{tab['id']}")["balance_minor"]
+        total_minor = evening.request(f"GET /tabs/{tab['id']}")["balance_minor"]
         assert total_minor == order["total_minor"]
         payment = {"method": "card", "amount_minor": total_minor, "payments_seen": 0}
-        evening.ask(f"POST /tabs/{tab['id']}/payments", payment)
+        evening.request(f"POST /tabs/{tab['id']}/payments", payment)
         page.goto(f"{evening.work}/tabs/{tab['id']}")
         page.get_by_role("button", name=re.compile("Receipt")).click()
         tap(sheet, "Refund or void")
         fill(sheet, "Reason", "Slow service")
         sheet.get_by_label("Refund in cash").check()
-        staff.shoot("edit-refund")
+        staff.screenshot("edit-refund")
         tap(sheet, "Issue refund")
-        expect_words(sheet, "Refund 2", "Cash")
+        expect_texts(sheet, "Refund 2", "Cash")
         assert evening.receipts() == [("card", total_minor), ("cash", -total_minor)]

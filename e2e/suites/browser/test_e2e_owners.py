@@ -91,7 +91,7 @@ def test_two_people_count_one_shelf_by_camera_and_no_network_loses_a_bottle(
     page.get_by_role("slider", name="Open bottle of Gin").press("Home")
     page.get_by_role("button", name="Increase Gin by a tenth").click()
     expect(page.get_by_test_id("tenths")).to_have_text("1/10")
-    first.shoot("stocktake")
+    first.screenshot("stocktake")
     assert not first.overflows_sideways()
     assert first.small_targets() == []
 
@@ -140,7 +140,7 @@ def test_reports_say_what_is_to_be_seen_and_a_spreadsheet_opens_them(
     file = download.value.path().read_bytes()
     assert file.startswith(b"\xef\xbb\xbf"), "Excel takes it for another encoding"
     assert b'"Negroni","Stirred",4,46,""' in file
-    owner.shoot("reports")
+    owner.screenshot("reports")
     assert not owner.overflows_sideways()
     assert owner.small_targets() == []
     assert owner.complaints == []
@@ -156,7 +156,7 @@ def test_the_settings_colour_the_menu_and_say_which_machine_is_away(
     page.get_by_label("Colour", exact=True).fill("#1f5f3a")
     page.get_by_role("button", name="Use this colour").click()
     expect_text(page, "Colour saved.")
-    owner.shoot("settings")
+    owner.screenshot("settings")
     assert not owner.overflows_sideways()
     assert owner.small_targets() == []
 

@@ -19,7 +19,7 @@ from bitebyte_e2e.browser.site_steps import (
     expect_status,
     open_session,
 )
-from bitebyte_e2e.browser.site_walk import COLOURS, PEOPLE, Walk, pages_of
+from bitebyte_e2e.browser.site_walk import COLOURS, PEOPLE, SiteWalker, pages_of
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.servers.webhook_receiver import receiving
 
@@ -49,7 +49,7 @@ def walk(
     busy: BusyBar,
     site_dir: Path,
     artifacts_dir: Path,
-) -> Iterator[Walk]:
+) -> Iterator[SiteWalker]:
     """Of one of PEOPLE, on a narrow phone; guests have something in their cart."""
     who: str = request.param
     with ExitStack() as stack:
@@ -63,21 +63,21 @@ def walk(
             person.page.goto(f"/bars/{busy.bar.slug}")
             add_to_order(person.page, "Daiquiri")
         axe = site_dir.parent / "node_modules/axe-core/axe.min.js"
-        yield Walk(person, pages_of(who, busy, site_dir), axe=axe)
+        yield SiteWalker(person, pages_of(who, busy, site_dir), axe=axe)
 
 
 @pytest.mark.part("pages")
 @pytest.mark.parametrize("walk", PEOPLE, indirect=True)
-def test_every_page_is_for_everybody_in_every_language(walk: Walk) -> None:
+def test_every_page_is_for_everybody_in_every_language(walk: SiteWalker) -> None:
     faults: list[str] = []
     for language in (*MEASURED, *READ):
-        walk.speak(language)
+        walk.set_language(language)
         for path in walk.pages():
             found = walk.sideways() + walk.small_targets()
             if language in MEASURED:
-                found += walk.sideways(LARGE_TEXT_PERCENT) + walk.barriers()
+                found += walk.sideways(LARGE_TEXT_PERCENT) + walk.axe_violations()
                 walk.use_scheme("light")
-                found += [f"in light, {barrier}" for barrier in walk.barriers(COLOURS)]
+                found += [f"in light, {barrier}" for barrier in walk.axe_violations(COLOURS)]
                 walk.use_scheme("dark")
             faults += [f"{language} {path}: {fault}" for fault in found + walk.complaints()]
     assert faults == [], "\n".join(faults)
@@ -91,11 +91,11 @@ def test_every_page_is_for_everybody_in_every_language(walk: Walk) -> None:
     ids=["tightest", "all"],
 )
 def test_staff_pages_keep_their_text_readable_and_their_controls_in_reach(
-    walk: Walk, languages: list[str], screens: list[Screen]
+    walk: SiteWalker, languages: list[str], screens: list[Screen]
 ) -> None:
     faults: list[str] = []
     for language in languages:
-        walk.speak(language)
+        walk.set_language(language)
         for path in walk.pages():
             faults += [f"{language} {path}, {fault}" for fault in walk.layout_faults(screens)]
     assert faults == [], "\n".join(faults)
@@ -133,7 +133,7 @@ def forced_colors(request: pytest.FixtureRequest) -> Literal["none", "active"]:
 @pytest.mark.part("browser-variants", cases=["our-colours-guest"])
 @pytest.mark.parametrize("walk", ["guest"], indirect=True)
 def test_a_drink_is_ordered_by_keyboard_with_the_focus_in_sight(
-    walk: Walk, busy: BusyBar, forced_colors: Literal["none", "active"]
+    walk: SiteWalker, busy: BusyBar, forced_colors: Literal["none", "active"]
 ) -> None:
     page = walk.page
     page.emulate_media(forced_colors=forced_colors, reduced_motion="reduce")
@@ -149,7 +149,7 @@ def test_a_drink_is_ordered_by_keyboard_with_the_focus_in_sight(
 @pytest.mark.part("browser-variants", cases=["forced-colours-owner"])
 @pytest.mark.parametrize("walk", ["owner"], indirect=True)
 def test_a_bottle_is_counted_by_keyboard_with_the_focus_in_sight(
-    walk: Walk, busy: BusyBar, forced_colors: Literal["none", "active"]
+    walk: SiteWalker, busy: BusyBar, forced_colors: Literal["none", "active"]
 ) -> None:
     page = walk.page
     page.emulate_media(forced_colors=forced_colors, reduced_motion="reduce")

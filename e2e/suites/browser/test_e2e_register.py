@@ -8,15 +8,15 @@ from playwright.sync_api import Browser, Locator, Page, Route, expect
 
 from bitebyte_e2e.api.bar import PASSWORD
 from bitebyte_e2e.browser.chromium import PHONE, TABLET, Person
-from bitebyte_e2e.browser.keystroke_model import Thumb
+from bitebyte_e2e.browser.keystroke_model import KeystrokeModel
 from bitebyte_e2e.browser.layout import Screen, shown_on
 from bitebyte_e2e.browser.staff_steps import choose_action
 from bitebyte_e2e.browser.tab_steps import (
     BARTENDER,
-    Evening,
-    an_evening,
-    expect_words,
+    TabScenario,
+    expect_texts,
     fill,
+    tab_scenario,
     tap,
 )
 from bitebyte_e2e.nodes.cluster import Cluster
@@ -32,14 +32,16 @@ OFF_SCREEN = """(controls) => controls.filter((one) => {
 
 
 @pytest.fixture
-def evening(chromium: Browser, cluster: Cluster, artifacts_dir: Path) -> Iterator[Evening]:
+def evening(chromium: Browser, cluster: Cluster, artifacts_dir: Path) -> Iterator[TabScenario]:
     """At a node that does not lead. A Gimlet needs a size."""
     leader = cluster.wait_leader().name
     url = next(url for name, url in cluster.urls.items() if name != leader)
-    with an_evening(chromium, url, artifacts_dir) as opened:
+    with tab_scenario(chromium, url, artifacts_dir) as opened:
         options = [{"name": "Single"}, {"name": "Double", "price_minor": 300}]
         size = {"name": "Size", "min": 1, "max": 1, "options": options}
-        opened.ask(f"PUT /products/{opened.bar.products['Gimlet']}/choices", {"choices": [size]})
+        opened.request(
+            f"PUT /products/{opened.bar.products['Gimlet']}/choices", {"choices": [size]}
+        )
         yield opened
 
 
@@ -53,19 +55,21 @@ def button(page: Page, name: str) -> Locator:
 
 def taps_for(page: Page, number: int, *targets: Locator) -> int:
     """Taps them, and waits until that order is served."""
-    thumb = Thumb(page)
+    thumb = KeystrokeModel(page)
     for target in targets:
         thumb.tap(target)
-    expect_words(page.get_by_test_id("last-sale"), f"Order {number} served")
+    expect_texts(page.get_by_test_id("last-sale"), f"Order {number} served")
     return thumb.taps
 
 
-def statuses(evening: Evening) -> list[str]:
-    return [one["status"] for one in evening.ask("GET /orders?consistency=linearizable")["items"]]
+def statuses(evening: TabScenario) -> list[str]:
+    return [
+        one["status"] for one in evening.request("GET /orders?consistency=linearizable")["items"]
+    ]
 
 
 def look(person: Person, name: str) -> None:
-    person.shoot(f"register-{name}")
+    person.screenshot(f"register-{name}")
     assert person.page.locator(CONTROLS).evaluate_all(OFF_SCREEN) == []
 
 
@@ -91,11 +95,11 @@ def sell_by_keyboard(bartender: Person) -> None:
     expect(cash).to_be_focused()
     expect(cash).to_be_enabled()
     keys.press("Enter")
-    expect_words(page.get_by_test_id("last-sale"), "€23.00")
+    expect_texts(page.get_by_test_id("last-sale"), "€23.00")
     expect(search).to_be_focused()
 
 
-def test_a_drink_or_another_round_takes_at_most_three_taps(evening: Evening) -> None:
+def test_a_drink_or_another_round_takes_at_most_three_taps(evening: TabScenario) -> None:
     bartender = evening.device(BARTENDER, f"{evening.work}/register", TABLET)
     page = bartender.page
     negroni, tab = tile(page, "Negroni"), button(page, "Tab")
@@ -107,7 +111,7 @@ def test_a_drink_or_another_round_takes_at_most_three_taps(evening: Evening) -> 
         (tab, button(page, "Repeat round"), button(page, "Add to tab")),
     ]
     assert [taps_for(page, n, *sale) for n, sale in enumerate(sales, 1)] == [2, 3, 3, 3, 3]
-    expect_words(page.get_by_test_id("last-sale"), "Tab 3", "€33.50")
+    expect_texts(page.get_by_test_id("last-sale"), "Tab 3", "€33.50")
     assert evening.receipts() == [("cash", 1150), ("card", 1300)]
     assert statuses(evening) == ["completed"] * 5
     page.get_by_role("radio", name="Long").check()
@@ -120,15 +124,17 @@ def test_a_drink_or_another_round_takes_at_most_three_taps(evening: Evening) -> 
 
     page.context.set_offline(True)
     tile(page, "Mojito").tap()
-    expect_words(page.get_by_role("main"), "Selling needs a connection")
+    expect_texts(page.get_by_role("main"), "Selling needs a connection")
     expect(page.get_by_test_id("ticket-total")).to_be_hidden()
     look(bartender, "offline")
     page.context.set_offline(False)
     expect(button(page, "Cash")).to_be_enabled()
 
 
-def test_a_bartender_takes_over_by_pin_and_closes_the_till(evening: Evening) -> None:
-    evening.ask("PUT /register/pin", {"current_password": PASSWORD, "pin": "2580"}, by=BARTENDER)
+def test_a_bartender_takes_over_by_pin_and_closes_the_till(evening: TabScenario) -> None:
+    evening.request(
+        "PUT /register/pin", {"current_password": PASSWORD, "pin": "2580"}, by=BARTENDER
+    )
     phone = evening.phone("owner", evening.work, "light")
     page, sheet = phone.page, phone.page.get_by_role("dialog")
     expect(button(page, "More")).to_be_visible()
@@ -140,11 +146,11 @@ def test_a_bartender_takes_over_by_pin_and_closes_the_till(evening: Evening) -> 
     tap(page, "Register")
     tile(page, "Negroni").tap()
     page.get_by_role("button", name="Switch staff").tap()
-    expect_words(sheet, "you will need your password to get back in")
+    expect_texts(sheet, "you will need your password to get back in")
     tap(sheet, "Guest 2")
     expect(sheet.get_by_label("PIN for Guest 2")).to_be_focused()
     tap(sheet, *"1111", "Switch")
-    expect_words(sheet, "Wrong PIN. Attempts left: 4.")
+    expect_texts(sheet, "Wrong PIN. Attempts left: 4.")
     look(phone, "pin")
     tap(sheet, *"2580", "Switch")
     expect(button(page, "Switch staff: Guest 2")).to_be_visible()
@@ -155,7 +161,7 @@ def test_a_bartender_takes_over_by_pin_and_closes_the_till(evening: Evening) -> 
     tap(page, "Tip / other")
     fill(sheet, "Tip", "4006381333931")
     sheet.get_by_role("button", name="in cash").tap()
-    expect_words(sheet, "looks like a barcode")
+    expect_texts(sheet, "looks like a barcode")
     fill(sheet, "Tip", "20")
     tap(sheet, "Take €31.50 in cash")
     look(phone, "tip")
@@ -163,13 +169,13 @@ def test_a_bartender_takes_over_by_pin_and_closes_the_till(evening: Evening) -> 
     sheet.get_by_label("Yes, 20 is correct").check()
     taps_for(page, 1, button(page, "Take €31.50 in cash"))
     look(phone, "sold")
-    assert evening.ask("GET /receipts")["items"][0]["actor_name"] == "Guest 2"
+    assert evening.request("GET /receipts")["items"][0]["actor_name"] == "Guest 2"
 
     tap(page, "Tabs", "Till")
     choose_action(page, "Count and close")
     fill(sheet, "Cash counted", "96385074")
     tap(sheet, "Close till")
-    expect_words(sheet, "looks like a barcode")
+    expect_texts(sheet, "looks like a barcode")
     look(phone, "count")
     fill(sheet, "Cash counted", "31.50")
     with page.expect_response("**/till/reports") as closed:
@@ -177,7 +183,7 @@ def test_a_bartender_takes_over_by_pin_and_closes_the_till(evening: Evening) -> 
     assert closed.value.json()["difference_minor"] == 0
 
 
-def test_a_bar_in_party_mode_has_no_money_pages(evening: Evening) -> None:
+def test_a_bar_in_party_mode_has_no_money_pages(evening: TabScenario) -> None:
     page = evening.device("owner", f"{evening.work}/settings", TABLET).page
     tasks = page.get_by_role("navigation", name="Main").get_by_role("link")
     tasks.first.wait_for()
@@ -188,11 +194,11 @@ def test_a_bar_in_party_mode_has_no_money_pages(evening: Evening) -> None:
     expect(tasks).to_have_text(["Orders", "Menu", "Stock", "Reports", "Settings"])
     expect(page.get_by_role("link", name="Tabs and till")).to_have_count(0)
     page.goto(f"{evening.work}/till")
-    expect_words(page.get_by_role("main"), "Everything here is free")
+    expect_texts(page.get_by_role("main"), "Everything here is free")
 
 
 @pytest.mark.part("register-rush")
-def test_a_rush_of_thirty_orders_adds_up(evening: Evening) -> None:
+def test_a_rush_of_thirty_orders_adds_up(evening: TabScenario) -> None:
     owner = evening.device("owner", f"{evening.work}/register", TABLET, "light")
     page, sheet = owner.page, owner.page.get_by_role("dialog")
     page.get_by_role("button", name="Switch staff").tap()
@@ -214,7 +220,7 @@ def test_a_rush_of_thirty_orders_adds_up(evening: Evening) -> None:
         for drink in drinks:
             tile(page, drink).tap()
         page.get_by_label("Send to board").set_checked(number > 27)
-        expect_words(page.get_by_test_id("ticket-total"), f"€{total_minor / 100:.2f}")
+        expect_texts(page.get_by_test_id("ticket-total"), f"€{total_minor / 100:.2f}")
         way = ("Tab", "Cash", "Card", "€50.00" if total_minor > 1000 else "€10.00", "Card")[
             number % 5
         ]
@@ -228,10 +234,10 @@ def test_a_rush_of_thirty_orders_adds_up(evening: Evening) -> None:
             receipts.append(("card" if way == "Card" else "cash", total_minor))
         look(owner, f"rush-{number:02}-a")
         end.tap()
-        expect_words(page.get_by_test_id("last-sale"), f"Order {number} ")
+        expect_texts(page.get_by_test_id("last-sale"), f"Order {number} ")
         look(owner, f"rush-{number:02}-b")
     assert evening.receipts() == receipts
-    assert evening.ask("GET /till")["unpaid_minor"] == on_tab_minor
+    assert evening.request("GET /till")["unpaid_minor"] == on_tab_minor
     tap(page, "Orders")
     expect(page.get_by_test_id("board-order")).to_have_count(3)
     look(owner, "rush-board")
@@ -239,7 +245,7 @@ def test_a_rush_of_thirty_orders_adds_up(evening: Evening) -> None:
 
 
 def test_a_sale_counts_once_when_the_leader_dies_and_the_page_reloads(
-    evening: Evening, cluster: Cluster
+    evening: TabScenario, cluster: Cluster
 ) -> None:
     bartender = evening.device(BARTENDER, f"{evening.work}/register", TABLET)
     page, leader, lost = bartender.page, cluster.wait_leader().name, list[bool]()
@@ -253,7 +259,7 @@ def test_a_sale_counts_once_when_the_leader_dies_and_the_page_reloads(
     page.context.route("**/sales", lose_responses_until_the_reload)
     tile(page, "Negroni").tap()
     button(page, "€20.00").dblclick()
-    expect_words(page.get_by_role("main"), "ring it up again")
+    expect_texts(page.get_by_role("main"), "ring it up again")
     look(bartender, "reconnecting")
     page.reload()
     page.context.unroute("**/sales")
@@ -263,31 +269,31 @@ def test_a_sale_counts_once_when_the_leader_dies_and_the_page_reloads(
         [("cash", 1150)],
         ["completed"],
     )
-    gin = next(one for one in evening.ask("GET /ingredients")["items"] if one["name"] == "Gin")
+    gin = next(one for one in evening.request("GET /ingredients")["items"] if one["name"] == "Gin")
     assert evening.bar.initial_base[gin["id"]] - gin["stock"]["on_hand"]["base"] == 30_000
     cluster.start(leader)
     cluster.wait_ready(leader)
 
 
-def test_an_owner_undoes_the_last_sale_and_an_earlier_one(evening: Evening) -> None:
+def test_an_owner_undoes_the_last_sale_and_an_earlier_one(evening: TabScenario) -> None:
     owner = evening.phone("owner", f"{evening.work}/register")
     page, sheet = owner.page, owner.page.get_by_role("dialog").last
     for number in (1, 2):
         taps_for(page, number, tile(page, "Negroni"), button(page, "Cash"))
     tap(page, "Undo sale")
-    expect_words(sheet, "cash drawer", "Hand back · Cash €11.50")
+    expect_texts(sheet, "cash drawer", "Hand back · Cash €11.50")
     look(owner, "undo")
     tap(sheet, "Undo sale")
-    expect_words(page.get_by_test_id("last-sale"), "Order 2 undone", "Refunded", "€11.50")
-    first = evening.ask("GET /receipts")["items"][-1]
+    expect_texts(page.get_by_test_id("last-sale"), "Order 2 undone", "Refunded", "€11.50")
+    first = evening.request("GET /receipts")["items"][-1]
     owner = evening.device("owner", f"{evening.work}/tabs/{first['tab_id']}", TABLET)
     page, sheet = owner.page, owner.page.get_by_role("dialog").last
     page.get_by_role("button", name="Receipt 1").click()
     expect(button(page, "Undo sale")).to_be_visible()
     tap(sheet, "Undo sale")
-    expect_words(sheet, "cash drawer")
+    expect_texts(sheet, "cash drawer")
     tap(sheet, "Undo sale")
-    expect_words(sheet, "Original receipt 1")
+    expect_texts(sheet, "Original receipt 1")
     assert statuses(evening) == ["cancelled"] * 2
     assert evening.receipts() == [("cash", 1150)] * 2 + [("cash", -1150)] * 2
     assert owner.complaints == []

@@ -64,7 +64,7 @@ def sees(person: Person, text: str) -> None:
 def check_layout(person: Person, name: str) -> None:
     for suffix, (width, height) in (("-tablet", TABLET), ("", PHONE)):
         person.page.set_viewport_size({"width": width, "height": height})
-        person.shoot(name + suffix)
+        person.screenshot(name + suffix)
         assert (person.overflows_sideways(), person.small_targets()) == (False, [])
     assert layout_faults(person.page, [Screen(NARROW, 200)]) == []
 

@@ -17,7 +17,7 @@ from playwright.sync_api import Browser, Page, Request, expect
 from bitebyte_e2e.api.client import Json
 from bitebyte_e2e.browser.chromium import DESKTOP, PHONE, Person
 from bitebyte_e2e.browser.site_steps import expect_status, sign_in
-from bitebyte_e2e.browser.tab_steps import expect_words, fill, tap
+from bitebyte_e2e.browser.tab_steps import expect_texts, fill, tap
 from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
@@ -62,7 +62,7 @@ def serve(guest: Page, board: Page, till: Page, venue: Venue, *, name: str = "")
     if name:
         fill(guest, "Your name", name)
     guest.get_by_role("button", name="Place order").click()
-    expect_words(guest.get_by_test_id("place"), "next")
+    expect_texts(guest.get_by_test_id("place"), "next")
     for page in (guest, board, till):
         page.evaluate("runIntervals()")
     for status in ("preparing", "ready", "completed"):
@@ -72,7 +72,7 @@ def serve(guest: Page, board: Page, till: Page, venue: Venue, *, name: str = "")
     tap(till, "Settle €11.60", "Take €11.60 in cash")
     expect(till.get_by_test_id("outbox")).to_have_count(0)
     tap(till, "Done")
-    expect_words(till.get_by_role("main"), "All tabs are settled")
+    expect_texts(till.get_by_role("main"), "All tabs are settled")
 
 
 def serve_in_browsers(chromium: Browser, url: str, venue: Venue, pictures: Path) -> Counter[str]:

@@ -22,7 +22,7 @@ TABLET = ViewportSize(width=820, height=1180)
 
 
 def look(host: Person, name: str) -> None:
-    host.shoot(f"shelf-{name}")
+    host.screenshot(f"shelf-{name}")
     assert not host.overflows_sideways(), name
     assert host.small_targets() == [], name
 

@@ -14,11 +14,11 @@ from bitebyte_e2e.browser.site_steps import add_to_order
 from bitebyte_e2e.browser.staff_steps import choose_action
 from bitebyte_e2e.browser.tab_steps import (
     BARTENDER,
-    Evening,
-    an_evening,
-    expect_words,
+    TabScenario,
+    expect_texts,
     fill,
     open_tab,
+    tab_scenario,
     tap,
 )
 from bitebyte_e2e.nodes.cluster import Cluster
@@ -35,20 +35,20 @@ TABS_ARE_KEPT = """async () => {
 
 
 @pytest.fixture
-def evening(chromium: Browser, cluster: Cluster, artifacts_dir: Path) -> Iterator[Evening]:
+def evening(chromium: Browser, cluster: Cluster, artifacts_dir: Path) -> Iterator[TabScenario]:
     """At a node that does not lead."""
     leader = cluster.wait_leader().name
     url = next(url for name, url in cluster.urls.items() if name != leader)
-    with an_evening(chromium, url, artifacts_dir) as opened:
+    with tab_scenario(chromium, url, artifacts_dir) as opened:
         yield opened
 
 
 def look(person: Person, name: str) -> None:
-    person.shoot(f"tabs-{name}")
+    person.screenshot(f"tabs-{name}")
     assert not person.overflows_sideways()
 
 
-def test_an_owner_switches_tabs_on_with_the_taxes_of_the_country(evening: Evening) -> None:
+def test_an_owner_switches_tabs_on_with_the_taxes_of_the_country(evening: TabScenario) -> None:
     owner = evening.phone("owner", evening.work, "light")
     page = owner.page
     tap(page, "More", "Settings", "Tabs and till")
@@ -66,20 +66,20 @@ def test_an_owner_switches_tabs_on_with_the_taxes_of_the_country(evening: Evenin
     expect(page.get_by_label("IBAN")).to_have_attribute("aria-invalid", "true")
     fill(page, "IBAN", "DE89 3704 0044 0532 0130 00")
     tap(page, "Save")
-    expect_words(page.get_by_role("main"), "requires a certified till")
+    expect_texts(page.get_by_role("main"), "requires a certified till")
     look(owner, "settings")
-    saved = evening.ask("GET /tab-settings")
+    saved = evening.request("GET /tab-settings")
     rates = [(one["taxes"][0]["rate_ppm"], one["sections"]) for one in saved["tax_classes"]]
     assert rates == [(190_000, []), (70_000, ["Long"])]
     assert (saved["deposits"][0]["price_minor"], saved["tip_percents"]) == (250, [5, 10])
     page.get_by_label("Enable tabs and till").uncheck()
     tap(page, "Save")
     expect(page.get_by_text("requires a certified till")).to_have_count(0)
-    assert evening.ask("GET /tab-settings")["tax_classes"] == saved["tax_classes"]
+    assert evening.request("GET /tab-settings")["tax_classes"] == saved["tax_classes"]
 
 
-def test_a_bartender_merges_treats_splits_and_settles(evening: Evening) -> None:
-    evening.keep_tabs()
+def test_a_bartender_merges_treats_splits_and_settles(evening: TabScenario) -> None:
+    evening.enable_tabs()
     evening.order("guest-0", Negroni=3, Gimlet=1)
     evening.order("guest-1", Daiquiri=2)
     bartender = evening.phone(BARTENDER, f"{evening.work}/tabs")
@@ -88,17 +88,17 @@ def test_a_bartender_merges_treats_splits_and_settles(evening: Evening) -> None:
     open_tab(page, 2)
     choose_action(page, "Move or merge")
     fill(sheet, "Name, table or number", "nobody")
-    expect_words(sheet, "No tabs found")
+    expect_texts(sheet, "No tabs found")
     fill(sheet, "Name, table or number", "guest 0")
     sheet.get_by_role("radio", name="Guest 0 · Tab 1").check()
     look(bartender, "move")
     tap(page, "Merge tabs")
-    expect_words(bill, "Amount due €65.50")
+    expect_texts(bill, "Amount due €65.50")
     choose_action(page, "Comp or void")
     tap(page, "Increase Negroni", "Birthday")
     look(bartender, "treat")
     tap(page, "Apply adjustment")
-    expect_words(bill, "Comp: 1 × Negroni Guest 2 · Birthday -€11.50", "Amount due €54.00")
+    expect_texts(bill, "Comp: 1 × Negroni Guest 2 · Birthday -€11.50", "Amount due €54.00")
     look(bartender, "tab")
     choose_action(page, "Split")
     tap(sheet, "By person", "Split")
@@ -107,8 +107,8 @@ def test_a_bartender_merges_treats_splits_and_settles(evening: Evening) -> None:
     tap(page, "€15.00", "Keep as tip", "Take €15.00 in cash", "Done")
     choose_action(page, "Split")
     tap(sheet, "Increase shares", "Split")
-    expect_words(bill, "Amount due €7.17")
-    expect_words(page.get_by_role("heading", level=1), "· 1/3 ·")
+    expect_texts(bill, "Amount due €7.17")
+    expect_texts(page.get_by_role("heading", level=1), "· 1/3 ·")
     look(bartender, "split")
     tap(page, "Settle €7.17", "Card", "10%", "Record €7.89 card payment", "Done")
     expect(page.get_by_test_id("tab")).to_have_count(3)
@@ -116,27 +116,29 @@ def test_a_bartender_merges_treats_splits_and_settles(evening: Evening) -> None:
     open_tab(page, 3)
     choose_action(page, "Split")
     tap(sheet, "By drink", "Increase Daiquiri", "Split")
-    expect_words(page.get_by_role("heading", level=1), "Tab 6")
+    expect_texts(page.get_by_role("heading", level=1), "Tab 6")
     tap(page, "Settle €10.50", "Transfer", "Confirm €10.50 received", "Receipt")
-    expect_words(sheet, "Receipt 3")
+    expect_texts(sheet, "Receipt 3")
     expect(sheet.get_by_role("button", name="Refund or void")).to_have_count(0)
     assert evening.receipts() == [("cash", 1500), ("card", 789), ("transfer", 1050)]
     assert bartender.complaints == []
 
 
-def test_the_cart_says_what_is_added_and_whose_tab_it_goes_on(evening: Evening) -> None:
-    evening.keep_tabs(prices_include_tax=False)
-    evening.ask("POST /tabs", {"name": "Red hat", "takes_my_orders": True}, by=BARTENDER)
+def test_the_cart_says_what_is_added_and_whose_tab_it_goes_on(evening: TabScenario) -> None:
+    evening.enable_tabs(prices_include_tax=False)
+    evening.request("POST /tabs", {"name": "Red hat", "takes_my_orders": True}, by=BARTENDER)
     page = evening.phone(BARTENDER, f"/bars/{evening.bar.slug}").page
     add_to_order(page, "Americano")
     page.get_by_role("link", name="View order").click()
-    expect_words(page.get_by_role("main"), "Tax is added", "Mug €2.00", "Red hat")
+    expect_texts(page.get_by_role("main"), "Tax is added", "Mug €2.00", "Red hat")
 
 
-def test_somebody_at_the_counter_pays_added_tax_and_brings_the_mug_back(evening: Evening) -> None:
+def test_somebody_at_the_counter_pays_added_tax_and_brings_the_mug_back(
+    evening: TabScenario,
+) -> None:
     taxes = [{"name": "GST", "rate_ppm": 50_000}, {"name": "QST", "rate_ppm": 99_750}]
     classes = [{"name": "All", "taxes": taxes}]
-    evening.keep_tabs(prices_include_tax=False, cash_step_minor=5, tax_classes=classes)
+    evening.enable_tabs(prices_include_tax=False, cash_step_minor=5, tax_classes=classes)
     bartender = evening.phone(BARTENDER, f"{evening.work}/tabs", "light")
     page = bartender.page
     sheet = page.get_by_role("dialog")
@@ -146,16 +148,16 @@ def test_somebody_at_the_counter_pays_added_tax_and_brings_the_mug_back(evening:
     choose_action(page, "Order drinks")
     for drink in ("Americano", "Gimlet"):
         page.get_by_test_id("tile").filter(has_text=drink).click()
-    expect_words(page.get_by_role("region", name="Current sale"), "Red hat", "Total €23.28")
+    expect_texts(page.get_by_role("region", name="Current sale"), "Red hat", "Total €23.28")
     look(bartender, "register")
     tap(page, "Add to tab", "View tab")
     choose_action(page, "Comp or void")
     tap(page, "Void", "Increase Gimlet")
     fill(sheet, "Reason", "Misheard")
     tap(page, "Apply adjustment")
-    expect_words(page.get_by_test_id("bill"), "-€10.00", "Deposit: 1 × Mug €2.00", "Tax €1.28")
+    expect_texts(page.get_by_test_id("bill"), "-€10.00", "Deposit: 1 × Mug €2.00", "Tax €1.28")
     tap(page, "Settle €11.78", "Take €11.80 in cash", "Receipt")
-    expect_words(sheet, "Cash rounding €0.02", "QST 9.975% on €8.50 net €0.85")
+    expect_texts(sheet, "Cash rounding €0.02", "QST 9.975% on €8.50 net €0.85")
     look(bartender, "receipt")
     mail = sheet.get_by_role("link", name="Send by email").get_attribute("href")
     assert "1 × Americano · AB: €8.50\r\n" in unquote(mail or "")
@@ -171,12 +173,12 @@ def test_somebody_at_the_counter_pays_added_tax_and_brings_the_mug_back(evening:
     fill(sheet, "Tip", "1")
     page.keyboard.press("Enter")  # puts the keyboard away, and books nothing
     tap(page, "Take €1.00 in cash")
-    expect_words(sheet, "Payment recorded.")
+    expect_texts(sheet, "Payment recorded.")
     assert evening.receipts() == [("cash", 1180), ("cash", -200), ("cash", 100)]
 
 
-def test_an_owner_refunds_closes_without_a_difference_and_exports(evening: Evening) -> None:
-    evening.keep_tabs()
+def test_an_owner_refunds_closes_without_a_difference_and_exports(evening: TabScenario) -> None:
+    evening.enable_tabs()
     evening.order("guest-0", Negroni=2, Gimlet=1)
     owner = evening.phone("owner", f"{evening.work}/till", "light")
     page = owner.page
@@ -194,22 +196,22 @@ def test_an_owner_refunds_closes_without_a_difference_and_exports(evening: Eveni
     sheet.get_by_label("Recorded by mistake").check()
     look(owner, "refund")
     tap(page, "Issue refund")
-    expect_words(sheet, "Refund 2", "Original receipt 1")
-    expect_words(page.get_by_test_id("bill"), "Amount due €33.00")
+    expect_texts(sheet, "Refund 2", "Original receipt 1")
+    expect_texts(page.get_by_test_id("bill"), "Amount due €33.00")
     tap(page, "Close", "Settle €33.00", "10%", "Take €36.30 in cash", "Receipt", "Refund or void")
     fill(sheet, "Reason", "Too sour")
     tap(page, "By drink", "Increase Gimlet", "Issue refund")
-    expect_words(sheet, "Refund 4")
+    expect_texts(sheet, "Refund 4")
     tap(page, "Close", "All tabs", "Till")
-    expect_words(page.get_by_test_id("till"), "Expected in drawer €163.90")
+    expect_texts(page.get_by_test_id("till"), "Expected in drawer €163.90")
     look(owner, "till")
     tap(page, "Count and close")
     fill(sheet, "Cash counted", "160")
-    expect_words(sheet, "€3.90 short")
+    expect_texts(sheet, "€3.90 short")
     fill(sheet, "Cash counted", "163.90")
     fill(sheet, "Left in drawer", "150")
     tap(page, "Close till")
-    expect_words(
+    expect_texts(
         sheet, "Daily report 1", "Receipts 1 to 4", "Difference €0.00", "Cash removed €13.90"
     )
     look(owner, "report")
@@ -227,34 +229,34 @@ def test_an_owner_refunds_closes_without_a_difference_and_exports(evening: Eveni
     look(owner, "export")
     tap(page, "Close")
     page.get_by_role("radio", name="Receipts").check()
-    expect_words(page.get_by_role("main"), "Refund 4 · Cash", "Receipt 1 · Card")
+    expect_texts(page.get_by_role("main"), "Refund 4 · Cash", "Receipt 1 · Card")
     page.set_viewport_size({"width": 1280, "height": 800})
     look(owner, "receipts-wide")
     assert owner.complaints == []
 
 
-def test_guests_pay_by_the_code_of_the_bartender_and_on_their_own(evening: Evening) -> None:
-    evening.keep_tabs()
+def test_guests_pay_by_the_code_of_the_bartender_and_on_their_own(evening: TabScenario) -> None:
+    evening.enable_tabs()
     evening.order("guest-0", Gimlet=2)
     with (
         start_blocking_portal() as loop,
         loop.wrap_async_context_manager(stripe_double()) as stripe,
     ):
         provider = {"provider": "stripe", "api_url": stripe.url, "secret": SECRET}
-        evening.ask("PUT /payment-provider", provider)
+        evening.request("PUT /payment-provider", provider)
         guest = evening.phone("guest-0", f"/bars/{evening.bar.slug}/tab")
         page = evening.phone(BARTENDER, f"{evening.work}/tabs").page
         open_tab(page, 1)
         tap(page, "Settle €20.00", "Online", "Custom amount", "1/2", "Show QR code for €10.00")
         expect(page.get_by_alt_text("Payment QR code")).not_to_have_js_property("naturalWidth", 0)
         stripe.pay()
-        expect_words(page.get_by_role("dialog"), "Payment recorded.")
+        expect_texts(page.get_by_role("dialog"), "Payment recorded.")
 
         page = guest.page
-        expect_words(page.get_by_test_id("bill"), "Amount due €10.00")
+        expect_texts(page.get_by_test_id("bill"), "Amount due €10.00")
         look(guest, "guest")
         tap(page, "Pay by bank transfer", "10%")
-        expect_words(page.get_by_role("dialog"), "DE89", "€11.00")
+        expect_texts(page.get_by_role("dialog"), "DE89", "€11.00")
         expect(page.get_by_alt_text("Payment QR code")).not_to_have_js_property("naturalWidth", 0)
         look(guest, "transfer")
         checkout = "https://checkout.invalid/**"  # Answered here: nothing leaves the browser.
@@ -265,14 +267,14 @@ def test_guests_pay_by_the_code_of_the_bartender_and_on_their_own(evening: Eveni
         page.wait_for_url(checkout)
         stripe.pay()
         page.goto(f"/bars/{evening.bar.slug}/tab")
-        expect_words(page.get_by_test_id("bill"), "Settled")
+        expect_texts(page.get_by_test_id("bill"), "Settled")
     assert evening.receipts() == [("link", 1000), ("link", 1100)]
 
 
 def test_offline_payments_outlive_a_reload_and_a_refused_one_stays_in_sight(
-    evening: Evening,
+    evening: TabScenario,
 ) -> None:
-    evening.keep_tabs()
+    evening.enable_tabs()
     evening.order("guest-0", Negroni=2)
     evening.order("guest-1", Gimlet=1)
     bartender = evening.phone(BARTENDER, evening.work)
@@ -288,19 +290,19 @@ def test_offline_payments_outlive_a_reload_and_a_refused_one_stays_in_sight(
     tap(page, "Settle €23.00", "Custom amount", "1/4", "Take €5.75 in cash", "Done")
     page.reload()
     tap(page, "Settle €17.25", "Card", "Record €17.25 card payment", "Done")
-    expect_words(outbox, "offline payment of €33.00")
+    expect_texts(outbox, "offline payment of €33.00")
     look(bartender, "offline")
 
     evening.order("guest-0", Daiquiri=1)
-    second = evening.ask("GET /tabs?status=open")["items"][0]
+    second = evening.request("GET /tabs?status=open")["items"][0]
     by_card = {"method": "card", "amount_minor": 1000, "payments_seen": 0}
-    evening.ask(f"POST /tabs/{second['id']}/payments", by_card)
+    evening.request(f"POST /tabs/{second['id']}/payments", by_card)
     page.context.set_offline(False)
     expect(outbox).not_to_contain_text("offline payment of")
     page.reload()
-    expect_words(outbox, "€10.00 was not recorded", "Guest 1 · Tab 2 · Cash")
+    expect_texts(outbox, "€10.00 was not recorded", "Guest 1 · Tab 2 · Cash")
     open_tab(page, 1)
-    expect_words(page.get_by_test_id("bill"), "2 × Negroni Paid", "Amount due €10.50")
+    expect_texts(page.get_by_test_id("bill"), "2 × Negroni Paid", "Amount due €10.50")
     look(bartender, "refused")
     tap(page, "Mark resolved", "Yes, dismiss")
     expect(outbox).to_have_count(0)
@@ -308,9 +310,9 @@ def test_offline_payments_outlive_a_reload_and_a_refused_one_stays_in_sight(
 
 
 def test_a_payment_whose_answer_dies_with_the_leader_counts_once(
-    evening: Evening, cluster: Cluster
+    evening: TabScenario, cluster: Cluster
 ) -> None:
-    evening.keep_tabs()
+    evening.enable_tabs()
     evening.order("guest-0", Gimlet=2)
     page = evening.phone(BARTENDER, f"{evening.work}/tabs").page
     leader, lost = cluster.wait_leader().name, list[bool]()

@@ -59,7 +59,7 @@ def test_printed_codes_work_until_the_owner_replaces_them(
     expect(page.get_by_role("dialog")).to_contain_text("Phones can\u2019t open this link.")
     link = page.get_by_test_id("menu-link").inner_text()
     table_name = page.get_by_role("dialog").get_by_role("heading").inner_text()
-    owner.shoot("tables")
+    owner.screenshot("tables")
 
     page.wait_for_function("() => [...document.images].every((image) => image.complete)")
     for paper in ("A4", "Letter"):
@@ -68,7 +68,7 @@ def test_printed_codes_work_until_the_owner_replaces_them(
     page.emulate_media(media="print")
     expect(page.get_by_role("img", name="QR code for")).to_have_count(5)
     expect(page.get_by_role("button")).to_have_count(0)
-    owner.shoot("table-cards")
+    owner.screenshot("table-cards")
     page.emulate_media(media="screen")
 
     phone = guest.page
@@ -94,7 +94,7 @@ def test_printed_codes_work_until_the_owner_replaces_them(
     page.goto(f"/work/{SLUG}/staff")
     choose_action(page, "Remove from staff", of="Guest 0")
     page.get_by_role("radio", name="Replace them").check()
-    owner.shoot("staff-removal")
+    owner.screenshot("staff-removal")
     page.get_by_role("button", name="Remove from staff").click()
     expect(page.get_by_test_id("colleague")).to_have_count(1)
     assert owner.complaints + guest.complaints == []
@@ -130,7 +130,7 @@ def finish_order_while_at_menu(owner: Page, guest: Person) -> None:
     expect(banner).to_contain_text("Your drink is ready")
     expect(banner).to_be_in_viewport(ratio=1)
     phone.wait_for_function("() => window.buzzes === 1")
-    guest.shoot("ready-at-menu")
+    guest.screenshot("ready-at-menu")
     banner.get_by_role("button", name="Dismiss").click()
     expect(banner).to_have_count(0)
 

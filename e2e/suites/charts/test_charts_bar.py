@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from bitebyte.main.setup_folder import read_setup
-from bitebyte_e2e.charts.helm import CHARTS, Helm, HelmRefused, only, parsed
+from bitebyte_e2e.charts.helm import CHARTS, Helm, HelmError, only, parsed
 from bitebyte_operator.administrator import GENERATE_PASSWORD
 from bitebyte_operator.parsing import FINALIZER
 from bitebyte_operator.resources.naming import SERVICE_PORT
@@ -161,7 +161,7 @@ def test_the_charts_secret_is_one_that_a_node_sets_up_from(helm: Helm, tmp_path:
 
 @pytest.mark.parametrize("wrong", [{"bar": "Owl"}, {"email": "a@example.org", "secretName": "a"}])
 def test_administrator_values_that_would_be_ignored_are_refused(helm: Helm, wrong: Json) -> None:
-    with pytest.raises(HelmRefused, match=r"administrator\.email"):
+    with pytest.raises(HelmError, match=r"administrator\.email"):
         helm.objects(CHART, {"administrator": wrong})
 
 
@@ -245,7 +245,7 @@ def test_the_bar_can_have_a_name_of_its_own(helm: Helm) -> None:
 
 @pytest.mark.parametrize("release", ["7-seas", "a" * 41, "north.bar"])
 def test_a_release_whose_name_no_bar_can_have_is_refused(helm: Helm, release: str) -> None:
-    with pytest.raises(HelmRefused, match=r"a cluster name .* at most 40 characters"):
+    with pytest.raises(HelmError, match=r"a cluster name .* at most 40 characters"):
         bar(helm, release=release)
     assert bar(helm, {"name": "fine"}, release=release)["metadata"]["name"] == "fine"
 
@@ -262,7 +262,7 @@ def test_a_gateway_gets_a_route_to_the_leader_that_ends_no_stream(helm4: Helm) -
         "rules": [{"matches": matches, "backendRefs": [backend], "timeouts": {"request": "0s"}}],
     }
     assert "bar.example.com, through the Gateway public" in helm4.notes(CHART, values)
-    with pytest.raises(HelmRefused, match=r"needs gateway\.name"):
+    with pytest.raises(HelmError, match=r"needs gateway\.name"):
         helm4.objects(CHART, {"gateway": {"host": "bar.example.com"}})
 
 

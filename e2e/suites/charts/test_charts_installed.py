@@ -15,8 +15,8 @@ import pytest
 import yaml
 from cryptography import x509
 
-from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal, running_api_server
-from bitebyte_e2e.charts.helm import CHARTS, Helm, HelmRefused, only
+from bitebyte_e2e.apiserver.api_server import ApiError, ApiServer, running_api_server
+from bitebyte_e2e.charts.helm import CHARTS, Helm, HelmError, only
 from bitebyte_e2e.charts.operands import operands
 from bitebyte_e2e.k8s.recommended import REPLACE_TRIAL_CERTIFICATE
 from bitebyte_e2e.k8s.runbooks import EXPAND_WITH_HELM
@@ -99,7 +99,7 @@ def operator(installed: Cluster) -> Iterator[Cluster]:
 def serves_bars(server: ApiServer) -> bool:
     try:
         return server.find(BARS) is not None
-    except Refusal as error:
+    except ApiError as error:
         if error.status not in (404, 429):
             raise
         return False
@@ -155,7 +155,7 @@ def test_bars_live_through_upgrade_uninstall_and_return(cluster: Cluster, tmp_pa
 
 
 def test_a_second_release_leaves_the_shared_objects_to_the_first(operator: Cluster) -> None:
-    with pytest.raises(HelmRefused, match=r"invalid ownership metadata|exists"):
+    with pytest.raises(HelmError, match=r"invalid ownership metadata|exists"):
         operator.install("second", OPERATOR, "other")
     operator.install(
         "second", OPERATOR, "other", crds={"create": False}, admissionPolicy={"create": False}
@@ -351,7 +351,7 @@ def test_a_bar_that_is_uninstalled_at_once_still_waits_for_its_data_to_be_delete
 def test_an_upgrade_that_would_lose_data_is_refused_with_the_reason(operator: Cluster) -> None:
     operator.install("night-owl", BAR)
     words = ("night-owl", BAR, "--namespace", "bar", "--set", "storage.size=1Gi")
-    with pytest.raises(HelmRefused, match=r"spec\.storage\.size can only be increased"):
+    with pytest.raises(HelmError, match=r"spec\.storage\.size can only be increased"):
         operator.run("upgrade", *words)
 
     # The runbook's expansion can be rolled back for as long as the volumes have not grown.
@@ -368,7 +368,7 @@ def test_an_upgrade_that_would_lose_data_is_refused_with_the_reason(operator: Cl
     )
     operator.run("rollback", "night-owl", "1", "--namespace", "bar")
     assert operator.spec_of("night-owl")["storage"]["size"] == size
-    with pytest.raises(HelmRefused, match=r"status\.volumeSize"):
+    with pytest.raises(HelmError, match=r"status\.volumeSize"):
         operator.run("upgrade", *words)
 
 
@@ -454,7 +454,7 @@ def test_the_operator_hands_out_the_one_endpoint_slice_and_not_more(operator: Cl
     make(slice_of_the_leader)
     for more in (exec_anywhere, listing):
         with pytest.raises(
-            Refusal, match="attempting to grant RBAC permissions not currently held"
+            ApiError, match="attempting to grant RBAC permissions not currently held"
         ):
             make(slice_of_the_leader, more)
 

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from bitebyte_e2e.charts.helm import Helm, HelmRefused, only
+from bitebyte_e2e.charts.helm import Helm, HelmError, only
 from bitebyte_e2e.charts.operands import operands
 from bitebyte_monitoring.alerts import GROUPS
 from bitebyte_monitoring.boards import BOARDS
@@ -66,7 +66,7 @@ def test_members_are_found_wherever_bars_are_served(helm: Helm) -> None:
 
 @pytest.mark.parametrize("asked", ["podMonitor", "alerts"])
 def test_what_needs_the_prometheus_operator_says_so(helm: Helm, asked: str) -> None:
-    with pytest.raises(HelmRefused, match=rf"monitoring\.{asked}\.create needs"):
+    with pytest.raises(HelmError, match=rf"monitoring\.{asked}\.create needs"):
         rendered(helm, {asked: {"create": True}})
 
 

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from bitebyte_e2e.charts.helm import Helm, HelmRefused, kinds, only, parsed
+from bitebyte_e2e.charts.helm import Helm, HelmError, kinds, only, parsed
 from bitebyte_operator.settings import read_settings
 
 CHART = "bitebyte-operator"
@@ -99,7 +99,7 @@ def test_cluster_wide_is_the_same_rules_for_all_namespaces(helm: Helm) -> None:
 
 
 def test_watching_some_and_all_at_once_is_refused(helm: Helm) -> None:
-    with pytest.raises(HelmRefused, match="watchNamespaces and clusterWide are mutually exclusive"):
+    with pytest.raises(HelmError, match="watchNamespaces and clusterWide are mutually exclusive"):
         rendered(helm, {"clusterWide": True, "watchNamespaces": ["east"]})
 
 
@@ -148,7 +148,7 @@ def test_the_service_account_may_be_named_annotated_or_brought_along(helm: Helm)
     assert "ServiceAccount" not in {item["kind"] for item in brought}
     assert pod_of(brought)["spec"]["serviceAccountName"] == "mine"
     assert only(brought, "RoleBinding", NAME)["subjects"][0]["name"] == "mine"
-    with pytest.raises(HelmRefused, match=r"serviceAccount\.name is required"):
+    with pytest.raises(HelmError, match=r"serviceAccount\.name is required"):
         rendered(helm, {"serviceAccount": {"create": False}})
 
 
@@ -341,5 +341,5 @@ def test_a_platforms_settings_reach_the_operator(helm4: Helm) -> None:
     assert only(objects, "ServiceAccount")["metadata"]["labels"]["team"] == "bar"
     assert rule in only(objects, "NetworkPolicy")["spec"]["egress"]
     assert "a-duplicate-key" not in helm4.text("bitebyte-operator", values)
-    with pytest.raises(HelmRefused, match="BITEBYTE_OPERATOR_NAMESPACE is reserved"):
+    with pytest.raises(HelmError, match="BITEBYTE_OPERATOR_NAMESPACE is reserved"):
         rendered(helm4, {"env": [{"name": "BITEBYTE_OPERATOR_NAMESPACE"}]})

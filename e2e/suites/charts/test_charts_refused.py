@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from bitebyte_e2e.charts.helm import Helm, HelmRefused
+from bitebyte_e2e.charts.helm import Helm, HelmError
 
 Json = dict[str, Any]
 
@@ -45,7 +45,7 @@ BAD: list[tuple[str, Json, str]] = [
 def test_a_bad_value_is_refused_by_its_name(
     helm: Helm, chart: str, values: Json, named: str
 ) -> None:
-    with pytest.raises(HelmRefused) as refused:
+    with pytest.raises(HelmError) as refused:
         helm.text(chart, copy.deepcopy(values), release="bitebyte-operator")
     told = str(refused.value).replace(".", "/")
     assert named in told, told

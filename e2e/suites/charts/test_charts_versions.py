@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from bitebyte_e2e.charts.helm import CHARTS, Helm, only
-from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.scratch_git import commit_all, git
 
@@ -36,7 +36,7 @@ def requested_images(helm: Helm, folder: Path, suffix: str = "") -> list[str]:
 def test_a_checkout_requests_new_images_for_each_commit(helm: Helm, checkout: Path) -> None:
     for _ in range(2):
         commit_all(checkout)
-        tag = type_line(of_page(RELEASING, "make image-tag"), folder=checkout).strip()
+        tag = run_line(command_from_page(RELEASING, "make image-tag"), folder=checkout).strip()
         assert tag.endswith(f"_g{git(checkout, 'rev-parse', 'HEAD')[:7]}")
         expected = [f"localhost/bitebyte-{image}:{tag}" for image in IMAGES]
         assert requested_images(helm, checkout / "charts") == expected
@@ -44,14 +44,14 @@ def test_a_checkout_requests_new_images_for_each_commit(helm: Helm, checkout: Pa
 
 
 def test_packaged_charts_carry_the_version_and_the_registry(helm: Helm, checkout: Path) -> None:
-    type_line("make image-tag", folder=checkout)  # An earlier build's tag must not be packaged.
+    run_line("make image-tag", folder=checkout)  # An earlier build's tag must not be packaged.
     commit_all(checkout)
-    version = type_line("make -s version", folder=checkout).strip()
-    command = of_page(RELEASING, "make charts")
-    type_line(command, folder=checkout, HELM=str(helm.binary), REGISTRY="registry.invalid/team")
+    version = run_line("make -s version", folder=checkout).strip()
+    command = command_from_page(RELEASING, "make charts")
+    run_line(command, folder=checkout, HELM=str(helm.binary), REGISTRY="registry.invalid/team")
     dist, tag = checkout / "build" / "dist", version.replace("+", "_")
     expected = [f"registry.invalid/team/bitebyte-{image}:{tag}" for image in IMAGES]
     assert requested_images(helm, dist, f"-{version}.tgz") == expected
     for package in dist.iterdir():
-        chart = yaml.safe_load(type_line(f"{helm.binary} show chart {package}"))
+        chart = yaml.safe_load(run_line(f"{helm.binary} show chart {package}"))
         assert chart["version"] == chart["appVersion"] == version

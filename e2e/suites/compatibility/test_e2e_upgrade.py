@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
-from bitebyte_e2e.faults.member_rounds import planned
-from bitebyte_e2e.faults.round_verdict import judged
+from bitebyte_e2e.faults.member_rounds import planned_operation
+from bitebyte_e2e.faults.round_verdict import run_checked_round
 from bitebyte_e2e.nodes import member_commands
 from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 from bitebyte_e2e.nodes.released_program import unpack_release
@@ -35,7 +35,7 @@ def go_back(cluster: Cluster, name: str) -> None:
     """A disk that a newer program has opened stays with it: a member of the old version comes with
     an empty one. What it gets is a snapshot of the leader, which is a new one."""
     joiner = cluster.start_joiner(f"{name}b")
-    wait_until(lambda: cluster.answers_admin(joiner), what="it waits to be added")
+    wait_until(lambda: cluster.is_admin_api_up(joiner), what="it waits to be added")
     member_commands.replace(cluster, name, joiner)
 
 
@@ -61,7 +61,9 @@ def test_a_release_is_upgraded_member_by_member_while_customers_order(
         upgrade(cluster, f"{second}b")
 
     with running_cluster(tmp_path, seed=seed, program=program) as cluster:
-        judged(cluster, "upgraded", planned(one_after_the_other), seed, artifacts_dir)
+        run_checked_round(
+            cluster, "upgraded", planned_operation(one_after_the_other), seed, artifacts_dir
+        )
         wait_until(
             lambda: member_commands.level(cluster) == LEVEL_NEWEST,
             what="the newest level",

@@ -9,9 +9,9 @@ import pytest
 
 from bitebyte_e2e.api.bar import PASSWORD
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.runbook_shell import command_from_page
 from bitebyte_e2e.manual.walkthrough import REPOSITORY, blocks
-from bitebyte_e2e.nodes.containers import Composer, composer
+from bitebyte_e2e.nodes.containers import ComposeShell, compose_shell
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import wait_until
 
@@ -54,10 +54,10 @@ def test_a_bar_opens_and_comes_back_from_its_backup(tmp_path: Path, backups: Pat
     [port] = free_ports(1)
     url = f"http://127.0.0.1:{port}"
     own = {"BITEBYTE_PORT": str(port), "COMPOSE_PROJECT_NAME": f"bitebyte-{port}"}
-    up = of_page(PAGE, "docker compose up --detach")
-    ask_password = of_page(PAGE, "docker compose run --rm backup-password")
-    delete = of_page(PAGE, "docker compose down --volumes")
-    with composer(tmp_path, **own, **settings_of_page(backups)) as machine:
+    up = command_from_page(PAGE, "docker compose up --detach")
+    ask_password = command_from_page(PAGE, "docker compose run --rm backup-password")
+    delete = command_from_page(PAGE, "docker compose down --volumes")
+    with compose_shell(tmp_path, **own, **settings_of_page(backups)) as machine:
         try:
             machine.type(up, COMPOSE_FILE="compose.yaml")
             wait_open(url)
@@ -67,12 +67,14 @@ def test_a_bar_opens_and_comes_back_from_its_backup(tmp_path: Path, backups: Pat
             machine.type(f"{ask_password} <<< '{BACKUPS_PASSWORD}'")
             machine.type(up)
             wait_open(url)
-            said = machine.type(of_page(PAGE, "docker compose exec node bitebyte backup create"))
+            said = machine.type(
+                command_from_page(PAGE, "docker compose exec node bitebyte backup create")
+            )
             assert "verified by a test restore" in said
             machine.type(delete)
 
             machine.type(f"{ask_password} <<< '{BACKUPS_PASSWORD}'")
-            machine.type(of_page(PAGE, f"BITEBYTE_RESTORE_BACKUP=newest {up}"))
+            machine.type(command_from_page(PAGE, f"BITEBYTE_RESTORE_BACKUP=newest {up}"))
             wait_open(url)
             with Client(url) as owner:
                 owner.sign_in(email=EMAIL, password=PASSWORD)
@@ -82,15 +84,15 @@ def test_a_bar_opens_and_comes_back_from_its_backup(tmp_path: Path, backups: Pat
 
 
 def test_two_members_go_on_when_the_third_is_killed(tmp_path: Path) -> None:
-    with composer(tmp_path) as machine:
+    with compose_shell(tmp_path) as machine:
         try:
-            machine.type(of_page(PAGE, f"{THREE} up --detach"))
+            machine.type(command_from_page(PAGE, f"{THREE} up --detach"))
             wait_until(lambda: count_voters(machine) == 3, what="three vote", timeout_s=OPEN_S_MAX)
-            machine.type(of_page(PAGE, f"{THREE} kill node-1"))
+            machine.type(command_from_page(PAGE, f"{THREE} kill node-1"))
             wait_open("http://127.0.0.1:8081")
             with Client("http://127.0.0.1:8081") as guest:
                 guest.register(email=EMAIL, password=PASSWORD, display_name="Gina", role="customer")
-            machine.type(of_page(PAGE, f"{THREE} start node-1"))
+            machine.type(command_from_page(PAGE, f"{THREE} start node-1"))
             wait_open("http://127.0.0.1:8080")
             with Client("http://127.0.0.1:8080") as guest:
                 guest.sign_in(email=EMAIL, password=PASSWORD)
@@ -99,7 +101,7 @@ def test_two_members_go_on_when_the_third_is_killed(tmp_path: Path) -> None:
             machine.type(f"{THREE} down --volumes")
 
 
-def count_voters(machine: Composer) -> int:
+def count_voters(machine: ComposeShell) -> int:
     """Of those that are healthy, as `bitebyte status` shows them."""
-    status = of_page(PAGE, f"{THREE} exec house bitebyte status")
+    status = command_from_page(PAGE, f"{THREE} exec house bitebyte status")
     return len(re.findall(r"voter +healthy", machine.type(f"{status} || true")))

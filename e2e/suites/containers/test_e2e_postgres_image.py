@@ -13,7 +13,7 @@ from cyclonedx.validation.json import JsonStrictValidator
 
 from bitebyte_cluster.commands import ClusterError, run
 from bitebyte_cluster.images import BASE_IMAGE
-from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.runbook_shell import command_from_page
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_releases.programs import RELEASES
 from bitebyte_releases.sample import read_store
@@ -167,7 +167,7 @@ def test_the_documented_command_writes_a_lock(tmp_path: Path) -> None:
     (tmp_path / ".venv").symlink_to(sys.prefix)
     page = REPOSITORY / "docs" / "internals" / "supply-chain.md"
 
-    command = of_page(page, ".venv/bin/python images/conda/server.py lock linux-64")
+    command = command_from_page(page, ".venv/bin/python images/conda/server.py lock linux-64")
     run("sh", "-c", command, cwd=tmp_path)
 
     locked = json.loads((conda / "linux-64.json").read_text())

@@ -7,7 +7,7 @@ import pytest
 
 from bitebyte_e2e.api.bar import PASSWORD, open_bar
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.browser.busy_bar import keep_tabs, promote
+from bitebyte_e2e.browser.busy_bar import enable_tabs, promote
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import wait_until
 
@@ -21,7 +21,7 @@ def test_the_next_leader_finishes_a_purge_and_all_members_hold_the_same(cluster:
         orders = dict[str, str]()
         for slug in ("kept", "doomed"):
             bar = open_bar(owner, slug=slug)
-            keep_tabs(owner, slug)
+            enable_tabs(owner, slug)
             lines = {"lines": [{"product_id": bar.products["Negroni"], "quantity": 1}]}
             orders[slug] = owner.place_order(bar.id, lines, key=f"order-{slug}").body["id"]
         promote(cluster.admin_urls[other], owner.expect(200, "GET", "/me")["email"])

@@ -19,11 +19,11 @@ from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.faults.rounds import (
     Fault,
     Round,
-    broken_promises,
+    inconclusive_reasons,
+    invariant_violations,
     kill_all,
     kill_leader,
-    play_round,
-    why_void,
+    run_round,
 )
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.orders import checks
@@ -57,9 +57,9 @@ def report(rounds: list[Round], seed: int, artifacts_dir: Path) -> None:
 def judged_round(cluster: Cluster, slug: str, fault: Fault, chance: random.Random) -> Round:
     """A round that counts and broke nothing; else an error with all that is known."""
     try:
-        played = play_round(cluster, slug, fault, chance)
-        assert why_void(played) == [], f"{slug} is void: {played.history.summary()}"
-        broken = broken_promises(cluster, played, chance)
+        played = run_round(cluster, slug, fault, chance)
+        assert inconclusive_reasons(played) == [], f"{slug} is void: {played.history.summary()}"
+        broken = invariant_violations(cluster, played, chance)
         assert broken == [], f"{slug}: {len(broken)} broken promises"
     except AssertionError as problem:
         problem.add_note(f"{slug}\n{cluster.logs()}")

@@ -13,11 +13,11 @@ import pytest
 from bitebyte_e2e.faults.member_rounds import (
     grow_and_shrink,
     kill_some,
-    planned,
+    planned_operation,
     rolling_restart,
     transfer_in_a_loop,
 )
-from bitebyte_e2e.faults.round_verdict import judged
+from bitebyte_e2e.faults.round_verdict import run_checked_round
 from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 
 pytestmark = pytest.mark.part("load")
@@ -41,26 +41,30 @@ def own_cluster(tmp_path: Path, seed: int) -> Iterator[Cluster]:
 def test_leadership_is_handed_over_in_a_loop(
     cluster: Cluster, seed: int, artifacts_dir: Path
 ) -> None:
-    fault = planned(transfer_in_a_loop)
-    played = judged(cluster, "transfer-loop", fault, seed, artifacts_dir)
+    fault = planned_operation(transfer_in_a_loop)
+    played = run_checked_round(cluster, "transfer-loop", fault, seed, artifacts_dir)
     assert played.after.term > played.before.term
     assert played.outage.gap_s < GAP_S_MAX
 
 
 @pytest.mark.timeout(240)
 def test_a_rolling_restart_loses_nothing(cluster: Cluster, seed: int, artifacts_dir: Path) -> None:
-    played = judged(cluster, "rolling-restart", planned(rolling_restart), seed, artifacts_dir)
+    played = run_checked_round(
+        cluster, "rolling-restart", planned_operation(rolling_restart), seed, artifacts_dir
+    )
     assert played.outage.gap_s < GAP_S_MAX
 
 
 @pytest.mark.timeout(60 + 60 * ROUNDS)
 def test_any_members_may_die_at_once(cluster: Cluster, seed: int, artifacts_dir: Path) -> None:
     for number in range(ROUNDS):
-        judged(cluster, f"kill-some-{number}", kill_some, seed, artifacts_dir)
+        run_checked_round(cluster, f"kill-some-{number}", kill_some, seed, artifacts_dir)
 
 
 @pytest.mark.timeout(240)
 def test_three_become_five_become_three(
     own_cluster: Cluster, seed: int, artifacts_dir: Path
 ) -> None:
-    judged(own_cluster, "three-five-three", planned(grow_and_shrink), seed, artifacts_dir)
+    run_checked_round(
+        own_cluster, "three-five-three", planned_operation(grow_and_shrink), seed, artifacts_dir
+    )

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bitebyte_e2e.environment import child_environment
-from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.runbook_shell import command_from_page
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_nemesis.machine import Dials
@@ -25,7 +25,7 @@ pytestmark = [pytest.mark.part("fault-injection"), pytest.mark.timeout(900)]
 
 def make(command: str, *more: str) -> subprocess.CompletedProcess[str]:
     """A command of the page; of two values for a variable, make takes the last."""
-    words = [*of_page(PAGE, command).split(), *more]
+    words = [*command_from_page(PAGE, command).split(), *more]
     return subprocess.run(
         words, cwd=REPOSITORY, env=child_environment(), check=False, capture_output=True, text=True
     )

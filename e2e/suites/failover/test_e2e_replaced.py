@@ -3,8 +3,8 @@ load, and another one takes its place by one command. The others are in `test_e2
 
 from pathlib import Path
 
-from bitebyte_e2e.faults.member_rounds import planned, replace_dead_member
-from bitebyte_e2e.faults.round_verdict import judged
+from bitebyte_e2e.faults.member_rounds import planned_operation, replace_dead_member
+from bitebyte_e2e.faults.round_verdict import run_checked_round
 from bitebyte_e2e.nodes.cluster import running_cluster
 
 
@@ -12,4 +12,6 @@ def test_one_command_replaces_a_member_that_lost_its_disk(
     tmp_path: Path, seed: int, artifacts_dir: Path
 ) -> None:
     with running_cluster(tmp_path, seed=seed) as cluster:
-        judged(cluster, "replaced", planned(replace_dead_member), seed, artifacts_dir)
+        run_checked_round(
+            cluster, "replaced", planned_operation(replace_dead_member), seed, artifacts_dir
+        )

@@ -66,7 +66,7 @@ def test_a_snapshot_begins_anew_when_its_receiver_or_its_sender_dies(
     with running_cluster(tmp_path, seed=seed) as cluster:
         with Client(cluster.urls["node-1"]) as client:
             fill_bar(client)
-        joiner = cluster.lay_out_joiner("node-4")
+        joiner = cluster.create_joiner("node-4")
         with slow_link(joiner.spec.peer_port) as link:
             try:
                 join_through(cluster, joiner, link)
@@ -78,7 +78,7 @@ def test_a_snapshot_begins_anew_when_its_receiver_or_its_sender_dies(
 def join_through(cluster: Cluster, joiner: NodeProcess, link: SlowLink) -> None:
     name = joiner.spec.name
     joiner.start("--peer-advertise", link.address)
-    wait_until(lambda: cluster.answers_admin(joiner), what=f"{name} waits", timeout_s=TIMEOUT_S)
+    wait_until(lambda: cluster.is_admin_api_up(joiner), what=f"{name} waits", timeout_s=TIMEOUT_S)
     member_commands.add_learner(cluster, joiner)
 
     begun = wait_under_way(joiner, link, begun_before=0)
@@ -100,7 +100,7 @@ def join_through(cluster: Cluster, joiner: NodeProcess, link: SlowLink) -> None:
         timeout_s=TIMEOUT_S,
     )
     cluster.wait_ready()
-    cluster.admit(joiner)
+    cluster.track(joiner)
     compared = member_commands.verify(cluster)
     assert (compared["is_equal"], len(compared["members"])) == (True, 4)
     for node in cluster.nodes.values():

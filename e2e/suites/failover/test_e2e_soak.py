@@ -6,7 +6,7 @@ import subprocess
 import pytest
 
 from bitebyte_e2e.environment import child_environment
-from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 PAGE = REPOSITORY / "docs" / "internals" / "soak.md"
@@ -17,7 +17,7 @@ pytestmark = [pytest.mark.part("soak"), pytest.mark.timeout(3600)]
 
 def test_a_busy_bar_grows_only_what_is_expected() -> None:
     done = subprocess.run(
-        of_page(PAGE, "make soak HOURS=30 SPEED=600 CACHE=500 TIMING=off").split(),
+        command_from_page(PAGE, "make soak HOURS=30 SPEED=600 CACHE=500 TIMING=off").split(),
         cwd=REPOSITORY,
         env=child_environment(),
         check=False,
@@ -31,12 +31,14 @@ def test_a_busy_bar_grows_only_what_is_expected() -> None:
 
 
 def test_the_sizes_of_the_long_forms_are_passed_on() -> None:
-    command = of_page(PAGE, "make soak HOURS=72 SPEED=120")
-    assert "--hours 72 --speed 120" in type_line(f"{command} --dry-run")
-    command = of_page(PAGE, "make soak HOURS=96 SPEED=120 CACHE=500")
-    assert "--cache 500" in type_line(f"{command} --dry-run")
+    command = command_from_page(PAGE, "make soak HOURS=72 SPEED=120")
+    assert "--hours 72 --speed 120" in run_line(f"{command} --dry-run")
+    command = command_from_page(PAGE, "make soak HOURS=96 SPEED=120 CACHE=500")
+    assert "--cache 500" in run_line(f"{command} --dry-run")
 
 
 def test_a_speed_of_nothing_is_refused() -> None:
-    said = type_line(f"{of_page(PAGE, 'make soak HOURS=24')} SPEED=0", exit_code=MAKE_FAILED)
+    said = run_line(
+        f"{command_from_page(PAGE, 'make soak HOURS=24')} SPEED=0", exit_code=MAKE_FAILED
+    )
     assert "--speed: '0' is not a whole number from 1" in said

@@ -12,7 +12,7 @@ import httpx
 import pytest
 
 from bitebyte_e2e.api.bar import IngredientPlan, ProductPlan, open_bar, register_customers
-from bitebyte_e2e.api.client import Answer, Client, Json
+from bitebyte_e2e.api.client import ApiResponse, Client, Json
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import wait_until
 
@@ -34,12 +34,14 @@ class Person:
     client: Client
     slug: str
 
-    def ask(self, target: str, body: Json | None = None, *, key: str = "", at: str = "") -> Answer:
+    def ask(
+        self, target: str, body: Json | None = None, *, key: str = "", at: str = ""
+    ) -> ApiResponse:
         method, path = target.split(" ")
         urls = cycle([at or self.client.base_url, *self.cluster.urls.values()])
         headers = {"Idempotency-Key": key or str(uuid.uuid4())}
 
-        def attempt() -> Answer | None:
+        def attempt() -> ApiResponse | None:
             try:
                 answer = self.client.request(
                     method,
@@ -119,8 +121,8 @@ def test_two_bartenders_settle_each_tab_at_two_nodes_while_the_leader_dies(
     tabs, leader = place.owner.every("/tabs"), cluster.wait_leader().name
     urls = [cluster.urls[leader], next(url for name, url in cluster.urls.items() if name != leader)]
 
-    def settle(who: int, kills: bool) -> list[Answer]:
-        answers = list[Answer]()
+    def settle(who: int, kills: bool) -> list[ApiResponse]:
+        answers = list[ApiResponse]()
         for tab in tabs:
             answers.append(
                 place.bartenders[who].ask(*paying(tab), key=f"{who}-{tab['id']}", at=urls[who])

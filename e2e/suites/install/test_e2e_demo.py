@@ -16,7 +16,7 @@ from bitebyte.demo.bar_loader import BAR_SLUG, MERCHANT
 from bitebyte_e2e.api.client import Client, Json
 from bitebyte_e2e.api.http_client import is_ready
 from bitebyte_e2e.environment import child_environment
-from bitebyte_e2e.manual.runbook_shell import of_message, of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_message, command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY, commands
 from bitebyte_e2e.monitoring.prometheus import Prometheus
 from bitebyte_e2e.nodes.demo_process import DemoProcess
@@ -91,7 +91,7 @@ def see_it_open_when_ready(running: DemoProcess) -> None:
 def kill_node_and_see_it_heal(running: DemoProcess) -> None:
     [first] = running.node_pids("node-2")
     running.expect_kill("node-2")
-    type_line(of_page(DEMO, "kill -9 5121").replace("5121", str(first)))
+    run_line(command_from_page(DEMO, "kill -9 5121").replace("5121", str(first)))
     wait_until(lambda: not is_ready(running.urls[1]), what="node-2 is gone")
     wait_until(lambda: is_ready(running.urls[1]), what="node-2 is back")
     pids = wait_until(lambda: running.node_pids("node-2")[1:], what="its new process is shown")
@@ -115,7 +115,7 @@ def see_it_monitored(running: DemoProcess) -> None:
 
 
 def watch_until_a_leader_shows(urls: str, output: Path) -> None:
-    line = of_page(DEMO, ".venv/bin/bitebyte status --watch")
+    line = command_from_page(DEMO, ".venv/bin/bitebyte status --watch")
     environment = child_environment() | {"BITEBYTE_URL": urls}
     with (
         output.open("wb") as out,
@@ -141,28 +141,28 @@ def type_the_manual(running: DemoProcess) -> None:
 
     listed = [*commands(DEMO), *commands(API)]
     typed = [one.text for one in listed if one.text.startswith((".venv/", "curl "))]
-    said = {command: type_line(here(command)) for command in typed}
+    said = {command: run_line(here(command)) for command in typed}
     assert all(any(word in text for text in said.values()) for word in ("Daiquiri", "equal"))
     watch_until_a_leader_shows(urls, running.output_path.with_name("watch.out"))
-    assert '"openapi"' in type_line(of_page(API, ".venv/bin/bitebyte openapi"))
+    assert '"openapi"' in run_line(command_from_page(API, ".venv/bin/bitebyte openapi"))
 
 
 def put_back(running: DemoProcess, number: int, order: str) -> None:
     """By the command that the demo tells when the node's folder is gone."""
     told = f".venv/bin/bitebyte member {order}"
     wait_until(lambda: told in running.output, what="the demo says how")
-    type_line(of_message(running.output, told))
+    run_line(command_from_message(running.output, told))
     url = running.urls[number - 1]
     wait_until(lambda: is_ready(url), what=f"node-{number} is back")
 
 
 def remove_node_3(running: DemoProcess) -> None:
-    type_line(f".venv/bin/bitebyte member remove node-3 --admin {running.admin_url}")
+    run_line(f".venv/bin/bitebyte member remove node-3 --admin {running.admin_url}")
     wait_until(lambda: REMOVED in running.output, what="node-3 says so")
 
 
 def test_demo_sells_heals_stops_and_remembers(tmp_path: Path) -> None:
-    advised = of_message(refusal(tmp_path, taken=1), ".venv/bin/bitebyte demo")
+    advised = command_from_message(refusal(tmp_path, taken=1), ".venv/bin/bitebyte demo")
     with demo(tmp_path, f"{advised} --monitoring {RULES}", 1) as running:
         see_it_open_when_ready(running)
         running.wait_open()
@@ -209,8 +209,8 @@ def test_demo_sells_heals_stops_and_remembers(tmp_path: Path) -> None:
 
 
 def test_make_demo_is_that_command() -> None:
-    told = of_page(DEMO, "make demo MONITORING=1")
-    runs = type_line(f"{told} --dry-run").splitlines()[-1]
+    told = command_from_page(DEMO, "make demo MONITORING=1")
+    runs = run_line(f"{told} --dry-run").splitlines()[-1]
     assert runs == f"exec .venv/bin/bitebyte demo --monitoring {RULES.relative_to(REPOSITORY)}"
 
 

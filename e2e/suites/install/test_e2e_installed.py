@@ -12,7 +12,7 @@ import pytest
 
 from bitebyte_e2e.api.bar import PASSWORD, open_bar
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.served_bar import ServedBar
 
@@ -33,14 +33,14 @@ def program(tmp_path_factory: pytest.TempPathFactory) -> Path:
     )
     python = Path(sys.executable).resolve().parent
     for line in ("python3 -m venv ~/bitebyte", "~/bitebyte/bin/pip install ."):
-        type_line(
-            of_page(README, line),
+        run_line(
+            command_from_page(README, line),
             HOME=str(home),
             PATH=f"{python}:{os.environ['PATH']}",
             PIP_CONSTRAINT=str(versions),
             PIP_COMPILE="false",  # The node compiles the few modules that it imports.
         )
-    serve = of_page(README, "~/bitebyte/bin/bitebyte serve")
+    serve = command_from_page(README, "~/bitebyte/bin/bitebyte serve")
     return Path(serve.replace("~", str(home)).removesuffix(" serve"))
 
 

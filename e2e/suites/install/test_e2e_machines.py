@@ -12,7 +12,7 @@ import pytest
 
 from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar, register_customers, zone_at_noon
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.manual.runbook_shell import of_message, of_page
+from bitebyte_e2e.manual.runbook_shell import command_from_message, command_from_page
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.home_network import (
     HomeNetwork,
@@ -70,11 +70,11 @@ def invite(
 ) -> RunningCommand:
     """Types on `host` what invites, and on `guest` what that prints."""
     begun_ns = time.monotonic_ns()
-    inviting = host.start(of_page(REPLACE if "--replace" in line else AT_HOME, line))
-    joining = guest.start(inviting.wait_said(r"\n  (\S*bitebyte join .*)\n"))
-    inviting.wait_said(promise)
+    inviting = host.start(command_from_page(REPLACE if "--replace" in line else AT_HOME, line))
+    joining = guest.start(inviting.wait_for_output(r"\n  (\S*bitebyte join .*)\n"))
+    inviting.wait_for_output(promise)
     inviting.process.wait_exit(0)
-    joining.wait_said(OPEN)
+    joining.wait_for_output(OPEN)
     print(f"{guest.name} counts after {(time.monotonic_ns() - begun_ns) / 1e9:.1f} s")
     return joining
 
@@ -90,7 +90,7 @@ def test_one_becomes_three_becomes_one(home: HomeNetwork) -> None:
     counter, kitchen = home.machine("counter"), home.machine("kitchen")
     bar, merchant, customers = open_former_folder(counter)
     serving = counter.start("bitebyte serve")
-    serving.wait_said(OPEN)
+    serving.wait_for_output(OPEN)
     open_at = {"counter": counter.url}
     workload = Workload(
         urls=lambda: dict(open_at),
@@ -117,7 +117,9 @@ def test_one_becomes_three_becomes_one(home: HomeNetwork) -> None:
         orders_go_on(workload)
         open_at.pop("kitchen")
         second.process.expect_exit(5)
-        assert "One machine" in cellar.type(of_page(SCALING, "bitebyte machine remove kitchen"))
+        assert "One machine" in cellar.type(
+            command_from_page(SCALING, "bitebyte machine remove kitchen")
+        )
         orders_go_on(workload)
     state = node_state("cellar", cellar.url, bar, token=merchant, at_least=0)
     broken = checks.check_orders(state, workload.history)
@@ -168,7 +170,7 @@ def test_machines_find_each_other_again_at_new_addresses(home: HomeNetwork) -> N
     serving = counter.start(
         "bitebyte serve --bar=Eule --email=olga@eule.example", BITEBYTE_PASSWORD=PASSWORD
     )
-    serving.wait_said(OPEN)
+    serving.wait_for_output(OPEN)
     joining = invite(counter, kitchen, "Two machines")
     home.move(kitchen, 77)
     wait_until(
@@ -185,7 +187,7 @@ def test_machines_find_each_other_again_at_new_addresses(home: HomeNetwork) -> N
         what="they find each other after a new router has given both other addresses",
         timeout_s=90,
     )
-    name, phone = serving.wait_said(r"http://(bitebyte-\w{4}\.local)"), home.machine("phone")
+    name, phone = serving.wait_for_output(r"http://(bitebyte-\w{4}\.local)"), home.machine("phone")
     wait_until(
         lambda: phone.resolve(name) in {counter.address, kitchen.address},
         what="the bar's name leads to a new address",
@@ -194,34 +196,34 @@ def test_machines_find_each_other_again_at_new_addresses(home: HomeNetwork) -> N
 
     joining.end(signal.SIGKILL)
     again = kitchen.start("bitebyte serve")
-    again.wait_said(f"{kitchen.address}:8080")
+    again.wait_for_output(f"{kitchen.address}:8080")
     assert again.end() == 0
 
 
 def test_a_removed_machine_says_how_it_comes_back(home: HomeNetwork) -> None:
     counter, kitchen = home.machine("counter"), home.machine("kitchen")
     serving = counter.start("bitebyte serve")
-    serving.wait_said(OPEN)
+    serving.wait_for_output(OPEN)
     joining = invite(counter, kitchen, "Two machines")
     assert "has left the bar" in kitchen.type("bitebyte machine remove kitchen")
     joining.process.wait_exit(5)
     told = kitchen.type("bitebyte serve", exit_code=5)
-    inviting = counter.start(of_message(told, "bitebyte invite"))
-    line = inviting.wait_said(r"\n  (\S*bitebyte join .*)\n")
-    kitchen.start(line).wait_said(OPEN)
+    inviting = counter.start(command_from_message(told, "bitebyte invite"))
+    line = inviting.wait_for_output(r"\n  (\S*bitebyte join .*)\n")
+    kitchen.start(line).wait_for_output(OPEN)
     assert "no open invitation" in home.machine("attic").type(line, exit_code=1)
 
 
 def test_a_machine_that_nobody_has_let_in_says_so_and_can_try_again(home: HomeNetwork) -> None:
     counter, kitchen = home.machine("counter"), home.machine("kitchen")
-    counter.start("bitebyte serve").wait_said(OPEN)
+    counter.start("bitebyte serve").wait_for_output(OPEN)
     inviting = counter.start("bitebyte invite")
-    joining = kitchen.start(inviting.wait_said(r"\n  (\S*bitebyte join .*)\n"))
-    joining.wait_said("Creating its database")
+    joining = kitchen.start(inviting.wait_for_output(r"\n  (\S*bitebyte join .*)\n"))
+    joining.wait_for_output("Creating its database")
     joining.end(signal.SIGKILL)
     inviting.process.wait_exit(1)
     waiting = kitchen.start("bitebyte serve")
-    waiting.wait_said("has not finished joining")
+    waiting.wait_for_output("has not finished joining")
     waiting.end()
     invite(counter, kitchen, "Two machines")
 
@@ -232,24 +234,24 @@ def test_the_last_machine_goes_on_alone_and_the_others_join_again(home: HomeNetw
     serving = counter.start(
         "bitebyte serve --bar=Eule --email=olga@eule.example", BITEBYTE_PASSWORD=PASSWORD
     )
-    serving.wait_said(OPEN)
+    serving.wait_for_output(OPEN)
     joining = invite(counter, kitchen, "Two machines")
     serving.end(signal.SIGKILL)
     told = kitchen.type("bitebyte machine remove counter", exit_code=1)
     joining.end()
-    warning = kitchen.type(of_message(told, "bitebyte machine alone"))
+    warning = kitchen.type(command_from_message(told, "bitebyte machine alone"))
     confirming = re.search(r"\n  (bitebyte machine alone --confirm .*)", warning)
     assert confirming is not None, warning
     assert "Power off the missing machines first" in warning
     assert "is now the bar's only machine" in kitchen.type(confirming[1])
     assert "already" in kitchen.type("bitebyte machine alone")
-    kitchen.start("bitebyte serve").wait_said(OPEN)
+    kitchen.start("bitebyte serve").wait_for_output(OPEN)
     with Client(kitchen.url) as owner:
         owner.sign_in(email="olga@eule.example", password=PASSWORD)
         assert [bar["name"] for bar in owner.expect(200, "GET", "/me")["bars"]] == ["Eule"]
 
     inviting = kitchen.start("bitebyte invite")
-    line = inviting.wait_said(r"\n  (\S*bitebyte join .*)\n")
+    line = inviting.wait_for_output(r"\n  (\S*bitebyte join .*)\n")
     assert "already has a bar" in counter.type(line, exit_code=1)
-    counter.start(f"{line} --put-aside").wait_said(OPEN)
-    inviting.wait_said("Two machines")
+    counter.start(f"{line} --put-aside").wait_for_output(OPEN)
+    inviting.wait_for_output("Two machines")

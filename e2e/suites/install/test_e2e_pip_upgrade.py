@@ -13,7 +13,7 @@ from packaging.version import Version
 from bitebyte_e2e.api.bar import PASSWORD, open_bar
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.environment import child_environment
-from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.released_program import unpack_release
 from bitebyte_e2e.nodes.served_bar import ServedBar
@@ -34,13 +34,13 @@ COMMANDS = {
 
 
 def version_of(folder: Path) -> str:
-    return type_line("make -s version", folder=folder).splitlines()[-1]
+    return run_line("make -s version", folder=folder).splitlines()[-1]
 
 
 @pytest.fixture(scope="module")
 def dist(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("dist")
-    type_line(of_page(RELEASING, "make wheels"), DIST=str(folder))
+    run_line(command_from_page(RELEASING, "make wheels"), DIST=str(folder))
     return folder
 
 
@@ -51,7 +51,7 @@ def released_wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
     shutil.copytree(unpack_release(2) / "app", folder / "app")
     shutil.copytree(REPOSITORY / "web" / "dist", folder / "app" / "bitebyte" / "site")
     shutil.copy(Path(__file__).with_name("release-2.toml"), folder / "pyproject.toml")
-    type_line(BUILD_WHEEL, folder=folder)
+    run_line(BUILD_WHEEL, folder=folder)
     [wheel] = folder.glob("dist/*.whl")
     return wheel
 
@@ -61,9 +61,9 @@ def home(released_wheel: Path, tmp_path: Path) -> Path:
     """With release 2 in ~/bitebyte. uv installs it, because pip takes ten times as long."""
     pins = re.findall(r"^\S+==[^\s\\]+", (REPOSITORY / "requirements.lock").read_text(), re.M)
     (tmp_path / "pins.txt").write_text("\n".join(pins))
-    type_line(f"{sys.executable} -m venv bitebyte", folder=tmp_path)
+    run_line(f"{sys.executable} -m venv bitebyte", folder=tmp_path)
     install = f"{UV} pip install --python bitebyte/bin/python --constraints pins.txt"
-    type_line(f"{install} {released_wheel}", folder=tmp_path)
+    run_line(f"{install} {released_wheel}", folder=tmp_path)
     return tmp_path
 
 
@@ -116,9 +116,11 @@ def test_release_2_is_upgraded_with_its_orders(
         assert placed.status == 201
         assert bar.end() == 0
 
-        upgrade = ["bash", "-euc", of_page(UPGRADES, COMMANDS[source])]
+        upgrade = ["bash", "-euc", command_from_page(UPGRADES, COMMANDS[source])]
         subprocess.run(upgrade, cwd=home, env=child_environment() | variables, check=True)
-        printed = type_line(f"{home}/bitebyte/bin/{of_page(UPGRADES, 'bitebyte --version')}")
+        printed = run_line(
+            f"{home}/bitebyte/bin/{command_from_page(UPGRADES, 'bitebyte --version')}"
+        )
         assert version in printed.split()
 
         bar.start()
@@ -132,9 +134,9 @@ def test_release_2_is_upgraded_with_its_orders(
 @pytest.mark.parametrize("package", ["bitebyte", "bitebyte_operator"])
 def test_an_sdist_builds_a_wheel_of_its_version(package: str, dist: Path, tmp_path: Path) -> None:
     name = f"{package}-{version_of(REPOSITORY)}"
-    type_line(f"tar --extract --strip-components=1 --file {dist / name}.tar.gz", folder=tmp_path)
+    run_line(f"tar --extract --strip-components=1 --file {dist / name}.tar.gz", folder=tmp_path)
     # With a built site: the upgrade from a git URL covers building it.
     shutil.copytree(REPOSITORY / "web/dist", tmp_path / "web/dist", copy_function=shutil.copy)
-    type_line(BUILD_WHEEL, folder=tmp_path)
+    run_line(BUILD_WHEEL, folder=tmp_path)
     for folder in (dist, tmp_path / "dist"):
         assert (folder / f"{name}-py3-none-any.whl").is_file()

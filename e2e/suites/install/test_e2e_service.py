@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 AT_HOME = REPOSITORY / "docs" / "installing" / "at-home.md"
@@ -16,10 +16,10 @@ def test_systemd_accepts_the_unit_and_calls_it_safe(tmp_path: Path) -> None:
     unit = tmp_path / "bitebyte.service"
     folder = tmp_path / 'a "bar" 100% $mine'
     unit.write_text(
-        type_line(f".venv/bin/bitebyte service install --print --user=daemon --data='{folder}'")
+        run_line(f".venv/bin/bitebyte service install --print --user=daemon --data='{folder}'")
     )
-    assert type_line(f"systemd-analyze verify {unit}") == ""
-    said = type_line(
+    assert run_line(f"systemd-analyze verify {unit}") == ""
+    said = run_line(
         f"systemd-analyze security --offline=true --threshold={EXPOSURE_MAX} --no-pager {unit}"
     )
     assert re.search(r"Overall exposure level for bitebyte.service: \d\.\d OK", said)
@@ -27,5 +27,5 @@ def test_systemd_accepts_the_unit_and_calls_it_safe(tmp_path: Path) -> None:
 
 def test_settings_that_the_page_names_are_those_of_a_node() -> None:
     [named] = re.findall(r"`BITEBYTE_(\w+)=\d+`", AT_HOME.read_text())
-    options = type_line(f".venv/bin/{of_page(AT_HOME, 'bitebyte node --help')}")
+    options = run_line(f".venv/bin/{command_from_page(AT_HOME, 'bitebyte node --help')}")
     assert f"--{named.lower().replace('_', '-')}" in options

@@ -9,7 +9,7 @@ import httpx
 import pytest
 
 from bitebyte_e2e.api.bar import PASSWORD
-from bitebyte_e2e.manual.runbook_shell import of_message, of_page
+from bitebyte_e2e.manual.runbook_shell import command_from_message, command_from_page
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.home_network import NETWORK, HomeNetwork, Machine, running_home_network
 from bitebyte_e2e.waiting import wait_until
@@ -45,15 +45,15 @@ def is_open() -> bool:
 
 
 def share(machine: Machine) -> None:
-    line = of_page(
+    line = command_from_page(
         AT_HOME,
         "bitebyte machine keepalived 192.168.1.50 | sudo tee /etc/keepalived/keepalived.conf",
     )
     settings = machine.type(line.partition(" | ")[0].replace("192.168.1.50", SHARED))
-    assert of_message(settings, "bitebyte machine keepalived")
+    assert command_from_message(settings, "bitebyte machine keepalived")
     (machine.home / "bar.conf").write_text(settings)
     running = machine.start(KEEPALIVED)
-    running.wait_said("Startup complete")
+    running.wait_for_output("Startup complete")
     assert "Line " not in running.said, f"it does not like its settings:\n{running.said}"
 
 
@@ -64,11 +64,11 @@ def test_phones_keep_their_address_when_its_machine_is_cut_off(home: HomeNetwork
     serving = counter.start(
         "bitebyte serve --bar=Eule --email=olga@eule.example", BITEBYTE_PASSWORD=PASSWORD
     )
-    serving.wait_said("The bar is open")
+    serving.wait_for_output("The bar is open")
     for other in others:
         inviting = counter.start("bitebyte invite")
-        other.start(inviting.wait_said(r"\n  (\S*bitebyte join .*)\n"))
-        inviting.wait_said("has caught up")
+        other.start(inviting.wait_for_output(r"\n  (\S*bitebyte join .*)\n"))
+        inviting.wait_for_output("has caught up")
     for machine in machines:
         share(machine)
     wait_until(is_open, what="the bar has the address", timeout_s=TAKEN_OVER_S_MAX)

@@ -8,7 +8,7 @@ import pytest
 from bitebyte_cluster.machines import container_pids
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
 
@@ -16,7 +16,7 @@ pytestmark = pytest.mark.part("kubernetes-failover", order=8)
 
 
 def test_orders_survive_the_deletion_of_every_pod(night_owl: BarCluster, figures: Figures) -> None:
-    guests = Guests(night_owl, "all-pods-deleted")
+    guests = GuestLoad(night_owl, "all-pods-deleted")
     with guests:
         before = night_owl.uids()
         old = [night_owl.container_id(pod, "node") for pod in before]
@@ -36,7 +36,7 @@ def test_orders_survive_the_deletion_of_every_pod(night_owl: BarCluster, figures
             for pod in night_owl.pods():
                 assert has_lock_file(night_owl, pod), f"{pod}: another server has removed it"
         guests.wait_more()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record("all pods deleted", first_order_s=round(recovery_s, 1))
 
 

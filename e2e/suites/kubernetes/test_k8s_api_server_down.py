@@ -7,7 +7,7 @@ from bitebyte_cluster.network import CONTROL_PLANE
 from bitebyte_cluster.services import KUBE_API_SERVER
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
@@ -18,7 +18,7 @@ AWAY_S = float(os.environ.get("BITEBYTE_K8S_API_AWAY_S") or 60)
 def test_customers_notice_nothing_while_the_api_server_is_away(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures
 ) -> None:
-    guests = Guests(night_owl, "api-server-down")
+    guests = GuestLoad(night_owl, "api-server-down")
     before = night_owl.uids()
     with guests:
         began_ns = time.monotonic_ns()
@@ -32,7 +32,7 @@ def test_customers_notice_nothing_while_the_api_server_is_away(
             wait_until(kubernetes.api.is_alive, what="it answers", timeout_s=60)
             night_owl.wait_ready()
         assert night_owl.uids() == before
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record(
         "API server down",
         away_s=AWAY_S,

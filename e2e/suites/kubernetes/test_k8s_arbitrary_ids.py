@@ -2,9 +2,9 @@
 
 from pathlib import Path
 
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
-from bitebyte_e2e.k8s.openshift_ids import USER_ID, given_ids
+from bitebyte_e2e.k8s.openshift_ids import USER_ID, assigned_user_ids
 from bitebyte_e2e.k8s.operator_install import NAMESPACE, OperatorInstall
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
@@ -16,7 +16,7 @@ def test_a_bar_opens_and_restarts_as_the_user_of_its_namespace(
     cluster = new_cluster("shifted")
     owner = NamespaceUser(kubernetes.api, kubernetes.paths, cluster.namespace, tmp_path)
     try:
-        with given_ids(kubernetes, [cluster.namespace, NAMESPACE], tmp_path):
+        with assigned_user_ids(kubernetes, [cluster.namespace, NAMESPACE], tmp_path):
             with step("operator and bar are installed with openShift"):
                 operator.install(is_open_shift=True)
                 cluster.apply(replicas=3, openShift=True)
@@ -25,13 +25,13 @@ def test_a_bar_opens_and_restarts_as_the_user_of_its_namespace(
                 assert pod["spec"]["containers"][0]["securityContext"]["runAsUser"] == USER_ID
             inside = f"kubectl -n {cluster.namespace} exec shifted-0 -c postgres -- id -u"
             assert int(owner.type(inside)) == USER_ID
-            guests = Guests(cluster, "arbitrary-ids")
+            guests = GuestLoad(cluster, "arbitrary-ids")
             with guests, step("a member starts again on its volume"):
                 before = cluster.uids()["shifted-1"]
                 owner.type(f"kubectl -n {cluster.namespace} delete pod shifted-1")
                 cluster.wait_ready()
                 guests.wait_more()
-            guests.judge(pods=3)
+            guests.check_invariants(pods=3)
             assert cluster.uids()["shifted-1"] != before
     finally:
         operator.install()

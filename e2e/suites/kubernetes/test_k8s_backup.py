@@ -13,7 +13,7 @@ from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.api import Json, conditions
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.operator_install import ensure_namespace
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
@@ -36,14 +36,14 @@ def test_a_lost_bar_comes_back_with_every_order(
         lost.apply(backup=place)
         lost.wait_ready()
         lost_key = key_of(lost)
-        guests = Guests(lost, "backup")
+        guests = GuestLoad(lost, "backup")
         with guests, step("a schedule makes a backup under load"):
             began_ns = time.monotonic_ns()
             make(lost, "BarBackupSchedule", "often", schedule="* * * * *", timeZone="Asia/Tokyo")
             wait_complete(lost, "often-")
             felt = guests.since(began_ns)
         lost.api.delete("BarBackupSchedule", "often", lost.namespace)
-        guests.judge(pods=3)
+        guests.check_invariants(pods=3)
         tables = f"/bars/{guests.bar.id}/tables"
         with Client(guests.url, token=guests.merchant_token) as owner:
             table = owner.expect(201, "POST", tables, json={"name": "By the window"})

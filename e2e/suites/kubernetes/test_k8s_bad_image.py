@@ -4,8 +4,8 @@ import pytest
 
 from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.guests import GuestLoad
+from bitebyte_e2e.k8s.steps import report_observation, step
 from bitebyte_e2e.waiting import wait_until
 
 pytestmark = pytest.mark.part("kubernetes-operations", order=11)
@@ -17,7 +17,7 @@ BAD_IMAGE = "localhost/bitebyte-app:no-such-tag"
 def test_a_bad_image_stops_at_one_pod_and_a_revert_heals_it(
     night_owl: BarCluster, figures: Figures
 ) -> None:
-    guests = Guests(night_owl, "bad-image")
+    guests = GuestLoad(night_owl, "bad-image")
     with guests:
         before = night_owl.uids()
         with step("the spec names an image that nobody has, with a deadline of 30 s"):
@@ -25,7 +25,7 @@ def test_a_bad_image_stops_at_one_pod_and_a_revert_heals_it(
             wait_until(lambda: night_owl.uids() != before, what="one pod is replaced", timeout_s=60)
         with step("it says what is wrong, and touches no other pod"):
             said = night_owl.wait_condition("Degraded", "True", timeout_s=120)
-            say(f"Degraded: {said[1]}: {said[2]}")
+            report_observation(f"Degraded: {said[1]}: {said[2]}")
             replaced = {pod for pod, uid in night_owl.uids().items() if before[pod] != uid}
             assert len(replaced) == 1, replaced
             assert night_owl.condition("Available")[0] == "True"
@@ -35,5 +35,5 @@ def test_a_bad_image_stops_at_one_pod_and_a_revert_heals_it(
         touched = {pod for pod, uid in night_owl.uids().items() if before[pod] != uid}
         assert touched == replaced
         guests.wait_more()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record("bad image", pods_touched=len(touched), reason=said[1])

@@ -6,7 +6,7 @@ import pytest
 
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_operator.rotation.rotator import ROTATE, ROTATED
@@ -19,7 +19,7 @@ def test_a_rotation_restarts_no_pod_and_fails_no_request(
 ) -> None:
     api, namespace = night_owl.api, night_owl.namespace
     old, pods = trusted(night_owl), night_owl.uids()
-    guests = Guests(night_owl, "certificates")
+    guests = GuestLoad(night_owl, "certificates")
     with guests, step("a rotation is ordered, and its three steps reach every pod"):
         began_ns = time.monotonic_ns()
         order = {"metadata": {"annotations": {ROTATE: str(began_ns)}}}
@@ -41,7 +41,7 @@ def test_a_rotation_restarts_no_pod_and_fails_no_request(
             timeout_s=300,
         )
         night_owl.wait_ready()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record(
         "rotation of certificates",
         took_s=round(took_s, 1),

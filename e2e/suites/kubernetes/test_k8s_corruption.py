@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.pod_watch import PodWatch
 from bitebyte_e2e.k8s.polling import poll_until
@@ -65,7 +65,7 @@ def test_a_damaged_member_is_replaced_its_data_is_kept_and_no_order_is_lost(
         script = shlex.quote(f"cd /var/lib/bitebyte; {line}")
         return owner.type(f"{kubectl} exec {victim} --container postgres -- sh -ec {script}")
 
-    guests = Guests(cluster, mishap)
+    guests = GuestLoad(cluster, mishap)
     with guests:
         with step(f"{mishap} at {victim}"):
             for line in MISHAPS[mishap]:
@@ -84,7 +84,7 @@ def test_a_damaged_member_is_replaced_its_data_is_kept_and_no_order_is_lost(
         healed_s = time.monotonic() - began_s
         assert (after["voters"], after["faultTolerance"]) == (3, 1)
         guests.wait_more()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     with step("the data is where the log says, and all three databases hold the same"):
         kept = "/var/lib/bitebyte/postgres.damaged-000001"
         assert kept in owner.type(f"{kubectl} logs {victim} --container postgres")

@@ -13,7 +13,7 @@ from bitebyte_e2e.api.bar import PASSWORD
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.recommended import RESET_PASSWORD
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
@@ -61,12 +61,12 @@ def test_a_new_cluster_becomes_ready_and_says_so(
         check_first_bar(cluster)
     with step("the command in the chart's notes resets the administrator's password"):
         check_password_reset(kubernetes, cluster)
-    guests = Guests(cluster, f"first-night-{replicas}")
+    guests = GuestLoad(cluster, f"first-night-{replicas}")
     with guests:
         guests.wait_more()
     with step("the image has the decoders that photographs of drinks need"):
         put_photographs(guests)
-    guests.judge(pods=replicas)
+    guests.check_invariants(pods=replicas)
     figures.record(f"create {replicas}", ready_s=round(took_s, 1))
     cluster.delete()
     cluster.wait_gone()
@@ -96,7 +96,7 @@ def check_password_reset(kubernetes: Kubernetes, cluster: BarCluster) -> None:
         client.sign_in(email=ADMINISTRATOR["email"], password=password)
 
 
-def put_photographs(guests: Guests) -> None:
+def put_photographs(guests: GuestLoad) -> None:
     with Client(guests.url, token=guests.merchant_token) as merchant:
         for product_id, name in zip(guests.bar.products.values(), FORMATS, strict=False):
             photograph = io.BytesIO()

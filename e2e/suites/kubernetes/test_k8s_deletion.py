@@ -4,7 +4,7 @@ import pytest
 
 from bitebyte_e2e.k8s.api import Api, owned_by
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.operator_install import OperatorInstall
 from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import step
@@ -48,7 +48,7 @@ def test_a_cluster_deleted_without_an_operator_goes_when_it_is_back(
     with step("a cluster whose data is to go with it is Ready"):
         cluster.apply(replicas=1, deletionPolicy="Delete")
         cluster.wait_ready()
-    guests = Guests(cluster, "deleted-alone")
+    guests = GuestLoad(cluster, "deleted-alone")
     with step("the operator is away while it is deleted: nothing happens to its pods"):
         operator.scale(0)
         with guests:

@@ -7,7 +7,7 @@ import pytest
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
 
@@ -21,7 +21,7 @@ def test_draining_the_leaders_machine_fails_no_request(
         kubernetes.paths.bin / "kubectl",
         f"--kubeconfig={kubernetes.paths.kubeconfig}",
     )
-    guests = Guests(night_owl, "drain")
+    guests = GuestLoad(night_owl, "drain")
     with guests:
         leader = night_owl.wait_leader()
         node = night_owl.node_of(leader)
@@ -42,7 +42,7 @@ def test_draining_the_leaders_machine_fails_no_request(
             run(*kubectl, "uncordon", node)
             night_owl.wait_ready()
         guests.wait_more()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record("drain", gap_s=round(felt.gap_s, 3), failed_requests=felt.failures)
     assert felt.failures == 0
 

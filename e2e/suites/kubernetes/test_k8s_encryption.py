@@ -7,7 +7,7 @@ import pytest
 
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.recommended import GIVE_SEALING_KEYS
@@ -21,7 +21,7 @@ def test_a_table_keeps_its_code_when_it_is_sealed(
     kubernetes: Kubernetes, night_owl: BarCluster, tmp_path: Path
 ) -> None:
     owner = NamespaceUser(kubernetes.api, kubernetes.paths, night_owl.namespace, tmp_path)
-    guests = Guests(night_owl, "sealing")
+    guests = GuestLoad(night_owl, "sealing")
     tables = f"/bars/{guests.bar.id}/tables"
     with Client(guests.url, token=guests.merchant_token) as client:
         table = client.expect(201, "POST", tables, json={"name": "By the window"})
@@ -54,4 +54,4 @@ def test_a_table_keeps_its_code_when_it_is_sealed(
         with Client(url) as client:
             body = {"code": table["code"], "display_name": "Ada"}
             client.expect(201, "POST", f"{tables}/{table['id']}/guests", json=body)
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)

@@ -6,10 +6,10 @@ import pytest
 
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.polling import poll_until
-from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type
+from bitebyte_e2e.k8s.repairs import expecting_repair, member_ids, wait_for_suggested_command
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
 
@@ -22,8 +22,8 @@ def test_a_fenced_member_stands_still_until_the_fence_is_lifted(
     owner = NamespaceUser(kubernetes.api, kubernetes.paths, night_owl.namespace, tmp_path)
     kubectl = f"kubectl --namespace {night_owl.namespace}"
     fence = f"{kubectl} annotate barcluster/{night_owl.name} --overwrite bitebyte.io/fence="
-    guests, ids, uids = Guests(night_owl, "fence"), member_ids(night_owl), night_owl.uids()
-    with guests, healing(night_owl, guests, figures, "the leader is fenced and let go"):
+    guests, ids, uids = GuestLoad(night_owl, "fence"), member_ids(night_owl), night_owl.uids()
+    with guests, expecting_repair(night_owl, guests, figures, "the leader is fenced and let go"):
         leader = night_owl.wait_leader()
         with step(f"{leader} is fenced"):
             owner.type(fence + leader)
@@ -38,7 +38,7 @@ def test_a_fenced_member_stands_still_until_the_fence_is_lifted(
             night_owl.wait_condition("Progressing", "False", reason="OrderRefused", timeout_s=60)
             guests.wait_more()
         assert int(owner.type(count)) == held > 0
-        owner.type(told_to_type(night_owl, "Degraded", "bitebyte.io/fence-"))
+        owner.type(wait_for_suggested_command(night_owl, "Degraded", "bitebyte.io/fence-"))
     assert member_ids(night_owl) == ids
     assert {pod for pod, uid in night_owl.uids().items() if uid != uids[pod]} == {leader}
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)

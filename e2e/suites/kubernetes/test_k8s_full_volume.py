@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
-from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type
+from bitebyte_e2e.k8s.repairs import expecting_repair, member_ids, wait_for_suggested_command
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.sized_volumes import SizedVolumes
 from bitebyte_e2e.k8s.steps import step
@@ -33,24 +33,26 @@ def test_full_volumes_grow_while_the_pods_run(
     with volumes.offered("600Mi"):
         cluster.apply(storage={"size": "600Mi", "storageClassName": volumes.class_name})
         cluster.wait_ready()
-        guests, uids, ids = Guests(cluster, "full-volume"), cluster.uids(), member_ids(cluster)
+        guests, uids, ids = GuestLoad(cluster, "full-volume"), cluster.uids(), member_ids(cluster)
         with guests:
             with (
                 step("all volumes are full"),
-                healing(cluster, guests, figures, "all volumes full"),
+                expecting_repair(cluster, guests, figures, "all volumes full"),
             ):
                 for node in kubernetes.machines.nodes:
                     volumes.fill(node, leaving_bytes=20 * MIB)
-                command = told_to_type(cluster, "Available", "size")
+                command = wait_for_suggested_command(cluster, "Available", "size")
                 assert cluster.condition("Available")[:2] == ("False", "VolumeFull")
                 owner.type(command)
                 wait_until(lambda: sizes() == {"1Gi"}, what="all have grown", timeout_s=120)
             cluster.patch(storage={"growUpTo": "1500Mi"})
             with (
                 step("the leader's is full again"),
-                healing(cluster, guests, figures, "the leader's volume full, with a policy"),
+                expecting_repair(
+                    cluster, guests, figures, "the leader's volume full, with a policy"
+                ),
             ):
                 volumes.fill(cluster.node_of(cluster.wait_leader()), leaving_bytes=20 * MIB)
                 wait_until(lambda: sizes() == {"1500Mi"}, what="all have grown", timeout_s=120)
         assert (cluster.uids(), member_ids(cluster)) == (uids, ids)
-        guests.judge(pods=3)
+        guests.check_invariants(pods=3)

@@ -28,7 +28,7 @@ from bitebyte_e2e.k8s.api import Json, conditions
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.cert_manager import renew, served_certificate, stored_certificates
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.recommended import SHOW_ADDRESSES
 from bitebyte_e2e.k8s.session import REPOSITORY, Kubernetes, NewCluster
@@ -130,7 +130,7 @@ def site(
 
 
 @contextmanager
-def followed(guests: Guests) -> Generator[list[OrderFollower]]:
+def followed(guests: GuestLoad) -> Generator[list[OrderFollower]]:
     """Customers order. Afterwards, each route's stream must have shown every order exactly once."""
     path = f"/api/v1/bars/{guests.bar.id}/events"
     followers = [OrderFollower(url + path, guests.merchant_token) for url in URLS.values()]
@@ -194,7 +194,7 @@ def test_traefik_accepts_the_route_as_rendered(kubernetes: Kubernetes, site: Bar
 def test_issuing_and_renewing_certificates_fails_no_request_and_ends_no_stream(
     kubernetes: Kubernetes, site: BarCluster, figures: Figures
 ) -> None:
-    guests, pods = Guests(site, "renewal", urls=URLS), site.uids()
+    guests, pods = GuestLoad(site, "renewal", urls=URLS), site.uids()
     with followed(guests) as followers:
         began_ns = time.monotonic_ns()
         served = set(map(served_certificate, HOSTS.values()))
@@ -218,7 +218,7 @@ def test_issuing_and_renewing_certificates_fails_no_request_and_ends_no_stream(
         gap_s=round(felt.gap_s, 2),
         failed_requests=felt.failures,
     )
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     assert felt.failures == 0
     assert [one.connections for one in followers] == [1, 1]
     assert site.uids() == pods
@@ -230,7 +230,7 @@ def test_large_uploads_get_through(site: BarCluster, route: str) -> None:
         check_large_uploads(owner, open_bar(owner, slug=f"uploads-{route}"))
 
 
-def recovery_s(guests: Guests, began_ns: int) -> dict[str, float]:
+def recovery_s(guests: GuestLoad, began_ns: int) -> dict[str, float]:
     """By route: the time from `began_ns` until an order sent after this call is confirmed."""
     failed_ns = time.monotonic_ns()
 
@@ -247,7 +247,7 @@ def recovery_s(guests: Guests, began_ns: int) -> dict[str, float]:
 def test_orders_and_streams_survive_leader_failover(
     kubernetes: Kubernetes, site: BarCluster, figures: Figures
 ) -> None:
-    guests = Guests(site, "failover", urls=URLS)
+    guests = GuestLoad(site, "failover", urls=URLS)
     with followed(guests) as followers:
         with step("the leader's process is killed"):
             killed_ns = faults.kill_node_process(site, site.wait_leader())
@@ -264,4 +264,4 @@ def test_orders_and_streams_survive_leader_failover(
             guests.wait_more()
     assert all(one.connections > 1 for one in followers)
     kubernetes.machines.boot(node)
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)

@@ -9,7 +9,7 @@ import pytest
 from bitebyte_e2e.api.bar import open_bar
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
@@ -33,7 +33,7 @@ def test_an_entry_that_no_member_can_flush_is_voided_and_no_order_is_lost(
         owner.type(
             f'kubectl {where} exec {pod} -c postgres -- psql -h /run/postgresql -c "{PLANT}"'
         )
-    guests, uids = Guests(night_owl, "halted"), night_owl.uids()
+    guests, uids = GuestLoad(night_owl, "halted"), night_owl.uids()
     with guests, Client(night_owl.service_url()) as merchant:
         bar = open_bar(merchant, slug="poisoned")
 
@@ -66,4 +66,4 @@ def test_an_entry_that_no_member_can_flush_is_voided_and_no_order_is_lost(
             night_owl.wait_ready()
         guests.wait_more()
     assert night_owl.uids() == uids
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)

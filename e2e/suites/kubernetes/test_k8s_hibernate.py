@@ -6,10 +6,10 @@ import pytest
 
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.polling import poll_until
-from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type
+from bitebyte_e2e.k8s.repairs import expecting_repair, member_ids, wait_for_suggested_command
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
 
@@ -20,13 +20,13 @@ def test_a_bar_wakes_with_every_order(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures, tmp_path: Path
 ) -> None:
     owner = NamespaceUser(kubernetes.api, kubernetes.paths, night_owl.namespace, tmp_path)
-    guests, ids = Guests(night_owl, "hibernate"), member_ids(night_owl)
+    guests, ids = GuestLoad(night_owl, "hibernate"), member_ids(night_owl)
     with guests:
         with step("all pods stop"):
             night_owl.patch(hibernated=True)
             poll_until(lambda: not night_owl.pods(), what="no pod is left", timeout_s=180)
         assert night_owl.condition("Degraded")[0] == "False"
-        with healing(night_owl, guests, figures, "waking"):
-            owner.type(told_to_type(night_owl, "Available", "hibernated"))
+        with expecting_repair(night_owl, guests, figures, "waking"):
+            owner.type(wait_for_suggested_command(night_owl, "Available", "hibernated"))
     assert member_ids(night_owl) == ids
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)

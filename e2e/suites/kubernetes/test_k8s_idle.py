@@ -9,7 +9,7 @@ from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.operator_install import USER
 from bitebyte_e2e.k8s.session import INGRESS_HOST, Kubernetes
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.steps import report_observation, step
 from bitebyte_e2e.waiting import pause
 
 pytestmark = pytest.mark.part("kubernetes-failover", order=1)
@@ -38,7 +38,7 @@ def test_an_idle_cluster_costs_no_write(
         writes, after = log.writes(), versions(night_owl)
         if happenings(night_owl) == happened:
             break
-        say("there was an election, or a pod was not ready for a while")
+        report_observation("there was an election, or a pod was not ready for a while")
     else:
         pytest.fail(f"{WATCHES_MAX} times something happened to a cluster that nobody touched")
     by_operator = [str(write) for write in writes if write.user == USER]

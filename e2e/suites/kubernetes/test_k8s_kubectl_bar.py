@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
@@ -36,7 +36,7 @@ def test_orders_of_the_plugin_are_carried_out_and_no_guests_order_is_lost(
 
     leader = night_owl.wait_leader()
     first, second = (pod for pod in sorted(night_owl.pods()) if pod != leader)
-    guests = Guests(night_owl, "kubectl-bar")
+    guests = GuestLoad(night_owl, "kubectl-bar")
     with guests:
         assert bar("status").count("Healthy") == 3
         bar(f"transfer {first}")
@@ -51,7 +51,7 @@ def test_orders_of_the_plugin_are_carried_out_and_no_guests_order_is_lost(
     bar("hibernate")
     assert not night_owl.pods()
     do_as_explained()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
 
     (logs,) = commands_of(ADVICE["NoLeader"], parse_cluster_state(Kubectl(), night_owl.get()))
     assert first in owner.type(logs)

@@ -8,7 +8,7 @@ from bitebyte_cluster.network import CONTROL_PLANE
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
@@ -20,7 +20,7 @@ def test_a_leader_without_peers_gives_the_service_away(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures
 ) -> None:
     """It still reaches the API server, and could hold on to the Service."""
-    guests = Guests(night_owl, "cut-from-peers")
+    guests = GuestLoad(night_owl, "cut-from-peers")
     with guests:
         old = night_owl.wait_leader()
         node = night_owl.node_of(old)
@@ -41,14 +41,14 @@ def test_a_leader_without_peers_gives_the_service_away(
             kubernetes.machines.heal(node)
             night_owl.wait_ready()
         guests.wait_more()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record("leader cut off from its peers", first_order_s=round(recovery_s, 2))
 
 
 def test_a_leader_without_the_api_server_goes_on(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures
 ) -> None:
-    guests = Guests(night_owl, "cut-from-api")
+    guests = GuestLoad(night_owl, "cut-from-api")
     with guests:
         leader = night_owl.wait_leader()
         node = night_owl.node_of(leader)
@@ -63,7 +63,7 @@ def test_a_leader_without_the_api_server_goes_on(
         kubernetes.machines.heal(node)
         guests.wait_more()
     night_owl.wait_ready()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record(
         "leader cut off from the API server",
         gap_s=round(felt.gap_s, 3),

@@ -6,7 +6,7 @@ import pytest
 
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures, check_time
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
 
@@ -19,7 +19,7 @@ GAP_S_MAX = 0.3
 def test_a_polite_deletion_of_the_leader_fails_no_request(
     night_owl: BarCluster, figures: Figures
 ) -> None:
-    guests = Guests(night_owl, "leader-deleted")
+    guests = GuestLoad(night_owl, "leader-deleted")
     with guests:
         leader = night_owl.wait_leader()
         before = night_owl.uids()[leader]
@@ -36,7 +36,7 @@ def test_a_polite_deletion_of_the_leader_fails_no_request(
             night_owl.wait_ready()
         felt = guests.since(began_ns)
         guests.wait_more()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record(
         "leader's pod deleted", gap_s=round(felt.gap_s, 3), failed_requests=felt.failures
     )

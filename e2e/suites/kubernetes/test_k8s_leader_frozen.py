@@ -8,7 +8,7 @@ import pytest
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
 
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.part("kubernetes-failover", order=4)
 def test_a_leader_that_wakes_up_confirms_nothing_by_itself(
     night_owl: BarCluster, figures: Figures
 ) -> None:
-    guests = Guests(night_owl, "leader-frozen")
+    guests = GuestLoad(night_owl, "leader-frozen")
     with guests:
         frozen = night_owl.wait_leader()
         frozen_ns = time.monotonic_ns()
@@ -42,5 +42,5 @@ def test_a_leader_that_wakes_up_confirms_nothing_by_itself(
             assert night_owl.leader() == leader
         guests.wait_more()
     night_owl.wait_ready()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record("leader frozen", first_order_s=round(recovery_s, 2))

@@ -10,10 +10,10 @@ import pytest
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures, check_time, percentile
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.operator_install import OperatorInstall
 from bitebyte_e2e.k8s.polling import poll_until
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.steps import report_observation, step
 
 pytestmark = pytest.mark.part("kubernetes-failover", order=5)
 
@@ -49,7 +49,7 @@ def kill_leaders(
 ) -> list[float]:
     """Checks that each failure is followed by an election, confirmed orders and a complete cluster,
     and that no order is lost. Returns the seconds from each kill to the next confirmed order."""
-    guests = Guests(cluster, slug)
+    guests = GuestLoad(cluster, slug)
     with step("the operator is scaled to nothing"):
         operator.scale(0)
     recoveries_s: list[float] = []
@@ -62,9 +62,11 @@ def kill_leaders(
             killed_ns = faults.kill_node_process(cluster, victim)
             recoveries_s.append(guests.recovery_s(killed_ns))
             assert term_of(cluster) > term, "orders are confirmed without an election"
-            say(f"{number}: {victim} killed, an order confirmed {recoveries_s[-1]:.2f} s later")
+            report_observation(
+                f"{number}: {victim} killed, an order confirmed {recoveries_s[-1]:.2f} s later"
+            )
         wait_three_nodes(cluster)
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     return recoveries_s
 
 

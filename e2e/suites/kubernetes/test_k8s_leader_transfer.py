@@ -8,7 +8,7 @@ import pytest
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures, check_time, percentile
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
 
@@ -23,7 +23,7 @@ def test_handing_leadership_round_fails_no_request(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures
 ) -> None:
     kubectl = (kubernetes.paths.bin / "kubectl", f"--kubeconfig={kubernetes.paths.kubeconfig}")
-    guests = Guests(night_owl, "hand-over")
+    guests = GuestLoad(night_owl, "hand-over")
     gaps_s: list[float] = []
     failures = 0
     with guests:
@@ -39,7 +39,7 @@ def test_handing_leadership_round_fails_no_request(
             felt = guests.since(began_ns)
             gaps_s.append(felt.gap_s)
             failures += felt.failures
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record(
         "leadership handed over",
         times=HAND_OVERS,

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
@@ -25,7 +25,7 @@ def test_a_deleted_volume_heals_and_no_order_is_lost(
     owner = NamespaceUser(kubernetes.api, kubernetes.paths, cluster.namespace, tmp_path)
     ids = {one["name"]: one["memberID"] for one in before["members"]}
     victim = next(name for name in sorted(ids) if name != before["leader"]["name"])
-    guests = Guests(cluster, "lost-volume")
+    guests = GuestLoad(cluster, "lost-volume")
     with guests:
         began_s = time.monotonic()
         with step(f"the owner deletes the volume of {victim}, with its pod"):
@@ -41,7 +41,7 @@ def test_a_deleted_volume_heals_and_no_order_is_lost(
         healed_s = time.monotonic() - began_s
         assert (after["voters"], after["faultTolerance"]) == (3, 1)
         guests.wait_more()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     with step("`bitebyte verify` finds the same in all three databases"):
         pods = f"exec statefulset/{cluster.name}"
         owner.type(f"kubectl --namespace {cluster.namespace} {pods} -- bitebyte verify")

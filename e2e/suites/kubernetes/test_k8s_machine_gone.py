@@ -8,10 +8,16 @@ from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.operator_install import OperatorInstall
-from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type, volume_names, wait_replaced
+from bitebyte_e2e.k8s.repairs import (
+    expecting_repair,
+    member_ids,
+    volume_names,
+    wait_for_suggested_command,
+    wait_replaced,
+)
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 
@@ -30,7 +36,7 @@ def test_the_leaders_machine_never_returns_and_the_operator_dies_meanwhile(
 ) -> None:
     owner = NamespaceUser(kubernetes.api, kubernetes.paths, night_owl.namespace, tmp_path)
     night_owl.patch(repair=PATIENCE)
-    guests = Guests(night_owl, "machine-gone")
+    guests = GuestLoad(night_owl, "machine-gone")
     with guests:
         leader = night_owl.wait_leader()
         node, old_id, old_volume = (
@@ -40,7 +46,7 @@ def test_the_leaders_machine_never_returns_and_the_operator_dies_meanwhile(
         )
         with (
             step(f"{node}, where {leader} leads, is off for good"),
-            healing(night_owl, guests, figures, "a machine never returns"),
+            expecting_repair(night_owl, guests, figures, "a machine never returns"),
         ):
             kubernetes.machines.power_off(node)
             night_owl.wait_condition("Progressing", "True", reason="Repairing", timeout_s=300)
@@ -50,12 +56,12 @@ def test_the_leaders_machine_never_returns_and_the_operator_dies_meanwhile(
         assert kept["metadata"]["annotations"]["bitebyte.io/retired-member"] == old_id
         with step("a third machine is there again, and the owner types what Ready says"):
             faults.restore(kubernetes.machines, kubernetes.api)
-            command = told_to_type(night_owl, "Ready", "bitebyte.io/replace")
-            with healing(night_owl, guests, figures, "a member that works is replaced"):
+            command = wait_for_suggested_command(night_owl, "Ready", "bitebyte.io/replace")
+            with expecting_repair(night_owl, guests, figures, "a member that works is replaced"):
                 owner.type(command)
                 wait_replaced(night_owl, command.rpartition("=")[2])
         assert len({night_owl.node_of(pod) for pod in night_owl.pods()}) == 3
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     night_owl.patch(repair=None)
 
 
@@ -70,11 +76,11 @@ def test_a_drained_machine_does_not_block_the_budget_for_ever(
     node = max(nodes, key=nodes.count)
     old_ids = [one for pod, one in member_ids(cluster).items() if cluster.node_of(pod) == node]
     assert len(old_ids) == 2
-    guests = Guests(cluster, "drained-for-good")
+    guests = GuestLoad(cluster, "drained-for-good")
     with (
         guests,
         step(f"{node} is drained"),
-        healing(cluster, guests, figures, "a machine with two of five is drained"),
+        expecting_repair(cluster, guests, figures, "a machine with two of five is drained"),
     ):
         kubectl = (kubernetes.paths.bin / "kubectl", f"--kubeconfig={kubernetes.paths.kubeconfig}")
         run(
@@ -86,4 +92,4 @@ def test_a_drained_machine_does_not_block_the_budget_for_ever(
             "--timeout=400s",
         )
         wait_replaced(cluster, *old_ids)
-    guests.judge(pods=5)
+    guests.check_invariants(pods=5)

@@ -13,7 +13,7 @@ from bitebyte_e2e.browser.chromium import PHONE, Person, running_chromium
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.session import ARTIFACTS, INGRESS_HOST, Kubernetes
 from bitebyte_e2e.k8s.steps import step
 
@@ -36,7 +36,7 @@ def test_an_order_outlives_the_machine_that_confirmed_it(
     figures: Figures,
     chromium: Browser,
 ) -> None:
-    guests = Guests(night_owl, "node-off")
+    guests = GuestLoad(night_owl, "node-off")
     with Client(guests.url) as client:
         open_bar(client, slug="page-bar")  # where only the browser orders
     with guests:
@@ -50,7 +50,7 @@ def test_an_order_outlives_the_machine_that_confirmed_it(
             page.wait_for_url(re.compile(r"/orders/[0-9a-f-]{36}$"))
             order_url = page.url
             expect(page.get_by_test_id("order-status")).to_be_visible()
-            person.shoot("kubernetes-ordered")
+            person.screenshot("kubernetes-ordered")
             person.close()
         leader = night_owl.wait_leader()
         node = night_owl.node_of(leader)
@@ -66,7 +66,7 @@ def test_an_order_outlives_the_machine_that_confirmed_it(
             person.page.goto(order_url, timeout=RECOVERY_TIMEOUT_MS)
             status = person.page.get_by_test_id("order-status")
             expect(status).to_be_visible(timeout=RECOVERY_TIMEOUT_MS)
-            person.shoot("kubernetes-after-power-cut")
+            person.screenshot("kubernetes-after-power-cut")
             person.close()
         guests.wait_more()
         with step(f"{node} boots again, and the cluster is whole"):
@@ -74,7 +74,7 @@ def test_an_order_outlives_the_machine_that_confirmed_it(
             faults.wait_node(kubernetes.api, node, ready=True)
             night_owl.wait_ready()
         guests.wait_more()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record("leader's machine off", first_order_s=round(recovery_s, 2))
 
 

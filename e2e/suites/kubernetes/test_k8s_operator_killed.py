@@ -18,10 +18,10 @@ from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.audit import AuditLog
 from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.operator_install import USER, OperatorInstall
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.steps import report_observation, step
 from bitebyte_e2e.waiting import pause
 
 pytestmark = pytest.mark.part("operator-killed")
@@ -90,7 +90,7 @@ def crash_during(
             assert k > writes_min, f"no operator was killed at write {k} of {killer.seen}"
             break
         kills += 1
-        say(f"killed at write {k} of {killer.seen}: {killer.killed_after}")
+        report_observation(f"killed at write {k} of {killer.seen}: {killer.killed_after}")
     assert kills > 0
     return kills
 
@@ -127,7 +127,7 @@ def test_scaling_survives_an_operator_crash(
     cluster = new_cluster("scaled")
     cluster.apply(replicas=1)
     cluster.wait_ready()
-    guests = Guests(cluster, "operator-killed-scale")
+    guests = GuestLoad(cluster, "operator-killed-scale")
 
     def scale(_: int) -> None:
         for size in (3, 1):
@@ -136,7 +136,7 @@ def test_scaling_survives_an_operator_crash(
 
     with guests, step("1 → 3 → 1 under load"):
         kills = crash_during(kubernetes, operator, scale, seed=seed, writes_min=15, stride=2)
-    guests.judge(pods=1)
+    guests.check_invariants(pods=1)
     figures.record("operator killed while scaling", crash_points=kills)
 
 
@@ -150,7 +150,7 @@ def test_an_upgrade_survives_an_operator_crash(
 ) -> None:
     run("buildah", "tag", APP_IMAGE, NEXT_IMAGE)
     images.load_image(kubernetes.machines, NEXT_IMAGE)
-    guests = Guests(night_owl, "operator-killed-upgrade")
+    guests = GuestLoad(night_owl, "operator-killed-upgrade")
     next_images = itertools.cycle((NEXT_IMAGE, APP_IMAGE))
 
     def upgrade(_: int) -> None:
@@ -159,7 +159,7 @@ def test_an_upgrade_survives_an_operator_crash(
 
     with guests, step("the image changes under load"):
         kills = crash_during(kubernetes, operator, upgrade, seed=seed, writes_min=12, stride=2)
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record("operator killed while upgrading", crash_points=kills)
 
 
@@ -187,10 +187,10 @@ def test_a_growing_cluster_survives_some_kills(
                 kills += not is_due
                 containers = operator.container_ids()
             pause(_POLL_S)
-    guests = Guests(cluster, "interrupted")
+    guests = GuestLoad(cluster, "interrupted")
     with guests:
         guests.wait_more()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record("operator killed while growing", kills=kills, writes=seen)
     assert kills >= 2
     cluster.delete()

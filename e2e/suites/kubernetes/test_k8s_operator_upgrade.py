@@ -4,7 +4,7 @@ from bitebyte_cluster import images
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.operator_install import IMAGE, OperatorInstall
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
@@ -19,7 +19,7 @@ def test_an_upgrade_of_the_operator_leaves_pods_alone(
 ) -> None:
     run("buildah", "tag", IMAGE, NEXT_IMAGE)
     images.load_image(kubernetes.machines, NEXT_IMAGE)
-    guests = Guests(night_owl, "operator-upgrade")
+    guests = GuestLoad(night_owl, "operator-upgrade")
     before = night_owl.uids()
     with guests:
         with step("the chart is upgraded to the operator's next image"):
@@ -31,7 +31,7 @@ def test_an_upgrade_of_the_operator_leaves_pods_alone(
         assert night_owl.uids() == before
         with step("and back"):
             operator.install()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     assert night_owl.uids() == before
     failures = guests.history.summary()["attempts"]
     figures.record("operator upgraded", pods_replaced=0, answers=failures)

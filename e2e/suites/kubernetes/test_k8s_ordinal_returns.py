@@ -3,7 +3,7 @@
 import pytest
 
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import step
 
@@ -17,7 +17,7 @@ def test_a_returning_ordinal_is_a_new_member(new_cluster: NewCluster, figures: F
         first = cluster.wait_ready()
         cluster.patch(replicas=1)
         cluster.wait_ready()
-        guests = Guests(cluster, "ordinal-returns")
+        guests = GuestLoad(cluster, "ordinal-returns")
         with guests:
             claims = cluster.api.list("PersistentVolumeClaim", cluster.namespace)
             assert {claim["metadata"]["name"] for claim in claims} >= {
@@ -26,7 +26,7 @@ def test_a_returning_ordinal_is_a_new_member(new_cluster: NewCluster, figures: F
             cluster.patch(replicas=3)
             second = cluster.wait_ready()
             guests.wait_more()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     with step("every member that left came back under another id"):
         before = {each["name"]: each["memberID"] for each in first["members"]}
         after = {each["name"]: each["memberID"] for each in second["members"]}

@@ -11,7 +11,7 @@ from bitebyte_cluster import lifecycle
 from bitebyte_cluster.commands import run
 from bitebyte_cluster.network import IPV4
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.apiserver.api_server import Authority
+from bitebyte_e2e.apiserver.api_server import CertificateAuthority
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.servers.fake_s3 import running_fake_s3
@@ -41,7 +41,7 @@ def test_a_cluster_runs_with_a_platforms_settings(
         kubectl = lifecycle.kubectl(kubernetes.paths)
         return run(*kubectl, "--namespace", namespace, "exec", "owl-0", "--", *command)
 
-    authority, tls = Authority(tmp_path), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    authority, tls = CertificateAuthority(tmp_path), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     (tmp_path / "store.pem").write_bytes(b"".join(authority.issue("store", (), address=HOST)))
     tls.load_cert_chain(tmp_path / "store.pem")
     with running_fake_s3(HOST, tls) as storage, running_fake_s3(HOST) as other:

@@ -6,12 +6,12 @@ from ipaddress import ip_network
 import pytest
 
 from bitebyte_cluster.commands import ClusterError, run
-from bitebyte_e2e.k8s.api import Refused
+from bitebyte_e2e.k8s.api import ApiError
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.operator_install import NAMESPACE, OperatorInstall
 from bitebyte_e2e.k8s.session import Kubernetes
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.steps import report_observation, step
 
 pytestmark = pytest.mark.part("kubernetes-smoke", order=5)
 
@@ -60,7 +60,7 @@ def test_pods_are_restricted_and_their_rights_are_one_object(
                 )
     with step("it cannot send customers to somebody else's address"):
         said = refusal_of_foreign_address(kubernetes, user, night_owl)
-        say(f"refused: {said}")
+        report_observation(f"refused: {said}")
         assert "a member may publish" in said, "it was not the admission policy that refused"
     figures.record("pod security", containers_checked=3 * 2 + 2)
 
@@ -85,4 +85,4 @@ def refusal_of_foreign_address(kubernetes: Kubernetes, user: str, cluster: BarCl
         run(*kubectl, "-n", cluster.namespace, *patch, "--as", user)
     except ClusterError as problem:
         return str(problem)[-300:]
-    raise Refused(200, "the API server let it through")
+    raise ApiError(200, "the API server let it through")

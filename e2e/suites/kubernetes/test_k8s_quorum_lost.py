@@ -8,9 +8,14 @@ import pytest
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
-from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type, volume_names
+from bitebyte_e2e.k8s.repairs import (
+    expecting_repair,
+    member_ids,
+    volume_names,
+    wait_for_suggested_command,
+)
 from bitebyte_e2e.k8s.session import INGRESS_HOST, Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
@@ -26,15 +31,15 @@ def test_the_bar_is_rebuilt_from_its_survivor_and_the_others_stay_out(
     cluster.apply()
     before = cluster.wait_ready()
     owner = NamespaceUser(kubernetes.api, kubernetes.paths, cluster.namespace, tmp_path)
-    guests = Guests(cluster, "quorum-lost")
+    guests = GuestLoad(cluster, "quorum-lost")
     with guests:
         survivor, volumes = cluster.wait_leader(), volume_names(cluster)
         lost = sorted(set(kubernetes.machines.nodes) - {cluster.node_of(survivor)})
-        with healing(cluster, guests, figures, "two machines of three are lost"):
+        with expecting_repair(cluster, guests, figures, "two machines of three are lost"):
             with step(f"{' and '.join(lost)} lose their power"):
                 for node in lost:
                     kubernetes.machines.power_off(node)
-                command = told_to_type(cluster, "Available", "bitebyte.io/recover")
+                command = wait_for_suggested_command(cluster, "Available", "bitebyte.io/recover")
             assert [one["name"] for one in cluster.status["recoveryOffer"]["survivors"]] == [
                 survivor
             ]
@@ -51,7 +56,7 @@ def test_the_bar_is_rebuilt_from_its_survivor_and_the_others_stay_out(
             guests.wait_more()
         assert member_ids(cluster) == after
         assert cluster.status["recovery"]["previousClusterID"] == before["clusterID"]
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
 
 
 @pytest.mark.part("kubernetes-storage", order=6)
@@ -66,7 +71,7 @@ def test_a_survivor_whose_peers_came_back_empty_is_enough(
     order = f"bitebyte.io/transfer=emptied-2@{cluster.status['leader']['term']}"
     owner.type(f"{kubectl} annotate barcluster/emptied {order}")
     wait_until(lambda: cluster.leader() == "emptied-2", what="the last pod leads", timeout_s=60)
-    guests = Guests(cluster, "emptied")
+    guests = GuestLoad(cluster, "emptied")
     with guests:
         owner.type(
             f"{kubectl} delete " + " ".join(f"pvc/data-emptied-{n} pod/emptied-{n}" for n in (0, 1))
@@ -76,15 +81,15 @@ def test_a_survivor_whose_peers_came_back_empty_is_enough(
             what="both are back, empty",
             timeout_s=300,
         )
-        with healing(cluster, guests, figures, "recovery after two volumes of three"):
-            owner.type(told_to_type(cluster, "Available", "bitebyte.io/recover"))
-    guests.judge(pods=3)
+        with expecting_repair(cluster, guests, figures, "recovery after two volumes of three"):
+            owner.type(wait_for_suggested_command(cluster, "Available", "bitebyte.io/recover"))
+    guests.check_invariants(pods=3)
 
 
 def test_a_follower_that_survives_alone_serves_the_menu_and_refuses_writes(
     kubernetes: Kubernetes, night_owl: BarCluster, ingress_address: str
 ) -> None:
-    guests = Guests(night_owl, "menu-only")
+    guests = GuestLoad(night_owl, "menu-only")
     survivor = min(set(night_owl.pods()) - {night_owl.wait_leader()})
     address = night_owl.pods()[survivor]["status"]["podIP"]
     site, host = f"http://{ingress_address}", {"Host": INGRESS_HOST}
@@ -110,4 +115,4 @@ def test_a_follower_that_survives_alone_serves_the_menu_and_refuses_writes(
         night_owl.wait_ready()
         with guests:
             guests.wait_more()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)

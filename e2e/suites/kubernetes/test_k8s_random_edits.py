@@ -9,12 +9,12 @@ from typing import Any
 
 import pytest
 
-from bitebyte_e2e.k8s.api import Json, Refused, owned_by
+from bitebyte_e2e.k8s.api import ApiError, Json, owned_by
 from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.session import NewCluster
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.steps import report_observation, step
 from bitebyte_e2e.waiting import pause
 
 pytestmark = pytest.mark.part("kubernetes-operations", order=2)
@@ -57,7 +57,7 @@ def test_random_edits_come_back_to_the_seed(
         cluster.apply()
         cluster.wait_ready()
         before = shape(cluster)
-    guests = Guests(cluster, "random-edits")
+    guests = GuestLoad(cluster, "random-edits")
     taken = refused = 0
     with guests:
         with step(f"{EDITS} random edits"):
@@ -67,16 +67,16 @@ def test_random_edits_come_back_to_the_seed(
                 try:
                     cluster.patch(**{field: value})
                     taken += 1
-                    say(f"{field}: {value!r}")
-                except Refused as problem:
+                    report_observation(f"{field}: {value!r}")
+                except ApiError as problem:
                     refused += 1
-                    say(f"{field}: {value!r} refused: {str(problem)[:100]}")
+                    report_observation(f"{field}: {value!r} refused: {str(problem)[:100]}")
                 pause(chance.uniform(0, _WATCH_S_MAX))
         with step("the seed again: it becomes Ready by itself"):
             cluster.replace_spec()
             cluster.wait_ready(timeout_s=600)
         guests.wait_more()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     after = shape(cluster)
     assert after == before, [
         key for key in before.keys() | after if before.get(key) != after.get(key)

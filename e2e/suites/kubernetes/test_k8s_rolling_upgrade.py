@@ -8,7 +8,7 @@ from bitebyte_cluster import images
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
@@ -26,7 +26,7 @@ def test_a_rolling_upgrade_fails_no_request(
     with step("the next version's image is on every machine"):
         run("buildah", "tag", APP_IMAGE, NEXT_IMAGE)
         images.load_image(kubernetes.machines, NEXT_IMAGE)
-    guests = Guests(night_owl, "rolling-upgrade")
+    guests = GuestLoad(night_owl, "rolling-upgrade")
     with guests:
         leader, before = night_owl.wait_leader(), night_owl.uids()
         began_ns = time.monotonic_ns()
@@ -40,7 +40,7 @@ def test_a_rolling_upgrade_fails_no_request(
     assert order[-1] == leader, f"{leader} led, and pods were replaced in the order {order}"
     for pod in night_owl.pods().values():
         assert pod["spec"]["containers"][0]["image"] == NEXT_IMAGE
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record(
         "rolling upgrade",
         took_s=round(took_s, 1),

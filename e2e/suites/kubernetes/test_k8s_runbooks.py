@@ -13,7 +13,7 @@ from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.operator_install import REPLICAS, OperatorInstall
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.repairs import member_ids
-from bitebyte_e2e.k8s.runbooks import OnCall, kubernetes_commands
+from bitebyte_e2e.k8s.runbooks import OnCallShell, kubernetes_commands
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.servers.fake_s3 import running_fake_s3
 from bitebyte_e2e.waiting import wait_until
@@ -26,15 +26,15 @@ OR_NO_MATCH = " || test $? = 1"
 
 
 @pytest.fixture
-def on_call(kubernetes: Kubernetes, night_owl: BarCluster, tmp_path: Path) -> OnCall:
-    return OnCall(kubernetes, night_owl, tmp_path)
+def on_call(kubernetes: Kubernetes, night_owl: BarCluster, tmp_path: Path) -> OnCallShell:
+    return OnCallShell(kubernetes, night_owl, tmp_path)
 
 
 def follower(cluster: BarCluster) -> str:
     return min(set(cluster.pods()) - {cluster.wait_leader()})
 
 
-def check_diagnostic(on_call: OnCall, command: str, pod: str) -> None:
+def check_diagnostic(on_call: OnCallShell, command: str, pod: str) -> None:
     if search := runbooks.split_log_search(command):
         # A healthy cluster has not logged the event, so check the log that is searched.
         assert '"event"' in on_call.type(f"{search[0]} | tail -n 1", POD=pod), command
@@ -46,7 +46,7 @@ def check_diagnostic(on_call: OnCall, command: str, pod: str) -> None:
 
 @pytest.mark.part("kubernetes-smoke", order=6)
 def test_every_diagnostic_command_prints_what_its_runbook_needs(
-    night_owl: BarCluster, on_call: OnCall
+    night_owl: BarCluster, on_call: OnCallShell
 ) -> None:
     url, pod = night_owl.service_url(), follower(night_owl)
     wait_until(lambda: night_owl.view(url), what=f"{url} responds")
@@ -66,7 +66,7 @@ def test_every_diagnostic_command_prints_what_its_runbook_needs(
 
 
 def test_evidence_is_collected_and_the_database_is_maintained(
-    night_owl: BarCluster, on_call: OnCall, tmp_path: Path
+    night_owl: BarCluster, on_call: OnCallShell, tmp_path: Path
 ) -> None:
     pod = follower(night_owl)
     on_call.type(runbooks.REPORT)
@@ -81,7 +81,7 @@ def test_evidence_is_collected_and_the_database_is_maintained(
 
 @pytest.mark.part("kubernetes", order=1)
 def test_members_and_the_operator_are_repaired(
-    night_owl: BarCluster, on_call: OnCall, operator: OperatorInstall
+    night_owl: BarCluster, on_call: OnCallShell, operator: OperatorInstall
 ) -> None:
     new_leader = follower(night_owl)
     on_call.type(runbooks.TRANSFER, NEW_LEADER=new_leader)
@@ -112,7 +112,7 @@ def test_failing_backups_and_a_lost_quorum_are_diagnosed(
     kubernetes: Kubernetes, new_cluster: NewCluster, tmp_path: Path
 ) -> None:
     cluster = new_cluster("troubled")
-    on_call = OnCall(kubernetes, cluster, tmp_path)
+    on_call = OnCallShell(kubernetes, cluster, tmp_path)
     list_backups, failures = kubernetes_commands("Diagnosis", alert="BackupMissing")
     with running_fake_s3(IPV4.address_of("host")) as storage:
         cluster.api.apply(storage.secret("backups", cluster.namespace))

@@ -5,7 +5,7 @@ import time
 import pytest
 
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import step
 
@@ -21,7 +21,7 @@ def test_scaling_under_load_loses_nothing(new_cluster: NewCluster, figures: Figu
     with step(f"a cluster of {SIZES[0]} is Ready"):
         cluster.apply(replicas=SIZES[0])
         cluster.wait_ready()
-    guests = Guests(cluster, "scale")
+    guests = GuestLoad(cluster, "scale")
     with guests:
         for size in SIZES[1:]:
             began_ns = time.monotonic_ns()
@@ -37,6 +37,6 @@ def test_scaling_under_load_loses_nothing(new_cluster: NewCluster, figures: Figu
                 confirmed=felt.confirmed,
             )
             guests.wait_more()
-    guests.judge(pods=SIZES[-1])
+    guests.check_invariants(pods=SIZES[-1])
     assert guests.history.unknown == []
     cluster.delete()

@@ -7,7 +7,7 @@ import pytest
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures, check_time
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
@@ -29,7 +29,7 @@ def test_a_leader_that_has_to_go_hands_over_first(
         cluster.wait_ready()
         last = "shrinking-2"
         make_lead(cluster, last)
-    guests = Guests(cluster, "scale-down-leader")
+    guests = GuestLoad(cluster, "scale-down-leader")
     with guests:
         began_ns = time.monotonic_ns()
         with step(f"the spec says 1: {last} has to go, and leads"):
@@ -37,7 +37,7 @@ def test_a_leader_that_has_to_go_hands_over_first(
             cluster.wait_ready()
         felt = guests.since(began_ns)
         guests.wait_more()
-    guests.judge(pods=1)
+    guests.check_invariants(pods=1)
     figures.record("leader scaled away", gap_s=round(felt.gap_s, 3), failed_requests=felt.failures)
     check_time("longest time without an answer", felt.gap_s, GAP_S_MAX)
     cluster.delete()

@@ -6,9 +6,9 @@ import pytest
 
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.session import NewCluster
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.steps import report_observation, step
 
 pytestmark = pytest.mark.part("kubernetes-operations", order=7)
 
@@ -18,7 +18,7 @@ def test_a_sick_voter_holds_a_scale_down_up(new_cluster: NewCluster, figures: Fi
     with step("a cluster of three is Ready"):
         cluster.apply(replicas=3)
         cluster.wait_ready()
-    guests = Guests(cluster, "scale-down-refused")
+    guests = GuestLoad(cluster, "scale-down-refused")
     with guests:
         leader = cluster.wait_leader()
         sick = next(pod for pod in sorted(cluster.pods()) if pod != leader)
@@ -32,12 +32,12 @@ def test_a_sick_voter_holds_a_scale_down_up(new_cluster: NewCluster, figures: Fi
             assert status["voters"] == 3, status
             assert len(cluster.pods()) == 3
             said = cluster.condition("Degraded")
-            say(f"Degraded: {said[1]}: {said[2]}")
+            report_observation(f"Degraded: {said[1]}: {said[2]}")
             assert sick in said[2]
         with step(f"{sick} goes on, and the scale-down with it"):
             faults.signal_node_process(cluster, sick, signal.SIGCONT)
             cluster.wait_ready()
         guests.wait_more()
-    guests.judge(pods=1)
+    guests.check_invariants(pods=1)
     figures.record("scale-down with a sick voter", reason=said[1])
     cluster.delete()

@@ -3,7 +3,7 @@
 import pytest
 
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
@@ -16,7 +16,7 @@ def test_a_scale_up_can_be_taken_back(new_cluster: NewCluster, figures: Figures)
     with step("a cluster of one is Ready"):
         cluster.apply(replicas=1)
         cluster.wait_ready()
-    guests = Guests(cluster, "scale-up-reverted")
+    guests = GuestLoad(cluster, "scale-up-reverted")
     with guests:
         with step("the spec says 3, and 1 again as soon as there is a second pod"):
             cluster.patch(replicas=3)
@@ -27,6 +27,6 @@ def test_a_scale_up_can_be_taken_back(new_cluster: NewCluster, figures: Figures)
             wait_until(lambda: len(cluster.pods()) == 1, what="one pod is left", timeout_s=90)
             assert status.get("learners", 0) == 0
         guests.wait_more()
-    guests.judge(pods=1)
+    guests.check_invariants(pods=1)
     figures.record("scale-up taken back", voters=status["voters"])
     cluster.delete()

@@ -3,9 +3,9 @@
 import pytest
 
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.session import NewCluster
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.steps import report_observation, step
 from bitebyte_e2e.waiting import pause
 
 pytestmark = pytest.mark.part("kubernetes-storage", order=9)
@@ -19,7 +19,7 @@ def test_an_empty_seed_never_bootstraps_again(new_cluster: NewCluster, figures: 
     with step("a cluster of three is Ready"):
         cluster.apply(replicas=3)
         status = cluster.wait_ready()
-    guests = Guests(cluster, "seed-empty")
+    guests = GuestLoad(cluster, "seed-empty")
     with guests:
         seed = "seed-0"
         with step(f"{seed} and its volume are deleted"):
@@ -36,7 +36,9 @@ def test_an_empty_seed_never_bootstraps_again(new_cluster: NewCluster, figures: 
                 assert {cluster_id for cluster_id, _ in leaders} <= {status["clusterID"]}
                 pause(1)
         now = cluster.status
-        say(f"Ready: {cluster.condition('Ready')}, Degraded: {cluster.condition('Degraded')}")
+        report_observation(
+            f"Ready: {cluster.condition('Ready')}, Degraded: {cluster.condition('Degraded')}"
+        )
         assert now["clusterID"] == status["clusterID"]
         assert now["bootstrap"] == status["bootstrap"]
         guests.wait_more()

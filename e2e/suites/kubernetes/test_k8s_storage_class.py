@@ -3,8 +3,13 @@
 import pytest
 
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
-from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type, wait_replaced
+from bitebyte_e2e.k8s.guests import GuestLoad
+from bitebyte_e2e.k8s.repairs import (
+    expecting_repair,
+    member_ids,
+    wait_for_suggested_command,
+    wait_replaced,
+)
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 
@@ -18,21 +23,24 @@ def test_one_member_after_the_other_moves_and_all_old_volumes_are_kept(
     api.delete("StorageClass", "faster")
     cluster.apply()
     cluster.wait_ready()
-    guests, ids, uids = Guests(cluster, "storage-class"), member_ids(cluster), cluster.uids()
+    guests, ids, uids = GuestLoad(cluster, "storage-class"), member_ids(cluster), cluster.uids()
     with guests:
         with step("neither a size that cannot be, nor a class that is not there, stops a pod"):
             cluster.patch(storage={"size": "2Gi"})
             cluster.wait_condition("Degraded", "True", reason="VolumeCannotGrow", timeout_s=120)
-            told_to_type(cluster, "Degraded", "bitebyte.io/replace")
+            wait_for_suggested_command(cluster, "Degraded", "bitebyte.io/replace")
             cluster.patch(storage={"storageClassName": "faster"})
             cluster.wait_condition(
                 "Progressing", "False", reason="StorageChangeRefused", timeout_s=120
             )
         assert cluster.uids() == uids
-        with step("the class is there"), healing(cluster, guests, figures, "another storage class"):
+        with (
+            step("the class is there"),
+            expecting_repair(cluster, guests, figures, "another storage class"),
+        ):
             api.create(api.get("StorageClass", "local") | {"metadata": {"name": "faster"}})
             wait_replaced(cluster, *ids.values())
     claims = api.list("PersistentVolumeClaim", cluster.namespace)
     found = [(one["spec"]["storageClassName"], one["status"]["capacity"]) for one in claims]
     assert found == [("faster", {"storage": "2Gi"})] * 3
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)

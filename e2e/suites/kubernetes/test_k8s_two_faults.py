@@ -7,9 +7,9 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.operator_install import NAMESPACE, OperatorInstall
-from bitebyte_e2e.k8s.repairs import healing, member_ids, wait_replaced
+from bitebyte_e2e.k8s.repairs import expecting_repair, member_ids, wait_replaced
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 
@@ -45,11 +45,13 @@ def test_a_bar_of_five_heals_from_both(
             operator.wait_holder(other_than=dying)
         return kills
 
-    guests = Guests(cluster, "two-faults")
+    guests = GuestLoad(cluster, "two-faults")
     with guests, ThreadPoolExecutor(1) as pool, step(f"{alone} and {emptied}, by seed {seed}"):
         killing = pool.submit(kill_operators)
         try:
-            with healing(cluster, guests, figures, "two faults, operators dying", deleted=emptied):
+            with expecting_repair(
+                cluster, guests, figures, "two faults, operators dying", deleted=emptied
+            ):
                 kubernetes.machines.power_off(nodes[alone])
                 api.delete("PersistentVolumeClaim", f"data-{emptied}", cluster.namespace)
                 api.delete("Pod", emptied, cluster.namespace)
@@ -57,4 +59,4 @@ def test_a_bar_of_five_heals_from_both(
         finally:
             is_over.set()
     assert killing.result() >= 2
-    guests.judge(pods=5)
+    guests.check_invariants(pods=5)

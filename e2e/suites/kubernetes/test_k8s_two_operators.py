@@ -6,7 +6,7 @@ from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures, check_time
 from bitebyte_e2e.k8s.operator_install import NAMESPACE, RELEASE, OperatorInstall
 from bitebyte_e2e.k8s.session import Kubernetes
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.steps import report_observation, step
 from bitebyte_e2e.waiting import wait_until
 
 TAKE_OVER_S_MAX = 20.0
@@ -22,7 +22,7 @@ def test_the_standby_takes_over_when_the_operator_is_killed(
     with step("the other one takes over, and its work is seen"):
         second = operator.wait_holder(other_than=first)
         took_s = time.monotonic() - began_s
-        say(f"{second} is on duty after {took_s:.1f} s")
+        report_observation(f"{second} is on duty after {took_s:.1f} s")
         night_owl.api.delete("PodDisruptionBudget", night_owl.name, night_owl.namespace)
         wait_until(
             lambda: night_owl.api.get("PodDisruptionBudget", night_owl.name, night_owl.namespace),

@@ -6,10 +6,10 @@ from bitebyte_cluster import images
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
 from bitebyte_e2e.k8s.figures import Figures
-from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.steps import report_observation, step
 
 pytestmark = pytest.mark.part("kubernetes-operations", order=18)
 
@@ -24,7 +24,7 @@ def test_a_broken_pod_is_upgraded_first(
     """The pod that a bad image has broken is outdated and sick when a good one comes."""
     run("buildah", "tag", APP_IMAGE, NEXT_IMAGE)
     images.load_image(kubernetes.machines, NEXT_IMAGE)
-    guests = Guests(night_owl, "sick-first")
+    guests = GuestLoad(night_owl, "sick-first")
     with guests:
         before = night_owl.uids()
         with step("a bad image breaks one pod"):
@@ -47,8 +47,8 @@ def test_a_broken_pod_is_upgraded_first(
 
             poll_until(all_replaced, what=f"all pods are new: {order}", timeout_s=300)
             night_owl.wait_ready()
-        say(f"order: {order}")
+        report_observation(f"order: {order}")
         assert order[0] == sick
         guests.wait_more()
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     figures.record("sick pod first", order=order)

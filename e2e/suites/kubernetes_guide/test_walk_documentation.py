@@ -8,7 +8,7 @@ import pytest
 
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.recommended import guide_commands
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.steps import report_observation, step
 from bitebyte_e2e.k8s.user_shell import UserShell
 from bitebyte_e2e.manual.walkthrough import REPOSITORY, Command, commands
 from bitebyte_e2e.waiting import wait_until
@@ -42,7 +42,7 @@ def walk(section_commands: list[Command], shell: UserShell, address: str) -> Non
                 assert not missing, f"{command.text} shows no {missing}:\n{shown}"
         if "--for=condition=Ready" in command.text:
             wait_until(lambda: answers(address), what=f"{HOST} answers", timeout_s=60)
-            say(f"http://{HOST} shows the site")
+            report_observation(f"http://{HOST} shows the site")
 
 
 def answers(address: str) -> bool:

@@ -12,9 +12,9 @@ import pytest
 from bitebyte_deploy.sample_menu import UNFINISHED
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.steps import report_observation, step
 from bitebyte_e2e.k8s.user_shell import UserShell
-from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.runbook_shell import command_from_page
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.waiting import wait_until
 
@@ -31,8 +31,8 @@ def test_one_command_opens_a_stocked_bar_and_is_safe_to_repeat(
     tmp_path: Path,
 ) -> None:
     with step("make deploy"):
-        shown = shell.run(f"{of_page(QUICK_START, 'make deploy')} <<< y")
-        say(shown)
+        shown = shell.run(f"{command_from_page(QUICK_START, 'make deploy')} <<< y")
+        report_observation(shown)
     printed = dict(re.findall(r"^(Email|Password|Reset) +(.+)$", shown, re.MULTILINE))
     password = shell.run(printed["Password"])
     assert password not in shown

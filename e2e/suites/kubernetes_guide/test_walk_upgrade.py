@@ -15,8 +15,8 @@ from bitebyte_cluster.machines import Machines
 from bitebyte_deploy.images import COMPONENTS, repository
 from bitebyte_e2e.api.bar import PASSWORD
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
-from bitebyte_e2e.k8s.guests import Guests
-from bitebyte_e2e.k8s.steps import say, step
+from bitebyte_e2e.k8s.guests import GuestLoad
+from bitebyte_e2e.k8s.steps import report_observation, step
 from bitebyte_e2e.k8s.user_shell import UserShell
 from bitebyte_e2e.manual.walkthrough import REPOSITORY, commands
 
@@ -94,16 +94,16 @@ def test_the_documented_upgrade_rolls_out_new_images_and_crds_under_load(
     assert served_schemas(shell) == schemas_in(checkout) != schemas_in(REPOSITORY)
 
     password = shell.run(PRINT_PASSWORD).strip() if release.administrator else PASSWORD
-    with Guests(night_owl, "upgrade", email=release.administrator, password=password) as guests:
+    with GuestLoad(night_owl, "upgrade", email=release.administrator, password=password) as guests:
         began_ns = time.monotonic_ns()
         follow(shell, UPGRADES, "On Kubernetes", REPOSITORY)
         # No waiting here: when the guide's last command returns, the upgrade must be complete.
         after, new_images = night_owl.status, running_images(night_owl)
         felt = guests.since(began_ns)
         guests.wait_more()
-    say(f"{before['version']} to {after['version']}: {felt}")
+    report_observation(f"{before['version']} to {after['version']}: {felt}")
 
-    guests.judge(pods=3)
+    guests.check_invariants(pods=3)
     assert set(new_images) == {f"{repository(one)}:{loaded_tag}" for one in COMPONENTS}
     assert not set(new_images.values()) & set(old_images.values())
     assert served_schemas(shell) == schemas_in(REPOSITORY)

@@ -16,7 +16,7 @@ from bitebyte_e2e.monitoring.monitored_cluster import (
     MonitoredCluster,
     running_monitored_cluster,
 )
-from bitebyte_e2e.monitoring.panel_checks import answers
+from bitebyte_e2e.monitoring.panel_checks import query_series
 from bitebyte_monitoring.alerts import GROUPS
 from bitebyte_monitoring.faults import Fault
 from bitebyte_monitoring.panels import Panel, Query
@@ -53,7 +53,7 @@ def monitored(seed: int, tmp_path_factory: pytest.TempPathFactory) -> Iterator[M
 @by_title
 def test_every_query_of_a_panel_has_an_answer(monitored: MonitoredCluster, panel: Panel) -> None:
     for query in panel.queries:
-        assert answers(monitored, query, monitored.whole), query.expr
+        assert query_series(monitored, query, monitored.whole), query.expr
 
 
 def test_panels_show_the_values_of_a_known_workload(monitored: MonitoredCluster) -> None:
@@ -88,7 +88,7 @@ def test_every_rule_has_an_answer(monitored: MonitoredCluster) -> None:
     for group in GROUPS:
         for rule in group.rules:
             if isinstance(rule, Recording):
-                assert answers(monitored, Query(rule.record), monitored.whole), rule.record
+                assert query_series(monitored, Query(rule.record), monitored.whole), rule.record
 
 
 @pytest.mark.parametrize("command", COMMANDS, ids=lambda command: command[:60])

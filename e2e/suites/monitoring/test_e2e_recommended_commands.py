@@ -11,8 +11,8 @@ from bitebyte_e2e.faults.member_rounds import lose_disk
 from bitebyte_e2e.manual.runbook_shell import (
     RUNBOOKS,
     RunbookShell,
-    of_message,
-    of_page,
+    command_from_message,
+    command_from_page,
     standalone_commands,
 )
 from bitebyte_e2e.nodes import member_commands
@@ -50,7 +50,7 @@ def start_waiting(cluster: Cluster, node: NodeProcess, *options: str) -> None:
     """With `--join`, until operators can add it."""
     node.start("--join", *options)
     wait_until(
-        lambda: cluster.answers_admin(node),
+        lambda: cluster.is_admin_api_up(node),
         what=f"{node.spec.name} waits to be added",
     )
 
@@ -115,17 +115,19 @@ def test_a_member_that_lost_its_disk_gets_its_place_back(cluster: Cluster) -> No
     node.start()
     node.expect_exit(3)
     wait_until(lambda: not node.is_running, what="it refuses to start")
-    told = of_message(node.log_tail(1), "bitebyte member replace")
+    told = command_from_message(node.log_tail(1), "bitebyte member replace")
 
     start_waiting(cluster, node)
     why_not_ready, *_ = of_runbook("MemberNotReady")
     assert "waiting to be added to the cluster" in reader.type(why_not_ready)
     taken = reader.type(f"bitebyte member add {node.spec.admin_url}", exit_code=1)
-    assert of_message(taken, "bitebyte member replace") in told
+    assert command_from_message(taken, "bitebyte member replace") in told
     reader.type(told)
     cluster.wait_ready()
     page = RUNBOOKS / "MemberDown.md"
-    again = reader.type(of_page(page, 'bitebyte member replace "$MEMBER" "$MEMBER_ADMIN"'))
+    again = reader.type(
+        command_from_page(page, 'bitebyte member replace "$MEMBER" "$MEMBER_ADMIN"')
+    )
     assert "is already the replacement" in again
     assert member_commands.voters(cluster) == set(cluster.nodes)
 
@@ -153,13 +155,15 @@ def test_what_is_left_of_a_bar_goes_on(cluster: Cluster) -> None:
     )
     reader, node = RunbookShell(cluster, left), cluster.nodes[left]
     refused = reader.type(f"{TRANSFER} --timeout 2", exit_code=1)
-    assert reader.type(of_message(refused, "bitebyte member list")).count(" lost ") >= len(gone)
+    assert reader.type(command_from_message(refused, "bitebyte member list")).count(
+        " lost "
+    ) >= len(gone)
 
     node.stop()
     nobody = reader.type(of_runbook("BarDown")[0], exit_code=1)
     assert "does not answer" in nobody
     page = RUNBOOKS / "RaftNoLeader.md"
-    recover = of_page(page, 'bitebyte recover --data-dir "$MEMBER_DATA"')
+    recover = command_from_page(page, 'bitebyte recover --data-dir "$MEMBER_DATA"')
     [confirmation] = re.findall(r"--confirm \S+", reader.type(recover))
     steps = reader.type(f"{recover} {confirmation}")
     own, others = re.findall(r"--cluster-id \d+", steps)
@@ -170,7 +174,7 @@ def test_what_is_left_of_a_bar_goes_on(cluster: Cluster) -> None:
     for name in gone:
         start_waiting(cluster, cluster.nodes[name], *others.split())
         url = cluster.nodes[name].spec.admin_url
-        reader.type(of_message(steps, "bitebyte member add").replace("URL", url))
+        reader.type(command_from_message(steps, "bitebyte member add").replace("URL", url))
     cluster.wait_ready()
     assert member_commands.voters(cluster) == set(cluster.nodes)
     reader.type(of_runbook("StateDivergence")[0])

@@ -15,12 +15,18 @@ import httpx
 import pytest
 
 from bitebyte_e2e.api.bar import Bar, IngredientPlan, ProductPlan, open_bar
-from bitebyte_e2e.api.client import Answer, Client
+from bitebyte_e2e.api.client import ApiResponse, Client
 from bitebyte_e2e.api.event_stream import open_events, wait_event
 from bitebyte_e2e.browser.chromium import DEADLINE_MS, running_chromium
-from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.runbook_shell import command_from_page
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
-from bitebyte_e2e.monitoring.otlp_receiver import Receiver, SeenSpan, receiving, shape, timed_tree
+from bitebyte_e2e.monitoring.otlp_receiver import (
+    ReceivedSpan,
+    Receiver,
+    receiving,
+    shape,
+    timed_tree,
+)
 from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 from bitebyte_e2e.waiting import WaitExpired, wait_until
 
@@ -49,11 +55,11 @@ class Scene:
     def client(self, node: str) -> Client:
         return Client(self.cluster.urls[node], token=self.merchant.token)
 
-    def order(self, node: str, trace_id: str, drink: str = "Martini") -> Answer:
+    def order(self, node: str, trace_id: str, drink: str = "Martini") -> ApiResponse:
         with self.client(node) as client:
             return self.order_through(client, trace_id, drink)
 
-    def order_through(self, client: Client, trace_id: str, drink: str = "Martini") -> Answer:
+    def order_through(self, client: Client, trace_id: str, drink: str = "Martini") -> ApiResponse:
         """As the site sends it: it names the trace, and leaves the rest to the node."""
         return client.request(
             "POST",
@@ -65,7 +71,7 @@ class Scene:
             },
         )
 
-    def wait_shape(self, trace_id: str, expected: str, names: dict[str, str]) -> list[SeenSpan]:
+    def wait_shape(self, trace_id: str, expected: str, names: dict[str, str]) -> list[ReceivedSpan]:
         """The spans of the trace when they have that shape."""
 
         def is_there() -> bool:
@@ -98,7 +104,7 @@ class Scene:
 @pytest.fixture(scope="module")
 def scene(tmp_path_factory: pytest.TempPathFactory, seed: int, site_dir: Path) -> Iterator[Scene]:
     with receiving() as receiver:
-        told = of_page(PAGE, "bitebyte node ... --otlp-endpoint http://127.0.0.1:4318")
+        told = command_from_page(PAGE, "bitebyte node ... --otlp-endpoint http://127.0.0.1:4318")
         arguments = (told.split()[-2], receiver.url, "--traces-sampler", "always_on")
         arguments += ("--traces-schedule-delay-ms", "200")
         folder = tmp_path_factory.mktemp("traced")

@@ -16,7 +16,7 @@ from bitebyte_e2e.monitoring.monitored_cluster import (
     running_monitored_cluster,
 )
 from bitebyte_e2e.monitoring.monitored_faults import CAUSES
-from bitebyte_e2e.monitoring.panel_checks import broken_claims_about
+from bitebyte_e2e.monitoring.panel_checks import panel_violations_for
 from bitebyte_monitoring.faults import Fault
 
 CALM_S = 2 * database_probe.INTERVAL_S + 1
@@ -50,5 +50,5 @@ def test_a_fault_fires_its_alerts_and_moves_its_panels(
     fired, promised = monitored.fired(fault), alerts_of(fault)
     wrong = [f"{name} does not fire" for name in promised - fired]
     wrong += [f"{name} fires" for name in fired - promised]
-    wrong += [claim for panel in PANELS for claim in broken_claims_about(monitored, panel, fault)]
-    assert not wrong, "\n".join([monitored.story(fault), *wrong])
+    wrong += [claim for panel in PANELS for claim in panel_violations_for(monitored, panel, fault)]
+    assert not wrong, "\n".join([monitored.alert_timeline(fault), *wrong])

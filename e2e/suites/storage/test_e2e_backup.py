@@ -6,13 +6,13 @@ import pytest
 
 from bitebyte_e2e.faults.lost_cluster import (
     LostCluster,
-    broken_promises,
-    lose,
+    invariant_violations,
+    lose_cluster,
     lost_orders,
     restored_member,
     restored_state,
 )
-from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 PAGE = REPOSITORY / "docs" / "operating" / "backup.md"
@@ -35,9 +35,9 @@ class Owner:
 
     def type(self, command: str, *more: str, folder: str = "data/restored") -> str:
         """A command of the page, with what the owner adds to it, about another `folder`."""
-        line = of_page(RESTORE_PAGE if command == RESTORE else PAGE, command)
+        line = command_from_page(RESTORE_PAGE if command == RESTORE else PAGE, command)
         line = line.replace("data/restored", folder).replace("data/demo/node-1", folder)
-        return type_line(
+        return run_line(
             " ".join((f'PATH="{REPOSITORY}/.venv/bin:$PATH"', line, *more)),
             folder=self.folder,
             BITEBYTE_BACKUP_STORE=str(self.store),
@@ -52,7 +52,7 @@ def owner(tmp_path_factory: pytest.TempPathFactory) -> Owner:
 
 @pytest.fixture(scope="module")
 def lost(owner: Owner, seed: int, tmp_path_factory: pytest.TempPathFactory) -> LostCluster:
-    return lose(
+    return lose_cluster(
         tmp_path_factory.mktemp("bar"),
         owner.store,
         owner.password_file,
@@ -67,7 +67,7 @@ def test_what_is_restored_is_right(owner: Owner, lost: LostCluster) -> None:
     told = owner.type(RESTORE, "--json")
     with restored_member(owner.folder / "data" / "restored", told) as url:
         state = restored_state(url, lost.bar)
-    assert broken_promises(lost, state) == []
+    assert invariant_violations(lost, state) == []
     assert len(lost_orders(lost, state)) < len(lost.history.confirmed)
 
 
@@ -89,7 +89,7 @@ def test_the_bar_goes_back_to_a_moment_that_somebody_remembers(
     told = owner.type(RESTORE, until, "--json", folder="data/earlier")
     with restored_member(owner.folder / "data" / "earlier", told) as url:
         state = restored_state(url, lost.bar)
-    assert broken_promises(lost, state) == []
+    assert invariant_violations(lost, state) == []
     gone = {operation.key for operation in lost_orders(lost, state)}
     moment_ns = lost.remembered.monotonic_ns
     before = {one.key for one in lost.history.confirmed if one.ended_ns < moment_ns}

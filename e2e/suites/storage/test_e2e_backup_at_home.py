@@ -14,7 +14,7 @@ import pytest
 from bitebyte.cli.home_names import backed_up_name
 from bitebyte_e2e.api.bar import PASSWORD, open_bar
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.manual.runbook_shell import of_message, of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_message, command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.served_bar import ServedBar
 from bitebyte_e2e.waiting import wait_until
@@ -36,7 +36,7 @@ def bar(tmp_path: Path) -> Iterator[ServedBar]:
 
 def _type(folder: Path, line: str, *, exit_code: int = 0) -> str:
     """In the folder of the machine, about the bar there."""
-    return type_line(
+    return run_line(
         f"{line} --data bar",
         exit_code=exit_code,
         folder=folder / "counter",
@@ -48,8 +48,8 @@ def _type(folder: Path, line: str, *, exit_code: int = 0) -> str:
 def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -> None:
     disk = tmp_path / "disk"
     bar.start("--bar=Zur Eule", "--email=olga@eule.example", password=PASSWORD)
-    create = of_page(PAGE, "bitebyte backup create --store /media/backups/bar")
-    offered = of_message(bar.output, "bitebyte backup create --store FOLDER")
+    create = command_from_page(PAGE, "bitebyte backup create --store /media/backups/bar")
+    offered = command_from_message(bar.output, "bitebyte backup create --store FOLDER")
     assert offered.replace("FOLDER", "/media/backups/bar") == create
     assert "Backups are now automatic" in _type(
         tmp_path, create.replace("/media/backups/bar", str(disk))
@@ -68,9 +68,9 @@ def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -
     shutil.rmtree(tmp_path / "counter" / "bar")
 
     _restore_a_damaged_copy(tmp_path / "practice", disk, before_index=placed.index)
-    restore = of_page(RESTORE_PAGE, "bitebyte backup restore --store /media/backups/bar")
+    restore = command_from_page(RESTORE_PAGE, "bitebyte backup restore --store /media/backups/bar")
     told = _type(tmp_path, restore.replace("/media/backups/bar", str(disk)))
-    assert of_message(told, "bitebyte serve") == "bitebyte serve"
+    assert command_from_message(told, "bitebyte serve") == "bitebyte serve"
     bar.start()
     assert name is not None
     assert backed_up_name(tmp_path / "counter" / "bar") == name, "printed codes have the name"
@@ -79,7 +79,9 @@ def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -
         again = guest.place_order(stocked.id, body, key="once")
         assert again.is_replay, "a phone that never got the answer asks again"
         assert again.body["id"] == placed.body["id"]
-    assert "verified by a test restore" in _type(tmp_path, of_page(PAGE, "bitebyte backup list"))
+    assert "verified by a test restore" in _type(
+        tmp_path, command_from_page(PAGE, "bitebyte backup list")
+    )
 
 
 def _restore_a_damaged_copy(folder: Path, disk: Path, *, before_index: int) -> None:
@@ -89,7 +91,7 @@ def _restore_a_damaged_copy(folder: Path, disk: Path, *, before_index: int) -> N
         if int(segment.name.partition("-")[2]) >= before_index:
             segment.write_bytes(segment.read_bytes()[:-1])
     refused = _type(folder, f"bitebyte backup restore --store {copy}", exit_code=1)
-    partial = of_message(refused, "bitebyte backup restore --allow-partial")
+    partial = command_from_message(refused, "bitebyte backup restore --allow-partial")
     assert json.loads(_type(folder, f"{partial} --store {copy} --json"))["index"] < before_index
 
 
@@ -131,7 +133,7 @@ def test_a_test_restore_is_not_mistaken_for_the_bar(bar: ServedBar, tmp_path: Pa
     assert f"restored from {real}" in refused
     assert json.loads(_type(tmp_path, f"{restore} --lineage {real} --json"))["index"] >= index
     [practice] = (path.name for path in disk.iterdir() if path.is_dir() and path.name != real)
-    delete = of_page(RESTORE_PAGE, "bitebyte backup delete-lineage ID") + " --yes"
+    delete = command_from_page(RESTORE_PAGE, "bitebyte backup delete-lineage ID") + " --yes"
     _type(tmp_path, delete.replace("ID", practice))
     assert not any(path.is_file() for path in (disk / practice).rglob("*"))
     assert "no backup left" in _type(tmp_path, delete.replace("ID", real), exit_code=1)
@@ -177,7 +179,7 @@ def _doctor(folder: Path, bar: ServedBar) -> dict[str, str]:
     """Its exit code also depends on this machine's disk."""
     line = f"bitebyte doctor --data bar --listen {bar.url.removeprefix('http://')} --json || true"
     path = f"{PROGRAMS}:{os.environ['PATH']}"
-    told = json.loads(type_line(line, folder=folder / "counter", PATH=path))
+    told = json.loads(run_line(line, folder=folder / "counter", PATH=path))
     return next(one for one in told["findings"] if one["about"] == "backups")
 
 

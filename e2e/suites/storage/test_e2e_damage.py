@@ -10,7 +10,7 @@ import pytest
 
 from bitebyte_e2e.api.bar import open_bar
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.faults.disk_faults import file_of, identity, rot, sql, wait_for_outsider
+from bitebyte_e2e.faults.disk_faults import corrupt_file, file_of, identity, sql, wait_for_outsider
 from bitebyte_e2e.nodes import member_commands
 from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 from bitebyte_e2e.nodes.earlier_postgres import DatabaseContainer, socket_folder
@@ -158,7 +158,7 @@ def test_in_a_pod_the_database_image_moves_what_is_damaged(tmp_path: Path, seed:
         volume, dsn_file = tmp_path / "volume", tmp_path / "dsn"
         volume.mkdir()
         dsn_file.write_text(f"postgresql://bitebyte@/bitebyte?host={sockets}")
-        node = cluster.lay_out_joiner("pod")
+        node = cluster.create_joiner("pod")
         instead = {"--data-dir": "--database-dsn-file", str(node.spec.data_dir): str(dsn_file)}
         node.arguments = tuple(instead.get(one, one) for one in node.arguments)
         sidecar = DatabaseContainer(volume, sockets, PGHOST=str(sockets))
@@ -172,10 +172,10 @@ def test_in_a_pod_the_database_image_moves_what_is_damaged(tmp_path: Path, seed:
             httpx.post(f"{admin}/bootstrap", json=order, timeout=60).raise_for_status()
             new = {key: said[key] for key in ("id", "name", "peer_address")} | {"wants_vote": False}
             httpx.post(f"{admin}/members", json=new, timeout=60).raise_for_status()
-            cluster.admit(node)
+            cluster.track(node)
             cluster.wait_ready()
             node.stop()
-            rot(file_of(volume / "postgres", "orders_pkey", "bitebyte"))
+            corrupt_file(file_of(volume / "postgres", "orders_pkey", "bitebyte"))
             node.start()
 
             wait_until(lambda: sidecar.has_ended, what="PostgreSQL is stopped", timeout_s=90)
@@ -188,7 +188,7 @@ def test_in_a_pod_the_database_image_moves_what_is_damaged(tmp_path: Path, seed:
             # No node is started beside a server that does not start: the image decides alone.
             node.stop()
             sidecar.stop()
-            rot(volume / "postgres/global/pg_control", 8)
+            corrupt_file(volume / "postgres/global/pg_control", 8)
             sidecar.start()
             assert f"checksum). Moving it to {volume}/postgres.damaged-000002" in sidecar.said
             assert len(list(volume.glob("postgres.damaged-*/base"))) == 2

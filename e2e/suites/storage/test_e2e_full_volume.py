@@ -12,8 +12,8 @@ import pytest
 from bitebyte_e2e.api.bar import open_bar
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.faults.disk_faults import fill, identity, resize, small_volume, sql
-from bitebyte_e2e.faults.member_rounds import planned
-from bitebyte_e2e.faults.round_verdict import judged
+from bitebyte_e2e.faults.member_rounds import planned_operation
+from bitebyte_e2e.faults.round_verdict import run_checked_round
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.nodes.database_template import make_data_dir
 from bitebyte_e2e.nodes.earlier_postgres import DatabaseContainer, socket_folder
@@ -105,7 +105,7 @@ def test_a_full_member_sits_out_a_full_bar_is_read_only_and_both_come_back(
             shutil.copytree(tmp_path / "made", spec.data_dir, dirs_exist_ok=True)
         stack.callback(cluster.close)
         cluster.bootstrap()
-        judged(cluster, "full", planned(one_then_all), seed, artifacts_dir)
+        run_checked_round(cluster, "full", planned_operation(one_then_all), seed, artifacts_dir)
 
 
 def test_the_database_image_starts_without_a_byte_and_never_takes_that_for_damage(

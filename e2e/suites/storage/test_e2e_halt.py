@@ -10,8 +10,8 @@ import pytest
 
 from bitebyte.domain.orders import placement
 from bitebyte_e2e.api.bar import PASSWORD, open_bar
-from bitebyte_e2e.api.client import Answer, Client
-from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.api.client import ApiResponse, Client
+from bitebyte_e2e.manual.runbook_shell import command_from_page
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.home_network import (
     HomeNetwork,
@@ -53,21 +53,21 @@ def test_a_halted_bar_is_reopened_and_its_backup_replays_across_the_entry(
     counter, kitchen, attic = machines = [home.machine(n) for n in ("counter", "kitchen", "attic")]
     store = tmp_path / "backups"
     first = counter.start("bitebyte serve --bar=Eule --email=olga@eule.example", **buggy)
-    first.wait_said(OPEN)
+    first.wait_for_output(OPEN)
     finish(counter.start(f"bitebyte backup create --store {store}", **SECRETS))
 
     def join(machine: Machine) -> RunningCommand:
         inviting = counter.start("bitebyte invite")
-        joining = machine.start(inviting.wait_said(r"\n  (\S*bitebyte join .*)\n"), **buggy)
+        joining = machine.start(inviting.wait_for_output(r"\n  (\S*bitebyte join .*)\n"), **buggy)
         finish(inviting)
-        joining.wait_said(OPEN)
+        joining.wait_for_output(OPEN)
         return joining
 
     serving = [first, join(kitchen), join(attic)]
 
     def wait_halted() -> str:
         def look() -> str | None:
-            said = kitchen.type(of_page(RUNBOOK, "bitebyte log void"))
+            said = kitchen.type(command_from_page(RUNBOOK, "bitebyte log void"))
             assert ("To void it" in said) == ("never both at once" in said)
             return said if said.count("halted at entry") == 3 else None
 
@@ -78,7 +78,7 @@ def test_a_halted_bar_is_reopened_and_its_backup_replays_across_the_entry(
         bar = open_bar(client, slug="stocked")
         body = {"lines": [{"product_id": next(iter(bar.products.values())), "quantity": 1}]}
 
-        def order(key: str, machine: Machine = counter) -> Answer:
+        def order(key: str, machine: Machine = counter) -> ApiResponse:
             return client.place_order(bar.id, body, key=key, base_url=machine.url)
 
         before = order("before")
@@ -100,12 +100,12 @@ def test_a_halted_bar_is_reopened_and_its_backup_replays_across_the_entry(
         assert f"log entry {index}" in attic.type("bitebyte machine list")
         assert f"log entry {index}" in attic.type(f"bitebyte status --url {attic.url}", exit_code=1)
 
-        void = of_page(RUNBOOK, "bitebyte log void 4711").replace("4711", index)
+        void = command_from_page(RUNBOOK, "bitebyte log void 4711").replace("4711", index)
         assert f"Entry {index} is voided" in kitchen.type(void)
         assert order("poison", kitchen).code == "entry_voided"
         after = order("after", kitchen)
         assert (after.status, after.body["number"]) == (201, 2)
-        assert "equal: 3 members" in attic.type(of_page(RUNBOOK, "bitebyte verify"))
+        assert "equal: 3 members" in attic.type(command_from_page(RUNBOOK, "bitebyte verify"))
         assert all(one.process.poll() is None for one in serving)
         wait_until(lambda: _archived(store) >= (after.index or 0), what="its copy", timeout_s=90)
     for one in serving:
@@ -115,7 +115,7 @@ def test_a_halted_bar_is_reopened_and_its_backup_replays_across_the_entry(
     # joins, which a restore drops, so its state hashes differ from those of the old cluster.
     cellar = home.machine("cellar")
     finish(cellar.start(f"bitebyte backup restore --store {store}", **SECRETS))
-    cellar.start("bitebyte serve").wait_said(OPEN)
+    cellar.start("bitebyte serve").wait_for_output(OPEN)
     with Client(cellar.url) as client:
         client.sign_in(email=bar.merchant_email, password=PASSWORD)
         again = [client.place_order(bar.id, body, key=key) for key in ("before", "poison", "after")]

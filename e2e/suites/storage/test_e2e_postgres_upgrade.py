@@ -18,7 +18,7 @@ from bitebyte.repository.errors import DataDirInUse
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.postgres.launch import Launch, find_launch
 from bitebyte.repository.postgres.settings import WAL_SEGMENT_MIB
-from bitebyte_e2e.faults.rounds import Outage, broken_promises, play_round
+from bitebyte_e2e.faults.rounds import Outage, invariant_violations, run_round
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.nodes.earlier_postgres import (
     DatabaseContainer,
@@ -206,6 +206,6 @@ def test_members_are_upgraded_one_after_the_other_while_customers_order(
         stack.callback(cluster.close)
         cluster.bootstrap()
         chance = random.Random(seed)
-        played = play_round(cluster, "upgraded", upgrade_all, chance)
-        assert broken_promises(cluster, played, chance) == []
+        played = run_round(cluster, "upgraded", upgrade_all, chance)
+        assert invariant_violations(cluster, played, chance) == []
     print(f"{len(played.history.confirmed)} confirmed, longest gap {played.outage.gap_s:.2f} s")

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.manual.runbook_shell import of_message, of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_message, command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.served_bar import ServedBar
 from bitebyte_soak.fast_clock import FastClock
@@ -37,7 +37,7 @@ def test_doctor_names_the_command_that_brings_the_bar_back(tmp_path: Path) -> No
     right, wrong = ServedBar(PROGRAMS / "bitebyte", folder), ServedBar(program, folder)
 
     def type_there(line: str) -> str:
-        return type_line(line, folder=folder, PATH=f"{PROGRAMS}:{os.environ['PATH']}")
+        return run_line(line, folder=folder, PATH=f"{PROGRAMS}:{os.environ['PATH']}")
 
     try:
         right.start("--bar=Zur Eule", "--email=olga@eule.example", password=PASSWORD)
@@ -55,8 +55,8 @@ def test_doctor_names_the_command_that_brings_the_bar_back(tmp_path: Path) -> No
         right.start()
         assert ahead_s(right, bar, "corrected") > 2 * YEAR_S
         doctor = f"bitebyte doctor --data bar --listen {right.url.removeprefix('http://')} || true"
-        reset = of_message(type_there(doctor), "bitebyte clock reset")
-        assert reset == of_page(PAGE, "bitebyte clock reset")
+        reset = command_from_message(type_there(doctor), "bitebyte clock reset")
+        assert reset == command_from_page(PAGE, "bitebyte clock reset")
         print(type_there(f"{reset} --data bar --yes"))
         assert abs(ahead_s(right, bar, "reset")) < 60
         assert "clock reset" not in type_there(doctor)

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_supply.audit import require_advisories, scan
 from bitebyte_supply.model import Package, SupplyError
@@ -53,8 +53,8 @@ def advisories(tmp_path):
 
 
 def audit(folder: Path, exit_code: int) -> str:
-    command = of_page(PAGE, 'make audit ADVISORIES="$OSV"')
-    return type_line(
+    command = command_from_page(PAGE, 'make audit ADVISORIES="$OSV"')
+    return run_line(
         f'{command} ECOSYSTEMS="{" ".join(OURS)}"', exit_code=exit_code, OSV=str(folder)
     )
 
@@ -93,7 +93,7 @@ def test_missing_damaged_or_foreign_advisories_give_no_verdict(advisories):
 
 
 def test_a_package_of_debian_is_judged_by_its_release_and_revision(tmp_path):
-    type_line(f"make {SCANNER.relative_to(REPOSITORY)}")
+    run_line(f"make {SCANNER.relative_to(REPOSITORY)}")
     publish(tmp_path, "Debian:13", "glibc", fixed="2.41-12+deb13u1")
     open_hole, *others = (
         Package("Debian", "glibc", version, release=release)

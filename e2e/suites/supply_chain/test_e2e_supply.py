@@ -17,7 +17,7 @@ from cyclonedx.validation.json import JsonStrictValidator
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_supply.images import differing_files
 from bitebyte_supply.inventory import read_image, read_parts
@@ -148,7 +148,7 @@ def test_the_site_carries_the_notices_of_what_is_bundled(parts):
 
 
 def test_bills_of_materials_are_valid_and_the_same_every_time(parts):
-    type_line(of_page(PAGE, "make sbom"))
+    run_line(command_from_page(PAGE, "make sbom"))
     for part, packages in parts.items():
         text = (REPOSITORY / "build" / "sbom" / f"{part}.cdx.json").read_text()
         assert JsonStrictValidator(SchemaVersion.V1_6).validate_str(text) is None
@@ -204,4 +204,4 @@ def test_files_that_differ_between_two_builds_are_named(tmp_path):
 
 @pytest.mark.parametrize("command", ["make images-twice", "make sbom IMAGE_TAG=dev"])
 def test_what_needs_images_begins(command):
-    assert "bitebyte_supply" in type_line(f"{of_page(PAGE, command)} --dry-run")
+    assert "bitebyte_supply" in run_line(f"{command_from_page(PAGE, command)} --dry-run")

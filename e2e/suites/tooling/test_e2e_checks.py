@@ -9,7 +9,7 @@ import httpx
 import pytest
 
 from bitebyte_e2e.api.bar import Bar
-from bitebyte_e2e.api.client import Answer, Json
+from bitebyte_e2e.api.client import ApiResponse, Json
 from bitebyte_e2e.orders import checks
 from bitebyte_e2e.orders.checks import NodeState, Stock
 from bitebyte_e2e.orders.database import Rows, check_rows
@@ -187,9 +187,9 @@ def test_a_refusal_for_any_other_reason_is_broken() -> None:
     ]
 
 
-def replay(status: int, content: bytes, *, is_marked: bool = True) -> Answer:
+def replay(status: int, content: bytes, *, is_marked: bool = True) -> ApiResponse:
     headers = httpx.Headers({"Idempotent-Replayed": "true"} if is_marked else {})
-    return Answer(status, headers, content, json.loads(content))
+    return ApiResponse(status, headers, content, json.loads(content))
 
 
 def test_a_repeat_must_be_the_first_answer() -> None:

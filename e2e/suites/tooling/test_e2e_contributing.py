@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_e2e.manual.recommended import UNTYPED, WALKED, in_messages, in_pages, typed
-from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.recommended import UNTYPED, WALKED, in_messages, in_pages, tested_commands
+from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 CONTRIBUTING = REPOSITORY / "CONTRIBUTING.md"
@@ -36,7 +36,7 @@ def checkout(tmp_path: Path) -> Path:
                 (packages / part.name).symlink_to(part)
         (packages / ".installed").touch()
     # Else `make` would install the copy, and leave this folder's programs without their code.
-    type_line("make --question .venv/.installed web/node_modules/.installed", folder=tmp_path)
+    run_line("make --question .venv/.installed web/node_modules/.installed", folder=tmp_path)
     return tmp_path
 
 
@@ -58,15 +58,17 @@ def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) 
     ):
         (checkout / name).write_text("old\n")
     (checkout / "conftest.py").write_text(f"\n\n\n{(REPOSITORY / 'conftest.py').read_text()}")
-    type_line(of_page(DOCS / "reference" / "metrics.md", "make reference"), folder=checkout)
+    run_line(
+        command_from_page(DOCS / "reference" / "metrics.md", "make reference"), folder=checkout
+    )
     # The generator writes beside its own source, so the copy's must win over the installed one.
-    dashboards = of_page(REPOSITORY / "dashboards" / "README.md", "make dashboards")
-    type_line(dashboards, folder=checkout, PYTHONPATH="dashboards")
-    type_line(of_page(CONTRIBUTING, "make client"), folder=checkout)
+    dashboards = command_from_page(REPOSITORY / "dashboards" / "README.md", "make dashboards")
+    run_line(dashboards, folder=checkout, PYTHONPATH="dashboards")
+    run_line(command_from_page(CONTRIBUTING, "make client"), folder=checkout)
     words = checkout / "web" / "src" / "locales" / "en" / "first.po"
     words.write_text(words.read_text().rpartition("\n#: ")[0])  # Without its last message.
-    type_line(of_page(DOCS / "internals" / "site.md", "make messages"), folder=checkout)
-    type_line(of_page(CONTRIBUTING, "make format"), folder=checkout)
+    run_line(command_from_page(DOCS / "internals" / "site.md", "make messages"), folder=checkout)
+    run_line(command_from_page(CONTRIBUTING, "make format"), folder=checkout)
     _, differ, missing = filecmp.cmpfiles(REPOSITORY, checkout, tracked(), shallow=False)
     assert (differ, missing) == ([], [])
 
@@ -112,20 +114,22 @@ def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) 
     ids=lambda value: str(value).rpartition("/")[2],
 )
 def test_what_takes_long_begins(page: Path, command: str, only: str) -> None:
-    assert type_line(f"{of_page(page, command)} {only}")
+    assert run_line(f"{command_from_page(page, command)} {only}")
 
 
 def test_an_unknown_kubernetes_part_is_refused_with_the_known_ones() -> None:
-    assert "test_k8s_drain.py" in type_line("make e2e-full PARTS=drain --dry-run")
-    refused = type_line("make e2e-full PARTS=drian --dry-run", exit_code=2)
+    assert "test_k8s_drain.py" in run_line("make e2e-full PARTS=drain --dry-run")
+    refused = run_line("make e2e-full PARTS=drian --dry-run", exit_code=2)
     assert {"drian;", "drain"} <= set(refused.split())
 
 
 def test_nothing_is_recommended_that_no_test_types() -> None:
     assert all((REPOSITORY / test).is_file() for test in WALKED.values())
-    found, known = [*in_pages(), *in_messages()], typed()
+    found, known = [*in_pages(), *in_messages()], tested_commands()
     assert len(found) > 100
     untyped = {one.text: one.place for one in found if not one.is_typed(known)}
     new = {text: place for text, place in untyped.items() if text not in UNTYPED}
-    assert not new, "type it in a test that gets it from `of_page` or `of_message`"
+    assert not new, (
+        "type it in a test that gets it from `command_from_page` or `command_from_message`"
+    )
     assert set(UNTYPED) == set(untyped), "a test types it, or nobody recommends it any more"

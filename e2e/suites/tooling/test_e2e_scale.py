@@ -7,7 +7,7 @@ import pytest
 from bench.large_cluster import STEPS, Size, grow, token_of
 
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.cluster import running_cluster
 
@@ -22,7 +22,7 @@ PAGE = REPOSITORY / "docs" / "reference" / "scale.md"
     ],
 )
 def test_what_measures_for_minutes_begins(command: str) -> None:
-    usage = type_line(f"{of_page(PAGE, command)} --help")
+    usage = run_line(f"{command_from_page(PAGE, command)} --help")
     assert all(word in usage for word in command.split()[3:] if not word.isdigit())
 
 

@@ -11,7 +11,7 @@ import pytest
 from packaging.version import Version
 from source_version import LENGTH_MAX, OVERRIDE, UNKNOWN
 
-from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.scratch_git import commit_all, git
 
@@ -41,7 +41,7 @@ def version_of(root: Path, **variables: str) -> str:
 
 
 def test_a_version_names_the_time_and_hash_of_the_commit(repository: Path) -> None:
-    version = type_line(of_page(RELEASING, "make -s version"), folder=repository).strip()
+    version = run_line(command_from_page(RELEASING, "make -s version"), folder=repository).strip()
     assert version == version_of(repository) == str(Version(version))
     assert version.endswith(f".20300102120000+g{git(repository, 'rev-parse', 'HEAD')[:7]}")
     assert Version(version) > Version(UNKNOWN) > Version("0.1.0")
@@ -89,20 +89,20 @@ def test_the_override_wins(repository: Path) -> None:
 
 @pytest.mark.parametrize("given", ["v1.2.3", "1.2", "1.02.3", "1.2.3-rc1", "1.2.3+" + "a" * 26])
 def test_an_override_that_some_artifact_cannot_carry_is_rejected(given: str) -> None:
-    output = type_line("make -s version", exit_code=2, **{OVERRIDE: given})
+    output = run_line("make -s version", exit_code=2, **{OVERRIDE: given})
     assert f"{OVERRIDE} is '{given}': expected MAJOR.MINOR.PATCH" in output
 
 
 def test_only_a_clean_full_clone_may_publish(repository: Path, tmp_path: Path) -> None:
     commit_all(repository)
-    type_line("make publishable", folder=repository)
+    run_line("make publishable", folder=repository)
     git(tmp_path, "clone", "--depth=1", repository.as_uri(), "shallow")
     (repository / "uncommitted").touch()
     for folder in (repository, tmp_path / "shallow"):
-        assert "Publishing needs" in type_line("make publishable", folder=folder, exit_code=2)
+        assert "Publishing needs" in run_line("make publishable", folder=folder, exit_code=2)
 
 
 @pytest.mark.parametrize("program", ["bitebyte", "bitebyte-operator", "kubectl-bar"])
 def test_each_program_prints_the_installed_version(program: str) -> None:
-    printed = type_line(f".venv/bin/{program} --version")
+    printed = run_line(f".venv/bin/{program} --version")
     assert importlib.metadata.version("bitebyte") in printed.split()

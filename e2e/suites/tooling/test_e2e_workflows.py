@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 WORKFLOWS = sorted((REPOSITORY / ".github" / "workflows").iterdir())
@@ -53,11 +53,11 @@ def test_a_workflow_only_calls_make_targets_that_exist(workflow: Path) -> None:
     ],
 )
 def test_a_dry_run_of_publishing_names_the_given_registry(command: str, destination: str) -> None:
-    dry_run = f"{of_page(RELEASING, command)} --dry-run"
-    assert destination in type_line(dry_run, REGISTRY="registry.invalid/team")
-    assert "REGISTRY is not set" in type_line(dry_run, REGISTRY="", exit_code=2)
+    dry_run = f"{command_from_page(RELEASING, command)} --dry-run"
+    assert destination in run_line(dry_run, REGISTRY="registry.invalid/team")
+    assert "REGISTRY is not set" in run_line(dry_run, REGISTRY="", exit_code=2)
 
 
 def test_a_dry_run_of_publishing_wheels_names_the_version() -> None:
-    dry_run = f"{of_page(RELEASING, 'make publish-wheels')} --dry-run"
-    assert "gh release create v1.2.3 " in type_line(dry_run, BITEBYTE_BUILD_VERSION="1.2.3")
+    dry_run = f"{command_from_page(RELEASING, 'make publish-wheels')} --dry-run"
+    assert "gh release create v1.2.3 " in run_line(dry_run, BITEBYTE_BUILD_VERSION="1.2.3")

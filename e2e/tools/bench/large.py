@@ -109,7 +109,7 @@ class Large:
             self._regulars.order(self._target, JOIN_CONNECTIONS, calm_s)
         joiner = self._cluster.start_joiner("node-4")
         wait_until(
-            lambda: self._cluster.answers_admin(joiner), what="the newcomer waits", timeout_s=60
+            lambda: self._cluster.is_admin_api_up(joiner), what="the newcomer waits", timeout_s=60
         )
         with watching_pauses(leader_url) as pauses, self._customers() as measured:
             begin_s = time.monotonic()

@@ -76,11 +76,11 @@ def old_volume(stage: SupervisedCluster, names: list[str], _: random.Random) -> 
 
 def _start_joiner(stage: SupervisedCluster) -> NodeProcess:
     """Starts a joining node, which receives requests and faults even before it is a member."""
-    joiner = stage.cluster.lay_out_joiner(f"node-{len(stage.machines) + 1}")
+    joiner = stage.cluster.create_joiner(f"node-{len(stage.machines) + 1}")
     stage.machines[joiner.spec.name].volume.sync()
     joiner.program = stage.program
     joiner.start()
-    stage.cluster.admit(joiner)
+    stage.cluster.track(joiner)
     return joiner
 
 

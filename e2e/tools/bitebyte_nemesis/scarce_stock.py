@@ -14,7 +14,7 @@ from typing import Final
 import httpx
 
 from bitebyte_e2e.api.bar import IngredientPlan, ProductPlan, open_bar
-from bitebyte_e2e.api.client import Answer, Client, Json
+from bitebyte_e2e.api.client import ApiResponse, Client, Json
 from bitebyte_e2e.waiting import pause
 from bitebyte_nemesis.member_changes import MEMBERS_MAX
 from bitebyte_simulation.history import History, Operation, Outcome
@@ -170,7 +170,7 @@ def _send(
     path: str,
     body: Json | None = None,
     headers: dict[str, str] | None = None,
-) -> Answer | None:
+) -> ApiResponse | None:
     """Returns the response, or None after a transport error or a retryable status."""
     client.min_index = 0  # otherwise a stale member would wait to catch up, hiding the bug
     try:

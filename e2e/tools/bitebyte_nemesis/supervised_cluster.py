@@ -116,7 +116,7 @@ class SupervisedCluster:
             self.cluster.nodes[name].expect_exit(-signal.SIGKILL)
             self.machines[name].switch_off()
             self.cluster.nodes[name].reap()
-            self.cluster.dismiss(name)
+            self.cluster.stop_and_forget(name)
             self.keep_database_log(name)
 
     def upgrade(self, name: str) -> None:

@@ -7,8 +7,8 @@ from typing import Final
 
 import httpx
 
-from bitebyte_e2e.api.client import UnexpectedAnswer
-from bitebyte_e2e.faults.rounds import REPLAYS, Evidence, broken_promises
+from bitebyte_e2e.api.client import UnexpectedResponse
+from bitebyte_e2e.faults.rounds import REPLAYS, Evidence, invariant_violations
 from bitebyte_e2e.nodes import member_commands
 from bitebyte_e2e.nodes.node_deaths import take_deaths
 from bitebyte_e2e.orders import checks
@@ -37,7 +37,7 @@ def check_recovered(
         """Returns None to retry after an election or a 503. A real violation would persist."""
         try:
             leader = cluster.wait_leader()
-            broken = broken_promises(
+            broken = invariant_violations(
                 cluster, played, random.Random(seed), earlier_hashes=0, replays=replays
             )
         except (AssertionError, httpx.TransportError) as problem:
@@ -65,7 +65,7 @@ def check_unrecovered(stage: SupervisedCluster, played: Evidence, limes: ScarceS
     for name, url in stage.cluster.urls.items():
         try:
             state = node_state(name, url, played.bar, token=played.merchant_token, at_least=None)
-        except (httpx.TransportError, UnexpectedAnswer) as problem:
+        except (httpx.TransportError, UnexpectedResponse) as problem:
             stage.log(f"the orders at {name} are not judged: {problem}")
             continue
         broken += checks.check_orders(state, played.history)

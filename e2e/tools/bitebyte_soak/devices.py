@@ -10,7 +10,7 @@ from typing import Any, Final
 
 import aiohttp
 
-from bitebyte_e2e.api.client import UnexpectedAnswer
+from bitebyte_e2e.api.client import UnexpectedResponse
 
 PATIENCE_S: Final = 120.0
 """The timeout for any single step. It only catches hangs: even a slow election takes far less."""
@@ -39,7 +39,7 @@ class Device:
         also_fine: Collection[int] = (),
     ) -> Any:
         """Sends a request such as `GET /path` and returns the decoded body. Raises
-        UnexpectedAnswer for an error status not in `also_fine`, or after retrying for
+        UnexpectedResponse for an error status not in `also_fine`, or after retrying for
         `PATIENCE_S`."""
         method, path = request.split()
         deadline_s = time.monotonic() + PATIENCE_S
@@ -62,20 +62,20 @@ class Device:
                 said = f"{answer.status} {content[:500]!r}"
                 may_repeat = answer.status in _UNAVAILABLE
             if not may_repeat or time.monotonic() > deadline_s:
-                raise UnexpectedAnswer(f"{request} at {self.url}: {said}")
+                raise UnexpectedResponse(f"{request} at {self.url}: {said}")
             self.on_repeat()
             await asyncio.sleep(_AGAIN_AFTER_S)
 
     async def listen(self, path: str, hear: Callable[[str], Awaitable[None]]) -> None:
         """Calls `hear` with the kind of each event from `index` on, until cancelled. Resumes a
-        broken stream, and raises UnexpectedAnswer if the request is refused."""
+        broken stream, and raises UnexpectedResponse if the request is refused."""
         position = str(self.index)
         while True:
             headers = self._headers() | {"Last-Event-ID": position}
             try:
                 async with self.http.get(f"{self.url}/api/v1{path}", headers=headers) as answer:
                     if not answer.ok and answer.status not in _UNAVAILABLE:
-                        raise UnexpectedAnswer(f"GET {path} at {self.url}: {answer.status}")
+                        raise UnexpectedResponse(f"GET {path} at {self.url}: {answer.status}")
                     async for line in answer.content:
                         field, _, value = line.decode().strip().partition(": ")
                         if field == "id":

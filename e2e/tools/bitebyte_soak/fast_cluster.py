@@ -11,7 +11,7 @@ from typing import Any, Final
 import httpx
 
 from bitebyte_e2e.api.bar import PASSWORD, Bar, IngredientPlan, ProductPlan, open_bar
-from bitebyte_e2e.api.client import Answer, Client, Json, UnexpectedAnswer
+from bitebyte_e2e.api.client import ApiResponse, Client, Json, UnexpectedResponse
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import WaitExpired, wait_until
 from bitebyte_soak.devices import PATIENCE_S, new_key
@@ -41,11 +41,11 @@ class Visitor:
 
     def send(
         self, request: str, body: object = None, headers: Mapping[str, str] | None = None
-    ) -> Answer:
+    ) -> ApiResponse:
         """Sends a request such as `GET /path` and returns the first definite response."""
         method, path = request.split()
 
-        def attempt() -> Answer | None:
+        def attempt() -> ApiResponse | None:
             self._client.token = self.token
             with contextlib.suppress(httpx.TransportError):
                 answer = self._client.request(
@@ -65,10 +65,10 @@ class Visitor:
         headers: Mapping[str, str] | None = None,
         also_fine: Collection[int] = (),
     ) -> Any:
-        """Returns the decoded body. Raises UnexpectedAnswer for an error not in `also_fine`."""
+        """Returns the decoded body. Raises UnexpectedResponse for an error not in `also_fine`."""
         answer = self.send(request, body, headers)
         if answer.status >= 400 and answer.status not in also_fine:
-            raise UnexpectedAnswer(f"{request}: {answer.status} {answer.content[:500]!r}")
+            raise UnexpectedResponse(f"{request}: {answer.status} {answer.content[:500]!r}")
         return answer.body
 
     def sign_in(self, email: str) -> Json:

@@ -16,8 +16,8 @@ import aiohttp
 from bench.menu import order_mix
 
 from bitebyte_e2e.api.bar import INGREDIENTS, PASSWORD, Bar, open_bar, register_customers
-from bitebyte_e2e.api.client import Client, Json, UnexpectedAnswer
-from bitebyte_e2e.browser.busy_bar import STEPS, keep_tabs
+from bitebyte_e2e.api.client import Client, Json, UnexpectedResponse
+from bitebyte_e2e.browser.busy_bar import STEPS, enable_tabs
 from bitebyte_soak.devices import PATIENCE_S, Device, new_key
 from bitebyte_soak.order_totals import OrderTotals
 
@@ -60,7 +60,7 @@ def set_up(url: str) -> Premises:
         register_customers(owner, slug=_SLUG, count=_REGULARS)
         stock = tuple(replace(plan, initial="100000") for plan in INGREDIENTS)
         bar = open_bar(owner, slug=_SLUG, ingredients=stock)
-        keep_tabs(owner, _SLUG, deposits=[])
+        enable_tabs(owner, _SLUG, deposits=[])
         tables = tuple(
             owner.expect(
                 201, "POST", f"{_PATH}/tables", json={"name": f"Table {n + 1}", **_PRINTED}
@@ -103,7 +103,7 @@ class SteadyBar:
 
     async def play(self, hours: int, set_time: Callable[[float], None]) -> None:
         """Runs until the last guest has left, calling `set_time` with the elapsed simulated
-        seconds. Raises an ExceptionGroup of UnexpectedAnswer on failure."""
+        seconds. Raises an ExceptionGroup of UnexpectedResponse on failure."""
         present = deque[asyncio.Task[None]]()
         boards = deque[asyncio.Task[None]](maxlen=1)
         due_s = time.monotonic()
@@ -198,7 +198,7 @@ class SteadyBar:
         order = await phone.ask(request, {"lines": lines}, headers=key)
         self._note_time("order", began_s)
         if is_repeated and (await phone.ask(request, {"lines": lines}, headers=key)) != order:
-            raise UnexpectedAnswer(f"order {order['id']} was repeated, and got another answer")
+            raise UnexpectedResponse(f"order {order['id']} was repeated, and got another answer")
         return order
 
     async def _serve(self, order: Json, phone: Device, ready: asyncio.Semaphore) -> None:
@@ -217,7 +217,7 @@ class SteadyBar:
                 try:
                     await asyncio.wait_for(ready.acquire(), PATIENCE_S)
                 except TimeoutError:
-                    raise UnexpectedAnswer(f"no event says that {path} is ready") from None
+                    raise UnexpectedResponse(f"no event says that {path} is ready") from None
                 await phone.ask(f"GET {path}")
         self.books.note_served(order)
 
