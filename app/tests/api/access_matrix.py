@@ -16,45 +16,45 @@ from typing import Any, Final
 
 
 class Who(enum.StrEnum):
-    """Everybody who tries every route. The bar is the scene's."""
+    """The kinds of caller that are tested on every route, relative to the scene's bar."""
 
     ANONYMOUS = "anonymous"
     CUSTOMER = "customer"
-    """Placed the order that paths name."""
+    """The customer who placed the order that the request paths refer to."""
     OTHER_CUSTOMER = "other customer"
     OTHER_MERCHANT = "merchant of another bar"
     OWNER = "owner"
     BARTENDER = "bartender"
     GUEST = "guest"
-    """Sits at a table of the bar, without an account."""
+    """A guest at one of the bar's tables, without an account."""
     WAS_STAFF = "was staff"
-    """An owner who was dismissed, with the session from before. No line names them: every route
-    has to treat them as it treats the merchant of another bar."""
+    """A dismissed owner with a session from before the dismissal. No matrix entry names them:
+    every route must treat them like the merchant of another bar."""
 
 
 PUBLIC: Final = frozenset(Who)
 SIGNED_IN: Final = PUBLIC - {Who.ANONYMOUS}
 OWNER: Final = frozenset({Who.OWNER})
 STAFF: Final = OWNER | {Who.BARTENDER}
-"""Whoever works at the bar."""
+"""Everyone who works at the bar."""
 BARTENDER_REFUSED: Final = {Who.BARTENDER: 403}
-"""With `OWNER`: bartenders know of the thing, but may not."""
+"""Use with `OWNER` when bartenders can see the resource but may not make the call."""
 
 
 @dataclass(frozen=True)
 class Access:
-    """A call and those who may make it. Who is not signed in is refused with 401, all others with
-    404, since what they may not know of does not exist for them; `refusals` names exceptions."""
+    """A request and the callers who may make it. Anonymous callers get 401. All others get 404,
+    which hides that the resource exists. `refusals` lists exceptions."""
 
     may: frozenset[Who]
     body: Any = None
     headers: dict[str, str] = field(default_factory=dict[str, str])
     status: int | None = None
-    """For those who may; None: the success that the document tells."""
+    """The status for allowed callers. None means the success status in the OpenAPI document."""
     refusals: dict[Who, int] = field(default_factory=dict[Who, int])
 
     def status_for(self, who: Who, success: int) -> int:
-        """What `who` has to be answered."""
+        """Returns the status that `who` must get."""
         if who is Who.WAS_STAFF:
             who = Who.OTHER_MERCHANT
         if who in self.may:
@@ -63,7 +63,8 @@ class Access:
 
 
 def for_administrators(body: Any = None) -> Access:
-    """Nobody here is one: `test_api_administration.py` tries the calls that succeed."""
+    """Describes an administrator-only route, which refuses every caller in `Who`.
+    `test_api_administration.py` tests the successful calls."""
     return Access(frozenset(), body, refusals=dict.fromkeys(SIGNED_IN, 403))
 
 
@@ -241,7 +242,7 @@ MATRIX: Final[dict[str, Access]] = {
     "remove_batch_recipe": Access(OWNER, refusals=BARTENDER_REFUSED),
     "make_batch": Access(STAFF, {"batches": "none"}, NEW_KEY, status=422),
     "list_stocktakes": Access(STAFF),
-    "read_stock_file": Access(STAFF, {}, status=422),  # JSON is no table
+    "read_stock_file": Access(STAFF, {}, status=422),  # a JSON body is not a spreadsheet
     "check_stock_lines": Access(
         STAFF, {"kind": "delivery", "lines": [{"ingredient_id": "{ingredient_id}"}]}
     ),
@@ -267,7 +268,7 @@ MATRIX: Final[dict[str, Access]] = {
         SIGNED_IN, {"endpoint": "nowhere", "keys": {"p256dh": "-", "auth": "-"}}, status=422
     ),
     "remove_push_subscription": Access(SIGNED_IN),
-    # Alerts and mail. `test_api_destinations.py` tries the calls that send something.
+    # Alerts and mail. `test_api_destinations.py` tests the calls that send something.
     "list_destinations": Access(SIGNED_IN),
     "add_email_destination": Access(ANY_STAFF, status=409, refusals=dict.fromkeys(SIGNED_IN, 403)),
     "add_phone_destination": Access(
@@ -417,12 +418,12 @@ ELSEWHERE: Final[dict[str, str]] = {
     "stream_topics": "never ends: test_api_live.py",
     "stream_my_events": "never ends: test_api_events.py",
 }
-"""Routes that cannot be tried by everybody in turn, and where it is tried who may call them."""
+"""Routes that the matrix cannot test, with the reason and the file that tests their access."""
 
-# States that override a role. Each is tried on every route, including those of ELSEWHERE.
+# The following states override a role. Each is tested on every route, including ELSEWHERE.
 
 OF_NO_BAR: Final = ("/admin/", "/destinations/", "/me/", "/notifications/")
-"""Any other path with a parameter is about a bar, and is refused while that bar is suspended."""
+"""Any other path with a parameter belongs to a bar, and is refused while that bar is suspended."""
 
 OWN_ORDER: Final = frozenset(
     {
@@ -435,7 +436,7 @@ OWN_ORDER: Final = frozenset(
         "mark_order_made",
     }
 )
-"""The order's customer is answered as usual while the bar is suspended."""
+"""The calls that an order's customer can still make while the bar is suspended."""
 
 NEEDS_ROOM: Final = frozenset(
     {
@@ -448,7 +449,7 @@ NEEDS_ROOM: Final = frozenset(
         "upload_menu",
     }
 )
-"""Refused at a bar that has reached its storage quota. All other calls work there."""
+"""The calls that are refused once a bar reaches its storage quota. All others still work."""
 
 NOT_BY_PIN: Final = frozenset(
     {
@@ -469,7 +470,7 @@ NOT_BY_PIN: Final = frozenset(
         "withdraw_invitation",
     }
 )
-"""Calls about its own bar that a PIN session may not make."""
+"""The calls on its own bar that a PIN session may not make."""
 
 ALSO_BY_PIN: Final = frozenset(
     {
@@ -485,9 +486,9 @@ ALSO_BY_PIN: Final = frozenset(
         "stream_topics",
     }
 )
-"""The only calls about no bar that a PIN session may make."""
+"""The only calls outside a bar that a PIN session may make."""
 
 WHILE_LOCKED: Final = frozenset(
     {"get_profile", "get_register", "hand_over_own_session", "sign_out", "switch_staff"}
 )
-"""The only calls that need a sign-in and that a locked device may make."""
+"""The only authenticated calls that a locked device may make."""

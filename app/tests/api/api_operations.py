@@ -1,4 +1,4 @@
-"""The routes as the OpenAPI document has them, and things for their paths to name."""
+"""Reads the routes from the OpenAPI document, and creates resources for their path parameters."""
 
 import json
 import re
@@ -60,7 +60,7 @@ OPERATIONS = _operations()
 
 
 async def make_things(scene: BarScene, base_url: str) -> dict[str, str]:
-    """By path parameter: a thing of the scene's bar and of its customer."""
+    """Creates resources for the scene's bar and customer, and returns ids by path parameter."""
     bar = scene.bar
     placed = await order(scene.customer, bar.slug, bar.martini)
     menu = (await scene.merchant.send("GET", f"/bars/{bar.slug}/menu-export")).json()
@@ -136,7 +136,7 @@ async def make_things(scene: BarScene, base_url: str) -> dict[str, str]:
 
 
 async def call(http: Http, operation: Operation, access: Access, ids: dict[str, str]) -> Any:
-    """The answer to the call that `access` describes, about the things that `ids` names."""
+    """Sends the request that `access` describes, with placeholders filled from `ids`."""
     values = {**ids, "new": str(new_number())}
     return await http.send(
         operation.method,

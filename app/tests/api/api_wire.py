@@ -1,4 +1,4 @@
-"""Requests and answers as the bytes of a connection."""
+"""Helpers that send and read HTTP as raw bytes."""
 
 import asyncio
 import contextlib

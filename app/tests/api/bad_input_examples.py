@@ -1,4 +1,4 @@
-"""Bodies that routes accept, and what they must not."""
+"""Valid request bodies for each route, and invalid bodies and values that must be refused."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -10,7 +10,7 @@ IF_MATCH = {"If-Match": '"1"'}
 
 @dataclass(frozen=True)
 class Endpoint:
-    """A route with a body that it accepts. `staff` says who asks."""
+    """A route with a valid body. `staff` is False if a customer sends the request."""
 
     method: str
     path: str

@@ -1,8 +1,8 @@
-"""A real member with real PostgreSQL behind a real HTTP server, for each file of tests.
+"""Fixtures that run a real member, PostgreSQL and HTTP server for each test file.
 
-It may not live longer: its event loop stands still while tests that are not async run, and a member
-that stood still for a minute in the middle of a write has failed. Tests of a file do not share
-accounts or bars, except those of `scene`, which no test changes for others.
+The member must not outlive its file: its event loop stops during synchronous tests, and a member
+that stalls for a minute during a write fails. Tests in a file share only the accounts and bars
+of `scene`, and must not change them in ways that affect other tests.
 """
 
 from collections.abc import AsyncIterator
@@ -22,8 +22,8 @@ async def member(
     tmp_path_factory: pytest.TempPathFactory,
     request: pytest.FixtureRequest,
 ) -> AsyncIterator[OpenMember]:
-    """The only voter of its cluster, leading. A file that waits for deliveries sets WEBHOOK_PACE;
-    polling that often would slow all the others."""
+    """The leader of a single-node cluster. A file that waits for webhook deliveries sets
+    WEBHOOK_PACE. It is not the default, because frequent polling would slow the other files."""
     folder, pace = tmp_path_factory.mktemp("member"), getattr(request.module, "WEBHOOK_PACE", None)
     async with only_member(postgres_server, folder, webhook_pace=pace) as opened:
         yield opened
@@ -31,20 +31,20 @@ async def member(
 
 @pytest.fixture(scope="module")
 async def base_url(member: OpenMember) -> AsyncIterator[str]:
-    """Where the member is served."""
+    """The URL of the member's HTTP server."""
     async with serving(member) as url:
         yield url
 
 
 @pytest.fixture
 async def http(base_url: str) -> AsyncIterator[Http]:
-    """Nobody, with an HTTP client."""
+    """An anonymous HTTP client."""
     async with device(base_url) as client:
         yield Http(client)
 
 
 @pytest.fixture(scope="module")
 async def scene(base_url: str) -> AsyncIterator[BarScene]:
-    """Shared by all tests of a file, which change it for nobody."""
+    """Bars and accounts that all tests of a file share. A test must not break them for others."""
     async with stocked(base_url) as people:
         yield people

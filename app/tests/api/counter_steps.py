@@ -1,4 +1,4 @@
-"""Requests of staff at a `Counter`: PINs, costs, renames and idempotent retries."""
+"""Helpers for staff requests at a `Counter`: PINs, costs, renames and idempotent retries."""
 
 from typing import Any
 
@@ -10,13 +10,13 @@ SWITCH = "POST /register/session"
 
 
 async def with_pin(at: Counter, who: Http) -> dict[str, str]:
-    """Sets their PIN; returns the request that switches to them."""
+    """Sets the account's PIN and returns the request body that switches to that account."""
     await at.do("PUT /register/pin", {"current_password": PASSWORD, "pin": "2580"}, by=who)
     return {"account_id": who.account["id"], "pin": "2580"}
 
 
 async def change(at: Counter, target: str, body: Any = None) -> Any:
-    """A request of the owner to a path that is not below the bar's."""
+    """Sends a request as the owner to a path outside `/bars/{bar}`."""
     method, path = target.split(" ")
     headers = {"Idempotency-Key": f"key-{new_number()}"}
     answer = await at.scene.merchant.send(method, path, body, headers=headers)

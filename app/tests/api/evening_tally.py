@@ -1,5 +1,5 @@
-"""Random evenings at one bar, played through the API, beside a tally that uses no code of the
-product and takes no amount from its responses."""
+"""Plays random evenings at a bar through the API and keeps an independent tally. The tally uses
+no product code and takes no amounts from responses."""
 
 from collections import Counter as Sums
 from collections import defaultdict
@@ -34,7 +34,7 @@ class Serving:
 
 @dataclass
 class Visit:
-    """A tab, with what is left to pay for on it."""
+    """A tab and the items on it that are still to be paid."""
 
     tab_id: str = ""
     servings: list[Serving] = field(default_factory=list[Serving])
@@ -44,17 +44,18 @@ class Visit:
 
 
 class Evenings:
-    """`sums` and `taxes` are by business day, by report number and by product id."""
+    """Plays the evenings. `sums` and `taxes` are keyed by business day, report number and
+    product id."""
 
     def __init__(self, at: Counter, seed: int) -> None:
         self.at, self.random, self.is_tax_included = at, Random(seed), seed % 2 == 0
-        # Added tax is exact on multiples of 20, so that the tally knows what a guest owes.
+        # Added tax needs no rounding on multiples of 20, so the tally knows what a guest owes.
         self._step_minor = 1 if self.is_tax_included else 20
         self.drinks = [
             Drink(at.bar.gin_and_tonic, "Long", 900, 50, 10, DEPOSIT_MINOR),
             Drink(at.bar.martini, "Short", 1100, 60, 25, 0),
         ]
-        # Guests pay the same for both, whether tax is included or added.
+        # The two drinks cost the guest the same, whether tax is included or added.
         beer_minor, shake_minor = (500, 500) if self.is_tax_included else (440, 500)
         self._twins = [
             Drink("", "Beer", beer_minor, 5, 25, 0),
@@ -90,7 +91,7 @@ class Evenings:
             drink.id = (await self.at.do("POST /products", product))["id"]
 
     async def play(self, day: str) -> None:
-        """Some tabs stay open for a later day."""
+        """Plays one evening. Some tabs stay open for a later day."""
         self.day = day
         steps = [self._order, self._correct, self._correct, self._pay] * 4
         steps += [self._ring_up, self._refund, self._rename, self._change_prices] * 2
@@ -153,7 +154,7 @@ class Evenings:
         self._count(used_ml=-drink.gin_ml, wasted_ml=wasted_ml, waste=wasted_ml * self._ml_minor)
 
     async def _swap_evenly(self) -> None:
-        """A paid drink for one with another tax, often with a free water beside it."""
+        """Swaps a paid drink for one with another tax rate. The order may include a free water."""
         old, new = self.random.sample(self._twins, 2)
         free = [self._water] * self.random.randint(0, 1)
         paid = Visit(servings=[Serving(one, 0, one.price_minor) for one in (old, *free)])
@@ -190,7 +191,7 @@ class Evenings:
         self._open.append(visit)
 
     def _edit(self, drink: Drink, quantity: int) -> tuple[dict[str, Any], list[Drink]]:
-        """A change to the only line of an order, and the drinks that it leaves."""
+        """Returns a random edit of an order's only line, and the drinks that remain after it."""
         action = self.random.choice(["set_quantity", "void", "swap", "serve", "remake"])
         edit: dict[str, Any] = {"action": action, "quantity": 1}
         kept, added = quantity, list[Drink]()

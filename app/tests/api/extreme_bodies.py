@@ -1,4 +1,4 @@
-"""Bodies that a route's description allows, with values at the edges of what it allows."""
+"""Generates request bodies that match a route's schema, with boundary values."""
 
 import random
 from typing import Any, Final
@@ -17,7 +17,7 @@ TEXTS: Final = (
     "-",
 )
 FILLERS: Final = "x🍸ﷺ\u0344"
-"""Text is as long as it may be of one of these. The last two grow when they are normalised."""
+"""Maximum-length texts repeat one of these characters. The last two grow when normalised."""
 
 _AMOUNTS: Final = ("1", "0", "-1", "0.000001", "1000000", "999999999", "9" * 30)
 _BY_NAME: Final = {
@@ -33,7 +33,7 @@ _DAYS: Final = ("0001-01-01", "1969-12-31", "2026-02-28", "9999-12-31")
 
 
 class Extremes:
-    """Draws values. Where a field names a thing, it is one of `ids`."""
+    """Draws random values for a schema. Id fields get a value from `ids`."""
 
     def __init__(self, chance: random.Random, ids: dict[str, str]) -> None:
         self._chance = chance

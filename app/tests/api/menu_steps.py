@@ -1,4 +1,4 @@
-"""Edits a bar's menu and orders from it, with the examples of the manual."""
+"""Helpers that edit a bar's menu and order from it, with the manual's examples."""
 
 import json
 import re
@@ -28,7 +28,9 @@ def cart(bar: Bar, *choices: Any) -> Any:
     return {"lines": [line | {"choices": choices} if choices else line]}
 
 
-async def ask(guest: Http, bar: Bar, *choices: Any, key: str = "", saw: str = "") -> httpx.Response:
+async def send_order(
+    guest: Http, bar: Bar, *choices: Any, key: str = "", saw: str = ""
+) -> httpx.Response:
     headers = {"Idempotency-Key": key or f"choice-{new_number()}"}
     headers |= {"BiteByte-Total-Minor-Max": saw} if saw else {}
     return await guest.send(

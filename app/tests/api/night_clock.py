@@ -1,4 +1,4 @@
-"""A member whose clock the tests set, and only ever forward."""
+"""Fixtures for a member whose clock the tests can move forward."""
 
 import asyncio
 import datetime
@@ -19,7 +19,7 @@ PARIS = ZoneInfo("Europe/Paris")
 
 
 class NightClock(SystemClock):
-    """Shows in Paris what it was set to last."""
+    """A running clock that tests set in Paris local time."""
 
     def __init__(self) -> None:
         self._ahead_ms = 0
@@ -30,7 +30,7 @@ class NightClock(SystemClock):
         return super().now_ms() + self._ahead_ms
 
     def set_to(self, days: int, time: str) -> str:
-        """That time, so many days after a Saturday to come. Returns the date."""
+        """Sets the clock to `time`, `days` days after a future Saturday. Returns the date."""
         at = datetime.datetime.combine(
             self._saturday + datetime.timedelta(days=days),
             datetime.time.fromisoformat(time),
@@ -42,7 +42,7 @@ class NightClock(SystemClock):
 
 @pytest.fixture(scope="module")
 def clock() -> NightClock:
-    """That of the member."""
+    """The member's clock."""
     return NightClock()
 
 
@@ -52,7 +52,7 @@ async def member_at_night(
     postgres_server: EmbeddedPostgres,
     tmp_path_factory: pytest.TempPathFactory,
 ) -> AsyncIterator[OpenMember]:
-    """A member that lives by that clock, and knows that no other is older."""
+    """A member that uses `clock` and has reached the newest command level."""
     folder = tmp_path_factory.mktemp("member")
     async with only_member(postgres_server, folder, clock=clock) as opened:
         async with asyncio.timeout(DEADLINE_S):
@@ -61,6 +61,6 @@ async def member_at_night(
         yield opened
 
 
-async def come_back(owner: Http) -> Http:
+async def sign_in_again(owner: Http) -> Http:
     """Signs the owner in again, because the session may have expired as the clock advanced."""
     return await sign_in(Http(owner.client), owner.account["email"])

@@ -13,8 +13,8 @@ from bitebyte_e2e.waiting import DEADLINE_S
 
 
 @dataclass
-class Sent:
-    """One event as it came over the wire."""
+class StreamEvent:
+    """One server-sent event."""
 
     id: str | None
     kind: str
@@ -22,18 +22,20 @@ class Sent:
 
 
 class Stream:
-    """An open stream, read like a browser reads it."""
+    """An open server-sent event stream."""
 
     def __init__(self, lines: AsyncIterator[str]) -> None:
         self._lines = lines
 
-    async def next(self) -> Sent:
-        """The next event."""
+    async def next(self) -> StreamEvent:
+        """Reads the next event, or raises EOFError if the stream ends."""
         async with asyncio.timeout(DEADLINE_S):
             fields: dict[str, str] = {}
             async for line in self._lines:
                 if line == "" and "data" in fields:
-                    return Sent(fields.get("id"), fields["event"], json.loads(fields["data"]))
+                    return StreamEvent(
+                        fields.get("id"), fields["event"], json.loads(fields["data"])
+                    )
                 if line == "":
                     fields = {}
                 elif not line.startswith(":"):
@@ -41,15 +43,15 @@ class Stream:
                     fields[name] = value
         raise EOFError("the stream ended")
 
-    async def until(self, kind: str) -> list[Sent]:
-        """Events up to the first of that kind."""
+    async def until(self, kind: str) -> list[StreamEvent]:
+        """Returns the events up to and including the first one of `kind`."""
         seen = [await self.next()]
         while seen[-1].kind != kind:
             seen.append(await self.next())
         return seen
 
     async def ends(self) -> None:
-        """Waits for the end."""
+        """Waits until the server closes the stream."""
         async with asyncio.timeout(DEADLINE_S):
             async for _ in self._lines:
                 pass

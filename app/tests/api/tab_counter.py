@@ -1,4 +1,4 @@
-"""A bar that keeps tabs, made through the API alone."""
+"""Test helpers for a bar with tabs, which use only the API."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -21,7 +21,7 @@ QUEBEC = {
 
 @dataclass
 class Counter:
-    """Paths are below the bar's. The owner asks, unless it says `by`."""
+    """A client for one bar. Paths are relative to `/bars/{bar}`, and `by` defaults to the owner."""
 
     scene: BarScene
     bar: Bar
@@ -45,7 +45,7 @@ class Counter:
         return answer.json()["code"]
 
     async def drink(self, quantity: int = 1, by: Http | None = None) -> Any:
-        """Gin and tonics at 9.00. Returns the tab that they are on."""
+        """Orders gin and tonics at 9.00 and returns their tab."""
         who = by or self.scene.customer
         await order(who, self.bar.slug, self.bar.gin_and_tonic, quantity)
         tabs = (await self.do("GET /my-tabs", by=who))["items"]
@@ -59,13 +59,13 @@ class Counter:
 
 
 def paying(tab: Any, **fields: Any) -> tuple[str, dict[str, Any]]:
-    """The request that pays all of it in cash."""
+    """Returns the request that pays the tab's whole balance in cash."""
     seen = {"amount_minor": tab["balance_minor"], "payments_seen": len(tab["payments"])}
     return f"POST /tabs/{tab['id']}/payments", {"method": "cash", **seen, **fields}
 
 
 async def open_counter(scene: BarScene, **settings: Any) -> Counter:
-    """A new bar of the scene's merchant and bartender."""
+    """Creates a bar with tabs on, staffed by the scene's merchant and bartender."""
     counter = Counter(scene, await open_bar(scene.merchant))
     await hire(scene.merchant, counter.bar.slug, scene.bartender)
     await counter.do("PUT /tab-settings", {"is_on": True, "tax_classes": VAT} | settings)

@@ -1,4 +1,4 @@
-"""Who may do what: every route of the OpenAPI document, tried by everybody (`access_matrix.py`)."""
+"""Tests every route of the OpenAPI document with every caller in `access_matrix.py`."""
 
 import dataclasses
 import re
@@ -29,17 +29,17 @@ BARTENDER = {"role": "bartender"}
 
 @dataclasses.dataclass(frozen=True)
 class Former:
-    """Who could do more at the scene's bar a moment ago."""
+    """Clients whose access to the scene's bar has just ended or been reduced."""
 
     sessions: tuple[Http, ...]
-    """Signed out, ended by a new password, expired, and of a guest who was sent away."""
+    """Ended sessions: signed out, revoked by a password change, expired, and of a blocked guest."""
     dismissed: Http
     demoted: Http
-    """An owner who is a bartender now."""
+    """A former owner who is now a bartender."""
 
 
 @pytest.mark.part("product", order=5)
-def test_every_route_says_who_may_call_it() -> None:
+def test_every_route_is_listed_in_the_access_matrix() -> None:
     missing = sorted(OPERATIONS.keys() - MATRIX.keys() - ELSEWHERE.keys())
     assert not missing, (
         f"Nobody has said who may call {', '.join(missing)}. Add a line to MATRIX in"
@@ -55,7 +55,7 @@ def test_every_route_says_who_may_call_it() -> None:
 
 
 @pytest.mark.parametrize("name", sorted(MATRIX.keys() & OPERATIONS.keys()))
-def test_the_document_tells_which_routes_need_a_sign_in(name: str) -> None:
+def test_openapi_security_matches_the_access_matrix(name: str) -> None:
     assert OPERATIONS[name].needs_sign_in == (Who.ANONYMOUS not in MATRIX[name].may)
 
 
@@ -66,7 +66,7 @@ async def thing_ids(scene: BarScene, base_url: str) -> dict[str, str]:
 
 @pytest.fixture(scope="module")
 async def other_ids(scene: BarScene, base_url: str) -> dict[str, str]:
-    """The same of the other merchant's bar."""
+    """The same resource ids as `thing_ids`, for the other merchant's bar."""
     swapped = {"bar": scene.other_bar, "merchant": scene.other_merchant}
     people = {"customer": scene.other_customer, "bartender": scene.other_merchant}
     return await make_things(dataclasses.replace(scene, **swapped, **people), base_url)
@@ -74,7 +74,7 @@ async def other_ids(scene: BarScene, base_url: str) -> dict[str, str]:
 
 @pytest.fixture(scope="module")
 async def former(scene: BarScene, base_url: str) -> AsyncIterator[Former]:
-    """Each has used the session just before it ended, so that the node remembers it."""
+    """Each session is used just before it ends, so that the node has it cached."""
     async with device(base_url) as client:
         http, bar = Http(client), scene.bar.slug
         signed_out, overtaken, dismissed, demoted = owners = [
@@ -106,7 +106,7 @@ async def former(scene: BarScene, base_url: str) -> AsyncIterator[Former]:
 
 @pytest.fixture
 def everybody(scene: BarScene, http: Http, former: Former) -> dict[Who, Http]:
-    """A client for each."""
+    """A client for each kind of caller."""
     return {
         Who.ANONYMOUS: http,
         Who.CUSTOMER: scene.customer,
@@ -121,13 +121,13 @@ def everybody(scene: BarScene, http: Http, former: Former) -> dict[Who, Http]:
 
 @pytest.mark.parametrize(
     "name",
-    # The events and topics of a bar are open to all, who get what is public of them.
+    # Anyone may open a bar's event stream or topics, and gets only their public parts.
     sorted(
         {name for name, one in OPERATIONS.items() if one.needs_sign_in}
         - {"stream_bar_events", "stream_topics"}
     ),
 )
-async def test_a_session_that_is_over_opens_no_route_as_a_token_or_as_a_cookie(
+async def test_ended_session_gets_401_as_a_bearer_token_and_as_a_cookie(
     name: str, former: Former, thing_ids: dict[str, str]
 ) -> None:
     access, ids = MATRIX.get(name, Access(PUBLIC)), thing_ids | {"link_id": UNKNOWN_ID}
@@ -139,7 +139,7 @@ async def test_a_session_that_is_over_opens_no_route_as_a_token_or_as_a_cookie(
 
 
 @pytest.mark.parametrize("name", sorted(MATRIX.keys() & OPERATIONS.keys()))
-async def test_a_session_from_before_keeps_no_right_that_has_ended(
+async def test_demoted_owners_session_loses_access_to_owner_routes(
     name: str, former: Former, thing_ids: dict[str, str]
 ) -> None:
     access = MATRIX[name]
@@ -162,7 +162,7 @@ def _things_named(name: str) -> set[str]:
     ),
 )
 @pytest.mark.security_check(23)
-async def test_a_thing_of_another_bar_does_not_exist_below_ones_own(
+async def test_id_from_another_bar_gets_the_same_response_as_an_unknown_id(
     name: str, thing: str, scene: BarScene, thing_ids: dict[str, str], other_ids: dict[str, str]
 ) -> None:
     told = []
@@ -177,14 +177,14 @@ async def test_a_thing_of_another_bar_does_not_exist_below_ones_own(
 @pytest.mark.part("product", cases=["place_order"], order=5)
 @pytest.mark.parametrize(
     "name",
-    # What takes a thing away comes last: the others need it.
+    # DELETE routes run last, because the other routes need the resources.
     sorted(
         MATRIX.keys() & OPERATIONS.keys(),
         key=lambda name: (OPERATIONS[name].method == "DELETE", name),
     ),
 )
 @pytest.mark.security_check(21)
-async def test_only_those_who_may_can_call(
+async def test_each_caller_gets_the_status_in_the_access_matrix(
     name: str, everybody: dict[Who, Http], thing_ids: dict[str, str]
 ) -> None:
     operation, access = OPERATIONS[name], MATRIX[name]
@@ -192,7 +192,7 @@ async def test_only_those_who_may_can_call(
     unknown = operation.parameters - thing_ids.keys()
     assert not unknown, f"let `make_things` make something that {unknown} can name"
     seen = dict[Who, int]()
-    # Those who are refused come first: what the others do must not be the reason.
+    # Refused callers go first, so that an allowed call's effect cannot cause their refusal.
     for who in sorted(Who, key=lambda who: who in access.may):
         answer = await call(everybody[who], operation, access, thing_ids)
         seen[who] = answer.status_code
@@ -212,10 +212,10 @@ async def test_only_those_who_may_can_call(
     ),
 )
 @pytest.mark.security_check(22, 23)
-async def test_what_is_hidden_looks_like_what_does_not_exist(
+async def test_forbidden_resource_gets_the_same_response_as_a_missing_one(
     name: str, scene: BarScene, thing_ids: dict[str, str]
 ) -> None:
-    # What a picture is for is no secret of the bar.
+    # A picture's role is a fixed public name, so it is not replaced with an unknown id.
     nothing = dict.fromkeys(thing_ids, UNKNOWN_ID) | {n: thing_ids[n] for n in ("role", "own_url")}
     answers = [
         await call(scene.other_merchant, OPERATIONS[name], MATRIX[name], ids)

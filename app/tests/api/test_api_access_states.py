@@ -1,4 +1,4 @@
-"""Suspension, the storage quota and PIN sessions, tried on every route (`access_matrix.py`)."""
+"""Tests suspension, the storage quota and PIN sessions on every route (`access_matrix.py`)."""
 
 import contextlib
 import io
@@ -32,7 +32,7 @@ from bitebyte.service.kernel.clock import SystemClock
 
 pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
-# What takes something away comes last, and the end of the session after that.
+# DELETE routes run after the others, and sign-out runs last.
 ROUTES = sorted(
     OPERATIONS, key=lambda name: (name == "sign_out", OPERATIONS[name].method == "DELETE", name)
 )
@@ -50,7 +50,9 @@ async def ids(scene: BarScene, base_url: str) -> dict[str, str]:
     return await make_things(scene, base_url) | unmade
 
 
-async def answered(who: Http, names: Iterable[str], ids: dict[str, str], code: str) -> set[str]:
+async def routes_refused_with(
+    who: Http, names: Iterable[str], ids: dict[str, str], code: str
+) -> set[str]:
     """Makes each call, and returns those that were refused with `code`."""
     found = set[str]()
     for name in names:
@@ -84,7 +86,7 @@ async def suspended(member: OpenMember, bar: str) -> AsyncGenerator[None]:
 
 
 async def by_pin(at: Counter) -> Http:
-    """The owner, on a device of its own."""
+    """Returns a PIN session of the owner on a new device."""
     owner = at.scene.merchant
     tablet = await sign_in(owner, owner.account["email"])
     return Http(owner.client, (await at.do(SWITCH, await with_pin(at, owner), by=tablet))["token"])
@@ -96,9 +98,14 @@ async def test_a_suspended_bar_refuses_every_route(
     rung_up = await order(scene.merchant, scene.bar.slug, scene.bar.martini)
     async with suspended(member, scene.bar.slug):
         for who, spared in ((scene.merchant, set()), (http, set()), (scene.customer, OWN_ORDER)):
-            assert await answered(who, OF_A_BAR, ids, "bar_suspended") == set(OF_A_BAR) - spared
+            assert (
+                await routes_refused_with(who, OF_A_BAR, ids, "bar_suspended")
+                == set(OF_A_BAR) - spared
+            )
         own = ids | {"order_id": rung_up["id"]}
-        assert await answered(scene.merchant, OWN_ORDER, own, "bar_suspended") == OWN_ORDER
+        assert (
+            await routes_refused_with(scene.merchant, OWN_ORDER, own, "bar_suspended") == OWN_ORDER
+        )
         assert scene.bar.id not in str(await scene.merchant.get("/notifications"))
         for topic in ("board", "tabs", "bar", "menu", "order"):
             ref = ids["order_id"] if topic == "order" else scene.bar.id
@@ -133,7 +140,9 @@ async def test_suspension_ends_open_streams_except_that_of_a_customers_order(
         await own.until(lambda items: items["order"]["status"] == "cancelled")
 
 
-async def test_a_pin_session_is_told_only_of_its_own_bar(scene: BarScene) -> None:
+async def test_pin_session_sees_events_and_notifications_only_of_its_own_bar(
+    scene: BarScene,
+) -> None:
     owner, at, other = scene.merchant, await open_counter(scene), await open_bar(scene.merchant)
     tablet = await by_pin(at)
     for bar in (other, at.bar):
@@ -157,11 +166,11 @@ async def test_a_pin_session_is_told_only_of_its_own_bar(scene: BarScene) -> Non
         assert await outcome(tablet, f"GET /live?topics={topic}") == "password_required"
 
 
-async def test_a_pin_session_opens_no_route_of_another_bar(
+async def test_pin_session_is_refused_on_every_route_of_another_bar(
     scene: BarScene, ids: dict[str, str]
 ) -> None:
     tablet, names = await by_pin(await open_counter(scene)), {*OF_A_BAR} & {*SIGNED_IN}
-    assert await answered(tablet, names, ids, "password_required") == names
+    assert await routes_refused_with(tablet, names, ids, "password_required") == names
 
 
 async def test_an_idle_device_locks_until_a_pin_is_entered(
@@ -180,7 +189,10 @@ async def test_an_idle_device_locks_until_a_pin_is_entered(
         assert (await at.do("GET /register", by=tablet))["locks_in_s"] == 1
         now_ms += 1_000
         await board.ends()
-    assert await answered(other, SIGNED_IN, ids, "register_locked") == {*SIGNED_IN} - WHILE_LOCKED
+    assert (
+        await routes_refused_with(other, SIGNED_IN, ids, "register_locked")
+        == {*SIGNED_IN} - WHILE_LOCKED
+    )
     cookie = {"Cookie": f"bitebyte_session={tablet.token}"}
     as_browser = await outcome(Http(tablet.client), "GET /live?topics=me", headers=cookie)
     assert as_browser == "register_locked"
@@ -190,7 +202,7 @@ async def test_an_idle_device_locks_until_a_pin_is_entered(
     await at.do("PUT /register/lock", {"lock_after_s": 0})
 
 
-async def test_a_full_bar_refuses_only_what_adds_to_its_menu(
+async def test_bar_at_its_storage_quota_refuses_only_menu_additions(
     scene: BarScene, member: OpenMember, ids: dict[str, str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     owner, bar = scene.merchant, scene.bar
@@ -203,13 +215,13 @@ async def test_a_full_bar_refuses_only_what_adds_to_its_menu(
             edit = section | {"recipe": [{"ingredient": name, "amount": "1 cl"}]}
             assert await outcome(owner, f"PATCH /products/{bar.gin_and_tonic}", edit) == expected
     writes = [name for name in OF_A_BAR if OPERATIONS[name].method != "GET"]
-    assert await answered(owner, writes, ids, "storage_quota_reached") == NEEDS_ROOM
+    assert await routes_refused_with(owner, writes, ids, "storage_quota_reached") == NEEDS_ROOM
     assert [len((await owner.get(path))["items"]) for path in lists] == before
 
 
-async def test_a_pin_session_makes_only_the_listed_calls(
+async def test_pin_session_can_make_only_the_calls_listed_in_the_access_matrix(
     scene: BarScene, ids: dict[str, str]
 ) -> None:
     tablet = await by_pin(Counter(scene, scene.bar))
     expected = NOT_BY_PIN | ({*SIGNED_IN} - {*OF_A_BAR} - ALSO_BY_PIN)
-    assert await answered(tablet, SIGNED_IN, ids, "password_required") == expected
+    assert await routes_refused_with(tablet, SIGNED_IN, ids, "password_required") == expected

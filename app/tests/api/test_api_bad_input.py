@@ -1,4 +1,4 @@
-"""Bad input, at every endpoint: a 4xx that says what was wrong, and a state that did not change."""
+"""Tests that invalid input gets a 4xx that names the error, and changes no state."""
 
 import json
 from collections.abc import Iterator
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.anyio
 
 
 def _fields(body: Any, path: tuple[str | int, ...] = ()) -> Iterator[tuple[str | int, ...]]:
-    """Paths to every leaf of a body."""
+    """Yields the path of every leaf value in a body."""
     if isinstance(body, dict):
         for key, value in body.items():
             yield from _fields(value, (*path, key))
@@ -26,7 +26,7 @@ def _fields(body: Any, path: tuple[str | int, ...] = ()) -> Iterator[tuple[str |
 
 
 ALLOWED = {
-    # Values of the list above that are what the field takes.
+    # The entries of BAD_VALUES that are valid for particular fields.
     ("name", '"1"'), ("name", '"NaN"'), ("name", '"1e3"'),
     ("section", '"1"'), ("section", '"NaN"'), ("section", '"1e3"'),
     ("display_name", '"1"'), ("display_name", '"NaN"'), ("display_name", '"1e3"'),
@@ -53,7 +53,7 @@ def _cases() -> list[tuple[str, tuple[str | int, ...], str]]:
 @pytest.fixture(scope="module")
 async def names(scene: BarScene, member: OpenMember) -> dict[str, str]:
     options = member.node.options
-    # The one command that a new cluster gives itself.
+    # A new cluster sets its command level by itself, which changes the state hash.
     await until(lambda: member.node.cluster.cluster_version == options.level_known, "its version")
     placed = await order(scene.customer, scene.bar.slug, scene.bar.martini)
     return {
@@ -67,7 +67,7 @@ async def names(scene: BarScene, member: OpenMember) -> dict[str, str]:
 @pytest.mark.part("components")
 @pytest.mark.part("product", cases=["order"], order=6)
 @pytest.mark.parametrize("name", ENDPOINTS)
-async def test_every_value_of_the_wrong_kind_is_refused_with_its_field(
+async def test_every_invalid_field_value_gets_422_with_a_pointer_and_changes_nothing(
     name: str, scene: BarScene, names: dict[str, str], member: OpenMember
 ) -> None:
     endpoint = ENDPOINTS[name]
@@ -81,7 +81,7 @@ async def test_every_value_of_the_wrong_kind_is_refused_with_its_field(
         answer = await _send(scene, endpoint, names, content)
         case = f"{name} {path} {value_name}: {answer.status_code} {answer.text}"
         if name == "sign_in" and answer.status_code in {401, 429}:
-            before = member.node.status().state_hash  # a wrong password is counted, in the state
+            before = member.node.status().state_hash  # failed sign-ins are replicated
             continue
         assert answer.status_code == 422, case
         problem = answer.json()
@@ -93,7 +93,7 @@ async def test_every_value_of_the_wrong_kind_is_refused_with_its_field(
 
 
 @pytest.mark.parametrize("name", ENDPOINTS)
-async def test_every_body_that_is_no_object_of_ours_is_refused(
+async def test_malformed_or_non_object_body_is_refused_and_changes_nothing(
     name: str, scene: BarScene, names: dict[str, str], member: OpenMember
 ) -> None:
     endpoint = ENDPOINTS[name]
@@ -119,7 +119,7 @@ async def test_unknown_and_forbidden_fields_are_refused_by_name(
 
 
 @pytest.mark.parametrize("name", ENDPOINTS)
-async def test_only_json_is_taken_and_only_uncompressed(
+async def test_non_json_or_compressed_body_gets_415(
     name: str, scene: BarScene, names: dict[str, str]
 ) -> None:
     endpoint = ENDPOINTS[name]
@@ -135,7 +135,7 @@ async def test_only_json_is_taken_and_only_uncompressed(
         _check_problem(answer)
 
 
-async def test_a_body_without_a_length_is_cut_off_at_the_bound(scene: BarScene) -> None:
+async def test_chunked_body_over_the_size_limit_gets_413(scene: BarScene) -> None:
     async def endless() -> Any:
         for _ in range(40):
             yield b"a" * 65_536
@@ -187,7 +187,7 @@ async def test_a_body_without_a_length_is_cut_off_at_the_bound(scene: BarScene) 
     ],
 )
 @pytest.mark.security_check(43, 46)
-async def test_addresses_that_mean_nothing_are_refused(
+async def test_invalid_path_or_query_gets_a_4xx_problem_response(
     path: str, status: int, scene: BarScene
 ) -> None:
     answer = await scene.customer.send("GET", path)
@@ -217,7 +217,7 @@ async def test_lists_of_the_bar_refuse_unknown_filters(
         ({**KEY, "BiteByte-Min-Index": "0" * 4_301}, "min_index_invalid"),
     ],
 )
-async def test_headers_of_an_order_are_checked(
+async def test_order_with_an_invalid_idempotency_key_or_min_index_gets_400(
     headers: dict[str, str], code: str, scene: BarScene, names: dict[str, str]
 ) -> None:
     body = {"lines": [{"product_id": names["martini"], "quantity": 1}]}
@@ -238,7 +238,7 @@ async def test_quantities_out_of_bounds_are_refused(
 
 
 @pytest.mark.parametrize("lines", [[], [{}] * 51])
-async def test_orders_of_no_or_too_many_lines_are_refused(
+async def test_order_with_no_lines_or_too_many_is_refused(
     lines: list[Any], scene: BarScene, names: dict[str, str]
 ) -> None:
     answer = await scene.customer.send(
@@ -276,7 +276,7 @@ async def test_an_order_of_another_bars_drink_is_refused(
         ('"99999999999999999999999999"', 412),
     ],
 )
-async def test_transitions_need_the_version_that_was_looked_at(
+async def test_transition_requires_a_valid_and_current_if_match_header(
     header: str | None, status: int, scene: BarScene, names: dict[str, str]
 ) -> None:
     answer = await scene.merchant.send(
@@ -294,7 +294,7 @@ async def test_transitions_need_the_version_that_was_looked_at(
      (" ", "ml"), ("١", "ml"), ("1", "shot"), ("1", "bottle"), ("1", ""), ("1", "g"),
      ("Infinity", "ml")],
 )  # fmt: skip
-async def test_amounts_that_cannot_be_measured_are_refused(
+async def test_stock_movement_with_an_invalid_amount_or_unit_is_refused(
     amount: str, unit: str, scene: BarScene, names: dict[str, str]
 ) -> None:
     body = {"ingredient_id": names["gin"], "kind": "receive", "amount": amount, "unit": unit}

@@ -1,7 +1,7 @@
-"""No request that a route's description allows is answered with 500, or ends a member.
+"""Tests that no request allowed by a route's schema gets a 500 or crashes a member.
 
-Unlike Schemathesis (e2e/suites/api), this names things that exist, so that commands get as far as
-the database, and what they leave is read by every other route.
+Unlike Schemathesis (e2e/suites/api), this uses ids that exist. Commands therefore reach the
+database, and other routes read what they stored.
 """
 
 import random
@@ -25,7 +25,7 @@ LEFT_OUT = {
     *("set_payment_provider", "change_password", "delete_account"),
     *("offer_second_factor", "end_second_factor"),
 }
-"""What makes the node call an address, and what only hashes a wrong password."""
+"""Routes that make the node call a URL, or that would only hash a wrong password."""
 
 TRIED = sorted(name for name in MATRIX.keys() - LEFT_OUT if OPERATIONS[name].method != "DELETE")
 ROUNDS_A_SEED = 4
@@ -46,7 +46,7 @@ def _request(name: str, extremes: Extremes, chance: random.Random, ids: dict[str
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_values_at_the_edges_are_taken_or_refused(
+async def test_boundary_values_never_cause_a_500_or_crash_the_member(
     seed: int, base_url: str, member: OpenMember
 ) -> None:
     chance = random.Random(seed)
@@ -67,6 +67,6 @@ async def test_values_at_the_edges_are_taken_or_refused(
             )
             assert answer.status_code != 500, (answer.text, name, query, body)
             taken += answer.is_success and body is not None
-        # A busy machine may answer 503 above; a member that has ended stores nothing any more.
+        # A busy machine may return 503 above, so the flush is what proves that the member is alive.
         await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
     assert taken >= 20, "so few bodies are taken that little is tried"

@@ -1,4 +1,4 @@
-"""An evening at a home bar, by a client that was written from the contract's page alone."""
+"""Tests an evening at a home bar with a client that relies only on the API documentation."""
 
 from typing import Any
 
@@ -19,7 +19,9 @@ Classics,Americano,,8.00,Campari,1,oz,
 """
 
 
-async def test_an_evening_from_registration_to_the_last_glass(http: Http) -> None:
+async def test_full_journey_from_sign_up_through_menu_import_to_a_completed_order(
+    http: Http,
+) -> None:
     merchant, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
     bar = await _open_bar(merchant)
     await _upload_menu(merchant, bar["slug"])
@@ -56,7 +58,7 @@ async def test_an_evening_from_registration_to_the_last_glass(http: Http) -> Non
     assert (await customer.send("GET", "/me")).status_code == 401
 
 
-async def test_running_low_and_running_out_are_told_to_the_merchant(http: Http) -> None:
+async def test_low_and_insufficient_stock_raise_alerts_that_a_delivery_resolves(http: Http) -> None:
     merchant, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
     bar = await _open_bar(merchant)
     await _upload_menu(merchant, bar["slug"])
@@ -120,7 +122,7 @@ async def test_a_profile_can_be_read_and_changed(http: Http) -> None:
     assert "password" not in str(profile)
 
 
-async def test_people_read_the_site_in_any_language_that_it_speaks(http: Http) -> None:
+async def test_profile_accepts_every_site_language_and_no_other(http: Http) -> None:
     customer = await sign_up(http, "customer")
     for language in DOCUMENT["x-languages"]:
         answer = await customer.send("PATCH", "/me", {"locale": language})
@@ -129,7 +131,7 @@ async def test_people_read_the_site_in_any_language_that_it_speaks(http: Http) -
     assert refused.json()["errors"][0]["pointer"] == "/locale"
 
 
-async def test_an_address_registers_once_whatever_its_case(http: Http) -> None:
+async def test_email_address_can_register_only_once_regardless_of_case(http: Http) -> None:
     email = f"Twice{new_number()}@Example.org"
     body = {"password": PASSWORD, "display_name": "T", "role": "customer"}
     await http.post("/accounts", {"email": email, **body})

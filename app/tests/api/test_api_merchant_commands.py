@@ -1,4 +1,4 @@
-"""The merchants' commands do at any node what the API does, and nothing secret is an argument."""
+"""Tests the `bitebyte bar` commands against a real node. No secret is passed as an argument."""
 
 import asyncio
 import os
@@ -30,7 +30,7 @@ Sours,Gimlet,,{price},Gin,50,ml,
 
 @pytest.fixture
 def closed_url() -> Generator[str]:
-    """Where a node was, and nobody listens."""
+    """A loopback URL that refuses connections, like a node that is down."""
     with socket.socket() as reserved:
         reserved.bind(("127.0.0.1", 0))
         yield f"http://127.0.0.1:{reserved.getsockname()[1]}"
@@ -38,7 +38,7 @@ def closed_url() -> Generator[str]:
 
 @dataclass
 class Terminal:
-    """A merchant's shell: a folder, and an environment with the password in it."""
+    """A merchant's shell: a working directory, and an environment that holds the password."""
 
     folder: Path
     environment: dict[str, str]
@@ -46,8 +46,8 @@ class Terminal:
     async def run(
         self, command: str, *, status: int = 0, typed: str | None = None, **variables: str
     ) -> str:
-        """What the command says on stdout and stderr. It must end with that status. With `typed`
-        somebody sits at the terminal."""
+        """Runs a command, asserts its exit status, and returns its stdout and stderr. `typed` is
+        sent as keyboard input through a pseudo-terminal."""
         keyboard, stdin = (None, asyncio.subprocess.DEVNULL) if typed is None else pty.openpty()
         if keyboard is not None and typed is not None:
             os.write(keyboard, typed.encode())
@@ -69,19 +69,19 @@ class Terminal:
         return text
 
     def write(self, name: str, text: str) -> None:
-        """A file in the folder."""
+        """Writes a file in the working directory."""
         (self.folder / name).write_text(text)
 
 
 @pytest.fixture
 async def merchant(http: Http) -> Http:
-    """Somebody new, who opens the bar of the test."""
+    """A new merchant, who owns `bar`."""
     return await sign_up(http, "merchant")
 
 
 @pytest.fixture
 async def bar(merchant: Http) -> Bar:
-    """10 l of gin, and two drinks."""
+    """A bar with 10 l of gin and two drinks."""
     return await open_bar(merchant)
 
 
@@ -89,7 +89,7 @@ async def bar(merchant: Http) -> Bar:
 def new_terminal(
     tmp_path: Path, merchant: Http, bar: Bar, base_url: str, closed_url: str
 ) -> Terminal:
-    """Of that merchant, who has not signed in there. The first node that it knows is gone."""
+    """The merchant's terminal before sign-in. The first node in its BITEBYTE_URL is down."""
     return Terminal(
         tmp_path,
         {
@@ -105,7 +105,7 @@ def new_terminal(
 
 @pytest.fixture
 def terminal(new_terminal: Terminal, merchant: Http) -> Terminal:
-    """The same, signed in."""
+    """The merchant's terminal with a saved session."""
     environment = new_terminal.environment
     urls = tuple(environment["BITEBYTE_URL"].split())
     assert merchant.token is not None
@@ -114,7 +114,7 @@ def terminal(new_terminal: Terminal, merchant: Http) -> Terminal:
     return new_terminal
 
 
-async def test_a_question_about_columns_comes_with_the_option_that_answers_it(
+async def test_file_commands_suggest_and_accept_the_options_that_resolve_an_ambiguity(
     terminal: Terminal,
 ) -> None:
     terminal.write("till.csv", "Name,Cost,Quantity\nPils,4.50,24\n")
@@ -137,7 +137,9 @@ async def test_a_question_about_columns_comes_with_the_option_that_answers_it(
     assert "Pils: 3000 piece" in await terminal.run("bitebyte bar stocktake count.csv --confirm 2")
 
 
-async def test_every_command_of_the_page_works_as_it_stands(new_terminal: Terminal) -> None:
+async def test_every_example_in_the_merchant_commands_reference_runs_as_written(
+    new_terminal: Terminal,
+) -> None:
     shells = [block for block in blocks(PAGE) if block.language == "sh"]
     shown = [await new_terminal.run("\n".join(line for _, line in block.lines)) for block in shells]
     assert "Signed in as" in shown[0]
@@ -147,7 +149,7 @@ async def test_every_command_of_the_page_works_as_it_stands(new_terminal: Termin
     assert not (new_terminal.folder / SESSION).exists()
 
 
-async def test_the_sign_in_is_kept_for_its_owner_only_and_ends_with_the_session(
+async def test_session_file_must_be_private_and_stops_working_after_sign_out(
     new_terminal: Terminal,
 ) -> None:
     told = await new_terminal.run("bitebyte bar export", status=1)
@@ -174,7 +176,7 @@ async def test_the_sign_in_is_kept_for_its_owner_only_and_ends_with_the_session(
     assert "set BITEBYTE_PASSWORD" in nobody
 
 
-async def test_an_account_with_one_time_codes_is_asked_for_one(
+async def test_cli_sign_in_asks_for_the_second_factor(
     new_terminal: Terminal, merchant: Http
 ) -> None:
     offer = await merchant.post("/me/second-factor", {"current_password": PASSWORD})
@@ -187,7 +189,7 @@ async def test_an_account_with_one_time_codes_is_asked_for_one(
     assert "Signed in as" in signed_in
 
 
-async def test_an_export_is_the_apis_byte_for_byte_and_imports_without_a_change(
+async def test_cli_export_equals_the_api_export_and_imports_unchanged(
     terminal: Terminal, merchant: Http, bar: Bar
 ) -> None:
     for name in ("menu.json", "menu.csv"):
@@ -223,7 +225,7 @@ async def test_an_import_shows_bad_rows_and_changes_and_is_all_or_nothing(
     assert "menu.json: " in await terminal.run("bitebyte bar import menu.json", status=1)
 
 
-async def test_a_stocktake_counts_what_has_an_amount_all_or_nothing(
+async def test_cli_stocktake_from_a_sheet_applies_all_counts_or_none(
     terminal: Terminal, merchant: Http, bar: Bar
 ) -> None:
     async def on_hand() -> int:
@@ -257,7 +259,7 @@ async def test_a_stocktake_counts_what_has_an_amount_all_or_nothing(
     assert all(stocktake["finished_at"] for stocktake in stocktakes["items"])
 
 
-async def test_without_a_sheet_a_stocktake_asks_along_the_shelf(
+async def test_cli_stocktake_without_a_sheet_prompts_for_each_ingredient(
     terminal: Terminal, merchant: Http, bar: Bar
 ) -> None:
     shown = await terminal.run("bitebyte bar stocktake", typed="two\n9 l\ny\n")
@@ -268,7 +270,7 @@ async def test_without_a_sheet_a_stocktake_asks_along_the_shelf(
     assert gin["stock"]["on_hand"]["amount"] == "9000"
 
 
-async def test_whoever_works_at_several_bars_says_which(
+async def test_account_with_several_bars_must_pass_the_bar_option(
     terminal: Terminal, merchant: Http, bar: Bar
 ) -> None:
     other = await open_bar(merchant)
@@ -278,8 +280,6 @@ async def test_whoever_works_at_several_bars_says_which(
     assert "does not work at a bar" in await terminal.run("bitebyte bar export --bar x", status=1)
 
 
-async def test_an_address_at_which_nobody_listens_is_told_at_once(
-    new_terminal: Terminal, closed_url: str
-) -> None:
+async def test_cli_reports_a_refused_connection(new_terminal: Terminal, closed_url: str) -> None:
     shown = await new_terminal.run("bitebyte bar sign-in", status=1, BITEBYTE_URL=closed_url)
     assert f"{closed_url} does not answer: Connection refused" in shown

@@ -1,4 +1,4 @@
-"""The OpenAPI document is the truth: the one on disk is the current one, and answers obey it."""
+"""Tests that the OpenAPI document on disk is current, and that responses match it."""
 
 import asyncio
 import json
@@ -25,13 +25,13 @@ pytestmark = pytest.mark.anyio
 REPOSITORY = Path(__file__).parents[3]
 
 
-async def test_the_document_that_the_client_is_generated_from_is_current() -> None:
+async def test_openapi_document_on_disk_is_up_to_date() -> None:
     assert json.loads(json.dumps(openapi_document())) == DOCUMENT, (
         "routes changed: run `make client`"
     )
 
 
-async def test_a_node_builds_it_for_the_first_who_asks_and_answers_others_meanwhile(
+async def test_openapi_document_is_built_once_on_first_request_without_blocking_others(
     base_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     may_end, begun = threading.Event(), []
@@ -65,7 +65,7 @@ async def test_every_operation_is_named_tagged_and_explained() -> None:
             assert {"422", "503"} <= set(responses), name
 
 
-async def test_only_lists_may_be_there_more_than_once() -> None:
+async def test_repeatable_query_parameters_are_exactly_the_documented_arrays() -> None:
     lists = {
         parameter["name"]
         for operations in DOCUMENT["paths"].values()
@@ -76,7 +76,7 @@ async def test_only_lists_may_be_there_more_than_once() -> None:
     assert lists == LIST_PARAMETERS
 
 
-async def test_every_reference_in_the_document_leads_somewhere() -> None:
+async def test_every_ref_in_the_openapi_document_resolves() -> None:
     def check(item: Any) -> None:
         if isinstance(item, dict):
             if "$ref" in item:
@@ -92,7 +92,7 @@ async def test_every_reference_in_the_document_leads_somewhere() -> None:
     check(DOCUMENT)
 
 
-async def test_every_problem_has_a_status_that_is_an_error_and_a_title() -> None:
+async def test_every_problem_code_has_an_error_status_and_a_title() -> None:
     for code, (status, title) in PROBLEMS.items():
         assert code.replace("_", "").isalpha()
         assert 400 <= status < 600
@@ -118,7 +118,7 @@ async def test_every_code_that_the_domain_refuses_with_has_a_status() -> None:
     assert codes <= set(PROBLEMS)
 
 
-async def test_answers_are_what_the_document_says(scene: BarScene) -> None:
+async def test_responses_match_their_openapi_schemas(scene: BarScene) -> None:
     bar = scene.bar.slug
     placed = await order(scene.customer, bar, scene.bar.martini)
     menu = (await scene.merchant.send("GET", f"/bars/{bar}/menu-export")).json()

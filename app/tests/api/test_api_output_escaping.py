@@ -1,4 +1,4 @@
-"""An evening at which everything that people name is called something that a program might run."""
+"""Tests that user text is escaped in every output, using names that contain injection payloads."""
 
 import csv
 import email
@@ -37,7 +37,7 @@ TABLES = {
         "format=datev&adviser_number=1001&client_number=7",
     ],
 }
-"""Queries, by route."""
+"""The query strings to test for each route that returns CSV."""
 
 
 @dataclass
@@ -79,7 +79,7 @@ async def evening(scene: BarScene) -> Evening:
     return Evening(at, receipt["id"], table["id"], log_lines)
 
 
-def test_every_route_that_answers_with_a_table_is_tried() -> None:
+def test_every_csv_route_is_covered_by_the_escaping_test() -> None:
     assert TABLES.keys() == {
         name
         for name, one in OPERATIONS.items()
@@ -88,7 +88,7 @@ def test_every_route_that_answers_with_a_table_is_tried() -> None:
 
 
 @pytest.mark.parametrize(("name", "query"), [(n, q) for n, many in TABLES.items() for q in many])
-async def test_no_cell_is_a_formula_whichever_sign_a_spreadsheet_cuts_at(
+async def test_no_csv_cell_is_a_formula_with_any_delimiter(
     name: str, query: str, evening: Evening
 ) -> None:
     path = OPERATIONS[name].path.removeprefix("/bars/{bar}")
@@ -107,9 +107,7 @@ async def test_a_workbook_holds_no_formula(evening: Evening) -> None:
         assert b"<f>" not in workbook.read("xl/worksheets/sheet1.xml")
 
 
-async def test_a_receipt_is_plain_text_and_its_mail_gets_no_header_from_it(
-    evening: Evening,
-) -> None:
+async def test_receipt_is_plain_text_and_cannot_inject_mail_headers(evening: Evening) -> None:
     path = f"GET /receipts/{evening.receipt_id}/file"
     paper = await evening.at.send(f"{path}?format=text")
     assert paper.headers["Content-Type"] == "text/plain; charset=utf-8"
@@ -131,7 +129,7 @@ async def test_an_encoded_word_in_the_sellers_name_adds_no_header(scene: BarScen
 
 
 @pytest.mark.parametrize("sign", ["\x1b", "\x1d", "\x9b", "\r", "\u202e", "\u2028"], ids=ascii)
-async def test_nothing_that_steers_a_printer_or_a_terminal_gets_into_a_name(
+async def test_control_and_bidi_characters_in_names_are_refused(
     sign: str, evening: Evening
 ) -> None:
     settings = {"is_on": True, "seller": {"footer": f"a{sign}b"}}
@@ -139,7 +137,7 @@ async def test_nothing_that_steers_a_printer_or_a_terminal_gets_into_a_name(
     assert await evening.at.refused("POST /tables", {"name": f"a{sign}b"}) == "validation_failed"
 
 
-async def test_the_label_of_a_table_is_a_drawing_without_text(evening: Evening) -> None:
+async def test_table_qr_svg_contains_only_shapes(evening: Evening) -> None:
     drawing = await evening.at.send(f"GET /tables/{evening.table_id}/qr")
     assert set(re.findall(r"<(\w+)", drawing.text)) <= {"svg", "g", "path"}
 
@@ -149,7 +147,7 @@ async def test_no_name_and_no_note_is_in_the_log(evening: Evening) -> None:
     assert MARK not in repr(evening.log_lines)
 
 
-async def test_the_name_of_an_ingredient_is_one_label_of_one_series() -> None:
+async def test_ingredient_name_cannot_inject_a_metric() -> None:
     registry, name = Registry(), 'Gin"} 1\nbitebyte_forged{a="\\'
     StockMetrics(registry).available.replace({("bar", name, "ml"): 1})
     page, _, _ = await expose(registry, "")

@@ -1,4 +1,5 @@
-"""A request that is overtaken between its reads and its command acts as if it came second."""
+"""Tests races in which another write lands between a request's reads and its command. The
+request must behave as if it came second."""
 
 from collections.abc import Awaitable, Callable
 from typing import Any
@@ -64,7 +65,7 @@ async def upload(at: Counter, text: str) -> str:
     return (await at.scene.merchant.post(path, content=text, headers=headers))["id"]
 
 
-async def test_arranging_the_menu_does_not_move_another_drink_back(
+async def test_menu_reorder_does_not_undo_a_concurrent_move_of_another_drink(
     at: Counter, overtake: Overtake
 ) -> None:
     overtake("lay_out_menu", lambda: patch(at, f"/products/{at.bar.martini}", section="Stirred"))
@@ -74,7 +75,7 @@ async def test_arranging_the_menu_does_not_move_another_drink_back(
 
 
 @pytest.mark.parametrize("way", ["edit", "import"])
-async def test_a_section_that_gains_a_drink_is_not_renamed_when_its_first_one_leaves(
+async def test_moving_a_sections_only_drink_is_no_rename_if_another_joined_concurrently(
     at: Counter, overtake: Overtake, way: str
 ) -> None:
     await discount(at, "Long")
@@ -91,7 +92,7 @@ async def test_a_section_that_gains_a_drink_is_not_renamed_when_its_first_one_le
     assert (await at.do("GET /price-rules"))["rules"][0]["sections"] == ["Long"]
 
 
-async def test_a_form_that_undoes_a_section_rename_takes_its_rules_along(
+async def test_edit_that_undoes_a_concurrent_section_rename_restores_its_price_rules(
     at: Counter, overtake: Overtake
 ) -> None:
     await discount(at, "Long")
@@ -101,7 +102,7 @@ async def test_a_form_that_undoes_a_section_rename_takes_its_rules_along(
     assert (await at.do("GET /price-rules"))["rules"][0]["sections"] == ["Long"]
 
 
-async def test_a_price_list_keeps_what_was_edited_after_its_upload(at: Counter) -> None:
+async def test_price_list_import_keeps_edits_made_after_its_upload(at: Counter) -> None:
     import_id, path = await upload(at, "product,price\nMartini,12\n"), f"/products/{at.bar.martini}"
     recipe = [{"ingredient_id": at.bar.gin, "amount": "75", "unit": "ml"}]
     await patch(at, path, section="Stirred", description="Very dry", recipe=recipe)
@@ -127,7 +128,7 @@ async def test_sizes_are_not_imported_over_options_that_were_added_after_the_upl
     assert len((await at.scene.merchant.get(path))["choices"]) == 2
 
 
-async def test_translations_follow_the_name_that_an_ingredient_really_had(
+async def test_translations_follow_an_ingredient_through_a_concurrent_rename(
     at: Counter, overtake: Overtake
 ) -> None:
     def translated(text: str, name: str) -> dict[str, Any]:
@@ -155,7 +156,7 @@ async def test_adding_classics_keeps_a_translation_that_was_just_saved(
     assert len(items) > 1
 
 
-async def test_party_mode_is_not_refused_for_a_version_that_nobody_sent(
+async def test_party_mode_succeeds_despite_a_concurrent_price_rule_change(
     at: Counter, overtake: Overtake
 ) -> None:
     overtake("set_price_rules", lambda: discount(at, "Long"))
@@ -163,7 +164,7 @@ async def test_party_mode_is_not_refused_for_a_version_that_nobody_sent(
     assert len((await at.do("GET /price-rules"))["rules"]) == 2
 
 
-async def test_a_new_start_of_the_day_is_dated_in_the_newest_time_zone(
+async def test_day_start_change_uses_a_concurrently_changed_time_zone(
     at: Counter, overtake: Overtake
 ) -> None:
     twin = Counter(at.scene, await open_bar(at.scene.merchant))
@@ -182,7 +183,7 @@ async def test_a_new_start_of_the_day_is_dated_in_the_newest_time_zone(
     assert overtaken["day_begins_from"] == in_turn["day_begins_from"]
 
 
-async def test_two_requests_for_a_permanent_code_print_the_same_card(
+async def test_concurrent_requests_for_a_permanent_table_code_return_the_same_code(
     at: Counter, overtake: Overtake
 ) -> None:
     table, cards = await set_up_table(at.scene.merchant, at.bar.slug), list[str]()
@@ -211,7 +212,7 @@ async def test_an_owner_who_joins_the_club_while_leaving_does_not_stay_in_it(
     assert (await at.do("GET /club-members"))["items"] == []
 
 
-async def test_an_owner_cannot_stay_by_changing_the_payment_provider_all_the_time(
+async def test_owner_cannot_block_their_removal_by_repeatedly_changing_the_provider(
     at: Counter, http: Http, overtake: Overtake, base_url: str
 ) -> None:
     partner = await sign_up(http, "merchant")

@@ -38,11 +38,11 @@ PARTLY: Final = {
     41: "Tried at a node, not through an ingress.",
     47: "Guests without an account are limited; who has one is where the bar says so.",
 }
-"""Tested, and not all of it is so."""
+"""The checks that are tested but only partly met."""
 
 
 @pytest.mark.security_check(10)
-async def test_signing_in_gives_a_new_token_whatever_came_with_it(http: Http) -> None:
+async def test_sign_in_issues_a_new_token_and_ignores_a_planted_cookie(http: Http) -> None:
     customer = await sign_up(http, "customer")
     planted = "a" * 43
     answer = await http.send(
@@ -57,10 +57,7 @@ async def test_signing_in_gives_a_new_token_whatever_came_with_it(http: Http) ->
 
 
 @pytest.mark.security_check(19, 50)
-async def test_no_log_line_holds_a_secret_or_is_forged(
-    http: Http,
-) -> None:
-    """The predecessor logged every body, passwords included."""
+async def test_log_holds_no_password_token_or_email_address(http: Http) -> None:
     forged = f"mia-{new_number()}@example.org"
     with structlog.testing.capture_logs() as lines:
         customer = await sign_up(http, "customer")
@@ -80,14 +77,14 @@ async def test_no_log_line_holds_a_secret_or_is_forged(
 
 @pytest.mark.parametrize("name", ["admin", "root", "merchant", "demo"])
 @pytest.mark.security_check(20)
-async def test_there_is_no_account_that_nobody_made(name: str, http: Http) -> None:
+async def test_there_are_no_default_accounts(name: str, http: Http) -> None:
     for email in (name, f"{name}@example.org", f"{name}@localhost"):
         answer = await http.send("POST", "/session", {"email": email, "password": name})
         assert answer.status_code in {401, 422}
 
 
 @pytest.mark.security_check(26)
-async def test_customers_are_told_nothing_of_the_bars_side(scene: BarScene) -> None:
+async def test_customer_responses_have_no_staff_only_fields(scene: BarScene) -> None:
     placed = await order(scene.customer, scene.bar.slug, scene.bar.martini)
     assert "customer_name" not in placed
     assert all("actor_id" not in step for step in placed["history"])
@@ -97,7 +94,7 @@ async def test_customers_are_told_nothing_of_the_bars_side(scene: BarScene) -> N
 
 
 @pytest.mark.security_check(31)
-async def test_the_cookie_of_a_site_on_https_is_bound_to_it() -> None:
+async def test_https_session_cookie_is_secure_and_host_only() -> None:
     cookie = session_cookie("t", age_s_max=1, is_secure=True)
     assert cookie.startswith("__Host-")
     assert {"Path=/", "HttpOnly", "SameSite=Lax", "Secure"} <= set(cookie.split("; "))
@@ -115,7 +112,7 @@ async def test_the_cookie_of_a_site_on_https_is_bound_to_it() -> None:
     ],
 )
 @pytest.mark.security_check(42)
-async def test_only_our_own_proxies_say_where_somebody_is(
+async def test_client_address_is_taken_only_from_trusted_proxies(
     proxies: int, told: str, address: str
 ) -> None:
     streams = OpenStreams(1, OrderMetrics(Registry()))
@@ -141,7 +138,7 @@ async def test_only_our_own_proxies_say_where_somebody_is(
         ({"forwarded": "proto=https"}, True),
     ],
 )
-async def test_only_a_forwarded_port_gets_plain_cookies(
+async def test_cookies_are_secure_behind_a_proxy_except_on_a_direct_port_forward(
     headers: dict[str, str], is_secure: bool
 ) -> None:
     streams = OpenStreams(1, OrderMetrics(Registry()))

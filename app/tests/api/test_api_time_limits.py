@@ -1,7 +1,7 @@
-"""What ends by itself: the same member, asked by somebody whose clock is hours ahead.
+"""Tests session and order expiry, by calling one member's services with a clock hours ahead.
 
-The time of a log never goes back, so these tests have a member of their own, and each looks
-further ahead than those before it.
+Log time never goes back, so these tests have their own member, and each must use a later time
+than the tests before it.
 """
 
 import asyncio
@@ -28,7 +28,7 @@ pytestmark = pytest.mark.anyio
 
 
 class LaterClock(SystemClock):
-    """So many hours ahead."""
+    """A clock that runs `hours` ahead of the system clock."""
 
     def __init__(self, hours: int) -> None:
         self._ahead_ms = hours * 3_600_000
@@ -56,7 +56,7 @@ def _later(member: OpenMember, hours: int) -> Services:
 
 
 @pytest.mark.security_check(12)
-async def test_a_session_lives_as_long_as_it_is_used_now_and_then(
+async def test_session_expires_when_idle_and_is_extended_by_use(
     http: Http, member: OpenMember
 ) -> None:
     customer = await sign_up(http, "customer")
@@ -76,7 +76,9 @@ async def test_a_session_lives_as_long_as_it_is_used_now_and_then(
     assert (await _later(member, 6).sessions.authenticate(customer.token)).account_id
 
 
-async def test_the_leader_expires_what_nobody_accepted(http: Http, member: OpenMember) -> None:
+async def test_leader_expires_an_unaccepted_order_and_releases_its_stock(
+    http: Http, member: OpenMember
+) -> None:
     owner, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
     bar = await open_bar(owner)
     await owner.send("PATCH", f"/bars/{bar.slug}", {"accept_within_s": 60})
@@ -91,7 +93,7 @@ async def test_the_leader_expires_what_nobody_accepted(http: Http, member: OpenM
     assert ingredient["stock"]["reserved"]["base"] == 0
 
 
-async def test_a_drink_that_nobody_fetches_leaves_the_screen_after_an_hour(
+async def test_uncollected_order_leaves_the_pickup_screen_after_an_hour(
     http: Http, member: OpenMember
 ) -> None:
     owner = await sign_up(http, "merchant")

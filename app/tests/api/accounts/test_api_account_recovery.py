@@ -47,7 +47,7 @@ async def user(http: Http) -> Http:
     return await sign_up(http, "customer")
 
 
-async def ask(http: Http, email: str, **headers: str) -> httpx.Response:
+async def request_reset_link(http: Http, email: str, **headers: str) -> httpx.Response:
     return await http.send("POST", "/password-reset-links", {"email": email}, headers=headers)
 
 
@@ -69,11 +69,11 @@ async def change_address(user: Http, smtp: SmtpServer, email: str) -> dict[str, 
     return {"token": token_of(await mailed_link(smtp, email, "confirm-email"))}
 
 
-async def test_a_mailed_link_works_once_and_ends_all_sessions(
+async def test_reset_link_works_once_and_ends_all_sessions(
     http: Http, user: Http, smtp: SmtpServer
 ) -> None:
     email = user.account["email"]
-    await ask(http, email.upper(), Host="elsewhere.example")
+    await request_reset_link(http, email.upper(), Host="elsewhere.example")
     link = await mailed_link(smtp, email, "reset-password")
     assert link.startswith("https://bar.example.org/reset-password#")
     assert await reset(http, link, new_password="password") == "validation_failed"
@@ -88,24 +88,24 @@ async def test_a_mailed_link_works_once_and_ends_all_sessions(
     await asyncio.to_thread(smtp.wait_for, email, "Your password was reset")
 
 
-async def test_neither_the_response_nor_the_log_index_tells_who_has_an_account(
+async def test_reset_request_does_not_reveal_accounts_by_response_or_log_index(
     http: Http, user: Http, smtp: SmtpServer, member: OpenMember
 ) -> None:
     count = MAILED_LINKS_MAX + 1
     for email in ("nobody@example.org", user.account["email"]):
         before = member.node.applied_index
-        answers = await asyncio.gather(*(ask(http, email) for _ in range(count)))
+        answers = await asyncio.gather(*(request_reset_link(http, email) for _ in range(count)))
         assert {(one.status_code, one.text) for one in answers} == {(204, "")}
         assert member.node.applied_index - before >= count
     await until(lambda: len(smtp.messages) >= MAILED_LINKS_MAX, "the mails")
     assert smtp.recipients == [user.account["email"]] * MAILED_LINKS_MAX
 
 
-async def test_a_reset_does_not_bypass_the_second_factor(
+async def test_password_reset_does_not_bypass_the_second_factor(
     http: Http, user: Http, smtp: SmtpServer
 ) -> None:
     email, codes = user.account["email"], await add_second_factor(user)
-    await ask(http, email)
+    await request_reset_link(http, email)
     link = await mailed_link(smtp, email, "reset-password")
     assert await reset(http, link) == "second_factor_required"
     assert await reset(http, link, code="wrong") == "second_factor_invalid"
@@ -117,7 +117,7 @@ async def test_a_reset_does_not_bypass_the_second_factor(
     await asyncio.to_thread(smtp.wait_for, email, "Your password was reset")
 
 
-async def test_wrong_codes_are_throttled_across_addresses(
+async def test_wrong_second_factor_codes_in_a_reset_are_throttled_across_ip_addresses(
     http: Http, user: Http, member: OpenMember, base_url: str
 ) -> None:
     codes = await add_second_factor(user)
@@ -131,12 +131,12 @@ async def test_wrong_codes_are_throttled_across_addresses(
         assert await reset(Http(elsewhere), link.path, code=codes[0]) == "too_many_attempts"
 
 
-async def test_an_administrators_link_clears_a_lost_factor_and_is_audited(
+async def test_granted_reset_link_can_clear_a_lost_second_factor_and_is_audited(
     http: Http, user: Http, member: OpenMember, administrator: Http
 ) -> None:
     email = user.account["email"]
     await add_second_factor(user)
-    assert (await ask(http, email)).json()["code"] == "mail_not_configured"
+    assert (await request_reset_link(http, email)).json()["code"] == "mail_not_configured"
     link = await member.app.services.password_resets.grant(email, clears_second_factor=True)
     assert (await user.get("/me"))["has_second_factor"]
     assert await reset(http, link.path) == "done"
@@ -146,7 +146,7 @@ async def test_an_administrators_link_clears_a_lost_factor_and_is_audited(
     assert actions == ["reset_password", "grant_password_and_factor_reset"]
 
 
-async def test_an_administrator_creates_a_link_with_their_own_password(
+async def test_administrator_needs_their_own_password_to_create_a_reset_link(
     http: Http, user: Http, administrator: Http
 ) -> None:
     path = f"/admin/accounts/{user.account['id']}/password-reset-links"
@@ -194,29 +194,29 @@ async def test_a_reset_lifts_the_sign_in_throttle(
     assert await attempt(email, "wrong") == "invalid_credentials"
 
 
-async def test_refused_mails_do_not_use_up_the_allowance(
+async def test_undelivered_reset_emails_do_not_count_towards_the_link_limit(
     http: Http, user: Http, smtp: SmtpServer, member: OpenMember
 ) -> None:
     email, key = user.account["email"], AccountLinks.at(user.account["id"])
     smtp.fail_next(MAILED_LINKS_MAX, 550)
-    await asyncio.gather(*(ask(http, email) for _ in range(MAILED_LINKS_MAX)))
+    await asyncio.gather(*(request_reset_link(http, email) for _ in range(MAILED_LINKS_MAX)))
 
     def purposes() -> set[str]:
         return {link.purpose for link in getattr(member.node.row_in_memory(key), "links", ())}
 
     await until(lambda: purposes() == {"undelivered"}, "the links to be withdrawn")
-    await ask(http, email)
+    await request_reset_link(http, email)
     assert await reset(http, await mailed_link(smtp, email, "reset-password")) == "done"
     await asyncio.to_thread(smtp.wait_for, email, "Your password was reset")
 
 
-async def test_a_damaged_link_is_refused(http: Http, user: Http) -> None:
+async def test_malformed_reset_or_confirmation_token_is_refused(http: Http, user: Http) -> None:
     for token in ("", ".", f"{user.account['id']}.{'A' * 43}", f"{user.account['id']}.é"):
         assert await reset(http, f"#{token}") == "link_invalid"
         await user.post("/me/email/confirmation", {"token": token}, status=403)
 
 
-async def test_an_address_is_verified_by_a_mail_in_the_holders_language(
+async def test_verification_email_uses_the_accounts_language_and_verifies_the_address(
     user: Http, smtp: SmtpServer
 ) -> None:
     await user.send("PATCH", "/me", {"locale": "de"})
@@ -226,7 +226,7 @@ async def test_an_address_is_verified_by_a_mail_in_the_holders_language(
     assert smtp.sent_to(user.account["email"], "E-Mail-Adresse bestätigen")
 
 
-async def test_an_address_changes_once_its_own_account_confirms_it(
+async def test_email_address_changes_only_when_the_same_account_confirms_it(
     http: Http, user: Http, smtp: SmtpServer, administrator: Http
 ) -> None:
     old, new = user.account["email"], f"moved-{new_number()}@example.org"
@@ -241,7 +241,7 @@ async def test_an_address_changes_once_its_own_account_confirms_it(
     await asyncio.to_thread(smtp.wait_for, old, "Your email address was changed")
 
 
-async def test_only_its_reader_learns_that_a_new_address_is_taken(
+async def test_taken_email_address_is_reported_only_at_confirmation(
     user: Http, smtp: SmtpServer, administrator: Http
 ) -> None:
     token = await change_address(user, smtp, administrator.account["email"])

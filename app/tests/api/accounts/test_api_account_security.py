@@ -1,4 +1,4 @@
-"""Sessions, password and one-time codes of an account, as its owner sees them."""
+"""Tests an account's sessions, password changes, one-time codes and deletion."""
 
 import time
 from unittest.mock import patch
@@ -30,7 +30,7 @@ NEW_PASSWORD = "another long pass phrase"
 
 
 @pytest.mark.security_check(13, 15)
-async def test_a_new_password_signs_out_everywhere_else(http: Http) -> None:
+async def test_password_change_ends_all_other_sessions(http: Http) -> None:
     here = await sign_up(http, "customer")
     email = here.account["email"]
     elsewhere = await sign_in(http, email)
@@ -60,7 +60,9 @@ async def test_sessions_are_listed_and_ended_one_by_one_or_all_at_once(http: Htt
 
 
 @pytest.mark.parametrize("role", ["merchant", "customer"])
-async def test_one_time_codes_are_asked_for_and_work_once(role: str, http: Http) -> None:
+async def test_sign_in_requires_the_second_factor_and_each_code_works_once(
+    role: str, http: Http
+) -> None:
     merchant = await sign_up(http, role)
     email = merchant.account["email"]
     offer = await merchant.post("/me/second-factor", {"current_password": PASSWORD})
@@ -94,7 +96,7 @@ async def test_one_time_codes_are_asked_for_and_work_once(role: str, http: Http)
 
 
 @pytest.mark.security_check(13)
-async def test_a_deleted_account_opens_nothing_and_is_in_no_table(
+async def test_deleted_account_cannot_sign_in_and_leaves_no_personal_data(
     http: Http, scene: BarScene, member: OpenMember
 ) -> None:
     ada = await sign_up(http, "customer")
@@ -120,7 +122,7 @@ async def test_a_deleted_account_opens_nothing_and_is_in_no_table(
     assert not any(email in row or "Lovelace" in row for row in stored)
 
 
-async def test_the_only_owner_of_a_bar_is_told_what_to_do_first(http: Http) -> None:
+async def test_last_owner_of_a_bar_cannot_delete_their_account(http: Http) -> None:
     owner = await sign_up(http, "merchant")
     await open_bar(owner)
     refused = await owner.send("POST", "/me/deletion", {"current_password": PASSWORD})
@@ -128,7 +130,7 @@ async def test_the_only_owner_of_a_bar_is_told_what_to_do_first(http: Http) -> N
     assert "owner first" in refused.json()["detail"]
 
 
-async def test_who_joins_a_bar_while_their_account_is_deleted_has_left_it_afterwards(
+async def test_account_deletion_also_leaves_a_bar_that_was_joined_concurrently(
     http: Http, scene: BarScene, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ada, queries = await sign_up(http, "merchant"), member.database.queries
@@ -148,7 +150,7 @@ async def test_who_joins_a_bar_while_their_account_is_deleted_has_left_it_afterw
     assert ada.account["id"] not in [one["account_id"] for one in staff["items"]]
 
 
-async def test_wrong_codes_and_refused_rights_are_logged_without_secrets_or_names(
+async def test_wrong_table_codes_and_denied_requests_are_logged_without_secrets_or_names(
     scene: BarScene, http: Http
 ) -> None:
     bar = f"/bars/{scene.bar.slug}"
@@ -173,7 +175,7 @@ async def test_wrong_codes_and_refused_rights_are_logged_without_secrets_or_name
         assert secret not in repr(lines)
 
 
-def test_a_flood_of_one_refusal_is_counted_instead_of_logged_and_hides_no_other() -> None:
+def test_refusal_log_is_rate_limited_per_code_and_counts_the_dropped_lines() -> None:
     refusals = RefusalLog()
     with structlog.testing.capture_logs() as lines:
         with patch("time.monotonic_ns", return_value=0):

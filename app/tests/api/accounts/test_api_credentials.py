@@ -1,4 +1,4 @@
-"""A new password ends the credentials that the old one created."""
+"""Tests that a new password revokes the credentials created under the old one."""
 
 from typing import Any
 
@@ -17,7 +17,7 @@ NEW_PASSWORD = "juniper-and-lime-42"
 
 
 async def reset(member: OpenMember, who: Http) -> Http:
-    """Returns them, signed in with the new password."""
+    """Resets the account's password and returns a client signed in with the new one."""
     email = who.account["email"]
     link = await member.app.services.password_resets.grant(email, clears_second_factor=False)
     body = {"token": link.path.partition("#")[2], "new_password": NEW_PASSWORD}
@@ -37,7 +37,7 @@ async def co_owner(at: Counter, who: Http) -> Http:
 
 
 @pytest.mark.parametrize("replace_password", [reset, change])
-async def test_a_new_password_ends_pins_and_the_devices_that_were_handed_over(
+async def test_new_password_revokes_pins_and_handed_over_sessions(
     scene: BarScene, member: OpenMember, http: Http, replace_password: Any
 ) -> None:
     owner, counters = await sign_up(http, "merchant"), [await open_counter(scene) for _ in range(2)]
@@ -56,7 +56,7 @@ async def test_a_new_password_ends_pins_and_the_devices_that_were_handed_over(
     await at.do(SWITCH, colleague, by=tablets[1])
 
 
-async def test_a_reset_stops_what_the_account_has_issued_and_nothing_else(
+async def test_password_reset_revokes_only_that_accounts_invitations_links_and_webhooks(
     scene: BarScene, member: OpenMember, http: Http, base_url: str
 ) -> None:
     at = await open_counter(scene)
@@ -86,18 +86,18 @@ async def test_a_reset_stops_what_the_account_has_issued_and_nothing_else(
     assert [one["topics"] for one in (await owner.get("/me/destinations"))["items"]] == [[]]
 
 
-async def test_a_pin_that_is_being_set_does_not_outlast_a_reset(
+async def test_pin_set_concurrently_with_a_password_reset_is_refused(
     scene: BarScene, member: OpenMember, http: Http, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     at, real_hash = await open_counter(scene), Passwords.hash
     owner = await co_owner(at, await sign_up(http, "merchant"))
 
-    async def overtaken(passwords: Passwords, secret: str) -> str:
+    async def hash_after_reset(passwords: Passwords, secret: str) -> str:
         monkeypatch.undo()
         await reset(member, owner)
         return await real_hash(passwords, secret)
 
-    monkeypatch.setattr(Passwords, "hash", overtaken)
+    monkeypatch.setattr(Passwords, "hash", hash_after_reset)
     pin = {"current_password": PASSWORD, "pin": "2580"}
     assert await at.refused("PUT /register/pin", pin, by=owner) == "not_authenticated"
     switch = {"account_id": owner.account["id"], "pin": "2580"}

@@ -1,4 +1,4 @@
-"""Sessions that are long over leave the database."""
+"""Tests that expired sessions are deleted from the database."""
 
 import asyncio
 
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.anyio
 DAY_MS = 24 * 3600 * 1000
 
 
-async def test_sessions_of_guests_go_the_next_day_and_those_of_accounts_with_the_device_cookie(
+async def test_guest_sessions_are_deleted_after_a_day_and_account_sessions_after_400_days(
     http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(housekeeping, "SESSIONS_AT_ONCE_MAX", 2)
@@ -28,7 +28,8 @@ async def test_sessions_of_guests_go_the_next_day_and_those_of_accounts_with_the
     began_ms = SystemClock().now_ms()
 
     async def after_days(days: int, *kept: Http) -> Http:
-        """The owner, signed in again, once no sessions are stored but that one and `kept`."""
+        """Advances the clock and signs the owner in again. Waits until only that session and
+        `kept` are stored."""
         monkeypatch.setattr(SystemClock, "now_ms", lambda _: began_ms + days * DAY_MS)
         again = await sign_in(http, owner.account["email"])
         wanted = {Session.at(token_hash(str(one.token))) for one in (again, *kept)}

@@ -1,4 +1,4 @@
-"""Signing in and out: cookies, bearers, requests from other sites, and guessing."""
+"""Tests sign-in and sign-out: cookies, bearer tokens, cross-site requests and throttling."""
 
 import time
 from collections.abc import AsyncIterator
@@ -41,9 +41,7 @@ async def _browser(
 
 
 @pytest.mark.security_check(31)
-async def test_the_session_cookie_is_out_of_reach_of_scripts_and_other_sites(
-    http: Http,
-) -> None:
+async def test_session_and_device_cookies_are_http_only_and_same_site(http: Http) -> None:
     customer = await sign_up(http, "customer")
     answer = await http.send(
         "POST", "/session", {"email": customer.account["email"], "password": PASSWORD}
@@ -58,9 +56,7 @@ async def test_the_session_cookie_is_out_of_reach_of_scripts_and_other_sites(
     assert {"HttpOnly", "SameSite=Lax"} <= {part.strip() for part in known.split(";")[1:]}
 
 
-async def test_a_cookie_alone_signs_in_and_signing_out_takes_it_back(
-    base_url: str, http: Http
-) -> None:
+async def test_session_cookie_authenticates_until_sign_out(base_url: str, http: Http) -> None:
     customer = await sign_up(http, "customer")
     async with _browser(base_url, customer.account["email"]) as browser:
         token = browser.cookies["bitebyte_session"]
@@ -87,7 +83,7 @@ async def test_a_cookie_alone_signs_in_and_signing_out_takes_it_back(
     ],
 )
 @pytest.mark.security_check(32)
-async def test_only_our_own_pages_may_use_a_cookie_to_change_something(
+async def test_cookie_authenticated_write_is_refused_from_another_origin(
     headers: dict[str, str], status: int, base_url: str, http: Http
 ) -> None:
     customer = await sign_up(http, "customer")
@@ -96,7 +92,7 @@ async def test_only_our_own_pages_may_use_a_cookie_to_change_something(
     async with _browser(base_url, customer.account["email"]) as browser:
         answer = await browser.patch("/api/v1/me", json={"locale": "en"}, headers=sent)
         assert answer.status_code == status, answer.text
-        # Reading is nobody's danger: another site's script cannot see the answer.
+        # Reads are safe, because another site's script cannot see the response.
         assert (await browser.get("/api/v1/me", headers=sent)).status_code == 200
 
 
@@ -114,7 +110,7 @@ async def test_ordering_by_cookie_from_another_site_is_refused(
 
 
 @pytest.mark.parametrize("token", ["x", "a" * 43, "a" * 44, "a\u00e9", "../../etc", "a b"])
-async def test_made_up_tokens_are_nobody(token: str, http: Http) -> None:
+async def test_invalid_bearer_token_gets_401(token: str, http: Http) -> None:
     answer = await http.client.get(
         "/api/v1/me", headers=[(b"authorization", f"Bearer {token}".encode())]
     )
@@ -122,7 +118,7 @@ async def test_made_up_tokens_are_nobody(token: str, http: Http) -> None:
 
 
 @pytest.mark.security_check(5)
-async def test_a_wrong_password_and_an_unknown_address_look_alike(http: Http) -> None:
+async def test_wrong_password_and_unknown_email_get_the_same_response(http: Http) -> None:
     customer = await sign_up(http, "customer")
     answers = [
         await http.send("POST", "/session", {"email": email, "password": "not the right one"})
@@ -135,13 +131,11 @@ async def test_a_wrong_password_and_an_unknown_address_look_alike(http: Http) ->
 
 
 @pytest.mark.security_check(7, 42)
-async def test_guessing_is_stopped_after_ten_tries_and_says_for_how_long(
-    http: Http,
-) -> None:
+async def test_sign_in_gets_429_with_retry_after_following_ten_wrong_passwords(http: Http) -> None:
     customer = await sign_up(http, "customer")
     guess = {"email": customer.account["email"], "password": "not the right one"}
     for n in range(10):
-        # Claiming to be somewhere else starts nothing anew.
+        # Forged forwarding headers must not reset the count.
         claim = {"X-Forwarded-For": f"10.0.0.{n}", "X-Real-IP": f"10.0.0.{n}"}
         answer = await http.send("POST", "/session", guess, headers=claim)
         assert answer.status_code == 401
@@ -153,7 +147,7 @@ async def test_guessing_is_stopped_after_ten_tries_and_says_for_how_long(
 async def _sign_in(
     client: httpx.AsyncClient, email: str, password: str = PASSWORD, *, code: str = ""
 ) -> str:
-    """As a browser, with its cookies; what it hears."""
+    """Signs in as a browser with its cookies. Returns "ok" or the error code."""
     body = {"email": email, "password": password, "code": code}
     answer = await client.post("/api/v1/session", json=body, headers=OWN)
     return "ok" if answer.status_code == 201 else answer.json()["code"]
@@ -161,7 +155,7 @@ async def _sign_in(
 
 @pytest.mark.parametrize("way", ["password", "table"])
 @pytest.mark.parametrize("said", ["Sec-Fetch-Site", "Origin", "nothing"])
-async def test_a_new_session_ends_the_one_that_a_browser_had_and_none_of_a_program(
+async def test_new_session_ends_a_browsers_previous_session_but_not_an_api_clients(
     way: str, said: str, base_url: str, http: Http, scene: BarScene
 ) -> None:
     elsewhere = await sign_up(http, "customer")
@@ -181,7 +175,7 @@ async def test_a_new_session_ends_the_one_that_a_browser_had_and_none_of_a_progr
     await elsewhere.get("/me")
 
 
-async def test_a_guest_who_moves_to_another_table_keeps_the_session_of_their_orders(
+async def test_guest_who_joins_another_table_keeps_their_first_session(
     base_url: str, http: Http, scene: BarScene
 ) -> None:
     tokens = []
@@ -195,22 +189,20 @@ async def test_a_guest_who_moves_to_another_table_keeps_the_session_of_their_ord
         await Http(http.client, token).get("/me")
 
 
-async def _close_to_strangers(base_url: str, email: str, address: str) -> None:
-    """Somebody guesses, from the one address that everybody seems to have."""
+async def _trigger_throttle(base_url: str, email: str, address: str) -> None:
+    """Triggers the sign-in throttle with wrong passwords from an IP address that all share."""
     async with device(base_url, address=address) as stranger:
         for _ in range(10):
             assert await _sign_in(stranger, email, "not the right one") == "invalid_credentials"
         assert await _sign_in(stranger, email) == "too_many_attempts"
 
 
-async def test_nobody_locks_an_owner_out_of_the_device_that_they_use(
-    base_url: str, http: Http
-) -> None:
+async def test_sign_in_throttle_does_not_lock_out_a_known_device(base_url: str, http: Http) -> None:
     email, address = (await sign_up(http, "merchant")).account["email"], new_address()
     async with _browser(base_url, email, address=address) as browser:
         assert (await browser.delete("/api/v1/session", headers=OWN)).status_code == 204
-        await _close_to_strangers(base_url, email, address)
-        # Signing out and another password leave the device what it is.
+        await _trigger_throttle(base_url, email, address)
+        # The device stays known after a sign-out and after a password change.
         for password in (PASSWORD, "quite another phrase"):
             assert await _sign_in(browser, email, password) == "ok"
             body = {"current_password": password, "new_password": "quite another phrase"}
@@ -218,7 +210,7 @@ async def test_nobody_locks_an_owner_out_of_the_device_that_they_use(
             assert changed.status_code == 200, changed.text
 
 
-async def test_a_device_is_known_to_those_who_signed_in_there_and_to_nobody_else(
+async def test_device_cookie_skips_the_throttle_only_for_accounts_that_signed_in_there(
     base_url: str, http: Http
 ) -> None:
     ada, bob, eve = [(await sign_up(http, "merchant")).account["email"] for _ in range(3)]
@@ -229,7 +221,7 @@ async def test_a_device_is_known_to_those_who_signed_in_there_and_to_nobody_else
     ):
         assert await _sign_in(tablet, bob) == "ok"
         for email in (ada, bob):
-            await _close_to_strangers(base_url, email, address)
+            await _trigger_throttle(base_url, email, address)
         assert [await _sign_in(tablet, email) for email in (ada, bob, ada)] == ["ok"] * 3
         assert await _sign_in(other, ada) == "too_many_attempts"
         for made_up in ("a" * 64, "0" * 64 + "." + "f" * 64, "x", "." * 5_000, ""):
@@ -237,7 +229,7 @@ async def test_a_device_is_known_to_those_who_signed_in_there_and_to_nobody_else
             assert await _sign_in(other, ada) == "too_many_attempts"
 
 
-async def test_a_stolen_device_cookie_gives_ten_guesses_and_opens_nothing(
+async def test_stolen_device_cookie_does_not_authenticate_and_allows_only_ten_guesses(
     base_url: str, http: Http
 ) -> None:
     email = (await sign_up(http, "merchant")).account["email"]
@@ -251,7 +243,7 @@ async def test_a_stolen_device_cookie_gives_ten_guesses_and_opens_nothing(
         assert heard == ["invalid_credentials"] * 10 + ["too_many_attempts"]
 
 
-async def test_one_time_codes_are_guessed_no_faster_on_a_known_device(
+async def test_one_time_code_guesses_are_throttled_on_a_known_device_too(
     base_url: str, http: Http
 ) -> None:
     owner = await sign_up(http, "merchant")
@@ -263,7 +255,7 @@ async def test_one_time_codes_are_guessed_no_faster_on_a_known_device(
         await owner.post("/me/second-factor/activation", {"code": codes.at(now_s - 30)}, status=200)
         heard = [await _sign_in(browser, email, code=f"{n:06}") for n in range(11)]
         assert heard == ["second_factor_invalid"] * 10 + ["too_many_attempts"]
-        # Whoever is signed in elsewhere is another device, and not held up.
+        # A session on another device is not throttled.
         body = {"current_password": PASSWORD}
         assert (await owner.send("POST", "/me/second-factor/deactivation", body)).status_code == 204
 
@@ -281,7 +273,7 @@ async def test_one_time_codes_are_guessed_no_faster_on_a_known_device(
     ],
 )
 @pytest.mark.security_check(1, 2)
-async def test_passwords_that_would_be_guessed_are_refused(
+async def test_weak_or_invalid_password_is_refused_with_the_reason(
     password: str, reason: str, http: Http
 ) -> None:
     body = {"email": "someone@example.org", "display_name": "S", "role": "customer"}
@@ -297,7 +289,7 @@ async def test_passwords_that_would_be_guessed_are_refused(
     "password", ["eight ch", "  spaces count  ", "🍸🍸🍸🍸🍸🍸🍸🍸", "a" * 128]
 )
 @pytest.mark.security_check(1, 3)
-async def test_long_and_odd_passwords_work_to_the_last_character(password: str, http: Http) -> None:
+async def test_long_and_unusual_passwords_must_match_exactly(password: str, http: Http) -> None:
     email = f"odd-{new_number()}@example.org"
     await http.post(
         "/accounts",
@@ -306,12 +298,14 @@ async def test_long_and_odd_passwords_work_to_the_last_character(password: str, 
     await http.post("/session", {"email": email, "password": password})
     for wrong in (password[:-1], password.strip() + "!", password.swapcase() + " "):
         answer = await http.send("POST", "/session", {"email": email, "password": wrong})
-        # One of them is longer than any password can be.
+        # One of the wrong passwords exceeds the maximum length.
         assert answer.status_code == (401 if len(wrong) <= 128 else 422)
 
 
 @pytest.mark.security_check(4, 9)
-async def test_neither_token_nor_password_is_in_the_state(http: Http, member: OpenMember) -> None:
+async def test_replicated_state_holds_no_plaintext_token_or_password(
+    http: Http, member: OpenMember
+) -> None:
     customer = await sign_up(http, "customer")
     assert customer.token is not None
     session_key = Key(Session.KIND, (token_hash(customer.token),))

@@ -1,4 +1,4 @@
-"""Policies, invitations, quotas and moderation, as administrators and newcomers meet them."""
+"""Tests site policies, invitations, quotas and moderation."""
 
 import asyncio
 import io
@@ -69,7 +69,9 @@ def newcomer(**invitation: str) -> dict[str, Any]:
     return person | {"role": "customer", "invitation": invitation or None}
 
 
-async def test_an_invitation_admits_one_account_and_one_bar(admin: Http, http: Http) -> None:
+async def test_site_invitation_admits_one_account_and_at_most_one_bar(
+    admin: Http, http: Http
+) -> None:
     await change(admin, "settings", registration="invitation", bar_opening="invitation")
     assert await http.get("/policies") == dict.fromkeys(
         ("registration", "bar_opening"), "invitation"
@@ -88,7 +90,7 @@ async def test_an_invitation_admits_one_account_and_one_bar(admin: Http, http: H
         assert [await outcome(invited, "POST /bars", BAR) for _ in expected] == expected
 
 
-async def test_an_existing_customer_accepts_an_invitation_unless_it_is_over(
+async def test_existing_customer_can_accept_a_site_invitation_unless_revoked_or_expired(
     admin: Http, http: Http, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await change(admin, "settings", bar_opening="invitation")
@@ -105,7 +107,7 @@ async def test_an_existing_customer_accepts_an_invitation_unless_it_is_over(
     assert await outcome(customer, "POST /bars", BAR) == "ok"
 
 
-async def test_owners_can_hire_newcomers_unless_nobody_may_register(
+async def test_staff_invitation_allows_registration_unless_registration_is_closed(
     scene: BarScene, admin: Http, http: Http
 ) -> None:
     slug = scene.bar.slug
@@ -151,7 +153,7 @@ async def test_an_administrator_ends_all_sessions_of_an_account(admin: Http, htt
     assert {await outcome(one, "GET /me") for one in (phone, laptop)} == {"not_authenticated"}
 
 
-async def test_a_demoted_administrator_keeps_no_right_and_no_invitation(
+async def test_demoted_administrator_loses_access_and_their_invitations(
     admin: Http, http: Http, member: OpenMember
 ) -> None:
     other = await new_administrator(member, http)
@@ -180,7 +182,7 @@ async def test_accounts_are_searched_and_paged_without_table_guests(
 
 
 @pytest.mark.parametrize("state", ["open", "paused"])
-async def test_a_suspended_bar_is_closed_to_all_and_resumes_as_it_was(
+async def test_suspended_bar_refuses_requests_and_resumes_in_its_previous_state(
     scene: BarScene, admin: Http, state: str
 ) -> None:
     owner, customer = scene.merchant, scene.customer
@@ -213,7 +215,7 @@ async def test_simultaneous_requests_do_not_exceed_the_bar_quota(admin: Http, ht
     assert sorted(outcomes) == ["bar_quota_reached"] * 2 + ["ok"] * 2
 
 
-async def test_a_full_bar_adds_nothing_to_its_menu_and_still_sells(
+async def test_bar_at_its_storage_quota_refuses_menu_additions_but_takes_orders(
     admin: Http, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(quotas, "MIB", 2**14)  # So that one small picture fills the bar.
@@ -243,7 +245,7 @@ async def stored(member: OpenMember) -> dict[Key, Entity]:
     return {row.key: row async for row in member.database.state.all_rows()}
 
 
-async def test_an_export_has_the_records_of_one_bar_and_no_secret(
+async def test_bar_export_has_only_that_bars_records_and_no_secrets(
     scene: BarScene, admin: Http, base_url: str, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     things, path = await make_things(scene, base_url), f"/admin/bars/{scene.bar.slug}/export"

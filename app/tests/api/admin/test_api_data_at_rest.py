@@ -1,5 +1,4 @@
-"""What the files of a member's database give away, its log included: docs/operating/security.md
-says both."""
+"""Tests which secrets a member's database files and log reveal (docs/operating/security.md)."""
 
 import time
 from collections.abc import AsyncIterator
@@ -46,7 +45,7 @@ async def member(
 
 
 async def files_of(server: EmbeddedPostgres) -> bytes:
-    """All of the member's database, as a thief would copy it."""
+    """Returns the raw bytes of all files of the member's database."""
     connection = await asyncpg.connect(server.dsn)
     try:
         await connection.execute("CHECKPOINT")
@@ -64,7 +63,7 @@ def _read(folder: Path) -> bytes:
     return b"".join(file.read_bytes() for file in folder.iterdir())
 
 
-async def test_the_files_hold_nothing_that_signs_in_and_the_keys_that_a_member_needs(
+async def test_database_files_hold_no_credentials_and_hide_service_keys_when_encrypted(
     http: Http,
     scene: BarScene,
     member: OpenMember,

@@ -1,4 +1,4 @@
-"""Sealed secrets do what they did, under one key after the other, and nothing without theirs."""
+"""Tests that encrypted secrets keep working through key rotation, and fail without their key."""
 
 import time
 from collections.abc import AsyncIterator
@@ -55,8 +55,8 @@ def put(file: Path, content: bytes) -> None:
     file.with_suffix(".new").replace(file)
 
 
-async def give(file: Path, *opening: SealingKey, sealing: SealingKey | None = None) -> Any:
-    """Other keys than it has. Returns what was logged until they were in use."""
+async def install_keys(file: Path, *opening: SealingKey, sealing: SealingKey | None = None) -> Any:
+    """Replaces the member's keys, waits until they are in use, and returns the log lines."""
     event = "sealing.done" if sealing else "sealing.keys_read"
     with capture_logs() as lines:
         put(file, format_keys(SealingKeys(opening, sealing)))
@@ -69,7 +69,7 @@ def refusal(answer: httpx.Response) -> tuple[int, str]:
 
 
 @dataclass
-class Five:
+class BarWithSecrets:
     """A bar that uses all five kinds of secrets."""
 
     at: Counter
@@ -91,7 +91,8 @@ class Five:
         return await self.at.send(f"POST /tables/{self.table['id']}/guests", body, by=self.http)
 
     async def order_and_pay(self) -> httpx.Response:
-        """An order that is accepted, of which webhook and browser are to be told; and its link."""
+        """Places and accepts an order, which triggers a webhook and a push. Returns the response
+        to a payment link request."""
         placed = await order(self.person, self.at.bar.slug, self.at.bar.martini)
         await self.at.scene.merchant.post(
             f"/orders/{placed['id']}/transitions",
@@ -102,7 +103,7 @@ class Five:
         (tab,) = (await self.at.do("GET /my-tabs", by=self.person))["items"]
         return await self.at.send(f"POST /tabs/{tab['id']}/payment-links", {"amount_minor": 900})
 
-    async def all_work(self) -> None:
+    async def assert_all_secrets_work(self) -> None:
         assert (await self.sign_in(self.codes.at(int(time.time()) + 30))).status_code == 201
         assert (await self.sit_down(self.table["code"])).status_code == 201
         assert (await self.order_and_pay()).status_code == 201
@@ -114,9 +115,9 @@ class Five:
 @pytest.fixture
 async def five(
     request: pytest.FixtureRequest, scene: BarScene, http: Http, file: Path
-) -> AsyncIterator[Five]:
-    """Made while the key of the parameter seals."""
-    await give(file, OLD, NEW, SealingKey(), sealing=request.param)
+) -> AsyncIterator[BarWithSecrets]:
+    """A bar whose secrets were created under the encryption key given as the parameter."""
+    await install_keys(file, OLD, NEW, SealingKey(), sealing=request.param)
     at, person = await open_counter(scene), await sign_up(http, "customer")
     offer = await person.post("/me/second-factor", {"current_password": PASSWORD})
     codes = pyotp.TOTP(offer["secret"])
@@ -129,31 +130,35 @@ async def five(
         await person.get("/push-key")
         await person.post("/me/push-subscriptions", Browser(push_service).subscription)
         recovery_code = active["recovery_codes"][0]
-        yield Five(at, http, person, codes, recovery_code, table, webhook, receiver, push_service)
+        yield BarWithSecrets(
+            at, http, person, codes, recovery_code, table, webhook, receiver, push_service
+        )
 
 
 @pytest.mark.parametrize("five", [None], indirect=True, ids=["unsealed"])
-async def test_what_was_there_is_sealed_and_resealed_so_that_the_newest_key_is_enough(
-    five: Five, file: Path, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+async def test_key_rotation_reencrypts_existing_secrets_so_that_only_the_newest_key_is_needed(
+    five: BarWithSecrets, file: Path, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(key_rotation, "ROWS_AT_ONCE_MAX", 1)
-    await give(file, OLD, NEW, sealing=OLD)
-    await give(file, OLD, NEW, sealing=NEW)
-    (done,) = [x for x in await give(file, NEW, sealing=NEW) if x["event"] == "sealing.done"]
+    await install_keys(file, OLD, NEW, sealing=OLD)
+    await install_keys(file, OLD, NEW, sealing=NEW)
+    (done,) = [
+        x for x in await install_keys(file, NEW, sealing=NEW) if x["event"] == "sealing.done"
+    ]
     assert (done["resealed"], done["not_opened"]) == (0, 0)
     own = {five.at.bar.id, five.person.account["id"], "push"}
     rows = [row async for row in member.database.state.all_rows() if row.key.parts[0] in own]
     sealed = {row.KIND for row in rows if f"sealed:{NEW.id}:" in repr(row)}
     assert sealed == {"second_factor", "tab_settings", "webhooks", "floor_plan", "push_sender"}
-    await five.all_work()
+    await five.assert_all_secrets_work()
 
 
 @pytest.mark.parametrize("five", [OLD], indirect=True, ids=["sealed"])
-async def test_without_the_key_orders_go_on_and_what_needs_it_waits_or_is_refused(
-    five: Five, file: Path
+async def test_missing_key_allows_orders_but_delays_or_refuses_features_that_need_it(
+    five: BarWithSecrets, file: Path
 ) -> None:
-    await give(file, OLD, NEW, sealing=OLD)
-    at, before = five.at, await give(file, OTHER)
+    await install_keys(file, OLD, NEW, sealing=OLD)
+    at, before = five.at, await install_keys(file, OTHER)
     with capture_logs() as lines:
         assert refusal(await five.order_and_pay()) == MISSING
         assert refusal(await five.sign_in(five.codes.now())) == MISSING
@@ -169,10 +174,10 @@ async def test_without_the_key_orders_go_on_and_what_needs_it_waits_or_is_refuse
     errors = [(x["event"], x.get("key_id")) for x in before + lines if x["log_level"] == "error"]
     assert errors == [("sealing.not_opened", OLD.id)]
     assert five.receiver.received == five.push_service.received == []
-    await give(file, OLD, NEW)
+    await install_keys(file, OLD, NEW)
     await five.receiver.until_count(1)
     await five.push_service.until_count(1)
-    await five.all_work()
+    await five.assert_all_secrets_work()
 
 
 async def test_a_wrong_key_file_is_reported_before_any_request_needs_it(
@@ -180,21 +185,21 @@ async def test_a_wrong_key_file_is_reported_before_any_request_needs_it(
 ) -> None:
     check, own = member.key_check, SealingKey()
     assert check is not None
-    await give(file, OLD, NEW, SealingKey(), sealing=NEW)
+    await install_keys(file, OLD, NEW, SealingKey(), sealing=NEW)
     await set_up_table(scene.merchant, scene.bar.slug)
-    await give(file, own)
+    await install_keys(file, own)
     await until(lambda: NEW.id in (check.report().missing_key_ids or ()), "the missing key")
     put(file, b"")
     await until(lambda: check.report().file_problem == "it holds no key", "the unusable file")
-    await give(file, OLD, NEW, own)
+    await install_keys(file, OLD, NEW, own)
     await until(lambda: NEW.id not in (check.report().missing_key_ids or ()), "the returned key")
     assert check.report().file_problem == ""
 
 
-async def test_the_code_that_a_sealed_secret_gives_away_seats_nobody(
+async def test_table_code_derived_from_the_ciphertext_is_refused(
     scene: BarScene, http: Http, member: OpenMember, file: Path
 ) -> None:
-    await give(file, OLD, NEW, SealingKey(), sealing=NEW)
+    await install_keys(file, OLD, NEW, SealingKey(), sealing=NEW)
     at = await open_counter(scene)
     table = await set_up_table(scene.merchant, at.bar.slug)
     guest = await sit_down(http, at.bar.slug, table)
@@ -208,27 +213,27 @@ async def test_the_code_that_a_sealed_secret_gives_away_seats_nobody(
     await sit_down(http, at.bar.slug, (await at.do("GET /tables"))["items"][0])
 
 
-async def test_a_guest_sits_down_while_the_table_is_resealed(
+async def test_guest_can_join_a_table_while_its_secret_is_reencrypted(
     scene: BarScene, http: Http, member: OpenMember, file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await give(file, OLD, NEW, SealingKey(), sealing=OLD)
+    await install_keys(file, OLD, NEW, SealingKey(), sealing=OLD)
     table = await set_up_table(scene.merchant, scene.bar.slug)
     propose = type(member.node).propose
 
-    async def overtaken(node: Any, command: Any, **options: Any) -> Any:
+    async def propose_after_rotation(node: Any, command: Any, **options: Any) -> Any:
         if isinstance(command, JoinTable):
             monkeypatch.undo()
-            await give(file, OLD, NEW, sealing=NEW)
+            await install_keys(file, OLD, NEW, sealing=NEW)
         return await propose(node, command, **options)
 
-    monkeypatch.setattr(type(member.node), "propose", overtaken)
+    monkeypatch.setattr(type(member.node), "propose", propose_after_rotation)
     await sit_down(http, scene.bar.slug, table)
 
 
-async def test_a_file_that_breaks_is_told_and_the_keys_stay(
+async def test_damaged_key_file_is_logged_and_the_loaded_keys_stay_in_use(
     scene: BarScene, http: Http, file: Path
 ) -> None:
-    await give(file, OLD, NEW, SealingKey(), sealing=NEW)
+    await install_keys(file, OLD, NEW, SealingKey(), sealing=NEW)
     table = await set_up_table(scene.merchant, scene.bar.slug)
     with capture_logs() as lines:
         put(file, format_keys(SealingKeys((OLD, NEW))).replace(b"6262\n", b"6263\n"))
@@ -237,10 +242,10 @@ async def test_a_file_that_breaks_is_told_and_the_keys_stay(
     await sit_down(http, scene.bar.slug, table)
 
 
-async def test_nothing_is_sealed_while_a_member_would_take_it_for_the_secret(
+async def test_encrypted_secret_is_refused_until_all_members_support_encryption(
     scene: BarScene, member: OpenMember, file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await give(file, OLD, NEW, SealingKey(), sealing=NEW)
+    await install_keys(file, OLD, NEW, SealingKey(), sealing=NEW)
     older = replace(member.node.cluster, cluster_version=SEALING_LEVEL - 1)
     monkeypatch.setattr(type(member.node), "cluster", older)
     answer = await Counter(scene, scene.bar).send("POST /tables", {"name": "Window"})

@@ -1,4 +1,4 @@
-"""Owners edit their bar and decide who may order."""
+"""Tests a bar's settings and ordering rules."""
 
 import pytest
 from api_scene import (
@@ -26,7 +26,9 @@ async def refusal(customer: Http, bar: Bar) -> tuple[int, str]:
     return answer.status_code, answer.json()["code"]
 
 
-async def test_rules_and_blocks_are_enforced_and_audited(http: Http, scene: BarScene) -> None:
+async def test_ordering_rules_and_customer_blocks_are_enforced_and_audited(
+    http: Http, scene: BarScene
+) -> None:
     owner = await sign_up(http, "merchant")
     bar = await open_bar(owner)
     await order(scene.customer, bar.slug, bar.martini)
@@ -47,7 +49,7 @@ async def test_rules_and_blocks_are_enforced_and_audited(http: Http, scene: BarS
 
 
 @pytest.mark.parametrize(("asked", "cap"), [({}, 0), ({"open_drinks_max": 20}, 20)])
-async def test_a_new_bar_has_a_cap_only_if_asked(
+async def test_new_bar_has_an_open_drinks_limit_only_if_requested(
     http: Http, asked: dict[str, int], cap: int
 ) -> None:
     owner = await sign_up(http, "merchant")
@@ -55,7 +57,7 @@ async def test_a_new_bar_has_a_cap_only_if_asked(
     assert (await owner.get(f"/bars/{bar['id']}/ordering-rules"))["open_drinks_max"] == cap
 
 
-async def test_a_renamed_bar_keeps_its_address(http: Http) -> None:
+async def test_renamed_bar_keeps_its_slug(http: Http) -> None:
     owner = await sign_up(http, "merchant")
     bar = await open_bar(owner)
     assert (await http.get(f"/bars/{bar.slug}/menu"))["bar"]["name"] == "Night Owl"
@@ -70,7 +72,7 @@ async def test_only_owners_edit_the_bar_and_only_with_valid_values(scene: BarSce
     assert {one["pointer"] for one in refused.json()["errors"]} == {"/name", "/timezone"}
 
 
-async def test_order_numbers_go_on_after_a_change_of_time_zone(http: Http) -> None:
+async def test_order_numbers_keep_increasing_after_a_time_zone_change(http: Http) -> None:
     owner = await sign_up(http, "merchant")
     bar = await open_bar(owner)
     orders = [await order(owner, bar.slug, bar.martini)]
@@ -86,7 +88,9 @@ async def test_order_numbers_go_on_after_a_change_of_time_zone(http: Http) -> No
 HOME_BAR = {"name": "Den", "currency": "EUR", "timezone": "UTC", "kind": "home"}
 
 
-async def test_a_bar_is_a_venue_unless_its_owner_says_home(http: Http, scene: BarScene) -> None:
+async def test_bar_kind_defaults_to_venue_and_only_owners_can_change_it(
+    http: Http, scene: BarScene
+) -> None:
     path, owner = f"/bars/{scene.bar.slug}", await sign_up(http, "merchant")
     assert (await http.get(path))["kind"] == "venue"
     assert (await scene.bartender.send("PATCH", path, {"kind": "home"})).status_code == 403
@@ -97,7 +101,9 @@ async def test_a_bar_is_a_venue_unless_its_owner_says_home(http: Http, scene: Ba
     assert refused.json()["errors"][0]["pointer"] == "/kind"
 
 
-async def test_a_home_bar_is_free_and_unlisted_until_its_host_chooses_otherwise(http: Http) -> None:
+async def test_home_bar_starts_in_party_mode_and_is_unlisted_until_its_owner_lists_it(
+    http: Http,
+) -> None:
     owner = await sign_up(http, "merchant")
     bar = await owner.post("/bars", HOME_BAR)
     assert (bar["party_mode"], bar["is_listed"]) == (True, False)
@@ -115,7 +121,7 @@ async def test_a_home_bar_is_free_and_unlisted_until_its_host_chooses_otherwise(
         assert (changed["is_listed"], bar["id"] in listed) == (is_listed, is_listed), change
 
 
-async def test_setting_the_kind_waits_for_an_upgrade_to_finish(
+async def test_setting_the_bar_kind_gets_503_until_the_cluster_is_upgraded(
     http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     owner = await sign_up(http, "merchant")

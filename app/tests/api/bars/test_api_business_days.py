@@ -1,12 +1,12 @@
-"""A night belongs to its evening: numbers, reports and files follow the time at which a bar's day
-begins. The member's clock is set by the tests, and only ever forward."""
+"""Tests that order numbers, reports and exports follow the start time of a bar's business day.
+The tests set the member's clock, and only move it forward."""
 
 from typing import Any
 
 import pytest
 from api_scene import Bar, Http, open_bar, order, sign_up
-from menu_steps import RULES, ask, on_menu, put
-from night_clock import NightClock, clock, come_back, member_at_night
+from menu_steps import RULES, on_menu, put, send_order
+from night_clock import NightClock, clock, member_at_night, sign_in_again
 
 __all__ = ["clock", "member_at_night"]
 
@@ -19,12 +19,14 @@ async def ordered(owner: Http, bar: Bar) -> tuple[str, int]:
 
 
 async def sold(owner: Http, bar: Bar, query: str = "") -> dict[str, int]:
-    """Orders by business day, as the report of sales says."""
+    """Returns the sales report's order counts by business day."""
     report: Any = await owner.get(f"/bars/{bar.slug}/reports/sales{query}")
     return {day["business_day"]: day["orders"] for day in report["days"]}
 
 
-async def test_a_night_belongs_to_its_evening(http: Http, clock: NightClock) -> None:
+async def test_orders_after_midnight_count_towards_the_previous_business_day(
+    http: Http, clock: NightClock
+) -> None:
     saturday = clock.set_to(0, "23:50")
     owner = await sign_up(http, "merchant")
     bar = await open_bar(owner)
@@ -36,12 +38,12 @@ async def test_a_night_belongs_to_its_evening(http: Http, clock: NightClock) -> 
     spilt = {"ingredient_id": bar.gin, "kind": "waste", "amount": "20", "unit": "ml"}
     await owner.post(f"/bars/{bar.slug}/stock-movements", {**spilt, "reason": "spilt"})
     assert told == [(saturday, 1), (saturday, 2)]
-    # Without a period, a report ends with the night that goes on.
+    # By default, a report ends with the current business day.
     assert await sold(owner, bar) == {saturday: 2}
     assert (await owner.get(f"/bars/{bar.slug}/reports/sales"))["last_day"] == saturday
 
     clock.set_to(1, "04:59")
-    owner = await come_back(owner)
+    owner = await sign_in_again(owner)
     assert await ordered(owner, bar) == (saturday, 3)
     clock.set_to(1, "05:00")
     assert await ordered(owner, bar) == (sunday, 1)
@@ -54,14 +56,14 @@ async def test_a_night_belongs_to_its_evening(http: Http, clock: NightClock) -> 
         assert f"\n{day},{orders}," in (await owner.send("GET", path)).text.replace("\r", "")
 
 
-async def test_a_change_in_the_middle_of_the_party_counts_from_the_next_night(
+async def test_new_day_start_time_takes_effect_from_the_next_business_day(
     http: Http, clock: NightClock
 ) -> None:
     friday = clock.set_to(6, "23:00")
     owner = await sign_up(http, "merchant")
     bar = await open_bar(owner)
     path = f"/bars/{bar.slug}"
-    # As all bars were that opened before there was a choice.
+    # Bars that predate this setting start their day at midnight.
     answer = await owner.send("PATCH", path, {"day_begins_at": "00:00"})
     assert answer.json()["day_begins_at"] == "00:00"
     saturday = answer.json()["day_begins_from"]
@@ -75,10 +77,10 @@ async def test_a_change_in_the_middle_of_the_party_counts_from_the_next_night(
     # The Saturday that began at midnight lasts until Sunday at five.
     sunday = clock.set_to(8, "01:30")
     assert changed["day_begins_from"] == sunday
-    owner = await come_back(owner)
+    owner = await sign_in_again(owner)
     assert await ordered(owner, bar) == (saturday, 4)
     clock.set_to(8, "05:00")
-    owner = await come_back(owner)
+    owner = await sign_in_again(owner)
     assert await ordered(owner, bar) == (sunday, 1)
     assert await sold(owner, bar) == {friday: 1, saturday: 4, sunday: 1}
     assert await sold(owner, bar, f"?from={saturday}&to={saturday}") == {saturday: 4}
@@ -89,7 +91,7 @@ async def test_a_change_in_the_middle_of_the_party_counts_from_the_next_night(
     ]
 
 
-async def test_the_shopping_list_waits_for_a_week_and_then_goes_by_it(
+async def test_shopping_list_and_forecast_need_a_week_of_history(
     http: Http, clock: NightClock
 ) -> None:
     clock.set_to(13, "21:00")
@@ -111,9 +113,9 @@ async def test_the_shopping_list_waits_for_a_week_and_then_goes_by_it(
     _, (gin, _) = await asked("stock-forecast")
     assert (gin["used"]["amount"], gin["hours_to_empty"]) == ("120", None)
 
-    # 120 ml every Friday: 880 ml last for this one and six more, and for a third of the eighth.
+    # At 120 ml every Friday, 880 ml last for seven Fridays and a third of the eighth.
     clock.set_to(20, "11:30")
-    owner = await come_back(owner)
+    owner = await sign_in_again(owner)
     known, (gin, _) = await asked("stock-forecast")
     assert (known, gin["name"], gin["hours_to_empty"]) == (7, "Gin", 17 + 48 * 24 + 8)
     assert await asked("shopping-list?days=7") == (7, [])
@@ -121,7 +123,7 @@ async def test_the_shopping_list_waits_for_a_week_and_then_goes_by_it(
     assert (gin["reason"], gin["quantity"]["amount"]) == ("runs_out", "300")
 
 
-async def test_only_owners_set_a_time_at_which_a_day_can_begin(http: Http) -> None:
+async def test_day_start_time_is_refused_if_invalid_or_set_by_another_merchant(http: Http) -> None:
     owner = await sign_up(http, "merchant")
     bar = await open_bar(owner)
     path = f"/bars/{bar.slug}"
@@ -135,7 +137,7 @@ async def test_only_owners_set_a_time_at_which_a_day_can_begin(http: Http) -> No
         )  # fmt: skip
 
 
-async def test_a_happy_hour_begins_and_ends_by_the_bars_clock(
+async def test_happy_hour_starts_and_ends_in_the_bars_local_time(
     http: Http, clock: NightClock
 ) -> None:
     clock.set_to(700, "16:59")
@@ -147,10 +149,10 @@ async def test_a_happy_hour_begins_and_ends_by_the_bars_clock(
     clock.set_to(700, "17:00")
     drink = await on_menu(guest, bar)
     assert (drink["price_minor"], drink["price_rule"]) == (675, "Happy hour")
-    placed = (await ask(guest, bar, saw="675", key="in-time")).json()
+    placed = (await send_order(guest, bar, saw="675", key="in-time")).json()
 
     clock.set_to(700, "19:00")
     assert (await on_menu(guest, bar))["price_minor"] == 900
-    assert (await ask(guest, bar, saw="675")).json()["code"] == "price_changed"
-    assert (await ask(guest, bar, saw="675", key="in-time")).json() == placed
+    assert (await send_order(guest, bar, saw="675")).json()["code"] == "price_changed"
+    assert (await send_order(guest, bar, saw="675", key="in-time")).json() == placed
     assert placed["total_minor"] == 675

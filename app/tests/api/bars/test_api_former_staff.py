@@ -1,4 +1,4 @@
-"""Whatever somebody issued or gained as staff ends with the role, however the role ends."""
+"""Tests that a staff member's privileges, and everything they issued, end with their role."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -20,7 +20,7 @@ ENDINGS = ("dismissed", "left", "deleted", "demoted")
 
 @dataclass
 class Partners:
-    """The founder's bar, and a second owner."""
+    """A bar with its founder and a second owner, the partner."""
 
     at: Counter
     partner: Http
@@ -38,7 +38,7 @@ class Partners:
         assert done.is_success, done.text
 
     async def issue(self, by: Http) -> tuple[Any, Any]:
-        """An owner's invitation, and a webhook."""
+        """Creates an owner invitation and a webhook as `by`."""
         hook = {"url": f"{self.own_url}/{by.account['id']}", "events": ["stock.low"]}
         return (
             await self.at.do("POST /invitations", {"role": "owner"}, by=by),
@@ -61,7 +61,7 @@ async def bar(http: Http, scene: BarScene, base_url: str) -> Partners:
 
 
 @pytest.mark.parametrize("how", ENDINGS)
-async def test_what_an_owner_issued_ends_with_the_role_and_what_others_issued_stays(
+async def test_ending_an_owners_role_revokes_what_they_issued_and_nothing_else(
     bar: Partners, scene: BarScene, how: str
 ) -> None:
     at, partner = bar.at, bar.partner
@@ -83,7 +83,7 @@ async def test_what_an_owner_issued_ends_with_the_role_and_what_others_issued_st
     assert {"withdraw_invitation", "remove_webhook", "remove_from_club"} <= actions
 
 
-async def test_promotion_revives_nothing_and_a_provider_that_another_set_since_stays(
+async def test_new_promotion_restores_no_invitation_and_another_owners_provider_is_kept(
     bar: Partners, scene: BarScene
 ) -> None:
     await bar.issue(bar.partner)
@@ -105,7 +105,7 @@ async def test_promotion_revives_nothing_and_a_provider_that_another_set_since_s
         ("dismissed", "?replace_permanent_codes=true", []),
     ],
 )
-async def test_daily_codes_change_when_somebody_goes_and_printed_ones_on_request(
+async def test_staff_departure_replaces_daily_table_codes_and_permanent_ones_on_request(
     bar: Partners, http: Http, how: str, query: str, still_valid: list[str]
 ) -> None:
     async def seats(table: Any) -> bool:
@@ -121,7 +121,7 @@ async def test_daily_codes_change_when_somebody_goes_and_printed_ones_on_request
     assert all([await seats(table) for table in (await bar.at.do("GET /tables"))["items"]])
 
 
-async def test_a_guests_tab_and_order_are_closed_to_who_rang_them_up_and_has_gone(
+async def test_former_staff_lose_access_to_the_tabs_and_orders_they_entered_for_guests(
     bar: Partners,
 ) -> None:
     at, partner = bar.at, bar.partner
@@ -144,7 +144,7 @@ async def test_a_guests_tab_and_order_are_closed_to_who_rang_them_up_and_has_gon
     assert await cancel(await order(partner, at.bar.slug, at.bar.gin_and_tonic)) == 200
 
 
-async def test_staff_prices_and_the_bars_notifications_end(
+async def test_dismissal_ends_staff_prices_and_the_bars_notifications(
     bar: Partners, http: Http, scene: BarScene
 ) -> None:
     at, partner = bar.at, bar.partner
@@ -162,7 +162,7 @@ async def test_staff_prices_and_the_bars_notifications_end(
     assert await gains() == (900, False)
 
 
-async def test_an_owner_who_was_dismissed_before_the_upgrade_keeps_nothing_either(
+async def test_owner_dismissed_before_the_upgrade_loses_invitations_and_webhooks_too(
     bar: Partners, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     invitation, _ = await bar.issue(bar.partner)

@@ -1,4 +1,4 @@
-"""A bar costs no more because its cluster has many others."""
+"""Tests that a bar's cost does not grow with the number of other bars in its cluster."""
 
 import asyncio
 from unittest.mock import patch
@@ -15,7 +15,7 @@ from bitebyte_e2e.waiting import DEADLINE_S
 pytestmark = pytest.mark.anyio
 
 
-async def test_a_bartender_who_listens_costs_no_read_for_an_order_at_another_bar(
+async def test_bartenders_event_stream_causes_no_database_read_for_another_bars_order(
     member: OpenMember, scene: BarScene, http: Http
 ) -> None:
     bartender, own = await sign_up(http, "merchant"), scene.bar
@@ -23,8 +23,8 @@ async def test_a_bartender_who_listens_costs_no_read_for_an_order_at_another_bar
     other = await open_bar(await sign_up(http, "merchant"))
     for bar in (other, own):
         await order(scene.customer, bar.slug, bar.martini)
-    # Rows of the scene leave memory with this flush. An order that is computed ahead just then is
-    # computed again, and its key looked up.
+    # This flush evicts the scene's rows from memory. If it happened during a speculatively computed
+    # order, that order would be recomputed and its key read from the database.
     await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
     state = member.database.state
     async with watch(bartender, "/me/events") as stream:
@@ -37,7 +37,7 @@ async def test_a_bartender_who_listens_costs_no_read_for_an_order_at_another_bar
     load.assert_not_called()
 
 
-async def test_menus_of_different_bars_are_read_side_by_side(
+async def test_menus_of_different_bars_are_read_concurrently(
     member: OpenMember, scene: BarScene
 ) -> None:
     bars = [await open_bar(scene.merchant) for _ in range(2)]

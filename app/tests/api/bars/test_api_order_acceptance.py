@@ -1,4 +1,4 @@
-"""Pausing a bar, accepting by itself, and orders that nobody accepts."""
+"""Tests pausing a bar, quotes, the order queue, order limits and substitutions."""
 
 from typing import Any
 
@@ -10,7 +10,7 @@ from bitebyte.read_models.order_queue import ORDERS_MADE_MIN
 pytestmark = pytest.mark.anyio
 
 
-async def test_a_paused_bar_says_so_on_its_menu_and_refuses_orders(
+async def test_paused_bar_shows_its_state_on_the_menu_and_refuses_orders(
     http: Http, scene: BarScene
 ) -> None:
     owner = await sign_up(http, "merchant")
@@ -33,12 +33,12 @@ async def test_a_paused_bar_says_so_on_its_menu_and_refuses_orders(
     assert (await order(scene.customer, bar.slug, bar.martini))["status"] == "placed"
 
 
-async def test_bartenders_pause_and_owners_set_the_rest(scene: BarScene) -> None:
+async def test_bartender_cannot_turn_on_auto_accept(scene: BarScene) -> None:
     refused = await scene.bartender.send("PATCH", f"/bars/{scene.bar.slug}", {"auto_accept": True})
     assert (refused.status_code, refused.json()["code"]) == (403, "owner_required")
 
 
-async def test_a_cart_is_priced_for_everybody_and_nothing_is_reserved(
+async def test_anonymous_quote_prices_the_cart_and_reserves_no_stock(
     http: Http, scene: BarScene
 ) -> None:
     owner = await sign_up(http, "merchant")
@@ -56,7 +56,7 @@ async def test_a_cart_is_priced_for_everybody_and_nothing_is_reserved(
     assert ingredient["stock"]["reserved"]["base"] == 0
 
 
-async def test_customers_see_their_place_and_the_bar_what_to_make_next(
+async def test_queue_alternates_between_customers_and_shows_each_their_position(
     http: Http, scene: BarScene
 ) -> None:
     owner = await sign_up(http, "merchant")
@@ -87,7 +87,9 @@ async def _serve(owner: Http, placed: dict[str, Any]) -> None:
         )
 
 
-async def test_a_bar_may_limit_what_one_customer_has_open(http: Http, scene: BarScene) -> None:
+async def test_order_beyond_the_customers_open_order_limit_is_refused(
+    http: Http, scene: BarScene
+) -> None:
     owner = await sign_up(http, "merchant")
     bar = await open_bar(owner)
     changed = await owner.send("PATCH", f"/bars/{bar.slug}", {"open_orders_max": 1})
@@ -103,7 +105,7 @@ async def test_a_bar_may_limit_what_one_customer_has_open(http: Http, scene: Bar
     assert "1 order open" in refused.json()["detail"]
 
 
-async def test_who_orders_is_told_what_is_replaced_and_may_say_no(
+async def test_quote_and_order_list_substitutions_and_the_customer_can_decline_them(
     http: Http, scene: BarScene
 ) -> None:
     owner = await sign_up(http, "merchant")
@@ -131,7 +133,7 @@ async def test_who_orders_is_told_what_is_replaced_and_may_say_no(
     assert queued["lines"][0]["substitutions"] == replaced
 
 
-async def test_a_cart_says_what_the_drinks_contain_and_a_profile_what_to_avoid(
+async def test_quote_lists_allergens_and_the_profile_stores_only_known_allergens(
     http: Http, scene: BarScene
 ) -> None:
     owner = await sign_up(http, "merchant")

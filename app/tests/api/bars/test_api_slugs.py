@@ -1,4 +1,4 @@
-"""A bar whose owner names no address gets a free one."""
+"""Tests how a new bar gets its slug."""
 
 import anyio
 import pytest
@@ -16,7 +16,7 @@ def bar(name: str, **fields: str) -> dict[str, str]:
     return {"name": name, "currency": "CNY", "timezone": "Asia/Shanghai", **fields}
 
 
-async def test_a_bar_gets_the_address_that_was_proposed(scene: BarScene) -> None:
+async def test_bar_created_without_a_slug_gets_the_proposed_one(scene: BarScene) -> None:
     merchant = scene.merchant
     assert await free_slug(merchant, "阿明的酒吧") == "a-ming-de-jiu-ba"
     first = await merchant.post("/bars", bar("阿明的酒吧"))
@@ -27,7 +27,7 @@ async def test_a_bar_gets_the_address_that_was_proposed(scene: BarScene) -> None
     assert (await scene.customer.get(f"/bars/{second['slug']}"))["name"] == "阿明的酒吧"
 
 
-async def test_an_address_that_its_owner_chose_is_kept_or_refused(scene: BarScene) -> None:
+async def test_chosen_slug_is_kept_or_refused_if_taken(scene: BarScene) -> None:
     slug = f"chosen-{new_number()}"
     assert (await scene.merchant.post("/bars", bar("Chosen", slug=slug)))["slug"] == slug
     refused = await scene.merchant.post("/bars", bar("Chosen", slug=slug), status=409)
@@ -35,7 +35,7 @@ async def test_an_address_that_its_owner_chose_is_kept_or_refused(scene: BarScen
     assert await free_slug(scene.merchant, slug) == f"{slug}-2"
 
 
-async def test_bars_of_one_name_that_open_at_once_all_open(scene: BarScene) -> None:
+async def test_bars_created_concurrently_with_one_name_get_distinct_slugs(scene: BarScene) -> None:
     opened: list[str] = []
 
     async def open_bar() -> None:
@@ -47,6 +47,6 @@ async def test_bars_of_one_name_that_open_at_once_all_open(scene: BarScene) -> N
     assert sorted(opened) == ["twins", "twins-2", "twins-3"]
 
 
-async def test_who_is_not_signed_in_gets_no_proposal(http: Http) -> None:
+async def test_slug_proposal_requires_sign_in(http: Http) -> None:
     answer = await http.send("GET", "/free-slug", params={"name": "Night Owl"})
     assert answer.status_code == 401

@@ -1,4 +1,4 @@
-"""The staff of a bar: invitations, roles, and rights that end at once."""
+"""Tests staff invitations, roles and removal."""
 
 import pytest
 from api_scene import BarScene, Http, hire, open_bar, sign_up
@@ -6,7 +6,7 @@ from api_scene import BarScene, Http, hire, open_bar, sign_up
 pytestmark = pytest.mark.anyio
 
 
-async def test_an_invitation_makes_a_customer_one_of_the_staff(http: Http) -> None:
+async def test_staff_invitation_makes_a_customer_a_bartender(http: Http) -> None:
     owner, friend = await sign_up(http, "merchant"), await sign_up(http, "customer")
     bar = await open_bar(owner)
     invitation = await owner.post(f"/bars/{bar.slug}/invitations", {"role": "bartender"})
@@ -25,7 +25,9 @@ async def test_an_invitation_makes_a_customer_one_of_the_staff(http: Http) -> No
     assert again["account"]["role"] == "merchant"
 
 
-async def test_a_code_that_was_used_or_made_up_opens_nothing(http: Http, scene: BarScene) -> None:
+async def test_used_unknown_or_other_bars_invitation_code_is_refused(
+    http: Http, scene: BarScene
+) -> None:
     owner, friend = await sign_up(http, "merchant"), await sign_up(http, "customer")
     bar = await open_bar(owner, gin_ml=0)
     invitation = await owner.post(f"/bars/{bar.slug}/invitations", {})
@@ -45,7 +47,7 @@ async def test_a_code_that_was_used_or_made_up_opens_nothing(http: Http, scene: 
 
 
 @pytest.mark.security_check(18)
-async def test_whoever_is_taken_off_the_staff_sees_nothing_more(http: Http) -> None:
+async def test_removed_staff_member_loses_access_immediately(http: Http) -> None:
     owner, friend = await sign_up(http, "merchant"), await sign_up(http, "merchant")
     bar = await open_bar(owner, gin_ml=0)
     await hire(owner, bar.slug, friend)
@@ -59,7 +61,7 @@ async def test_whoever_is_taken_off_the_staff_sees_nothing_more(http: Http) -> N
     assert (await friend.get("/me"))["bars"] == []
 
 
-async def test_a_bar_keeps_its_last_owner(http: Http) -> None:
+async def test_last_owner_cannot_be_removed_or_demoted(http: Http) -> None:
     owner, friend = await sign_up(http, "merchant"), await sign_up(http, "merchant")
     bar = await open_bar(owner, gin_ml=0)
     await hire(owner, bar.slug, friend)

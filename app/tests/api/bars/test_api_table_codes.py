@@ -1,4 +1,4 @@
-"""Table codes over many nights, and parties that follow each other at one table."""
+"""Tests table codes over several days, and successive parties at one table."""
 
 import datetime
 from collections.abc import Callable
@@ -34,7 +34,7 @@ async def try_code(http: Http, bar: str, table: Any) -> str:
     return "seated" if response.is_success else response.json()["code"]
 
 
-class Shared:
+class SharedTable:
     """A table whose party shares a tab."""
 
     def __init__(self, http: Http, counter: Counter, table: Any) -> None:
@@ -47,7 +47,7 @@ class Shared:
         return await self.counter.drink(by=guest)
 
     async def pay_and_reject(self, guest: Http) -> Any:
-        """The tab, which is open again because the bar owes it money."""
+        """Pays for an order and rejects it. Returns the reopened tab, which is owed a refund."""
         bar = self.counter.bar
         placed = await order(guest, bar.slug, bar.gin_and_tonic)
         (tab,) = (await self.counter.do("GET /my-tabs", by=guest))["items"]
@@ -62,13 +62,15 @@ class Shared:
 
 
 @pytest.fixture
-async def shared(http: Http, scene: BarScene) -> Shared:
+async def shared(http: Http, scene: BarScene) -> SharedTable:
     counter = await open_counter(scene, shares_by_table=True)
-    return Shared(http, counter, await new_table(scene.merchant, counter.bar.slug))
+    return SharedTable(http, counter, await new_table(scene.merchant, counter.bar.slug))
 
 
 @pytest.mark.parametrize("between", ["nothing", "new code", "seated before the payment"])
-async def test_the_next_party_gets_neither_refund_nor_receipt(shared: Shared, between: str) -> None:
+async def test_next_party_does_not_get_the_previous_partys_refund_or_receipt(
+    shared: SharedTable, between: str
+) -> None:
     first = await shared.seat()
     early = await shared.seat() if between == "seated before the payment" else None
     paid = await shared.pay_and_reject(first)
@@ -82,8 +84,8 @@ async def test_the_next_party_gets_neither_refund_nor_receipt(shared: Shared, be
     assert (await shared.counter.again(paid))["balance_minor"] == -900
 
 
-async def test_a_party_that_has_paid_orders_on_among_itself_and_not_on_the_next_ones_tab(
-    shared: Shared,
+async def test_party_that_orders_again_after_paying_does_not_use_the_next_partys_tab(
+    shared: SharedTable,
 ) -> None:
     ada, ben = await shared.seat(), await shared.seat()
     await shared.drink(ada)
@@ -95,7 +97,9 @@ async def test_a_party_that_has_paid_orders_on_among_itself_and_not_on_the_next_
 
 
 @pytest.mark.parametrize("how", ["clear", "new code", "block"])
-async def test_an_unpaid_tab_leaves_with_its_party(shared: Shared, how: str) -> None:
+async def test_unpaid_tab_stays_with_its_party_when_the_table_is_reset(
+    shared: SharedTable, how: str
+) -> None:
     counter, path = shared.counter, f"/tables/{shared.table['id']}"
     ada, ben = await shared.seat(), await shared.seat()
     unpaid = await shared.drink(ada)
@@ -111,13 +115,13 @@ async def test_an_unpaid_tab_leaves_with_its_party(shared: Shared, how: str) -> 
     assert (await shared.drink(ben))["id"] == unpaid["id"]
 
 
-async def test_guests_join_the_tab_that_staff_opened_for_their_table(shared: Shared) -> None:
+async def test_guests_join_the_tab_that_staff_opened_for_their_table(shared: SharedTable) -> None:
     opened = await shared.counter.do("POST /tabs", {"table_id": shared.table["id"]})
     assert (await shared.counter.send(f"DELETE /tables/{shared.table['id']}/party")).is_success
     assert (await shared.drink(await shared.seat()))["id"] == opened["id"]
 
 
-async def test_a_permanent_code_ends_when_it_is_replaced_or_its_kind_changes(
+async def test_permanent_table_code_stops_working_when_replaced_or_its_kind_changes(
     http: Http, scene: BarScene
 ) -> None:
     counter, bar = (counter := await open_counter(scene)), counter.bar.slug
@@ -133,7 +137,7 @@ async def test_a_permanent_code_ends_when_it_is_replaced_or_its_kind_changes(
         assert await try_code(http, bar, replaced) == "table_code_invalid"
 
 
-async def test_a_code_from_before_the_upgrade_works_until_it_is_revoked(
+async def test_table_code_from_before_the_upgrade_works_until_it_is_revoked(
     http: Http, scene: BarScene, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     counter = await open_counter(scene, shares_by_table=True)
@@ -154,13 +158,15 @@ async def test_a_code_from_before_the_upgrade_works_until_it_is_revoked(
 # The tests below move the clock ahead, which ends the sessions of `scene`.
 
 
-async def test_a_daily_code_lasts_exactly_the_business_day(http: Http, set_time: SetTime) -> None:
+async def test_daily_table_code_expires_at_the_end_of_the_business_day(
+    http: Http, set_time: SetTime
+) -> None:
     owner = await sign_up(http, "merchant")
     fields = {"name": "B", "slug": "west", "currency": "USD", "timezone": "America/Bogota"}
     await owner.post("/bars", fields)
     table = await owner.post("/bars/west/tables", {"name": "Patio"})
     assert table["code_kind"] == "daily"
-    assert table["code_expires_at"].endswith("T10:00:00.000Z")  # 05:00 there
+    assert table["code_expires_at"].endswith("T10:00:00.000Z")  # 05:00 in Bogotá
     ends_at_ms = int(datetime.datetime.fromisoformat(table["code_expires_at"]).timestamp()) * 1000
     set_time(ends_at_ms - 1)
     assert await try_code(http, "west", table) == "seated"
@@ -168,7 +174,7 @@ async def test_a_daily_code_lasts_exactly_the_business_day(http: Http, set_time:
     assert await try_code(http, "west", table) == "table_code_invalid"
 
 
-async def test_a_printed_code_seats_ten_guests_every_night_and_a_leaked_one_only_so_many_a_day(
+async def test_permanent_table_code_has_a_guest_limit_that_resets_every_day(
     http: Http, set_time: SetTime, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(seating_commands, "GUESTS_PER_DAY_MAX", 10)

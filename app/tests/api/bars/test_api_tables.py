@@ -1,4 +1,4 @@
-"""Guests at a table: sitting down with its code, ordering without an account, being sent away."""
+"""Tests table guests: joining with a code, ordering without an account, and blocking."""
 
 import pytest
 from api_scene import BarScene, Http, open_bar, order, set_up_table, sign_up, sit_down
@@ -25,7 +25,7 @@ async def test_a_guest_orders_and_follows_the_order_without_an_account(
     assert hidden.status_code == 404
 
 
-async def test_sitting_down_sets_a_cookie_like_signing_in(http: Http, scene: BarScene) -> None:
+async def test_joining_a_table_sets_an_http_only_cookie(http: Http, scene: BarScene) -> None:
     table = await set_up_table(scene.merchant, scene.bar.slug)
     answer = await http.send(
         "POST",
@@ -36,7 +36,7 @@ async def test_sitting_down_sets_a_cookie_like_signing_in(http: Http, scene: Bar
     assert "HttpOnly" in answer.headers["Set-Cookie"]
 
 
-async def test_a_blocked_guest_is_out_at_once_and_the_code_is_another(http: Http) -> None:
+async def test_blocking_a_guest_ends_their_session_and_replaces_the_table_code(http: Http) -> None:
     owner = await sign_up(http, "merchant")
     bar = await open_bar(owner)
     table = await set_up_table(owner, bar.slug)
@@ -53,7 +53,7 @@ async def test_a_blocked_guest_is_out_at_once_and_the_code_is_another(http: Http
     assert (again.status_code, again.json()["code"]) == (403, "table_code_invalid")
 
 
-async def test_codes_cannot_be_guessed_one_after_another(http: Http, scene: BarScene) -> None:
+async def test_table_code_guesses_get_429_after_ten_attempts(http: Http, scene: BarScene) -> None:
     table = await set_up_table(scene.merchant, scene.bar.slug)
     path = f"/bars/{scene.bar.slug}/tables/{table['id']}/guests"
     statuses = [
@@ -82,7 +82,9 @@ async def test_a_short_link_leads_to_its_table_until_the_code_is_replaced(
     assert statuses == [403] * 10 + [429]
 
 
-async def test_the_code_to_scan_leads_to_the_page_of_the_table(scene: BarScene) -> None:
+async def test_table_qr_code_encodes_the_table_link_and_changes_with_the_code(
+    scene: BarScene,
+) -> None:
     table = await set_up_table(scene.merchant, scene.bar.slug)
     path = f"/bars/{scene.bar.slug}/tables/{table['id']}/qr"
     answer = await scene.bartender.send("GET", path)
@@ -97,9 +99,7 @@ async def test_the_code_to_scan_leads_to_the_page_of_the_table(scene: BarScene) 
     assert (await scene.bartender.send("GET", path)).content != before
 
 
-async def test_a_table_shows_its_name_and_nothing_else_to_anybody(
-    http: Http, scene: BarScene
-) -> None:
+async def test_public_table_response_has_only_the_id_and_name(http: Http, scene: BarScene) -> None:
     table = await set_up_table(scene.merchant, scene.bar.slug)
     path = f"/bars/{scene.bar.slug}/tables/{table['id']}"
     assert (await http.send("GET", path)).json() == {"id": table["id"], "name": table["name"]}

@@ -1,4 +1,4 @@
-"""Asking for the bill, and what clears the request."""
+"""Tests how a bill request is made and cleared."""
 
 import pytest
 from api_scene import BarScene
@@ -7,7 +7,9 @@ from tab_counter import open_counter
 pytestmark = pytest.mark.anyio
 
 
-async def test_a_request_for_the_bill_lasts_until_a_payment_or_a_dismissal(scene: BarScene) -> None:
+async def test_bill_request_lasts_until_it_is_dismissed_or_a_payment_is_made(
+    scene: BarScene,
+) -> None:
     at = await open_counter(scene)
     path = f"/tabs/{(await at.drink())['id']}/bill-request"
     asked = await at.do(f"PUT {path}", by=scene.customer)
@@ -24,7 +26,7 @@ async def test_a_request_for_the_bill_lasts_until_a_payment_or_a_dismissal(scene
     assert await at.refused(f"PUT {path}") == "tab_settled"
 
 
-async def test_a_request_for_the_bill_follows_a_merge_and_ends_with_a_comp(scene: BarScene) -> None:
+async def test_bill_request_moves_with_a_tab_merge_and_ends_with_a_comp(scene: BarScene) -> None:
     at = await open_counter(scene)
     named, tab = await at.do("POST /tabs", {"name": "Kim"}), await at.drink()
     await at.do(f"PUT /tabs/{tab['id']}/bill-request", by=scene.customer)

@@ -1,4 +1,4 @@
-"""Paying at a provider's page, against a double of Stripe."""
+"""Tests payment links against a fake Stripe server."""
 
 import asyncio
 import time
@@ -46,7 +46,7 @@ async def link_for(at: Counter, tab: Any) -> Any:
     return await at.do(f"POST /tabs/{tab['id']}/payment-links", body, by=at.scene.customer, key="k")
 
 
-async def test_a_link_is_booked_once_and_only_when_the_provider_has_the_money(
+async def test_payment_link_is_recorded_once_and_only_after_the_provider_reports_it_paid(
     at: Counter, stripe: StripeDouble
 ) -> None:
     tab = await at.drink()
@@ -72,12 +72,12 @@ async def test_a_link_is_booked_once_and_only_when_the_provider_has_the_money(
     assert (await at.again(tab))["status"] == "settled"
 
 
-async def test_a_colleagues_retry_gets_the_same_link(at: Counter) -> None:
+async def test_retry_by_a_colleague_returns_the_same_payment_link(at: Counter) -> None:
     request = (f"POST /tabs/{(await at.drink())['id']}/payment-links", {"amount_minor": 900})
     assert await at.do(*request, key="k") == await at.do(*request, key="k", by=at.scene.bartender)
 
 
-async def test_the_leader_books_what_nobody_asks_for_and_what_is_too_much_is_owed(
+async def test_leader_records_a_paid_link_unprompted_and_an_overpayment_is_refundable(
     at: Counter, stripe: StripeDouble, member: OpenMember
 ) -> None:
     tab = await at.drink()
@@ -93,7 +93,7 @@ async def test_the_leader_books_what_nobody_asks_for_and_what_is_too_much_is_owe
     assert sales == {"sales": 900, "overpayments": 0}
 
 
-async def test_a_link_is_for_those_who_see_the_tab_and_ends_unpaid(
+async def test_payment_link_is_visible_only_with_its_tab_and_expires_without_a_receipt(
     at: Counter, stripe: StripeDouble, http: Http
 ) -> None:
     path = f"/payment-links/{(await link_for(at, await at.drink()))['id']}"
@@ -110,7 +110,7 @@ async def test_a_link_is_for_those_who_see_the_tab_and_ends_unpaid(
     assert (await at.do("GET /receipts"))["items"] == []
 
 
-async def test_the_key_is_told_to_nobody_also_when_the_provider_repeats_it(
+async def test_provider_key_is_in_no_response_even_if_the_provider_echoes_it(
     at: Counter, stripe: StripeDouble
 ) -> None:
     wrong = {"provider": "stripe", "api_url": stripe.url, "secret": "sk_test_mistyped"}
@@ -124,7 +124,9 @@ async def test_the_key_is_told_to_nobody_also_when_the_provider_repeats_it(
     assert not [answer.url for answer in answers if "k_test" in answer.text]
 
 
-async def test_no_link_is_made_in_a_currency_whose_unit_is_in_doubt(stripe: StripeDouble) -> None:
+async def test_payment_link_is_refused_for_a_currency_with_an_ambiguous_minor_unit(
+    stripe: StripeDouble,
+) -> None:
     client = PublicClient(allows_loopback=True)
     try:
         with pytest.raises(ProviderError, match="UGX"):
@@ -144,13 +146,17 @@ async def test_a_link_is_cancelled_when_less_than_its_amount_is_due(
     assert (await at.do(check))["status"] == stripe.sessions[-1]["status"] == "expired"
 
 
-async def test_a_rejection_gives_the_reason_of_stripe_without_the_key(at: Counter) -> None:
+async def test_stripe_rejection_is_reported_with_its_reason_and_without_the_key(
+    at: Counter,
+) -> None:
     links = f"POST /tabs/{(await at.drink())['id']}/payment-links"
     detail = (await at.send(links, {"amount_minor": 49})).json()["detail"]
     assert detail == "Stripe rejected the request: The total must be at least 0.50 for …"
 
 
-async def test_three_decimals_go_as_thousandths_that_end_in_zero(stripe: StripeDouble) -> None:
+async def test_three_decimal_currency_is_sent_in_thousandths_and_must_end_in_zero(
+    stripe: StripeDouble,
+) -> None:
     client, expires_ms = PublicClient(allows_loopback=True), int(time.time() + 3600) * 1000
     try:
         provider = Stripe(client, stripe.url, SECRET)
@@ -180,7 +186,7 @@ async def test_an_abandoned_link_is_polled_less_often_as_it_ages(
     assert 50 < stripe.targets.count(target) < 100
 
 
-def test_the_backoff_starts_again_for_a_link_to_cancel_and_is_long_for_a_stale_one() -> None:
+def test_poll_backoff_restarts_for_a_link_to_cancel_and_grows_to_30_minutes() -> None:
     schedule, polled_at_s = PollSchedule(), list[int]()
     for now_s in range(0, 4 * 3600, 5):
         schedule.end_round()

@@ -1,4 +1,4 @@
-"""Tabs as guests and bartenders use them."""
+"""Tests tabs from the side of guests and of bartenders."""
 
 import asyncio
 import email
@@ -15,7 +15,7 @@ from bitebyte.service.billing.payment_codes import transfer_payload
 pytestmark = pytest.mark.anyio
 
 
-async def test_a_table_shares_a_tab_on_which_a_guest_learns_nothing_of_others(
+async def test_shared_table_tab_hides_names_and_staff_notes_from_guests(
     scene: BarScene, http: Http
 ) -> None:
     at = await open_counter(scene, shares_by_table=True)
@@ -43,7 +43,7 @@ async def test_a_table_shares_a_tab_on_which_a_guest_learns_nothing_of_others(
     assert [(await at.drink(by=who))["number"] for who in (ada, bo)] == [1, 2]
 
 
-async def test_a_tab_that_moves_takes_its_guests_along_and_frees_its_table(
+async def test_tab_moved_to_another_table_keeps_its_guests_and_frees_the_old_table(
     scene: BarScene, http: Http
 ) -> None:
     at = await open_counter(scene, shares_by_table=True)
@@ -56,7 +56,7 @@ async def test_a_tab_that_moves_takes_its_guests_along_and_frees_its_table(
     assert [(await at.drink(by=who))["number"] for who in (ada, friend, stranger)] == [1, 1, 2]
 
 
-async def test_a_named_tab_takes_the_bartenders_orders_and_another_tab(scene: BarScene) -> None:
+async def test_named_tab_receives_the_bartenders_orders_and_a_merged_tab(scene: BarScene) -> None:
     at = await open_counter(scene)
     named = await at.do("POST /tabs", {"name": "Kim", "takes_my_orders": True}, by=scene.bartender)
     assert (await at.drink(by=scene.bartender))["name"] == "Kim"
@@ -70,7 +70,7 @@ async def test_a_named_tab_takes_the_bartenders_orders_and_another_tab(scene: Ba
     assert (await at.drink())["balance_minor"] == 900 + 500 + 900
 
 
-async def test_of_two_who_take_the_same_half_one_is_told_and_a_repeat_books_nothing(
+async def test_concurrent_payments_conflict_and_a_retry_is_not_recorded_twice(
     scene: BarScene,
 ) -> None:
     at = await open_counter(scene)
@@ -85,7 +85,9 @@ async def test_of_two_who_take_the_same_half_one_is_told_and_a_repeat_books_noth
     assert (await at.again(tab))["paid_minor"] == 900
 
 
-async def test_a_receipt_says_each_tax_and_stays_as_it_was_issued(scene: BarScene) -> None:
+async def test_receipt_lists_each_tax_and_does_not_change_with_later_settings(
+    scene: BarScene,
+) -> None:
     seller = {"name": "Hibou inc.", "address": "1 rue Peel\nMontréal", "tax_id": "GST 123 RT0001"}
     at = await open_counter(scene, **QUEBEC, seller=seller)
     receipt = await at.pay(await at.drink(3), tip_minor=400, tendered_minor=4000)
@@ -120,7 +122,7 @@ async def test_a_receipt_says_each_tax_and_stays_as_it_was_issued(scene: BarScen
     assert mail.get_content().splitlines() == text.splitlines()
 
 
-async def test_a_transfer_is_written_as_banking_apps_read_it(scene: BarScene) -> None:
+async def test_bank_transfer_payload_follows_the_epc_and_upi_formats(scene: BarScene) -> None:
     at = await open_counter(scene, iban="de89 3704 0044 0532 0130 00")
     path = f"GET /tabs/{(await at.drink())['id']}/transfer"
     transfer = await at.do(path, by=scene.customer)
@@ -134,7 +136,7 @@ async def test_a_transfer_is_written_as_banking_apps_read_it(scene: BarScene) ->
     )
 
 
-async def test_what_makes_no_sense_is_refused_by_its_field(scene: BarScene) -> None:
+async def test_invalid_billing_input_gets_422_with_a_pointer_to_the_field(scene: BarScene) -> None:
     at = await open_counter(scene)
     tab = await at.drink()
     path, on = f"POST /tabs/{tab['id']}", {"is_on": True}
@@ -164,7 +166,9 @@ async def test_what_makes_no_sense_is_refused_by_its_field(scene: BarScene) -> N
     assert await at.again(tab) == tab
 
 
-async def test_a_deleted_account_leaves_its_debt_and_no_name(scene: BarScene, http: Http) -> None:
+async def test_deleted_accounts_tab_keeps_its_balance_and_loses_the_name(
+    scene: BarScene, http: Http
+) -> None:
     at, leaver = await open_counter(scene), await sign_up(http, "customer")
     tab = await at.drink(by=leaver)
     assert tab["guest_names"] == ["The customer"]
@@ -173,9 +177,7 @@ async def test_a_deleted_account_leaves_its_debt_and_no_name(scene: BarScene, ht
     assert (tab["balance_minor"], "The customer" in str(tab)) == (900, False)
 
 
-async def test_the_tab_of_one_bar_is_not_found_at_another_of_the_same_owner(
-    scene: BarScene,
-) -> None:
+async def test_tab_is_not_found_through_another_bar_of_the_same_owner(scene: BarScene) -> None:
     here, there = await open_counter(scene), await open_counter(scene, is_on=False)
     tab = await here.drink()
     assert await there.refused(f"GET /tabs/{tab['id']}") == "tab_not_found"
@@ -184,7 +186,7 @@ async def test_the_tab_of_one_bar_is_not_found_at_another_of_the_same_owner(
     assert (await there.do("GET /tabs"))["items"] == []
 
 
-async def test_guest_and_staff_are_each_told_once_of_a_payment(scene: BarScene) -> None:
+async def test_payment_sends_one_tab_event_each_to_the_guest_and_the_staff(scene: BarScene) -> None:
     at = await open_counter(scene)
     tab = await at.drink()
     async with (

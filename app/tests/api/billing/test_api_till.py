@@ -1,4 +1,4 @@
-"""An evening as its accountant reads it."""
+"""Tests till reports and accounting exports."""
 
 import csv
 import io
@@ -17,8 +17,9 @@ DATEV = "GET /till/export?format=datev&adviser_number=1001&client_number=7"
 
 @pytest.fixture(scope="module")
 async def evening(scene: BarScene) -> Counter:
-    """Float 100.00; 22.00 and 1.00 tip in cash; 14.00 and 2.00 tip by card, 9.00 of it refunded; a
-    glass paid out with 2.00, ice with 5.00; 11.00 unpaid. 0.50 is missing, and 80.00 stays."""
+    """A closed till with a float of 100.00. It took 22.00 plus a 1.00 tip in cash, and 14.00
+    plus a 2.00 tip by card, of which 9.00 was refunded. It paid out 2.00 for a glass and 5.00
+    for ice. 11.00 is unpaid, 0.50 is missing, and 80.00 stays in the drawer."""
     at = await open_counter(
         scene, deposits=[{"name": "Glass", "price_minor": 200, "sections": ["Long"]}]
     )
@@ -42,7 +43,7 @@ async def table(at: Counter, name: str) -> list[dict[str, Any]]:
     return list(csv.DictReader(io.StringIO(answer.content.decode("utf-8-sig"))))
 
 
-async def test_the_report_says_what_is_missing_and_the_next_begins_where_it_ends(
+async def test_till_report_shows_the_cash_difference_and_carries_the_float_over(
     evening: Counter,
 ) -> None:
     (report,) = (await evening.do("GET /till/reports"))["items"]
@@ -59,7 +60,7 @@ async def test_the_report_says_what_is_missing_and_the_next_begins_where_it_ends
     )
 
 
-async def test_the_journal_balances_and_its_cash_is_what_is_in_the_drawer(evening: Counter) -> None:
+async def test_journal_balances_and_its_cash_account_matches_the_drawer(evening: Counter) -> None:
     balances = defaultdict[str, Decimal](Decimal)
     for row in await table(evening, "journal"):
         balances[row["account"]] += Decimal(row["debit"]) - Decimal(row["credit"])
@@ -77,7 +78,7 @@ async def test_the_journal_balances_and_its_cash_is_what_is_in_the_drawer(evenin
     }
 
 
-async def test_the_receipts_add_up_to_the_report_and_no_text_is_a_formula(evening: Counter) -> None:
+async def test_receipt_export_adds_up_to_the_report_and_escapes_formulas(evening: Counter) -> None:
     rows = await table(evening, "receipts")
     sums = [str(sum(Decimal(row[name]) for row in rows)) for name in ("VAT 19%", "total")]
     assert sums == ["3.35", "28.00"]
@@ -85,7 +86,7 @@ async def test_the_receipts_add_up_to_the_report_and_no_text_is_a_formula(evenin
     assert '\'@Ice; "crushed"' in {row["text"] for row in await table(evening, "journal")}
 
 
-async def test_datev_gets_gross_sales_and_the_same_cash(evening: Counter) -> None:
+async def test_datev_export_has_gross_sales_and_the_drawers_cash_balance(evening: Counter) -> None:
     text = (await evening.send(DATEV)).content.decode("cp1252")
     head, names, *rows = csv.reader(io.StringIO(text), delimiter=";")
     assert (head[:5], head[26], len(head)) == (
@@ -104,7 +105,7 @@ async def test_datev_gets_gross_sales_and_the_same_cash(evening: Counter) -> Non
     assert await evening.refused(two_years) == "export_not_possible"
 
 
-async def test_a_refund_after_closing_is_of_the_next_report(scene: BarScene) -> None:
+async def test_refund_after_closing_the_till_belongs_to_the_next_report(scene: BarScene) -> None:
     at = await open_counter(scene, **QUEBEC)
     paid = await at.pay(await at.drink(3))
     count = {"number": 1, "counted_minor": 3105}

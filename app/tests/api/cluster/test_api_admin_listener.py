@@ -1,4 +1,4 @@
-"""The admin API of one node: three outcomes, and no browsers."""
+"""Tests one node's admin API, including its errors and its refusal of browser requests."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -29,7 +29,7 @@ async def admin(admin_url: str) -> AsyncIterator[httpx.AsyncClient]:
         yield client
 
 
-async def test_a_node_says_who_it_is_and_that_it_is_ready(admin: httpx.AsyncClient) -> None:
+async def test_admin_api_reports_the_nodes_identity_and_readiness(admin: httpx.AsyncClient) -> None:
     said = (await admin.get("/identity")).json()
     assert (said["cluster_id"], said["id"], said["name"]) == ("4242", "17", "node-1")
     assert said["state"] == "voter"
@@ -43,7 +43,7 @@ async def test_the_only_voter_cannot_be_removed_or_demoted(admin: httpx.AsyncCli
         assert answer.json()["code"] == "last_voter"
 
 
-async def test_a_learner_comes_and_goes_and_its_id_never_comes_back(
+async def test_adding_and_removing_a_learner_is_idempotent_and_its_id_cannot_be_reused(
     admin: httpx.AsyncClient,
 ) -> None:
     for _ in range(2):
@@ -82,7 +82,7 @@ async def test_a_learner_comes_and_goes_and_its_id_never_comes_back(
         ("PUT", "/members", None, 405),
     ],
 )
-async def test_what_makes_no_sense_is_a_problem_and_never_a_500(
+async def test_invalid_admin_request_gets_a_4xx_problem_response(
     admin: httpx.AsyncClient, method: str, path: str, body: object, status: int
 ) -> None:
     answer = await admin.request(method, path, json=body)
@@ -90,7 +90,7 @@ async def test_what_makes_no_sense_is_a_problem_and_never_a_500(
     assert answer.json()["detail"]
 
 
-async def test_the_log_comes_in_pages(admin: httpx.AsyncClient) -> None:
+async def test_admin_log_listing_is_paginated(admin: httpx.AsyncClient) -> None:
     newest = (await admin.get("/log", params={"limit": 1})).json()
     low = newest["first_index"]
     first = (await admin.get("/log", params={"from": low, "limit": 1})).json()
@@ -112,7 +112,7 @@ async def test_the_log_comes_in_pages(admin: httpx.AsyncClient) -> None:
         {"Host": "evil.example:9080"},
     ],
 )
-async def test_a_page_in_a_browser_gets_nothing(
+async def test_admin_api_refuses_requests_from_browsers(
     admin: httpx.AsyncClient, header: dict[str, str]
 ) -> None:
     for method, path in (("GET", "/members"), ("DELETE", "/members/17")):
@@ -120,7 +120,9 @@ async def test_a_page_in_a_browser_gets_nothing(
         assert (answer.status_code, answer.json()["code"]) == (403, "cross_site_request")
 
 
-async def test_an_address_that_is_taken_is_an_os_error(admin_url: str, member: OpenMember) -> None:
+async def test_admin_listener_raises_os_error_if_its_port_is_in_use(
+    admin_url: str, member: OpenMember
+) -> None:
     app = create_admin_app(member.node, member.database.log, is_tls=False)
     port = httpx.URL(admin_url).port
     assert port is not None

@@ -1,4 +1,4 @@
-"""Reads promise what they say: by header, by cookie, and by asking."""
+"""Tests read consistency, as requested by query parameter, header or cookie."""
 
 import asyncpg
 import pytest
@@ -24,7 +24,7 @@ async def test_every_list_can_be_read_at_every_consistency(
         assert int(answer.headers["BiteByte-Index"]) > 0
 
 
-async def test_a_list_holds_what_was_just_written_without_being_asked_to(http: Http) -> None:
+async def test_list_includes_the_callers_own_write_by_default(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     for number in range(10):
         bar = await merchant.post(
@@ -39,7 +39,9 @@ async def test_a_list_holds_what_was_just_written_without_being_asked_to(http: H
         assert bar["id"] in [own["id"] for own in (await merchant.get("/me"))["bars"]]
 
 
-async def test_an_index_that_was_seen_is_waited_for_and_a_far_one_is_503(scene: BarScene) -> None:
+async def test_min_index_header_is_honoured_and_an_unreachable_index_gets_503(
+    scene: BarScene,
+) -> None:
     seen = (await scene.customer.send("GET", "/me")).headers["BiteByte-Index"]
     answer = await scene.customer.send("GET", "/me/orders", headers={"BiteByte-Min-Index": seen})
     assert answer.status_code == 200
@@ -51,7 +53,7 @@ async def test_an_index_that_was_seen_is_waited_for_and_a_far_one_is_503(scene: 
     assert far.headers["Retry-After"] == "1"
 
 
-async def test_a_browser_carries_the_index_of_its_newest_write(base_url: str, http: Http) -> None:
+async def test_index_cookie_gives_a_browser_read_your_writes(base_url: str, http: Http) -> None:
     customer = await sign_up(http, "customer")
     async with device(base_url) as browser:
         await browser.post(
@@ -64,7 +66,7 @@ async def test_a_browser_carries_the_index_of_its_newest_write(base_url: str, ht
         assert int(read.headers["BiteByte-Index"]) >= int(index)
 
 
-async def test_the_index_of_another_cluster_is_no_reason_to_wait() -> None:
+async def test_index_cookie_is_ignored_if_malformed_or_from_another_cluster() -> None:
     cookie = index_cookie(4242, 17, age_s_max=60, is_secure=True)
     value = cookie.partition(";")[0].partition("=")[2]
     assert index_of_cookie(value, 4242) == 17
@@ -73,7 +75,7 @@ async def test_the_index_of_another_cluster_is_no_reason_to_wait() -> None:
         assert index_of_cookie(broken, 4242) == 0
 
 
-async def test_a_database_that_does_not_answer_is_503_and_nothing_breaks(
+async def test_blocked_database_gets_503_and_the_node_recovers(
     scene: BarScene, postgres_server: EmbeddedPostgres
 ) -> None:
     connection = await asyncpg.connect(postgres_server.dsn_of(DATABASE))

@@ -1,4 +1,4 @@
-"""The cluster in words for owners, and for nobody else."""
+"""Tests the cluster health summary, which only merchants may see."""
 
 import time
 
@@ -11,7 +11,7 @@ from bitebyte.transport.frames import BackupReport
 pytestmark = pytest.mark.anyio
 
 
-async def test_merchants_are_told_what_they_may_switch_off_and_others_nothing(
+async def test_health_summary_is_shown_only_to_merchants(
     scene: BarScene, http: Http, member: OpenMember
 ) -> None:
     upkeep = (await scene.merchant.get("/cluster"))["upkeep"]
@@ -28,14 +28,16 @@ async def test_merchants_are_told_what_they_may_switch_off_and_others_nothing(
         assert (await other.get("/cluster"))["upkeep"] is None
 
 
-async def test_whoever_has_signed_out_is_told_nothing(http: Http) -> None:
+async def test_health_summary_is_hidden_after_sign_out(http: Http) -> None:
     signed_out = await sign_up(http, "merchant")
     assert (await signed_out.get("/cluster"))["upkeep"] is not None
     await signed_out.send("DELETE", "/session")
     assert (await signed_out.get("/cluster"))["upkeep"] is None
 
 
-async def test_the_last_backup_is_told_by_its_time(scene: BarScene, member: OpenMember) -> None:
+async def test_health_summary_shows_the_time_of_the_last_backup(
+    scene: BarScene, member: OpenMember
+) -> None:
     keeper = member.node.keeper
     keeper.own_backups = BackupReport(made_at_s=1_800_000_000, log_copied_at_s=int(time.time()))
     try:

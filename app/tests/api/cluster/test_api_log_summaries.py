@@ -1,4 +1,4 @@
-"""Entries of the log in words: everything decodes, and no secret leaves."""
+"""Tests that log entry summaries leak no secrets, and how member checkpoints are compared."""
 
 from typing import get_args
 
@@ -34,7 +34,7 @@ from bitebyte.transport.frames import CheckpointReport
 HASH = "argon2id-of-a-password"
 
 
-def test_hashes_of_passwords_and_sessions_are_left_out() -> None:
+def test_log_summary_omits_password_and_session_hashes() -> None:
     register = RegisterAccount(
         id="a",
         at_ms=1,
@@ -55,7 +55,7 @@ def test_hashes_of_passwords_and_sessions_are_left_out() -> None:
         assert list(shown["fields"].values()).count(LEFT_OUT) == count
 
 
-def test_what_people_say_is_told_only_if_it_is_asked_for() -> None:
+def test_log_summary_shows_personal_data_only_on_request() -> None:
     order = PlaceOrder(
         id="a",
         at_ms=1,
@@ -209,18 +209,18 @@ HARMLESS = frozenset(
         "secret_hash",
     ]
 )
-"""Texts in commands that say nothing of a person."""
+"""The text fields of commands that hold no personal data."""
 
 
-def test_the_key_of_a_row_is_left_out() -> None:
+def test_log_summary_omits_the_parts_of_a_row_key() -> None:
     rows = (Redating(Session.at("hash-of-a-token"), 1),)
     command = RedateRows(id="", actor_id="", at_ms=1, rows=rows)
     (shown,) = _shown_fields(command, frozenset())["rows"]
     assert shown["key"] == {"kind": "session", "parts": LEFT_OUT}
 
 
-def test_every_text_in_every_command_was_looked_at_for_persons() -> None:
-    """A new field that may hold a person's data must be seen by a person."""
+def test_every_text_field_of_every_command_is_classified_as_personal_or_harmless() -> None:
+    """A new text field fails this test until a developer has checked it for personal data."""
     fields: set[str] = set()
     kinds: list[type] = [*HANDLERS]
     while kinds:
@@ -235,8 +235,8 @@ def test_every_text_in_every_command_was_looked_at_for_persons() -> None:
     assert fields >= PERSONAL_FIELDS
 
 
-def test_every_field_of_every_command_that_sounds_secret_is_a_known_one() -> None:
-    """A new command with a new kind of secret must be looked at by a person."""
+def test_every_command_field_with_a_secret_sounding_name_has_been_reviewed() -> None:
+    """A new field that may hold a secret fails this test until a developer has checked it."""
     fields = {
         name
         for kind in HANDLERS
@@ -244,23 +244,23 @@ def test_every_field_of_every_command_that_sounds_secret_is_a_known_one() -> Non
         if any(word in name for word in ("hash", "password", "token", "secret", "key", "code"))
     }
     assert fields == {
-        "barcodes",  # no secret, on every bottle; the log leaves them out all the same
+        "barcodes",  # not secret, but the summary omits them anyway
         "password_hash",
         "token_hash",
         "verified_password_hash",
-        "request_hash",  # of what was ordered, which is in the same command
-        "idempotency_key",  # counts for the account that made it only
+        "request_hash",  # a hash of the order, which is in the same command
+        "idempotency_key",  # valid only for the account that made it
         "code",
         "code_hash",
         "credentials_hash",
         "code_key",
-        "keys",  # of rows, whose parts are always left out
+        "keys",  # row keys, whose parts are always omitted
         "code_salt",  # useless without the key
-        "replaces_permanent_codes",  # a switch
+        "replaces_permanent_codes",  # a boolean
         "token_hashes",
-        "state_hash",  # of the replicated state, which every member reports
+        "state_hash",  # a hash of the replicated state, which every member reports
         "auth_secret",
-        "public_key",  # which every browser that subscribes is told
+        "public_key",  # sent to every browser that subscribes
         "secret_key",
         "kept_token_hash",
         "pin_hash",
@@ -274,7 +274,7 @@ def test_every_field_of_every_command_that_sounds_secret_is_a_known_one() -> Non
     }
 
 
-def test_a_change_of_members_tells_its_parts_and_what_it_writes_down() -> None:
+def test_log_summary_of_a_membership_change_shows_the_changes_and_the_command() -> None:
     command = ChangeMembers(
         id="c", at_ms=1, added=(ClusterMember(9, "node-9", "127.0.0.1:1", True),)
     )
@@ -289,7 +289,7 @@ def test_a_change_of_members_tells_its_parts_and_what_it_writes_down() -> None:
     assert not shown["committed"]
 
 
-def test_an_entry_that_cannot_be_read_is_told_as_such() -> None:
+def test_log_summary_marks_an_undecodable_entry_as_unreadable() -> None:
     for kind in EntryKind:
         shown = describe_entry(Entry(1, 1, b"\xc1nonsense", kind), commit_index=1)
         assert shown["kind"] == "unreadable"
@@ -297,44 +297,44 @@ def test_an_entry_that_cannot_be_read_is_told_as_such() -> None:
     assert describe_entry(Entry(1, 1), commit_index=1)["kind"] == "no_op"
 
 
-def sight(number: int, *, index: int = 5, **changes: object) -> MemberCheckpoint:
+def checkpoint_of(number: int, *, index: int = 5, **changes: object) -> MemberCheckpoint:
     report = CheckpointReport(index=index, state_hash="h", digests={"orders": "o", "bars": "b"})
     report = msgspec.structs.replace(report, **changes)
     return MemberCheckpoint(number, f"node-{number}", is_healthy=True, report=report)
 
 
-def test_members_that_hold_the_same_do_not_differ() -> None:
-    assert differences([sight(1), sight(2), sight(3)], 5) == ()
+def test_members_with_equal_checkpoints_have_no_differences() -> None:
+    assert differences([checkpoint_of(1), checkpoint_of(2), checkpoint_of(3)], 5) == ()
 
 
-def test_the_member_and_the_kind_that_differ_are_named() -> None:
-    other = sight(2, digests={"orders": "other", "bars": "b"})
-    assert differences([sight(1), other, sight(3)], 5) == (
+def test_checkpoint_difference_names_the_members_and_the_row_kind() -> None:
+    other = checkpoint_of(2, digests={"orders": "other", "bars": "b"})
+    assert differences([checkpoint_of(1), other, checkpoint_of(3)], 5) == (
         Difference("orders", (("node-1", "node-3"), ("node-2",))),
     )
-    assert differences([sight(1), sight(2, state_hash="x")], 5) == (
+    assert differences([checkpoint_of(1), checkpoint_of(2, state_hash="x")], 5) == (
         Difference("history", (("node-1",), ("node-2",))),
     )
 
 
-def test_rows_of_different_schemas_are_not_compared_and_histories_are() -> None:
-    newer = sight(2, digests={"orders": "other", "bars": "b"}, schema_version=4)
-    older = [sight(1, schema_version=3), sight(3, schema_version=3)]
+def test_checkpoints_with_different_schemas_are_compared_by_state_hash_only() -> None:
+    newer = checkpoint_of(2, digests={"orders": "other", "bars": "b"}, schema_version=4)
+    older = [checkpoint_of(1, schema_version=3), checkpoint_of(3, schema_version=3)]
     assert differences([newer, *older], 5) == ()
     assert not has_one_schema([newer, *older], 5)
     assert has_one_schema(older, 5)
-    strayed = sight(2, state_hash="x", schema_version=4)
+    strayed = checkpoint_of(2, state_hash="x", schema_version=4)
     assert differences([strayed, *older], 5) == (
         Difference("history", (("node-1", "node-3"), ("node-2",))),
     )
 
 
-def test_reports_of_other_checkpoints_count_for_nothing() -> None:
-    assert differences([sight(1), sight(2, index=4, state_hash="old")], 5) == ()
-    assert state_of(sight(1, index=4), 5) == "waiting"
-    assert state_of(sight(1, index=6), 5) == "passed"
-    assert state_of(sight(1, digests=None), 5) == "computing"
-    assert state_of(sight(1, error="disk"), 5) == "failed"
+def test_report_for_another_checkpoint_is_not_compared() -> None:
+    assert differences([checkpoint_of(1), checkpoint_of(2, index=4, state_hash="old")], 5) == ()
+    assert state_of(checkpoint_of(1, index=4), 5) == "waiting"
+    assert state_of(checkpoint_of(1, index=6), 5) == "passed"
+    assert state_of(checkpoint_of(1, digests=None), 5) == "computing"
+    assert state_of(checkpoint_of(1, error="disk"), 5) == "failed"
     assert (
         state_of(MemberCheckpoint(1, "node-1", is_healthy=False, report=None), 5) == "unreachable"
     )

@@ -1,4 +1,4 @@
-"""Routes get the arguments, and clients the errors, that FastAPI itself would give them."""
+"""Tests that StrictRoute parses arguments and reports errors exactly as FastAPI does."""
 
 from functools import partial
 from itertools import product
@@ -56,7 +56,7 @@ def client_of(route_class):
     return httpx.AsyncClient(transport=httpx.ASGITransport(edge), base_url="http://bar")
 
 
-async def test_every_mix_of_good_and_bad_arguments_gets_the_response_of_fastapi():
+async def test_strict_route_responds_like_fastapi_to_valid_and_invalid_arguments():
     statuses = set()
     async with client_of(StrictRoute) as ours, client_of(APIRoute) as theirs:
         for path, query, limits, body in product(

@@ -1,4 +1,4 @@
-"""What one connection may take from a node: its memory, its time, its files and its turns."""
+"""Tests the limits on a connection's use of memory, time, file descriptors and the event loop."""
 
 import asyncio
 import contextlib
@@ -44,19 +44,18 @@ async def connected(base_url: str) -> AsyncGenerator[Connection]:
 
 @pytest.fixture(autouse=True)
 def without_timers(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A timer would also close the connections that the node must close at once."""
+    """Disables timeouts, which would mask a failure to close a connection immediately."""
     monkeypatch.setattr(http_protocol, "HEAD_TIMEOUT_S", NEVER_S)
     monkeypatch.setattr(http_protocol, "UNWANTED_BODY_TIMEOUT_S", NEVER_S)
 
 
 def watch(scene: BarScene) -> bytes:
-    """Asks for the event stream of the bar's staff."""
+    """Returns a raw request for the bar's staff event stream."""
     head = f"GET /api/v1/bars/{scene.bar.slug}/events HTTP/1.1\r\nHost: bar\r\n"
     return f"{head}Authorization: Bearer {scene.merchant.token}\r\n\r\n".encode()
 
 
-async def rest_of(reader: asyncio.StreamReader) -> bytes:
-    """What comes until the node closes."""
+async def read_until_closed(reader: asyncio.StreamReader) -> bytes:
     async with asyncio.timeout(DEADLINE_S):
         try:
             return await reader.read()
@@ -64,8 +63,8 @@ async def rest_of(reader: asyncio.StreamReader) -> bytes:
             return b""
 
 
-async def test_what_follows_a_body_is_no_header(scene: BarScene, base_url: str) -> None:
-    """A proxy says before the body where a request is from; nobody may say so after it."""
+async def test_http_trailers_are_not_treated_as_headers(scene: BarScene, base_url: str) -> None:
+    """Otherwise a client could use trailers to forge the headers that a proxy sets."""
     assert scene.customer.token is not None
     token = b"Authorization: Bearer " + scene.customer.token.encode() + b"\r\n"
     head = b"PATCH /api/v1/me HTTP/1.1\r\nHost: bar\r\nConnection: close\r\n%s"
@@ -74,24 +73,24 @@ async def test_what_follows_a_body_is_no_header(scene: BarScene, base_url: str) 
     for request, status in ((head % token + body % b"", 200), (head % b"" + body % token, 401)):
         async with connected(base_url) as (reader, writer):
             writer.write(request)
-            assert (await rest_of(reader)).startswith(b"HTTP/1.1 %d " % status)
+            assert (await read_until_closed(reader)).startswith(b"HTTP/1.1 %d " % status)
 
 
 @pytest.mark.parametrize(
     "trailers", [b"X-Note: a\r\n" * 6_000, b"X-Note: " + b"a" * 65_536], ids=["many", "long"]
 )
-async def test_what_follows_a_body_is_not_kept_without_end(trailers: bytes, base_url: str) -> None:
+async def test_oversized_trailers_close_the_connection(trailers: bytes, base_url: str) -> None:
     async with connected(base_url) as (reader, writer):
         writer.write(GET + b"Transfer-Encoding: chunked\r\n\r\n0\r\n")
         await reader.readuntil(b"\r\n\r\n")
         writer.write(trailers)
-        await rest_of(reader)
+        await read_until_closed(reader)
 
 
 @pytest.mark.parametrize(
     "sent", [GET, LIVEZ + b"\r\n", LIVEZ + GET], ids=["half", "blank", "second"]
 )
-async def test_a_head_that_does_not_end_in_time_ends_the_connection(
+async def test_incomplete_request_head_times_out_and_closes_the_connection(
     sent: bytes, base_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(http_protocol, "HEAD_TIMEOUT_S", 0.1)
@@ -100,10 +99,10 @@ async def test_a_head_that_does_not_end_in_time_ends_the_connection(
             writer.write(LIVEZ)
             await reader.readuntil(b"\r\n\r\n")
         writer.write(sent.removeprefix(LIVEZ))
-        await rest_of(reader)
+        await read_until_closed(reader)
 
 
-async def test_a_client_may_be_silent_while_it_is_answered_and_after(
+async def test_head_timeout_does_not_close_event_streams_or_idle_connections(
     scene: BarScene, base_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(http_protocol, "HEAD_TIMEOUT_S", 0.1)
@@ -114,14 +113,14 @@ async def test_a_client_may_be_silent_while_it_is_answered_and_after(
         await reader.readuntil(b"\r\n\r\n")
         async with connected(base_url) as (half_asked, asking):
             asking.write(GET)
-            await rest_of(half_asked)
+            await read_until_closed(half_asked)
         writer.write(LIVEZ)
         assert b"HTTP/1.1 200 " in await reader.readuntil(b"\r\n\r\n")
         await order(scene.customer, scene.bar.slug, scene.bar.martini)
         await events.readuntil(b"event: order.placed")
 
 
-async def test_who_is_refused_in_the_middle_of_a_body_hears_why(
+async def test_client_refused_during_an_upload_gets_413_and_keeps_its_connection(
     base_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(http_protocol, "HEAD_TIMEOUT_S", 0.05)
@@ -131,22 +130,22 @@ async def test_who_is_refused_in_the_middle_of_a_body_hears_why(
         assert (await reader.readline()).startswith(b"HTTP/1.1 413 ")
         for _ in range(20):
             writer.write(b"x" * 1_000_000)
-            await asyncio.sleep(0.01)  # a slow line
+            await asyncio.sleep(0.01)  # simulates a slow network
         writer.write(LIVEZ)
         assert b"HTTP/1.1 200 " in await reader.readuntil(b"HTTP/1.1 200 ")
 
 
-async def test_requests_that_do_not_wait_for_answers_are_few(base_url: str) -> None:
-    """All that came in one read are looked at in one turn of the loop."""
+async def test_too_many_pipelined_requests_close_the_connection(base_url: str) -> None:
+    """The limit exists because all requests in one read are parsed in one event loop iteration."""
     under_way_max = http_protocol.PIPELINED_MAX + 1
     for count, answered in ((under_way_max, under_way_max), (under_way_max + 1, 0)):
         async with connected(base_url) as (reader, writer):
             last = LIVEZ.replace(b"\r\n\r\n", b"\r\nConnection: close\r\n\r\n")
             writer.write(LIVEZ * (count - 1) + last)
-            assert (await rest_of(reader)).count(b"HTTP/1.1 200 ") == answered
+            assert (await read_until_closed(reader)).count(b"HTTP/1.1 200 ") == answered
 
 
-async def test_a_stream_ends_with_its_connection_whatever_was_asked_behind_it(
+async def test_event_stream_ends_on_disconnect_even_with_a_pipelined_request_behind_it(
     scene: BarScene, base_url: str, member: OpenMember
 ) -> None:
     async with connected(base_url) as (reader, writer):
@@ -159,10 +158,10 @@ async def test_a_stream_ends_with_its_connection_whatever_was_asked_behind_it(
 
 
 @contextlib.asynccontextmanager
-async def served_to(
+async def server_with_limit(
     count: int, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> AsyncGenerator[str]:
-    """The member at another address, for so many connections at a time."""
+    """Serves the member on another port, with a limit of `count` connections."""
     monkeypatch.setattr(listeners, "CONNECTIONS_MAX", count)
     server = listeners.HttpServer(member.app)
     with listeners.listen(Address(host="127.0.0.1", port=0)) as listening:
@@ -174,7 +173,7 @@ async def served_to(
             await serving
 
 
-async def test_a_node_asks_for_the_files_that_its_streams_need() -> None:
+async def test_node_raises_its_open_file_limit_for_event_streams() -> None:
     before = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (1_024, before[1]))
     try:
@@ -184,60 +183,60 @@ async def test_a_node_asks_for_the_files_that_its_streams_need() -> None:
         resource.setrlimit(resource.RLIMIT_NOFILE, before)
 
 
-async def ask(connection: Connection) -> None:
+async def assert_livez_ok(connection: Connection) -> None:
     reader, writer = connection
     writer.write(LIVEZ)
     assert (await reader.readuntil(b"\r\n\r\n")).startswith(b"HTTP/1.1 200 ")
     await reader.readuntil(b"}")
 
 
-async def test_idle_connections_make_room_the_longest_idle_first(
+async def test_longest_idle_connection_is_closed_first_at_the_connection_limit(
     member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async with contextlib.AsyncExitStack() as stack:
-        base_url = await stack.enter_async_context(served_to(3, member, monkeypatch))
+        base_url = await stack.enter_async_context(server_with_limit(3, member, monkeypatch))
         first, second, never_asked = [
             await stack.enter_async_context(connected(base_url)) for _ in range(3)
         ]
-        await ask(second)
-        await ask(first)
+        await assert_livez_ok(second)
+        await assert_livez_ok(first)
         for given_up in (never_asked, second):
-            await ask(await stack.enter_async_context(connected(base_url)))
-            assert await rest_of(given_up[0]) == b""
-        await ask(first)
+            await assert_livez_ok(await stack.enter_async_context(connected(base_url)))
+            assert await read_until_closed(given_up[0]) == b""
+        await assert_livez_ok(first)
 
 
-async def test_strangers_do_not_take_connections_that_are_in_use(
+async def test_new_connection_is_refused_at_the_limit_when_none_is_idle(
     scene: BarScene, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async with contextlib.AsyncExitStack() as stack:
-        base_url = await stack.enter_async_context(served_to(2, member, monkeypatch))
+        base_url = await stack.enter_async_context(server_with_limit(2, member, monkeypatch))
         for _ in range(2):
             reader, writer = await stack.enter_async_context(connected(base_url))
             writer.write(watch(scene))
             await reader.readuntil(b"event: hello")
         refused, _ = await stack.enter_async_context(connected(base_url))
-        assert await rest_of(refused) == b""
+        assert await read_until_closed(refused) == b""
 
 
-async def test_an_idle_connection_ends_at_last(
+async def test_idle_connection_is_closed_after_the_idle_timeout(
     base_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(http_protocol, "IDLE_S_MAX", 0.1)
     async with connected(base_url) as asked, connected(base_url) as never_asked:
-        await ask(asked)
+        await assert_livez_ok(asked)
         for reader, _ in (asked, never_asked):
-            assert await rest_of(reader) == b""
+            assert await read_until_closed(reader) == b""
 
 
-async def test_a_request_that_comes_at_the_moment_of_closing_is_answered(
+async def test_request_that_arrives_as_the_idle_timeout_expires_is_served(
     base_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Who has sent it cannot know whether it was read, and must not repeat an order."""
+    """Otherwise the client could not know whether its order was read, or retry it safely."""
     monkeypatch.setattr(http_protocol, "IDLE_S_MAX", 0.05)
     async with connected(base_url) as connection:
-        await ask(connection)
-        # The node shares this loop: when it turns again, the time is over and the request is there.
+        await assert_livez_ok(connection)
+        # Blocking the shared loop makes the node see the timeout and the request at the same time.
         until_s = time.monotonic() + 0.1
         while time.monotonic() < until_s:
             pass
@@ -247,7 +246,7 @@ async def test_a_request_that_comes_at_the_moment_of_closing_is_answered(
 
 @contextlib.asynccontextmanager
 async def own_server(member: OpenMember):
-    """A server that the test may end, and its address."""
+    """Yields a server that the test may shut down, and its listening socket."""
     server = listeners.HttpServer(member.app)
     listening = listeners.listen(Address(host="127.0.0.1", port=0))
     serving = asyncio.create_task(server.serve(sockets=[listening.dup()]))
@@ -261,10 +260,12 @@ async def own_server(member: OpenMember):
         await serving
 
 
-async def test_who_has_connected_when_the_address_closes_is_served(member: OpenMember) -> None:
-    """A proxy sends an order as soon as the system says that it is connected."""
+async def test_connection_in_the_backlog_is_served_when_the_listener_closes(
+    member: OpenMember,
+) -> None:
+    """A proxy sends its request as soon as the kernel has completed the handshake."""
     async with own_server(member) as (server, listening):
-        # The node shares this loop, so it has not seen this one yet.
+        # The node shares this event loop, so it has not accepted this connection yet.
         waiting = socket.create_connection(listening.getsockname())
         waiting.sendall(LIVEZ)
         closing = asyncio.create_task(server.last_call(listening))
@@ -274,7 +275,7 @@ async def test_who_has_connected_when_the_address_closes_is_served(member: OpenM
     writer.close()
 
 
-async def test_the_last_call_waits_for_a_proxy_s_reserve_and_ends_with_it(
+async def test_shutdown_waits_until_a_proxy_closes_its_keep_alive_connection(
     member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(listeners, "LAST_CALL_S", 0.01)
@@ -282,19 +283,19 @@ async def test_the_last_call_waits_for_a_proxy_s_reserve_and_ends_with_it(
     monkeypatch.setattr(listeners, "HTTP_SHUTDOWN_S", NEVER_S)
     async with own_server(member) as (server, listening):
         async with connected(f"http://127.0.0.1:{listening.getsockname()[1]}") as reserve:
-            await ask(reserve)
+            await assert_livez_ok(reserve)
             closing = asyncio.create_task(server.last_call(listening))
             ended, _ = await asyncio.wait({closing}, timeout=20 * listeners.LAST_CALL_S)
             assert not ended
-            await ask(reserve)
+            await assert_livez_ok(reserve)
         await asyncio.wait_for(closing, DEADLINE_S)
 
 
 @pytest.mark.parametrize(("bytes_each", "status"), [(20_000, 413), (1, 408)])
-async def test_a_body_may_take_its_time_as_long_as_it_comes(
+async def test_request_body_times_out_only_if_it_arrives_too_slowly(
     bytes_each: int, status: int, base_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """413 is heard by who has got through with more than a mebibyte."""
+    """A 413 shows that the client sent more than 1 MiB without timing out."""
     monkeypatch.setattr(strict_route, "BODY_TIMEOUT_S", 0.3)
     head = b"POST /api/v1/accounts HTTP/1.1\r\nHost: bar\r\nContent-Type: application/json\r\n"
     async with connected(base_url) as (reader, writer):
@@ -303,16 +304,18 @@ async def test_a_body_may_take_its_time_as_long_as_it_comes(
         async with asyncio.timeout(DEADLINE_S):
             while not answer.done():
                 writer.write(b"%x\r\n%s\r\n" % (bytes_each, b" " * bytes_each))
-                await asyncio.sleep(0.01)  # a slow line
+                await asyncio.sleep(0.01)  # simulates a slow network
         assert (await answer).startswith(b"HTTP/1.1 %d " % status)
 
 
-async def test_a_crowd_is_let_in_within_a_few_turns_of_the_loop(member: OpenMember) -> None:
-    """Under load a turn takes ten milliseconds and more. On uvloop, as a node runs."""
-    assert await asyncio.to_thread(uvloop.run, let_in_of(200, member)) == 200
+async def test_burst_of_connections_is_accepted_within_a_few_loop_iterations(
+    member: OpenMember,
+) -> None:
+    """Under load, an iteration takes 10 ms or more. The test uses uvloop, as a node does."""
+    assert await asyncio.to_thread(uvloop.run, count_accepted(200, member)) == 200
 
 
-async def let_in_of(crowd: int, member: OpenMember) -> int:
+async def count_accepted(crowd: int, member: OpenMember) -> int:
     server = listeners.HttpServer(member.app)
     with contextlib.ExitStack() as stack:
         listening = stack.enter_context(listeners.listen(Address(host="127.0.0.1", port=0)))
@@ -328,7 +331,7 @@ async def let_in_of(crowd: int, member: OpenMember) -> int:
     return let_in
 
 
-async def test_uploads_that_never_end_fill_no_more_than_their_room_and_stop_no_order(
+async def test_stalled_uploads_stay_within_the_memory_budget_and_do_not_block_orders(
     scene: BarScene, base_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     rooms, for_one = set[BodyMemoryBudget](), BodyMemoryBudget.for_one

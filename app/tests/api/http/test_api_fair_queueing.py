@@ -1,5 +1,4 @@
-"""One owner who brings more files or asks for more reports than there is room for keeps nobody
-else from theirs."""
+"""Tests that one owner's excess uploads or reports do not block other owners."""
 
 import asyncio
 import threading
@@ -26,8 +25,8 @@ def report(owner: Http, bar: Bar) -> Awaitable[httpx.Response]:
 
 
 @pytest.fixture
-def go_on(member: OpenMember, monkeypatch: pytest.MonkeyPatch) -> threading.Event:
-    """Until it is set, a file and a report take as long as the largest."""
+def unblock(member: OpenMember, monkeypatch: pytest.MonkeyPatch) -> threading.Event:
+    """Uploads and reports block until the returned event is set."""
     event, reports = threading.Event(), type(member.database.queries.reports)
     sales = reports.sales
 
@@ -45,8 +44,8 @@ def go_on(member: OpenMember, monkeypatch: pytest.MonkeyPatch) -> threading.Even
 
 
 @pytest.mark.parametrize(("ask", "places"), [(menu_file, 8), (logo, 4), (report, 4)])
-async def test_an_owner_beyond_their_share_is_refused_at_once_and_another_one_is_served(
-    ask: Any, places: int, scene: BarScene, go_on: threading.Event
+async def test_owner_over_their_queue_share_gets_503_and_another_owner_is_served(
+    ask: Any, places: int, scene: BarScene, unblock: threading.Event
 ) -> None:
     own = [asyncio.create_task(ask(scene.merchant, scene.bar)) for _ in range(places + 1)]
     try:
@@ -55,7 +54,7 @@ async def test_an_owner_beyond_their_share_is_refused_at_once_and_another_one_is
             other = asyncio.create_task(ask(scene.other_merchant, scene.other_bar))
             await until(lambda: asked.called, "the other owner asks for a place")
     finally:
-        go_on.set()
+        unblock.set()
     assert (refused.status_code, refused.json()["code"]) == (503, "overloaded")
     assert refused.headers["Retry-After"] == "1"
     assert (await other).is_success

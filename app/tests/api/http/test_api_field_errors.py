@@ -1,4 +1,4 @@
-"""A field at fault is told so that a page can say it in any language."""
+"""Tests that field errors have codes and values, so that the site can translate them."""
 
 import ast
 import re
@@ -16,7 +16,7 @@ pytestmark = pytest.mark.anyio
 OF_PYDANTIC = ("field required", "string should", "list should", "input should")
 
 
-def told(answer: Any) -> tuple[str, dict[str, str]]:
+def field_error(answer: Any) -> tuple[str, dict[str, str]]:
     (fault,) = answer["errors"]
     assert "code" in fault, fault
     return fault["code"], fault["values"]
@@ -35,7 +35,7 @@ def told(answer: Any) -> tuple[str, dict[str, str]]:
         ({"password": "faulty@example.org"}, "password_is_email", {}),
     ],
 )
-async def test_who_registers_is_told_what_is_allowed(
+async def test_registration_errors_have_a_code_and_the_allowed_values(
     http: Http, wrong: dict[str, str], code: str, values: dict[str, str]
 ) -> None:
     body = {
@@ -44,7 +44,7 @@ async def test_who_registers_is_told_what_is_allowed(
         "display_name": "Ada",
         "role": "customer",
     }
-    assert told(await http.post("/accounts", body | wrong, status=422)) == (code, values)
+    assert field_error(await http.post("/accounts", body | wrong, status=422)) == (code, values)
 
 
 @pytest.mark.parametrize(
@@ -62,16 +62,16 @@ async def test_who_registers_is_told_what_is_allowed(
         ("9", "3 cm", "amount_invalid", {}),
     ],
 )
-async def test_a_drink_has_the_same_fault_while_it_is_typed_and_when_it_is_saved(
+async def test_recipe_preview_and_product_save_report_the_same_field_error(
     scene: BarScene, price: str, amount: str, code: str, values: dict[str, str]
 ) -> None:
     bar = f"/bars/{scene.bar.slug}"
     typed = {"price": price, "recipe": [{"ingredient": "Gin", "amount": amount}]}
-    read = told(await scene.merchant.post(f"{bar}/recipe-readings", typed, status=200))
+    read = field_error(await scene.merchant.post(f"{bar}/recipe-readings", typed, status=200))
     saved = await scene.merchant.send(
         "POST", f"{bar}/products", {"name": "A", "section": "B", **typed}
     )
-    assert told(saved.json()) == read == (code, read[1] | values)
+    assert field_error(saved.json()) == read == (code, read[1] | values)
 
 
 @pytest.mark.parametrize(
@@ -83,12 +83,12 @@ async def test_a_drink_has_the_same_fault_while_it_is_typed_and_when_it_is_saved
         ({"tags": [str(number) for number in range(99)]}, "too_many"),
     ],
 )
-async def test_the_details_of_a_drink_have_codes(
+async def test_errors_in_product_details_have_codes(
     scene: BarScene, wrong: dict[str, Any], code: str
 ) -> None:
     drink: dict[str, Any] = {"name": "A", "section": "B", "price": "9", "recipe": []}
     saved = await scene.merchant.send("POST", f"/bars/{scene.bar.slug}/products", drink | wrong)
-    assert told(saved.json())[0] == code
+    assert field_error(saved.json())[0] == code
 
 
 @pytest.mark.parametrize(
@@ -104,7 +104,7 @@ async def test_the_details_of_a_drink_have_codes(
         ("1", "g", "unit_mismatch"),
     ],
 )
-async def test_the_faults_of_a_delivery_have_codes(
+async def test_errors_in_a_stock_movement_have_codes(
     scene: BarScene, amount: str, unit: str, code: str
 ) -> None:
     body = {"ingredient_id": scene.bar.gin, "kind": "receive", "amount": amount, "unit": unit}
@@ -114,14 +114,14 @@ async def test_the_faults_of_a_delivery_have_codes(
         body,
         headers={"Idempotency-Key": f"delivery-at-fault-{amount}-{unit}"},
     )
-    assert told(refused.json())[0] == code
+    assert field_error(refused.json())[0] == code
 
 
-def test_a_fault_that_only_programs_cause_has_its_message_alone() -> None:
+def test_field_error_that_only_api_clients_can_cause_has_no_code() -> None:
     assert field_fault("/nme", "unknown field") == {"pointer": "/nme", "message": "unknown field"}
 
 
-def test_each_message_with_a_code_is_still_said_in_these_words() -> None:
+def test_every_message_that_maps_to_an_error_code_still_exists_in_the_source() -> None:
     said = "\n".join(
         node.value
         for file in Path(bitebyte.__file__).parent.rglob("*.py")

@@ -1,4 +1,4 @@
-"""Requests whose end is in doubt: refused, and nothing of them is taken for the next request."""
+"""Tests that ambiguously framed requests are refused, which prevents request smuggling."""
 
 import asyncio
 import contextlib
@@ -28,7 +28,7 @@ REQUESTS = {
 
 @pytest.mark.parametrize("name", REQUESTS)
 @pytest.mark.security_check(41)
-async def test_a_request_with_a_doubtful_end_closes_the_connection(
+async def test_ambiguous_or_oversized_request_is_refused_and_closes_the_connection(
     name: str, base_url: str
 ) -> None:
     address = urlsplit(base_url)
@@ -41,7 +41,7 @@ async def test_a_request_with_a_doubtful_end_closes_the_connection(
     assert said.count(b"HTTP/1.1 ") == 1, said
 
 
-async def test_headers_that_never_end_are_not_kept(base_url: str) -> None:
+async def test_endless_header_closes_the_connection(base_url: str) -> None:
     address = urlsplit(base_url)
     reader, writer = await asyncio.open_connection(address.hostname, address.port)
     writer.write(GET + b"X-Note: ")

@@ -1,4 +1,4 @@
-"""What is true of every answer: headers, methods, addresses, the site and the health."""
+"""Tests common response headers, allowed methods, static files and the health endpoints."""
 
 import asyncio
 from typing import Any
@@ -28,7 +28,7 @@ SECURITY = {
      "/assets/page-1a2b3c.js", "/assets/gone.js", "/orders/some/page", "/%00"],
 )  # fmt: skip
 @pytest.mark.security_check(34, 35, 36)
-async def test_every_answer_carries_the_security_headers_and_an_id(
+async def test_every_response_has_the_security_headers_and_a_request_id(
     path: str, http: Http, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("bitebyte.api.app.openapi_document", dict)  # Building it takes seconds.
@@ -48,7 +48,7 @@ async def test_every_answer_carries_the_security_headers_and_an_id(
 
 
 @pytest.mark.security_check(36)
-async def test_https_is_insisted_on_where_browsers_come_by_it() -> None:
+async def test_hsts_header_is_sent_only_with_https() -> None:
     assert any(name == b"strict-transport-security" for name, _ in common_headers(is_secure=True))
     names = {name for name, _ in common_headers(is_secure=False)}
     assert b"strict-transport-security" not in names
@@ -69,7 +69,7 @@ async def test_https_is_insisted_on_where_browsers_come_by_it() -> None:
     ],
 )
 @pytest.mark.security_check(40)
-async def test_other_methods_are_refused_with_those_that_work(
+async def test_unsupported_method_gets_405_with_an_allow_header(
     method: str, path: str, allow: str, http: Http
 ) -> None:
     answer = await http.client.request(method, path)
@@ -82,15 +82,17 @@ async def test_other_methods_are_refused_with_those_that_work(
     "path", ["/docs", "/redoc", "/openapi.json", "/metrics", "/debug", "/raft", "/admin"]
 )
 @pytest.mark.security_check(45)
-async def test_nothing_else_is_served_under_the_api(path: str, http: Http) -> None:
+async def test_debug_and_admin_paths_are_not_served_on_the_public_listener(
+    path: str, http: Http
+) -> None:
     answer = await http.client.get(f"/api{path}")
     assert (answer.status_code, answer.json()["code"]) == (404, "not_found")
-    # Outside it such a path is a page of the site, which says that it has none.
+    # Outside /api, the site serves its own not-found page.
     page = await http.client.get(path)
     assert page.headers["content-type"].startswith("text/html")
 
 
-async def test_head_answers_like_get_without_a_body(scene: BarScene) -> None:
+async def test_head_returns_the_headers_of_get_without_a_body(scene: BarScene) -> None:
     for path in ("/bars", "/me", f"/bars/{scene.bar.slug}/menu", "/nowhere"):
         get = await scene.merchant.send("GET", path)
         head = await scene.merchant.send("HEAD", path)
@@ -100,7 +102,9 @@ async def test_head_answers_like_get_without_a_body(scene: BarScene) -> None:
 
 
 @pytest.mark.security_check(33)
-async def test_reading_everything_changes_nothing(scene: BarScene, member: OpenMember) -> None:
+async def test_get_requests_do_not_change_the_replicated_state(
+    scene: BarScene, member: OpenMember
+) -> None:
     paths = ["/bars", "/me", "/me/orders", "/cluster", "/openapi.json"]
     paths += [
         f"/bars/{scene.bar.slug}{rest}"
@@ -114,12 +118,14 @@ async def test_reading_everything_changes_nothing(scene: BarScene, member: OpenM
             for path in paths:
                 assert (await scene.merchant.send("GET", path)).status_code == 200, path
             after = member.node.status()
-            # The leader may have written something of its own meanwhile, but not every time.
+            # The leader may write entries of its own during one attempt, but not during all.
             if (after.state_hash, after.last_index) == (before.state_hash, before.last_index):
                 break
 
 
-async def test_the_site_finds_its_own_way_and_its_files_are_kept(http: Http) -> None:
+async def test_site_routes_serve_the_index_page_and_assets_are_compressed_and_immutable(
+    http: Http,
+) -> None:
     for path in ("/", "/index.html", "/bars/night-owl/menu"):
         page = await http.client.get(path)
         assert page.status_code == 200
@@ -137,9 +143,8 @@ async def test_the_site_finds_its_own_way_and_its_files_are_kept(http: Http) -> 
     assert (await http.client.get("/assets/gone.js")).status_code == 404
 
 
-async def test_browsers_can_install_the_site_and_hear_of_a_new_version(http: Http) -> None:
-    """A worker answers for all addresses below its own, and an old one that was kept would serve
-    an old site for as long."""
+async def test_manifest_is_served_and_the_service_worker_is_always_revalidated(http: Http) -> None:
+    """A cached service worker would keep serving an old version of the site."""
     worker = await http.client.get("/worker.js")
     assert worker.headers["content-type"] == "text/javascript; charset=utf-8"
     assert worker.headers["cache-control"] == "no-cache"
@@ -149,21 +154,21 @@ async def test_browsers_can_install_the_site_and_hear_of_a_new_version(http: Htt
     assert manifest.json()["name"] == "BiteByte"
 
 
-async def test_no_path_leads_out_of_the_site(http: Http) -> None:
+async def test_path_traversal_cannot_read_files_outside_the_site(http: Http) -> None:
     for path in ("/..%2f..%2fetc/passwd", "/assets/..%2fdsn", "/%2e%2e/dsn", "/assets//etc/passwd"):
         answer = await http.client.get(path)
         assert "postgres" not in answer.text
         assert "root:" not in answer.text
 
 
-async def test_a_leading_member_lives_and_is_ready(http: Http) -> None:
+async def test_leader_reports_live_and_ready(http: Http) -> None:
     assert (await http.client.get("/livez")).json() == {"status": "live"}
     ready = await http.client.get("/readyz")
     assert (ready.status_code, ready.json()["status"]) == (200, "ready")
 
 
 @pytest.mark.security_check(44)
-async def test_an_exception_that_nobody_foresaw_tells_only_its_request_id() -> None:
+async def test_unhandled_exception_gets_500_with_a_request_id_and_no_details() -> None:
     async def broken(scope: Scope, receive: Receive, send: Send) -> None:
         raise KeyError("SELECT secret FROM /etc/passwd")
 
@@ -186,7 +191,9 @@ async def test_an_exception_that_nobody_foresaw_tells_only_its_request_id() -> N
     assert b"secret" not in sent[1]["body"]
 
 
-async def test_the_cluster_tells_who_leads_and_the_hash_of_any_recent_index(http: Http) -> None:
+async def test_cluster_route_reports_the_leader_and_the_state_hash_at_a_recent_index(
+    http: Http,
+) -> None:
     cluster = await http.get("/cluster")
     assert (cluster["cluster_id"], cluster["leader_id"]) == ("4242", "17")
     (member,) = cluster["members"]

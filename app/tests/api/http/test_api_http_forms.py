@@ -1,4 +1,4 @@
-"""Requests in the forms that HTTP allows and real clients and proxies use (RFC 9110, RFC 9112)."""
+"""Tests request variants that HTTP allows and real clients and proxies use (RFC 9110, 9112)."""
 
 import asyncio
 import contextlib
@@ -16,7 +16,7 @@ JSON = "Content-Type: application/json\r\n"
 
 
 async def exchange(base_url: str, *sent: bytes) -> tuple[bytes, ...]:
-    """What a node says to each part, over one raw connection: up to the end of a head."""
+    """Sends each part over one raw connection, and returns the response head for each."""
     url = urlsplit(base_url)
     reader, writer = await asyncio.open_connection(url.hostname, url.port)
     heads = list[bytes]()
@@ -33,8 +33,10 @@ async def exchange(base_url: str, *sent: bytes) -> tuple[bytes, ...]:
 
 
 @pytest.mark.parametrize("tags", ["*", '"1"', 'W/"1"', '"1-gzip"', '"7f", "1"', '"abc" ,, W/"1",'])
-async def test_an_order_is_moved_on_by_any_tag_that_names_it(tags: str, scene: BarScene) -> None:
-    """nginx makes tags weak and Apache adds to them when they compress an answer."""
+async def test_order_transition_accepts_weak_suffixed_and_listed_etags(
+    tags: str, scene: BarScene
+) -> None:
+    """When they compress a response, nginx makes its ETag weak and Apache adds a suffix."""
     placed = await order(scene.customer, scene.bar.slug, scene.bar.martini)
     path = f"/orders/{placed['id']}/transitions"
     moved = await scene.merchant.post(
@@ -43,7 +45,9 @@ async def test_an_order_is_moved_on_by_any_tag_that_names_it(tags: str, scene: B
     assert moved["version"] == 2
 
 
-async def test_whatever_an_order_has_become_is_moved_on_once(scene: BarScene) -> None:
+async def test_if_match_wildcard_does_not_allow_a_transition_twice_or_on_a_missing_order(
+    scene: BarScene,
+) -> None:
     placed = await order(scene.customer, scene.bar.slug, scene.bar.martini)
     path, any_tag = f"/orders/{placed['id']}/transitions", {"If-Match": "*"}
     for to in ("accepted", "preparing", "ready"):
@@ -55,7 +59,9 @@ async def test_whatever_an_order_has_become_is_moved_on_once(scene: BarScene) ->
     assert missing.status_code == 404
 
 
-async def test_an_edit_of_any_version_is_an_edit(scene: BarScene) -> None:
+async def test_product_edit_accepts_the_if_match_wildcard_and_refuses_a_wrong_etag(
+    scene: BarScene,
+) -> None:
     path = f"/products/{scene.other_bar.martini}"
     for tags, status in (("*", 200), ('"999"', 412), ('"999", "abc"', 412)):
         edited = await scene.other_merchant.send(
@@ -76,11 +82,11 @@ async def test_an_edit_of_any_version_is_an_edit(scene: BarScene) -> None:
     ],
 )
 @pytest.mark.parametrize("path", ["/api/v1/bars/SLUG/menu", "/"])
-async def test_what_a_client_has_is_not_sent_again(
+async def test_matching_if_none_match_gets_304(
     path: str, known: str, status: int, http: Http, scene: BarScene
 ) -> None:
     path = path.replace("SLUG", scene.bar.slug)
-    # Or orders of the tests before could reach the menu between the two requests.
+    # A linearizable read keeps earlier tests' orders from changing the menu between the requests.
     current = await http.client.get(path, params={"consistency": "linearizable"})
     tag = current.headers["etag"].removeprefix("W/")
     answer = await http.client.get(path, headers={"If-None-Match": known.replace("TAG", tag)})
@@ -92,7 +98,7 @@ async def test_what_a_client_has_is_not_sent_again(
     [("gzip, deflate, br", True), ("GZIP;q=0.5", True), ("*", True), ("br;q=1, *;q=0.1", True),
      ("gzip;q=0", False), ("gzip; q=0.000, *", False), ("identity", False), ("", False)],
 )  # fmt: skip
-async def test_files_are_packed_for_who_unpacks_them(
+async def test_assets_are_gzipped_only_if_accept_encoding_allows_it(
     accepted: str, is_packed: bool, http: Http
 ) -> None:
     path = "/assets/page-1a2b3c.js"
@@ -108,7 +114,9 @@ async def test_files_are_packed_for_who_unpacks_them(
         {"Content-Type": "application/json", "Accept": "text/html;q=0.9, */*;q=0.1"},
     ],
 )
-async def test_a_body_says_what_it_is_in_any_case(headers: dict[str, str], scene: BarScene) -> None:
+async def test_content_headers_and_the_bearer_scheme_are_case_insensitive(
+    headers: dict[str, str], scene: BarScene
+) -> None:
     token = {"Authorization": f"bearer {scene.customer.token}"}
     answer = await scene.customer.client.patch(
         "/api/v1/me", content=b'{"locale": "en"}', headers=headers | token
@@ -116,7 +124,7 @@ async def test_a_body_says_what_it_is_in_any_case(headers: dict[str, str], scene
     assert answer.status_code == 200, answer.text
 
 
-async def test_a_slash_at_the_end_of_an_address_changes_nothing(scene: BarScene) -> None:
+async def test_trailing_slash_in_a_path_is_ignored(scene: BarScene) -> None:
     assert (await scene.merchant.send("GET", "/me/")).status_code == 200
     lines = [{"product_id": scene.bar.martini, "quantity": 1}]
     placed = await scene.customer.send(
@@ -130,7 +138,7 @@ async def test_a_slash_at_the_end_of_an_address_changes_nothing(scene: BarScene)
         assert (await scene.merchant.send("GET", path)).status_code == 404
 
 
-async def test_requests_as_old_clients_and_proxies_write_them(base_url: str) -> None:
+async def test_absolute_form_http_1_0_and_chunked_requests_are_accepted(base_url: str) -> None:
     body = json.dumps({"email": "nobody@example.org", "password": PASSWORD}).encode()
     post = f"POST /api/v1/session HTTP/1.1\r\nhost: bar\r\n{JSON}".encode()
     heads = await exchange(
@@ -147,7 +155,7 @@ async def test_requests_as_old_clients_and_proxies_write_them(base_url: str) -> 
     assert b" 401 " in chunked.splitlines()[0]
 
 
-async def test_who_waits_before_sending_a_body_is_told_to_go_on_or_why_not(base_url: str) -> None:
+async def test_expect_100_continue_gets_100_or_an_early_refusal(base_url: str) -> None:
     body = json.dumps({"email": "nobody@example.org", "password": PASSWORD}).encode()
     post = f"POST /api/v1/session HTTP/1.1\r\nHost: bar\r\n{JSON}Expect: 100-continue\r\n".encode()
     asked = post + b"Content-Length: %d\r\n\r\n"
@@ -157,7 +165,7 @@ async def test_who_waits_before_sending_a_body_is_told_to_go_on_or_why_not(base_
     assert go_on.startswith(b"HTTP/1.1 100 ")
     assert answer.startswith(b"HTTP/1.1 401 ")
     assert b"HTTP/1.1 200 " in next_one
-    # Nobody knows whether the body still comes, so nothing after it can be told apart.
+    # The node must close, because it cannot know whether the client will still send the body.
     (refused,) = await exchange(base_url, asked % 20_000_000)
     assert refused.startswith(b"HTTP/1.1 413 ")
     assert b"connection: close" in refused.lower()

@@ -1,4 +1,4 @@
-"""Orders as bytes on a connection."""
+"""Tests order requests that are sent as raw bytes."""
 
 import json
 from collections.abc import AsyncGenerator
@@ -39,7 +39,9 @@ async def test_pipelined_requests_are_answered_in_order(scene: BarScene, wire: W
     assert all(json.loads(answers[n][2])["slug"] == scene.bar.slug for n in (1, 4))
 
 
-async def test_a_connection_outlasts_escapes_and_refusals(scene: BarScene, wire: Wire) -> None:
+async def test_connection_stays_open_after_json_escapes_and_a_422(
+    scene: BarScene, wire: Wire
+) -> None:
     escaped = b'{"lines": [{"product_id": "%s", "quantity": 1, "note": "caf\\u00e9"}]}'
     wire.writer.write(order(scene, body=escaped % scene.bar.gin_and_tonic.encode()))
     status, _, body = await wire.response()
@@ -53,7 +55,7 @@ async def test_a_connection_outlasts_escapes_and_refusals(scene: BarScene, wire:
     assert await wire.reader.read() == b"", "closed as asked"
 
 
-async def test_a_client_that_leaves_before_its_answer_harms_nobody(
+async def test_client_that_disconnects_before_its_response_does_not_affect_others(
     scene: BarScene, wire: Wire, base_url: str
 ) -> None:
     for _ in range(20):
@@ -79,10 +81,10 @@ async def test_a_retry_gets_the_same_headers_and_body(scene: BarScene, wire: Wir
 
 
 @pytest.mark.parametrize("framing", ["Content-Length", "chunked"])
-async def test_a_body_that_looks_like_an_order_places_none(
+async def test_order_request_inside_a_refused_body_is_not_executed(
     framing: str, scene: BarScene, wire: Wire
 ) -> None:
-    """The refusal of the request comes before its body, which then arrives in one piece."""
+    """The request is refused before its body arrives, and the body then comes in one piece."""
     inner = order(scene, Idempotency_Key=f"inside-{framing}")
     head = b"POST /api/v1/nothing HTTP/1.1\r\nHost: bar\r\n"
     if framing == "chunked":
@@ -93,7 +95,7 @@ async def test_a_body_that_looks_like_an_order_places_none(
     assert (await wire.response())[0] == 404
     for piece in (inner, end):
         wire.writer.write(piece)
-        await scene.customer.get("/me")  # so the node has read it
+        await scene.customer.get("/me")  # a round trip ensures that the node has read the piece
     wire.writer.write(order(scene))
     assert (await wire.response())[0] == 201
     wire.writer.write(inner)

@@ -1,4 +1,4 @@
-"""A node serves the same by HTTPS as without it, and a new certificate interrupts nobody."""
+"""Tests serving over HTTPS, certificate renewal and the redirect from plain HTTP."""
 
 import asyncio
 import ssl
@@ -20,15 +20,15 @@ pytestmark = pytest.mark.anyio
 
 
 @dataclass
-class Secure:
-    """The member at an address for HTTPS."""
+class HttpsServer:
+    """The member's HTTPS listener and its certificate authority."""
 
     authority: Authority
     tls: ReloadingTls
     host: str
 
     def device(self, scheme: str = "https") -> httpx.AsyncClient:
-        """One that trusts the authority."""
+        """Returns a client that trusts the certificate authority."""
         trusting = ssl.create_default_context(cafile=self.authority.folder / "ca.crt")
         return httpx.AsyncClient(base_url=f"{scheme}://{self.host}", verify=trusting)
 
@@ -39,19 +39,19 @@ def issue(authority: Authority) -> SiteTls:
 
 
 @pytest.fixture
-async def secure(member: OpenMember, tmp_path: Path) -> AsyncGenerator[Secure]:
+async def secure(member: OpenMember, tmp_path: Path) -> AsyncGenerator[HttpsServer]:
     authority = Authority(tmp_path)
     tls = ReloadingTls(issue(authority))
     server = listeners.HttpServer(member.app, tls)
     with listeners.listen(Address(host="127.0.0.1", port=0)) as listening:
         serving = asyncio.create_task(server.serve(sockets=[listening.dup()]))
-        yield Secure(authority, tls, f"localhost:{listening.getsockname()[1]}")
+        yield HttpsServer(authority, tls, f"localhost:{listening.getsockname()[1]}")
         server.should_exit = True
         await serving
 
 
-async def test_a_stream_goes_on_while_the_certificate_is_renewed(
-    scene: BarScene, secure: Secure
+async def test_event_stream_survives_a_certificate_renewal(
+    scene: BarScene, secure: HttpsServer
 ) -> None:
     async with secure.device() as board, secure.device() as phone:
         merchant = Http(board, scene.merchant.token)
@@ -64,7 +64,9 @@ async def test_a_stream_goes_on_while_the_certificate_is_renewed(
             assert (await stream.next()).kind == "order.placed"
 
 
-async def test_nothing_is_ordered_by_plain_http(scene: BarScene, secure: Secure) -> None:
+async def test_order_over_plain_http_is_redirected_to_https(
+    scene: BarScene, secure: HttpsServer
+) -> None:
     async with secure.device("http") as phone:
         answer = await phone.post(
             f"/api/v1/bars/{scene.bar.slug}/orders",

@@ -1,4 +1,4 @@
-"""A retry gets the first result, whoever of the staff sends it and whatever has happened since."""
+"""Tests that a retry returns the first result, even from other staff or after later changes."""
 
 import pytest
 from api_scene import PASSWORD, BarScene, Http, sign_in
@@ -9,14 +9,16 @@ pytestmark = pytest.mark.anyio
 
 
 async def hand_over(at: Counter, tablet: Http) -> Http:
-    """The bartender takes the device over by PIN."""
+    """Switches the device to the bartender by PIN."""
     bartender = at.scene.bartender
     await at.do("PUT /register/pin", {"current_password": PASSWORD, "pin": "2580"}, by=bartender)
     switch = {"account_id": bartender.account["id"], "pin": "2580"}
     return Http(tablet.client, (await at.do("POST /register/session", switch, by=tablet))["token"])
 
 
-async def test_a_retry_after_a_pin_switch_is_booked_once(scene: BarScene, http: Http) -> None:
+async def test_retry_after_a_pin_switch_is_replayed_and_not_applied_twice(
+    scene: BarScene, http: Http
+) -> None:
     at = await open_counter(scene)
     bar, gin = f"/bars/{at.bar.slug}", {"ingredient_id": at.bar.gin, "amount": "1", "unit": "l"}
     mix = await at.do("POST /ingredients", {"name": "Mix", "unit": "ml", "tracking": "exact"})
@@ -50,14 +52,16 @@ async def test_a_retry_after_a_pin_switch_is_booked_once(scene: BarScene, http: 
     assert other.json()["code"] == "idempotency_key_reused"
 
 
-async def test_a_customer_shares_no_key_with_the_staff(scene: BarScene) -> None:
+async def test_idempotency_keys_of_customers_and_staff_do_not_collide(scene: BarScene) -> None:
     at = await open_counter(scene)
     people = (scene.bartender, scene.customer, scene.other_merchant)
     orders = [await at.do("POST /orders", martinis(at), by=who, key="same") for who in people]
     assert [one["number"] for one in orders] == [1, 2, 3]
 
 
-async def test_a_delivery_is_recognised_after_its_bottle_size_was_removed(scene: BarScene) -> None:
+async def test_delivery_retry_is_replayed_after_its_bottle_size_was_removed(
+    scene: BarScene,
+) -> None:
     at = await open_counter(scene)
     gin = f"PATCH /ingredients/{at.bar.gin}"
     bottle = {"unit": "bottle", "equals": {"amount": "700", "unit": "ml"}}

@@ -1,4 +1,4 @@
-"""Strangers make accounts, bars and uploads only so fast; programs in the house as fast as ever."""
+"""Tests the rate limits on accounts, bars, uploads and streams. Local clients are exempt."""
 
 import asyncio
 import contextlib
@@ -36,20 +36,21 @@ pytestmark = pytest.mark.anyio
 async def member(
     anyio_backend: object, postgres_server: Any, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[OpenMember]:
-    """Behind a proxy, with 10 accounts, 1 bar and 10 uploads an hour, and 15 streams an address."""
+    """A member behind a proxy. It allows 10 accounts, 1 bar and 10 uploads an hour, and 15
+    streams per IP address."""
     folder = tmp_path_factory.mktemp("member")
     async with only_member(postgres_server, folder, http_proxies=1, rate_limit_percent=1) as opened:
         yield opened
 
 
-def told_from(address: str, who: Http) -> Any:
-    """For the length of a `with`, the proxy says that they come from there."""
+def forwarded_from(address: str, who: Http) -> Any:
+    """Sets the client's X-Forwarded-For header for the duration of a `with` block."""
     return patch.dict(who.client.headers, {"X-Forwarded-For": address})
 
 
 async def register(http: Http, address: str, password: str = PASSWORD) -> httpx.Response:
     body = {"email": f"{new_number()}@example.org", "display_name": "Ada", "role": "customer"}
-    with told_from(address, http):
+    with forwarded_from(address, http):
         return await http.send("POST", "/accounts", body | {"password": password})
 
 
@@ -58,7 +59,7 @@ def assert_too_many(answer: httpx.Response, wait_s_max: int) -> None:
     assert 0 < int(answer.headers["Retry-After"]) <= wait_s_max
 
 
-async def test_a_network_that_has_registered_too_often_is_refused_before_any_hashing(
+async def test_registration_limit_applies_per_network_and_before_password_hashing(
     http: Http,
 ) -> None:
     for number in range(10):
@@ -70,9 +71,9 @@ async def test_a_network_that_has_registered_too_often_is_refused_before_any_has
     assert (await register(http, "2001:db8:0:1::1")).status_code == 201
 
 
-async def test_bars_are_counted_by_account_wherever_it_comes_from(scene: BarScene) -> None:
+async def test_bar_creation_limit_applies_per_account_across_ip_addresses(scene: BarScene) -> None:
     async def open_one(owner: Http, address: str) -> httpx.Response:
-        with told_from(address, owner):
+        with forwarded_from(address, owner):
             bar = {"name": "Night Owl", "currency": "EUR", "timezone": "UTC"}
             return await owner.send("POST", "/bars", bar)
 
@@ -109,7 +110,7 @@ async def test_limits_apply_behind_every_kind_of_proxy(
     assert statuses == [422] * 10 + [429]
 
 
-async def test_an_address_holds_only_its_share_of_streams_and_cannot_lock_out_staff(
+async def test_stream_limit_applies_per_ip_address_and_cannot_lock_out_staff(
     member: OpenMember, scene: BarScene, http: Http
 ) -> None:
     slug = scene.bar.slug
@@ -117,12 +118,12 @@ async def test_an_address_holds_only_its_share_of_streams_and_cannot_lock_out_st
     async with contextlib.AsyncExitStack() as others:
 
         async def hold(who: Http, address: str, path: str) -> None:
-            with told_from(address, who):
+            with forwarded_from(address, who):
                 await others.enter_async_context(watch(who, path))
 
         for number in range(14):
             await hold(scene.customer, f"2001:db8::{number}", paths[number % 3])
-        with told_from("2001:db8::ffff", scene.customer):
+        with forwarded_from("2001:db8::ffff", scene.customer):
             async with watch(scene.customer, paths[0]), asyncio.timeout(DEADLINE_S):
                 for path in paths:
                     assert_too_many(await scene.customer.send("GET", path), 10)
@@ -131,11 +132,13 @@ async def test_an_address_holds_only_its_share_of_streams_and_cannot_lock_out_st
         await hold(scene.merchant, "2001:db8::1", f"/live?topics=me,board:{slug}")
         await hold(http, "2001:db8:0:1::1", paths[0])
         for _ in range(16):
-            await others.enter_async_context(watch(http, paths[1]))  # Direct and local.
+            await others.enter_async_context(watch(http, paths[1]))  # A direct local client.
 
 
 @pytest.mark.parametrize(("percent", "count"), [(100, 1_000), (0, 2_000)])
-async def test_a_full_hall_follows_its_orders_behind_one_address(percent: int, count: int) -> None:
+async def test_stream_limit_allows_a_full_venue_behind_one_ip_address(
+    percent: int, count: int
+) -> None:
     streams = OpenStreams(STREAMS_MAX, OrderMetrics(Registry()), percent=percent)
     never = asyncio.Event()
     running = [asyncio.create_task(streams.run(never.wait(), "192.0.2.1")) for _ in range(count)]
@@ -145,9 +148,11 @@ async def test_a_full_hall_follows_its_orders_behind_one_address(percent: int, c
     await asyncio.gather(*running)
 
 
-async def test_files_and_pictures_count_together_and_orders_go_on(scene: BarScene) -> None:
+async def test_menu_files_and_pictures_share_one_upload_limit_that_does_not_block_orders(
+    scene: BarScene,
+) -> None:
     owner, bar = scene.merchant, scene.bar
-    with told_from("192.0.2.1", owner):
+    with forwarded_from("192.0.2.1", owner):
         for upload in (menu_file, logo) * 5:
             assert (await upload(owner, bar)).is_success
         for upload in (menu_file, logo):
@@ -164,7 +169,7 @@ async def test_files_and_pictures_count_together_and_orders_go_on(scene: BarScen
         (100, local) for local in ("127.0.0.1", "::1", "::ffff:10.91.0.7", "192.168.1.9", "fd90::1")
     ],
 )
-def test_no_load_is_too_much_from_a_local_network_or_with_the_limits_lifted(
+def test_rate_limits_do_not_apply_to_local_addresses_or_when_turned_off(
     percent: int, address: str
 ) -> None:
     limits = RateLimits(percent)
@@ -174,7 +179,7 @@ def test_no_load_is_too_much_from_a_local_network_or_with_the_limits_lifted(
 
 
 @pytest.mark.parametrize("address", ["192.0.2.1", "unknown"])
-def test_a_thousand_register_at_once_behind_one_address(address: str) -> None:
+def test_default_limit_allows_a_thousand_registrations_from_one_ip_address(address: str) -> None:
     limits = RateLimits()
     with patch("time.monotonic_ns", return_value=0):
         for _ in range(1_000):
@@ -183,14 +188,14 @@ def test_a_thousand_register_at_once_behind_one_address(address: str) -> None:
             limits.count("accounts", address, None)
 
 
-def test_an_allowance_comes_back_when_it_was_said_to_and_is_not_saved_up() -> None:
+def test_rate_limiter_refills_at_the_announced_time_and_caps_its_burst() -> None:
     allowances = RateLimiter(2, 60)
     times_s = (0, 0, 0, 20, 30, 30, 999, 999, 999)
     waits_s = [allowances.take("a", at_s * SECOND_NS) for at_s in times_s]
     assert waits_s == [0, 0, 30, 10, 0, 30, 0, 0, 30]
 
 
-def test_of_too_many_keys_those_are_forgotten_that_have_not_asked_for_longest() -> None:
+def test_full_rate_limiter_evicts_the_least_recently_used_key() -> None:
     allowances = RateLimiter(1, 60)
     for key in ("eager", "idle", "eager", *map(str, range(KEYS_MAX - 1))):
         allowances.take(key, 0)

@@ -1,10 +1,10 @@
-"""A reworded refusal reaches the client in its current words."""
+"""Tests that clients get the current wording of a refusal."""
 
 from api_scene import BarScene
 from tab_counter import open_counter
 
 
-async def test_a_reworded_refusal_keeps_its_code_and_number(scene: BarScene) -> None:
+async def test_reworded_refund_refusal_keeps_its_code_and_receipt_number(scene: BarScene) -> None:
     at = await open_counter(scene)
     receipt = await at.pay(await at.drink())
     too_much = {"reason": "Spilled", "amount_minor": receipt["total_minor"] + 1}

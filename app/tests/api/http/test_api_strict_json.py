@@ -1,4 +1,4 @@
-"""JSON that leaves nothing to interpretation."""
+"""Tests the strict JSON parser, which refuses ambiguous input."""
 
 import json
 from typing import Any
@@ -20,13 +20,13 @@ VALUES = st.recursive(
 
 @pytest.mark.part("components")
 @given(VALUES)
-def test_plain_values_come_through_as_they_are(value: Any) -> None:
+def test_valid_json_is_parsed_unchanged(value: Any) -> None:
     assert parse_json(json.dumps(value).encode()) == value
     assert parse_json(json.dumps(value, ensure_ascii=False).encode()) == value
 
 
 @given(st.binary(max_size=200))
-def test_no_bytes_raise_anything_but_a_refusal(body: bytes) -> None:
+def test_arbitrary_bytes_raise_only_a_known_refusal(body: bytes) -> None:
     codes = {"body_required", "invalid_json", "json_too_deep", "validation_failed"}
     refused: Denied | None = None
     try:
@@ -46,19 +46,21 @@ def test_no_bytes_raise_anything_but_a_refusal(body: bytes) -> None:
         (b'{"a": "\\u009f"}', "/a"),
     ],
 )
-def test_a_fault_is_pointed_at(body: bytes, pointer: str) -> None:
+def test_duplicate_key_or_invalid_character_is_reported_with_a_json_pointer(
+    body: bytes, pointer: str
+) -> None:
     with pytest.raises(Denied) as refused:
         parse_json(body)
     assert [fault.pointer for fault in refused.value.errors] == [pointer]
 
 
-def test_what_is_no_json_is_located_by_line_and_column() -> None:
+def test_json_syntax_error_reports_its_line_and_column() -> None:
     with pytest.raises(Denied, match=r"line 2, column 8") as refused:
         parse_json(b'{"a": 1,\n  "b": }')
     assert refused.value.code == "invalid_json"
 
 
-def test_nesting_is_taken_up_to_its_bound() -> None:
+def test_json_nesting_is_accepted_only_up_to_the_depth_limit() -> None:
     def nested(depth: int) -> bytes:
         return b"[" * depth + b"]" * depth
 
@@ -69,11 +71,11 @@ def test_nesting_is_taken_up_to_its_bound() -> None:
         parse_json(nested(200_000))
 
 
-def test_line_breaks_and_tabs_are_clean_and_other_controls_are_not() -> None:
+def test_text_may_have_newlines_and_tabs_but_no_other_control_characters() -> None:
     assert is_clean_text("two\nlines\twith 🍸")
     for unclean in ("\x00", "\x1b[31m", "\x7f", "\x85", "\udfff"):
         assert not is_clean_text(unclean)
 
 
-def test_pointers_escape_their_own_signs() -> None:
+def test_json_pointer_escapes_slash_and_tilde() -> None:
     assert pointer_of(("lines", 0, "a/b~c")) == "/lines/0/a~1b~0c"

@@ -1,4 +1,4 @@
-"""The calls that change stock, each with the event on the shelf that it stands for."""
+"""The API calls that change stock, each paired with its event in `shelf_model`."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -11,14 +11,15 @@ from shelf_model import FORWARD, UNMADE, Shelf, Ticket
 
 
 class Call(NamedTuple):
-    """A request body and its event. Text in braces names an id of the bar under test."""
+    """A request body and its model event. Text in braces is a placeholder for an id."""
 
     event: partial[model.After]
     body: Any = None
     subject: str = "goods"
-    """The ingredient, order or earlier call that the path names."""
+    """The ingredient, order or earlier call that the request path refers to."""
     is_named: bool = False
-    """Whether the event takes the request's name, by which later calls refer to its result."""
+    """True if the event receives the request's name, so that later calls can refer to its
+    result."""
 
 
 @dataclass

@@ -1,8 +1,8 @@
-"""A model of the physical shelf. It imports nothing of BiteByte, and knows no rows.
+"""A reference model of physical stock, which imports nothing from BiteByte.
 
-The shelf holds some of one ingredient, which is bought in packs. Orders are promised some of it,
-and a promise adds nothing to the shelf. The one drink takes a pour, a splash of untracked soda
-and, if there is one, a cherry.
+The shelf holds one main ingredient, which is bought in packs. Open orders are promised some of
+it, and a promise adds no stock. The only drink takes one pour, a splash of untracked soda, and a
+cherry if one is left.
 
 Each event is a function from a shelf to the shelves that may follow. `REFUSED` among them means
 that the event may be refused, which changes nothing.
@@ -17,8 +17,8 @@ from typing import Final, Literal, NamedTuple, TypeVar
 T = TypeVar("T")
 Amount = int | Fraction
 Recounted = Literal["no", "maybe", "yes"]
-"""Whether staff have set the stock level since an event. That level includes any mistake in the
-event, so taking the event back must not change it. A rough statement leaves this open."""
+"""Whether staff have set the stock level since an event. That level already corrects any mistake
+in the event, so undoing the event must not change it. After an estimate, it is "maybe"."""
 
 REFUSED: Final = None
 UNMADE: Final = ("placed", "accepted", "preparing")
@@ -37,7 +37,7 @@ class Goods(NamedTuple):
 
 @dataclass(frozen=True)
 class Ticket:
-    """An order. `poured` and `garnished` are what its drinks have taken off the shelf."""
+    """An order. `poured` and `garnished` are the amounts that its drinks took from the shelf."""
 
     name: str
     status: str
@@ -48,7 +48,7 @@ class Ticket:
     recounted: Recounted = "no"
     cherries_recounted: Recounted = "no"
     is_voided: bool = False
-    """Its made drinks were taken off the tab, so a recall may leave nothing to void."""
+    """True if its made drinks were voided on the tab, so a recall may leave nothing to void."""
 
     @property
     def is_poured(self) -> bool:
@@ -60,7 +60,7 @@ class Ticket:
 
 
 class Entry(NamedTuple):
-    """A delivery or a spill that staff wrote down, perhaps by mistake."""
+    """A delivery or a spill that staff recorded, possibly by mistake."""
 
     name: str
     change: int
@@ -78,17 +78,17 @@ class Shelf:
     vermouth: int | None = None
     """The stock of vermouth, or None until the host selects it on the shelf."""
     spare: int = 0
-    """The stock that is on the shelf under another name, until the two are merged."""
+    """The stock of a duplicate ingredient, until it is merged into the main one."""
     tickets: tuple[Ticket, ...] = ()
     entries: frozenset[Entry] = frozenset()
     answers: frozenset[tuple[str, bool]] = frozenset()
-    """The requests that were answered, and whether each was accepted."""
+    """The idempotency keys of completed requests, and whether each was accepted."""
     just_said: str = ""
-    """A rough statement about the shelf as it still is. Whoever repeats it sees the same bottle."""
+    """The last estimate, if the shelf has not changed since. A repeat means the same bottle."""
     said_lately: str = ""
-    """The last rough statement, even if orders followed it. A repeat may mean either bottle."""
+    """The last estimate, even if orders followed it. A repeat may mean the same or a new bottle."""
     is_just_counted: bool = False
-    """An event in the same millisecond as a count may be taken to have come before it."""
+    """An event in the same millisecond as a count may be ordered before that count."""
 
     @property
     def promised(self) -> int:
@@ -143,14 +143,14 @@ def _after(shelf: Shelf, call: Answered) -> list[Shelf]:
         return [shelf]
     answers = shelf.answers | {(call.key, call.is_accepted)} if call.key else shelf.answers
     return [
-        replace(_dated(shelf, after or shelf), answers=answers)
+        replace(_expire_estimate(shelf, after or shelf), answers=answers)
         for after in call.event(shelf)
         if (after is not REFUSED) == call.is_accepted
     ]
 
 
-def _dated(before: Shelf, after: Shelf) -> Shelf:
-    """Forgets a statement once something else has changed the shelf."""
+def _expire_estimate(before: Shelf, after: Shelf) -> Shelf:
+    """Clears the last estimate if another event has changed the shelf."""
     has_changed = (before.held, before.promised) != (after.held, after.promised)
     is_old = has_changed and before.just_said == after.just_said
     return replace(after, just_said="") if is_old else after
@@ -160,17 +160,17 @@ def _dated(before: Shelf, after: Shelf) -> Shelf:
 
 
 def deliver(shelf: Shelf, name: str, amount: int) -> After:
-    # Whoever refills an empty shelf has seen that it was empty.
+    # Refilling an empty shelf counts as a recount, because staff saw that it was empty.
     is_counted = shelf.is_just_counted or not shelf.held
-    return [_written_down(replace(shelf, is_just_counted=is_counted), name, amount)]
+    return [_record_entry(replace(shelf, is_just_counted=is_counted), name, amount)]
 
 
 def spill(shelf: Shelf, name: str, amount: int) -> After:
-    return [_written_down(shelf, name, -amount) if amount <= shelf.on_sale else REFUSED]
+    return [_record_entry(shelf, name, -amount) if amount <= shelf.on_sale else REFUSED]
 
 
 def reverse(shelf: Shelf, name: str) -> After:
-    """The entry was a mistake. Stock that has been poured since did exist, and must be counted."""
+    """Reverses a mistaken entry. It is refused if the stock has been poured since."""
     entry = next(one for one in shelf.entries if one.name == name)
     if entry.is_reversed:
         return [shelf]
@@ -179,7 +179,7 @@ def reverse(shelf: Shelf, name: str) -> After:
     return _unless_recounted(entry.recounted, back, kept)
 
 
-def _written_down(shelf: Shelf, name: str, change: int) -> Shelf:
+def _record_entry(shelf: Shelf, name: str, change: int) -> Shelf:
     entry = Entry(name, change, "maybe" if shelf.is_just_counted else "no")
     return replace(shelf, held=shelf.held + change, entries=shelf.entries | {entry})
 
@@ -190,19 +190,19 @@ def _unless_recounted(recounted: Recounted, taken_back: T, kept: T) -> list[T]:
 
 def adjust(shelf: Shelf, change: int) -> After:
     held = shelf.held + change
-    return [_looked_at(shelf, held, "maybe") if held >= shelf.set_aside else REFUSED]
+    return [_recount(shelf, held, "maybe") if held >= shelf.set_aside else REFUSED]
 
 
 def count(shelf: Shelf, amount: int) -> After:
-    """A typed count is refused if it takes away what the open orders could have had."""
-    return [_looked_at(shelf, amount) if amount >= shelf.set_aside else REFUSED]
+    """An exact count is refused if it is below the stock that is reserved for open orders."""
+    return [_recount(shelf, amount) if amount >= shelf.set_aside else REFUSED]
 
 
 def count_tenths(shelf: Shelf, tenths: int) -> After:
-    """Nobody sees less than a tenth of a bottle, unless the bottle is empty."""
+    """A count in tenths confirms the stock if it is within a tenth of a bottle and not zero."""
     tenth = shelf.goods.pack // 10
     agrees = tenths and abs(tenths * tenth - shelf.held) < tenth
-    return [_looked_at(shelf, shelf.held)] if agrees else count(shelf, tenths * tenth)
+    return [_recount(shelf, shelf.held)] if agrees else count(shelf, tenths * tenth)
 
 
 def count_cherries(shelf: Shelf, amount: int) -> After:
@@ -217,15 +217,15 @@ def count_and_reject(shelf: Shelf, amount: int, name: str) -> After:
 
 
 def see_level(shelf: Shelf, amount: int) -> After:
-    """Staff say what is there, even if that is less than was promised. Zero is "It's empty"."""
-    return [_looked_at(shelf, amount)]
+    """Sets the level, even below what was promised. Zero is the "It's empty" button."""
+    return [_recount(shelf, amount)]
 
 
 def open_new(shelf: Shelf) -> After:
-    """A new bottle replaces what the old one has beyond its promises. Fruit is added."""
+    """A new bottle replaces the old bottle's unreserved stock. New fruit adds to the stock."""
     goods = shelf.goods
     if goods.bought > 1:
-        return [_looked_at(shelf, shelf.held + goods.bought * goods.pack, "maybe")]
+        return [_recount(shelf, shelf.held + goods.bought * goods.pack, "maybe")]
     return _at_least(shelf, goods.pack, "new bottle")
 
 
@@ -238,7 +238,7 @@ def _at_least(shelf: Shelf, amount: Amount, statement: str) -> After:
     if shelf.just_said == statement:
         return [shelf]
     held = max(shelf.held, shelf.set_aside + amount)
-    seen = replace(_looked_at(shelf, held, "maybe"), just_said=statement, said_lately=statement)
+    seen = replace(_recount(shelf, held, "maybe"), just_said=statement, said_lately=statement)
     return [seen, shelf] if shelf.said_lately == statement else [seen]
 
 
@@ -260,11 +260,11 @@ def see_soda(shelf: Shelf, *, is_there: bool) -> After:
 
 
 def tick_vermouth(shelf: Shelf, amount: int) -> After:
-    """Only the first tick says how much there is."""
+    """Only the first selection on the shelf page sets the vermouth's stock."""
     return [replace(shelf, vermouth=amount) if shelf.vermouth is None else shelf]
 
 
-def _looked_at(shelf: Shelf, held: Amount, recounted: Recounted = "yes") -> Shelf:
+def _recount(shelf: Shelf, held: Amount, recounted: Recounted = "yes") -> Shelf:
     tickets = tuple(
         replace(one, recounted=recounted) if one.is_poured and one.recounted != "yes" else one
         for one in shelf.tickets
@@ -303,7 +303,7 @@ def advance(shelf: Shelf, name: str, to: str) -> After:
 
 
 def call_off(shelf: Shelf, name: str) -> After:
-    """Releases what an order was promised. Drinks that were served already stay served."""
+    """Releases an order's reserved stock. Drinks that were already served stay served."""
     ticket = shelf.ticket(name)
     if ticket.status not in UNMADE:
         return [REFUSED]
@@ -313,7 +313,7 @@ def call_off(shelf: Shelf, name: str) -> After:
 
 
 def pour_away(shelf: Shelf, name: str) -> After:
-    """Calls off an order whose drinks were being made."""
+    """Cancels an order whose drinks were being made, and wastes their ingredients."""
     unmade = shelf.ticket(name).unmade
     return [one and _poured(one, unmade) for one in call_off(shelf, name)]
 
@@ -335,7 +335,7 @@ def restore(shelf: Shelf, name: str) -> After:
 
 
 def mark_made(shelf: Shelf, name: str) -> After:
-    """The drinks were made at an unknown time, so a count may already have found them gone."""
+    """The drinks were made at an unknown time, so a count may already reflect their use."""
     ticket = shelf.ticket(name)
     if not ticket.unmade:
         return [REFUSED]
@@ -380,7 +380,7 @@ def raise_to(shelf: Shelf, name: str, drinks: int) -> After:
 
 
 def void_on_tab(shelf: Shelf, name: str) -> After:
-    """Takes an order off its tab. Drinks that are not made yet are then called off."""
+    """Voids an order on its tab, which cancels the drinks that are not made yet."""
     ticket = shelf.ticket(name)
     if not ticket.unmade:
         return [shelf.with_ticket(replace(ticket, is_voided=True)), REFUSED]
@@ -388,7 +388,7 @@ def void_on_tab(shelf: Shelf, name: str) -> After:
 
 
 def recall_ready(shelf: Shelf, name: str) -> After:
-    """The drinks were not made after all."""
+    """Moves a ready order back to preparing and returns its stock."""
     ticket = shelf.ticket(name)
     if ticket.status != "ready":
         return [REFUSED]
@@ -417,20 +417,20 @@ def _made(shelf: Shelf, ticket: Ticket, drinks: int) -> Shelf:
 
 
 def _poured(shelf: Shelf, drinks: int) -> Shelf:
-    """Drinks that are poured from too little empty the bottle, which is as good as a count."""
+    """Pours drinks. Pouring more than is held empties the bottle, which acts as a recount."""
     held, cherries = shelf.held - drinks * shelf.goods.pour, max(0, shelf.cherries - drinks)
     left = replace(shelf, held=held, cherries=cherries)
     if held >= 0:
         return left
-    # It does not show that a delivery was a mistake, so reversing one may still take stock away.
+    # An empty bottle does not prove a delivery wrong, so its reversal may still remove stock.
     deliveries = {one for one in left.entries if one.change > 0 and one.recounted != "yes"}
-    emptied = _looked_at(replace(left, entries=left.entries - deliveries), 0)
+    emptied = _recount(replace(left, entries=left.entries - deliveries), 0)
     doubtful = {one._replace(recounted="maybe") for one in deliveries}
     return replace(emptied, entries=emptied.entries | doubtful)
 
 
 def _put_back(shelf: Shelf, ticket: Ticket) -> After:
-    """Returns what an order took, unless a recount has found that already."""
+    """Returns an order's stock to the shelf, unless a recount already includes it."""
     unmade = Ticket(ticket.name, ticket.status, ticket.drinks, ticket.served)
     shelf = shelf.with_ticket(replace(unmade, is_voided=ticket.is_voided))
     return [

@@ -31,7 +31,7 @@ def routes_that_change_stock(services: Services) -> set[str]:
 
 
 def _domain_reach(handler: object) -> set[object]:
-    """Returns the functions that a handler can call. Naming a class reaches all its methods."""
+    """Returns the functions that a handler can call. A class reference includes all its methods."""
     found, waiting = dict[int, Any](), [handler]
     while waiting:
         if id(one := waiting.pop()) in found:
@@ -52,8 +52,8 @@ def _domain_reach(handler: object) -> set[object]:
 
 
 def _service_reach(route: FunctionType, services: Services) -> set[type]:
-    """Returns the classes that a route names, itself or in the services that it calls. The backend
-    is left out, because it names commands only to tell them apart."""
+    """Returns the classes that a route refers to, directly or through its services. The backend
+    is excluded, because it refers to commands only to distinguish them."""
     classes, seen, waiting = set[type](), set[object](), [(route, services)]
     while waiting:
         function, owner = waiting.pop()

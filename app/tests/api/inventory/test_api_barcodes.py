@@ -1,4 +1,4 @@
-"""Barcodes, as a phone at the shelf reads them."""
+"""Tests ingredient barcodes."""
 
 from typing import Any
 
@@ -31,7 +31,7 @@ async def found(merchant: Http, bar: Bar, barcode: str) -> list[str]:
     return [item["id"] for item in page["items"]]
 
 
-async def test_a_scanned_bottle_is_found_whatever_the_scanner_calls_its_code(
+async def test_ingredient_is_found_by_its_barcode_in_upc_and_ean_forms(
     merchant: Http, bar: Bar
 ) -> None:
     assert (await label(merchant, bar.gin, GIN, UPC))["barcodes"] == [GIN, f"0{UPC}"]
@@ -42,7 +42,7 @@ async def test_a_scanned_bottle_is_found_whatever_the_scanner_calls_its_code(
     assert await found(merchant, bar, GIN) == []
 
 
-async def test_a_code_of_another_ingredient_is_refused_by_its_name(
+async def test_barcode_of_another_ingredient_is_refused_with_that_ingredients_name(
     merchant: Http, bar: Bar, http: Http
 ) -> None:
     await label(merchant, bar.gin, GIN)
@@ -65,14 +65,14 @@ async def test_a_code_of_another_ingredient_is_refused_by_its_name(
         ([GIN] * 9, "/barcodes"),
     ],
 )
-async def test_a_wrong_code_is_pointed_at(
+async def test_invalid_barcode_gets_422_with_a_pointer(
     merchant: Http, bar: Bar, barcodes: list[Any], pointer: str
 ) -> None:
     refused = await merchant.send("PATCH", f"/ingredients/{bar.gin}", {"barcodes": barcodes})
     assert (refused.status_code, refused.json()["errors"][0]["pointer"]) == (422, pointer)
 
 
-async def test_a_stocktake_names_the_barcodes_of_what_was_counted(merchant: Http, bar: Bar) -> None:
+async def test_stocktake_lines_include_the_ingredients_barcodes(merchant: Http, bar: Bar) -> None:
     await label(merchant, bar.gin, GIN)
     stocktake = await merchant.post(f"/bars/{bar.slug}/stocktakes")
     counts = {"counts": [{"ingredient_id": bar.gin, "amount": "9", "unit": "l"}]}

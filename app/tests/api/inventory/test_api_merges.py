@@ -1,4 +1,4 @@
-"""Merging and removing an ingredient: what the service finds, and what lists and history show."""
+"""Tests merging and removing ingredients, and how lists and history show the result."""
 
 import asyncio
 from typing import Any
@@ -16,7 +16,9 @@ def key() -> dict[str, str]:
     return {"Idempotency-Key": f"merge-{new_number()}"}
 
 
-async def test_a_merge_moves_drinks_and_orders_once(scene: BarScene) -> None:
+async def test_ingredient_merge_moves_stock_recipes_and_orders_exactly_once(
+    scene: BarScene,
+) -> None:
     owner = scene.merchant
     bar = await open_bar(owner, gin_ml=500)
     at = f"/bars/{bar.slug}"
@@ -50,7 +52,7 @@ async def test_a_merge_moves_drinks_and_orders_once(scene: BarScene) -> None:
     assert (logged["action"], logged["changes"][0]["after"]) == ("merge_ingredient", "Dry gin")
 
 
-async def test_a_removed_ingredient_is_only_in_history(scene: BarScene) -> None:
+async def test_removed_ingredient_appears_only_in_history(scene: BarScene) -> None:
     owner = scene.merchant
     bar = await open_bar(owner)
     at = f"/bars/{bar.slug}"

@@ -1,4 +1,4 @@
-"""Deliveries, batches and stocktakes, and where their stock, costs and allergens show."""
+"""Tests deliveries, batches and stocktakes, and their effect on stock, costs and allergens."""
 
 import asyncio
 from dataclasses import dataclass
@@ -24,7 +24,8 @@ def line(ingredient_id: str, quantity: str, **more: Any) -> dict[str, Any]:
 
 @dataclass
 class Kitchen:
-    """800 ml of orgeat take 400 g of almonds and 100 ml of gin; the martini is 40 ml of it."""
+    """A bar that makes 800 ml of orgeat from 400 g of almonds and 100 ml of gin. Its martini is
+    40 ml of orgeat."""
 
     owner: Http
     bar: Bar
@@ -73,7 +74,9 @@ def named(name: str, items: list[Any]) -> Any:
     return next(one for one in items if one["name"] == name)
 
 
-async def test_from_the_shopping_list_to_the_cost_of_a_drink(kitchen: Kitchen) -> None:
+async def test_delivery_and_batch_clear_the_shopping_list_and_set_the_drinks_cost(
+    kitchen: Kitchen,
+) -> None:
     wanted = await kitchen.read("shopping-list")
     assert [(x["name"], x["batches"]) for x in wanted["to_make"]] == [("Orgeat", 1)]
     assert [(x["name"], x["quantity"]["amount"]) for x in wanted["items"]] == [("Almonds", "400")]
@@ -97,7 +100,7 @@ async def test_from_the_shopping_list_to_the_cost_of_a_drink(kitchen: Kitchen) -
     assert [named("Orgeat", use)[x]["amount"] for x in columns] == ["0", "800", "0", "800"]
 
 
-async def test_a_stocktake_values_its_variance_as_the_report_does(kitchen: Kitchen) -> None:
+async def test_stocktake_and_stock_use_report_agree_on_the_variance_value(kitchen: Kitchen) -> None:
     await kitchen.deliver(
         line(kitchen.almonds, "1 kg", cost="15"), line(kitchen.bar.gin, "1 l", cost="20")
     )
@@ -111,7 +114,7 @@ async def test_a_stocktake_values_its_variance_as_the_report_does(kitchen: Kitch
     assert (await kitchen.read("reports/stock-use"))["variance_cost_minor"] == 270
 
 
-async def test_a_components_allergen_shows_wherever_the_drink_does(
+async def test_allergen_of_a_batch_component_shows_on_the_menu_quote_and_order(
     kitchen: Kitchen, scene: BarScene
 ) -> None:
     bar = kitchen.bar
@@ -149,7 +152,9 @@ async def test_a_components_allergen_shows_wherever_the_drink_does(
     assert exported["contents"] == {"abv_permille": 50, "allergens": ["nuts"]}
 
 
-async def test_simultaneous_requests_neither_double_nor_oversell(kitchen: Kitchen) -> None:
+async def test_concurrent_requests_neither_duplicate_a_delivery_nor_overdraw_stock(
+    kitchen: Kitchen,
+) -> None:
     send, key = kitchen.owner.send, new_key()
     body = {"lines": [line(kitchen.almonds, "1 kg")]}
     path = f"/bars/{kitchen.bar.slug}/deliveries"
@@ -161,7 +166,7 @@ async def test_simultaneous_requests_neither_double_nor_oversell(kitchen: Kitche
     assert (await send("POST", path, {})).json()["code"] == "idempotency_key_required"
 
 
-async def test_a_bad_line_is_named_and_nothing_is_received(
+async def test_delivery_with_an_invalid_line_points_to_it_and_receives_nothing(
     kitchen: Kitchen, scene: BarScene
 ) -> None:
     for bad, status, field in (
@@ -176,7 +181,7 @@ async def test_a_bad_line_is_named_and_nothing_is_received(
     assert gin["stock"]["on_hand"]["amount"] == "1000"
 
 
-async def test_during_an_upgrade_only_what_is_new_has_to_wait(
+async def test_deliveries_and_batches_get_503_during_an_upgrade_but_movements_work(
     kitchen: Kitchen, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     older = replace(member.node.cluster, cluster_version=6)

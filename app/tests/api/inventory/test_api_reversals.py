@@ -1,4 +1,4 @@
-"""Counts in packs, and reversing a delivery or waste entry: stock, costs, reports and history."""
+"""Tests counts in packs, and how reversing a delivery or waste affects stock, costs and reports."""
 
 import asyncio
 from dataclasses import dataclass
@@ -74,7 +74,9 @@ async def _cellar(scene: BarScene) -> Cellar:
     return cellar
 
 
-async def test_a_count_in_packs_that_agrees_changes_nothing(cellar: Cellar) -> None:
+async def test_count_in_packs_changes_nothing_if_it_matches_within_its_precision(
+    cellar: Cellar,
+) -> None:
     await cellar.count(full=0, tenths=9)
     await cellar.count(amount="0.9", unit="bottles")
     await cellar.record("count", "0.9 bottle")
@@ -128,7 +130,7 @@ async def test_a_delivery_is_reversed_once_with_all_its_lines(cellar: Cellar) ->
         ({"full": 0, "tenths": 9}, 630, 0, -55, 0),
     ],
 )
-async def test_a_recount_keeps_its_stock_and_loses_the_false_variance(
+async def test_reversal_after_a_recount_keeps_the_count_and_removes_the_false_variance(
     cellar: Cellar, *, count: Any, on_hand: int, variance: int, adjusted: int, value_minor: int
 ) -> None:
     entry = await cellar.deliver()
@@ -147,7 +149,9 @@ async def test_a_recount_keeps_its_stock_and_loses_the_false_variance(
 
 
 @pytest.mark.parametrize("is_recounted", [False, True])
-async def test_reversed_waste_leaves_the_reports(cellar: Cellar, is_recounted: bool) -> None:
+async def test_reversed_waste_is_removed_from_the_reports(
+    cellar: Cellar, is_recounted: bool
+) -> None:
     entry = await cellar.record("waste", "600 ml")
     if is_recounted:
         await cellar.record("count", "685 ml")
@@ -182,7 +186,7 @@ async def test_reversed_waste_does_not_refill_a_bottle_that_an_order_has_overdra
         (("28", None), [(0, 1400), (1, 1400)]),
     ],
 )
-async def test_the_cost_is_that_of_the_last_delivery_that_stands(
+async def test_pack_price_follows_the_last_delivery_that_is_not_reversed(
     cellar: Cellar, costs: tuple[str, str | None], steps: list[tuple[int, int]]
 ) -> None:
     entries = [await cellar.deliver("1 bottle", costs[0])]
@@ -196,14 +200,16 @@ async def test_the_cost_is_that_of_the_last_delivery_that_stands(
         assert (await cellar.read("reports/waste"))["cost_minor"] == waste_minor
 
 
-async def test_a_price_that_was_entered_since_stays(cellar: Cellar) -> None:
+async def test_reversal_keeps_a_pack_price_that_was_entered_later(cellar: Cellar) -> None:
     entry = await cellar.deliver()
     await cellar.edit(pack={"unit": "bottle", "price": "16"})
     await cellar.reverse(entry)
     assert await cellar.state() == (685, 1600)
 
 
-async def test_stock_that_was_used_needs_a_count_first(cellar: Cellar) -> None:
+async def test_delivery_whose_stock_was_used_can_be_reversed_only_after_a_count(
+    cellar: Cellar,
+) -> None:
     entry = await cellar.deliver()
     await cellar.record("waste", "700 ml")
     assert (await cellar.reverse(entry, 409))["code"] == "stock_already_used"
@@ -213,7 +219,9 @@ async def test_stock_that_was_used_needs_a_count_first(cellar: Cellar) -> None:
     assert await cellar.state() == (20, 1400)
 
 
-async def test_stock_that_orders_need_becomes_a_shortfall(cellar: Cellar, scene: BarScene) -> None:
+async def test_reversing_a_delivery_that_open_orders_need_creates_a_shortfall(
+    cellar: Cellar, scene: BarScene
+) -> None:
     entry = await cellar.deliver()
     await order(scene.customer, cellar.bar.slug, cellar.bar.martini, 12)
     await cellar.reverse(entry)
@@ -221,7 +229,7 @@ async def test_stock_that_orders_need_becomes_a_shortfall(cellar: Cellar, scene:
     assert [stock[x]["amount"] for x in ("on_hand", "available", "shortfall")] == ["685", "0", "35"]
 
 
-async def test_a_count_that_overtakes_the_reversal_is_not_taken_twice(
+async def test_reversal_keeps_a_count_that_was_made_concurrently(
     cellar: Cellar, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     entry, read = await cellar.deliver(), ReversalQueries.later_entries
@@ -251,7 +259,7 @@ async def test_entries_of_the_same_millisecond_keep_their_order(
     assert await cellar.state() == (685, 1400)
 
 
-async def test_only_an_owner_reverses_and_only_what_staff_entered(
+async def test_only_owners_can_reverse_and_only_deliveries_and_waste(
     cellar: Cellar, scene: BarScene
 ) -> None:
     waste, delivery = await cellar.record("waste", "5 ml"), await cellar.deliver()
@@ -267,7 +275,7 @@ async def test_only_an_owner_reverses_and_only_what_staff_entered(
         assert refused["code"] == "not_reversible"
 
 
-async def test_during_an_upgrade_counts_work_and_reversals_wait(
+async def test_counts_work_during_an_upgrade_but_reversals_get_503(
     cellar: Cellar, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(

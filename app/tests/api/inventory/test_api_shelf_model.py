@@ -1,7 +1,7 @@
-"""Concurrent and retried calls leave the stock that some order of them leaves on a real shelf.
+"""Tests that concurrent and retried stock calls are linearizable against `shelf_model`.
 
-A seed chooses the calls. Which of them wins a race is not repeatable, so a failure prints the
-whole evening, with what the model could have explained.
+A seed chooses the calls. Races are not reproducible, so a failure prints the whole history and
+the states that the model allowed.
 """
 
 import asyncio
@@ -40,7 +40,7 @@ _nights = itertools.count()
 
 
 class Request(NamedTuple):
-    """Sending the same one again is a retry."""
+    """A request to send. Sending the same one again is a retry."""
 
     route: str
     call: Call
@@ -49,13 +49,13 @@ class Request(NamedTuple):
 
     @property
     def key(self) -> str:
-        """The idempotency key, or nothing if the route takes none."""
+        """The idempotency key, or an empty string if the route takes none."""
         parameters = OPERATIONS[self.route].described.get("parameters", ())
         return self.name if any(one["name"] == "Idempotency-Key" for one in parameters) else ""
 
 
 class Seen(NamedTuple):
-    """The facts about the shelf that the stock page shows."""
+    """The stock figures that the API reports."""
 
     on_sale: Amount
     held: Amount
@@ -72,7 +72,7 @@ class Seen(NamedTuple):
 
 @dataclass
 class Evening:
-    """One bar, and every shelf that can explain what has happened there."""
+    """One bar's random run, and the set of model states that can explain its history."""
 
     random: Random
     staff: tuple[Http, Http]
@@ -84,7 +84,7 @@ class Evening:
     accepted: set[str] = field(default_factory=set[str])
 
     def __post_init__(self) -> None:
-        # Each evening favours other moves. If all were common, counts would hide most mistakes.
+        # Each run favours different moves. If all were common, counts would mask most errors.
         self.weights = [one.weight * self.random.choice([0.1, 1, 3]) for one in MOVES]
 
     @property
@@ -97,23 +97,27 @@ class Evening:
 
     async def play(self) -> None:
         for _ in range(ROUNDS):
-            await self.at_once(self.choose())
+            await self.send_concurrently(self.choose())
             if not self.shelf.has_soda and self.random.random() < 0.5:
-                await self.at_once([self.request("correct_stock_level", soda.choose(self.turn))])
+                await self.send_concurrently(
+                    [self.request("correct_stock_level", soda.choose(self.turn))]
+                )
             # Most races need an order that is about to be poured.
             for ticket in self.shelf.tickets:
                 while ticket.status in UNMADE[:2] and self.random.random() < 0.5:
-                    await self.at_once([self.request("move_order", step_forward(ticket))], False)
+                    await self.send_concurrently(
+                        [self.request("move_order", step_forward(ticket))], False
+                    )
                     ticket = self.shelf.ticket(ticket.name)
-        # Releasing every promise shows any stock that only a promise was hiding.
+        # Cancelling all open orders reveals any excess stock that their reservations hid.
         for ticket in self.shelf.tickets:
             if ticket.unmade:
-                await self.at_once([self.request("move_order", cancel(ticket))])
+                await self.send_concurrently([self.request("move_order", cancel(ticket))])
 
     def choose(self) -> list[Request]:
         requests = [self.new_request()]
         while len(requests) < 3 and (luck := self.random.random()) < 0.8:
-            if luck < 0.15:  # A colleague does the same.
+            if luck < 0.15:  # A colleague makes the same call.
                 requests.append(self.request(requests[-1].route, requests[-1].call))
             elif luck < 0.25:
                 requests.append(requests[-1])
@@ -139,16 +143,18 @@ class Evening:
         )
         return self.sent[-1]
 
-    async def at_once(self, requests: list[Request], looks: bool = True) -> None:
+    async def send_concurrently(self, requests: list[Request], looks: bool = True) -> None:
         self.story.append(f"with {self.shelf.held} on the shelf, {self.shelf.promised} promised:")
         calls = await asyncio.gather(*map(self.send, requests))
         possible = explanations(self.shelves, calls)
-        assert possible, self.told("no order of the last calls gives these responses")
+        assert possible, self.with_history("no order of the last calls gives these responses")
         if looks:
-            seen, allowed = await self.look(), set(map(Seen.on, possible))
+            seen, allowed = await self.read_stock(), set(map(Seen.on, possible))
             most = max(one.on_sale for one in allowed)
-            assert seen.on_sale <= most, self.told(f"{seen.on_sale} on sale, of at most {most}")
-            assert seen in allowed, self.told(f"{seen} is none of {allowed}")
+            assert seen.on_sale <= most, self.with_history(
+                f"{seen.on_sale} on sale, of at most {most}"
+            )
+            assert seen in allowed, self.with_history(f"{seen} is none of {allowed}")
             possible = {one for one in possible if Seen.on(one) == seen}
         self.shelves = possible
 
@@ -166,7 +172,9 @@ class Evening:
             f"  {request.name} {call.subject} {call.body}:"
             f" {response.status_code} {body.get('code', '')}"
         )
-        assert response.is_success or response.status_code in REFUSALS, self.told(response.text)
+        assert response.is_success or response.status_code in REFUSALS, self.with_history(
+            response.text
+        )
         if response.is_success:
             self.accepted.add(request.route)
             self.ids[request.name] = body.get("id") or body.get("order_id", "")
@@ -174,7 +182,7 @@ class Evening:
                 self.ids[f"{request.name} tab"] = body["tab"]["id"]
         return Answered(call.event, request.key, response.is_success)
 
-    async def look(self) -> Seen:
+    async def read_stock(self) -> Seen:
         listed = await self.staff[0].get(f"/bars/{self.ids['bar']}/ingredients")
         by_name = {one["name"]: one for one in listed["items"]}
 
@@ -193,12 +201,12 @@ class Evening:
             amount("Red vermouth") if "Red vermouth" in by_name else None,
         )
 
-    def told(self, fault: str) -> str:
+    def with_history(self, fault: str) -> str:
         return "\n".join([*self.story, fault])
 
 
 async def open_evening(seed: int, http: Http, member: OpenMember, clock: NightClock) -> Evening:
-    """Opens a bar with one purchase on the shelf, and an order that has expired."""
+    """Creates a bar with one purchase in stock and an expired order."""
     night, goods = next(_nights), LIMES if seed % 3 == 2 else GIN
     clock.set_to(night, "20:00")
     owner, partner = await sign_up(http, "merchant"), await sign_up(http, "merchant")
@@ -242,7 +250,7 @@ async def open_evening(seed: int, http: Http, member: OpenMember, clock: NightCl
 
     ids["late"] = (await order(customer, ids["bar"], ids["drink"], 2))["id"]
     clock.set_to(night, "20:11")
-    with contextlib.suppress(Denied):  # The leader may have been faster.
+    with contextlib.suppress(Denied):  # The leader may have expired it already.
         expiry = ExpireUnclaimedOrder(order_id=ids["late"])
         await member.app.services.bars.backend.propose(None, expiry)
     shelf = Shelf(goods, held, CHERRIES, spare=held, tickets=(Ticket("late", "expired", 2),))
@@ -257,7 +265,7 @@ async def test_the_model_drives_every_route_that_can_change_stock(member: OpenMe
 
 @pytest.mark.part("search", cases=["long"], order=5)
 @pytest.mark.parametrize("seeds", [range(3), range(3, 150)], ids=["short", "long"])
-async def test_outcomes_match_some_order_of_events(
+async def test_concurrent_stock_calls_match_some_sequential_order(
     seeds: range, http: Http, member: OpenMember, clock: NightClock
 ) -> None:
     accepted = set[str]()
@@ -265,5 +273,5 @@ async def test_outcomes_match_some_order_of_events(
         evening = await open_evening(seed, http, member, clock)
         await evening.play()
         accepted |= evening.accepted
-    # A few evenings may happen to refuse every call of a rare route.
+    # A short run may happen to refuse every call of a rare route.
     assert len(seeds) < 100 or accepted == {one.route for one in MOVES}

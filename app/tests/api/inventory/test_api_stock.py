@@ -1,4 +1,4 @@
-"""Stock as people handle it: bottles, limes and wedges, counted by taps, and what to buy."""
+"""Tests unit conversions, stocktakes in packs, stock history and the shopping list."""
 
 import pytest
 from api_scene import Bar, BarScene, Http, open_bar, order, sign_up
@@ -12,7 +12,7 @@ LIME = [
 ]
 
 
-async def test_recipes_and_movements_speak_of_bottles_wedges_and_juice(http: Http) -> None:
+async def test_recipes_and_movements_accept_an_ingredients_custom_units(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     bar = await open_bar(merchant, gin_ml=0)
     told = await merchant.send(
@@ -61,7 +61,7 @@ async def test_recipes_and_movements_speak_of_bottles_wedges_and_juice(http: Htt
     }
 
 
-async def test_a_conversion_that_leads_nowhere_is_refused_at_its_field(http: Http) -> None:
+async def test_invalid_conversion_or_pack_unit_gets_422_with_a_pointer(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     bar = await open_bar(merchant)
     for patch, pointer in (
@@ -74,7 +74,7 @@ async def test_a_conversion_that_leads_nowhere_is_refused_at_its_field(http: Htt
 
 
 async def _sell(merchant: Http, customer: Http, bar: Bar, quantity: int) -> None:
-    """Martinis of 60 ml of gin, made and handed over."""
+    """Orders Martinis, each with 60 ml of gin, and moves the order to ready."""
     placed = await order(customer, bar.slug, bar.martini, quantity)
     for version, to in enumerate(("accepted", "preparing", "ready"), 1):
         moved = await merchant.send(
@@ -86,7 +86,7 @@ async def _sell(merchant: Http, customer: Http, bar: Bar, quantity: int) -> None
         assert moved.status_code == 200, moved.text
 
 
-async def test_a_shelf_is_counted_by_taps_and_the_books_say_how_far_they_were_off(
+async def test_stocktake_in_bottles_reports_the_variance_and_respects_reserved_stock(
     http: Http,
 ) -> None:
     merchant, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
@@ -124,7 +124,7 @@ async def test_a_shelf_is_counted_by_taps_and_the_books_say_how_far_they_were_of
     assert [item["id"] for item in listed["items"]] == [stocktake["id"]]
 
 
-async def test_stock_of_any_past_moment_is_told_with_who_changed_it(http: Http) -> None:
+async def test_stock_at_a_past_time_is_reported_with_its_last_change(http: Http) -> None:
     merchant, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
     bar = await open_bar(merchant, gin_ml=1_000)
     (received,) = (await merchant.get(f"/bars/{bar.slug}/stock-movements"))["items"]
@@ -147,13 +147,13 @@ async def test_stock_of_any_past_moment_is_told_with_who_changed_it(http: Http) 
         assert answer.status_code == 200
 
 
-async def test_a_moment_is_a_date_and_a_time_with_its_offset(scene: BarScene) -> None:
+async def test_stock_query_time_must_be_a_datetime_with_an_offset(scene: BarScene) -> None:
     for at in ("0.5", "1766000000", "2026-12-31", "2026-12-31T22:14:00"):
         answer = await scene.merchant.send("GET", f"/bars/{scene.bar.slug}/stock?at={at}")
         assert (answer.status_code, answer.json()["errors"][0]["pointer"]) == (422, "/at"), at
 
 
-async def test_the_shopping_list_counts_in_packs_and_says_what_they_cost(http: Http) -> None:
+async def test_shopping_list_is_in_packs_and_includes_their_cost(http: Http) -> None:
     merchant, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
     bar = await open_bar(merchant, gin_ml=220)
     await merchant.send(

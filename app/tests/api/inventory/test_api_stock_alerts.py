@@ -1,4 +1,4 @@
-"""Stock alerts follow the menu, also before its changes are flushed."""
+"""Tests that stock alerts reflect menu changes that have not been flushed yet."""
 
 import pytest
 from api_scene import BarScene, open_bar
@@ -14,7 +14,7 @@ from bitebyte.service.notifications.bar_notices import BarWatch
 pytestmark = pytest.mark.anyio
 
 
-async def test_too_little_for_a_drink_just_added_is_out_of_stock(
+async def test_ingredient_is_out_of_stock_if_too_low_for_a_newly_added_drink(
     scene: BarScene, member: OpenMember
 ) -> None:
     backend = Backend(

@@ -1,4 +1,4 @@
-"""The shelf as stock: usual bottles, default alert levels and one-tap corrections."""
+"""Tests stock tracking from the shelf page: default packs, alert levels and quick corrections."""
 
 import asyncio
 from typing import Any
@@ -18,7 +18,7 @@ class Shelf:
     def __init__(self, owner: Http, slug: str) -> None:
         self.owner, self.slug, self.path = owner, slug, f"/bars/{slug}"
 
-    async def tick(self, *kinds: str, **fields: Any) -> None:
+    async def select(self, *kinds: str, **fields: Any) -> None:
         body = {"add": kinds, "track": True, **fields}
         response = await self.owner.send("PATCH", f"{self.path}/shelf", body)
         assert response.status_code == 200, response.text
@@ -58,13 +58,13 @@ async def new_shelf(http: Http, timezone: str = "Europe/Berlin") -> Shelf:
 @pytest.mark.parametrize(
     ("timezone", "gin"), [("Europe/Berlin", ("700", "175")), ("America/Chicago", ("750", "188"))]
 )
-async def test_a_tick_records_the_usual_bottle_and_an_alert_level_once(
+async def test_selecting_a_kind_records_a_default_pack_and_alert_level_only_once(
     http: Http, timezone: str, gin: tuple[str, str]
 ) -> None:
     shelf = await new_shelf(http, timezone)
     kinds = ("Gin", "Red vermouth", "Tonic water", "Lime", "Lime juice", "Lime wheel", "Mint")
     for _ in range(2):
-        await shelf.tick(*kinds, levels=[{"id": "Red vermouth", "packs": "0.5"}])
+        await shelf.select(*kinds, levels=[{"id": "Red vermouth", "packs": "0.5"}])
     assert await shelf.stock() == {
         "Gin": gin,
         "Red vermouth": ("375", "188"),
@@ -76,12 +76,14 @@ async def test_a_tick_records_the_usual_bottle_and_an_alert_level_once(
     assert (await shelf.owner.get(f"{shelf.path}/alerts"))["items"] == []
 
 
-async def test_an_untracked_shelf_stays_so_until_it_is_asked_to_track(http: Http) -> None:
+async def test_shelf_stays_untracked_until_tracking_is_requested(http: Http) -> None:
     shelf = await new_shelf(http)
-    await shelf.tick("Gin", "Tonic water", "Mint", track=False)
+    await shelf.select("Gin", "Tonic water", "Mint", track=False)
     assert (await shelf.offer("Gin and Tonic"))["Gin and Tonic"]["servings_left"] is None
     await order(shelf.owner, shelf.slug, (await shelf.menu())["Gin and Tonic"]["id"])
-    await shelf.tick(*filter(None, (one["shelf_kind"] for one in (await shelf.levels()).values())))
+    await shelf.select(
+        *filter(None, (one["shelf_kind"] for one in (await shelf.levels()).values()))
+    )
     assert await shelf.stock() == {
         "Gin": ("700", "175"),
         "Tonic water": ("1000", "500"),
@@ -91,27 +93,27 @@ async def test_an_untracked_shelf_stays_so_until_it_is_asked_to_track(http: Http
 
 async def test_every_classic_can_be_made_from_a_tracked_shelf(http: Http) -> None:
     shelf = await new_shelf(http)
-    await shelf.tick(*library().kinds, volume_unit="oz")
+    await shelf.select(*library().kinds, volume_unit="oz")
     drinks = await shelf.offer(*library().classics, volume_unit="oz")
     assert [name for name, one in drinks.items() if not one["available"]] == []
     assert await shelf.levels(alerted="true") == {}
 
 
-async def test_lime_juice_is_squeezed_from_the_counted_limes(http: Http) -> None:
+async def test_lime_juice_uses_up_the_stock_of_limes(http: Http) -> None:
     counted, untracked = await new_shelf(http), await new_shelf(http)
     kinds = ("White rum", "Lime", "Lime juice", "Sugar syrup", "Caster sugar")
-    await counted.tick(*kinds, levels=[{"id": "Lime", "packs": "2"}])
-    await untracked.tick(*kinds, track=False)
+    await counted.select(*kinds, levels=[{"id": "Lime", "packs": "2"}])
+    await untracked.select(*kinds, track=False)
     daiquiri, other = [(await one.offer("Daiquiri"))["Daiquiri"] for one in (counted, untracked)]
     assert daiquiri["abv_permille"] == other["abv_permille"]
     await order(counted.owner, counted.slug, daiquiri["id"], daiquiri["servings_left"])
     assert (await counted.levels())["Lime"]["state"] == "out"
 
 
-async def test_a_bartender_corrects_the_estimate_while_orders_hold_stock(http: Http) -> None:
+async def test_bartender_can_correct_a_stock_level_while_orders_reserve_stock(http: Http) -> None:
     shelf, bartender = await new_shelf(http), await sign_up(http, "merchant")
     await hire(shelf.owner, shelf.slug, bartender)
-    await shelf.tick("Gin", "Dry vermouth")
+    await shelf.select("Gin", "Dry vermouth")
     martini = (await shelf.offer("Dry Martini"))["Dry Martini"]["id"]
     path = f"/ingredients/{(await shelf.levels())['Gin']['ingredient_id']}/level"
 
@@ -134,10 +136,10 @@ async def test_a_bartender_corrects_the_estimate_while_orders_hold_stock(http: H
     assert await correct("e", packs="0.25") == ("out", "0", [1, 2, 3])
 
 
-async def test_identical_saves_and_taps_at_once_count_once(http: Http) -> None:
+async def test_concurrent_identical_shelf_saves_and_corrections_apply_once(http: Http) -> None:
     shelf = await new_shelf(http)
     kinds, half = ("Gin", "Lime", "Lime juice", "Mint"), [{"id": "Gin", "packs": "0.5"}]
-    await asyncio.gather(*(shelf.tick(*kinds, levels=half) for _ in range(3)))
+    await asyncio.gather(*(shelf.select(*kinds, levels=half) for _ in range(3)))
     assert await shelf.stock() == {"Gin": ("350", "175"), "Lime": ("6", "2"), "Mint": None}
     path = f"/ingredients/{(await shelf.levels())['Gin']['ingredient_id']}/level"
     taps = (shelf.owner.post(path, {"correction": "new_bottle"}, status=200) for _ in range(2))
@@ -145,9 +147,9 @@ async def test_identical_saves_and_taps_at_once_count_once(http: Http) -> None:
     assert (await shelf.stock())["Gin"] == ("700", "175")
 
 
-async def test_after_an_empty_bottle_open_orders_come_out_of_the_new_one(http: Http) -> None:
+async def test_new_bottle_covers_the_shortfall_of_open_orders(http: Http) -> None:
     shelf = await new_shelf(http)
-    await shelf.tick("Gin", "Dry vermouth")
+    await shelf.select("Gin", "Dry vermouth")
     martini = (await shelf.offer("Dry Martini"))["Dry Martini"]["id"]
     await order(shelf.owner, shelf.slug, martini, 5)
     path = f"/ingredients/{(await shelf.levels())['Gin']['ingredient_id']}/level"
@@ -160,7 +162,7 @@ async def test_after_an_empty_bottle_open_orders_come_out_of_the_new_one(http: H
     assert (await shelf.stock())["Gin"] == ("700", "175")
 
 
-async def test_during_an_upgrade_a_tick_that_cannot_be_tracked_changes_nothing(
+async def test_tracked_shelf_change_is_refused_entirely_during_an_upgrade(
     http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     shelf = await new_shelf(http)
@@ -174,7 +176,7 @@ async def test_during_an_upgrade_a_tick_that_cannot_be_tracked_changes_nothing(
     assert (refused.json()["code"], await shelf.stock()) == ("not_yet_supported", {})
 
 
-async def test_corrections_work_during_an_upgrade_and_their_keys_outlast_it(
+async def test_level_corrections_work_during_an_upgrade_and_stay_idempotent_after_it(
     http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     shelf, key = await new_shelf(http), {"Idempotency-Key": "bottle"}
@@ -183,7 +185,7 @@ async def test_corrections_work_during_an_upgrade_and_their_keys_outlast_it(
             type(member.node), "cluster", replace(member.node.cluster, cluster_version=10)
         )
         patch.setattr("bitebyte.node.node.LEVEL_WAIT_S_MAX", 0)  # The level will never rise.
-        await shelf.tick("Gin", "Mint")
+        await shelf.select("Gin", "Mint")
         levels = await shelf.levels()
         gin, mint = (f"/ingredients/{levels[one]['ingredient_id']}/level" for one in levels)
         assert (await shelf.owner.post(mint, {"correction": "empty"}, status=200))["marked_empty"]
@@ -202,7 +204,7 @@ async def test_corrections_work_during_an_upgrade_and_their_keys_outlast_it(
     assert await shelf.stock() == {"Gin": ("175", "175"), "Mint": None}
 
 
-async def test_a_bad_level_names_its_field(http: Http) -> None:
+async def test_invalid_stock_level_gets_422_with_a_pointer(http: Http) -> None:
     shelf = await new_shelf(http)
     shrub = await shelf.owner.post(f"{shelf.path}/ingredients", {"name": "Shrub", "unit": "ml"})
     level, half = f"/ingredients/{shrub['id']}/level", [{"id": "Gin", "packs": "0.5"}]
@@ -241,7 +243,7 @@ async def test_new_ingredients_get_an_alert_level_on_request(http: Http) -> None
 @pytest.mark.parametrize("file_format", ["csv", "json"])
 async def test_a_recipe_in_lemons_and_eggs_survives_an_export(http: Http, file_format: str) -> None:
     shelf = await new_shelf(http)
-    await shelf.tick("Lemon juice", "Egg white")
+    await shelf.select("Lemon juice", "Egg white")
     imports = f"{shelf.path}/menu-imports"
 
     async def publish(content: bytes) -> bytes:
@@ -261,7 +263,7 @@ async def test_a_recipe_in_lemons_and_eggs_survives_an_export(http: Http, file_f
 
 async def test_a_whiskey_sour_uses_up_its_optional_egg_and_bitters(http: Http) -> None:
     shelf = await new_shelf(http)
-    await shelf.tick("Bourbon", "Lemon juice", "Sugar syrup", "Egg white", "Angostura bitters")
+    await shelf.select("Bourbon", "Lemon juice", "Sugar syrup", "Egg white", "Angostura bitters")
     sour = (await shelf.offer("Whiskey Sour"))["Whiskey Sour"]
     ids = {name: one["ingredient_id"] for name, one in (await shelf.levels()).items()}
     placed = await order(shelf.owner, shelf.slug, sour["id"], 8)
@@ -279,9 +281,11 @@ async def test_a_whiskey_sour_uses_up_its_optional_egg_and_bitters(http: Http) -
 
 
 @pytest.mark.parametrize("language", ["en", "zh-CN"])
-async def test_a_tick_tracks_every_kind_that_has_a_usual_pack(http: Http, language: str) -> None:
+async def test_shelf_tracks_every_selected_kind_that_has_a_default_pack(
+    http: Http, language: str
+) -> None:
     shelf, known = await new_shelf(http), library()
-    await shelf.tick(*known.kinds, language=language)
+    await shelf.select(*known.kinds, language=language)
     tracked = {name for name, level in (await shelf.stock()).items() if level is not None}
     assert tracked == {
         known.name_in(language, kind.name)

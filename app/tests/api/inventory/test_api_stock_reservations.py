@@ -1,4 +1,4 @@
-"""Defects of an earlier ordering system for bars, of which none may come back: stock, recipes."""
+"""Tests how orders reserve and release stock. Each test covers a bug of an earlier system."""
 
 from typing import Any
 
@@ -11,7 +11,7 @@ pytestmark = pytest.mark.anyio
 async def stock_of(
     merchant: Http, ingredient_id: str, *, at_least: int = 0
 ) -> tuple[int, int, int]:
-    """On hand, reserved and available, in ml."""
+    """Returns the stock on hand, reserved and available, in ml."""
     headers = {"BiteByte-Min-Index": str(at_least)}
     stock = (await merchant.get(f"/ingredients/{ingredient_id}", headers=headers))["stock"]
     return tuple(stock[name]["base"] // 1000 for name in ("on_hand", "reserved", "available"))
@@ -29,10 +29,8 @@ async def staffed(http: Http) -> tuple[Http, Http, Bar]:
     return merchant, customer, await open_bar(merchant, gin_ml=1_000)
 
 
-async def test_an_order_and_its_stock_are_there_at_the_same_moment(
-    staffed: tuple[Http, Http, Bar],
-) -> None:
-    """They were two transactions, and a failure between them lost stock."""
+async def test_order_and_its_stock_reservation_are_atomic(staffed: tuple[Http, Http, Bar]) -> None:
+    """With two transactions, a failure between them would lose stock."""
     merchant, customer, bar = staffed
     body = {"lines": [{"product_id": bar.martini, "quantity": 5}]}
     key = {"Idempotency-Key": f"s3-{new_number()}"}
@@ -51,10 +49,10 @@ async def test_an_order_and_its_stock_are_there_at_the_same_moment(
     assert await stock_of(merchant, bar.gin) == (1_000, 300, 700)
 
 
-async def test_a_recipe_that_changed_gives_back_what_was_taken(
+async def test_cancellation_releases_the_reserved_amount_even_if_the_recipe_changed(
     staffed: tuple[Http, Http, Bar],
 ) -> None:
-    """A cancelled order was given back by the recipe of the day, so stock drifted."""
+    """Releasing by the current recipe would make the stock drift."""
     merchant, customer, bar = staffed
     placed = await order(customer, bar.slug, bar.martini, 5)
     recipe = [{"ingredient_id": bar.gin, "amount": "10", "unit": "ml"}]
@@ -64,10 +62,9 @@ async def test_a_recipe_that_changed_gives_back_what_was_taken(
     assert await stock_of(merchant, bar.gin) == (1_000, 0, 1_000)
 
 
-async def test_whoever_ends_an_order_and_however_its_stock_comes_back_once(
+async def test_every_way_to_end_an_order_releases_its_stock_exactly_once(
     staffed: tuple[Http, Http, Bar],
 ) -> None:
-    """One of two routes to cancel an order forgot the stock."""
     merchant, customer, bar = staffed
     await move(customer, await order(customer, bar.slug, bar.martini), "cancelled")
     await move(merchant, await order(customer, bar.slug, bar.martini), "rejected")
@@ -97,10 +94,10 @@ async def test_whoever_ends_an_order_and_however_its_stock_comes_back_once(
     assert await stock_of(merchant, bar.gin) == (1_000, 0, 1_000)
 
 
-async def test_on_hand_reserved_and_available_are_three_numbers(
+async def test_order_reserves_stock_when_placed_and_consumes_it_when_ready(
     staffed: tuple[Http, Http, Bar],
 ) -> None:
-    """Reservations were never written down, so what was promised looked free."""
+    """Without recorded reservations, promised stock would look available."""
     merchant, customer, bar = staffed
     placed = await order(customer, bar.slug, bar.martini, 2)
     assert await stock_of(merchant, bar.gin) == (1_000, 120, 880)
@@ -113,10 +110,9 @@ async def test_on_hand_reserved_and_available_are_three_numbers(
     assert await stock_of(merchant, bar.gin) == (880, 0, 880)
 
 
-async def test_a_shortage_names_every_ingredient_and_how_much(
+async def test_insufficient_stock_response_lists_every_short_ingredient_with_amounts(
     staffed: tuple[Http, Http, Bar],
 ) -> None:
-    """It was a 500 with a bare text."""
     merchant, customer, bar = staffed
     lime = await merchant.post(f"/bars/{bar.slug}/ingredients", {"name": "Lime", "unit": "piece"})
     gimlet = await merchant.post(

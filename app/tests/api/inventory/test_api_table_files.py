@@ -1,4 +1,4 @@
-"""Menus, stocktakes and deliveries out of files, through the API: asked, answered and applied."""
+"""Tests importing menus, stocktakes and deliveries from spreadsheet files."""
 
 import json
 from typing import Any
@@ -33,7 +33,9 @@ async def product(owner: Http, bar: Bar, name: str) -> dict[str, Any]:
     return next(one for one in items if one["name"] == name)
 
 
-async def test_a_refusal_carries_the_question_and_its_answer_imports(http: Http) -> None:
+async def test_ambiguous_columns_get_a_mapping_question_whose_answer_imports_the_file(
+    http: Http,
+) -> None:
     owner, bar = await owner_and_bar(http)
     table = "Name,Size,Price bar,Price terrace,Stock\nPils,0.3,3,3.5,24\nPils,0.5,4.5,5,12\n"
     refused = await owner.post(f"/bars/{bar.slug}/menu-imports", content=table.encode(), status=422)
@@ -57,7 +59,7 @@ async def test_sizes_with_their_own_recipes_can_be_published(http: Http) -> None
     assert rye["choices"][0]["options"][1]["changes"][0]["amount"] == "8"
 
 
-async def test_an_incomplete_recipe_replaces_a_whole_one_only_when_confirmed(http: Http) -> None:
+async def test_incomplete_recipe_replaces_a_complete_one_only_when_confirmed(http: Http) -> None:
     owner, bar = await owner_and_bar(http)
     await publish(owner, bar, "Name,Price,Ingredient,Amount\nManhattan,9,Rye,5 cl\n,,Vermouth,2 cl")
     recipes = [
@@ -73,7 +75,7 @@ async def test_an_incomplete_recipe_replaces_a_whole_one_only_when_confirmed(htt
     assert len((await product(owner, bar, "Manhattan"))["recipe"]) == 1
 
 
-async def test_an_ingredient_bought_by_the_fass_can_be_renamed_and_exported(http: Http) -> None:
+async def test_ingredient_with_a_custom_pack_unit_can_be_renamed_and_exported(http: Http) -> None:
     owner, bar = await owner_and_bar(http)
     made = await owner.post(f"/bars/{bar.slug}/ingredients", FASS)
     renamed = await owner.send("PATCH", f"/ingredients/{made['id']}", {"name": "Lager"})
@@ -90,7 +92,7 @@ async def test_an_ingredient_bought_by_the_fass_can_be_renamed_and_exported(http
     assert line["base"] == 30_000_000
 
 
-async def test_the_lines_of_a_stock_file_are_what_a_delivery_takes(http: Http) -> None:
+async def test_lines_parsed_from_a_stock_file_can_be_posted_as_a_delivery(http: Http) -> None:
     owner, bar = await owner_and_bar(http)
     made = await owner.post(f"/bars/{bar.slug}/ingredients", FASS)
     path = f"/bars/{bar.slug}/stock-files?kind=delivery"
@@ -111,7 +113,8 @@ async def test_the_lines_of_a_stock_file_are_what_a_delivery_takes(http: Http) -
 
 
 async def stocked_vermouth(owner: Http, bar: Bar) -> dict[str, Any]:
-    """Two bottles at 10.00, with an alert at one."""
+    """Creates a vermouth with two bottles in stock, a bottle price of 10.00 and an alert at one
+    bottle."""
     bottle = {"amount": "1", "unit": "bottle", "equals": {"amount": "750", "unit": "ml"}}
     case = {"amount": "1", "unit": "case", "equals": {"amount": "6", "unit": "bottles"}}
     body = {
@@ -128,7 +131,9 @@ async def stocked_vermouth(owner: Http, bar: Bar) -> dict[str, Any]:
     return await owner.get(f"/ingredients/{made['id']}")
 
 
-async def test_own_units_work_in_every_field_and_free_goods_keep_the_price(http: Http) -> None:
+async def test_custom_units_work_in_every_field_and_a_free_delivery_keeps_the_pack_price(
+    http: Http,
+) -> None:
     owner, bar = await owner_and_bar(http)
     made = await stocked_vermouth(owner, bar)
     assert made["low_stock_threshold"]["base"] == 750_000
@@ -144,7 +149,7 @@ async def test_own_units_work_in_every_field_and_free_goods_keep_the_price(http:
     assert made["low_stock_threshold"]["base"] == 453_592
 
 
-async def test_a_name_is_matched_once_for_menus_and_stock_files(http: Http) -> None:
+async def test_ingredient_alias_applies_to_both_menu_files_and_stock_files(http: Http) -> None:
     owner, bar = await owner_and_bar(http)
     made = await stocked_vermouth(owner, bar)
     menu = b"Name,Price,Ingredient,Amount\nAmericano,9,sweet vermouth,3 cl"
@@ -164,7 +169,7 @@ async def test_a_name_is_matched_once_for_menus_and_stock_files(http: Http) -> N
     assert (forgotten["lines"], forgotten["matches"][0]["ingredient_id"]) == ([], made["id"])
 
 
-async def test_files_and_forms_are_checked_against_the_usual_cost(http: Http) -> None:
+async def test_unusual_delivery_cost_is_flagged_in_files_and_forms(http: Http) -> None:
     owner, bar = await owner_and_bar(http)
     made = await stocked_vermouth(owner, bar)
     path, note = f"/bars/{bar.slug}/stock-files?kind=delivery", b"Item,Qty,Total\nRed vermouth,1,60"
@@ -178,7 +183,7 @@ async def test_files_and_forms_are_checked_against_the_usual_cost(http: Http) ->
     assert (asked["lines"], confirmed["lines"][0]["cost_minor"]) == ([], 6000)
 
 
-async def test_an_alert_level_does_not_question_a_first_delivery(http: Http) -> None:
+async def test_first_delivery_is_not_flagged_for_exceeding_the_alert_level(http: Http) -> None:
     owner, bar = await owner_and_bar(http)
     juice = {"name": "Lemon juice", "unit": "ml"}
     level = {"low_stock_threshold": {"amount": "45", "unit": "ml"}}

@@ -16,7 +16,9 @@ async def change(owner: Http, method: str, path: str, **body: Any) -> None:
     assert answer.status_code == 200, answer.text
 
 
-async def test_a_drink_leaves_the_section_however_alcohol_gets_into_it(scene: BarScene) -> None:
+async def test_drink_leaves_an_alcohol_free_section_whenever_it_may_contain_alcohol(
+    scene: BarScene,
+) -> None:
     owner, guest = scene.merchant, scene.customer
     bar = await open_bar(owner)
     path, drink = f"/bars/{bar.slug}", f"/products/{bar.martini}"
@@ -25,7 +27,7 @@ async def test_a_drink_leaves_the_section_however_alcohol_gets_into_it(scene: Ba
     line = {"ingredient_id": soda, "amount": "50", "unit": "ml"}
 
     async def reason() -> tuple[bool, list[str], list[str]] | None:
-        """Returns what staff are told, after checking that the menu and its search agree."""
+        """Checks that the menu and search agree, and returns why the drink was moved, or None."""
         listed = await owner.get(f"{path}/products?{FRESH}")
         assert listed["alcohol_free_sections"] == ["Mocktails"]
         menu = await guest.get(f"{path}/menu?{FRESH}")
@@ -64,7 +66,7 @@ async def test_a_drink_leaves_the_section_however_alcohol_gets_into_it(scene: Ba
     assert await reason() == (True, ["Gin"], [])
 
 
-async def test_a_translated_heading_counts_and_a_moved_drink_keeps_its_price(
+async def test_translated_alcohol_free_heading_applies_and_a_moved_drink_keeps_its_price(
     scene: BarScene,
 ) -> None:
     owner = scene.merchant

@@ -1,4 +1,4 @@
-"""A drink's allergens and alcohol follow from what goes into it, wherever it is shown."""
+"""Tests that a drink's allergens and ABV are derived from its ingredients in every response."""
 
 from typing import Any
 
@@ -33,7 +33,7 @@ async def found(who: Http, bar: Bar, query: str) -> dict[str, tuple[Any, ...]]:
     return {one["name"]: label(one) for one in page["items"]}
 
 
-async def test_one_declaration_marks_every_drink_and_undeclared_is_never_safe(
+async def test_declaration_labels_every_drink_and_filters_exclude_undeclared_drinks(
     scene: BarScene,
 ) -> None:
     owner, guest = scene.merchant, scene.customer
@@ -50,7 +50,7 @@ async def test_one_declaration_marks_every_drink_and_undeclared_is_never_safe(
         "Gin & Tonic": ([], [], True, None),
     }
     assert await found(guest, bar, "without=eggs") == await found(guest, bar, "q=no egg") == {}
-    # The Martini is known to contain egg, so there is nothing to ask about it.
+    # The Martini is known to contain egg, so it is not counted as undeclared for eggs.
     for query, count in {"without=eggs": 1, "q=no nuts": 2, "q=no nuts tonic": 1, "": 0}.items():
         page = await guest.get(f"/bars/{bar.slug}/menu/search?{query}")
         assert page["undeclared_count"] == count, query
@@ -64,7 +64,9 @@ async def test_one_declaration_marks_every_drink_and_undeclared_is_never_safe(
     assert await found(guest, bar, "without=eggs") == {}
 
 
-async def test_a_substitute_shows_on_the_menu_in_the_cart_and_on_the_order(scene: BarScene) -> None:
+async def test_substitutes_allergens_show_on_the_menu_the_quote_and_the_order(
+    scene: BarScene,
+) -> None:
     owner, guest = scene.merchant, scene.customer
     bar = await open_bar(owner)
     syrup, amaretto = await stocked(owner, bar, "Syrup", 50), await stocked(owner, bar, "Amaretto")
@@ -117,7 +119,7 @@ async def test_a_drink_listed_as_alcohol_free_is_not_if_an_ingredient_has_alcoho
     assert await found(owner, bar, "alcohol_free=true") == {}
 
 
-async def test_a_choice_that_is_still_open_counts_with_all_its_options(scene: BarScene) -> None:
+async def test_label_covers_all_options_until_a_required_choice_is_made(scene: BarScene) -> None:
     owner = scene.merchant
     bar = await open_bar(owner)
     soda, amaretto = await stocked(owner, bar, "Soda"), await stocked(owner, bar, "Amaretto")
@@ -131,7 +133,7 @@ async def test_a_choice_that_is_still_open_counts_with_all_its_options(scene: Ba
     await owner.send("PUT", f"/products/{bar.martini}/choices", {"choices": [group]})
     assert await found(owner, bar, "q=martini") == {"Martini": (["nuts"], ["nuts"], False, None)}
     assert await found(owner, bar, "alcohol_free=true") == {}
-    # Nothing is declared of the other drink, and a tag is no declaration.
+    # The other drink has no declarations, and its mocktail tag does not count as one.
     assert await found(owner, bar, "q=no alcohol") == {}
 
     chosen = {"product_id": bar.martini, "choices": [{"group": "Shot", "options": ["Amaretto"]}]}
@@ -147,14 +149,16 @@ async def test_a_choice_that_is_still_open_counts_with_all_its_options(scene: Ba
         ({"abv_permille": 0}, "/allergens"),
     ],
 )
-async def test_a_wrong_declaration_names_its_field(
+async def test_invalid_contents_declaration_gets_422_with_a_pointer(
     scene: BarScene, body: Any, pointer: str
 ) -> None:
     refused = await scene.merchant.send("PUT", f"/ingredients/{scene.bar.gin}/contents", body)
     assert (refused.status_code, refused.json()["errors"][0]["pointer"]) == (422, pointer)
 
 
-async def test_an_old_batch_keeps_its_label_on_the_shelf_and_in_the_glass(scene: BarScene) -> None:
+async def test_batch_made_with_an_old_recipe_keeps_its_allergens_on_the_menu_and_orders(
+    scene: BarScene,
+) -> None:
     owner, guest = scene.merchant, scene.customer
     bar = await open_bar(owner)
     liqueur, oats = await stocked(owner, bar, "Nut liqueur"), await stocked(owner, bar, "Oats")

@@ -1,4 +1,4 @@
-"""How a bar looks to whoever has its menu open."""
+"""Tests a bar's branding: accent colour, language, logo and photograph."""
 
 import io
 
@@ -13,13 +13,13 @@ NOTHING = {"accent_color": None, "language": None, "logo": None, "photograph": N
 PNG = {"Content-Type": "image/png"}
 
 
-def see_through(colour: tuple[int, int, int, int]) -> bytes:
+def rgba_png(colour: tuple[int, int, int, int]) -> bytes:
     file = io.BytesIO()
     Image.new("RGBA", (300, 200), colour).save(file, "PNG")
     return file.getvalue()
 
 
-async def test_guests_see_a_new_look_without_loading_the_page_again(http: Http) -> None:
+async def test_branding_change_notifies_guests_and_updates_the_menu(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     bar = await open_bar(merchant)
     path = f"/bars/{bar.slug}"
@@ -44,12 +44,12 @@ async def test_guests_see_a_new_look_without_loading_the_page_again(http: Http) 
     assert cleared.json()["look"] == NOTHING
 
 
-async def test_only_owners_change_the_look_and_only_to_what_there_is(scene: BarScene) -> None:
+async def test_branding_change_requires_an_owner_and_valid_values(scene: BarScene) -> None:
     path = f"/bars/{scene.bar.slug}"
     refused = await scene.bartender.send("PATCH", path, {"accent_color": "#b4531f"})
     assert (refused.status_code, refused.json()["code"]) == (403, "owner_required")
     for field, text in (("accent_color", "red"), ("accent_color", "#b4531"), ("language", "it")):
-        # Nothing else of the request is done either.
+        # The valid field in the same request must not be applied either.
         answer = await scene.merchant.send("PATCH", path, {"ordering_state": "paused", field: text})
         assert answer.status_code == 422, answer.text
         assert answer.json()["errors"][0]["pointer"] == f"/{field}"
@@ -62,7 +62,7 @@ async def test_a_logo_stays_transparent_and_is_shown_until_it_is_replaced(http: 
     bar = await open_bar(merchant)
     path = f"/bars/{bar.slug}/pictures/logo"
     menu = await http.send("GET", f"/bars/{bar.slug}/menu")
-    put = await merchant.send("PUT", path, content=see_through((255, 0, 0, 0)), headers=PNG)
+    put = await merchant.send("PUT", path, content=rgba_png((255, 0, 0, 0)), headers=PNG)
     assert put.status_code == 200, put.text
     logo = put.json()["look"]["logo"]
     assert (logo["width"], logo["height"]) == (300, 200)
@@ -77,14 +77,14 @@ async def test_a_logo_stays_transparent_and_is_shown_until_it_is_replaced(http: 
     with Image.open(io.BytesIO(shown.content)) as opened:
         assert (opened.mode, opened.size) == ("RGBA", (160, 107))
         assert opened.getextrema()[3] == (0, 0)
-    await merchant.send("PUT", path, content=see_through((0, 0, 255, 255)), headers=PNG)
+    await merchant.send("PUT", path, content=rgba_png((0, 0, 255, 255)), headers=PNG)
     gone = await http.send("GET", address)
     assert (gone.status_code, gone.json()["code"]) == (404, "image_not_found")
     removed = await merchant.send("DELETE", path)
     assert removed.json()["look"] == NOTHING
 
 
-async def test_only_owners_put_pictures_of_the_bar_and_only_pictures(
+async def test_bar_picture_upload_requires_an_owner_and_a_valid_image(
     scene: BarScene, http: Http
 ) -> None:
     path = f"/bars/{scene.bar.slug}/pictures/photograph"

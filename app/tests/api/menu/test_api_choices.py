@@ -1,11 +1,11 @@
-"""Choices and lower prices from the menu to the report, with the examples of their manual."""
+"""Tests drink choices and price rules from menu to report, with the manual's examples."""
 
 import json
 from typing import Any
 
 import pytest
 from api_scene import Bar, BarScene, Http, hire, open_bar, receive
-from menu_steps import CHOICES, RULES, ask, cart, on_menu, put
+from menu_steps import CHOICES, RULES, cart, on_menu, put, send_order
 from msgspec.structs import replace
 from tab_counter import open_counter
 
@@ -26,7 +26,7 @@ async def bar_with_choices(owner: Http, *, gin_ml: int = 1000, vodka_ml: int = 1
     return bar
 
 
-async def tried(guest: Http, bar: Bar, *choices: Any) -> Any:
+async def get_variant(guest: Http, bar: Bar, *choices: Any) -> Any:
     body = {"product_id": bar.gin_and_tonic, "choices": choices}
     return await guest.post(f"/bars/{bar.slug}/variants", body, status=200)
 
@@ -35,14 +35,16 @@ def offered(groups: Any) -> list[str]:
     return [one["name"] for group in groups for one in group["options"] if one["available"]]
 
 
-async def test_quote_order_board_history_and_report_tell_the_same(scene: BarScene) -> None:
+async def test_quote_order_board_history_and_report_agree_on_choices_and_prices(
+    scene: BarScene,
+) -> None:
     owner, guest = scene.merchant, scene.customer
     bar = await bar_with_choices(owner)
     rule = {"name": "Opening", "kind": "percent_off", "percent": 20}
     await put(owner, f"/bars/{bar.slug}/price-rules", {"rules": [rule]})
 
     quote = await guest.post(f"/bars/{bar.slug}/quotes", cart(bar, VODKA, DOUBLE), status=200)
-    order = (await ask(guest, bar, VODKA, DOUBLE)).json()
+    order = (await send_order(guest, bar, VODKA, DOUBLE)).json()
     for to in ("accepted", "preparing", "ready"):
         path = f"/orders/{order['id']}/transitions"
         await owner.post(path, {"to": to}, status=200, headers={"If-Match": "*"})
@@ -66,44 +68,47 @@ async def test_quote_order_board_history_and_report_tell_the_same(scene: BarScen
     ]
 
 
-async def test_options_sell_out_by_themselves_and_the_drink_with_the_last(scene: BarScene) -> None:
+async def test_options_sell_out_separately_and_the_drink_sells_out_with_the_last_one(
+    scene: BarScene,
+) -> None:
     guest = scene.customer
     bar = await bar_with_choices(scene.merchant, gin_ml=100, vodka_ml=50)
     assert offered((await on_menu(guest, bar))["choices"]["groups"]) == ["Gin", "Vodka", "Double"]
-    double = await tried(guest, bar, DOUBLE)
+    double = await get_variant(guest, bar, DOUBLE)
     assert (offered(double["groups"]), double["abv_permille"]) == (["Gin", "Double"], 160)
 
-    await ask(guest, bar, DOUBLE)
+    await send_order(guest, bar, DOUBLE)
     drink = await on_menu(guest, bar)
     assert (drink["available"], drink["choices"]["needs_choice"]) == (True, True)
     assert offered(drink["choices"]["groups"]) == ["Vodka"]
 
-    await ask(guest, bar, VODKA)
+    await send_order(guest, bar, VODKA)
     assert not (await on_menu(guest, bar))["available"]
 
 
-async def test_a_key_that_comes_again_with_other_choices_is_refused(scene: BarScene) -> None:
+async def test_idempotency_key_reused_with_other_choices_is_refused(scene: BarScene) -> None:
     bar = await bar_with_choices(scene.merchant)
     first, again, other = [
-        await ask(scene.customer, bar, one, key=bar.slug) for one in (VODKA, VODKA, DOUBLE)
+        await send_order(scene.customer, bar, one, key=bar.slug) for one in (VODKA, VODKA, DOUBLE)
     ]
     assert (first.status_code, first.json()) == (201, again.json())
     assert other.json()["code"] == "idempotency_key_reused"
 
 
 @pytest.mark.parametrize(("choices", "total"), [((), 900), ((VODKA,), 950)], ids=["short", "long"])
-async def test_the_total_that_was_seen_counts_on_both_ways(
+async def test_maximum_total_header_is_enforced_with_and_without_choices(
     scene: BarScene, choices: Any, total: int
 ) -> None:
     bar = await bar_with_choices(scene.merchant)
     answers = [
-        await ask(scene.customer, bar, *choices, saw=str(saw)) for saw in (total - 1, "9.00", total)
+        await send_order(scene.customer, bar, *choices, saw=str(saw))
+        for saw in (total - 1, "9.00", total)
     ]
     assert [answer.status_code for answer in answers] == [409, 422, 201]
     assert answers[0].json()["code"] == "price_changed"
 
 
-async def test_everybody_sees_the_price_that_they_pay(scene: BarScene) -> None:
+async def test_menu_search_quote_and_order_all_show_the_callers_own_price(scene: BarScene) -> None:
     owner = scene.merchant
     bar = await open_bar(owner)
     await hire(owner, bar.slug, scene.bartender)
@@ -116,9 +121,9 @@ async def test_everybody_sees_the_price_that_they_pay(scene: BarScene) -> None:
         assert {
             (await on_menu(who, bar))["price_minor"],
             (await who.get(f"/bars/{bar.slug}/menu/search"))["items"][0]["price_minor"],
-            (await tried(who, bar))["price_minor"],
+            (await get_variant(who, bar))["price_minor"],
             (await who.post(f"/bars/{bar.slug}/quotes", cart(bar), status=200))["total_minor"],
-            (await ask(who, bar)).json()["total_minor"],
+            (await send_order(who, bar)).json()["total_minor"],
         } == {price}
     menu = await Http(owner.client, "over").send("GET", f"/bars/{bar.slug}/menu")
     assert (menu.status_code, menu.headers["cache-control"]) == (200, "private, no-cache")
@@ -126,7 +131,7 @@ async def test_everybody_sees_the_price_that_they_pay(scene: BarScene) -> None:
     assert [one["action"] for one in audit[:2]] == ["add_to_club", "set_price_rules"]
 
 
-async def test_a_guests_tab_and_receipt_name_the_choices_and_get_no_staff_price(
+async def test_guests_tab_rung_up_by_staff_names_the_choices_and_has_no_staff_price(
     scene: BarScene,
 ) -> None:
     at, bartender = await open_counter(scene), scene.bartender
@@ -137,7 +142,7 @@ async def test_a_guests_tab_and_receipt_name_the_choices_and_get_no_staff_price(
 
     tab = await at.do("POST /tabs", {"name": "Kim", "takes_my_orders": True}, by=bartender)
     assert (await on_menu(bartender, at.bar))["price_minor"] == 900
-    await ask(bartender, at.bar, DOUBLE)
+    await send_order(bartender, at.bar, DOUBLE)
     tab = await at.again(tab)
     assert tab["balance_minor"] == 1200
     for paper in (tab, await at.pay(tab)):
@@ -161,14 +166,14 @@ async def test_choices_move_to_another_bar_in_a_menu_file(scene: BarScene, kind:
     after = preview["changes"][0]["fields"][-1]["after"]
     assert after == "Spirit: Gin*, Vodka +0.50; Size: Double +3.00"
     await owner.post(f"/bars/{other.slug}/menu-imports/{preview['id']}/commit", status=200)
-    double = await tried(owner, other, DOUBLE)
+    double = await get_variant(owner, other, DOUBLE)
     assert (double["price_minor"], double["abv_permille"]) == (
         1200,
         160 if kind == "json" else None,
     )
 
 
-async def test_a_file_whose_choices_do_not_fit_says_where_and_changes_nothing(
+async def test_menu_file_with_invalid_choices_reports_their_location_and_changes_nothing(
     scene: BarScene,
 ) -> None:
     bar = await open_bar(scene.merchant)
@@ -180,17 +185,17 @@ async def test_a_file_whose_choices_do_not_fit_says_where_and_changes_nothing(
     assert (await on_menu(scene.customer, bar))["price_minor"] == 900
 
 
-async def test_the_choices_of_the_demo_fit_its_drinks(scene: BarScene) -> None:
+async def test_demo_menu_with_its_choices_imports_without_errors(scene: BarScene) -> None:
     file = json.dumps(menu_document("EUR", menu_words())).encode()
     assert (await upload(scene.merchant, await open_bar(scene.merchant), file))["errors"] == []
 
 
-async def test_a_plain_order_does_not_wait_for_a_member_that_is_away_during_an_upgrade(
+async def test_order_without_choices_does_not_wait_for_an_upgrade_to_finish(
     scene: BarScene, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bar, node = await open_bar(scene.merchant), member.node
     waited_for = list[int]()
     monkeypatch.setattr(type(node), "cluster", replace(node.cluster, cluster_version=4))
     monkeypatch.setattr(node.keeper, "has_member_below", waited_for.append)
-    placed = await ask(scene.customer, bar, saw="900")
+    placed = await send_order(scene.customer, bar, saw="900")
     assert (placed.status_code, waited_for) == (201, [])

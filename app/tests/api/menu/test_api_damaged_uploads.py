@@ -1,4 +1,4 @@
-"""What a file says goes into the log, which every member must be able to send, read and store."""
+"""Tests that a malformed upload cannot create a log entry that a member fails to handle."""
 
 import json
 import random
@@ -27,7 +27,7 @@ UPLOADS_A_SEED = 25
 
 
 @pytest.mark.parametrize("tracking", [5, [], {}, "\ud800"], ids=ascii)
-async def test_a_value_of_another_type_is_a_fault_of_its_row_and_ends_no_member(
+async def test_wrongly_typed_value_in_a_menu_file_is_a_row_error_and_crashes_no_member(
     tracking: object, scene: BarScene
 ) -> None:
     menu = menus.DOCUMENT | {"ingredients": [{"name": "Gin", "unit": "ml", "tracking": tracking}]}
@@ -37,7 +37,7 @@ async def test_a_value_of_another_type_is_a_fault_of_its_row_and_ends_no_member(
     assert [error["column"] for error in uploaded["errors"]] == ["/ingredients/0/tracking"]
 
 
-async def test_a_command_that_no_member_could_read_is_never_written(member: OpenMember) -> None:
+async def test_undecodable_command_is_refused_before_it_reaches_the_log(member: OpenMember) -> None:
     backend = Backend(
         node=member.node, queries=member.database.queries, clock=SystemClock(), ids=Uuid7Source()
     )
@@ -63,7 +63,7 @@ async def test_an_archive_that_unpacks_to_more_than_an_entry_may_hold_is_refused
 
 @pytest.mark.parametrize("name", ["menu_table", "menu_json", "recipe_json"])
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_a_damaged_file_is_refused_or_becomes_a_menu_that_is_stored_and_exported(
+async def test_damaged_menu_file_never_causes_a_500_on_upload_commit_or_export(
     name: str, seed: int, scene: BarScene
 ) -> None:
     owner, chance = scene.other_merchant, random.Random(f"{name} {seed}")

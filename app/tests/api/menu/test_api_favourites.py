@@ -1,4 +1,4 @@
-"""Favourite drinks, as somebody who is signed in marks and finds them."""
+"""Tests marking and listing favourite drinks."""
 
 import pytest
 from api_scene import BarScene, Http
@@ -16,7 +16,9 @@ async def liked(who: Http, query: str = "") -> list[tuple[str, str]]:
 
 
 @pytest.mark.parametrize("who", ["customer", "guest"])
-async def test_everybody_keeps_favourites_of_their_own(scene: BarScene, who: str) -> None:
+async def test_customers_and_guests_each_have_their_own_favourites(
+    scene: BarScene, who: str
+) -> None:
     person: Http = getattr(scene, who)
     bar, other = scene.bar, scene.other_bar
     for product_id in (bar.martini, other.martini, other.martini):
@@ -31,7 +33,9 @@ async def test_everybody_keeps_favourites_of_their_own(scene: BarScene, who: str
     assert await liked(person) == [here]
 
 
-async def test_a_drink_or_bar_that_does_not_exist_is_named_as_such(scene: BarScene) -> None:
+async def test_favourites_return_404_for_an_unknown_drink_or_bar_and_422_for_a_bad_id(
+    scene: BarScene,
+) -> None:
     unknown = "01890000-0000-7000-8000-000000000000"
     refused = await scene.customer.send("PUT", f"/me/favourites/{unknown}")
     assert (refused.status_code, refused.json()["code"]) == (404, "product_not_found")

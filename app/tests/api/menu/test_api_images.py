@@ -1,4 +1,4 @@
-"""Pictures of drinks, in by their owners and out to everyone."""
+"""Tests uploading and serving pictures of drinks."""
 
 import io
 
@@ -10,7 +10,7 @@ from upload_steps import picture
 pytestmark = pytest.mark.anyio
 
 
-async def test_a_picture_is_drawn_anew_and_shown_to_guests_until_it_is_replaced(http: Http) -> None:
+async def test_product_image_is_resized_and_served_until_it_is_replaced(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     bar = await open_bar(merchant)
     path = f"/products/{bar.martini}/image"
@@ -34,7 +34,9 @@ async def test_a_picture_is_drawn_anew_and_shown_to_guests_until_it_is_replaced(
     assert removed.json()["image"] is None
 
 
-async def test_only_owners_put_pictures_and_only_pictures(scene: BarScene, http: Http) -> None:
+async def test_product_image_upload_requires_an_owner_and_a_valid_image(
+    scene: BarScene, http: Http
+) -> None:
     path = f"/products/{scene.bar.martini}/image"
     for who, status in (
         (http, 401),

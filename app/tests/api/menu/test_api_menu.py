@@ -1,4 +1,4 @@
-"""The menu: what guests see, how they search it, and how it comes in and goes out."""
+"""Tests the guest menu, menu search, and menu import and export."""
 
 import json
 from typing import Any
@@ -14,13 +14,13 @@ CSV_TYPE = {"Content-Type": "text/csv"}
 
 
 async def _menu(http: Http, bar: str, query: str = "") -> list[dict[str, Any]]:
-    """All products of the menu, in its order."""
+    """Returns all products of the menu, in menu order."""
     menu = await http.get(f"/bars/{bar}/menu{query}")
     return [product for section in menu["sections"] for product in section["products"]]
 
 
 @pytest.mark.parametrize("path", ["menu", "menu/search"])
-async def test_menus_are_compressed_for_whoever_takes_that(http: Http, path: str) -> None:
+async def test_menu_is_gzipped_if_the_client_accepts_it(http: Http, path: str) -> None:
     bar = await open_bar(await sign_up(http, "merchant"))
     plain, packed = [
         await http.send("GET", f"/bars/{bar.slug}/{path}", headers={"Accept-Encoding": coding})
@@ -83,7 +83,7 @@ async def test_search_ignores_case_and_accents_and_looks_at_ingredients(http: Ht
         assert found == names, query
 
 
-async def test_a_menu_that_did_not_change_is_not_sent_again(http: Http) -> None:
+async def test_unchanged_menu_gets_304_until_its_stock_changes(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     bar = await open_bar(merchant)
     path = f"/bars/{bar.slug}/menu"
@@ -127,7 +127,7 @@ MESSY = (
 )
 
 
-async def test_the_preview_says_how_every_line_was_read(http: Http) -> None:
+async def test_import_preview_shows_how_each_recipe_line_was_parsed(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     bar = await open_bar(merchant)
     body = (await _upload(merchant, bar.slug, MESSY.encode())).json()
@@ -159,7 +159,7 @@ async def test_the_preview_says_how_every_line_was_read(http: Http) -> None:
     ]
 
 
-async def test_a_bar_says_how_large_its_shot_is_and_leaves_out_the_rest(http: Http) -> None:
+async def test_import_can_define_the_shot_size_and_skip_faulty_drinks(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     bar = await open_bar(merchant)
     uploaded = await merchant.post(
@@ -190,7 +190,9 @@ async def test_a_bar_says_how_large_its_shot_is_and_leaves_out_the_rest(http: Ht
     }
 
 
-async def test_the_preview_knows_in_what_the_bar_keeps_its_ingredients(http: Http) -> None:
+async def test_import_preview_reports_a_unit_that_conflicts_with_the_bars_ingredient(
+    http: Http,
+) -> None:
     merchant = await sign_up(http, "merchant")
     bar = await open_bar(merchant)
     rows = "A,New,,5.00,Gin,30,g,\n"
@@ -198,7 +200,7 @@ async def test_the_preview_knows_in_what_the_bar_keeps_its_ingredients(http: Htt
     assert "at this bar" in body["errors"][0]["message"]
 
 
-async def test_the_preview_counts_what_the_commit_makes_and_tells_what_refuses_it(
+async def test_import_preview_lists_new_ingredients_and_reports_the_commits_error(
     http: Http,
 ) -> None:
     merchant = await sign_up(http, "merchant")
@@ -221,7 +223,7 @@ async def test_the_preview_counts_what_the_commit_makes_and_tells_what_refuses_i
 async def test_a_collection_of_hundreds_of_recipes_is_previewed_committed_and_exported(
     http: Http,
 ) -> None:
-    """As large as a file may be: every line is accounted for, and the log takes it."""
+    """The file is near the size limit, so this also checks that it fits in a log entry."""
     measures = ["1 1/2 oz", "½ cl", "2 dashes", "3-4 cl", "70ml/2fl oz", "1 tblsp", "1 (12 oz) can"]
     refused = ["3 parts", "top up with", "to taste"]
     rows = [
@@ -260,7 +262,7 @@ async def test_a_collection_of_hundreds_of_recipes_is_previewed_committed_and_ex
         "faulty=maybe",
     ],
 )
-async def test_a_size_that_is_none_is_refused(query: str, scene: BarScene) -> None:
+async def test_invalid_import_query_parameter_gets_422(query: str, scene: BarScene) -> None:
     answer = await scene.merchant.send(
         "POST",
         f"/bars/{scene.bar.slug}/menu-imports?{query}",
@@ -283,7 +285,7 @@ async def test_a_size_that_is_none_is_refused(query: str, scene: BarScene) -> No
         (b",".join([b"x"] * 100_000), "column"),
     ],
 )
-async def test_a_file_that_is_no_menu_is_refused(
+async def test_csv_file_that_is_not_a_menu_is_refused(
     content: bytes, text: str, scene: BarScene
 ) -> None:
     answer = await _upload(scene.merchant, scene.bar.slug, content)
@@ -303,7 +305,7 @@ async def test_a_file_that_is_no_menu_is_refused(
         (b" " * (2 * 1024 * 1024 + 1), 413),
     ],
 )
-async def test_json_that_is_no_menu_is_refused(
+async def test_json_file_that_is_not_a_menu_is_refused(
     content: bytes, status: int, scene: BarScene
 ) -> None:
     answer = await scene.merchant.send(
@@ -315,7 +317,7 @@ async def test_json_that_is_no_menu_is_refused(
     assert answer.status_code == status, answer.text
 
 
-async def test_a_form_is_not_taken_for_a_file(scene: BarScene) -> None:
+async def test_multipart_menu_upload_gets_415(scene: BarScene) -> None:
     answer = await scene.merchant.send(
         "POST",
         f"/bars/{scene.bar.slug}/menu-imports",
@@ -329,7 +331,7 @@ async def test_a_form_is_not_taken_for_a_file(scene: BarScene) -> None:
     "media_type",
     ["text/csv", "application/json", "application/vnd.ms-excel", "text/plain", "", "image/png"],
 )
-async def test_a_file_is_read_by_what_is_in_it_whatever_it_is_called(
+async def test_menu_file_format_is_detected_from_its_content_not_its_media_type(
     media_type: str, scene: BarScene
 ) -> None:
     menu = {"name": "A", "products": [{"name": "B", "price_minor": 500}]}
@@ -346,7 +348,9 @@ async def test_a_file_is_read_by_what_is_in_it_whatever_it_is_called(
 
 
 @pytest.mark.parametrize("file_format", ["json", "csv"])
-async def test_an_export_uploads_to_the_same_menu(file_format: str, http: Http) -> None:
+async def test_exported_menu_imports_into_another_bar_unchanged(
+    file_format: str, http: Http
+) -> None:
     merchant = await sign_up(http, "merchant")
     source, target = await open_bar(merchant), await open_bar(merchant, gin_ml=0)
     await merchant.post(
@@ -378,7 +382,7 @@ async def test_an_export_uploads_to_the_same_menu(file_format: str, http: Http) 
         assert json.loads(again.content)["sections"][-1]["name"] == "Odd"
 
 
-async def test_a_file_without_a_column_leaves_what_is_there(http: Http) -> None:
+async def test_import_keeps_existing_values_of_columns_that_the_file_lacks(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     bar = await open_bar(merchant)
     long = HEADER.replace("optional", "optional,garnish,substitutes")
@@ -409,7 +413,7 @@ async def _upload(who: Http, bar: str, content: bytes) -> httpx.Response:
     return await who.send("POST", f"/bars/{bar}/menu-imports", content=content, headers=CSV_TYPE)
 
 
-async def test_the_search_ranks_counts_and_narrows(http: Http) -> None:
+async def test_menu_search_handles_typos_facets_filters_and_pagination(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     bar = await open_bar(merchant)
     for product, patch in (
@@ -448,7 +452,7 @@ async def test_the_search_ranks_counts_and_narrows(http: Http) -> None:
     assert [item["name"] for item in (await search("?available=true"))["items"]] == ["Gin & Tonic"]
 
 
-async def test_sections_and_products_are_arranged_and_the_report_says_what_helps(
+async def test_menu_can_be_reordered_and_its_report_shows_unlocks_costs_and_margins(
     http: Http,
 ) -> None:
     merchant = await sign_up(http, "merchant")

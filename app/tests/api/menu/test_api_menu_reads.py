@@ -1,4 +1,4 @@
-"""Menus are fresh, and what is cached for them is right."""
+"""Tests that menu reads are fresh and correctly cached."""
 
 import asyncio
 from collections.abc import Callable
@@ -14,7 +14,9 @@ from bitebyte.repository.errors import DatabaseUnavailable
 pytestmark = pytest.mark.anyio
 
 
-async def test_a_linearizable_menu_shows_the_order_before_it(scene: BarScene, http: Http) -> None:
+async def test_linearizable_menu_read_reflects_the_preceding_order(
+    scene: BarScene, http: Http
+) -> None:
     bar = await open_bar(scene.merchant, gin_ml=180)
     for left in (2, 1, 0):
         await order(scene.customer, bar.slug, bar.martini)
@@ -23,7 +25,7 @@ async def test_a_linearizable_menu_shows_the_order_before_it(scene: BarScene, ht
         assert drinks[bar.martini]["servings_left"] == left
 
 
-async def test_a_menu_is_read_once_for_all_who_ask_and_again_after_a_failure(
+async def test_concurrent_menu_requests_share_one_read_and_a_failure_is_not_cached(
     scene: BarScene, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     path = f"/bars/{(await open_bar(scene.merchant)).slug}/menu"
@@ -41,7 +43,7 @@ async def test_a_menu_is_read_once_for_all_who_ask_and_again_after_a_failure(
     assert len(reads) <= 3, "one more where a minute ends in between"
 
 
-async def test_bodies_are_kept_within_their_bound_those_last_asked_for() -> None:
+async def test_body_cache_evicts_the_least_recently_used_body_at_its_size_limit() -> None:
     bodies, made = ResponseBodyCache(bytes_max=2 * len(b'"a"')), list[str]()
 
     def making(text: str) -> Callable[[], str]:
@@ -52,7 +54,7 @@ async def test_bodies_are_kept_within_their_bound_those_last_asked_for() -> None
     assert made == list("abcb")
 
 
-async def test_a_new_version_of_a_body_frees_the_room_of_the_old_one() -> None:
+async def test_body_cache_drops_a_resources_old_version_when_it_stores_a_new_one() -> None:
     bodies = ResponseBodyCache(bytes_max=2 * len(b'"a"'))
     bodies.body("x", lambda: "x", is_gzip=False, resource="quiet bar")
     for tag in "abcd":

@@ -1,4 +1,4 @@
-"""Menus come as workbooks too, and nothing that a workbook asks for brings a node down."""
+"""Tests menu import from workbooks, and that a malicious workbook cannot crash a node."""
 
 import io
 import json
@@ -17,7 +17,8 @@ from bitebyte.service.file_io.workbooks import WorkbookRefused, plain_cells
 pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 FILES = Path(__file__).parent / "workbooks"
-"""One menu below a title, with columns called Category, Drink and Qty, saved by LibreOffice."""
+"""The same menu in three formats, saved by LibreOffice. It has a title row, and columns named
+Category, Drink and Qty."""
 
 
 @pytest.mark.parametrize("name", ["menu.xlsx", "menu.ods", "menu.xls"])
@@ -46,8 +47,8 @@ async def test_a_menu_is_read_from_a_workbook(name: str, scene: BarScene) -> Non
     assert (prices["Daïquiri"], prices["1862"]) == (950, 123_450)
 
 
-async def test_a_downloaded_workbook_is_the_same_menu(scene: BarScene) -> None:
-    """Also with names that a spreadsheet would take for a formula, a date or a number."""
+async def test_exported_workbook_imports_as_an_unchanged_menu(scene: BarScene) -> None:
+    """The names include some that a spreadsheet would read as a formula, date or number."""
     table = (
         "section,product,price,ingredient,amount,unit\n"
         "Odd,'=1+1 Cola,9.50,Gänsewein,1/2,cl\n,007,3,Tonic,1-2,cl\n,1/2,4,,,\n"
@@ -68,19 +69,19 @@ async def test_a_downloaded_workbook_is_the_same_menu(scene: BarScene) -> None:
     assert {change["change"] for change in again.json()["changes"]} == {"unchanged"}
 
 
-async def test_a_workbook_that_cannot_be_read_is_refused_with_what_to_do(scene: BarScene) -> None:
+async def test_unreadable_workbook_is_refused_with_advice(scene: BarScene) -> None:
     answer = await scene.merchant.send(
         "POST",
         f"/bars/{scene.bar.slug}/menu-imports",
-        content=changed(lambda part: part[:-200]),
+        content=edited_workbook(lambda part: part[:-200]),
         headers={"Content-Type": "application/octet-stream"},
     )
     assert answer.status_code == 422, answer.text
     assert "save it as .xlsx, .ods or CSV" in answer.json()["detail"]
 
 
-def changed(edit: Callable[[bytes], bytes]) -> bytes:
-    """The workbook with another first sheet."""
+def edited_workbook(edit: Callable[[bytes], bytes]) -> bytes:
+    """Returns menu.xlsx with `edit` applied to the XML of its first sheet."""
     packed = io.BytesIO()
     with (
         zipfile.ZipFile(FILES / "menu.xlsx") as old,
@@ -92,17 +93,17 @@ def changed(edit: Callable[[bytes], bytes]) -> bytes:
     return packed.getvalue()
 
 
-def test_cells_that_lie_worlds_apart_cost_a_process_and_not_the_node() -> None:
+def test_workbook_with_a_huge_sparse_range_is_refused_without_harming_the_node() -> None:
     far = b'<row r="1000000"><c r="CV1000000"><v>1</v></c></row></sheetData>'
     with pytest.raises(WorkbookRefused, match="too large"):
-        plain_cells(changed(lambda part: part.replace(b"</sheetData>", far)))
+        plain_cells(edited_workbook(lambda part: part.replace(b"</sheetData>", far)))
 
 
-def test_a_workbook_reads_no_file_by_an_entity(tmp_path: Path) -> None:
+def test_workbook_cannot_read_a_file_through_an_xml_external_entity(tmp_path: Path) -> None:
     (tmp_path / "note").write_text("not for the menu")
     entity = f'<!DOCTYPE worksheet [<!ENTITY e SYSTEM "{(tmp_path / "note").as_uri()}">]>'.encode()
     cell = b'<row r="9"><c r="A9" t="inlineStr"><is><t>&e;</t></is></c></row></sheetData>'
-    workbook = changed(
+    workbook = edited_workbook(
         lambda part: part.replace(b"<worksheet", entity + b"<worksheet").replace(
             b"</sheetData>", cell
         )
@@ -111,17 +112,19 @@ def test_a_workbook_reads_no_file_by_an_entity(tmp_path: Path) -> None:
         plain_cells(workbook)
     assert "Gin" in repr(
         plain_cells(
-            changed(lambda part: part.replace(b"</sheetData>", cell.replace(b"&e;", b"Gin")))
+            edited_workbook(
+                lambda part: part.replace(b"</sheetData>", cell.replace(b"&e;", b"Gin"))
+            )
         )
     )
 
 
-def test_what_unpacks_to_gigabytes_is_not_unpacked() -> None:
+def test_workbook_zip_bomb_is_refused() -> None:
     with pytest.raises(WorkbookRefused, match="too large"):
-        plain_cells(changed(lambda part: part + b" " * 101 * 2**20))
+        plain_cells(edited_workbook(lambda part: part + b" " * 101 * 2**20))
 
 
-def test_a_file_of_apple_numbers_is_told_how_to_export() -> None:
+def test_apple_numbers_file_is_refused_with_export_instructions() -> None:
     packed = io.BytesIO()
     with zipfile.ZipFile(packed, "w") as archive:
         archive.writestr("Index/Document.iwa", b"")
@@ -134,12 +137,13 @@ def test_a_file_of_apple_numbers_is_told_how_to_export() -> None:
     [(9.5, "9.5"), (12.0, "12"), (0.1 + 0.2, "0.3"), (1.234, "1.2340"), (1e-7, "0.0000001"),
      (True, "yes"), (1862, "1862"), ("007", "007")],
 )  # fmt: skip
-def test_a_cell_says_what_its_reader_sees(cell: workbook_process.Cell, text: str) -> None:
+def test_cell_values_are_converted_to_their_displayed_text(
+    cell: workbook_process.Cell, text: str
+) -> None:
     assert workbook_process.cell_text(cell) == text
 
 
-def test_the_reader_is_a_program_of_its_own() -> None:
-    """It starts without the packages of the node."""
+def test_workbook_reader_runs_as_a_standalone_script() -> None:
     read = subprocess.run(
         [sys.executable, "-I", workbook_process.__file__],
         input=(FILES / "menu.ods").read_bytes(),
@@ -178,7 +182,7 @@ def test_the_node_kills_a_reader_that_exceeds_the_memory_limit(
         plain_cells((FILES / "menu.ods").read_bytes())
 
 
-def test_a_reader_that_gets_no_cpu_is_not_blamed_on_the_workbook(
+def test_starved_workbook_reader_reports_a_busy_node_not_a_bad_workbook(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(workbooks, "TIMEOUT_S", 0)

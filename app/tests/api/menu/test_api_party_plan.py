@@ -1,4 +1,4 @@
-"""A party's shopping list and menu, and the host's own pour."""
+"""Tests a party's shopping list and menu, and drinks on the house."""
 
 from typing import Any
 
@@ -71,7 +71,7 @@ def listed(items: list[Any]) -> list[str]:
     ]
 
 
-async def test_thirty_drinks_of_60_ml_need_two_bottles_besides_the_one_at_home(host: Host) -> None:
+async def test_party_shopping_list_rounds_up_to_bottles_and_subtracts_the_stock(host: Host) -> None:
     party = await host.plan(product_ids=[host.bar.martini])
     assert (party["guest_count"], party["drinks_per_guest"]) == (10, 3)
     assert listed(party["to_buy"]) == ["Gin: 2 bottle"]
@@ -82,7 +82,7 @@ async def test_thirty_drinks_of_60_ml_need_two_bottles_besides_the_one_at_home(h
     assert listed((await host.do("GET", "party-plan"))["to_buy"]) == ["Gin: 1 bottle"]
 
 
-async def test_a_ticked_item_reaches_the_shelf_once_and_can_be_undone(host: Host) -> None:
+async def test_bought_item_is_added_to_stock_once_and_can_be_reversed(host: Host) -> None:
     (gin,) = (await host.plan(product_ids=[host.bar.martini]))["to_buy"]
     for _ in range(2):
         await host.tick(gin)
@@ -132,7 +132,7 @@ async def test_the_list_covers_substitutes_batches_fruit_and_garnishes(host: Hos
     await host.do("POST", "orders", order_of(collins, 30))
 
 
-async def test_the_party_menu_binds_every_way_to_order(host: Host) -> None:
+async def test_party_menu_restricts_orders_quotes_sales_and_edits(host: Host) -> None:
     martini, other = host.bar.martini, host.bar.gin_and_tonic
     placed = await host.do("POST", "orders", order_of(martini))
     await host.plan(product_ids=[martini])

@@ -1,4 +1,4 @@
-"""Recipes of other programs through the real upload, up to the first drink that is sold."""
+"""Tests importing recipes from other programs' formats."""
 
 import json
 
@@ -15,7 +15,7 @@ RECIPE = {
 }
 
 
-async def test_a_recipe_of_a_web_page_is_on_the_menu_as_soon_as_it_has_a_price(http: Http) -> None:
+async def test_recipe_imported_from_a_web_page_is_hidden_until_it_has_a_price(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     bar = await open_bar(merchant)
     page = f'<html><script type="application/ld+json">{json.dumps(RECIPE)}</script></html>'
@@ -40,7 +40,7 @@ async def test_a_recipe_of_a_web_page_is_on_the_menu_as_soon_as_it_has_a_price(h
     assert "Gimlet" in json.dumps(menu)
 
 
-async def test_a_photo_is_refused_with_what_to_do_instead(http: Http) -> None:
+async def test_photo_uploaded_as_a_menu_is_refused_with_advice(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     bar = await open_bar(merchant)
     refused = await merchant.send(

@@ -1,4 +1,4 @@
-"""Drinks as people type them: read while they type, and saved the same way."""
+"""Tests that typed recipes are parsed in the same way for the live preview and for saving."""
 
 from typing import Any
 
@@ -42,7 +42,7 @@ async def _names(merchant: Http, bar: Bar) -> list[str]:
     return [one["name"] for one in (await merchant.get(f"/bars/{bar.slug}/ingredients"))["items"]]
 
 
-async def test_a_drink_is_saved_with_the_ingredients_that_it_names_first(
+async def test_saving_a_drink_creates_the_ingredients_that_do_not_exist_yet(
     http: Http, merchant: Http, bar: Bar
 ) -> None:
     negroni = await merchant.post(f"/bars/{bar.slug}/products", NEGRONI)
@@ -52,7 +52,7 @@ async def test_a_drink_is_saved_with_the_ingredients_that_it_names_first(
     assert (campari["amount"], campari["unit"], campari["base"]) == ("1.5", "oz", 45_000)
     assert (orange["garnish"], orange["optional"]) == (True, True)
     assert await _names(merchant, bar) == ["Campari", "Gin", "Orange", "Tonic"]
-    # Nobody has counted the Campari; it is to be had all the same.
+    # The new Campari has never been counted, but it can still be ordered.
     placed = await order(await sign_up(http, "customer"), bar.slug, negroni["id"], 1)
     assert placed["status"] == "placed"
 
@@ -88,7 +88,9 @@ async def test_a_drink_is_saved_while_an_upgrade_is_under_way(
     assert await _names(merchant, bar) == ["Campari", "Gin", "Orange", "Tonic"]
 
 
-async def test_a_repeat_with_its_key_is_the_same_drink(merchant: Http, bar: Bar) -> None:
+async def test_retry_of_a_product_save_with_the_same_idempotency_key_is_replayed(
+    merchant: Http, bar: Bar
+) -> None:
     headers = {"Idempotency-Key": f"drink-{new_number()}"}
     path = f"/bars/{bar.slug}/products"
     first = await merchant.post(path, NEGRONI, headers=headers)
@@ -106,7 +108,9 @@ async def test_a_repeat_with_its_key_is_the_same_drink(merchant: Http, bar: Bar)
         assert (changed.json()["version"], changed.json()["price_minor"]) == (2, 1_000)
 
 
-async def test_what_is_typed_is_read_as_it_would_be_saved(merchant: Http, bar: Bar) -> None:
+async def test_recipe_preview_parses_and_costs_a_drink_without_saving_anything(
+    merchant: Http, bar: Bar
+) -> None:
     await merchant.send(
         "PATCH",
         f"/ingredients/{bar.gin}",
@@ -147,7 +151,7 @@ async def test_a_section_is_renamed_and_a_drink_moves_into_another(
     ]
 
 
-async def test_the_ledger_says_who_did_what_for_which_order(
+async def test_stock_ledger_shows_the_actor_and_order_of_each_movement(
     http: Http, merchant: Http, bar: Bar
 ) -> None:
     placed = await order(await sign_up(http, "customer"), bar.slug, bar.martini, 1)
@@ -167,7 +171,7 @@ async def test_the_ledger_says_who_did_what_for_which_order(
     assert (came["kind"], came["order_number"]) == ("receive", None)
 
 
-async def test_a_pack_has_a_price_as_people_write_it(merchant: Http, bar: Bar) -> None:
+async def test_pack_price_can_be_given_as_decimal_text(merchant: Http, bar: Bar) -> None:
     path = f"/ingredients/{bar.gin}"
     changed = await merchant.send("PATCH", path, {"pack": {"unit": "l", "price": "21.50"}})
     assert changed.json()["pack"]["price_minor"] == 2_150
@@ -176,7 +180,7 @@ async def test_a_pack_has_a_price_as_people_write_it(merchant: Http, bar: Bar) -
 
 
 @pytest.mark.parametrize("is_tracked", [True, False])
-async def test_a_brand_and_a_juice_come_from_the_shelf(
+async def test_brand_names_and_juices_resolve_to_ingredients_on_the_shelf(
     merchant: Http, bar: Bar, is_tracked: bool
 ) -> None:
     path = f"/bars/{bar.slug}"
@@ -195,7 +199,7 @@ async def test_a_brand_and_a_juice_come_from_the_shelf(
     assert await _names(merchant, bar) == before
 
 
-async def test_a_doubtful_name_is_offered_until_the_bar_remembers_it(
+async def test_uncertain_ingredient_name_gets_candidates_until_it_has_an_alias(
     merchant: Http, bar: Bar
 ) -> None:
     path = f"/bars/{bar.slug}"
@@ -249,7 +253,9 @@ async def test_eggs_and_lemons_are_counted_from_a_stock_kept_by_volume(
     assert [one["ingredient"] for one in upload["matches"]] == [eggs, lemons]
 
 
-async def test_a_wedge_says_how_much_of_the_fruit_it_uses(merchant: Http, bar: Bar) -> None:
+async def test_wedge_is_parsed_with_a_note_on_how_much_fruit_it_uses(
+    merchant: Http, bar: Bar
+) -> None:
     bottles = [{"name": "limes"}, {"name": "lemons"}]
     await merchant.send("PATCH", f"/bars/{bar.slug}/shelf", {"bottles": bottles})
     for amount in ({"amount": "1 wedge"}, {"amount": "1", "unit": "wedge"}):

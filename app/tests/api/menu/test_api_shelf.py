@@ -1,4 +1,4 @@
-"""From the bottles on the shelf to a menu, and party mode."""
+"""Tests building a menu from the bottles on the shelf, and party mode."""
 
 from typing import Any
 
@@ -33,7 +33,7 @@ async def menu(owner: Http, bar: str) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize(("language", "unit"), [("en", "oz"), ("zh-CN", "ml")])
-async def test_a_full_shelf_puts_the_whole_library_on_sale_once(
+async def test_full_shelf_can_add_every_classic_to_the_menu_without_duplicates(
     http: Http, language: str, unit: str
 ) -> None:
     owner, bar = await empty_bar(http)
@@ -52,7 +52,7 @@ async def test_a_full_shelf_puts_the_whole_library_on_sale_once(
     assert await add(owner, bar, *names) == []
 
 
-async def test_a_preview_changes_nothing_and_names_the_best_purchase(http: Http) -> None:
+async def test_shelf_preview_suggests_the_best_purchase_and_changes_nothing(http: Http) -> None:
     owner, bar = await empty_bar(http)
     query = {"add": "Gin,Campari", "find": "cinzano", "language": "de"}
     seen = await owner.get(f"{bar}/shelf", params=query)
@@ -65,7 +65,7 @@ async def test_a_preview_changes_nothing_and_names_the_best_purchase(http: Http)
     assert (await owner.get(f"{bar}/ingredients"))["items"] == []
 
 
-async def test_allergens_are_warned_of_at_once_but_ruled_out_only_after_a_check(http: Http) -> None:
+async def test_typical_allergens_show_at_once_but_stay_incomplete_until_checked(http: Http) -> None:
     owner, bar = await empty_bar(http)
     kinds = ["Gin", "Tonic water", "Bourbon", "Amaro", "Angostura bitters", "Red vermouth"]
     await patch(owner, f"{bar}/shelf", add=kinds)
@@ -130,7 +130,7 @@ async def test_a_seltzer_is_soda_water_only_once_it_is_declared_alcohol_free(htt
     assert ("Harbour seltzer" in drink["ingredients"], drink["abv_permille"]) == (True, 0)
 
 
-async def test_an_uncertain_match_is_a_question_and_a_tick_does_not_answer_it(http: Http) -> None:
+async def test_uncertain_kind_match_stays_a_question_when_that_kind_is_selected(http: Http) -> None:
     owner, bar = await empty_bar(http)
     seltzer = await untracked(owner, bar, "Harbour seltzer")
     gin = await untracked(owner, bar, "Acme Gin 57%")
@@ -143,14 +143,14 @@ async def test_an_uncertain_match_is_a_question_and_a_tick_does_not_answer_it(ht
     assert (seen["found"], seen["found_uncertain"]) == (["Soda water"], True)
 
 
-async def test_a_tick_makes_no_untracked_twin_of_a_tracked_bottle_in_question(http: Http) -> None:
+async def test_selecting_a_kind_is_refused_if_it_may_duplicate_a_tracked_bottle(http: Http) -> None:
     owner, bar = await empty_bar(http)
     await owner.post(f"{bar}/ingredients", {"name": "Acme tonic", "unit": "ml"})
     refused = await owner.send("PATCH", f"{bar}/shelf", {"add": ["Tonic water"]})
     assert (refused.status_code, "declare its ABV" in refused.text) == (422, True)
 
 
-async def test_a_house_made_syrup_is_not_alcohol_free_by_its_name(http: Http) -> None:
+async def test_house_made_syrup_is_not_assumed_alcohol_free_from_its_name(http: Http) -> None:
     owner, bar = await empty_bar(http)
     syrup, vodka = [await untracked(owner, bar, name) for name in ("Sugar syrup", "Preservative")]
     await patch(owner, f"{bar}/shelf", add=["Lemon juice", "Soda water"])
@@ -181,7 +181,7 @@ async def test_a_removed_kind_sells_out_and_comes_back_with_its_barcode(http: Ht
     ]
 
 
-async def test_a_bad_request_names_its_field_and_adds_nothing(http: Http) -> None:
+async def test_invalid_shelf_request_gets_422_with_a_pointer_and_adds_nothing(http: Http) -> None:
     owner, bar = await empty_bar(http)
     await patch(owner, f"{bar}/shelf", add=["Gin", "Tonic water"])
     good = {"id": "Gin and Tonic", "price_minor": 0}
@@ -206,7 +206,7 @@ async def test_a_bad_request_names_its_field_and_adds_nothing(http: Http) -> Non
     assert len((await owner.get(f"{bar}/ingredients"))["items"]) == 2
 
 
-async def test_party_mode_charges_nothing_and_gives_the_prices_back(http: Http) -> None:
+async def test_party_mode_makes_orders_free_and_prices_return_when_it_ends(http: Http) -> None:
     owner = await sign_up(http, "merchant")
     bar = await open_bar(owner)
     path = f"/bars/{bar.slug}"
@@ -221,7 +221,7 @@ async def test_party_mode_charges_nothing_and_gives_the_prices_back(http: Http) 
     assert (await menu(owner, path))["Martini"]["price_minor"] == before > 0
 
 
-async def test_searches_know_families_and_the_names_that_the_bar_remembers(http: Http) -> None:
+async def test_search_matches_spirit_families_and_the_bars_ingredient_aliases(http: Http) -> None:
     owner, bar = await empty_bar(http)
     kinds = ["Bourbon", "Red vermouth", "Angostura bitters", "Gin", "Tonic water"]
     await patch(owner, f"{bar}/shelf", add=kinds)
@@ -271,7 +271,7 @@ async def test_a_bottle_keeps_its_name_and_counts_as_its_kind(http: Http) -> Non
         assert refused.json()["errors"][0]["pointer"] == f"/bottles/0/{field}"
 
 
-async def test_a_list_fills_an_empty_shelf(http: Http) -> None:
+async def test_pasted_bottle_list_fills_an_empty_shelf(http: Http) -> None:
     owner, bar = await empty_bar(http)
     text = "2 x Bacardi 1 l\n4 limes\nSugar\nZirbel\nbacardi"
     listed = (await owner.send("POST", f"{bar}/shelf/lists", content=text.encode())).json()
@@ -286,7 +286,7 @@ async def test_a_list_fills_an_empty_shelf(http: Http) -> None:
 
 
 @pytest.mark.parametrize("unit", ["bottles", "Flaschen"])
-async def test_an_alert_level_can_be_in_the_usual_bottles(http: Http, unit: str) -> None:
+async def test_alert_level_can_be_given_in_default_bottles(http: Http, unit: str) -> None:
     owner, bar = await empty_bar(http)
     body = {"name": "Gin", "unit": "ml", "low_stock_threshold": {"amount": "4", "unit": unit}}
     await owner.post(f"{bar}/ingredients", body)
@@ -302,7 +302,9 @@ async def test_a_file_hides_a_drink_that_it_marks_as_not_for_sale(http: Http) ->
     assert list(await menu(owner, bar)) == ["Pils"]
 
 
-async def test_a_list_takes_no_age_for_a_count_and_no_level_for_a_size(http: Http) -> None:
+async def test_bottle_list_does_not_read_an_age_as_a_count_or_an_amount_as_a_size(
+    http: Http,
+) -> None:
     owner, bar = await empty_bar(http)
     table = b"name,amount,unit\nGin,1.4,l\n12 year old Glenfiddich,,"
     listed = (await owner.send("POST", f"{bar}/shelf/lists", content=table)).json()["bottles"]
@@ -310,7 +312,7 @@ async def test_a_list_takes_no_age_for_a_count_and_no_level_for_a_size(http: Htt
     assert found == [("Gin", "2", None), ("12 year old Glenfiddich", None, None)]
 
 
-async def test_a_doubtful_name_gets_no_guessed_kind_or_strength(http: Http) -> None:
+async def test_bottle_list_guesses_no_kind_or_abv_for_an_uncertain_name(http: Http) -> None:
     owner, bar = await empty_bar(http)
     expected = {
         "Tanqueray": ("Gin", 420),
@@ -331,7 +333,9 @@ async def test_a_doubtful_name_gets_no_guessed_kind_or_strength(http: Http) -> N
         assert "/bottles/0/abv_permille" in (await owner.send("PATCH", f"{bar}/shelf", body)).text
 
 
-async def test_typical_allergens_are_only_for_a_name_that_is_certainly_its_kind(http: Http) -> None:
+async def test_typical_allergens_apply_only_if_the_name_certainly_matches_the_kind(
+    http: Http,
+) -> None:
     owner, bar = await empty_bar(http)
     bottles = [
         {"name": "Clamato", "kind": "Tomato juice", "abv_permille": 0},

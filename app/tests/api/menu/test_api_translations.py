@@ -1,4 +1,4 @@
-"""A menu in the guest's language: sections and ingredients are called as they are called there."""
+"""Tests translations of section and ingredient names."""
 
 import pytest
 from api_scene import BarScene, Http, open_bar, sign_up
@@ -12,7 +12,7 @@ LONG = {
 }
 
 
-async def test_guests_read_and_find_what_the_owner_has_translated(http: Http) -> None:
+async def test_owners_translations_appear_in_the_menu_and_are_searchable(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     bar = await open_bar(merchant)
     path = f"/bars/{bar.slug}"
@@ -43,7 +43,7 @@ async def test_guests_read_and_find_what_the_owner_has_translated(http: Http) ->
     assert [one["name"] for one in by_section["items"]] == ["Gin & Tonic"]
 
 
-async def test_a_text_or_a_language_that_is_there_twice_is_named(scene: BarScene) -> None:
+async def test_duplicate_or_invalid_translation_gets_422_with_a_pointer(scene: BarScene) -> None:
     path = f"/bars/{scene.bar.slug}/translations"
     for items, pointer in (
         ([GIN, LONG, GIN | {"text": "gin "}], "/items/2/text"),

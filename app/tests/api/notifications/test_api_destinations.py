@@ -1,4 +1,4 @@
-"""Alerts and receipts reach people through real mail, push and ntfy servers on loopback."""
+"""Tests delivery of alerts and receipts through mail, push and ntfy servers on loopback."""
 
 import asyncio
 import json
@@ -83,14 +83,14 @@ async def mail(smtp: SmtpServer, who: Http, containing: str) -> EmailMessage:
     return await asyncio.to_thread(smtp.wait_for, who.account["email"], containing)
 
 
-async def pushed(who: Http, receiver: Receiver) -> Browser:
+async def add_push_destination(who: Http, receiver: Receiver) -> Browser:
     browser = Browser(receiver)
     await who.post("/me/destinations/push", browser.subscription | {"name": "Phone"})
     return browser
 
 
 async def until_errors(who: Http, expected: list[bool]) -> None:
-    """Until exactly these destinations exist and fail."""
+    """Waits until the account's destinations match `expected`, where True means failing."""
     async with asyncio.timeout(DEADLINE_S):
         while [bool(x["error"]) for x in (await who.get("/me/destinations"))["items"]] != expected:
             await asyncio.sleep(0.02)
@@ -154,7 +154,7 @@ async def test_a_temporary_failure_is_shown_and_retried(
     assert digest.startswith(f"{low}\nEinkaufsliste für die nächsten 7 Tage:\nGin: ")
 
 
-async def test_a_silent_mail_server_holds_up_neither_orders_nor_push(
+async def test_unresponsive_mail_server_blocks_neither_orders_nor_push(
     http: Http, admin: Http, smtp: SmtpServer
 ) -> None:
     owner, bar = await mailed_owner(http, smtp)
@@ -165,14 +165,14 @@ async def test_a_silent_mail_server_holds_up_neither_orders_nor_push(
         with (await asyncio.to_thread(silent.accept))[0]:
             await order(owner, bar.slug, bar.martini)
             async with receiving() as receiver:
-                await pushed(owner, receiver)
+                await add_push_destination(owner, receiver)
                 await receiver.until_count(1)
             assert (await admin.get("/admin/mail"))["error"] is None, "the attempt still hangs"
             await put(admin, "/admin/mail", smtp.settings())
     await mail(smtp, owner, "Out of stock")
 
 
-async def test_an_unverified_address_gets_nothing(http: Http, smtp: SmtpServer) -> None:
+async def test_unverified_email_address_gets_no_alerts(http: Http, smtp: SmtpServer) -> None:
     owner = await sign_up(http, "merchant")
     await open_bar(owner, gin_ml=0)
     await owner.post("/me/destinations/email")
@@ -180,7 +180,7 @@ async def test_an_unverified_address_gets_nothing(http: Http, smtp: SmtpServer) 
     assert smtp.sent_to(owner.account["email"]) == []
 
 
-async def test_the_password_is_encrypted_and_goes_only_to_its_server(
+async def test_smtp_password_is_encrypted_and_not_reused_for_another_server(
     member: OpenMember, admin: Http, smtp: SmtpServer
 ) -> None:
     kept = smtp.settings() | {"password": ""}
@@ -216,14 +216,14 @@ async def test_a_receipt_is_mailed_within_a_quota_and_its_address_is_not_kept(
     assert "passer-by" not in await stored(member)
 
 
-async def test_push_outlasts_the_session_reuses_its_token_and_honours_retry_after(
+async def test_push_alert_is_sent_after_sign_out_reuses_its_token_and_honours_retry_after(
     http: Http, scene: BarScene
 ) -> None:
     owner = await sign_up(http, "merchant")
     bar = await open_bar(owner, gin_ml=150)
     async with receiving() as receiver:
         receiver.statuses, receiver.more_headers = [429], "Retry-After: 1\r\n"
-        browser = await pushed(owner, receiver)
+        browser = await add_push_destination(owner, receiver)
         assert (await owner.send("DELETE", "/session")).is_success
         ordered_s = time.monotonic()
         await order(scene.customer, bar.slug, bar.martini)
@@ -233,7 +233,7 @@ async def test_push_outlasts_the_session_reuses_its_token_and_honours_retry_afte
     assert len({headers["authorization"] for headers, _ in receiver.received}) == 1
 
 
-async def test_former_staff_get_nothing_and_dead_browsers_are_removed(
+async def test_former_staff_get_no_alerts_and_dead_push_destinations_are_removed(
     member: OpenMember, http: Http
 ) -> None:
     owner, former = await sign_up(http, "merchant"), await sign_up(http, "merchant")
@@ -241,8 +241,8 @@ async def test_former_staff_get_nothing_and_dead_browsers_are_removed(
     await hire(owner, bar.slug, former)
     async with receiving() as gone, receiving() as other:
         gone.status = 410
-        await pushed(owner, gone)
-        await pushed(former, other)
+        await add_push_destination(owner, gone)
+        await add_push_destination(former, other)
         await owner.send("DELETE", f"/bars/{bar.slug}/staff/{former.account['id']}")
         await flushed(member)
         await order(owner, bar.slug, bar.martini)
@@ -254,12 +254,12 @@ async def test_former_staff_get_nothing_and_dead_browsers_are_removed(
         assert other.received == []
 
 
-async def test_a_failed_backup_reaches_only_administrators_here_by_ntfy(
+async def test_backup_failure_is_sent_by_ntfy_to_administrators_only(
     member: OpenMember, scene: BarScene, admin: Http
 ) -> None:
     member.node.keeper.own_backups = BackupReport(failed_at_s=1)
     async with receiving() as ntfy, receiving() as other:
-        browser = await pushed(scene.other_merchant, other)
+        browser = await add_push_destination(scene.other_merchant, other)
         url = ntfy.url.replace("http", "ntfy").replace("hook", "hidden-topic?mode=private")
         ntfy.status = 200
         added = await admin.post(

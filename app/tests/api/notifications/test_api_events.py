@@ -1,4 +1,4 @@
-"""Event streams: what each viewer sees, in order, and resumed without gap or repeat."""
+"""Tests event streams: what each viewer receives, in which order, and resumption."""
 
 import asyncio
 from typing import Any
@@ -29,7 +29,7 @@ async def test_the_merchant_sees_an_order_arrive_and_the_stock_change(scene: Bar
     assert seen[0].data["order_id"] == placed["id"]
     assert seen[0].data["kind"] == "order.placed"
     assert len({event.data["index"] for event in seen}) == 1
-    # The position is passed only with the last event of it, so that a break in between loses none.
+    # Only an entry's last event has an id, so a disconnect between its events loses none.
     assert [event.id for event in seen] == [None, None, str(seen[0].data["index"])]
     assert "The customer" not in str(seen)
 
@@ -52,7 +52,7 @@ async def test_a_stream_resumes_where_it_broke_without_gap_or_repeat(
     assert placed == [one["id"] for one in (*missed, latest)]
 
 
-async def test_a_position_that_this_cluster_never_had_is_reset(scene: BarScene) -> None:
+async def test_stream_resumed_from_an_unknown_position_gets_a_reset_event(scene: BarScene) -> None:
     path = f"/bars/{scene.bar.slug}/events"
     async with watch(scene.merchant, path, after="999999999") as stream:
         reset = await stream.next()
@@ -107,7 +107,7 @@ async def test_guests_learn_that_the_menu_changed_but_not_what_is_in_stock(
             assert (await stream.next()).kind == "menu.published"
 
 
-async def test_a_screen_for_guests_follows_the_numbers_and_learns_nothing_else(
+async def test_pickup_screen_shows_order_numbers_and_nothing_else(
     scene: BarScene, http: Http
 ) -> None:
     merchant = scene.merchant
@@ -116,7 +116,7 @@ async def test_a_screen_for_guests_follows_the_numbers_and_learns_nothing_else(
     steps = {number: iter(("accepted", "preparing", "ready", "completed")) for number in range(3)}
 
     async def move(*numbers: int) -> Any:
-        """Each a step further, the last of them after all others; then what the screen shows."""
+        """Advances the given orders by one status each, in sequence. Returns the pickup screen."""
         for number in numbers:
             path = f"/orders/{orders[number]['id']}/transitions"
             body = {"to": next(steps[number])}
@@ -135,12 +135,12 @@ async def test_a_screen_for_guests_follows_the_numbers_and_learns_nothing_else(
             "POST", f"/orders/{orders[1]['id']}/recall", {}, headers={"If-Match": "*"}
         )
         assert await http.get(f"/bars/{bar.slug}/pickup") == {"making": [2], "ready": [1]}
-        # Whoever asks again after each hint has seen the last change.
+        # A client that refetches after each hint must end up with the last change.
         while changed.data["index"] < int(recalled.headers["BiteByte-Index"]):
             changed = (await stream.until("pickup.changed"))[-1]
 
 
-async def test_many_changes_of_stock_are_told_to_guests_once_a_second(
+async def test_availability_events_for_guests_are_limited_to_one_a_second(
     scene: BarScene, http: Http
 ) -> None:
     async with watch(http, f"/bars/{scene.bar.slug}/events") as stream:
@@ -164,7 +164,7 @@ async def test_a_stream_ends_with_its_session(http: Http) -> None:
     assert PERMISSION_CHECK_S <= 5, "a stream outlives its session by one interval at most"
 
 
-async def test_the_cookie_of_an_ended_session_watches_as_a_guest(
+async def test_stream_treats_an_expired_cookie_as_a_guest_but_refuses_an_expired_bearer(
     scene: BarScene, base_url: str
 ) -> None:
     async with device(base_url) as browser:
@@ -178,7 +178,7 @@ async def test_the_cookie_of_an_ended_session_watches_as_a_guest(
     assert answer.status_code == 401
 
 
-async def test_a_node_that_stops_ends_its_streams_and_serves_no_more_than_it_can() -> None:
+async def test_streams_are_refused_over_the_limit_and_ended_at_shutdown() -> None:
     streams = OpenStreams(1, OrderMetrics(Registry()))
     streams.admit()
     never = asyncio.get_running_loop().create_future()
@@ -192,7 +192,7 @@ async def test_a_node_that_stops_ends_its_streams_and_serves_no_more_than_it_can
         streams.admit()
 
 
-async def test_head_of_a_stream_ends_at_once(scene: BarScene) -> None:
+async def test_head_request_for_a_stream_returns_immediately(scene: BarScene) -> None:
     async with asyncio.timeout(DEADLINE_S):
         answer = await scene.merchant.send("HEAD", f"/bars/{scene.bar.slug}/events")
     assert (answer.status_code, answer.content) == (200, b"")

@@ -1,4 +1,4 @@
-"""The inbox: what people are told, by whom, and what they have read of it."""
+"""Tests the notification inbox and its read state."""
 
 from typing import Any
 
@@ -19,7 +19,7 @@ async def move(who: Http, placed: Any, *steps: str, reason: str = "") -> None:
         )
 
 
-async def told(who: Http, query: str = "") -> list[tuple[str, str]]:
+async def notifications_of(who: Http, query: str = "") -> list[tuple[str, str]]:
     inbox = await who.get(f"/notifications{query}")
     return [(one["kind"], one["subject_name"]) for one in inbox["items"]]
 
@@ -28,7 +28,7 @@ async def read(who: Http, path: str) -> None:
     assert (await who.send("POST", path)).status_code == 204
 
 
-async def test_a_customer_is_told_what_the_bar_did_with_an_order(
+async def test_customer_is_notified_when_the_bar_changes_their_order(
     scene: BarScene, http: Http
 ) -> None:
     customer = await sign_up(http, "customer")
@@ -46,12 +46,10 @@ async def test_a_customer_is_told_what_the_bar_did_with_an_order(
     ]
     assert inbox["items"][0]["reason"] == "out of olives"
     assert inbox["items"][0]["bar"]["slug"] == scene.bar.slug
-    assert await told(await sign_up(http, "customer")) == []
+    assert await notifications_of(await sign_up(http, "customer")) == []
 
 
-async def test_those_who_work_at_a_bar_are_told_what_they_did_not_do_themselves(
-    scene: BarScene, http: Http
-) -> None:
+async def test_staff_are_notified_of_events_that_others_caused(scene: BarScene, http: Http) -> None:
     owner, friend = await sign_up(http, "merchant"), await sign_up(http, "customer")
     bar = await open_bar(owner, gin_ml=220)
     async with watch(owner, "/me/events") as stream:
@@ -62,15 +60,19 @@ async def test_those_who_work_at_a_bar_are_told_what_they_did_not_do_themselves(
     await move(scene.customer, placed, "cancelled")
     name = friend.account["display_name"]
     seen = [("order.cancelled", str(placed["number"])), ("stock.low", "Gin")]
-    assert await told(owner) == [*seen, ("staff.joined", name)]
-    assert await told(friend) == seen, "nobody is told of their own doing"
+    assert await notifications_of(owner) == [*seen, ("staff.joined", name)]
+    assert await notifications_of(friend) == seen, "nobody is told of their own doing"
     await owner.send("DELETE", f"/bars/{bar.slug}/staff/{friend.account['id']}")
-    assert await told(friend) == [], "whoever has left is told nothing more"
+    assert await notifications_of(friend) == [], "whoever has left is told nothing more"
     await friend.send("POST", "/me/deletion", {"current_password": PASSWORD})
-    assert await told(owner) == seen, "who deleted their account is not told of without a name"
+    assert await notifications_of(owner) == seen, (
+        "who deleted their account is not told of without a name"
+    )
 
 
-async def test_what_was_read_stays_read_on_all_devices(scene: BarScene, http: Http) -> None:
+async def test_notification_read_state_is_shared_by_all_devices(
+    scene: BarScene, http: Http
+) -> None:
     customer = await sign_up(http, "customer")
     for _ in range(2):
         placed = await order(customer, scene.bar.slug, scene.bar.martini)

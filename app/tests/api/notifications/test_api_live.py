@@ -1,4 +1,4 @@
-"""`GET /live`: snapshots and updates add up to what a read returns, for those who may read it."""
+"""Tests `GET /live`: its access rules, and that snapshots plus updates equal a normal read."""
 
 from unittest.mock import Mock
 
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.anyio
 
 
 @pytest.fixture(autouse=True)
-def without_gathering(monkeypatch: pytest.MonkeyPatch) -> None:
+def without_batching_delays(monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("PROMPT_S", "GATHER_S", "MENU_S", "PLACE_S"):
         monkeypatch.setattr(live_views, name, 0.0)
 
@@ -83,7 +83,7 @@ async def test_a_guest_follows_their_order_and_its_place(scene: BarScene, http: 
         await bell.shows("unread", 0)
 
 
-async def test_a_corrected_declaration_reaches_an_order_that_is_followed(scene: BarScene) -> None:
+async def test_corrected_allergen_declaration_updates_a_live_order(scene: BarScene) -> None:
     bar = await open_bar(scene.merchant)
     await declare(scene.merchant, bar.gin, 400, ["milk"])
     order_id = (await order(scene.customer, bar.slug, bar.martini))["id"]
@@ -110,7 +110,7 @@ async def test_an_edit_reaches_the_board_and_the_guest(scene: BarScene) -> None:
         assert "Misheard" not in str(page.items)
 
 
-async def test_signing_out_ends_the_stream_for_good(http: Http) -> None:
+async def test_sign_out_ends_the_live_stream_and_reconnecting_gets_401(http: Http) -> None:
     guest = await sign_up(http, "customer")
     async with follow(guest, "me") as page:
         await guest.send("DELETE", "/session")
@@ -120,7 +120,7 @@ async def test_signing_out_ends_the_stream_for_good(http: Http) -> None:
         assert (await who.send("GET", "/live?topics=me", headers=headers)).status_code == 401
 
 
-async def test_stock_changes_availability_and_an_edit_changes_the_edition(
+async def test_live_menu_sends_availability_on_stock_changes_and_a_new_edition_on_edits(
     scene: BarScene, http: Http
 ) -> None:
     bar = await open_bar(scene.merchant, gin_ml=110)
@@ -196,14 +196,16 @@ async def test_guests_learn_nothing_of_a_bars_orders(scene: BarScene) -> None:
         assert seen.keys() == {"since", "settings", "menu.availability_changed"}
 
 
-async def test_only_merchants_are_told_about_the_machines(scene: BarScene) -> None:
+async def test_cluster_topic_has_data_only_for_merchants(scene: BarScene) -> None:
     async with follow(scene.merchant, "cluster") as page:
         assert page.items == {"upkeep": (await scene.merchant.get("/cluster"))["upkeep"]}
     async with watch(scene.guest, "/live?topics=cluster") as stream:
         assert (await stream.until("snapshot"))[-1].data["items"] == {}
 
 
-async def test_private_topics_are_refused_as_their_reads_are(scene: BarScene, http: Http) -> None:
+async def test_private_topics_have_the_same_access_rules_as_their_reads(
+    scene: BarScene, http: Http
+) -> None:
     slug = scene.bar.slug
     placed = await order(scene.customer, slug, scene.bar.martini)
     for topic in (f"board:{slug}", f"tabs:{slug}", f"order:{placed['id']}", "order:x"):
@@ -212,7 +214,9 @@ async def test_private_topics_are_refused_as_their_reads_are(scene: BarScene, ht
             assert refused.status_code == status, topic
 
 
-async def test_a_pin_opens_the_topics_of_its_own_bar_only(scene: BarScene, http: Http) -> None:
+async def test_pin_session_can_follow_private_topics_only_of_its_own_bar(
+    scene: BarScene, http: Http
+) -> None:
     at, other = await open_counter(scene), scene.bar.slug
     tablet = await sign_in(http, scene.bartender.account["email"])
     switched = await at.do(SWITCH, await with_pin(at, scene.merchant), by=tablet)
@@ -226,7 +230,7 @@ async def test_a_pin_opens_the_topics_of_its_own_bar_only(scene: BarScene, http:
 @pytest.mark.parametrize(
     "topics", ["", "menu", "me:x", "stock:x", "menu:a b", ",".join(f"bar:b{n}" for n in range(13))]
 )
-async def test_bad_topics_are_explained(http: Http, topics: str) -> None:
+async def test_invalid_topic_gets_422_with_the_allowed_forms(http: Http, topics: str) -> None:
     refused = await http.send("GET", f"/live?topics={topics}")
     assert refused.status_code == 422
     assert "`menu:{bar}`" in refused.json()["errors"][0]["message"]

@@ -1,4 +1,4 @@
-"""Streams share one reader, and each is told as if it had its own."""
+"""Tests that streams share one event reader, and that each still gets all of its events."""
 
 import asyncio
 import contextlib
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.anyio
 
 
 @pytest.fixture(autouse=True, params=["at once", "by ASGI alone"])
-def brisk(monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> None:
+def fast_stream_settings(monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> None:
     if request.param != "at once":
         monkeypatch.setattr(event_stream, "SEND_AT_ONCE", "what no server offers")
     monkeypatch.setattr(event_stream, "PERMISSION_CHECK_S", 0.01)
@@ -31,7 +31,7 @@ def brisk(monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> No
 
 
 class Screen:
-    """A client of the application itself, since sockets take megabytes before they are full."""
+    """An ASGI client. It can stall a stream at once, while a socket first buffers megabytes."""
 
     def __init__(self) -> None:
         self.writes = list[str]()
@@ -92,7 +92,7 @@ async def ordered(scene: BarScene, count: int) -> list[str]:
     return [(await order(scene.customer, bar.slug, bar.martini))["id"] for _ in range(count)]
 
 
-async def test_all_who_resume_while_orders_come_get_each_once(
+async def test_streams_that_resume_while_orders_arrive_get_each_order_once(
     member: OpenMember, scene: BarScene
 ) -> None:
     async with contextlib.AsyncExitStack() as stack:
@@ -106,7 +106,7 @@ async def test_all_who_resume_while_orders_come_get_each_once(
     assert [one.orders for one in screens] == [placed] * len(screens)
 
 
-async def test_who_comes_from_a_node_that_is_ahead_is_told_nothing_twice(
+async def test_stream_resumed_from_a_node_that_is_ahead_repeats_no_event(
     member: OpenMember, scene: BarScene
 ) -> None:
     ahead = str(member.node.applied_index + 1)
@@ -116,7 +116,7 @@ async def test_who_comes_from_a_node_that_is_ahead_is_told_nothing_twice(
     assert screen.orders == [second]
 
 
-async def test_who_falls_behind_holds_nobody_up_is_dropped_and_resumes_without_a_gap(
+async def test_slow_stream_is_dropped_without_blocking_others_and_resumes_without_a_gap(
     member: OpenMember, scene: BarScene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async with board(member, scene) as slow, board(member, scene) as quick:
@@ -133,7 +133,7 @@ async def test_who_falls_behind_holds_nobody_up_is_dropped_and_resumes_without_a
     assert slow.orders + again.orders == placed
 
 
-async def test_a_silent_stream_says_how_far_it_is_and_ends_when_nothing_is_read(
+async def test_idle_stream_sends_its_position_and_ends_if_the_client_stops_reading(
     member: OpenMember, scene: BarScene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(event_stream, "HEARTBEAT_S", 0.02)
@@ -147,7 +147,7 @@ async def test_a_silent_stream_says_how_far_it_is_and_ends_when_nothing_is_read(
         await until(lambda: not member.app.stream_count, "it is dropped")
 
 
-async def test_a_guest_who_resumes_is_hinted_at_what_was_missed_and_at_what_follows(
+async def test_resumed_guest_stream_gets_hints_for_missed_and_later_changes(
     scene: BarScene, http: Http, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(event_stream, "HINT_INTERVAL_S", 0.01)
@@ -161,7 +161,7 @@ async def test_a_guest_who_resumes_is_hinted_at_what_was_missed_and_at_what_foll
                 await receive(scene.merchant, scene.bar.slug, scene.bar.gin, 1)
 
 
-async def test_who_is_dismissed_stops_seeing_what_the_others_go_on_to_see(scene: BarScene) -> None:
+async def test_dismissed_staff_members_stream_ends_while_others_continue(scene: BarScene) -> None:
     bar, hired = await open_bar(scene.merchant), scene.other_merchant
     await hire(scene.merchant, bar.slug, hired)
     path = f"/bars/{bar.slug}/events"
@@ -173,7 +173,7 @@ async def test_who_is_dismissed_stops_seeing_what_the_others_go_on_to_see(scene:
         await owners.until("order.placed")
 
 
-async def test_an_own_stream_has_a_bars_notifications_from_hiring_to_dismissal(
+async def test_personal_stream_has_a_bars_notifications_from_hiring_to_dismissal(
     scene: BarScene, http: Http
 ) -> None:
     bar, friend = await open_bar(scene.merchant), await sign_up(http, "customer")
@@ -194,7 +194,7 @@ async def test_an_own_stream_has_a_bars_notifications_from_hiring_to_dismissal(
     assert "notification.created" not in [one.kind for one in since]
 
 
-async def test_who_joins_while_the_staff_of_a_bar_is_read_misses_nothing(
+async def test_stream_opened_during_the_recipient_lookup_misses_no_event(
     member: OpenMember, scene: BarScene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     notified_by, is_read, asked = Events.notified_by, asyncio.Event(), []
@@ -217,12 +217,12 @@ async def test_who_joins_while_the_staff_of_a_bar_is_read_misses_nothing(
     assert len(asked) == len(placed), "once for all streams"
 
 
-async def test_after_a_snapshot_all_are_reset_and_go_on(
+async def test_all_streams_get_a_reset_after_a_snapshot_and_then_continue(
     member: OpenMember, scene: BarScene
 ) -> None:
     async with board(member, scene) as one, board(member, scene) as other:
         await scene.customer.send("PATCH", "/me", {"display_name": "An entry without events"})
-        feed = member.node._loop.feed  # pyright: ignore[reportPrivateUsage]  a lone member gets none
+        feed = member.node._loop.feed  # pyright: ignore[reportPrivateUsage]  a lone member gets no snapshot
         feed.reset(member.node.applied_index)
         await until(lambda: "reset" in one.text and "reset" in other.text, "both are reset")
         placed = await ordered(scene, 3)
@@ -231,13 +231,13 @@ async def test_after_a_snapshot_all_are_reset_and_go_on(
 
 @pytest.fixture
 def streams(monkeypatch: pytest.MonkeyPatch) -> list[event_stream._Stream]:
-    """Those that have begun."""
+    """Collects the streams that are opened during the test."""
     begun, join = list[event_stream._Stream](), event_stream._Stream._join
     monkeypatch.setattr(event_stream._Stream, "_join", lambda one: begun.append(one) or join(one))
     return begun
 
 
-async def test_what_has_waited_together_shares_a_write_of_bounded_size(
+async def test_queued_frames_are_combined_into_writes_of_bounded_size(
     member: OpenMember, scene: BarScene, streams: list[event_stream._Stream]
 ) -> None:
     a, b, c = (letter * (WRITE_BYTES_MAX // 2) for letter in "abc")
@@ -250,7 +250,7 @@ async def test_what_has_waited_together_shares_a_write_of_bounded_size(
         assert screen.writes == [a + b, c, large, "ef"]
 
 
-async def test_what_a_real_socket_does_not_take_waits_in_the_queue_and_comes_in_order(
+async def test_frames_queue_up_behind_a_full_socket_and_arrive_in_order(
     scene: BarScene, base_url: str, streams: list[event_stream._Stream]
 ) -> None:
     async with Wire.open(base_url) as wire:
@@ -267,7 +267,9 @@ async def test_what_a_real_socket_does_not_take_waits_in_the_queue_and_comes_in_
             await wire.reader.readuntil(b"\r\n: %d x" % number)
 
 
-async def test_each_who_is_told_counts_in_the_metric(member: OpenMember, scene: BarScene) -> None:
+async def test_delivery_metric_counts_each_stream_that_gets_an_event(
+    member: OpenMember, scene: BarScene
+) -> None:
     deliveries = member.app._streams._deliveries.at("order")
 
     def counted() -> dict[str, float]:

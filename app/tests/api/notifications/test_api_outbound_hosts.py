@@ -1,4 +1,4 @@
-"""With a list of hosts a node calls no others, and no guest is sent to pay at a stranger's."""
+"""Tests that the outbound host allowlist restricts webhooks, push and payment pages."""
 
 import json
 from pathlib import Path
@@ -24,7 +24,7 @@ def configured(hosts: str) -> NodeConfig:
     return load_node_config(name="node-1", cluster_id=1, data_dir="data", outbound_host=hosts)
 
 
-async def test_webhooks_and_browsers_are_taken_only_at_hosts_of_the_list(
+async def test_webhook_and_push_urls_must_be_on_the_host_allowlist(
     postgres_server: EmbeddedPostgres, tmp_path: Path
 ) -> None:
     async with receiving() as listed, receiving() as other:
@@ -47,7 +47,7 @@ async def test_webhooks_and_browsers_are_taken_only_at_hosts_of_the_list(
         assert (len(listed.received), other.received) == (1, [])
 
 
-async def test_an_address_from_before_the_list_is_not_called() -> None:
+async def test_url_saved_before_the_allowlist_existed_is_not_called() -> None:
     client = PublicClient(allows_loopback=True, hosts=("till.example:443",))
     async with receiving() as receiver:
         answer = await client.post(receiver.url, b"{}", {})
@@ -55,7 +55,9 @@ async def test_an_address_from_before_the_list_is_not_called() -> None:
     assert (answer.outcome, receiver.received) == ("forbidden_address", [])
 
 
-async def test_a_host_of_the_list_is_that_name_and_port_and_a_star_all_names_below() -> None:
+async def test_allowlist_matches_the_exact_host_and_port_and_a_wildcard_matches_subdomains() -> (
+    None
+):
     client = PublicClient(hosts=configured("Till.example, *.push.example:8443").outbound_host)
     for host in ("till.example", "TILL.example:443", "a.b.push.example:8443"):
         client.parse(f"https://{host}/in")
@@ -75,13 +77,13 @@ async def test_a_host_of_the_list_is_that_name_and_port_and_a_star_all_names_bel
 @pytest.mark.parametrize(
     "host", ["https://a.example", "*", "a.*.example", "a.example:0", "a:70000"]
 )
-async def test_what_is_no_host_is_refused_at_the_start(host: str) -> None:
+async def test_invalid_outbound_host_setting_is_refused_at_startup(host: str) -> None:
     with pytest.raises(ConfigProblems, match="outbound_host: "):
         configured(host)
 
 
-class NamingPage(PublicClient):
-    """Calls nobody, and answers as Stripe does."""
+class FakeStripeClient(PublicClient):
+    """Returns a Stripe checkout session for `page`, without any network request."""
 
     page = ""
 
@@ -90,8 +92,8 @@ class NamingPage(PublicClient):
         return AttemptResult("accepted", 200, 0, body=json.dumps(session).encode())
 
 
-async def test_a_guest_is_sent_to_pay_at_stripe_or_at_a_host_of_the_list_only() -> None:
-    client = NamingPage(hosts=("pay.bar.example:443",))
+async def test_checkout_url_must_be_at_stripe_or_on_the_allowlist() -> None:
+    client = FakeStripeClient(hosts=("pay.bar.example:443",))
     stripe, charge = Stripe(client, API_URL, "key"), Charge(900, "EUR", "Tab", "", 0)
     for host in ("checkout.stripe.com", "pay.bar.example"):
         client.page = f"https://{host}/c/pay/cs_1#part"
@@ -108,8 +110,8 @@ async def test_a_guest_is_sent_to_pay_at_stripe_or_at_a_host_of_the_list_only() 
             await stripe.create(charge)
 
 
-async def test_without_a_list_a_custom_domain_at_stripe_needs_no_setting() -> None:
-    client = NamingPage()
+async def test_custom_checkout_domain_is_accepted_without_an_allowlist() -> None:
+    client = FakeStripeClient()
     client.page = "https://pay.bar.example/c/pay/cs_1"
     made = await Stripe(client, API_URL, "key").create(Charge(900, "EUR", "Tab", "", 0))
     assert made.url == client.page

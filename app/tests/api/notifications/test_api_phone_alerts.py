@@ -1,4 +1,4 @@
-"""An owner who is no administrator gets new orders through an ntfy server on loopback."""
+"""Tests that an ordinary owner gets alerts for new orders through an ntfy server on loopback."""
 
 import re
 from collections.abc import AsyncIterator

@@ -1,4 +1,4 @@
-"""Browsers are told of their owner's orders, newest state only, until the owner is signed out."""
+"""Tests Web Push notifications of order status, and when subscriptions end."""
 
 from typing import Any
 
@@ -15,7 +15,7 @@ SUBSCRIPTIONS = "/me/push-subscriptions"
 
 
 async def move(scene: BarScene, placed: Any, *path: str) -> None:
-    """By the staff, one step after the other."""
+    """Moves the order through the statuses in `path`, as the merchant."""
     for step in path:
         placed = await scene.merchant.post(
             f"/orders/{placed['id']}/transitions",
@@ -35,7 +35,7 @@ async def ordered(scene: BarScene, customer: Http) -> Any:
     return await order(customer, scene.bar.slug, scene.bar.martini)
 
 
-async def test_a_guest_at_a_table_is_told_when_the_drink_is_ready(
+async def test_table_guest_gets_a_push_when_their_order_is_accepted_and_ready(
     scene: BarScene, http: Http
 ) -> None:
     await scene.merchant.get("/push-key")
@@ -69,9 +69,7 @@ async def test_a_guest_at_a_table_is_told_when_the_drink_is_ready(
         assert headers["authorization"].endswith(f", k={key}")
 
 
-async def test_a_newer_state_takes_the_place_of_one_that_has_not_arrived(
-    scene: BarScene, http: Http
-) -> None:
+async def test_newer_order_status_replaces_an_undelivered_push(scene: BarScene, http: Http) -> None:
     customer = await sign_up(http, "customer")
     async with receiving() as receiver:
         browser = await subscribed(customer, receiver)
@@ -90,7 +88,7 @@ async def test_a_newer_state_takes_the_place_of_one_that_has_not_arrived(
         assert len(receiver.received) <= seen + 3, "what was accepted does not come again"
 
 
-async def test_the_same_browser_is_told_of_the_orders_of_who_used_it_last(
+async def test_shared_browser_gets_pushes_only_for_the_account_that_subscribed_last(
     scene: BarScene, http: Http
 ) -> None:
     first, second = [await sign_up(http, "customer") for _ in range(2)]
@@ -111,10 +109,10 @@ async def test_the_same_browser_is_told_of_the_orders_of_who_used_it_last(
 
 
 @pytest.mark.parametrize("end", ["gone", "removed", "signed out", "signed out everywhere"])
-async def test_a_browser_that_is_gone_or_signed_out_is_told_no_more(
+async def test_pushes_stop_after_a_410_an_unsubscribe_or_a_sign_out(
     scene: BarScene, http: Http, end: str
 ) -> None:
-    """The other browser says when the news are out."""
+    """A push to the second browser shows when delivery has finished."""
     customer = await sign_up(http, "customer")
     leaving = await sign_in(http, customer.account["email"])
     async with receiving() as left, receiving() as stayed:
@@ -138,7 +136,7 @@ async def test_a_browser_that_is_gone_or_signed_out_is_told_no_more(
         assert len(left.received) == (end == "gone")
 
 
-async def test_a_guest_who_was_sent_away_is_told_nothing(scene: BarScene, base_url: str) -> None:
+async def test_blocked_guest_gets_no_push(scene: BarScene, base_url: str) -> None:
     table = await set_up_table(scene.merchant, scene.bar.slug)
     async with receiving() as away, receiving() as other, device(base_url) as client:
         guest = await sit_down(Http(client), scene.bar.slug, table)
@@ -152,7 +150,7 @@ async def test_a_guest_who_was_sent_away_is_told_nothing(scene: BarScene, base_u
         assert away.received == []
 
 
-async def test_what_is_no_browser_is_refused_by_the_field_at_fault(http: Http) -> None:
+async def test_invalid_push_subscription_gets_422_with_a_pointer(http: Http) -> None:
     customer = await sign_up(http, "customer")
     async with receiving() as receiver:
         good = Browser(receiver).subscription

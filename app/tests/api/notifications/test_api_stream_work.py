@@ -1,4 +1,4 @@
-"""Streams cause bounded work in each turn of the event loop, however many there are."""
+"""Tests that the work per event loop iteration is bounded, however many streams are open."""
 
 import asyncio
 import contextlib
@@ -24,7 +24,7 @@ pytestmark = pytest.mark.anyio
 
 
 class Work:
-    """Counts pieces of work by the turn of the loop in which they are done."""
+    """Counts units of work per event loop iteration."""
 
     def __init__(self) -> None:
         self.by_turn = Counter[int]()
@@ -46,7 +46,7 @@ class Work:
 
 
 class MemoryView:
-    """Like the menu's view, it is read without ever suspending."""
+    """A view whose `read` never suspends, like the menu's."""
 
     refresh_s: float | None = None
 
@@ -115,7 +115,7 @@ async def test_streams_with_much_to_send_are_served_fewer_at_a_time(member: Open
     assert await served.most_per_turn(400) == 8
 
 
-async def test_streams_that_resume_from_far_back_take_turns(
+async def test_resumed_stream_catches_up_over_several_loop_iterations(
     member: OpenMember, scene: BarScene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(event_stream, "CATCH_UP_ENTRIES", 1)

@@ -1,4 +1,4 @@
-"""A view that is updated step by step equals one built from scratch, and needs no database."""
+"""Tests that an incrementally updated view equals a fresh one, and needs no database reads."""
 
 import json
 import random
@@ -45,7 +45,7 @@ ANY_VERSION = {"If-Match": "*"}
 
 
 @pytest.fixture(autouse=True)
-def without_gathering(monkeypatch: pytest.MonkeyPatch) -> None:
+def without_batching_delays(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(view_hub, "PROMPT_S", 0.0)
     for name in ("PROMPT_S", "GATHER_S", "MENU_S", "PLACE_S"):
         monkeypatch.setattr(live_views, name, 0.0)
@@ -242,7 +242,7 @@ async def test_serving_an_order_needs_no_flush_no_list_query_and_no_read_barrier
     assert (flushes.call_count, barriers.call_count, queries.method_calls) == (0, 0, [])
 
 
-async def test_a_view_lingers_only_briefly(
+async def test_view_is_closed_shortly_after_its_last_subscriber_leaves(
     member: OpenMember, scene: BarScene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(view_hub, "LINGER_S", 0.01)
@@ -252,7 +252,7 @@ async def test_a_view_lingers_only_briefly(
     await until(lambda: scene.customer.account["id"] not in feeds, "the view is closed")
 
 
-async def test_reloading_corrects_a_staff_members_count_after_a_change_without_an_event(
+async def test_reconnecting_corrects_the_unread_count_after_a_change_without_an_event(
     member: OpenMember, scene: BarScene, http: Http
 ) -> None:
     owner = await sign_up(http, "merchant")

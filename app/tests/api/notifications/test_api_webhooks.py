@@ -1,5 +1,4 @@
-"""The events of a bar at somebody's own server: signed, in order, at least once, and nowhere
-else."""
+"""Tests webhooks: signatures, ordering, at-least-once delivery and URL restrictions."""
 
 import asyncio
 import socket
@@ -37,7 +36,7 @@ async def until_state(owner: Http, bar: Bar, state: str) -> Any:
             await asyncio.sleep(0.02)
 
 
-async def test_events_arrive_signed_in_order_and_only_those_that_are_wanted(
+async def test_webhook_gets_only_its_subscribed_events_signed_and_in_order(
     scene: BarScene, http: Http
 ) -> None:
     owner = await sign_up(http, "merchant")
@@ -75,7 +74,7 @@ async def test_events_arrive_signed_in_order_and_only_those_that_are_wanted(
             assert added["secret"] not in str(await owner.get(path))
 
 
-async def test_what_a_receiver_refuses_comes_again_under_the_same_id(
+async def test_failed_webhook_delivery_is_retried_with_the_same_event_id(
     scene: BarScene, http: Http
 ) -> None:
     owner = await sign_up(http, "merchant")
@@ -92,7 +91,7 @@ async def test_what_a_receiver_refuses_comes_again_under_the_same_id(
         assert len(set(ids)) == 2
 
 
-async def test_a_webhook_that_lags_gets_everything_in_order_and_holds_up_no_other(
+async def test_lagging_webhook_gets_all_events_in_order_and_delays_no_other_webhook(
     scene: BarScene, http: Http, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(webhook_queue, "QUEUE_EVENTS_MAX", 3)
@@ -117,11 +116,11 @@ def event_of(line: Any) -> Any:
 
 
 def order_ids(receiver: Receiver) -> list[str]:
-    """Of the events, repeats left out."""
+    """Returns the order ids of the received events, without duplicates."""
     return list(dict.fromkeys(event["data"]["order_id"] for event in receiver.events))
 
 
-async def test_a_receiver_that_is_gone_is_given_up_and_gets_what_it_missed_when_it_is_back(
+async def test_webhook_is_disabled_by_a_410_and_gets_missed_events_when_enabled_again(
     scene: BarScene, http: Http
 ) -> None:
     owner = await sign_up(http, "merchant")
@@ -144,7 +143,7 @@ async def test_a_receiver_that_is_gone_is_given_up_and_gets_what_it_missed_when_
         assert receiver.events[2]["data"]["order_id"] == missed["id"]
 
 
-async def test_an_error_that_nobody_foresaw_ends_no_deliveries(
+async def test_webhook_delivery_continues_after_an_unexpected_exception(
     scene: BarScene, http: Http, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     unforeseen = [RuntimeError("a bug")]
@@ -165,7 +164,7 @@ async def test_an_error_that_nobody_foresaw_ends_no_deliveries(
         assert "node.work_failed" in map(event_of, lines)
 
 
-async def test_a_test_says_what_the_receiver_answered(http: Http) -> None:
+async def test_webhook_test_event_reports_the_receivers_response(http: Http) -> None:
     owner = await sign_up(http, "merchant")
     bar = await open_bar(owner, gin_ml=0)
     async with receiving() as receiver:
@@ -180,10 +179,10 @@ async def test_a_test_says_what_the_receiver_answered(http: Http) -> None:
     assert (told["outcome"], told["status"]) == ("unreachable", None)
 
 
-async def test_a_name_that_never_resolves_holds_up_no_delivery_of_others(
+async def test_hanging_dns_lookups_do_not_delay_other_webhooks(
     scene: BarScene, http: Http, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Their DNS servers can be the asker's own, and never answer."""
+    """A user may control the DNS server of their webhook's host, and make it never respond."""
     owner = await sign_up(http, "merchant")
     bar = await open_bar(owner)
     asked, answers = list[str](), threading.Event()
@@ -234,7 +233,7 @@ async def test_a_name_that_never_resolves_holds_up_no_delivery_of_others(
     ],
 )
 @pytest.mark.security_check(48)
-async def test_nobody_makes_a_node_call_its_own_network(
+async def test_private_or_invalid_webhook_url_is_refused(
     scene: BarScene, url: str, why: str
 ) -> None:
     answer = await scene.merchant.send(
@@ -246,7 +245,7 @@ async def test_nobody_makes_a_node_call_its_own_network(
     assert why in problem["errors"][0]["message"]
 
 
-async def test_whoever_opens_many_bars_has_no_more_webhooks_for_it(
+async def test_webhook_limit_per_owner_applies_across_their_bars(
     http: Http, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(webhooks, "WEBHOOKS_OF_OWNER_MAX", 2)
@@ -260,7 +259,7 @@ async def test_whoever_opens_many_bars_has_no_more_webhooks_for_it(
     assert (refused.status_code, refused.json()["code"]) == (409, "webhook_limit_reached")
 
 
-async def test_a_bar_has_few_webhooks(http: Http) -> None:
+async def test_webhook_beyond_the_bars_limit_or_with_invalid_events_is_refused(http: Http) -> None:
     owner = await sign_up(http, "merchant")
     bar = await open_bar(owner, gin_ml=0)
     url = "http://127.0.0.1:9/"
@@ -275,7 +274,7 @@ async def test_a_bar_has_few_webhooks(http: Http) -> None:
         assert answer.status_code == 422
 
 
-async def test_whoever_is_told_of_new_orders_is_told_of_their_edits(scene: BarScene) -> None:
+async def test_webhook_for_placed_orders_also_gets_their_edits(scene: BarScene) -> None:
     bar = await open_bar(scene.merchant)
     async with receiving() as receiver:
         hook = {"url": receiver.url, "events": ["order.placed"]}

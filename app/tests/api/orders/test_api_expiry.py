@@ -1,4 +1,4 @@
-"""Expiry as staff and guests meet it. The leader looks with a clock that is minutes ahead."""
+"""Tests order expiry. The leader's expiry check runs with a clock that is minutes ahead."""
 
 from datetime import datetime, timedelta
 from typing import Any
@@ -18,7 +18,7 @@ ANY_VERSION = {"If-Match": "*"}
 
 
 class AheadClock(SystemClock):
-    """So many minutes after the night began, by the time of the log: that never goes back."""
+    """A clock that is `minutes` after the test's start in log time, which never goes back."""
 
     def __init__(self, began_ms: int) -> None:
         self._began_ms = began_ms
@@ -29,7 +29,7 @@ class AheadClock(SystemClock):
 
 
 class Night:
-    """A bar on default settings, its owner, a customer, and the leader's look for expired ones."""
+    """A bar on default settings, its owner, a customer, and the leader's expiry check."""
 
     def __init__(self, member: OpenMember, owner: Http, customer: Http, bar: Bar) -> None:
         self.owner, self.customer, self.bar = owner, customer, bar
@@ -49,7 +49,7 @@ class Night:
             await (by or self.owner).post(path, {"to": to}, status=200, headers=ANY_VERSION)
 
     async def expired_after(self, minutes: int) -> list[int]:
-        """The numbers of the orders that are expired by then."""
+        """Runs the expiry check `minutes` after the start. Returns the expired orders' numbers."""
         await self.owner.get(f"{self.path}/orders")  # waits for the flush
         self.clock.minutes = minutes
         while await self.expiry.look():
@@ -70,8 +70,10 @@ async def night(http: Http, member: OpenMember) -> Night:
     return Night(member, owner, await sign_up(http, "customer"), await open_bar(owner))
 
 
-async def test_board_and_guest_see_it_coming_until_staff_get_to_work(night: Night) -> None:
-    """First, while the time of the log is still that of the member's own clock."""
+async def test_board_and_guest_see_the_expiry_time_until_staff_accept_an_order(
+    night: Night,
+) -> None:
+    """This test must run first, before other tests move log time ahead of the member's clock."""
     first, second = await night.order(), await night.order()
     queue, place = f"{night.path}/queue", f"/orders/{second['id']}/place"
     assert "expires_at" not in await night.owner.get(queue), "ten minutes are left"
@@ -86,7 +88,7 @@ async def test_board_and_guest_see_it_coming_until_staff_get_to_work(night: Nigh
     assert "expires_at" not in await night.customer.get(place)
 
 
-async def test_of_twenty_orders_with_three_started_none_expires_until_staff_are_gone(
+async def test_waiting_orders_expire_only_after_an_hour_while_staff_have_orders_in_progress(
     night: Night,
 ) -> None:
     placed = [await night.order() for _ in range(20)]
@@ -97,7 +99,7 @@ async def test_of_twenty_orders_with_three_started_none_expires_until_staff_are_
     assert await night.expired_after(61) == list(range(4, 21))
 
 
-async def test_a_staff_change_leaves_the_bar_tended_and_counter_orders_standing(
+async def test_staff_removal_does_not_expire_orders_early_or_expire_staff_entered_orders(
     night: Night, http: Http
 ) -> None:
     bartender = await sign_up(http, "customer")
@@ -111,7 +113,7 @@ async def test_a_staff_change_leaves_the_bar_tended_and_counter_orders_standing(
     assert await night.expired_after(61) == [3]
 
 
-async def test_a_cash_sale_stays_settled(night: Night) -> None:
+async def test_paid_order_does_not_expire(night: Night) -> None:
     await night.owner.send("PUT", f"{night.path}/tab-settings", {"is_on": True})
     await night.order()
     (tab,) = (await night.customer.get(f"{night.path}/my-tabs"))["items"]
@@ -122,14 +124,18 @@ async def test_a_cash_sale_stays_settled(night: Night) -> None:
     assert (await night.owner.get(path))["status"] == "settled"
 
 
-async def test_orders_that_stay_do_not_hide_one_that_is_due(night: Night) -> None:
+async def test_full_batch_of_exempt_orders_does_not_hide_an_order_that_must_expire(
+    night: Night,
+) -> None:
     for _ in range(ORDERS_AT_ONCE_MAX):
         await night.order(night.owner)
     due = await night.order()
     assert await night.expired_after(61) == [due["number"]]
 
 
-async def test_a_new_leader_gives_the_full_warning_first(night: Night) -> None:
+async def test_new_leader_waits_the_full_warning_period_before_expiring_orders(
+    night: Night,
+) -> None:
     await night.order()
     night.clock.minutes = 30
     night.expiry.hold_off()
@@ -137,7 +143,7 @@ async def test_a_new_leader_gives_the_full_warning_first(night: Night) -> None:
     assert await night.expired_after(36) == [1]
 
 
-async def test_staff_restore_the_order_of_a_table(night: Night, http: Http) -> None:
+async def test_staff_can_restore_a_table_guests_expired_order(night: Night, http: Http) -> None:
     guest = await sit_down(http, night.bar.slug, await set_up_table(night.owner, night.bar.slug))
     placed = await night.order(guest)
     assert await night.expired_after(11) == [1]
@@ -150,7 +156,9 @@ async def test_staff_restore_the_order_of_a_table(night: Night, http: Http) -> N
     assert gin["stock"]["reserved"]["base"] == 50_000
 
 
-async def test_a_restore_names_what_has_run_out_or_changed(night: Night) -> None:
+async def test_refused_restore_names_the_missing_ingredient_or_the_changed_recipe(
+    night: Night,
+) -> None:
     placed = await night.order()
     assert await night.expired_after(11) == [1]
     tonic = f"/ingredients/{night.bar.tonic}"

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from api_member import DATABASE
 from api_scene import Http, open_bar, order, sign_up
-from night_clock import NightClock, clock, come_back, member_at_night
+from night_clock import NightClock, clock, member_at_night, sign_in_again
 from stream_steps import follow, move
 
 from bitebyte.main.database_watch import queued_orders
@@ -44,7 +44,7 @@ async def test_last_nights_orders_leave_every_view_of_the_queue_and_a_fresh_one_
     old = [one["id"] for one in (waiting, begun, ready)]
 
     clock.set_to(1, "04:59")
-    owner, guest = await come_back(owner), await come_back(guest)
+    owner, guest = await sign_in_again(owner), await sign_in_again(guest)
     late = await order(guest, bar.slug, bar.martini)
     assert await ids(owner, f"{path}/orders?open=left_over") == []
     async with follow(owner, f"board:{bar.id}") as board:
@@ -77,5 +77,5 @@ async def test_last_nights_orders_leave_every_view_of_the_queue_and_a_fresh_one_
     assert day["sold"] == 2, "the drink counts on the day of its order"
 
     clock.set_to(1, "07:00")
-    owner = await come_back(owner)
+    owner = await sign_in_again(owner)
     assert await ids(owner, f"{path}/queue") == [fresh["id"]]

@@ -1,4 +1,4 @@
-"""A quote or an order with long recipes is worked out beside the event loop."""
+"""Tests that quotes and orders with long recipes are computed off the event loop."""
 
 import threading
 from typing import Any
@@ -13,7 +13,7 @@ pytestmark = pytest.mark.anyio
 
 
 @pytest.mark.parametrize(("lines", "is_on_loop"), [(1, True), (ORDER_LINES_MAX, False)])
-async def test_labels_of_long_recipes_leave_the_loop(
+async def test_labels_for_long_recipes_are_computed_in_a_worker_thread(
     scene: BarScene, monkeypatch: pytest.MonkeyPatch, *, lines: int, is_on_loop: bool
 ) -> None:
     owner, threads, label_of = scene.merchant, set[threading.Thread](), order_line_labels.label_of

@@ -22,7 +22,7 @@ async def edit(at: Counter, order: Any, *, key: str = "", **change: Any) -> http
     )
 
 
-async def test_an_edit_happens_once_and_the_guest_sees_it_without_the_reason(
+async def test_order_edit_is_idempotent_and_the_guest_sees_it_without_the_reason(
     scene: BarScene,
 ) -> None:
     at = await open_counter(scene)

@@ -1,4 +1,4 @@
-"""What was wrong with the predecessor of this program, tried on ours: accounts, money, locks."""
+"""Tests that orders are safe from forged fields, deadlocks and rounding errors."""
 
 import asyncio
 from typing import Any, get_args
@@ -14,10 +14,7 @@ from bitebyte_e2e.waiting import DEADLINE_S
 pytestmark = pytest.mark.anyio
 
 
-async def test_who_asks_and_what_it_costs_is_not_for_the_client_to_say(
-    http: Http, scene: BarScene
-) -> None:
-    """Its token was a constant, no route looked at it, and the client named customer and price."""
+async def test_client_cannot_set_an_orders_customer_or_price(http: Http, scene: BarScene) -> None:
     line = {"product_id": scene.bar.martini, "quantity": 2}
     path = f"/bars/{scene.bar.slug}/orders"
     key = {"Idempotency-Key": f"s1-{new_number()}"}
@@ -34,10 +31,7 @@ async def test_who_asks_and_what_it_costs_is_not_for_the_client_to_say(
     assert theirs.status_code == 404
 
 
-async def test_orders_that_want_the_same_in_another_order_never_block(
-    http: Http,
-) -> None:
-    """It locked rows in random order, so two orders could wait for each other."""
+async def test_concurrent_orders_with_lines_in_opposite_order_do_not_deadlock(http: Http) -> None:
     merchant = await sign_up(http, "merchant")
     customer = await sign_up(http, "customer")
     bar = await open_bar(merchant)
@@ -59,8 +53,8 @@ async def test_orders_that_want_the_same_in_another_order_never_block(
     assert gin["stock"]["reserved"]["base"] == 40 * (50 + 60) * 1_000
 
 
-async def test_money_and_stock_are_whole_numbers(scene: BarScene) -> None:
-    """Its prices and amounts were floats, and drifted."""
+async def test_money_and_stock_amounts_are_never_floats(scene: BarScene) -> None:
+    """Floats would accumulate rounding errors."""
 
     def types_in(kind: Any) -> set[Any]:
         if isinstance(kind, type) and issubclass(kind, msgspec.Struct):

@@ -1,4 +1,4 @@
-"""Placing orders: exactly once, by either way through the server; and moving them on."""
+"""Tests placing orders exactly once, and their status transitions."""
 
 import asyncio
 import json
@@ -17,7 +17,9 @@ pytestmark = pytest.mark.anyio
 UNKNOWN_ID = "01890000-0000-7000-8000-000000000000"
 
 
-async def test_a_repeat_with_the_same_key_is_answered_like_the_first(scene: BarScene) -> None:
+async def test_order_retry_with_the_same_idempotency_key_gets_the_first_response(
+    scene: BarScene,
+) -> None:
     path = f"/bars/{scene.bar.slug}/orders"
     body = {"lines": [{"product_id": scene.bar.martini, "quantity": 1, "note": "dry"}]}
     key = {"Idempotency-Key": f"repeat-{new_number()}"}
@@ -29,7 +31,7 @@ async def test_a_repeat_with_the_same_key_is_answered_like_the_first(scene: BarS
         assert (replay.status_code, replay.headers["Idempotent-Replayed"]) == (201, "true")
         assert replay.json() == first.json()
         assert replay.headers["ETag"] == first.headers["ETag"]
-    # The order of keys and the whitespace say nothing, nor does a note that is empty.
+    # JSON key order and whitespace do not make it a different request.
     spaced = json.dumps({"lines": [dict(reversed(body["lines"][0].items()))]}, indent=3)
     replay = await scene.customer.send(
         "POST", path, content=spaced, headers={**key, "Content-Type": "application/json"}
@@ -37,7 +39,7 @@ async def test_a_repeat_with_the_same_key_is_answered_like_the_first(scene: BarS
     assert replay.json() == first.json()
 
 
-async def test_the_same_key_with_another_body_is_refused(scene: BarScene) -> None:
+async def test_idempotency_key_reused_with_another_body_or_bar_is_refused(scene: BarScene) -> None:
     path = f"/bars/{scene.bar.slug}/orders"
     key = {"Idempotency-Key": f"reuse-{new_number()}"}
     for quantity, status in ((1, 201), (2, 422), (1, 201)):
@@ -49,14 +51,16 @@ async def test_the_same_key_with_another_body_is_refused(scene: BarScene) -> Non
     assert (answer.status_code, answer.json()["code"]) == (422, "idempotency_key_reused")
 
 
-async def test_keys_are_each_customers_own(scene: BarScene) -> None:
+async def test_idempotency_keys_are_scoped_to_the_customer(scene: BarScene) -> None:
     key = f"shared-{new_number()}"
     one = await order(scene.customer, scene.bar.slug, scene.bar.martini, key=key)
     other = await order(scene.other_customer, scene.bar.slug, scene.bar.martini, key=key)
     assert one["id"] != other["id"]
 
 
-async def test_ten_at_once_with_one_key_are_one_order(scene: BarScene) -> None:
+async def test_concurrent_requests_with_one_idempotency_key_create_one_order(
+    scene: BarScene,
+) -> None:
     key = f"race-{new_number()}"
     placed = await asyncio.gather(
         *(order(scene.customer, scene.bar.slug, scene.bar.martini, key=key) for _ in range(10))
@@ -64,7 +68,7 @@ async def test_ten_at_once_with_one_key_are_one_order(scene: BarScene) -> None:
     assert len({one["id"] for one in placed}) == 1
 
 
-async def test_a_refusal_is_repeated_too(http: Http) -> None:
+async def test_retry_of_a_refused_order_returns_the_same_refusal(http: Http) -> None:
     merchant, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
     bar = await open_bar(merchant, gin_ml=100)
     path = f"/bars/{bar.slug}/orders"
@@ -135,7 +139,9 @@ REQUESTS = [
 
 
 @pytest.mark.parametrize(("content", "headers", "status"), REQUESTS)
-async def test_an_order_is_read_strictly(content, headers, status, scene: BarScene) -> None:
+async def test_order_body_and_headers_are_parsed_strictly(
+    content, headers, status, scene: BarScene
+) -> None:
     key = f"strict-{new_number()}"
     answer = await scene.customer.send(
         "POST",
@@ -146,7 +152,9 @@ async def test_an_order_is_read_strictly(content, headers, status, scene: BarSce
     assert answer.status_code == status, answer.text
 
 
-async def test_an_order_of_a_guest_at_another_bar_is_logged(scene: BarScene, http: Http) -> None:
+async def test_table_guests_order_at_another_bar_is_refused_and_logged(
+    scene: BarScene, http: Http
+) -> None:
     table = await set_up_table(scene.merchant, scene.bar.slug)
     guest = await sit_down(http, scene.bar.slug, table)
     with structlog.testing.capture_logs() as lines:
@@ -161,7 +169,7 @@ async def test_an_order_of_a_guest_at_another_bar_is_logged(scene: BarScene, htt
     assert (line["account_id"], line["request_id"]) == (guest.account["id"], refused["request_id"])
 
 
-async def test_an_unknown_session_is_told_before_an_unknown_bar_and_a_silent_database_as_such(
+async def test_order_distinguishes_an_unknown_session_an_unknown_bar_and_a_database_outage(
     scene: BarScene, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def code(token: str | None) -> str:
@@ -194,7 +202,7 @@ async def test_a_stale_version_is_refused_with_the_current_one(scene: BarScene) 
 
 
 @pytest.mark.security_check(28)
-async def test_two_bartenders_at_once_move_an_order_once(scene: BarScene) -> None:
+async def test_only_one_of_two_concurrent_transitions_succeeds(scene: BarScene) -> None:
     placed = await order(scene.customer, scene.bar.slug, scene.bar.martini)
     answers = await asyncio.gather(
         *(
@@ -211,9 +219,7 @@ async def test_two_bartenders_at_once_move_an_order_once(scene: BarScene) -> Non
 
 
 @pytest.mark.security_check(27)
-async def test_customers_cancel_until_it_is_being_prepared_and_do_nothing_else(
-    scene: BarScene,
-) -> None:
+async def test_customer_can_cancel_their_order_but_not_accept_it(scene: BarScene) -> None:
     placed = await order(scene.customer, scene.bar.slug, scene.bar.martini)
     path = f"/orders/{placed['id']}/transitions"
     match = {"If-Match": '"1"'}
@@ -225,7 +231,9 @@ async def test_customers_cancel_until_it_is_being_prepared_and_do_nothing_else(
     assert (again.status_code, again.json()["code"]) == (409, "invalid_transition")
 
 
-async def test_cancelling_what_is_being_mixed_asks_what_becomes_of_it(scene: BarScene) -> None:
+async def test_cancelling_an_order_in_preparation_requires_a_stock_disposition(
+    scene: BarScene,
+) -> None:
     placed = await order(scene.customer, scene.bar.slug, scene.bar.martini)
     path = f"/orders/{placed['id']}/transitions"
     for version, to in ((1, "accepted"), (2, "preparing")):
@@ -244,7 +252,7 @@ async def test_cancelling_what_is_being_mixed_asks_what_becomes_of_it(scene: Bar
     assert wasted["history"][-1]["reason"] == "spilled"
 
 
-async def test_pages_of_orders_hold_each_order_once(http: Http) -> None:
+async def test_paginated_order_list_has_each_order_exactly_once(http: Http) -> None:
     merchant, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
     bar = await open_bar(merchant)
     placed = [(await order(customer, bar.slug, bar.martini))["id"] for _ in range(5)]

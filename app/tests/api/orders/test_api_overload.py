@@ -1,4 +1,5 @@
-"""An order too many is refused, leaves no trace, and keeps nobody from anything else."""
+"""Tests load shedding: excess orders are refused without side effects or blocking other
+requests."""
 
 import asyncio
 from collections import Counter
@@ -18,7 +19,7 @@ from bitebyte_e2e.waiting import DEADLINE_S
 pytestmark = pytest.mark.anyio
 
 
-async def ask(scene: BarScene, key: str, *, quantity: int = 1) -> httpx.Response:
+async def send_order(scene: BarScene, key: str, *, quantity: int = 1) -> httpx.Response:
     return await scene.customer.send(
         "POST",
         f"/bars/{scene.bar.slug}/orders",
@@ -27,7 +28,7 @@ async def ask(scene: BarScene, key: str, *, quantity: int = 1) -> httpx.Response
     )
 
 
-async def test_who_is_refused_while_the_disk_hangs_orders_later_with_the_same_key(
+async def test_order_shed_during_a_disk_stall_can_be_retried_with_the_same_key(
     scene: BarScene, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     append, disk_is_back = member.database.log.append, asyncio.Event()
@@ -39,7 +40,7 @@ async def test_who_is_refused_while_the_disk_hangs_orders_later_with_the_same_ke
     monkeypatch.setattr(member.database.log, "append", hanging)
     monkeypatch.setattr(admission, "WAITING_MAX", 2)
     keys = [f"key-{new_number()}" for _ in range(3)]
-    asked = {asyncio.create_task(ask(scene, key)): key for key in keys}
+    asked = {asyncio.create_task(send_order(scene, key)): key for key in keys}
     try:
         done, waiting = await asyncio.wait(
             asked, timeout=DEADLINE_S, return_when=asyncio.FIRST_COMPLETED
@@ -51,28 +52,28 @@ async def test_who_is_refused_while_the_disk_hangs_orders_later_with_the_same_ke
     assert (refused.status_code, refused.json()["code"]) == (503, "overloaded")
     assert refused.headers["Retry-After"] == "1"
     assert [(await one).status_code for one in waiting] == [201, 201]
-    again = await ask(scene, asked[first])
+    again = await send_order(scene, asked[first])
     assert (again.status_code, again.headers.get("Idempotent-Replayed")) == (201, None)
 
 
-async def test_an_order_that_the_bar_refuses_gives_its_place_back(
+async def test_refused_order_releases_its_admission_slot(
     scene: BarScene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(admission, "WAITING_MAX", 1)
     key = f"key-{new_number()}"
-    statuses = [(await ask(scene, key, quantity=one)).status_code for one in (1, 2, 1)]
+    statuses = [(await send_order(scene, key, quantity=one)).status_code for one in (1, 2, 1)]
     assert statuses == [201, 422, 201]
 
 
-async def test_the_bar_works_on_while_refusals_are_held_back(
+async def test_other_requests_are_served_while_503_responses_are_throttled(
     scene: BarScene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bar = await open_bar(scene.merchant)
     path = f"/orders/{(await order(scene.customer, bar.slug, bar.martini))['id']}"
     monkeypatch.setattr(admission, "WAITING_MAX", 0)
     monkeypatch.setattr(load_shedding, "REFUSALS_PER_S_MAX", 0.1)
-    assert (await ask(scene, "first-key")).status_code == 503
-    held = asyncio.create_task(ask(scene, "second-key"))
+    assert (await send_order(scene, "first-key")).status_code == 503
+    held = asyncio.create_task(send_order(scene, "second-key"))
     moved = await scene.merchant.send(
         "POST", f"{path}/transitions", {"to": "accepted"}, headers={"If-Match": "*"}
     )
@@ -83,7 +84,7 @@ async def test_the_bar_works_on_while_refusals_are_held_back(
 
 
 @pytest.mark.parametrize("away_s", [0, float("inf")], ids=["at once", "on new connections"])
-async def test_refusals_beyond_their_rate_wait_but_never_longer_than_retry_after(
+async def test_refusals_over_the_rate_limit_are_delayed_by_at_most_retry_after(
     away_s: float,
 ) -> None:
     pace = RefusalThrottle()
@@ -98,7 +99,7 @@ async def test_refusals_beyond_their_rate_wait_but_never_longer_than_retry_after
     assert delay_s(100.1 + DELAY_S_MAX) == 0
 
 
-async def test_who_heeds_retry_after_is_told_at_once_in_a_flood_of_those_who_do_not() -> None:
+async def test_client_that_obeys_retry_after_is_not_delayed_during_a_flood() -> None:
     pace = RefusalThrottle()
     for _ in range(5 * REFUSALS_PER_S_MAX):
         pace.take_delay_s(100, refused_s=99.9)
@@ -106,7 +107,7 @@ async def test_who_heeds_retry_after_is_told_at_once_in_a_flood_of_those_who_do_
     assert pace.take_delay_s(100, refused_s=99.9) == DELAY_S_MAX
 
 
-async def test_a_connection_is_away_from_when_its_own_refusal_has_left(
+async def test_retry_interval_is_measured_per_connection_from_when_its_refusal_was_sent(
     scene: BarScene, base_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     taken = list[tuple[float, float]]()
@@ -125,7 +126,7 @@ async def test_a_connection_is_away_from_when_its_own_refusal_has_left(
     assert [refused_s for _, refused_s in taken] == [never, never, taken[0][0] + 0.01]
 
 
-async def test_a_crowd_begins_a_few_in_each_turn_and_in_order_but_a_probe_at_once() -> None:
+async def test_admission_starts_a_few_requests_per_iteration_in_order_and_probes_at_once() -> None:
     begun = list[str]()
 
     async def serve(scope: Any, *_: Any) -> None:
@@ -141,7 +142,7 @@ async def test_a_crowd_begins_a_few_in_each_turn_and_in_order_but_a_probe_at_onc
     assert begun == [*paths[:few], "/livez", *paths[few:]]
 
 
-async def test_bodies_that_all_come_at_once_are_worked_on_a_few_in_each_turn() -> None:
+async def test_request_bodies_that_arrive_together_are_processed_a_few_per_iteration() -> None:
     all_have_begun, bodies = asyncio.Barrier(100), list[Any]()
 
     async def receive() -> Any:
@@ -160,7 +161,7 @@ async def test_bodies_that_all_come_at_once_are_worked_on_a_few_in_each_turn() -
     assert len(bodies) == 100
 
 
-async def test_a_request_for_which_there_is_no_room_to_wait_is_refused(
+async def test_request_is_refused_when_the_admission_queue_is_full(
     scene: BarScene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(admission_control, "BEGUN_PER_TURN_MAX", 0)

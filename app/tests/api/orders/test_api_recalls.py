@@ -1,4 +1,4 @@
-"""The bar takes a step back, and everybody who was told of the step hears of it."""
+"""Tests recalling an order to its previous status, and the resulting notifications."""
 
 from typing import Any
 
@@ -40,7 +40,7 @@ async def on_hand_and_reserved(owner: Http, bar: Bar) -> tuple[int, int]:
     return stock["on_hand"]["base"] // 1000, stock["reserved"]["base"] // 1000
 
 
-async def test_a_drink_that_is_not_ready_after_all_is_made_again(
+async def test_recalling_a_ready_order_restores_its_stock_and_notifies_the_customer(
     http: Http, owner: Http, bar: Bar
 ) -> None:
     customer = await sign_up(http, "customer")
@@ -62,7 +62,9 @@ async def test_a_drink_that_is_not_ready_after_all_is_made_again(
     ]
 
 
-async def test_a_step_back_that_calls_nobody_is_no_news(http: Http, owner: Http, bar: Bar) -> None:
+async def test_recall_from_preparing_does_not_notify_the_customer(
+    http: Http, owner: Http, bar: Bar
+) -> None:
     customer = await sign_up(http, "customer")
     placed = await order(customer, bar.slug, bar.martini)
     await move(owner, placed, "accepted", "preparing")
@@ -71,7 +73,7 @@ async def test_a_step_back_that_calls_nobody_is_no_news(http: Http, owner: Http,
     assert [one["kind"] for one in inbox] == ["order.accepted"]
 
 
-async def test_a_repeat_takes_no_second_step_back(owner: Http, bar: Bar) -> None:
+async def test_repeated_recall_does_not_go_back_a_second_step(owner: Http, bar: Bar) -> None:
     placed = await order(owner, bar.slug, bar.martini)
     await move(owner, placed, "accepted", "preparing")
     assert (await recall(owner, placed, tag='"3"')).status_code == 200
@@ -83,7 +85,9 @@ async def test_a_repeat_takes_no_second_step_back(owner: Http, bar: Bar) -> None
     assert (unsaid.status_code, unsaid.json()["code"]) == (428, "if_match_required")
 
 
-async def test_what_was_counted_meanwhile_is_not_sold_twice(owner: Http, bar: Bar) -> None:
+async def test_recall_after_a_stock_count_does_not_add_to_the_counted_stock(
+    owner: Http, bar: Bar
+) -> None:
     placed = await order(owner, bar.slug, bar.martini)
     await move(owner, placed, "accepted", "preparing", "ready")
     await receive(owner, bar.slug, bar.gin, 100)
@@ -93,7 +97,7 @@ async def test_what_was_counted_meanwhile_is_not_sold_twice(owner: Http, bar: Ba
     assert await on_hand_and_reserved(owner, bar) == (10_100, 60)
 
 
-async def test_a_webhook_hears_that_a_step_was_taken_back_of_which_it_was_told(
+async def test_webhook_gets_a_recall_only_of_a_status_that_it_subscribes_to(
     owner: Http, bar: Bar
 ) -> None:
     async with receiving() as receiver:

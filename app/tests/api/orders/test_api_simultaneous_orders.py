@@ -24,14 +24,14 @@ Together = Callable[..., Awaitable[list[Response]]]
 
 @pytest.fixture
 async def together(base_url: str, scene: BarScene) -> AsyncGenerator[Together]:
-    """Sends requests in one turn of the loop, which is the node's, too."""
+    """Sends several requests in one iteration of the event loop, which the node shares."""
     async with AsyncExitStack() as stack:
 
         async def send(*requests: bytes) -> list[Response]:
             wires = [await stack.enter_async_context(Wire.open(base_url)) for _ in requests]
             for wire in wires:
                 wire.writer.write(b"GET /livez HTTP/1.1\r\nHost: bar\r\n\r\n")
-                await wire.response()  # so the node has accepted it
+                await wire.response()  # ensures that the node has accepted the connection
             for wire, request in zip(wires, requests, strict=True):
                 wire.writer.write(request)
             return await asyncio.gather(*(wire.response() for wire in wires))
@@ -49,7 +49,7 @@ def codes(answers: list[Response]) -> list[object]:
     return [json.loads(body).get("code", status) for status, _, body in answers]
 
 
-async def test_every_guest_is_told_of_their_own_order(
+async def test_simultaneous_orders_each_get_their_own_response(
     scene: BarScene, http: Http, together: Together
 ) -> None:
     elsewhere = replace(
@@ -64,7 +64,7 @@ async def test_every_guest_is_told_of_their_own_order(
     assert len({headers["x-request-id"] for _, headers, _ in answers}) == len(answers)
 
 
-async def test_what_becomes_of_one_order_is_no_matter_for_the_others(
+async def test_refusal_of_one_simultaneous_order_does_not_affect_the_others(
     scene: BarScene, together: Together
 ) -> None:
     scarce = replace(scene, bar=await open_bar(scene.merchant, gin_ml=60))
@@ -85,19 +85,19 @@ async def test_what_becomes_of_one_order_is_no_matter_for_the_others(
     assert headers.keys() - first_headers.keys() == {"idempotent-replayed"}
 
 
-async def forget(member: OpenMember, *kinds: str) -> None:
+async def evict_from_cache(member: OpenMember, *kinds: str) -> None:
     applier = member.node._loop.applier
     await applier.flushed.wait(applier.applied_index, timeout_s=DEADLINE_S)
     for kind in kinds:
         applier.rows._rows[kind].clear()
 
 
-async def test_guests_who_are_not_in_memory_order_beside_the_others(
+async def test_simultaneous_orders_succeed_with_cached_and_uncached_sessions(
     scene: BarScene, http: Http, member: OpenMember, together: Together
 ) -> None:
     gone, *guests = [replace(scene, customer=await sign_up(http, "customer")) for _ in range(4)]
     assert (await gone.customer.send("DELETE", "/session")).is_success
-    await forget(member, "session", "account")
+    await evict_from_cache(member, "session", "account")
     await scene.customer.get("/me")
     answers = await together(*map(order, (*guests, gone, scene)))
     assert codes(answers) == [201, 201, 201, "not_authenticated", 201]
@@ -106,18 +106,18 @@ async def test_guests_who_are_not_in_memory_order_beside_the_others(
         assert json.loads(body) == await guest.customer.get(path)
 
 
-async def test_guests_whose_sessions_cannot_be_read_are_asked_to_come_again(
+async def test_simultaneous_orders_get_database_unavailable_if_sessions_cannot_be_loaded(
     scene: BarScene, member: OpenMember, together: Together, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def unavailable(_: object) -> None:
         raise DatabaseUnavailable("no connection")
 
-    await forget(member, "session")
+    await evict_from_cache(member, "session")
     monkeypatch.setattr(member.node, "rows", unavailable)
     assert codes(await together(order(scene), order(scene))) == ["database_unavailable"] * 2
 
 
-async def test_those_for_whom_there_is_no_room_are_refused_and_the_rest_is_placed(
+async def test_simultaneous_orders_over_the_limit_are_refused_and_the_rest_are_placed(
     scene: BarScene, together: Together, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(admission, "WAITING_MAX", 2)
@@ -126,7 +126,7 @@ async def test_those_for_whom_there_is_no_room_are_refused_and_the_rest_is_place
         assert codes(answers) == [201, 201, "overloaded"]
 
 
-async def test_an_order_behind_those_that_take_the_last_room_is_refused_unread(
+async def test_order_over_the_limit_is_refused_without_parsing_its_body(
     scene: BarScene, together: Together, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(admission, "WAITING_MAX", 2)
@@ -134,7 +134,7 @@ async def test_an_order_behind_those_that_take_the_last_room_is_refused_unread(
     assert codes(answers) == [201, 201, "overloaded"]
 
 
-async def test_a_refusal_does_not_wait_for_those_that_had_room(
+async def test_overload_refusal_does_not_wait_for_the_admitted_orders(
     scene: BarScene, together: Together, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     refused, propose, respond = asyncio.Event(), member.node.propose, Wire.response
@@ -155,7 +155,7 @@ async def test_a_refusal_does_not_wait_for_those_that_had_room(
     assert codes(await together(*(order(scene) for _ in range(3)))) == [201, 201, "overloaded"]
 
 
-async def test_a_bug_in_looking_up_the_bar_leaves_nobody_without_an_answer(
+async def test_exception_in_the_bar_lookup_gives_every_simultaneous_order_a_500(
     scene: BarScene, together: Together, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Bars, "find_at_once", None)
@@ -163,7 +163,7 @@ async def test_a_bug_in_looking_up_the_bar_leaves_nobody_without_an_answer(
     assert [status for status, _, _ in answers] == [500, 500]
 
 
-async def test_a_bug_in_one_answer_does_not_cost_the_others_theirs(
+async def test_exception_in_one_orders_response_does_not_affect_the_others(
     scene: BarScene, together: Together, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("bitebyte.api.http.strict_route.index_cookie", None)

@@ -1,4 +1,4 @@
-"""Margins, receipts, renames and past costs, each with the value that is right."""
+"""Tests the amounts in margins, receipts and past costs, also after renames."""
 
 import unicodedata
 from typing import Any
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.anyio
 
 
 async def three_at_ten(scene: BarScene, **correction: Any) -> tuple[Counter, Any]:
-    """The bar, and the receipt after that correction."""
+    """Sells three drinks at 10.00 with the correction. Returns the counter and the receipt."""
     at = await open_counter(scene)
     await change(at, f"PATCH /products/{at.bar.gin_and_tonic}", {"price_minor": 1000})
     tab = await at.drink(3)
@@ -118,7 +118,9 @@ async def test_a_renamed_section_keeps_its_tax_deposit_and_price_rule(
 
 
 @pytest.mark.parametrize("section", ["Short", "New"])
-async def test_a_drink_that_moves_leaves_the_rules_behind(scene: BarScene, section: str) -> None:
+async def test_drink_moved_to_another_section_loses_the_old_tax_deposit_and_price_rule(
+    scene: BarScene, section: str
+) -> None:
     at = await with_rules_for_long(scene)
     if section == "New":
         await change(at, f"PATCH /products/{at.bar.martini}", {"section": "Long"})
@@ -140,7 +142,9 @@ async def test_translations_follow_a_renamed_section_and_ingredient(scene: BarSc
     assert (found["Tall"], found["Dry gin"]) == ("长饮", "金酒")
 
 
-async def test_losses_keep_the_cost_that_they_had(scene: BarScene) -> None:
+async def test_waste_and_variance_keep_their_original_cost_after_prices_change(
+    scene: BarScene,
+) -> None:
     at = await open_counter(scene)
     mix = (await at.do("POST /ingredients", {"name": "Mix", "unit": "ml", "tracking": "exact"}))[
         "id"
@@ -174,7 +178,7 @@ async def test_losses_keep_the_cost_that_they_had(scene: BarScene) -> None:
     assert await losses() == (100 + 400, 1000)
 
 
-async def test_receipts_from_before_the_ledger_count_once(
+async def test_receipts_from_before_the_accounting_ledger_are_counted_once(
     scene: BarScene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     glass = {"name": "Glass", "price_minor": 200, "sections": ["Long"]}

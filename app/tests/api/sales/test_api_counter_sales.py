@@ -11,7 +11,7 @@ pytestmark = pytest.mark.anyio
 
 
 def drinks(at: Counter, quantity: int = 1, **fields: Any) -> dict[str, Any]:
-    """Gin and tonics at 9.00, with 50 ml of gin."""
+    """Returns a sale body for gin and tonics, which cost 9.00 and use 50 ml of gin each."""
     return {"lines": [{"product_id": at.bar.gin_and_tonic, "quantity": quantity}], **fields}
 
 
@@ -20,7 +20,7 @@ def cash(amount_minor: int, **fields: int) -> dict[str, Any]:
 
 
 async def books(at: Counter) -> tuple[int, int, int, int]:
-    """Orders, receipts, cash in the till, and ml of gin on hand."""
+    """Returns the order count, receipt count, cash in the till and ml of gin on hand."""
     gin = await at.scene.merchant.get(f"/ingredients/{at.bar.gin}")
     return (
         len((await at.do("GET /orders"))["items"]),
@@ -30,7 +30,7 @@ async def books(at: Counter) -> tuple[int, int, int, int]:
     )
 
 
-async def test_a_new_bar_sells_once_however_often_the_request_comes(scene: BarScene) -> None:
+async def test_repeated_sale_request_at_a_new_bar_is_recorded_once(scene: BarScene) -> None:
     at = Counter(scene, await open_bar(scene.merchant, gin_ml=100))
     sale = drinks(at, 2, payment=cash(1800, tendered_minor=2000))
     sold = await asyncio.gather(*(at.do("POST /sales", sale, key="one") for _ in range(3)))
@@ -69,7 +69,7 @@ async def test_the_quote_is_what_a_guest_pays_with_tax_and_rounding(scene: BarSc
         assert (receipt["number"], receipt["total_minor"]) == (1, 1140)
 
 
-async def test_a_round_sent_to_the_board_leaves_its_tab_when_cancelled(scene: BarScene) -> None:
+async def test_cancelled_register_order_is_removed_from_its_tab(scene: BarScene) -> None:
     at = Counter(scene, await open_bar(scene.merchant, gin_ml=200))
     tab = (await at.do("POST /sales", drinks(at, tab_name="Red hat")))["tab"]
     assert (tab["name"], tab["guest_names"], tab["takes_my_orders"]) == ("Red hat", [], False)

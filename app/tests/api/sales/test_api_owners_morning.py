@@ -1,4 +1,4 @@
-"""One evening's reports and activity log, against a ledger that was computed by hand."""
+"""Tests one evening's reports and activity log against fixed expected figures."""
 
 import csv
 import io

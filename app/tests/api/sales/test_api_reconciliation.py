@@ -1,5 +1,5 @@
-"""All records of a bar agree with an independent tally, day by day. `BOOKS_SEEDS=100` plays more
-evenings; a test's name has its seed."""
+"""Tests that all of a bar's records agree with an independent tally, day by day. Set
+`BOOKS_SEEDS=100` to play more evenings. The test id contains the seed."""
 
 import csv
 import dataclasses
@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from api_scene import BarScene, Http, open_bar, sign_up
 from evening_tally import Evenings
-from night_clock import NightClock, clock, come_back, member_at_night
+from night_clock import NightClock, clock, member_at_night, sign_in_again
 from tab_counter import Counter
 
 __all__ = ["clock", "member_at_night"]
@@ -28,14 +28,14 @@ _days = itertools.count()
 
 @pytest.fixture
 async def at(scene: BarScene, http: Http) -> Counter:
-    """A new bar, whose owner does everything."""
+    """A new bar whose owner also acts as its bartender."""
     owner = await sign_up(http, "merchant")
     return Counter(dataclasses.replace(scene, merchant=owner), await open_bar(owner))
 
 
 async def next_evening(at: Counter, clock: NightClock) -> str:
     day = clock.set_to(next(_days), "20:00")
-    at.scene.merchant = at.scene.bartender = await come_back(at.scene.merchant)
+    at.scene.merchant = at.scene.bartender = await sign_in_again(at.scene.merchant)
     return day
 
 
@@ -95,7 +95,9 @@ async def check_stock(at: Counter, played: Evenings, day: str) -> None:
 
 
 @pytest.mark.parametrize("seed", range(int(os.environ.get("BOOKS_SEEDS", "4"))))
-async def test_all_records_agree_with_the_tally(at: Counter, clock: NightClock, seed: int) -> None:
+async def test_reports_exports_and_stock_agree_with_an_independent_tally(
+    at: Counter, clock: NightClock, seed: int
+) -> None:
     played, days = Evenings(at, seed), list[str]()
     await played.set_up()
     for is_closed in (*played.random.sample([True, False], 2), True):

@@ -1,4 +1,4 @@
-"""Switching staff by PIN, and what an owner lets a bartender do."""
+"""Tests switching staff by PIN, and bartender permissions."""
 
 import asyncio
 from collections import Counter as Tally
@@ -11,7 +11,7 @@ from tab_counter import open_counter
 pytestmark = pytest.mark.anyio
 
 
-async def test_a_pin_hands_over_the_device_and_opens_only_the_work_at_this_bar(
+async def test_pin_switch_replaces_the_session_and_limits_it_to_this_bar(
     scene: BarScene, http: Http
 ) -> None:
     at = await open_counter(scene)
@@ -38,7 +38,9 @@ async def test_a_pin_hands_over_the_device_and_opens_only_the_work_at_this_bar(
         assert response.json().get("code") == "password_required", path
 
 
-async def test_five_wrong_pins_lock_it_until_it_is_set_again(scene: BarScene, http: Http) -> None:
+async def test_five_wrong_pins_lock_the_pin_until_it_is_set_again(
+    scene: BarScene, http: Http
+) -> None:
     at = await open_counter(scene)
     tablet = await sign_in(http, scene.merchant.account["email"])
     right = await with_pin(at, scene.bartender)
@@ -54,7 +56,7 @@ async def test_five_wrong_pins_lock_it_until_it_is_set_again(scene: BarScene, ht
     assert [one["pin_attempts_left"] for one in staff] == [None, 5]
 
 
-async def test_a_permitted_bartender_closes_the_till_until_they_leave(scene: BarScene) -> None:
+async def test_permission_to_close_the_till_ends_when_the_bartender_leaves(scene: BarScene) -> None:
     at, bartender = await open_counter(scene), scene.bartender
     path, closing = f"/staff/{bartender.account['id']}", {"number": 1, "counted_minor": 0}
     switch = await with_pin(at, bartender)

@@ -1,4 +1,4 @@
-"""Reports add up, and say the same as the orders and the ledger that they are made of."""
+"""Tests that reports add up and agree with the underlying orders and stock ledger."""
 
 import csv
 import io
@@ -30,7 +30,7 @@ PACK = {
 
 
 async def move(merchant: Http, placed: Any, *steps: str, **more: str) -> None:
-    """Takes an order along these steps; `more` is said with the last one."""
+    """Moves an order through `steps`. `more` is added to the body of the last transition."""
     for number, to in enumerate(steps):
         body = {"to": to, **(more if number == len(steps) - 1 else {})}
         version = {"If-Match": f'"{placed["version"] + number}"'}
@@ -41,15 +41,15 @@ async def move(merchant: Http, placed: Any, *steps: str, **more: str) -> None:
 
 @pytest.fixture(scope="module")
 async def merchant(base_url: str) -> AsyncIterator[Http]:
-    """The owner."""
+    """The owner of `bar`."""
     async with device(base_url) as client:
         yield await sign_up(Http(client), "merchant")
 
 
 @pytest.fixture(scope="module")
 async def bar(merchant: Http) -> Bar:
-    """After an evening on which everything happened that may happen to an order, 200 ml of gin were
-    spilt, and a stocktake found 300 ml less than there should be. No test here changes it."""
+    """A bar with orders in most statuses, 200 ml of spilt gin, and a stocktake that found 300 ml
+    missing. Tests must not change it."""
     bar = await open_bar(merchant)
     await merchant.send("PATCH", f"/ingredients/{bar.gin}", PACK)
     made = ("accepted", "preparing", "ready")
@@ -77,12 +77,12 @@ async def bar(merchant: Http) -> Bar:
 
 
 def summed(rows: Iterable[dict[str, Any]]) -> dict[str, int]:
-    """Each column of drinks over all rows."""
+    """Sums each of COLUMNS over all rows."""
     rows = list(rows)
     return {column: sum(row[column] for row in rows) for column in COLUMNS}
 
 
-async def test_sales_are_what_the_orders_say_by_day_section_and_product(
+async def test_sales_report_matches_the_orders_by_day_section_and_product(
     merchant: Http, bar: Bar
 ) -> None:
     report = await merchant.get(f"/bars/{bar.slug}/reports/sales")
@@ -109,7 +109,7 @@ async def test_sales_are_what_the_orders_say_by_day_section_and_product(
     assert report["currency"] == "EUR"
 
 
-async def test_sales_by_hour_are_the_same_sales(merchant: Http, bar: Bar) -> None:
+async def test_sales_by_hour_add_up_to_the_sales_report(merchant: Http, bar: Bar) -> None:
     path = f"/bars/{bar.slug}/reports"
     sales = await merchant.get(f"{path}/sales")
     hourly = await merchant.get(
@@ -123,9 +123,7 @@ async def test_sales_by_hour_are_the_same_sales(merchant: Http, bar: Bar) -> Non
     assert answer.json()["errors"][0]["pointer"] == "/last_day"
 
 
-async def test_use_of_ingredients_is_what_the_ledger_says_and_adds_up(
-    merchant: Http, bar: Bar
-) -> None:
+async def test_stock_use_report_matches_the_ledger_and_adds_up(merchant: Http, bar: Bar) -> None:
     report = await merchant.get(f"/bars/{bar.slug}/reports/stock-use")
     (gin,) = [item for item in report["items"] if item["ingredient_id"] == bar.gin]
     base = {name: gin[name]["base"] for name in gin if isinstance(gin[name], dict)}
@@ -144,7 +142,7 @@ async def test_use_of_ingredients_is_what_the_ledger_says_and_adds_up(
     assert gin["variance_cost_minor"] == report["variance_cost_minor"] == 900
 
 
-async def test_levels_of_stock_end_with_what_is_there(
+async def test_stock_level_report_ends_with_the_current_stock(
     merchant: Http, bar: Bar, scene: BarScene
 ) -> None:
     path = f"/bars/{bar.slug}/reports/stock-levels?ingredient_id={bar.gin}"
@@ -167,7 +165,7 @@ async def test_levels_of_stock_end_with_what_is_there(
         assert (await who.send("GET", theirs + ingredient_id)).status_code == status
 
 
-async def test_waste_has_its_reasons_and_its_cost(merchant: Http, bar: Bar) -> None:
+async def test_waste_report_lists_reasons_and_costs(merchant: Http, bar: Bar) -> None:
     report = await merchant.get(f"/bars/{bar.slug}/reports/waste")
     told = {
         (one["reason"], one["quantity"]["amount"], one["cost_minor"]) for one in report["items"]
@@ -179,7 +177,7 @@ async def test_waste_has_its_reasons_and_its_cost(merchant: Http, bar: Bar) -> N
     assert sum(one["quantity"]["base"] for one in report["items"]) == sum(wasted.values())
 
 
-async def test_a_report_is_a_table_for_spreadsheets_too(merchant: Http, bar: Bar) -> None:
+async def test_reports_can_be_exported_as_csv(merchant: Http, bar: Bar) -> None:
     async def table(query: str) -> list[dict[str, str]]:
         answer = await merchant.send("GET", f"/bars/{bar.slug}/reports/{query}&format=csv")
         assert answer.headers["content-type"].startswith("text/csv")
@@ -195,7 +193,7 @@ async def test_a_report_is_a_table_for_spreadsheets_too(merchant: Http, bar: Bar
     assert "'=spilt" in {row["reason"] for row in await table("waste?")}
 
 
-async def test_a_period_without_orders_is_empty_and_one_that_is_none_is_refused(
+async def test_report_is_empty_for_a_period_without_orders_and_refuses_an_invalid_period(
     scene: BarScene,
 ) -> None:
     path = f"/bars/{scene.bar.slug}/reports/sales"

@@ -1,4 +1,4 @@
-"""Mistakes at the register, as the reports, the exports and the stock show them."""
+"""Tests undoing register sales, and its effect on reports, exports and stock."""
 
 from typing import Any
 
