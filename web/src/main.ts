@@ -1,9 +1,9 @@
 // Small enough to run while React is still on its way: words and menu travel beside it, not after it.
 import { fetchCatalogue, startingLanguage } from "~/early/catalogues";
-import { askForMenu } from "~/early/menu";
+import { prefetchMenu } from "~/early/menu";
 
 const language = startingLanguage();
-askForMenu(location.pathname);
+prefetchMenu(location.pathname);
 void fetchCatalogue(language, "first");
 // A browser reads its tables of languages when they are first used, which is best while it waits anyway.
 setTimeout(() => new Intl.NumberFormat(language));

@@ -1,8 +1,8 @@
 import { lazy, Suspense } from "react";
-import { withWords } from "~/lib/language";
+import { withCatalogues } from "~/lib/language";
 import { useAccount } from "~/lib/session";
 
-const load = withWords(async () => (await import("~/app/staff-chunks")).staffChunks.work());
+const load = withCatalogues(async () => (await import("~/app/staff-chunks")).staffChunks.work());
 // If it cannot load, the connection banner already says that the page is out of date.
 const Announcer = lazy(() =>
   load().then(

@@ -1,10 +1,10 @@
 import { Link } from "@tanstack/react-router";
-import { lookOf, useBarInSight } from "~/lib/bar-look";
+import { lookOf, useCurrentBar } from "~/lib/bar-look";
 import styles from "./brand.module.css";
 
 /** Whose page it is: the bar's own sign where it has one, or BiteByte's. */
 export function Brand() {
-  const bar = useBarInSight();
+  const bar = useCurrentBar();
   const { logo } = lookOf(bar);
   if (bar !== null && logo !== null) {
     return (

@@ -1,13 +1,13 @@
 import { lazyRouteComponent, type RouteComponent } from "@tanstack/react-router";
 import type { staffChunks } from "~/app/staff-chunks";
-import { withWords } from "~/lib/language";
+import { withCatalogues } from "~/lib/language";
 
 /** A page of its own chunk, with the words that a guest who looks at the menu does without. */
 export function page<Module extends Record<string, unknown>, Name extends keyof Module & string>(
   load: () => Promise<Module>,
   name: Name,
 ) {
-  return lazyRouteComponent(withWords(load), name);
+  return lazyRouteComponent(withCatalogues(load), name);
 }
 
 /** The same for guests, with the words of ordering alone. */
@@ -15,7 +15,7 @@ export function guestPage<Module extends Record<string, unknown>, Name extends k
   load: () => Promise<Module>,
   name: Name,
 ) {
-  return lazyRouteComponent(withWords(load, ["order"]), name);
+  return lazyRouteComponent(withCatalogues(load, ["order"]), name);
 }
 
 type Chunks = typeof staffChunks;

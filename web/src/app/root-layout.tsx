@@ -7,19 +7,19 @@ import { SiteHeader } from "~/app/site-header";
 import { Tabs } from "~/app/tabs";
 import { waitingBar } from "~/features/orders/ordering/waiting-bar";
 import { useAccount, useProfile } from "~/lib/session";
-import { withWords } from "~/lib/language";
+import { withCatalogues } from "~/lib/language";
 import { useStore } from "~/lib/store";
 
 // Without a network only the service worker has it. Where there is none, the cart's page says the same.
 const WaitingStrip = lazy(() =>
-  withWords(() => import("~/features/orders/ordering/waiting-strip"), ["order"])().then(
+  withCatalogues(() => import("~/features/orders/ordering/waiting-strip"), ["order"])().then(
     ({ WaitingStrip }) => ({ default: WaitingStrip }),
     () => ({ default: () => null }),
   ),
 );
 
 const ReadyBanner = lazy<ComponentType>(() =>
-  withWords(() => import("~/features/orders/ordering/ready-banner"), ["order"])().then(
+  withCatalogues(() => import("~/features/orders/ordering/ready-banner"), ["order"])().then(
     (module) => ({ default: module.ReadyBanner }),
     () => ({ default: () => null }),
   ),

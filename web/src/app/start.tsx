@@ -9,7 +9,7 @@ import { hasUnknownSession } from "~/lib/account-store";
 import { configureClient } from "~/lib/api";
 import { followNetwork } from "~/lib/connection";
 import { ignoreSecondTaps } from "~/lib/double-tap";
-import { loadWords, onLanguageChosen, startLanguage, withWords } from "~/lib/language";
+import { loadCatalogue, onLanguageChosen, startLanguage, withCatalogues } from "~/lib/language";
 import { followers } from "~/lib/live";
 import { findMembersTag } from "~/lib/member";
 import { readStored } from "~/lib/storage";
@@ -58,7 +58,7 @@ function prepareForFailures(queryClient: QueryClient): void {
 /** Loads what the first page does without, before somebody needs it. */
 function prepareRest(): void {
   prepareDialogs();
-  void loadWords("order").catch(() => undefined); // Whoever orders asks again.
+  void loadCatalogue("order").catch(() => undefined); // Whoever orders asks again.
   prepareProblems();
   if (readStored("sign-out", Boolean))
     void import("~/features/accounts/account/sign-out")
@@ -67,7 +67,7 @@ function prepareRest(): void {
 }
 
 function prepareProblems(): void {
-  void withWords(() => import("~/features/kernel/problems/words"))()
+  void withCatalogues(() => import("~/features/kernel/problems/words"))()
     .then(({ tellProblemsInOwnWords }) => tellProblemsInOwnWords())
     .catch(() => undefined); // Errors then show the server's text.
 }

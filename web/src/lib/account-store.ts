@@ -58,6 +58,6 @@ export function endSession(): void {
 
 /** How a request that only reads is to be sent. A guest leaves the cookie out: one of a session
  * that has ended would be refused even where anybody may read. */
-export function credentialsOfReader(): RequestCredentials {
+export function readCredentialsMode(): RequestCredentials {
   return accountStore.get() === null ? "omit" : "same-origin";
 }

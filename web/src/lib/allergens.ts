@@ -51,7 +51,7 @@ export function describeAllergens(contained: readonly string[], avoided: readonl
 }
 
 /** Why somebody with these allergies should not order the drink; empty only if it is declared free of them. */
-export function warnOf(
+export function allergyWarning(
   drink: { allergens: readonly string[]; allergens_incomplete?: boolean },
   avoided: readonly string[],
 ): string {

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { nameTrace } from "~/lib/api";
+import { setTraceHeader } from "~/lib/api";
 import { createIdempotencyKey } from "~/lib/idempotency";
 
 function traceparentOf(headers: Headers): string {
-  nameTrace(headers);
+  setTraceHeader(headers);
   return headers.get("traceparent") ?? "";
 }
 

@@ -1,6 +1,6 @@
 import { client } from "~/client/client.gen";
-import { credentialsOfReader, endSession } from "~/lib/account-store";
-import { reportFound, reportLost } from "~/lib/connection";
+import { readCredentialsMode, endSession } from "~/lib/account-store";
+import { reportReachable, reportUnreachable } from "~/lib/connection";
 import { createIdempotencyKey } from "~/lib/idempotency";
 import { fetchFromMember } from "~/lib/member";
 import { ConnectionLost, isProblem, parseProblem } from "~/lib/problem";
@@ -12,26 +12,26 @@ const GATEWAY_STATUSES = new Set([502, 504]); // An ingress speaks for a node th
  * parent is the latter half of the trace id, which tells it that no span was made here. All attempts
  * at one change are one trace, over however many nodes, for its key is the trace id.
  */
-export function nameTrace(headers: Headers): void {
+export function setTraceHeader(headers: Headers): void {
   const traceId = headers.get("Idempotency-Key") ?? createIdempotencyKey();
   headers.set("traceparent", `00-${traceId}-${traceId.slice(16)}-00`);
 }
 
 async function fetchAndReport(request: RequestInfo | URL, init?: RequestInit): Promise<Response> {
   const isReading = request instanceof Request && request.method === "GET";
-  if (request instanceof Request) nameTrace(request.headers);
+  if (request instanceof Request) setTraceHeader(request.headers);
   let response: Response;
   try {
     response = await fetchFromMember(
-      isReading ? new Request(request, { credentials: credentialsOfReader() }) : request,
+      isReading ? new Request(request, { credentials: readCredentialsMode() }) : request,
       init,
     );
   } catch (error) {
-    if (!(error instanceof DOMException && error.name === "AbortError")) reportLost("answers");
+    if (!(error instanceof DOMException && error.name === "AbortError")) reportUnreachable("answers");
     throw error;
   }
-  if (GATEWAY_STATUSES.has(response.status)) reportLost("answers");
-  else reportFound("answers");
+  if (GATEWAY_STATUSES.has(response.status)) reportUnreachable("answers");
+  else reportReachable("answers");
   return response;
 }
 

@@ -18,7 +18,7 @@ export function lookOf(bar: BarAnswer | null | undefined): Look {
 const worn = createStore<BarAnswer | null>(null);
 
 /** The bar that a guest is at; null on all other pages. */
-export function useBarInSight(): BarAnswer | null {
+export function useCurrentBar(): BarAnswer | null {
   return useStore(worn);
 }
 

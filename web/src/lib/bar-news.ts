@@ -9,13 +9,13 @@ import { isProblem } from "~/lib/problem";
 const newest = new Map<string, number>();
 
 /** Remembers news at `index`, if that is a position at all. */
-export function noteNews(bar: string, index: unknown): void {
+export function recordLogIndex(bar: string, index: unknown): void {
   const position = Number(index ?? 0);
   if (position > (newest.get(bar) ?? 0)) newest.set(bar, position);
 }
 
 /** An answer that is not older than the news that the page has seen of the bar. */
-export async function readNotOlder<T>(
+export async function readWithMinIndex<T>(
   bar: string,
   read: (headers: { "BiteByte-Min-Index"?: string }) => Promise<T>,
 ): Promise<T> {

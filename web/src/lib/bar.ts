@@ -2,7 +2,7 @@ import { skipToken, useMutation, useQuery, useQueryClient } from "@tanstack/reac
 import { getBar, updateBar } from "~/client/sdk.gen";
 import type { OrderingRequest } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
-import { readNotOlder } from "~/lib/bar-news";
+import { readWithMinIndex } from "~/lib/bar-news";
 import { useRefreshOn } from "~/lib/refresh-on";
 
 /** The bar itself: what it was opened with, and how it works. */
@@ -10,7 +10,7 @@ export function useBar(bar: string) {
   useRefreshOn(bar, /^(settings|menu\.published)$/, ["bar", bar]);
   return useQuery({
     queryKey: ["bar", bar],
-    queryFn: () => readNotOlder(bar, (headers) => unwrap(getBar({ path: { bar }, headers }))),
+    queryFn: () => readWithMinIndex(bar, (headers) => unwrap(getBar({ path: { bar }, headers }))),
     refetchOnMount: ({ state }) => state.isInvalidated,
   });
 }

@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { getMenu } from "~/client/sdk.gen";
 import type { MenuAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
-import { readNotOlder } from "~/lib/bar-news";
+import { readWithMinIndex } from "~/lib/bar-news";
 import { useRefreshOn } from "~/lib/refresh-on";
 
 function hasPrices({ bar, sections }: MenuAnswer): boolean {
@@ -21,7 +21,8 @@ export function useCharges(bar: string): boolean | undefined {
   useRefreshOn(bar, /^menu\.published/, queryKey);
   const { data, isFetching, failureCount } = useQuery({
     queryKey,
-    queryFn: async () => hasPrices(await readNotOlder(bar, (headers) => unwrap(getMenu({ path: { bar }, headers })))),
+    queryFn: async () =>
+      hasPrices(await readWithMinIndex(bar, (headers) => unwrap(getMenu({ path: { bar }, headers })))),
     staleTime: Infinity,
     meta: { isKept: true }, // Staff find their tabs without a network.
   });

@@ -5,21 +5,23 @@ import { joinNames } from "~/lib/lists";
 /** What is chosen of a drink, and what it then costs: for menu, cart and board alike. */
 
 /** Of a group that is not named, the defaults are wanted. */
-export type Wanted = readonly ChoiceRequest[];
+export type RequestedChoices = readonly ChoiceRequest[];
 export type Priced = Pick<MenuProductAnswer, "price_minor" | "price_rule" | "regular_price_minor" | "choices">;
 
 /** The options of `group` that the drink comes with. */
-export function chosenIn(group: OfferedGroupAnswer, wanted: Wanted = []) {
+export function selectedOptions(group: OfferedGroupAnswer, wanted: RequestedChoices = []) {
   const said = wanted.find((choice) => choice.group === group.name)?.options;
   return group.options.filter((option) => said?.includes(option.name) ?? option.default);
 }
 
 /** The price of one. It is worked out as the bar does it, so that it is known without a network; an order says
  * its total, and is never placed for more. */
-export function priceOf(drink: Priced, wanted: Wanted = []): Priced {
+export function priceOf(drink: Priced, wanted: RequestedChoices = []): Priced {
   if (drink.choices === undefined) return drink;
   const { groups, base_price_minor: base, reductions } = drink.choices;
-  const extra = groups.flatMap((group) => chosenIn(group, wanted)).reduce((sum, one) => sum + one.price_minor, 0);
+  const extra = groups
+    .flatMap((group) => selectedOptions(group, wanted))
+    .reduce((sum, one) => sum + one.price_minor, 0);
   const regular = Math.max(base + extra, 0);
   let best: Priced = { price_minor: regular };
   for (const { name, kind, percent = 0, price_minor: amount = 0 } of reductions) {
@@ -35,25 +37,25 @@ export function priceOf(drink: Priced, wanted: Wanted = []): Priced {
 }
 
 /** Whether the menu still has all that is wanted, and asks for nothing more. */
-export function isOffered({ choices }: Priced, wanted: Wanted = []): boolean {
+export function isOffered({ choices }: Priced, wanted: RequestedChoices = []): boolean {
   const groups = choices?.groups ?? [];
   if (wanted.length === 0) return choices?.needs_choice !== true;
   return (
     wanted.every(({ group, options }) =>
-      groups.some((one) => one.name === group && chosenIn(one, wanted).length === options.length),
+      groups.some((one) => one.name === group && selectedOptions(one, wanted).length === options.length),
     ) &&
     groups.every((group) => {
-      const chosen = chosenIn(group, wanted);
+      const chosen = selectedOptions(group, wanted);
       return chosen.length >= group.min && chosen.length <= group.max && chosen.every((one) => one.available);
     })
   );
 }
 
 /** What is wanted, as an order would tell it. */
-export function asChosen(drink: Priced | undefined, wanted: Wanted = []): ChosenAnswer[] {
+export function asChosen(drink: Priced | undefined, wanted: RequestedChoices = []): ChosenAnswer[] {
   return wanted.map(({ group, options }) => {
     const offered = drink?.choices?.groups.find(({ name }) => name === group);
-    const usual = offered === undefined ? [] : chosenIn(offered).map(({ name }) => name);
+    const usual = offered === undefined ? [] : selectedOptions(offered).map(({ name }) => name);
     return {
       group,
       options: options.map((name) => ({ name, price_minor: 0, default: usual.includes(name) })),

@@ -34,7 +34,7 @@ export function useIsOnline(): boolean {
 }
 
 /** `part` is out of reach: `"answers"`, or the address of a stream. */
-export function reportLost(part: string): void {
+export function reportUnreachable(part: string): void {
   if (lost.has(part)) return;
   lost.add(part);
   bannerTimer ??= setTimeout(() => isLost.set(true), BANNER_DELAY_MS);
@@ -46,7 +46,7 @@ export function reportLost(part: string): void {
 }
 
 /** `part` is in reach again, or nobody wants it any more. */
-export function reportFound(part: string): void {
+export function reportReachable(part: string): void {
   if (!lost.delete(part)) return;
   if (part === "answers") {
     clearTimeout(probeTimer);
@@ -67,7 +67,7 @@ function scheduleProbe(): void {
 async function probe(): Promise<void> {
   try {
     const answer = await fetchFromMember("/livez", { cache: "no-store", signal: AbortSignal.timeout(3_000) });
-    if (answer.ok) reportFound("answers");
+    if (answer.ok) reportReachable("answers");
     else scheduleProbe();
   } catch {
     scheduleProbe();
@@ -76,8 +76,8 @@ async function probe(): Promise<void> {
 
 /** Lets the browser's own news of the network shorten the wait. Called once, at the start. */
 export function followNetwork(): void {
-  onlineManager.setEventListener(() => () => undefined); // `reportLost` decides, not the browser.
-  addEventListener("offline", () => reportLost("answers"));
+  onlineManager.setEventListener(() => () => undefined); // `reportUnreachable` decides, not the browser.
+  addEventListener("offline", () => reportUnreachable("answers"));
   addEventListener("online", () => {
     if (lost.has("answers")) void probe();
   });

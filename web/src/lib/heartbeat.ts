@@ -1,4 +1,4 @@
-import { reportFound, reportLost } from "~/lib/connection";
+import { reportReachable, reportUnreachable } from "~/lib/connection";
 
 /** Notices a member that is silent or cut off from the others. A connection to it stays open and shows nothing. */
 
@@ -59,7 +59,7 @@ export function startHeartbeat(check: () => Promise<boolean>, intervalMs: number
     const isInReach = await check();
     isChecking = false;
     if (isStopped) return;
-    (isInReach ? reportFound : reportLost)(PART);
+    (isInReach ? reportReachable : reportUnreachable)(PART);
     timer = setTimeout(beat, intervalMs);
   };
   const onVisibility = () => void (document.hidden || beat());
@@ -69,6 +69,6 @@ export function startHeartbeat(check: () => Promise<boolean>, intervalMs: number
     isStopped = true;
     clearTimeout(timer);
     document.removeEventListener("visibilitychange", onVisibility);
-    reportFound(PART);
+    reportReachable(PART);
   };
 }

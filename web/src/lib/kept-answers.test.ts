@@ -1,7 +1,7 @@
 import { onlineManager, QueryClient, QueryObserver } from "@tanstack/react-query";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { accountStore, endSession, forgetAccount, rememberAccount } from "~/lib/account-store";
-import { keepAnswers } from "./kept-answers";
+import { persistQueries } from "./kept-answers";
 
 const ADA = { id: "ada", email: "", display_name: "Ada", role: "customer" } as const;
 const BOB = { ...ADA, id: "bob" };
@@ -17,14 +17,14 @@ function visit(...seen: { queryKey: string[]; meta: Record<string, unknown>; dat
     client.getQueryCache().build(client, { queryKey, meta });
     client.setQueryData(queryKey, data, { updatedAt: LONG_AGO });
   }
-  keepAnswers(client);
+  persistQueries(client);
   client.clear();
 }
 
 /** What the next visit shows under `queryKey` when the bar is out of reach. */
 function readOffline({ queryKey, meta }: typeof orders) {
   const client = new QueryClient();
-  keepAnswers(client);
+  persistQueries(client);
   const observer = new QueryObserver(client, { queryKey, meta, queryFn: () => new Promise<string>(() => undefined) });
   const stop = observer.subscribe(() => undefined);
   onlineManager.setOnline(false);

@@ -1,6 +1,6 @@
 import { hashKey, onlineManager, type Query, type QueryClient, type QueryKey } from "@tanstack/react-query";
 import { accountStore } from "~/lib/account-store";
-import { heardAt } from "~/lib/live-stream";
+import { lastHeartbeatAt } from "~/lib/live-stream";
 import { readStored, writeStored } from "~/lib/storage";
 
 /**
@@ -78,7 +78,7 @@ const isKept = ({ meta }: Query) => meta?.isKept === true;
 const nameOf = ({ meta }: Query) => (meta?.isPublic === true ? PUBLIC : OWN);
 
 /** The answer that was kept for `key`, if there is one that this account may see. */
-export function findKept(key: QueryKey): KeptAnswer | undefined {
+export function findPersisted(key: QueryKey): KeptAnswer | undefined {
   const hash = hashKey(key);
   return [...readAnswers(PUBLIC, null), ...readAnswers(OWN, accountStore.get()?.id ?? "")].find(
     (answer) => answer.hash === hash,
@@ -87,12 +87,12 @@ export function findKept(key: QueryKey): KeptAnswer | undefined {
 
 function restore(query: Query): void {
   if (query.state.data !== undefined) return;
-  const kept = findKept(query.queryKey);
+  const kept = findPersisted(query.queryKey);
   if (kept !== undefined) query.setData(kept.data, { updatedAt: kept.updatedAt, manual: true });
 }
 
 /** Keeps answers from now on, and shows the kept ones whenever the bar is out of reach. */
-export function keepAnswers(queryClient: QueryClient): void {
+export function persistQueries(queryClient: QueryClient): void {
   const queries = queryClient.getQueryCache();
   const changed = new Set<string>();
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -115,12 +115,12 @@ export function keepAnswers(queryClient: QueryClient): void {
   onlineManager.subscribe((isOnline) => {
     if (!isOnline) queries.getAll().forEach(restore);
   });
-  heardAt.subscribe(() => {
+  lastHeartbeatAt.subscribe(() => {
     for (const query of queries.findAll({
       type: "active",
       predicate: (one) => isKept(one) && one.state.error === null,
     })) {
-      confirmedAt.set(query, heardAt.get());
+      confirmedAt.set(query, lastHeartbeatAt.get());
       changed.add(nameOf(query));
     }
   });

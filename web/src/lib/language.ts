@@ -52,18 +52,18 @@ export async function chooseLanguage(chosen: Language): Promise<void> {
 }
 
 /** Loads a page or a part of one together with the words that a guest who looks at the menu does without. */
-export function withWords<T>(
+export function withCatalogues<T>(
   loadPage: () => Promise<T>,
   catalogues: readonly Catalogue[] = ["order", "rest"],
 ): () => Promise<T> {
   return async () => {
-    const [page] = await Promise.all([loadPage(), ...catalogues.map(loadWords)]);
+    const [page] = await Promise.all([loadPage(), ...catalogues.map(loadCatalogue)]);
     return page;
   };
 }
 
 /** Loads words before somebody needs them. They stay there when another language is chosen. */
-export function loadWords(catalogue: Catalogue): Promise<void> {
+export function loadCatalogue(catalogue: Catalogue): Promise<void> {
   wanted.add(catalogue);
   return load(language.get(), catalogue);
 }

@@ -1,5 +1,5 @@
 import { accountStore, endSession } from "~/lib/account-store";
-import { reportFound, reportLost } from "~/lib/connection";
+import { reportReachable, reportUnreachable } from "~/lib/connection";
 import { followEventStream, type StreamEvent } from "~/lib/event-stream";
 import { followers, isLeaderless, type Follower, type TopicState } from "~/lib/live";
 import { createStore } from "~/lib/store";
@@ -14,7 +14,7 @@ export const USUAL_HEARTBEAT_S = 10;
 
 /** How often the page wants to hear that its node is ready, and when it last did. */
 export const heartbeatS = createStore(USUAL_HEARTBEAT_S);
-export const heardAt = createStore(0);
+export const lastHeartbeatAt = createStore(0);
 
 interface Stream {
   topics: string[];
@@ -49,7 +49,7 @@ function tellFollowers(): void {
 }
 
 function onEvent({ kind, data }: StreamEvent): void {
-  if (kind === "heartbeat") heardAt.set(Date.now());
+  if (kind === "heartbeat") lastHeartbeatAt.set(Date.now());
   if (kind === "heartbeat" || kind === "no_leader") isLeaderless.set(kind === "no_leader");
   if (kind !== "snapshot" && kind !== "update") return;
   const { topic, index, items } = data as { topic: string; index: number; items: object };
@@ -65,14 +65,14 @@ function onEvent({ kind, data }: StreamEvent): void {
 
 function onLost(): void {
   states.clear();
-  reportLost(PART);
+  reportUnreachable(PART);
 }
 
 function close(): void {
   stream?.stop.abort();
   stream = undefined;
   states.clear();
-  reportFound(PART);
+  reportReachable(PART);
 }
 
 /** At most once per interval: a poll can remount followers, whose stream is then refused again. */
@@ -98,7 +98,7 @@ async function reopen(): Promise<void> {
   stream = opened;
   await followEventStream(
     `/api/v1/live?${new URLSearchParams({ topics: topics.join(), heartbeat_s: String(opened.heartbeatS) }).toString()}`,
-    { onEvent, onLost, onOpen: () => reportFound(PART), onUnauthorized: endSession },
+    { onEvent, onLost, onOpen: () => reportReachable(PART), onUnauthorized: endSession },
     { signal: opened.stop.signal, credentials: opened.accountId === undefined ? "omit" : "same-origin" },
   );
   if (stream !== opened) return;

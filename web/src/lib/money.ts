@@ -11,13 +11,13 @@ import { MINOR_UNIT_DIGITS } from "~/client/currencies.gen";
 const formats = new Map<string, Intl.NumberFormat>();
 
 /** How many digits of an amount are after the point. */
-export function digitsOf(currency: string): number {
+export function minorUnitDigits(currency: string): number {
   return MINOR_UNIT_DIGITS[currency] ?? 2; // A currency younger than this page; nearly all have two.
 }
 
 function createFormat(currency: string, locale: string): Intl.NumberFormat {
   const style = { style: "currency", currency, currencyDisplay: "narrowSymbol" } as const;
-  const digits = digitsOf(currency);
+  const digits = minorUnitDigits(currency);
   const printed = new Intl.NumberFormat(locale, style).resolvedOptions().maximumFractionDigits ?? digits;
   return new Intl.NumberFormat(locale, {
     ...style,
@@ -35,7 +35,7 @@ export function formatMoney(amountMinor: number, currency: string, locale = form
     format = createFormat(currency, locale);
     formats.set(key, format);
   }
-  return format.format(amountMinor / 10 ** digitsOf(currency));
+  return format.format(amountMinor / 10 ** minorUnitDigits(currency));
 }
 
 /** What a guest pays. What is free has no price, which is all that party mode needs. */
@@ -45,6 +45,6 @@ export function formatPrice(amountMinor: number, currency: string): string {
 
 /** `1250, "EUR"` as `12.50`: what a field for a price begins with. */
 export function moneyForField(amountMinor: number, currency: string): string {
-  const digits = digitsOf(currency);
+  const digits = minorUnitDigits(currency);
   return (amountMinor / 10 ** digits).toFixed(digits);
 }

@@ -1,6 +1,6 @@
 import type { QueryClient } from "@tanstack/react-query";
 import { accountStore } from "~/lib/account-store";
-import { keepAnswers } from "~/lib/kept-answers";
+import { persistQueries } from "~/lib/kept-answers";
 
 const WORKER_DELAY_MS = 1_500; // It fetches all pages of guests; the one that is open has the network first.
 
@@ -13,7 +13,7 @@ function keepStaffFiles(): void {
 /** Lets the site open, and be read, without a network. Over plain HTTP browsers have no workers: pages that
  * are open then still keep what they show. */
 export function workOffline(queryClient: QueryClient): void {
-  keepAnswers(queryClient);
+  persistQueries(queryClient);
   if (!import.meta.env.PROD || !("serviceWorker" in navigator)) return;
   navigator.serviceWorker.addEventListener("controllerchange", keepStaffFiles);
   accountStore.subscribe(keepStaffFiles);

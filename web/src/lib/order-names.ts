@@ -1,4 +1,4 @@
-import { wordsOf, type Named, type ShownName } from "~/lib/translations";
+import { menuTranslator, type Named, type ShownName } from "~/lib/translations";
 
 /** Carts and orders hold the bar's own names. These are the same for readers of the page. */
 export interface OrderNames {
@@ -9,8 +9,11 @@ export interface OrderNames {
 }
 
 /** The names by a bar's `texts` and its `drinks`, by id; the bar's own while these are not there. */
-export function orderNamesOf(texts?: Parameters<typeof wordsOf>[0], drinks?: ReadonlyMap<string, Named>): OrderNames {
-  const words = wordsOf(texts);
+export function orderNamesOf(
+  texts?: Parameters<typeof menuTranslator>[0],
+  drinks?: ReadonlyMap<string, Named>,
+): OrderNames {
+  const words = menuTranslator(texts);
   return {
     drink: (productId, name) => words.nameOf({ name, translations: drinks?.get(productId)?.translations ?? [] }),
     ingredient: words.ingredient,

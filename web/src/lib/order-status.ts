@@ -21,15 +21,15 @@ export interface StatusText {
 }
 
 /** The words for a status, in the language of the page. */
-export function textsOf(status: OrderStatus): StatusText {
+export function statusTexts(status: OrderStatus): StatusText {
   return ALL_TEXTS[status]();
 }
 
 /** The words for an order. One that is left from an earlier business day is no longer on its way. */
-export function textsOfOrder({ status, is_left_over: isLeftOver }: OrderAnswer): StatusText {
-  if (!isLeftOver) return textsOf(status);
+export function orderStatusTexts({ status, is_left_over: isLeftOver }: OrderAnswer): StatusText {
+  if (!isLeftOver) return statusTexts(status);
   return {
-    ...textsOf(status),
+    ...statusTexts(status),
     headline: t`This order is from an earlier day`,
     detail: t`It is no longer in the queue. If you still want it, order again.`,
     short: t`Earlier day`,
@@ -133,20 +133,20 @@ const ALL_TEXTS: Record<OrderStatus, () => StatusText> = {
 export const ORDER_STATUSES = Object.keys(ORDER_STATES) as OrderStatus[];
 
 /** Where somebody may take an order, its exits aside. */
-export function nextOf(status: OrderStatus): OrderStatus[] {
+export function nextStatuses(status: OrderStatus): OrderStatus[] {
   return ORDER_STATES[status].next.filter((to) => !["called_off", "left_standing"].includes(ORDER_STATES[to].phase));
 }
 
 /** How the bar calls an order off. */
-export function exitOf(status: OrderStatus): OrderStatus {
+export function cancellationStatus(status: OrderStatus): OrderStatus {
   return ORDER_STATES[status].next.find((to) => ORDER_STATES[to].phase === "called_off") ?? "cancelled";
 }
 
 /** The statuses that an order passes on its way to `to`, which is the last. Empty if it cannot get there. */
-export function wayTo(from: OrderStatus, to: OrderStatus): OrderStatus[] {
-  if (nextOf(from).includes(to)) return [to];
-  const [next] = nextOf(from);
-  const rest = next === undefined ? [] : wayTo(next, to);
+export function statusPath(from: OrderStatus, to: OrderStatus): OrderStatus[] {
+  if (nextStatuses(from).includes(to)) return [to];
+  const [next] = nextStatuses(from);
+  const rest = next === undefined ? [] : statusPath(next, to);
   return next === undefined || rest.length === 0 ? [] : [next, ...rest];
 }
 
@@ -154,7 +154,7 @@ export function wayTo(from: OrderStatus, to: OrderStatus): OrderStatus[] {
 export const STEPS: readonly OrderStatus[] = stepsFrom("placed");
 
 function stepsFrom(status: OrderStatus): OrderStatus[] {
-  const next = nextOf(status)[0];
+  const next = nextStatuses(status)[0];
   return next === undefined || hasEnded(next) ? [status] : [status, ...stepsFrom(next)];
 }
 

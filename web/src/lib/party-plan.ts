@@ -2,7 +2,7 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { getPartyPlan, planParty } from "~/client/sdk.gen";
 import type { PartyPlanAnswer, PartyPlanPatch } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
-import { noteNews, readNotOlder } from "~/lib/bar-news";
+import { recordLogIndex, readWithMinIndex } from "~/lib/bar-news";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { showPushed } from "~/lib/refresh-queries";
 
@@ -21,7 +21,7 @@ export function usePartyPlan(bar: string) {
   useRefreshOn(bar, /^(menu|stock)\./, queryKey);
   return useQuery({
     queryKey,
-    queryFn: () => readNotOlder(bar, (headers) => unwrap(getPartyPlan({ path: { bar }, headers }))),
+    queryFn: () => readWithMinIndex(bar, (headers) => unwrap(getPartyPlan({ path: { bar }, headers }))),
   });
 }
 
@@ -33,7 +33,7 @@ export function useChangePartyPlan(bar: string, onError: (error: Error) => void)
     mutationFn: async (body: PartyPlanPatch) => {
       const call = planParty({ path: { bar }, body });
       const plan = await unwrap(call);
-      noteNews(bar, (await call).response?.headers.get("BiteByte-Index"));
+      recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
       return plan;
     },
     onSuccess: (plan) => showPushed(queryClient, partyPlanKey(bar), () => plan),

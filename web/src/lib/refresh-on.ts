@@ -1,5 +1,5 @@
 import { hashKey, useQueryClient, type Query, type QueryKey } from "@tanstack/react-query";
-import { noteNews } from "~/lib/bar-news";
+import { recordLogIndex } from "~/lib/bar-news";
 import { useTopic } from "~/lib/live";
 import { refreshQueries } from "~/lib/refresh-queries";
 
@@ -25,7 +25,7 @@ export function useRefreshOn(bar: string, kinds: RegExp, queryKey: QueryKey, opt
       const latest = hashKey(Object.entries(items).filter(([kind]) => kind === "since" || kinds.test(kind)));
       if (readFor.get(name) === latest) return;
       readFor.set(name, latest);
-      noteNews(bar, index);
+      recordLogIndex(bar, index);
       refresh();
     },
     onPoll: refresh,

@@ -2,7 +2,7 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { getRegister } from "~/client/sdk.gen";
 import type { CashierAnswer, RegisterAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
-import { readNotOlder } from "~/lib/bar-news";
+import { readWithMinIndex } from "~/lib/bar-news";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { useAccount } from "~/lib/session";
 
@@ -11,7 +11,7 @@ export function useRegisterSetup(bar: string) {
   useRefreshOn(bar, /^(register|staff)\./, ["register", bar]);
   return useQuery({
     queryKey: ["register", bar],
-    queryFn: () => readNotOlder(bar, (headers) => unwrap(getRegister({ path: { bar }, headers }))),
+    queryFn: () => readWithMinIndex(bar, (headers) => unwrap(getRegister({ path: { bar }, headers }))),
     staleTime: Infinity,
   });
 }

@@ -12,7 +12,7 @@ export function useAccount(): Account | null {
 const NOTHING: readonly string[] = [];
 
 /** What the signed-in person must not have. */
-export function useAvoided(): readonly string[] {
+export function useAllergies(): readonly string[] {
   return useAccount()?.allergens ?? NOTHING;
 }
 

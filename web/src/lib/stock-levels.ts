@@ -3,7 +3,7 @@ import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { correctStockLevel, listStockLevels } from "~/client/sdk.gen";
 import type { CorrectedLevelAnswer, LevelRequest, StockLevelAnswer, UsualPackAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
-import { readNotOlder } from "~/lib/bar-news";
+import { readWithMinIndex } from "~/lib/bar-news";
 import { useIdempotentMutation } from "~/lib/idempotent-mutation";
 import { joinNames } from "~/lib/lists";
 import { formatQuantity } from "~/lib/quantity";
@@ -18,7 +18,10 @@ const QUARTERS = ["", "¼", "½", "¾"];
 function levelsQuery(bar: string, alerted: boolean) {
   const read = (headers: object) =>
     unwrap(listStockLevels({ path: { bar }, headers: { ...headers }, query: { alerted } }));
-  return { queryKey: ["stock", bar, "levels", alerted], queryFn: async () => (await readNotOlder(bar, read)).items };
+  return {
+    queryKey: ["stock", bar, "levels", alerted],
+    queryFn: async () => (await readWithMinIndex(bar, read)).items,
+  };
 }
 
 /** The current level of every ingredient, by name. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { BarAnswer } from "~/client/types.gen";
-import { descriptionOf, nameOf, wordsOf } from "./translations";
+import { descriptionOf, nameOf, menuTranslator } from "./translations";
 
 const drink = {
   name: "Gin & Tonic",
@@ -54,8 +54,8 @@ it("describes in the bar's words what nobody has translated", () => {
 it("says ingredients in the page's language, and others as they stand on the menu", () => {
   const bar = { look: { language: "en", accent_color: null, logo: null, photograph: null } } as unknown as BarAnswer;
   const translations = [{ locale: "fr", name: "Jus de citron vert" }];
-  const words = wordsOf({ bar, ingredient_translations: [{ text: "Lime juice", translations }] }, "fr");
+  const words = menuTranslator({ bar, ingredient_translations: [{ text: "Lime juice", translations }] }, "fr");
   expect(words.ingredient("Lime juice").text).toBe("Jus de citron vert");
   expect(words.ingredient("Gin")).toEqual({ text: "Gin", lang: "en", own: null });
-  expect(wordsOf(undefined, "fr").ingredient("Gin")).toEqual({ text: "Gin", lang: undefined, own: null });
+  expect(menuTranslator(undefined, "fr").ingredient("Gin")).toEqual({ text: "Gin", lang: undefined, own: null });
 });

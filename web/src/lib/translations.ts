@@ -97,7 +97,7 @@ export function descriptionOf(
 }
 
 /** How a page says what stands on one menu. */
-export interface MenuWords {
+export interface MenuTranslator {
   /** Of a drink or a section. */
   nameOf(named: Named): ShownName;
   descriptionOf(named: Named & { description: string }): BarText;
@@ -112,7 +112,7 @@ interface MenuTexts {
 }
 
 /** The words for readers of the page; without a menu, its own. */
-export function wordsOf(menu: MenuTexts | undefined, page = currentLanguage()): MenuWords {
+export function menuTranslator(menu: MenuTexts | undefined, page = currentLanguage()): MenuTranslator {
   const menuLanguage = lookOf(menu?.bar).language;
   const ingredients = new Map(
     (menu?.ingredient_translations ?? []).map(({ text, translations }) => [

@@ -1,7 +1,7 @@
 import { useEffect } from "react";
 import { useIsConnectionLost } from "~/lib/connection";
 import { findReady, probeOf, startHeartbeat } from "~/lib/heartbeat";
-import { heardAt, heartbeatS, startLive, USUAL_HEARTBEAT_S } from "~/lib/live-stream";
+import { lastHeartbeatAt, heartbeatS, startLive, USUAL_HEARTBEAT_S } from "~/lib/live-stream";
 import { findMembersTag } from "~/lib/member";
 
 export const SCREEN_HEARTBEAT_MS = 2_000; // A bar has few boards and pickup screens,
@@ -18,7 +18,7 @@ export function useIsStale(query: { isRefetchError: boolean }, heartbeatMs: numb
     if (heartbeatMs === null || findMembersTag() !== null) return undefined;
     const watch = () => startHeartbeat(async () => (await findReady({ probe: probeOf("") }, [])) !== null, heartbeatMs);
     let stop = watch();
-    const unsubscribe = heardAt.subscribe(() => {
+    const unsubscribe = lastHeartbeatAt.subscribe(() => {
       stop();
       stop = watch();
     });

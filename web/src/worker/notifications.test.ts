@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { describeNews, showNews } from "./notifications";
+import { describeOrderUpdate, showPushMessage } from "./notifications";
 
 const news = { type: "order", order_id: "o-7", number: 12, status: "ready", bar_name: "Night Owl" } as const;
 
@@ -16,16 +16,16 @@ afterEach(() => vi.unstubAllGlobals());
 it("tells of an order in the guest's language, and leads to it", async () => {
   const words = { title: "Bestellung {number} ist fertig", detail: "Komm an die Bar." };
   left = { language: "de", direction: "ltr", news: { ready: words } };
-  const [title, options] = await describeNews(news);
+  const [title, options] = await describeOrderUpdate(news);
   expect(title).toBe("Bestellung 12 ist fertig");
   expect(options).toMatchObject({ body: "Komm an die Bar.\nNight Owl", lang: "de", tag: "o-7", data: "/orders/o-7" });
 });
 
 it("names bar and order where it has no words for the news", async () => {
   left = undefined;
-  expect((await describeNews(news))[0]).toBe("Night Owl");
+  expect((await describeOrderUpdate(news))[0]).toBe("Night Owl");
   left = { language: "de", direction: "ltr", news: {} };
-  expect((await describeNews(news))[1].body).toBe("#12");
+  expect((await describeOrderUpdate(news))[1].body).toBe("#12");
 });
 
 it("sounds again when ready replaces accepted, but not for a repeat", async () => {
@@ -36,15 +36,21 @@ it("sounds again when ready replaces accepted, but not for a repeat", async () =
     getNotifications: async () => shown.slice(-1),
     showNotification: async (title: string, options: object) => void shown.push({ title, ...options }),
   } as unknown as ServiceWorkerRegistration;
-  await showNews(registration, { ...news, status: "accepted" });
-  await showNews(registration, news);
-  await showNews(registration, news);
+  await showPushMessage(registration, { ...news, status: "accepted" });
+  await showPushMessage(registration, news);
+  await showPushMessage(registration, news);
   expect(shown.map(({ renotify }) => renotify)).toEqual([true, true, false]);
 });
 
 it("shows a staff alert as worded, and leads to its page", async () => {
   const showNotification = vi.fn<ServiceWorkerRegistration["showNotification"]>();
   const registration = { getNotifications: async () => [], showNotification } as unknown as ServiceWorkerRegistration;
-  await showNews(registration, { type: "alert", title: "Low stock", body: "Gin", path: "/notifications", tag: "a" });
+  await showPushMessage(registration, {
+    type: "alert",
+    title: "Low stock",
+    body: "Gin",
+    path: "/notifications",
+    tag: "a",
+  });
   expect(showNotification.mock.calls).toMatchObject([["Low stock", { body: "Gin", data: "/notifications" }]]);
 });

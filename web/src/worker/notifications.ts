@@ -5,7 +5,7 @@ const NUMBER_MARK: NumberMark = "{number}";
 const ICON = "/icons/192.png";
 
 /** News of an order, as the bar pushes it. */
-export interface OrderNews {
+export interface OrderUpdate {
   type: "order";
   order_id: string;
   number: number;
@@ -33,8 +33,11 @@ async function readWords(): Promise<PushWords | undefined> {
 }
 
 /** Shows the news, with sound unless the very same is shown already, as after a failover. */
-export async function showNews(registration: ServiceWorkerRegistration, news: OrderNews | StaffAlert): Promise<void> {
-  const [title, options] = news.type === "alert" ? describeAlert(news) : await describeNews(news);
+export async function showPushMessage(
+  registration: ServiceWorkerRegistration,
+  news: OrderUpdate | StaffAlert,
+): Promise<void> {
+  const [title, options] = news.type === "alert" ? describeAlert(news) : await describeOrderUpdate(news);
   const shown = await registration.getNotifications({ tag: options.tag ?? "" }).catch(() => []);
   const isRepeat = shown.some((one) => one.title === title && one.body === options.body);
   // Without `renotify`, a notification that replaces another under its tag is silent.
@@ -43,7 +46,7 @@ export async function showNews(registration: ServiceWorkerRegistration, news: Or
 }
 
 /** The news in the guest's language; the bar's name and the order's number where there are no words for it. */
-export async function describeNews(news: OrderNews): Promise<[title: string, options: NotificationOptions]> {
+export async function describeOrderUpdate(news: OrderUpdate): Promise<[title: string, options: NotificationOptions]> {
   const words = await readWords().catch(() => undefined);
   const said = words?.news[news.status];
   const number = String(news.number);

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { answerFile, answerPage, forgetOldBuilds, keepFiles, keepSite } from "./site-cache";
+import { serveFile, servePage, deleteOldBuilds, cacheFiles, cacheSite } from "./site-cache";
 
 const BAR = "https://bar.test";
 const build = (version: string) => ({ version, entry: `assets/index-${version}.js` });
@@ -41,7 +41,7 @@ function serve(version: string): void {
 }
 
 const install = (version: string) =>
-  keepSite(build(version), [`/assets/index-${version}.js`, `/assets/cart-${version}.js`]);
+  cacheSite(build(version), [`/assets/index-${version}.js`, `/assets/cart-${version}.js`]);
 const textOf = async (answer: Promise<Response>) => (await answer).text();
 
 beforeEach(() => {
@@ -64,14 +64,14 @@ it("opens any page without a network", async () => {
   serve("one");
   await install("one");
   served.clear();
-  expect(await textOf(answerPage(build("one"), new Request(`${BAR}/bars/night-owl`)))).toContain("index-one");
+  expect(await textOf(servePage(build("one"), new Request(`${BAR}/bars/night-owl`)))).toContain("index-one");
 });
 
 it("shows the page that the node has while there is one", async () => {
   serve("one");
   await install("one");
   served.set("/orders", "of the node");
-  expect(await textOf(answerPage(build("one"), new Request(`${BAR}/orders`)))).toBe("of the node");
+  expect(await textOf(servePage(build("one"), new Request(`${BAR}/orders`)))).toBe("of the node");
 });
 
 it("opens the kept page when the network says nothing for seconds", async () => {
@@ -79,7 +79,7 @@ it("opens the kept page when the network says nothing for seconds", async () => 
   await install("one");
   vi.useFakeTimers();
   vi.stubGlobal("fetch", () => new Promise(() => undefined));
-  const opened = textOf(answerPage(build("one"), new Request(`${BAR}/`)));
+  const opened = textOf(servePage(build("one"), new Request(`${BAR}/`)));
   await vi.advanceTimersByTimeAsync(5_000);
   vi.useRealTimers();
   expect(await opened).toContain("index-one");
@@ -90,9 +90,9 @@ it("gives a page of the build before its files after an update", async () => {
   await install("one");
   serve("two");
   await install("two");
-  await forgetOldBuilds(build("two"));
+  await deleteOldBuilds(build("two"));
   const late = new Request(`${BAR}/assets/cart-one.js`);
-  expect(await textOf(answerFile(build("two"), late))).toBe("cart one");
+  expect(await textOf(serveFile(build("two"), late))).toBe("cart one");
 });
 
 it("keeps three builds, the present one among them", async () => {
@@ -100,7 +100,7 @@ it("keeps three builds, the present one among them", async () => {
     serve(version);
     await install(version);
   }
-  await forgetOldBuilds(build("one")); // The one before the update is back.
+  await deleteOldBuilds(build("one")); // The one before the update is back.
   expect([...kept.keys()]).toEqual(["site-one", "site-three", "site-four"]);
 });
 
@@ -111,19 +111,19 @@ it("is not installed while another node still serves the build before", async ()
   serve("two");
   await install("two");
   served.clear();
-  expect(await textOf(answerPage(build("two"), new Request(`${BAR}/`)))).toContain("index-two");
+  expect(await textOf(servePage(build("two"), new Request(`${BAR}/`)))).toContain("index-two");
 });
 
 it("fetches no file twice", async () => {
   serve("one");
   await install("one");
   served.clear();
-  await keepFiles(build("one"), ["/assets/cart-one.js"]);
+  await cacheFiles(build("one"), ["/assets/cart-one.js"]);
 });
 
 it.each([404, 502, 503, 504])("opens the cached page when a proxy without a node responds with %i", async (status) => {
   serve("one");
   await install("one");
   vi.stubGlobal("fetch", async () => new Response("no backend", { status }));
-  expect(await textOf(answerPage(build("one"), new Request(`${BAR}/orders`)))).toContain("index-one");
+  expect(await textOf(servePage(build("one"), new Request(`${BAR}/orders`)))).toContain("index-one");
 });

@@ -22,7 +22,7 @@ export interface Build {
 const openCache = ({ version }: Build) => caches.open(CACHE_PREFIX + version);
 
 /** Fetches those of `files` that this build's cache lacks. */
-export async function keepFiles(build: Build, files: readonly string[]): Promise<void> {
+export async function cacheFiles(build: Build, files: readonly string[]): Promise<void> {
   const cache = await openCache(build);
   const kept = new Set((await cache.keys()).map(({ url }) => new URL(url).pathname));
   await cache.addAll(files.filter((file) => !kept.has(file)));
@@ -30,8 +30,8 @@ export async function keepFiles(build: Build, files: readonly string[]): Promise
 
 /** Keeps the page and all that it needs. Raises an error where the node that answers has another build,
  * which happens during an update: the browser then tries again later. */
-export async function keepSite(build: Build, files: readonly string[]): Promise<void> {
-  await keepFiles(build, [PAGE, ...files]);
+export async function cacheSite(build: Build, files: readonly string[]): Promise<void> {
+  await cacheFiles(build, [PAGE, ...files]);
   const cache = await openCache(build);
   const page = await (await cache.match(PAGE))?.text();
   if (page?.includes(build.entry) === true) return;
@@ -40,7 +40,7 @@ export async function keepSite(build: Build, files: readonly string[]): Promise<
 }
 
 /** Deletes the oldest builds, never this one. */
-export async function forgetOldBuilds({ version }: Build): Promise<void> {
+export async function deleteOldBuilds({ version }: Build): Promise<void> {
   const others = (await caches.keys()).filter(
     (name) => name.startsWith(CACHE_PREFIX) && name !== CACHE_PREFIX + version,
   );
@@ -48,14 +48,14 @@ export async function forgetOldBuilds({ version }: Build): Promise<void> {
 }
 
 /** A file of the site: this build's, an older one's, or the node's. */
-export async function answerFile(build: Build, request: Request): Promise<Response> {
+export async function serveFile(build: Build, request: Request): Promise<Response> {
   const { pathname } = new URL(request.url);
   const found = (await (await openCache(build)).match(pathname)) ?? (await caches.match(pathname));
   return found ?? fetch(request);
 }
 
 /** The page as the node has it, or the kept one where no node answers in time. */
-export async function answerPage(build: Build, request: Request): Promise<Response> {
+export async function servePage(build: Build, request: Request): Promise<Response> {
   const kept = await (await openCache(build)).match(PAGE);
   const answer = fetch(request);
   if (kept === undefined) return answer;

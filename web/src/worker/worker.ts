@@ -4,9 +4,9 @@
  * It answers for the page and its files only. What the API says never goes through it: pages keep that
  * themselves (`lib/kept-answers.ts`), and know how old it is.
  */
-import { showNews, type OrderNews, type StaffAlert } from "./notifications";
+import { showPushMessage, type OrderUpdate, type StaffAlert } from "./notifications";
 import type { WorkerScope } from "./scope";
-import { answerFile, answerPage, forgetOldBuilds, keepFiles, keepSite } from "./site-cache";
+import { serveFile, servePage, deleteOldBuilds, cacheFiles, cacheSite } from "./site-cache";
 
 const worker = globalThis as unknown as WorkerScope;
 
@@ -20,29 +20,29 @@ const NOT_THE_SITE = /^\/(api|livez|readyz)(\/|$)/;
 
 worker.addEventListener("install", (event) => {
   // At once, not when all pages are closed: telephones never close them.
-  event.waitUntil(keepSite(build, GUEST_FILES).then(() => worker.skipWaiting()));
+  event.waitUntil(cacheSite(build, GUEST_FILES).then(() => worker.skipWaiting()));
 });
 
 worker.addEventListener("activate", (event) => {
-  event.waitUntil(Promise.all([forgetOldBuilds(build), worker.clients.claim()]));
+  event.waitUntil(Promise.all([deleteOldBuilds(build), worker.clients.claim()]));
 });
 
 worker.addEventListener("message", (event) => {
-  if (event.data === "keep_staff_files") event.waitUntil(keepFiles(build, STAFF_FILES).catch(() => undefined));
+  if (event.data === "keep_staff_files") event.waitUntil(cacheFiles(build, STAFF_FILES).catch(() => undefined));
 });
 
 worker.addEventListener("fetch", (event) => {
   const { request } = event;
   const { origin, pathname } = new URL(request.url);
   if (request.method !== "GET" || origin !== location.origin || NOT_THE_SITE.test(pathname)) return;
-  if (request.mode === "navigate") event.respondWith(answerPage(build, request));
-  else if (SITE_FILE.test(pathname)) event.respondWith(answerFile(build, request));
+  if (request.mode === "navigate") event.respondWith(servePage(build, request));
+  else if (SITE_FILE.test(pathname)) event.respondWith(serveFile(build, request));
 });
 
 worker.addEventListener("push", (event) => {
-  const news = event.data?.json() as OrderNews | StaffAlert | undefined;
+  const news = event.data?.json() as OrderUpdate | StaffAlert | undefined;
   if (news?.type !== "order" && news?.type !== "alert") return;
-  event.waitUntil(showNews(worker.registration, news));
+  event.waitUntil(showPushMessage(worker.registration, news));
 });
 
 async function openOrder(address: string): Promise<void> {

@@ -5,7 +5,7 @@ import { Main } from "~/components/page";
 import { useMenu, useTableName, type Drink } from "~/features/menu/guest-menu/api";
 import type { InCartProps } from "~/features/menu/guest-menu/drink-row";
 import { MenuView } from "~/features/menu/guest-menu/menu-view";
-import type { Wanted } from "~/lib/choices";
+import type { RequestedChoices } from "~/lib/choices";
 import { useBarLook } from "~/lib/bar-look";
 import { rememberMenu, rememberScan } from "~/lib/visit";
 import { addToCart, cartOf } from "~/features/orders/ordering/cart";
@@ -46,7 +46,7 @@ export function MenuRoute() {
     return () => removeEventListener("hashchange", scan);
   }, [barId, slug, tableId]);
   const onAdd = useCallback(
-    (drink: Drink, quantity: number, note: string, choices: Wanted = []) =>
+    (drink: Drink, quantity: number, note: string, choices: RequestedChoices = []) =>
       addToCart(barId, {
         productId: drink.id,
         name: drink.name,

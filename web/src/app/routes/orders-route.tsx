@@ -7,7 +7,7 @@ import { Main, Page } from "~/components/page";
 import { HistoryView } from "~/features/orders/ordering/history-view";
 import { TrackingView } from "~/features/orders/ordering/tracking-view";
 import { OwnTabLink } from "~/features/billing/tabs/ordering-hints";
-import { withWords } from "~/lib/language";
+import { withCatalogues } from "~/lib/language";
 import { useSeenMenu } from "~/lib/seen-menu";
 
 const route = getRouteApi("/orders/$orderId");
@@ -15,7 +15,7 @@ const NOTHING: readonly string[] = [];
 
 // With words of its own; nobody misses it where it can't be loaded.
 const PushOffer = lazy(() =>
-  withWords(() => import("~/features/notifications/push/push-offer"))().then(
+  withCatalogues(() => import("~/features/notifications/push/push-offer"))().then(
     ({ PushOffer }) => ({ default: PushOffer }),
     () => ({ default: () => null }),
   ),

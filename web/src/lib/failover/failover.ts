@@ -1,5 +1,5 @@
 import { accountStore } from "~/lib/account-store";
-import { reportFound } from "~/lib/connection";
+import { reportReachable } from "~/lib/connection";
 import { findReady, isReady, startHeartbeat } from "~/lib/heartbeat";
 import { currentMember } from "~/lib/member";
 import { onStoredElsewhere } from "~/lib/storage";
@@ -25,7 +25,7 @@ export function startFailover(tag: HTMLMetaElement): () => void {
   const moveTo = (member: WatchedMember) => {
     current = member;
     currentMember.set(member);
-    setTimeout(() => reportFound("answers")); // After the requests that the move has ended have failed.
+    setTimeout(() => reportReachable("answers")); // After the requests that the move has ended have failed.
   };
   const prepare = () => {
     if (current !== home) return;

@@ -70,7 +70,7 @@ interface Avoidance {
   isAvoided: boolean;
 }
 
-export function useAvoid() {
+export function useSaveAllergies() {
   return useMutation({
     mutationFn: async ({ allergen, isAvoided }: Avoidance) => {
       // The list is sent as a whole, and another device may have added to it.

@@ -12,7 +12,7 @@ import { ALLERGENS, type Allergen, nameAllergen } from "~/lib/allergens";
 import { describeError } from "~/lib/problem";
 import type { Account } from "~/lib/account-store";
 import { fieldError } from "~/lib/field-error";
-import { useAvoid, useRename, useSignOut } from "./api";
+import { useSaveAllergies, useRename, useSignOut } from "./api";
 
 export function ProfileForm({ account }: { account: Account }) {
   const [displayName, setDisplayName] = useState(account.display_name);
@@ -74,7 +74,7 @@ export function ProfileForm({ account }: { account: Account }) {
 
 /** What somebody must not have; saved with each tap. */
 function AllergensForm({ avoided }: { avoided: readonly string[] }) {
-  const avoid = useAvoid();
+  const avoid = useSaveAllergies();
   // What was tapped shows at once, before it is saved.
   const isChosen = (one: Allergen) =>
     avoid.isPending && avoid.variables.allergen === one ? avoid.variables.isAvoided : avoided.includes(one);

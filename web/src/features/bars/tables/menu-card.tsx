@@ -9,12 +9,12 @@ import { Dialog } from "~/components/dialog";
 import { Loaded } from "~/components/staff/section";
 import { LoopbackWarning } from "~/components/staff/shared-link";
 import { unwrap } from "~/lib/api";
-import { readNotOlder } from "~/lib/bar-news";
+import { readWithMinIndex } from "~/lib/bar-news";
 import { describeContents } from "~/lib/label";
 import { formatMoney } from "~/lib/money";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { useIsOwner } from "~/lib/session";
-import { wordsOf } from "~/lib/translations";
+import { menuTranslator } from "~/lib/translations";
 import { useTables, type Table } from "./api";
 import styles from "./menu-card.module.css";
 import printed from "./print-sheet.module.css";
@@ -46,7 +46,7 @@ function Preview({ bar, productIds }: MenuCardProps) {
   useRefreshOn(bar, /^menu\.published/, queryKey);
   const menu = useQuery({
     queryKey,
-    queryFn: () => readNotOlder(bar, (headers) => unwrap(getMenu({ path: { bar }, headers }))),
+    queryFn: () => readWithMinIndex(bar, (headers) => unwrap(getMenu({ path: { bar }, headers }))),
   });
   const tables = useTables(bar);
   const isOwner = useIsOwner(bar);
@@ -80,7 +80,7 @@ function Card({
   table,
   readAt,
 }: MenuCardProps & { menu: MenuAnswer; table: Table; readAt: number }) {
-  const words = wordsOf(menu);
+  const words = menuTranslator(menu);
   const drinks = menu.sections.flatMap(({ products }) => products).filter(({ id }) => productIds.includes(id));
   return (
     <article className={styles.card} data-testid="menu-card">

@@ -1,4 +1,4 @@
-import { digitsOf } from "~/lib/money";
+import { minorUnitDigits } from "~/lib/money";
 
 /** A rate of 9.975 % is 99,750 parts per million. */
 export const RATE_DIGITS = 4;
@@ -20,7 +20,7 @@ export function parseDecimal(text: string, digits: number): number | null {
 }
 
 export function parseMoney(text: string, currency: string): number | null {
-  return parseDecimal(text, digitsOf(currency));
+  return parseDecimal(text, minorUnitDigits(currency));
 }
 
 /** To the nearest that coins can pay, halves away from zero, as the receipt will have it. */

@@ -2,7 +2,7 @@ import { useInfiniteQuery, useQuery, useQueryClient, type QueryClient } from "@t
 import { getTab, getTabTerms, listTabs } from "~/client/sdk.gen";
 import type { TabAnswer, TabTermsAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
-import { noteNews, readNotOlder } from "~/lib/bar-news";
+import { recordLogIndex, readWithMinIndex } from "~/lib/bar-news";
 import { useIdempotentMutation, type KeyHeader } from "~/lib/idempotent-mutation";
 import { useTopic } from "~/lib/live";
 import { useRefreshOn } from "~/lib/refresh-on";
@@ -21,13 +21,13 @@ const GUEST_TERMS_FRESH_MS = 60_000; // From the cart to the order's page.
 
 /** An answer that is not older than what this page has booked or heard. */
 export function read<T>(bar: string, call: (options: Reading) => Call<T>): Promise<T> {
-  return readNotOlder(bar, (headers) => unwrap(call({ path: { bar }, headers })));
+  return readWithMinIndex(bar, (headers) => unwrap(call({ path: { bar }, headers })));
 }
 
 /** The answer to a change; what is read afterwards is not older. */
 export async function book<T>(bar: string, call: Call<T>): Promise<T> {
   const answer = await unwrap(call);
-  noteNews(bar, (await call).response?.headers.get("BiteByte-Index"));
+  recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
   return answer;
 }
 
@@ -57,7 +57,7 @@ function useLiveTabs(bar: string): void {
       const last = applied.get(bar);
       if (last === nameOf(updates)) return;
       applied.set(bar, nameOf(updates));
-      noteNews(bar, index);
+      recordLogIndex(bar, index);
       if (last === nameOf(updates - 1)) for (const tab of items.changed) showTab(queryClient, bar, tab);
       else refresh();
     },

@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 import { ButtonLink } from "~/components/button";
-import { useBarInSight } from "~/lib/bar-look";
+import { useCurrentBar } from "~/lib/bar-look";
 import { joinNames } from "~/lib/lists";
 import { formatMoney } from "~/lib/money";
 import { useSeenMenu } from "~/lib/seen-menu";
@@ -17,7 +17,7 @@ function useWorkplace(bar: string): string | undefined {
 export function CartHints({ bar, currency }: { bar: string; currency: string }) {
   const terms = useTerms(bar).data;
   const workplace = useWorkplace(bar);
-  const isParty = useBarInSight()?.party_mode === true;
+  const isParty = useCurrentBar()?.party_mode === true;
   if (!terms?.is_on) return null;
   const deposits = joinNames(terms.deposits.map((one) => `${one.name} ${formatMoney(one.price_minor, currency)}`));
   return (

@@ -4,7 +4,7 @@ import { Section } from "~/components/staff/section";
 import { ErrorState, Notice, Pill, Skeleton } from "~/components/states";
 import { useNow } from "~/lib/time";
 import { useUpkeep } from "./api";
-import { tellBackups, tellMachines } from "./words";
+import { describeBackups, describeMachines } from "./words";
 import styles from "./cluster.module.css";
 
 const MINUTE_MS = 60_000;
@@ -16,7 +16,7 @@ export function ClusterPanel() {
   if (upkeep.isPending) return <Skeleton rows={2} label={t`Loading server status`} />;
   if (upkeep.data === undefined) return <ErrorState error={upkeep.error} onRetry={() => void upkeep.refetch()} />;
   if (upkeep.data === null) return null;
-  const told = [tellMachines(upkeep.data, now), tellBackups(upkeep.data, now)];
+  const told = [describeMachines(upkeep.data, now), describeBackups(upkeep.data, now)];
   return (
     <Section title={t`Server status`} data-testid="machines">
       {told.map(({ tone, text }) => (
@@ -49,8 +49,8 @@ export function ClusterLine() {
   const upkeep = useUpkeep();
   const now = useNow(MINUTE_MS);
   if (upkeep.data === undefined || upkeep.data === null) return null;
-  const machines = tellMachines(upkeep.data, now);
-  const backups = tellBackups(upkeep.data, now);
+  const machines = describeMachines(upkeep.data, now);
+  const backups = describeBackups(upkeep.data, now);
   // That no backups are kept is for the settings: it is no news on a busy evening.
   const told = [machines.tone !== "good" && machines, backups.tone === "bad" && backups].filter((one) => one !== false);
   if (told.length === 0) return null;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Upkeep } from "./api";
-import { tellBackups, tellMachines } from "./words";
+import { describeBackups, describeMachines } from "./words";
 
 const NOW = new Date(2026, 11, 20, 23, 0).getTime();
 const machine = (name: string, silentSince?: Date) => ({
@@ -15,7 +15,7 @@ const HEALTHY: Upkeep = {
   machines: [machine("bar"), machine("cellar"), machine("office")],
   backups: null,
 };
-const tell = (upkeep: Partial<Upkeep>) => tellMachines({ ...HEALTHY, ...upkeep }, NOW);
+const tell = (upkeep: Partial<Upkeep>) => describeMachines({ ...HEALTHY, ...upkeep }, NOW);
 
 it("says in one sentence whether another machine may be switched off", () => {
   expect(tell({})).toEqual({
@@ -50,11 +50,11 @@ it("tells a missed backup from one that was tried out", () => {
     log_behind_since: null,
     problem: null,
   };
-  expect(tellBackups({ ...HEALTHY, backups }, NOW).tone).toBe("good");
-  expect(tellBackups({ ...HEALTHY, backups: { ...backups, is_late: true } }, NOW).text).toContain(
+  expect(describeBackups({ ...HEALTHY, backups }, NOW).tone).toBe("good");
+  expect(describeBackups({ ...HEALTHY, backups: { ...backups, is_late: true } }, NOW).text).toContain(
     "A nightly backup was missed",
   );
-  expect(tellBackups(HEALTHY, NOW).text).toContain("Backups are off");
+  expect(describeBackups(HEALTHY, NOW).text).toContain("Backups are off");
 });
 
 it.each([
@@ -64,7 +64,7 @@ it.each([
   ["failed", "didn’t finish"],
 ] as const)("warns of %s backups even if none is known, as after a restart", (problem, words) => {
   const backups = { last_at: null, is_late: false, log_behind_since: null, problem };
-  const { tone, text } = tellBackups({ ...HEALTHY, backups }, NOW);
+  const { tone, text } = describeBackups({ ...HEALTHY, backups }, NOW);
   expect(tone).toBe("bad");
   expect(text).toContain(words);
 });

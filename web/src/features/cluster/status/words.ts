@@ -5,7 +5,7 @@ import type { Upkeep } from "./api";
 
 const DAY_MS = 86_400_000;
 
-export interface Told {
+export interface StatusSummary {
   tone: "good" | "warn" | "bad";
   text: string;
 }
@@ -31,7 +31,7 @@ function tellAway(machines: Upkeep["machines"], nowMs: number): string {
 }
 
 /** Whether the bar goes on, and what its owner may do: what to know before touching a plug. */
-export function tellMachines({ machines, may_fail: mayFail, outage }: Upkeep, nowMs: number): Told {
+export function describeMachines({ machines, may_fail: mayFail, outage }: Upkeep, nowMs: number): StatusSummary {
   const isWhole = machines.every(({ answers }) => answers);
   if (outage === "volumes_full")
     return { tone: "bad", text: t`Ordering is down because server disks are full. Free up space to resume.` };
@@ -68,7 +68,7 @@ export function tellMachines({ machines, may_fail: mayFail, outage }: Upkeep, no
 }
 
 /** Whether the bar would come back if all machines were lost. */
-export function tellBackups({ backups }: Upkeep, nowMs: number): Told {
+export function describeBackups({ backups }: Upkeep, nowMs: number): StatusSummary {
   if (backups === null)
     return { tone: "warn", text: t`Backups are off. If you lose all servers, you lose all your data.` };
   const { last_at: lastAt, is_late: isLate, log_behind_since: behindSince, problem } = backups;

@@ -2,7 +2,7 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { acknowledgeAlert, listAlerts } from "~/client/sdk.gen";
 import type { AlertAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
-import { readNotOlder } from "~/lib/bar-news";
+import { readWithMinIndex } from "~/lib/bar-news";
 import { useRefreshOn } from "~/lib/refresh-on";
 
 const PAST_MAX = 100;
@@ -15,7 +15,7 @@ export function usePastAlerts(bar: string) {
   return useQuery({
     queryKey,
     queryFn: async () =>
-      (await readNotOlder(bar, (headers) => unwrap(listAlerts({ path: { bar }, headers, query })))).items,
+      (await readWithMinIndex(bar, (headers) => unwrap(listAlerts({ path: { bar }, headers, query })))).items,
   });
 }
 

@@ -9,7 +9,7 @@ import { List, ListRow } from "~/components/staff/list";
 import { Hint, Section } from "~/components/staff/section";
 import { showToast } from "~/components/toasts";
 import { unwrap } from "~/lib/api";
-import { noteNews } from "~/lib/bar-news";
+import { recordLogIndex } from "~/lib/bar-news";
 import { formatLocale } from "~/lib/language";
 import { partyPlanKey, type PartyPlan } from "~/lib/party-plan";
 import { describeError } from "~/lib/problem";
@@ -88,7 +88,7 @@ async function toggle(bar: string, item: Item): Promise<void> {
           body: { lines: [{ ingredient_id, amount: quantity.amount, unit: quantity.unit }] },
         });
   await unwrap<unknown>(call);
-  noteNews(bar, (await call).response?.headers.get("BiteByte-Index"));
+  recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
 }
 
 function Purchase({ bar, item }: { bar: string; item: Item }) {

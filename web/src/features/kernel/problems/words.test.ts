@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { chooseLanguage, loadWords } from "~/lib/language";
+import { chooseLanguage, loadCatalogue } from "~/lib/language";
 import { describeError, parseProblem } from "~/lib/problem";
 import { tellProblemsInOwnWords } from "./words";
 
@@ -9,7 +9,7 @@ const refusal = (fault: object) =>
 
 beforeEach(async () => {
   tellProblemsInOwnWords();
-  await loadWords("rest");
+  await loadCatalogue("rest");
   await chooseLanguage("de");
 });
 

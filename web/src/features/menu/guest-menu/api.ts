@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient, type QueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { askedBar, takeMenu } from "~/early/menu";
+import { prefetchedBar, takePrefetchedMenu } from "~/early/menu";
 import { getMenu, getTableName, listBars } from "~/lib/first-calls";
 import type { MenuAnswer, MenuProductAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
@@ -44,7 +44,8 @@ export function notOlderThanNews(bar: string): { "BiteByte-Min-Index"?: string }
 
 export const menuOptions = (bar: string) => ({
   queryKey: ["menu", bar],
-  queryFn: async () => (await takeMenu(bar)) ?? unwrap(getMenu({ path: { bar }, headers: notOlderThanNews(bar) })),
+  queryFn: async () =>
+    (await takePrefetchedMenu(bar)) ?? unwrap(getMenu({ path: { bar }, headers: notOlderThanNews(bar) })),
   meta: { isPublic: true, isKept: true },
 });
 
@@ -52,7 +53,7 @@ const EARLY_WAIT_MS_MAX = 150; // Longer than that, a page that says "loading" i
 
 /** Waits a moment for the menu that `main.ts` has asked for, so that the page is drawn once, with it. */
 export async function awaitEarlyMenu(queryClient: QueryClient): Promise<void> {
-  const bar = askedBar();
+  const bar = prefetchedBar();
   if (bar === undefined) return;
   const late = new Promise((resolve) => void setTimeout(resolve, EARLY_WAIT_MS_MAX));
   await Promise.race([queryClient.prefetchQuery(menuOptions(bar)), late]);

@@ -1,10 +1,10 @@
 import { t } from "@lingui/core/macro";
 import type { OfferedGroupAnswer } from "~/client/types.gen";
 import { Chip, Chips } from "~/components/chips";
-import { chosenIn } from "~/lib/choices";
-import { useBarInSight } from "~/lib/bar-look";
+import { selectedOptions } from "~/lib/choices";
+import { useCurrentBar } from "~/lib/bar-look";
 import { formatMoney } from "~/lib/money";
-import type { MenuWords } from "~/lib/translations";
+import type { MenuTranslator } from "~/lib/translations";
 import type { Choosing } from "./use-choosing";
 
 function describeCount({ min, max, options }: OfferedGroupAnswer): string {
@@ -21,10 +21,10 @@ export function ChoiceGroup({
 }: {
   group: OfferedGroupAnswer;
   choosing: Choosing;
-  words: MenuWords;
+  words: MenuTranslator;
 }) {
-  const isParty = useBarInSight()?.party_mode === true;
-  const chosen = chosenIn(group, choosing.wanted).map(({ name }) => name);
+  const isParty = useCurrentBar()?.party_mode === true;
+  const chosen = selectedOptions(group, choosing.wanted).map(({ name }) => name);
   const kept = group.max === 1 ? [] : chosen;
   return (
     <Chips legend={words.ingredient(group.name).text} hint={describeCount(group)}>

@@ -3,11 +3,11 @@ import { memo, type ComponentType } from "react";
 import { Glass } from "~/components/glass";
 import { Pill } from "~/components/states";
 import { Reduced } from "~/components/reduced";
-import { warnOf } from "~/lib/allergens";
+import { allergyWarning } from "~/lib/allergens";
 import { describeAlcohol } from "~/lib/label";
 import { joinNames } from "~/lib/lists";
 import { formatMoney } from "~/lib/money";
-import type { MenuWords } from "~/lib/translations";
+import type { MenuTranslator } from "~/lib/translations";
 import type { Drink } from "./api";
 import { OwnName } from "./own-name";
 import { describeAvailability } from "./search";
@@ -22,7 +22,7 @@ interface DrinkRowProps {
   barId: string;
   drink: Drink;
   InCart: ComponentType<InCartProps>;
-  words: MenuWords;
+  words: MenuTranslator;
   /** Only then it has its drawings, which have more parts than all the words beside them. */
   isNear: boolean;
   /** Allergens that whoever looks must not have. */
@@ -39,7 +39,7 @@ export const DrinkRow = memo(function DrinkRow(props: DrinkRowProps) {
   const ingredients = drink.ingredients.map(words.ingredient);
   const of = ingredients[0]?.lang;
   const availability = describeAvailability(drink);
-  const warning = [warnOf(drink, avoided), warnsOfAlcohol && describeAlcohol(drink.abv_permille)]
+  const warning = [allergyWarning(drink, avoided), warnsOfAlcohol && describeAlcohol(drink.abv_permille)]
     .filter(Boolean)
     .join(" · ");
   const groups = joinNames(drink.choices?.groups.map((group) => words.ingredient(group.name).text) ?? []);

@@ -7,12 +7,12 @@ import { Glass } from "~/components/glass";
 import { Pill } from "~/components/states";
 import { Stepper } from "~/components/stepper";
 import { Reduced } from "~/components/reduced";
-import type { Wanted } from "~/lib/choices";
+import type { RequestedChoices } from "~/lib/choices";
 import { afterPaint } from "~/lib/after-paint";
 import { describeAlcohol, describeLabel } from "~/lib/label";
 import { formatPrice } from "~/lib/money";
 import { nameTag } from "~/lib/tastes";
-import type { MenuWords } from "~/lib/translations";
+import type { MenuTranslator } from "~/lib/translations";
 import type { Drink } from "./api";
 import { ChoiceGroup } from "./choice-group";
 import { Heart } from "./heart";
@@ -27,8 +27,8 @@ const NOTE_LENGTH_MAX = 280;
 interface DrinkSheetProps {
   barId: string;
   drink: Drink;
-  words: MenuWords;
-  onAdd(drink: Drink, quantity: number, note: string, choices: Wanted): void;
+  words: MenuTranslator;
+  onAdd(drink: Drink, quantity: number, note: string, choices: RequestedChoices): void;
   onClose(): void;
 }
 
@@ -139,13 +139,13 @@ export default function DrinkSheet({ barId, drink: listed, words, onAdd, onClose
   );
 }
 
-function describeHindrance({ lacking }: Choosing, words: MenuWords): string {
+function describeHindrance({ lacking }: Choosing, words: MenuTranslator): string {
   if (lacking === undefined) return t`This combination is unavailable`;
   const group = words.ingredient(lacking.name).text;
   return t`Choose: ${group}`;
 }
 
-function Facts({ drink, words }: { drink: Drink; words: MenuWords }) {
+function Facts({ drink, words }: { drink: Drink; words: MenuTranslator }) {
   const { abv_permille: abv, allergens, tags } = drink;
   const glass = words.ingredient(drink.glass).text;
   const facts = [describeAlcohol(abv), glass === "" ? "" : t`Served in: ${glass}`, ...tags.map(nameTag)];

@@ -14,9 +14,9 @@ import {
 import { useDocumentTitle } from "~/components/page";
 import { EmptyState, ErrorState, Skeleton } from "~/components/states";
 import { Button } from "~/components/button";
-import type { Wanted } from "~/lib/choices";
-import { useAvoided } from "~/lib/session";
-import { wordsOf } from "~/lib/translations";
+import type { RequestedChoices } from "~/lib/choices";
+import { useAllergies } from "~/lib/session";
+import { menuTranslator } from "~/lib/translations";
 import type { Drink, Menu, useMenu } from "./api";
 import { DrinkRow, type InCartProps } from "./drink-row";
 import {
@@ -42,7 +42,7 @@ interface MenuViewProps {
   /** Says how many of a drink are in the cart, or shows a plus. Follows the cart by itself, so that of 700 rows
    * one is drawn anew. */
   InCart: ComponentType<InCartProps>;
-  onAdd(drink: Drink, quantity: number, note: string, choices?: Wanted): void;
+  onAdd(drink: Drink, quantity: number, note: string, choices?: RequestedChoices): void;
 }
 
 const loadSheet = () => import("./drink-sheet");
@@ -105,8 +105,8 @@ export function MenuView({ bar, menu, tableName, InCart, onAdd }: MenuViewProps)
   const addOne = useCallback((drink: Drink) => onAdd(drink, 1, ""), [onAdd]);
   const openSheet = useCallback((drink: Drink) => startTransition(() => setOpenId(drink.id)), []);
   const barId = menu.data?.bar.id ?? "";
-  const words = useMemo(() => wordsOf(menu.data), [menu.data]);
-  const avoided = useAvoided();
+  const words = useMemo(() => menuTranslator(menu.data), [menu.data]);
+  const avoided = useAllergies();
   // A string, so that an unchanged result redraws no rows.
   const alcoholicIds = useMemo(() => unexpectedlyAlcoholic(sections).join(), [sections]);
   const row = useCallback(

@@ -1,5 +1,5 @@
 import type { MenuProductAnswer as Drink } from "~/client/types.gen";
-import { warnOf } from "~/lib/allergens";
+import { allergyWarning } from "~/lib/allergens";
 import { foldedWords } from "~/lib/fold";
 import type { Search, Sections } from "./search";
 import { findExactWords, scoreOf, type OtherNames } from "./search-texts";
@@ -15,7 +15,7 @@ export function isNegated({ words }: Search): boolean {
 export function fits(drink: Drink, search: Search): boolean {
   return (
     search.tags.every((tag) => drink.tags.includes(tag)) &&
-    warnOf(drink, search.without) === "" &&
+    allergyWarning(drink, search.without) === "" &&
     (!search.isAlcoholFree || drink.abv_permille === 0) &&
     (!search.isAvailable || drink.available)
   );

@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 import { useEffect, useRef, useState } from "react";
-import type { MenuWords } from "~/lib/translations";
+import type { MenuTranslator } from "~/lib/translations";
 import { jumpTo } from "./jump";
 import { SectionName } from "./whole-menu";
 import type { Sections } from "./search";
@@ -8,7 +8,7 @@ import { sectionId } from "./search";
 import styles from "./section-nav.module.css";
 
 /** Jumps between the sections, and shows which one is being read. */
-export function SectionNav({ sections, words }: { sections: Sections; words: MenuWords }) {
+export function SectionNav({ sections, words }: { sections: Sections; words: MenuTranslator }) {
   const [current, setCurrent] = useState(0);
   const centred = useRef(current);
   const list = useRef<HTMLUListElement>(null);

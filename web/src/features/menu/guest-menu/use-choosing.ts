@@ -3,27 +3,27 @@ import { useState } from "react";
 import { tryVariant } from "~/client/sdk.gen";
 import type { OfferedGroupAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
-import { chosenIn, isOffered, priceOf, type Wanted } from "~/lib/choices";
+import { selectedOptions, isOffered, priceOf, type RequestedChoices } from "~/lib/choices";
 import type { Drink } from "./api";
 
 const REFRESH_MS = 10_000; // Enough for a double may be gone without any change of the menu.
 
 /** What was tapped, in the order of the menu and without what is as usual: equal drinks are one line of a cart. */
-function wantedOf(groups: readonly OfferedGroupAnswer[], tapped: Wanted): Wanted {
+function wantedOf(groups: readonly OfferedGroupAnswer[], tapped: RequestedChoices): RequestedChoices {
   return groups.flatMap((group) => {
-    const chosen = chosenIn(group, tapped);
+    const chosen = selectedOptions(group, tapped);
     const isUsual = group.options.every((option) => option.default === chosen.includes(option));
     return isUsual ? [] : { group: group.name, options: chosen.map(({ name }) => name) };
   });
 }
 
 /** A drink while somebody chooses: the price follows at once, all else as soon as the bar has said it. */
-export function useChoosing(barId: string, drink: Drink, initial?: Wanted) {
+export function useChoosing(barId: string, drink: Drink, initial?: RequestedChoices) {
   const groups = drink.choices?.groups ?? [];
-  const [tapped, setTapped] = useState<Wanted>(() =>
+  const [tapped, setTapped] = useState<RequestedChoices>(() =>
     groups.map((group) => ({
       group: group.name,
-      options: chosenIn(group, initial).flatMap(({ name, available }) => (available ? name : [])),
+      options: selectedOptions(group, initial).flatMap(({ name, available }) => (available ? name : [])),
     })),
   );
   const wanted = drink.available ? wantedOf(groups, tapped) : [];
@@ -50,7 +50,7 @@ export function useChoosing(barId: string, drink: Drink, initial?: Wanted) {
       ...(isUnknown && { abv_permille: null, allergens_incomplete: true }),
       available: drink.available,
     },
-    lacking: groups.find((group) => chosenIn(group, wanted).length < group.min),
+    lacking: groups.find((group) => selectedOptions(group, wanted).length < group.min),
     isPossible: said?.available ?? isOffered(drink, wanted),
     fits: (group: string, option: string) =>
       shown?.groups.find(({ name }) => name === group)?.options.find(({ name }) => name === option)?.available ?? true,

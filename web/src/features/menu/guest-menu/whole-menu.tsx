@@ -1,5 +1,5 @@
 import { memo } from "react";
-import type { MenuWords, ShownName } from "~/lib/translations";
+import type { MenuTranslator, ShownName } from "~/lib/translations";
 import { DrinkList, type DrawRow } from "./drink-list";
 import { sectionId, type Sections } from "./search";
 import { useKeptPlace } from "./use-kept-place";
@@ -7,7 +7,7 @@ import styles from "./menu.module.css";
 
 interface WholeMenuProps {
   sections: Sections;
-  words: MenuWords;
+  words: MenuTranslator;
   row: DrawRow;
 }
 

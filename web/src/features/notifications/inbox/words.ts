@@ -1,11 +1,11 @@
 import { t } from "@lingui/core/macro";
-import { ORDER_STATUSES, textsOf } from "~/lib/order-status";
+import { ORDER_STATUSES, statusTexts } from "~/lib/order-status";
 import type { Notification } from "./api";
 
 /** What happened, in one sentence. A kind that a newer node knows is shown by its name. */
 export function describe({ kind, subject_name: subject, reason }: Notification): string {
   const status = ORDER_STATUSES.find((one) => kind === `order.${one}`);
-  if (status !== undefined) return textsOf(status).news(subject);
+  if (status !== undefined) return statusTexts(status).news(subject);
   if (kind === "stock.low")
     return reason === "shortage" ? t`Not enough ${subject} for an order` : t`Low stock: ${subject}`;
   if (kind === "staff.joined") return t`${subject} joined the staff`;

@@ -3,7 +3,7 @@ import { addPushSubscription, removePushSubscription } from "~/client/sdk.gen";
 import type { PushSubscriptionRequest } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import { currentLanguage } from "~/lib/language";
-import { ORDER_STATUSES, textsOf } from "~/lib/order-status";
+import { ORDER_STATUSES, statusTexts } from "~/lib/order-status";
 import { alertDestinationId, findPushSupport, subscribeBrowser } from "~/lib/push";
 import type { NumberMark, PushWords, PushWordsPlace } from "~/lib/push-words";
 import { useAccount } from "~/lib/session";
@@ -18,7 +18,7 @@ const MUTED = "push.muted";
 /** The sentences of today's language, for the worker. */
 async function leaveWords(): Promise<void> {
   const news = ORDER_STATUSES.map((status) => {
-    const { news: describe, detail } = textsOf(status);
+    const { news: describe, detail } = statusTexts(status);
     return [status, { title: describe(NUMBER_MARK), detail }];
   });
   const direction = document.documentElement.dir === "rtl" ? "rtl" : "ltr";

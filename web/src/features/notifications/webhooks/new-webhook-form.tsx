@@ -4,11 +4,11 @@ import { ManyOf } from "~/components/chips";
 import { Field } from "~/components/field";
 import { Form } from "~/components/staff/form";
 import { fieldError } from "~/lib/field-error";
-import { ORDER_STATUSES, textsOf } from "~/lib/order-status";
+import { ORDER_STATUSES, statusTexts } from "~/lib/order-status";
 import { useAddWebhook, type WebhookEvent } from "./api";
 
 export const listEvents = (): readonly (readonly [WebhookEvent, string])[] => [
-  ...ORDER_STATUSES.map((status) => [`order.${status}`, textsOf(status).event] as const),
+  ...ORDER_STATUSES.map((status) => [`order.${status}`, statusTexts(status).event] as const),
   ["stock.low", t`An ingredient runs low`],
   ["stock.recovered", t`An ingredient is restocked`],
   ["menu.published", t`The menu changes`],

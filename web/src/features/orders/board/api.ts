@@ -2,9 +2,9 @@ import { useMutation, useMutationState, useQuery, useQueryClient, type QueryClie
 import { getQueue, listBarOrders, listRestorableOrders, moveOrder, recallOrder, restoreOrder } from "~/client/sdk.gen";
 import type { LackingIngredientAnswer, OrderAnswer, QueueAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
-import { noteNews, readNotOlder } from "~/lib/bar-news";
+import { recordLogIndex, readWithMinIndex } from "~/lib/bar-news";
 import { useTopic } from "~/lib/live";
-import { hasEnded, wayTo } from "~/lib/order-status";
+import { hasEnded, statusPath } from "~/lib/order-status";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { refreshQueries, showPushed } from "~/lib/refresh-queries";
 
@@ -23,7 +23,7 @@ type BoardItems = { sequence: string[]; expires_at: Record<string, string> } & P
 const ahead = new Map<string, Order>();
 
 function readOrders(bar: string): Promise<Order[]> {
-  return readNotOlder(bar, async (headers) => {
+  return readWithMinIndex(bar, async (headers) => {
     const [queue, ready] = await Promise.all([
       unwrap(getQueue({ path: { bar }, headers })),
       collectPages(
@@ -61,7 +61,7 @@ export function useLiveOrders(bar: string, isOn = true): void {
   const refresh = () => void refreshQueries(queryClient, queryKey);
   useTopic<BoardItems>(isOn ? `board:${bar}` : null, {
     onState: ({ items, index, updates }) => {
-      noteNews(bar, index);
+      recordLogIndex(bar, index);
       for (const { id, version } of ahead.values())
         if (updates === 0 || (items[id]?.version ?? version) >= version) ahead.delete(id);
       // An earlier update must not put a ticket back where the bartender has just taken it from.
@@ -89,7 +89,7 @@ export interface Move {
 /** The order as the change has left it; what is read afterwards is not older. */
 async function changed(bar: string, call: ReturnType<typeof moveOrder>): Promise<Order> {
   const order = await unwrap(call);
-  noteNews(bar, (await call).response?.headers.get("BiteByte-Index"));
+  recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
   ahead.set(order.id, order);
   return order;
 }
@@ -107,7 +107,7 @@ async function move(bar: string, { order, to, reason = "", disposition }: Move):
   // One tap may take several steps. If one fails, the ticket stays on the board and the next tap continues.
   let current = order;
   // oxlint-disable-next-line no-await-in-loop -- each step needs the version that the last one made
-  for (const between of wayTo(order.status, to).slice(0, -1)) current = await step(current, between);
+  for (const between of statusPath(order.status, to).slice(0, -1)) current = await step(current, between);
   return step(current, to);
 }
 
@@ -156,7 +156,7 @@ export function useRestorableOrders(bar: string) {
   const query = useQuery({
     queryKey,
     queryFn: () =>
-      readNotOlder(bar, async (headers) => (await unwrap(listRestorableOrders({ path: { bar }, headers }))).items),
+      readWithMinIndex(bar, async (headers) => (await unwrap(listRestorableOrders({ path: { bar }, headers }))).items),
     refetchInterval: ({ state }) => state.data?.length !== 0 && RESTORABLE_POLL_MS,
   });
   // Restoring an order accepts it.

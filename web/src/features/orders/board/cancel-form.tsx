@@ -3,7 +3,7 @@ import { useState } from "react";
 import { ORDER_STATES } from "~/client/order-states.gen";
 import { Button } from "~/components/button";
 import { Choice, Field } from "~/components/field";
-import { exitOf, textsOf } from "~/lib/order-status";
+import { cancellationStatus, statusTexts } from "~/lib/order-status";
 import type { Disposition, Move, Order } from "./api";
 import styles from "./dialogs.module.css";
 
@@ -21,8 +21,8 @@ export function CancelForm({ order, onMove, onClose }: CancelFormProps) {
   const [reason, setReason] = useState(isShort ? t`We ran out of something` : "");
   const [disposition, setDisposition] = useState<Disposition>(isShort ? "release" : "waste");
   const { number, status } = order;
-  const exit = exitOf(status);
-  const verb = textsOf(exit).button;
+  const exit = cancellationStatus(status);
+  const verb = statusTexts(exit).button;
   const isBegun = ORDER_STATES[status].phase === "making";
   const reasons = [t`We ran out of something`, t`The bar is closing`, t`Ordered by mistake`];
 

@@ -3,8 +3,8 @@ import { useEffect, useRef } from "react";
 import { listBarOrders, markOrderMade, moveOrder } from "~/client/sdk.gen";
 import type { OrderAnswer as Order } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
-import { noteNews, readNotOlder } from "~/lib/bar-news";
-import { exitOf } from "~/lib/order-status";
+import { recordLogIndex, readWithMinIndex } from "~/lib/bar-news";
+import { cancellationStatus } from "~/lib/order-status";
 import { isProblem } from "~/lib/problem";
 import { useRefreshOn } from "~/lib/refresh-on";
 
@@ -20,7 +20,7 @@ export function useLeftOverOrders(bar: string, queue: readonly Order[]) {
   const query = useQuery({
     queryKey,
     queryFn: () =>
-      readNotOlder(bar, (headers) =>
+      readWithMinIndex(bar, (headers) =>
         unwrap(
           listBarOrders({ path: { bar }, headers, query: { open: "left_over", sort: "oldest", limit: PAGE_SIZE } }),
         ),
@@ -48,7 +48,7 @@ function close({ id, status, version }: Order, isYes: boolean): ReturnType<typeo
   const request = { path: { order_id: id }, headers: { "If-Match": `"${version}"` } };
   if (status === "ready") return moveOrder({ ...request, body: { to: isYes ? "completed" : "abandoned" } });
   if (isYes) return markOrderMade(request);
-  return moveOrder({ ...request, body: { to: exitOf(status), disposition: "release" } });
+  return moveOrder({ ...request, body: { to: cancellationStatus(status), disposition: "release" } });
 }
 
 async function closeAll(bar: string, { orders, isYes }: Answer): Promise<void> {
@@ -56,7 +56,7 @@ async function closeAll(bar: string, { orders, isYes }: Answer): Promise<void> {
     orders.map(async (order) => {
       const call = close(order, isYes);
       await unwrap(call);
-      noteNews(bar, (await call).response?.headers.get("BiteByte-Index"));
+      recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
     }),
   );
   // A stale version means that a colleague or an earlier tap has answered. The refreshed list shows what is left.

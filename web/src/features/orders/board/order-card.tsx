@@ -3,7 +3,7 @@ import { useState } from "react";
 import { Button } from "~/components/button";
 import { Icon, type IconName } from "~/components/icon";
 import type { OrderNames } from "~/lib/order-names";
-import { nextOf, textsOf } from "~/lib/order-status";
+import { nextStatuses, statusTexts } from "~/lib/order-status";
 import { formatClock } from "~/lib/time";
 import type { Move, Order } from "./api";
 import { formatWait, urgencyOf, type Column, type Urgency } from "./columns";
@@ -76,7 +76,7 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
         </div>
       </header>
       {order.expires_at !== undefined && <Expiry at={order.expires_at} now={now} />}
-      {isMadeAtHome && <p className={styles.made}>{textsOf(status).headline}</p>}
+      {isMadeAtHome && <p className={styles.made}>{statusTexts(status).headline}</p>}
       <Round order={order} heldBack={board.heldBack} />
       <TicketDrinks order={order} board={board} />
       <Shortfall order={order} names={board.names} onCancel={() => setDialog("cancel")} />
@@ -101,11 +101,11 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
 function Steps({ order, column, board: { isHome, movingIds, onMove } }: OrderCardProps) {
   const { number, status } = order;
   const isMoving = movingIds.has(order.id);
-  const steps = isHome ? [column.next] : [column.next, ...nextOf(status).filter((to) => to !== column.next)];
+  const steps = isHome ? [column.next] : [column.next, ...nextStatuses(status).filter((to) => to !== column.next)];
   return (
     <footer className={styles.actions}>
       {steps.map((to) => {
-        const step = isHome ? t`Done` : textsOf(to).button;
+        const step = isHome ? t`Done` : statusTexts(to).button;
         const isNext = to === column.next;
         return (
           <Button
@@ -132,7 +132,7 @@ function Who({ order: { customer_name: name, table_name: table, status }, isHome
     <span className={styles.who} data-testid="who">
       {table !== undefined && table !== "" && <strong>{table}</strong>}{" "}
       {name === "" || name === undefined ? t`Account deleted` : name}{" "}
-      {status === "accepted" && <span className={styles.accepted}>{textsOf(status).short}</span>}
+      {status === "accepted" && <span className={styles.accepted}>{statusTexts(status).short}</span>}
     </span>
   );
 }

@@ -5,7 +5,7 @@ import { ConfirmButton } from "~/components/confirm-button";
 import { Dialog } from "~/components/dialog";
 import { formatMoney } from "~/lib/money";
 import type { OrderNames } from "~/lib/order-names";
-import { exitOf, nextOf, textsOf } from "~/lib/order-status";
+import { cancellationStatus, nextStatuses, statusTexts } from "~/lib/order-status";
 import { formatClock } from "~/lib/time";
 import type { Move, Order } from "./api";
 import { BlockCustomer } from "./block-customer";
@@ -30,7 +30,7 @@ export function OrderDialog({ order, follows, names, startsCancelling, onMove, o
   const [isCancelling, setIsCancelling] = useState(startsCancelling);
   const [isEditing, setIsEditing] = useState(false);
   const { number, status, lines } = order;
-  const exit = textsOf(exitOf(status)).button;
+  const exit = statusTexts(cancellationStatus(status)).button;
   const drinks = lines.reduce((sum, { quantity }) => sum + quantity, 0);
   const total = formatMoney(order.total_minor, order.currency);
   const time = formatClock(order.placed_at);
@@ -57,8 +57,8 @@ export function OrderDialog({ order, follows, names, startsCancelling, onMove, o
           {follows !== undefined && (
             <p>{t`Every guest’s first order comes before anyone’s second. This one moves up when order ${follows} is ready, or you can start it now.`}</p>
           )}
-          {nextOf(status).map((to) => {
-            const step = textsOf(to).button;
+          {nextStatuses(status).map((to) => {
+            const step = statusTexts(to).button;
             return (
               <Button key={to} aria-label={t`${step} order ${number}`} onClick={() => move({ order, to })}>
                 {step}

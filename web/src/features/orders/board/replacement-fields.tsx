@@ -3,7 +3,7 @@ import type { ChoiceRequest, OfferedGroupAnswer } from "~/client/types.gen";
 import { ManyOf } from "~/components/chips";
 import { Field, Select } from "~/components/field";
 import { ErrorState } from "~/components/states";
-import { chosenIn } from "~/lib/choices";
+import { selectedOptions } from "~/lib/choices";
 import type { OrderNames } from "~/lib/order-names";
 import { useReplacements } from "./edits-api";
 
@@ -41,7 +41,7 @@ export function ReplacementFields({ bar, names, value, onChange }: ReplacementFi
         <ManyOf
           key={group.name}
           legend={names.ingredient(group.name).text}
-          value={chosenIn(group, value.choices).map(({ name }) => name)}
+          value={selectedOptions(group, value.choices).map(({ name }) => name)}
           options={group.options.map(({ name }) => [name, names.ingredient(name).text])}
           onChange={(options) => choose(group, options)}
         />

@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { Button } from "~/components/button";
 import { joinNames } from "~/lib/lists";
 import type { OrderNames } from "~/lib/order-names";
-import { exitOf, textsOf } from "~/lib/order-status";
+import { cancellationStatus, statusTexts } from "~/lib/order-status";
 import type { Order } from "./api";
 import styles from "./card.module.css";
 
@@ -16,7 +16,7 @@ export function Shortfall({ order, names, onCancel }: { order: Order; names: Ord
     lacks.map(({ name }) => names.ingredient(name).text),
     LACKING_NAMED_MAX,
   );
-  const exit = textsOf(exitOf(status)).button;
+  const exit = statusTexts(cancellationStatus(status)).button;
   return (
     <div className={styles.shortfall} data-testid="shortfall">
       <strong>{t`Not enough: ${ingredients}`}</strong>

@@ -2,7 +2,7 @@ import { plural, t } from "@lingui/core/macro";
 import { useRef, useState } from "react";
 import { ORDER_STATES } from "~/client/order-states.gen";
 import { showToast } from "~/components/toasts";
-import { textsOf, wayTo } from "~/lib/order-status";
+import { statusTexts, statusPath } from "~/lib/order-status";
 import { describeError, isProblem } from "~/lib/problem";
 import { useMoveOrder, useMovingIds, useRecallOrder, type Move, type Order, type Recall } from "./api";
 
@@ -50,7 +50,7 @@ export function useMoves(bar: string, isHome = false) {
 
 /** How many steps Undo takes back. An order that was accepted on the way stays accepted. */
 function countSteps(changes: readonly Move[], id: string): number {
-  const way = changes.flatMap(({ order, to }) => (order.id === id ? wayTo(order.status, to) : []));
+  const way = changes.flatMap(({ order, to }) => (order.id === id ? statusPath(order.status, to) : []));
   return Math.max(1, way.filter((status) => status !== "accepted").length);
 }
 
@@ -70,7 +70,7 @@ function describeDone(moved: readonly Order[], isHome: boolean): string {
   const [first] = moved;
   if (first === undefined) return "";
   const { number } = first;
-  const state = isHome && first.status === "completed" ? t`Done` : textsOf(first.status).short;
+  const state = isHome && first.status === "completed" ? t`Done` : statusTexts(first.status).short;
   return moved.length === 1
     ? t`Order ${number}: ${state}`
     : plural(moved.length, { one: `# order: ${state}`, other: `# orders: ${state}` });

@@ -5,12 +5,12 @@ import { ButtonLink } from "~/components/button";
 import { OutageNotice } from "~/components/outage-notice";
 import { EmptyState, Notice, Skeleton } from "~/components/states";
 import { isOffered, priceOf } from "~/lib/choices";
-import { warnOf } from "~/lib/allergens";
+import { allergyWarning } from "~/lib/allergens";
 import { describeContents } from "~/lib/label";
 import { formatMoney } from "~/lib/money";
 import type { OrderNames } from "~/lib/order-names";
 import { describeError, isProblem } from "~/lib/problem";
-import { useAvoided } from "~/lib/session";
+import { useAllergies } from "~/lib/session";
 import { describeRetry, ingredientsAtStake, labelOf } from "./cart-facts";
 import { CartLineRow } from "./cart-line-row";
 import { allowSubstitutes, countInCart, keyOfLine, replaceDrink, setQuantity, useCart, type CartLine } from "./cart";
@@ -38,7 +38,7 @@ interface CartViewProps {
 /** The order before it is placed: last changes, the total, and one button. */
 export function CartView({ barId, bar, offered, names, currency }: CartViewProps) {
   const cart = useCart(barId);
-  const avoided = useAvoided();
+  const avoided = useAllergies();
   const navigate = useNavigate();
   const { place, sending, placed, isUncertain, error, reset } = usePlaceOrder(barId);
   const sent = sending ?? cart.submission;
@@ -95,7 +95,7 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
   const labelAt = (line: CartLine, index: number) =>
     labelOf(line, offered.get(line.productId), isOfOtherCart ? undefined : quote?.lines[index]);
   const warnings = lines.flatMap((line, index) => {
-    const warning = warnOf(labelAt(line, index), avoided);
+    const warning = allergyWarning(labelAt(line, index), avoided);
     return warning === "" ? [] : { drink: names.drink(line.productId, line.name).text, warning };
   });
   const summary = (
@@ -134,7 +134,7 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
               short={short}
               replaced={describeSubstitutions(quoted?.substitutions, line.quantity, names)}
               contents={describeContents(label)}
-              warning={warnOf(label, avoided)}
+              warning={allergyWarning(label, avoided)}
               onChange={(quantity) => change(index, quantity)}
               onAllowSubstitutes={(isAllowed) => {
                 reset();

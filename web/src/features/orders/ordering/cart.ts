@@ -1,4 +1,4 @@
-import type { Wanted } from "~/lib/choices";
+import type { RequestedChoices } from "~/lib/choices";
 import { accountStore } from "~/lib/account-store";
 import { createIdempotencyKey } from "~/lib/idempotency";
 import { hasStorage, onStoredElsewhere, readStored, writeStored } from "~/lib/storage";
@@ -14,7 +14,7 @@ export interface CartLine {
   /** Rather refused than made with anything else than the recipe has first. Unsaid, the server
    * decides: it replaces nothing for who avoids allergens. */
   noSubstitutes?: boolean;
-  choices?: Wanted;
+  choices?: RequestedChoices;
 }
 
 /** An order that was sent and whose answer is not known yet, or one that waits for the network. */

@@ -2,7 +2,7 @@ import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { client } from "~/client/client.gen";
 import { accountStore, type Account } from "~/lib/account-store";
-import { chooseLanguage, loadWords } from "~/lib/language";
+import { chooseLanguage, loadCatalogue } from "~/lib/language";
 import { writeStored } from "~/lib/storage";
 import { lastScan } from "~/lib/visit";
 import { addToCart } from "./cart";
@@ -106,7 +106,7 @@ it.each([
   [900, "Zahlungspflichtig bestellen"],
 ])("labels the German button of an order that costs %i cents %j", async (price, label) => {
   await chooseLanguage("de");
-  await loadWords("order");
+  await loadCatalogue("order");
   onTestFinished(() => {
     visitedMenu.set(new Map());
     return chooseLanguage("en");

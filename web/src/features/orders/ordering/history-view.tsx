@@ -7,7 +7,7 @@ import { withChoices } from "~/lib/choices";
 import { joinNames } from "~/lib/lists";
 import { formatPrice } from "~/lib/money";
 import { formatRelative, useNow } from "~/lib/time";
-import { hasEnded, textsOfOrder } from "~/lib/order-status";
+import { hasEnded, orderStatusTexts } from "~/lib/order-status";
 import { useOrderAgain } from "./again";
 import { useMenuNames } from "./menu-names";
 import { useMyOrders, type Order } from "./orders-api";
@@ -52,7 +52,7 @@ export function HistoryView({ TabLink }: { TabLink: ComponentType<{ barId: strin
 }
 
 function HistoryRow({ order, now }: { order: Order; now: number }) {
-  const text = textsOfOrder(order);
+  const text = orderStatusTexts(order);
   const again = useOrderAgain();
   const { number } = order;
   const names = useMenuNames(order.bar_id);

@@ -1,7 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { Icon } from "~/components/icon";
 import { formatClock } from "~/lib/time";
-import { hasEnded, textsOf, STEPS } from "~/lib/order-status";
+import { hasEnded, statusTexts, STEPS } from "~/lib/order-status";
 import type { Order } from "./orders-api";
 import styles from "./tracking.module.css";
 
@@ -21,7 +21,7 @@ export function OrderSteps({ order }: { order: Order }) {
             aria-current={isCurrent ? "step" : undefined}
           >
             <span className={styles.mark}>{index <= reached && <Icon name="check" sizePx={15} />}</span>
-            <span>{textsOf(status).short}</span>
+            <span>{statusTexts(status).short}</span>
             <span className={`${styles.at} number`}>{at === undefined ? "" : formatClock(at)}</span>
           </li>
         );

@@ -13,7 +13,7 @@ import { formatRelative, useNow } from "~/lib/time";
 import { GUEST_HEARTBEAT_MS, useIsStale } from "~/lib/use-is-stale";
 import { useOrderAgain } from "./again";
 import { OrderLines } from "./order-lines";
-import { hasEnded, isCancellable, textsOfOrder } from "~/lib/order-status";
+import { hasEnded, isCancellable, orderStatusTexts } from "~/lib/order-status";
 import { OrderSteps } from "./order-steps";
 import { useCancelOrder, useOrder, type Order } from "./orders-api";
 import { PlaceAndTime } from "./place-and-time";
@@ -72,7 +72,7 @@ function Tracking({
   const cancel = useCancelOrder();
   const again = useOrderAgain();
   const text = {
-    ...textsOfOrder(order),
+    ...orderStatusTexts(order),
     ...(isFinishedAtOnce(order) && { headline: t`Your order is ready`, detail: t`Enjoy!` }),
   };
   const { number } = order;

@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { Button } from "~/components/button";
 import { formatMoney } from "~/lib/money";
 import type { OrderNames } from "~/lib/order-names";
-import { useAvoided } from "~/lib/session";
+import { useAllergies } from "~/lib/session";
 import { useCart } from "./cart";
 import styles from "./cart.module.css";
 import { findLess, findSimilar, type OfferedDrink, type Trouble } from "./ways-out";
@@ -18,7 +18,7 @@ interface WaysOutProps extends Trouble {
 /** What a tap can do about a drink that the bar can't make: fewer of it, another one like it, or none. */
 export function WaysOut({ barId, offered, names, onChange, onReplace, ...trouble }: WaysOutProps) {
   const { lines } = useCart(barId);
-  const avoided = useAvoided();
+  const avoided = useAllergies();
   const name = names.drink(trouble.line.productId, trouble.line.name).text;
   const less = findLess(trouble);
   const similar = findSimilar(trouble, offered.values(), lines, avoided);

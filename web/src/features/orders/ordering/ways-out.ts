@@ -1,4 +1,4 @@
-import { warnOf } from "~/lib/allergens";
+import { allergyWarning } from "~/lib/allergens";
 import { isOffered, type Priced } from "~/lib/choices";
 import type { CartLine } from "./cart";
 
@@ -58,7 +58,7 @@ export function findSimilar(
         (other.servings_left ?? line.quantity) >= line.quantity &&
         !cart.some(({ productId }) => productId === other.id) &&
         !other.ingredients.some((ingredient) => short.includes(ingredient)) &&
-        warnOf(other, avoided) === "" &&
+        allergyWarning(other, avoided) === "" &&
         score(other) > 0,
     )
     .toSorted((one, other) => score(other) - score(one) || one.price_minor - other.price_minor)[0];

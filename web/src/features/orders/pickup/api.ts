@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { getPickup } from "~/client/sdk.gen";
 import type { PickupAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
-import { readNotOlder } from "~/lib/bar-news";
+import { readWithMinIndex } from "~/lib/bar-news";
 import { useRefreshOn } from "~/lib/refresh-on";
 
 export type Pickup = PickupAnswer;
@@ -15,7 +15,7 @@ export function usePickup(bar: string) {
   useRefreshOn(bar, /^(pickup|order)\./, queryKey, { staysInBackground: true });
   return useQuery({
     queryKey,
-    queryFn: () => readNotOlder(bar, (headers) => unwrap(getPickup({ path: { bar }, headers }))),
+    queryFn: () => readWithMinIndex(bar, (headers) => unwrap(getPickup({ path: { bar }, headers }))),
     refetchInterval: POLL_MS,
     refetchIntervalInBackground: true,
     meta: { isPublic: true },

@@ -4,7 +4,7 @@ import { Field } from "~/components/field";
 import { Form } from "~/components/staff/form";
 import { Hint } from "~/components/staff/section";
 import { barcodeDoubt } from "~/components/amount-check";
-import { digitsOf, moneyForField } from "~/lib/money";
+import { minorUnitDigits, moneyForField } from "~/lib/money";
 import { decimalPattern, parseMoney } from "../amounts";
 import styles from "../tabs.module.css";
 
@@ -49,7 +49,7 @@ export function MoneyField({ currency, error, usualMinorMax = 0, ...rest }: Mone
       inputMode="decimal"
       enterKeyHint="done"
       onKeyDown={endTyping}
-      pattern={decimalPattern(digitsOf(currency))}
+      pattern={decimalPattern(minorUnitDigits(currency))}
       doubt={isWrong ? "" : scanned || (isHigh ? t`That is unusually high.` : "")}
       error={isWrong ? scanned || t`Enter an amount such as ${example}.` : error}
     />

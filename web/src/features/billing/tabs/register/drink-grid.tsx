@@ -14,7 +14,7 @@ import { formatMoney } from "~/lib/money";
 import { describeError } from "~/lib/problem";
 import { useChangeRegister, useRegisterSetup } from "~/lib/register-setup";
 import { guardTaps } from "~/lib/tap-guard";
-import type { MenuWords } from "~/lib/translations";
+import type { MenuTranslator } from "~/lib/translations";
 import { sumOf } from "../amounts";
 import styles from "./register.module.css";
 import type { Line } from "./ticket";
@@ -23,7 +23,7 @@ import { focusPayment } from "./use-register-keys";
 interface DrinkGridProps {
   bar: string;
   menu: MenuAnswer;
-  words: MenuWords;
+  words: MenuTranslator;
   lines: Line[];
   staff: ReactNode;
   onAdd(drink: Drink): void;
@@ -35,7 +35,7 @@ const ALL = "all";
 const FAVOURITES = "favourites";
 
 /** The drink that Enter adds. A sold-out drink is not passed over, or Enter would sell a different one. */
-function bestMatch(found: Drink[], sought: string, words: MenuWords): Drink | undefined {
+function bestMatch(found: Drink[], sought: string, words: MenuTranslator): Drink | undefined {
   const named = (test: (name: string) => boolean) =>
     found.find((drink) => [words.nameOf(drink).text, drink.name].map(fold).some(test));
   return (

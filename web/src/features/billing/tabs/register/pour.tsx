@@ -18,7 +18,7 @@ import { fold } from "~/lib/fold";
 import { useIdempotentMutation } from "~/lib/idempotent-mutation";
 import { describeError } from "~/lib/problem";
 import { useIsOwner } from "~/lib/session";
-import { wordsOf } from "~/lib/translations";
+import { menuTranslator } from "~/lib/translations";
 import { book } from "../api";
 import { useCounterMenu } from "./api";
 import type { ChoicesProps } from "./register-view";
@@ -95,7 +95,7 @@ function Drinks({ bar, Choices, isBusy, onPour }: PourProps & { isBusy: boolean;
   const [search, setSearch] = useState("");
   const [choosing, setChoosing] = useState<Drink | null>(null);
   const show = (menu: MenuAnswer) => {
-    const words = wordsOf(menu);
+    const words = menuTranslator(menu);
     const pour = (drink: Drink, chosen: Pick<Line, "choices" | "note"> = { choices: [], note: "" }) => {
       setChoosing(null);
       onPour({ name: words.nameOf(drink).text, line: { product_id: drink.id, quantity: 1, ...chosen } });

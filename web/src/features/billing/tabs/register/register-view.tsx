@@ -6,7 +6,7 @@ import { Dialog, prepareDialogs } from "~/components/dialog";
 import { Notice } from "~/components/states";
 import { Stepper } from "~/components/stepper";
 import { useStore } from "~/lib/store";
-import { wordsOf, type MenuWords } from "~/lib/translations";
+import { menuTranslator, type MenuTranslator } from "~/lib/translations";
 import { useWakeLock } from "~/lib/wake-lock";
 import { useSending } from "./api";
 import { DrinkGrid } from "./drink-grid";
@@ -22,7 +22,7 @@ export interface ChoicesProps {
   drink: MenuProductAnswer;
   /** Undefined for a drink that is not on the ticket yet. */
   line?: Line | undefined;
-  words: MenuWords;
+  words: MenuTranslator;
   onDone(chosen: Pick<Line, "choices" | "note">): void;
 }
 
@@ -42,7 +42,7 @@ export function RegisterView({ bar, menu, Choices, staff }: RegisterViewProps) {
   const [editedCount, setEditedCount] = useState(1);
   const register = useRef<HTMLFieldSetElement>(null);
   const isRetrying = useSending(bar, setLast);
-  const words = useMemo(() => wordsOf(menu), [menu]);
+  const words = useMemo(() => menuTranslator(menu), [menu]);
   useWakeLock(true);
   useRegisterKeys(register);
   useEffect(prepareDialogs, []);

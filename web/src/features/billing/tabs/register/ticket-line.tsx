@@ -4,7 +4,7 @@ import type { MenuProductAnswer } from "~/client/types.gen";
 import { Stepper } from "~/components/stepper";
 import { asChosen, describeChoices, priceOf } from "~/lib/choices";
 import { formatMoney } from "~/lib/money";
-import type { MenuWords } from "~/lib/translations";
+import type { MenuTranslator } from "~/lib/translations";
 import { joinParts } from "../words";
 import styles from "./register.module.css";
 import { QUANTITY_MAX, type Line } from "./ticket";
@@ -13,7 +13,7 @@ interface TicketLineProps {
   line: Line;
   /** Undefined if it has left the menu. */
   drink: MenuProductAnswer | undefined;
-  words: MenuWords;
+  words: MenuTranslator;
   onQuantity(quantity: number): void;
   onEdit(drink: MenuProductAnswer): void;
 }
