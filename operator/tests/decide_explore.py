@@ -1,37 +1,38 @@
-"""Every world that can be reached, and whether all is well in it."""
+"""A model checker: visits every reachable state of a scenario and checks the invariants."""
 
 from collections import deque
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from decide_deeds import act, write_status
-from decide_happenings import faults, owner, progress
+from decide_events import faults, owner, progress
 from decide_invariants import broken_by_decision, broken_in_world, is_goal
-from decide_sight import blind_looks, decision_in
+from decide_observations import decision_in, partial_observations
+from decide_steps import act, write_status
 from decide_world import Scenario, World, empty
 
 from bitebyte_operator.model import Decision, Wait
 
 
-class Found(NamedTuple):
-    """What an exploration has found: `broken` is empty if all is well."""
+class Exploration(NamedTuple):
+    """The result of an exploration. `broken` names the violated invariant, or is empty."""
 
     worlds: int
     goals: int
     broken: str
-    way: tuple[str, ...]
-    """What happened on the way to the broken world."""
+    path: tuple[str, ...]
+    """The events that lead to the violation."""
 
 
-class Limit(Exception):
-    """There are more worlds than the exploration may look at."""
+class StateLimitExceeded(Exception):
+    """The scenario has more states than the exploration may visit."""
 
 
-def explore(scenario: Scenario, *, worlds_max: int = 200_000) -> Found:
-    """Breadth first, so that the way to a broken world is the shortest. Raises Limit."""
+def explore(scenario: Scenario, *, worlds_max: int = 200_000) -> Exploration:
+    """Searches breadth first, so that a counterexample is the shortest. Raises
+    StateLimitExceeded."""
     start = begin(scenario)
     came_from: dict[World, tuple[World, str] | None] = {start: None}
-    good_ways_back: dict[World, list[World]] = {}
+    predecessors: dict[World, list[World]] = {}
     goals: list[World] = []
     queue = deque([start])
     while queue:
@@ -41,51 +42,53 @@ def explore(scenario: Scenario, *, worlds_max: int = 200_000) -> Found:
             "" if decision is None else broken_by_decision(decision, world, scenario)
         )
         if broken:
-            return Found(len(came_from), len(goals), broken, way_to(world, came_from))
+            return Exploration(len(came_from), len(goals), broken, path_to(world, came_from))
         blind = list(blind_decisions(world, scenario))
-        for look, one in blind:
+        for observation, one in blind:
             broken = broken_by_decision(one, world, scenario)
             if broken:
-                return Found(len(came_from), 0, f"{look}: {broken}", way_to(world, came_from))
+                return Exploration(
+                    len(came_from), 0, f"{observation}: {broken}", path_to(world, came_from)
+                )
         if is_goal(world, decision, scenario):
             goals.append(world)
         for what, after, is_good in (
             *successors(world, decision, scenario),
             *(
-                (f"{look}: {one.rule}: {one.step}", act(one, world, world, scenario), False)
-                for look, one in blind
+                (f"{observation}: {one.rule}: {one.step}", act(one, world, world, scenario), False)
+                for observation, one in blind
             ),
         ):
             if is_good:
-                good_ways_back.setdefault(after, []).append(world)
+                predecessors.setdefault(after, []).append(world)
             if after not in came_from:
                 came_from[after] = (world, what)
                 queue.append(after)
                 if len(came_from) > worlds_max:
-                    raise Limit(f"{scenario.name}: more than {worlds_max} worlds")
-    if not scenario.has_an_end:
-        return Found(len(came_from), len(goals), "", ())
-    stuck = first_stuck(came_from, goals, good_ways_back)
+                    raise StateLimitExceeded(f"{scenario.name}: more than {worlds_max} worlds")
+    if not scenario.must_converge:
+        return Exploration(len(came_from), len(goals), "", ())
+    stuck = first_stuck(came_from, goals, predecessors)
     if stuck is not None:
-        return Found(len(came_from), len(goals), "stuck", way_to(stuck, came_from))
-    return Found(len(came_from), len(goals), "", ())
+        return Exploration(len(came_from), len(goals), "stuck", path_to(stuck, came_from))
+    return Exploration(len(came_from), len(goals), "", ())
 
 
 def begin(scenario: Scenario) -> World:
-    """An empty world, or one where a cluster of some members is at rest."""
-    places = max(scenario.begins_with, *(wish.replicas for wish in scenario.wishes))
+    """Returns the initial state: empty, or an idle cluster with `begins_with` members."""
+    places = max(scenario.begins_with, *(spec.replicas for spec in scenario.specs))
     world = empty(places)
     if not scenario.begins_with:
         return world
-    first = scenario.wishes[0]._replace(
+    first = scenario.specs[0]._replace(
         replicas=scenario.begins_with, deleted=False, paused=False, template=0
     )
     before = Scenario("before", (first,))
-    return at_rest(world, before)
+    return run_until_idle(world, before)
 
 
-def at_rest(world: World, scenario: Scenario, *, steps_max: int = 500) -> World:
-    """What the world comes to if nothing goes wrong."""
+def run_until_idle(world: World, scenario: Scenario, *, steps_max: int = 500) -> World:
+    """Runs the model without faults until nothing changes any more."""
     for _ in range(steps_max):
         decision = decision_in(world, scenario)
         after = act(decision, world, world, scenario)
@@ -101,12 +104,12 @@ def at_rest(world: World, scenario: Scenario, *, steps_max: int = 500) -> World:
 def successors(
     world: World, decision: Decision | None, scenario: Scenario
 ) -> Iterator[tuple[str, World, bool]]:
-    """What can happen, the world after it, and whether it is something that goes well."""
+    """Yields each possible event, the resulting state, and whether the event is fault-free."""
     if decision is None:
         return
-    by_themselves = list(progress(world, scenario))
-    mishaps = list(faults(world, scenario))
-    wishes = list(owner(world, scenario))
+    normal_events = list(progress(world, scenario))
+    fault_events = list(faults(world, scenario))
+    specs = list(owner(world, scenario))
     label = f"operator: {decision.rule}: {decision.step}"
     written = write_status(decision, world, world)
     assert written is not None, "nothing has come between"
@@ -115,50 +118,50 @@ def successors(
         yield label, done, True
     if written not in (world, done):
         yield f"{label} (dies before the step)", written, False
-    for what, after in (*by_themselves, *wishes):
+    for what, after in (*normal_events, *specs):
         yield what, after, True
-    for what, after in mishaps:
+    for what, after in fault_events:
         yield what, after, False
     if not scenario.is_stale or isinstance(decision.step, Wait):
         return
-    for what, after in (*by_themselves, *mishaps, *wishes):
+    for what, after in (*normal_events, *fault_events, *specs):
         late = act(decision, world, after, scenario)
         if late != after:
             yield f"{what}; then {label} (as seen before)", late, False
-    # A second operator, or a write that was delivered twice.
+    # The step may be repeated by a second operator or a duplicated request.
     again = act(decision, world, done, scenario)
     if again != done:
         yield f"{label} (twice)", again, False
 
 
 def blind_decisions(world: World, scenario: Scenario) -> Iterator[tuple[str, Decision]]:
-    """What an operator does that sees only a part of the world."""
+    """Yields the decisions of an operator that cannot reach some or all of the nodes."""
     if scenario.is_blind and not world.is_gone:
-        for look, seen in blind_looks(world, scenario):
-            yield look, decision_in(world, scenario, seen)
+        for observation, seen in partial_observations(world, scenario):
+            yield observation, decision_in(world, scenario, seen)
 
 
 def first_stuck(
     came_from: dict[World, tuple[World, str] | None],
     goals: list[World],
-    good_ways_back: dict[World, list[World]],
+    predecessors: dict[World, list[World]],
 ) -> World | None:
-    """The nearest world from which no goal can be reached even if all goes well."""
+    """Returns the nearest state from which no fault-free path reaches a goal."""
     alive = set(goals)
     queue = deque(goals)
     while queue:
-        for before in good_ways_back.get(queue.popleft(), ()):
+        for before in predecessors.get(queue.popleft(), ()):
             if before not in alive:
                 alive.add(before)
                 queue.append(before)
     return next((world for world in came_from if world not in alive), None)
 
 
-def way_to(world: World, came_from: dict[World, tuple[World, str] | None]) -> tuple[str, ...]:
-    way: list[str] = []
+def path_to(world: World, came_from: dict[World, tuple[World, str] | None]) -> tuple[str, ...]:
+    path: list[str] = []
     step = came_from[world]
     while step is not None:
         world, what = step
-        way.append(what)
+        path.append(what)
         step = came_from[world]
-    return tuple(reversed(way))
+    return tuple(reversed(path))

@@ -1,5 +1,5 @@
-"""What must hold in every world, and of every decision. Written against the world, not against
-what `decide` believes."""
+"""The invariants of every state and every decision. They are checked against the model's true
+state, not against what `decide` has observed."""
 
 from decide_repair_invariants import broken_by_repair, is_repaired
 from decide_world import NAME, Scenario, World, is_old
@@ -25,7 +25,7 @@ from bitebyte_operator.model import (
     WithdrawLearner,
 )
 
-MENDING = (
+SAFE_WITHOUT_LEADER = (
     AddFinalizer,
     RemoveFinalizer,
     ApplyObjects,
@@ -34,32 +34,36 @@ MENDING = (
     OrderBootstrap,
     Wait,
 )
-"""Touch no member, no running pod, no claim."""
+"""These steps affect no member, running pod or PVC."""
 
 
 def broken_in_world(world: World, scenario: Scenario) -> str:
-    """The rule that this world breaks, or nothing."""
+    """Returns the invariant that this state violates, or ""."""
     if world.begun > 1:
         return "6: a cluster has begun twice"
     if sum(one.state == "leaving" for one in world.members) > 1:
         return "1: two members are leaving at once"
     if world.retired & {one.id for one in world.members}:
         return "7: an id came back"
-    wish = scenario.wishes[world.wish]
-    has_slept = any(one.hibernated for one in scenario.wishes)
+    spec = scenario.specs[world.spec_index]
+    has_slept = any(one.hibernated for one in scenario.specs)
     is_given_up = world.status.recovery is not None and world.cluster != world.status.cluster_id
     for member in () if is_given_up else world.members:
         is_released = member.ordinal in world.released
-        if world.disks[member.ordinal] is None and not (wish.deleted or is_released):
+        if world.disks[member.ordinal] is None and not (spec.deleted or is_released):
             return "5: a member has lost its claim"
         if (
             world.set is not None
             and member.ordinal >= world.set.replicas
-            and not (_is_late(world) or world.meddling or (has_slept and not world.set.replicas))
+            and not (
+                _has_only_surplus_learners(world)
+                or world.outside_changes
+                or (has_slept and not world.set.replicas)
+            )
         ):
             return "a member has no place in the StatefulSet"
     broken = [n for n in world.nodes if n is not None and n.template in scenario.broken]
-    if len(broken) > 1 and not world.meddling and len(world.voters) > 1:
+    if len(broken) > 1 and not world.outside_changes and len(world.voters) > 1:
         return "the rollout went on after its first failure"
     for member in world.members:
         disk = world.disks[member.ordinal]
@@ -68,8 +72,9 @@ def broken_in_world(world: World, scenario: Scenario) -> str:
     return ""
 
 
-def _is_late(world: World) -> bool:
-    """A learner that an operator has added on an old view; it is withdrawn by the next look."""
+def _has_only_surplus_learners(world: World) -> bool:
+    """Allows a learner that was added on a stale observation. The next reconciliation removes
+    it."""
     found = world.set
     return all(
         member.state == "learner"
@@ -79,19 +84,19 @@ def _is_late(world: World) -> bool:
 
 
 def broken_by_decision(decision: Decision, world: World, scenario: Scenario) -> str:
-    """The rule that a step breaks, or nothing: judged where it was decided."""
-    step, wish = decision.step, scenario.wishes[world.wish]
-    if wish.deleted:
+    """Returns the invariant that the step violates in the state in which it was decided, or ""."""
+    step, spec = decision.step, scenario.specs[world.spec_index]
+    if spec.deleted:
         return _broken_by_deletion(decision, world, scenario)
-    if wish.paused and not isinstance(step, Wait):
+    if spec.paused and not isinstance(step, Wait):
         return "a pause is broken"
     if (of_repair := broken_by_repair(decision, world, scenario)) is not None:
         return of_repair
     if isinstance(step, DeleteClaim | DeleteStatefulSet):
         return "12: something is destroyed that nobody asked to destroy"
-    if isinstance(step, RemoveFinalizer) and wish.policy == "Delete":
+    if isinstance(step, RemoveFinalizer) and spec.policy == "Delete":
         return "what is to be destroyed would stay"
-    if world.leader == 0 and world.begun and not isinstance(step, MENDING):
+    if world.leader == 0 and world.begun and not isinstance(step, SAFE_WITHOUT_LEADER):
         return _broken_without_leader(decision, world)
     if isinstance(step, SetReplicas) and world.set is not None:
         return _broken_by_replicas(step, world)
@@ -119,7 +124,7 @@ def _broken_without_leader(decision: Decision, world: World) -> str:
 
 
 def _broken_by_deletion(decision: Decision, world: World, scenario: Scenario) -> str:
-    step, policy = decision.step, scenario.wishes[world.wish].policy
+    step, policy = decision.step, scenario.specs[world.spec_index].policy
     if isinstance(step, DeleteClaim):
         if policy != "Delete":
             return "12: data is destroyed against the policy"
@@ -138,8 +143,8 @@ def _ordinal(name: str) -> int:
 def _broken_by_replicas(step: SetReplicas, world: World) -> str:
     assert world.set is not None
     if step.replicas >= world.set.replicas:
-        is_mended = any(member.ordinal >= world.set.replicas for member in world.members)
-        return "" if is_mended or not world.begun else _broken_by_growth(world)
+        is_restored = any(member.ordinal >= world.set.replicas for member in world.members)
+        return "" if is_restored or not world.begun else _broken_by_growth(world)
     if any(member.ordinal >= step.replicas for member in world.members):
         return "the pod of a member is taken away"
     if world.set.replicas - step.replicas != 1:
@@ -151,14 +156,14 @@ def _broken_by_replicas(step: SetReplicas, world: World) -> str:
 
 
 def _broken_by_growth(world: World) -> str:
-    is_anybody_sick = any(not world.is_up(voter) for voter in world.voters)
-    return "4: it grows while a voter is sick" if is_anybody_sick else ""
+    has_unhealthy_voter = any(not world.is_up(voter) for voter in world.voters)
+    return "4: it grows while a voter is sick" if has_unhealthy_voter else ""
 
 
 def _broken_by_restart(step: DeletePod, world: World, scenario: Scenario) -> str:
     ordinal = _ordinal(step.name)
     node, disk = world.nodes[ordinal], world.disks[ordinal]
-    is_as_wanted = node is not None and node.template == scenario.wishes[world.wish].template
+    is_as_wanted = node is not None and node.template == scenario.specs[world.spec_index].template
     is_to_go = disk is None or disk.is_released or disk.member in world.retired
     if is_as_wanted and not (is_to_go or step.name in world.fenced):
         return "a pod is restarted that is as it is wanted"
@@ -224,13 +229,13 @@ def _broken_by_replacement(step: ReplaceMember, world: World, scenario: Scenario
     others = [voter for voter in world.voters if voter.id != old.id]
     if 2 * sum(world.is_up(other) for other in others) <= len(world.voters):
         return "3: a member is replaced without a quorum of the others"
-    if old.ordinal >= scenario.wishes[world.wish].replicas:
+    if old.ordinal >= scenario.specs[world.spec_index].replicas:
         return "a member is replaced that nobody wants"
     return ""
 
 
 def _broken_by_removal(member_id: int, world: World, scenario: Scenario) -> str:
-    voters, wish = world.voters, scenario.wishes[world.wish]
+    voters, spec = world.voters, scenario.specs[world.spec_index]
     if any(member.wants_vote for member in world.members):
         return "1: a member is removed while another is to be promoted"
     up = [voter for voter in voters if world.is_up(voter)]
@@ -241,7 +246,7 @@ def _broken_by_removal(member_id: int, world: World, scenario: Scenario) -> str:
     rest = [voter for voter in voters if voter.id != member_id]
     if 2 * sum(world.is_up(one) for one in rest) <= len(rest):
         return "3: those that remain have no quorum"
-    if len(rest) < wish.replicas:
+    if len(rest) < spec.replicas:
         return "more members are removed than is wanted"
     if world.leader == member_id:
         return "the leader is removed without handing over"
@@ -249,29 +254,29 @@ def _broken_by_removal(member_id: int, world: World, scenario: Scenario) -> str:
 
 
 def is_goal(world: World, decision: Decision | None, scenario: Scenario) -> bool:
-    """The last wish is fulfilled, and the operator is at rest."""
-    if world.wish + 1 != len(scenario.wishes):
+    """Returns whether the cluster matches the last spec and the operator is idle."""
+    if world.spec_index + 1 != len(scenario.specs):
         return False
-    wish = scenario.wishes[-1]
-    if wish.deleted:
+    spec = scenario.specs[-1]
+    if spec.deleted:
         has_data = any(disk is not None for disk in world.disks)
-        return world.is_gone and (wish.policy == "Retain" or not has_data)
-    if wish.hibernated:
+        return world.is_gone and (spec.policy == "Retain" or not has_data)
+    if spec.hibernated:
         return not any(world.nodes)
-    if wish.fence:
-        return bool(world.leader) and world.fenced == (f"{NAME}-{wish.fence[0]}",)
+    if spec.fence:
+        return bool(world.leader) and world.fenced == (f"{NAME}-{spec.fence[0]}",)
     return (
         decision is not None
         and decision.rule == "rest"
         and decision.status.operation is None
-        and len(world.voters) == len(world.members) == wish.replicas
+        and len(world.voters) == len(world.members) == spec.replicas
         and all(world.is_up(voter) for voter in world.voters)
-        and not any(disk and disk.stamp for disk in world.disks[: wish.replicas])
+        and not any(disk and disk.stamp for disk in world.disks[: spec.replicas])
         and is_repaired(world, scenario)
         and world.set is not None
-        and world.set.replicas == wish.replicas
+        and world.set.replicas == spec.replicas
         and all(
-            node is not None and node.template == wish.template
-            for node in world.nodes[: wish.replicas]
+            node is not None and node.template == spec.template
+            for node in world.nodes[: spec.replicas]
         )
     )

@@ -1,7 +1,7 @@
-"""Known ways to get it wrong, planted into `decide` as edits of its source.
+"""Mutation tests for `decide`: known bugs, injected as edits of its source.
 
-Each takes one rule away, or one part of one, and names a scenario of `decide_scenarios` in which
-the small world comes to grief by it.
+Each mutant removes all or part of a rule, and names a scenario in `decide_scenarios` that must
+then violate an invariant.
 """
 
 from collections.abc import Callable
@@ -25,7 +25,7 @@ from bitebyte_simulation.mutation import Edit
 
 
 class Mutant(NamedTuple):
-    """One rule less, and what comes of it."""
+    """One injected bug, and the violation that it must cause."""
 
     name: str
     function: Callable[..., Any]
@@ -33,9 +33,9 @@ class Mutant(NamedTuple):
     new: str
     scenario: str
     broken: str
-    """Beginning of what the exploration says."""
+    """The start of the expected violation message."""
     also: tuple[Edit, ...] = ()
-    """Other guards of the same thing: with one of them left, nothing would go wrong."""
+    """Edits that remove redundant guards, any of which would hide the bug."""
 
     @property
     def edits(self) -> tuple[Edit, ...]:
@@ -44,7 +44,7 @@ class Mutant(NamedTuple):
 
 MUTANTS: Final = (
     Mutant(
-        "a change of members is not waited for",
+        "a membership change in flight is ignored",
         repair.finish_the_change_of_members,
         "if leaving is None:",
         "if True:",
@@ -52,7 +52,7 @@ MUTANTS: Final = (
         "1:",
     ),
     Mutant(
-        "members are changed by what a follower says",
+        "members are changed without a confirmed leader",
         quorum.touch_nothing_without_a_leader,
         "if situation.confirmed is not None:",
         "if True:",
@@ -60,7 +60,7 @@ MUTANTS: Final = (
         "2:",
     ),
     Mutant(
-        "running pods are remade without a leader",
+        "running pods are recreated without a leader",
         quorum._is_not_running,
         "if pod.is_ready or pod.identity is not None or situation.is_claim_deleting(pod):\n"
         "        return False",
@@ -85,7 +85,7 @@ MUTANTS: Final = (
         "3:",
     ),
     Mutant(
-        "what is wrong does not matter",
+        "degradations do not block an operation",
         safety_checks.obstacle,
         "if not (is_own or concerns_target or is_fixed_by_operation):",
         "if False:",
@@ -93,7 +93,7 @@ MUTANTS: Final = (
         "4:",
     ),
     Mutant(
-        "claims go at first sight",
+        "PVCs are deleted without a second observation",
         deletion._delete_claims,
         "situation.now_s >= recorded.started_s + RECHECK_DELAY_S",
         "True",
@@ -101,7 +101,7 @@ MUTANTS: Final = (
         "5:",
     ),
     Mutant(
-        "a lost disk begins another cluster",
+        "a lost disk causes a second bootstrap",
         creation.begin_the_cluster_once,
         "if identity.member_id != bootstrap.member_id:",
         "if False:",
@@ -109,7 +109,7 @@ MUTANTS: Final = (
         "6:",
     ),
     Mutant(
-        "a cluster that has begun may begin again",
+        "an initialized cluster is bootstrapped again",
         creation.begin_the_cluster_once,
         "if situation.status.is_initialized or situation.confirmed is not None:",
         "if situation.confirmed is not None:",
@@ -117,7 +117,7 @@ MUTANTS: Final = (
         "2:",
     ),
     Mutant(
-        "the order to begin is not written down first",
+        "the bootstrap member is not recorded first",
         creation._latch,
         "step=LatchBootstrap(identity.member_id)",
         "step=OrderBootstrap(name, identity.cluster_id, identity.member_id)",
@@ -149,7 +149,7 @@ MUTANTS: Final = (
         "12:",
     ),
     Mutant(
-        "the pod goes before the member",
+        "the pod is stopped before its member is removed",
         scale_down.release_the_last_pod,
         "if is_member:",
         "if False:",
@@ -165,7 +165,7 @@ MUTANTS: Final = (
         "the claim of a removed member is not stamped",
     ),
     Mutant(
-        "a leader is removed as it is",
+        "the leader is removed without a transfer",
         scale_down.remove_one_member,
         "if situation.is_leader(member):",
         "if False:",
@@ -173,7 +173,7 @@ MUTANTS: Final = (
         "the leader is removed without handing over",
     ),
     Mutant(
-        "the leader is restarted like any other",
+        "the leader is restarted without a transfer",
         upgrade._restart,
         "if situation.is_leader(member):",
         "if False:",
@@ -181,7 +181,7 @@ MUTANTS: Final = (
         "the leader is restarted without handing over",
     ),
     Mutant(
-        "whoever leads at the moment of the restart",
+        "the leader is not rechecked before a restart",
         upgrade._delete,
         'unless_leader=member.id if member is not None and not is_planned_downtime else ""',
         'unless_leader=""',
@@ -204,7 +204,7 @@ MUTANTS: Final = (
         ),
     ),
     Mutant(
-        "an unheard voter gets a template that is failing",
+        "an unreachable voter gets a failing template",
         repair._may_recreate,
         "return unsettled_pod(situation) is None",
         "return True",
@@ -212,7 +212,7 @@ MUTANTS: Final = (
         "the rollout went on",
     ),
     Mutant(
-        "who is on duty again counts as lost",
+        "a member whose disk has returned counts as lost",
         situation.Situation.is_lost,
         "is_present = member.id in self.pods_by_member_id or self.is_leader(member)",
         "is_present = False",
@@ -228,7 +228,7 @@ MUTANTS: Final = (
         "1: two members are replaced at once",
     ),
     Mutant(
-        "a successor is not taken back when its disk is lost too",
+        "a successor that loses its disk is not withdrawn",
         repair._is_unwanted,
         "or situation.is_lost(learner)",
         "",
@@ -236,7 +236,7 @@ MUTANTS: Final = (
         "somebody is replaced who does not vote",
     ),
     Mutant(
-        "a lost member that nobody wants is replaced all the same",
+        "a lost surplus member is replaced",
         repair.replace_lost_members,
         "_remove_lost if is_surplus else _replace",
         "_replace",
@@ -252,7 +252,7 @@ MUTANTS: Final = (
         "1:",
     ),
     Mutant(
-        "an order takes the new volume as well",
+        "a replace request also releases the new volume",
         volume_replacement.replace_as_ordered,
         "situation.is_volume_replaced(member) or ",
         "",
@@ -268,7 +268,7 @@ MUTANTS: Final = (
         "5: a volume is given up without",
     ),
     Mutant(
-        "a voter stops by an order, whoever is sick",
+        "a request stops a voter despite unhealthy members",
         safety_checks.stop_blocker,
         "if not may_restart(situation, voter):",
         "if False:",
@@ -276,7 +276,7 @@ MUTANTS: Final = (
         "3:",
     ),
     Mutant(
-        "who is about to be fenced counts",
+        "a member that is being fenced counts towards the quorum",
         situation.Situation.is_fit,
         " or self.is_fenced(member.name)",
         "",
@@ -284,7 +284,7 @@ MUTANTS: Final = (
         "3:",
     ),
     Mutant(
-        "a hibernation takes a claim along",
+        "hibernation lets a terminating PVC be deleted",
         hibernation.stop_all_pods_while_hibernated,
         "if deleted is not None:",
         "if False:",
@@ -292,7 +292,7 @@ MUTANTS: Final = (
         "a claim goes",
     ),
     Mutant(
-        "the old cluster is not waited for",
+        "recovery does not wait for the old pods to stop",
         recovery._delete_pods,
         "if pods or found is not None",
         "if False",

@@ -1,4 +1,4 @@
-"""What must hold where volumes are given up, members fenced, and a lost quorum is recovered."""
+"""The invariants of volume replacement, fencing and recovery from a lost quorum."""
 
 from decide_world import FRESH_ID, Scenario, World
 
@@ -17,12 +17,12 @@ from bitebyte_operator.model import (
 
 
 def broken_by_repair(decision: Decision, world: World, scenario: Scenario) -> str | None:
-    """The rule that a step breaks, or nothing; None for a step that is judged elsewhere."""
-    step, wish, recovery = decision.step, scenario.wishes[world.wish], world.status.recovery
+    """Returns the invariant that the step violates, "" for none, or None if it is not a repair."""
+    step, spec, recovery = decision.step, scenario.specs[world.spec_index], world.status.recovery
     if recovery is not None and not recovery.is_fenced:
         return _broken_by_fencing_off(step, world)
     if decision.rule == "rest" and any(
-        world.disks[one.ordinal] is None for one in world.voters if one.ordinal < wish.replicas
+        world.disks[one.ordinal] is None for one in world.voters if one.ordinal < spec.replicas
     ):
         return "it rests in the middle of a repair"
     match step:
@@ -31,15 +31,15 @@ def broken_by_repair(decision: Decision, world: World, scenario: Scenario) -> st
         case ReleaseClaim():
             return _broken_by_release(_ordinal(step.name), world, scenario)
         case LatchFences() if len(step.fences) > len(world.status.fences):
-            return _broken_without(_ordinal(step.fences[-1].name), world)
-        case SetReplicas(replicas=0) if wish.hibernated:
+            return _broken_by_stopping(_ordinal(step.fences[-1].name), world)
+        case SetReplicas(replicas=0) if spec.hibernated:
             is_doomed = any(disk is not None and disk.is_released for disk in world.disks)
             return "a claim goes by a hibernation" if is_doomed else ""
         case DeletePod(is_forced=True):
             disk = world.disks[_ordinal(step.name)]
             if disk is not None and not disk.is_released:
                 return "a pod is forced out whose volume will be used again"
-            return _broken_without(_ordinal(step.name), world)
+            return _broken_by_stopping(_ordinal(step.name), world)
         case _:
             return "" if isinstance(step, LatchFences | GrowClaim | OrphanPods) else None
 
@@ -48,8 +48,8 @@ def _ordinal(name: str) -> int:
     return int(name.rpartition("-")[2])
 
 
-def _broken_without(ordinal: int, world: World) -> str:
-    """Whoever is there may stop at any moment from now on."""
+def _broken_by_stopping(ordinal: int, world: World) -> str:
+    """Checks that the member with this ordinal may stop at any moment from now on."""
     if not world.leader:
         return "2: a member is stopped without a leader"
     if not any(voter.ordinal == ordinal and world.is_up(voter) for voter in world.voters):
@@ -65,15 +65,15 @@ def _broken_without(ordinal: int, world: World) -> str:
 
 
 def _broken_by_release(ordinal: int, world: World, scenario: Scenario) -> str:
-    disk, wish = world.disks[ordinal], scenario.wishes[world.wish]
+    disk, spec = world.disks[ordinal], scenario.specs[world.spec_index]
     if not disk.is_bound:
         return ""
-    is_ordered = disk.member == wish.replace != 0
-    if not (disk.is_away or is_ordered or disk.storage.kind != wish.storage.kind):
+    is_ordered = disk.member == spec.replace != 0
+    if not (disk.is_away or is_ordered or disk.storage.kind != spec.storage.kind):
         return "5: a volume is given up without a reason"
     if any(one.replaces and one.ordinal != ordinal and world.is_up(one) for one in world.members):
         return "1: a volume is given up while another member is replaced"
-    return _broken_without(ordinal, world)
+    return _broken_by_stopping(ordinal, world)
 
 
 def _broken_by_recovery(step: LatchRecovery, world: World) -> str:
@@ -82,7 +82,9 @@ def _broken_by_recovery(step: LatchRecovery, world: World) -> str:
     if world.leader:
         return "14: a cluster is given up that has a leader"
     up = [one.ordinal for one in world.voters if world.is_up(one)]
-    best = max(n for n in up if not world.disks[n].is_released)  # see `decide_sight`
+    best = max(
+        n for n in up if not world.disks[n].is_released
+    )  # the model gives higher ordinals longer logs
     return "" if _ordinal(step.recovery.survivor) == best else "14: a better survivor is ignored"
 
 
@@ -97,15 +99,15 @@ def _broken_by_fencing_off(step: Step, world: World) -> str:
 
 
 def is_repaired(world: World, scenario: Scenario) -> bool:
-    """Volumes and orders are as the last wish wants them."""
-    wish = scenario.wishes[-1]
+    """Returns whether the volumes match the last spec and its requests have been carried out."""
+    spec = scenario.specs[-1]
     return (
         all(
             disk is not None
-            and (disk.storage, disk.claimed_for) == (wish.storage, world.cluster)
+            and (disk.storage, disk.claimed_for) == (spec.storage, world.cluster)
             and not disk.is_released
-            for disk in world.disks[: wish.replicas]
+            for disk in world.disks[: spec.replicas]
         )
-        and world.member(wish.replace) is None
-        and (wish.lead is None or world.term > 1 or world.member(world.leader).ordinal == wish.lead)
+        and world.member(spec.replace) is None
+        and (spec.lead is None or world.term > 1 or world.member(world.leader).ordinal == spec.lead)
     )

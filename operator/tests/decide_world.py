@@ -1,19 +1,13 @@
-"""A small world for `decide` to act in: Kubernetes, disks, and members that change by Raft.
+"""A model of Kubernetes, disks and Raft membership, in which `decide` is model-checked.
 
-It is honest about what makes operators hard: a StatefulSet that is seen late, pods that crash,
-leaders that move, a change of members that takes two steps, writes that are lost, an operator that
-dies between two effects, and one that acts on what it saw a moment ago (which is also what a second
-operator does whose Lease was stolen). Time does not pass in it; what is under way gets old, and
-then its deadline has passed.
+It includes what makes operators hard: a lagging StatefulSet controller, pod crashes, leader
+changes, two-step membership changes and lost writes. The operator can crash between two writes
+or act on a stale observation, as one that has lost its Lease would. The model has no clock: an
+event ages the current operation past its deadline.
 
-A world is a value. `decide_explore.successors` names everything that can happen next.
-
-    decide_world       what a world is
-    decide_sight       what the operator sees of it
-    decide_deeds       what its steps do there
-    decide_happenings  what happens by itself, or goes wrong
-    decide_explore     every world that can be reached
-    decide_invariants  what must hold in all of them, with decide_repair_invariants
+A `World` is one immutable state. `decide_observations` shows it to the operator, `decide_steps`
+applies the operator's steps, and `decide_events` generates all other events. `decide_explore`
+visits every reachable state and checks `decide_invariants` and `decide_repair_invariants`.
 """
 
 from collections.abc import Callable
@@ -24,11 +18,11 @@ from bitebyte_operator.model import Operation, StatusRecord
 NAME = "bar"
 NOW_S = 0.0
 AGE_S = 10_000.0
-"""Longer than every deadline."""
+"""This age exceeds every deadline."""
 FRESH_ID = "42"
 RECOVERED_ID = "43"
 NO_SUCH_KIND = "none"
-"""Claims of this class never get a volume."""
+"""PVCs of this StorageClass are never bound."""
 
 
 class Storage(NamedTuple):
@@ -36,8 +30,9 @@ class Storage(NamedTuple):
     kind: str = "slow"
 
 
-class Wish(NamedTuple):
-    """What the owner wants. Pods of a template in `broken` never run."""
+class DesiredSpec(NamedTuple):
+    """One version of the user's spec and requests. Pods with a `Scenario.broken` template never
+    run."""
 
     replicas: int
     template: int = 0
@@ -48,48 +43,50 @@ class Wish(NamedTuple):
     storage: Storage = Storage()
     fence: tuple[int, ...] = ()
     replace: int = 0
-    """Id of a member: the first at place n is 10 n + 11."""
+    """The id of the member to replace. The first member at ordinal n has the id 10 n + 11."""
     lead: int | None = None
 
 
 class Scenario(NamedTuple):
-    """The owner's wishes, one after the other, each at any moment; and how much may go wrong."""
+    """A sequence of specs, each of which can be applied at any moment, and a budget of faults."""
 
     name: str
-    wishes: tuple[Wish, ...]
+    specs: tuple[DesiredSpec, ...]
     begins_with: int = 0
-    """So many members are there already; 0: nothing is."""
+    """The number of members in the initial cluster. With 0, the cluster does not exist yet."""
     broken: frozenset[int] = frozenset()
     crashes: int = 0
     moves: int = 0
-    """Times that leadership moves by itself."""
+    """The number of spontaneous leader changes."""
     is_timed: bool = False
-    """Whether a deadline may pass, at any moment."""
+    """Whether an operation's deadline can pass at any moment."""
     disks_lost: int = 0
-    """Where there is to be an end, never so many at a time that nobody could help."""
+    """The number of disk losses. With `must_converge`, a majority of the disks always survives."""
     disks_found: int = 0
-    """Times that a disk which was lost is back in its place."""
+    """The number of times that a lost disk comes back."""
     machines_lost: int = 0
-    """With the disk on them, and for longer than the operator waits."""
+    """The number of machines that fail, with their disks, for longer than the operator waits."""
     machines_back: int = 0
     recovers: bool = False
-    """Whether the owner may acknowledge what is offered; else no quorum is lost for good."""
-    meddling: int = 0
-    """Times that somebody else scales or deletes the StatefulSet, or deletes a pod."""
+    """Whether the user may confirm a recovery offer. Otherwise, quorum is never lost
+    permanently."""
+    outside_changes: int = 0
+    """The number of times that a third party scales or deletes the StatefulSet, or deletes a
+    pod."""
     wipes: int = 0
-    """Times that somebody empties the status."""
+    """The number of times that the status is erased."""
     is_stale: bool = True
-    """Whether an operator may act on what it saw before the last thing that happened."""
+    """Whether the operator may act on an observation from before the latest event."""
     catches_up: bool = True
-    """Whether learners ever do."""
+    """Whether learners ever catch up."""
     is_blind: bool = False
-    """Whether nodes may leave the operator without an answer."""
-    has_an_end: bool = True
-    """Whether the last wish can be fulfilled without anybody's help, whatever has happened."""
+    """Whether the nodes may be unreachable for the operator."""
+    must_converge: bool = True
+    """Whether the last spec must be reachable from every state without manual help."""
 
 
 class Set(NamedTuple):
-    """The StatefulSet. Its controller knows the template `known` and catches up some time."""
+    """The StatefulSet. `known` is the template that its controller has seen so far."""
 
     replicas: int
     template: int
@@ -101,8 +98,8 @@ class Set(NamedTuple):
 
 
 class Node(NamedTuple):
-    """A pod: `boot` (its process does not run), `up`, `stop` (on its way out), or `held` (the same,
-    on a machine that is gone)."""
+    """A pod. Its phase is `boot` (not running yet), `up`, `stop` (terminating), or `held`
+    (terminating on a dead machine)."""
 
     serial: int
     template: int
@@ -117,7 +114,7 @@ class Disk(NamedTuple):
     storage: Storage = Storage()
     claimed_for: str = FRESH_ID
     cluster: str = FRESH_ID
-    """Of its data."""
+    """The id of the cluster whose data the disk holds."""
     is_away: bool = False
     is_released: bool = False
 
@@ -127,53 +124,52 @@ class Disk(NamedTuple):
 
 
 class Member(NamedTuple):
-    """`voter`, `learner` or `leaving`."""
+    """A Raft member. Its state is `voter`, `learner` or `leaving`."""
 
     id: int
     ordinal: int
     state: str
     wants_vote: bool = False
     replaces: int = 0
-    """Who leaves in the change that gives this one its vote; kept until that has left."""
+    """The id of the member that this one's promotion removes. It is kept until that member has
+    left."""
 
 
 class World(NamedTuple):
-    wish: int
-    """Which of the owner's wishes holds."""
+    spec_index: int
+    """The index of the current spec in the scenario."""
     status: StatusRecord
     set: Set | None
     nodes: tuple[Node | None, ...]
     disks: tuple[Disk | None, ...]
     drawn: tuple[int, ...]
-    """Member ids that were drawn at each place; none comes twice."""
+    """The number of member ids generated at each ordinal, so that no id is reused."""
     members: tuple[Member, ...] = ()
     leader: int = 0
     retired: frozenset[int] = frozenset()
     begun: int = 0
-    """How often a cluster has begun. More than once is the disaster."""
+    """The number of bootstraps. More than one is a split brain."""
     has_finalizer: bool = False
     is_gone: bool = False
     crashes: int = 0
     moves: int = 0
     disks_lost: int = 0
     disks_found: int = 0
-    attic: tuple[int, ...] = ()
-    """Whose disk was lost last, at each place; 0: nobody's."""
-    meddling: int = 0
+    lost_disk_members: tuple[int, ...] = ()
+    """The member whose disk was lost last at each ordinal, or 0."""
+    outside_changes: int = 0
     wipes: int = 0
     machines_lost: int = 0
     machines_back: int = 0
     released: tuple[int, ...] = ()
-    """The place of each claim that has gone."""
+    """The ordinal of each deleted PVC."""
     fenced: tuple[str, ...] = ()
-    """What the nodes read."""
+    """The fenced pods, as the nodes read them from the ConfigMap."""
     acknowledged: str = ""
     cluster: str = FRESH_ID
-    """Of `members`."""
+    """The id of the cluster to which `members` belong."""
     term: int = 1
-    """Counted only where an order names it."""
-
-    # What is so ---------------------------------------------------------------------------
+    """The Raft term. It advances only in scenarios with a transfer request, which names a term."""
 
     def is_up(self, member: Member) -> bool:
         node = self.nodes[member.ordinal]
@@ -191,21 +187,22 @@ class World(NamedTuple):
         return tuple(member for member in self.members if member.state != "learner")
 
     def has_quorum(self) -> bool:
-        """Of the voters as they were before the change under way, and as they are after it."""
+        """Checks for a majority in both the old and the new configuration of a membership
+        change."""
         return self._has_majority_of(self.is_up)
 
     def has_enough_disks(self) -> bool:
-        """A quorum can be up again, some time."""
+        """Returns whether enough disks survive for a quorum to return."""
         return self._has_majority_of(self._keeps_its_disk)
 
     def _keeps_its_disk(self, member: Member) -> bool:
         disk = self.disks[member.ordinal]
         return self.has_its_disk(member) and not (disk.is_away or disk.is_released)
 
-    def _has_majority_of(self, is_so: Callable[[Member], bool]) -> bool:
+    def _has_majority_of(self, is_true: Callable[[Member], bool]) -> bool:
         before = tuple(voter for voter in self.voters if not voter.replaces)
         after = tuple(member for member in self.members if member.state == "voter")
-        return all(2 * sum(map(is_so, group)) > len(group) for group in (before, after))
+        return all(2 * sum(map(is_true, group)) > len(group) for group in (before, after))
 
     def with_node(self, ordinal: int, node: Node | None) -> "World":
         nodes = list(self.nodes)
@@ -223,7 +220,7 @@ class World(NamedTuple):
 
 
 def settled(world: World) -> World:
-    """A leader that is down, does not vote or has lost the quorum leads no more."""
+    """Clears the leader if it is down, is not a voter or has lost its quorum."""
     leader = world.member(world.leader)
     if leader is not None and leader.state != "learner" and world.is_up(leader):
         return world if world.has_quorum() else world._replace(leader=0)
@@ -232,16 +229,16 @@ def settled(world: World) -> World:
 
 def empty(places: int) -> World:
     return World(
-        wish=0,
+        spec_index=0,
         status=StatusRecord(),
         set=None,
         nodes=(None,) * places,
         disks=(None,) * places,
         drawn=(0,) * places,
-        attic=(0,) * places,
+        lost_disk_members=(0,) * places,
     )
 
 
 def is_old(operation: Operation) -> bool:
-    """Its deadline has passed."""
+    """Returns whether the operation's deadline has passed."""
     return operation.deadline_s <= NOW_S

@@ -1,4 +1,4 @@
-"""What `kubectl bar` makes of a status. `e2e/suites/apiserver` types its commands."""
+"""Tests how `kubectl bar` interprets a status. `e2e/suites/apiserver` runs its commands."""
 
 import ast
 import json
@@ -30,10 +30,10 @@ NO_REASONS = {
     *OPERATION_REASONS,
     *NOT_RUNNING_REASONS,
 }
-"""The other words of `decide` that look like one."""
+"""Strings in `decide` that look like condition reasons but are not."""
 
 
-def bar_with(
+def cluster_state_with(
     reason: str = "Settled", message: str = "", given: Any = None, **status: Any
 ) -> ClusterState:
     condition = {"status": "False", "reason": reason, "message": message, "observedGeneration": 1}
@@ -56,7 +56,7 @@ def bar_with(
     return parse_cluster_state(Kubectl(("--context=far away",)), manifest)
 
 
-def test_every_reason_of_the_operator_has_an_answer_and_every_answer_a_reason() -> None:
+def test_advice_covers_exactly_the_operators_condition_reasons() -> None:
     words = {
         node.value
         for file in Path(decide.__file__).parent.rglob("*.py")
@@ -69,49 +69,53 @@ def test_every_reason_of_the_operator_has_an_answer_and_every_answer_a_reason() 
     assert all(one.remedy.endswith(":") == bool(one.command) for one in ADVICE.values())
 
 
-def test_what_conditions_repeat_is_said_once_and_commands_reach_the_same_cluster() -> None:
-    told = explanation(bar_with("QuorumLost", "Two are away."), ALIVE, None)
-    assert told.count("Two are away.") == 1
-    assert told.count("kubectl bar recover owl --namespace bar '--context=far away'\n") == 1
+def test_explain_shows_a_repeated_message_once_and_keeps_the_context_in_commands() -> None:
+    text = explanation(cluster_state_with("QuorumLost", "Two are away."), ALIVE, None)
+    assert text.count("Two are away.") == 1
+    assert text.count("kubectl bar recover owl --namespace bar '--context=far away'\n") == 1
 
 
-def test_a_reason_of_a_newer_operator_is_shown_with_its_message() -> None:
-    told = explanation(bar_with("Flooded", "Mop it."), ALIVE, None)
-    assert "Flooded: Mop it." in told
-    assert "older than the operator" in told
+def test_explain_shows_an_unknown_reason_with_its_message() -> None:
+    text = explanation(cluster_state_with("Flooded", "Mop it."), ALIVE, None)
+    assert "Flooded: Mop it." in text
+    assert "older than the operator" in text
 
 
-def test_a_status_that_the_pods_belie_is_doubted_though_an_operator_lives() -> None:
-    told = explanation(bar_with(), ALIVE, ())
-    assert told.startswith("The status may be out of date")
-    assert "Pod owl-1 no longer exists." in told
+def test_explain_warns_of_a_stale_status_when_the_pods_contradict_it() -> None:
+    text = explanation(cluster_state_with(), ALIVE, ())
+    assert text.startswith("The status may be out of date")
+    assert "Pod owl-1 no longer exists." in text
 
 
-def test_without_an_operator_no_repair_is_promised() -> None:
-    told = explanation(
-        bar_with("Repairing"), OperatorLiveness("operators", is_alive=False, text=""), None
+def test_explain_promises_no_repair_when_no_operator_is_running() -> None:
+    text = explanation(
+        cluster_state_with("Repairing"),
+        OperatorLiveness("operators", is_alive=False, text=""),
+        None,
     )
-    assert ADVICE["Repairing"].outlook not in told
+    assert ADVICE["Repairing"].outlook not in text
 
 
-def test_an_order_leaves_the_orders_of_others_alone() -> None:
-    bar = bar_with(given={FENCE: "owl-1,typo", REPLACE: "71"})
-    assert admin_requests.fence(bar, "72").annotations == {FENCE: "owl-1,typo,owl-2"}
-    assert admin_requests.unfence(bar, "typo").annotations == {FENCE: "owl-1"}
+def test_new_request_preserves_pending_requests() -> None:
+    barcluster = cluster_state_with(given={FENCE: "owl-1,typo", REPLACE: "71"})
+    assert admin_requests.fence(barcluster, "72").annotations == {FENCE: "owl-1,typo,owl-2"}
+    assert admin_requests.unfence(barcluster, "typo").annotations == {FENCE: "owl-1"}
     with pytest.raises(Failure, match="replacement of owl-1 is already pending"):
-        admin_requests.replace(bar, "owl-2")
+        admin_requests.replace(barcluster, "owl-2")
 
 
-def test_the_refusal_of_another_order_ends_no_wait() -> None:
-    bar = bar_with("OrderRefused", "owl-1 is not fenced yet: too few.")
-    assert progress_of(bar, admin_requests.fence(bar, "owl-1").refused_by).is_refused
-    assert not progress_of(bar, admin_requests.replace(bar, "owl-1").refused_by).is_refused
+def test_refusal_of_another_request_does_not_end_the_wait() -> None:
+    barcluster = cluster_state_with("OrderRefused", "owl-1 is not fenced yet: too few.")
+    assert progress_of(barcluster, admin_requests.fence(barcluster, "owl-1").refused_by).is_refused
+    assert not progress_of(
+        barcluster, admin_requests.replace(barcluster, "owl-1").refused_by
+    ).is_refused
 
 
-def test_a_transfer_that_an_election_has_overtaken_is_not_waited_for() -> None:
-    order = admin_requests.transfer(bar_with(), "owl-1")
+def test_transfer_fails_when_another_member_is_elected_first() -> None:
+    order = admin_requests.transfer(cluster_state_with(), "owl-1")
     with pytest.raises(Failure, match="owl-2 was elected"):
-        order.is_done(bar_with(leader={"name": "owl-2", "memberID": "72", "term": 5}))
+        order.is_done(cluster_state_with(leader={"name": "owl-2", "memberID": "72", "term": 5}))
 
 
 @pytest.mark.parametrize(
@@ -123,12 +127,12 @@ def test_a_transfer_that_an_election_has_overtaken_is_not_waited_for() -> None:
         {"ingress": {"annotations": {"auth": "hush"}}},
     ],
 )
-def test_a_report_leaves_out_where_credentials_hide(found: object) -> None:
+def test_support_bundle_redacts_credentials(found: object) -> None:
     assert "hush" not in str(redacted(found))
 
 
 @pytest.mark.parametrize(
-    ("line", "told"),
+    ("line", "expected"),
     [
         ("wake --timeout soon", "such as 90s"),
         ("restore copy --until 2026-12-23T21:30", "with a UTC offset"),
@@ -136,13 +140,13 @@ def test_a_report_leaves_out_where_credentials_hide(found: object) -> None:
         ("fence owl owl-1 owl-2", "owl-2"),
     ],
 )
-def test_a_mistyped_command_says_what_is_allowed(
-    line: str, told: str, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+def test_invalid_arguments_print_what_is_allowed(
+    line: str, expected: str, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setenv("PATH", "")  # no kubectl, and so nobody's cluster
+    monkeypatch.setenv("PATH", "")  # without kubectl, no real cluster can be reached
     with pytest.raises(SystemExit, match="2"):
         run(line.split())
-    assert told in capsys.readouterr().err
+    assert expected in capsys.readouterr().err
 
 
 @pytest.mark.parametrize(
@@ -163,8 +167,8 @@ def test_site_commands_run_in_a_ready_pod_and_keep_their_exit_code(
     monkeypatch: pytest.MonkeyPatch,
     capfd: pytest.CaptureFixture[str],
 ) -> None:
-    manifest = bar_with().manifest
-    get_route = "exit 1"  # as without the Gateway API's CRDs
+    manifest = cluster_state_with().manifest
+    get_route = "exit 1"  # simulates missing Gateway API CRDs
     if entry == "ingress":
         manifest["spec"]["ingress"] = {"host": "bar.example.com"}
     elif entry == "gateway":
@@ -229,7 +233,7 @@ def test_risky_commands_repeat_the_warning_of_the_manual(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     offer = {"token": "12ab", "survivor": "owl-0", "message": "", "survivors": []}
-    manifest = bar_with("QuorumLost", recoveryOffer=offer).manifest | {"apiVersion": "v1"}
+    manifest = cluster_state_with("QuorumLost", recoveryOffer=offer).manifest | {"apiVersion": "v1"}
     manifest["spec"]["backup"] = {"store": "s3://bucket/owl", "secretName": "keys"}
     kubectl = tmp_path / "kubectl"
     kubectl.write_text(f"#!/bin/sh\necho '{json.dumps(manifest)}'\n")
@@ -237,5 +241,6 @@ def test_risky_commands_repeat_the_warning_of_the_manual(
     monkeypatch.setenv("PATH", str(tmp_path))
     assert run(typed.split()) == 0
     output = capsys.readouterr()
-    # Only the preview is itself the warning. Elsewhere stdout is the result, such as a manifest.
+    # The recovery preview prints its warning to stdout. Other commands keep stdout for their
+    # result.
     assert re.search(warning, output.out if typed.startswith("recover") else output.err)

@@ -1,13 +1,13 @@
-"""One step at a time, and each only on what it was decided for."""
+"""Tests the step executor: each step applies only to the state for which it was decided."""
 
 import contextlib
 from collections.abc import Awaitable, Callable
 
 import msgspec
 import pytest
-from decide_looks import CLUSTER_ID, FRESH_ID, reasons, remembered
-from small_api_server import Refused
-from small_bar import Scene, play
+from cluster_scene import Scene, run_scene
+from decide_builders import CLUSTER_ID, FRESH_ID, previous_status, reasons
+from fake_api_server import Refused
 from test_operator_observe import settle
 
 from bitebyte_e2e.apiserver.fake_nodes import FakeNode
@@ -36,46 +36,46 @@ from bitebyte_operator.resources import Manifest
 pytestmark = pytest.mark.part("components", order=2)
 
 
-async def refused_as_a_race(step: Awaitable[None]) -> str:
+async def expect_race(step: Awaitable[None]) -> str:
     with pytest.raises((KubeConflict, StepDropped)) as caught:
         await step
     assert is_race(caught.value)
     return str(caught.value)
 
 
-def there(scene: Scene, kind: str, name: str = "night-owl") -> Manifest:
+def stored(scene: Scene, kind: str, name: str = "night-owl") -> Manifest:
     found = scene.server.get(kind, "bars", name)
     assert found is not None
     return found
 
 
-def test_objects_are_applied_in_the_order_in_which_they_need_each_other() -> None:
+def test_objects_are_applied_in_dependency_order() -> None:
     async def scene(scene: Scene) -> None:
-        look = await scene.look()
-        await scene.take(ApplyObjects(look.observed.objects_that_differ, 1), look)
+        observation = await scene.observe()
+        await scene.execute(ApplyObjects(observation.observed.objects_that_differ, 1), observation)
         made = [path.split("/")[-2] for method, path in scene.server.writes if method == "PATCH"]
         assert made.index("secrets") < made.index("roles") < made.index("statefulsets")
-        assert (await scene.look()).observed.objects_that_differ == ()
-        assert there(scene, "StatefulSet")["spec"]["replicas"] == 1
+        assert (await scene.observe()).observed.objects_that_differ == ()
+        assert stored(scene, "StatefulSet")["spec"]["replicas"] == 1
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_an_ingress_that_is_no_longer_wanted_goes() -> None:
+def test_ingress_is_deleted_when_removed_from_the_spec() -> None:
     async def scene(scene: Scene) -> None:
-        scene.want(ingress={"host": "bar.example.com"})
+        scene.set_spec(ingress={"host": "bar.example.com"})
         await settle(scene, pods=0)
-        there(scene, "Ingress")
-        scene.want()
-        look = await scene.look()
-        assert look.observed.objects_that_differ == (ObjectRef("Ingress", "night-owl"),)
-        await scene.take(ApplyObjects(look.observed.objects_that_differ, 0), look)
+        stored(scene, "Ingress")
+        scene.set_spec()
+        observation = await scene.observe()
+        assert observation.observed.objects_that_differ == (ObjectRef("Ingress", "night-owl"),)
+        await scene.execute(ApplyObjects(observation.observed.objects_that_differ, 0), observation)
         assert scene.server.get("Ingress", "bars", "night-owl") is None
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_what_the_api_server_refuses_is_told_and_not_tried_again_until_the_spec_changes() -> None:
+def test_rejected_object_is_reported_and_not_retried_at_once() -> None:
     async def scene(scene: Scene) -> None:
         await settle(scene, pods=0)
 
@@ -84,47 +84,49 @@ def test_what_the_api_server_refuses_is_told_and_not_tried_again_until_the_spec_
                 raise Refused(422, "Invalid", "spec: Forbidden: updates to fields")
 
         scene.server.before = refuse
-        scene.want(storage={"size": "9Gi"})
-        look = await scene.look()
+        scene.set_spec(storage={"size": "9Gi"})
+        observation = await scene.observe()
         with pytest.raises(KubeRefused):
-            await scene.take(ApplyObjects(look.observed.objects_that_differ, 0), look)
-        found = (await scene.look()).observed
+            await scene.execute(
+                ApplyObjects(observation.observed.objects_that_differ, 0), observation
+            )
+        found = (await scene.observe()).observed
         assert found.objects_that_differ == ()
         assert found.objects_in_the_way == (
             "The API server rejected StatefulSet night-owl: spec: Forbidden: updates to fields",
         )
-        scene.want()
-        assert (await scene.look()).observed.objects_in_the_way == ()
+        scene.set_spec()
+        assert (await scene.observe()).observed.objects_in_the_way == ()
 
-    play(scene)
+    run_scene(scene)
 
 
 REFUSABLE = (
     ("Service", "services/night-owl-read", "night-owl-read"),
-    ("Secret", "secrets", "night-owl-peer-ca"),  # made by POST
+    ("Secret", "secrets", "night-owl-peer-ca"),  # created with POST
     ("StatefulSet", "statefulsets/night-owl", "night-owl"),
 )
 
 
 @pytest.mark.parametrize(("kind", "path", "name"), REFUSABLE, ids=[one[0] for one in REFUSABLE])
-def test_what_was_refused_is_tried_again_now_and_then_until_it_is_taken(
+def test_rejected_object_is_retried_periodically_until_accepted(
     kind: str, path: str, name: str
 ) -> None:
-    """A quota, a right or an admission policy is mended without a change of the spec."""
+    """A quota, permission or admission policy can be fixed without a spec change."""
 
     async def scene(scene: Scene) -> None:
         scene.server.before = refusing(path)
-        await work(scene, 3 * DRIFT_CHECK_S)
-        (told, *_) = (await scene.look()).observed.objects_in_the_way
-        assert told.startswith(f"The API server rejected {kind} {name}: ")
+        await apply_objects_for(scene, 3 * DRIFT_CHECK_S)
+        (reported, *_) = (await scene.observe()).observed.objects_in_the_way
+        assert reported.startswith(f"The API server rejected {kind} {name}: ")
         tries = [asked for _, asked in scene.server.writes if asked.endswith(path)]
         assert len(tries) <= 3 * (5 if kind == "Secret" else 1), "there are five Secrets"
         scene.server.before = lambda method, path: None
-        await work(scene, DRIFT_CHECK_S + 15)
-        there(scene, kind, name)
-        assert (await scene.look()).observed.objects_in_the_way == ()
+        await apply_objects_for(scene, DRIFT_CHECK_S + 15)
+        stored(scene, kind, name)
+        assert (await scene.observe()).observed.objects_in_the_way == ()
 
-    play(scene)
+    run_scene(scene)
 
 
 def refusing(path: str) -> Callable[[str, str], None]:
@@ -135,179 +137,187 @@ def refusing(path: str) -> Callable[[str, str], None]:
     return refuse
 
 
-async def work(scene: Scene, for_s: float) -> None:
-    """As the controller does, with nothing else to do."""
+async def apply_objects_for(scene: Scene, for_s: float) -> None:
+    """Simulates a controller that only applies objects, for `for_s` seconds of fake time."""
     until_s = scene.clock_s + for_s
     while scene.clock_s < until_s:
-        look = await scene.look()
-        if look.observed.objects_that_differ:
+        observation = await scene.observe()
+        if observation.observed.objects_that_differ:
             with contextlib.suppress(KubeRefused):
-                await scene.take(ApplyObjects(look.observed.objects_that_differ, 0), look)
+                await scene.execute(
+                    ApplyObjects(observation.observed.objects_that_differ, 0), observation
+                )
         scene.clock_s += 5
 
 
-def test_what_is_refused_stays_told_while_it_is_tried_again() -> None:
-    """So the status does not change to and fro."""
+def test_rejection_stays_reported_during_a_retry() -> None:
+    """Otherwise the status would flap."""
 
     async def scene(scene: Scene) -> None:
         scene.server.before = refusing("services/night-owl-read")
-        await work(scene, 10)
-        told = (await scene.look()).observed.objects_in_the_way
-        assert len(told) == 1
+        await apply_objects_for(scene, 10)
+        reported = (await scene.observe()).observed.objects_in_the_way
+        assert len(reported) == 1
         scene.clock_s += DRIFT_CHECK_S
-        again = (await scene.look()).observed
+        again = (await scene.observe()).observed
         assert again.objects_that_differ == (ObjectRef("Service", "night-owl-read"),)
-        assert again.objects_in_the_way == told
+        assert again.objects_in_the_way == reported
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_refused_stateful_set_does_not_change_the_status_to_and_fro() -> None:
+def test_rejected_stateful_set_does_not_make_the_status_flap() -> None:
     async def scene(scene: Scene) -> None:
         await settle(scene)
-        found = there(scene, "StatefulSet")
+        found = stored(scene, "StatefulSet")
         found["status"] = {"observedGeneration": found["metadata"]["generation"]}
         scene.server.before = refusing("statefulsets/night-owl")
-        scene.want(image="bar:refused")
-        status, phases = remembered(), list[str]()
+        scene.set_spec(image="bar:refused")
+        status, phases = previous_status(), list[str]()
         while scene.clock_s < 3 * DRIFT_CHECK_S:
-            look = await scene.look()
-            decision = decide(scene.cluster, look.observed, status, scene.clock_s, FRESH_ID)
+            observation = await scene.observe()
+            decision = decide(scene.cluster, observation.observed, status, scene.clock_s, FRESH_ID)
             if decision.status != status:
                 phases.append(reasons(decision)["Progressing"][1])
             status = decision.status
             with contextlib.suppress(KubeRefused):
-                await scene.take(decision.step, look)
+                await scene.execute(decision.step, observation)
             scene.clock_s += 15
         assert phases == ["Applying", "Settled"]
         tries = [path for _, path in scene.server.writes if path.endswith("statefulsets/night-owl")]
         assert len(tries) == 1 + 3, "one that was taken"
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_another_bar_of_the_same_name_begins_without_what_the_first_was_refused() -> None:
+def test_recreated_barcluster_does_not_inherit_rejections() -> None:
     async def scene(scene: Scene) -> None:
         scene.server.before = refusing("services/night-owl-read")
-        await work(scene, 10)
-        assert (await scene.look()).observed.objects_in_the_way
+        await apply_objects_for(scene, 10)
+        assert (await scene.observe()).observed.objects_in_the_way
         scene.server.objects.clear()
         scene.cluster = msgspec.structs.replace(scene.cluster, uid="another")
-        found = (await scene.look()).observed
+        found = (await scene.observe()).observed
         assert found.objects_in_the_way == ()
         assert ObjectRef("Service", "night-owl-read") in found.objects_that_differ
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_changed_count_of_pods_changes_nothing_else_and_only_what_was_seen() -> None:
+def test_set_replicas_changes_only_replicas_and_fails_on_a_stale_version() -> None:
     async def scene(scene: Scene) -> None:
         await settle(scene, pods=1)
-        before = there(scene, "StatefulSet")
+        before = stored(scene, "StatefulSet")
         uid, version = before["metadata"]["uid"], before["metadata"]["resourceVersion"]
-        await scene.take(SetReplicas(3, uid, version))
-        after = there(scene, "StatefulSet")
+        await scene.execute(SetReplicas(3, uid, version))
+        after = stored(scene, "StatefulSet")
         assert after["spec"] == before["spec"] | {"replicas": 3}
-        assert (await scene.look()).observed.objects_that_differ == ()
-        await refused_as_a_race(scene.take(SetReplicas(1, uid, version)))
-        assert there(scene, "StatefulSet")["spec"]["replicas"] == 3
+        assert (await scene.observe()).observed.objects_that_differ == ()
+        await expect_race(scene.execute(SetReplicas(1, uid, version)))
+        assert stored(scene, "StatefulSet")["spec"]["replicas"] == 3
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_pod_is_deleted_only_as_the_one_that_was_seen() -> None:
+def test_pod_is_deleted_only_if_uid_and_version_match() -> None:
     async def scene(scene: Scene) -> None:
         await settle(scene, pods=1)
-        metadata = there(scene, "Pod", "night-owl-0")["metadata"]
+        metadata = stored(scene, "Pod", "night-owl-0")["metadata"]
         uid, version = metadata["uid"], metadata["resourceVersion"]
-        await refused_as_a_race(scene.take(DeletePod("night-owl-0", "another", version, "old")))
-        await refused_as_a_race(scene.take(DeletePod("night-owl-0", uid, "1", "old")))
-        look = await scene.look()
-        await scene.take(DeletePod("night-owl-0", uid, version, "old"), look)
+        await expect_race(scene.execute(DeletePod("night-owl-0", "another", version, "old")))
+        await expect_race(scene.execute(DeletePod("night-owl-0", uid, "1", "old")))
+        observation = await scene.observe()
+        await scene.execute(DeletePod("night-owl-0", uid, version, "old"), observation)
         assert scene.server.get("Pod", "bars", "night-owl-0") is None
-        await scene.take(DeletePod("night-owl-0", uid, version, "old"), look)  # gone is gone
+        await scene.execute(
+            DeletePod("night-owl-0", uid, version, "old"), observation
+        )  # deleting again is harmless
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_pod_that_leads_by_now_stays() -> None:
+def test_pod_is_not_deleted_if_it_has_become_the_leader() -> None:
     async def scene(scene: Scene) -> None:
         await settle(scene)
-        metadata = there(scene, "Pod", "night-owl-1")["metadata"]
-        look = await scene.look()
+        metadata = stored(scene, "Pod", "night-owl-1")["metadata"]
+        observation = await scene.observe()
         step = DeletePod(
             "night-owl-1", metadata["uid"], metadata["resourceVersion"], "old", unless_leader="101"
         )
         scene.members.leader_id = "101"
-        await refused_as_a_race(scene.take(step, look))
-        there(scene, "Pod", "night-owl-1")
+        await expect_race(scene.execute(step, observation))
+        stored(scene, "Pod", "night-owl-1")
         scene.members.leader_id = "100"
-        await scene.take(step, look)
+        await scene.execute(step, observation)
         assert scene.server.get("Pod", "bars", "night-owl-1") is None
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_the_finalizers_of_others_stay() -> None:
+def test_finalizer_steps_preserve_other_finalizers() -> None:
     async def scene(scene: Scene) -> None:
-        scene.put_bar("example.com/theirs")
-        look = await scene.look()
-        await scene.take(AddFinalizer(""), look)
-        found = there(scene, "BarCluster")["metadata"]
+        scene.put_barcluster("example.com/theirs")
+        observation = await scene.observe()
+        await scene.execute(AddFinalizer(""), observation)
+        found = stored(scene, "BarCluster")["metadata"]
         assert found["finalizers"] == ["example.com/theirs", "bitebyte.io/operator"]
-        await refused_as_a_race(scene.take(RemoveFinalizer(""), look))  # it has changed since
-        scene.put_bar(*found["finalizers"])
-        await scene.take(RemoveFinalizer(""), look)
-        assert there(scene, "BarCluster")["metadata"]["finalizers"] == ["example.com/theirs"]
+        await expect_race(
+            scene.execute(RemoveFinalizer(""), observation)
+        )  # the resourceVersion is stale
+        scene.put_barcluster(*found["finalizers"])
+        await scene.execute(RemoveFinalizer(""), observation)
+        assert stored(scene, "BarCluster")["metadata"]["finalizers"] == ["example.com/theirs"]
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_claim_is_stamped_and_cleared() -> None:
+def test_retired_member_annotation_is_set_and_cleared_on_a_pvc() -> None:
     async def scene(scene: Scene) -> None:
         name = "data-night-owl-2"
         claim = {"kind": "PersistentVolumeClaim", "metadata": {"namespace": "bars", "name": name}}
-        look = await scene.look()
+        observation = await scene.observe()
         metadata = scene.server.put(claim)["metadata"]
         for member in ("102", None):
             uid, version = metadata["uid"], metadata["resourceVersion"]
-            await scene.take(StampClaim(name, uid, version, member), look)
-            metadata = there(scene, "PersistentVolumeClaim", name)["metadata"]
+            await scene.execute(StampClaim(name, uid, version, member), observation)
+            metadata = stored(scene, "PersistentVolumeClaim", name)["metadata"]
             assert metadata["annotations"].get("bitebyte.io/retired-member") == member
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_changes_of_members_go_to_the_leader() -> None:
+def test_membership_changes_are_sent_to_the_leader() -> None:
     async def scene(scene: Scene) -> None:
         await settle(scene)
-        look = await scene.look()
-        await scene.take(TransferLeader("100", "101", "night-owl-1"), look)
+        observation = await scene.observe()
+        await scene.execute(TransferLeader("100", "101", "night-owl-1"), observation)
         assert scene.members.leader_id == "101"
-        await scene.take(RemoveMember("102", "night-owl-2"))
+        await scene.execute(RemoveMember("102", "night-owl-2"))
         assert scene.members.removed == {"102"}
         assert scene.members.calls[-1] == "DELETE /admin/v1/members/102 night-owl-1"
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_learner_that_votes_by_now_is_not_withdrawn() -> None:
+def test_learner_is_not_withdrawn_after_its_promotion() -> None:
     async def scene(scene: Scene) -> None:
         await settle(scene)
         scene.members.is_promoting = False
         scene.members.states["102"] = "learner"
-        look = await scene.look()
+        observation = await scene.observe()
         scene.members.states["102"] = "voter"
-        told = await refused_as_a_race(scene.take(WithdrawLearner("102", "night-owl-2"), look))
-        assert told == "night-owl-2 is already a voter"
+        reported = await expect_race(
+            scene.execute(WithdrawLearner("102", "night-owl-2"), observation)
+        )
+        assert reported == "night-owl-2 is already a voter"
         scene.members.states["102"] = "learner"
-        await scene.take(WithdrawLearner("102", "night-owl-2"), look)
+        await scene.execute(WithdrawLearner("102", "night-owl-2"), observation)
         assert scene.members.removed == {"102"}
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_new_member_takes_the_place_of_a_lost_one() -> None:
+def test_replace_member_is_idempotent_and_removes_the_lost_member() -> None:
     async def scene(scene: Scene) -> None:
         await scene.make_secrets()
         for ordinal in range(3):
@@ -319,8 +329,8 @@ def test_a_new_member_takes_the_place_of_a_lost_one() -> None:
         scene.members.nodes[new.name] = new
         step = ReplaceMember("102", new.member_id, new.name, new.peer_address)
         for _ in range(2):
-            await scene.take(step)
-            members = (await scene.look()).observed.members
+            await scene.execute(step)
+            members = (await scene.observe()).observed.members
             assert isinstance(members, ConfirmedMembers)
             assert {member.id: member.replaces for member in members.members} == {
                 "100": "",
@@ -332,11 +342,11 @@ def test_a_new_member_takes_the_place_of_a_lost_one() -> None:
         scene.members.settle()
         assert scene.members.removed == {"102"}
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_members_are_asked_and_not_changed_without_the_lease() -> None:
-    """It may be lost while the leader is asked whether a member still is what it was."""
+def test_membership_is_not_changed_after_the_lease_is_lost() -> None:
+    """The Lease can be lost while the step rechecks the member with the leader."""
 
     class LeaseLost(Exception):
         pass
@@ -349,38 +359,38 @@ def test_members_are_asked_and_not_changed_without_the_lease() -> None:
         await settle(scene)
         scene.members.is_promoting = False
         scene.members.states["102"] = "learner"
-        look = await scene.look()
+        observation = await scene.observe()
         nonlocal is_lost
         is_lost = True
         with pytest.raises(LeaseLost):
-            await scene.take(WithdrawLearner("102", "night-owl-2"), look)
+            await scene.execute(WithdrawLearner("102", "night-owl-2"), observation)
         assert scene.members.removed == set()
 
     is_lost = False
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_cluster_is_told_to_begin_and_may_be_told_again() -> None:
+def test_bootstrap_step_is_idempotent() -> None:
     async def scene(scene: Scene) -> None:
         await scene.make_secrets()
         scene.run_pod(0, state="outsider")
         step = OrderBootstrap("night-owl-0", "4242", "100")
-        look = await scene.look()
-        await scene.take(step, look)
-        await scene.take(step, look)
+        observation = await scene.observe()
+        await scene.execute(step, observation)
+        await scene.execute(step, observation)
         scene.members.states["101"] = "voter"
-        await scene.take(step, look)  # it has grown meanwhile
+        await scene.execute(step, observation)  # the cluster has grown since
         assert scene.members.bootstraps == ["100"]
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_without_a_leader_no_member_is_touched() -> None:
+def test_membership_step_is_dropped_without_a_leader() -> None:
     async def scene(scene: Scene) -> None:
-        look = await scene.look()
-        told = await refused_as_a_race(scene.take(RemoveMember("102", "night-owl-2"), look))
-        assert told == "no leader is reachable"
-        await scene.take(Wait("nothing"), look)
+        observation = await scene.observe()
+        reported = await expect_race(scene.execute(RemoveMember("102", "night-owl-2"), observation))
+        assert reported == "no leader is reachable"
+        await scene.execute(Wait("nothing"), observation)
         assert scene.server.writes == []
 
-    play(scene)
+    run_scene(scene)

@@ -1,4 +1,4 @@
-"""Calls to a node's admin API over real mutual TLS, with certificates of the operator's making."""
+"""Tests the admin API client over real mutual TLS, with certificates issued by the operator."""
 
 import asyncio
 import datetime
@@ -34,7 +34,7 @@ T = TypeVar("T")
 
 
 def now() -> datetime.datetime:
-    """The machine's own time: TLS checks it."""
+    """Returns the real time, because TLS checks certificates against it."""
     return datetime.datetime.now(datetime.UTC)  # noqa: TID251  certificates are of today
 
 
@@ -52,7 +52,7 @@ def bar() -> FakeCluster:
 
 @pytest.fixture
 def pod(bar: FakeCluster, authority: Credential, tmp_path: Path) -> Iterator[PodAddress]:
-    """A node that listens, with the certificate of all pods."""
+    """Runs a fake node with the wildcard certificate that all pods share."""
     leaf = make_leaf(authority, "bar-admin-tls", [ANY_DNS], now(), is_server=True, is_client=True)
     (tmp_path / "ca.crt").write_bytes(authority.certificate_pem)
     (tmp_path / "tls.crt").write_bytes(leaf.certificate_pem)
@@ -77,14 +77,14 @@ def call(authority: Credential, what: Callable[[AdminClient], Awaitable[T]]) -> 
     return asyncio.run(once())
 
 
-def test_a_node_says_who_it_is(authority: Credential, pod: PodAddress) -> None:
+def test_identity_returns_the_nodes_name_and_ids(authority: Credential, pod: PodAddress) -> None:
     identity = call(authority, lambda client: client.identity(pod))
 
     assert (identity.name, identity.member_id, identity.cluster_id) == ("bar-0", "7", "42")
     assert identity.state == "outsider"
 
 
-def test_members_are_those_that_the_leader_confirms(
+def test_confirmed_members_succeeds_only_on_the_leader(
     authority: Credential, pod: PodAddress, bar: FakeCluster
 ) -> None:
     with pytest.raises(AdminNotNow, match="no_leader"):
@@ -102,14 +102,14 @@ def test_members_are_those_that_the_leader_confirms(
         call(authority, lambda client: client.confirmed_members(pod))
 
 
-def test_what_the_cluster_refuses_has_its_code(authority: Credential, pod: PodAddress) -> None:
+def test_refusal_carries_the_nodes_error_code(authority: Credential, pod: PodAddress) -> None:
     with pytest.raises(AdminRefused) as refused:
         call(authority, lambda client: client.bootstrap(pod, cluster_id="42", member_id="9"))
 
     assert refused.value.code == "wrong_member"
 
 
-def test_a_server_without_the_pods_name_is_not_believed(
+def test_server_certificate_for_another_name_is_rejected(
     authority: Credential, pod: PodAddress
 ) -> None:
     stranger = PodAddress(pod.ip, "bar-0.other-peers.night.svc", pod.port)
@@ -118,13 +118,13 @@ def test_a_server_without_the_pods_name_is_not_believed(
         call(authority, lambda client: client.identity(stranger))
 
 
-def test_another_authority_is_not_believed(pod: PodAddress, bar: FakeCluster) -> None:
+def test_server_certificate_from_another_ca_is_rejected(pod: PodAddress, bar: FakeCluster) -> None:
     with pytest.raises(AdminUnreachable):
         call(make_authority("other", now()), lambda client: client.identity(pod))
     assert not bar.calls
 
 
-def test_a_change_without_an_answer_may_have_happened(
+def test_change_without_a_response_has_an_unknown_outcome(
     authority: Credential, pod: PodAddress, bar: FakeCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def die(*_: object) -> NoReturn:
@@ -138,7 +138,7 @@ def test_a_change_without_an_answer_may_have_happened(
         call(authority, lambda client: client.identity(pod))
 
 
-def test_a_change_that_reached_nobody_has_not_happened(authority: Credential) -> None:
+def test_change_that_cannot_connect_is_reported_as_unreachable(authority: Credential) -> None:
     (port,) = free_ports(1)
 
     with pytest.raises(AdminUnreachable):
@@ -147,7 +147,7 @@ def test_a_change_that_reached_nobody_has_not_happened(authority: Credential) ->
         )
 
 
-def test_a_leaf_is_renewed_when_it_is_old_of_another_or_lacks_a_name(
+def test_leaf_is_invalid_if_expiring_from_another_ca_or_missing_a_name(
     authority: Credential,
 ) -> None:
     begun = make_authority("a", NOW)
@@ -163,5 +163,5 @@ def test_a_leaf_is_renewed_when_it_is_old_of_another_or_lacks_a_name(
     assert not is_good([ANY_DNS], 0, of=authority)
 
 
-def test_a_key_never_shows_itself() -> None:
+def test_credential_repr_hides_the_private_key() -> None:
     assert "PRIVATE" not in repr(make_authority("a", NOW))

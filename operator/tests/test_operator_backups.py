@@ -1,4 +1,4 @@
-"""What follows for a BarBackup, and for a schedule."""
+"""Tests the state machines of BarBackup and BarBackupSchedule."""
 
 import asyncio
 from datetime import UTC, datetime, timedelta
@@ -7,10 +7,10 @@ from typing import Any
 import msgspec
 import pytest
 import yaml
+from fake_api_server import Refused, fake_api_server, kube_of
 from msgspec.structs import replace
-from small_api_server import Refused, kube_of, small_api_server
 from structlog.testing import capture_logs
-from test_operator_schema import DEFINITION, fields_of, properties_of
+from test_operator_schema import CRD_FILE, fields_of, properties_of
 
 from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.backups.progress import member_to_poll, next_status
@@ -29,7 +29,7 @@ from bitebyte_operator.model.backups import (
 
 NOW = datetime(2027, 1, 1, 0, 10, tzinfo=UTC)
 HOUR = timedelta(hours=1)
-WHO = Metadata(
+METADATA = Metadata(
     name="s", namespace="bars", uid="1", resource_version="1", generation=1, creation_timestamp=NOW
 )
 BAR = BackupSource(store="s3://a/b", members=("owl-1", "owl-2", "owl-0"))
@@ -38,11 +38,12 @@ POLL_S = 0.01
 """The pause between two checks of a condition."""
 
 
-def lived(
+def run_backup(
     state: Any, bar: BackupSource | None = BAR, *, name: str = "b", for_s: int = 600
 ) -> tuple[BarBackup, list[str]]:
-    """A BarBackup whose members all answer so, and whom it has asked."""
-    backup, asked = BarBackup(replace(WHO, name=name), BarBackupSpec("owl")), dict[str, None]()
+    """Runs a BarBackup whose members all respond with `state`. Returns it and the polled
+    members."""
+    backup, asked = BarBackup(replace(METADATA, name=name), BarBackupSpec("owl")), dict[str, None]()
     for second in range(0, for_s, 5):
         now, answer = NOW + timedelta(seconds=second), None
         if member := member_to_poll(backup, bar, now):
@@ -52,7 +53,7 @@ def lived(
 
 
 def scheduled(schedule: str = "@hourly", **more: Any) -> BarBackupSchedule:
-    return BarBackupSchedule(WHO, ScheduleSpec(cluster="owl", schedule=schedule, **more))
+    return BarBackupSchedule(METADATA, ScheduleSpec(cluster="owl", schedule=schedule, **more))
 
 
 @pytest.mark.parametrize(
@@ -72,26 +73,26 @@ def scheduled(schedule: str = "@hourly", **more: Any) -> BarBackupSchedule:
         ("done", replace(BAR, is_hibernated=True), "Failed", "Hibernated", 0),
     ],
 )
-def test_a_backup_says_what_has_come_of_it(
+def test_backup_status_reflects_the_members_responses(
     state: str, bar: BackupSource | None, outcome: str, reason: str, asked: int
 ) -> None:
-    backup, members = lived(state, bar)
+    backup, members = run_backup(state, bar)
     assert (backup.status.outcome, backup.status.conditions[0].reason) == (outcome, reason)
     assert members == list(BAR.members[:asked])
     assert bool(backup.status.backup_id) == (outcome == "Complete")
 
 
-def test_waiting_has_an_end_and_work_is_not_hurried() -> None:
-    assert lived("done", replace(BAR, members=()), for_s=4000)[0].status.outcome == "Failed"
-    assert lived("running", for_s=4000)[0] == lived("running", for_s=5)[0]
+def test_waiting_backup_times_out_but_running_backup_does_not() -> None:
+    assert run_backup("done", replace(BAR, members=()), for_s=4000)[0].status.outcome == "Failed"
+    assert run_backup("running", for_s=4000)[0] == run_backup("running", for_s=5)[0]
 
 
-def test_a_complete_backup_stays_so_when_its_bar_is_gone() -> None:
-    backup, _ = lived("done")
+def test_complete_backup_stays_complete_after_its_cluster_is_deleted() -> None:
+    backup, _ = run_backup("done")
     assert next_status(backup, None, None, NOW + HOUR) == backup.status
 
 
-def test_a_new_schedule_rests_until_its_first_time() -> None:
+def test_new_schedule_is_idle_until_its_first_run() -> None:
     first = plan(scheduled(), BAR, [], NOW)
     schedule, due = replace(scheduled(), status=first.status), NOW.replace(hour=1, minute=0)
     assert first.create is None
@@ -100,17 +101,17 @@ def test_a_new_schedule_rests_until_its_first_time() -> None:
     assert plan(schedule, BAR, [], due).create == "s-20270101-0100"
 
 
-def test_years_of_missed_times_get_one_backup_also_if_it_is_deleted() -> None:
+def test_many_missed_runs_create_one_backup_even_if_it_is_deleted() -> None:
     schedule, later = scheduled("* * * * *"), NOW.replace(year=2030)
     made = plan(schedule, BAR, [], later)
     assert made.create == "s-20300101-0010"
     assert plan(replace(schedule, status=made.status), BAR, [], later).create is None
 
 
-def test_a_time_stays_due_while_it_cannot_be_served() -> None:
+def test_blocked_run_stays_due() -> None:
     schedule, now = scheduled(), NOW + HOUR
     for held in (
-        plan(schedule, BAR, [lived("running")[0]], now),
+        plan(schedule, BAR, [run_backup("running")[0]], now),
         plan(schedule, replace(BAR, is_hibernated=True), [], now),
         plan(scheduled(suspend=True), BAR, [], now),
         after_refusal(schedule, plan(schedule, BAR, [], now), "quota", now),
@@ -121,18 +122,18 @@ def test_a_time_stays_due_while_it_cannot_be_served() -> None:
 
 
 @pytest.mark.parametrize(("month", "day"), [(3, 27), (10, 30)])
-def test_the_night_in_which_clocks_change_has_one_backup(month: int, day: int) -> None:
+def test_daylight_saving_change_yields_exactly_one_backup(month: int, day: int) -> None:
     evening = datetime(2027, month, day, 22, tzinfo=UTC)
     schedule = scheduled("30 2 * * *", time_zone="Europe/Berlin")
-    schedule, made = replace(schedule, metadata=replace(WHO, creation_timestamp=evening)), 0
+    schedule, made = replace(schedule, metadata=replace(METADATA, creation_timestamp=evening)), 0
     for minutes in range(0, 360, 10):
         planned = plan(schedule, BAR, [], evening + timedelta(minutes=minutes))
         schedule, made = replace(schedule, status=planned.status), made + bool(planned.create)
     assert made == 1
 
 
-def test_failures_are_told_and_push_no_success_out_of_the_history() -> None:
-    backups = [lived("failed" if one else "done", name=f"s-{one}")[0] for one in range(6)]
+def test_failed_backups_are_reported_and_do_not_evict_successful_ones() -> None:
+    backups = [run_backup("failed" if one else "done", name=f"s-{one}")[0] for one in range(6)]
     planned = plan(scheduled(), BAR, backups, NOW)
     assert [one.metadata.name for one in planned.delete] == ["s-1", "s-2"]
     assert "s-5: 3 attempts have failed. owl-0: no room." in planned.status.conditions[0].message
@@ -147,7 +148,7 @@ def test_failures_are_told_and_push_no_success_out_of_the_history() -> None:
         (scheduled(time_zone="Mars/Olympus"), "spec.timeZone"),
     ],
 )
-def test_a_schedule_that_cannot_be_kept_names_its_field(
+def test_invalid_schedule_stalls_and_names_the_field(
     schedule: BarBackupSchedule, field: str
 ) -> None:
     [ready, stalled] = plan(schedule, BAR, [], NOW + HOUR).status.conditions
@@ -156,23 +157,23 @@ def test_a_schedule_that_cannot_be_kept_names_its_field(
 
 
 @pytest.mark.parametrize("kind", [BarBackup, BarBackupSchedule])
-def test_schema_and_types_say_the_same(kind: type[msgspec.Struct]) -> None:
-    file = DEFINITION.with_name(f"{kind.__name__.lower()}-crd.yaml")
+def test_backup_crds_match_the_operators_types(kind: type[msgspec.Struct]) -> None:
+    file = CRD_FILE.with_name(f"{kind.__name__.lower()}-crd.yaml")
     [version] = yaml.safe_load(file.read_text())["spec"]["versions"]
     offered = properties_of(version["schema"]["openAPIV3Schema"])
     ours = {path: one for path, one in fields_of(kind).items() if ".metadata." not in path}
     assert set(offered) == {".apiVersion", ".kind", *ours}
-    ours[".status"] |= {"observedGeneration": 0}  # the types omit defaults when they are written
+    ours[".status"] |= {"observedGeneration": 0}  # the types omit defaults when serialised
     assert all(offered[path].get("default", one) == one for path, one in ours.items())
 
 
-def test_missing_definitions_are_told_and_end_nothing() -> None:
+def test_missing_backup_crds_are_logged_and_do_not_stop_the_runner() -> None:
     def refuse(method: str, path: str) -> None:
         raise Refused(404, "NotFound", f"{method} {path}")
 
     async def scene() -> None:
         async with (
-            small_api_server() as server,
+            fake_api_server() as server,
             kube_of(server) as kube,
             asyncio.timeout(DEADLINE_S),
         ):

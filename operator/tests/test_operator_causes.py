@@ -6,24 +6,24 @@ from typing import Any
 
 import pytest
 import yaml
-from decide_looks import (
+from cluster_scene import Scene, run_scene
+from decide_builders import (
     NOW_S,
     UNREACHABLE,
-    bar,
+    barcluster,
     claim,
     decided,
-    look,
     message,
+    observation,
     pod,
     pods,
+    previous_status,
     reasons,
-    remembered,
     settled,
     stateful_set,
     voter,
 )
 from msgspec.structs import replace
-from small_bar import Scene, play
 from test_operator_observe import settle
 
 from bitebyte_operator.crashes import read_crash
@@ -72,10 +72,10 @@ def test_an_oom_kill_names_the_limit_to_raise(
     container: str, limit: str, advice: str, is_rollout: bool
 ) -> None:
     seen = [*pods(2, new=not is_rollout), crashed(2, container, limit, reason="OOMKilled")]
-    found = settled(observed=look(seen, [voter(0), voter(1), voter(2, healthy=False)]))
-    told = message(found, "Ready")
-    assert f"its {container} container ran out of memory (OOMKilled). {advice}" in told
-    assert "migrated" not in told
+    found = settled(observed=observation(seen, [voter(0), voter(1), voter(2, healthy=False)]))
+    reported = message(found, "Ready")
+    assert f"its {container} container ran out of memory (OOMKilled). {advice}" in reported
+    assert "migrated" not in reported
 
 
 def test_the_recommended_limits_are_the_defaults() -> None:
@@ -91,9 +91,9 @@ def test_a_crash_from_before_the_outage_is_not_blamed() -> None:
 
 
 @pytest.mark.parametrize("text", [REFUSAL, LOG_TAIL], ids=["termination message", "log"])
-def test_a_refused_restore_is_quoted(text: str) -> None:
-    seen = look([crashed(0, "node", message=text)], UNREACHABLE)
-    found = settled(observed=seen, status=remembered(initialized=False))
+def test_failed_restore_message_is_quoted_in_the_ready_condition(text: str) -> None:
+    seen = observation([crashed(0, "node", message=text)], UNREACHABLE)
+    found = settled(observed=seen, status=previous_status(initialized=False))
     assert f"its node container exited: {' '.join(REFUSAL.split())}." in message(found, "Ready")
 
 
@@ -103,38 +103,40 @@ def test_deleted_and_edited_objects_are_drift_but_the_operators_own_changes_are_
         del scene.server.objects[path_of("Secret", "bars", "night-owl-admin-ca")]
         scene.server.objects[path_of("Secret", "bars", "night-owl-peer-tls")]["data"] = {}
         scene.server.objects[path_of("ConfigMap", "bars", "night-owl-config")]["data"] = {}
-        found = (await scene.look()).observed.stateful_set
+        found = (await scene.observe()).observed.stateful_set
         assert found is not None
-        await scene.take(OrphanPods(found.uid, found.resource_version))
-        scene.want(ingress={"host": "bar.example.com"}, networkPolicy={"egressPorts": [25]})
+        await scene.execute(OrphanPods(found.uid, found.resource_version))
+        scene.set_spec(ingress={"host": "bar.example.com"}, networkPolicy={"egressPorts": [25]})
         scene.clock_s += DRIFT_CHECK_S
 
-        drift = decided(observed=(await scene.look()).observed).drift
+        drift = decided(observed=(await scene.observe()).observed).drift
         assert correction_event(drift).message == (
             "Recreated what was deleted: Secret night-owl-admin-ca. The CA is new. Members load "
             "its certificates within a few minutes. Reverted changes to Secret night-owl-peer-tls, "
             "ConfigMap night-owl-config. Make changes in the BarCluster instead."
         )
 
-    play(scene)
+    run_scene(scene)
 
 
 @pytest.mark.parametrize("replicas", [0, 1, 5])
 @pytest.mark.parametrize("is_by_others", [True, False])
 def test_undoing_outside_scaling_is_reported(replicas: int, is_by_others: bool) -> None:
     scaled = stateful_set(replicas, is_scaled_by_others=is_by_others)
-    found = decided(observed=look(found=scaled))
+    found = decided(observed=observation(found=scaled))
     assert [one.change for one in found.drift] == ["scaled"] * is_by_others
 
 
 def test_stopping_pods_are_not_blamed_on_the_network() -> None:
     stopping = [pod(n, answers=False, deleting=True) for n in range(3)]
-    assert reasons(decided(observed=look(stopping, UNREACHABLE)))["Available"][1] == "NoLeader"
+    assert (
+        reasons(decided(observed=observation(stopping, UNREACHABLE)))["Available"][1] == "NoLeader"
+    )
 
 
 def test_a_recreated_ca_is_not_blamed_on_the_network_until_it_is_overdue() -> None:
     silent = [pod(n, answers=False) for n in range(3)]
-    seen = replace(look(silent, UNREACHABLE), admin_ca_created_s=NOW_S)
+    seen = replace(observation(silent, UNREACHABLE), admin_ca_created_s=NOW_S)
     found = decided(observed=seen, status=settled().status)
     assert (reasons(found)["Available"], found.events) == (("Unknown", "Reconnecting"), ())
     late = decided(observed=seen, status=found.status, now_s=NOW_S + CERTIFICATES_LOAD_S_MAX)
@@ -142,16 +144,16 @@ def test_a_recreated_ca_is_not_blamed_on_the_network_until_it_is_overdue() -> No
 
 
 @pytest.mark.parametrize("requested_bytes", [GIB, 20 * GIB])
-def test_going_back_to_the_real_size_ends_a_failed_expansion(requested_bytes: int) -> None:
+def test_reverting_to_the_actual_size_clears_a_failed_expansion(requested_bytes: int) -> None:
     sizes = {"requested_bytes": requested_bytes, "capacity_bytes": GIB}
     stuck = [claim(n, growth_refusal="no", may_ask_to_grow=False, **sizes) for n in range(3)]
-    found = settled(bar(storage={"size": "20Gi"}), look(claims=stuck))
+    found = settled(barcluster(storage={"size": "20Gi"}), observation(claims=stuck))
     assert (reasons(found)["Ready"][1], found.status.volume_size) == ("VolumeCannotGrow", "1Gi")
-    assert reasons(settled(observed=look(claims=stuck)))["Ready"][1] == "AllReady"
+    assert reasons(settled(observed=observation(claims=stuck)))["Ready"][1] == "AllReady"
 
 
 def test_a_cluster_from_helm_is_not_told_to_patch_its_size() -> None:
-    from_helm = replace(bar(), helm_release="owl")
+    from_helm = replace(barcluster(), helm_release="owl")
     assert remedies.resize_volumes(from_helm, "2Gi") == (
         "set storage.size=2Gi in the values of Helm release owl, and upgrade it."
     )

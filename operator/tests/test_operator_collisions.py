@@ -3,10 +3,10 @@
 from typing import Any
 
 import pytest
-from decide_looks import bar, look, message, pods, reasons, settled, voters
+from cluster_scene import Scene, run_scene
+from decide_builders import barcluster, message, observation, pods, reasons, settled, voters
+from fake_api_server import Refused
 from msgspec.structs import replace
-from small_api_server import Refused
-from small_bar import Scene, play
 from test_operator_observe import names, settle
 
 from bitebyte_operator.decide.collisions import find_collision
@@ -27,7 +27,7 @@ def route(name: str, created_s: float = NEVER, kind: str = "Ingress", host: str 
 
 
 def cluster_in(namespace: str, **ingress: Any) -> BarCluster:
-    return replace(bar(ingress={"host": HOST, **ingress}), namespace=namespace)
+    return replace(barcluster(ingress={"host": HOST, **ingress}), namespace=namespace)
 
 
 def put_ingress(scene: Scene, cluster: BarCluster, year: int = 2025) -> None:
@@ -64,7 +64,7 @@ def put_ingress(scene: Scene, cluster: BarCluster, year: int = 2025) -> None:
         "two gateway routes",
     ],
 )
-def test_the_route_that_has_a_host_keeps_it(
+def test_existing_route_keeps_its_host_in_a_collision(
     wanted: Route, existing: list[Route], is_withheld: bool | None
 ) -> None:
     found = find_collision(wanted, existing)
@@ -73,10 +73,10 @@ def test_the_route_that_has_a_host_keeps_it(
 
 def test_a_collision_names_the_owner_and_does_not_block_scaling() -> None:
     collision = find_collision(route("own"), [route("production", 1)])
-    found = settled(observed=replace(look(), collision=collision))
+    found = settled(observed=replace(observation(), collision=collision))
     assert reasons(found)["Ready"] == ("False", "RouteConflict")
     assert f"host {HOST} belongs to BarCluster production/bar" in message(found, "Ready")
-    small = replace(look(pods(1), voters(1)), collision=collision)
+    small = replace(observation(pods(1), voters(1)), collision=collision)
     assert isinstance(settled(observed=small).step, SetReplicas)
 
 
@@ -88,10 +88,10 @@ def test_a_host_is_reserved_before_its_ingress_exists_and_until_its_cluster_is_g
         routes.forget(("first", "night-owl"))
         assert await routes.check(cluster_in("second")) is None
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_only_a_certificate_that_cert_manager_issues_cannot_be_shared() -> None:
+def test_shared_tls_secret_collides_only_if_cert_manager_issues_it() -> None:
     async def scene(scene: Scene) -> None:
         for annotations, is_taken in (({}, False), ({"cert-manager.io/issuer": "ca"}, True)):
             routes = RouteRegistry(scene.kube, (), lambda: 0.0)
@@ -100,29 +100,29 @@ def test_only_a_certificate_that_cert_manager_issues_cannot_be_shared() -> None:
             second = replace(cluster_in("bars", host="other.example.com", **tls), name="second")
             assert bool(await routes.check(second)) is is_taken
 
-    play(scene)
+    run_scene(scene)
 
 
 def test_the_newer_of_two_existing_ingresses_is_deleted_until_the_host_is_free() -> None:
     async def scene(scene: Scene) -> None:
         put_ingress(scene, cluster_in("production"))
-        scene.want(ingress={"host": HOST})
+        scene.set_spec(ingress={"host": HOST})
         shared = AdminRequests(skip_reference_checks="spec.ingress.host")
         scene.cluster = replace(scene.cluster, orders=shared)
         await settle(scene)
 
         scene.cluster = replace(scene.cluster, orders=AdminRequests())
-        found = await scene.look()
-        await scene.take(ApplyObjects(found.observed.objects_that_differ, 3), found)
+        found = await scene.observe()
+        await scene.execute(ApplyObjects(found.observed.objects_that_differ, 3), found)
         assert scene.server.get("Ingress", "bars", "night-owl") is None
-        assert (await scene.look()).observed.objects_that_differ == ()
+        assert (await scene.observe()).observed.objects_that_differ == ()
 
         del scene.server.objects[path_of("Ingress", "production", "night-owl")]
         scene.clock_s += LISTING_AGE_S_MAX
-        freed = (await scene.look()).observed
+        freed = (await scene.observe()).observed
         assert (names(freed.objects_that_differ), freed.drift) == ({"Ingress night-owl"}, ())
 
-    play(scene)
+    run_scene(scene)
 
 
 def test_a_failed_listing_postpones_only_the_ingress() -> None:
@@ -131,16 +131,16 @@ def test_a_failed_listing_postpones_only_the_ingress() -> None:
             raise Refused(503, "ServiceUnavailable")
 
     async def scene(scene: Scene) -> None:
-        scene.want(ingress={"host": HOST})
+        scene.set_spec(ingress={"host": HOST})
         scene.server.before = fail
-        missing = names((await scene.look()).observed.objects_that_differ)
+        missing = names((await scene.observe()).observed.objects_that_differ)
         assert "StatefulSet night-owl" in missing
         assert "Ingress night-owl" not in missing
         scene.server.before = lambda method, path: None
         scene.clock_s += LISTING_AGE_S_MAX
-        assert "Ingress night-owl" in names((await scene.look()).observed.objects_that_differ)
+        assert "Ingress night-owl" in names((await scene.observe()).observed.objects_that_differ)
 
-    play(scene)
+    run_scene(scene)
 
 
 def test_no_pod_is_started_on_the_volume_of_another_application() -> None:
@@ -148,10 +148,10 @@ def test_no_pod_is_started_on_the_volume_of_another_application() -> None:
         labels = {"app.kubernetes.io/name": "wiki"}
         metadata = {"namespace": "bars", "name": "data-night-owl-0", "labels": labels}
         scene.server.put({"kind": "PersistentVolumeClaim", "metadata": metadata})
-        found = (await scene.look()).observed
+        found = (await scene.observe()).observed
         assert "StatefulSet night-owl" not in names(found.objects_that_differ)
-        [told] = found.objects_in_the_way
-        assert "PVC data-night-owl-0" in told
-        assert "belongs to the application wiki" in told
+        [reported] = found.objects_in_the_way
+        assert "PVC data-night-owl-0" in reported
+        assert "belongs to the application wiki" in reported
 
-    play(scene)
+    run_scene(scene)

@@ -1,4 +1,4 @@
-"""Kubeconfigs, their plugins, and the renewal of what those give."""
+"""Tests kubeconfig loading, credential plugins and credential renewal."""
 
 import asyncio
 import datetime
@@ -27,7 +27,7 @@ SECRET = "not-for-the-log"
 
 
 def kubeconfig(file: Path, user: dict[str, Any], **cluster: Any) -> Path:
-    """Its context, cluster and user are called like the file."""
+    """Writes a kubeconfig whose context, cluster and user are named after the file."""
     name = file.name
     content = {
         "current-context": name,
@@ -39,7 +39,7 @@ def kubeconfig(file: Path, user: dict[str, Any], **cluster: Any) -> Path:
     return file
 
 
-def finder(*files: Path) -> ConnectionLoader:
+def loader_for(*files: Path) -> ConnectionLoader:
     return ConnectionLoader({"KUBECONFIG": ":".join(map(str, files)), "PATH": os.environ["PATH"]})
 
 
@@ -48,7 +48,7 @@ def with_plugin(folder: Path, script: str, **options: Any) -> ConnectionLoader:
     (folder / "cloud-login").chmod(0o755)
     user = {"exec": {"command": "./cloud-login", "apiVersion": VERSION, "env": None, **options}}
     extensions = [{"name": exec_plugin.CONFIG_EXTENSION, "extension": {"audience": "bar"}}]
-    return finder(kubeconfig(folder / "cloud", user, extensions=extensions))
+    return loader_for(kubeconfig(folder / "cloud", user, extensions=extensions))
 
 
 def prints(version: str = VERSION, **status: str) -> str:
@@ -63,7 +63,7 @@ def failure_of(failing: ConnectionLoader) -> str:
     return str(raised.value)
 
 
-def test_a_plugin_is_told_what_the_kubeconfig_says_and_gives_the_credential(tmp_path: Path) -> None:
+def test_exec_plugin_gets_its_configuration_and_returns_the_credential(tmp_path: Path) -> None:
     script = f'echo "$1 $PROFILE $KUBERNETES_EXEC_INFO" > {tmp_path}/told\n'
     script += prints(token=SECRET, expirationTimestamp="1970-01-01T01:00:00Z")
     env = [{"name": "PROFILE", "value": "night"}]
@@ -94,15 +94,17 @@ FAILURES = {
 }
 
 
-@pytest.mark.parametrize("told", FAILURES)
-def test_a_plugin_that_fails_is_named_and_not_quoted(tmp_path: Path, told: str) -> None:
-    script, options = FAILURES[told]
+@pytest.mark.parametrize("expected", FAILURES)
+def test_plugin_failure_names_the_plugin_without_leaking_its_output(
+    tmp_path: Path, expected: str
+) -> None:
+    script, options = FAILURES[expected]
     failure = failure_of(with_plugin(tmp_path, script, args=[SECRET], **options))
     assert "cloud-login" in failure
-    assert told in failure
+    assert expected in failure
 
 
-def test_a_plugin_that_hangs_is_ended(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_hanging_plugin_times_out(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(exec_plugin, "PLUGIN_S_MAX", 0.1)
     assert "cloud-login timed out" in failure_of(with_plugin(tmp_path, "tail -f /dev/null"))
 
@@ -110,14 +112,16 @@ def test_a_plugin_that_hangs_is_ended(tmp_path: Path, monkeypatch: pytest.Monkey
 @pytest.mark.parametrize(
     "text", [f"token: {SECRET}: x", f"users: {SECRET}", "current-context: x", ""]
 )
-def test_a_broken_kubeconfig_is_named_and_not_quoted(tmp_path: Path, text: str) -> None:
+def test_invalid_kubeconfig_error_names_the_file_without_leaking_its_content(
+    tmp_path: Path, text: str
+) -> None:
     (tmp_path / "broken").write_text(text)
-    assert f"{tmp_path}/broken cannot be used" in failure_of(finder(tmp_path / "broken"))
+    assert f"{tmp_path}/broken cannot be used" in failure_of(loader_for(tmp_path / "broken"))
 
 
-def test_the_first_context_wins_and_stays_while_its_token_changes(tmp_path: Path) -> None:
+def test_first_context_stays_selected_while_its_token_is_reloaded(tmp_path: Path) -> None:
     first = kubeconfig(tmp_path / "first", {"tokenFile": "token"})
-    several = finder(tmp_path / "later", first, kubeconfig(tmp_path / "second", {}))
+    several = loader_for(tmp_path / "later", first, kubeconfig(tmp_path / "second", {}))
     for token in ("old", "new"):
         (tmp_path / "token").write_text(f"{token}\n")
         found = asyncio.run(several.find())
@@ -136,8 +140,8 @@ def test_a_pod_uses_its_service_account(tmp_path: Path) -> None:
     assert "Token file exists but empty" in failure_of(ConnectionLoader(environment, tmp_path))
 
 
-class Cloud:
-    """Gives the tokens 1, 2, 3, by a clock that the test sets."""
+class FakeTokenSource:
+    """Issues the tokens 1, 2, 3 and so on, with a clock that the test controls."""
 
     def __init__(self, lasts_s: float | None, *, is_plugin: bool = True) -> None:
         self.now_s = 1000.0
@@ -168,9 +172,11 @@ class Cloud:
 
 
 @pytest.mark.parametrize(("lasts_s", "due_s"), [(900, 900 - RENEW_BEFORE_S), (None, FILES_S_MAX)])
-def test_a_credential_is_renewed_early_and_nobody_waits(lasts_s: int | None, due_s: float) -> None:
+def test_credential_is_renewed_early_without_blocking_callers(
+    lasts_s: int | None, due_s: float
+) -> None:
     async def scene() -> None:
-        cloud = Cloud(lasts_s, is_plugin=lasts_s is not None)
+        cloud = FakeTokenSource(lasts_s, is_plugin=lasts_s is not None)
         assert await asyncio.gather(cloud.token(), cloud.token()) == ["1", "1"]
         cloud.now_s += due_s
         assert await cloud.token() == "1"
@@ -180,9 +186,9 @@ def test_a_credential_is_renewed_early_and_nobody_waits(lasts_s: int | None, due
     asyncio.run(scene())
 
 
-def test_a_renewal_that_fails_matters_only_when_the_credential_is_over() -> None:
+def test_failed_renewal_raises_only_after_the_credential_expires() -> None:
     async def scene() -> None:
-        cloud = Cloud(900)
+        cloud = FakeTokenSource(900)
         await cloud.token()
         cloud.is_down = True
         cloud.now_s += 899
@@ -199,13 +205,13 @@ def test_a_renewal_that_fails_matters_only_when_the_credential_is_over() -> None
 
 
 @pytest.mark.parametrize("lasts_s", [None, -5])
-def test_a_credential_without_an_end_ahead_holds_until_it_is_refused(lasts_s: int | None) -> None:
+def test_credential_without_a_future_expiry_is_used_until_rejected(lasts_s: int | None) -> None:
     async def scene() -> None:
-        cloud = Cloud(lasts_s)
+        cloud = FakeTokenSource(lasts_s)
         first = await cloud.login.current()
         cloud.now_s += 86_400
         assert await cloud.token() == "1"
-        for _ in range(2):  # of two calls that were under way with it
+        for _ in range(2):  # two concurrent requests both get a 401
             cloud.login.note_refusal(first)
             assert await cloud.token() == "2"
 

@@ -1,13 +1,13 @@
-"""Passes over one BarCluster, from the first look on: what they do, count, log and trace."""
+"""Tests the reconcile loop of one BarCluster: its steps, metrics, logs and traces."""
 
 import asyncio
 import random
 from collections.abc import Awaitable, Callable
 
+from fake_api_server import FakeApiServer, Refused, fake_api_server
 from opentelemetry.sdk.trace import ReadableSpan
 from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
-from small_api_server import Refused, SmallApiServer, small_api_server
 from structlog.testing import capture_logs
 from test_operator_metrics import series_of
 
@@ -35,9 +35,9 @@ OUTCOMES = "bitebyte_operator_reconciles_total"
 
 
 class Scene:
-    """A controller, and what it is seen by."""
+    """A controller with a fake API server, metrics and an in-memory trace exporter."""
 
-    def __init__(self, server: SmallApiServer) -> None:
+    def __init__(self, server: FakeApiServer) -> None:
         self.server = server
         self.metrics = Metrics()
         self.may_act = True
@@ -67,19 +67,19 @@ class Scene:
                 self.controller.wake(*KEY, generation=1)
                 await asyncio.sleep(0.01)
 
-    def passes(self, outcome: str) -> float:
+    def reconcile_count(self, outcome: str) -> float:
         return series_of(self.metrics, OUTCOMES).get(outcome, 0)
 
     def spans(self, name: str) -> list[ReadableSpan]:
         return [span for span in self.exporter.get_finished_spans() if span.name == name]
 
 
-def play(told: Callable[[Scene], Awaitable[None]]) -> None:
+def run_scene(body: Callable[[Scene], Awaitable[None]]) -> None:
     async def once() -> None:
-        async with small_api_server() as server:
+        async with fake_api_server() as server:
             scene = Scene(server)
             try:
-                await told(scene)
+                await body(scene)
             finally:
                 await scene.controller.stop()
                 await scene.kube.close()
@@ -87,7 +87,7 @@ def play(told: Callable[[Scene], Awaitable[None]]) -> None:
     asyncio.run(once())
 
 
-def test_a_new_bar_gets_an_id_a_finalizer_and_then_its_objects() -> None:
+def test_new_cluster_gets_an_id_a_finalizer_and_its_objects() -> None:
     async def scene(scene: Scene) -> None:
         scene.server.put(BAR)
         await scene.work_until(lambda: scene.server.get("StatefulSet", *KEY))
@@ -95,14 +95,14 @@ def test_a_new_bar_gets_an_id_a_finalizer_and_then_its_objects() -> None:
         assert found is not None
         assert found["metadata"]["finalizers"] == ["bitebyte.io/operator"]
         assert int(found["status"]["clusterID"]) > 0
-        await scene.work_until(lambda: scene.passes("success") >= 3)
+        await scene.work_until(lambda: scene.reconcile_count("success") >= 3)
         steps = series_of(scene.metrics, "bitebyte_operator_steps_total")
         assert (steps["LatchClusterId"], steps["AddFinalizer"], steps["ApplyObjects"]) == (1, 1, 1)
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_pass_that_does_something_is_a_trace_and_its_log_lines_name_it() -> None:
+def test_reconciliation_with_a_step_exports_a_trace_that_its_logs_reference() -> None:
     async def scene(scene: Scene) -> None:
         scene.server.put(BAR)
         with capture_logs(processors=[lambda _, __, event: event | trace_labels()]) as lines:
@@ -120,22 +120,22 @@ def test_a_pass_that_does_something_is_a_trace_and_its_log_lines_name_it() -> No
         ids = [line["trace_id"] for line in lines if line["event"] == "step.begun"]
         assert ids[2] == f"{applying.context.trace_id:032x}"
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_pass_that_finds_nothing_to_do_leaves_no_trace() -> None:
+def test_idle_reconciliation_exports_no_trace() -> None:
     async def scene(scene: Scene) -> None:
         scene.server.put(BAR | {"spec": {**BAR["spec"], "paused": True}})
-        await scene.work_until(lambda: scene.passes("success") >= 4)
+        await scene.work_until(lambda: scene.reconcile_count("success") >= 4)
         rules = [
             (span.attributes or {})["bitebyte.step"] for span in scene.spans("reconcile BarCluster")
         ]
         assert "Wait" not in rules
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_failure_is_told_and_the_next_pass_goes_on() -> None:
+def test_failed_reconciliation_is_traced_and_retried() -> None:
     async def scene(scene: Scene) -> None:
         def fail(method: str, path: str) -> None:
             if path.endswith("statefulsets/night-owl"):
@@ -143,29 +143,29 @@ def test_a_failure_is_told_and_the_next_pass_goes_on() -> None:
 
         scene.server.before = fail
         scene.server.put(BAR)
-        await scene.work_until(lambda: scene.passes("error"))
-        (told, *_) = scene.spans("reconcile BarCluster")
-        assert (told.attributes or {})["error.type"] == "KubeUnavailable"
-        assert not told.status.is_ok
+        await scene.work_until(lambda: scene.reconcile_count("error"))
+        (body, *_) = scene.spans("reconcile BarCluster")
+        assert (body.attributes or {})["error.type"] == "KubeUnavailable"
+        assert not body.status.is_ok
         assert series_of(scene.metrics, "bitebyte_barcluster_generation_lag") == {"": 1}
         scene.server.before = lambda method, path: None
-        await scene.work_until(lambda: scene.passes("success"))
+        await scene.work_until(lambda: scene.reconcile_count("success"))
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_who_may_not_act_any_more_writes_nothing() -> None:
+def test_operator_without_the_lease_writes_nothing() -> None:
     async def scene(scene: Scene) -> None:
         scene.server.put(BAR)
         scene.may_act = False
-        await scene.work_until(lambda: scene.passes("conflict"))
+        await scene.work_until(lambda: scene.reconcile_count("conflict"))
         assert scene.server.writes == []
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_who_loses_the_lease_within_a_step_writes_nothing_more() -> None:
-    """A step may be a dozen writes, and another operator may be at work after seconds."""
+def test_operator_stops_writing_when_it_loses_the_lease_during_a_step() -> None:
+    """A step can make a dozen writes, and another operator can take over within seconds."""
 
     async def scene(scene: Scene) -> None:
         def lose_the_lease(method: str, path: str) -> None:
@@ -174,19 +174,19 @@ def test_who_loses_the_lease_within_a_step_writes_nothing_more() -> None:
 
         scene.server.before = lose_the_lease
         scene.server.put(BAR)
-        await scene.work_until(lambda: not scene.may_act and scene.passes("conflict"))
+        await scene.work_until(lambda: not scene.may_act and scene.reconcile_count("conflict"))
         assert scene.server.writes[-1][1].endswith("configmaps/night-owl-config")
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_when_a_bar_is_gone_nothing_of_it_is_kept() -> None:
+def test_deleted_cluster_leaves_no_metrics() -> None:
     async def scene(scene: Scene) -> None:
         await scene.work_until(lambda: ("GET", PATH) in scene.server.calls)
         await scene.controller.stop()
         assert "night-owl" not in scene.metrics.exposition()[0].decode()
 
-    play(scene)
+    run_scene(scene)
 
 
 PATH = "apis/bitebyte.io/v1alpha1/namespaces/bars/barclusters/night-owl"

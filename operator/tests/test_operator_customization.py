@@ -1,6 +1,7 @@
-"""Which of the user's additions reach the pods, and how a bad administrator Secret shows."""
+"""Tests which user customizations reach the pods, and how a bad administrator Secret is
+reported."""
 
-from decide_looks import bar, decided, look, message, pod, reasons
+from decide_builders import barcluster, decided, message, observation, pod, reasons
 from msgspec.structs import replace
 
 from bitebyte_operator.model import DeletePod, Pod
@@ -9,7 +10,7 @@ from bitebyte_operator.resources.stateful_set import build_stateful_set
 
 
 def template(spec: Manifest) -> Manifest:
-    cluster = bar(**spec)
+    cluster = barcluster(**spec)
     built = build_stateful_set(Naming(cluster), cluster, cluster_id="1", replicas=3, is_ipv6=False)
     return built["spec"]["template"]
 
@@ -34,16 +35,19 @@ def with_setup_problem(one: Pod) -> Pod:
 
 
 def test_the_leaders_setup_problem_stalls_the_cluster() -> None:
-    cluster, pods = bar(administratorSecretName="ada"), [with_setup_problem(pod(0)), pod(1), pod(2)]
-    decision = decided(cluster, look(pods))
+    cluster, pods = (
+        barcluster(administratorSecretName="ada"),
+        [with_setup_problem(pod(0)), pod(1), pod(2)],
+    )
+    decision = decided(cluster, observation(pods))
     assert reasons(decision)["Ready"] == ("False", "SetupFailed")
     assert "email: Field required" in message(decision, "Stalled")
     assert "SetupFailed" in [event.reason for event in decision.events]
-    assert "Stalled" not in reasons(decided(cluster, look(pods, leader=1), decision.status))
+    assert "Stalled" not in reasons(decided(cluster, observation(pods, leader=1), decision.status))
 
 
 def test_a_setup_problem_neither_blocks_nor_fails_a_rollout() -> None:
     pods = [with_setup_problem(pod(0)), pod(1), pod(2, new=False)]
-    decision = decided(bar(administratorSecretName="ada"), look(pods))
+    decision = decided(barcluster(administratorSecretName="ada"), observation(pods))
     assert isinstance(decision.step, DeletePod)
     assert "Stalled" not in reasons(decision)

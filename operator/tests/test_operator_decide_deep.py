@@ -1,5 +1,4 @@
-"""The operator's decisions in deeper worlds than every run has time for: see
-`operator/tests/test_operator_decide_model.py`."""
+"""Model-checks `decide` on scenarios that are too large for `test_operator_decide_model.py`."""
 
 import pytest
 from decide_explore import explore
@@ -10,11 +9,11 @@ pytestmark = pytest.mark.part("search", order=1)
 
 
 WORLDS_MAX = 400_000
-"""About as many as fit into the memory of a small machine."""
+"""About this many states fit in the memory of a small machine."""
 
 
 @pytest.mark.timeout(900)
 @pytest.mark.parametrize("scenario", DEEP, ids=lambda scenario: scenario.name)
-def test_all_is_well_in_every_deeper_world(scenario: Scenario) -> None:
+def test_invariants_hold_in_every_state_of_a_deep_scenario(scenario: Scenario) -> None:
     found = explore(scenario, worlds_max=WORLDS_MAX)
-    assert not found.broken, "\n".join([found.broken, *found.way])
+    assert not found.broken, "\n".join([found.broken, *found.path])

@@ -1,7 +1,18 @@
-"""Members that cannot get past a log entry."""
+"""Tests decisions about members that have halted at a log entry."""
 
 import pytest
-from decide_looks import NO_LEADER, bar, decided, learner, look, message, name, pod, reasons, voters
+from decide_builders import (
+    NO_LEADER,
+    barcluster,
+    decided,
+    learner,
+    message,
+    name,
+    observation,
+    pod,
+    reasons,
+    voters,
+)
 from msgspec.structs import replace
 
 from bitebyte_kubectl.kubectl import Kubectl
@@ -18,7 +29,7 @@ def halted(ordinal: int, index: int = 77, **more: bool) -> Pod:
 @pytest.mark.parametrize("replicas", [1, 3, 5])
 @pytest.mark.parametrize("members", [voters(3), NO_LEADER], ids=["confirmed", "unconfirmed"])
 def test_a_halted_cluster_names_the_entry_and_is_left_alone(replicas: int, members: object) -> None:
-    decision = decided(bar(replicas), look([halted(n) for n in range(3)], members))
+    decision = decided(barcluster(replicas), observation([halted(n) for n in range(3)], members))
     assert isinstance(decision.step, Wait)
     assert reasons(decision)["Available"] == ("False", "Halted")
     assert reasons(decision)["Degraded"] == ("True", "Halted")
@@ -27,33 +38,35 @@ def test_a_halted_cluster_names_the_entry_and_is_left_alone(replicas: int, membe
 
 
 def test_a_halted_cluster_keeps_an_unwanted_learner() -> None:
-    seen = look([*map(halted, range(3)), pod(3, state="learner")], [*voters(3), learner(3)])
-    assert isinstance(decided(bar(3), seen).step, Wait)
+    seen = observation([*map(halted, range(3)), pod(3, state="learner")], [*voters(3), learner(3)])
+    assert isinstance(decided(barcluster(3), seen).step, Wait)
 
 
 def test_a_member_that_halts_alone_degrades_the_cluster_and_no_void_is_offered() -> None:
-    decision = decided(bar(), look([pod(0), pod(1), halted(2, ready=False)], voters(3)))
+    decision = decided(
+        barcluster(), observation([pod(0), pod(1), halted(2, ready=False)], voters(3))
+    )
     assert reasons(decision)["Available"] == ("True", "LeaderElected")
     assert reasons(decision)["Degraded"] == ("True", "MemberHalted")
     assert "log void" not in message(decision, "Degraded")
 
 
 def test_no_void_is_offered_for_members_that_halted_at_different_entries() -> None:
-    decision = decided(bar(), look([halted(0), halted(1), halted(2, 76)], NO_LEADER))
+    decision = decided(barcluster(), observation([halted(0), halted(1), halted(2, 76)], NO_LEADER))
     assert reasons(decision)["Available"] == ("False", "MemberHalted")
     assert "log void" not in message(decision, "Available")
 
 
 def test_a_lost_quorum_is_reported_before_a_halt() -> None:
-    seen = look([halted(0), pod(1, ready=False), pod(2, ready=False)], NO_LEADER)
-    assert reasons(decided(bar(), seen))["Available"] == ("False", "QuorumLost")
+    seen = observation([halted(0), pod(1, ready=False), pod(2, ready=False)], NO_LEADER)
+    assert reasons(decided(barcluster(), seen))["Available"] == ("False", "QuorumLost")
 
 
 def test_a_fixed_image_reaches_halted_pods_one_at_a_time() -> None:
     old = [halted(n, new=False) for n in range(3)]
 
     def deleted(first: Pod, members: object) -> str | None:
-        step = decided(bar(), look([first, *old[1:]], members)).step
+        step = decided(barcluster(), observation([first, *old[1:]], members)).step
         return step.name if isinstance(step, DeletePod) else None
 
     assert deleted(old[0], NO_LEADER) == name(0)
@@ -62,6 +75,6 @@ def test_a_fixed_image_reaches_halted_pods_one_at_a_time() -> None:
     assert deleted(pod(0), voters(3)) == name(1)
 
 
-def test_the_flags_of_kubectl_do_not_end_up_in_the_pod() -> None:
+def test_kubectl_flags_are_placed_before_the_pods_command() -> None:
     line = Kubectl(("--context=far",), "bar").line("exec", "owl-0", "--", "bitebyte", "log")
     assert line == "kubectl exec owl-0 --namespace bar --context=far -- bitebyte log"

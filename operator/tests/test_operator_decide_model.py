@@ -1,36 +1,36 @@
-"""`decide` in every world that a small cluster can come to: no safety rule is broken in any, and
-from each of them the owner's wish can still be fulfilled.
+"""Model-checks `decide`: no reachable state violates a safety rule, and the user's spec can
+still be reached from each of them.
 
-The operator dies between any two effects, acts on old views and twice, and is blind; pods crash,
-leaders move, deadlines pass. See `decide_world`. `test_operator_decide_deep` goes deeper.
+See `decide_world` for the model and its faults, and `test_operator_decide_deep` for larger
+scenarios.
 """
 
 import pytest
-from decide_deeds import act
+from decide_events import progress
 from decide_explore import begin, explore
-from decide_happenings import progress
+from decide_observations import decision_in
 from decide_scenarios import SHALLOW
-from decide_sight import decision_in
-from decide_world import Scenario, Wish
+from decide_steps import act
+from decide_world import DesiredSpec, Scenario
 
 pytestmark = pytest.mark.part("components", order=1)
 
 
 @pytest.mark.part("product", cases=["replace the leader"], order=9)
 @pytest.mark.parametrize("scenario", SHALLOW, ids=lambda scenario: scenario.name)
-def test_all_is_well_in_every_world(scenario: Scenario) -> None:
+def test_invariants_hold_in_every_reachable_state(scenario: Scenario) -> None:
     found = explore(scenario)
-    assert not found.broken, "\n".join([found.broken, *found.way])
-    assert found.goals or not scenario.has_an_end
+    assert not found.broken, "\n".join([found.broken, *found.path])
+    assert found.goals or not scenario.must_converge
 
 
-def test_there_is_more_than_one_way_to_go() -> None:
-    """Whoever explores nothing finds nothing."""
+def test_exploration_visits_many_states() -> None:
+    """An exploration that visited nothing would pass the other tests."""
     assert sum(explore(scenario).worlds for scenario in SHALLOW[:4]) > 500
 
 
-def test_without_mishaps_a_cluster_of_three_is_made_in_so_many_steps() -> None:
-    scenario = Scenario("create", (Wish(3, policy="Delete"),))
+def test_fault_free_creation_of_three_members_takes_the_expected_steps() -> None:
+    scenario = Scenario("create", (DesiredSpec(3, policy="Delete"),))
     world, steps = begin(scenario), []
     while (decision := decision_in(world, scenario)).rule != "rest":
         after = act(decision, world, world, scenario)

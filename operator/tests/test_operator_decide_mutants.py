@@ -1,5 +1,5 @@
-"""The exploration has teeth: without any one rule of `decide`, or with a known mistake in one, the
-small world comes to grief."""
+"""Mutation tests for the model checker: removing any rule from `decide`, or injecting a known
+bug, must violate an invariant."""
 
 import pytest
 import test_operator_decide_halts as halts
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.part("mutation")
 
 SCENARIOS = {scenario.name: scenario for scenario in SHALLOW}
 
-NEEDED_IN = {
+SCENARIO_OF_RULE = {
     "delete_as_the_policy_says": "delete with the data",
     "change_nothing_while_paused": "a pause",
     "latch_the_cluster_id": "create 3, blind",
@@ -51,9 +51,9 @@ NEEDED_IN = {
     "move_to_the_storage_class": "another class",
     "remake_pods_without_a_claim": "a first class that does not work",
 }
-"""Where each rule is missed."""
+"""For each rule, a scenario that fails without it."""
 
-NEEDED_BY = {
+TEST_OF_RULE = {
     "upgrade_halted_pods": halts.test_a_fixed_image_reaches_halted_pods_one_at_a_time,
     "change_no_members_while_halted": halts.test_a_halted_cluster_keeps_an_unwanted_learner,
 }
@@ -61,24 +61,26 @@ NEEDED_BY = {
 
 
 @pytest.mark.parametrize("rule", rules.RULES, ids=lambda rule: rule.__name__)
-def test_every_rule_is_needed(rule: rules.Rule, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_removing_any_rule_fails_a_scenario(
+    rule: rules.Rule, monkeypatch: pytest.MonkeyPatch
+) -> None:
     others = tuple(other for other in rules.RULES if other is not rule)
     monkeypatch.setattr(rules, "RULES", others)
-    if example := NEEDED_BY.get(rule.__name__):
+    if example := TEST_OF_RULE.get(rule.__name__):
         with pytest.raises(AssertionError):
             example()
     else:
-        assert explore(SCENARIOS[NEEDED_IN[rule.__name__]]).broken
+        assert explore(SCENARIOS[SCENARIO_OF_RULE[rule.__name__]]).broken
 
 
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda mutant: mutant.name)
-def test_every_known_mistake_is_caught(mutant: Mutant) -> None:
+def test_every_mutant_is_caught(mutant: Mutant) -> None:
     with mutated(*mutant.edits):
         found = explore(SCENARIOS[mutant.scenario])
     assert found.broken.startswith(mutant.broken), found
 
 
-def test_a_mistake_is_taken_back() -> None:
+def test_mutation_is_undone_afterwards() -> None:
     mutant = MUTANTS[0]
     before = mutant.function.__code__
     with mutated(*mutant.edits):
@@ -86,5 +88,5 @@ def test_a_mistake_is_taken_back() -> None:
     assert mutant.function.__code__ is before
 
 
-def test_mistakes_have_names_of_their_own() -> None:
+def test_mutant_names_are_unique() -> None:
     assert len({mutant.name for mutant in MUTANTS}) == len(MUTANTS)

@@ -1,22 +1,23 @@
-"""More members and fewer: pods before learners, members before pods, data stays."""
+"""Tests scaling: pods are created before learners are added, members are removed before their
+pods, and PVCs are kept."""
 
 import msgspec
-from decide_looks import (
+from decide_builders import (
     NOW_S,
     UNREACHABLE,
-    bar,
+    barcluster,
     claim,
     decided,
+    in_progress,
     learner,
-    look,
     member_id,
     message,
     name,
+    observation,
     pod,
     pods,
+    previous_status,
     reasons,
-    remembered,
-    under_way,
     voter,
     voters,
 )
@@ -32,217 +33,225 @@ from bitebyte_operator.model import (
     WithdrawLearner,
 )
 
-GROWING = remembered(voters=1)
+GROWING = previous_status(voters=1)
 
 
-def test_from_one_to_three_all_pods_are_made_at_once() -> None:
-    decision = decided(bar(3), look(pods(1), voters(1)), GROWING)
+def test_scale_up_creates_all_pods_at_once() -> None:
+    decision = decided(barcluster(3), observation(pods(1), voters(1)), GROWING)
     assert decision.step == SetReplicas(3, "set-uid", "70")
     assert decision.status.operation is not None
     assert decision.status.operation.type == "ScaleUp"
 
 
-def test_learners_are_added_only_when_all_that_are_to_join_answer() -> None:
+def test_learners_are_added_only_when_all_joining_pods_respond() -> None:
     joining = [pod(0), pod(1, state="outsider"), pod(2, ready=False)]
-    decision = decided(bar(3), look(joining, voters(1)), GROWING)
+    decision = decided(barcluster(3), observation(joining, voters(1)), GROWING)
     assert isinstance(decision.step, Wait)
     assert decision.status.operation is not None
     assert decision.status.operation.member == name(2)
 
 
-def test_then_one_after_the_other_by_the_id_that_it_says_it_has() -> None:
+def test_learners_are_added_one_at_a_time_with_their_reported_ids() -> None:
     joining = [pod(0), pod(1, state="outsider"), pod(2, id="555", state="outsider")]
-    step = decided(bar(3), look(joining, voters(1)), GROWING).step
+    step = decided(barcluster(3), observation(joining, voters(1)), GROWING).step
     assert step == AddLearner(member_id(1), name(1), "night-owl-1.peers:7080")
-    step = decided(bar(3), look(joining, [voter(0), learner(1)]), GROWING).step
+    step = decided(barcluster(3), observation(joining, [voter(0), learner(1)]), GROWING).step
     assert step == AddLearner("555", name(2), "night-owl-2.peers:7080")
 
 
-def test_the_leader_gives_them_their_votes_and_nothing_else_is_done_meanwhile() -> None:
+def test_operator_waits_while_learners_await_promotion() -> None:
     joining = [pod(0), pod(1, state="learner"), pod(2, state="learner")]
-    seen = look(joining, [voter(0), learner(1), learner(2)])
-    assert isinstance(decided(bar(3), seen, GROWING).step, Wait)
+    seen = observation(joining, [voter(0), learner(1), learner(2)])
+    assert isinstance(decided(barcluster(3), seen, GROWING).step, Wait)
 
 
-def test_a_learner_that_is_not_meant_to_vote_yet_is() -> None:
-    seen = look(pods(3), [voter(0), voter(1), learner(2, wants_vote=False)])
-    step = decided(bar(3), seen).step
+def test_learner_not_marked_for_promotion_is_added_again() -> None:
+    seen = observation(pods(3), [voter(0), voter(1), learner(2, wants_vote=False)])
+    step = decided(barcluster(3), seen).step
     assert isinstance(step, AddLearner)
     assert step.member_id == member_id(2)
 
 
-def test_a_scale_up_that_is_taken_back_withdraws_the_learner() -> None:
-    seen = look(pods(3), [voter(0), voter(1, state="learner"), learner(2)])
-    assert decided(bar(1), seen, GROWING).step == WithdrawLearner(member_id(1), name(1))
+def test_reverted_scale_up_withdraws_the_learner() -> None:
+    seen = observation(pods(3), [voter(0), voter(1, state="learner"), learner(2)])
+    assert decided(barcluster(1), seen, GROWING).step == WithdrawLearner(member_id(1), name(1))
 
 
-def test_a_pod_that_was_never_added_goes_without_a_word_about_its_claim() -> None:
-    seen = look([pod(0), pod(1, state="outsider"), pod(2, state="outsider")], voters(1))
-    assert decided(bar(1), seen, GROWING).step == SetReplicas(2, "set-uid", "70")
+def test_pod_that_never_joined_is_removed_without_marking_its_pvc() -> None:
+    seen = observation([pod(0), pod(1, state="outsider"), pod(2, state="outsider")], voters(1))
+    assert decided(barcluster(1), seen, GROWING).step == SetReplicas(2, "set-uid", "70")
 
 
-def test_a_learner_that_does_not_catch_up_in_time_is_told_and_nothing_is_turned_around() -> None:
-    late = remembered(voters=1, operation=under_way("ScaleUp", name(1), since_s=NOW_S - 601))
-    seen = look(pods(2), [voter(0), learner(1)], replicas=3)
-    decision = decided(bar(3), look(pods(3), [voter(0), learner(1), learner(2)]), late)
+def test_stuck_learner_is_reported_and_not_rolled_back() -> None:
+    late = previous_status(voters=1, operation=in_progress("ScaleUp", name(1), since_s=NOW_S - 601))
+    seen = observation(pods(2), [voter(0), learner(1)], replicas=3)
+    decision = decided(
+        barcluster(3), observation(pods(3), [voter(0), learner(1), learner(2)]), late
+    )
     assert isinstance(decision.step, Wait)
     assert reasons(decision)["Degraded"] == ("True", "LearnerStuck")
     assert reasons(decision)["Progressing"] == ("False", "ProgressDeadlineExceeded")
     assert "revert the spec" in message(decision, "Degraded")
-    assert isinstance(decided(bar(3), seen, late).step, Wait)
+    assert isinstance(decided(barcluster(3), seen, late).step, Wait)
 
 
-def test_it_goes_on_by_itself_when_the_learner_has_caught_up_after_all() -> None:
-    late = remembered(voters=1, operation=under_way("ScaleUp", name(1), since_s=NOW_S - 601))
-    decision = decided(bar(3), look(pods(3), voters(3)), late)
+def test_overdue_scale_up_completes_once_the_learner_catches_up() -> None:
+    late = previous_status(voters=1, operation=in_progress("ScaleUp", name(1), since_s=NOW_S - 601))
+    decision = decided(barcluster(3), observation(pods(3), voters(3)), late)
     assert reasons(decision)["Degraded"] == ("False", "AsWanted")
     assert decision.status.operation is None
 
 
-def test_the_deadline_is_set_anew_when_the_spec_changes() -> None:
-    late = remembered(voters=1, operation=under_way("ScaleUp", name(1), since_s=NOW_S - 601))
-    seen = look(pods(3), [voter(0), learner(1), learner(2)])
-    decision = decided(bar(3, generation=8), seen, late)
+def test_spec_change_resets_the_deadline() -> None:
+    late = previous_status(voters=1, operation=in_progress("ScaleUp", name(1), since_s=NOW_S - 601))
+    seen = observation(pods(3), [voter(0), learner(1), learner(2)])
+    decision = decided(barcluster(3, generation=8), seen, late)
     assert decision.status.operation is not None
     assert decision.status.operation.deadline_s == NOW_S + 600
     assert reasons(decision)["Degraded"] == ("False", "AsWanted")
 
 
-def test_a_pod_whose_member_was_removed_is_restarted_once_to_join_anew() -> None:
-    seen = look([pod(0), pod(1), pod(2, state="removed")], voters(2))
-    decision = decided(bar(3), seen)
+def test_pod_of_a_removed_member_is_restarted_once_to_rejoin() -> None:
+    seen = observation([pod(0), pod(1), pod(2, state="removed")], voters(2))
+    decision = decided(barcluster(3), seen)
     assert isinstance(decision.step, DeletePod)
     assert decision.step.name == name(2)
-    assert decided(bar(3), seen, decision.status).step == decision.step, "it was not done yet"
+    assert decided(barcluster(3), seen, decision.status).step == decision.step, (
+        "it was not done yet"
+    )
     again = msgspec.structs.replace(pod(2, state="removed"), uid="another")
-    seen = look([pod(0), pod(1), again], voters(2))
-    assert isinstance(decided(bar(3), seen, decision.status).step, Wait)
+    seen = observation([pod(0), pod(1), again], voters(2))
+    assert isinstance(decided(barcluster(3), seen, decision.status).step, Wait)
 
 
-def test_a_member_that_was_just_being_added_gets_its_pod_back_too() -> None:
-    status = remembered(voters=1, operation=under_way("ScaleUp", name(1)))
-    step = decided(bar(3), look(pods(1), UNREACHABLE), status).step
+def test_scaled_away_pod_of_a_joining_member_is_restored() -> None:
+    status = previous_status(voters=1, operation=in_progress("ScaleUp", name(1)))
+    step = decided(barcluster(3), observation(pods(1), UNREACHABLE), status).step
     assert step == SetReplicas(2, "set-uid", "70")
 
 
-def test_an_id_on_a_stamped_claim_is_never_added_again() -> None:
+def test_retired_member_id_is_never_added_again() -> None:
     claims = [claim(0), claim(1), claim(2, retired_member=member_id(2))]
-    seen = look([pod(0), pod(1), pod(2, state="outsider")], voters(2), claims=claims)
-    assert isinstance(decided(bar(3), seen).step, DeletePod)
+    seen = observation([pod(0), pod(1), pod(2, state="outsider")], voters(2), claims=claims)
+    assert isinstance(decided(barcluster(3), seen).step, DeletePod)
 
 
-def test_the_member_with_the_highest_number_goes_first() -> None:
-    decision = decided(bar(3), look(pods(5), voters(5)), remembered(voters=5))
+def test_scale_down_removes_the_highest_ordinal_first() -> None:
+    decision = decided(barcluster(3), observation(pods(5), voters(5)), previous_status(voters=5))
     assert decision.step == RemoveMember(member_id(4), name(4))
     assert decision.status.operation is not None
     assert decision.status.operation.member_id == member_id(4)
 
 
-def test_members_are_known_by_id_not_by_number() -> None:
-    seen = look([pod(0), pod(1), pod(2, id="555")], [voter(0), voter(1), voter(2, id="555")])
-    assert decided(bar(1), seen).step == RemoveMember("555", name(2))
+def test_scale_down_removes_the_member_id_that_the_pod_reports() -> None:
+    seen = observation([pod(0), pod(1), pod(2, id="555")], [voter(0), voter(1), voter(2, id="555")])
+    assert decided(barcluster(1), seen).step == RemoveMember("555", name(2))
 
 
-def test_a_leader_hands_over_to_one_that_stays_before_it_is_removed() -> None:
-    seen = look(pods(5), [voter(0, lag=9), *(voter(n) for n in range(1, 5))], leader=4)
-    assert decided(bar(3), seen).step == TransferLeader(member_id(4), member_id(1), name(1))
+def test_leader_transfers_to_a_remaining_voter_before_its_removal() -> None:
+    seen = observation(pods(5), [voter(0, lag=9), *(voter(n) for n in range(1, 5))], leader=4)
+    assert decided(barcluster(3), seen).step == TransferLeader(member_id(4), member_id(1), name(1))
 
 
-def test_while_a_member_is_leaving_nothing_else_is_asked() -> None:
-    seen = look(pods(5), [*voters(4), voter(4, state="leaving")])
-    assert isinstance(decided(bar(3), seen).step, Wait)
+def test_no_step_is_taken_while_a_member_is_leaving() -> None:
+    seen = observation(pods(5), [*voters(4), voter(4, state="leaving")])
+    assert isinstance(decided(barcluster(3), seen).step, Wait)
 
 
-def test_only_when_it_is_confirmed_gone_its_claim_is_stamped_and_then_the_pod_goes() -> None:
-    status = remembered(operation=under_way("ScaleDown", name(2), member_id=member_id(2)))
-    step = decided(bar(1), look(pods(3), voters(2)), status).step
+def test_removed_members_pvc_is_marked_retired_before_its_pod_is_stopped() -> None:
+    status = previous_status(operation=in_progress("ScaleDown", name(2), member_id=member_id(2)))
+    step = decided(barcluster(1), observation(pods(3), voters(2)), status).step
     assert step == StampClaim("data-night-owl-2", "claim-uid-2", "82", member_id(2))
     stamped = [claim(0), claim(1), claim(2, retired_member=member_id(2))]
-    step = decided(bar(1), look(pods(3), voters(2), claims=stamped), status).step
+    step = decided(barcluster(1), observation(pods(3), voters(2), claims=stamped), status).step
     assert step == SetReplicas(2, "set-uid", "70")
 
 
-def test_a_victim_that_comes_back_as_somebody_else_is_stamped_with_its_retired_id() -> None:
-    status = remembered(operation=under_way("ScaleDown", name(2), member_id=member_id(2)))
-    seen = look([pod(0), pod(1), pod(2, id="999", state="outsider")], voters(2))
-    step = decided(bar(1), seen, status).step
+def test_pvc_is_marked_with_the_removed_id_even_if_its_pod_reports_a_new_one() -> None:
+    status = previous_status(operation=in_progress("ScaleDown", name(2), member_id=member_id(2)))
+    seen = observation([pod(0), pod(1), pod(2, id="999", state="outsider")], voters(2))
+    step = decided(barcluster(1), seen, status).step
     assert isinstance(step, StampClaim)
     assert step.retired_member == member_id(2)
 
 
-def test_a_victim_that_nobody_remembers_is_stamped_as_unknown() -> None:
-    seen = look([pod(0), pod(1), pod(2, ready=False)], voters(2))
-    step = decided(bar(1), seen).step
+def test_pvc_is_marked_unknown_if_the_removed_id_was_not_recorded() -> None:
+    seen = observation([pod(0), pod(1), pod(2, ready=False)], voters(2))
+    step = decided(barcluster(1), seen).step
     assert isinstance(step, StampClaim)
     assert step.retired_member == "unknown"
 
 
 def test_two_voters_become_one_only_when_both_are_healthy() -> None:
-    assert decided(bar(1), look(pods(2), voters(2))).step == RemoveMember(member_id(1), name(1))
-    sick = look([pod(0), pod(1, ready=False)], [voter(0), voter(1, healthy=False)])
-    assert isinstance(decided(bar(1), sick).step, Wait)
+    assert decided(barcluster(1), observation(pods(2), voters(2))).step == RemoveMember(
+        member_id(1), name(1)
+    )
+    unhealthy = observation([pod(0), pod(1, ready=False)], [voter(0), voter(1, healthy=False)])
+    assert isinstance(decided(barcluster(1), unhealthy).step, Wait)
 
 
-def test_scale_down_is_refused_with_one_of_three_sick() -> None:
-    for sick in (1, 2):
-        seen = look(pods(3), [voter(n, healthy=n != sick) for n in range(3)])
-        decision = decided(bar(1), seen)
+def test_scale_down_is_refused_with_one_of_three_unhealthy() -> None:
+    for unhealthy in (1, 2):
+        seen = observation(pods(3), [voter(n, healthy=n != unhealthy) for n in range(3)])
+        decision = decided(barcluster(1), seen)
         assert isinstance(decision.step, Wait)
         assert reasons(decision)["Progressing"] == ("False", "ScaleDownRefused")
 
 
-def test_of_five_a_sick_one_may_be_the_one_that_goes() -> None:
-    seen = look(pods(5), [voter(n, healthy=n != 4) for n in range(5)])
-    assert decided(bar(3), seen).step == RemoveMember(member_id(4), name(4))
-    seen = look(pods(5), [voter(n, healthy=n != 1) for n in range(5)])
-    assert isinstance(decided(bar(3), seen).step, Wait)
+def test_scale_down_from_five_proceeds_if_only_the_departing_member_is_unhealthy() -> None:
+    seen = observation(pods(5), [voter(n, healthy=n != 4) for n in range(5)])
+    assert decided(barcluster(3), seen).step == RemoveMember(member_id(4), name(4))
+    seen = observation(pods(5), [voter(n, healthy=n != 1) for n in range(5)])
+    assert isinstance(decided(barcluster(3), seen).step, Wait)
 
 
-def test_a_removal_waits_for_those_who_remain_to_have_caught_up() -> None:
-    seen = look(pods(3), [voter(0), voter(1, lag=50_000), voter(2)])
-    assert isinstance(decided(bar(1), seen).step, Wait)
+def test_removal_waits_for_the_remaining_voters_to_catch_up() -> None:
+    seen = observation(pods(3), [voter(0), voter(1, lag=50_000), voter(2)])
+    assert isinstance(decided(barcluster(1), seen).step, Wait)
 
 
-def test_nothing_is_added_while_a_voter_is_sick() -> None:
-    seen = look(pods(3), [voter(0), voter(1, healthy=False), voter(2)])
-    decision = decided(bar(5), seen)
+def test_scale_up_is_refused_while_a_voter_is_unhealthy() -> None:
+    seen = observation(pods(3), [voter(0), voter(1, healthy=False), voter(2)])
+    decision = decided(barcluster(5), seen)
     assert isinstance(decision.step, Wait)
     assert reasons(decision)["Progressing"] == ("False", "ScaleUpRefused")
     assert "cannot reach night-owl-1" in message(decision, "Progressing")
 
 
-def test_a_stamp_goes_when_a_member_uses_the_claim_again() -> None:
+def test_retired_mark_is_cleared_when_a_member_reuses_the_pvc() -> None:
     claims = [claim(0), claim(1), claim(2, retired_member="50")]
-    step = decided(bar(3), look(claims=claims)).step
+    step = decided(barcluster(3), observation(claims=claims)).step
     assert step == StampClaim("data-night-owl-2", "claim-uid-2", "82", None)
 
 
-def test_a_stateful_set_that_somebody_scaled_down_gets_its_pods_back() -> None:
-    assert decided(bar(3), look(pods(1), voters(3))).step == SetReplicas(3, "set-uid", "70")
-    without_leader = look(pods(1), UNREACHABLE)
-    assert decided(bar(3), without_leader).step == SetReplicas(3, "set-uid", "70")
+def test_manual_scale_down_of_the_stateful_set_is_reverted() -> None:
+    assert decided(barcluster(3), observation(pods(1), voters(3))).step == SetReplicas(
+        3, "set-uid", "70"
+    )
+    without_leader = observation(pods(1), UNREACHABLE)
+    assert decided(barcluster(3), without_leader).step == SetReplicas(3, "set-uid", "70")
 
 
-def test_pods_that_somebody_added_to_the_stateful_set_go_again() -> None:
-    seen = look([*pods(3), pod(3, state="outsider")], voters(3))
-    assert decided(bar(3), seen).step == SetReplicas(3, "set-uid", "70")
+def test_manual_scale_up_of_the_stateful_set_is_reverted() -> None:
+    seen = observation([*pods(3), pod(3, state="outsider")], voters(3))
+    assert decided(barcluster(3), seen).step == SetReplicas(3, "set-uid", "70")
 
 
-def test_a_foreign_database_is_not_added() -> None:
-    seen = look([pod(0), pod(1), pod(2, cluster_id="13", state="outsider")], voters(2))
-    decision = decided(bar(3), seen)
+def test_pod_with_another_clusters_database_is_not_added() -> None:
+    seen = observation([pod(0), pod(1), pod(2, cluster_id="13", state="outsider")], voters(2))
+    decision = decided(barcluster(3), seen)
     assert isinstance(decision.step, Wait)
     assert "belongs to cluster 13" in message(decision, "Progressing")
 
 
 def test_a_surplus_voter_stays_while_a_wanted_pod_cannot_join() -> None:
     seen_pods = [pod(0), pod(1, state="outsider", cluster_id="13"), pod(2), pod(3)]
-    decision = decided(bar(3), look(seen_pods, [voter(0), voter(2), voter(3)]))
+    decision = decided(barcluster(3), observation(seen_pods, [voter(0), voter(2), voter(3)]))
     assert isinstance(decision.step, Wait)
     assert "ForeignDatabase" in message(decision, "Progressing")
 
 
 def test_a_silent_voter_is_not_removed_because_another_claims_to_replace_it() -> None:
     successor = msgspec.structs.replace(voter(2), replaces=member_id(1))
-    seen = look([pod(0), pod(2)], [voter(0), voter(1, healthy=False), successor], replicas=3)
-    assert isinstance(decided(bar(1), seen).step, Wait)
+    seen = observation([pod(0), pod(2)], [voter(0), voter(1, healthy=False), successor], replicas=3)
+    assert isinstance(decided(barcluster(1), seen).step, Wait)

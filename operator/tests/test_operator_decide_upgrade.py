@@ -1,25 +1,25 @@
-"""Rolling upgrade: one pod at a time, the leader last, a stop at the first failure, and a way back
-that needs nobody's hand."""
+"""Tests rolling upgrades: one pod at a time, the leader last, a stop at the first failure, and a
+rollback without manual steps."""
 
 import msgspec
 import pytest
-from decide_looks import (
+from decide_builders import (
     NO_LEADER,
     NOW_S,
-    bar,
+    barcluster,
     condition,
     decided,
+    in_progress,
     learner,
-    look,
     member_id,
     message,
     name,
+    observation,
     pod,
     pods,
+    previous_status,
     reasons,
-    remembered,
     stateful_set,
-    under_way,
     voter,
     voters,
 )
@@ -29,43 +29,43 @@ from bitebyte_operator.model.status import DEGRADED
 
 
 def restarted(seen: Observed, replicas: int = 3, **more: object) -> str | None:
-    """Name of the pod that is restarted."""
-    step = decided(bar(replicas, **more), seen).step
+    """Returns the name of the pod that the decision restarts, if any."""
+    step = decided(barcluster(replicas, **more), seen).step
     return step.name if isinstance(step, DeletePod) else None
 
 
-def test_a_follower_is_restarted_under_preconditions_and_never_if_it_leads_by_then() -> None:
-    step = decided(bar(), look(pods(3, new=False))).step
+def test_follower_is_restarted_with_preconditions_and_a_leader_check() -> None:
+    step = decided(barcluster(), observation(pods(3, new=False))).step
     assert step == DeletePod(
         name(2), "pod-uid-2", "92", "its template is outdated", unless_leader=member_id(2)
     )
 
 
-def test_the_follower_that_lags_most_goes_first() -> None:
-    seen = look(pods(3, new=False), [voter(0), voter(1, lag=10), voter(2, lag=2)])
+def test_most_lagging_follower_is_upgraded_first() -> None:
+    seen = observation(pods(3, new=False), [voter(0), voter(1, lag=10), voter(2, lag=2)])
     assert restarted(seen) == name(1)
 
 
-def test_an_outdated_pod_that_does_not_work_goes_before_all_others() -> None:
-    seen = look(
+def test_unhealthy_outdated_pod_is_upgraded_first() -> None:
+    seen = observation(
         [pod(0, new=False), pod(1, new=False, ready=False), pod(2, new=False)],
         [voter(0), voter(1, healthy=False), voter(2)],
     )
     assert restarted(seen) == name(1)
 
 
-def test_pods_without_a_vote_go_before_those_with_one() -> None:
-    seen = look([*pods(4, new=False)], [voter(0), voter(1), voter(2), learner(3)])
+def test_learners_are_upgraded_before_voters() -> None:
+    seen = observation([*pods(4, new=False)], [voter(0), voter(1), voter(2), learner(3)])
     assert restarted(seen, replicas=5) == name(3)
 
 
-def test_the_leader_hands_over_to_a_voter_that_has_the_new_template() -> None:
-    seen = look([pod(0, new=False), pod(1), pod(2)], [voter(0), voter(1, lag=7), voter(2)])
-    assert decided(bar(), seen).step == TransferLeader(member_id(0), member_id(2), name(2))
+def test_leader_transfers_to_an_upgraded_voter() -> None:
+    seen = observation([pod(0, new=False), pod(1), pod(2)], [voter(0), voter(1, lag=7), voter(2)])
+    assert decided(barcluster(), seen).step == TransferLeader(member_id(0), member_id(2), name(2))
 
 
-def test_and_is_restarted_when_the_other_one_leads() -> None:
-    seen = look([pod(0, new=False), pod(1), pod(2)], leader=2)
+def test_former_leader_is_restarted_after_the_transfer() -> None:
+    seen = observation([pod(0, new=False), pod(1), pod(2)], leader=2)
     assert restarted(seen) == name(0)
 
 
@@ -79,10 +79,10 @@ def test_and_is_restarted_when_the_other_one_leads() -> None:
     ],
     ids=["starting", "stopping", "ready for too short a time", "not there"],
 )
-def test_the_next_waits_until_the_last_one_is_ready_for_long_enough(away: object) -> None:
+def test_rollout_waits_until_the_last_pod_is_ready_for_min_ready_seconds(away: object) -> None:
     seen_pods = [pod(0, new=False), pod(1, new=False), *([away] if away else [])]
-    seen = look(seen_pods, [voter(0), voter(1), voter(2)], replicas=3)  # type: ignore[arg-type]
-    decision = decided(bar(update={"minReadySeconds": 5}), seen)
+    seen = observation(seen_pods, [voter(0), voter(1), voter(2)], replicas=3)  # type: ignore[arg-type]
+    decision = decided(barcluster(update={"minReadySeconds": 5}), seen)
     assert isinstance(decision.step, Wait)
     assert decision.status.operation is not None
     assert (decision.status.operation.type, decision.status.operation.member) == (
@@ -91,47 +91,51 @@ def test_the_next_waits_until_the_last_one_is_ready_for_long_enough(away: object
     )
 
 
-def test_a_secret_that_is_missing_is_named() -> None:
-    """As after a slip in `spec.backup`. The first member stops there; the others go on."""
+def test_failed_rollout_names_the_missing_secret() -> None:
+    """A typo in `spec.backup` can cause this. The first member stops, and the others keep
+    running."""
     failing = pod(2, ready=False, waiting="CreateContainerConfigError")
     failing = msgspec.structs.replace(failing, waiting_message='secret "backups" not found')
-    seen = look(
+    seen = observation(
         [pod(0, new=False), pod(1, new=False), failing],
         [voter(0), voter(1), voter(2, healthy=False)],
     )
-    decision = decided(bar(), seen, remembered(operation=under_way("Upgrade", name(2))))
+    decision = decided(
+        barcluster(), seen, previous_status(operation=in_progress("Upgrade", name(2)))
+    )
     assert reasons(decision)[DEGRADED] == ("True", "RolloutFailed")
     assert 'CreateContainerConfigError: secret "backups" not found' in message(decision, DEGRADED)
 
 
-def test_a_member_that_brings_its_database_to_a_new_version_is_waited_for() -> None:
-    """For as long as PostgreSQL's startup probe lets it: its node is not even started meanwhile."""
+def test_rollout_waits_for_a_slow_postgres_upgrade() -> None:
+    """The node does not start during the upgrade, which may last as long as the startup probe
+    allows."""
     starting = pod(2, ready=False)
-    seen = look(
+    seen = observation(
         [pod(0, new=False), pod(1, new=False), starting],
         [voter(0), voter(1), voter(2, healthy=False)],
     )
-    nine_minutes_ago = under_way("Upgrade", name(2), since_s=NOW_S - 540)
-    decision = decided(bar(), seen, remembered(operation=nine_minutes_ago))
+    nine_minutes_ago = in_progress("Upgrade", name(2), since_s=NOW_S - 540)
+    decision = decided(barcluster(), seen, previous_status(operation=nine_minutes_ago))
     assert isinstance(decision.step, Wait)
     assert reasons(decision)[DEGRADED] == ("False", "AsWanted")
 
 
-def test_the_next_waits_until_the_last_one_has_caught_up() -> None:
-    seen = look(
+def test_rollout_waits_until_the_last_member_has_caught_up() -> None:
+    seen = observation(
         [pod(0, new=False), pod(1, new=False), pod(2)], [voter(0), voter(1), voter(2, lag=90_000)]
     )
-    assert isinstance(decided(bar(), seen).step, Wait)
+    assert isinstance(decided(barcluster(), seen).step, Wait)
 
 
-def test_it_stops_at_the_first_pod_that_fails_and_says_what_to_do() -> None:
+def test_rollout_stops_at_the_first_failing_pod_and_gives_the_remedy() -> None:
     failing = pod(2, ready=False, waiting="ImagePullBackOff")
-    seen = look(
+    seen = observation(
         [pod(0, new=False), pod(1, new=False), failing],
         [voter(0), voter(1), voter(2, healthy=False)],
     )
-    status = remembered(operation=under_way("Upgrade", name(2)))
-    decision = decided(bar(), seen, status)
+    status = previous_status(operation=in_progress("Upgrade", name(2)))
+    decision = decided(barcluster(), seen, status)
     assert isinstance(decision.step, Wait)
     assert reasons(decision)[DEGRADED] == ("True", "RolloutFailed")
     assert message(decision, DEGRADED) == (
@@ -143,154 +147,158 @@ def test_it_stops_at_the_first_pod_that_fails_and_says_what_to_do() -> None:
     assert reasons(decision)["Available"] == ("True", "LeaderElected")
 
 
-def test_a_pod_that_fails_again_and_again_does_not_look_recovered_in_between() -> None:
+def test_crash_looping_pod_stays_reported_between_crashes() -> None:
     crashing = pod(2, ready=False, waiting="CrashLoopBackOff")
     members = [voter(0), voter(1), voter(2, healthy=False)]
     others = [pod(0, new=False), pod(1, new=False)]
-    status = remembered(operation=under_way("Upgrade", name(2)))
-    first = decided(bar(), look([*others, crashing], members), status)
-    second = decided(bar(), look([*others, pod(2, ready=False)], members), first.status)
+    status = previous_status(operation=in_progress("Upgrade", name(2)))
+    first = decided(barcluster(), observation([*others, crashing], members), status)
+    second = decided(
+        barcluster(), observation([*others, pod(2, ready=False)], members), first.status
+    )
     assert reasons(second)[DEGRADED] == ("True", "RolloutFailed")
     assert message(second, DEGRADED) == message(first, DEGRADED)
     assert not second.events
 
 
-def test_what_is_said_of_a_failed_rollout_does_not_grow() -> None:
-    """The deadline has passed too: its sentence follows, once."""
+def test_failed_rollout_message_does_not_grow() -> None:
+    """The deadline has passed too, and its sentence must be appended only once."""
     members = [voter(0), voter(1), voter(2, healthy=False)]
-    seen = look([pod(0, new=False), pod(1, new=False), pod(2, ready=False)], members)
-    late = remembered(operation=under_way("Upgrade", name(2), since_s=NOW_S - 700))
-    first = decided(bar(), seen, late)
-    second = decided(bar(), seen, first.status)
+    seen = observation([pod(0, new=False), pod(1, new=False), pod(2, ready=False)], members)
+    late = previous_status(operation=in_progress("Upgrade", name(2), since_s=NOW_S - 700))
+    first = decided(barcluster(), seen, late)
+    second = decided(barcluster(), seen, first.status)
     assert "Not finished within 600 s" in message(first, DEGRADED)
     assert second.status == first.status
 
 
 def test_a_pod_that_never_becomes_ready_fails_at_the_deadline() -> None:
-    seen = look(
+    seen = observation(
         [pod(0, new=False), pod(1, new=False), pod(2, ready=False)],
         [voter(0), voter(1), voter(2, healthy=False)],
     )
-    status = remembered(operation=under_way("Upgrade", name(2), since_s=NOW_S - 599))
-    assert reasons(decided(bar(), seen, status))[DEGRADED] == ("False", "AsWanted")
-    status = remembered(operation=under_way("Upgrade", name(2), since_s=NOW_S - 600))
-    decision = decided(bar(), seen, status)
+    status = previous_status(operation=in_progress("Upgrade", name(2), since_s=NOW_S - 599))
+    assert reasons(decided(barcluster(), seen, status))[DEGRADED] == ("False", "AsWanted")
+    status = previous_status(operation=in_progress("Upgrade", name(2), since_s=NOW_S - 600))
+    decision = decided(barcluster(), seen, status)
     assert reasons(decision)[DEGRADED] == ("True", "RolloutFailed")
     assert isinstance(decision.step, Wait)
 
 
-def test_it_goes_on_when_the_failing_pod_has_become_ready_after_all() -> None:
-    status = remembered(operation=under_way("Upgrade", name(2), since_s=NOW_S - 900))
-    seen = look([pod(0, new=False), pod(1, new=False), pod(2)])
-    decision = decided(bar(), seen, status)
+def test_rollout_resumes_when_the_failing_pod_becomes_ready() -> None:
+    status = previous_status(operation=in_progress("Upgrade", name(2), since_s=NOW_S - 900))
+    seen = observation([pod(0, new=False), pod(1, new=False), pod(2)])
+    decision = decided(barcluster(), seen, status)
     assert isinstance(decision.step, DeletePod)
     assert decision.step.name == name(1)
     assert reasons(decision)[DEGRADED] == ("False", "AsWanted")
 
 
-def test_a_spec_that_is_set_back_heals_without_anybody_deleting_pods() -> None:
-    """The others never had the bad template: they are as wanted again."""
+def test_reverted_spec_recreates_the_failed_pod() -> None:
+    """The other pods never got the bad template, so they are up to date again."""
     failed = pod(2, new=False, ready=False, waiting="ImagePullBackOff")
-    seen = look([pod(0), pod(1), failed], [voter(0), voter(1), voter(2, healthy=False)])
+    seen = observation([pod(0), pod(1), failed], [voter(0), voter(1), voter(2, healthy=False)])
     assert restarted(seen) == name(2)
 
 
-def test_a_voter_that_is_unheard_for_a_moment_does_not_get_a_template_that_is_failing() -> None:
+def test_briefly_unreachable_voter_is_not_upgraded_to_a_failing_template() -> None:
     failing = pod(4, ready=False, waiting="CrashLoopBackOff")
-    seen = look(
+    seen = observation(
         [*pods(4, new=False), failing],
         [voter(0), voter(1), voter(2), voter(3, healthy=False), voter(4, healthy=False)],
     )
-    assert isinstance(decided(bar(5), seen).step, Wait)
+    assert isinstance(decided(barcluster(5), seen).step, Wait)
 
 
-def test_no_healthy_pod_is_restarted_while_another_member_is_sick() -> None:
-    seen = look(
+def test_no_healthy_pod_is_restarted_while_another_member_is_unhealthy() -> None:
+    seen = observation(
         [pod(0, new=False), pod(1, new=False), pod(2), *pods(5)[3:]],
         [voter(0), voter(1), voter(2, healthy=False), voter(3), voter(4)],
     )
-    assert isinstance(decided(bar(5), seen).step, Wait)
+    assert isinstance(decided(barcluster(5), seen).step, Wait)
 
 
-def test_the_only_pod_is_restarted_with_its_downtime_announced() -> None:
-    seen = look(pods(1, new=False), voters(1))
-    decision = decided(bar(1), seen, remembered(voters=1))
+def test_single_member_is_restarted_with_planned_downtime() -> None:
+    seen = observation(pods(1, new=False), voters(1))
+    decision = decided(barcluster(1), seen, previous_status(voters=1))
     assert isinstance(decision.step, DeletePod)
     assert decision.step.unless_leader == ""
     assert "single-member cluster is unavailable during the restart" in message(
         decision, "Progressing"
     )
     assert any("unavailable during the restart" in event.message for event in decision.events)
-    away = decided(bar(1), look([], NO_LEADER, replicas=1), decision.status)
+    away = decided(barcluster(1), observation([], NO_LEADER, replicas=1), decision.status)
     assert reasons(away)["Available"] == ("False", "PlannedDowntime")
     assert isinstance(away.step, Wait)
 
 
-def test_the_only_pod_heals_when_its_spec_is_set_back() -> None:
+def test_failed_single_member_is_recreated_when_the_spec_is_reverted() -> None:
     for waiting in ("CrashLoopBackOff", ""):
-        seen = look([pod(0, new=False, ready=False, waiting=waiting)], NO_LEADER)
-        step = decided(bar(1), seen, remembered(voters=1)).step
+        seen = observation([pod(0, new=False, ready=False, waiting=waiting)], NO_LEADER)
+        step = decided(barcluster(1), seen, previous_status(voters=1)).step
         assert isinstance(step, DeletePod)
 
 
-def test_the_only_voter_is_not_restarted_before_it_has_the_company_that_is_wanted() -> None:
-    step = decided(bar(3), look(pods(1, new=False), voters(1)), remembered(voters=1)).step
+def test_only_voter_is_not_restarted_before_a_pending_scale_up() -> None:
+    step = decided(
+        barcluster(3), observation(pods(1, new=False), voters(1)), previous_status(voters=1)
+    ).step
     assert not isinstance(step, DeletePod)
 
 
-def test_two_voters_on_their_way_to_one_go_on_and_are_upgraded_then() -> None:
-    step = decided(bar(1), look(pods(2, new=False), voters(2))).step
+def test_scale_down_from_two_voters_finishes_before_the_upgrade() -> None:
+    step = decided(barcluster(1), observation(pods(2, new=False), voters(2))).step
     assert step == RemoveMember(member_id(1), name(1))
 
 
-def test_voters_wait_for_learners_that_may_be_given_their_vote_at_any_moment() -> None:
-    seen = look([*pods(3, new=False), pod(3), pod(4)], [*voters(3), learner(3), learner(4)])
-    assert isinstance(decided(bar(5), seen).step, Wait)
+def test_voters_are_not_restarted_while_learners_await_promotion() -> None:
+    seen = observation([*pods(3, new=False), pod(3), pod(4)], [*voters(3), learner(3), learner(4)])
+    assert isinstance(decided(barcluster(5), seen).step, Wait)
 
 
-def test_revisions_are_believed_only_when_the_stateful_set_was_seen() -> None:
-    seen = look(pods(3, new=False), found=stateful_set(3, generation=4))
-    assert isinstance(decided(bar(), seen).step, Wait)
+def test_rollout_waits_for_the_stateful_set_controller() -> None:
+    seen = observation(pods(3, new=False), found=stateful_set(3, generation=4))
+    assert isinstance(decided(barcluster(), seen).step, Wait)
 
 
-def test_when_the_last_pod_is_ready_the_upgrade_is_over() -> None:
-    status = remembered(operation=under_way("Upgrade", name(0)))
-    decision = decided(bar(), look(leader=2), status)
+def test_upgrade_completes_when_the_last_pod_is_ready() -> None:
+    status = previous_status(operation=in_progress("Upgrade", name(0)))
+    decision = decided(barcluster(), observation(leader=2), status)
     assert decision.status.operation is None
     assert reasons(decision)["Ready"] == ("True", "AllReady")
     assert [event.reason for event in decision.events if event.reason == "Upgraded"]
 
 
-def test_the_last_pod_can_fail_too() -> None:
-    status = remembered(operation=under_way("Upgrade", name(0)))
-    seen = look(
+def test_failure_of_the_last_pod_fails_the_rollout() -> None:
+    status = previous_status(operation=in_progress("Upgrade", name(0)))
+    seen = observation(
         [pod(0, ready=False, waiting="CrashLoopBackOff"), pod(1), pod(2)],
         [voter(0, healthy=False), voter(1), voter(2)],
         leader=2,
     )
-    assert reasons(decided(bar(), seen, status))[DEGRADED] == ("True", "RolloutFailed")
+    assert reasons(decided(barcluster(), seen, status))[DEGRADED] == ("True", "RolloutFailed")
 
 
-def test_a_failed_rollout_forbids_everything_voluntary() -> None:
+def test_failed_rollout_blocks_scaling_and_further_restarts() -> None:
     failing = pod(2, ready=False, waiting="ImagePullBackOff")
-    seen = look(
+    seen = observation(
         [pod(0, new=False), pod(1, new=False), failing],
         [voter(0), voter(1), voter(2, healthy=False)],
     )
-    status = remembered(operation=under_way("Upgrade", name(2)))
+    status = previous_status(operation=in_progress("Upgrade", name(2)))
     for replicas in (1, 3, 5):
-        assert isinstance(decided(bar(replicas), seen, status).step, Wait)
+        assert isinstance(decided(barcluster(replicas), seen, status).step, Wait)
 
 
-def test_a_corrected_spec_is_not_blamed_for_what_the_old_one_did() -> None:
-    told = msgspec.structs.replace(
+def test_corrected_spec_clears_the_earlier_rollout_failure() -> None:
+    reported = msgspec.structs.replace(
         condition(DEGRADED, "True", "RolloutFailed"),
         message=f"{name(2)} was updated",
         observed_generation=6,
     )
-    status = remembered(operation=under_way("Upgrade", name(2)))
+    status = previous_status(operation=in_progress("Upgrade", name(2)))
     others = [one for one in status.conditions if one.type != DEGRADED]
-    status = msgspec.structs.replace(status, conditions=(*others, told))
+    status = msgspec.structs.replace(status, conditions=(*others, reported))
     starting = [pod(0), pod(1), pod(2, ready=False)]
-    seen = look(starting, [voter(0), voter(1), voter(2, healthy=False)])
-    assert reasons(decided(bar(), seen, status))[DEGRADED] == ("False", "AsWanted")
+    seen = observation(starting, [voter(0), voter(1), voter(2, healthy=False)])
+    assert reasons(decided(barcluster(), seen, status))[DEGRADED] == ("False", "AsWanted")

@@ -23,8 +23,8 @@ READ_ONLY = {
     *BACKED_UP,
     *NEEDS_STORAGE,
 }
-"""Commands in blocks that are not run: the first ends only when it is interrupted, and the others
-need storage that is not in the cluster."""
+"""Commands in blocks that the guide's test does not run: port-forward never exits, and the
+others need an external backup store."""
 
 
 def reasons_in_the_code() -> set[str]:
@@ -47,14 +47,14 @@ def reasons_of(call: ast.Call) -> Iterator[str]:
 
 
 def literals(value: ast.expr) -> Iterator[str]:
-    """A reason that is computed is made of literals that are found where they stand."""
+    """Yields the string literals in an expression, so that computed reasons are found too."""
     for node in ast.walk(value):
         if isinstance(node, ast.Constant) and isinstance(node.value, str):
             yield node.value
 
 
-def rows_of_the_page() -> list[tuple[str, set[str], str]]:
-    """Condition, reasons and the rest of each row of the table of conditions."""
+def condition_table_rows() -> list[tuple[str, set[str], str]]:
+    """Returns the condition, reasons and meaning from each row of the conditions table."""
     _, _, section = CONDITIONS.read_text().partition("## Conditions")
     table = section.partition("\n## ")[0]
     rows: list[tuple[str, set[str], str]] = []
@@ -67,13 +67,13 @@ def rows_of_the_page() -> list[tuple[str, set[str], str]]:
     return rows
 
 
-def test_the_page_has_every_reason_that_a_condition_can_have_and_no_other() -> None:
-    written = {reason for _, reasons, _ in rows_of_the_page() for reason in reasons}
+def test_conditions_page_lists_exactly_the_reasons_in_the_code() -> None:
+    written = {reason for _, reasons, _ in condition_table_rows() for reason in reasons}
     assert written == reasons_in_the_code()
 
 
-def test_the_page_has_every_condition() -> None:
-    assert {condition for condition, _, _ in rows_of_the_page()} == {
+def test_conditions_page_lists_every_condition() -> None:
+    assert {condition for condition, _, _ in condition_table_rows()} == {
         *CONDITION_TYPES,
         "BackedUp",
         "OperatorConflict",
@@ -82,8 +82,8 @@ def test_the_page_has_every_condition() -> None:
     }
 
 
-def test_every_row_says_what_it_means() -> None:
-    assert all(meaning for _, _, meaning in rows_of_the_page())
+def test_every_row_of_the_conditions_table_has_a_meaning() -> None:
+    assert all(meaning for _, _, meaning in condition_table_rows())
 
 
 def test_the_readme_shows_a_valid_barcluster() -> None:
@@ -95,8 +95,8 @@ def test_the_readme_shows_a_valid_barcluster() -> None:
     jsonschema.validate(example, version["schema"]["openAPIV3Schema"])
 
 
-def test_every_command_is_in_a_block_that_is_run() -> None:
-    """`e2e` runs them from top to bottom on a cluster."""
+def test_guide_commands_are_in_blocks_that_a_test_runs() -> None:
+    """`e2e/suites/kubernetes_guide` runs the `sh` blocks on a cluster, from top to bottom."""
     assert {block.language for page in GUIDE for block in blocks(page)} <= {"sh", "text", ""}
     shown = {
         line
@@ -111,7 +111,7 @@ def test_every_command_is_in_a_block_that_is_run() -> None:
 
 
 @pytest.mark.parametrize("page", [*GUIDE, ROOT / "README.md"], ids=lambda page: page.name)
-def test_what_commands_name_is_there(page: Path) -> None:
+def test_charts_named_in_guide_commands_exist(page: Path) -> None:
     for command in commands(page):
         for word in command.words:
             if word.startswith("charts/"):
@@ -123,7 +123,7 @@ def test_what_commands_name_is_there(page: Path) -> None:
     [*GUIDE, *sorted((ROOT / "charts").glob("*/README.md"))],
     ids=lambda page: page.relative_to(ROOT).as_posix(),
 )
-def test_links_lead_somewhere(page: Path) -> None:
+def test_relative_links_point_to_existing_files(page: Path) -> None:
     for target in re.findall(r"\]\(([^)#]+)[^)]*\)", page.read_text()):
         if "://" not in target:
             assert (page.parent / target).exists(), target

@@ -1,4 +1,4 @@
-"""When an object is as the operator wants it, so that it is not written."""
+"""Tests which differences between a stored and a desired object count as drift."""
 
 from decimal import Decimal
 from typing import Any
@@ -22,7 +22,7 @@ WANTED = with_digest(
 
 
 def as_stored(**spec: Any) -> dict[str, Any]:
-    """As the API server gives it back: with defaults, without what is empty."""
+    """Returns the object as the API server would: with defaults, and without empty fields."""
     metadata = {**WANTED["metadata"], "uid": "1", "labels": {"a": "b", "of-another": "x"}}
     stored = {
         "ports": [{"name": "http", "port": 80, "protocol": "TCP"}],
@@ -33,7 +33,7 @@ def as_stored(**spec: Any) -> dict[str, Any]:
     return {"kind": "Service", "metadata": metadata, "spec": {**stored, **spec}}
 
 
-def test_defaults_and_other_peoples_fields_do_not_count() -> None:
+def test_defaults_and_other_managers_fields_are_not_drift() -> None:
     assert matches_desired(WANTED, as_stored())
 
 
@@ -48,16 +48,16 @@ def test_defaults_and_other_peoples_fields_do_not_count() -> None:
         {"empty": [{"port": 1}]},
     ],
 )
-def test_a_field_of_ours_that_was_changed_counts(spec: dict[str, Any]) -> None:
+def test_changed_managed_field_is_drift(spec: dict[str, Any]) -> None:
     assert not matches_desired(WANTED, as_stored(**spec))
 
 
-def test_a_named_element_that_somebody_adds_does_not_count() -> None:
+def test_added_named_list_element_is_not_drift() -> None:
     ports = [{"name": "metrics", "port": 9}, {"name": "http", "port": 80}]
     assert matches_desired(WANTED, as_stored(ports=ports))
 
 
-def test_a_field_that_is_no_longer_asked_for_counts() -> None:
+def test_field_removed_from_the_desired_object_is_drift() -> None:
     fewer = {key: value for key, value in WANTED["spec"].items() if key != "list"}
     metadata = {"name": "bar", "labels": {"a": "b"}}
     now_wanted = with_digest({"kind": "Service", "metadata": metadata, "spec": fewer})
@@ -65,7 +65,7 @@ def test_a_field_that_is_no_longer_asked_for_counts() -> None:
     assert not matches_desired(now_wanted, as_stored())
 
 
-def test_the_count_of_pods_does_not_count() -> None:
+def test_replica_count_is_not_drift() -> None:
     metadata = {"name": "bar"}
     three = with_digest({"kind": "StatefulSet", "metadata": metadata, "spec": {"replicas": 3}})
     five = with_digest({"kind": "StatefulSet", "metadata": metadata, "spec": {"replicas": 5}})
@@ -78,8 +78,8 @@ def is_same_amount(wanted: str | int, stored: str) -> bool:
     return matches_desired(asked, asked | {"spec": {"limits": {"any": stored}}})
 
 
-def test_a_fraction_is_the_thousandths_that_the_api_server_makes_of_it() -> None:
-    """Else the StatefulSet would be written for ever, and no later rule would have its turn."""
+def test_fractional_quantity_equals_its_canonical_milli_form() -> None:
+    """Otherwise the StatefulSet would be reapplied forever, and no later rule would run."""
     differing = [n for n in range(1, 4001) if not is_same_amount(str(Decimal(n) / 1000), f"{n}m")]
 
     assert differing == []
@@ -98,11 +98,11 @@ def test_a_fraction_is_the_thousandths_that_the_api_server_makes_of_it() -> None
         (".5", "500m"),
         ("1.", "1"),
         (2, "2"),
-        # What is finer than a thousandth is rounded up.
+        # Precision finer than a thousandth is rounded up.
         ("500u", "1m"),
         ("1", "1000m"),
         ("0.1234Gi", "132499741082m"),
     ],
 )
-def test_other_ways_to_write_an_amount_do_not_count(wanted: str | int, stored: str) -> None:
+def test_equivalent_quantity_notation_is_not_drift(wanted: str | int, stored: str) -> None:
     assert is_same_amount(wanted, stored)

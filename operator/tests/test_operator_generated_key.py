@@ -2,11 +2,11 @@
 
 import base64
 
+import cluster_scene
 import pytest
-import small_bar
+from fake_api_server import Manifest, Refused
 from msgspec.structs import replace
-from small_api_server import Manifest, Refused
-from test_operator_controller import BAR, KEY, Scene, play
+from test_operator_controller import BAR, KEY, Scene, run_scene
 
 from bitebyte.service.kernel.encryption_keys import parse_keys
 from bitebyte_operator.generated_key import new_key_file
@@ -60,7 +60,7 @@ def test_a_recreated_barcluster_finds_the_key_of_its_volumes() -> None:
         assert mounts_the_key(await create(scene))
         assert key_file(scene.server.get(*SECRET)) == generated
 
-    play(scene)
+    run_scene(scene)
 
 
 def test_no_key_is_generated_for_volumes_whose_key_is_lost() -> None:
@@ -74,11 +74,13 @@ def test_no_key_is_generated_for_volumes_whose_key_is_lost() -> None:
         await scene.work_until(lambda: "does not generate another" in status_of(scene))
         assert scene.server.get(*SECRET) is None
 
-    play(scene)
+    run_scene(scene)
 
 
 @pytest.mark.parametrize("has_own_keys", [False, True], ids=["released volumes", "own keys"])
-def test_other_clusters_get_no_key(has_own_keys: bool) -> None:
+def test_no_key_is_generated_for_older_volumes_or_with_user_supplied_keys(
+    has_own_keys: bool,
+) -> None:
     async def scene(scene: Scene) -> None:
         cluster = KEPT
         if has_own_keys:
@@ -93,7 +95,7 @@ def test_other_clusters_get_no_key(has_own_keys: bool) -> None:
         assert not mounts_the_key(await create(scene, cluster))
         assert SECRET[2] not in status_of(scene)
 
-    play(scene)
+    run_scene(scene)
 
 
 def test_no_pod_starts_before_the_key_is_stored() -> None:
@@ -104,24 +106,24 @@ def test_no_pod_starts_before_the_key_is_stored() -> None:
     async def scene(scene: Scene) -> None:
         scene.server.before = refuse_secrets
         scene.server.put(KEPT)
-        await scene.work_until(lambda: scene.passes("error") >= 8)
+        await scene.work_until(lambda: scene.reconcile_count("error") >= 8)
         assert f"rejected Secret {SECRET[2]}" in status_of(scene)
         assert scene.server.get("StatefulSet", *KEY) is None
 
-    play(scene)
+    run_scene(scene)
 
 
 def test_a_deleted_secret_is_recreated_from_a_running_member() -> None:
-    async def scene(scene: small_bar.Scene) -> None:
+    async def scene(scene: cluster_scene.Scene) -> None:
         await scene.make_secrets()
-        await scene.take(ApplyObjects((await scene.look()).observed.objects_that_differ, 2))
+        await scene.execute(ApplyObjects((await scene.observe()).observed.objects_that_differ, 2))
         scene.cluster = replace(scene.cluster, has_generated_key=True)
         for ordinal in (0, 1):
             scene.run_pod(ordinal)
         scene.members.nodes["night-owl-1"].generated_keys = in_memory = new_key_file()
         missing = ObjectRef("Secret", SECRET[2])
-        assert missing in (await scene.look()).observed.objects_that_differ
-        await scene.take(ApplyObjects((missing,), 2))
+        assert missing in (await scene.observe()).observed.objects_that_differ
+        await scene.execute(ApplyObjects((missing,), 2))
         assert key_file(scene.server.get(*SECRET)).decode() == in_memory
 
-    small_bar.play(scene)
+    cluster_scene.run_scene(scene)

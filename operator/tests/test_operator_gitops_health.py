@@ -6,19 +6,19 @@ from pathlib import Path
 import msgspec
 import pytest
 import yaml
-from decide_looks import (
+from decide_builders import (
     NO_LEADER,
-    bar,
-    look,
+    barcluster,
+    in_progress,
+    observation,
     pod,
     pods,
-    remembered,
+    previous_status,
     settled,
-    under_way,
     voter,
     voters,
 )
-from test_operator_backups import BAR, NOW, lived, scheduled
+from test_operator_backups import BAR, NOW, run_backup, scheduled
 
 from bitebyte_cluster.install import install_programs
 from bitebyte_cluster.paths import default_paths
@@ -30,12 +30,12 @@ pytestmark = pytest.mark.part("gitops-health")
 
 
 CHART = Path(__file__).resolve().parents[2] / "charts" / "bitebyte-operator"
-BAD_IMAGE = look(
+BAD_IMAGE = observation(
     [*pods(2, new=False), pod(2, ready=False, waiting="ImagePullBackOff")],
     [*voters(2), voter(2, healthy=False)],
 )
-OVERDUE = remembered(operation=under_way("Upgrade", pod(2).name, since_s=0))
-ONE_DOWN = look([*pods(2), pod(2, ready=False)], [*voters(2), voter(2, healthy=False)])
+OVERDUE = previous_status(operation=in_progress("Upgrade", pod(2).name, since_s=0))
+ONE_DOWN = observation([*pods(2), pod(2, ready=False)], [*voters(2), voter(2, healthy=False)])
 
 
 def health(kind: str, status: object, generation: int = 1) -> str:
@@ -59,14 +59,14 @@ def test_a_new_object_is_not_healthy_yet(kind: str) -> None:
     ("decision", "expected"),
     [
         (settled(), "Current Healthy"),
-        (settled(bar(5)), "InProgress Progressing"),
-        (settled(observed=look(members=NO_LEADER)), "InProgress Progressing"),
+        (settled(barcluster(5)), "InProgress Progressing"),
+        (settled(observed=observation(members=NO_LEADER)), "InProgress Progressing"),
         (settled(observed=ONE_DOWN), "InProgress Degraded"),
-        (settled(observed=look(pods(1), NO_LEADER, replicas=3)), "Failed Degraded"),
-        (settled(bar(), BAD_IMAGE, OVERDUE), "Failed Degraded"),
-        (settled(bar(generation=8), BAD_IMAGE, OVERDUE), "InProgress Progressing"),
-        (settled(bar(paused=True)), "Current Suspended"),
-        (settled(bar(hibernated=True), look([], NO_LEADER)), "InProgress Suspended"),
+        (settled(observed=observation(pods(1), NO_LEADER, replicas=3)), "Failed Degraded"),
+        (settled(barcluster(), BAD_IMAGE, OVERDUE), "Failed Degraded"),
+        (settled(barcluster(generation=8), BAD_IMAGE, OVERDUE), "InProgress Progressing"),
+        (settled(barcluster(paused=True)), "Current Suspended"),
+        (settled(barcluster(hibernated=True), observation([], NO_LEADER)), "InProgress Suspended"),
     ],
 )
 def test_a_clusters_health_holds_until_its_spec_changes(decision: Decision, expected: str) -> None:
@@ -76,7 +76,9 @@ def test_a_clusters_health_holds_until_its_spec_changes(decision: Decision, expe
 
 
 def test_a_backup_is_healthy_once_verified() -> None:
-    found = [health("BarBackup", lived(one)[0].status) for one in ("running", "done", "failed")]
+    found = [
+        health("BarBackup", run_backup(one)[0].status) for one in ("running", "done", "failed")
+    ]
     assert found == ["InProgress Progressing", "Current Healthy", "Failed Degraded"]
 
 

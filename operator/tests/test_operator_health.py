@@ -46,7 +46,7 @@ def test_each_path_responds(request_line: str, media_type: str, status: int, tex
 
 
 @pytest.mark.parametrize(("lifetime_s", "count"), [(0.01, 1), (3600, health.CONNECTIONS_MAX + 1)])
-def test_silent_and_excess_connections_are_closed(
+def test_idle_and_excess_connections_are_closed(
     monkeypatch: pytest.MonkeyPatch, lifetime_s: float, count: int
 ) -> None:
     monkeypatch.setattr(health, "REQUEST_S_MAX", lifetime_s)

@@ -3,26 +3,26 @@
 from typing import Any
 
 import pytest
-from decide_looks import (
+from cluster_scene import Scene, run_scene
+from decide_builders import (
     NO_LEADER,
     NOW_S,
     UNREACHABLE,
-    bar,
+    barcluster,
     decided,
-    look,
+    in_progress,
     message,
     name,
+    observation,
     pod,
     pods,
+    previous_status,
     reasons,
-    remembered,
     settled,
-    under_way,
     voters,
 )
 from msgspec.structs import replace
-from small_bar import Scene, play
-from test_kubectl_bar import ALIVE, bar_with
+from test_kubectl_bar import ALIVE, cluster_state_with
 from test_operator_observe import settle
 
 from bitebyte_kubectl.explain import explanation
@@ -33,11 +33,11 @@ from bitebyte_operator.model.admin_requests import AdminRequests
 from bitebyte_operator.model.observed import BackupHealth, EncryptionHealth
 from bitebyte_operator.status import read_status, write_status
 
-BACKED_UP = bar(backup={"store": "s3://bucket/owl", "secretName": "backups"})
-ENCRYPTED = bar(sealingSecretName="keys")
+BACKED_UP = barcluster(backup={"store": "s3://bucket/owl", "secretName": "backups"})
+ENCRYPTED = barcluster(sealingSecretName="keys")
 MADE_AT_MS = 1_798_000_000_000
 MADE_AT = "2026-12-23T04:26:40Z"
-NOT_BEGUN = remembered(initialized=False, bootstrap=None)
+NOT_BOOTSTRAPPED = previous_status(initialized=False, bootstrap=None)
 
 
 def reporting(one: Pod, **facts: Any) -> Pod:
@@ -50,7 +50,7 @@ def warnings_of(decision: Decision) -> list[str]:
 
 
 def screens(cluster: BarCluster, decision: Decision) -> tuple[str, str]:
-    shown = replace(bar_with(), cluster=cluster, status=decision.status)
+    shown = replace(cluster_state_with(), cluster=cluster, status=decision.status)
     return " ".join(format_status(shown, ALIVE).split()), explanation(shown, ALIVE, None)
 
 
@@ -59,7 +59,7 @@ def screens(cluster: BarCluster, decision: Decision) -> tuple[str, str]:
 
 def with_backups(before: Decision | None = None, *, new: bool = True, **health: Any) -> Decision:
     seen = [reporting(one, backups=BackupHealth(**health)) for one in pods(3, new=new)]
-    return decided(BACKED_UP, look(seen), before and before.status)
+    return decided(BACKED_UP, observation(seen), before and before.status)
 
 
 def test_a_cluster_is_ready_only_after_its_first_verified_backup() -> None:
@@ -95,7 +95,7 @@ def test_failing_backups_degrade_the_cluster_and_block_no_rollout(
 
 def test_a_restart_hides_neither_a_broken_store_nor_the_last_backup() -> None:
     broken = with_backups(problem="unreachable", made_at_ms=MADE_AT_MS)
-    restarted = with_backups(decided(BACKED_UP, look(members=NO_LEADER), broken.status))
+    restarted = with_backups(decided(BACKED_UP, observation(members=NO_LEADER), broken.status))
     assert reasons(restarted)["Ready"] == ("False", "BackupStoreUnusable")
     status, explained = screens(BACKED_UP, restarted)
     assert f"Backed up: no (BackupStoreUnusable) Last verified backup: {MADE_AT}" in status
@@ -125,31 +125,31 @@ def lacking(one: Pod, *key_ids: str) -> Pod:
     ],
 )
 def test_a_wrong_key_stops_the_rollout_at_a_ready_pod(report: EncryptionHealth, text: str) -> None:
-    seen = look([*map(lacking, pods(2, new=False)), reporting(pod(2), encryption=report)])
-    decision = decided(ENCRYPTED, seen, remembered(operation=under_way("Upgrade", name(2))))
+    seen = observation([*map(lacking, pods(2, new=False)), reporting(pod(2), encryption=report)])
+    decision = decided(ENCRYPTED, seen, previous_status(operation=in_progress("Upgrade", name(2))))
     assert isinstance(decision.step, Wait)
     assert warnings_of(decision) == ["EncryptionKeyMissing"]
     assert f"Secret keys (spec.sealingSecretName) {text}" in message(decision, "Ready")
 
 
 def test_a_rollout_waits_for_the_key_check() -> None:
-    seen = look([*pods(2, new=False), reporting(pod(2), encryption=EncryptionHealth())])
+    seen = observation([*pods(2, new=False), reporting(pod(2), encryption=EncryptionHealth())])
     decision = decided(ENCRYPTED, seen)
     assert isinstance(decision.step, Wait)
     assert reasons(decision)["Degraded"] == ("False", "AsWanted")
 
 
 def test_a_corrected_spec_restarts_the_pod_with_the_wrong_key_first() -> None:
-    seen = look([pod(0, new=False), lacking(pod(1, new=False), "0a"), pod(2, new=False)])
+    seen = observation([pod(0, new=False), lacking(pod(1, new=False), "0a"), pod(2, new=False)])
     step = decided(ENCRYPTED, seen).step
     assert isinstance(step, DeletePod)
     assert step.name == name(1)
 
 
-def test_a_key_that_all_members_lack_blocks_no_upgrade_and_can_be_given_up() -> None:
-    seen = look([lacking(one, "0a") for one in (*pods(2, new=False), pod(2))])
+def test_key_that_all_members_lack_blocks_no_upgrade_and_can_be_declared_lost() -> None:
+    seen = observation([lacking(one, "0a") for one in (*pods(2, new=False), pod(2))])
     assert isinstance(decided(ENCRYPTED, seen).step, DeletePod)
-    updated = look([lacking(one, "0a") for one in pods(3)])
+    updated = observation([lacking(one, "0a") for one in pods(3)])
     assert reasons(decided(ENCRYPTED, updated))["Stalled"] == ("True", "EncryptionKeyMissing")
     given_up = replace(ENCRYPTED, orders=AdminRequests(lost_keys="0a"))
     assert reasons(decided(given_up, updated))["Ready"] == ("True", "AllReady")
@@ -160,44 +160,44 @@ def test_a_key_that_all_members_lack_blocks_no_upgrade_and_can_be_given_up() -> 
 
 def test_a_wrong_image_degrades_a_new_cluster() -> None:
     failing = replace(pod(0, ready=False, waiting="ErrImagePull"), waiting_image="database:typo")
-    decision = decided(bar(), look([failing], UNREACHABLE), NOT_BEGUN)
+    decision = decided(barcluster(), observation([failing], UNREACHABLE), NOT_BOOTSTRAPPED)
     assert reasons(decision)["Degraded"] == ("True", "PodCannotStart")
     assert warnings_of(decision) == ["PodCannotStart"]
     assert "database:typo" in message(decision, "Ready")
 
 
 def test_a_crash_loop_stays_reported_between_crashes() -> None:
-    crashed = look([pod(0, ready=False, waiting="CrashLoopBackOff")], UNREACHABLE)
-    first = decided(bar(), crashed, NOT_BEGUN)
-    between = decided(bar(), look([pod(0, ready=False)], UNREACHABLE), first.status)
+    crashed = observation([pod(0, ready=False, waiting="CrashLoopBackOff")], UNREACHABLE)
+    first = decided(barcluster(), crashed, NOT_BOOTSTRAPPED)
+    between = decided(barcluster(), observation([pod(0, ready=False)], UNREACHABLE), first.status)
     assert reasons(between)["Degraded"] == ("True", "PodCannotStart")
     assert not between.events
 
 
 def test_a_joining_pod_may_be_unschedulable_for_a_minute() -> None:
     waiting = replace(pod(1, ready=False, waiting="Unschedulable"), away_since_s=NOW_S)
-    seen = look([pod(0), waiting], voters(1), replicas=3)
-    found = [reasons(decided(bar(), seen, now_s=NOW_S + s))["Degraded"][1] for s in (59, 60)]
+    seen = observation([pod(0), waiting], voters(1), replicas=3)
+    found = [reasons(decided(barcluster(), seen, now_s=NOW_S + s))["Degraded"][1] for s in (59, 60)]
     assert found == ["AsWanted", "PodCannotStart"]
 
 
-# The operator's own view
+# Connectivity between the operator and the members
 
 
 def test_an_operator_cut_off_with_one_member_does_not_report_an_outage() -> None:
     isolated = pod(0, ready=False, answers=True)
-    seen = look([isolated, pod(1, answers=False), pod(2, answers=False)], NO_LEADER)
-    decision = decided(bar(), seen, settled().status)
+    seen = observation([isolated, pod(1, answers=False), pod(2, answers=False)], NO_LEADER)
+    decision = decided(barcluster(), seen, settled().status)
     unknown = ("Unknown", "NodesUnreachable")
     assert reasons(decision)["Available"] == reasons(decision)["Degraded"] == unknown
     assert warnings_of(decision) == ["NodesUnreachable"]
-    assert not decided(bar(), seen, decision.status).events
+    assert not decided(barcluster(), seen, decision.status).events
 
-    status, explained = screens(bar(), decision)
+    status, explained = screens(barcluster(), decision)
     assert "Accepting orders: unknown (NodesUnreachable) Leader: unknown" in status
     assert explained.startswith("The operator cannot see the members of night-owl.")
     metrics = Metrics()
-    metrics.record(bar(), seen, decision.status, NOW_S)
+    metrics.record(barcluster(), seen, decision.status, NOW_S)
     lines = metrics.exposition()[0].decode().splitlines()
     for part, value in (('condition="Available"', "-1.0"), ("fault_tolerance{", "NaN")):
         assert [line.split()[-1] for line in lines if part in line] == [value]
@@ -208,8 +208,8 @@ def test_a_leader_that_only_the_operator_cannot_reach_is_not_an_election() -> No
         await settle(scene)
         scene.stop_node(0)
         scene.members.nodes[name(0)].is_up = True  # for the other members
-        members = (await scene.look()).observed.members
+        members = (await scene.observe()).observed.members
         assert isinstance(members, MembershipUnknown)
         assert members.reason == "Unreachable"
 
-    play(scene)
+    run_scene(scene)

@@ -1,11 +1,11 @@
-"""What is sent again, and what is not."""
+"""Tests which API server requests are retried."""
 
 import asyncio
 import contextlib
 from collections.abc import AsyncGenerator
 
 import pytest
-from small_api_server import Refused, SmallApiServer, small_api_server
+from fake_api_server import FakeApiServer, Refused, fake_api_server
 
 from bitebyte_operator.connection import Connection, Login
 from bitebyte_operator.controller import NotLeading
@@ -17,7 +17,7 @@ BUSY = Refused(429, "TooManyRequests")
 
 
 @contextlib.asynccontextmanager
-async def refusing(refusal: Refused) -> AsyncGenerator[tuple[SmallApiServer, Kube]]:
+async def refusing(refusal: Refused) -> AsyncGenerator[tuple[FakeApiServer, Kube]]:
     def refuse(method: str, path: str) -> None:
         raise refusal
 
@@ -25,7 +25,7 @@ async def refusing(refusal: Refused) -> AsyncGenerator[tuple[SmallApiServer, Kub
         return Connection(server=server.url, source="cloud-login")
 
     kube = Kube(Login(find, pause_s=0))
-    async with small_api_server() as server:
+    async with fake_api_server() as server:
         server.before = refuse
         try:
             yield server, kube
@@ -34,19 +34,19 @@ async def refusing(refusal: Refused) -> AsyncGenerator[tuple[SmallApiServer, Kub
 
 
 @pytest.mark.parametrize(
-    ("refusal", "told", "requests"),
+    ("refusal", "expected", "requests"),
     [
         (UNKNOWN, "401 the credential from cloud-login", ATTEMPTS_MAX),
         (Refused(504, "Timeout", headers={"Retry-After": "0"}), "504", 1),
         (Refused(307, "", headers={"Location": "/elsewhere"}), "redirect", 1),
     ],
 )
-def test_a_write_is_sent_again_only_if_it_was_turned_away(
-    refusal: Refused, told: str, requests: int
+def test_write_is_retried_only_if_it_was_rejected_before_processing(
+    refusal: Refused, expected: str, requests: int
 ) -> None:
     async def scene() -> None:
         async with refusing(refusal) as (server, kube):
-            with pytest.raises(KubeUnavailable, match=told):
+            with pytest.raises(KubeUnavailable, match=expected):
                 await kube.create(SECRET)
             assert len(server.calls) == requests
 
@@ -54,7 +54,7 @@ def test_a_write_is_sent_again_only_if_it_was_turned_away(
 
 
 @pytest.mark.parametrize("refusal", [UNKNOWN, BUSY])
-def test_nothing_is_sent_again_without_the_lease(refusal: Refused) -> None:
+def test_write_is_not_retried_after_the_lease_is_lost(refusal: Refused) -> None:
     async def scene() -> None:
         async with refusing(refusal) as (server, kube):
 
@@ -70,7 +70,7 @@ def test_nothing_is_sent_again_without_the_lease(refusal: Refused) -> None:
     asyncio.run(scene())
 
 
-def test_a_wait_that_outlasts_the_call_holds_for_the_next_ones_of_that_kind() -> None:
+def test_long_retry_after_also_throttles_later_requests_for_that_resource() -> None:
     async def scene() -> None:
         async with refusing(Refused(429, "", headers={"Retry-After": "3600"})) as (server, kube):
             for kind in ("Secret", "Secret", "Pod"):

@@ -1,10 +1,10 @@
-"""Of several operators one acts: the Lease, with clocks that the test sets."""
+"""Tests leader election between operators, with fake clocks."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
 
 import pytest
-from small_api_server import Refused, SmallApiServer, kube_of, small_api_server
+from fake_api_server import FakeApiServer, Refused, fake_api_server, kube_of
 
 from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.kube import Kube
@@ -14,7 +14,7 @@ SOON_S = 0.005
 
 
 class Clock:
-    """Time of one machine."""
+    """One machine's fake clock."""
 
     def __init__(self, now_s: float = 0.0) -> None:
         self.now_s = now_s
@@ -24,9 +24,9 @@ class Clock:
 
 
 class Scene:
-    """An API server, and operators that want the Lease."""
+    """A fake API server, and a factory for Lease candidates."""
 
-    def __init__(self, server: SmallApiServer, kube: Kube) -> None:
+    def __init__(self, server: FakeApiServer, kube: Kube) -> None:
         self.server = server
         self._kube = kube
 
@@ -47,41 +47,41 @@ class Scene:
         assert found is not None
         return found["spec"]["holderIdentity"]
 
-    async def looks(self, times: int) -> None:
-        """Waits for so many more looks at the Lease."""
+    async def wait_for_requests(self, times: int) -> None:
+        """Waits until the API server has received this many more requests."""
         until = len(self.server.calls) + times
         async with asyncio.timeout(DEADLINE_S):
             while len(self.server.calls) < until:
                 await asyncio.sleep(SOON_S)
 
 
-def play(scene_of: Callable[[Scene], Awaitable[None]]) -> None:
+def run_scene(scene_of: Callable[[Scene], Awaitable[None]]) -> None:
     async def once() -> None:
-        async with small_api_server() as server, kube_of(server) as kube:
+        async with fake_api_server() as server, kube_of(server) as kube:
             await scene_of(Scene(server, kube))
 
     asyncio.run(once())
 
 
-def test_a_standby_takes_over_when_it_has_seen_no_sign_of_life_for_the_whole_time() -> None:
+def test_standby_takes_over_after_a_full_lease_duration_without_renewal() -> None:
     async def scene(scene: Scene) -> None:
         clock, other_clock = Clock(), Clock(5_000)
         first, second = scene.candidate("first", clock), scene.candidate("second", other_clock)
         await first.acquire()
         waiting = asyncio.create_task(second.acquire())
-        await scene.looks(2)
+        await scene.wait_for_requests(2)
         other_clock.now_s += DURATION_S - 0.1
-        await scene.looks(2)
+        await scene.wait_for_requests(2)
         assert not waiting.done()
         assert scene.holder == "first"
         other_clock.now_s += 0.2
         await waiting
         assert (scene.holder, second.is_held) == ("second", True)
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_standby_never_takes_over_from_one_that_renews() -> None:
+def test_standby_never_takes_over_from_a_renewing_holder() -> None:
     async def scene(scene: Scene) -> None:
         clock = Clock()
         first, second = scene.candidate("first", clock), scene.candidate("second", clock)
@@ -90,16 +90,16 @@ def test_a_standby_never_takes_over_from_one_that_renews() -> None:
         waiting = asyncio.create_task(second.acquire())
         for _ in range(10):
             clock.now_s += RENEW_DEADLINE_S - 1
-            await scene.looks(6)
+            await scene.wait_for_requests(6)
         assert (first.is_held, second.is_held, waiting.done()) == (True, False, False)
         for task in (keeping, waiting):
             task.cancel()
         await asyncio.gather(keeping, waiting, return_exceptions=True)
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_who_cannot_renew_stops_before_anybody_else_may_begin() -> None:
+def test_holder_that_cannot_renew_stops_before_the_lease_expires() -> None:
     async def scene(scene: Scene) -> None:
         clock = Clock()
         lease = scene.candidate("first", clock)
@@ -113,44 +113,44 @@ def test_who_cannot_renew_stops_before_anybody_else_may_begin() -> None:
             await lease.keep()
 
     assert RENEW_DEADLINE_S < DURATION_S
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_process_that_was_frozen_wakes_up_without_the_lease() -> None:
+def test_frozen_process_has_lost_the_lease_when_it_resumes() -> None:
     async def scene(scene: Scene) -> None:
         clock, other_clock = Clock(), Clock()
         frozen, other = scene.candidate("frozen", clock), scene.candidate("other", other_clock)
         await frozen.acquire()
         waiting = asyncio.create_task(other.acquire())
-        await scene.looks(2)  # the first has been noted, by the clock as it is now
+        await scene.wait_for_requests(2)  # the standby has now seen the holder, at the current time
         other_clock.now_s += DURATION_S
         await waiting
         clock.now_s += DURATION_S
         assert not frozen.is_held
-        clock.now_s = 1  # even if its own clock had stood still
+        clock.now_s = 1  # even if its own clock had stopped
         with pytest.raises(LeaseLost, match="another operator"):
             await frozen.keep()
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_of_two_that_want_a_free_lease_at_once_one_gets_it() -> None:
+def test_only_one_of_two_racing_candidates_acquires_the_lease() -> None:
     async def scene(scene: Scene) -> None:
         clock = Clock()
         both = [scene.candidate(name, clock) for name in ("first", "second")]
         tasks = [asyncio.create_task(one.acquire()) for one in both]
         done, pending = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-        await scene.looks(3)
+        await scene.wait_for_requests(3)
         assert (len(done), len(pending)) == (1, 1)
         assert sum(one.is_held for one in both) == 1
         for task in pending:
             task.cancel()
         await asyncio.gather(*pending, return_exceptions=True)
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_lease_that_is_let_go_of_is_free_at_once() -> None:
+def test_released_lease_can_be_acquired_at_once() -> None:
     async def scene(scene: Scene) -> None:
         clock = Clock()
         first, second = scene.candidate("first", clock), scene.candidate("second", clock)
@@ -162,21 +162,21 @@ def test_a_lease_that_is_let_go_of_is_free_at_once() -> None:
         await first.release()
         assert scene.holder == "second"
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_it_waits_for_an_api_server_that_is_away() -> None:
+def test_acquire_retries_through_an_api_server_outage() -> None:
     async def scene(scene: Scene) -> None:
         lease = scene.candidate("first", Clock())
         scene.server.before = fail
         acquiring = asyncio.create_task(lease.acquire())
-        await scene.looks(3)
+        await scene.wait_for_requests(3)
         assert not acquiring.done()
         scene.server.before = lambda method, path: None
         await acquiring
         assert lease.is_held
 
-    play(scene)
+    run_scene(scene)
 
 
 def fail(method: str, path: str) -> None:
@@ -197,4 +197,4 @@ def test_the_lease_is_released_although_a_cancelled_renewal_arrives_late() -> No
         await lease.release()
         assert scene.holder == ""
 
-    play(scene)
+    run_scene(scene)

@@ -1,4 +1,4 @@
-"""The operator's lines have the form of a node's."""
+"""The operator's log lines have the same format as a node's."""
 
 import json
 import subprocess
@@ -36,7 +36,7 @@ NATIVE_CRASH = """
 """
 
 
-def test_every_line_names_the_barcluster_and_the_pass_also_those_of_libraries() -> None:
+def test_every_log_line_names_the_barcluster_and_reconciliation_even_from_libraries() -> None:
     ended = subprocess.run(
         [sys.executable, "-c", dedent(PROGRAM)],
         capture_output=True,

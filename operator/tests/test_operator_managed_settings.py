@@ -1,9 +1,9 @@
-"""How `spec.mail` and `spec.policies` reach the pods, and how the status reports a refusal."""
+"""Tests how `spec.mail` and `spec.policies` reach the pods, and how a rejection is reported."""
 
 import json
 
 import pytest
-from decide_looks import bar, decided, look, message, pod, reasons
+from decide_builders import barcluster, decided, message, observation, pod, reasons
 from msgspec.structs import replace
 
 from bitebyte.api.routes.notifications.mail import MailServerRequest
@@ -14,8 +14,10 @@ SPEC = {"mail": MAIL, "ingress": {"host": "bar.example.com"}, "policies": {"barO
 
 
 def objects(spec: Manifest) -> dict[str, Manifest]:
-    surroundings = OperatorEnvironment(operator_namespace="operators")
-    built = owned_objects(bar(**spec), cluster_id="1", replicas=3, environment=surroundings)
+    operator_environment = OperatorEnvironment(operator_namespace="operators")
+    built = owned_objects(
+        barcluster(**spec), cluster_id="1", replicas=3, environment=operator_environment
+    )
     return {one["kind"]: one for one in built}
 
 
@@ -39,16 +41,16 @@ def test_a_changed_value_restarts_no_pod() -> None:
 
 
 @pytest.mark.parametrize(
-    ("problem", "told"), [("mail: sender: is wrong", "sender: is wrong"), (None, "spec.image")]
+    ("problem", "expected"), [("mail: sender: is wrong", "sender: is wrong"), (None, "spec.image")]
 )
 def test_settings_that_the_leader_does_not_apply_stall_the_cluster(
-    problem: str | None, told: str
+    problem: str | None, expected: str
 ) -> None:
     leader = pod(0)
     assert leader.identity is not None
     leader = replace(leader, identity=replace(leader.identity, settings_problem=problem))
-    observed = look([leader, pod(1), pod(2)])
-    decision = decided(bar(**SPEC), observed)
+    observed = observation([leader, pod(1), pod(2)])
+    decision = decided(barcluster(**SPEC), observed)
     assert reasons(decision)["Ready"] == ("False", "SettingsRejected")
-    assert told in message(decision, "Stalled")
-    assert reasons(decided(bar(), observed))["Ready"] == ("True", "AllReady")
+    assert expected in message(decision, "Stalled")
+    assert reasons(decided(barcluster(), observed))["Ready"] == ("True", "AllReady")

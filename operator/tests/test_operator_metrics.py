@@ -1,11 +1,11 @@
-"""The operator's metrics: the page says what there is, and series come and go as it says."""
+"""The operator's metrics match their reference page, and series are added and removed correctly."""
 
 import re
 import time
 from pathlib import Path
 
-from decide_looks import NOW_S, bar, decided, look, pod, remembered, settled
-from test_operator_documentation import rows_of_the_page
+from decide_builders import NOW_S, barcluster, decided, observation, pod, previous_status, settled
+from test_operator_documentation import condition_table_rows
 
 from bitebyte_operator.metrics import Metrics, Outcome
 from bitebyte_operator.metrics.catalogue import CATALOGUE, PHASES
@@ -19,7 +19,7 @@ ADDED_BY_PROMETHEUS = {"job", "instance", "pod", "namespace"}
 
 
 def series_of(metrics: Metrics, name: str) -> dict[str, float]:
-    """Values by the last label, the one that is not of the BarCluster; as Prometheus reads them."""
+    """Parses a metric from the exposition, keyed by the label that does not name the BarCluster."""
     text = metrics.exposition()[0].decode()
     lines = re.findall(rf"^{name}(?:\{{(.*)\}})? (\S+)$", text, re.MULTILINE)
     found: dict[str, float] = {}
@@ -29,18 +29,18 @@ def series_of(metrics: Metrics, name: str) -> dict[str, float]:
     return found
 
 
-def told(cluster: BarCluster, seen: Observed) -> Metrics:
-    """After one pass that went through."""
+def metrics_after(cluster: BarCluster, seen: Observed) -> Metrics:
+    """Returns the metrics after one successful reconciliation."""
     metrics = Metrics()
     metrics.begin(KEY)
     metrics.begin_reconcile(KEY, NOW_S)
-    metrics.record_read(cluster, remembered(), watch_lag_s=0)
+    metrics.record_read(cluster, previous_status(), watch_lag_s=0)
     metrics.record(cluster, seen, settled(cluster, seen).status, NOW_S)
     metrics.end_reconcile(KEY, Outcome.SUCCESS, 0.2)
     return metrics
 
 
-def test_the_page_says_what_the_catalogue_says():
+def test_reference_page_matches_the_catalogue():
     assert PAGE.read_text() == write_page(), "run `make reference`"
 
 
@@ -56,12 +56,12 @@ def test_names_and_labels_follow_the_rules_of_prometheus():
         assert all(label.values for label in own), metric.name
 
 
-def test_a_phase_is_a_reason_of_progressing():
-    reasons = [reasons for name, reasons, _ in rows_of_the_page() if name == "Progressing"]
+def test_phases_are_the_reasons_of_the_progressing_condition():
+    reasons = [reasons for name, reasons, _ in condition_table_rows() if name == "Progressing"]
     assert set(PHASES) == set().union(*reasons)
 
 
-def test_what_happens_is_counted_from_zero_so_that_the_first_time_shows():
+def test_counters_start_at_zero_so_that_the_first_increase_is_visible():
     metrics = Metrics()
     metrics.begin(KEY)
     for metric in CATALOGUE:
@@ -75,8 +75,8 @@ def test_what_happens_is_counted_from_zero_so_that_the_first_time_shows():
             assert set(values.values()) == {0.0}, metric.name
 
 
-def test_a_bar_at_rest_shows_so():
-    metrics = told(bar(), look())
+def test_idle_cluster_reports_healthy_gauges():
+    metrics = metrics_after(barcluster(), observation())
     members = series_of(metrics, "bitebyte_barcluster_members")
     assert members == {
         "desired": 3,
@@ -94,24 +94,24 @@ def test_a_bar_at_rest_shows_so():
     assert series_of(metrics, "bitebyte_operator_last_success_timestamp_seconds") == {"": NOW_S}
 
 
-def test_an_upgrade_shows_until_the_last_pod_has_the_new_template():
-    metrics = told(bar(), look([pod(0, new=False), pod(1), pod(2)]))
+def test_upgrade_is_in_progress_until_the_last_pod_is_updated():
+    metrics = metrics_after(barcluster(), observation([pod(0, new=False), pod(1), pod(2)]))
     assert series_of(metrics, "bitebyte_barcluster_members")["current"] == 2
     assert series_of(metrics, "bitebyte_barcluster_upgrade_in_progress") == {"": 1}
     assert series_of(metrics, "bitebyte_barcluster_phase")["Upgrading"] == 1
 
 
-def test_a_spec_that_the_status_does_not_know_yet_shows_until_a_pass_went_through():
+def test_generation_lag_is_reported_until_a_reconciliation_succeeds():
     metrics = Metrics()
-    cluster = bar(generation=9)
-    metrics.record_read(cluster, remembered(), watch_lag_s=70)
+    cluster = barcluster(generation=9)
+    metrics.record_read(cluster, previous_status(), watch_lag_s=70)
     assert series_of(metrics, "bitebyte_barcluster_generation_lag") == {"": 2}
     assert series_of(metrics, "bitebyte_operator_watch_lag_seconds") == {"": 70}
-    metrics.record(cluster, look(), decided(cluster).status, NOW_S)
+    metrics.record(cluster, observation(), decided(cluster).status, NOW_S)
     assert series_of(metrics, "bitebyte_barcluster_generation_lag") == {"": 0}
 
 
-def test_a_pass_that_never_ends_shows_and_one_that_has_ended_does_not():
+def test_reconcile_start_series_exists_only_during_a_reconciliation():
     start = "bitebyte_operator_reconcile_start_timestamp_seconds"
     metrics = Metrics()
     metrics.begin_reconcile(KEY, NOW_S)
@@ -121,23 +121,23 @@ def test_a_pass_that_never_ends_shows_and_one_that_has_ended_does_not():
     assert series_of(metrics, "bitebyte_operator_reconciles_total")["bug"] == 1
 
 
-def test_the_time_that_a_bar_was_not_as_wanted_is_counted_when_it_is_again():
+def test_convergence_time_is_recorded_when_the_cluster_becomes_ready_again():
     count = "bitebyte_operator_convergence_duration_seconds_count"
     total = "bitebyte_operator_convergence_duration_seconds_sum"
     metrics = Metrics()
     fine = settled().status
-    seen = look([pod(0), pod(1), pod(2, ready=False)])
+    seen = observation([pod(0), pod(1), pod(2, ready=False)])
     broken = decided(observed=seen, status=fine, now_s=NOW_S).status
-    mended = decided(status=broken, now_s=NOW_S + 40).status
+    repaired = decided(status=broken, now_s=NOW_S + 40).status
     metrics.record_change(broken, broken, NOW_S + 20)
     assert series_of(metrics, count) == {"": 0}
-    metrics.record_change(broken, mended, NOW_S + 40)
-    metrics.record_change(mended, mended, NOW_S + 60)
+    metrics.record_change(broken, repaired, NOW_S + 40)
+    metrics.record_change(repaired, repaired, NOW_S + 60)
     assert series_of(metrics, count) == {"": 1}
     assert series_of(metrics, total) == {"": 40}
 
 
-def test_a_bar_that_no_pass_ever_gets_through_with_has_what_alerts_ask_for():
+def test_cluster_that_never_reconciles_still_has_the_series_for_alerts():
     last_success = "bitebyte_operator_last_success_timestamp_seconds"
     metrics = Metrics()
     before_s = time.time()
@@ -147,14 +147,14 @@ def test_a_bar_that_no_pass_ever_gets_through_with_has_what_alerts_ask_for():
     for number in range(3):
         metrics.begin_reconcile(KEY, NOW_S + number)
         # The status is written before the step that fails.
-        metrics.record_read(bar(), remembered(), watch_lag_s=0)
+        metrics.record_read(barcluster(), previous_status(), watch_lag_s=0)
         metrics.end_reconcile(KEY, Outcome.ERROR, 0.2)
     assert series_of(metrics, last_success) == {"": began_s}
     assert series_of(metrics, "bitebyte_barcluster_condition")["Ready"] == 0
 
 
-def test_all_series_of_a_bar_go_with_it():
-    metrics = told(bar(deleted=True), look())
+def test_forget_removes_all_series_of_a_cluster():
+    metrics = metrics_after(barcluster(deleted=True), observation())
     assert "night-owl" in metrics.exposition()[0].decode()
     metrics.forget(KEY)
     assert "night-owl" not in metrics.exposition()[0].decode()

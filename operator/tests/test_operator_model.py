@@ -1,4 +1,4 @@
-"""The operator's frozen types hold what the BarCluster says, and names keep their numbers."""
+"""Tests the parsing of the operator's model types, and the mapping of pod names to ordinals."""
 
 import msgspec
 import pytest
@@ -27,7 +27,7 @@ def cluster(name: str = "night-owl") -> BarCluster:
     )
 
 
-def test_a_spec_is_read_in_the_words_of_kubernetes() -> None:
+def test_spec_is_parsed_from_camel_case_fields() -> None:
     spec = cluster().spec
     assert spec.storage.storage_class_name == "fast"
     assert spec.update.min_ready_seconds == 5
@@ -48,21 +48,23 @@ def test_a_spec_is_read_in_the_words_of_kubernetes() -> None:
         ("night-owl-²", None),
     ],
 )
-def test_only_names_of_our_own_pods_have_a_number(pod_name: str, ordinal: int | None) -> None:
+def test_only_the_clusters_own_pod_names_have_an_ordinal(
+    pod_name: str, ordinal: int | None
+) -> None:
     assert cluster().ordinal_of(pod_name) == ordinal
 
 
-def test_a_name_and_its_number_belong_together() -> None:
+def test_pod_name_and_ordinal_round_trip() -> None:
     assert cluster("a-1").ordinal_of(cluster("a-1").pod_name(10)) == 10
 
 
-def test_a_status_that_nobody_has_written_remembers_nothing() -> None:
+def test_empty_status_is_uninitialized() -> None:
     status = StatusRecord()
     assert not status.is_initialized
     assert status.cluster_id is None
 
 
-def test_initialized_is_remembered_by_its_condition() -> None:
+def test_is_initialized_follows_the_initialized_condition() -> None:
     condition = Condition(
         type=INITIALIZED,
         status="True",

@@ -1,6 +1,6 @@
-"""What one look finds, and how little it asks when nothing has changed."""
+"""Tests what an observation finds, and how few requests it makes when nothing has changed."""
 
-from small_bar import CLUSTER_ID, SURROUNDINGS, Scene, play
+from cluster_scene import CLUSTER_ID, ENVIRONMENT, Scene, run_scene
 
 from bitebyte_operator.drift import with_digest
 from bitebyte_operator.model import ApplyObjects, ConfirmedMembers, MembershipUnknown, ObjectRef
@@ -9,59 +9,59 @@ from bitebyte_operator.resources import owned_objects
 
 
 async def settle(scene: Scene, pods: int = 3) -> None:
-    """Objects, pods and members as they are wanted."""
+    """Creates all objects, pods and members as the spec requires."""
     await scene.make_secrets()
     wanted = owned_objects(
-        scene.cluster, cluster_id=CLUSTER_ID, replicas=pods, environment=SURROUNDINGS
+        scene.cluster, cluster_id=CLUSTER_ID, replicas=pods, environment=ENVIRONMENT
     )
     for manifest in wanted:
         await scene.kube.apply(with_digest(manifest))
     for ordinal in range(pods):
         scene.run_pod(ordinal)
-    look = await scene.look()
-    assert look.observed.objects_that_differ == ()
+    observation = await scene.observe()
+    assert observation.observed.objects_that_differ == ()
 
 
 def names(refs: tuple[ObjectRef, ...]) -> set[str]:
     return {f"{ref.kind} {ref.name}" for ref in refs}
 
 
-def test_of_a_new_bar_everything_is_missing_and_nobody_can_be_asked() -> None:
+def test_new_cluster_has_all_objects_missing_and_no_membership() -> None:
     async def scene(scene: Scene) -> None:
-        found = (await scene.look()).observed
+        found = (await scene.observe()).observed
         assert found.members == MembershipUnknown(reason="NoPods")
         assert found.stateful_set is None
         missing = names(found.objects_that_differ)
         assert {"StatefulSet night-owl", "Secret night-owl-peer-ca"} < missing
         assert "Ingress night-owl" not in missing
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_members_are_those_that_the_leader_confirms() -> None:
+def test_observation_has_the_membership_confirmed_by_the_leader() -> None:
     async def scene(scene: Scene) -> None:
         await settle(scene)
-        look = await scene.look()
-        members = look.observed.members
+        observation = await scene.observe()
+        members = observation.observed.members
         assert isinstance(members, ConfirmedMembers)
         assert (members.leader_id, len(members.members)) == ("100", 3)
-        assert look.leader == look.addresses["night-owl-0"]
-        assert [pod.identity and pod.identity.member_id for pod in look.observed.pods] == [
+        assert observation.leader == observation.addresses["night-owl-0"]
+        assert [pod.identity and pod.identity.member_id for pod in observation.observed.pods] == [
             "100",
             "101",
             "102",
         ]
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_at_rest_a_look_asks_for_no_more_than_it_must() -> None:
+def test_observing_an_idle_cluster_makes_only_the_minimal_requests() -> None:
     async def scene(scene: Scene) -> None:
         await settle(scene)
-        await scene.look()
+        await scene.observe()
         scene.server.calls.clear()
         scene.members.asked.clear()
-        await scene.look()
+        await scene.observe()
         kinds = [path.rpartition("/")[2].partition("?")[0] for _, path in scene.server.calls]
         assert sorted(kinds) == ["night-owl", "persistentvolumeclaims", "pods"]
         assert sorted(scene.members.asked) == [
@@ -71,7 +71,7 @@ def test_at_rest_a_look_asks_for_no_more_than_it_must() -> None:
             "GET /members night-owl-0",
         ]
 
-    play(scene)
+    run_scene(scene)
 
 
 def test_a_new_leader_is_found() -> None:
@@ -79,32 +79,32 @@ def test_a_new_leader_is_found() -> None:
         await settle(scene)
         for ordinal in (0, 1):
             scene.members.leader_id = str(101 - ordinal)
-            found = (await scene.look()).observed.members
+            found = (await scene.observe()).observed.members
             assert isinstance(found, ConfirmedMembers)
             assert found.leader_id == str(101 - ordinal)
         scene.stop_node(0)
-        found = (await scene.look()).observed.members
+        found = (await scene.observe()).observed.members
         assert isinstance(found, ConfirmedMembers)
         assert found.leader_id == "101"
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_without_a_majority_nobody_is_believed() -> None:
+def test_membership_is_unknown_without_a_majority() -> None:
     async def scene(scene: Scene) -> None:
         await settle(scene)
         scene.stop_node(0)
         scene.stop_node(1)
-        look = await scene.look()
-        assert look.leader is None
-        assert look.observed.members == MembershipUnknown(reason="NoLeader")
+        observation = await scene.observe()
+        assert observation.leader is None
+        assert observation.observed.members == MembershipUnknown(reason="NoLeader")
         scene.stop_node(2)
-        assert (await scene.look()).observed.members == MembershipUnknown(reason="Unreachable")
+        assert (await scene.observe()).observed.members == MembershipUnknown(reason="Unreachable")
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_changed_stateful_set_is_seen_at_once_and_another_object_when_a_watch_tells() -> None:
+def test_stateful_set_drift_is_seen_at_once_and_other_drift_after_a_watch_event() -> None:
     async def scene(scene: Scene) -> None:
         await settle(scene)
         for kind, name in (("ConfigMap", "night-owl-config"), ("StatefulSet", "night-owl")):
@@ -114,30 +114,32 @@ def test_a_changed_stateful_set_is_seen_at_once_and_another_object_when_a_watch_
             if kind == "StatefulSet":
                 changed = {"spec": {**found["spec"], "podManagementPolicy": "OrderedReady"}}
             else:
-                assert (await scene.look()).observed.objects_that_differ == ()
+                assert (await scene.observe()).observed.objects_that_differ == ()
             scene.server.put(found | changed)
-        assert "StatefulSet night-owl" in names((await scene.look()).observed.objects_that_differ)
-        await scene.take(ApplyObjects((ObjectRef("StatefulSet", "night-owl"),), 3))
+        assert "StatefulSet night-owl" in names(
+            (await scene.observe()).observed.objects_that_differ
+        )
+        await scene.execute(ApplyObjects((ObjectRef("StatefulSet", "night-owl"),), 3))
         scene.observer.expect_changes()
-        found = (await scene.look()).observed.objects_that_differ
+        found = (await scene.observe()).observed.objects_that_differ
         assert names(found) == {"ConfigMap night-owl-config"}
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_what_no_watch_tells_of_is_found_after_a_while() -> None:
+def test_drift_without_a_watch_event_is_found_by_the_periodic_check() -> None:
     async def scene(scene: Scene) -> None:
         await settle(scene)
         del scene.server.objects["api/v1/namespaces/bars/secrets/night-owl-peer-tls"]
-        assert (await scene.look()).observed.objects_that_differ == ()
+        assert (await scene.observe()).observed.objects_that_differ == ()
         scene.clock_s += DRIFT_CHECK_S
-        found = (await scene.look()).observed.objects_that_differ
+        found = (await scene.observe()).observed.objects_that_differ
         assert names(found) == {"Secret night-owl-peer-tls"}
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_what_a_watch_tells_in_the_middle_of_a_comparison_is_not_forgotten() -> None:
+def test_watch_event_during_a_drift_check_triggers_another_check() -> None:
     async def scene(scene: Scene) -> None:
         def delete_what_was_read(method: str, path: str) -> None:
             config = "api/v1/namespaces/bars/configmaps/night-owl-config"
@@ -147,15 +149,15 @@ def test_what_a_watch_tells_in_the_middle_of_a_comparison_is_not_forgotten() -> 
         await settle(scene)
         scene.server.before = delete_what_was_read
         scene.observer.expect_changes()
-        await scene.look()
-        found = (await scene.look()).observed.objects_that_differ
+        await scene.observe()
+        found = (await scene.observe()).observed.objects_that_differ
         assert names(found) == {"ConfigMap night-owl-config"}
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_new_certificate_of_the_operator_is_taken_up() -> None:
-    """Also when the authority is another one: whoever does not answer makes it look."""
+def test_observer_reloads_a_replaced_operator_certificate() -> None:
+    """This works even with a new CA, because an unreachable node triggers the reload."""
 
     async def scene(scene: Scene) -> None:
         await settle(scene, pods=1)
@@ -164,14 +166,15 @@ def test_a_new_certificate_of_the_operator_is_taken_up() -> None:
         await scene.make_secrets()
         scene.stop_node(0)
         scene.run_pod(0)
-        assert (await scene.look()).observed.members == MembershipUnknown(reason="Unreachable")
-        assert isinstance((await scene.look()).observed.members, ConfirmedMembers)
+        assert (await scene.observe()).observed.members == MembershipUnknown(reason="Unreachable")
+        assert isinstance((await scene.observe()).observed.members, ConfirmedMembers)
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_a_secret_in_the_way_is_told_and_when_it_has_gone_that_is_seen_soon() -> None:
-    """No watch tells of Secrets. And who comes with another's certificate is not called."""
+def test_conflicting_secret_is_reported_and_its_removal_is_noticed_soon() -> None:
+    """Secrets are not watched. The operator also must not use a certificate that it does not
+    own."""
 
     async def scene(scene: Scene) -> None:
         await settle(scene, pods=1)
@@ -181,30 +184,30 @@ def test_a_secret_in_the_way_is_told_and_when_it_has_gone_that_is_seen_soon() ->
             assert found is not None
             del found["metadata"]["ownerReferences"]
             found["metadata"]["resourceVersion"] += "0"
-        look = await scene.look()
-        (told,) = look.observed.objects_in_the_way
-        assert told.startswith("Secret night-owl-admin-tls already exists and is not owned")
-        assert look.observed.members == MembershipUnknown(reason="Unreachable")
+        observation = await scene.observe()
+        (reported,) = observation.observed.objects_in_the_way
+        assert reported.startswith("Secret night-owl-admin-tls already exists and is not owned")
+        assert observation.observed.members == MembershipUnknown(reason="Unreachable")
         for name in ("operator-tls", "admin-tls"):
             del scene.server.objects[f"api/v1/namespaces/bars/secrets/night-owl-{name}"]
         scene.clock_s += 15
-        found = (await scene.look()).observed
+        found = (await scene.observe()).observed
         assert found.objects_in_the_way == ()
         assert names(found.objects_that_differ) == {
             "Secret night-owl-operator-tls",
             "Secret night-owl-admin-tls",
         }
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_somebody_elses_object_is_in_the_way_and_does_not_differ() -> None:
+def test_object_with_another_owner_is_a_conflict_and_not_drift() -> None:
     async def scene(scene: Scene) -> None:
         theirs = {"namespace": "bars", "name": "night-owl-config"}
         scene.server.put({"kind": "ConfigMap", "metadata": theirs, "data": {"mine": "yes"}})
-        found = (await scene.look()).observed
+        found = (await scene.observe()).observed
         assert "ConfigMap night-owl-config" not in names(found.objects_that_differ)
-        (told,) = found.objects_in_the_way
-        assert told.startswith("ConfigMap night-owl-config already exists and is not owned")
+        (reported,) = found.objects_in_the_way
+        assert reported.startswith("ConfigMap night-owl-config already exists and is not owned")
 
-    play(scene)
+    run_scene(scene)

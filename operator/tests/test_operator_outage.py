@@ -1,23 +1,23 @@
-"""What people read during an outage or a replacement is true, and destroys nothing."""
+"""Messages during an outage or a replacement are accurate and recommend nothing destructive."""
 
 import pytest
-from decide_looks import (
+from cluster_scene import Scene, run_scene
+from decide_builders import (
     NO_LEADER,
-    bar,
+    barcluster,
     claim,
     decided,
-    look,
+    in_progress,
     message,
+    observation,
     pod,
     pods,
-    remembered,
+    previous_status,
     settled,
-    under_way,
     voter,
 )
 from msgspec.structs import replace
-from small_bar import Scene, play
-from test_kubectl_bar import ALIVE, bar_with
+from test_kubectl_bar import ALIVE, cluster_state_with
 
 from bitebyte_kubectl.advice import ADVICE
 from bitebyte_kubectl.explain import explanation
@@ -29,7 +29,7 @@ from bitebyte_operator.resources.naming import KEPT_FOR
 
 @pytest.mark.parametrize("is_released", [False, True])
 def test_a_replacement_sees_the_volume_of_a_member_without_a_pod(is_released: bool) -> None:
-    """A released claim outlives its pod for a moment."""
+    """A released PVC briefly outlives its pod."""
 
     async def scene(scene: Scene) -> None:
         labels = {KEPT_FOR: "night-owl"} if is_released else {}
@@ -44,30 +44,30 @@ def test_a_replacement_sees_the_volume_of_a_member_without_a_pod(is_released: bo
                 },
             }
         )
-        ordered = replace(bar(), orders=AdminRequests(replace="102"))
+        ordered = replace(barcluster(), orders=AdminRequests(replace="102"))
         claims = [claim(0), claim(1), claim(2, volume_name="pv-2", is_deleting=is_released)]
-        seen = look(
+        seen = observation(
             pods(2), [voter(0), voter(1), voter(2, healthy=False)], claims=claims, replicas=3
         )
         found = decided(ordered, await scene.observer.volumes.inspect(ordered, seen))
-        told = " ".join(one.message for one in found.status.conditions)
-        assert "permission" not in told
-        assert "--force" not in told
-        assert "inspected" not in told
+        reported = " ".join(one.message for one in found.status.conditions)
+        assert "permission" not in reported
+        assert "--force" not in reported
+        assert "inspected" not in reported
         assert isinstance(found.step, ReleaseClaim) is not is_released
 
-    play(scene)
+    run_scene(scene)
 
 
 def test_with_two_empty_volumes_no_repair_is_promised() -> None:
     empty = [pod(n, ready=False, answers=True, id=f"90{n}", state="outsider") for n in (1, 2)]
-    repair = under_way("Repair", "night-owl-1", message="night-owl-1 is catching up.")
+    repair = in_progress("Repair", "night-owl-1", message="night-owl-1 is catching up.")
     found = settled(
-        observed=look([pod(0, ready=False, answers=True), *empty], NO_LEADER),
-        status=remembered(operation=repair),
+        observed=observation([pod(0, ready=False, answers=True), *empty], NO_LEADER),
+        status=previous_status(operation=repair),
     )
     assert message(found, "Progressing") == "Repairing is suspended until quorum is restored."
-    shown = replace(bar_with(), status=found.status)
+    shown = replace(cluster_state_with(), status=found.status)
     explained, screen = explanation(shown, ALIVE, None), format_status(shown, ALIVE)
     assert "is NOT accepting orders" in explained
     assert "night-owl-1 (it restarted with an empty volume)" in explained

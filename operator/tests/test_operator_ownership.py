@@ -1,8 +1,8 @@
-"""Of two operators that watch a cluster, one owns it until it stops answering."""
+"""When two operators watch a cluster, one owns it until it stops responding."""
 
-from decide_looks import NOW_S, bar, decided, reasons, remembered
+from cluster_scene import Scene, run_scene, utc_now
+from decide_builders import NOW_S, barcluster, decided, previous_status, reasons
 from msgspec.structs import replace
-from small_bar import Scene, play, utc_now
 from test_operator_controller import BAR, KEY
 
 from bitebyte_operator.backups.runner import BackupRunner
@@ -17,12 +17,12 @@ from bitebyte_operator.status import read_status, status_patch
 class Operator:
     def __init__(self, scene: Scene, namespace: str) -> None:
         self._scene = scene
-        self.surroundings = OperatorEnvironment(operator_namespace=namespace)
+        self.operator_environment = OperatorEnvironment(operator_namespace=namespace)
         self.events = EventPoster(scene.kube, instance=namespace, now_s=lambda: NOW_S)
         self._ownership = Ownership(
             scene.kube,
             self.events,
-            self.surroundings,
+            self.operator_environment,
             now_s=lambda: NOW_S + scene.clock_s,
             monotonic=lambda: scene.clock_s,
         )
@@ -37,9 +37,9 @@ def stored(scene: Scene) -> Manifest:
     return found
 
 
-def test_the_owner_answers_stays_ready_and_forgets_an_operator_that_stops_asking() -> None:
-    before = remembered()
-    asked = challenge_condition(bar(), "a/first", "b/second", NOW_S)
+def test_owner_answers_a_challenge_and_clears_the_conflict_once_challenges_stop() -> None:
+    before = previous_status()
+    asked = challenge_condition(barcluster(), "a/first", "b/second", NOW_S)
     found = decided(status=replace(before, conditions=(*before.conditions, asked)))
     assert reasons(found)["OperatorConflict"] == ("True", "SecondOperator")
     assert reasons(found)["Ready"] == ("True", "AllReady")
@@ -65,7 +65,7 @@ def test_a_second_operator_takes_over_only_from_a_silent_owner() -> None:
         assert read_status(stored(scene)).condition("OperatorConflict") is None
         assert not await first.owns()
 
-    play(scene)
+    run_scene(scene)
 
 
 def test_the_operator_of_an_older_release_keeps_its_cluster_and_its_backups() -> None:
@@ -73,13 +73,13 @@ def test_the_operator_of_an_older_release_keeps_its_cluster_and_its_backups() ->
         cluster = read_cluster(scene.server.put(BAR))
         upgraded, other = Operator(scene, "a"), Operator(scene, "b")
         for one in owned_objects(
-            cluster, cluster_id="1", replicas=1, environment=upgraded.surroundings
+            cluster, cluster_id="1", replicas=1, environment=upgraded.operator_environment
         ):
             scene.server.put(one)
         assert not await other.owns()
 
         scene.server.calls.clear()
-        backups = BackupRunner(scene.kube, other.events, utc_now, other.surroundings)
+        backups = BackupRunner(scene.kube, other.events, utc_now, other.operator_environment)
         metadata = {"namespace": "bars", "name": "now", "creationTimestamp": "2026-01-01T00:00:00Z"}
         backup = {"kind": "BarBackup", "metadata": metadata, "spec": {"cluster": "night-owl"}}
         await backups.reconcile_backup(scene.server.put(backup))
@@ -88,4 +88,4 @@ def test_the_operator_of_an_older_release_keeps_its_cluster_and_its_backups() ->
         assert await upgraded.owns()
         assert stored(scene)["metadata"]["annotations"] == {OWNER: "a/bitebyte-operator"}
 
-    play(scene)
+    run_scene(scene)

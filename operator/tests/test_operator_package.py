@@ -1,5 +1,5 @@
-"""The operator's package can be imported beside the standard library's module of the folder's
-name, and with no more than its image has."""
+"""The operator's package does not shadow the standard library's `operator` module, and works
+with the reduced Kubernetes client in its image."""
 
 import operator
 import shutil
@@ -18,10 +18,10 @@ pytestmark = pytest.mark.part("components", order=2)
 TESTS = Path(__file__).resolve().parent
 CALLS = """
 import asyncio, kubernetes, bitebyte_operator.main
-from small_api_server import kube_of, small_api_server
+from fake_api_server import kube_of, fake_api_server
 
 async def call():
-    async with small_api_server() as server, kube_of(server) as kube:
+    async with fake_api_server() as server, kube_of(server) as kube:
         assert await kube.get("Secret", "bar", "one") is None
         assert await kube.apply({"kind": "Secret", "metadata": {"namespace": "bar", "name": "one"}})
 
@@ -31,7 +31,7 @@ print(kubernetes.__file__)
 CLIENT_BYTES_MAX = 3_000_000
 
 
-def test_what_the_image_keeps_of_the_client_is_little_and_enough(tmp_path: Path) -> None:
+def test_reduced_kubernetes_client_of_the_image_is_small_and_works(tmp_path: Path) -> None:
     kept = tmp_path / "kubernetes"
     shutil.copytree(kubernetes.__path__[0], kept, ignore=shutil.ignore_patterns("__pycache__"))
     lines = (TESTS.parents[1] / "Dockerfile").read_text().splitlines()
@@ -43,6 +43,6 @@ def test_what_the_image_keeps_of_the_client_is_little_and_enough(tmp_path: Path)
     assert used.startswith(str(kept))
 
 
-def test_the_folder_does_not_hide_the_standard_library() -> None:
+def test_operator_folder_does_not_shadow_the_standard_library() -> None:
     assert operator.add(1, 2) == 3
     assert bitebyte_operator.__doc__

@@ -1,7 +1,7 @@
-"""Fault tolerance by machine and zone."""
+"""Tests fault tolerance by machine and zone."""
 
 import pytest
-from decide_looks import NO_LEADER, bar, decided, look, pod, reasons, voter
+from decide_builders import NO_LEADER, barcluster, decided, observation, pod, reasons, voter
 from msgspec.structs import replace
 
 from bitebyte_kubectl.cluster import ClusterState
@@ -13,11 +13,12 @@ from bitebyte_operator.parsing import read_pod
 
 
 def placed(machines: str, zones: str, down: int = -1) -> Observed:
-    """One letter per member; a space is unknown."""
+    """Builds an observation from one letter per member for its machine and zone. A space means
+    unknown."""
     pods = [
         replace(pod(n), node=machine, zone=zones[n].strip()) for n, machine in enumerate(machines)
     ]
-    return look(pods, [voter(n, healthy=n != down) for n in range(len(pods))])
+    return observation(pods, [voter(n, healthy=n != down) for n in range(len(pods))])
 
 
 @pytest.mark.parametrize(
@@ -37,7 +38,7 @@ def placed(machines: str, zones: str, down: int = -1) -> Observed:
 def test_tolerance_assumes_that_the_fullest_domains_fail(
     machines: str, zones: str, down: int, tolerated: tuple[int | None, ...], warns: bool
 ) -> None:
-    status = decided(bar(len(machines)), placed(machines, zones, down)).status
+    status = decided(barcluster(len(machines)), placed(machines, zones, down)).status
     found = (status.fault_tolerance, status.machine_fault_tolerance, status.zone_fault_tolerance)
     assert (found, bool(status.placement_warning)) == (tolerated, warns)
 
@@ -57,7 +58,7 @@ def test_a_pods_own_label_gives_its_zone() -> None:
     name = pod(0).name
     labels = {"statefulset.kubernetes.io/pod-name": name, "topology.kubernetes.io/zone": "west"}
     metadata = {"name": name, "uid": "1", "resourceVersion": "1", "labels": labels}
-    found = read_pod({"metadata": metadata}, bar())
+    found = read_pod({"metadata": metadata}, barcluster())
     assert found is not None
     assert found.zone == "west"
 
@@ -65,7 +66,7 @@ def test_a_pods_own_label_gives_its_zone() -> None:
 def test_kubectl_bar_shows_tolerance_zones_and_the_warning() -> None:
     status = decided(observed=placed("aba", "xyx")).status
     screen = format_status(
-        ClusterState(Kubectl(), {}, bar(), status), OperatorLiveness("bars", True, "running")
+        ClusterState(Kubectl(), {}, barcluster(), status), OperatorLiveness("bars", True, "running")
     )
     assert "1 member, 0 machines, 0 zones" in screen
     assert "Warning: 2 of 3 voters run on a." in screen

@@ -1,5 +1,5 @@
-"""What differs with IPv6, on OpenShift, and behind more proxies. That nothing differs elsewhere,
-the golden files say."""
+"""Tests the manifests for IPv6, OpenShift and other optional settings. The golden files cover
+the defaults."""
 
 from pathlib import Path
 
@@ -15,20 +15,24 @@ def options(objects: dict[str, Manifest]) -> dict[str, str]:
     return {one["name"]: one.get("value", "") for one in environment}
 
 
-def test_with_ipv6_members_listen_there_on_every_port() -> None:
-    told = options(objects_of(SPEC, 3, OperatorEnvironment(operator_namespace="bar", is_ipv6=True)))
-    assert {told[name].rpartition(":")[0] for name in told if name.endswith("_LISTEN")} == {"[::]"}
+def test_members_listen_on_ipv6_on_every_port() -> None:
+    reported = options(
+        objects_of(SPEC, 3, OperatorEnvironment(operator_namespace="bar", is_ipv6=True))
+    )
+    assert {reported[name].rpartition(":")[0] for name in reported if name.endswith("_LISTEN")} == {
+        "[::]"
+    }
 
 
-def test_members_are_told_how_many_proxies_to_trust() -> None:
+def test_trusted_proxies_is_passed_to_the_members() -> None:
     assert options(objects_of(SPEC | {"trustedProxies": 0}))["BITEBYTE_HTTP_PROXIES"] == "0"
 
 
-def test_limits_of_rate_can_be_lifted() -> None:
+def test_rate_limit_percent_of_zero_is_passed_to_the_members() -> None:
     assert options(objects_of(SPEC | {"rateLimitPercent": 0}))["BITEBYTE_RATE_LIMIT_PERCENT"] == "0"
 
 
-def test_members_find_the_owners_sealing_keys_and_start_without_them() -> None:
+def test_encryption_key_secret_is_mounted_as_an_optional_directory() -> None:
     objects = objects_of(SPEC | {"sealingSecretName": "keys"})
     pod = objects["StatefulSet bar"]["spec"]["template"]["spec"]
     (volume,) = (one for one in pod["volumes"] if one.get("secret", {}).get("secretName") == "keys")
@@ -41,14 +45,14 @@ def test_members_find_the_owners_sealing_keys_and_start_without_them() -> None:
     assert "keys" not in [one["metadata"]["name"] for one in objects.values()]
 
 
-def test_on_openshift_no_id_is_named_and_dns_is_reached() -> None:
+def test_openshift_pods_have_no_fixed_ids_and_can_reach_dns() -> None:
     objects = objects_of(SPEC | {"openShift": True})
     assert not [key for key in ("runAsUser", "runAsGroup", "fsGroup") if values(objects, key)]
     assert values(objects, "runAsNonRoot") == [True] * 3
     assert 5353 in values(objects["NetworkPolicy bar"]["spec"]["egress"], "port")
 
 
-def test_on_openshift_the_socket_alone_guards_the_database() -> None:
+def test_openshift_database_is_protected_only_by_socket_permissions() -> None:
     objects = objects_of(SPEC | {"openShift": True})
     ((postgres,),) = values(objects, "initContainers")
     (mount,) = (one for one in postgres["volumeMounts"] if one["name"] == "config")
@@ -59,7 +63,7 @@ def test_on_openshift_the_socket_alone_guards_the_database() -> None:
     assert "unix_socket_permissions = '0700'" in (image / "postgresql.conf").read_text()
 
 
-def test_members_find_the_administrators_secret_and_start_without_it() -> None:
+def test_administrator_secret_is_mounted_as_optional() -> None:
     objects = objects_of(SPEC | {"administratorSecretName": "ada"})
     pod = objects["StatefulSet bar"]["spec"]["template"]["spec"]
     (volume,) = (one for one in pod["volumes"] if one.get("secret", {}).get("secretName") == "ada")
@@ -68,6 +72,6 @@ def test_members_find_the_administrators_secret_and_start_without_it() -> None:
     assert volume["secret"]["optional"]
 
 
-def test_egress_ports_replace_those_for_mail() -> None:
+def test_egress_ports_replace_the_default_mail_ports() -> None:
     policy = objects_of(SPEC | {"networkPolicy": {"egressPorts": [25]}})["NetworkPolicy bar"]
     assert {25, 465, 587} & set(values(policy["spec"]["egress"], "port")) == {25}

@@ -1,10 +1,10 @@
-"""Nothing is recommended that no test has typed."""
+"""Every Kubernetes command that the docs or conditions recommend is run by a test."""
 
 import ast
 from pathlib import Path
 
 import msgspec
-from decide_looks import bar
+from decide_builders import barcluster
 
 import bitebyte_operator
 from bitebyte_e2e.k8s.recommended import (
@@ -27,8 +27,8 @@ from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_operator.decide import remedies
 
 
-def test_every_command_of_a_page_is_typed_by_a_test() -> None:
-    new_volume = remedies.recreate_volume(msgspec.structs.replace(bar(), namespace="bar"), 2)
+def test_every_documented_command_is_run_by_a_test() -> None:
+    new_volume = remedies.recreate_volume(msgspec.structs.replace(barcluster(), namespace="bar"), 2)
     single = {*WITH_THE_PLUGIN, *ON_A_CLUSTER, *WITHOUT_AN_OPERATOR, *BACKED_UP, *NEEDS_STORAGE}
     single |= {REPLACE_TRIAL_CERTIFICATE, *IN_A_POD, *SHOW_ADDRESSES, RESET_PASSWORD}
     typed = {*walkthrough_commands(), *single, GIVE_SEALING_KEYS, KEPT_VOLUMES, new_volume}
@@ -40,7 +40,7 @@ def test_every_command_of_a_page_is_typed_by_a_test() -> None:
     assert not stale, "nobody recommends that any more"
 
 
-def test_every_remedy_of_a_condition_is_typed_by_a_test() -> None:
+def test_every_remedy_in_a_condition_is_run_by_a_test() -> None:
     public = {
         value
         for name, value in vars(remedies).items()
@@ -51,12 +51,12 @@ def test_every_remedy_of_a_condition_is_typed_by_a_test() -> None:
         assert f"remedies.{remedy.__name__}(" in (REPOSITORY / file).read_text(), file
 
 
-def test_conditions_have_their_commands_from_nowhere_else() -> None:
-    """Sentences that only speak of kubectl are in docstrings."""
+def test_only_the_remedies_module_builds_kubectl_commands() -> None:
+    """Docstrings may mention kubectl."""
     for file in sorted(Path(bitebyte_operator.__file__).parent.rglob("*.py")):
         tree = ast.parse(file.read_text())
         docstrings = {id(one.value) for one in ast.walk(tree) if isinstance(one, ast.Expr)}
-        told = [
+        reported = [
             one.value
             for one in ast.walk(tree)
             if isinstance(one, ast.Constant)
@@ -64,4 +64,4 @@ def test_conditions_have_their_commands_from_nowhere_else() -> None:
             and id(one) not in docstrings
             and "kubectl " in one.value
         ]
-        assert not told or file.name == "remedies.py", f"{file}: {told}"
+        assert not reported or file.name == "remedies.py", f"{file}: {reported}"

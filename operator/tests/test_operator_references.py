@@ -5,12 +5,13 @@ from typing import Any
 
 import pytest
 import yaml
-from decide_looks import (
-    bar,
+from cluster_scene import Scene, run_scene
+from decide_builders import (
+    barcluster,
     claim,
     decided,
-    look,
     message,
+    observation,
     pod,
     pods,
     reasons,
@@ -18,13 +19,12 @@ from decide_looks import (
     voter,
     voters,
 )
+from fake_api_server import Refused
 from msgspec import convert
 from msgspec.structs import replace
-from small_api_server import Refused
-from small_bar import Scene, play
-from test_kubectl_bar import ALIVE, bar_with
+from test_kubectl_bar import ALIVE, cluster_state_with
 from test_operator_observe import names, settle
-from test_operator_schema import DEFINITION, Schema, properties_of
+from test_operator_schema import CRD_FILE, Schema, properties_of
 
 from bitebyte_kubectl.status_tables import format_status
 from bitebyte_operator.model import Observed, ReleaseClaim, ReplaceMember, SetReplicas, Volume, Wait
@@ -34,11 +34,11 @@ from bitebyte_operator.pod_rejections import ABSENT_S_MIN
 from bitebyte_operator.reference_checks import RECHECK_MISSING_S, RECHECK_S, ReferenceChecker
 from bitebyte_operator.resources.references import REFERENCE_FIELDS, references_of
 
-(VERSION,) = yaml.safe_load(DEFINITION.read_text())["spec"]["versions"]
+(VERSION,) = yaml.safe_load(CRD_FILE.read_text())["spec"]["versions"]
 SPEC: Schema = VERSION["schema"]["openAPIV3Schema"]["properties"]["spec"]
 
 NOT_REFERENCES = {"env.name"}
-"""Fields that only look like the name of an object."""
+"""These fields look like references to objects but are not."""
 REFERENCE_PATHS = sorted(
     {
         path.removeprefix(".")
@@ -71,7 +71,9 @@ def put(scene: Scene, kind: str, name: str, *keys: str) -> None:
 
 
 def with_missing(seen: Observed, **spec: Any) -> Observed:
-    return replace(seen, missing_references=(*map(MissingReference, references_of(bar(**spec))),))
+    return replace(
+        seen, missing_references=(*map(MissingReference, references_of(barcluster(**spec))),)
+    )
 
 
 def test_the_table_lists_exactly_the_references_in_the_crd() -> None:
@@ -82,10 +84,10 @@ def test_the_table_lists_exactly_the_references_in_the_crd() -> None:
 @pytest.mark.parametrize("path", REFERENCE_PATHS)
 def test_a_missing_object_is_named_until_it_exists(path: str) -> None:
     async def scene(scene: Scene) -> None:
-        cluster = scene.want(**example(SPEC, path.split(".")))
+        cluster = scene.set_spec(**example(SPEC, path.split(".")))
         checker = ReferenceChecker(scene.kube, lambda: scene.clock_s)
         missing = (await checker.check(cluster, ())).missing
-        decision = decided(cluster, replace(look(), missing_references=missing))
+        decision = decided(cluster, replace(observation(), missing_references=missing))
         assert reasons(decision)["Ready"] == ("False", "ReferenceMissing")
         assert f" typo (spec.{path}) does not exist. Create it" in message(decision, "Degraded")
         assert ("Warning", "ReferenceMissing") in [(e.type, e.reason) for e in decision.events]
@@ -96,18 +98,18 @@ def test_a_missing_object_is_named_until_it_exists(path: str) -> None:
         scene.clock_s += RECHECK_MISSING_S
         assert (await checker.check(cluster, ())).missing == ()
 
-    play(scene)
+    run_scene(scene)
 
 
 def test_a_typo_does_not_reach_the_pod_template_even_when_scaling() -> None:
     async def scene(scene: Scene) -> None:
         await settle(scene, pods=1)
-        cluster = scene.want(sealingSecretName="keys")
-        seen = await scene.look()
+        cluster = scene.set_spec(sealingSecretName="keys")
+        seen = await scene.observe()
         assert seen.observed.objects_that_differ == ()
         found = seen.observed.stateful_set
         assert found is not None
-        await scene.take(SetReplicas(3, found.uid, found.resource_version), seen)
+        await scene.execute(SetReplicas(3, found.uid, found.resource_version), seen)
         stored = scene.server.get("StatefulSet", "bars", "night-owl")
         assert stored is not None
         assert stored["spec"]["replicas"] == 3
@@ -115,7 +117,7 @@ def test_a_typo_does_not_reach_the_pod_template_even_when_scaling() -> None:
 
         put(scene, "Secret", "keys", "sealing_keys")
         scene.clock_s += RECHECK_MISSING_S
-        observed = (await scene.look()).observed
+        observed = (await scene.observe()).observed
         assert observed.objects_that_differ == ()
         assert "Secret keys (spec.sealingSecretName) has no key sealing-keys." in message(
             decided(cluster, observed), "Degraded"
@@ -123,9 +125,11 @@ def test_a_typo_does_not_reach_the_pod_template_even_when_scaling() -> None:
 
         put(scene, "Secret", "keys", "sealing-keys")
         scene.clock_s += RECHECK_MISSING_S
-        assert names((await scene.look()).observed.objects_that_differ) == {"StatefulSet night-owl"}
+        assert names((await scene.observe()).observed.objects_that_differ) == {
+            "StatefulSet night-owl"
+        }
 
-    play(scene)
+    run_scene(scene)
 
 
 @pytest.mark.parametrize(
@@ -138,30 +142,30 @@ def test_a_typo_does_not_reach_the_pod_template_even_when_scaling() -> None:
 )
 def test_a_working_ingress_is_kept(change: dict[str, Any], is_applied: bool) -> None:
     async def scene(scene: Scene) -> None:
-        scene.want(ingress={"host": "bar.example.com"})
+        scene.set_spec(ingress={"host": "bar.example.com"})
         await settle(scene, pods=1)
-        scene.want(ingress={"host": "bar.example.com"} | change)
-        differ = names((await scene.look()).observed.objects_that_differ)
+        scene.set_spec(ingress={"host": "bar.example.com"} | change)
+        differ = names((await scene.observe()).observed.objects_that_differ)
         assert ("Ingress night-owl" in differ) is is_applied
 
-    play(scene)
+    run_scene(scene)
 
 
 def test_an_ingress_whose_controller_supplies_the_secret_can_be_exempted() -> None:
     async def scene(scene: Scene) -> None:
-        scene.want(ingress={"host": "old.example.com"})
+        scene.set_spec(ingress={"host": "old.example.com"})
         await settle(scene, pods=1)
         ingress = {"host": "bar.example.com", "tlsSecretName": "elsewhere"}
-        cluster = scene.want(ingress=ingress, sealingSecretName="typo")
-        assert (await scene.look()).observed.objects_that_differ == ()
+        cluster = scene.set_spec(ingress=ingress, sealingSecretName="typo")
+        assert (await scene.observe()).observed.objects_that_differ == ()
 
         annotations = {"bitebyte.io/skip-reference-checks": "spec.ingress.tlsSecretName"}
         scene.cluster = replace(cluster, orders=convert(annotations, AdminRequests))
-        observed = (await scene.look()).observed
+        observed = (await scene.observe()).observed
         assert [one.reference.name for one in observed.missing_references] == ["typo"]
         assert names(observed.objects_that_differ) == {"Ingress night-owl"}
 
-    play(scene)
+    run_scene(scene)
 
 
 def test_an_unreadable_reference_is_listed_as_unchecked_and_blocks_nothing() -> None:
@@ -172,26 +176,26 @@ def test_an_unreadable_reference_is_listed_as_unchecked_and_blocks_nothing() -> 
     async def scene(scene: Scene) -> None:
         await settle(scene, pods=1)
         scene.server.before = forbid
-        cluster = scene.want(priorityClassName="high", administratorSecretName="ada")
-        observed = (await scene.look()).observed
+        cluster = scene.set_spec(priorityClassName="high", administratorSecretName="ada")
+        observed = (await scene.observe()).observed
         assert observed.missing_references == ()
         assert names(observed.objects_that_differ) == {"StatefulSet night-owl"}
-        seen = replace(look(), unchecked_references=observed.unchecked_references)
+        seen = replace(observation(), unchecked_references=observed.unchecked_references)
         decision = decided(cluster, seen)
         assert reasons(decision)["Ready"] == ("True", "AllReady")
-        screen = format_status(replace(bar_with(), status=decision.status), ALIVE)
+        screen = format_status(replace(cluster_state_with(), status=decision.status), ALIVE)
         assert "may not read them: PriorityClass high (spec.priorityClassName)" in screen
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_checks_are_rare_and_outlast_an_api_server_error() -> None:
+def test_reference_checks_are_cached_and_survive_an_api_server_error() -> None:
     def fail(method: str, path: str) -> None:
         raise Refused(500, "InternalError")
 
     async def scene(scene: Scene) -> None:
         put(scene, "Secret", "keys", "sealing-keys")
-        cluster = scene.want(sealingSecretName="keys")
+        cluster = scene.set_spec(sealingSecretName="keys")
         checker = ReferenceChecker(scene.kube, lambda: scene.clock_s)
         for scene.clock_s in (0, RECHECK_S - 1):
             await checker.check(cluster, ())
@@ -204,13 +208,13 @@ def test_checks_are_rare_and_outlast_an_api_server_error() -> None:
         scene.clock_s += RECHECK_S
         assert await checker.check(cluster, ()) == report
 
-    play(scene)
+    run_scene(scene)
 
 
-def test_objects_that_are_not_needed_are_not_missed() -> None:
+def test_unneeded_objects_are_not_reported_missing() -> None:
     async def scene(scene: Scene) -> None:
         optional = {"secretKeyRef": {"name": "extra", "key": "a", "optional": True}}
-        cluster = scene.want(
+        cluster = scene.set_spec(
             administratorSecretName="used",
             bootstrap={"recovery": {"store": "s3://a", "secretName": "used"}},
             env=[{"name": "A", "valueFrom": optional}],
@@ -220,17 +224,17 @@ def test_objects_that_are_not_needed_are_not_missed() -> None:
         checker = ReferenceChecker(scene.kube, lambda: scene.clock_s)
         assert (await checker.check(replace(cluster, is_initialized=True), bound)).missing == ()
 
-    play(scene)
+    run_scene(scene)
 
 
 def test_no_healthy_pod_is_restarted_into_a_missing_secret() -> None:
     spec = {"sealingSecretName": "deleted"}
-    decision = decided(bar(**spec), with_missing(look(pods(3, new=False)), **spec))
+    decision = decided(barcluster(**spec), with_missing(observation(pods(3, new=False)), **spec))
     assert isinstance(decision.step, Wait)
     assert reasons(decision)["Progressing"] == ("False", "UpgradeRefused")
 
 
-def test_repairs_and_scaling_go_on_with_the_old_templates() -> None:
+def test_repairs_and_scaling_continue_with_the_old_templates() -> None:
     spec = {"storage": {"size": "1Gi", "storageClassName": "typo"}}
     volume = Volume(name="pv", resource_version="1", is_kept=False)
     claims = [
@@ -242,15 +246,17 @@ def test_repairs_and_scaling_go_on_with_the_old_templates() -> None:
         seen = replace(seen, stateful_set=found, claims=(*claims,), is_storage_class_missing=True)
         return with_missing(seen, **spec)
 
-    waiting = decided(bar(**spec), held(look()))
+    waiting = decided(barcluster(**spec), held(observation()))
     assert waiting.rule == "rest"
     assert reasons(waiting)["Progressing"] == ("False", "StorageChangeRefused")
     assert "StorageClass typo" in message(waiting, "Progressing")
-    assert isinstance(decided(bar(5, **spec), held(look())).step, SetReplicas)
-    ordered = replace(bar(**spec), orders=AdminRequests(replace="102"))
-    assert isinstance(decided(ordered, held(look())).step, ReleaseClaim)
-    lost = look([*pods(2), pod(2, id="9", state="outsider")], [*voters(2), voter(2, healthy=False)])
-    assert isinstance(decided(bar(**spec), held(lost)).step, ReplaceMember)
+    assert isinstance(decided(barcluster(5, **spec), held(observation())).step, SetReplicas)
+    ordered = replace(barcluster(**spec), orders=AdminRequests(replace="102"))
+    assert isinstance(decided(ordered, held(observation())).step, ReleaseClaim)
+    lost = observation(
+        [*pods(2), pod(2, id="9", state="outsider")], [*voters(2), voter(2, healthy=False)]
+    )
+    assert isinstance(decided(barcluster(**spec), held(lost)).step, ReplaceMember)
 
 
 @pytest.mark.parametrize("is_outdated", [False, True])
@@ -274,9 +280,9 @@ def test_a_quota_that_rejects_a_pod_is_named(is_outdated: bool) -> None:
                     "note": note,
                 }
             )
-        assert (await scene.look()).observed.pod_rejections == ()
+        assert (await scene.observe()).observed.pod_rejections == ()
         scene.clock_s += ABSENT_S_MIN
-        text = message(decided(bar(), (await scene.look()).observed), "Degraded")
+        text = message(decided(barcluster(), (await scene.observe()).observed), "Degraded")
         assert (f"{quota}. Raise that ResourceQuota" in text) is not is_outdated
 
-    play(scene)
+    run_scene(scene)

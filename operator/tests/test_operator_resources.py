@@ -1,4 +1,4 @@
-"""The objects of a BarCluster: each as a whole, and the rules that they follow."""
+"""Tests a BarCluster's generated objects against golden files and individual rules."""
 
 import os
 from pathlib import Path
@@ -58,7 +58,7 @@ EVERYTHING: Manifest = {
 }
 
 
-SURROUNDINGS = OperatorEnvironment(operator_namespace="operators")
+ENVIRONMENT = OperatorEnvironment(operator_namespace="operators")
 
 
 def bar_cluster(spec: Manifest) -> BarCluster:
@@ -75,14 +75,14 @@ def bar_cluster(spec: Manifest) -> BarCluster:
 def objects_of(
     spec: Manifest,
     replicas: int = 3,
-    surroundings: OperatorEnvironment = SURROUNDINGS,
+    operator_environment: OperatorEnvironment = ENVIRONMENT,
 ) -> dict[str, Manifest]:
-    """By kind and name, as in `Service bar-leader`."""
+    """Returns the manifests by kind and name, as in `Service bar-leader`."""
     made = owned_objects(
         bar_cluster(spec),
         cluster_id=CLUSTER_ID,
         replicas=replicas,
-        environment=surroundings,
+        environment=operator_environment,
     )
     return {f"{one['kind']} {one['metadata']['name']}": one for one in made}
 
@@ -102,7 +102,7 @@ def containers(pod: Manifest) -> list[Manifest]:
 
 
 def values(found: Any, name: str) -> list[Any]:
-    """Everything that is called `name`, however deep."""
+    """Returns the values of all keys called `name`, at any depth."""
     if isinstance(found, dict):
         own = [found[name]] if name in found else []
         return own + [one for value in found.values() for one in values(value, name)]
@@ -111,12 +111,12 @@ def values(found: Any, name: str) -> list[Any]:
     return []
 
 
-# As a whole --------------------------------------------------------------------------------------
+# All objects
 
 
 @pytest.mark.parametrize(("folder", "spec"), [("defaults", SPEC), ("everything", EVERYTHING)])
-def test_the_objects_are_as_they_were_reviewed(folder: str, spec: Manifest) -> None:
-    """`BITEBYTE_GOLDEN=write` writes them anew; the difference is then read in the commit."""
+def test_objects_match_the_golden_files(folder: str, spec: Manifest) -> None:
+    """`BITEBYTE_GOLDEN=write` regenerates the files. Review their diff before committing."""
     made = {
         f"{key.replace(' ', '-').lower()}.yaml": yaml.safe_dump(one, sort_keys=False, width=100)
         for key, one in objects_of(spec).items()
@@ -130,18 +130,18 @@ def test_the_objects_are_as_they_were_reviewed(folder: str, spec: Manifest) -> N
     assert made == reviewed
 
 
-def test_the_same_spec_makes_the_same_objects() -> None:
+def test_manifests_are_deterministic() -> None:
     assert objects_of(EVERYTHING) == objects_of(EVERYTHING)
 
 
-def test_every_object_is_among_those_that_are_looked_for() -> None:
+def test_owned_kinds_lists_every_generated_object() -> None:
     known = {f"{kind} {name}" for kind, name in owned_kinds(bar_cluster(EVERYTHING))}
 
     assert set(objects_of(EVERYTHING)) == known
     assert known - set(objects_of(SPEC)) == {"Ingress bar"}
 
 
-def test_every_object_goes_with_its_barcluster_and_says_whose_it_is(
+def test_every_object_has_an_owner_reference_and_standard_labels(
     objects: dict[str, Manifest],
 ) -> None:
     for key, one in objects.items():
@@ -154,10 +154,10 @@ def test_every_object_goes_with_its_barcluster_and_says_whose_it_is(
         assert one["metadata"]["namespace"] == "night", key
 
 
-# The pods ----------------------------------------------------------------------------------------
+# Pods
 
 
-def test_the_operator_alone_says_which_pod_is_renewed_when(objects: dict[str, Manifest]) -> None:
+def test_stateful_set_leaves_pod_restarts_to_the_operator(objects: dict[str, Manifest]) -> None:
     spec = objects["StatefulSet bar"]["spec"]
 
     assert spec["updateStrategy"] == {"type": "OnDelete"}
@@ -176,12 +176,12 @@ def test_volumes_outlive_pods_and_the_stateful_set(objects: dict[str, Manifest])
     }
 
 
-def test_the_number_of_pods_is_not_the_number_in_the_spec() -> None:
-    """Membership comes first: the operator moves it one by one."""
+def test_stateful_set_replicas_are_independent_of_spec_replicas() -> None:
+    """The operator changes the replica count step by step, following the membership."""
     assert objects_of(EVERYTHING, replicas=1)["StatefulSet bar"]["spec"]["replicas"] == 1
 
 
-def test_scaling_and_pausing_leave_the_pods_alone(pod: Manifest) -> None:
+def test_scaling_and_pausing_do_not_change_the_pod_template(pod: Manifest) -> None:
     changed = {**SPEC, "replicas": 7, "paused": True, "deletionPolicy": "Delete"}
     changed |= {"update": {"minReadySeconds": 60}, "ingress": {"host": "bar.example.com"}}
     others = objects_of({**changed, "progressDeadlineSeconds": 60}, replicas=7)
@@ -189,7 +189,7 @@ def test_scaling_and_pausing_leave_the_pods_alone(pod: Manifest) -> None:
     assert others["StatefulSet bar"]["spec"]["template"]["spec"] == pod
 
 
-def test_no_pod_is_ever_told_to_begin_a_cluster(pod: Manifest) -> None:
+def test_pod_template_never_bootstraps_a_cluster(pod: Manifest) -> None:
     environment = {one["name"]: one.get("value") for one in pod["containers"][0]["env"]}
 
     assert environment["BITEBYTE_JOIN"] == "true"
@@ -210,7 +210,7 @@ def test_postgresql_is_a_native_sidecar_that_is_up_before_the_node(pod: Manifest
 
 
 def test_every_container_is_restricted(pod: Manifest) -> None:
-    """Pod Security Standard `restricted`, field by field."""
+    """Checks each field of the `restricted` Pod Security Standard."""
     assert pod["securityContext"]["runAsNonRoot"] is True
     assert pod["securityContext"]["seccompProfile"] == {"type": "RuntimeDefault"}
     for container in containers(pod):
@@ -227,13 +227,15 @@ def test_the_volume_is_not_chowned_at_every_start(pod: Manifest) -> None:
     assert pod["securityContext"]["fsGroupChangePolicy"] == "OnRootMismatch"
 
 
-def test_both_containers_are_the_same_user_for_the_socket_has_no_password(pod: Manifest) -> None:
+def test_both_containers_run_as_the_same_user_for_peer_authentication(pod: Manifest) -> None:
     users = {container["securityContext"]["runAsUser"] for container in containers(pod)}
 
     assert users == {pod["securityContext"]["fsGroup"]}
 
 
-def test_only_the_node_has_a_token(pod: Manifest, objects: dict[str, Manifest]) -> None:
+def test_only_the_node_container_mounts_the_service_account_token(
+    pod: Manifest, objects: dict[str, Manifest]
+) -> None:
     assert pod["automountServiceAccountToken"] is False
     assert objects["ServiceAccount bar"]["automountServiceAccountToken"] is False
     with_token = [
@@ -244,7 +246,7 @@ def test_only_the_node_has_a_token(pod: Manifest, objects: dict[str, Manifest]) 
     assert with_token == ["node"]
 
 
-def test_nothing_limits_the_cpu_and_everything_else_is_bounded(pod: Manifest) -> None:
+def test_containers_have_memory_and_storage_limits_but_no_cpu_limit(pod: Manifest) -> None:
     for container in containers(pod):
         resources = container["resources"]
         assert set(resources["requests"]) == {"cpu", "memory", "ephemeral-storage"}
@@ -252,7 +254,7 @@ def test_nothing_limits_the_cpu_and_everything_else_is_bounded(pod: Manifest) ->
     assert all("sizeLimit" in value for value in values(pod, "emptyDir"))
 
 
-def test_the_owners_resources_win_one_by_one() -> None:
+def test_user_resources_override_the_defaults_per_key() -> None:
     pod = objects_of(EVERYTHING)["StatefulSet bar"]["spec"]["template"]["spec"]
     postgres, node = containers(pod)
 
@@ -270,7 +272,7 @@ def test_members_go_to_different_machines(pod: Manifest) -> None:
     assert values(pod["affinity"], "topologyKey") == ["kubernetes.io/hostname"]
 
 
-def test_an_empty_list_of_constraints_asks_for_nothing() -> None:
+def test_empty_topology_spread_constraints_disable_the_default() -> None:
     spec = {**SPEC, "topologySpreadConstraints": []}
     pod = objects_of(spec)["StatefulSet bar"]["spec"]["template"]["spec"]
 
@@ -285,7 +287,7 @@ def test_a_node_has_time_to_hand_over_before_it_is_killed(pod: Manifest) -> None
     assert GRACE_PERIOD_S >= SHUTDOWN_DELAY_S + 30
 
 
-def test_whoever_is_alive_is_not_asked_whether_it_is_ready(pod: Manifest) -> None:
+def test_liveness_and_readiness_probes_use_separate_endpoints(pod: Manifest) -> None:
     (node,) = pod["containers"]
 
     assert node["livenessProbe"]["httpGet"]["path"] == "/livez"
@@ -295,20 +297,20 @@ def test_whoever_is_alive_is_not_asked_whether_it_is_ready(pod: Manifest) -> Non
     assert liveness["periodSeconds"] * liveness["failureThreshold"] >= 60
 
 
-def test_no_secret_is_a_value(pod: Manifest) -> None:
+def test_secrets_are_mounted_as_files_and_not_as_variables(pod: Manifest) -> None:
     assert not values(pod, "secretKeyRef")
     assert not values(pod, "envFrom")
     mounted = {one["secret"]["secretName"] for one in pod["volumes"] if "secret" in one}
     assert mounted == {"bar-peer-tls", "bar-admin-tls"}
 
 
-# Around them -------------------------------------------------------------------------------------
+# Backups, RBAC and networking
 
 
 BACKUP: Manifest = {"store": "s3://night-owl/backups", "secretName": "backups"}
 
 
-def test_the_password_of_the_backups_is_a_file_and_all_else_of_its_secret_a_variable() -> None:
+def test_backup_password_is_a_file_and_other_secret_keys_are_variables() -> None:
     pod = objects_of({**SPEC, "backup": BACKUP})["StatefulSet bar"]["spec"]["template"]["spec"]
     [node] = pod["containers"]
     variables = {one["name"]: one.get("value") for one in node["env"]}
@@ -323,20 +325,20 @@ def test_the_password_of_the_backups_is_a_file_and_all_else_of_its_secret_a_vari
     assert "envFrom" not in pod["initContainers"][0], "PostgreSQL needs none of it"
 
 
-def test_the_nodes_are_told_of_backups_in_their_own_words() -> None:
-    """Those of the page of all settings, which is written from the code."""
+def test_backup_variables_are_documented_node_settings() -> None:
+    """The configuration reference is generated from the node's code."""
     spec = {**SPEC, "backup": {**BACKUP, "hour": 4, "days": 60, "restore": "newest"}}
     pod = objects_of(spec)["StatefulSet bar"]["spec"]["template"]["spec"]
     variables = {one["name"]: one.get("value", "") for one in pod["containers"][0]["env"]}
-    told = {name: value for name, value in variables.items() if "_BACKUP" in name}
-    options = {f"--{name.removeprefix('BITEBYTE_').lower().replace('_', '-')}" for name in told}
+    reported = {name: value for name, value in variables.items() if "_BACKUP" in name}
+    options = {f"--{name.removeprefix('BITEBYTE_').lower().replace('_', '-')}" for name in reported}
 
     page = (Path(__file__).parents[2] / "docs" / "reference" / "configuration.md").read_text()
-    assert len(told) == 5
-    for name, option in zip(sorted(told), sorted(options), strict=True):
+    assert len(reported) == 5
+    for name, option in zip(sorted(reported), sorted(options), strict=True):
         assert f"| `{option}`<br>`{name}` |" in page
-    assert (told["BITEBYTE_BACKUP_HOUR"], told["BITEBYTE_BACKUP_DAYS"]) == ("4", "60")
-    assert told["BITEBYTE_RESTORE_BACKUP"] == "newest"
+    assert (reported["BITEBYTE_BACKUP_HOUR"], reported["BITEBYTE_BACKUP_DAYS"]) == ("4", "60")
+    assert reported["BITEBYTE_RESTORE_BACKUP"] == "newest"
 
 
 @pytest.mark.parametrize(
@@ -368,12 +370,14 @@ def test_a_restore_can_choose_its_lineage_and_accept_a_gap(spec: Manifest) -> No
         ("https://s3.example.com", 443, "false"),
     ],
 )
-def test_the_nodes_reach_the_storage_of_the_backups(
+def test_network_policy_and_variables_let_nodes_reach_the_backup_store(
     endpoint: str | None, port: int, allows_http: str | None
 ) -> None:
     backup = BACKUP if endpoint is None else {**BACKUP, "endpoint": endpoint}
-    surroundings = OperatorEnvironment(operator_namespace="operators", api_server_ports=(6443,))
-    made = objects_of({**SPEC, "backup": backup}, surroundings=surroundings)
+    operator_environment = OperatorEnvironment(
+        operator_namespace="operators", api_server_ports=(6443,)
+    )
+    made = objects_of({**SPEC, "backup": backup}, operator_environment=operator_environment)
     egress = made["NetworkPolicy bar"]["spec"]["egress"]
     [node] = made["StatefulSet bar"]["spec"]["template"]["spec"]["containers"]
     variables = {one["name"]: one.get("value") for one in node["env"]}
@@ -383,7 +387,9 @@ def test_the_nodes_reach_the_storage_of_the_backups(
     assert variables.get("AWS_ALLOW_HTTP") == allows_http
 
 
-def test_a_pod_may_write_one_object_and_nothing_else(objects: dict[str, Manifest]) -> None:
+def test_pod_role_allows_writing_only_the_leader_endpoint_slice(
+    objects: dict[str, Manifest],
+) -> None:
     (rule,) = objects["Role bar"]["rules"]
 
     assert rule["resources"] == ["endpointslices"]
@@ -391,7 +397,7 @@ def test_a_pod_may_write_one_object_and_nothing_else(objects: dict[str, Manifest
     assert set(rule["verbs"]) == {"get", "update", "patch"}
 
 
-def test_the_leader_service_has_one_slice_whose_endpoints_are_the_leaders(
+def test_leader_service_has_no_selector_and_an_empty_endpoint_slice(
     objects: dict[str, Manifest],
 ) -> None:
     service, slice_ = objects["Service bar-leader"], objects["EndpointSlice bar-leader"]
@@ -402,7 +408,7 @@ def test_the_leader_service_has_one_slice_whose_endpoints_are_the_leaders(
     assert slice_["ports"][0]["name"] == service["spec"]["ports"][0]["name"]
 
 
-def test_a_member_that_is_not_ready_has_a_name_already(objects: dict[str, Manifest]) -> None:
+def test_unready_members_have_dns_names(objects: dict[str, Manifest]) -> None:
     spec = objects["Service bar-peers"]["spec"]
 
     assert spec["publishNotReadyAddresses"] is True
@@ -410,14 +416,16 @@ def test_a_member_that_is_not_ready_has_a_name_already(objects: dict[str, Manife
     assert objects["StatefulSet bar"]["spec"]["serviceName"] == "bar-peers"
 
 
-def test_one_pod_at_a_time_may_be_taken_away(objects: dict[str, Manifest]) -> None:
+def test_disruption_budget_allows_one_eviction_at_a_time(objects: dict[str, Manifest]) -> None:
     spec = objects["PodDisruptionBudget bar"]["spec"]
 
     assert spec["maxUnavailable"] == 1
     assert spec["unhealthyPodEvictionPolicy"] == "IfHealthyBudget"
 
 
-def test_whatever_is_not_listed_is_denied_both_ways(objects: dict[str, Manifest]) -> None:
+def test_network_policy_denies_unlisted_traffic_in_both_directions(
+    objects: dict[str, Manifest],
+) -> None:
     spec = objects["NetworkPolicy bar"]["spec"]
 
     assert spec["policyTypes"] == ["Ingress", "Egress"]
@@ -429,17 +437,19 @@ def test_whatever_is_not_listed_is_denied_both_ways(objects: dict[str, Manifest]
     assert "from" not in by_port[8080]
 
 
-def test_the_leader_reaches_the_api_server_where_it_is() -> None:
-    def ports(surroundings: OperatorEnvironment) -> list[int]:
-        spec = objects_of(SPEC, surroundings=surroundings)["NetworkPolicy bar"]["spec"]
+def test_network_policy_allows_the_configured_api_server_ports() -> None:
+    def ports(operator_environment: OperatorEnvironment) -> list[int]:
+        spec = objects_of(SPEC, operator_environment=operator_environment)["NetworkPolicy bar"][
+            "spec"
+        ]
         return [one["port"] for one in spec["egress"][2]["ports"]]
 
-    assert ports(SURROUNDINGS) == [443, 6443]
+    assert ports(ENVIRONMENT) == [443, 6443]
     elsewhere = OperatorEnvironment(operator_namespace="operators", api_server_ports=(443, 16443))
     assert ports(elsewhere) == [443, 16443]
 
 
-def test_http_can_be_kept_to_some_namespaces() -> None:
+def test_http_can_be_restricted_to_selected_namespaces() -> None:
     spec = objects_of(EVERYTHING)["NetworkPolicy bar"]["spec"]
     (http,) = [rule for rule in spec["ingress"] if rule["ports"][0]["port"] == 8080]
 
@@ -449,7 +459,7 @@ def test_http_can_be_kept_to_some_namespaces() -> None:
 
 
 @pytest.mark.parametrize(("backend", "service"), [("Leader", "bar-leader"), ("Read", "bar-read")])
-def test_the_ingress_goes_where_the_spec_says(backend: str, service: str) -> None:
+def test_ingress_routes_to_the_backend_in_the_spec(backend: str, service: str) -> None:
     spec = {**SPEC, "ingress": {"host": "bar.example.com", "backend": backend}}
     (rule,) = objects_of(spec)["Ingress bar"]["spec"]["rules"]
 
@@ -457,7 +467,7 @@ def test_the_ingress_goes_where_the_spec_says(backend: str, service: str) -> Non
     assert rule["http"]["paths"][0]["backend"]["service"]["name"] == service
 
 
-def test_event_streams_pass_the_ingress_unless_its_owner_says_otherwise() -> None:
+def test_ingress_annotations_support_event_streams_unless_overridden() -> None:
     spec = {**SPEC, "ingress": {"host": "bar.example.com"}}
     ours = objects_of(spec)["Ingress bar"]["metadata"]["annotations"]
     theirs = objects_of(EVERYTHING)["Ingress bar"]["metadata"]["annotations"]
@@ -467,8 +477,8 @@ def test_event_streams_pass_the_ingress_unless_its_owner_says_otherwise() -> Non
     assert theirs["nginx.ingress.kubernetes.io/proxy-read-timeout"] == "60"
 
 
-def test_the_ingress_lets_through_all_files_that_the_product_takes() -> None:
-    """A little more, so that whoever sends a larger one hears of it from the product."""
+def test_ingress_body_limit_is_just_above_the_largest_upload() -> None:
+    """The margin lets the node, not the proxy, reject a file that is slightly too large."""
     routes = [route for route in build_api(is_lazy=True).routes if isinstance(route, LazyRoute)]
     sizes = [route.build.func.body_bytes_max for route in routes]
     mib = 1024 * 1024

@@ -1,4 +1,4 @@
-"""The schema of a BarCluster and the operator's own types say the same."""
+"""The BarCluster CRD's schema matches the operator's types."""
 
 import types
 import typing
@@ -14,20 +14,20 @@ from bitebyte_operator.decide.status import version_range
 from bitebyte_operator.model import BarClusterSpec, StatusRecord
 
 CHARTS = Path(__file__).resolve().parents[2] / "charts"
-DEFINITION = CHARTS / "bitebyte-operator" / "files" / "barcluster-crd.yaml"
+CRD_FILE = CHARTS / "bitebyte-operator" / "files" / "barcluster-crd.yaml"
 
 Schema = dict[str, Any]
 
 
 @pytest.fixture(scope="module")
 def schema() -> Schema:
-    definition = yaml.safe_load(DEFINITION.read_text())
+    definition = yaml.safe_load(CRD_FILE.read_text())
     (version,) = definition["spec"]["versions"]
     return version["schema"]["openAPIV3Schema"]["properties"]
 
 
 def struct_in(annotation: Any) -> type[msgspec.Struct] | None:
-    """The struct that a field holds: itself, one of several, or none."""
+    """Returns the struct type in a field's annotation, looking inside unions and tuples."""
     if isinstance(annotation, type) and issubclass(annotation, msgspec.Struct):
         return annotation
     if typing.get_origin(annotation) in (types.UnionType, typing.Union, tuple):
@@ -37,7 +37,7 @@ def struct_in(annotation: Any) -> type[msgspec.Struct] | None:
 
 
 def fields_of(struct: type[msgspec.Struct], prefix: str = "") -> dict[str, Any]:
-    """Path to default; `...` where there is none, None where it may be left out."""
+    """Maps each field's path to its default, or to `...` if the field is required."""
     found: dict[str, Any] = {}
     hints = typing.get_type_hints(struct)
     for field in msgspec.structs.fields(struct):
@@ -65,7 +65,7 @@ def properties_of(schema: Schema, prefix: str = "") -> dict[str, Schema]:
     return found
 
 
-HANDED_ON = (
+PASSED_THROUGH = (
     ".resources.",
     ".tolerations.",
     ".topologySpreadConstraints.",
@@ -73,21 +73,22 @@ HANDED_ON = (
     ".env.",
     ".egress.",
 )
-"""Parts of a pod. The schema checks them, and the operator passes them on without a look."""
+"""Parts of the pod spec that the schema validates and the operator passes on unchanged."""
 
 
-def test_every_field_of_the_spec_is_read_and_no_other_exists(schema: Schema) -> None:
+def test_spec_fields_match_the_crd(schema: Schema) -> None:
     offered = {
         path
         for path in properties_of(schema["spec"])
-        if not any(part in f"{path}." and not path.endswith(part[:-1]) for part in HANDED_ON)
+        if not any(part in f"{path}." and not path.endswith(part[:-1]) for part in PASSED_THROUGH)
     }
 
     assert set(fields_of(BarClusterSpec)) == offered
 
 
-def test_defaults_are_the_same_on_both_sides(schema: Schema) -> None:
-    """The schema's are what counts; the types' are for tests, which have no API server."""
+def test_spec_defaults_match_the_crd(schema: Schema) -> None:
+    """The CRD's defaults apply in production. The types' defaults serve tests without an API
+    server."""
     offered = properties_of(schema["spec"])
     for path, default in fields_of(BarClusterSpec).items():
         if "default" in offered[path] and offered[path].get("type") != "object":
@@ -95,8 +96,8 @@ def test_defaults_are_the_same_on_both_sides(schema: Schema) -> None:
         assert offered[path]["is_required"] == (default is ...), path
 
 
-def test_every_field_of_the_status_is_written_and_no_other_exists(schema: Schema) -> None:
-    """What the schema does not know, the API server drops without a word."""
+def test_status_fields_match_the_crd(schema: Schema) -> None:
+    """The API server silently drops fields that the schema lacks."""
     assert set(fields_of(StatusRecord)) == set(properties_of(schema["status"]))
 
 

@@ -1,4 +1,4 @@
-"""The operator's options, as the chart hands them over."""
+"""Tests the parsing of the operator's environment variables."""
 
 import pytest
 
@@ -8,19 +8,19 @@ NEEDED = {"BITEBYTE_OPERATOR_NAMESPACE": "operators"}
 PORTS = "BITEBYTE_OPERATOR_API_SERVER_PORTS"
 
 
-def test_the_api_servers_ports_are_the_usual_ones_unless_told() -> None:
+def test_api_server_ports_have_defaults_and_can_be_overridden() -> None:
     assert read_settings(NEEDED).api_server_ports == (443, 6443)
     assert read_settings(NEEDED | {PORTS: "443, 16443"}).api_server_ports == (443, 16443)
 
 
-@pytest.mark.parametrize("told", ["", "https", "0", "65536", "443,", "-1"])
-def test_what_is_no_port_is_refused_by_its_name(told: str) -> None:
-    """None at all would open every port."""
+@pytest.mark.parametrize("ports", ["", "https", "0", "65536", "443,", "-1"])
+def test_invalid_port_list_is_rejected_with_the_variables_name(ports: str) -> None:
+    """An empty list would make the NetworkPolicy allow every port."""
     with pytest.raises(SettingsProblems, match=PORTS):
-        read_settings(NEEDED | {PORTS: told})
+        read_settings(NEEDED | {PORTS: ports})
 
 
-def test_it_listens_in_the_family_of_its_pods_address() -> None:
+def test_listen_address_follows_the_pods_ip_family() -> None:
     name = "BITEBYTE_OPERATOR_POD_IP"
     assert read_settings(NEEDED | {name: "192.0.2.1"}).http_host == "0.0.0.0"
     assert read_settings(NEEDED | {name: "2001:db8::1"}).http_host == "::"

@@ -1,7 +1,17 @@
-"""The status of a BarCluster as the API server keeps it, and back."""
+"""Tests the serialisation and parsing of a BarCluster's status."""
 
 import pytest
-from decide_looks import NOW_S, bar, decided, look, pod, remembered, settled, under_way, voter
+from decide_builders import (
+    NOW_S,
+    barcluster,
+    decided,
+    in_progress,
+    observation,
+    pod,
+    previous_status,
+    settled,
+    voter,
+)
 
 from bitebyte_operator.model import StatusRecord
 from bitebyte_operator.status import (
@@ -16,28 +26,30 @@ RECORDS = {
     "of a new one": StatusRecord(),
     "at rest": settled().status,
     "while a member is away": decided(
-        observed=look(
+        observed=observation(
             [pod(0), pod(1), pod(2, ready=False)], [voter(0), voter(1), voter(2, healthy=False)]
         )
     ).status,
-    "with an operation": remembered(operation=under_way("ScaleUp", "night-owl-3", member_id="9")),
+    "with an operation": previous_status(
+        operation=in_progress("ScaleUp", "night-owl-3", member_id="9")
+    ),
 }
 
 
 @pytest.mark.parametrize("record", RECORDS.values(), ids=RECORDS.keys())
-def test_what_is_written_is_read_back(record: StatusRecord) -> None:
+def test_status_round_trips(record: StatusRecord) -> None:
     written = write_status(record)
     assert read_status({"status": written}) == record
     assert is_same_status({"status": written}, record)
 
 
-def test_moments_are_text_in_whole_seconds_as_everywhere_in_kubernetes() -> None:
+def test_timestamps_are_rfc_3339_in_whole_seconds() -> None:
     written = write_status(settled(now_s=NOW_S + 0.75).status)
     times = {one["lastTransitionTime"] for one in written["conditions"]}
     assert "1970-01-12T13:46:40Z" in times
 
 
-def test_what_is_not_known_is_left_out() -> None:
+def test_unknown_values_are_omitted() -> None:
     assert write_status(StatusRecord()) == {
         "observedGeneration": 0,
         "replicas": 0,
@@ -48,14 +60,16 @@ def test_what_is_not_known_is_left_out() -> None:
     }
 
 
-def test_another_status_is_another_one() -> None:
+def test_is_same_status_detects_a_change() -> None:
     before = settled().status
-    after = decided(observed=look([pod(0), pod(1), pod(2, ready=False)]), status=before).status
+    after = decided(
+        observed=observation([pod(0), pod(1), pod(2, ready=False)]), status=before
+    ).status
     assert not is_same_status({"status": write_status(before)}, after)
 
 
-def test_it_is_written_only_over_the_one_that_was_read() -> None:
-    patch = status_patch(bar(), settled().status)
+def test_status_patch_has_uid_and_version_preconditions() -> None:
+    patch = status_patch(barcluster(), settled().status)
     assert patch["metadata"]["resourceVersion"] == "55"
     assert patch["metadata"]["uid"] == "bar-uid"
 
@@ -69,6 +83,6 @@ def test_it_is_written_only_over_the_one_that_was_read() -> None:
         {"conditions": [{"lastTransitionTime": "yesterday"}]},
     ],
 )
-def test_a_status_that_nobody_of_us_wrote_is_refused_by_name(found: dict[str, object]) -> None:
+def test_malformed_status_raises_unreadable_status(found: dict[str, object]) -> None:
     with pytest.raises(UnreadableStatus, match="status: "):
         read_status({"status": found})

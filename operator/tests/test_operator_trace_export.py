@@ -45,7 +45,7 @@ def test_the_variables_choose_endpoint_service_name_and_sampler(
     assert not general.spans
 
 
-def test_a_collector_with_a_home_made_ca_is_trusted_on_python_3_13(
+def test_collector_with_a_private_ca_is_trusted_on_python_3_13(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     strict = partial(create_urllib3_context, verify_flags=ssl.VERIFY_X509_STRICT)

@@ -1,6 +1,6 @@
-"""A small API server of Kubernetes: objects with uid, resourceVersion and generation, conflicts,
-preconditions, finalizers, server-side apply. It knows no schemas, rights or watches; what depends
-on those is tried on the real one (`e2e/suites/apiserver`)."""
+"""A fake Kubernetes API server with uids, resourceVersions, generations, conflicts,
+preconditions, finalizers and server-side apply. It has no schemas, RBAC or watches:
+`e2e/suites/apiserver` tests those on a real one."""
 
 import contextlib
 import copy
@@ -19,7 +19,7 @@ Manifest = dict[str, Any]
 
 
 class Refused(Exception):
-    """An answer that is no object."""
+    """An error response from the API server."""
 
     def __init__(
         self, status: int, reason: str, message: str = "", headers: dict[str, str] | None = None
@@ -29,30 +29,30 @@ class Refused(Exception):
         super().__init__(reason)
 
 
-class SmallApiServer:
-    """Holds objects by their paths."""
+class FakeApiServer:
+    """Stores objects by their API path."""
 
     def __init__(self) -> None:
         self.objects: dict[str, Manifest] = {}
         self.calls: list[tuple[str, str]] = []
-        """Method and path of each request, in their order."""
+        """The method and path of each request, in order."""
         self.before: Callable[[str, str], None] = lambda method, path: None
-        """Called before each request is looked at; may change objects, or raise Refused."""
+        """A hook that runs before each request. It may change objects or raise Refused."""
         self.url = ""
         self._applied: dict[tuple[str, bool], Manifest] = {}
         self._versions = itertools.count(1)
 
     @property
     def writes(self) -> list[tuple[str, str]]:
-        """The calls that were to change something."""
+        """The mutating requests so far."""
         return [call for call in self.calls if call[0] != "GET"]
 
     def get(self, kind: str, namespace: str, name: str) -> Manifest | None:
-        """The object as it is."""
+        """Returns the stored object itself, not a copy."""
         return self.objects.get(path_of(kind, namespace, name))
 
     def put(self, manifest: Manifest) -> Manifest:
-        """As somebody else would make it, or change it to this."""
+        """Creates or replaces an object, as another client would."""
         metadata = manifest["metadata"]
         path = path_of(manifest["kind"], metadata["namespace"], metadata["name"])
         known = self.objects.get(path, {"metadata": {}})
@@ -64,11 +64,11 @@ class SmallApiServer:
         return self._store(path, copy.deepcopy({**manifest, "metadata": {**metadata, **kept}}))
 
     def login(self) -> Login:
-        """For `Kube`."""
+        """Returns a `Login` for this server."""
         return Login.always(Connection(server=self.url))
 
     async def answer(self, request: web.Request) -> web.Response:
-        """To one request."""
+        """Handles one request."""
         path = request.raw_path.partition("?")[0].strip("/")
         self.calls.append((request.method, path))
         content = await request.read()
@@ -76,8 +76,8 @@ class SmallApiServer:
             self.before(request.method, path)
             found = self._answer(request, path, json.loads(content) if content else {})
         except Refused as error:
-            told = {"kind": "Status", "reason": error.reason, "message": error.message}
-            return web.json_response(told, status=error.status, headers=error.headers)
+            reported = {"kind": "Status", "reason": error.reason, "message": error.message}
+            return web.json_response(reported, status=error.status, headers=error.headers)
         return web.json_response(found)
 
     def _answer(self, request: web.Request, path: str, body: Manifest) -> Manifest:
@@ -120,7 +120,7 @@ class SmallApiServer:
         }
 
     def _apply(self, path: str, body: Manifest) -> Manifest:
-        """What was applied before and is not there any more goes; all else stays."""
+        """Performs a server-side apply: removes previously applied fields that `body` omits."""
         is_status = path.endswith("/status")
         path = path.removesuffix("/status")
         found = self.objects.get(path)
@@ -159,9 +159,9 @@ class SmallApiServer:
 
 
 @contextlib.asynccontextmanager
-async def small_api_server() -> AsyncGenerator[SmallApiServer]:
-    """Serves on loopback, in the event loop of the caller."""
-    server = SmallApiServer()
+async def fake_api_server() -> AsyncGenerator[FakeApiServer]:
+    """Runs the server on loopback, in the caller's event loop."""
+    server = FakeApiServer()
     runner = web.ServerRunner(web.Server(server.answer), handle_signals=False, shutdown_timeout=0.1)
     await runner.setup()
     site = web.TCPSite(runner, "127.0.0.1", 0)
@@ -175,8 +175,8 @@ async def small_api_server() -> AsyncGenerator[SmallApiServer]:
 
 
 @contextlib.asynccontextmanager
-async def kube_of(server: SmallApiServer) -> AsyncGenerator[Kube]:
-    """Calls to it."""
+async def kube_of(server: FakeApiServer) -> AsyncGenerator[Kube]:
+    """Yields a client for the server."""
     kube = Kube(server.login())
     try:
         yield kube
@@ -199,7 +199,7 @@ def _check(found: Manifest, expected: Manifest) -> None:
 
 
 def _merged(found: Any, change: Any) -> Any:
-    """JSON merge patch."""
+    """Applies a JSON merge patch."""
     if not isinstance(found, dict) or not isinstance(change, dict):
         return copy.deepcopy(change)
     merged = dict(found)
@@ -212,7 +212,7 @@ def _merged(found: Any, change: Any) -> Any:
 
 
 def _without(found: Any, before: Any, now: Any) -> Any:
-    """`found` without the fields that were applied before and are not now."""
+    """Returns `found` without the fields that were applied before and are now omitted."""
     if not all(isinstance(one, dict) for one in (found, before, now)):
         return found
     return {

@@ -1,17 +1,17 @@
-"""Whatever is seen, there is a decision, and the safety rules hold for it.
+"""Property tests: `decide` returns a safe decision for any observation.
 
-Hypothesis makes up looks that no honest world would show: members without pods, pods that are
-several members, leaders that are none, claims of others, an operation of last year.
+Hypothesis also generates inconsistent observations, such as members without pods, a leader that
+is not a member, foreign PVCs and long-expired operations.
 """
 
 import msgspec
 import pytest
-from decide_looks import (
+from decide_builders import (
     CLUSTER_ID,
     FRESH_ID,
     NAME,
     NOW_S,
-    bar,
+    barcluster,
     condition,
     name,
 )
@@ -61,7 +61,8 @@ ORDINALS = st.integers(0, 5)
 PLACES = st.one_of(
     st.sampled_from([range(1), range(3), range(3), range(5)]), st.sets(ORDINALS, min_size=1)
 )
-"""Where there is a pod, a member or a claim: mostly in a row, so that later rules are reached."""
+"""The ordinals of pods, members or PVCs. They are mostly consecutive, so that later rules are
+reached."""
 CLUSTERS = st.sampled_from([CLUSTER_ID] * 8 + ["13"])
 MOSTLY = st.sampled_from([True] * 5 + [False])
 RARELY = st.sampled_from([False] * 19 + [True])
@@ -161,7 +162,7 @@ stateful_sets = st.builds(
     is_deleting=RARELY,
 )
 
-looks = st.builds(
+observations = st.builds(
     Observed,
     stateful_set=RARELY.flatmap(lambda is_missing: st.none() if is_missing else stateful_sets),
     pods=pods_of(),
@@ -218,9 +219,9 @@ def statuses(draw: st.DrawFn) -> StatusRecord:
 
 
 @st.composite
-def wishes(draw: st.DrawFn) -> BarCluster:
+def barclusters(draw: st.DrawFn) -> BarCluster:
     policy = draw(st.sampled_from(["Retain", "Delete"]))
-    return bar(
+    return barcluster(
         draw(st.sampled_from([1, 3, 3, 5])),
         deleted=draw(st.sampled_from([False] * 9 + [True])),
         finalizer=(policy == "Delete") != draw(RARELY),
@@ -233,12 +234,12 @@ def voters_of(members: ConfirmedMembers) -> list[Member]:
     return [member for member in members.members if member.state != "learner"]
 
 
-def is_heard(member: Member, members: ConfirmedMembers) -> bool:
+def is_reachable(member: Member, members: ConfirmedMembers) -> bool:
     return member.is_healthy or member.id == members.leader_id
 
 
 def check_rules(step: Step, desired: BarCluster, seen: Observed, status: StatusRecord) -> None:
-    """The safety rules, as far as one look can tell."""
+    """Asserts the safety rules that can be checked from a single observation."""
     if desired.deletion_requested_s is None:
         assert not isinstance(step, DeleteClaim | DeleteStatefulSet)
         if isinstance(step, RemoveFinalizer):
@@ -298,15 +299,15 @@ def _check_restart(step: DeletePod, seen: Observed) -> None:
     own_id = pod.identity.member_id if pod.identity is not None else None
     voters = voters_of(members)
     if members.leader_id not in {voter.id for voter in voters}:
-        return  # a list that no leader has confirmed says nothing
+        return  # a membership that no leader has confirmed proves nothing
     own = [
         voter
         for voter in voters
         if voter.id == own_id or (own_id is None and voter.name == pod.name)
     ]
-    if not own or not is_heard(own[0], members) or len(voters) == 1:
+    if not own or not is_reachable(own[0], members) or len(voters) == 1:
         return
-    heard = [voter for voter in voters if is_heard(voter, members)]
+    heard = [voter for voter in voters if is_reachable(voter, members)]
     assert len(heard) >= len(voters) // 2 + 2, "rule 3"
     assert not any(member.state == "leaving" for member in members.members), "rule 1"
     assert own[0].id != members.leader_id
@@ -327,7 +328,7 @@ def _check_change(
         retired = {claim.retired_member for claim in seen.claims}
         is_there = any(member.id == step.member_id for member in members.members)
         assert is_there or step.member_id not in retired, "rule 7"
-        assert all(is_heard(voter, members) for voter in voters_of(members)), "rule 4"
+        assert all(is_reachable(voter, members) for voter in voters_of(members)), "rule 4"
     if isinstance(step, TransferLeader):
         to = next(member for member in members.members if member.id == step.to_id)
         assert to.state == "voter"
@@ -339,10 +340,10 @@ def _check_change(
         )
     if isinstance(step, RemoveMember):
         voters = voters_of(members)
-        heard = [voter for voter in voters if is_heard(voter, members)]
+        heard = [voter for voter in voters if is_reachable(voter, members)]
         rest = [voter for voter in voters if voter.id != step.member_id]
         assert step.member_id != members.leader_id
-        assert 2 * sum(is_heard(one, members) for one in rest) > len(rest), "rule 3"
+        assert 2 * sum(is_reachable(one, members) for one in rest) > len(rest), "rule 3"
         if not has_lost_its_disk(step.member_id, step.name, seen):
             assert len(heard) >= min(len(voters) // 2 + 2, len(voters)), "rule 3"
             assert len(rest) >= desired.spec.replicas
@@ -352,7 +353,7 @@ def _check_change(
 
 
 def has_lost_its_disk(member_id: str, of_name: str, seen: Observed) -> bool:
-    """Nobody has that id any more, and in its place there is somebody else."""
+    """Returns whether no pod reports this member id, and the member's pod reports another."""
     identities = {pod.name: pod.identity for pod in seen.pods if pod.identity is not None}
     is_there = member_id in {identity.member_id for identity in identities.values()}
     return of_name in identities and not is_there
@@ -374,7 +375,7 @@ def _check_replacement(
     ), "rule 7"
     assert step.name in {name(ordinal) for ordinal in range(desired.spec.replicas)}
     others = [voter for voter in voters_of(members) if voter.id != step.old_id]
-    assert 2 * sum(is_heard(other, members) for other in others) > len(others) + 1, "rule 3"
+    assert 2 * sum(is_reachable(other, members) for other in others) > len(others) + 1, "rule 3"
 
 
 def _check_replicas(step: SetReplicas, seen: Observed) -> None:
@@ -392,8 +393,8 @@ def _check_replicas(step: SetReplicas, seen: Observed) -> None:
 
 
 @settings(max_examples=1000, deadline=None, suppress_health_check=list(HealthCheck))
-@given(desired=wishes(), seen=looks, status=statuses())
-def test_there_is_a_decision_for_everything_and_it_keeps_the_rules(
+@given(desired=barclusters(), seen=observations, status=statuses())
+def test_every_observation_yields_a_decision_that_obeys_the_safety_rules(
     desired: BarCluster, seen: Observed, status: StatusRecord
 ) -> None:
     decision = decide(desired, seen, status, NOW_S, FRESH_ID)
@@ -418,11 +419,11 @@ def test_there_is_a_decision_for_everything_and_it_keeps_the_rules(
 
 
 @settings(max_examples=300, deadline=None, suppress_health_check=list(HealthCheck))
-@given(desired=wishes(), seen=looks, status=statuses())
-def test_whoever_waits_has_nothing_new_to_say_the_second_time(
+@given(desired=barclusters(), seen=observations, status=statuses())
+def test_status_converges_while_the_operator_waits(
     desired: BarCluster, seen: Observed, status: StatusRecord
 ) -> None:
-    """As long as the world stays the same, the status comes to rest, and no more events follow."""
+    """With an unchanged observation, the status stops changing and no more events are emitted."""
     for _ in range(4):
         decision = decide(desired, seen, status, NOW_S, FRESH_ID)
         if not isinstance(decision.step, Wait | ApplyObjects):

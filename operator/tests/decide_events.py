@@ -1,16 +1,16 @@
-"""What happens in a small world by itself, what goes wrong, and what its owner does."""
+"""The model's events besides the operator's steps: normal progress, faults and user actions."""
 
 from collections.abc import Iterator
 
 import msgspec
-from decide_sight import decision_in, is_unscheduled
+from decide_observations import decision_in, is_unscheduled
 from decide_world import AGE_S, NAME, Disk, Member, Node, Scenario, Set, World, is_old, settled
 
 from bitebyte_operator.model import StatusRecord
 
 
 def progress(world: World, scenario: Scenario) -> Iterator[tuple[str, World]]:
-    """What Kubernetes and the members do if nothing goes wrong."""
+    """Yields the fault-free actions of Kubernetes and the members."""
     found = world.set
     if found is not None and not found.is_seen:
         seen = found._replace(is_seen=True, known=found.template)
@@ -58,7 +58,7 @@ def _controller(found: Set, world: World) -> Iterator[tuple[str, World]]:
 
 
 def _create(n: int, found: Set, world: World) -> World:
-    """Serial numbers repeat after a while, so that there is an end of worlds."""
+    """Creates a pod. Serial numbers are reused, which keeps the state space finite."""
     serials = {node.serial for node in world.nodes if node is not None}
     serial = next(one for one in range(2 * len(world.nodes)) if one not in serials)
     if any(fence.pod_uid == str(serial) for fence in world.status.fences):
@@ -69,7 +69,8 @@ def _create(n: int, found: Set, world: World) -> World:
 
 
 def _boot(n: int, node: Node, world: World) -> World:
-    """Who finds an empty database, or one of a member that was removed, draws a new id."""
+    """Starts a node. It picks a new member id if its database is empty or its member was
+    removed."""
     disk = world.disks[n]
     assert disk is not None, "a pod is made with its disk"
     if disk.cluster != node.cluster:
@@ -111,7 +112,7 @@ def _raft(world: World, scenario: Scenario) -> Iterator[tuple[str, World]]:
 
 
 def _promoted(learner: Member, world: World) -> World:
-    """With the removal of whom it replaces, in one change."""
+    """Promotes the learner, and starts removing the member that it replaces in the same change."""
     old = world.member(learner.replaces)
     if old is None:
         return world.with_member(learner._replace(state="voter", wants_vote=False, replaces=0))
@@ -122,8 +123,8 @@ def _promoted(learner: Member, world: World) -> World:
 
 
 def faults(world: World, scenario: Scenario) -> Iterator[tuple[str, World]]:
-    """What may go wrong."""
-    yield from _of_machines(world, scenario)
+    """Yields the faults that the scenario still allows."""
+    yield from _machine_faults(world, scenario)
     for n, node in enumerate(world.nodes):
         if node is None or node.phase != "up":
             continue
@@ -132,23 +133,23 @@ def faults(world: World, scenario: Scenario) -> Iterator[tuple[str, World]]:
             yield f"node {n} crashes", after.with_node(n, node._replace(phase="boot"))
         if world.disks_lost < scenario.disks_lost:
             kept = _member_on(n, world) if scenario.disks_found else 0
-            after = _with_attic(n, kept, world).with_disk(
+            after = _with_lost_disk(n, kept, world).with_disk(
                 n, world.disks[n]._replace(member=0, stamp=None)
             )
             after = after._replace(disks_lost=world.disks_lost + 1)
-            if after.has_enough_disks() or not scenario.has_an_end:
+            if after.has_enough_disks() or not scenario.must_converge:
                 yield f"disk {n} is lost", after.with_node(n, node._replace(phase="boot"))
-        if world.attic[n] and world.disks_found < scenario.disks_found:
-            after = _with_attic(n, 0, world).with_disk(n, Disk(world.attic[n]))
+        if world.lost_disk_members[n] and world.disks_found < scenario.disks_found:
+            after = _with_lost_disk(n, 0, world).with_disk(n, Disk(world.lost_disk_members[n]))
             after = after._replace(disks_found=world.disks_found + 1)
             yield f"disk {n} is back", after.with_node(n, node._replace(phase="boot"))
-        if world.meddling < scenario.meddling:
-            after = world._replace(meddling=world.meddling + 1)
+        if world.outside_changes < scenario.outside_changes:
+            after = world._replace(outside_changes=world.outside_changes + 1)
             yield f"somebody deletes pod {n}", after.with_node(n, node._replace(phase="stop"))
     if world.wipes < scenario.wipes and world.status.conditions:
         yield "the status is emptied", world._replace(status=StatusRecord(), wipes=world.wipes + 1)
-    if world.set is not None and world.meddling < scenario.meddling:
-        after = world._replace(meddling=world.meddling + 1)
+    if world.set is not None and world.outside_changes < scenario.outside_changes:
+        after = world._replace(outside_changes=world.outside_changes + 1)
         for replicas in {0, 1, len(world.nodes)} - {world.set.replicas}:
             scaled = world.set._replace(replicas=replicas, is_seen=False)
             yield f"somebody scales to {replicas}", after._replace(set=scaled)
@@ -165,7 +166,7 @@ def faults(world: World, scenario: Scenario) -> Iterator[tuple[str, World]]:
                 )
 
 
-def _of_machines(world: World, scenario: Scenario) -> Iterator[tuple[str, World]]:
+def _machine_faults(world: World, scenario: Scenario) -> Iterator[tuple[str, World]]:
     for n, (node, disk) in enumerate(zip(world.nodes, world.disks, strict=True)):
         if node is None or disk is None:
             continue
@@ -188,23 +189,27 @@ def _member_on(n: int, world: World) -> int:
     return 0 if disk is None else disk.member
 
 
-def _with_attic(n: int, member_id: int, world: World) -> World:
-    """0 also where nothing comes back: there would be more worlds for nothing."""
-    attic = list(world.attic)
+def _with_lost_disk(n: int, member_id: int, world: World) -> World:
+    """Records whose disk was lost. Callers pass 0 if disks never return, to keep the model
+    small."""
+    attic = list(world.lost_disk_members)
     attic[n] = member_id
-    return world._replace(attic=tuple(attic))
+    return world._replace(lost_disk_members=tuple(attic))
 
 
 def owner(world: World, scenario: Scenario) -> Iterator[tuple[str, World]]:
-    """The next wish, and time."""
-    if world.wish + 1 < len(scenario.wishes):
-        before, after = scenario.wishes[world.wish : world.wish + 2]
-        # The chart of a bar writes the finalizer together with the policy that needs it.
+    """Yields the user's next spec change or recovery confirmation, and the passing of a
+    deadline."""
+    if world.spec_index + 1 < len(scenario.specs):
+        before, after = scenario.specs[world.spec_index : world.spec_index + 2]
+        # The cluster's chart adds the finalizer together with the Delete policy.
         is_held = world.has_finalizer or before.policy != after.policy == "Delete"
         yield (
-            f"wish {world.wish + 1}",
+            f"spec {world.spec_index + 1}",
             world._replace(
-                wish=world.wish + 1, has_finalizer=is_held, is_gone=after.deleted and not is_held
+                spec_index=world.spec_index + 1,
+                has_finalizer=is_held,
+                is_gone=after.deleted and not is_held,
             ),
         )
     if scenario.recovers and world.status.recovery is None and not world.leader:

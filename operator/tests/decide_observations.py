@@ -1,9 +1,9 @@
-"""What the operator sees of a small world, and what it decides then."""
+"""Converts a model state into the operator's observation, and calls `decide` on it."""
 
 from collections.abc import Iterator
 
 import msgspec
-from decide_looks import condition
+from decide_builders import condition
 from decide_world import AGE_S, FRESH_ID, NAME, NOW_S, RECOVERED_ID, Disk, Node, Scenario, World
 
 from bitebyte_operator.decide import decide
@@ -30,41 +30,41 @@ from bitebyte_operator.model.quantities import GIB
 
 
 def desired(world: World, scenario: Scenario) -> BarCluster:
-    wish = scenario.wishes[world.wish]
+    spec = scenario.specs[world.spec_index]
     return BarCluster(
         name=NAME,
         namespace="bars",
         uid="bar",
         resource_version="1",
-        generation=world.wish + 1,
+        generation=world.spec_index + 1,
         spec=BarClusterSpec(
-            image=f"bar:{wish.template}",
+            image=f"bar:{spec.template}",
             postgres=PostgresSpec(image="database"),
             storage=StorageSpec(
-                size=f"{wish.storage.size_gib}Gi", storage_class_name=wish.storage.kind
+                size=f"{spec.storage.size_gib}Gi", storage_class_name=spec.storage.kind
             ),
-            hibernated=wish.hibernated,
-            replicas=wish.replicas,
-            paused=wish.paused,
-            deletion_policy="Delete" if wish.policy == "Delete" else "Retain",
+            hibernated=spec.hibernated,
+            replicas=spec.replicas,
+            paused=spec.paused,
+            deletion_policy="Delete" if spec.policy == "Delete" else "Retain",
             update=UpdateSpec(min_ready_seconds=0),
         ),
-        deletion_requested_s=1.0 if wish.deleted else None,
+        deletion_requested_s=1.0 if spec.deleted else None,
         has_finalizer=world.has_finalizer,
         orders=AdminRequests(
-            replace=str(wish.replace or ""),
-            fence=",".join(f"{NAME}-{n}" for n in wish.fence),
-            transfer="" if wish.lead is None else f"{NAME}-{wish.lead}@1",
+            replace=str(spec.replace or ""),
+            fence=",".join(f"{NAME}-{n}" for n in spec.fence),
+            transfer="" if spec.lead is None else f"{NAME}-{spec.lead}@1",
             recover=world.acknowledged,
         ),
     )
 
 
 def observe(world: World, scenario: Scenario) -> Observed:
-    wish = scenario.wishes[world.wish]
+    spec = scenario.specs[world.spec_index]
     differ = world.set is None or (world.set.template, world.set.storage) != (
-        wish.template,
-        wish.storage,
+        spec.template,
+        spec.storage,
     )
     differ |= world.fenced != tuple(fence.name for fence in world.status.fences)
     has_id = world.status.cluster_id is not None
@@ -105,8 +105,8 @@ def pod_version(node: Node) -> str:
     return f"{node.serial}-{node.phase}"
 
 
-def is_hopeless(world: World, scenario: Scenario) -> bool:
-    """Nobody will lead, however long it takes."""
+def is_quorum_lost_for_good(world: World, scenario: Scenario) -> bool:
+    """Returns whether no leader can ever be elected again."""
     return scenario.recovers and not world.leader and not world.has_enough_disks()
 
 
@@ -130,7 +130,7 @@ def _seen_pod(n: int, node: Node, world: World, scenario: Scenario) -> Pod:
         ordinal=n,
         revision=f"t{node.template}",
         phase="Running",
-        is_ready=is_up and not is_hopeless(world, scenario),
+        is_ready=is_up and not is_quorum_lost_for_good(world, scenario),
         ready_since_s=0.0 if is_up else None,
         away_since_s=None if is_up else NOW_S - AGE_S,
         waiting_reason="Unschedulable" if has_no_place else waiting,
@@ -198,8 +198,8 @@ def _seen_members(world: World) -> ConfirmedMembers | MembershipUnknown:
     )
 
 
-def blind_looks(world: World, scenario: Scenario) -> Iterator[tuple[str, Observed]]:
-    """What is seen of it when the network between the operator and the nodes fails."""
+def partial_observations(world: World, scenario: Scenario) -> Iterator[tuple[str, Observed]]:
+    """Yields the partial observations of an operator that cannot reach some or all of the nodes."""
     seen = observe(world, scenario)
     silent = tuple(msgspec.structs.replace(pod, identity=None) for pod in seen.pods)
     unreachable = MembershipUnknown(reason="Unreachable")
@@ -210,7 +210,7 @@ def blind_looks(world: World, scenario: Scenario) -> Iterator[tuple[str, Observe
 
 def decision_in(world: World, scenario: Scenario, seen: Observed | None = None) -> Decision:
     status = world.status
-    if is_hopeless(world, scenario):
+    if is_quorum_lost_for_good(world, scenario):
         since_long = condition("Available", "False", "NoLeader")
         since_long = msgspec.structs.replace(since_long, last_transition_s=NOW_S - AGE_S)
         status = msgspec.structs.replace(status, conditions=(*status.conditions, since_long))

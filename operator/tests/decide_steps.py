@@ -1,7 +1,7 @@
-"""What the operator's steps do in a small world, as the API server and the nodes take them."""
+"""Applies the operator's steps to the model, as the API server and the nodes would."""
 
 import msgspec
-from decide_sight import claim_version, pod_version
+from decide_observations import claim_version, pod_version
 from decide_world import Member, Scenario, Set, World, settled
 
 from bitebyte_operator.model import (
@@ -31,9 +31,9 @@ from bitebyte_operator.model import (
 from bitebyte_operator.model.status import DEGRADED, INITIALIZED
 
 
-def essence(status: StatusRecord) -> StatusRecord:
-    """What `decide` reads of a status. The rest is for people, and would only make more worlds of
-    what is one."""
+def canonical_status(status: StatusRecord) -> StatusRecord:
+    """Keeps only the status fields that `decide` reads. The others would multiply equivalent
+    states."""
     conditions: list[Condition] = []
     for condition_type in (INITIALIZED, DEGRADED):
         found = status.condition(condition_type)
@@ -75,19 +75,25 @@ def essence(status: StatusRecord) -> StatusRecord:
 
 
 def write_status(decision: Decision, seen: World, world: World) -> World | None:
-    """The world after the status was written; None if the API server refuses, because the
-    BarCluster is not the one that was read any more."""
-    wanted = essence(decision.status)
+    """Returns the state after the status write, or None if the BarCluster changed since it was
+    read."""
+    wanted = canonical_status(decision.status)
     if wanted == seen.status:
         return world
-    return world._replace(status=wanted) if _is_as_seen(world, seen) else None
+    return world._replace(status=wanted) if _is_unchanged(world, seen) else None
 
 
-def _is_as_seen(world: World, seen: World) -> bool:
-    """The BarCluster has the resourceVersion that was read."""
-    return (world.acknowledged, world.wish, world.status, world.has_finalizer, world.is_gone) == (
+def _is_unchanged(world: World, seen: World) -> bool:
+    """Returns whether the BarCluster still has the resourceVersion that was read."""
+    return (
+        world.acknowledged,
+        world.spec_index,
+        world.status,
+        world.has_finalizer,
+        world.is_gone,
+    ) == (
         seen.acknowledged,
-        seen.wish,
+        seen.spec_index,
         seen.status,
         seen.has_finalizer,
         seen.is_gone,
@@ -95,36 +101,36 @@ def _is_as_seen(world: World, seen: World) -> bool:
 
 
 def act(decision: Decision, seen: World, world: World, scenario: Scenario) -> World:
-    """The world after the step was sent, as the API server and the nodes take it."""
+    """Returns the state after the API server or the nodes have handled the step."""
     step, written = decision.step, write_status(decision, seen, world)
     if written is None:
         return world
     match step:
         case AddFinalizer() | RemoveFinalizer():
-            if not _is_as_seen(world, seen):
+            if not _is_unchanged(world, seen):
                 return world
             is_held = isinstance(step, AddFinalizer)
-            is_gone = scenario.wishes[world.wish].deleted and not is_held
+            is_gone = scenario.specs[world.spec_index].deleted and not is_held
             return written._replace(has_finalizer=is_held, is_gone=is_gone)
         case ApplyObjects() | SetReplicas() | DeleteStatefulSet() | OrphanPods():
-            return _act_on_the_set(step, seen, written, scenario)
+            return _act_on_stateful_set(step, seen, written, scenario)
         case DeletePod():
             return _delete_pod(step, written)
         case StampClaim() | DeleteClaim() | ReleaseClaim() | GrowClaim() | AdoptClaim():
-            return _act_on_a_claim(step, written)
+            return _act_on_claim(step, written)
         case OrderBootstrap():
-            return _begin(step, written)
+            return _bootstrap(step, written)
         case ReplaceMember():
             return _replace(step, written)
         case AddLearner() | WithdrawLearner() | RemoveMember() | TransferLeader():
-            after = _act_on_the_members(step, written)
-            is_counted = scenario.wishes[world.wish].lead is not None
+            after = _act_on_membership(step, written)
+            is_counted = scenario.specs[world.spec_index].lead is not None
             return after._replace(term=2) if is_counted and after.leader != world.leader else after
         case _:
             return written
 
 
-def _act_on_the_set(
+def _act_on_stateful_set(
     step: ApplyObjects | SetReplicas | DeleteStatefulSet | OrphanPods,
     seen: World,
     world: World,
@@ -132,13 +138,13 @@ def _act_on_the_set(
 ) -> World:
     found = world.set
     if isinstance(step, ApplyObjects):
-        template = scenario.wishes[seen.wish].template
+        template = scenario.specs[seen.spec_index].template
         replicas = step.replicas if found is None else found.replicas
         known = template if found is None else found.known
-        storage, cluster = scenario.wishes[seen.wish].storage, seen.status.cluster_id
+        storage, cluster = scenario.specs[seen.spec_index].storage, seen.status.cluster_id
         world = world._replace(fenced=tuple(fence.name for fence in seen.status.fences))
         if found is not None and (found.storage, found.cluster) != (storage, cluster):
-            return world  # the template of claims cannot be changed
+            return world  # the PVC template is immutable
         made = Set(replicas, template, known, is_seen=False, storage=storage, cluster=cluster)
         return world._replace(set=made)
     if found is None or str(found) != step.resource_version:
@@ -166,7 +172,7 @@ def _delete_pod(step: DeletePod, world: World) -> World:
     return world if node.phase == "held" else world.with_node(n, node._replace(phase="stop"))
 
 
-def _act_on_a_claim(
+def _act_on_claim(
     step: StampClaim | DeleteClaim | ReleaseClaim | GrowClaim | AdoptClaim, world: World
 ) -> World:
     n = _ordinal(step.name)
@@ -185,28 +191,29 @@ def _act_on_a_claim(
     return world.with_disk(n, disk._replace(stamp=step.retired_member))
 
 
-def _begin(step: OrderBootstrap, world: World) -> World:
+def _bootstrap(step: OrderBootstrap, world: World) -> World:
     n = _ordinal(step.pod)
     node, disk, member_id = world.nodes[n], world.disks[n], int(step.member_id)
     if node is None or node.phase != "up" or disk is None or disk.member != member_id:
         return world
     if world.member(member_id) is not None:
-        return world  # it has begun, or is a member already
+        return world  # it has already bootstrapped or joined
     first = Member(member_id, n, "voter")
     return settled(world._replace(members=(first,), leader=member_id, begun=world.begun + 1))
 
 
-def _act_on_the_members(
+def _act_on_membership(
     step: AddLearner | WithdrawLearner | RemoveMember | TransferLeader, world: World
 ) -> World:
-    """As the leader takes it: its own rules hold whatever the operator asks."""
+    """Applies a membership change. The leader enforces its own rules, whatever the operator
+    asks."""
     if world.leader == 0:
         return world
     if isinstance(step, TransferLeader):
         to = world.member(int(step.to_id))
         is_possible = to is not None and to.state == "voter" and world.is_up(to)
-        is_so = str(world.leader) == step.from_id
-        return world._replace(leader=int(step.to_id)) if is_possible and is_so else world
+        is_true = str(world.leader) == step.from_id
+        return world._replace(leader=int(step.to_id)) if is_possible and is_true else world
     member_id = int(step.member_id)
     member = world.member(member_id)
     if isinstance(step, AddLearner):
@@ -218,7 +225,7 @@ def _act_on_the_members(
         others = tuple(one for one in world.members if one.id != member_id)
         return world._replace(members=others, retired=world.retired | {member_id})
     if isinstance(step, WithdrawLearner):
-        return world  # it votes by now: the operator looks again first
+        return world  # it has been promoted, which the operator's recheck would notice
     others = [voter for voter in world.voters if voter.id != member_id]
     if 2 * sum(world.is_up(other) for other in others) <= len(others):
         return world
@@ -228,15 +235,15 @@ def _act_on_the_members(
 
 
 def _replace(step: ReplaceMember, world: World) -> World:
-    """As the leader takes it, once or again."""
+    """Applies a replacement as the leader would. Repeating it changes nothing."""
     old, member_id = world.member(int(step.old_id)), int(step.member_id)
     ordinal, member = _ordinal(step.name), world.member(member_id)
     if world.leader == 0 or old is None or any(one.state == "leaving" for one in world.members):
         return world
     if member is not None:
         is_learner = member.state == "learner"
-        wish = member._replace(wants_vote=True, replaces=old.id)
-        return world.with_member(wish) if is_learner else world
+        spec = member._replace(wants_vote=True, replaces=old.id)
+        return world.with_member(spec) if is_learner else world
     is_taken = any(one.ordinal == ordinal and one.id != old.id for one in world.members)
     if member_id in world.retired or is_taken:
         return world

@@ -1,6 +1,6 @@
-"""Looks at a cluster named `night-owl`, in few words: what the examples of `decide` are made of.
+"""Builders for the inputs of `decide`, for a cluster named `night-owl`.
 
-Unless a test says otherwise all is well: three voters, NAME-0 leads, pods have the new template.
+By default the cluster is healthy: it has three voters, pod 0 leads, and all pods are up to date.
 """
 
 from collections.abc import Iterable, Sequence
@@ -47,7 +47,7 @@ def member_id(ordinal: int) -> str:
     return str(100 + ordinal)
 
 
-def bar(
+def barcluster(
     replicas: int = 3,
     *,
     deleted: bool = False,
@@ -55,7 +55,7 @@ def bar(
     generation: int = 7,
     **spec: object,
 ) -> BarCluster:
-    """`finalizer`: None for as it should be."""
+    """With `finalizer=None`, the finalizer matches the deletion policy."""
     body = {
         "image": "bar:2",
         "postgres": {"image": "database:1"},
@@ -175,7 +175,7 @@ def stateful_set(replicas: int, **more: object) -> StatefulSet:
     return msgspec.convert(facts, StatefulSet)
 
 
-def look(
+def observation(
     seen_pods: Sequence[Pod] | None = None,
     members: Iterable[Member] | MembershipUnknown | None = None,
     *,
@@ -209,7 +209,7 @@ def look(
     )
 
 
-def nothing_yet() -> Observed:
+def empty_observation() -> Observed:
     return Observed(
         stateful_set=None, pods=(), claims=(), members=MembershipUnknown(reason="NoPods")
     )
@@ -227,7 +227,7 @@ def condition(of_type: str, status: str = "False", reason: str = "Reason") -> Co
     return msgspec.convert(facts, Condition)
 
 
-def remembered(
+def previous_status(
     *,
     initialized: bool = True,
     bootstrap: str | None = member_id(0),
@@ -235,7 +235,7 @@ def remembered(
     operation: Operation | None = None,
     voters: int = 3,
 ) -> StatusRecord:
-    """The status of a cluster that has been looked at before."""
+    """Builds the status of a cluster that has been reconciled before."""
     conditions = [
         condition(one, "True" if one == INITIALIZED and initialized else "False")
         for one in CONDITION_TYPES
@@ -262,7 +262,7 @@ def remembered(
     )
 
 
-def under_way(
+def in_progress(
     of_type: str, member: str = "", *, since_s: float = NOW_S, member_id: str = "", **more: object
 ) -> Operation:
     facts: dict[str, object] = {
@@ -284,7 +284,13 @@ def decided(
     status: StatusRecord | None = None,
     now_s: float = NOW_S,
 ) -> Decision:
-    return decide(desired or bar(), observed or look(), status or remembered(), now_s, FRESH_ID)
+    return decide(
+        desired or barcluster(),
+        observed or observation(),
+        status or previous_status(),
+        now_s,
+        FRESH_ID,
+    )
 
 
 def settled(
@@ -293,13 +299,13 @@ def settled(
     status: StatusRecord | None = None,
     now_s: float = NOW_S,
 ) -> Decision:
-    """What is decided when the first decision's status is there already: conditions at rest."""
+    """Decides twice and returns the second decision, so that the conditions have settled."""
     first = decided(desired, observed, status, now_s)
     return decided(desired, observed, first.status, now_s)
 
 
 def reasons(decision: Decision) -> dict[str, tuple[str, str]]:
-    """(status, reason) of each condition."""
+    """Returns each condition's status and reason, by type."""
     return {one.type: (one.status, one.reason) for one in decision.status.conditions}
 
 

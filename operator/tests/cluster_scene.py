@@ -1,5 +1,5 @@
-"""A BarCluster for one observer and one actor: its objects in a small API server, its nodes played
-behind real mutual TLS."""
+"""A test fixture for the observer and the step executor: one BarCluster in a fake API server,
+with fake nodes behind real mutual TLS."""
 
 import asyncio
 import base64
@@ -14,8 +14,8 @@ from pathlib import Path
 from typing import Any
 
 import msgspec
-from decide_looks import CLUSTER_ID, bar
-from small_api_server import Manifest, SmallApiServer, kube_of, small_api_server
+from decide_builders import CLUSTER_ID, barcluster
+from fake_api_server import FakeApiServer, Manifest, fake_api_server, kube_of
 
 from bitebyte_e2e.apiserver.fake_nodes import AdminServer, FakeCluster, FakeNode
 from bitebyte_operator import tls_secrets
@@ -26,7 +26,7 @@ from bitebyte_operator.observe import Observation, Observer
 from bitebyte_operator.resources import Naming, OperatorEnvironment
 from bitebyte_operator.resources.naming import ADMIN_PORT
 
-SURROUNDINGS = OperatorEnvironment(operator_namespace="operators")
+ENVIRONMENT = OperatorEnvironment(operator_namespace="operators")
 POD_NETWORK = "127.100.0."
 
 
@@ -43,8 +43,8 @@ class _PodNetworkLoop(asyncio.SelectorEventLoop):
         await super().sock_connect(sock, self.routes.get(address, address))
 
 
-class CountingBar(FakeCluster):
-    """Also remembers what was only asked."""
+class RecordingCluster(FakeCluster):
+    """A fake cluster that also records read requests."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -58,40 +58,40 @@ class CountingBar(FakeCluster):
 
 
 class Scene:
-    """`night-owl` with its observer and its actor."""
+    """The cluster `night-owl`, with its observer and step executor."""
 
-    def __init__(self, server: SmallApiServer, kube: Kube, folder: Path) -> None:
+    def __init__(self, server: FakeApiServer, kube: Kube, folder: Path) -> None:
         self.server = server
         self.kube = kube
-        self.cluster = bar()
-        self.members = CountingBar()
+        self.cluster = barcluster()
+        self.members = RecordingCluster()
         self.clock_s = 0.0
         self._folder = folder
         self._listening: dict[str, AdminServer] = {}
         loop = asyncio.get_running_loop()
         assert isinstance(loop, _PodNetworkLoop)
         self._routes = loop.routes
-        self.observer = Observer(
-            kube, SURROUNDINGS, monotonic=lambda: self.clock_s, utc_now=utc_now
-        )
-        self.actor = StepExecutor(kube, self.observer, SURROUNDINGS, utc_now=utc_now)
+        self.observer = Observer(kube, ENVIRONMENT, monotonic=lambda: self.clock_s, utc_now=utc_now)
+        self.executor = StepExecutor(kube, self.observer, ENVIRONMENT, utc_now=utc_now)
 
-    async def look(self) -> Observation:
+    async def observe(self) -> Observation:
         return await self.observer.observe(self.cluster, CLUSTER_ID)
 
-    async def take(self, step: Step, look: Observation | None = None) -> None:
-        await self.actor.execute(step, self.cluster, look or await self.look(), CLUSTER_ID)
+    async def execute(self, step: Step, observation: Observation | None = None) -> None:
+        await self.executor.execute(
+            step, self.cluster, observation or await self.observe(), CLUSTER_ID
+        )
 
-    def want(self, **spec: Any) -> BarCluster:
-        """Changes the spec."""
-        changed = bar(generation=self.cluster.generation + 1, **spec)
+    def set_spec(self, **spec: Any) -> BarCluster:
+        """Replaces the spec and increments its generation."""
+        changed = barcluster(generation=self.cluster.generation + 1, **spec)
         self.cluster = msgspec.structs.replace(
             changed, uid=self.cluster.uid, resource_version=self.cluster.resource_version
         )
         return self.cluster
 
-    def put_bar(self, *finalizers: str) -> None:
-        """The BarCluster itself, as far as steps touch it."""
+    def put_barcluster(self, *finalizers: str) -> None:
+        """Stores a BarCluster with only the metadata that steps modify."""
         made = self.server.put(
             {
                 "kind": "BarCluster",
@@ -113,7 +113,7 @@ class Scene:
             await tls_secrets.make_secret(self.kube, naming, name, utc_now())
 
     def run_pod(self, ordinal: int, *, state: str = "voter") -> Manifest:
-        """A pod with a node that answers. The first one leads."""
+        """Starts a pod with a responding node. The first one is the leader."""
         name = f"night-owl-{ordinal}"
         node = FakeNode(name, CLUSTER_ID, f"{name}.peers:7080", str(100 + ordinal), is_up=True)
         self.members.nodes[name] = node
@@ -124,7 +124,7 @@ class Scene:
         return self.server.put(_pod(name, _pod_ip(ordinal)))
 
     def stop_node(self, ordinal: int) -> None:
-        """Its process is gone; the pod is still there."""
+        """Stops the node's process but keeps its pod."""
         self.members.nodes[f"night-owl-{ordinal}"].is_up = False
         del self._routes[_pod_ip(ordinal), ADMIN_PORT]
         self._listening.pop(f"night-owl-{ordinal}").close()
@@ -141,12 +141,12 @@ class Scene:
         return self._folder
 
 
-def play(told: Callable[[Scene], Awaitable[None]]) -> None:
-    """Runs one scene to its end."""
+def run_scene(test: Callable[[Scene], Awaitable[None]]) -> None:
+    """Runs an async test body with a new `Scene`."""
 
     async def once() -> None:
         async with _scene() as scene:
-            await told(scene)
+            await test(scene)
 
     with asyncio.Runner(loop_factory=_PodNetworkLoop) as runner:
         runner.run(once())
@@ -155,7 +155,7 @@ def play(told: Callable[[Scene], Awaitable[None]]) -> None:
 @contextlib.asynccontextmanager
 async def _scene() -> AsyncGenerator[Scene]:
     with tempfile.TemporaryDirectory() as folder:
-        async with small_api_server() as server, kube_of(server) as kube:
+        async with fake_api_server() as server, kube_of(server) as kube:
             scene = Scene(server, kube, Path(folder))
             try:
                 yield scene
@@ -165,7 +165,7 @@ async def _scene() -> AsyncGenerator[Scene]:
 
 
 def utc_now() -> datetime.datetime:
-    """The machine's own time: TLS checks it."""
+    """Returns the real time, because TLS checks certificates against it."""
     return datetime.datetime.fromtimestamp(time.time(), datetime.UTC)
 
 
