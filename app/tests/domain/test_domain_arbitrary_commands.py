@@ -1,6 +1,7 @@
-"""Nothing that can be put into the log makes a replica stop or the state unsound.
+"""Tests that no command in the log can halt a replica or break an invariant.
 
-The edge refuses most of this; but a bug there must not reach every node through the log.
+The API refuses most of these commands, but a bug there must not reach every node through the
+log.
 """
 
 from collections.abc import Iterator
@@ -30,7 +31,7 @@ integers = st.sampled_from([-(2**63), -1, 0, 1, 2, 50_000, 10**12, 10**15, 2**63
 
 
 def values(kind: Any, ids: list[str]) -> st.SearchStrategy[Any]:
-    """Values of a field's type: ids that exist, words that mean something, and nonsense."""
+    """Returns a strategy for a field's type that mixes existing IDs, valid words and nonsense."""
     if kind is str:
         return words
     if kind is int:
@@ -53,8 +54,8 @@ def values(kind: Any, ids: list[str]) -> st.SearchStrategy[Any]:
 def structs(kind: type[msgspec.Struct], ids: list[str], **fixed: Any) -> st.SearchStrategy[Any]:
     hints = get_type_hints(kind)
     fields = {
-        # Mostly ids where ids belong, or else nearly all is refused as unknown. Those of members
-        # are numbers.
+        # ID fields get existing IDs, or nearly every command would be refused as not found. Member
+        # IDs are integers.
         name: st.sampled_from(ids)
         if name.endswith("_id") and hints[name] is not int
         else values(hints[name], ids)
@@ -65,7 +66,7 @@ def structs(kind: type[msgspec.Struct], ids: list[str], **fixed: Any) -> st.Sear
 
 
 def busy_bar() -> tuple[BarScene, list[str]]:
-    """A bar where something of everything exists."""
+    """Returns a bar with ingredients, a drink, orders, an import and an alert, and their IDs."""
     scene = BarScene()
     gin = scene.ingredient("Gin", "100", threshold="60")
     ice = scene.ingredient("Ice", unit="cube", tracking="ample")
@@ -105,9 +106,7 @@ anything = st.one_of(
 
 @settings(max_examples=200, deadline=None)
 @given(st.lists(anything, min_size=1, max_size=4))
-def test_any_command_is_applied_or_refused_and_leaves_the_state_sound(
-    commands: list[AnyCommand],
-) -> None:
+def test_arbitrary_commands_keep_the_invariants(commands: list[AnyCommand]) -> None:
     scene = BarScene()
     scene.state = BUSY_BAR.state.fork()
     scene.at_ms = BUSY_BAR.at_ms
@@ -134,5 +133,5 @@ def integers_in(value: Any) -> Iterator[int]:
 
 
 def is_bigint(value: int) -> bool:
-    """Whether a column of PostgreSQL can hold it."""
+    """Returns whether the value fits a PostgreSQL `bigint` column."""
     return -(2**63) <= value < 2**63

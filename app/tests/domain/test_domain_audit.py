@@ -1,5 +1,3 @@
-"""The audit log follows from what commands do."""
-
 import re
 from pathlib import Path
 
@@ -26,12 +24,12 @@ def log(scene: BarScene) -> list[AuditEvent]:
     return [row for row in scene.state.rows.values() if isinstance(row, AuditEvent)]
 
 
-def test_every_kind_of_command_is_audited_or_says_why_not() -> None:
+def test_every_command_is_audited_or_states_why_not() -> None:
     unsaid = [kind.__name__ for kind, handling in HANDLERS.items() if not handling.audit]
     assert not unsaid, f"Shall an owner read later who did {unsaid}? Say it beside their handlers."
 
 
-def test_the_site_has_words_for_every_audited_action() -> None:
+def test_site_has_a_label_for_every_audited_action() -> None:
     actions = {
         spec.action
         for spec in HANDLERS.values()
@@ -57,7 +55,7 @@ def test_an_import_counts_its_drinks_from_level_10_on(scene: BarScene) -> None:
     }
 
 
-def test_a_changed_price_is_told_with_who_and_when_and_from_what(scene: BarScene) -> None:
+def test_price_change_is_audited_with_actor_time_and_old_value(scene: BarScene) -> None:
     drink = scene.product(takes(scene.ingredient("Gin"), "1"), name="Martini", price_minor=900)
     update = scene.command(UpdateProduct, product_id=drink, price_minor=1100)
     scene.accepted(update)
@@ -68,7 +66,7 @@ def test_a_changed_price_is_told_with_who_and_when_and_from_what(scene: BarScene
     )  # fmt: skip
 
 
-def test_what_was_refused_or_changed_nothing_is_not_in_the_log(scene: BarScene) -> None:
+def test_refused_and_no_op_commands_are_not_audited(scene: BarScene) -> None:
     drink = scene.product(takes(scene.ingredient("Gin"), "1"))
     before = len(log(scene))
     scene.refused(scene.command(UpdateProduct, product_id=drink, price_minor=-1))
@@ -76,7 +74,7 @@ def test_what_was_refused_or_changed_nothing_is_not_in_the_log(scene: BarScene) 
     assert len(log(scene)) == before
 
 
-def test_of_orders_only_what_the_staff_gave_up_is_told(scene: BarScene) -> None:
+def test_staff_rejection_is_audited_but_normal_order_steps_are_not(scene: BarScene) -> None:
     drink = scene.product(takes(scene.ingredient("Gin", "100"), "1"))
     before = len(log(scene))
     scene.move(scene.order((drink, 1)).id, "accepted", "preparing", "ready", "completed")
@@ -89,7 +87,7 @@ def test_of_orders_only_what_the_staff_gave_up_is_told(scene: BarScene) -> None:
     ]
 
 
-def test_no_secret_of_a_table_is_told(scene: BarScene) -> None:
+def test_audit_log_contains_no_table_code_keys(scene: BarScene) -> None:
     create = scene.command(CreateTable, bar_id=scene.bar_id, name="Table 1", code_key="seekrit")
     scene.accepted(create)
     rotate = scene.command(

@@ -1,4 +1,4 @@
-"""Which commands are applied in a thread, and that they load their rows hop by hop."""
+"""Tests which commands are applied in a thread, and that they load their rows in batches."""
 
 import pytest
 from bar_scene import DAY, LOAD_ROUNDS_MAX, takes
@@ -52,7 +52,7 @@ def is_large_once_loaded(bar: TabScene, command: AnyCommand) -> bool:
 
 
 @pytest.mark.parametrize("extra", [0, 1])
-def test_a_step_of_a_long_order_leaves_the_loop(extra: int) -> None:
+def test_transition_of_a_long_order_is_applied_off_the_event_loop(extra: int) -> None:
     bar = TabScene()
     order = bar.order(*[(bar.product(), 1)] * (ORDER_LINES_ON_LOOP_MAX + extra))
     step = bar.command(TransitionOrder, order_id=order.id, to="accepted", expected_version=1)
@@ -62,7 +62,7 @@ def test_a_step_of_a_long_order_leaves_the_loop(extra: int) -> None:
 @pytest.mark.parametrize(
     ("lines", "is_large"), [(100, False), (ROWS_AND_TAB_LINES_ON_LOOP_MAX, True)]
 )
-def test_small_commands_on_a_long_tab_leave_the_loop(lines: int, *, is_large: bool) -> None:
+def test_commands_on_a_long_tab_are_applied_in_a_thread(lines: int, *, is_large: bool) -> None:
     bar = TabScene()
     order = bar.drink(500)
     tab = replace(bar.tabs[0], lines=bar.tabs[0].lines * lines)

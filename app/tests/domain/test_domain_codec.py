@@ -1,4 +1,4 @@
-"""Commands in the log, and the hash that proves replicas equal."""
+"""Tests the log encoding of commands, and the state hash that replicas compare."""
 
 from hashlib import sha256
 from typing import Any
@@ -35,13 +35,13 @@ from bitebyte.domain.kernel.view import NotLoaded
 START = bytes(32)
 
 
-def test_every_command_has_a_tag_a_handler_and_its_reads() -> None:
+def test_every_command_has_a_handler_and_a_unique_tag() -> None:
     assert set(HANDLERS) == all_subclasses(Command)
     tags = [kind.__struct_config__.tag for kind in HANDLERS]
     assert len(set(tags)) == len(tags)
 
 
-def test_a_command_of_a_newer_program_is_named() -> None:
+def test_unknown_command_error_names_its_tag() -> None:
     data = msgspec.msgpack.encode({"c": "brew_coffee", "id": "x", "at_ms": 1})
     with pytest.raises(UnknownCommand, match="brew_coffee"):
         decode_command(data)
@@ -53,33 +53,33 @@ def test_a_command_of_a_newer_program_is_named() -> None:
      msgspec.msgpack.encode({"c": 5}), msgspec.msgpack.encode({"id": "x"}),
      encode_command(EndSession(id="x", at_ms=1, token_hash="y"))[:-1]],
 )  # fmt: skip
-def test_bytes_that_are_no_command_are_refused(data: bytes) -> None:
+def test_malformed_command_bytes_are_refused(data: bytes) -> None:
     with pytest.raises(MalformedCommand):
         decode_command(data)
 
 
-def test_a_field_that_this_program_does_not_know_is_dropped() -> None:
+def test_unknown_command_field_is_ignored() -> None:
     command = EndSession(id="x", at_ms=1, token_hash="y")
     fields = msgspec.msgpack.decode(encode_command(command)) | {"flavour": "mint"}
     assert decode_command(msgspec.msgpack.encode(fields)) == command
 
 
 @given(st.binary(max_size=100))
-def test_no_bytes_make_the_decoder_fail_otherwise(data: bytes) -> None:
+def test_decoding_arbitrary_bytes_raises_only_codec_errors(data: bytes) -> None:
     try:
         decode_command(data)
     except CodecError:
         return
 
 
-def test_kept_answers_read_back() -> None:
+def test_stored_idempotency_results_round_trip() -> None:
     movement = StockMovement("a", "b", "c", "receive", 5, "5", "ml", "", "d", None, 1)
     for result in (Accepted(movement), Refused("code", "detail", current_version=3)):
         assert decode_answer(encode_answer(result), StockMovement) == result
 
 
-def test_the_bytes_of_kept_answers_never_change() -> None:
-    """They are part of a row, and so of the state hash."""
+def test_encoding_of_stored_idempotency_results_never_changes() -> None:
+    """Stored results are part of a row, so they affect the state hash."""
     movement = StockMovement("a", "b", "c", "receive", 5, "5", "ml", "", "d", None, 1)
     assert encode_answer(Accepted(movement)).hex() == (
         "de0002a172a86163636570746564a86d6f76656d656e749ba161a162a163a77265636569766505a135a26d6ca0a164c001"
@@ -100,12 +100,12 @@ claim = NameClaim("email", "e", "a")
         next_state_hash(START, 1, Applied(Refused("a", "b"), (account,))),
     ],
 )
-def test_the_hash_depends_on_all_that_an_entry_did(other: bytes) -> None:
+def test_state_hash_depends_on_the_index_the_previous_hash_and_the_changes(other: bytes) -> None:
     assert next_state_hash(START, 1, Applied(Accepted(None), (account,))) != other
     assert len(other) == 32
 
 
-def test_rows_of_different_kinds_never_look_alike() -> None:
+def test_equal_rows_of_different_kinds_encode_differently() -> None:
     class Twin(NameClaim, frozen=True, array_like=True):
         KIND = "twin"
 
@@ -113,14 +113,14 @@ def test_rows_of_different_kinds_never_look_alike() -> None:
     assert encode_changes((claim,), ()) != encode_changes((twin,), ())
 
 
-def test_the_bytes_of_known_rows_never_change() -> None:
-    """The hash is compared between versions of this program, so its input is a format."""
+def test_encoding_of_changed_rows_never_changes() -> None:
+    """Different releases compare the state hash, so its input is a stable format."""
     assert (
         encode_changes((claim,), ()).hex() == "9391aa6e616d655f636c61696d9193a5656d61696ca165a16190"
     )
 
 
-def test_apply_names_all_rows_that_it_is_known_to_lack() -> None:
+def test_apply_reports_all_known_missing_rows_at_once() -> None:
     scene = BarScene()
     gin = scene.ingredient("Gin", "700")
     product = scene.product(takes(gin, "60"))

@@ -1,4 +1,4 @@
-"""During an upgrade, each command becomes one that every member knows, or waits."""
+"""Tests that during an upgrade, a command is downgraded to the cluster's level or must wait."""
 
 import hashlib
 from typing import Any
@@ -60,9 +60,7 @@ SEAT: Any = dict.fromkeys(("bar_id", "table_id", "code", "display_name", "token_
         (REFUND, 8),
     ],
 )
-def test_a_request_is_possible_from_the_level_that_released_it(
-    command: Any, first_level: int
-) -> None:
+def test_command_is_usable_from_the_level_that_added_it(command: Any, first_level: int) -> None:
     for level in range(1, 11):
         proposed = decode_command(encode_command(downgraded(command, level)))
         assert (level_of(proposed) <= level) == (level >= first_level), level

@@ -1,7 +1,7 @@
-"""The evening of the state machine once more, with every row read from and written to PostgreSQL.
+"""Runs the stateful model test with every row read from and written to PostgreSQL.
 
-What memory computes and what the database gives back must be one state, whatever people do, and
-the constraints of the schema must agree with every step of it.
+The database must hold the same state as memory, and the schema's constraints must accept every
+step.
 """
 
 import asyncio
@@ -12,7 +12,7 @@ import pytest
 from bar_scene import BarScene
 from hypothesis import HealthCheck, settings
 from hypothesis.stateful import run_state_machine_as_test
-from test_domain_state_machine import Evening
+from test_domain_state_machine import BarModel
 
 from bitebyte.domain.apply import apply, needs
 from bitebyte.domain.codec import next_state_hash
@@ -30,8 +30,8 @@ pytestmark = pytest.mark.part("components")
 
 
 class StoredState:
-    """A state that remembers nothing: each command loads what it needs, and what it changed is
-    written before the next."""
+    """A state without a cache. Each command loads its rows, and its changes are flushed before
+    the next command."""
 
     def __init__(self, runner: asyncio.Runner, dsn: str) -> None:
         self._run = runner.run
@@ -75,7 +75,7 @@ class StoredState:
 
 
 class StoredScene(BarScene):
-    """A scene whose every command also goes through the database."""
+    """A scene that also applies every command through the database."""
 
     def __init__(self, stored: StoredState) -> None:
         self.stored = stored
@@ -89,7 +89,7 @@ class StoredScene(BarScene):
 
 @pytest.fixture
 def databases(postgres_server: EmbeddedPostgres) -> Iterator[Any]:
-    """Empty databases, one after the other, and a loop to reach them."""
+    """Yields a factory that creates a `StoredState` on a new, empty database."""
     import asyncpg
 
     count = 0
@@ -106,8 +106,8 @@ def databases(postgres_server: EmbeddedPostgres) -> Iterator[Any]:
         yield lambda: StoredState(runner, runner.run(create()))
 
 
-def test_memory_and_database_are_one_state_all_evening(databases: Any) -> None:
-    class StoredEvening(Evening):
+def test_database_and_memory_hold_the_same_state_after_random_commands(databases: Any) -> None:
+    class StoredBarModel(BarModel):
         def new_scene(self) -> BarScene:
             return StoredScene(databases())
 
@@ -122,7 +122,7 @@ def test_memory_and_database_are_one_state_all_evening(databases: Any) -> None:
             super().teardown()
 
     run_state_machine_as_test(
-        StoredEvening,
+        StoredBarModel,
         settings=settings(
             max_examples=6,
             stateful_step_count=25,

@@ -1,4 +1,4 @@
-"""Optional fields and reworded refusals leave the bytes and hashes of older versions intact."""
+"""Tests that optional fields and reworded refusals keep the bytes and hashes of older releases."""
 
 from typing import Annotated, Any
 
@@ -55,7 +55,7 @@ def test_a_nested_array_ends_with_its_last_set_field(
 
 @pytest.mark.parametrize("omit_defaults", [False, True])
 @pytest.mark.parametrize("count", [2, 14, 15, 16])
-def test_a_map_keeps_its_released_bytes(count: int, omit_defaults: bool) -> None:
+def test_unset_optional_field_keeps_a_maps_released_bytes(count: int, omit_defaults: bool) -> None:
     """msgspec chooses a map's header by the number of declared fields."""
     fields: list[Any] = [(f"f{count - n}", int, 0) for n in range(count)]
     options: dict[str, Any] = {"tag": "t", "omit_defaults": omit_defaults}

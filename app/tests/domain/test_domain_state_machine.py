@@ -1,7 +1,6 @@
-"""Whatever people do in whatever order, the invariants hold and replicas agree.
+"""A stateful Hypothesis test: after any sequence of actions, invariants hold and replicas agree.
 
-The scene applies each command four ways (see `bar_scene`) and checks the invariants after each;
-here a model of a few lines says besides what stock must be left.
+The scene checks each command (see `bar_scene`). A small model here also predicts the stock.
 """
 
 from collections import defaultdict
@@ -34,7 +33,7 @@ HOLDING = {"placed", "accepted", "preparing"}
 amounts = st.sampled_from(["10", "30", "60", "45"])
 who = st.sampled_from(["merchant_id", "guest_id", "other_guest_id"])
 RecipeDraw = tuple[str, str, bool, tuple[str, ...]]
-"""Ingredient, amount, whether it is optional, and substitutes."""
+"""A recipe line as (ingredient, amount, is optional, substitutes)."""
 recipes = st.lists(
     st.tuples(
         st.sampled_from(INGREDIENTS),
@@ -47,14 +46,14 @@ recipes = st.lists(
 )
 
 
-class Evening(RuleBasedStateMachine):
-    """An evening at a bar."""
+class BarModel(RuleBasedStateMachine):
+    """Performs random actions at a bar and tracks the expected stock."""
 
     products = Bundle("products")
     orders = Bundle("orders")
 
     def new_scene(self) -> BarScene:
-        """Where the evening takes place."""
+        """Creates the scene. The PostgreSQL variant of this test overrides it."""
         return BarScene()
 
     @initialize(target=products)
@@ -85,14 +84,14 @@ class Evening(RuleBasedStateMachine):
         self.is_upgraded = True
 
     def counted(self, ingredient_id: str, quantity: int) -> None:
-        """Sets the level. After the upgrade, a recall no longer returns what was poured before."""
+        """Records a count. After the upgrade, a recall does not return stock poured before it."""
         self.on_hand[ingredient_id] = quantity
         if self.is_upgraded:
             made = (one for one in self.needed if self.scene.get_order(one).status not in HOLDING)
             self.counted_after |= {(order_id, ingredient_id) for order_id in made}
 
     def reserved(self) -> dict[str, int]:
-        """What orders that are not yet made hold, from their recipes as they were."""
+        """Returns the stock that unmade orders reserve, by their recipes at ordering time."""
         held: defaultdict[str, int] = defaultdict(int)
         for order_id, needed in self.needed.items():
             if self.scene.get_order(order_id).status in HOLDING:
@@ -101,7 +100,7 @@ class Evening(RuleBasedStateMachine):
         return held
 
     @rule(target=products, recipe=recipes, price_minor=st.integers(0, 2_000))
-    def invent_a_drink(self, recipe: list[RecipeDraw], price_minor: int) -> str:
+    def create_a_drink(self, recipe: list[RecipeDraw], price_minor: int) -> str:
         return self.scene.product(*self._lines(recipe), price_minor=price_minor)
 
     def _lines(self, recipe: list[RecipeDraw]) -> list[RecipeLineInput]:
@@ -169,7 +168,7 @@ class Evening(RuleBasedStateMachine):
         return multiple()
 
     def _taken(self, order: Order, products: list[Product]) -> dict[str, int]:
-        """What the order holds: of every line the right amount, and only what its recipe allows."""
+        """Returns the order's reservation, after checking each line against its recipe."""
         taken: defaultdict[str, int] = defaultdict(int)
         for index, (line, product) in enumerate(zip(order.lines, products, strict=True)):
             recipe = [one for one in product.recipe if not one.is_optional]
@@ -184,7 +183,7 @@ class Evening(RuleBasedStateMachine):
         return taken
 
     @rule(data=st.data())
-    def press_the_button_again(self, data: st.DataObject) -> None:
+    def retry_an_order(self, data: st.DataObject) -> None:
         if not self.placed:
             return
         command, first = data.draw(st.sampled_from(self.placed))
@@ -243,7 +242,7 @@ class Evening(RuleBasedStateMachine):
                 self.optional_taken[order_id].append((ingredient_id, quantity))
 
     @rule(order_id=orders, actor=who)
-    def take_a_step_back(self, order_id: str, actor: str) -> None:
+    def recall_an_order(self, order_id: str, actor: str) -> None:
         before = self.scene.get_order(order_id)
         command = self.scene.command(
             RecallOrder,
@@ -259,7 +258,7 @@ class Evening(RuleBasedStateMachine):
 
     @rule(name=st.sampled_from(INGREDIENTS[:-1]), quarters=st.integers(0, 4))
     def correct_a_level(self, name: str, quarters: int) -> None:
-        """The level stands, whatever open orders need."""
+        """A corrected level is accepted even if open orders need more."""
         if self.is_upgraded:
             command = self.scene.command(
                 CorrectStockLevel,
@@ -296,7 +295,7 @@ class Evening(RuleBasedStateMachine):
         data=st.data(),
     )
     def count_the_shelf(self, names: list[str], amount: str, data: st.DataObject) -> None:
-        """All or nothing, and never below what the orders hold that are not rejected with it."""
+        """A count is atomic, and is refused below what the orders that it keeps have reserved."""
         scene = self.scene
         holding = [one for one in self.needed if scene.get_order(one).status in HOLDING]
         rejected = data.draw(st.sets(st.sampled_from(holding))) if holding else set[str]()
@@ -330,7 +329,7 @@ class Evening(RuleBasedStateMachine):
 
     @rule(names=st.permutations(INGREDIENTS[:-1]), amount=st.sampled_from(["10", "150", "290"]))
     def make_a_batch(self, names: list[str], amount: str) -> None:
-        """Of one ingredient from two others, unless that is a cycle or takes what orders hold."""
+        """Makes one ingredient from two others. Cycles and use of reserved stock are refused."""
         scene, quantity = self.scene, base(amount, "ml")
         makes, *lines = (BatchLine(self.ids[name], quantity, amount, "ml") for name in names[:3])
         saved = scene.do(scene.command(SaveBatchRecipe, makes=makes, lines=tuple(lines))).result
@@ -380,7 +379,7 @@ class Evening(RuleBasedStateMachine):
         )
 
     @rule(name=st.sampled_from(INGREDIENTS), actor=who)
-    def acknowledge_what_is_low(self, name: str, actor: str) -> None:
+    def acknowledge_an_alert(self, name: str, actor: str) -> None:
         alert = self.scene.get_alert(self.ids[name])
         if alert is not None:
             self.scene.do(
@@ -390,7 +389,7 @@ class Evening(RuleBasedStateMachine):
             )
 
     def teardown(self) -> None:
-        """In the end the stock is what the model says."""
+        """Checks that the final stock equals the model's prediction."""
         if not hasattr(self, "needed"):
             return
         held = self.reserved()
@@ -400,5 +399,5 @@ class Evening(RuleBasedStateMachine):
             assert (ingredient.on_hand, needed) == (on_hand, held[ingredient_id])
 
 
-TestEvening = Evening.TestCase
-TestEvening.settings = settings(max_examples=60, stateful_step_count=30, deadline=None)
+TestBarModel = BarModel.TestCase
+TestBarModel.settings = settings(max_examples=60, stateful_step_count=30, deadline=None)

@@ -1,7 +1,7 @@
-"""No command produces a row, an event or a result that the codec or PostgreSQL refuses.
+"""Tests that no command produces a row, event or result that the codec or PostgreSQL rejects.
 
-The recorded evenings of the releases supply states in which every released command is accepted.
-Commands that no evening has are built from their fields' names and types.
+The logs recorded from releases supply states in which each released command is accepted.
+Commands that are not in those logs are built from their field names and types.
 """
 
 import hashlib
@@ -53,7 +53,7 @@ Moment = tuple[MemoryState, AnyCommand]
 
 
 def leaves(value: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[tuple[Any, ...], Any]]:
-    """Every scalar in a command or row, with the field names and positions that lead to it."""
+    """Yields every scalar in a command or row, with its path of field names and positions."""
     if isinstance(value, msgspec.Struct):
         for name in value.__struct_fields__:
             yield from leaves(getattr(value, name), (*path, name))
@@ -74,7 +74,7 @@ def with_leaf(value: Any, path: tuple[Any, ...], leaf: Any) -> Any:
 
 
 class Trials:
-    """Commands of any kind, each with a state to apply it to."""
+    """Generates commands of any kind, each with a state to apply it to."""
 
     def __init__(self, log: list[AnyCommand]) -> None:
         self.random = Random(SEED)
@@ -118,11 +118,11 @@ class Trials:
         changed = with_leaf(command, path, self.random.choice(pool))
         try:
             return decode_command(encode_command(changed))
-        except CodecError:  # it could not be in the log
+        except CodecError:  # such a command could never be in the log
             return command
 
     def near_limits(self, state: MemoryState, command: AnyCommand) -> MemoryState:
-        """A number that the command changes starts at the end of its range."""
+        """Returns a fork in which one integer that the command changes starts at its limit."""
         pushed = state.fork()
         candidates = [
             (before, path)
@@ -159,7 +159,7 @@ async def schema(postgres_dsn: str) -> AsyncIterator[asyncpg.Connection]:
 
 
 async def store(connection: asyncpg.Connection, applied: Applied[Any]) -> None:
-    """Does all that a member does with it, and leaves nothing behind."""
+    """Hashes, encodes and writes the result as a member would, then rolls back."""
     next_state_hash(bytes(32), 1, applied)
     if events := encode_events(applied.events, 0):
         decode_events(events)
@@ -185,7 +185,7 @@ async def store(connection: asyncpg.Connection, applied: Applied[Any]) -> None:
 
 
 @pytest.mark.part("components")
-async def test_whatever_any_command_does_near_the_limits_can_be_stored(
+async def test_result_of_any_command_with_extreme_values_can_be_stored(
     postgres_server: EmbeddedPostgres, schema: asyncpg.Connection
 ) -> None:
     trials = Trials(await recorded_log(postgres_server))
@@ -205,7 +205,7 @@ async def test_whatever_any_command_does_near_the_limits_can_be_stored(
                 applied = apply(state, command, 1)
                 await store(schema, applied)
             except Exception as error:  # noqa: BLE001  all faults are listed below
-                # A pushed number may contradict another one, which a handler is right to assert.
+                # A value set to its limit may contradict another, so a handler may fail an assert.
                 if not (is_pushed and isinstance(error, AssertionError)):
                     faults[f"{kind.__name__}: {error!r:.90}"] = f"{command!r:.600}"
                 continue
@@ -218,7 +218,7 @@ async def test_whatever_any_command_does_near_the_limits_can_be_stored(
     assert outcomes["out_of_range"] > 3 * len(HANDLERS), "and reach the limits"
 
 
-async def test_the_declared_columns_are_those_of_the_schema(schema: asyncpg.Connection) -> None:
+async def test_id_fields_and_minimums_match_the_database_schema(schema: asyncpg.Connection) -> None:
     ids, minimums = defaultdict[str, set[str]](set), defaultdict[str, dict[str, int]](dict)
     kinds = {table.name: kind for kind, table in TABLES.items()}
     for table, column in await schema.fetch(

@@ -1,5 +1,3 @@
-"""Accounts, sign-ins and bars."""
-
 import pytest
 from bar_scene import BarScene
 
@@ -16,7 +14,7 @@ def scene() -> BarScene:
     return BarScene()
 
 
-def test_an_account_is_registered_once_for_each_address(scene: BarScene) -> None:
+def test_registering_a_taken_email_is_refused(scene: BarScene) -> None:
     command = scene.command(
         RegisterAccount, email="guest@example.org", display_name="Imposter", role="customer",
         password_hash="h",
@@ -25,14 +23,14 @@ def test_an_account_is_registered_once_for_each_address(scene: BarScene) -> None
     assert (refused.code, refused.errors[0].pointer) == ("email_taken", "/email")
 
 
-def test_an_account_is_a_customers_or_a_merchants(scene: BarScene) -> None:
+def test_registering_with_an_unknown_role_is_refused(scene: BarScene) -> None:
     command = scene.command(
         RegisterAccount, email="x@example.org", display_name="X", role="root", password_hash="h"
     )
     assert scene.refused(command).code == "invalid_account"
 
 
-def test_a_profile_changes_where_it_is_asked_to(scene: BarScene) -> None:
+def test_profile_update_changes_only_the_given_fields(scene: BarScene) -> None:
     update = scene.command(UpdateProfile, actor_id=scene.guest_id, units="oz")
     account = scene.accepted(update).answer
     assert account is not None
@@ -51,7 +49,7 @@ def sign_in(scene: BarScene, **fields: str) -> OpenSession:
     return command
 
 
-def test_signing_in_and_out(scene: BarScene) -> None:
+def test_sign_in_opens_a_session_and_sign_out_ends_it_idempotently(scene: BarScene) -> None:
     session = scene.accepted(sign_in(scene)).answer
     assert session is not None
     assert (session.account_id, session.ended_at_ms) == (scene.guest_id, None)
@@ -64,14 +62,14 @@ def test_signing_in_and_out(scene: BarScene) -> None:
     assert scene.do(scene.command(EndSession, token_hash="b" * 64)).changes == ()
 
 
-def test_a_password_that_changed_meanwhile_opens_nothing(scene: BarScene) -> None:
+def test_sign_in_with_an_old_password_hash_or_unknown_account_is_refused(scene: BarScene) -> None:
     stale = sign_in(scene, verified_password_hash="$argon2id$old")
     assert scene.refused(stale).code == "invalid_credentials"
     nobody = sign_in(scene, actor_id=scene.new_id())
     assert scene.refused(nobody).code == "invalid_credentials"
 
 
-def test_a_merchant_owns_the_bar_that_they_open(scene: BarScene) -> None:
+def test_merchant_who_creates_a_bar_becomes_its_owner(scene: BarScene) -> None:
     owner = scene.state.rows[BarMember.at(scene.bar_id, scene.merchant_id)]
     assert owner.role == "owner"
     assert BarMember.at(scene.bar_id, scene.guest_id) not in scene.state.rows
@@ -86,7 +84,9 @@ def test_a_merchant_owns_the_bar_that_they_open(scene: BarScene) -> None:
         ("merchant_id", "new", "eur", "invalid_bar"),
     ],
 )
-def test_a_bar_is_refused(scene: BarScene, who: str, slug: str, currency: str, code: str) -> None:
+def test_create_bar_refuses_a_customer_a_taken_slug_or_a_bad_currency(
+    scene: BarScene, who: str, slug: str, currency: str, code: str
+) -> None:
     command = scene.command(
         CreateBar, actor_id=getattr(scene, who), name="New", slug=slug, currency=currency,
         timezone="UTC",
@@ -94,15 +94,15 @@ def test_a_bar_is_refused(scene: BarScene, who: str, slug: str, currency: str, c
     assert scene.refused(command).code == code
 
 
-def test_a_profile_names_known_allergens_in_one_order(scene: BarScene) -> None:
-    def avoiding(*allergens: str) -> UpdateProfile:
+def test_profile_allergens_are_validated_sorted_and_deduplicated(scene: BarScene) -> None:
+    def set_allergens(*allergens: str) -> UpdateProfile:
         command: UpdateProfile = scene.command(
             UpdateProfile, actor_id=scene.guest_id, allergens=allergens
         )
         return command
 
-    account = scene.accepted(avoiding("nuts", "eggs", "nuts")).answer
+    account = scene.accepted(set_allergens("nuts", "eggs", "nuts")).answer
     assert account is not None
     assert account.allergens == ("eggs", "nuts")
-    assert scene.refused(avoiding("bad luck")).errors[0].pointer == "/allergens"
-    scene.accepted(avoiding())
+    assert scene.refused(set_allergens("bad luck")).errors[0].pointer == "/allergens"
+    scene.accepted(set_allergens())

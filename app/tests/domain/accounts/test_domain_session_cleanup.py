@@ -1,4 +1,4 @@
-"""A deleted session is absent on one member and still in memory on another."""
+"""Tests that members agree when one has deleted an expired session and another still holds it."""
 
 from bar_scene import BarScene
 
@@ -18,7 +18,7 @@ OWN, SEATED, LIVE = "a" * 64, "b" * 64, "c" * 64
 HOUR_MS = 3600 * 1000
 
 
-def test_no_command_tells_a_forgotten_session_from_none_and_a_live_one_is_not_forgotten() -> None:
+def test_only_expired_sessions_are_forgotten_and_deleting_them_keeps_the_state_hash() -> None:
     scene = BarScene()
     own = {"actor_id": scene.guest_id}
     proof = own | {"verified_password_hash": "$argon2id$"}

@@ -1,4 +1,4 @@
-"""Commands that meet a half-purged bar are refused or applied, and never halt a member."""
+"""Tests that commands on a partly purged bar are refused or applied, and never halt a member."""
 
 import random
 
@@ -22,7 +22,7 @@ OF_THE_SITE = {"account", "cluster", "installation", *(kind.KIND for kind in PUR
 
 
 def apply_loading(state: MemoryState, command: AnyCommand) -> Applied:
-    """As a member does that has no row in memory."""
+    """Applies the command like a member with an empty cache, loading rows on demand."""
     view = ColdView(state)
     while True:
         try:
@@ -31,7 +31,7 @@ def apply_loading(state: MemoryState, command: AnyCommand) -> Applied:
             view.load(missing.keys)
 
 
-def test_no_half_purged_state_makes_a_late_command_fail() -> None:
+def test_late_commands_never_crash_on_a_partly_purged_bar() -> None:
     scene, chance = TabScene(), random.Random(1)
     gin = scene.ingredient("Gin", "1000", threshold="950")
     line = (scene.product(takes(gin, "50")), 1)
@@ -53,7 +53,7 @@ def test_no_half_purged_state_makes_a_late_command_fail() -> None:
     broken = scene.state.fork()
     broken.rows = {key: row for key, row in broken.rows.items() if key.kind != "ingredient"}
     with pytest.raises(AssertionError, match="is missing"):
-        broken.execute(cancel)  # Without a purge, that is still a bug.
+        broken.execute(cancel)  # Without a purge, a missing row is still a bug.
 
     scene.accepted(
         replace(scene.command(ModerateBar, bar_id=order.bar_id, is_suspended=True), actor_id="")
@@ -73,7 +73,7 @@ def test_no_half_purged_state_makes_a_late_command_fail() -> None:
     assert {"accepted", "bar_not_found", "bar_paused"} <= outcomes
 
 
-def test_the_state_machine_itself_refuses_an_owner() -> None:
+def test_state_machine_refuses_administrator_commands_from_a_bar_owner() -> None:
     scene = TabScene()
     order = scene.drink(100)
     bar = {"bar_id": order.bar_id}

@@ -1,5 +1,3 @@
-"""A site keeps an administrator who can sign in."""
-
 from typing import Any
 
 from bar_scene import BarScene
@@ -26,21 +24,21 @@ def from_command_line(scene: BarScene, account_id: str, **fields: bool) -> None:
     scene.accepted(replace(command, actor_id=""))
 
 
-def closing(scene: BarScene, account_id: str) -> Any:
+def close_account_command(scene: BarScene, account_id: str) -> Any:
     return scene.command(CloseAccount, actor_id=account_id, verified_password_hash="$argon2id$")
 
 
 def test_the_last_administrator_who_can_sign_in_cannot_delete_their_account() -> None:
     scene, (ada, bea) = site(9, administrators=2)
     from_command_line(scene, bea, is_disabled=True)
-    assert scene.refused(closing(scene, ada)).code == "last_administrator"
+    assert scene.refused(close_account_command(scene, ada)).code == "last_administrator"
     from_command_line(scene, bea, is_disabled=False)
     terms = {"code_hash": "0" * 64, "may_open_bar": True, "note": "", "expires_at_ms": 2**50}
     scene.accepted(scene.command(InviteToSite, actor_id=ada, **terms))
-    scene.accepted(closing(scene, ada))
+    scene.accepted(close_account_command(scene, ada))
     left = installation_of(scene.state)
     assert (left.administrator_ids, left.invitations) == ((bea,), ())
-    assert scene.refused(closing(scene, bea)).code == "last_administrator"
+    assert scene.refused(close_account_command(scene, bea)).code == "last_administrator"
 
 
 def test_two_administrators_cannot_disable_each_other_at_once() -> None:
@@ -52,7 +50,7 @@ def test_two_administrators_cannot_disable_each_other_at_once() -> None:
     from_command_line(scene, ada, is_disabled=True)
 
 
-def test_a_log_of_level_8_still_deletes_the_last_administrator() -> None:
+def test_last_administrator_can_still_be_deleted_at_level_8() -> None:
     scene, (ada,) = site(8, administrators=1)
-    scene.accepted(closing(scene, ada))
+    scene.accepted(close_account_command(scene, ada))
     assert installation_of(scene.state).administrator_ids == (ada,)

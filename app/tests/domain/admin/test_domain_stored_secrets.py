@@ -1,4 +1,4 @@
-"""Resealing changes the form of a secret, and never brings an ended one back."""
+"""Tests that re-encrypting secrets never restores a secret that was replaced."""
 
 from bar_scene import BarScene
 
@@ -8,7 +8,7 @@ from bitebyte.domain.kernel.view import find_or
 from bitebyte.domain.legacy.commands import RotateTableCode
 
 
-def test_a_secret_that_was_changed_since_the_leader_read_it_stays() -> None:
+def test_reencryption_skips_a_secret_that_changed_after_the_leader_read_it() -> None:
     scene = BarScene()
     owner = {"actor_id": scene.merchant_id, "bar_id": scene.bar_id}
     made = [scene.command(CreateTable, name=name, code_key="old", **owner) for name in "AB"]

@@ -1,5 +1,3 @@
-"""When a bar's days begin: told when it opens, changed by its owners, and numbers go on."""
-
 from typing import Any
 
 import pytest
@@ -19,13 +17,15 @@ def scene() -> BarScene:
     return BarScene()
 
 
-def opening(scene: BarScene, **fields: str) -> OpenBar:
+def open_bar_command(scene: BarScene, **fields: str) -> OpenBar:
     told = {"name": "Day", "slug": "day", "currency": "EUR", "timezone": "UTC"}
     command: OpenBar = scene.command(OpenBar, **{**told, "day_begins_at": "05:00", **fields})
     return command
 
 
-def changing(scene: BarScene, begins_at: str, from_day: str, **fields: Any) -> SetDayBegin:
+def set_day_start_command(
+    scene: BarScene, begins_at: str, from_day: str, **fields: Any
+) -> SetDayBegin:
     command: SetDayBegin = scene.command(
         SetDayBegin, bar_id=scene.bar_id, day_begins_at=begins_at, from_day=from_day, **fields
     )
@@ -36,31 +36,31 @@ def last_audited(scene: BarScene) -> AuditEvent:
     return [row for row in scene.state.rows.values() if isinstance(row, AuditEvent)][-1]
 
 
-def test_a_bar_is_opened_with_the_time_at_which_its_days_begin(scene: BarScene) -> None:
-    command = opening(scene)
+def test_new_bar_stores_its_business_day_start_time(scene: BarScene) -> None:
+    command = open_bar_command(scene)
     bar = scene.accepted(command).answer
     assert bar is not None
     assert find_or(scene.state, BusinessDays(bar.id)) == BusinessDays(bar.id, "05:00")
     assert last_audited(scene).action == "create_bar"
-    # The one of the scene was opened by a program that did not know of it.
+    # The scene's own bar was created with the older command, which has no start time.
     assert find_or(scene.state, BusinessDays(scene.bar_id)).begins_at == "00:00"
 
 
 @pytest.mark.parametrize("begins_at", ["", "5:00", "12:00", "23:59", "05:60", "05:00 "])
-def test_no_day_begins_after_noon_or_at_no_time(scene: BarScene, begins_at: str) -> None:
+def test_day_start_time_must_be_a_valid_time_before_noon(scene: BarScene, begins_at: str) -> None:
     for refused in (
-        scene.refused(opening(scene, day_begins_at=begins_at)),
-        scene.refused(changing(scene, begins_at, SUNDAY)),
+        scene.refused(open_bar_command(scene, day_begins_at=begins_at)),
+        scene.refused(set_day_start_command(scene, begins_at, SUNDAY)),
     ):
         assert refused.code == "invalid_bar"
         assert refused.errors[0].pointer == "/day_begins_at"
 
 
-def test_owners_change_it_and_the_log_says_from_what(scene: BarScene) -> None:
-    stranger = changing(scene, "05:00", SUNDAY, actor_id=scene.guest_id)
+def test_only_owners_change_the_day_start_and_the_change_is_audited(scene: BarScene) -> None:
+    stranger = set_day_start_command(scene, "05:00", SUNDAY, actor_id=scene.guest_id)
     assert scene.refused(stranger).code == "bar_not_found"
-    assert scene.refused(changing(scene, "05:00", "tomorrow")).code == "invalid_bar"
-    days = scene.accepted(changing(scene, "05:00", SUNDAY)).answer
+    assert scene.refused(set_day_start_command(scene, "05:00", "tomorrow")).code == "invalid_bar"
+    days = scene.accepted(set_day_start_command(scene, "05:00", SUNDAY)).answer
     assert days is not None
     assert (days.begin_of(SATURDAY), days.begin_of(SUNDAY)) == ("00:00", "05:00")
     audited = last_audited(scene)
@@ -68,7 +68,7 @@ def test_owners_change_it_and_the_log_says_from_what(scene: BarScene) -> None:
     assert AuditChange("begins_at", "00:00", "05:00") in audited.changes
 
 
-def test_a_change_that_has_not_come_true_is_replaced_by_the_next_one() -> None:
+def test_pending_day_start_change_is_replaced_by_the_next_change() -> None:
     days = BusinessDays("bar").with_begin("05:00", MONDAY)
     assert days.with_begin("04:00", SUNDAY) == BusinessDays(
         "bar", "04:00", SUNDAY, (DayBegin("", "00:00"),)
@@ -76,7 +76,7 @@ def test_a_change_that_has_not_come_true_is_replaced_by_the_next_one() -> None:
     assert days.with_begin("00:00", MONDAY) == BusinessDays("bar")
 
 
-def test_only_so_many_changes_are_kept() -> None:
+def test_history_of_day_start_changes_is_bounded() -> None:
     days = BusinessDays("bar")
     for number in range(BEGINNINGS_KEPT + 5):
         days = days.with_begin(f"0{number % 9}:30", f"2026-01-{number + 1:02}")
@@ -84,9 +84,7 @@ def test_only_so_many_changes_are_kept() -> None:
     assert days.begin_of("2020-01-01") == days.earlier[0].begins_at
 
 
-def test_numbers_go_on_when_the_day_is_said_to_begin_later_in_the_middle_of_the_party(
-    scene: BarScene,
-) -> None:
+def test_order_numbers_continue_if_an_order_has_the_previous_business_day(scene: BarScene) -> None:
     drink = scene.product(takes(scene.ingredient("Gin", "1000"), "50"))
 
     def ordered(day: str) -> tuple[str, int]:
@@ -94,7 +92,7 @@ def test_numbers_go_on_when_the_day_is_said_to_begin_later_in_the_middle_of_the_
         assert order is not None
         return order.business_day, order.number
 
-    # A node that has not heard of the change, or whose clock is behind, says the day before.
+    # A node that has not applied the change, or whose clock is behind, sends the previous day.
     told = [ordered(day) for day in (SATURDAY, SATURDAY, SUNDAY, SATURDAY, SUNDAY, MONDAY)]
     assert told == [
         (SATURDAY, 1), (SATURDAY, 2), (SUNDAY, 1), (SUNDAY, 2), (SUNDAY, 3), (MONDAY, 1),

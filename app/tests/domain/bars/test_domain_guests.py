@@ -1,5 +1,3 @@
-"""Guests at a table: codes that expire, limits, and being sent away."""
-
 import pytest
 from bar_scene import BarScene, takes
 
@@ -41,7 +39,7 @@ def plan_of(scene: BarScene) -> FloorPlan:
     return plan
 
 
-def sitting(scene: BarScene, table: ServiceTable, code: str, **fields: str) -> SeatGuest:
+def seat_command(scene: BarScene, table: ServiceTable, code: str, **fields: str) -> SeatGuest:
     command: SeatGuest = scene.command(
         SeatGuest, bar_id=scene.bar_id, table_id=table.id, code=code, display_name="Ada",
         expires_at_ms=scene.at_ms + CODE_PERIOD_MS, **{"token_hash": SEATED, **fields},
@@ -50,48 +48,46 @@ def sitting(scene: BarScene, table: ServiceTable, code: str, **fields: str) -> S
 
 
 def seat(scene: BarScene, table: ServiceTable) -> Guest:
-    guest = scene.accepted(sitting(scene, table, code_at(table, scene.at_ms))).answer
+    guest = scene.accepted(seat_command(scene, table, code_at(table, scene.at_ms))).answer
     assert guest is not None
     return guest
 
 
-def test_a_code_lasts_the_night_and_not_the_next(scene: BarScene) -> None:
+def test_table_code_expires_after_one_to_two_code_periods(scene: BarScene) -> None:
     table = set_up_table(scene)
     code = code_at(table, scene.at_ms)
     expires_at_ms = code_expires_at_ms(scene.at_ms)
     assert CODE_PERIOD_MS < expires_at_ms - scene.at_ms <= 2 * CODE_PERIOD_MS
     scene.at_ms = expires_at_ms - 2_000
-    scene.accepted(sitting(scene, table, code))
-    assert scene.refused(sitting(scene, table, code)).code == "table_code_invalid"
+    scene.accepted(seat_command(scene, table, code))
+    assert scene.refused(seat_command(scene, table, code)).code == "table_code_invalid"
 
 
-def test_a_wrong_code_and_a_table_that_is_not_there_look_alike(scene: BarScene) -> None:
+def test_wrong_code_and_unknown_table_get_the_same_refusal(scene: BarScene) -> None:
     table = set_up_table(scene)
     nowhere = ServiceTable(scene.new_id(), "Nowhere", table.code_key)
     refusals = [
-        scene.refused(sitting(scene, table, "")),
-        scene.refused(sitting(scene, table, code_at(nowhere, scene.at_ms))),
-        scene.refused(sitting(scene, nowhere, code_at(nowhere, scene.at_ms))),
+        scene.refused(seat_command(scene, table, "")),
+        scene.refused(seat_command(scene, table, code_at(nowhere, scene.at_ms))),
+        scene.refused(seat_command(scene, nowhere, code_at(nowhere, scene.at_ms))),
     ]
     assert refusals[0].code == "table_code_invalid"
     assert refusals[0] == refusals[1] == refusals[2]
 
 
-def test_changing_the_code_ends_the_old_one_and_no_guest(scene: BarScene) -> None:
+def test_rotating_a_table_code_invalidates_it_but_keeps_seated_guests(scene: BarScene) -> None:
     table = set_up_table(scene)
     seat(scene, table)
     old = code_at(table, scene.at_ms)
     scene.accepted(
         scene.command(RotateTableCode, bar_id=scene.bar_id, table_id=table.id, code_key="new")
     )
-    assert scene.refused(sitting(scene, table, old)).code == "table_code_invalid"
+    assert scene.refused(seat_command(scene, table, old)).code == "table_code_invalid"
     assert scene.state.rows[Session.at(SEATED)].ended_at_ms is None
 
 
 @pytest.mark.security_check(47)
-def test_a_guest_orders_within_limits_and_gets_back_what_was_cancelled(
-    scene: BarScene,
-) -> None:
+def test_guest_order_limits_are_enforced_and_exclude_cancelled_orders(scene: BarScene) -> None:
     guest = seat(scene, set_up_table(scene))
     gin = scene.ingredient("Gin", "1000")
     drink = scene.product(takes(gin, "1"))
@@ -115,11 +111,11 @@ def test_a_guest_orders_within_limits_and_gets_back_what_was_cancelled(
         scene.refused(scene.place_command((drink, 1), actor_id=guest.id)).code
         == "guest_limit_reached"
     )
-    # Whoever has an account is known, and has no such limits.
+    # The guest limits do not apply to customers with an account.
     scene.order((drink, 10))
 
 
-def test_a_blocked_guest_is_out_and_cannot_come_back_with_the_code(scene: BarScene) -> None:
+def test_blocked_guest_is_signed_out_and_the_table_code_stops_working(scene: BarScene) -> None:
     table = set_up_table(scene)
     code = code_at(table, scene.at_ms)
     guest = seat(scene, table)
@@ -131,13 +127,11 @@ def test_a_blocked_guest_is_out_and_cannot_come_back_with_the_code(scene: BarSce
     scene.accepted(scene.command(BlockGuest, guest_id=guest.id, code_key="new"))
     assert scene.state.rows[Session.at(SEATED)].ended_at_ms == scene.at_ms
     assert scene.refused(scene.place_command((drink, 1), actor_id=guest.id)).code == "guest_blocked"
-    assert scene.refused(sitting(scene, table, code)).code == "table_code_invalid"
+    assert scene.refused(seat_command(scene, table, code)).code == "table_code_invalid"
     assert scene.state.rows[Guest.at(guest.id)].is_blocked
 
 
-def test_no_member_may_delete_an_old_session_by_itself_since_commands_still_write_it(
-    scene: BarScene,
-) -> None:
+def test_deleting_an_expired_session_locally_would_change_the_state_hash(scene: BarScene) -> None:
     guest, own = seat(scene, set_up_table(scene)), "a" * 64
     proof = {"actor_id": scene.guest_id, "verified_password_hash": "$argon2id$"}
     scene.accepted(
@@ -156,19 +150,19 @@ def test_no_member_may_delete_an_old_session_by_itself_since_commands_still_writ
     assert TABLES[Session.KIND].delete_after_ms is None
 
 
-def test_a_photographed_code_lets_only_so_many_in(scene: BarScene) -> None:
+def test_one_table_code_admits_a_limited_number_of_guests(scene: BarScene) -> None:
     table = set_up_table(scene)
     code = code_at(table, scene.at_ms)
     for n in range(GUESTS_PER_CODE_MAX):
-        scene.state.execute(sitting(scene, table, code, token_hash=f"{n:064x}"))
-    assert scene.refused(sitting(scene, table, code)).code == "table_full"
+        scene.state.execute(seat_command(scene, table, code, token_hash=f"{n:064x}"))
+    assert scene.refused(seat_command(scene, table, code)).code == "table_full"
     scene.accepted(
         scene.command(RotateTableCode, bar_id=scene.bar_id, table_id=table.id, code_key="new")
     )
     seat(scene, plan_of(scene).tables[0])
 
 
-def test_tables_are_the_owners_and_have_names_of_their_own(scene: BarScene) -> None:
+def test_tables_need_an_owner_and_a_unique_name_and_are_limited_in_number(scene: BarScene) -> None:
     table = set_up_table(scene)
     twice = scene.command(CreateTable, bar_id=scene.bar_id, name="TABLE  1", code_key="k")
     assert scene.refused(twice).code == "name_taken"
@@ -187,7 +181,7 @@ def test_tables_are_the_owners_and_have_names_of_their_own(scene: BarScene) -> N
     assert scene.refused(one_more).code == "table_limit_reached"
 
 
-def test_a_guest_joins_no_staff_and_orders_at_no_other_bar(scene: BarScene) -> None:
+def test_guest_cannot_join_the_staff_or_order_at_another_bar(scene: BarScene) -> None:
     guest = seat(scene, set_up_table(scene))
     other = scene.command(CreateBar, name="O", slug="other", currency="EUR", timezone="UTC")
     scene.accepted(other)

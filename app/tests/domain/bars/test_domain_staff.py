@@ -1,5 +1,3 @@
-"""Who works at a bar: invitations, roles, and that a bar always has an owner."""
-
 import pytest
 from bar_scene import BarScene
 
@@ -49,12 +47,12 @@ def role_of(scene: BarScene, account_id: str) -> str:
 
 
 def hire(scene: BarScene, role: str = "bartender") -> None:
-    """The guest becomes staff."""
+    """Adds the scene's customer to the staff."""
     scene.accepted(invite(scene, role))
     scene.accepted(join(scene, scene.guest_id))
 
 
-def test_an_invitation_lets_one_person_in(scene: BarScene) -> None:
+def test_staff_invitation_can_be_used_once(scene: BarScene) -> None:
     hire(scene)
     assert role_of(scene, scene.guest_id) == "bartender"
     account = scene.state.rows[Account.at(scene.guest_id)]
@@ -63,7 +61,7 @@ def test_an_invitation_lets_one_person_in(scene: BarScene) -> None:
     assert scene.refused(join(scene, scene.other_guest_id)).code == "invitation_not_found"
 
 
-def test_an_invitation_ends_by_itself_and_by_withdrawal(scene: BarScene) -> None:
+def test_expired_or_withdrawn_invitation_is_refused(scene: BarScene) -> None:
     scene.accepted(invite(scene))
     scene.at_ms += LIFETIME_MS
     assert scene.refused(join(scene, scene.guest_id)).code == "invitation_not_found"
@@ -97,7 +95,7 @@ def test_only_owners_invite_and_change_others(scene: BarScene) -> None:
         assert [scene.refused(command).code for command in asked] == [code] * 4
 
 
-def test_a_bar_is_never_without_an_owner(scene: BarScene) -> None:
+def test_last_owner_cannot_leave_or_be_demoted(scene: BarScene) -> None:
     hire(scene)
     for role in ("", "bartender"):
         assert scene.refused(change(scene, scene.merchant_id, role)).code == "last_owner"
@@ -110,7 +108,7 @@ def test_a_bar_is_never_without_an_owner(scene: BarScene) -> None:
     assert scene.refused(last).code == "last_owner"
 
 
-def test_whoever_leaves_or_is_taken_off_has_no_rights_left(scene: BarScene) -> None:
+def test_former_staff_member_has_no_permissions(scene: BarScene) -> None:
     hire(scene)
     gin = scene.ingredient("Gin")
     scene.accepted(scene.movement(gin, "receive", "1", actor_id=scene.guest_id))
@@ -120,7 +118,7 @@ def test_whoever_leaves_or_is_taken_off_has_no_rights_left(scene: BarScene) -> N
     assert scene.refused(change(scene, scene.guest_id, "owner")).code == "staff_not_found"
 
 
-def test_a_staff_is_bounded(scene: BarScene) -> None:
+def test_invitations_beyond_the_staff_limit_are_refused(scene: BarScene) -> None:
     for n in range(STAFF_MAX - 1):
         command = invite(scene, code_hash=f"{n:064x}")
         scene.state.execute(command)

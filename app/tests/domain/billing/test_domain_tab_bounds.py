@@ -1,4 +1,4 @@
-"""However often something is asked for, no row of the books outgrows what a node can store."""
+"""Tests the limits that keep tab and till rows small enough to store."""
 
 import pytest
 from msgspec.structs import replace
@@ -12,7 +12,7 @@ from bitebyte.domain.billing.till import TURNOVER_MINOR_MAX, Till
 from bitebyte.domain.kernel.view import require
 
 
-def test_a_bar_takes_no_more_money_before_a_sum_could_overflow() -> None:
+def test_bar_refuses_payments_and_orders_before_its_turnover_could_overflow() -> None:
     scene = TabScene()
     order = scene.drink(900)
     scene.pay(tip_minor=100)
@@ -27,7 +27,9 @@ def test_a_bar_takes_no_more_money_before_a_sum_could_overflow() -> None:
     scene.move(order.id, "cancelled")
 
 
-def test_a_till_with_too_many_taxes_is_closed_first(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_till_with_too_many_tax_totals_refuses_payments_until_it_is_closed(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(payments, "SALES_SUMS_MAX", 1)
     scene = TabScene()
     scene.drink(900)
@@ -37,7 +39,9 @@ def test_a_till_with_too_many_taxes_is_closed_first(monkeypatch: pytest.MonkeyPa
     assert scene.pay().total_minor == 899
 
 
-def test_paying_and_undoing_ends_and_goes_on_on_a_new_tab(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_tab_at_the_payment_limit_can_be_paid_after_moving_its_lines_to_a_new_tab(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(payments, "TAB_PAYMENTS_MAX", 3)
     scene = TabScene()
     scene.drink(900)
@@ -48,7 +52,7 @@ def test_paying_and_undoing_ends_and_goes_on_on_a_new_tab(monkeypatch: pytest.Mo
     assert scene.pay(2).total_minor == 900
 
 
-def test_on_the_longest_tab_orders_still_end_and_money_goes_back(
+def test_tab_at_the_line_limit_still_allows_cancelling_an_order_and_refunding_it(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(tab_writer, "TAB_CORRECTED_LINES_MAX", 3)

@@ -1,4 +1,4 @@
-"""An order costs the same on any tab, and how a tab is stored never shows."""
+"""Tests that an order's cost does not grow with its tab, and that tab storage is transparent."""
 
 import pytest
 from bar_scene import ColdView
@@ -13,7 +13,7 @@ from bitebyte.domain.codec import encode_changes
 
 
 def _cost(scene: TabScene, product_id: str) -> tuple[list[str], int]:
-    """The kinds of rows that an order reads and writes, and the bytes that it writes."""
+    """Returns the kinds of rows that an order reads and writes, and the bytes that it writes."""
     command, view, kinds = scene.place_command((product_id, 1)), ColdView(scene.state), list[str]()
     while missing := needs(view, command):
         view.load(missing)
@@ -34,7 +34,7 @@ def test_an_order_reads_and_writes_as_much_on_a_long_tab_as_on_a_short_one() -> 
     assert Tab.KIND not in kinds
 
 
-def _evening(upgrade_at: int) -> list[Tab]:
+def _tabs_after_scenario(upgrade_at: int) -> list[Tab]:
     scene = TabScene(88_750, level=7, prices_include_tax=False)
     for step in range(4):
         scene.accepted(scene.command(SetClusterVersion, level=8 if step >= upgrade_at else 7))
@@ -48,5 +48,5 @@ def _evening(upgrade_at: int) -> list[Tab]:
 
 
 @pytest.mark.parametrize("upgrade_at", [0, 1, 3])
-def test_an_open_tab_carries_on_across_the_upgrade(upgrade_at: int) -> None:
-    assert _evening(upgrade_at) == _evening(upgrade_at=99)
+def test_open_tab_is_the_same_whenever_the_cluster_upgrades_to_level_8(upgrade_at: int) -> None:
+    assert _tabs_after_scenario(upgrade_at) == _tabs_after_scenario(upgrade_at=99)

@@ -1,4 +1,4 @@
-"""The sum of the parts is the whole: for any price, tax, coin, split and order of events."""
+"""Property tests that tab totals add up for any prices, taxes, cash rounding and splits."""
 
 from decimal import Decimal
 from fractions import Fraction
@@ -39,7 +39,7 @@ def taxes_on(*tabs: Tab) -> list[TaxSum]:
 
 @settings(max_examples=20, deadline=None)
 @given(st.lists(st.integers(-(10**13), 10**13), max_size=5))
-def test_what_is_printed_adds_up_in_every_currency(parts: list[int]) -> None:
+def test_formatted_amounts_add_up_in_every_currency(parts: list[int]) -> None:
     for currency, digits in EXPONENTS.items():
         assert sum(Decimal(format_signed(part, currency)) for part in parts) * 10**digits == sum(
             parts
@@ -48,7 +48,7 @@ def test_what_is_printed_adds_up_in_every_currency(parts: list[int]) -> None:
 
 @settings(deadline=None)
 @given(rates, st.booleans(), rounds)
-def test_the_tax_of_a_tab_is_that_of_its_sum_rounded_once(
+def test_tab_tax_is_computed_on_the_total_and_rounded_once(
     rates_ppm: list[int], is_included: bool, drinks: list[tuple[int, int]]
 ) -> None:
     scene = TabScene(*rates_ppm, prices_include_tax=is_included)
@@ -62,7 +62,7 @@ def test_the_tax_of_a_tab_is_that_of_its_sum_rounded_once(
 
 @settings(max_examples=50, deadline=None)
 @given(rates, st.booleans(), rounds, st.integers(2, 12), coins)
-def test_even_parts_differ_by_a_cent_and_their_receipts_are_the_whole(
+def test_even_split_parts_differ_by_at_most_a_cent_and_their_receipts_sum_to_the_total(
     rates_ppm: list[int], is_included: bool, drinks: list[tuple[int, int]], parts: int, coin: int
 ) -> None:
     scene = TabScene(*rates_ppm, prices_include_tax=is_included, cash_step_minor=coin)
@@ -78,8 +78,8 @@ def test_even_parts_differ_by_a_cent_and_their_receipts_are_the_whole(
     assert all(r.total_minor % coin == 0 and 2 * abs(r.rounding_minor) <= coin for r in receipts)
 
 
-def _do_anything(scene: TabScene, random: Random) -> None:
-    """Much of it is refused. The scene checks all invariants after each command."""
+def _random_operation(scene: TabScene, random: Random) -> None:
+    """Applies a random operation, which is often refused. The scene checks the invariants."""
     tab, pick = random.choice(scene.tabs), random.choice
     some = random.randint(1, max(1, abs(tab.balance_minor)))
     lines = pick([(), (pick(list(tab.charges())),)])
@@ -114,7 +114,7 @@ def _do_anything(scene: TabScene, random: Random) -> None:
         case 9:
             link = scene.on(tab.number, AddPaymentLink, amount_minor=some)
             if isinstance(link, PaymentLink):
-                _do_anything(scene, random)
+                _random_operation(scene, random)
                 assert scene.submit(EndPaymentLink, link_id=link.id, is_paid=True).receipt_id
         case _:
             amount = pick([some, tab.balance_minor])
@@ -123,7 +123,7 @@ def _do_anything(scene: TabScene, random: Random) -> None:
 
 @settings(max_examples=60, deadline=None)
 @given(rates, st.booleans(), coins, st.randoms(use_true_random=True))
-def test_after_anything_every_tab_can_be_settled_and_every_payment_given_back(
+def test_after_random_operations_every_tab_can_be_settled_and_every_payment_refunded(
     rates_ppm: list[int], is_included: bool, coin: int, random: Random
 ) -> None:
     glass = (Deposit("Glass", 150, "All", ("A",)),)
@@ -133,7 +133,7 @@ def test_after_anything_every_tab_can_be_settled_and_every_payment_given_back(
     scene.drink(999, 2)
     for _ in range(25):
         before = scene.tabs
-        _do_anything(scene, random)
+        _random_operation(scene, random)
         for old, new in zip(before, scene.tabs, strict=False):
             assert [one.amount for one in new.lines[: len(old.lines)]] == [
                 one.amount for one in old.lines

@@ -1,4 +1,4 @@
-"""The rules of tabs, one by one. A docstring names the till whose users reported the opposite."""
+"""Tests the rules of tabs. Docstrings cite bug reports against other point-of-sale systems."""
 
 import pytest
 from bar_scene import BarScene
@@ -20,18 +20,18 @@ from bitebyte.domain.orders.tab_charges import TABLE_IDLE_MS
 GLASS = (Deposit("Glass", 200, "All", ("A",)),)
 
 
-def test_a_bar_without_tabs_writes_nothing_of_them() -> None:
+def test_bar_with_tabs_turned_off_writes_no_tab_rows() -> None:
     scene = BarScene()
-    place_command = scene.place_command((scene.product(), 1))
+    command = scene.place_command((scene.product(), 1))
     rows = [
-        *scene.do(place_command).changes,
-        *scene.do(scene.transition_command(place_command.id, "rejected")).changes,
+        *scene.do(command).changes,
+        *scene.do(scene.transition_command(command.id, "rejected")).changes,
     ]
     assert [row.KIND for row in rows] == ["order", "bar", "idempotency", "order", "audit_event"]
 
 
-def test_a_hundred_in_three_loses_no_cent() -> None:
-    """spliit#374, Cashew#980."""
+def test_splitting_100_three_ways_loses_no_cent() -> None:
+    """Covers the bug reported in spliit#374 and Cashew#980."""
     scene = TabScene(190_000)
     scene.drink(10_000)
     scene.split(3)
@@ -41,8 +41,8 @@ def test_a_hundred_in_three_loses_no_cent() -> None:
 @pytest.mark.parametrize(
     ("price", "cash"), [(101, 100), (102, 100), (103, 105), (107, 105), (108, 110)]
 )
-def test_cash_goes_back_as_it_was_rounded_whatever_is_set_by_then(price: int, cash: int) -> None:
-    """odoo#96721, odoo#146474."""
+def test_cash_refund_keeps_its_rounding_after_the_settings_change(price: int, cash: int) -> None:
+    """Covers the bug reported in odoo#96721 and odoo#146474."""
     scene = TabScene(100_000, cash_step_minor=5)
     scene.drink(price)
     paid = scene.pay()
@@ -51,8 +51,8 @@ def test_cash_goes_back_as_it_was_rounded_whatever_is_set_by_then(price: int, ca
     assert scene.refund(paid.id) == "refund_exceeds_payment"
 
 
-def test_a_card_is_not_rounded_and_not_expected_in_the_drawer() -> None:
-    """odoo#161564, ambrosia#678."""
+def test_card_payment_is_not_rounded_or_counted_in_the_cash_drawer() -> None:
+    """Covers the bug reported in odoo#161564 and ambrosia#678."""
     scene = TabScene(cash_step_minor=5)
     scene.drink(138)
     card, cash = scene.pay(method="card", amount_minor=56), scene.pay()
@@ -60,8 +60,8 @@ def test_a_card_is_not_rounded_and_not_expected_in_the_drawer() -> None:
     assert [scene.refund(one.id).total_minor for one in (card, cash)] == [-56, -80]
 
 
-def test_drink_by_drink_the_last_refund_is_not_a_cent_too_much() -> None:
-    """woocommerce#26734."""
+def test_line_by_line_refunds_add_up_to_exactly_the_payment() -> None:
+    """Covers the bug reported in woocommerce#26734."""
     scene = TabScene(230_000, prices_include_tax=False, cash_step_minor=5)
     scene.drink(150, 3)
     paid = scene.pay()
@@ -70,7 +70,7 @@ def test_drink_by_drink_the_last_refund_is_not_a_cent_too_much() -> None:
 
 
 @pytest.mark.parametrize("end", ["cancelled", "rejected", "expired"])
-def test_an_order_that_ends_after_split_and_payment_is_owed_to_who_paid(end: str) -> None:
+def test_order_ended_after_a_split_and_payment_leaves_a_credit_on_the_paid_part(end: str) -> None:
     scene = TabScene(190_000)
     order = scene.drink(900)
     scene.drink(600)
@@ -101,7 +101,7 @@ def test_the_parts_of_a_split_are_numbered(level: int, parts: list[tuple[int, in
     assert (scene.tabs[0].split_part_count, scene.tabs[2].split_part_count) == (0, 0)
 
 
-def test_what_was_paid_for_a_cancelled_drink_pays_for_the_next() -> None:
+def test_payment_for_a_cancelled_drink_is_credited_to_the_next_drink() -> None:
     scene = TabScene(190_000)
     order = scene.drink(900)
     scene.pay()
@@ -111,7 +111,7 @@ def test_what_was_paid_for_a_cancelled_drink_pays_for_the_next() -> None:
     assert [sale.amount.taxes_minor for sale in scene.shift.sales] == [(0,), (70,)]
 
 
-def test_a_recall_changes_no_tab_and_of_drinks_left_standing_the_paid_one_stays_sold() -> None:
+def test_recall_leaves_the_tab_unchanged_and_abandoning_an_order_keeps_its_paid_drink() -> None:
     scene = TabScene()
     order = scene.move(scene.drink(900, 2).id, "accepted", "preparing", "ready")
     scene.pay(lines=(1,), amount_minor=900)
@@ -122,7 +122,7 @@ def test_a_recall_changes_no_tab_and_of_drinks_left_standing_the_paid_one_stays_
     assert scene.balances == [0]
 
 
-def test_a_payment_from_a_board_that_was_offline_for_weeks_is_booked_once() -> None:
+def test_payment_retried_by_a_device_after_weeks_offline_is_recorded_once() -> None:
     scene = TabScene()
     scene.drink(900)
     queued = {"key": "board", "amount_minor": 900, "payments_seen": 0, "lines": (1,)}
@@ -134,7 +134,7 @@ def test_a_payment_from_a_board_that_was_offline_for_weeks_is_booked_once() -> N
     assert (first.report_number, scene.balances) == (2, [1100])
 
 
-def test_a_straggler_after_closing_does_not_date_the_next_evening() -> None:
+def test_late_payment_after_closing_does_not_set_the_next_shifts_business_day() -> None:
     scene = TabScene()
     scene.drink(900)
     scene.pay(amount_minor=100, day="2025-11-30")
@@ -144,7 +144,7 @@ def test_a_straggler_after_closing_does_not_date_the_next_evening() -> None:
     assert (report.shift.business_day, report.difference_minor) == ("2025-12-01", 0)
 
 
-def test_a_payment_by_the_wrong_method_is_undone_and_a_tip_may_come_later() -> None:
+def test_payment_with_the_wrong_method_can_be_undone_and_a_tip_added_later() -> None:
     scene = TabScene(190_000)
     scene.drink(900)
     scene.refund(scene.pay().id, is_owed_again=True)
@@ -153,7 +153,7 @@ def test_a_payment_by_the_wrong_method_is_undone_and_a_tip_may_come_later() -> N
     assert scene.pay() == "tab_settled"
 
 
-def test_a_treat_leaves_the_deposit_which_any_tab_pays_back_with_its_tax() -> None:
+def test_comp_keeps_the_deposit_and_any_tab_can_refund_a_deposit_with_its_tax() -> None:
     scene = TabScene(190_000, deposits=GLASS)
     scene.drink(900, 3)
     assert scene.on(1, CorrectTab, kind="treat", reason="Birthday").balance_minor == 600
@@ -176,7 +176,7 @@ def hire_ben(scene: TabScene) -> str:
 
 
 @pytest.mark.parametrize("rung_up", [0, 1])
-def test_a_dismissed_bartender_orders_no_more_on_a_guests_tab(rung_up: int) -> None:
+def test_dismissed_bartenders_orders_no_longer_go_on_a_guests_tab(rung_up: int) -> None:
     scene = TabScene()
     ben = hire_ben(scene)
     scene.drink(900)
@@ -192,7 +192,7 @@ def test_a_dismissed_bartender_orders_no_more_on_a_guests_tab(rung_up: int) -> N
     assert scene.balances == [900 + 100 * rung_up, 500]
 
 
-def test_a_bartender_takes_off_only_what_is_not_paid() -> None:
+def test_bartender_can_void_only_unpaid_lines() -> None:
     scene = TabScene()
     ben = hire_ben(scene)
     scene.drink(900, 2)
@@ -203,7 +203,7 @@ def test_a_bartender_takes_off_only_what_is_not_paid() -> None:
     assert scene.on(1, CorrectTab, lines=(2,), **void) == "tab_changed"
 
 
-def test_a_free_drink_opens_no_tab_and_a_full_tab_is_followed_by_the_next() -> None:
+def test_free_drink_opens_no_tab_and_a_full_tab_overflows_to_a_new_one() -> None:
     scene = TabScene()
     scene.drink(0)
     assert scene.tabs == []
@@ -214,7 +214,7 @@ def test_a_free_drink_opens_no_tab_and_a_full_tab_is_followed_by_the_next() -> N
     assert scene.balances == [500, 7]
 
 
-def test_tomorrows_guests_do_not_inherit_what_was_left_unpaid_at_their_table() -> None:
+def test_guest_at_a_long_idle_table_does_not_inherit_its_unpaid_tab() -> None:
     scene = TabScene(shares_by_table=True)
     made = scene.command(CreateTable, bar_id=scene.bar_id, name="Window", code_key="key")
     (table,) = scene.accepted(made).answer.tables
@@ -235,7 +235,7 @@ def test_tomorrows_guests_do_not_inherit_what_was_left_unpaid_at_their_table() -
     assert scene.balances == [1700, 900]
 
 
-def test_a_glass_that_paid_for_a_cancelled_drink_is_paid_out_after_the_refund() -> None:
+def test_deposit_return_applied_to_a_cancelled_drink_is_paid_out_after_the_refund() -> None:
     scene = TabScene(deposits=GLASS)
     order = scene.drink(900, section="Food")
     scene.on(1, ChargeTab, kind="deposit_return", name="Glass")
@@ -247,7 +247,7 @@ def test_a_glass_that_paid_for_a_cancelled_drink_is_paid_out_after_the_refund() 
 
 
 @pytest.mark.parametrize(("section", "owed_minor"), [("Food", 200), ("A", 0)])
-def test_after_a_whole_refund_a_returned_glass_is_owed_unless_its_deposit_went_back(
+def test_after_a_full_refund_a_deposit_return_is_owed_unless_the_deposit_was_refunded(
     section: str, owed_minor: int
 ) -> None:
     scene = TabScene(190_000, deposits=GLASS)

@@ -1,4 +1,4 @@
-"""The cluster's own row: who belongs to it, and what never comes back."""
+"""Tests the cluster row: its members, its retired IDs and its command level."""
 
 from typing import Any
 
@@ -29,7 +29,7 @@ def member(member_id: int, **changes: Any) -> ClusterMember:
 
 
 class Scene:
-    """A state that is told commands and changes of the configuration."""
+    """An in-memory state that applies commands and membership changes."""
 
     def __init__(self) -> None:
         self.state = MemoryState()
@@ -49,7 +49,7 @@ class Scene:
         return cluster_of(self.state)
 
 
-def test_members_are_described_by_id_and_in_its_order() -> None:
+def test_describe_members_updates_by_id_and_keeps_members_sorted() -> None:
     scene = Scene()
     scene.command(DescribeMembers, members=(member(TWO), member(ONE)))
     assert scene.cluster.members == (member(ONE), member(TWO))
@@ -57,13 +57,13 @@ def test_members_are_described_by_id_and_in_its_order() -> None:
     assert scene.cluster.member(TWO) == member(TWO, peer_address="10.0.0.9:7080")
 
 
-def test_telling_the_same_again_changes_nothing() -> None:
+def test_describing_a_member_with_the_same_data_changes_nothing() -> None:
     scene = Scene()
     scene.command(DescribeMembers, members=(member(ONE),))
     assert scene.command(DescribeMembers, members=(member(ONE),)).changes == ()
 
 
-def test_a_new_address_does_not_touch_what_a_learner_is_meant_to_become() -> None:
+def test_address_change_keeps_a_learners_promotion_and_replacement_fields() -> None:
     scene = Scene()
     scene.change(added=(member(ONE, wants_vote=True, replaces_id=TWO),))
     scene.command(DescribeMembers, members=(member(ONE, peer_address="10.0.0.9:7080"),))
@@ -73,7 +73,7 @@ def test_a_new_address_does_not_touch_what_a_learner_is_meant_to_become() -> Non
     assert known.peer_address == "10.0.0.9:7080"
 
 
-def test_a_removed_id_never_comes_back() -> None:
+def test_removed_member_id_cannot_be_added_again() -> None:
     scene = Scene()
     scene.change(added=(member(ONE), member(TWO)))
     scene.change(removed=(ONE,))
@@ -84,21 +84,21 @@ def test_a_removed_id_never_comes_back() -> None:
     assert scene.cluster.members == (member(TWO),)
 
 
-def test_an_id_that_nobody_has_described_is_used_up_all_the_same() -> None:
+def test_removing_an_undescribed_member_still_retires_its_id() -> None:
     scene = Scene()
     scene.change(removed=(THREE,))
     scene.change(removed=(THREE,))
     assert scene.cluster.retired_ids == (THREE,)
 
 
-def test_a_replacement_is_done_when_the_old_member_is_gone() -> None:
+def test_removing_the_replaced_member_clears_replaces_id() -> None:
     scene = Scene()
     scene.change(added=(member(ONE), member(TWO, wants_vote=True, replaces_id=ONE)))
     scene.change(removed=(ONE,))
     assert scene.cluster.members == (member(TWO, wants_vote=True),)
 
 
-def test_a_wish_is_kept_and_a_demotion_ends_it() -> None:
+def test_wants_vote_is_stored_and_cleared_by_a_demotion() -> None:
     scene = Scene()
     scene.change(added=(member(ONE),))
     scene.command(WishVote, member_id=ONE, wants_vote=True)
@@ -107,14 +107,14 @@ def test_a_wish_is_kept_and_a_demotion_ends_it() -> None:
     assert scene.cluster.members == (member(ONE),)
 
 
-def test_a_wish_for_a_stranger_is_refused() -> None:
+def test_vote_request_for_an_unknown_member_is_refused() -> None:
     refused = Scene().command(WishVote, member_id=ONE, wants_vote=True)
     assert isinstance(refused.result, Refused)
     assert refused.result.code == "member_not_found"
     assert refused.changes == ()
 
 
-def test_the_version_rises_and_never_falls() -> None:
+def test_cluster_version_never_decreases() -> None:
     scene = Scene()
     assert scene.cluster.cluster_version == LEVEL_FIRST
     scene.command(SetClusterVersion, level=LEVEL_NEWEST)
@@ -122,7 +122,7 @@ def test_the_version_rises_and_never_falls() -> None:
     assert scene.cluster.cluster_version == LEVEL_NEWEST
 
 
-def test_the_roster_changes_with_the_configuration_or_not_at_all() -> None:
+def test_change_members_outside_a_raft_configuration_change_is_refused() -> None:
     scene = Scene()
     refused = scene.command(ChangeMembers, added=(member(ONE),))
     assert isinstance(refused.result, Refused)
@@ -135,7 +135,7 @@ def test_a_checkpoint_changes_nothing() -> None:
     assert applied.changes == ()
 
 
-def test_every_kind_has_a_level_that_this_program_knows() -> None:
+def test_every_command_has_a_supported_level() -> None:
     assert all(LEVEL_FIRST <= one.level <= LEVEL_NEWEST for one in HANDLERS.values())
     assert level_of(Checkpoint(id="", at_ms=0)) == 2
     assert level_of(EndSession(id="", at_ms=0, token_hash="")) == LEVEL_FIRST

@@ -1,5 +1,3 @@
-"""Barcodes of bottles: what is one, and whose it is."""
-
 import pytest
 from bar_scene import BarScene
 
@@ -31,7 +29,7 @@ CRATE = "15000299225001"
         (CRATE, CRATE),
     ],
 )
-def test_a_code_is_kept_in_one_form_whatever_a_scanner_calls_it(typed: str, kept: str) -> None:
+def test_barcode_is_normalised_to_one_canonical_form(typed: str, kept: str) -> None:
     assert parse_barcode(typed) == kept
     assert parse_barcode(kept) == kept
 
@@ -50,12 +48,14 @@ def test_a_code_is_kept_in_one_form_whatever_a_scanner_calls_it(typed: str, kept
         ("⁴006381333931", "8, 12, 13 or 14 digits"),
     ],
 )
-def test_what_is_no_barcode_is_refused_with_the_reason(typed: str, reason: str) -> None:
+def test_invalid_barcode_is_refused_with_the_reason(typed: str, reason: str) -> None:
     with pytest.raises(BarcodeError, match=reason):
         parse_barcode(typed)
 
 
-def labelling(scene: BarScene, ingredient_id: str, *barcodes: str, **fields: str) -> SaveIngredient:
+def set_barcodes_command(
+    scene: BarScene, ingredient_id: str, *barcodes: str, **fields: str
+) -> SaveIngredient:
     command: SaveIngredient = scene.command(
         SaveIngredient,
         ingredient=UpdateIngredient(ingredient_id=ingredient_id, **fields),  # pyright: ignore[reportArgumentType]  only texts are given
@@ -68,33 +68,33 @@ def codes(scene: BarScene, ingredient_id: str) -> tuple[str, ...]:
     return find_or(scene.state, IngredientBarcodes(ingredient_id)).barcodes
 
 
-def test_a_code_is_of_one_ingredient_and_free_when_that_gives_it_up() -> None:
+def test_barcode_belongs_to_one_ingredient_until_it_is_removed_from_it() -> None:
     scene = BarScene()
     gin, tonic = scene.ingredient("Gin"), scene.ingredient("Tonic")
-    scene.accepted(labelling(scene, gin, GIN, CRATE))
-    refused = scene.refused(labelling(scene, tonic, TONIC, GIN, name="Tonic water"))
+    scene.accepted(set_barcodes_command(scene, gin, GIN, CRATE))
+    refused = scene.refused(set_barcodes_command(scene, tonic, TONIC, GIN, name="Tonic water"))
     assert refused.code == "barcode_taken"
     assert "Gin" in refused.detail
     assert refused.errors[0].pointer == "/barcodes/1"
     assert (codes(scene, tonic), scene.get_ingredient(tonic).name) == ((), "Tonic")
-    scene.accepted(labelling(scene, gin, CRATE))
-    scene.accepted(labelling(scene, tonic, TONIC, GIN, name="Tonic water"))
+    scene.accepted(set_barcodes_command(scene, gin, CRATE))
+    scene.accepted(set_barcodes_command(scene, tonic, TONIC, GIN, name="Tonic water"))
     assert codes(scene, gin) == (CRATE,)
     assert (codes(scene, tonic), scene.get_ingredient(tonic).name) == ((TONIC, GIN), "Tonic water")
 
 
-def test_new_codes_alone_are_a_new_version_and_the_same_ones_change_nothing() -> None:
+def test_new_barcodes_bump_the_ingredient_version_and_the_same_ones_do_not() -> None:
     scene = BarScene()
     gin = scene.ingredient("Gin")
     before = scene.get_ingredient(gin).version
-    scene.accepted(labelling(scene, gin, GIN))
-    assert scene.do(labelling(scene, gin, GIN)).changes == ()
+    scene.accepted(set_barcodes_command(scene, gin, GIN))
+    assert scene.do(set_barcodes_command(scene, gin, GIN)).changes == ()
     assert scene.get_ingredient(gin).version == before + 1
 
 
-def test_an_ingredient_comes_with_its_codes_or_not_at_all() -> None:
+def test_ingredient_with_invalid_or_taken_barcodes_is_not_created() -> None:
     scene = BarScene()
-    scene.accepted(labelling(scene, scene.ingredient("Gin"), GIN))
+    scene.accepted(set_barcodes_command(scene, scene.ingredient("Gin"), GIN))
     rum = CreateIngredient(
         bar_id=scene.bar_id, name="Rum", unit="ml", base_unit="ul", tracking="exact"
     )
@@ -110,7 +110,7 @@ def test_an_ingredient_comes_with_its_codes_or_not_at_all() -> None:
     assert codes(scene, made.id) == (TONIC,)
 
 
-def test_only_those_who_work_at_the_bar_say_what_its_barcodes_are() -> None:
+def test_only_staff_can_set_barcodes() -> None:
     scene = BarScene()
     gin = scene.ingredient("Gin")
     command = scene.command(

@@ -1,4 +1,4 @@
-"""House-made ingredients: what a batch takes, and what its label says."""
+"""Tests house-made ingredients: the stock that a batch uses, and its allergens and ABV."""
 
 from typing import Any
 
@@ -35,10 +35,10 @@ from bitebyte.read_models.drink_labels import label_of
 from bitebyte.read_models.made_labels import MadeLabels
 
 
-class Kitchen(BarScene):
-    """Quantities are in each ingredient's own unit."""
+class BatchScene(BarScene):
+    """A bar with helpers for batch recipes. Quantities are in each ingredient's own unit."""
 
-    def at_level(self, level: int) -> "Kitchen":
+    def at_level(self, level: int) -> "BatchScene":
         self.state.store([Cluster(cluster_version=level)])
         return self
 
@@ -46,16 +46,20 @@ class Kitchen(BarScene):
         unit = self.get_ingredient(ingredient_id).unit
         return BatchLine(ingredient_id, base(str(amount), unit), str(amount), unit)
 
-    def saving(self, made: str, makes: int, lines: dict[str, int], **fields: Any) -> Any:
+    def save_recipe_command(
+        self, made: str, makes: int, lines: dict[str, int], **fields: Any
+    ) -> Any:
         parts = tuple(self.line(*one) for one in lines.items())
         return self.command(SaveBatchRecipe, makes=self.line(made, makes), lines=parts, **fields)
 
     def house_made(self, name: str, makes: int, lines: dict[str, int]) -> str:
         made = self.ingredient(name)
-        self.accepted(self.saving(made, makes, lines))
+        self.accepted(self.save_recipe_command(made, makes, lines))
         return made
 
-    def making(self, made: str, batches: float = 1, *, key: str = "", **fields: Any) -> Any:
+    def make_batch_command(
+        self, made: str, batches: float = 1, *, key: str = "", **fields: Any
+    ) -> Any:
         return self.command(
             MakeBatch,
             ingredient_id=made,
@@ -82,80 +86,88 @@ class Kitchen(BarScene):
 
 
 @pytest.fixture(name="bar")
-def _bar() -> Kitchen:
-    return Kitchen().at_level(LEVEL_NEWEST)
+def _bar() -> BatchScene:
+    return BatchScene().at_level(LEVEL_NEWEST)
 
 
-def test_a_batch_moves_stock_once_however_often_it_is_sent(bar: Kitchen) -> None:
+def test_retried_batch_moves_stock_only_once(bar: BatchScene) -> None:
     sugar = bar.ingredient("Sugar", "1000", unit="g", threshold="300")
     water = bar.ingredient("Water", tracking="ample")
     syrup = bar.house_made("Syrup", 800, {sugar: 500, water: 500})
-    first = bar.accepted(bar.making(syrup, 1.5, key="k"))
-    again = bar.accepted(bar.making(syrup, 1.5, key="k"))
+    first = bar.accepted(bar.make_batch_command(syrup, 1.5, key="k"))
+    again = bar.accepted(bar.make_batch_command(syrup, 1.5, key="k"))
     assert (again.is_replay, again.answer) == (True, first.answer)
     assert bar.on_hand(sugar, water, syrup) == [250, 0, 1200]
     assert bar.get_alert(sugar) is not None
-    bar.accepted(bar.making(syrup, 0.5, made_base=380_000))
+    bar.accepted(bar.make_batch_command(syrup, 0.5, made_base=380_000))
     assert bar.on_hand(sugar, syrup) == [0, 1580]
 
 
-def test_a_batch_takes_nothing_that_is_reserved_or_absent(bar: Kitchen) -> None:
+def test_batch_cannot_use_reserved_or_missing_stock(bar: BatchScene) -> None:
     gin, vermouth = bar.ingredient("Gin", "500"), bar.ingredient("Vermouth", "500")
     water = bar.ingredient("Water", tracking="binary")
     martini = bar.house_made("Martini", 700, {vermouth: 100, gin: 500, water: 100})
     bar.order((bar.product(takes(gin, "1")), 1))
     bar.accepted(bar.command(UpdateIngredient, ingredient_id=water, is_out=True))
-    refused = bar.refused(bar.making(martini))
+    refused = bar.refused(bar.make_batch_command(martini))
     assert refused.code == "insufficient_stock"
     assert [(x.name, x.available) for x in refused.shortages] == [("Gin", 499_000), ("Water", 0)]
     assert bar.on_hand(gin, vermouth, martini) == [500, 500, 0]
 
 
-def test_an_untracked_syrup_is_back_in_stock_after_a_batch(bar: Kitchen) -> None:
+def test_an_untracked_syrup_is_back_in_stock_after_a_batch(bar: BatchScene) -> None:
     sugar, syrup = bar.bought("Sugar", 0), bar.ingredient("Syrup", tracking="binary")
     bar.accepted(bar.command(UpdateIngredient, ingredient_id=syrup, is_out=True))
-    bar.accepted(bar.saving(syrup, 800, {sugar: 500}))
-    bar.accepted(bar.making(syrup))
+    bar.accepted(bar.save_recipe_command(syrup, 800, {sugar: 500}))
+    bar.accepted(bar.make_batch_command(syrup))
     assert (bar.get_ingredient(syrup).is_out, bar.on_hand(sugar, syrup)) == (False, [500, 0])
 
 
-def test_a_batch_is_not_made_by_a_recipe_that_its_maker_has_not_seen(bar: Kitchen) -> None:
+def test_batch_is_refused_for_a_stale_recipe_no_recipe_or_a_zero_amount(bar: BatchScene) -> None:
     sugar = bar.bought("Sugar", 0)
     syrup = bar.house_made("Syrup", 800, {sugar: 500})
     seen = bar.get_ingredient(syrup).version
-    bar.accepted(bar.saving(syrup, 800, {sugar: 900}))
-    assert bar.refused(bar.making(syrup, expected_version=seen)).code == "stale_version"
-    assert bar.refused(bar.making(sugar)).code == "not_house_made"
-    assert bar.refused(bar.making(syrup, 0)).code == "invalid_batch"
+    bar.accepted(bar.save_recipe_command(syrup, 800, {sugar: 900}))
+    assert bar.refused(bar.make_batch_command(syrup, expected_version=seen)).code == "stale_version"
+    assert bar.refused(bar.make_batch_command(sugar)).code == "not_house_made"
+    assert bar.refused(bar.make_batch_command(syrup, 0)).code == "invalid_batch"
 
 
-def test_cycles_are_refused_and_shared_components_are_not(bar: Kitchen) -> None:
+def test_recipe_cycles_are_refused_and_shared_components_are_allowed(bar: BatchScene) -> None:
     sugar = bar.bought("Sugar", 0)
     syrup = bar.house_made("Syrup", 100, {sugar: 50})
     cordial = bar.house_made("Cordial", 100, {syrup: 50})
     punch = bar.house_made("Punch", 100, {cordial: 50, syrup: 10})
     for component in (syrup, cordial, punch):
-        refused = bar.refused(bar.saving(syrup, 100, {sugar: 50, component: 1}))
+        refused = bar.refused(bar.save_recipe_command(syrup, 100, {sugar: 50, component: 1}))
         assert (refused.code, refused.errors[0].pointer) == (
             "batch_cycle",
             "/lines/1/ingredient_id",
         )
 
 
-def test_depth_is_bounded_from_either_end(bar: Kitchen) -> None:
+def test_recipe_nesting_depth_is_limited_at_both_ends_of_a_chain(bar: BatchScene) -> None:
     chain = [bar.ingredient("Sugar")]
     for level in range(BATCH_DEPTH_MAX):
         chain.append(bar.house_made(f"Level {level}", 10, {chain[-1]: 10}))
     other = bar.ingredient("Other")
-    assert bar.refused(bar.saving(other, 10, {chain[-1]: 10})).code == "batch_limit_reached"
-    assert bar.refused(bar.saving(chain[0], 10, {other: 10})).code == "batch_limit_reached"
+    assert (
+        bar.refused(bar.save_recipe_command(other, 10, {chain[-1]: 10})).code
+        == "batch_limit_reached"
+    )
+    assert (
+        bar.refused(bar.save_recipe_command(chain[0], 10, {other: 10})).code
+        == "batch_limit_reached"
+    )
 
 
-def test_the_number_of_recipes_and_of_their_ingredients_is_bounded(bar: Kitchen) -> None:
+def test_the_number_of_recipes_and_of_their_ingredients_is_bounded(bar: BatchScene) -> None:
     ids = [bar.ingredient(f"I {n}") for n in range(BATCH_SOURCES_MAX + 2)]
 
     def outcome(made: str, lines: list[str]) -> str:
-        result = bar.state.execute(bar.saving(made, 10, dict.fromkeys(lines, 1))).result
+        result = bar.state.execute(
+            bar.save_recipe_command(made, 10, dict.fromkeys(lines, 1))
+        ).result
         return result.code if isinstance(result, Refused) else "saved"
 
     assert outcome(ids[-1], ids[: BATCH_LINES_MAX + 1]) == "invalid_batch"
@@ -168,11 +180,11 @@ def test_the_number_of_recipes_and_of_their_ingredients_is_bounded(bar: Kitchen)
     assert outcomes == ["saved"] * (BATCH_RECIPES_MAX - len(parts)) + ["batch_limit_reached"]
 
 
-def test_what_is_known_shows_while_the_rest_is_undeclared(bar: Kitchen) -> None:
+def test_label_shows_known_allergens_while_other_components_are_undeclared(bar: BatchScene) -> None:
     almonds, brandy = bar.bought("Almonds", 0, "nuts", unit="g"), bar.bought("Brandy", 400)
     water = bar.ingredient("Water")
     orgeat = bar.house_made("Orgeat", 1000, {almonds: 200, brandy: 50, water: 700})
-    bar.declare(orgeat, 0)  # Its own word does not outweigh its components.
+    bar.declare(orgeat, 0)  # A declaration on the batch does not override its components.
     mix = bar.house_made("Mix", 100, {orgeat: 100})
     assert bar.contents(mix) == BatchContents(None, None, ("nuts",), has_alcohol=True)
     drink = bar.get_product(bar.product(takes(mix, "30")))
@@ -188,35 +200,33 @@ def test_what_is_known_shows_while_the_rest_is_undeclared(bar: Kitchen) -> None:
     ("vodka_ml", "makes_ml", "own", "abv"),
     [(500, 800, None, 250), (500, 450, None, 400), (500, 800, 300, 300), (1, 9000, None, 1)],
 )
-def test_strength_is_diluted_by_the_yield_and_never_rounded_to_none(
-    bar: Kitchen, vodka_ml: int, makes_ml: int, own: int | None, abv: int
+def test_batch_abv_is_diluted_by_the_yield_and_never_rounded_to_zero(
+    bar: BatchScene, vodka_ml: int, makes_ml: int, own: int | None, abv: int
 ) -> None:
     lines = {bar.bought("Vodka", 400): vodka_ml, bar.bought("Sugar", 0, unit="g"): 500}
     liqueur = bar.declare(bar.house_made("Liqueur", makes_ml, lines), own)
     assert bar.contents(liqueur).abv_permille == abv
 
 
-def test_stock_keeps_the_allergens_of_the_recipe_that_it_was_made_by(bar: Kitchen) -> None:
+def test_stock_keeps_the_allergens_of_the_recipe_it_was_made_with(bar: BatchScene) -> None:
     almonds, seeds = bar.bought("Almonds", 0, "nuts"), bar.bought("Seeds", 0)
     orgeat = bar.house_made("Orgeat", 100, {almonds: 50})
     mix = bar.house_made("Mix", 100, {orgeat: 100})
-    bar.accepted(bar.making(orgeat))
-    bar.accepted(bar.saving(orgeat, 100, {seeds: 50}))
+    bar.accepted(bar.make_batch_command(orgeat))
+    bar.accepted(bar.save_recipe_command(orgeat, 100, {seeds: 50}))
     assert bar.contents(orgeat).allergens == ("nuts",)
 
-    bar.accepted(bar.making(mix))  # All of the old orgeat is now in the mix.
+    bar.accepted(bar.make_batch_command(mix))  # All of the old orgeat is now in the mix.
     menu_version = require(bar.state, Bar, bar.bar_id).menu_version
-    bar.accepted(bar.making(orgeat))
+    bar.accepted(bar.make_batch_command(orgeat))
     assert (bar.contents(orgeat).allergens, bar.contents(mix).allergens) == ((), ("nuts",))
     assert require(bar.state, Bar, bar.bar_id).menu_version > menu_version
 
-    bar.accepted(bar.saving(mix, 100, {orgeat: 100}, applies_to_stock=True))
+    bar.accepted(bar.save_recipe_command(mix, 100, {orgeat: 100}, applies_to_stock=True))
     assert bar.contents(mix).allergens == ()
 
 
-def test_stock_keeps_its_strength_until_it_is_used_up_also_inside_another_batch(
-    bar: Kitchen,
-) -> None:
+def test_stock_keeps_its_abv_until_used_up_even_inside_another_batch(bar: BatchScene) -> None:
     vodka, water = bar.bought("Vodka", 400), bar.bought("Water", 0)
     punch = bar.house_made("Punch", 100, {vodka: 50, water: 50})
     mix = bar.house_made("Mix", 200, {punch: 100, water: 100})
@@ -224,102 +234,102 @@ def test_stock_keeps_its_strength_until_it_is_used_up_also_inside_another_batch(
     def strengths() -> list[int | None]:
         return [bar.contents(one).abv_permille for one in (punch, mix)]
 
-    bar.accepted(bar.making(punch))
-    bar.accepted(bar.saving(punch, 100, {vodka: 5, water: 95}))
+    bar.accepted(bar.make_batch_command(punch))
+    bar.accepted(bar.save_recipe_command(punch, 100, {vodka: 5, water: 95}))
     assert strengths() == [200, 100]
-    bar.accepted(bar.making(mix))  # All of the old punch is now in the mix.
-    bar.accepted(bar.making(punch))
+    bar.accepted(bar.make_batch_command(mix))  # All of the old punch is now in the mix.
+    bar.accepted(bar.make_batch_command(punch))
     assert strengths() == [20, 100]
     bar.declare(vodka, 500)
     assert strengths() == [25, 125]
-    bar.accepted(bar.saving(mix, 200, {punch: 100, water: 100}, applies_to_stock=True))
+    bar.accepted(bar.save_recipe_command(mix, 200, {punch: 100, water: 100}, applies_to_stock=True))
     assert strengths() == [25, 13]
 
 
 @pytest.mark.parametrize("is_removed", [False, True])
-def test_stock_keeps_its_strength_when_a_used_up_component_changes(
-    bar: Kitchen, *, is_removed: bool
+def test_stock_keeps_its_abv_when_a_used_up_component_changes(
+    bar: BatchScene, *, is_removed: bool
 ) -> None:
     vodka, water = bar.bought("Vodka", 400), bar.bought("Water", 0)
     punch = bar.house_made("Punch", 100, {vodka: 50, water: 50})
     mix = bar.house_made("Mix", 200, {punch: 100, water: 100})
-    bar.accepted(bar.making(punch))
-    bar.accepted(bar.making(mix))
+    bar.accepted(bar.make_batch_command(punch))
+    bar.accepted(bar.make_batch_command(mix))
     removing = bar.command(RemoveBatchRecipe, ingredient_id=punch)
-    bar.accepted(removing if is_removed else bar.saving(punch, 100, {water: 100}))
+    bar.accepted(removing if is_removed else bar.save_recipe_command(punch, 100, {water: 100}))
     bar.declare(punch, 0)
     strengths = [bar.contents(one).abv_permille for one in (punch, mix)]
     assert strengths == [0 if is_removed else 200, 100]
-    bar.accepted(bar.saving(mix, 100, {water: 100}))
+    bar.accepted(bar.save_recipe_command(mix, 100, {water: 100}))
     assert bar.contents(mix).abv_permille == 100
 
 
-def test_stock_keeps_the_strength_of_a_component_that_fermented(bar: Kitchen) -> None:
+def test_stock_keeps_the_declared_abv_of_a_fermented_component(bar: BatchScene) -> None:
     juice = bar.bought("Juice", 0)
     cider = bar.declare(bar.house_made("Cider", 100, {juice: 100}), 60)
     cup = bar.house_made("Cup", 200, {cider: 100})
-    bar.accepted(bar.making(cider))
-    bar.accepted(bar.making(cup))
-    bar.accepted(bar.saving(cup, 200, {juice: 100}))
+    bar.accepted(bar.make_batch_command(cider))
+    bar.accepted(bar.make_batch_command(cup))
+    bar.accepted(bar.save_recipe_command(cup, 200, {juice: 100}))
     assert bar.contents(cup).abv_permille == 30
 
 
-def test_strength_is_unknown_after_more_edits_than_are_remembered(bar: Kitchen) -> None:
+def test_abv_is_unknown_after_more_recipe_edits_than_the_history_keeps(bar: BatchScene) -> None:
     vodka = bar.bought("Vodka", 400)
     punch = bar.house_made("Punch", 100, {vodka: 50})
-    bar.accepted(bar.making(punch))
+    bar.accepted(bar.make_batch_command(punch))
     for ml in range(1, EARLIER_RECIPES_MAX + 3):
-        bar.accepted(bar.saving(punch, 100, {vodka: ml}))
+        bar.accepted(bar.save_recipe_command(punch, 100, {vodka: ml}))
         assert bar.contents(punch).abv_permille == (200 if ml <= EARLIER_RECIPES_MAX else None)
     (recipe,) = require(bar.state, BatchRecipes, bar.bar_id).recipes
     assert len(recipe.earlier) == EARLIER_RECIPES_MAX
 
 
-def test_earlier_recipes_that_contain_each_other_give_no_strength(bar: Kitchen) -> None:
+def test_abv_is_unknown_when_old_and_new_recipes_form_a_cycle(bar: BatchScene) -> None:
     vodka = bar.bought("Vodka", 400)
     punch = bar.house_made("Punch", 100, {vodka: 50})
     mix = bar.house_made("Mix", 100, {punch: 100})
-    bar.accepted(bar.making(punch))
-    bar.accepted(bar.making(mix))
-    bar.accepted(bar.saving(mix, 100, {vodka: 5}))
-    bar.accepted(bar.saving(punch, 100, {mix: 100}))
+    bar.accepted(bar.make_batch_command(punch))
+    bar.accepted(bar.make_batch_command(mix))
+    bar.accepted(bar.save_recipe_command(mix, 100, {vodka: 5}))
+    bar.accepted(bar.save_recipe_command(punch, 100, {mix: 100}))
     assert (bar.contents(mix).abv_permille, bar.contents(mix).has_alcohol) == (None, True)
 
 
-def test_a_spirit_removed_below_level_9_leaves_the_strength_unknown(bar: Kitchen) -> None:
+def test_abv_is_unknown_after_removing_a_spirit_below_level_9(bar: BatchScene) -> None:
     punch = bar.at_level(8).house_made("Punch", 100, {bar.bought("Vodka", 400): 50})
-    bar.accepted(bar.making(punch))
-    bar.accepted(bar.saving(punch, 100, {bar.bought("Wine", 120): 20}))
+    bar.accepted(bar.make_batch_command(punch))
+    bar.accepted(bar.save_recipe_command(punch, 100, {bar.bought("Wine", 120): 20}))
     assert require(bar.state, BatchRecipes, bar.bar_id).recipes[0].earlier == ()
     assert bar.contents(punch).abv_permille is None
 
 
-def test_a_declaration_below_the_known_alcohol_does_not_supply_the_strength(bar: Kitchen) -> None:
+def test_declared_abv_below_that_of_the_known_components_is_ignored(bar: BatchScene) -> None:
     lines = {bar.bought("Vodka", 400): 50, bar.ingredient("Water"): 50}
     punch = bar.house_made("Punch", 100, lines)
     assert bar.contents(bar.declare(punch, 20)).abv_permille is None
     assert bar.contents(bar.declare(punch, 200)).abv_permille == 200
 
 
-def test_undeclared_stock_from_before_a_recipe_may_be_stronger_than_it(bar: Kitchen) -> None:
+def test_abv_is_unknown_while_undeclared_stock_predates_the_recipe(bar: BatchScene) -> None:
     punch = bar.ingredient("Punch", "200")
-    bar.accepted(bar.saving(punch, 100, {bar.bought("Vodka", 400): 5}))
+    bar.accepted(bar.save_recipe_command(punch, 100, {bar.bought("Vodka", 400): 5}))
     assert bar.contents(punch).abv_permille is None
 
 
-def test_stock_from_before_or_after_a_recipe_is_undeclared(bar: Kitchen) -> None:
+def test_stock_is_undeclared_before_its_first_recipe_and_after_its_removal(bar: BatchScene) -> None:
     syrup, almonds = bar.ingredient("Syrup", "200"), bar.bought("Almonds", 0, "nuts")
-    bar.accepted(bar.saving(syrup, 100, {bar.bought("Sugar", 0): 50}))
+    bar.accepted(bar.save_recipe_command(syrup, 100, {bar.bought("Sugar", 0): 50}))
     assert (bar.contents(syrup).allergens, bar.contents(syrup).abv_permille) == (None, None)
     bar.declare(syrup, 0)
-    bar.accepted(bar.saving(syrup, 100, {almonds: 50}))
+    bar.accepted(bar.save_recipe_command(syrup, 100, {almonds: 50}))
     assert bar.contents(syrup).allergens == ("nuts",)
     bar.accepted(bar.command(RemoveBatchRecipe, ingredient_id=syrup))
     assert bar.contents(syrup).allergens is None
 
 
-class NutSyrup(Kitchen):
-    """The only batch of a syrup with nuts at 20 % is reserved for an order of two drinks."""
+class NutSyrup(BatchScene):
+    """A bar whose only batch of a 20% ABV nut syrup is reserved for an order of two drinks."""
 
     def __init__(self, level: int = LEVEL_NEWEST) -> None:
         super().__init__()
@@ -327,21 +337,21 @@ class NutSyrup(Kitchen):
         self.liqueur = self.bought("Nut liqueur", 200, "nuts")
         self.oats = self.bought("Oats", 0, "gluten")
         self.syrup = self.house_made("Syrup", 100, {self.liqueur: 100})
-        self.accepted(self.making(self.syrup))
+        self.accepted(self.make_batch_command(self.syrup))
         self.drink = self.product(takes(self.syrup, "50"))
         self.order_id = self.move(self.order((self.drink, 2)).id, "accepted", "preparing").id
 
     def switch_to_oats(self, **fields: Any) -> None:
-        self.accepted(self.saving(self.syrup, 100, {self.oats: 100}, **fields))
+        self.accepted(self.save_recipe_command(self.syrup, 100, {self.oats: 100}, **fields))
 
     def at_till(self, kind: Any, **fields: Any) -> None:
         request = TillRequest(self.bar_id, DAY, "", "")
         self.accepted(self.command(kind, request=request, order_id=self.order_id, **fields))
 
-    def on_shelf(self) -> tuple[Any, ...]:
+    def stock_label(self) -> tuple[Any, ...]:
         return self.contents(self.syrup).allergens, self.contents(self.syrup).abv_permille
 
-    def in_glass(self) -> tuple[Any, ...]:
+    def drink_label(self) -> tuple[Any, ...]:
         product = self.get_product(self.drink)
         labels = MadeLabels(self.bar_id, self.state, {})
         label = labels.of(self.get_order(self.order_id), 0, product, product.recipe)
@@ -353,12 +363,12 @@ NUTS, OATS, BOTH = (("nuts",), 200), (("gluten",), 0), (("gluten", "nuts"), 200)
 
 
 @pytest.mark.parametrize(("level", "label"), [(10, OATS), (11, BOTH)])
-def test_sold_out_stock_that_comes_back_has_the_label_of_its_batch(level: int, label: Any) -> None:
+def test_recounted_sold_out_stock_has_the_label_of_its_batch(level: int, label: Any) -> None:
     bar = NutSyrup(level)
     bar.move(bar.order_id, "ready")
     bar.switch_to_oats()
     bar.accepted(bar.movement(bar.syrup, "count", "25"))
-    assert bar.on_shelf() == label
+    assert bar.stock_label() == label
 
 
 def test_an_untracked_syrup_that_is_back_in_stock_has_the_label_of_its_batch() -> None:
@@ -369,68 +379,68 @@ def test_an_untracked_syrup_that_is_back_in_stock_has_the_label_of_its_batch() -
     )
     bar.switch_to_oats()
     bar.accepted(bar.command(UpdateIngredient, ingredient_id=bar.syrup, is_out=False))
-    assert bar.on_shelf() == BOTH
+    assert bar.stock_label() == BOTH
 
 
-def test_sold_out_stock_is_undeclared_once_its_recipe_is_removed_and_after_a_new_one() -> None:
+def test_sold_out_stock_is_undeclared_after_its_recipe_is_removed_or_then_replaced() -> None:
     bar = NutSyrup()
     bar.declare(bar.syrup, 0)
     bar.move(bar.order_id, "ready")
     bar.accepted(bar.command(RemoveBatchRecipe, ingredient_id=bar.syrup))
-    assert (bar.on_shelf(), bar.in_glass()) == ((None, None), NUTS)
+    assert (bar.stock_label(), bar.drink_label()) == ((None, None), NUTS)
     bar.switch_to_oats()
-    assert bar.on_shelf() == (None, None)
+    assert bar.stock_label() == (None, None)
 
 
 @pytest.mark.parametrize("is_recall", [True, False])
-def test_stock_that_returns_after_a_new_batch_brings_its_label(*, is_recall: bool) -> None:
+def test_stock_returned_after_a_new_batch_adds_its_allergens(*, is_recall: bool) -> None:
     bar = NutSyrup()
     order = bar.move(bar.order_id, "ready")
     bar.switch_to_oats()
-    bar.accepted(bar.making(bar.syrup))
-    assert (bar.on_shelf(), bar.in_glass()) == (OATS, NUTS)
+    bar.accepted(bar.make_batch_command(bar.syrup))
+    assert (bar.stock_label(), bar.drink_label()) == (OATS, NUTS)
     if is_recall:
         bar.accepted(bar.command(RecallOrder, order_id=order.id, expected_version=order.version))
     else:
         bar.at_till(UndoSale, reason="Mistake")
-    assert bar.on_shelf() == BOTH
+    assert bar.stock_label() == BOTH
 
 
-def test_reversed_waste_brings_back_the_label_of_its_batch() -> None:
+def test_reversing_waste_restores_the_label_of_the_wasted_batch() -> None:
     bar = NutSyrup()
     bar.accepted(bar.transition_command(bar.order_id, "cancelled", disposition=("release",)))
     waste = bar.movement(bar.syrup, "waste", str(bar.stock(bar.syrup)[0]))
     bar.accepted(waste)
     bar.switch_to_oats()
-    bar.accepted(bar.making(bar.syrup))
-    assert bar.on_shelf() == OATS
+    bar.accepted(bar.make_batch_command(bar.syrup))
+    assert bar.stock_label() == OATS
     entry = {"delivery_id": None, "movement_ids": (waste.id,), "later": (LaterEntries(bar.syrup),)}
     bar.accepted(bar.command(ReverseStockEntry, bar_id=bar.bar_id, **entry))
-    assert bar.on_shelf() == BOTH
+    assert bar.stock_label() == BOTH
 
 
 def test_a_partly_served_line_has_the_labels_of_all_its_drinks() -> None:
     bar = NutSyrup()
     bar.at_till(EditOrder, expected_version=None, changes=(LineEdit(0, "serve", 1),))
     bar.declare(bar.liqueur, 0, "milk")
-    assert bar.in_glass() == (("milk", "nuts"), 200)
+    assert bar.drink_label() == (("milk", "nuts"), 200)
 
 
-def test_a_correction_adds_to_a_made_drink_until_it_is_handed_over() -> None:
+def test_corrected_declaration_adds_to_a_made_drinks_label_until_it_is_completed() -> None:
     bar = NutSyrup()
     bar.move(bar.order_id, "ready")
     bar.declare(bar.liqueur, 0)
-    assert bar.in_glass() == NUTS
+    assert bar.drink_label() == NUTS
     bar.declare(bar.liqueur, 300, "milk")
-    assert bar.in_glass() == (("milk", "nuts"), 300)
+    assert bar.drink_label() == (("milk", "nuts"), 300)
     bar.switch_to_oats(applies_to_stock=True)
-    assert bar.in_glass() == BOTH
+    assert bar.drink_label() == BOTH
     bar.move(bar.order_id, "completed")
     bar.declare(bar.oats, 400, "eggs")
-    assert bar.in_glass() == BOTH
+    assert bar.drink_label() == BOTH
 
 
-def test_a_made_drink_keeps_what_was_declared_on_its_product() -> None:
+def test_made_drink_keeps_the_allergens_and_abv_its_product_had_when_it_was_made() -> None:
     bar = NutSyrup()
 
     def describe(**details: Any) -> None:
@@ -441,12 +451,12 @@ def test_a_made_drink_keeps_what_was_declared_on_its_product() -> None:
     describe(allergens=("eggs",), abv_permille=150)
     bar.move(bar.order_id, "ready")
     describe(allergens=(), abv_permille=50)
-    assert bar.in_glass() == (("eggs", "nuts"), 150)
+    assert bar.drink_label() == (("eggs", "nuts"), 150)
 
 
-def test_a_drink_from_before_the_history_is_undeclared() -> None:
+def test_drink_older_than_the_declaration_history_is_undeclared() -> None:
     bar = NutSyrup()
     bar.move(bar.order_id, "ready", "completed")
     for abv in range(FORMER_VALUES_MAX + 1):
         bar.declare(bar.liqueur, abv)
-        assert bar.in_glass() == (NUTS if abv < FORMER_VALUES_MAX else (None, None))
+        assert bar.drink_label() == (NUTS if abv < FORMER_VALUES_MAX else (None, None))

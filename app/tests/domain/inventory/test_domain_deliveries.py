@@ -1,4 +1,4 @@
-"""A delivery adds all of its stock and prices, once, or nothing."""
+"""Tests that a delivery updates stock and prices atomically and only once."""
 
 from typing import Any
 
@@ -52,7 +52,7 @@ def test_a_delivery_restocks_and_reprices_once() -> None:
     ("ml", "cost", "pointer"),
     [(0, None, "/lines/1/amount"), (1, -1, "/lines/1/cost"), (1, PRICE_MINOR_MAX, "/lines/1/cost")],
 )
-def test_one_bad_line_refuses_all(ml: int, cost: int | None, pointer: str) -> None:
+def test_one_invalid_line_refuses_the_delivery(ml: int, cost: int | None, pointer: str) -> None:
     bar = BarScene()
     gin, rum = bar.ingredient("Gin"), bar.ingredient("Rum")
     bar.accepted(bar.command(UpdateIngredient, ingredient_id=rum, pack_unit="l"))
@@ -96,7 +96,7 @@ def test_a_delivery_from_before_an_upgrade_can_be_reversed() -> None:
     assert costs_in(bar.state, bar.bar_id, [gin]) == {gin: UnitCost(700_000, 1400)}
 
 
-def test_two_aliases_cannot_both_take_the_last_place(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_concurrent_aliases_cannot_exceed_the_alias_limit(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("bitebyte.domain.inventory.aliases.ALIASES_MAX", 1)
     bar = BarScene()
     bar.upgrade()

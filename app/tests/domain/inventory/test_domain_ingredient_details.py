@@ -1,4 +1,4 @@
-"""What one thing of an ingredient holds: a bottle, a lime, a wedge of it."""
+"""Tests per-ingredient unit conversions, such as bottles to ml or wedges to limes."""
 
 from fractions import Fraction
 
@@ -41,7 +41,7 @@ GIN = (parse_conversion("1", "Bottle", "700", "ml", base_unit="ul"),)
         ("1", "slice", "mpc", LIME, 1_000),
     ],
 )
-def test_an_amount_is_what_the_bar_says_of_the_ingredient(
+def test_amount_is_converted_with_the_ingredients_own_conversions(
     amount: str, unit: str, base_unit: str, conversions: tuple[UnitConversion, ...], base: int
 ) -> None:
     quantity = convert_to_base_unit(amount, unit, base_unit=base_unit, conversions=conversions)
@@ -59,7 +59,7 @@ def test_an_amount_is_what_the_bar_says_of_the_ingredient(
         ("lots", "wedge", "mpc", "amount"),
     ],
 )
-def test_without_a_conversion_nothing_is_guessed(
+def test_unconvertible_amount_or_unit_is_refused_and_names_the_field(
     amount: str, unit: str, base_unit: str, field: str
 ) -> None:
     with pytest.raises(QuantityError) as refused:
@@ -81,7 +81,7 @@ def test_without_a_conversion_nothing_is_guessed(
         (("1", "a\0b", "1", "ml"), "unit"),
     ],
 )
-def test_a_conversion_says_something_new_that_leads_to_the_ingredient(
+def test_invalid_or_redundant_conversion_is_refused_and_names_the_field(
     said: tuple[str, str, str, str], field: str
 ) -> None:
     with pytest.raises(QuantityError) as refused:
@@ -105,15 +105,15 @@ def test_conversion_is_exact_and_rounded_once_half_up(
         assert got.base == expected
 
 
-def test_a_pack_holds_what_its_unit_says_and_follows_when_that_changes() -> None:
+def test_pack_size_follows_changes_to_its_units_conversion() -> None:
     scene = BarScene()
     gin = scene.ingredient("Gin")
 
-    def tell(**fields: object) -> UpdateIngredient:
+    def update_command(**fields: object) -> UpdateIngredient:
         command: UpdateIngredient = scene.command(UpdateIngredient, ingredient_id=gin, **fields)
         return command
 
-    scene.accepted(tell(conversions=GIN, pack_unit="bottle", pack_price_minor=1_890))
+    scene.accepted(update_command(conversions=GIN, pack_unit="bottle", pack_price_minor=1_890))
     details = find_or(scene.state, IngredientDetails(gin))
     assert (details.pack_unit, details.pack_base, details.pack_price_minor) == (
         "bottle",
@@ -121,15 +121,15 @@ def test_a_pack_holds_what_its_unit_says_and_follows_when_that_changes() -> None
         1_890,
     )
     litre = parse_conversion("1", "bottle", "1", "l", base_unit="ul")
-    scene.accepted(tell(conversions=(litre,)))
+    scene.accepted(update_command(conversions=(litre,)))
     assert find_or(scene.state, IngredientDetails(gin)).pack_base == 1_000_000
-    refused = scene.refused(tell(conversions=()))
+    refused = scene.refused(update_command(conversions=()))
     assert refused.errors[0].pointer == "/pack/unit"
-    scene.accepted(tell(conversions=(), clears_pack=True))
+    scene.accepted(update_command(conversions=(), clears_pack=True))
     assert find_or(scene.state, IngredientDetails(gin)).pack_base is None
 
 
-def test_saying_the_same_again_changes_nothing() -> None:
+def test_saving_the_same_conversions_again_changes_nothing() -> None:
     scene = BarScene()
     gin = scene.ingredient("Gin")
     command = scene.command(UpdateIngredient, ingredient_id=gin, conversions=GIN)
@@ -138,7 +138,7 @@ def test_saying_the_same_again_changes_nothing() -> None:
     assert scene.do(again).changes == ()
 
 
-def test_a_file_is_read_by_what_the_bar_says_of_its_ingredients() -> None:
+def test_menu_import_uses_the_bars_ingredient_conversions() -> None:
     options = ReadOptions(
         kept_units={"lime": "piece", "gin": "ml"},
         conversions={"lime": IngredientUnits("mpc", LIME), "gin": IngredientUnits("ul", GIN)},
@@ -157,7 +157,7 @@ def test_a_file_is_read_by_what_the_bar_says_of_its_ingredients() -> None:
     scene.ingredient("Lime", unit="piece")
     scene.ingredient("Gin")
     import_menu(scene, parsed)
-    # A bottle of gin says nothing of a rum that the bar has never had.
+    # The bottle size of the gin does not apply to a substitute that is new to the bar.
     text = "section,product,description,price,ingredient,amount,unit,substitutes\n"
     text += "A,Bowl,,90,Gin,1,bottle,White rum\n"
     parsed = parse_csv(text.encode(), currency="EUR", options=options)
@@ -165,7 +165,7 @@ def test_a_file_is_read_by_what_the_bar_says_of_its_ingredients() -> None:
     assert [(line.amount, line.unit) for line in parsed.products[0].lines] == [("700", "ml")]
 
 
-def test_an_exported_menu_brings_its_conversions_along_and_comes_back_byte_equal() -> None:
+def test_menu_export_includes_conversions_and_round_trips_byte_for_byte() -> None:
     text = """{
       "format": "bitebyte-menu", "version": 1, "currency": "EUR",
       "ingredients": [
@@ -201,7 +201,7 @@ def test_an_exported_menu_brings_its_conversions_along_and_comes_back_byte_equal
         ("pack", '{"unit": "ml", "price_minor": -1}', "/ingredients/0/pack/price_minor"),
     ],
 )
-def test_a_fault_in_what_a_file_says_of_an_ingredient_is_pointed_at(
+def test_invalid_ingredient_details_in_a_file_are_reported_with_a_pointer(
     field: str, value: str, pointer: str
 ) -> None:
     text = f"""{{"format": "bitebyte-menu", "version": 1, "currency": "EUR", "sections": [],

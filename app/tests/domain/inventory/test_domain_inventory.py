@@ -1,5 +1,3 @@
-"""Ingredients, their ledger and their alerts."""
-
 import pytest
 from bar_scene import BarScene, base, kinds, takes
 
@@ -17,7 +15,7 @@ def scene() -> BarScene:
     return BarScene()
 
 
-# The ledger
+# Stock movements
 
 
 @pytest.mark.parametrize(
@@ -32,7 +30,7 @@ def scene() -> BarScene:
         ("count", "700", 700, 600),
     ],
 )
-def test_a_movement_changes_what_is_on_hand(
+def test_stock_movement_changes_the_amount_on_hand(
     scene: BarScene, kind: str, amount: str, on_hand: int, delta: int
 ) -> None:
     gin = scene.ingredient("Gin", "100")
@@ -58,7 +56,7 @@ def test_a_movement_changes_what_is_on_hand(
         ("steal", "1", "invalid_movement"),
     ],
 )
-def test_a_movement_never_takes_what_orders_have_reserved(
+def test_movement_that_is_invalid_or_takes_reserved_stock_is_refused(
     scene: BarScene, kind: str, amount: str, code: str
 ) -> None:
     gin = scene.ingredient("Gin", "100")
@@ -69,14 +67,14 @@ def test_a_movement_never_takes_what_orders_have_reserved(
     assert scene.stock(gin) == (100, 60)
 
 
-def test_down_to_what_is_reserved_is_allowed(scene: BarScene) -> None:
+def test_count_equal_to_the_reserved_amount_is_accepted(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "100")
     scene.order((scene.product(takes(gin, "60")), 1))
     scene.accepted(scene.movement(gin, "count", "60"))
     assert scene.stock(gin) == (60, 60)
 
 
-def test_the_refusal_names_the_amounts(scene: BarScene) -> None:
+def test_refused_movement_reports_the_reserved_and_available_amounts(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "100")
     scene.order((scene.product(takes(gin, "60")), 1))
     assert "60 ml of Gin" in scene.refused(scene.movement(gin, "count", "10")).detail
@@ -84,12 +82,12 @@ def test_the_refusal_names_the_amounts(scene: BarScene) -> None:
     assert (wasted.shortages[0].needed, wasted.shortages[0].available) == (50_000, 40_000)
 
 
-def test_what_is_not_counted_has_no_movements(scene: BarScene) -> None:
+def test_movement_of_an_untracked_ingredient_is_refused(scene: BarScene) -> None:
     ice = scene.ingredient("Ice", unit="cube", tracking="ample")
     assert scene.refused(scene.movement(ice, "receive", "5", unit="cube")).code == "not_tracked"
 
 
-def test_no_bar_holds_more_than_can_be_counted(scene: BarScene) -> None:
+def test_delivery_beyond_the_maximum_stock_is_refused(scene: BarScene) -> None:
     water = scene.ingredient("Water")
     for _ in range(1000):
         scene.state.execute(scene.movement(water, "receive", "1000000", unit="l"))
@@ -97,7 +95,7 @@ def test_no_bar_holds_more_than_can_be_counted(scene: BarScene) -> None:
     assert scene.refused(scene.movement(water, "receive", "1")).code == "stock_limit_exceeded"
 
 
-def test_only_the_bars_own_people_move_its_stock(scene: BarScene) -> None:
+def test_only_the_bars_staff_can_record_stock_movements(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "100")
     command = scene.movement(gin, "receive", "1")
     for actor_id in (scene.guest_id, scene.register("m@example.org", role="merchant"), ""):
@@ -113,7 +111,7 @@ def test_only_the_bars_own_people_move_its_stock(scene: BarScene) -> None:
     scene.accepted(command)
 
 
-def test_a_movement_with_a_key_happens_once(scene: BarScene) -> None:
+def test_movement_with_an_idempotency_key_is_applied_once(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
     keyed = {"idempotency_key": "k", "request_hash": "a"}
     first = scene.accepted(scene.movement(gin, "receive", "50", **keyed))
@@ -125,7 +123,7 @@ def test_a_movement_with_a_key_happens_once(scene: BarScene) -> None:
     assert scene.refused(other).code == "idempotency_key_reused"
 
 
-def test_a_movement_without_a_key_happens_each_time(scene: BarScene) -> None:
+def test_movement_without_an_idempotency_key_is_applied_every_time(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "50")
     scene.accepted(scene.movement(gin, "receive", "50"))
     assert scene.stock(gin) == (100, 0)
@@ -134,7 +132,7 @@ def test_a_movement_without_a_key_happens_each_time(scene: BarScene) -> None:
 # Alerts
 
 
-def test_a_new_ingredient_is_not_running_low(scene: BarScene) -> None:
+def test_new_ingredient_has_no_low_stock_alert(scene: BarScene) -> None:
     assert scene.get_alert(scene.ingredient("Gin", threshold="100")) is None
 
 
@@ -146,7 +144,7 @@ def test_an_alert_opens_at_the_threshold(scene: BarScene, counted: str, is_low: 
     assert ("stock.low" in kinds(applied)) == is_low
 
 
-def test_there_is_at_most_one_alert_until_it_is_over(scene: BarScene) -> None:
+def test_ingredient_has_one_open_alert_until_its_stock_recovers(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "200", threshold="100")
     scene.accepted(scene.movement(gin, "count", "90"))
     alert = scene.get_alert(gin)
@@ -165,7 +163,7 @@ def test_there_is_at_most_one_alert_until_it_is_over(scene: BarScene) -> None:
     assert second.id != alert.id
 
 
-def test_a_shortage_without_a_threshold_is_over_with_the_next_delivery(scene: BarScene) -> None:
+def test_shortage_alert_without_a_threshold_is_resolved_by_a_delivery(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "50")
     scene.refused(scene.place_command((scene.product(takes(gin, "60")), 1)))
     scene.accepted(scene.movement(gin, "waste", "10"))
@@ -174,7 +172,7 @@ def test_a_shortage_without_a_threshold_is_over_with_the_next_delivery(scene: Ba
     assert scene.get_alert(gin) is None
 
 
-def test_a_threshold_below_what_is_there_leaves_the_shortage_alert(scene: BarScene) -> None:
+def test_setting_a_threshold_below_the_stock_keeps_the_shortage_alert_open(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "50")
     scene.refused(scene.place_command((scene.product(takes(gin, "60")), 1)))
     alert = scene.get_alert(gin)
@@ -190,7 +188,7 @@ def test_a_threshold_below_what_is_there_leaves_the_shortage_alert(scene: BarSce
     assert scene.get_alert(gin) == alert
 
 
-def test_a_smaller_order_that_can_be_filled_leaves_the_shortage_alert(scene: BarScene) -> None:
+def test_accepting_a_smaller_order_keeps_the_shortage_alert_open(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "100", threshold="10")
     martini = scene.product(takes(gin, "60"))
     scene.refused(scene.place_command((martini, 2)))
@@ -199,7 +197,7 @@ def test_a_smaller_order_that_can_be_filled_leaves_the_shortage_alert(scene: Bar
     assert scene.get_alert(gin) == alert
 
 
-def test_a_shortage_below_the_threshold_waits_for_the_threshold(scene: BarScene) -> None:
+def test_shortage_alert_stays_open_until_stock_exceeds_the_threshold(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "150", threshold="100")
     scene.refused(scene.place_command((scene.product(takes(gin, "160")), 1)))
     scene.accepted(scene.movement(gin, "count", "20"))
@@ -209,7 +207,7 @@ def test_a_shortage_below_the_threshold_waits_for_the_threshold(scene: BarScene)
     assert scene.get_alert(gin) is None
 
 
-def test_a_threshold_that_moves_opens_and_ends_alerts(scene: BarScene) -> None:
+def test_changing_the_threshold_opens_and_resolves_alerts(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "100")
 
     def set_threshold(amount: str) -> None:
@@ -233,7 +231,7 @@ def test_a_threshold_that_moves_opens_and_ends_alerts(scene: BarScene) -> None:
     assert scene.get_ingredient(gin).threshold_amount is None
 
 
-def test_what_is_no_longer_counted_is_no_longer_low(scene: BarScene) -> None:
+def test_turning_tracking_off_resolves_the_low_stock_alert(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "50", threshold="100")
     assert scene.get_alert(gin) is not None
     scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, tracking="ample"))
@@ -242,7 +240,7 @@ def test_what_is_no_longer_counted_is_no_longer_low(scene: BarScene) -> None:
     assert scene.get_alert(gin) is not None
 
 
-def test_what_is_out_stays_low_whatever_else_is_edited(scene: BarScene) -> None:
+def test_out_of_stock_alert_survives_a_change_of_tracking_mode(scene: BarScene) -> None:
     ice = scene.ingredient("Ice", unit="cube", tracking="ample")
     scene.accepted(scene.command(UpdateIngredient, ingredient_id=ice, is_out=True))
     scene.refused(scene.place_command((scene.product(takes(ice, "3", "cube")), 1)))
@@ -252,7 +250,7 @@ def test_what_is_out_stays_low_whatever_else_is_edited(scene: BarScene) -> None:
     assert scene.get_alert(ice) == alert
 
 
-def test_acknowledging_says_that_somebody_knows(scene: BarScene) -> None:
+def test_acknowledging_an_alert_is_staff_only_and_idempotent(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "50", threshold="100")
     alert = scene.get_alert(gin)
     assert alert is not None
@@ -271,10 +269,10 @@ def test_acknowledging_says_that_somebody_knows(scene: BarScene) -> None:
     assert over.state == "resolved"
 
 
-# Descriptions
+# Editing ingredients
 
 
-def test_names_are_unique_in_a_bar_however_they_are_written(scene: BarScene) -> None:
+def test_ingredient_names_are_unique_ignoring_case_and_whitespace(scene: BarScene) -> None:
     scene.ingredient("Lime  Juice")
     command = scene.command(
         CreateIngredient, bar_id=scene.bar_id, name="LIME juice", unit="ml", base_unit="ul",
@@ -297,7 +295,7 @@ def test_a_renamed_ingredient_frees_its_name(scene: BarScene) -> None:
     assert scene.get_ingredient(rum).name == "GIN"
 
 
-def test_the_unit_may_change_as_long_as_it_measures_the_same(scene: BarScene) -> None:
+def test_ingredient_unit_can_change_only_within_the_same_dimension(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, unit="oz", base_unit="ul"))
     assert scene.get_ingredient(gin).unit == "oz"
@@ -309,7 +307,7 @@ def test_the_unit_may_change_as_long_as_it_measures_the_same(scene: BarScene) ->
     assert scene.refused(shots).code == "invalid_ingredient"
 
 
-def test_versions_rise_with_edits_and_not_with_stock(scene: BarScene) -> None:
+def test_ingredient_version_increases_on_edits_but_not_on_stock_movements(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     assert scene.get_ingredient(gin).version == 1
     edit = scene.command(UpdateIngredient, ingredient_id=gin, expected_version=1, name="Dry gin")
@@ -321,7 +319,7 @@ def test_versions_rise_with_edits_and_not_with_stock(scene: BarScene) -> None:
     assert nothing.changes == ()
 
 
-def test_to_strangers_an_ingredient_does_not_exist(scene: BarScene) -> None:
+def test_non_staff_get_not_found_when_editing_or_creating_an_ingredient(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
     merchant = scene.register("m@example.org", role="merchant")
     for actor_id in (scene.guest_id, merchant):
@@ -344,7 +342,7 @@ def test_to_strangers_an_ingredient_does_not_exist(scene: BarScene) -> None:
         {"threshold_base": 10**12 + 1},
     ],
 )
-def test_an_ingredient_that_makes_no_sense_is_refused(
+def test_ingredient_with_an_invalid_unit_tracking_or_threshold_is_refused(
     scene: BarScene, wrong: dict[str, object]
 ) -> None:
     fields: dict[str, object] = {
@@ -354,10 +352,8 @@ def test_an_ingredient_that_makes_no_sense_is_refused(
     assert scene.refused(command).code == "invalid_ingredient"
 
 
-def test_an_empty_bottle_keeps_open_orders_but_never_resells_what_they_release(
-    scene: BarScene,
-) -> None:
-    """Level 10, which old logs replay. `test_domain_levels.py` has the rules from level 11."""
+def test_marking_empty_keeps_open_orders_and_never_resells_their_stock(scene: BarScene) -> None:
+    """Covers level 10, for replaying old logs. `test_domain_levels.py` covers level 11 on."""
     scene.upgrade(10)
     gin = scene.ingredient("Gin", "700", threshold="175")
     drink = scene.product(takes(gin, "50"))

@@ -1,4 +1,4 @@
-"""One-tap corrections, and the shortfall that they can leave for open orders."""
+"""Tests one-tap stock corrections, and the shortfall that they can leave for open orders."""
 
 from typing import Any
 
@@ -21,7 +21,7 @@ QUARTER = {"packs_millionths": 250_000}
 
 
 class Bottle(BarScene):
-    """A 700 ml bottle of gin, and an open order for six drinks of 50 ml."""
+    """A bar with a 700 ml bottle of gin and an open order for six drinks of 50 ml."""
 
     def __init__(self, level: int = 11) -> None:
         super().__init__()
@@ -30,12 +30,12 @@ class Bottle(BarScene):
         self.drink = self.product(takes(self.gin, "50"))
         self.open = self.order((self.drink, 6)).id
 
-    def saying(self, statement: str, **fields: Any) -> CorrectStockLevel:
+    def correction_command(self, statement: str, **fields: Any) -> CorrectStockLevel:
         fields = {"ingredient_id": self.gin, "pack_base": 700_000} | fields
         return self.command(CorrectStockLevel, statement=statement, **fields)
 
     def tap(self, statement: str, **fields: Any) -> tuple[int, int, int]:
-        self.accepted(self.saying(statement, **fields))
+        self.accepted(self.correction_command(statement, **fields))
         return self.level()
 
     def level(self) -> tuple[int, int, int]:
@@ -56,7 +56,7 @@ class Bottle(BarScene):
         self.accepted(self.command(RecallOrder, order_id=self.open, expected_version=version))
         return self.level()
 
-    def editing(self, edit: LineEdit) -> EditOrder:
+    def edit_command(self, edit: LineEdit) -> EditOrder:
         request = TillRequest(self.bar_id, DAY)
         return self.command(
             EditOrder, request=request, order_id=self.open, expected_version=None, changes=(edit,)
@@ -66,7 +66,7 @@ class Bottle(BarScene):
 @pytest.mark.parametrize(
     ("statement", "level"), [("new_bottle", (700, 400, 0)), ("some_left", (175, 0, 125))]
 )
-def test_a_second_tap_after_an_empty_bottle_adds_nothing(
+def test_repeated_tap_after_an_empty_bottle_adds_no_stock(
     statement: str, level: tuple[int, int, int]
 ) -> None:
     bar = Bottle()
@@ -74,7 +74,7 @@ def test_a_second_tap_after_an_empty_bottle_adds_nothing(
     assert [bar.tap(statement), bar.tap(statement)] == [level, level]
 
 
-def test_a_new_bottle_counts_again_once_the_stock_has_changed() -> None:
+def test_new_bottle_tap_adds_stock_again_after_the_stock_has_changed() -> None:
     bar = Bottle()
     assert bar.tap("new_bottle") == (1000, 700, 0)
     assert bar.step(*MADE) == (700, 700, 0)
@@ -82,7 +82,7 @@ def test_a_new_bottle_counts_again_once_the_stock_has_changed() -> None:
     assert bar.tap("new_bottle") == (1400, 700, 0)
 
 
-def test_an_order_between_two_taps_does_not_make_a_second_bottle() -> None:
+def test_order_between_two_new_bottle_taps_does_not_add_a_second_bottle() -> None:
     bar = Bottle()
     bar.tap("empty")
     bar.tap("new_bottle")
@@ -95,7 +95,7 @@ def test_an_order_between_two_taps_does_not_make_a_second_bottle() -> None:
     assert bar.tap("new_bottle") == (850, 700, 0)
 
 
-def test_a_recall_returns_nothing_to_a_bottle_that_staff_have_estimated_since() -> None:
+def test_recall_returns_no_stock_if_the_level_was_estimated_after_pouring() -> None:
     bar = Bottle()
     bar.tap("packs", packs_millionths=500_000)
     assert bar.step(*MADE) == (50, 50, 0)
@@ -119,7 +119,7 @@ def test_every_purchase_of_several_packs_adds_to_the_stock() -> None:
 
 
 @pytest.mark.parametrize("end", ["rejected", "expired"])
-def test_a_level_below_the_reservations_is_kept(end: str) -> None:
+def test_level_below_the_reserved_amount_is_kept_when_the_order_ends(end: str) -> None:
     bar = Bottle()
     assert bar.tap("packs", **QUARTER) == (175, 0, 125)
     assert bar.refused(bar.place_command((bar.drink, 1))).code == "insufficient_stock"
@@ -131,7 +131,7 @@ def test_a_level_below_the_reservations_is_kept(end: str) -> None:
     assert bar.level() == (175, 175, 0)
 
 
-def test_an_order_that_is_made_anyway_uses_up_the_rest_and_its_recall_invents_nothing() -> None:
+def test_making_a_short_order_empties_the_stock_and_recalling_it_adds_none() -> None:
     bar = Bottle()
     bar.tap("packs", **QUARTER)
     assert bar.step(*MADE) == (0, 0, 0)
@@ -139,7 +139,7 @@ def test_an_order_that_is_made_anyway_uses_up_the_rest_and_its_recall_invents_no
     assert bar.recall() == (700, 400, 0)
 
 
-def test_a_recall_returns_only_what_was_poured_since_the_last_count() -> None:
+def test_recall_returns_only_stock_poured_since_the_last_count() -> None:
     bar = Bottle()
     bar.tap("packs", packs_millionths=1_000_000)
     bar.step(*MADE)
@@ -155,10 +155,10 @@ def test_an_edit_can_shrink_or_serve_a_short_order_but_not_sell_missing_stock() 
     bar.tap("packs", **QUARTER)
     swap = LineEdit(0, "swap", 1, replacement=OrderLineInput(other, 1))
     for edit in (LineEdit(0, "set_quantity", 7), LineEdit(0, "remake", 1), swap):
-        assert bar.refused(bar.editing(edit)).code == "insufficient_stock"
-    bar.accepted(bar.editing(LineEdit(0, "serve", 1)))
+        assert bar.refused(bar.edit_command(edit)).code == "insufficient_stock"
+    bar.accepted(bar.edit_command(LineEdit(0, "serve", 1)))
     assert bar.level() == (125, 0, 125)
-    bar.accepted(bar.editing(LineEdit(0, "void", 3)))
+    bar.accepted(bar.edit_command(LineEdit(0, "void", 3)))
     assert bar.level() == (125, 25, 0)
 
 
@@ -181,18 +181,18 @@ def test_an_empty_mark_from_level_10_becomes_a_shortfall(way: str) -> None:
     assert bar.level() == (700, 400, 0)
 
 
-def test_a_late_retry_returns_the_first_result_and_leaves_an_untracked_ingredient_out() -> None:
+def test_late_retry_returns_the_first_result_and_does_not_restock_an_untracked_ingredient() -> None:
     bar = Bottle()
     mint = {"ingredient_id": bar.ingredient("Mint", tracking="ample")}
     once = {"idempotency_key": "back", "request_hash": "same", **mint}
     bar.tap("empty", **mint)
-    first = bar.accepted(bar.saying("new_bottle", **once)).answer
+    first = bar.accepted(bar.correction_command("new_bottle", **once)).answer
     bar.tap("empty", **mint)
-    retried = bar.do(bar.saying("new_bottle", **once))
+    retried = bar.do(bar.correction_command("new_bottle", **once))
     assert (retried.result.answer, first.is_out, retried.changes) == (first, False, ())
 
 
-def test_tracking_starts_once_and_defaults_never_replace_the_bars_own_alert_level() -> None:
+def test_tracking_starts_once_and_defaults_do_not_replace_a_custom_threshold() -> None:
     bar = Bottle()
     bar.gin = bar.ingredient("Rum", threshold="50", tracking="ample")
     threshold: dict[str, Any] = {
@@ -207,17 +207,17 @@ def test_tracking_starts_once_and_defaults_never_replace_the_bars_own_alert_leve
     assert bar.accepted(edit).answer.threshold_base == 50_000
 
 
-def test_only_a_correction_without_a_ledger_entry_is_in_the_audit_log() -> None:
+def test_only_corrections_without_a_stock_movement_are_audited() -> None:
     bar = Bottle()
     logged = [
         [row.changes for row in applied.changes if isinstance(row, AuditEvent)]
         for one in (bar.gin, bar.ingredient("Mint", tracking="ample"))
-        for applied in [bar.do(bar.saying("empty", ingredient_id=one))]
+        for applied in [bar.do(bar.correction_command("empty", ingredient_id=one))]
     ]
     assert [[change.field for (change,) in one] for one in logged] == [[], ["is_out"]]
 
 
-def test_a_shortfall_affects_the_orders_that_the_stock_cannot_cover_in_turn() -> None:
+def test_shortfall_marks_the_orders_that_the_stock_cannot_cover_in_queue_order() -> None:
     bar = Bottle()
     queue = [bar.get_order(bar.open), *(bar.order((bar.drink, count)) for count in (2, 2, 1))]
     bar.tap("packs", **QUARTER)

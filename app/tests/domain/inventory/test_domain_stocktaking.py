@@ -1,4 +1,4 @@
-"""Stocktakes: what is counted is on hand, and orders are never left without what they hold."""
+"""Tests that stocktake counts set the stock on hand and never drop it below the reservations."""
 
 from fractions import Fraction
 
@@ -27,7 +27,7 @@ def start(scene: BarScene) -> str:
     return stocktake.id
 
 
-def counting(
+def count_command(
     scene: BarScene, stocktake_id: str, *counts: tuple[str, int], **fields: object
 ) -> CountStock:
     command: CountStock = scene.command(
@@ -43,12 +43,12 @@ def counting(
 
 
 def count(scene: BarScene, stocktake_id: str, *counts: tuple[str, int]) -> Stocktake:
-    stocktake = scene.accepted(counting(scene, stocktake_id, *counts)).answer
+    stocktake = scene.accepted(count_command(scene, stocktake_id, *counts)).answer
     assert stocktake is not None
     return stocktake
 
 
-def test_what_is_counted_is_on_hand_at_once_and_the_difference_is_told(scene: BarScene) -> None:
+def test_count_sets_the_stock_immediately_and_reports_the_variance(scene: BarScene) -> None:
     gin, rum = scene.ingredient("Gin", "700"), scene.ingredient("Rum", "700")
     stocktake_id = start(scene)
     count(scene, stocktake_id, (gin, 650), (rum, 700))
@@ -60,7 +60,7 @@ def test_what_is_counted_is_on_hand_at_once_and_the_difference_is_told(scene: Ba
     ]
 
 
-def test_what_is_sold_between_two_counts_is_not_counted_as_lost(scene: BarScene) -> None:
+def test_sales_between_two_counts_are_not_reported_as_variance(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     stocktake_id = start(scene)
     count(scene, stocktake_id, (gin, 700))
@@ -70,20 +70,20 @@ def test_what_is_sold_between_two_counts_is_not_counted_as_lost(scene: BarScene)
     assert count(scene, stocktake_id, (gin, 640)).lines[0].variance_base == 0
 
 
-def test_less_than_reserved_is_refused_unless_orders_are_rejected_with_it(scene: BarScene) -> None:
+def test_count_below_reserved_stock_is_refused_unless_it_rejects_orders(scene: BarScene) -> None:
     gin, rum = scene.ingredient("Gin", "700"), scene.ingredient("Rum", "700")
     drink = scene.product(takes(gin, "100"))
     orders = [scene.order((drink, 1)) for _ in range(3)]
     scene.move(orders[1].id, "accepted")
     scene.move(orders[2].id, "accepted", "preparing")
     stocktake_id = start(scene)
-    refused = scene.refused(counting(scene, stocktake_id, (rum, 10), (gin, 200)))
+    refused = scene.refused(count_command(scene, stocktake_id, (rum, 10), (gin, 200)))
     assert refused.code == "stock_below_reserved"
     assert [(s.name, s.needed, s.available) for s in refused.shortages] == [
         ("Gin", 300_000, 200_000)
     ]
     assert scene.stock(rum) == (700, 0)
-    rejecting = counting(
+    rejecting = count_command(
         scene, stocktake_id, (gin, 100), rejected_order_ids=(orders[0].id, orders[2].id)
     )
     applied = scene.do(rejecting)
@@ -96,31 +96,33 @@ def test_less_than_reserved_is_refused_unless_orders_are_rejected_with_it(scene:
     ]
 
 
-def test_an_order_that_holds_nothing_cannot_be_rejected_for_a_count(scene: BarScene) -> None:
+def test_count_cannot_reject_an_order_that_has_no_reservation(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     order = scene.order((scene.product(takes(gin, "100")), 1))
     scene.move(order.id, "rejected")
     stocktake_id = start(scene)
-    refused = scene.refused(counting(scene, stocktake_id, (gin, 1), rejected_order_ids=(order.id,)))
+    refused = scene.refused(
+        count_command(scene, stocktake_id, (gin, 1), rejected_order_ids=(order.id,))
+    )
     assert refused.errors[0].pointer == "/reject_order_ids/0"
 
 
-def test_a_finished_stocktake_and_a_stale_one_take_no_count(scene: BarScene) -> None:
+def test_count_is_refused_for_a_finished_stocktake_or_a_stale_version(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     stocktake_id = start(scene)
     count(scene, stocktake_id, (gin, 1))
-    stale = scene.refused(counting(scene, stocktake_id, (gin, 2), expected_version=1))
+    stale = scene.refused(count_command(scene, stocktake_id, (gin, 2), expected_version=1))
     assert (stale.code, stale.current_version) == ("stale_version", 2)
     finish = scene.command(FinishStocktake, stocktake_id=stocktake_id)
     scene.accepted(finish)
     assert scene.do(scene.command(FinishStocktake, stocktake_id=stocktake_id)).changes == ()
-    assert scene.refused(counting(scene, stocktake_id, (gin, 2))).code == "stocktake_finished"
+    assert scene.refused(count_command(scene, stocktake_id, (gin, 2))).code == "stocktake_finished"
 
 
-def test_strangers_and_guests_count_nothing(scene: BarScene) -> None:
+def test_non_staff_cannot_record_a_count(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     stocktake_id = start(scene)
-    command = counting(scene, stocktake_id, (gin, 2), actor_id=scene.guest_id)
+    command = count_command(scene, stocktake_id, (gin, 2), actor_id=scene.guest_id)
     assert scene.refused(command).code == "stocktake_not_found"
 
 
@@ -165,7 +167,7 @@ def test_a_count_within_its_precision_is_no_variance(
     assert (scene.stock(gin), line.variance_base) == ((after, 0), (after - book) * 1000)
 
 
-def test_a_count_that_agrees_is_not_below_what_is_reserved(scene: BarScene) -> None:
+def test_count_within_its_precision_is_not_refused_as_below_reserved(scene: BarScene) -> None:
     scene.upgrade()
     gin = scene.ingredient("Gin", "685")
     size_bottle(scene, gin, "700")

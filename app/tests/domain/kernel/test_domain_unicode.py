@@ -1,4 +1,4 @@
-"""The state machine does not depend on the interpreter's Unicode tables."""
+"""Tests that the state machine does not depend on the interpreter's Unicode tables."""
 
 import ast
 import re
@@ -31,7 +31,7 @@ FROM_CURRENCIES = {"is_currency", "format_signed"}
 
 
 def uses_of_tables(tree: ast.AST) -> Iterator[int]:
-    """Line numbers."""
+    """Yields the line numbers of code that depends on the interpreter's Unicode tables."""
     for node in ast.walk(tree):
         match node:
             case ast.FormattedValue(conversion=conversion) if conversion == ord("r"):
@@ -54,12 +54,12 @@ def uses_of_tables(tree: ast.AST) -> Iterator[int]:
 def source_of(module: str) -> Path | None:
     try:
         spec = find_spec(f"bitebyte.domain.{module}")
-    except ModuleNotFoundError:  # a name in a module
+    except ModuleNotFoundError:  # the imported name is not a module
         return None
     return None if spec is None or spec.origin is None else Path(spec.origin)
 
 
-def test_nothing_that_apply_imports_asks_the_interpreter_about_unicode() -> None:
+def test_no_module_imported_by_apply_uses_the_interpreters_unicode_tables() -> None:
     waiting, seen, found = ["apply"], set(EXEMPT), list[str]()
     while waiting:
         module = waiting.pop()
@@ -84,11 +84,11 @@ def test_nothing_that_apply_imports_asks_the_interpreter_about_unicode() -> None
     ['f"{a!r}"', 'f"{a=}"', "repr(a)", "a.lower()", "a.isprintable()", "a.strip()", "a.split()",
      "map(str.strip, a)", "unicodedata.name(a)", r're.compile(r"\s")', "re.IGNORECASE"],
 )  # fmt: skip
-def test_the_guard_finds(code: str) -> None:
+def test_guard_detects_code_that_uses_the_interpreters_unicode_tables(code: str) -> None:
     assert list(uses_of_tables(ast.parse(code)))
 
 
-def test_characters_that_this_python_knows_are_treated_as_it_treats_them() -> None:
+def test_pinned_unicode_agrees_with_this_python_on_characters_it_knows() -> None:
     assert list(unicode_log.differences()) == []
 
 
@@ -98,22 +98,22 @@ def test_a_log_with_new_characters_replays_to_the_released_hash() -> None:
 
 
 @pytest.mark.parametrize("text", [*unicode_log.NAMES[:4], "Next year's \U0001faf9"])
-def test_what_a_phone_can_type_is_accepted(text: str) -> None:
+def test_recent_and_future_emoji_are_accepted_in_text(text: str) -> None:
     assert clean_text(text, length_max=40) == text
 
 
 @pytest.mark.parametrize("text", ["\u0378", "\U0001fffe", "\U00013439"])
-def test_what_nobody_can_type_or_see_is_refused(text: str) -> None:
+def test_unassigned_and_invisible_characters_are_refused_in_text(text: str) -> None:
     with pytest.raises(TextError):
         clean_text(text, length_max=40)
 
 
-def test_new_letters_have_their_case_and_normal_form() -> None:
+def test_letters_from_newer_unicode_versions_are_case_folded_and_normalised() -> None:
     assert fold("\ua7cb") == "\u0264"
     assert fold("\U000105d2\u0307") == "\U000105c9"
 
 
-def test_a_character_that_python_lacks_waits_for_the_end_of_an_upgrade() -> None:
+def test_character_unknown_to_python_requires_the_pinned_unicode_level() -> None:
     def level(name: str) -> int:
         return level_needed(CreateTable(bar_id="", name=name, code_key=""), 6)
 

@@ -1,4 +1,4 @@
-"""One log gives one state under the oldest and the newest Python that BiteByte supports."""
+"""Tests that a log gives the same state on the oldest and the newest supported Python."""
 
 import subprocess
 from pathlib import Path
@@ -20,12 +20,12 @@ def run(version: str, *arguments: str | Path) -> str:
     return subprocess.check_output(command, env={"PYTHONPATH": str(ROOT / "app")}, text=True)
 
 
-def test_a_log_replays_to_the_same_hash(tmp_path: Path) -> None:
+def test_log_replays_to_the_same_hash_on_the_oldest_and_newest_python(tmp_path: Path) -> None:
     run(NEWEST, "write", tmp_path / "log")
     hashes = {run(version, "replay", tmp_path / "log") for version in (OLDEST, NEWEST)}
     assert hashes == {unicode_log.RELEASED_HASH}
 
 
 @pytest.mark.parametrize("version", [OLDEST, NEWEST])
-def test_the_pinned_tables_agree_with_python_on_all_that_it_knows(version: str) -> None:
+def test_pinned_unicode_agrees_with_each_python_on_characters_it_knows(version: str) -> None:
     assert run(version, "compare") == ""

@@ -1,4 +1,4 @@
-"""Units, prices, names and ids: exact, bounded, and said back as they were meant."""
+"""Tests parsing and formatting of quantities, prices, names and IDs."""
 
 import unicodedata
 import uuid
@@ -60,13 +60,13 @@ def test_an_amount_becomes_base_units_exactly_or_rounded_half_up(
     ["", " ", "NaN", "inf", "1e3", "+1", "1,5", ".5", "5.", "1 000", "0x10", "١", "1_0", "--1",
      "1.0000001", "12345678901234", "½", "1\x00"],
 )  # fmt: skip
-def test_what_is_no_decimal_number_is_refused_with_what_is(amount: str) -> None:
+def test_non_decimal_amount_is_refused_with_the_expected_format(amount: str) -> None:
     with pytest.raises(QuantityError, match="decimal number") as raised:
         parse_quantity(amount, "ml")
     assert raised.value.field == "amount"
 
 
-def test_bounds_and_signs_are_refused_with_what_is_allowed() -> None:
+def test_out_of_range_amount_is_refused_with_the_allowed_range() -> None:
     refused = {
         "-1": "not be negative",
         "0": "at least 0.001 ml",
@@ -102,14 +102,12 @@ def test_every_unit_is_found_in_any_case_and_in_the_plural() -> None:
 
 
 @given(st.integers(1, QUANTITY_BASE_MAX), st.sampled_from(["ml", "cl", "dl", "l", "mg", "g", "kg"]))
-def test_what_is_formatted_in_a_decimal_unit_reads_back_exactly(base: int, unit: str) -> None:
+def test_amount_formatted_in_a_metric_unit_round_trips_exactly(base: int, unit: str) -> None:
     assert parse_quantity(format_amount(base, unit), unit).base == base
 
 
 @given(st.integers(1, QUANTITY_BASE_MAX), st.sampled_from(sorted(UNITS)))
-def test_what_is_formatted_in_any_unit_reads_back_within_its_last_decimal(
-    base: int, unit: str
-) -> None:
+def test_amount_in_any_unit_round_trips_within_its_last_decimal(base: int, unit: str) -> None:
     text = format_amount(base, unit)
     last_decimal = UNITS[unit].base_units / 10**6
     if text != "0":
@@ -119,9 +117,7 @@ def test_what_is_formatted_in_any_unit_reads_back_within_its_last_decimal(
 
 
 @given(st.text(max_size=20), st.text(max_size=10))
-def test_whatever_is_typed_is_a_quantity_within_bounds_or_a_named_error(
-    amount: str, unit: str
-) -> None:
+def test_any_input_gives_an_in_range_quantity_or_a_quantity_error(amount: str, unit: str) -> None:
     for unit_or_ml in (unit, "ml"):
         try:
             quantity = parse_quantity(amount, unit_or_ml)
@@ -131,9 +127,7 @@ def test_whatever_is_typed_is_a_quantity_within_bounds_or_a_named_error(
 
 
 @given(st.decimals(min_value=0, max_value=10**6, places=6), st.sampled_from(sorted(UNITS)))
-def test_conversion_is_monotonic_and_half_a_base_unit_off_at_most(
-    amount: Decimal, unit: str
-) -> None:
+def test_unit_conversion_error_is_at_most_half_a_base_unit(amount: Decimal, unit: str) -> None:
     exact = Fraction(f"{amount:f}") * UNITS[unit].base_units
     try:
         base = parse_quantity(f"{amount:f}", unit, allows_zero=True).base
@@ -169,7 +163,7 @@ def test_a_price_becomes_minor_units_of_its_currency(text: str, currency: str, m
      ("٥٠٫٢٥ د.إ.\u200f", "AED", "50.25"),
      ("1.250E+01", "EUR", "12.50"), ("12.5000", "EUR", "12.50"), ("0.500", "EUR", "0.50")],
 )  # fmt: skip
-def test_prices_are_read_as_people_write_them(text: str, currency: str, price: str) -> None:
+def test_prices_in_local_formats_are_parsed(text: str, currency: str, price: str) -> None:
     assert format_price(parse_price(text, currency), currency) == price
 
 
@@ -185,12 +179,12 @@ def test_prices_are_read_as_people_write_them(text: str, currency: str, price: s
      ("1.2E+03", "EUR", "price"), ("", "EUR", "price"), ("NaN", "EUR", "price"),
      ("1e3", "EUR", "price"), ("10000000.01", "EUR", "at most"), ("1" * 5000, "EUR", "price")],
 )  # fmt: skip
-def test_what_is_no_price_is_refused_with_what_is(text: str, currency: str, message: str) -> None:
+def test_bad_price_is_refused_with_the_reason(text: str, currency: str, message: str) -> None:
     with pytest.raises(PriceError, match=message):
         parse_price(text, currency)
 
 
-def test_other_prices_of_a_file_settle_what_a_price_alone_leaves_open() -> None:
+def test_other_prices_in_a_file_resolve_an_ambiguous_decimal_separator() -> None:
     german, english = ["7,50", "1.234", "12"], ["7.50", "1,234", "12"]
     assert read_price("1.234", "EUR", decimal_sign=decimal_sign_of(german)) == 123_400
     assert read_price("1,234", "EUR", decimal_sign=decimal_sign_of(english)) == 123_400
@@ -201,11 +195,11 @@ def test_other_prices_of_a_file_settle_what_a_price_alone_leaves_open() -> None:
 
 
 @given(st.integers(0, PRICE_MINOR_MAX), st.sampled_from(sorted(EXPONENTS)))
-def test_every_price_reads_back(minor: int, currency: str) -> None:
+def test_every_formatted_price_round_trips(minor: int, currency: str) -> None:
     assert parse_price(format_price(minor, currency), currency) == minor
 
 
-def test_currencies_are_those_in_use() -> None:
+def test_only_current_currency_codes_have_an_exponent() -> None:
     assert (exponent("EUR"), exponent("JPY"), exponent("BHD")) == (2, 0, 3)
     assert all(len(code) == 3 and code.isupper() for code in EXPONENTS)
     for unknown in ("", "eur", "XAU", "DEM", "EURO"):
@@ -216,14 +210,14 @@ def test_currencies_are_those_in_use() -> None:
 # Names
 
 
-def test_names_are_the_same_however_they_are_written() -> None:
+def test_name_folding_ignores_case_whitespace_and_normal_form() -> None:
     assert fold(" Crème  de\tMENTHE ") == fold("cre\u0300me de menthe")
     assert fold("STRASSE") == fold("Straße")
     assert fold("Gin") != fold("Rum")
 
 
 @given(st.text(alphabet=st.characters(exclude_categories=["Cs"])))
-def test_folding_twice_is_folding_once(text: str) -> None:
+def test_name_folding_is_idempotent(text: str) -> None:
     assert fold(fold(text)) == fold(text)
 
 
@@ -234,12 +228,12 @@ def test_folding_twice_is_folding_once(text: str) -> None:
      ("a\u2028b", "line separator"), ("x" * 21, "at most 20"), ("\x7f", "control"),
      ("a\U000e0fffb", "not assigned")],
 )  # fmt: skip
-def test_text_that_cannot_be_shown_is_refused(text: str, message: str) -> None:
+def test_empty_overlong_or_unprintable_text_is_refused(text: str, message: str) -> None:
     with pytest.raises(TextError, match=message):
         clean_text(text, length_max=20)
 
 
-def test_text_is_normalised_and_trimmed_and_may_have_lines_where_that_is_wanted() -> None:
+def test_text_is_normalised_and_trimmed_and_keeps_newlines_if_allowed() -> None:
     assert clean_text("  Pin\u0303a  ", length_max=4) == "Piña"
     assert clean_text("a\r\nb\tc", length_max=9, allows_newlines=True) == "a\nb\tc"
     assert clean_text(" ", length_max=1, is_empty_allowed=True) == ""
@@ -247,7 +241,7 @@ def test_text_is_normalised_and_trimmed_and_may_have_lines_where_that_is_wanted(
 
 
 @given(st.text(max_size=30))
-def test_clean_text_is_clean_and_stays_so(text: str) -> None:
+def test_clean_text_is_bounded_normalised_and_idempotent(text: str) -> None:
     try:
         cleaned = clean_text(text, length_max=20)
     except TextError:
@@ -259,7 +253,7 @@ def test_clean_text_is_clean_and_stays_so(text: str) -> None:
     assert cleaned.encode()
 
 
-def test_slugs_and_addresses() -> None:
+def test_invalid_slugs_and_email_addresses_are_refused() -> None:
     assert clean_slug("night-owl-2") == "night-owl-2"
     for wrong in ("ab", "Night", "a b", "-ab", "ab-", "a--b", "x" * 41, "", "näh",
                   "0199c82c-c000-7000-8000-000000000001"):  # fmt: skip
@@ -298,5 +292,5 @@ def test_derived_ids_differ_by_command_and_number() -> None:
     ["", "x", "0199C82C-C000-7000-8000-000000000001", "0199c82cc00070008000000000000001",
      "0199c82c-c000-7000-8000-00000000000g", "0199c82c-c000-7000-8000-000000000001\n"],
 )  # fmt: skip
-def test_what_is_not_written_as_an_id_is_none(text: str) -> None:
+def test_is_id_rejects_non_canonical_uuids(text: str) -> None:
     assert not is_id(text)

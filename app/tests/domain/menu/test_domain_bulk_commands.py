@@ -1,5 +1,3 @@
-"""Commands that change many products at once."""
-
 from typing import Any
 
 import pytest
@@ -52,7 +50,7 @@ def test_moved_products_keep_their_order_at_the_end_of_the_section(scene: BarSce
     assert [one.section for one in products[:3]] == ["Party"] * 3
 
 
-def test_a_product_without_a_price_is_never_shown(scene: BarScene) -> None:
+def test_bulk_activation_of_an_unpriced_product_is_refused(scene: BarScene) -> None:
     priced, unpriced = scene.product(name="A"), scene.product(name="B")
     row = replace(scene.get_product(unpriced), status="unpriced")
     scene.state.rows[row.key] = row
@@ -74,7 +72,7 @@ def test_a_bad_id_status_or_actor_changes_nothing(scene: BarScene) -> None:
     assert scene.get_product(drink).version == 1
 
 
-def test_filling_in_details_keeps_those_that_the_bar_entered(scene: BarScene) -> None:
+def test_suggested_details_do_not_overwrite_details_that_the_bar_entered(scene: BarScene) -> None:
     own, blank = scene.product(name="A"), scene.product(name="B")
     entered = DetailsChange(glass="Jar", garnish="Pickle", tags=("house",))
     scene.accepted(scene.command(UpdateProduct, product_id=own, details=entered))

@@ -1,4 +1,4 @@
-"""Choices on a drink change its price and its recipe, and the stock goes by that."""
+"""Tests that drink options change an order's price, recipe and reserved stock."""
 
 from typing import Any
 
@@ -39,7 +39,7 @@ GROUPS = [
 
 
 class Fizz(BarScene):
-    """50 ml of gin for 9.00, with `GROUPS`."""
+    """A bar with one drink: 50 ml of gin for 9.00, with the option groups in `GROUPS`."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -47,24 +47,26 @@ class Fizz(BarScene):
         self.soda = self.ingredient("Soda", "1000")
         self.ingredient("Lime", unit="piece")
         self.fizz = self.product(takes(self.gin, "50"), name="Fizz")
-        self.accepted(self.offering(GROUPS))
+        self.accepted(self.set_choices_command(GROUPS))
 
-    def offering(self, groups: Any, **fields: Any) -> SetChoices:
+    def set_choices_command(self, groups: Any, **fields: Any) -> SetChoices:
         return self.command(
             SetChoices, product_id=self.fizz, groups=read_choices(groups, "EUR", {}), **fields
         )
 
-    def asking(self, *lines: dict[str, list[str]], most: int | None = None, **fields: Any) -> Any:
+    def order_command(
+        self, *lines: dict[str, list[str]], most: int | None = None, **fields: Any
+    ) -> Any:
         plain = self.place_command(*[(self.fizz, 1)] * len(lines), **fields)
         choices = tuple(
             tuple(Choice(group, tuple(line[group])) for group in line) for line in lines
         )
         return msgspec.structs.replace(plain, choices=choices, total_minor_max=most)
 
-    def gets(self, *lines: dict[str, list[str]], **fields: Any) -> Order:
-        return self.accepted(self.asking(*lines, **fields)).answer
+    def order_with(self, *lines: dict[str, list[str]], **fields: Any) -> Order:
+        return self.accepted(self.order_command(*lines, **fields)).answer
 
-    def rule(self, *rules: PriceRule) -> None:
+    def set_price_rules(self, *rules: PriceRule) -> None:
         self.accepted(self.command(SetPriceRules, bar_id=self.bar_id, rules=rules))
 
     def reserved(self) -> list[int]:
@@ -75,15 +77,15 @@ DOUBLE_RUM = {"Spirit": ["Rum"], "Extras": ["Double"]}
 SUNDAY_NIGHT = PriceRule("Late", "percent_off", 50, hours=(WeeklyHours((6,), 23 * 60, 60),))
 
 
-def test_who_says_nothing_gets_the_defaults() -> None:
+def test_order_without_choices_gets_the_default_options() -> None:
     bar = Fizz()
     (line,) = bar.order((bar.fizz, 2)).lines
     assert (line.full_name, line.total_minor, bar.reserved()) == ("Fizz", 1900, [100, 0, 40])
 
 
-def test_a_double_of_another_spirit_takes_twice_of_that_and_nothing_of_the_first() -> None:
+def test_double_of_a_replacement_spirit_reserves_only_the_replacement() -> None:
     bar = Fizz()
-    (line,) = bar.gets(DOUBLE_RUM).lines
+    (line,) = bar.order_with(DOUBLE_RUM).lines
     assert (line.full_name, line.unit_price_minor) == (
         "Fizz (Spirit: Rum; Extras: Double, -Soda)",
         1300,
@@ -91,17 +93,17 @@ def test_a_double_of_another_spirit_takes_twice_of_that_and_nothing_of_the_first
     assert bar.reserved() == [0, 100, 0]
 
 
-def test_lines_that_choose_the_same_bottle_need_enough_for_both() -> None:
+def test_stock_demand_is_summed_over_lines_that_choose_the_same_option() -> None:
     bar = Fizz()
-    (short,) = bar.refused(bar.asking(DOUBLE_RUM, DOUBLE_RUM)).shortages
+    (short,) = bar.refused(bar.order_command(DOUBLE_RUM, DOUBLE_RUM)).shortages
     assert (short.name, bar.reserved()) == ("Rum", [0, 0, 0])
 
 
-def test_an_order_keeps_its_choices_when_the_menu_changes_and_when_it_is_repeated() -> None:
+def test_order_keeps_its_choices_after_a_menu_change_and_on_retry() -> None:
     bar = Fizz()
-    order = bar.gets(DOUBLE_RUM, key="once")
-    bar.accepted(bar.offering([]))
-    assert bar.gets(DOUBLE_RUM, key="once") == order
+    order = bar.order_with(DOUBLE_RUM, key="once")
+    bar.accepted(bar.set_choices_command([]))
+    assert bar.order_with(DOUBLE_RUM, key="once") == order
     assert bar.move(order.id, "accepted", "preparing", "ready").lines == order.lines
     assert bar.stock(bar.rum) == (50, 0)
 
@@ -118,19 +120,17 @@ def test_an_order_keeps_its_choices_when_the_menu_changes_and_when_it_is_repeate
         ({"Spirit": ["Virgin"], "Extras": ["Double"]}, "", "go together"),
     ],
 )
-def test_what_cannot_be_chosen_is_refused_with_what_can(
-    wanted: Any, pointer: str, says: str
-) -> None:
+def test_invalid_choice_error_lists_what_is_allowed(wanted: Any, pointer: str, says: str) -> None:
     bar = Fizz()
-    (error,) = bar.refused(bar.asking({}, wanted)).errors
+    (error,) = bar.refused(bar.order_command({}, wanted)).errors
     assert error.pointer == f"/lines/1/choices{pointer}"
     assert says in error.message
 
 
-def test_nobody_gets_rum_as_virgin_because_the_recipe_was_changed() -> None:
+def test_option_that_removes_an_ingredient_no_longer_in_the_recipe_is_refused() -> None:
     bar = Fizz()
     bar.accepted(bar.command(UpdateProduct, product_id=bar.fizz, recipe=(takes(bar.rum, "50"),)))
-    assert bar.refused(bar.asking({"Spirit": ["Virgin"]})).code == "choice_not_available"
+    assert bar.refused(bar.order_command({"Spirit": ["Virgin"]})).code == "choice_not_available"
 
 
 @pytest.mark.parametrize(
@@ -152,21 +152,23 @@ def test_nobody_gets_rum_as_virgin_because_the_recipe_was_changed() -> None:
         ),
     ],
 )
-def test_a_change_that_cannot_be_made_is_refused_in_its_place(
+def test_invalid_recipe_change_in_an_option_is_refused_with_a_pointer(
     change: Any, field: str, allowed: str
 ) -> None:
     bar = Fizz()
-    refused = bar.refused(bar.offering([{"name": "G", "options": [option("O", **change)]}]))
+    refused = bar.refused(
+        bar.set_choices_command([{"name": "G", "options": [option("O", **change)]}])
+    )
     assert refused.errors == (FieldError(f"/choices/0/options/0/changes/0/{field}", allowed),)
 
 
-def test_saying_the_same_choices_again_changes_nothing_and_a_stale_form_is_refused() -> None:
+def test_saving_the_same_choices_changes_nothing_and_a_stale_version_is_refused() -> None:
     bar = Fizz()
-    assert bar.do(bar.offering(GROUPS)).changes == ()
-    assert bar.refused(bar.offering([], expected_version=1)).code == "stale_version"
+    assert bar.do(bar.set_choices_command(GROUPS)).changes == ()
+    assert bar.refused(bar.set_choices_command([], expected_version=1)).code == "stale_version"
 
 
-def test_a_file_brings_new_drinks_with_their_choices_and_ingredients_in_one_commit() -> None:
+def test_menu_import_creates_drinks_choices_and_ingredients_in_one_commit() -> None:
     bar = Fizz()
     cola = option("Cola", kind="add", ingredient="Cola", amount="1 cl") | {"default": True}
     drinks = [
@@ -186,49 +188,51 @@ def test_a_file_brings_new_drinks_with_their_choices_and_ingredients_in_one_comm
     )
     bar.accepted(upload)
     bar.accepted(bar.command(CommitMenuImport, bar_id=bar.bar_id, import_id=upload.id))
-    assert bar.refused(bar.asking({})).shortages[0].name == "Cola"
+    assert bar.refused(bar.order_command({})).shortages[0].name == "Cola"
 
 
 @pytest.mark.parametrize(
     ("minute", "total_minor"),
     [(7 * DAY_MINUTES - 61, 950), (7 * DAY_MINUTES - 60, 475), (59, 475), (60, 950), (-1, 950)],
 )
-def test_a_happy_hour_lasts_from_its_first_minute_into_the_next_week(
+def test_happy_hour_applies_from_its_first_minute_and_wraps_into_the_next_week(
     minute: int, total_minor: int
 ) -> None:
     bar = Fizz()
-    bar.rule(SUNDAY_NIGHT)
-    assert bar.gets({}, minute_of_week=minute).total_minor == total_minor
+    bar.set_price_rules(SUNDAY_NIGHT)
+    assert bar.order_with({}, minute_of_week=minute).total_minor == total_minor
 
 
-def test_nobody_is_charged_more_than_they_saw_and_everybody_less() -> None:
+def test_order_is_refused_if_the_price_rose_and_charged_less_if_it_fell() -> None:
     bar = Fizz()
-    bar.rule(SUNDAY_NIGHT)
-    assert bar.refused(bar.asking({}, most=949, minute_of_week=60)).code == "price_changed"
+    bar.set_price_rules(SUNDAY_NIGHT)
+    assert bar.refused(bar.order_command({}, most=949, minute_of_week=60)).code == "price_changed"
     assert bar.reserved() == [0, 0, 0]
-    assert bar.gets({}, most=950, minute_of_week=60).total_minor == 950
-    assert bar.gets({}, most=950, minute_of_week=59).total_minor == 475
+    assert bar.order_with({}, most=950, minute_of_week=60).total_minor == 950
+    assert bar.order_with({}, most=950, minute_of_week=59).total_minor == 475
 
 
-def test_members_and_staff_pay_their_prices_while_they_are_that() -> None:
+def test_member_and_staff_prices_apply_only_to_current_members_and_staff() -> None:
     bar = Fizz()
-    bar.rule(
+    bar.set_price_rules(
         PriceRule("Club", "amount_off", 100, "members", sections=("a",)),
         PriceRule("Crew", "fixed_price", 300, "staff", product_ids=(bar.fizz,)),
         PriceRule("Beer", "percent_off", 90, sections=("Beer",)),
     )
     bar.accepted(bar.command(AddToClub, bar_id=bar.bar_id, account_id=bar.guest_id))
     people = (bar.guest_id, bar.merchant_id, bar.other_guest_id)
-    assert [bar.gets({}, actor_id=one).total_minor for one in people] == [850, 350, 950]
+    assert [bar.order_with({}, actor_id=one).total_minor for one in people] == [850, 350, 950]
     bar.accepted(bar.command(RemoveFromClub, bar_id=bar.bar_id, account_id=bar.guest_id))
-    assert bar.gets({}).total_minor == 950
+    assert bar.order_with({}).total_minor == 950
 
 
-def test_a_plain_order_makes_the_state_that_it_made_before_there_were_choices() -> None:
+def test_order_without_choices_keeps_its_released_state_hash() -> None:
     bar = BarScene()
     plain = bar.place_command((bar.product(takes(bar.ingredient("Gin", "100"), "50")), 1))
     capped = msgspec.structs.replace(plain, total_minor_max=900)
     for command in (plain, capped):
         state = bar.state.fork()
         state.execute(command)
-        assert state.state_hash.hex()[:32] == "4381bc73effa2693dc150e11a5e26fcf"  # As at 0f8f7d9.
+        assert (
+            state.state_hash.hex()[:32] == "4381bc73effa2693dc150e11a5e26fcf"
+        )  # From commit 0f8f7d9.

@@ -1,5 +1,3 @@
-"""Products, one by one and a menu at a time."""
-
 import pytest
 from bar_scene import BarScene, base, takes
 
@@ -41,16 +39,16 @@ def menu(scene: BarScene) -> list[tuple[str, list[str]]]:
     ]
 
 
-# One by one
+# Single products
 
 
-def test_a_new_product_comes_last_in_its_section_and_a_new_section_last(scene: BarScene) -> None:
+def test_new_products_and_sections_are_appended_to_the_menu(scene: BarScene) -> None:
     for name, section in (("Daiquiri", "Sours"), ("Highball", "Long"), ("Sidecar", "Sours")):
         scene.product(name=name, section=section)
     assert menu(scene) == [("Sours", ["Daiquiri", "Sidecar"]), ("Long", ["Highball"])]
 
 
-def test_a_change_of_the_menu_is_told_to_everybody(scene: BarScene) -> None:
+def test_creating_a_product_emits_a_public_menu_published_event(scene: BarScene) -> None:
     before = menu_version(scene)
     command = scene.command(
         CreateProduct, bar_id=scene.bar_id, name="Gimlet", section="Sours", description="",
@@ -61,7 +59,7 @@ def test_a_change_of_the_menu_is_told_to_everybody(scene: BarScene) -> None:
     assert event.payload == {"menu_version": before + 1}
 
 
-def test_a_recipe_needs_the_bars_own_ingredients_in_their_own_dimension(scene: BarScene) -> None:
+def test_recipe_with_an_unknown_ingredient_or_incompatible_unit_is_refused(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
     recipe = (takes(gin, "60"), takes(scene.new_id(), "1"), takes(gin, "1", "g"))
     fields = {"bar_id": scene.bar_id, "section": "A", "description": "", "price_minor": 1}
@@ -76,7 +74,7 @@ def test_a_recipe_needs_the_bars_own_ingredients_in_their_own_dimension(scene: B
     assert (refused.code, refused.errors[0].pointer) == ("unit_mismatch", "/recipe/1/unit")
 
 
-def test_drinks_move_between_sections_and_keep_the_places_of_the_menu(scene: BarScene) -> None:
+def test_menu_layout_moves_drinks_between_sections_and_sets_their_order(scene: BarScene) -> None:
     daiquiri, sidecar = scene.product(name="Daiquiri"), scene.product(name="Sidecar")
     highball = scene.product(name="Highball", section="Long")
     plan = (SectionPlan("Tall", (highball, daiquiri)), SectionPlan("Sours", (sidecar,)))
@@ -95,7 +93,7 @@ def test_product_names_are_unique_in_a_bar(scene: BarScene) -> None:
     scene.accepted(scene.command(UpdateProduct, product_id=mojito, name="Daiquiri"))
 
 
-def test_versions_rise_with_edits_and_recipe_versions_with_recipes(scene: BarScene) -> None:
+def test_edits_bump_the_version_and_recipe_edits_also_the_recipe_version(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
     product = scene.product(takes(gin, "60"))
     scene.accepted(
@@ -119,7 +117,7 @@ def test_versions_rise_with_edits_and_recipe_versions_with_recipes(scene: BarSce
         ({"status": "gone"}, "/status"),
     ],
 )
-def test_a_product_that_makes_no_sense_is_refused(
+def test_product_with_an_invalid_price_or_status_is_refused(
     scene: BarScene, wrong: dict[str, object], pointer: str
 ) -> None:
     product = scene.product()
@@ -127,7 +125,7 @@ def test_a_product_that_makes_no_sense_is_refused(
     assert (refused.code, refused.errors[0].pointer) == ("invalid_product", pointer)
 
 
-def test_to_strangers_a_product_cannot_be_edited(scene: BarScene) -> None:
+def test_non_staff_get_not_found_when_editing_a_product(scene: BarScene) -> None:
     product = scene.product()
     for actor_id in (scene.guest_id, scene.register("m@example.org", role="merchant")):
         update = scene.command(UpdateProduct, product_id=product, price_minor=1, actor_id=actor_id)
@@ -141,7 +139,7 @@ def test_a_product_that_moves_to_another_section_comes_last_there(scene: BarScen
     assert menu(scene) == [("B", ["Second", "First"])]
 
 
-# A menu at a time
+# Menu imports
 
 
 def line(ingredient: str, amount: str, unit: str = "ml") -> ImportRecipeLine:
@@ -191,7 +189,7 @@ def test_an_upload_changes_nothing_until_it_is_committed(scene: BarScene) -> Non
     assert (rum.unit, rum.base_unit, rum.tracking, rum.on_hand) == ("ml", "ul", "exact", 0)
 
 
-def test_committing_twice_is_one_commit(scene: BarScene) -> None:
+def test_committing_an_import_twice_changes_nothing(scene: BarScene) -> None:
     import_id = upload(scene, drink("Sours", "Daiquiri", line("Rum", "60")))
     scene.accepted(commit(scene, import_id))
     again = scene.do(commit(scene, import_id))
@@ -211,9 +209,7 @@ def test_an_upload_with_errors_cannot_be_committed(scene: BarScene) -> None:
     assert menu(scene) == []
 
 
-def test_known_products_are_updated_and_those_that_the_file_leaves_out_stay(
-    scene: BarScene,
-) -> None:
+def test_import_updates_existing_products_and_keeps_unlisted_ones(scene: BarScene) -> None:
     daiquiri = scene.product(name="Daiquiri", section="Sours")
     scene.product(name="Highball", section="Long")
     before = menu_version(scene)
@@ -224,28 +220,28 @@ def test_known_products_are_updated_and_those_that_the_file_leaves_out_stay(
     assert menu_version(scene) == before + 1
 
 
-def test_the_same_file_again_changes_no_product(scene: BarScene) -> None:
+def test_importing_the_same_file_again_changes_no_product(scene: BarScene) -> None:
     file = (drink("A", "One", line("Gin", "60")), drink("B", "Two"), drink("A", "Three"))
     scene.accepted(commit(scene, upload(scene, *file)))
     applied = scene.do(commit(scene, upload(scene, *file)))
     assert not [row for row in applied.changes if isinstance(row, Product | Ingredient)]
 
 
-def test_the_order_of_the_file_becomes_the_order_of_the_menu(scene: BarScene) -> None:
+def test_import_orders_the_menu_like_the_file(scene: BarScene) -> None:
     scene.accepted(commit(scene, upload(scene, drink("A", "One"), drink("A", "Two"))))
     file = (drink("A", "Two"), drink("B", "Three"), drink("A", "One"))
     scene.accepted(commit(scene, upload(scene, *file)))
     assert menu(scene) == [("A", ["Two", "One"]), ("B", ["Three"])]
 
 
-def test_a_file_brings_back_what_was_hidden(scene: BarScene) -> None:
+def test_import_reactivates_an_archived_product(scene: BarScene) -> None:
     product = scene.product(name="Gimlet")
     scene.accepted(scene.command(UpdateProduct, product_id=product, status="archived"))
     scene.accepted(commit(scene, upload(scene, drink("A", "Gimlet"))))
     assert scene.get_product(product).status == "active"
 
 
-def test_one_ingredient_in_another_dimension_refuses_the_whole_file(scene: BarScene) -> None:
+def test_one_incompatible_unit_refuses_the_whole_import(scene: BarScene) -> None:
     scene.ingredient("Sugar", unit="g")
     file = (drink("A", "One", line("Gin", "60")), drink("A", "Two", line("sugar", "10")))
     refused = scene.refused(commit(scene, upload(scene, *file)))
@@ -264,13 +260,13 @@ def test_one_ingredient_in_another_dimension_refuses_the_whole_file(scene: BarSc
         drink("A", "One", line("Gin", "1", "ml"), line("gin", "1", "g")),
     ],
 )
-def test_what_no_reader_would_have_read_is_never_taken_over(
+def test_import_with_values_that_the_parser_would_reject_is_refused(
     scene: BarScene, product: ImportProduct
 ) -> None:
     assert scene.refused(commit(scene, upload(scene, product))).code == "import_has_errors"
 
 
-def test_a_file_may_describe_ingredients(scene: BarScene) -> None:
+def test_import_creates_and_updates_the_ingredients_that_it_describes(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "50")
     described = (
         ImportIngredient("Gin", "oz", "ul", "exact", base("100", "ml"), "100", "ml"),
@@ -284,7 +280,7 @@ def test_a_file_may_describe_ingredients(scene: BarScene) -> None:
     assert scene.get_alert(gin) is not None, "50 ml are below the new threshold"
 
 
-def test_a_file_that_only_uses_an_ingredient_leaves_its_description(scene: BarScene) -> None:
+def test_import_leaves_an_ingredient_unchanged_if_it_only_uses_it(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "50", threshold="10")
     before = scene.get_ingredient(gin)
     scene.accepted(commit(scene, upload(scene, drink("A", "One", line("GIN", "2", "oz")))))
@@ -300,7 +296,7 @@ def test_an_upload_can_be_committed_for_a_day(scene: BarScene) -> None:
     scene.accepted(commit(scene, ids[1]))
 
 
-def test_to_strangers_neither_bar_nor_import_exists(scene: BarScene) -> None:
+def test_another_merchant_cannot_create_or_commit_an_import(scene: BarScene) -> None:
     import_id = upload(scene, drink("A", "One"))
     merchant_id = scene.register("m@example.org", role="merchant")
     theirs = scene.command(

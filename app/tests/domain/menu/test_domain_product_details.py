@@ -1,5 +1,3 @@
-"""What a product says besides its name and price, and when it is served."""
-
 import pytest
 from bar_scene import BarScene, contents, import_menu, takes
 from hypothesis import HealthCheck, given, settings
@@ -61,7 +59,7 @@ def scene() -> BarScene:
         (-1, True),
     ],
 )
-def test_hours_end_on_the_next_day_and_orders_outside_are_refused(
+def test_serving_hours_span_midnight_and_orders_outside_them_are_refused(
     scene: BarScene, minute: int, is_served: bool
 ) -> None:
     drink = scene.product(takes(scene.ingredient("Gin", "700"), "60"))
@@ -70,13 +68,13 @@ def test_hours_end_on_the_next_day_and_orders_outside_are_refused(
     assert getattr(result, "code", None) == (None if is_served else "product_not_available")
 
 
-def test_a_span_over_sunday_night_ends_on_monday() -> None:
+def test_serving_hours_starting_on_sunday_night_end_on_monday() -> None:
     span = WeeklyHours((6,), 22 * 60, 60)
     assert span.contains(0)
     assert not span.contains(60)
 
 
-def test_eighty_sixed_is_off_until_it_is_back_on(scene: BarScene) -> None:
+def test_sold_out_product_cannot_be_ordered_until_the_mark_is_cleared(scene: BarScene) -> None:
     drink = scene.product(takes(scene.ingredient("Gin", "700"), "60"))
     scene.accepted(scene.command(UpdateProduct, product_id=drink, is_eighty_sixed=True))
     assert scene.refused(scene.place_command((drink, 1))).code == "product_not_available"
@@ -84,7 +82,7 @@ def test_eighty_sixed_is_off_until_it_is_back_on(scene: BarScene) -> None:
     scene.order((drink, 1))
 
 
-def test_what_is_not_said_stays_and_what_is_out_of_bounds_is_refused(scene: BarScene) -> None:
+def test_details_update_keeps_omitted_fields_and_refuses_invalid_values(scene: BarScene) -> None:
     drink = scene.product()
     scene.accepted(scene.command(UpdateProduct, product_id=drink, details=FULL))
     scene.accepted(scene.command(UpdateProduct, product_id=drink, details=DetailsChange(tags=())))
@@ -99,7 +97,7 @@ def test_what_is_not_said_stays_and_what_is_out_of_bounds_is_refused(scene: BarS
         assert refused.errors[0].pointer == pointer
 
 
-def test_products_change_places_and_all_others_stay(scene: BarScene) -> None:
+def test_arranging_products_leaves_the_others_in_place(scene: BarScene) -> None:
     ids = [scene.product(name=name) for name in "ABCD"]
     command = scene.command(ArrangeMenu, bar_id=scene.bar_id, product_ids=(ids[3], ids[1], ids[0]))
     scene.accepted(command)
@@ -111,7 +109,7 @@ def test_products_change_places_and_all_others_stay(scene: BarScene) -> None:
     assert scene.refused(twice).code == "product_not_found"
 
 
-def test_every_recipe_that_an_order_may_name_is_kept(scene: BarScene) -> None:
+def test_every_recipe_version_is_kept_as_a_revision(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     drink = scene.product(takes(gin, "60"))
     change = scene.command(UpdateProduct, product_id=drink, recipe=(takes(gin, "50"),))
@@ -121,7 +119,7 @@ def test_every_recipe_that_an_order_may_name_is_kept(scene: BarScene) -> None:
     assert [(row.recipe_version, row.recipe[0].amount) for row in kept] == [(1, "60"), (2, "50")]
 
 
-def test_details_survive_files_byte_for_byte_and_old_files_leave_them(scene: BarScene) -> None:
+def test_details_round_trip_through_files_and_survive_a_file_without_them(scene: BarScene) -> None:
     gin, rum = scene.ingredient("Gin; old", "700"), scene.ingredient("Rum")
     line = RecipeLineInput(
         ingredient_id=gin, amount="6", unit="cl", base_unit="ul", quantity_base=60_000,
@@ -165,16 +163,14 @@ def test_a_garnish_text_survives_export_and_import(scene: BarScene, garnish: str
     ("cell", "text", "is_line_garnish"),
     [("Orange twist", "Orange twist", False), ("yes", "", True)],
 )
-def test_a_garnish_column_holds_either_words_or_flags(
-    cell: str, text: str, is_line_garnish: bool
-) -> None:
+def test_garnish_column_accepts_text_or_a_flag(cell: str, text: str, is_line_garnish: bool) -> None:
     table = f"product,price,ingredient,amount,unit,Garnish\nNegroni,9,Gin,30,ml,{cell}\n"
     (drink,) = parse_csv(table.encode(), currency="EUR").products
     assert change_details(NO_DETAILS, drink.details).garnish == text
     assert drink.lines[0].is_garnish == is_line_garnish
 
 
-def test_cells_and_fields_are_read_as_they_are_written() -> None:
+def test_details_round_trip_through_csv_cells_and_json_fields() -> None:
     details = change_details(NO_DETAILS, FULL)
     assert change_details(NO_DETAILS, read_details(write_details(details))) == details
     by_cells = change_details(NO_DETAILS, read_cells(write_cells(details)))
@@ -182,7 +178,7 @@ def test_cells_and_fields_are_read_as_they_are_written() -> None:
     assert write_cells(details)["hours"] == "fri sat 18:00-02:00"
 
 
-def test_the_preview_tells_which_details_would_change(scene: BarScene) -> None:
+def test_import_preview_lists_the_changed_details(scene: BarScene) -> None:
     scene.product(name="Daisy")
     header = "section,product,description,price,ingredient,amount,unit,glass,abv\n"
     parsed = parse_csv(f"{header}A,Daisy,,9.00,,,,coupe,24.5\n".encode(), currency="EUR")
@@ -196,7 +192,7 @@ def test_the_preview_tells_which_details_would_change(scene: BarScene) -> None:
     ]
 
 
-def test_what_is_missing_what_would_do_and_what_it_costs(scene: BarScene) -> None:
+def test_missing_ingredients_substitutes_and_cost_are_computed_per_drink(scene: BarScene) -> None:
     gin, vodka, lime = (
         scene.ingredient("Gin", "50"), scene.ingredient("Vodka", "700"), scene.ingredient("Lime")
     )  # fmt: skip
@@ -219,7 +215,7 @@ def test_what_is_missing_what_would_do_and_what_it_costs(scene: BarScene) -> Non
     assert cost_minor_of(products[1], prices) is None
 
 
-def test_the_api_offers_the_allergens_of_the_domain() -> None:
+def test_api_and_domain_list_the_same_allergens() -> None:
     from typing import get_args
 
     from bitebyte.api.schemas.menu.product_details import AllergenName
@@ -242,9 +238,7 @@ json_values = st.recursive(
 
 @settings(deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(cells=st.dictionaries(st.sampled_from(DETAIL_COLUMNS), words))
-def test_any_cell_is_read_and_written_alike_or_refused_with_its_column(
-    cells: dict[str, str],
-) -> None:
+def test_any_detail_cell_round_trips_or_is_refused_with_its_column(cells: dict[str, str]) -> None:
     refused = None
     details = NO_DETAILS
     try:
@@ -257,9 +251,7 @@ def test_any_cell_is_read_and_written_alike_or_refused_with_its_column(
 
 @settings(deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(fields=st.dictionaries(st.sampled_from(DETAIL_FIELDS), json_values))
-def test_any_json_is_read_and_written_alike_or_refused_with_its_field(
-    fields: dict[str, object],
-) -> None:
+def test_any_detail_json_round_trips_or_is_refused_by_field(fields: dict[str, object]) -> None:
     refused = None
     details = NO_DETAILS
     try:

@@ -1,4 +1,4 @@
-"""A product and the ingredients that its recipe names for the first time: all or nothing."""
+"""Tests that a product and its new ingredients are saved atomically."""
 
 from typing import Any
 
@@ -32,7 +32,7 @@ def save(scene: BarScene, name: str, *wanted: RecipeIngredient, **fields: Any) -
     )
 
 
-def wants(scene: BarScene, name: str, unit: str = "ml") -> RecipeIngredient:
+def new_ingredient(scene: BarScene, name: str, unit: str = "ml") -> RecipeIngredient:
     return RecipeIngredient(
         id=scene.new_id(), name=name, unit=unit, base_unit="ul", tracking="ample"
     )
@@ -42,26 +42,31 @@ def rows(scene: BarScene, kind: type[Ingredient | Product]) -> list[str]:
     return sorted(row.name for row in scene.state.rows.values() if isinstance(row, kind))
 
 
-def test_an_ingredient_that_somebody_made_meanwhile_is_that_one(scene: BarScene) -> None:
+def test_saving_reuses_an_ingredient_that_was_created_concurrently(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
-    product = scene.accepted(save(scene, "Pink", wants(scene, "GIN"), wants(scene, "Bitters")))
+    product = scene.accepted(
+        save(scene, "Pink", new_ingredient(scene, "GIN"), new_ingredient(scene, "Bitters"))
+    )
     assert product.answer is not None
     assert product.answer.recipe[0].ingredient_id == gin
     assert rows(scene, Ingredient) == ["Bitters", "Gin"]
 
 
-def test_a_refused_product_brings_no_ingredient(scene: BarScene) -> None:
+def test_refused_product_creates_no_ingredients(scene: BarScene) -> None:
     scene.product(name="Negroni")
-    refused = scene.refused(save(scene, "negroni", wants(scene, "Campari")))
+    refused = scene.refused(save(scene, "negroni", new_ingredient(scene, "Campari")))
     assert refused.code == "name_taken"
     assert rows(scene, Ingredient) == []
 
 
-def test_only_an_owner_saves_one_and_only_with_sound_ingredients(scene: BarScene) -> None:
-    campari = wants(scene, "Campari")
+def test_saving_is_refused_for_non_staff_and_for_invalid_ingredients(scene: BarScene) -> None:
+    campari = new_ingredient(scene, "Campari")
     stranger = save(scene, "Negroni", campari, actor_id=scene.guest_id)
     assert scene.refused(stranger).code == "bar_not_found"
-    for wrong in (wants(scene, "Campari", "bucket"), wants(scene, "Campari", "g")):
+    for wrong in (
+        new_ingredient(scene, "Campari", "bucket"),
+        new_ingredient(scene, "Campari", "g"),
+    ):
         assert scene.refused(save(scene, "Negroni", wrong)).code == "invalid_ingredient"
     taken = RecipeIngredient(
         id=scene.ingredient("Gin"), name="Rum", unit="ml", base_unit="ul", tracking="ample"
@@ -70,9 +75,13 @@ def test_only_an_owner_saves_one_and_only_with_sound_ingredients(scene: BarScene
     assert rows(scene, Product) == []
 
 
-def test_a_repeat_gets_the_first_answer(scene: BarScene) -> None:
-    first = save(scene, "Negroni", wants(scene, "Campari"), idempotency_key="k", request_hash="h")
-    again = save(scene, "Negroni", wants(scene, "Campari"), idempotency_key="k", request_hash="h")
+def test_retried_save_returns_the_first_result(scene: BarScene) -> None:
+    first = save(
+        scene, "Negroni", new_ingredient(scene, "Campari"), idempotency_key="k", request_hash="h"
+    )
+    again = save(
+        scene, "Negroni", new_ingredient(scene, "Campari"), idempotency_key="k", request_hash="h"
+    )
     made = scene.accepted(first).answer
     repeated = scene.accepted(again)
     assert (repeated.answer, repeated.is_replay) == (made, True)

@@ -1,5 +1,3 @@
-"""What an order is made with when the first choice of a recipe has run out."""
-
 from bar_scene import BarScene, takes
 from hypothesis import given
 from hypothesis import strategies as st
@@ -16,7 +14,7 @@ from bitebyte.read_models.servings import orderable_servings
 
 
 class Shelf:
-    """Two servings of gin and three of vodka, which will do instead."""
+    """A bar with gin for two martinis, and vodka as its substitute for three more."""
 
     def __init__(self) -> None:
         self.scene = BarScene()
@@ -25,7 +23,7 @@ class Shelf:
         self.martini = self.scene.product(takes(self.gin, "50", or_else=(self.vodka,)))
 
     def strict(self, quantity: int) -> PlaceOrder:
-        """An order of martinis that are made with gin or not at all."""
+        """Builds an order for martinis that does not allow substitutes."""
         line = OrderLineInput(self.martini, quantity, "", allows_substitutes=False)
         order: PlaceOrder = self.scene.command(
             PlaceOrder, actor_id=self.scene.guest_id, bar_id=self.scene.bar_id, lines=(line,),
@@ -34,14 +32,14 @@ class Shelf:
         return order
 
 
-def test_nothing_is_replaced_while_there_is_enough() -> None:
+def test_no_substitute_is_used_while_there_is_enough_stock() -> None:
     shelf = Shelf()
     order = shelf.scene.order((shelf.martini, 2))
     assert order.lines[0].substitutions == ()
     assert (shelf.scene.stock(shelf.gin), shelf.scene.stock(shelf.vodka)) == ((100, 100), (150, 0))
 
 
-def test_what_is_short_is_replaced_serving_by_serving_and_leaves_the_bar_like_that() -> None:
+def test_substitute_covers_only_the_missing_servings_and_is_consumed() -> None:
     shelf = Shelf()
     scene = shelf.scene
     order = scene.order((shelf.martini, 4))
@@ -51,20 +49,20 @@ def test_what_is_short_is_replaced_serving_by_serving_and_leaves_the_bar_like_th
     assert (scene.stock(shelf.gin), scene.stock(shelf.vodka)) == ((0, 0), (50, 0))
 
 
-def test_lines_of_one_order_do_not_take_the_same_serving() -> None:
+def test_order_lines_share_the_stock_before_using_substitutes() -> None:
     shelf = Shelf()
     order = shelf.scene.order(*[(shelf.martini, 1)] * 4)
     assert [len(line.substitutions) for line in order.lines] == [0, 0, 1, 1]
 
 
-def test_who_wants_no_substitutes_gets_the_recipe_or_nothing() -> None:
+def test_order_that_forbids_substitutes_is_refused_on_a_shortage() -> None:
     shelf = Shelf()
     refused = shelf.scene.refused(shelf.strict(3))
     (short,) = refused.shortages
     assert (short.name, short.needed, short.available) == ("Gin", 150_000, 100_000)
 
 
-def test_who_avoids_allergens_gets_a_substitute_only_if_they_say_so() -> None:
+def test_customer_with_allergies_gets_substitutes_only_by_opting_in() -> None:
     shelf = Shelf()
     scene = shelf.scene
     scene.accepted(scene.command(UpdateProfile, actor_id=scene.guest_id, allergens=("milk",)))
@@ -75,7 +73,7 @@ def test_who_avoids_allergens_gets_a_substitute_only_if_they_say_so() -> None:
     assert said.lines[0].substitutions == (Substitution(shelf.vodka, "Vodka", "Gin", 1),)
 
 
-def test_a_refusal_names_the_first_choice_and_only_what_cannot_be_replaced() -> None:
+def test_refusal_names_only_original_ingredients_that_cannot_be_substituted() -> None:
     shelf = Shelf()
     lime = shelf.scene.ingredient("Lime", "10")
     gimlet = shelf.scene.product(takes(shelf.gin, "60", or_else=(shelf.vodka,)), takes(lime, "20"))
@@ -85,7 +83,7 @@ def test_a_refusal_names_the_first_choice_and_only_what_cannot_be_replaced() -> 
     assert [short.name for short in refused.shortages] == ["Gin"]
 
 
-def test_a_drink_without_a_substitute_gets_its_ingredient_first() -> None:
+def test_drink_without_a_substitute_has_priority_for_a_shared_ingredient() -> None:
     shelf = Shelf()
     neat = shelf.scene.product(takes(shelf.gin, "50"))
     order = shelf.scene.order((shelf.martini, 2), (neat, 2))
@@ -95,8 +93,8 @@ def test_a_drink_without_a_substitute_gets_its_ingredient_first() -> None:
     ]
 
 
-def test_a_recipe_that_makes_it_hard_to_say_looks_at_each_bottle_once() -> None:
-    """A menu asks for every drink in the loop that also takes orders."""
+def test_servings_calculation_reads_each_ingredient_once_for_the_largest_recipe() -> None:
+    """The menu runs this for every drink, on the event loop that also takes orders."""
     scene = BarScene()
     bottles = [scene.ingredient(f"Bottle {n}", "100000") for n in range(SUBSTITUTES_MAX + 1)]
     line = takes(bottles[0], "1", or_else=tuple(bottles[1:]))

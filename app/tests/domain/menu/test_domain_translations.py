@@ -1,4 +1,4 @@
-"""Sections and ingredients have names in other languages, by the text that stands on the menu."""
+"""Tests translations of section and ingredient names, which are keyed by the original text."""
 
 import pytest
 from bar_scene import BarScene
@@ -27,7 +27,7 @@ def scene() -> BarScene:
     return BarScene()
 
 
-def translating(scene: BarScene, *items: TranslatedText, actor_id: str = "") -> TranslateMenu:
+def translate_command(scene: BarScene, *items: TranslatedText, actor_id: str = "") -> TranslateMenu:
     command: TranslateMenu = scene.command(
         TranslateMenu, bar_id=scene.bar_id, items=items, actor_id=actor_id
     )
@@ -35,16 +35,16 @@ def translating(scene: BarScene, *items: TranslatedText, actor_id: str = "") -> 
 
 
 def test_owners_replace_all_translations_and_publish_the_menu(scene: BarScene) -> None:
-    stranger = translating(scene, GIN, actor_id=scene.guest_id)
+    stranger = translate_command(scene, GIN, actor_id=scene.guest_id)
     assert scene.refused(stranger).code == "bar_not_found"
     before = require(scene.state, Bar, scene.bar_id).menu_version
-    scene.accepted(translating(scene, GIN, LONG))
-    applied = scene.do(translating(scene, LONG))
+    scene.accepted(translate_command(scene, GIN, LONG))
+    applied = scene.do(translate_command(scene, LONG))
     assert [event.kind for event in applied.events if event.is_public] == ["menu.published"]
     assert require(scene.state, Bar, scene.bar_id).menu_version == before + 2
     kept = require(scene.state, MenuTranslations, scene.bar_id)
     assert kept.items == (LONG,)
-    assert scene.do(translating(scene, LONG)).changes == (), "nothing has changed"
+    assert scene.do(translate_command(scene, LONG)).changes == (), "nothing has changed"
 
 
 @pytest.mark.parametrize(
@@ -61,14 +61,14 @@ def test_owners_replace_all_translations_and_publish_the_menu(scene: BarScene) -
     ],
     ids=["a text twice", "a language twice", "no language", "too many languages", "too many texts"],
 )  # fmt: skip
-def test_what_is_there_twice_or_too_often_is_refused_with_its_place(
+def test_duplicate_invalid_or_excess_translations_are_refused_with_a_pointer(
     scene: BarScene, items: tuple[TranslatedText, ...], pointer: str
 ) -> None:
-    refused = scene.refused(translating(scene, *items))
+    refused = scene.refused(translate_command(scene, *items))
     assert (refused.code, refused.errors[0].pointer) == ("invalid_translations", pointer)
 
 
-def test_a_menu_gets_the_translations_of_its_texts_in_its_order() -> None:
+def test_translations_are_looked_up_by_folded_text_in_menu_order() -> None:
     found = translations_of(["long  Drinks", "Rum", "Gin", "Gin"], [GIN, LONG])
     assert list(found.items()) == [("long  Drinks", LONG.translations), ("Gin", GIN.translations)]
     assert not translations_of(["Gin"], [TranslatedText("Gin", ())])

@@ -1,4 +1,4 @@
-"""A variant's recipe costs little, and is exactly what the released rules make of it."""
+"""Tests that computing a variant's recipe is cheap and matches the released algorithm."""
 
 from collections.abc import Sequence
 from fractions import Fraction
@@ -23,8 +23,8 @@ pytestmark = pytest.mark.part("components")
 Poured = list[tuple[str, int]]
 
 
-def by_the_rules(recipe: Recipe, options: Sequence[Option]) -> Poured | None:
-    """The rules as they were released: every line against every change."""
+def reference_recipe(recipe: Recipe, options: Sequence[Option]) -> Poured | None:
+    """The released algorithm, which compares every recipe line with every change."""
     changes = [(n, change) for n, option in enumerate(options) for change in option.changes]
     idle = {n for n, _ in changes}
     lines = list[tuple[str, int, tuple[str, ...]]]()
@@ -60,7 +60,7 @@ scales = st.builds(
 )
 changes = st.one_of(
     scales,
-    scales.map(lambda one: one),  # twice as likely: an option's scales interact
+    scales.map(lambda one: one),  # doubles the odds, because an option's scale changes interact
     st.builds(RecipeChange, st.just("add"), names, quantity_base=quantities, **ml),
     st.builds(RecipeChange, st.just("remove"), names),
     st.builds(
@@ -73,17 +73,15 @@ options = st.builds(Option, st.just("A"), changes=st.lists(changes, max_size=4).
 
 @settings(max_examples=400, deadline=None, derandomize=True)
 @given(recipes.map(tuple), st.lists(options, max_size=3))
-def test_options_make_the_recipe_that_they_were_released_with(
+def test_variant_recipe_matches_the_released_algorithm(
     recipe: Recipe, chosen: list[Option]
 ) -> None:
     made = recipe_with(recipe, chosen)
     poured = None if made is None else [(line.ingredient_id, line.quantity_base) for line in made]
-    assert poured == by_the_rules(recipe, chosen)
+    assert poured == reference_recipe(recipe, chosen)
 
 
-def test_a_variant_is_worked_out_once_for_each_version_of_its_product(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_variant_recipe_is_cached_per_product_version(monkeypatch: pytest.MonkeyPatch) -> None:
     scene = BarScene()
     gin = scene.ingredient("Gin", "100000")
     drink = scene.product(takes(gin, "30"), name="Martini")
@@ -109,7 +107,7 @@ def test_a_variant_is_worked_out_once_for_each_version_of_its_product(
 
 
 class CountedChange(RecipeChange, frozen=True):
-    """Notes each time that one of its fields is read."""
+    """A recipe change that records every read of its fields."""
 
     def __getattribute__(self, name: str) -> object:
         READS.append(name)
@@ -119,7 +117,7 @@ class CountedChange(RecipeChange, frozen=True):
 READS = list[str]()
 
 
-def test_a_longer_recipe_reads_the_changes_no_more_often() -> None:
+def test_reads_of_option_changes_do_not_grow_with_recipe_length() -> None:
     chosen = [Option("A", changes=(CountedChange("scale", "", percent=101),) * 6)] * 72
 
     def reads(length: int) -> int:

@@ -1,4 +1,4 @@
-"""What holds for any choices, stock and price rules; and how strength and allergens follow."""
+"""Property tests of drink options and price rules, and tests of a variant's ABV and allergens."""
 
 from itertools import combinations, product
 from typing import get_args
@@ -79,7 +79,7 @@ def every_selection(offered: Groups) -> list[Selection]:
 
 @settings(max_examples=150, deadline=None)
 @given(groups(), st.lists(st.sampled_from([0, 30, 60, 999]), min_size=4, max_size=4), st.booleans())
-def test_offered_is_exactly_what_can_be_ordered_and_it_costs_what_was_quoted(
+def test_offered_options_are_exactly_the_orderable_ones_and_cost_the_quoted_price(
     offered: Groups, stock_ml: list[int], has_substitutes: bool
 ) -> None:
     drink = LENIENT if has_substitutes else SOUR
@@ -122,7 +122,7 @@ def test_offered_is_exactly_what_can_be_ordered_and_it_costs_what_was_quoted(
 
 @settings(deadline=None)
 @given(st.lists(options, max_size=4))
-def test_the_order_of_options_changes_nothing_that_is_poured(chosen: list[Option]) -> None:
+def test_order_of_options_does_not_affect_the_recipe(chosen: list[Option]) -> None:
     forth, back = (recipe_with(SOUR.recipe, one) for one in (chosen, chosen[::-1]))
     assert (forth and sorted(forth, key=repr)) == (back and sorted(back, key=repr))
 
@@ -132,7 +132,7 @@ rules = st.builds(PriceRule, st.just("R"), st.sampled_from(get_args(RuleKind)), 
 
 @settings(deadline=None)
 @given(st.lists(rules, max_size=4), st.integers(0, 300), st.integers(-150, 150))
-def test_rules_never_add_up_never_raise_a_price_and_never_pay_the_guest(
+def test_price_rules_never_stack_raise_a_price_or_go_below_zero(
     some: list[PriceRule], price_minor: int, extra_minor: int
 ) -> None:
     drink = replace(SOUR, price_minor=price_minor)
@@ -143,7 +143,7 @@ def test_rules_never_add_up_never_raise_a_price_and_never_pay_the_guest(
     assert bool(price.rule) == (price.minor < price.regular_minor)
 
 
-def test_the_part_of_a_cent_is_the_guests() -> None:
+def test_percent_discount_rounds_in_the_guests_favour() -> None:
     assert price_by([PriceRule("R", "percent_off", 50)], SOUR, 99).minor == 499
 
 
@@ -159,7 +159,7 @@ def test_the_part_of_a_cent_is_the_guests() -> None:
         (adds(RUM), RUM, (None, ("eggs",), True)),
     ],
 )
-def test_strength_and_allergens_follow_as_far_as_the_bar_has_said_them(
+def test_variant_abv_and_allergens_follow_the_declared_ingredients(
     change: RecipeChange, unsaid: str, facts: object
 ) -> None:
     said = {GIN: (400, ()), EGG: (0, ("eggs",)), MILK: (0, ("milk",))}
@@ -176,17 +176,17 @@ def declared(strengths: dict[str, int]) -> dict[str, IngredientContents]:
 
 
 @pytest.mark.parametrize(("rum", "abv"), [({RUM: 600}, 300), ({RUM: 0}, 20), ({}, 20)])
-def test_a_stronger_substitute_raises_the_strength(rum: dict[str, int], abv: int) -> None:
+def test_stronger_substitute_raises_the_abv(rum: dict[str, int], abv: int) -> None:
     assert label_of(LENIENT, LENIENT.recipe, declared({GIN: 40, EGG: 0} | rum)).abv_permille == abv
 
 
-def test_a_weak_drink_has_no_strength_while_its_spirit_is_still_to_be_chosen() -> None:
+def test_abv_is_unknown_while_the_spirit_is_still_to_be_chosen() -> None:
     contents = declared({GIN: 10, EGG: 0, RUM: 400})
     assert label_of(SOUR, SOUR.recipe, contents, [RUM]).abv_permille is None
 
 
 @pytest.mark.parametrize(("rum", "abv"), [({RUM: 400}, None), ({}, None), ({RUM: 0}, 0)])
-def test_leaving_out_the_spirit_does_not_hide_one_that_is_counted_by_the_piece(
+def test_abv_is_unknown_if_a_remaining_spirit_is_counted_by_the_piece(
     rum: dict[str, int], abv: int | None
 ) -> None:
     miniature = RecipeLine(RUM, "1", "piece", 1_000)

@@ -1,5 +1,3 @@
-"""What was read of an inbox."""
-
 from bar_scene import BarScene, numbered_id
 
 from bitebyte.domain.kernel.limits import NOTIFICATIONS_MAX
@@ -13,7 +11,7 @@ def read(scene: BarScene, *numbers: int) -> ReadNotifications:
     return command
 
 
-def test_the_newest_notifications_keep_their_mark_in_whatever_order_they_are_read() -> None:
+def test_only_the_newest_read_marks_are_kept_regardless_of_reading_order() -> None:
     scene = BarScene()
     numbers = range(NOTIFICATIONS_MAX + 20)
     for n in reversed(numbers):
@@ -22,7 +20,7 @@ def test_the_newest_notifications_keep_their_mark_in_whatever_order_they_are_rea
     assert kept == list(numbers)[20:]
 
 
-def test_reading_again_changes_nothing() -> None:
+def test_marking_a_notification_read_again_changes_nothing() -> None:
     scene = BarScene()
     scene.accepted(read(scene, 1, 2))
     again = scene.do(read(scene, 2))

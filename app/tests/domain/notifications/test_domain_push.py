@@ -1,4 +1,4 @@
-"""A browser is one account's, ends with its sign-in, and the leader's notes are the newest."""
+"""Tests push subscriptions and the leader's record of sent pushes."""
 
 from typing import Any
 
@@ -33,7 +33,7 @@ HASH = "$argon2id$"
 
 @pytest.fixture
 def scene() -> BarScene:
-    """The guest is signed in with `aa...`, the other one with `bb...`."""
+    """Signs in the two customers with the token hashes `aa...` and `bb...`."""
     scene = BarScene()
     for account_id, name in ((scene.guest_id, "a"), (scene.other_guest_id, "b")):
         scene.accepted(
@@ -45,7 +45,7 @@ def scene() -> BarScene:
     return scene
 
 
-def subscribing(scene: BarScene, endpoint: str = "1", **fields: Any) -> AddPushSubscription:
+def subscribe_command(scene: BarScene, endpoint: str = "1", **fields: Any) -> AddPushSubscription:
     given = {
         "actor_id": scene.guest_id,
         "endpoint_url": f"https://push.example/{endpoint}",
@@ -62,21 +62,21 @@ def browsers(scene: BarScene, account_id: str) -> tuple[PushSubscription, ...]:
     return subscriptions_of(scene.state, account_id, scene.at_ms).subscriptions
 
 
-def test_a_browser_keeps_its_id_and_belongs_to_who_told_it_last(scene: BarScene) -> None:
-    first = scene.accepted(subscribing(scene)).answer
+def test_subscription_keeps_its_id_and_moves_to_its_latest_account(scene: BarScene) -> None:
+    first = scene.accepted(subscribe_command(scene)).answer
     assert is_id(first.id)
-    again = scene.accepted(subscribing(scene, p256dh="BNew")).answer
+    again = scene.accepted(subscribe_command(scene, p256dh="BNew")).answer
     assert (again.id, browsers(scene, scene.guest_id)) == (first.id, (again,))
     other = {"actor_id": scene.other_guest_id, "token_hash": "b" * 64}
-    taken = scene.accepted(subscribing(scene, **other)).answer
+    taken = scene.accepted(subscribe_command(scene, **other)).answer
     assert taken.id == first.id
     assert browsers(scene, scene.guest_id) == ()
     assert browsers(scene, scene.other_guest_id) == (taken,)
 
 
-def test_an_account_has_a_few_browsers_and_the_oldest_goes(scene: BarScene) -> None:
+def test_oldest_subscription_is_evicted_and_removal_is_idempotent(scene: BarScene) -> None:
     added = [
-        scene.accepted(subscribing(scene, str(number))).answer
+        scene.accepted(subscribe_command(scene, str(number))).answer
         for number in range(PUSH_SUBSCRIPTIONS_MAX + 1)
     ]
     assert browsers(scene, scene.guest_id) == tuple(added[1:])
@@ -86,45 +86,43 @@ def test_an_account_has_a_few_browsers_and_the_oldest_goes(scene: BarScene) -> N
     assert browsers(scene, scene.guest_id) == tuple(added[3:])
 
 
-def test_what_members_may_have_deleted_by_now_makes_no_difference(scene: BarScene) -> None:
-    scene.accepted(subscribing(scene))
+def test_reusing_an_expired_subscription_writes_no_row_of_its_old_owner(scene: BarScene) -> None:
+    scene.accepted(subscribe_command(scene))
     scene.at_ms += 2 * PUSH_SUBSCRIPTION_WINDOW_MS
     assert browsers(scene, scene.guest_id) == ()
     ends = scene.at_ms + 3_600_000
     signing_in = {"token_hash": "c" * 64, "verified_password_hash": HASH, "expires_at_ms": ends}
     scene.accepted(scene.command(OpenSession, actor_id=scene.other_guest_id, **signing_in))
     other = {"actor_id": scene.other_guest_id, "token_hash": "c" * 64}
-    applied = scene.do(subscribing(scene, **other))
+    applied = scene.do(subscribe_command(scene, **other))
     assert {row.key.parts[0] for row in applied.changes} == {
         applied.result.answer.id,  # pyright: ignore - accepted
         scene.other_guest_id,
     }, "nothing of the guest's is written"
 
 
-def test_nobody_subscribes_with_a_sign_in_that_is_over_or_somebody_elses(scene: BarScene) -> None:
-    assert scene.refused(subscribing(scene, token_hash="b" * 64)).code == "not_authenticated"
+def test_subscribing_with_an_ended_or_foreign_session_is_refused(scene: BarScene) -> None:
+    assert scene.refused(subscribe_command(scene, token_hash="b" * 64)).code == "not_authenticated"
     scene.accepted(scene.command(EndSession, token_hash="a" * 64))
-    assert scene.refused(subscribing(scene)).code == "not_authenticated"
+    assert scene.refused(subscribe_command(scene)).code == "not_authenticated"
 
 
 @pytest.mark.parametrize("field", ["endpoint_url", "p256dh", "auth_secret"])
-def test_what_is_kept_of_a_browser_is_bounded(scene: BarScene, field: str) -> None:
+def test_empty_or_oversized_subscription_fields_are_refused(scene: BarScene, field: str) -> None:
     for text in ("", "x" * 2_000):
-        refused = scene.refused(subscribing(scene, **{field: text}))
+        refused = scene.refused(subscribe_command(scene, **{field: text}))
         assert refused.code == "invalid_push_subscription"
 
 
-def test_a_deleted_account_has_no_browsers(scene: BarScene) -> None:
-    scene.accepted(subscribing(scene))
+def test_account_deletion_removes_push_subscriptions(scene: BarScene) -> None:
+    scene.accepted(subscribe_command(scene))
     scene.accepted(
         scene.command(DeleteAccount, actor_id=scene.guest_id, verified_password_hash=HASH)
     )
     assert browsers(scene, scene.guest_id) == ()
 
 
-def test_there_is_one_key_and_late_notes_of_a_former_leader_are_not_believed(
-    scene: BarScene,
-) -> None:
+def test_push_key_is_created_once_and_stale_progress_is_ignored(scene: BarScene) -> None:
     scene.accepted(scene.command(RecordPushes, sent_index=3, waiting=()))
     assert find(scene.state, PushSender, PUSH_SENDER_ID) is None
     for name in ("first", "second"):

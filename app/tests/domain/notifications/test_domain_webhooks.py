@@ -1,5 +1,3 @@
-"""Where the events of a bar go: only owners say it, and what the leader notes stays bounded."""
-
 from typing import Any
 
 import pytest
@@ -45,12 +43,12 @@ def record(scene: BarScene, webhook_id: str, **fields: Any) -> RecordDeliveries:
     return command
 
 
-def the_webhook(scene: BarScene) -> Webhook:
+def only_webhook(scene: BarScene) -> Webhook:
     (webhook,) = find_or(scene.state, Webhooks(scene.bar_id)).webhooks
     return webhook
 
 
-def test_only_owners_say_where_events_go(scene: BarScene) -> None:
+def test_non_staff_cannot_add_change_or_remove_webhooks(scene: BarScene) -> None:
     command = add(scene)
     scene.accepted(command)
     for asked in (
@@ -66,7 +64,7 @@ def test_only_owners_say_where_events_go(scene: BarScene) -> None:
         assert scene.refused(asked).code == "bar_not_found"
 
 
-def test_the_audit_log_tells_neither_address_nor_secret(scene: BarScene) -> None:
+def test_audit_log_contains_neither_the_webhook_url_nor_its_secret(scene: BarScene) -> None:
     applied = scene.do(add(scene))
     event = applied.changes[-1]
     assert event.KIND == "audit_event"
@@ -84,11 +82,11 @@ def test_the_audit_log_tells_neither_address_nor_secret(scene: BarScene) -> None
         {"events": ("order.placed", "order.placed")},
     ],
 )
-def test_a_webhook_that_makes_no_sense_is_refused(scene: BarScene, fields: Any) -> None:
+def test_webhook_with_an_invalid_url_or_events_is_refused(scene: BarScene, fields: Any) -> None:
     assert scene.refused(add(scene, **fields)).code == "invalid_webhook"
 
 
-def test_progress_never_goes_back_and_its_notes_are_bounded(scene: BarScene) -> None:
+def test_delivery_progress_never_regresses_and_its_history_is_bounded(scene: BarScene) -> None:
     command = add(scene)
     scene.accepted(command)
     webhook_id = command.id
@@ -99,12 +97,12 @@ def test_progress_never_goes_back_and_its_notes_are_bounded(scene: BarScene) -> 
     scene.accepted(record(scene, webhook_id, deliveries=notes))
     accepted = WebhookDelivery(notes[-1].event_id, "order.placed", 99, "accepted", 200, 2)
     scene.accepted(record(scene, webhook_id, delivered_index=3, deliveries=(accepted,)))
-    webhook = the_webhook(scene)
+    webhook = only_webhook(scene)
     assert webhook.delivered_index == 9
     assert webhook.deliveries == (*notes[5:-1], accepted)
 
 
-def test_two_webhooks_of_a_bar_come_on_with_one_command(scene: BarScene) -> None:
+def test_one_command_records_the_progress_of_two_webhooks(scene: BarScene) -> None:
     added = [add(scene), add(scene)]
     for command in added:
         scene.accepted(command)
@@ -117,17 +115,17 @@ def test_two_webhooks_of_a_bar_come_on_with_one_command(scene: BarScene) -> None
     assert told == [9, 10]
 
 
-def test_one_that_is_given_up_stays_off_until_an_owner_switches_it_on(scene: BarScene) -> None:
+def test_webhook_disabled_after_failures_stays_off_until_it_is_enabled(scene: BarScene) -> None:
     command = add(scene)
     scene.accepted(command)
     given_up = scene.do(record(scene, command.id, failing_since_ms=7, is_given_up=True))
     assert [event.kind for event in given_up.events] == ["notification.created"]
     scene.accepted(record(scene, command.id, delivered_index=50))
-    assert the_webhook(scene).is_given_up
-    assert the_webhook(scene).delivered_index == 9
+    assert only_webhook(scene).is_given_up
+    assert only_webhook(scene).delivered_index == 9
     scene.accepted(
         scene.command(ChangeWebhook, bar_id=scene.bar_id, webhook_id=command.id, is_on=True)
     )
-    webhook = the_webhook(scene)
+    webhook = only_webhook(scene)
     assert (webhook.off_since_ms, webhook.is_given_up, webhook.failing_since_ms) == (0, False, 0)
     assert webhook.delivered_index == 9, "it goes on where it stopped"

@@ -1,4 +1,4 @@
-"""The cap on open drinks, admission for guests and members only, and blocked customers."""
+"""Tests the cap on open drinks, bars restricted to guests and members, and blocked customers."""
 
 import pytest
 from bar_scene import BarScene, numbered_id, takes
@@ -44,9 +44,7 @@ def test_an_order_of_5000_drinks_reserves_nothing_under_a_cap() -> None:
 @pytest.mark.parametrize(
     "path", [("cancelled",), ("rejected",), ("accepted", "preparing", "ready")]
 )
-def test_drinks_count_across_orders_until_they_are_made_or_called_off(
-    path: tuple[str, ...],
-) -> None:
+def test_open_drinks_count_across_orders_until_made_or_cancelled(path: tuple[str, ...]) -> None:
     bar = RuledBar(open_drinks_max=5)
     first, second = bar.order((bar.neat, 2), (bar.neat, 1)), bar.order((bar.neat, 2))
     bar.order((bar.neat, 5), actor_id=bar.other_guest_id)
@@ -69,7 +67,7 @@ def test_drinks_count_across_orders_until_they_are_made_or_called_off(
         ("serve", 3, 4),
     ],
 )
-def test_the_count_follows_an_edit_by_the_staff(action: str, quantity: int, left: int) -> None:
+def test_open_drink_count_follows_staff_edits(action: str, quantity: int, left: int) -> None:
     bar = TabScene()
     bar.accepted(bar.command(SetOrderingRules, bar_id=bar.bar_id, open_drinks_max=5))
     neat = bar.product(takes(bar.ingredient("Mezcal", "1000"), "1"))
@@ -79,12 +77,12 @@ def test_the_count_follows_an_edit_by_the_staff(action: str, quantity: int, left
     assert f"You can order {left} more" in bar.refused(bar.place_command((neat, 5))).detail
 
 
-def test_a_retry_at_the_cap_gets_its_order() -> None:
+def test_retry_at_the_cap_returns_the_original_order() -> None:
     bar = RuledBar(open_drinks_max=2)
     assert bar.order((bar.neat, 2), key="once").id == bar.order((bar.neat, 2), key="once").id
 
 
-def test_staff_are_exempt_and_cannot_be_blocked() -> None:
+def test_staff_are_exempt_from_ordering_rules_and_cannot_be_blocked() -> None:
     bar = RuledBar(open_drinks_max=1, guests_and_members_only=True)
     bar.order((bar.neat, 50), actor_id=bar.merchant_id)
     blocking = bar.command(BlockCustomer, bar_id=bar.bar_id, account_id=bar.merchant_id)

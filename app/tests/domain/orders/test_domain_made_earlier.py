@@ -1,5 +1,3 @@
-"""What marking an old order as made does to stock and to its guest."""
-
 import pytest
 from bar_scene import BarScene, kinds, takes
 
@@ -8,7 +6,7 @@ from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.order_stock import first_poured_at_ms
 
 
-def marking(scene: BarScene, order: Order) -> MarkOrderMade:
+def mark_made_command(scene: BarScene, order: Order) -> MarkOrderMade:
     version = scene.get_order(order.id).version
     return scene.command(MarkOrderMade, order_id=order.id, expected_version=version)
 
@@ -16,7 +14,7 @@ def marking(scene: BarScene, order: Order) -> MarkOrderMade:
 @pytest.mark.parametrize(
     ("counted", "left"), [("", (900, 80)), ("before", (800, 60)), ("after", (900, 80))]
 )
-def test_made_drinks_leave_the_stock_once_even_if_it_was_counted_since(
+def test_marking_made_deducts_stock_unless_it_was_counted_after_the_order(
     counted: str, left: tuple[int, int]
 ) -> None:
     scene = BarScene()
@@ -33,15 +31,15 @@ def test_made_drinks_leave_the_stock_once_even_if_it_was_counted_since(
     order = scene.order((drink, 2))
     if counted == "after":
         count()
-    applied = scene.do(marking(scene, order))
+    applied = scene.do(mark_made_command(scene, order))
     assert (scene.stock(gin), scene.stock(syrup)) == ((left[0], 0), (left[1], 0))
     assert [one for one in kinds(applied) if one.startswith("order.")] == ["order.completed"]
     assert first_poured_at_ms(scene.get_order(order.id)) == order.placed_at_ms
 
 
-def test_an_order_cannot_be_made_twice() -> None:
+def test_ready_order_cannot_be_marked_made_again() -> None:
     scene = BarScene()
     scene.upgrade()
     order = scene.order((scene.product(), 1))
     scene.move(order.id, "accepted", "preparing", "ready")
-    assert scene.refused(marking(scene, order)).code == "invalid_transition"
+    assert scene.refused(mark_made_command(scene, order)).code == "invalid_transition"

@@ -1,4 +1,4 @@
-"""Optional ingredients never block an order, but leave stock with the drinks that they go into."""
+"""Tests that optional ingredients never block an order, and are deducted when drinks are made."""
 
 from typing import Any
 
@@ -19,8 +19,8 @@ from bitebyte.domain.sales.sale_reversal import UndoSale
 STARTED = ("accepted", "preparing")
 
 
-class Cherries(TabScene):
-    """A Manhattan takes rye, or else bourbon, and a cherry if there is one."""
+class GarnishScene(TabScene):
+    """A bar with a Manhattan: rye, or bourbon as its substitute, and an optional cherry."""
 
     def __init__(self, count: int = 10, *, rye: str = "1000", level: int = LEVEL_NEWEST) -> None:
         super().__init__(level=level)
@@ -41,8 +41,8 @@ class Cherries(TabScene):
         version = self.get_order(order_id).version
         self.accepted(self.command(RecallOrder, order_id=order_id, expected_version=version))
 
-    def books(self) -> tuple[int, int, int]:
-        """The cherries on hand, consumed and wasted."""
+    def cherry_totals(self) -> tuple[int, int, int]:
+        """Returns the numbers of cherries on hand, consumed and wasted."""
         rows = [row for row in self.state.rows.values() if isinstance(row, StockMovement)]
         consumed, wasted = (
             -sum(x.delta_base for x in rows if (x.ingredient_id, x.kind) == (self.cherry, kind))
@@ -53,19 +53,19 @@ class Cherries(TabScene):
 
 @pytest.mark.parametrize("rye", ["1000", "50"], ids=["first choice", "substitute"])
 def test_a_made_drink_uses_its_garnish_and_a_recall_returns_it(rye: str) -> None:
-    bar = Cherries(rye=rye)
+    bar = GarnishScene(rye=rye)
     order_id = bar.started(9)
     assert bar.stock(bar.cherry) == (10, 0)
     bar.accepted(bar.command(UpdateProduct, product_id=bar.manhattan, recipe=(bar.whiskey,)))
     bar.move(order_id, "ready")
-    assert bar.books() == (1, 9, 0)
+    assert bar.cherry_totals() == (1, 9, 0)
     assert bar.get_alert(bar.cherry) is not None
     bar.recall(order_id)
     assert (bar.stock(bar.cherry), bar.get_alert(bar.cherry)) == ((10, 0), None)
 
 
-def test_only_unreserved_stock_is_taken_and_only_that_comes_back() -> None:
-    bar = Cherries(5)
+def test_garnish_uses_only_unreserved_stock_and_a_recall_returns_only_that() -> None:
+    bar = GarnishScene(5)
     bar.order((bar.product(takes(bar.cherry, "3", "piece")), 1))
     order = bar.order((bar.manhattan, 1), (bar.manhattan, 3))
     bar.move(order.id, *STARTED, "ready")
@@ -77,8 +77,8 @@ def test_only_unreserved_stock_is_taken_and_only_that_comes_back() -> None:
     assert bar.stock(bar.cherry) == (11, 3)
 
 
-def test_a_garnish_that_was_counted_since_does_not_come_back() -> None:
-    bar = Cherries()
+def test_recall_does_not_return_a_garnish_that_was_counted_since() -> None:
+    bar = GarnishScene()
     order_id = bar.started(2, "ready")
     bar.accepted(bar.movement(bar.cherry, "count", "7", unit="piece"))
     bar.recall(order_id)
@@ -86,10 +86,10 @@ def test_a_garnish_that_was_counted_since_does_not_come_back() -> None:
 
 
 def test_an_untracked_garnish_moves_no_stock() -> None:
-    bar = Cherries()
+    bar = GarnishScene()
     bar.accepted(bar.command(UpdateIngredient, ingredient_id=bar.cherry, tracking="ample"))
     bar.started(2, "ready")
-    assert bar.books() == (10, 0, 0)
+    assert bar.cherry_totals() == (10, 0, 0)
 
 
 @pytest.mark.parametrize(
@@ -108,44 +108,44 @@ def test_an_untracked_garnish_moves_no_stock() -> None:
         (2, ("ready",), LineEdit(0, "remake", 1), (0, 2, 0)),
     ],
 )
-def test_an_edit_of_four_drinks_moves_their_garnish(
+def test_order_edit_consumes_or_wastes_the_garnish_of_the_affected_drinks(
     count: int, path: tuple[str, ...], edit: LineEdit, books: tuple[int, int, int]
 ) -> None:
-    bar = Cherries(count)
+    bar = GarnishScene(count)
     bar.edit(bar.started(4, *path), edit)
-    assert bar.books() == books
+    assert bar.cherry_totals() == books
 
 
 @pytest.mark.parametrize("path", [(), ("ready",)])
-def test_a_recall_leaves_the_garnish_of_served_drinks(path: tuple[str, ...]) -> None:
-    bar = Cherries()
+def test_recall_does_not_return_the_garnish_of_served_drinks(path: tuple[str, ...]) -> None:
+    bar = GarnishScene()
     order_id = bar.started(4, *path)
     bar.edit(order_id, LineEdit(0, "serve", 1))
     if not path:
         bar.move(order_id, "ready")
     bar.recall(order_id)
-    assert bar.books() == (9, 1, 0)
+    assert bar.cherry_totals() == (9, 1, 0)
 
 
 @pytest.mark.parametrize("served", [0, 1])
 @pytest.mark.parametrize("disposition", ["release", "waste"])
 def test_cancelling_wastes_the_garnish_of_poured_drinks(served: int, disposition: str) -> None:
-    bar = Cherries()
+    bar = GarnishScene()
     order_id = bar.started(4)
     if served:
         bar.edit(order_id, LineEdit(0, "serve", served))
     bar.accepted(bar.transition_command(order_id, "cancelled", disposition=(disposition,)))
-    assert bar.books()[1:] == (served, 4 - served if disposition == "waste" else 0)
+    assert bar.cherry_totals()[1:] == (served, 4 - served if disposition == "waste" else 0)
 
 
 def test_the_garnish_follows_swapped_and_added_drinks() -> None:
-    bar = Cherries()
+    bar = GarnishScene()
     order = bar.order((bar.product(bar.whiskey), 1), (bar.manhattan, 1))
     double = bar.product(takes(bar.cherry, "2", "piece", is_optional=True))
     swap = LineEdit(0, "swap", replacement=OrderLineInput(double, 1))
     bar.edit(order.id, swap, LineEdit(1, "set_quantity", 3))
     bar.move(order.id, *STARTED, "ready")
-    assert bar.books() == (5, 5, 0)
+    assert bar.cherry_totals() == (5, 5, 0)
 
 
 @pytest.mark.parametrize(
@@ -157,20 +157,20 @@ def test_the_garnish_follows_swapped_and_added_drinks() -> None:
         (False, {"is_wasted": True}, (0, 0, 2)),
     ],
 )
-def test_undoing_a_sale_returns_what_it_took(
+def test_undoing_a_sale_returns_or_wastes_its_garnish(
     is_served: bool, undo: dict[str, Any], books: tuple[int, int, int]
 ) -> None:
-    bar = Cherries(2)
+    bar = GarnishScene(2)
     sale = bar.submit(RingUp, lines=(OrderLineInput(bar.manhattan, 3),), is_served=is_served)
-    assert bar.books() == ((0, 2, 0) if is_served else (2, 0, 0))
+    assert bar.cherry_totals() == ((0, 2, 0) if is_served else (2, 0, 0))
     bar.submit(UndoSale, order_id=sale.id, reason="Mistake", **undo)
-    assert bar.books() == books
+    assert bar.cherry_totals() == books
 
 
 def test_orders_from_before_the_upgrade_neither_take_nor_return_a_garnish() -> None:
-    bar = Cherries(level=10)
+    bar = GarnishScene(level=10)
     ready, unmade = bar.started(2, "ready"), bar.started(3)
     bar.upgrade()
     bar.recall(ready)
     bar.move(unmade, "ready")
-    assert bar.books() == (10, 0, 0)
+    assert bar.cherry_totals() == (10, 0, 0)

@@ -1,4 +1,4 @@
-"""Editing an order: its lines, the stock and the tabs change together."""
+"""Tests that editing an order changes its lines, the stock and the tabs together."""
 
 from random import Random
 from typing import Any
@@ -21,8 +21,9 @@ from bitebyte.domain.orders.status import next_normal_status
 MADE = ("accepted", "preparing", "ready")
 
 
-class Round(TabScene):
-    """A litre each of gin and rum, in shots of 50 ml at 10.00 and 7.00, with 1.00 deposit."""
+class EditScene(TabScene):
+    """A bar with a litre each of gin and rum. Shots of 50 ml cost 10.00 and 7.00, plus a deposit
+    of 1.00."""
 
     def __init__(self, **terms: Any) -> None:
         super().__init__(190_000, deposits=(Deposit("Glass", 100, "", ("A",)),), **terms)
@@ -52,7 +53,7 @@ class Round(TabScene):
 
 @pytest.mark.parametrize("how", ["void", "set_quantity", "on the tab", "without tabs"])
 def test_voiding_two_of_four_unmade_drinks_uses_half_the_stock(how: str) -> None:
-    bar = Round()
+    bar = EditScene()
     if how == "without tabs":
         bar.submit(SetTabTerms, terms=Terms())
     order = bar.four_gins()
@@ -67,17 +68,17 @@ def test_voiding_two_of_four_unmade_drinks_uses_half_the_stock(how: str) -> None
 
 
 @pytest.mark.parametrize(("level", "path"), [(7, ()), (8, MADE)])
-def test_a_tab_void_leaves_a_made_order_and_a_released_log_alone(
+def test_tab_void_does_not_edit_an_order_that_is_made_or_below_level_8(
     level: int, path: tuple[str, ...]
 ) -> None:
-    bar = Round(level=level)
+    bar = EditScene(level=level)
     order = bar.four_gins(*path)
     bar.void_on_tab(1, 1)
     assert (bar.get_order(order.id), bar.balances) == (order, [3400])
 
 
 def test_voiding_a_whole_tab_cancels_its_unmade_orders() -> None:
-    bar = Round()
+    bar = EditScene()
     orders = [bar.four_gins(*MADE[:steps]) for steps in range(4)]
     assert bar.void_on_tab(1).status == "settled"
     assert [bar.get_order(one.id).status for one in orders] == [*["cancelled"] * 3, "ready"]
@@ -85,7 +86,7 @@ def test_voiding_a_whole_tab_cancels_its_unmade_orders() -> None:
 
 
 def test_a_split_drink_stays_until_its_last_share_is_voided() -> None:
-    bar = Round()
+    bar = EditScene()
     order = bar.four_gins()
     bar.split(2)
     bar.void_on_tab(1, 1)
@@ -94,8 +95,8 @@ def test_a_split_drink_stays_until_its_last_share_is_voided() -> None:
     assert (bar.quantities(order), bar.balances) == ([3], [1650, 1650])
 
 
-def test_a_swap_and_an_increase_are_split_like_the_line() -> None:
-    bar = Round()
+def test_swapped_and_added_drinks_are_split_like_the_original_line() -> None:
+    bar = EditScene()
     order = bar.four_gins()
     bar.split(2)
     bar.edit(order, LineEdit(0, "swap", 1, replacement=OrderLineInput(bar.rum_shot, 1)))
@@ -104,8 +105,8 @@ def test_a_swap_and_an_increase_are_split_like_the_line() -> None:
     assert (bar.stock(bar.gin), bar.stock(bar.rum)) == ((1000, 150), (1000, 100))
 
 
-def test_a_void_takes_its_discount_along_and_spares_comped_and_paid_drinks() -> None:
-    bar = Round()
+def test_void_reverses_the_discount_and_takes_comped_and_paid_drinks_last() -> None:
+    bar = EditScene()
     order = bar.four_gins()
     bar.pay(lines=(7, 8), amount_minor=1100)
     bar.on(1, CorrectTab, kind="treat", reason="Birthday", lines=(5,))
@@ -117,7 +118,7 @@ def test_a_void_takes_its_discount_along_and_spares_comped_and_paid_drinks() -> 
 
 
 def test_a_free_order_gets_a_tab_when_it_is_swapped_for_a_priced_drink() -> None:
-    bar = Round()
+    bar = EditScene()
     order = bar.drink(0, 2, section="Water")
     bar.edit(order, LineEdit(0, "swap", 1, replacement=OrderLineInput(bar.rum_shot, 1)))
     bar.edit(order, LineEdit(0, "set_quantity", 3))
@@ -125,7 +126,7 @@ def test_a_free_order_gets_a_tab_when_it_is_swapped_for_a_priced_drink() -> None
 
 
 def test_a_swap_may_use_the_stock_that_it_releases_and_no_more() -> None:
-    bar = Round()
+    bar = EditScene()
     order, double = bar.order((bar.gin_shot, 20)), bar.product(takes(bar.gin, "100"))
     one = OrderLineInput(double, 1)
     for edit in (
@@ -140,7 +141,7 @@ def test_a_swap_may_use_the_stock_that_it_releases_and_no_more() -> None:
 
 @pytest.mark.parametrize("tracking", ["exact", "ample"])
 def test_servings_with_a_substitute_are_voided_first(tracking: str) -> None:
-    bar = Round()
+    bar = EditScene()
     lime = bar.ingredient("Lime", "20")
     lemon = bar.ingredient("Lemon", "90" if tracking == "exact" else "", tracking=tracking)
     sour = bar.product(
@@ -155,7 +156,7 @@ def test_servings_with_a_substitute_are_voided_first(tracking: str) -> None:
 
 
 def test_served_drinks_are_consumed_once_and_the_last_completes_the_order() -> None:
-    bar = Round()
+    bar = EditScene()
     order = bar.edit(bar.four_gins(), LineEdit(0, "serve", 1))
     assert (order.status, order.served, bar.stock(bar.gin)) == ("preparing", (1,), (950, 150))
     ready = bar.move(order.id, "ready")
@@ -174,18 +175,18 @@ def test_served_drinks_are_consumed_once_and_the_last_completes_the_order() -> N
         (("ready",), "abandoned", (), 150),
     ],
 )
-def test_calling_off_a_partly_served_order_keeps_what_was_served(
+def test_cancelling_a_partly_served_order_keeps_the_served_drinks(
     path: tuple[str, ...], to: str, disposition: tuple[str, ...], wasted_ml: int
 ) -> None:
-    bar = Round()
+    bar = EditScene()
     order = bar.move(bar.edit(bar.four_gins(), LineEdit(0, "serve", 1)).id, *path)
     ended = bar.accepted(bar.transition_command(order.id, to, disposition=disposition)).answer
     assert (ended.status, bar.quantities(order), bar.balances) == ("completed", [1], [1100])
     assert (bar.moved_ml("consume"), bar.moved_ml("waste")) == (50, wasted_ml)
 
 
-def test_a_remake_is_waste_and_a_retry_wastes_nothing_more() -> None:
-    bar = Round()
+def test_remake_is_recorded_as_waste_once_even_if_retried() -> None:
+    bar = EditScene()
     order = bar.four_gins(*MADE, "completed")
     first, again = (bar.edit(order, LineEdit(0, "remake"), key="spill") for _ in range(2))
     assert first == again
@@ -207,15 +208,15 @@ def test_a_remake_is_waste_and_a_retry_wastes_nothing_more() -> None:
     ],
 )
 def test_one_bad_change_refuses_the_whole_edit(wrong: LineEdit) -> None:
-    bar = Round()
+    bar = EditScene()
     order = bar.order((bar.gin_shot, 4), (bar.rum_shot, 2))
     before = dict(bar.state.rows)
     assert bar.edit(order, LineEdit(0, "set_quantity", 5), wrong) == "validation_failed"
     assert bar.state.rows == before
 
 
-def test_a_card_payment_refunded_in_cash_leaves_the_drawer_in_coins() -> None:
-    bar = Round(cash_step_minor=5)
+def test_cash_refund_of_a_card_payment_is_rounded_and_taken_from_the_drawer() -> None:
+    bar = EditScene(cash_step_minor=5)
     bar.four_gins(*MADE)
     paid = bar.pay(method="card")
     bar.refund(paid.id, amount_minor=101)
@@ -227,7 +228,7 @@ def test_a_card_payment_refunded_in_cash_leaves_the_drawer_in_coins() -> None:
     assert bar.refund(paid.id).total_minor == -(4400 - 101 - 1002)
 
 
-def _do_anything(bar: Round, order: Order, random: Random) -> None:
+def _random_operation(bar: EditScene, order: Order, random: Random) -> None:
     pick, tab = random.choice, random.choice(bar.tabs)
     match random.randrange(14):
         case 0:
@@ -237,7 +238,7 @@ def _do_anything(bar: Round, order: Order, random: Random) -> None:
             bar.on(tab.number, MoveTabLines, lines=lines, to_tab_id=pick(["", pick(bar.tabs).id]))
         case 2:
             bar.pay(tab.number, amount_minor=tab.balance_minor // pick([1, 3]))
-        case 5 | 6:  # A coffee costs as much as a gin with its glass, at another tax rate.
+        case 5 | 6:  # A coffee costs the same as a gin plus deposit, at another tax rate.
             bar.pay(tab.number)
             line = random.randrange(len(order.lines))
             bar.edit(order, LineEdit(line, "swap", 1, replacement=OrderLineInput(bar.coffee, 1)))
@@ -257,12 +258,12 @@ def _do_anything(bar: Round, order: Order, random: Random) -> None:
 
 
 @pytest.mark.parametrize("seed", range(8))
-def test_after_any_edits_guests_are_charged_for_what_the_orders_say(seed: int) -> None:
-    bar, random = Round(), Random(seed)
+def test_after_random_edits_tab_charges_equal_the_order_totals(seed: int) -> None:
+    bar, random = EditScene(), Random(seed)
     ids = [bar.four_gins().id, bar.order((bar.rum_shot, 2), (bar.gin_shot, 3), (bar.water, 1)).id]
     ids.append(bar.order((bar.water, 2)).id)
     for _ in range(30):
-        _do_anything(bar, bar.get_order(random.choice(ids)), random)
+        _random_operation(bar, bar.get_order(random.choice(ids)), random)
         for order in map(bar.get_order, ids):
             charged = sum(
                 amount.total_minor

@@ -1,4 +1,4 @@
-"""Placing an order: all of it or nothing, at the server's prices, once."""
+"""Tests that placing an order is atomic and idempotent, and uses the server's prices."""
 
 import pytest
 from bar_scene import BarScene, kinds, takes
@@ -17,7 +17,7 @@ def scene() -> BarScene:
     return BarScene()
 
 
-def test_an_order_reserves_its_ingredients_and_takes_nothing_yet(scene: BarScene) -> None:
+def test_order_reserves_its_ingredients_without_consuming_them(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     martini = scene.product(takes(gin, "60"))
     scene.order((martini, 2))
@@ -44,7 +44,7 @@ def test_an_order_is_numbered_priced_and_snapshotted(scene: BarScene) -> None:
     assert [step.status for step in order.history] == ["placed"]
 
 
-def test_later_edits_of_the_menu_reach_no_order_that_was_placed(scene: BarScene) -> None:
+def test_menu_edits_do_not_affect_an_order_that_is_already_placed(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     martini = scene.product(takes(gin, "60"), name="Martini", price_minor=1150)
     order = scene.order((martini, 1))
@@ -62,13 +62,13 @@ def test_later_edits_of_the_menu_reach_no_order_that_was_placed(scene: BarScene)
     assert scene.stock(gin) == (640, 0)
 
 
-def test_the_last_drop_may_be_sold(scene: BarScene) -> None:
+def test_order_for_exactly_the_remaining_stock_is_accepted(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "60")
     scene.order((scene.product(takes(gin, "60")), 1))
     assert scene.stock(gin) == (60, 60)
 
 
-def test_one_drop_too_much_is_refused_with_what_is_missing(scene: BarScene) -> None:
+def test_order_exceeding_the_stock_is_refused_with_the_shortage(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "59")
     refused = scene.refused(scene.place_command((scene.product(takes(gin, "60")), 1)))
     assert refused.code == "insufficient_stock"
@@ -116,7 +116,7 @@ def test_a_refused_order_alerts_the_staff_once_for_each_short_ingredient(scene: 
     assert kinds(scene.do(scene.place_command((sour, 1)))) == []
 
 
-def test_enough_but_now_at_the_threshold_is_accepted_and_alerts(scene: BarScene) -> None:
+def test_order_that_reaches_the_threshold_is_accepted_and_opens_an_alert(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "160", threshold="100")
     applied = scene.do(scene.place_command((scene.product(takes(gin, "60")), 1)))
     assert isinstance(applied.result, Accepted)
@@ -126,7 +126,7 @@ def test_enough_but_now_at_the_threshold_is_accepted_and_alerts(scene: BarScene)
     assert "stock.low" in kinds(applied)
 
 
-def test_above_the_threshold_nobody_is_alarmed(scene: BarScene) -> None:
+def test_order_that_stays_above_the_threshold_opens_no_alert(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "161", threshold="100")
     scene.order((scene.product(takes(gin, "60")), 1))
     assert scene.get_alert(gin) is None
@@ -141,9 +141,7 @@ def test_optional_lines_are_neither_checked_nor_reserved(scene: BarScene) -> Non
 
 
 @pytest.mark.parametrize("tracking", ["ample", "binary"])
-def test_what_is_not_counted_is_there_unless_it_is_marked_as_out(
-    scene: BarScene, tracking: str
-) -> None:
+def test_untracked_stock_is_available_unless_marked_out(scene: BarScene, tracking: str) -> None:
     ice = scene.ingredient("Ice", unit="cube", tracking=tracking)
     drink = scene.product(takes(ice, "3", "cube"))
     order = scene.order((drink, 1))
@@ -157,7 +155,7 @@ def test_what_is_not_counted_is_there_unless_it_is_marked_as_out(
     scene.order((drink, 1))
 
 
-def test_a_product_that_is_not_on_this_menu_is_pointed_at(scene: BarScene) -> None:
+def test_hidden_archived_or_unknown_products_are_refused_with_pointers(scene: BarScene) -> None:
     here = scene.product()
     hidden = scene.product()
     scene.accepted(scene.command(UpdateProduct, product_id=hidden, status="hidden"))
@@ -175,7 +173,7 @@ def test_a_product_that_is_not_on_this_menu_is_pointed_at(scene: BarScene) -> No
     ]
 
 
-def test_another_bars_product_is_not_on_this_menu(scene: BarScene) -> None:
+def test_product_of_another_bar_cannot_be_ordered(scene: BarScene) -> None:
     product = scene.product()
     other = scene.command(
         CreateBar, name="Other", slug="other", currency="EUR", timezone="Europe/Berlin"
@@ -196,7 +194,7 @@ def test_another_bars_product_is_not_on_this_menu(scene: BarScene) -> None:
         ([("p", 1, "x" * 281)], "/lines/0/note"),
     ],
 )
-def test_nonsense_is_refused_where_it_stands(
+def test_invalid_order_lines_are_refused_with_a_pointer(
     scene: BarScene, lines: list[tuple[str, int]], pointer: str
 ) -> None:
     refused = scene.refused(scene.place_command(*lines))
@@ -204,7 +202,7 @@ def test_nonsense_is_refused_where_it_stands(
     assert [error.pointer for error in refused.errors] == [pointer]
 
 
-def test_an_order_needs_a_bar_an_account_and_a_key(scene: BarScene) -> None:
+def test_order_needs_a_bar_an_account_and_an_idempotency_key(scene: BarScene) -> None:
     product = scene.product()
     unknown = scene.new_id()
     assert scene.refused(scene.place_command((product, 1), bar_id=unknown)).code == "bar_not_found"
@@ -219,7 +217,7 @@ def test_an_order_needs_a_bar_an_account_and_a_key(scene: BarScene) -> None:
     assert scene.refused(keyless).code == "idempotency_key_required"
 
 
-def test_numbers_count_from_one_on_every_business_day(scene: BarScene) -> None:
+def test_order_numbers_restart_at_one_every_business_day(scene: BarScene) -> None:
     product = scene.product()
 
     def number(day: str) -> tuple[int, str]:
@@ -232,7 +230,7 @@ def test_numbers_count_from_one_on_every_business_day(scene: BarScene) -> None:
     assert number("2025-11-25") == (1, "2025-11-25")
 
 
-def test_an_order_of_a_day_that_is_over_counts_in_the_newer_day(scene: BarScene) -> None:
+def test_order_with_a_past_business_day_is_numbered_in_the_current_day(scene: BarScene) -> None:
     product = scene.product()
     scene.accepted(scene.place_command((product, 1), business_day="2025-11-25"))
     late = scene.accepted(scene.place_command((product, 1), business_day="2025-11-24")).answer
@@ -240,7 +238,7 @@ def test_an_order_of_a_day_that_is_over_counts_in_the_newer_day(scene: BarScene)
     assert (late.number, late.business_day) == (2, "2025-11-25")
 
 
-def test_the_customer_and_the_staff_are_told_and_nobody_else(scene: BarScene) -> None:
+def test_order_events_go_only_to_the_customer_and_the_staff(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     product = scene.product(takes(gin, "60"), price_minor=1000)
     applied = scene.do(scene.place_command((product, 1)))
@@ -269,7 +267,7 @@ def test_the_customer_and_the_staff_are_told_and_nobody_else(scene: BarScene) ->
     ]
 
 
-def test_a_repeat_gets_the_first_answer_and_does_nothing(scene: BarScene) -> None:
+def test_retry_of_an_order_returns_the_first_result_and_changes_nothing(scene: BarScene) -> None:
     product = scene.product(takes(scene.ingredient("Gin", "700"), "60"))
     first = scene.order((product, 1), key="k")
     scene.move(first.id, "accepted")
@@ -279,7 +277,7 @@ def test_a_repeat_gets_the_first_answer_and_does_nothing(scene: BarScene) -> Non
     assert again.events == ()
 
 
-def test_a_refusal_is_an_answer_too(scene: BarScene) -> None:
+def test_retry_of_a_refused_order_returns_the_same_refusal(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
     product = scene.product(takes(gin, "60"))
     first = scene.refused(scene.place_command((product, 1), key="k"))
@@ -291,7 +289,7 @@ def test_a_refusal_is_an_answer_too(scene: BarScene) -> None:
     assert again.changes == ()
 
 
-def test_a_key_is_for_one_request_of_one_account(scene: BarScene) -> None:
+def test_idempotency_key_is_scoped_to_one_request_of_one_account(scene: BarScene) -> None:
     product = scene.product()
     scene.order((product, 1), key="k")
     reused = scene.do(scene.place_command((product, 2), key="k"))
@@ -302,7 +300,7 @@ def test_a_key_is_for_one_request_of_one_account(scene: BarScene) -> None:
     assert mine.customer_id == scene.other_guest_id
 
 
-def test_a_key_is_forgotten_after_its_window(scene: BarScene) -> None:
+def test_idempotency_key_expires_after_its_window(scene: BarScene) -> None:
     product = scene.product()
     first = scene.order((product, 1), key="k")
     scene.at_ms = first.placed_at_ms + IDEMPOTENCY_WINDOW_MS - 1_000
@@ -313,7 +311,7 @@ def test_a_key_is_forgotten_after_its_window(scene: BarScene) -> None:
     assert second.answer.id != first.id
 
 
-def test_quantities_beyond_any_stock_are_a_shortage_and_not_a_crash(scene: BarScene) -> None:
+def test_huge_quantities_are_refused_as_a_shortage_without_overflow(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     huge = scene.product(takes(gin, "1000000", "l"))
     refused = scene.refused(scene.place_command(*[(huge, 100)] * 50))

@@ -1,4 +1,4 @@
-"""What the bar can take back, for how long, and that the stock is as it was before the step."""
+"""Tests recalls, which undo an order's last status change and restore its stock."""
 
 import pytest
 from bar_scene import BarScene, takes
@@ -19,11 +19,11 @@ BACK = {
     "completed": "ready",
 }
 ENDS = {"rejected": 0, "cancelled": 0, "abandoned": 3}
-"""And how far an order has come before them."""
+"""Maps a final status to the number of `PATH` steps that lead up to it."""
 
 
-class Slip:
-    """An order of 60 ml of gin from a bottle of 100 ml that is low from 50 ml on."""
+class OrderScene:
+    """One order for 60 ml of gin, from a stock of 100 ml with a low-stock threshold of 50 ml."""
 
     def __init__(self, *path: str) -> None:
         self.scene = BarScene()
@@ -36,22 +36,22 @@ class Slip:
     def order(self) -> Order:
         return self.scene.get_order(self.order_id)
 
-    def recalling(self, **fields: object) -> RecallOrder:
+    def recall_command(self, **fields: object) -> RecallOrder:
         return self.scene.command(
             RecallOrder,
             **{"order_id": self.order_id, "expected_version": self.order.version} | fields,
         )
 
     def recall(self) -> Order:
-        self.scene.accepted(self.recalling())
+        self.scene.accepted(self.recall_command())
         return self.order
 
 
 @pytest.mark.parametrize("status", BACK)
-def test_the_last_step_of_an_order_is_taken_back_and_both_stay_in_its_history(status: str) -> None:
-    slip = Slip(*PATH[: PATH.index(status) + 1])
+def test_recall_undoes_the_last_step_and_keeps_both_in_the_history(status: str) -> None:
+    slip = OrderScene(*PATH[: PATH.index(status) + 1])
     before = slip.order
-    applied = slip.scene.do(slip.recalling(to=BACK[status], reason="wrong glass"))
+    applied = slip.scene.do(slip.recall_command(to=BACK[status], reason="wrong glass"))
     after = slip.order
     assert (after.status, after.version) == (BACK[status], before.version + 1)
     assert after.history[:-1] == before.history
@@ -65,29 +65,29 @@ def test_the_last_step_of_an_order_is_taken_back_and_both_stay_in_its_history(st
 
 
 @pytest.mark.parametrize("status", sorted({*OrderStatus} - BACK.keys() - {"placed", "expired"}))
-def test_an_order_that_was_called_off_or_left_standing_stays_so(status: str) -> None:
-    slip = Slip(*PATH[: ENDS[status]], status)
-    refused = slip.scene.refused(slip.recalling())
+def test_rejected_cancelled_or_abandoned_order_cannot_be_recalled(status: str) -> None:
+    slip = OrderScene(*PATH[: ENDS[status]], status)
+    refused = slip.scene.refused(slip.recall_command())
     assert refused.code == "invalid_transition"
     assert slip.order.status == status
 
 
-def test_an_order_that_expired_or_was_only_placed_cannot_go_back() -> None:
-    slip = Slip()
-    assert slip.scene.refused(slip.recalling()).code == "invalid_transition"
+def test_placed_or_expired_order_cannot_be_recalled() -> None:
+    slip = OrderScene()
+    assert slip.scene.refused(slip.recall_command()).code == "invalid_transition"
     slip.scene.at_ms += 3_600_000
     slip.scene.accepted(slip.scene.command(ExpireOrder, order_id=slip.order_id))
-    assert slip.scene.refused(slip.recalling()).code == "invalid_transition"
+    assert slip.scene.refused(slip.recall_command()).code == "invalid_transition"
 
 
-def test_drinks_that_are_not_ready_after_all_are_on_the_shelf_and_reserved_again() -> None:
-    slip = Slip("accepted", "preparing", "ready")
+def test_recalling_a_ready_order_returns_its_stock_and_reserves_it_again() -> None:
+    slip = OrderScene("accepted", "preparing", "ready")
     alert = slip.scene.get_alert(slip.gin)
     assert slip.scene.stock(slip.gin) == (40, 0)
     slip.recall()
     assert slip.scene.stock(slip.gin) == (100, 60)
     assert slip.order.reservation_state == "active"
-    # Nobody else can have what it holds, and it is as low as before.
+    # No other order can take the reserved stock, and the low-stock alert stays open.
     assert (
         slip.scene.refused(slip.scene.place_command((slip.drink, 1))).code == "insufficient_stock"
     )
@@ -99,8 +99,8 @@ def test_drinks_that_are_not_ready_after_all_are_on_the_shelf_and_reserved_again
     assert sum(row.order_id == slip.order_id for row in ledger) == 3
 
 
-def test_what_is_made_again_can_be_thrown_away() -> None:
-    slip = Slip("accepted", "preparing", "ready")
+def test_recalled_order_can_be_cancelled_as_waste() -> None:
+    slip = OrderScene("accepted", "preparing", "ready")
     slip.recall()
     slip.scene.accepted(
         slip.scene.transition_command(slip.order_id, "cancelled", disposition=("waste",))
@@ -108,53 +108,53 @@ def test_what_is_made_again_can_be_thrown_away() -> None:
     assert slip.scene.stock(slip.gin) == (40, 0)
 
 
-def test_more_than_can_be_counted_is_not_put_back() -> None:
-    slip = Slip("accepted", "preparing", "ready")
+def test_recall_is_refused_if_it_would_exceed_the_maximum_stock() -> None:
+    slip = OrderScene("accepted", "preparing", "ready")
     scene, at_ms = slip.scene, slip.scene.at_ms
     largest = str(QUANTITY_BASE_MAX // 1000)
     for _ in range(ON_HAND_BASE_MAX // QUANTITY_BASE_MAX - 1):
         scene.state.execute(scene.movement(slip.gin, "receive", largest))
     scene.accepted(scene.movement(slip.gin, "receive", str(int(largest) - 40)))
     scene.at_ms = at_ms
-    assert scene.refused(slip.recalling()).code == "stock_limit_exceeded"
+    assert scene.refused(slip.recall_command()).code == "stock_limit_exceeded"
 
 
-def test_a_step_can_be_taken_back_for_ten_minutes() -> None:
-    slip = Slip("accepted", "preparing", "ready")
+def test_step_can_be_recalled_for_ten_minutes() -> None:
+    slip = OrderScene("accepted", "preparing", "ready")
     reached_ms = slip.order.updated_at_ms
     slip.scene.at_ms = reached_ms + RECALL_WITHIN_MS
-    refused = slip.scene.refused(slip.recalling())
+    refused = slip.scene.refused(slip.recall_command())
     assert refused.code == "invalid_transition"
     assert "more than 10 minutes" in refused.detail
     slip.scene.at_ms = reached_ms + RECALL_WITHIN_MS - 1_000
     slip.recall()
 
 
-def test_taking_back_one_step_gives_no_more_time_for_the_one_before() -> None:
-    slip = Slip("accepted", "preparing", "ready")
+def test_recalling_one_step_does_not_extend_the_window_for_the_previous_step() -> None:
+    slip = OrderScene("accepted", "preparing", "ready")
     slip.scene.at_ms += RECALL_WITHIN_MS
     slip.scene.move(slip.order_id, "completed")
     assert slip.recall().status == "ready"
-    assert slip.scene.refused(slip.recalling()).code == "invalid_transition"
+    assert slip.scene.refused(slip.recall_command()).code == "invalid_transition"
 
 
-def test_only_the_bar_takes_steps_back_and_only_from_what_it_has_seen() -> None:
-    slip = Slip("accepted")
+def test_recall_requires_staff_the_current_version_and_the_previous_status() -> None:
+    slip = OrderScene("accepted")
     scene = slip.scene
     for actor_id, code in (
         (scene.guest_id, "forbidden"),
         (scene.other_guest_id, "order_not_found"),
     ):
-        assert scene.refused(slip.recalling(actor_id=actor_id)).code == code
-    assert scene.refused(slip.recalling(order_id=scene.new_id())).code == "order_not_found"
-    stale = scene.refused(slip.recalling(expected_version=1))
+        assert scene.refused(slip.recall_command(actor_id=actor_id)).code == code
+    assert scene.refused(slip.recall_command(order_id=scene.new_id())).code == "order_not_found"
+    stale = scene.refused(slip.recall_command(expected_version=1))
     assert (stale.code, stale.current_version) == ("stale_version", 2)
-    elsewhere = scene.refused(slip.recalling(to="preparing"))
+    elsewhere = scene.refused(slip.recall_command(to="preparing"))
     assert (elsewhere.code, elsewhere.errors[0].pointer) == ("invalid_transition", "/to")
 
 
-def test_an_order_that_is_not_accepted_after_all_waits_as_long_as_a_new_one() -> None:
-    slip = Slip()
+def test_recalling_an_acceptance_restarts_the_expiry_timeout() -> None:
+    slip = OrderScene()
     slip.scene.at_ms += 9 * 60_000
     slip.scene.move(slip.order_id, "accepted")
     slip.scene.at_ms += 9 * 60_000
@@ -165,16 +165,16 @@ def test_an_order_that_is_not_accepted_after_all_waits_as_long_as_a_new_one() ->
     slip.scene.accepted(slip.scene.command(ExpireOrder, order_id=slip.order_id))
 
 
-def test_the_history_of_an_order_is_bounded() -> None:
-    slip = Slip("accepted")
+def test_recall_is_refused_when_the_order_history_is_full() -> None:
+    slip = OrderScene("accepted")
     while len(slip.order.history) < ORDER_STEPS_MAX:
         slip.recall()
         slip.scene.move(slip.order_id, "accepted")
-    assert "too often" in slip.scene.refused(slip.recalling()).detail
+    assert "too often" in slip.scene.refused(slip.recall_command()).detail
 
 
-def test_an_order_that_was_ready_twice_was_made_once() -> None:
-    slip = Slip("accepted", "preparing", "ready")
+def test_order_that_was_ready_twice_counts_once_in_the_pace_estimate() -> None:
+    slip = OrderScene("accepted", "preparing", "ready")
     slip.recall()
     slip.scene.move(slip.order_id, "ready", "completed")
     made_ms = slip.order.history[-2].at_ms

@@ -1,5 +1,3 @@
-"""How an order moves on: the table, who may, and what it does to the stock."""
-
 import itertools
 
 import pytest
@@ -23,13 +21,13 @@ TABLE = (
     ("ready", "abandoned"),
 )
 PATHS: dict[str, tuple[str, ...]] = {"placed": ()}
-"""The steps that lead to each state that somebody can take an order to."""
+"""Maps each reachable status to the transitions that lead to it."""
 for _source, _target in TABLE:
     PATHS.setdefault(_target, (*PATHS[_source], _target))
 
 
-class Round:
-    """Two Negronis and a gin, waiting: 120 ml of gin and 60 ml of Campari are reserved."""
+class PlacedOrder:
+    """A placed order for two Negronis and a gin. It reserves 120 ml of gin and 60 ml of Campari."""
 
     def __init__(self) -> None:
         self.scene = BarScene()
@@ -47,7 +45,7 @@ class Round:
         return self.scene.stock(self.gin), self.scene.stock(self.campari)
 
     def movements(self, kind: MovementKind) -> dict[str, int]:
-        """Signed ml by ingredient."""
+        """Returns the signed amount in ml of each ingredient's movement of this kind."""
         return {
             row.ingredient_id: row.delta_base // 1000
             for row in self.scene.state.rows.values()
@@ -56,15 +54,15 @@ class Round:
 
 
 @pytest.fixture
-def round_() -> Round:
-    return Round()
+def round_() -> PlacedOrder:
+    return PlacedOrder()
 
 
 @pytest.mark.parametrize(
     ("source", "target"), list(itertools.product(PATHS, [status.value for status in OrderStatus]))
 )
-def test_the_staff_may_take_the_steps_of_the_table_and_no_other(source: str, target: str) -> None:
-    round_ = Round()
+def test_staff_can_make_exactly_the_listed_transitions(source: str, target: str) -> None:
+    round_ = PlacedOrder()
     scene = round_.scene
     scene.move(round_.order_id, *PATHS[source])
     before = round_.order
@@ -83,8 +81,8 @@ def test_the_staff_may_take_the_steps_of_the_table_and_no_other(source: str, tar
 
 
 @pytest.mark.parametrize("source", PATHS)
-def test_a_customer_may_cancel_until_the_drinks_are_being_made(source: str) -> None:
-    round_ = Round()
+def test_customer_can_cancel_until_preparation_starts(source: str) -> None:
+    round_ = PlacedOrder()
     scene = round_.scene
     scene.move(round_.order_id, *PATHS[source])
     command = scene.transition_command(round_.order_id, "cancelled", actor_id=scene.guest_id)
@@ -98,13 +96,15 @@ def test_a_customer_may_cancel_until_the_drinks_are_being_made(source: str) -> N
 
 
 @pytest.mark.parametrize("target", sorted({status.value for status in OrderStatus} - {"cancelled"}))
-def test_a_customer_may_do_nothing_else(round_: Round, target: str) -> None:
+def test_customer_can_make_no_transition_except_cancelling(
+    round_: PlacedOrder, target: str
+) -> None:
     scene = round_.scene
     command = scene.transition_command(round_.order_id, target, actor_id=scene.guest_id)
     assert scene.refused(command).code == "forbidden"
 
 
-def test_to_a_stranger_the_order_does_not_exist(round_: Round) -> None:
+def test_unrelated_account_gets_order_not_found(round_: PlacedOrder) -> None:
     scene = round_.scene
     for actor_id in (scene.other_guest_id, scene.register("m@example.org", role="merchant")):
         command = scene.transition_command(round_.order_id, "cancelled", actor_id=actor_id)
@@ -117,7 +117,7 @@ def test_to_a_stranger_the_order_does_not_exist(round_: Round) -> None:
     assert scene.refused(unknown).code == "order_not_found"
 
 
-def test_a_stale_writer_is_told_the_version_that_is(round_: Round) -> None:
+def test_stale_transition_is_refused_with_the_current_version(round_: PlacedOrder) -> None:
     scene = round_.scene
     scene.move(round_.order_id, "accepted")
     refused = scene.refused(scene.transition_command(round_.order_id, "rejected", version=1))
@@ -126,7 +126,7 @@ def test_a_stale_writer_is_told_the_version_that_is(round_: Round) -> None:
 
 @pytest.mark.parametrize("steps", [("accepted",), ("accepted", "preparing")])
 def test_accepting_and_preparing_leave_the_stock_reserved(
-    round_: Round, steps: tuple[str, ...]
+    round_: PlacedOrder, steps: tuple[str, ...]
 ) -> None:
     round_.scene.move(round_.order_id, *steps)
     assert round_.stock() == ((700, 120), (700, 60))
@@ -134,7 +134,7 @@ def test_accepting_and_preparing_leave_the_stock_reserved(
 
 
 def test_ready_consumes_what_was_reserved_with_one_movement_for_each_ingredient(
-    round_: Round,
+    round_: PlacedOrder,
 ) -> None:
     round_.scene.move(round_.order_id, "accepted", "preparing", "ready")
     assert round_.stock() == ((580, 0), (640, 0))
@@ -143,12 +143,12 @@ def test_ready_consumes_what_was_reserved_with_one_movement_for_each_ingredient(
 
 
 @pytest.mark.parametrize("end", ["completed", "abandoned"])
-def test_after_ready_the_stock_no_longer_moves(round_: Round, end: str) -> None:
+def test_finishing_a_ready_order_moves_no_stock(round_: PlacedOrder, end: str) -> None:
     round_.scene.move(round_.order_id, "accepted", "preparing", "ready", end)
     assert round_.stock() == ((580, 0), (640, 0))
 
 
-def test_a_rejected_order_gives_everything_back(round_: Round) -> None:
+def test_rejecting_an_order_releases_its_stock(round_: PlacedOrder) -> None:
     scene = round_.scene
     scene.accepted(scene.transition_command(round_.order_id, "rejected", reason="closing"))
     assert round_.stock() == ((700, 0), (700, 0))
@@ -159,8 +159,8 @@ def test_a_rejected_order_gives_everything_back(round_: Round) -> None:
 @pytest.mark.parametrize(
     "disposition", [(), ("release", "waste", "waste"), ("burn",), ("release", "burn")]
 )
-def test_cancelling_drinks_that_are_being_made_must_say_what_becomes_of_them(
-    round_: Round, disposition: tuple[str, ...]
+def test_cancelling_during_preparation_requires_a_valid_disposition(
+    round_: PlacedOrder, disposition: tuple[str, ...]
 ) -> None:
     scene = round_.scene
     scene.move(round_.order_id, "accepted", "preparing")
@@ -169,7 +169,7 @@ def test_cancelling_drinks_that_are_being_made_must_say_what_becomes_of_them(
     assert round_.order.status == "preparing"
 
 
-def test_wasting_all_takes_everything_out_of_the_bar(round_: Round) -> None:
+def test_cancelling_as_waste_deducts_all_reserved_stock(round_: PlacedOrder) -> None:
     scene = round_.scene
     scene.move(round_.order_id, "accepted", "preparing")
     scene.accepted(scene.transition_command(round_.order_id, "cancelled", disposition=("waste",)))
@@ -178,7 +178,7 @@ def test_wasting_all_takes_everything_out_of_the_bar(round_: Round) -> None:
     assert round_.movements(MovementKind.WASTE) == {round_.gin: -120, round_.campari: -60}
 
 
-def test_each_line_may_be_wasted_or_released_on_its_own(round_: Round) -> None:
+def test_each_line_may_be_wasted_or_released_on_its_own(round_: PlacedOrder) -> None:
     scene = round_.scene
     scene.move(round_.order_id, "accepted", "preparing")
     scene.accepted(
@@ -189,7 +189,7 @@ def test_each_line_may_be_wasted_or_released_on_its_own(round_: Round) -> None:
     assert round_.movements(MovementKind.WASTE) == {round_.gin: -60}
 
 
-def test_the_customer_follows_every_step(round_: Round) -> None:
+def test_every_transition_sends_the_customer_a_private_event(round_: PlacedOrder) -> None:
     scene = round_.scene
     for to in ("accepted", "preparing", "ready", "completed"):
         applied = scene.do(scene.transition_command(round_.order_id, to))
@@ -203,7 +203,7 @@ def test_the_customer_follows_every_step(round_: Round) -> None:
         assert "notification.created" not in kinds(applied)
 
 
-def test_giving_back_what_was_reserved_ends_the_alert(round_: Round) -> None:
+def test_releasing_reserved_stock_resolves_the_low_stock_alert(round_: PlacedOrder) -> None:
     scene = round_.scene
     rum = scene.ingredient("Rum", "100", threshold="50")
     order = scene.order((scene.product(takes(rum, "60")), 1))
@@ -213,7 +213,7 @@ def test_giving_back_what_was_reserved_ends_the_alert(round_: Round) -> None:
     assert "stock.recovered" in kinds(applied)
 
 
-def test_what_is_consumed_after_its_tracking_changed_still_balances(round_: Round) -> None:
+def test_reserved_stock_is_consumed_even_after_tracking_is_turned_off(round_: PlacedOrder) -> None:
     scene = round_.scene
     scene.accepted(scene.command(UpdateIngredient, ingredient_id=round_.gin, tracking="ample"))
     scene.move(round_.order_id, "accepted", "preparing", "ready")

@@ -1,4 +1,4 @@
-"""Credit that exactly covers what is due settles the tab, and moves the sale and its tax."""
+"""Tests that credit equal to the amount due settles the tab and moves the sale and its tax."""
 
 from collections import Counter
 from typing import Any
@@ -14,7 +14,7 @@ from bitebyte.domain.sales.ledger import SalesEntry
 
 
 class PaidBeer(TabScene):
-    """A beer at 5.00 with 19 % tax is paid and not made yet. Shakes have 7 %."""
+    """A bar where a beer (5.00, 19% tax) is paid but not yet made. Shakes have 7% tax."""
 
     def __init__(self, shake_minor: int = 500, **terms: Any) -> None:
         super().__init__(190_000, **terms)
@@ -27,7 +27,7 @@ class PaidBeer(TabScene):
         return self.submit(EditOrder, order_id=self.beer.id, expected_version=None, changes=(swap,))
 
     def books(self) -> tuple[str, int, dict[str, int]]:
-        """The tab's status, the till's tax, and net sales by product."""
+        """Returns the tab's status, the till's tax total, and net sales by product."""
         sales = Counter[str]()
         for row in self.state.rows.values():
             if isinstance(row, SalesEntry) and row.receipt_number:
@@ -37,7 +37,7 @@ class PaidBeer(TabScene):
 
 
 @pytest.mark.parametrize("how", ["swap", "order again", "ring up", "cancel last"])
-def test_a_paid_beer_exchanged_for_a_shake_is_a_sale_of_the_shake(how: str) -> None:
+def test_paid_beer_exchanged_for_a_shake_is_recorded_as_a_sale_of_the_shake(how: str) -> None:
     bar = PaidBeer()
     if how == "swap":
         bar.swap()
@@ -65,14 +65,14 @@ def test_refunding_the_difference_settles_a_swap_for_a_cheaper_drink() -> None:
     assert bar.books() == ("settled", 20, {bar.shake: 300})
 
 
-def test_a_discount_of_the_difference_returns_the_settled_tab() -> None:
+def test_discounting_the_price_difference_settles_the_tab() -> None:
     bar = PaidBeer(607)
     bar.swap()
     tab = bar.on(1, CorrectTab, kind="discount", reason="Sorry", amount_minor=107)
     assert (tab, bar.books()) == (bar.tabs[0], ("settled", 33, {bar.shake: 500}))
 
 
-def test_a_released_log_sets_nothing_off() -> None:
+def test_credit_is_not_offset_at_level_8() -> None:
     bar = PaidBeer(level=8)
     bar.swap()
     assert bar.books() == ("open", 80, {bar.beer.lines[0].product_id: 500})

@@ -1,4 +1,4 @@
-"""Register sales. The scene checks every invariant after each, and that it names what it reads."""
+"""Tests register sales. The scene checks the invariants and the read set of every command."""
 
 from typing import Any
 
@@ -22,7 +22,7 @@ from bitebyte.domain.sales.sale_reversal import UndoSale
 
 
 @pytest.mark.parametrize("is_served", [True, False])
-def test_sales_add_up_beside_the_orders_of_a_guest(is_served: bool) -> None:
+def test_register_sales_and_guest_orders_share_stock_tabs_and_till(is_served: bool) -> None:
     bar = TabScene(190_000)
     gin = bar.ingredient("Gin", "400", threshold="250")
     lines = (OrderLineInput(bar.product(takes(gin, "50"), price_minor=900), 2),)
@@ -36,8 +36,8 @@ def test_sales_add_up_beside_the_orders_of_a_guest(is_served: bool) -> None:
     assert (bar.balances, bar.shift.expected_minor) == ([4100, 0, 1800], 1800)
 
 
-class Counter(TabScene):
-    """A litre of gin, in shots of 50 ml at 9.00, and a bartender."""
+class RegisterScene(TabScene):
+    """A bar with a bartender and a litre of gin, sold in shots of 50 ml at 9.00."""
 
     def __init__(self, level: int = LEVEL_NEWEST) -> None:
         super().__init__(190_000, level=level)
@@ -100,8 +100,8 @@ class Counter(TabScene):
         ("rejected", 4),
     ],
 )
-def test_only_an_owner_takes_back_a_paid_drink_that_was_ever_made(way: str, recalls: int) -> None:
-    bar = Counter()
+def test_only_an_owner_can_remove_a_paid_drink_that_was_ever_made(way: str, recalls: int) -> None:
+    bar = RegisterScene()
     order = bar.sell()
     bar.recall(order, recalls)
     paid = bar.tabs
@@ -111,10 +111,8 @@ def test_only_an_owner_takes_back_a_paid_drink_that_was_ever_made(way: str, reca
     assert bar.tabs != paid
 
 
-def test_a_made_and_paid_order_that_was_recalled_neither_expires_nor_is_its_guests_to_cancel() -> (
-    None
-):
-    bar = Counter()
+def test_recalled_paid_order_cannot_expire_or_be_cancelled_by_its_guest() -> None:
+    bar = RegisterScene()
     order = bar.move(bar.order((bar.shot.product_id, 1)).id, "accepted", "preparing", "ready")
     bar.pay()
     bar.recall(order, 3)
@@ -133,10 +131,10 @@ def test_a_made_and_paid_order_that_was_recalled_neither_expires_nor_is_its_gues
     [(8, {}, 2, -1800), (9, {"is_served": False}, 0, -1800), (9, {"tender": None}, 2, 0)],
     ids=["released log", "never made", "unpaid"],
 )
-def test_a_bartender_voids_any_other_drink(
+def test_bartender_can_void_a_drink_that_is_unpaid_never_made_or_below_level_9(
     level: int, sale: dict[str, Any], recalls: int, balance_minor: int
 ) -> None:
-    bar = Counter(level)
+    bar = RegisterScene(level)
     order = bar.sell(**sale)
     bar.recall(order, recalls)
     assert bar.edit(order, LineEdit(0, "void"), bar.bartender_id).status == "cancelled"
@@ -146,7 +144,7 @@ def test_a_bartender_voids_any_other_drink(
 @pytest.mark.parametrize("is_wasted", [False, True])
 @pytest.mark.parametrize("state", ["served", "queued", "partly served", "swapped", "refunded"])
 def test_undoing_a_sale_reverses_its_money_and_stock(state: str, is_wasted: bool) -> None:
-    bar = Counter()
+    bar = RegisterScene()
     order = bar.sell(is_served=state in {"served", "refunded"})
     if state == "partly served":
         bar.edit(order, LineEdit(0, "serve", 1))
@@ -162,7 +160,7 @@ def test_undoing_a_sale_reverses_its_money_and_stock(state: str, is_wasted: bool
 
 @pytest.mark.parametrize("is_served", [True, False])
 def test_undoing_a_sale_puts_nothing_back_into_an_empty_bottle(is_served: bool) -> None:
-    bar = Counter()
+    bar = RegisterScene()
     order = bar.sell(is_served=is_served)
     bar.accepted(bar.movement(bar.gin, "count", "0", marks_empty=True))
     assert bar.undo(order).status == "cancelled"
@@ -174,7 +172,7 @@ def test_undoing_a_sale_puts_nothing_back_into_an_empty_bottle(is_served: bool) 
 
 
 def test_undoing_an_old_sale_returns_stock_to_the_ingredient_that_a_merge_kept() -> None:
-    bar = Counter()
+    bar = RegisterScene()
     bar.upgrade()
     before, order, kept = bar.stock(bar.gin), bar.sell(is_served=True), bar.ingredient("Dry gin")
     drinks = tuple(row.id for row in bar.state.rows.values() if isinstance(row, Product))
@@ -186,7 +184,7 @@ def test_undoing_an_old_sale_returns_stock_to_the_ingredient_that_a_merge_kept()
 
 
 def test_undoing_a_sale_on_a_shared_tab_refunds_only_that_sale_by_its_own_payment() -> None:
-    bar = Counter()
+    bar = RegisterScene()
     bar.drink(2500)
     order = bar.sell(tender=None, tab_id=bar.tabs[0].id)
     bar.pay(lines=(1,), amount_minor=2500)
