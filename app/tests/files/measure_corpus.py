@@ -1,7 +1,7 @@
-"""Measures as public recipe collections spell them, with what each must be read as.
+"""Measures in the spellings of public recipe collections, with their expected results.
 
-Written by hand. A group names the base quantity, or the reason of a refusal; an entry is a
-spelling, or `spelling | ingredient`.
+The corpus is model-labelled. Each key is a base quantity or the reason for a refusal. Each entry
+is a spelling, or `spelling | ingredient`.
 """
 
 READ: dict[str, str] = {
@@ -390,7 +390,7 @@ REFUSED: dict[str, str] = {
     1 Tasse; 2 Tassen
     """,
 }
-"""By the measure whose size is missing."""
+"""Refused spellings, keyed by the measure that has no fixed size."""
 
 REFUSED_OTHERWISE: dict[str, str] = {
     "no amount is given": """
@@ -481,10 +481,10 @@ REFUSED_OTHERWISE: dict[str, str] = {
     juice of 1 | Pomelo juice; juice of 1/2 | Pineapple juice
     """,
 }
-"""By a part of the reason."""
+"""Other refused spellings, keyed by a part of the error message."""
 
 
 def spellings(group: str) -> list[tuple[str, str]]:
-    """Spelling and ingredient (or nothing) of each entry of a group."""
+    """Splits a group into (spelling, ingredient) pairs. The ingredient may be empty."""
     entries = [entry.split("|") for entry in group.split(";")]
     return [(entry[0].strip(), entry[1].strip() if len(entry) == 2 else "") for entry in entries]

@@ -1,5 +1,5 @@
-"""Recipe lines in the shape of a public collection: quantity | measure | ingredient, as its many
-contributors typed them. Written by hand from common knowledge."""
+"""Messy recipe lines as `quantity|measure|ingredient`. They imitate a public collection with
+many contributors, and were written for these tests."""
 
 LINES = """
 1|x|lime; 2|oz|Vodka; 1.5|ounces|White Rum; .75|oz|fresh lime juice; 0.5|oz.|simple syrup;

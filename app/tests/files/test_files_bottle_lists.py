@@ -1,5 +1,3 @@
-"""Lists of bottles, as hosts type, paste and save them."""
-
 import pytest
 
 from bitebyte.files.stock.bottle_list import read_bottle_list
@@ -17,7 +15,7 @@ from bitebyte.files.stock.bottle_list import read_bottle_list
         "My bar⏎Marke;Artikel;Größe;Alkohol;Anzahl⏎Tanqueray;;0,7 l;43,1;⏎Cocktail;bitters;;;2",
     ],
 )
-def test_names_counts_sizes_and_strengths_are_told_apart(text: str) -> None:
+def test_name_count_size_and_abv_are_parsed_from_each_list_format(text: str) -> None:
     listed = read_bottle_list(text.replace("⏎", "\n").encode())
     assert listed.errors == ()
     assert [(one.name, one.count, one.size_base, one.abv_permille) for one in listed.bottles] == [

@@ -1,6 +1,6 @@
-"""Other people's menu tables are read right or asked about, and never misread.
+"""Tests that third-party menu tables are read correctly or raise a question, never misread.
 
-The samples of tills and shops are our own, under the headers that those programs write.
+The point-of-sale and shop samples are made up, under the headers that those programs export.
 """
 
 from typing import Any
@@ -22,7 +22,7 @@ def read(text: str, *columns: str, currency: str = "EUR", **options: Any) -> Par
 
 
 def prices(parsed: ParsedMenu) -> dict[str, int]:
-    """Of every drink, or of each of its sizes."""
+    """Returns the price of each drink, or of each size if the drink has sizes."""
     assert parsed.errors == ()
     groups = {named.product: named.groups for named in parsed.choices}
     return {
@@ -33,7 +33,7 @@ def prices(parsed: ParsedMenu) -> dict[str, int]:
 
 
 def amounts(parsed: ParsedMenu) -> dict[str, int]:
-    """Of the first drink, in base units."""
+    """Returns the first drink's recipe amounts in base units."""
     assert parsed.errors == ()
     return {line.ingredient: line.quantity_base for line in parsed.products[0].lines}
 
@@ -78,11 +78,11 @@ def question(parsed: ParsedMenu) -> Question:
         "Our drinks price list⏎⏎Item,Price €⏎Pils,4.50",
     ],
 )
-def test_the_name_and_the_selling_price_are_found(text: str) -> None:
+def test_name_and_selling_price_columns_are_detected(text: str) -> None:
     assert prices(read(text)) == {"Pils": 450}
 
 
-def test_prices_in_thousands() -> None:
+def test_price_column_in_thousands_is_scaled() -> None:
     assert prices(read("Name,Price (k)⏎Pils,45⏎Gin,47.5", currency="JPY")) == {
         "Pils": 45_000,
         "Gin": 47_500,
@@ -104,7 +104,7 @@ def test_prices_in_thousands() -> None:
         ("Name,Hinta⏎Pils,4.50", "missing", ["Hinta"]),
     ],
 )
-def test_doubt_is_a_question_whose_first_answer_works(
+def test_ambiguous_column_raises_a_question_whose_first_answer_imports_the_file(
     text: str, kind: str, quoted: list[str]
 ) -> None:
     parsed = read(text)
@@ -131,14 +131,14 @@ def test_a_table_in_an_unknown_language_can_be_mapped_by_header_or_number() -> N
         (["#1=product", "#2=product"], "“Name” and “Price” cannot both"),
     ],
 )
-def test_a_stated_mapping_that_is_wrong_says_what_is_allowed(
+def test_invalid_column_mapping_is_refused_with_what_is_allowed(
     statements: list[str], message: str
 ) -> None:
     (fault,) = read("Name,Price⏎Pils,4.50", *statements).errors
     assert message in fault.message
 
 
-def test_a_stated_column_keeps_the_unit_of_its_header() -> None:
+def test_mapped_column_keeps_the_unit_from_its_header() -> None:
     assert prices(read("Name,Price,Cost (cents)⏎Pils,9,450", "#3=price")) == {"Pils": 450}
     assert prices(read("Name,Hinta (cents)⏎Pils,450", "#2=price")) == {"Pils": 450}
     assert prices(read("Name,Net price in cents⏎Pils,450", "#2=price")) == {"Pils": 450}
@@ -158,7 +158,7 @@ def test_a_stated_column_keeps_the_unit_of_its_header() -> None:
         ('Name,Price,Ingredients⏎Negroni,9,"3 cl gin, Campari"', "no amount is given"),
     ],
 )
-def test_a_row_in_doubt_is_an_error(text: str, message: str) -> None:
+def test_ambiguous_menu_row_is_an_error(text: str, message: str) -> None:
     assert message in read(text).errors[0].message
 
 
@@ -187,7 +187,7 @@ def test_an_amount_is_read_in_the_unit_and_notation_of_its_file(text: str) -> No
     assert amounts(read(text)) == {"Wein": 1_500_000}
 
 
-def test_thousands_that_nothing_settles_are_asked_about() -> None:
+def test_ambiguous_thousands_separator_raises_a_question() -> None:
     text = "Getränk;Preis;Zutat;Menge;Einheit⏎Bowle;24;Wein;1.500;ml"
     parsed = read(text)
     assert "could be 1.5 or 1500" in parsed.errors[0].message
@@ -196,7 +196,7 @@ def test_thousands_that_nothing_settles_are_asked_about() -> None:
     assert amounts(read(text, stated=comma.stated)) == {"Wein": 1_500_000}
 
 
-def test_an_amount_for_several_drinks_is_not_taken_for_one() -> None:
+def test_amount_column_for_several_servings_raises_a_question() -> None:
     assert question(read("Drink,Ingredient,Amount (ml for 4)⏎Punch,Rum,200")).kind == "unsure"
 
 
@@ -208,19 +208,19 @@ def test_a_recipe_may_have_a_pair_of_columns_for_each_line() -> None:
     assert amounts(parsed) == {"Gin": 60_000, "Cordial": 20_000}
 
 
-def test_a_column_for_each_ingredient_is_asked_about() -> None:
+def test_one_column_per_ingredient_is_imported_after_a_question() -> None:
     text = "Drink,Price,Gin (cl),Tonic water ml,Rum (ml)⏎G&T,9,5,150,0"
     answered = read(text, stated=question(read(text)).answers[0].stated)
     assert amounts(answered) == {"Gin": 50_000, "Tonic water": 150_000}
 
 
-def test_lines_in_columns_are_bounded_like_lines_in_rows() -> None:
+def test_recipe_line_limit_also_applies_to_lines_within_one_cell() -> None:
     rows = "".join(f'D{n},9,"1 cl gin, 2 cl rum, 3 cl rye"⏎' for n in range(2_000))
     (fault,) = read("Name,Price,Ingredients⏎" + rows).errors
     assert "more than 5000 recipe lines" in fault.message
 
 
-def test_a_wine_list_is_asked_about() -> None:
+def test_glass_and_bottle_price_columns_become_sizes_after_a_question() -> None:
     text = "Name,Glass,Bottle⏎Rioja,4.50,20"
     answered = read(text, stated=question(read(text)).answers[-1].stated)
     assert prices(answered) == {"Rioja Glass": 450, "Rioja Bottle": 2_000}
@@ -250,7 +250,7 @@ def test_ingredients_without_amounts_may_be_the_description() -> None:
         ("名称,规格,价格⏎Pils,小杯,3⏎Pils,大杯,4.5", "小杯", "大杯"),
     ],
 )
-def test_sizes_are_one_drink(text: str, small: str, large: str) -> None:
+def test_sizes_are_imported_as_options_of_one_drink(text: str, small: str, large: str) -> None:
     parsed = read(text)
     assert prices(parsed) == {f"Pils {small}": 300, f"Pils {large}": 450}
     assert [product.price_minor for product in parsed.products] == [300]
@@ -266,7 +266,7 @@ def test_each_size_uses_its_own_amounts() -> None:
     assert (change.kind, change.replacement, change.quantity_base) == ("replace", "Gin", 80_000)
 
 
-def test_sizes_leave_the_other_choices_of_a_drink_and_what_its_options_pour() -> None:
+def test_importing_sizes_keeps_other_option_groups_and_recipe_changes() -> None:
     more = (RecipeChange("scale", "", percent=167),)
     sizes = ChoiceGroup("Glass", 1, 1, (Option("0.3", 0, True), Option("0.5", 100, False, more)))
     shandy = ChoiceGroup("Shandy", 0, 1, (Option("Lemonade"),))
@@ -277,14 +277,14 @@ def test_sizes_leave_the_other_choices_of_a_drink_and_what_its_options_pour() ->
     )
 
 
-def test_the_last_size_on_sale_is_not_charged_on_top() -> None:
+def test_only_remaining_size_becomes_the_base_price_without_options() -> None:
     sizes = ChoiceGroup("Size", 1, 1, (Option("S", 0, True), Option("L", 150)))
     text = "Name,Size,Price,Archived⏎Pils,S,3,Y⏎Pils,L,4.5,N"
     parsed = read(text, choices={"pils": (sizes,)})
     assert (parsed.products[0].price_minor, parsed.choices[0].groups) == (450, ())
 
 
-def test_a_quantity_is_imported_only_once_somebody_says_that_it_is_stock() -> None:
+def test_quantity_column_is_imported_as_stock_only_after_confirmation() -> None:
     text = "Name,Price,Quantity⏎Pils,4.50,24"
     parsed = read(text)
     asked = question(parsed)
@@ -294,7 +294,7 @@ def test_a_quantity_is_imported_only_once_somebody_says_that_it_is_stock() -> No
     assert (amounts(answered), answered.stock) == ({"Pils": 1_000}, (("Pils", 24),))
 
 
-def test_an_alcohol_column_of_yes_and_no_is_not_a_strength() -> None:
+def test_yes_no_alcohol_column_is_not_read_as_abv() -> None:
     parsed = read("Name,Price,Alcohol⏎Negroni,9,1⏎Cola,3,0")
     assert [one.details and one.details.abv_permille for one in parsed.products] == [None, None]
 
@@ -407,7 +407,7 @@ Cola,,,,4,2.50,1,,,,c
 
 
 @pytest.mark.parametrize("program", EXPORTS)
-def test_an_export_needs_no_mapping(program: str) -> None:
+def test_pos_or_shop_export_is_imported_without_a_mapping(program: str) -> None:
     parsed = read(EXPORTS[program])
     assert prices(parsed) == {"Pils Small": 300, "Pils Large": 450, "Cola": 250}
     assert [product.section for product in parsed.products] == ["Beer", "Drinks"]
@@ -427,7 +427,7 @@ def test_each_variation_has_its_own_stock() -> None:
     ]
 
 
-def test_two_stores_with_other_prices_are_asked_about() -> None:
+def test_export_with_different_prices_per_store_asks_which_store() -> None:
     text = (
         "Handle,Name,Available for sale [A],Price [A],Available for sale [B],Price [B]⏎"
         "p,Pils,Y,4,Y,4.50⏎c,Cola,Y,2,N,2"
@@ -437,7 +437,7 @@ def test_two_stores_with_other_prices_are_asked_about() -> None:
     assert prices(read(text, stated=second.stated)) == {"Pils": 450}
 
 
-def test_a_composite_item_keeps_its_parts_and_an_export_wipes_no_recipe() -> None:
+def test_composite_item_keeps_its_parts_and_an_export_keeps_existing_recipes() -> None:
     today = {"gimlet": read("Name,Price,Ingredient,Amount⏎Gimlet,9,Gin,6 cl").products[0]}
     parsed = read(
         "Handle,SKU,Name,SKU of included item,Quantity of included item,Price [Owl]⏎"

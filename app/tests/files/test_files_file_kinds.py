@@ -1,4 +1,4 @@
-"""Whatever is no menu is refused with what it is and what to do instead."""
+"""Tests that a file that is not a menu is refused with its type and what to do instead."""
 
 import io
 import zipfile
@@ -52,7 +52,7 @@ def compound(stream: str) -> bytes:
         (archive("cocktails/a/data.json"), "cocktails/a/data.json is not JSON", ""),
     ],
 )
-def test_a_file_that_is_no_menu_is_called_by_its_name(data: bytes, kind: str, remedy: str) -> None:
+def test_non_menu_file_is_refused_with_type_and_remedy(data: bytes, kind: str, remedy: str) -> None:
     parsed = choose_format(data).parse(data, currency="EUR", options=ReadOptions())
     message = parsed.errors[0].message
     assert kind in message
@@ -68,17 +68,17 @@ def test_a_file_that_is_no_menu_is_called_by_its_name(data: bytes, kind: str, re
         "品名,账面,数量",
     ],
 )
-def test_a_stocktake_is_called_by_its_name(header: str) -> None:
+def test_stocktake_uploaded_as_a_menu_is_recognised(header: str) -> None:
     (fault,) = parse_csv(f"{header}\n".encode(), currency="EUR").errors
     assert "it is a stocktake. Count the shelf" in fault.message
 
 
-def test_a_recipe_in_a_table_is_no_stocktake() -> None:
+def test_recipe_table_is_not_mistaken_for_a_stocktake() -> None:
     faults = parse_csv(b"ingredient,amount,unit\nGin,5,cl\n", currency="EUR").errors
     assert [fault.column for fault in faults] == ["price", "product"]
 
 
-def test_an_archive_is_not_unpacked_beyond_the_size_of_a_recipe() -> None:
+def test_archive_entry_larger_than_the_recipe_limit_is_refused() -> None:
     data = archive("cocktails/a/data.json", content=bytes(100 * RECIPE_BYTES_MAX))
     assert len(data) < 100_000
     parsed = choose_format(data).parse(data, currency="EUR", options=ReadOptions())

@@ -1,4 +1,4 @@
-"""Recipes of other programs, as their files have them, become drinks that wait for a price."""
+"""Tests importing other programs' recipe files as drinks without a price."""
 
 import io
 import json
@@ -75,7 +75,7 @@ NEGRONI_LINES = [
     ("Orange peel", 1_000, True),
 ]
 
-# In the form of the answers of TheCocktailDB.
+# In the format of TheCocktailDB's API responses.
 COCKTAILDB = {
     "drinks": [
         {
@@ -136,7 +136,7 @@ def pack(files: dict[str, Any]) -> bytes:
         json.dumps(DAIQUIRI).encode("utf-16"),
     ],
 )
-def test_a_recipe_for_search_engines_is_found_wherever_it_is(content: Any) -> None:
+def test_schema_org_recipe_is_found_in_each_json_ld_layout(content: Any) -> None:
     parsed = read(content)
     assert lines(parsed) == DAIQUIRI_LINES
     drink = parsed.products[0]
@@ -152,7 +152,7 @@ def test_a_recipe_for_search_engines_is_found_wherever_it_is(content: Any) -> No
     assert (ice.ingredient, ice.reason[:18]) == ("Ice", "no amount is given")
 
 
-def test_a_recipe_that_is_marked_in_the_text_of_a_page() -> None:
+def test_microdata_recipe_is_read_from_a_page() -> None:
     parsed = read(
         page(
             '<body><div itemscope itemtype="https://schema.org/Recipe">'
@@ -178,7 +178,7 @@ def test_a_recipe_that_is_marked_in_the_text_of_a_page() -> None:
         pack({"_meta.json": {"type": "schema"}, "cocktails/negroni/recipe.json": SCHEMA}),
     ],
 )
-def test_recipes_of_bar_assistant_come_with_all_that_a_menu_has_a_place_for(content: Any) -> None:
+def test_bar_assistant_recipe_is_imported_with_substitutes_and_details(content: Any) -> None:
     parsed = read(content)
     assert lines(parsed) == NEGRONI_LINES
     drink = parsed.products[0]
@@ -210,7 +210,7 @@ def test_another_programs_recipe_never_makes_a_drink_alcohol_free(
     assert details.abv_permille == abv_permille
 
 
-def test_drinks_of_thecocktaildb() -> None:
+def test_thecocktaildb_drink_is_imported() -> None:
     parsed = read(COCKTAILDB)
     assert lines(parsed) == [("Gin", 60_000, False), ("Lime juice", 30_000, False)]
     assert parsed.products[0].section == "Ordinary Drink"
@@ -218,7 +218,7 @@ def test_drinks_of_thecocktaildb() -> None:
     assert parsed.products[0].details.method == "Shake with ice."
 
 
-def test_a_drink_that_the_bar_has_keeps_its_price_and_its_section() -> None:
+def test_import_keeps_the_price_and_section_of_an_existing_drink() -> None:
     today = {"negroni": ImportProduct("Short", "Negroni", "Ours.", 1_100, ())}
     (drink,) = read(PACKED, products=today).products
     assert (drink.section, drink.description, drink.price_minor) == ("Short", "Ours.", 1_100)
@@ -243,12 +243,14 @@ def test_a_drink_that_the_bar_has_keeps_its_price_and_its_section() -> None:
         ("", "", ""),
     ],
 )
-def test_a_line_is_an_amount_and_an_ingredient(line: str, amount: str, ingredient: str) -> None:
+def test_recipe_line_is_split_into_amount_and_ingredient(
+    line: str, amount: str, ingredient: str
+) -> None:
     found = split_ingredient(line)
     assert (found.amount, found.ingredient) == (amount, ingredient)
 
 
-def take_in(scene: BarScene, content: Any) -> AnyCommand:
+def upload_and_commit_command(scene: BarScene, content: Any) -> AnyCommand:
     parsed = read(content)
     upload = scene.command(
         CreateMenuImport,
@@ -264,7 +266,7 @@ def take_in(scene: BarScene, content: Any) -> AnyCommand:
 
 def test_a_drink_without_a_price_is_not_sold_until_it_has_one() -> None:
     scene = BarScene()
-    scene.accepted(take_in(scene, PACKED))
+    scene.accepted(upload_and_commit_command(scene, PACKED))
     (negroni,) = (row for row in scene.state.rows.values() if isinstance(row, Product))
     assert negroni.status == "unpriced"
     shown = scene.command(UpdateProduct, product_id=negroni.id, status="active")
@@ -277,15 +279,15 @@ def test_a_drink_without_a_price_is_not_sold_until_it_has_one() -> None:
     product = scene.accepted(priced).answer
     assert product is not None
     assert (product.status, product.price_minor) == ("active", 900)
-    scene.accepted(take_in(scene, PACKED))
+    scene.accepted(upload_and_commit_command(scene, PACKED))
     again = scene.state.rows[negroni.key]
     assert isinstance(again, Product)
     assert (again.status, again.price_minor) == ("active", 900)
 
 
-def test_a_drink_that_was_put_away_without_a_price_comes_back_without_one() -> None:
+def test_archived_unpriced_drink_needs_a_price_to_be_reactivated() -> None:
     scene = BarScene()
-    scene.accepted(take_in(scene, PACKED))
+    scene.accepted(upload_and_commit_command(scene, PACKED))
     (negroni,) = (row for row in scene.state.rows.values() if isinstance(row, Product))
     away = scene.command(UpdateProduct, product_id=negroni.id, status="archived")
     assert scene.accepted(away).answer.status == "unpriced_archived"
@@ -295,9 +297,9 @@ def test_a_drink_that_was_put_away_without_a_price_comes_back_without_one() -> N
     assert scene.accepted(priced).answer.status == "active"
 
 
-def test_the_first_release_refuses_what_has_no_price() -> None:
+def test_release_1_commit_command_refuses_unpriced_drinks() -> None:
     scene = BarScene()
-    command = take_in(scene, PACKED)
+    command = upload_and_commit_command(scene, PACKED)
     assert isinstance(command, CommitRecipes)
     old = CommitMenuImport(
         id=command.id,
@@ -310,12 +312,12 @@ def test_the_first_release_refuses_what_has_no_price() -> None:
     assert not [row for row in scene.state.rows.values() if isinstance(row, Ingredient)]
 
 
-def test_a_recipe_without_a_name_is_told_so() -> None:
+def test_recipe_without_a_name_is_refused_with_the_reason() -> None:
     (fault,) = read({"@type": "Recipe", "recipeIngredient": ["3 cl gin"]}).errors
     assert "a recipe without a `name`" in fault.message
 
 
-def test_a_character_reference_is_read_once_wherever_it_stands() -> None:
+def test_html_character_references_are_decoded_exactly_once() -> None:
     name, once = "Gin &amp;amp co", "Gin &amp co"
     parts = {"name": name, "amount": 30, "units": "ml"}
     as_text = lines(read(DAIQUIRI | {"recipeIngredient": [f"30 ml {name}"]}))

@@ -1,5 +1,3 @@
-"""The preview of an upload: what it says is what the commit does."""
-
 from typing import Any
 
 from bar_scene import BarScene
@@ -27,7 +25,7 @@ HEADER = ",".join(COLUMNS) + "\n"
 
 
 class Upload:
-    """A bar whose menu comes from files."""
+    """A bar with helpers to upload, preview and commit menu files."""
 
     def __init__(self) -> None:
         self.scene = BarScene()
@@ -58,9 +56,9 @@ class Upload:
         )
         menu_import = self.scene.accepted(upload).answer
         assert isinstance(menu_import, MenuImport)
-        return upload.id, self.look_at(menu_import)
+        return upload.id, self.preview_of(menu_import)
 
-    def look_at(self, menu_import: MenuImport) -> MenuPreview:
+    def preview_of(self, menu_import: MenuImport) -> MenuPreview:
         rows = self.scene.state.rows
         bar = rows[Bar.at(self.scene.bar_id)]
         assert isinstance(bar, Bar)
@@ -82,7 +80,7 @@ def kinds(changes: tuple[ProductChange, ...]) -> list[tuple[str, str]]:
 FIRST = "Sours,Daiquiri,,9,Rum,60,ml,\nSours,Gimlet,,9,Gin,60,ml,\nLong,Water,,0,,,,\n"
 
 
-def test_new_changed_unchanged_and_what_the_file_does_not_name() -> None:
+def test_preview_marks_products_as_new_changed_unchanged_or_not_in_file() -> None:
     upload = Upload()
     import_id, changes = upload.preview(FIRST)
     assert kinds(changes) == [("Daiquiri", "new"), ("Gimlet", "new"), ("Water", "new")]
@@ -105,7 +103,7 @@ def test_new_changed_unchanged_and_what_the_file_does_not_name() -> None:
     ]
 
 
-def test_a_hidden_product_comes_back_and_a_moved_one_moves() -> None:
+def test_preview_shows_status_and_position_changes() -> None:
     upload = Upload()
     import_id, _ = upload.preview(FIRST)
     upload.commit(import_id)
@@ -117,7 +115,7 @@ def test_a_hidden_product_comes_back_and_a_moved_one_moves() -> None:
     assert fields == {"Gimlet": [], "Daiquiri": ["position"], "Water": ["status", "position"]}
 
 
-def test_new_ingredients_are_counted_as_they_are_made_substitutes_too() -> None:
+def test_preview_lists_new_ingredients_including_substitutes() -> None:
     upload = Upload()
     import_id, preview = upload.upload(
         "section,product,price,ingredient,amount,unit,substitutes\n"
@@ -130,7 +128,7 @@ def test_new_ingredients_are_counted_as_they_are_made_substitutes_too() -> None:
     assert preview.products[0].fields[0].before == "60 ml Rum or Vodka or Gin"
 
 
-def test_what_would_refuse_the_commit_is_in_the_preview() -> None:
+def test_preview_shows_the_refusal_that_the_commit_would_get() -> None:
     upload = Upload()
     import_id, preview = upload.upload(HEADER + "Sours,Daiquiri,,9,Rum,60,ml,\n")
     assert preview.refusal == ""
@@ -149,11 +147,11 @@ def test_what_would_refuse_the_commit_is_in_the_preview() -> None:
     refused = upload.scene.refused(
         upload.scene.command(CommitMenuImport, bar_id=upload.scene.bar_id, import_id=import_id)
     )
-    assert upload.look_at(menu_import).refusal == refused.detail
+    assert upload.preview_of(menu_import).refusal == refused.detail
     assert "Rum (g, not ml)" in refused.detail
 
 
-def test_long_texts_are_cut() -> None:
+def test_preview_truncates_long_texts() -> None:
     upload = Upload()
     import_id, _ = upload.preview("A,B,,1,,,,\n")
     upload.commit(import_id)
@@ -180,7 +178,7 @@ def as_rows(menu: list[Any]) -> str:
 
 @settings(max_examples=60, deadline=None)
 @given(drinks, drinks)
-def test_what_the_preview_says_is_what_the_commit_does(first: list[Any], then: list[Any]) -> None:
+def test_preview_matches_the_commit_for_any_two_menus(first: list[Any], then: list[Any]) -> None:
     upload = Upload()
     import_id, _ = upload.preview(as_rows(first))
     upload.commit(import_id)

@@ -1,4 +1,4 @@
-"""JSON is read as programs write it and as people leave it, and no two ways are taken for one."""
+"""Tests that the JSON reader tolerates common deviations and refuses ambiguous input."""
 
 import json
 
@@ -28,15 +28,15 @@ WANTED = json.loads(MENU)
         "\ufeff" + MENU,
     ],
 )
-def test_what_people_leave_in_it_is_overlooked(text: str) -> None:
+def test_code_fences_comments_trailing_commas_smart_quotes_and_bom_are_tolerated(text: str) -> None:
     assert load_json(text) == WANTED
 
 
-def test_a_value_on_each_line_is_a_list() -> None:
+def test_json_lines_are_read_as_a_list() -> None:
     assert load_json('{"a": 1}\n{"a": 2}\n') == [{"a": 1}, {"a": 2}]
 
 
-def test_a_number_is_what_it_says_however_long_it_is_written() -> None:
+def test_json_numbers_are_read_as_exact_text() -> None:
     assert load_json('[2.45E+1, 2.50, 1e3, "1e3"]') == ["24.5", "2.50", "1e3", "1e3"]
 
 
@@ -50,7 +50,7 @@ def test_a_number_is_what_it_says_however_long_it_is_written() -> None:
         ('{"a": 1, "a": 2}', 1, "more than once"),
     ],
 )
-def test_a_fault_is_told_with_its_line(text: str, line: int, message: str) -> None:
+def test_json_error_reports_its_line(text: str, line: int, message: str) -> None:
     with pytest.raises(Unreadable, match=message) as refused:
         load_json(text)
     assert refused.value.line == line
@@ -59,14 +59,14 @@ def test_a_fault_is_told_with_its_line(text: str, line: int, message: str) -> No
 @pytest.mark.parametrize(
     "text", ['{"\\' * 300_000, "/*" * 600_000, "[" + '"\\"' * 400_000, "/" * 1_000_000]
 )
-def test_what_never_ends_is_refused_at_once(text: str) -> None:
+def test_huge_unterminated_json_is_refused(text: str) -> None:
     choose_format(text.encode())
     with pytest.raises(Unreadable):
         load_json(text)
 
 
 @pytest.mark.parametrize("encoding", ["cp1252", "utf-16", "utf-16-le", "utf-32", "mac_roman"])
-def test_recipes_and_menus_are_read_in_the_code_page_of_their_program(encoding: str) -> None:
+def test_json_and_html_are_read_in_legacy_encodings(encoding: str) -> None:
     recipe = '{"@type": "Recipe", "name": "Crème", "recipeIngredient": ["3 cl Añejo"]}'
     page = f'<html><script type="application/ld+json">{recipe}</script></html>'
     for text, name in ((MENU, WANTED["products"][0]["name"]), (recipe, "Crème"), (page, "Crème")):
@@ -75,7 +75,7 @@ def test_recipes_and_menus_are_read_in_the_code_page_of_their_program(encoding: 
         assert [product.name for product in parsed.products] == [name]
 
 
-def test_a_page_is_read_in_the_code_page_that_it_declares() -> None:
+def test_html_is_read_in_its_declared_charset() -> None:
     recipe = '{"@type": "Recipe", "name": "Водка", "recipeIngredient": ["3 cl Мёд"]}'
     page = (
         f'<meta charset="koi8-r"><title>Cтранно Ж</title>'

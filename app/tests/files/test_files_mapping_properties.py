@@ -1,4 +1,4 @@
-"""Whatever the headers, cells and stated columns of a table, it is read or refused."""
+"""Tests that a table with random headers, cells and mappings is either read or refused."""
 
 import random
 from contextlib import suppress
@@ -48,7 +48,7 @@ def table(
 
 
 @pytest.mark.parametrize("seed", range(2))
-def test_a_menu_has_storable_drinks_or_says_why_not(seed: int) -> None:
+def test_random_menu_table_gives_storable_drinks_or_errors(seed: int) -> None:
     chance = random.Random(seed)
     for _ in range(FILES):
         data, stated = table(chance, MENU, ["Name", "Price"])
@@ -59,7 +59,7 @@ def test_a_menu_has_storable_drinks_or_says_why_not(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", range(2))
-def test_a_stock_file_has_storable_lines(seed: int) -> None:
+def test_random_stock_table_gives_storable_lines_or_is_refused(seed: int) -> None:
     chance = random.Random(seed)
     for _ in range(FILES):
         kind = chance.choice(("stocktake", "delivery"))

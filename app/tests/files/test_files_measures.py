@@ -1,4 +1,4 @@
-"""Measures of real recipes: each is read to one base quantity, or refused for a reason."""
+"""Tests that each recipe measure is read as one base quantity or refused with a reason."""
 
 from fractions import Fraction
 from pathlib import Path
@@ -23,7 +23,7 @@ from bitebyte.files.measures.term import MeasureRefused
 from bitebyte.files.measures.tokens import LENGTH_MAX, tokenize
 
 BOUNDED_LENGTH = 600
-"""Characters of a reason or of all notes together: a person has to read them."""
+"""The most characters in one reason, or in all notes together, so that they stay readable."""
 
 
 def entries(groups: dict[str, str]) -> list[tuple[str, str, str]]:
@@ -35,7 +35,7 @@ def entries(groups: dict[str, str]) -> list[tuple[str, str, str]]:
 
 
 def test_each_measure_of_the_corpus_is_read() -> None:
-    """One test for all, because pytest's own work for a case costs more than the case."""
+    """Loops in one test, because pytest's overhead per case exceeds the cost of the case."""
     for typed, ingredient, expected in entries(READ):
         quantity = read_measure(typed, ingredient=ingredient).quantity
         assert f"{quantity.base} {quantity.base_unit}" == expected, (typed, ingredient)
@@ -46,7 +46,7 @@ def test_a_garnish_is_optional(typed: str, ingredient: str) -> None:
     assert read_measure(typed, ingredient=ingredient).is_optional
 
 
-def test_other_measures_are_not() -> None:
+def test_measures_without_a_garnish_marker_are_not_optional() -> None:
     assert not any(
         read_measure(typed, ingredient=ingredient).is_optional
         for typed, ingredient, _ in entries(READ)
@@ -55,13 +55,15 @@ def test_other_measures_are_not() -> None:
 
 
 @pytest.mark.parametrize("typed", ["", "  ", "\n", ";", "—", "1 " * 101])
-def test_nothing_and_too_much_are_refused(typed: str) -> None:
+def test_empty_or_overlong_measure_is_refused(typed: str) -> None:
     with pytest.raises(MeasureRefused, match=r"no amount is given|at most 200 characters"):
         read_measure(typed)
 
 
 @pytest.mark.parametrize(("typed", "ingredient", "unsized"), entries(REFUSED))
-def test_what_has_no_size_is_asked_for(typed: str, ingredient: str, unsized: str) -> None:
+def test_measure_without_a_fixed_size_is_refused_until_a_size_is_given(
+    typed: str, ingredient: str, unsized: str
+) -> None:
     with pytest.raises(MeasureRefused, match="say at the upload how much") as raised:
         read_measure(typed, ingredient=ingredient)
     assert raised.value.unsized == unsized
@@ -72,14 +74,14 @@ def test_what_has_no_size_is_asked_for(typed: str, ingredient: str, unsized: str
 
 
 @pytest.mark.parametrize(("typed", "ingredient", "reason"), entries(REFUSED_OTHERWISE))
-def test_it_is_refused_with_a_reason(typed: str, ingredient: str, reason: str) -> None:
+def test_bad_measure_is_refused_with_the_reason(typed: str, ingredient: str, reason: str) -> None:
     with pytest.raises(MeasureRefused) as raised:
         read_measure(typed, ingredient=ingredient)
     assert reason in str(raised.value)
     assert raised.value.unsized == ""
 
 
-def test_the_corpus_is_as_varied_as_a_real_collection() -> None:
+def test_corpus_has_over_600_valid_and_200_refused_measures() -> None:
     read, refused = len(entries(READ)), len(entries(REFUSED)) + len(entries(REFUSED_OTHERWISE))
     assert read > 600
     assert refused > 200
@@ -108,7 +110,7 @@ def test_the_corpus_is_as_varied_as_a_real_collection() -> None:
         ("1 lb", "", "rounded to 453,592 mg"),
     ],
 )
-def test_what_might_have_been_meant_otherwise_is_said(
+def test_assumption_about_an_ambiguous_measure_is_reported_in_a_note(
     typed: str, ingredient: str, note: str
 ) -> None:
     assert note in read_measure(typed, ingredient=ingredient).notes
@@ -117,11 +119,11 @@ def test_what_might_have_been_meant_otherwise_is_said(
 @pytest.mark.parametrize(
     "typed", ["45 ml", "1 1/2 oz", "2 dashes", "½ oz", "1,5 cl", "2 TL", "1 l"]
 )
-def test_what_says_it_plainly_needs_no_note(typed: str) -> None:
+def test_unambiguous_measure_has_no_note(typed: str) -> None:
     assert read_measure(typed).notes == ()
 
 
-def test_an_amount_is_shown_in_its_unit_in_a_known_one_and_exactly() -> None:
+def test_quantity_description_shows_the_typed_metric_and_base_amounts() -> None:
     assert describe_quantity(read_measure("1 1/2 oz").quantity) == "1.5 oz = 45 ml (45,000 µl)"
     assert describe_quantity(read_measure("45 ml").quantity) == "45 ml (45,000 µl)"
     third = read_measure("1/3", ingredient="Cucumber")
@@ -133,7 +135,7 @@ def test_a_mistyped_measure_gets_a_suggestion() -> None:
         read_measure("1 teapsoon")
 
 
-def test_a_bar_states_sizes_and_a_size_in_the_row_goes_first() -> None:
+def test_stated_sizes_are_used_unless_the_row_gives_its_own_size() -> None:
     sizes = {"can": parse_quantity("330", "ml"), "part": parse_quantity("1", "oz")}
     assert read_measure("2 cans", sizes=sizes).quantity.base == 660_000
     assert read_measure("1/2 part", sizes=sizes).quantity.base == 15_000
@@ -143,15 +145,15 @@ def test_a_bar_states_sizes_and_a_size_in_the_row_goes_first() -> None:
     assert read_measure("garnish", sizes={"garnish": parse_quantity("1", "piece")}).is_optional
 
 
-# The table
+# The table of measures
 
 
-def test_every_spelling_of_the_table_can_be_written() -> None:
+def test_every_spelling_in_the_measure_table_survives_tokenizing() -> None:
     for spelling in MEASURES:
         assert " ".join(token.text for token in tokenize(spelling)) == spelling
 
 
-def test_every_measure_is_sized_in_a_unit_that_the_bar_has() -> None:
+def test_every_measure_has_a_known_unit_and_a_positive_size() -> None:
     for measure in MEASURES.values():
         if isinstance(measure, Measure):
             assert measure.unit in UNITS
@@ -162,14 +164,14 @@ def test_every_measure_is_sized_in_a_unit_that_the_bar_has() -> None:
         assert size is None or parse_quantity(*size).base > 0
 
 
-def test_the_page_on_menu_files_names_every_measure_that_a_bar_may_size() -> None:
+def test_manual_lists_every_measure_without_a_fixed_size() -> None:
     page = (Path(__file__).parents[3] / "docs" / "running-a-bar" / "menu-files.md").read_text(
         encoding="utf-8"
     )
     assert [name for name in UNSIZED_NAMES if f"`{name}`" not in page] == []
 
 
-# Whatever is typed
+# Arbitrary input
 
 words = st.sampled_from(
     [*MEASURES, "of", "a", "to", "or", "and", "plus", "x", "juice of", "half", "about", "fresh"]
@@ -212,7 +214,7 @@ def read_or_reason(typed: str, ingredient: str) -> Reading | None:
 
 
 @given(st.one_of(messy, st.text(max_size=300)), ingredients)
-def test_anything_is_read_or_refused_and_its_own_words_are_read_the_same(
+def test_any_text_is_refused_or_read_as_a_quantity_that_round_trips(
     typed: str, ingredient: str
 ) -> None:
     reading = read_or_reason(typed, ingredient)
@@ -242,14 +244,14 @@ def test_mixed_numbers_are_exact_to_half_a_base_unit(
 
 
 @given(st.fractions(0, 1000, max_denominator=64))
-def test_a_number_that_is_spelled_reads_back(value: Fraction) -> None:
+def test_spelled_decimal_number_round_trips(value: Fraction) -> None:
     spelled = spell(value)
     if "/" not in spelled and value > 0:
         assert abs(parse_decimal(spelled) - value) <= Fraction(1, 10**6)
 
 
-def test_the_longest_text_takes_no_longer_than_any() -> None:
-    """No pattern makes the grammar look at the same words again and again, or too deep."""
+def test_longest_repetitive_measures_are_read_or_refused() -> None:
+    """These patterns would expose exponential backtracking or deep recursion in the grammar."""
     patterns = (
         "1 ", "1 can ", "1 (", "1/", "a ", "1 oz or ", "dash + 1 ", "1-2 ", "x 1 x ", "two and ",
         "half a ",

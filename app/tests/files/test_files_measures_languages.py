@@ -1,4 +1,4 @@
-"""Measures as people type them in Chinese, Spanish and French, and as the site shows them."""
+"""Tests measures typed in Chinese, Spanish and French, and the unit names that the site shows."""
 
 import re
 import time
@@ -81,13 +81,13 @@ def entries(groups: dict[str, str]) -> list[tuple[str, str, str]]:
 
 
 @pytest.mark.parametrize(("typed", "ingredient", "expected"), entries(READ))
-def test_it_is_read_as_the_same_in_english_is(typed: str, ingredient: str, expected: str) -> None:
+def test_non_english_measures_are_read(typed: str, ingredient: str, expected: str) -> None:
     quantity = read_measure(typed, ingredient=ingredient).quantity
     assert f"{quantity.base} {quantity.base_unit}" == expected
 
 
 @pytest.mark.parametrize(("typed", "ingredient", "unsized"), entries(SIZES_ASKED))
-def test_what_has_no_size_in_any_language_is_asked_for(
+def test_non_english_measure_without_a_fixed_size_asks_for_one(
     typed: str, ingredient: str, unsized: str
 ) -> None:
     with pytest.raises(MeasureRefused) as raised:
@@ -96,26 +96,27 @@ def test_what_has_no_size_in_any_language_is_asked_for(
 
 
 @pytest.mark.parametrize(("typed", "ingredient", "reason"), entries(REFUSED))
-def test_what_could_be_two_amounts_is_refused(typed: str, ingredient: str, reason: str) -> None:
+def test_ambiguous_non_english_measure_is_refused(typed: str, ingredient: str, reason: str) -> None:
     with pytest.raises(MeasureRefused, match=reason):
         read_measure(typed, ingredient=ingredient)
 
 
-# What the site shows
+# Unit names on the site
 
 LOCALES = Path(__file__).parents[3] / "web" / "src" / "locales"
 LANGUAGES = ("de", "en", "es", "fr", "zh-CN")
 MAY_BE_ASKED = {"bottle", "can", "cup", "scoop"}
-"""The first two have no size anywhere; `Tasse`, `杯` and `勺` say less than `cup` and `scoop`."""
+"""Bottles and cans have no fixed size. `Tasse`, `杯` and `勺`, the translations of `cup` and
+`scoop`, are vaguer than the English words."""
 OWN_UNITS = {"lime": "Lime juice", "lemon": "Lemon juice", "egg": "Egg white"}
-"""Units that only the ingredient's own conversion sizes, each with such an ingredient."""
+"""Maps each unit that needs an ingredient's own conversion to an example ingredient."""
 
 _MESSAGE = re.compile(r'msgid "(.+)"\nmsgstr "(.+)"')
 _FORM = re.compile(r"(?:one|other) \{([^}]+)\}")
 
 
 def shown_units(language: str) -> dict[str, list[str]]:
-    """By code, the forms in which `lib/quantity.ts` shows a unit."""
+    """Returns the plural forms that `lib/quantity.ts` shows for each unit code."""
     found: dict[str, list[str]] = {}
     for block in (LOCALES / language / "order.po").read_text(encoding="utf-8").split("\n\n"):
         message = _MESSAGE.search(block)
@@ -151,7 +152,7 @@ def is_size_asked(typed: str) -> bool:
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_a_unit_is_read_back_in_the_language_in_which_the_site_shows_it(language: str) -> None:
+def test_every_translated_unit_name_on_the_site_can_be_parsed(language: str) -> None:
     units = shown_units(language)
     assert len(units) >= 16
     for code, forms in units.items():
@@ -165,7 +166,7 @@ def test_a_unit_is_read_back_in_the_language_in_which_the_site_shows_it(language
                 assert quantity.base == parse_quantity("2", code).base, form
 
 
-# A line that has both
+# Lines with an amount and an ingredient
 
 
 @pytest.mark.parametrize(
@@ -185,14 +186,14 @@ def test_a_unit_is_read_back_in_the_language_in_which_the_site_shows_it(language
         ("2 cl De Kuyper", "2 cl", "De Kuyper"),
     ],
 )
-def test_a_line_is_an_amount_and_an_ingredient_in_either_order(
+def test_line_is_split_with_the_amount_before_or_after_the_ingredient(
     line: str, amount: str, ingredient: str
 ) -> None:
     found = split_ingredient(line)
     assert (found.amount, found.ingredient) == (amount, ingredient)
 
 
-def test_the_longest_chinese_line_is_split_at_once() -> None:
+def test_longest_chinese_lines_are_split_within_a_second() -> None:
     started = time.process_time()
     for pattern in ("1", "一", "1个", "青柠", "半", "约 ", "汁 1"):
         split_ingredient(("酒" + pattern * LENGTH_MAX)[:LENGTH_MAX])

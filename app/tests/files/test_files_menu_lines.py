@@ -1,4 +1,4 @@
-"""Messy recipe collections as menu files: every line is read or refused, nothing in silence."""
+"""Tests that every recipe line of a messy menu file is read or reported, never dropped."""
 
 import csv
 import io
@@ -39,7 +39,7 @@ def amounts(lines: tuple[LineReading, ...]) -> list[tuple[str, int] | str]:
     ]
 
 
-def test_a_measure_may_stand_in_either_column_or_across_both() -> None:
+def test_measure_can_be_in_the_amount_column_the_unit_column_or_both() -> None:
     parsed = read(
         "Sours,Daiquiri,,9,White rum,1 1/2,oz,\n"
         ",,,,Lime juice,Juice of 1/2,,\n"
@@ -70,13 +70,13 @@ def test_a_measure_may_stand_in_either_column_or_across_both() -> None:
     assert {line.product for line in parsed.lines} == {"Daiquiri"}
 
 
-def test_an_amount_as_the_format_wants_it_stays_as_it_was_typed() -> None:
+def test_well_formed_amount_is_kept_as_typed() -> None:
     parsed = read("A,B,,1,Gin,45.50,ML,\n")
     assert parsed.products[0].lines[0].amount == "45.50"
     assert parsed.lines[0].notes == ()
 
 
-def test_a_refused_line_says_in_which_row_and_column_and_why() -> None:
+def test_refused_line_reports_its_row_column_and_reason() -> None:
     parsed = read(
         "A,B,,1,Gin,2,shots,\n,,,,Tonic,,top up,\n,,,,Lime,1 oz + 1 slice,,\n,,,,Ice,,,\n"
     )
@@ -94,7 +94,7 @@ def test_a_refused_line_says_in_which_row_and_column_and_why() -> None:
     assert parsed.unsized == (("shot", 1), ("top", 1))
 
 
-def test_a_bar_states_the_size_of_its_shot() -> None:
+def test_stated_sizes_resolve_shots_and_top_ups() -> None:
     rows = "A,B,,1,Gin,2,shots,\n,,,,Tonic,,top up,\n"
     parsed = read(rows, sizes=parse_stated_sizes("shot:4 cl; top:100 ml"))
     assert parsed.errors == ()
@@ -105,7 +105,7 @@ def test_a_bar_states_the_size_of_its_shot() -> None:
 # One dimension for each ingredient
 
 
-def test_an_ingredient_is_measured_as_most_of_its_lines_are() -> None:
+def test_ingredient_takes_the_dimension_of_most_of_its_lines() -> None:
     parsed = read(
         "A,One,,1,Mint,1,sprig,\nA,Two,,1,Mint,6,leaves,\nA,Three,,1,Mint,5,g,\nA,Four,,1,mint,1,,\n"
     )
@@ -116,7 +116,7 @@ def test_an_ingredient_is_measured_as_most_of_its_lines_are() -> None:
     assert "give this a name of its own" in parsed.errors[0].message
 
 
-def test_what_the_bar_keeps_decides_before_the_file() -> None:
+def test_existing_ingredient_unit_overrides_the_files_majority() -> None:
     rows = "A,One,,1,Lime,1,oz,\nA,Two,,1,Lime,1,oz,\nA,Three,,1,Lime,1/2,,\n"
     parsed = read(rows, kept_units={"lime": "piece"})
     assert [error.row for error in parsed.errors] == [2, 3]
@@ -138,7 +138,7 @@ def test_a_count_of_eggs_or_lemons_uses_the_size_of_one() -> None:
     assert bases == [30_000, 22_500, 11_250, None]
 
 
-def test_a_part_that_counts_as_a_whole_piece_is_said() -> None:
+def test_wedge_counted_as_a_whole_piece_gets_a_note() -> None:
     (line,) = read("A,One,,1,Lime,1,wedge,\n", kept_units={"lime": "piece"}).lines
     assert line.notes == (
         "one wedge counts as one piece, in which 'Lime' is counted at this bar: write a part,"
@@ -148,7 +148,7 @@ def test_a_part_that_counts_as_a_whole_piece_is_said() -> None:
     assert line.notes == ()
 
 
-def test_a_described_ingredient_has_to_fit_the_bar() -> None:
+def test_described_ingredient_must_match_the_existing_dimension() -> None:
     document = {
         "format": "bitebyte-menu",
         "version": 1,
@@ -162,7 +162,7 @@ def test_a_described_ingredient_has_to_fit_the_bar() -> None:
     assert "in which the bar keeps 'Gin'" in parsed.errors[0].message
 
 
-# Leaving out what is at fault
+# Skipping faulty products
 
 MIXED = (
     "A,Good,,1,Gin,1 1/2,oz,\n"
@@ -175,7 +175,7 @@ MIXED = (
 )
 
 
-def test_a_faulty_row_holds_up_its_product_only_if_that_is_asked_for() -> None:
+def test_faulty_products_are_skipped_only_on_request() -> None:
     strict = read(MIXED)
     assert strict.error_count == 4
     assert strict.left_out == ()
@@ -191,20 +191,20 @@ def test_a_faulty_row_holds_up_its_product_only_if_that_is_asked_for() -> None:
     ]
 
 
-def test_what_concerns_the_whole_file_is_never_left_out() -> None:
+def test_file_level_errors_are_never_skipped() -> None:
     parsed = read("A,Good,,1,Gin,1,oz,\n" + 'A,"Bad', leaves_out_faulty=True)
     assert [(error.row, error.column) for error in parsed.errors] == [(3, "")]
     orphan = read(",,,,Gin,1,oz,\nA,Good,,1,Gin,1,oz,\n", leaves_out_faulty=True)
     assert [(error.row, error.column) for error in orphan.errors] == [(2, "product")]
 
 
-def test_a_file_of_nothing_but_faults_is_no_menu() -> None:
+def test_file_with_only_faulty_products_is_refused() -> None:
     parsed = read("A,Bad,,1,Gin,1,glug,\n", leaves_out_faulty=True)
     assert [error.message for error in parsed.errors] == ["no product of the file can be read"]
     assert len(parsed.left_out) == 1
 
 
-def test_a_document_leaves_out_whole_products_too() -> None:
+def test_json_import_skips_faulty_products_on_request() -> None:
     good = {"ingredient": "Gin", "amount": "1 1/2", "unit": "oz"}
     bad = {"ingredient": "Gin", "amount": "some", "unit": ""}
     products = [
@@ -236,8 +236,8 @@ def test_a_document_leaves_out_whole_products_too() -> None:
 
 
 def collection() -> str:
-    """Every spelling of the corpus in a drink of its own, with the ingredient of the corpus or one
-    of its own, so that dimensions do not meet."""
+    """Returns a CSV menu with one drink per corpus spelling. Ingredient names are numbered, so
+    that their dimensions cannot conflict."""
     file = io.StringIO()
     writer = csv.writer(file)
     writer.writerow(COLUMNS)
@@ -251,7 +251,7 @@ def collection() -> str:
     return file.getvalue()
 
 
-def test_a_collection_is_read_taken_over_and_exported_the_same_again() -> None:
+def test_corpus_menu_is_imported_and_round_trips_through_exports() -> None:
     parsed = parse_csv(
         collection().encode(), currency="EUR", options=ReadOptions(leaves_out_faulty=True)
     )
@@ -284,7 +284,7 @@ def test_a_collection_is_read_taken_over_and_exported_the_same_again() -> None:
         assert {change.kind for change in preview.products} == {"unchanged"}
 
 
-# Whatever is uploaded
+# Arbitrary uploads
 
 cells = st.one_of(
     st.sampled_from(
@@ -295,9 +295,8 @@ cells = st.one_of(
 tables = st.lists(st.lists(cells, max_size=9), max_size=8)
 
 
-def outcome_is_whole(parsed: ParsedMenu, *, leaves_out: bool) -> None:
-    """Nothing is lost: every line is read or has a reason, every fault is counted and fit to
-    store."""
+def assert_complete_outcome(parsed: ParsedMenu, *, leaves_out: bool) -> None:
+    """Checks that each line has a quantity or a reason, and each error is counted and storable."""
     assert len(parsed.errors) <= parsed.error_count
     for error in (*parsed.errors, *parsed.left_out):
         assert error.message.isprintable()
@@ -321,14 +320,14 @@ def test_any_table_is_read_or_refused_row_by_row(
     writer.writerows([COLUMNS, *table])
     data = file.getvalue().encode("utf-8", "surrogatepass")
     options = ReadOptions(leaves_out_faulty=leaves_out)
-    outcome_is_whole(parse_csv(data, currency="EUR", options=options), leaves_out=leaves_out)
+    assert_complete_outcome(parse_csv(data, currency="EUR", options=options), leaves_out=leaves_out)
 
 
 @settings(deadline=None)
 @given(st.one_of(st.binary(max_size=200), st.binary(max_size=100).map(HEADER.encode().__add__)))
 def test_any_bytes_are_read_or_refused(data: bytes) -> None:
-    outcome_is_whole(parse_csv(data, currency="EUR"), leaves_out=False)
-    outcome_is_whole(parse_json(data, currency="EUR"), leaves_out=False)
+    assert_complete_outcome(parse_csv(data, currency="EUR"), leaves_out=False)
+    assert_complete_outcome(parse_json(data, currency="EUR"), leaves_out=False)
 
 
 values = st.recursive(
@@ -369,4 +368,4 @@ def test_any_document_is_read_or_refused(
     }
     options = ReadOptions(leaves_out_faulty=leaves_out)
     parsed = parse_json(json.dumps(document).encode(), currency="EUR", options=options)
-    outcome_is_whole(parsed, leaves_out=leaves_out)
+    assert_complete_outcome(parsed, leaves_out=leaves_out)

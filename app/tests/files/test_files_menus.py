@@ -1,4 +1,4 @@
-"""Menu files: everything that is wrong is named, and what is written reads back."""
+"""Tests that menu files report every error, and that exports can be imported again."""
 
 import json
 import unicodedata
@@ -34,7 +34,7 @@ def faults(parsed: ParsedMenu) -> list[tuple[int, str]]:
 # CSV
 
 
-def test_rows_below_the_first_of_a_product_add_to_its_recipe() -> None:
+def test_continuation_rows_add_to_the_products_recipe() -> None:
     parsed = read(
         HEADER
         + 'Sours,Daiquiri,"Rum, lime",9.50,White rum,60,ml,\n'
@@ -60,7 +60,7 @@ def test_rows_below_the_first_of_a_product_add_to_its_recipe() -> None:
 @pytest.mark.parametrize("delimiter", [",", ";", "\t"])
 @pytest.mark.parametrize("prefix", ["", "\ufeff", "\n\n"])
 @pytest.mark.parametrize("newline", ["\n", "\r\n"])
-def test_spreadsheets_write_it_in_their_own_ways(delimiter: str, prefix: str, newline: str) -> None:
+def test_csv_is_read_with_any_delimiter_or_bom(delimiter: str, prefix: str, newline: str) -> None:
     rows = [HEADER.strip().upper(), "Sours,Daiquiri,,9.50,Rum,60,ml,", ",,,,Lime juice,30,ml,"]
     text = prefix + newline.join(rows).replace(",", delimiter) + newline
     parsed = read(text)
@@ -68,7 +68,7 @@ def test_spreadsheets_write_it_in_their_own_ways(delimiter: str, prefix: str, ne
     assert len(parsed.products[0].lines) == 2
 
 
-def test_where_the_comma_does_not_separate_it_may_be_the_decimal_point() -> None:
+def test_semicolon_csv_accepts_decimal_commas() -> None:
     parsed = read(HEADER.replace(",", ";") + "Sours;Daiquiri;;9,50;Rum;22,5;ml;\n")
     assert parsed.errors == ()
     assert parsed.products[0].price_minor == 950
@@ -141,7 +141,7 @@ def test_missing_unknown_and_repeated_columns_are_named() -> None:
         (b"{}", "no header row"),
     ],
 )
-def test_what_is_no_menu_is_refused(data: bytes, message: str) -> None:
+def test_empty_malformed_or_oversized_csv_is_refused(data: bytes, message: str) -> None:
     parsed = read(data)
     assert parsed.error_count >= 1
     assert any(message in error.message for error in parsed.errors)
@@ -153,7 +153,7 @@ def test_at_most_five_thousand_faults_are_listed_and_all_are_counted() -> None:
     assert (len(parsed.errors), parsed.error_count) == (5_000, 6_000)
 
 
-def test_formulas_are_disarmed_and_read_back() -> None:
+def test_formulas_are_escaped_on_export_and_restored_on_import() -> None:
     scene = BarScene()
     names = ["=1+1", "+x", "-x", "@x", "'=x", "''-x", "'x", "x=1"]
     for name in names:
@@ -280,12 +280,12 @@ def test_a_document_describes_ingredients_and_products() -> None:
         ),
     ],
 )
-def test_a_fault_in_a_document_is_pointed_at(value: Any, column: str) -> None:
+def test_json_menu_error_has_a_pointer_to_the_field(value: Any, column: str) -> None:
     assert [error.column for error in read_json(value).errors] == [column]
 
 
-def saved_again() -> dict[str, Any]:
-    """What other programs make of the same menu."""
+def resaved_menus() -> dict[str, Any]:
+    """Returns variants of the same menu, as other programs would save it."""
     plain = document()
     (section,) = plain["sections"]
     (product,) = section["products"]
@@ -310,9 +310,9 @@ def saved_again() -> dict[str, Any]:
     }
 
 
-@pytest.mark.parametrize("name", saved_again())
+@pytest.mark.parametrize("name", resaved_menus())
 def test_a_menu_that_was_saved_by_another_program_is_the_same(name: str) -> None:
-    value = saved_again()[name]
+    value = resaved_menus()[name]
     if name.startswith("a price"):
         del value["sections"][0]["products"][0]["price_minor"]
     parsed = read_json(value)
@@ -350,26 +350,26 @@ def test_every_fault_of_a_document_is_listed() -> None:
         (b'"' + b"x" * MENU_FILE_BYTES_MAX + b'"', "larger than"),
     ],
 )
-def test_what_is_no_document_is_refused(data: bytes, message: str) -> None:
+def test_malformed_or_oversized_json_is_refused(data: bytes, message: str) -> None:
     parsed = read_json(data)
     assert any(message in error.message for error in parsed.errors)
 
 
-def test_fields_of_another_program_are_overlooked_and_named() -> None:
+def test_unknown_json_fields_are_ignored_and_listed_in_a_note() -> None:
     parsed = read_json(with_product(calories=120) | {"exported_at": "2026-07-01"})
     assert parsed.errors == ()
     (note,) = parsed.notes
     assert "`exported_at`, `calories`" in note
 
 
-def test_what_a_fault_quotes_is_fit_to_store() -> None:
+def test_input_quoted_in_an_error_is_printable_and_bounded() -> None:
     parsed = read_json(document(**{"\ud800\x00" + "x" * 1_000: [1]}))
     (error,) = parsed.errors
     assert error.column.isprintable()
     assert len(error.column) <= 300
 
 
-# Both ways
+# Round trips
 
 names = (
     st.text(st.characters(codec="utf-8", exclude_categories=["Cc", "Cn", "Zl", "Zp", "Cf"]))
@@ -395,7 +395,7 @@ menus = st.tuples(
 
 
 def as_seen(scene: BarScene) -> list[tuple[str, list[Any]]]:
-    """The menu without ids: sections, products and recipes in order."""
+    """Returns the sections, products and recipes in order, without IDs."""
     _, products, ingredients = contents(scene)
     by_id = {ingredient.id: ingredient.name for ingredient in ingredients}
     return [
@@ -421,7 +421,7 @@ def as_seen(scene: BarScene) -> list[tuple[str, list[Any]]]:
 @pytest.mark.part("components")
 @settings(max_examples=60, deadline=None)
 @given(menus)
-def test_what_is_exported_reads_back_as_the_same_menu(menu: Any) -> None:
+def test_exported_menu_imports_as_the_same_menu(menu: Any) -> None:
     ingredient_names, sections, drinks = menu
     scene = BarScene()
     ids = [scene.ingredient(name) for name in ingredient_names]
@@ -453,7 +453,7 @@ def test_what_is_exported_reads_back_as_the_same_menu(menu: Any) -> None:
 
 @settings(deadline=None)
 @given(st.binary(max_size=200) | st.text(max_size=200).map(lambda t: t.encode("utf-8", "replace")))
-def test_no_bytes_at_all_make_a_reader_fail(data: bytes) -> None:
+def test_arbitrary_bytes_never_crash_a_menu_parser(data: bytes) -> None:
     for parsed in (
         parse_csv(data, currency="EUR"),
         parse_csv(HEADER.encode() + data, currency="EUR"),
@@ -463,7 +463,7 @@ def test_no_bytes_at_all_make_a_reader_fail(data: bytes) -> None:
         assert all(isinstance(product, ImportProduct) for product in parsed.products)
 
 
-def test_an_export_leaves_out_what_is_not_on_the_menu_and_keeps_what_is_in_stock_secret() -> None:
+def test_export_omits_hidden_products_and_stock_levels() -> None:
     scene = BarScene()
     scene.ingredient("Gin", "700", threshold="100")
     hidden = scene.product(name="Secret")

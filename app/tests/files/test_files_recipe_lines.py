@@ -1,4 +1,4 @@
-"""A whole collection of messy recipes: every line is read, or refused with words that help."""
+"""Tests that every line of a messy recipe collection is read or refused with advice."""
 
 from recipe_lines import LINES
 
@@ -13,7 +13,7 @@ USUAL = parse_stated_sizes(
 
 
 def read(options: ReadOptions) -> tuple[LineReading, ...]:
-    """Each line as a product of its own, so that no line decides over another's dimension."""
+    """Parses each line as its own product and ingredient, so that dimensions cannot conflict."""
     rows = [line.split("|") for line in LINES.replace("\n", " ").split(";")]
     table = [
         f'A,Drink {n},,1,"{ingredient.strip() or "Thing"} {n}","{amount.strip()}","{unit.strip()}"'
@@ -23,7 +23,7 @@ def read(options: ReadOptions) -> tuple[LineReading, ...]:
     return parse_csv(text.encode(), currency="EUR", options=options).lines
 
 
-def test_every_line_is_read_or_refused_with_what_to_do() -> None:
+def test_every_line_is_read_or_refused_with_advice() -> None:
     lines = read(ReadOptions())
     assert len(lines) > 300
     for line in lines:
@@ -32,13 +32,13 @@ def test_every_line_is_read_or_refused_with_what_to_do() -> None:
             assert any(word in line.reason for word in ("Write", "delete", "less than")), line
 
 
-def test_with_the_usual_sizes_three_of_four_have_a_quantity_even_here() -> None:
-    """These are the odd ones: in a real collection most lines say `2 oz`."""
+def test_suggested_sizes_make_three_quarters_of_the_messy_lines_readable() -> None:
+    """The sample favours unusual lines. In a real collection, most look like `2 oz`."""
     lines = read(ReadOptions(sizes=USUAL))
     assert sum(line.quantity is not None for line in lines) / len(lines) > 3 / 4
 
 
-def test_what_is_poured_is_never_counted_in_silence() -> None:
+def test_liquid_is_never_silently_counted_in_pieces() -> None:
     lines = {line.typed + line.ingredient.rsplit(" ", 1)[0]: line for line in read(ReadOptions())}
     assert lines["2 unitsgin"].quantity is None
     assert lines["1 xlime"].quantity is not None

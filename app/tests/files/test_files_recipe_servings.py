@@ -1,4 +1,4 @@
-"""A recipe of another program arrives whole and for one drink, or waits to be confirmed."""
+"""Tests that a third-party recipe is scaled to one serving, or needs confirmation if incomplete."""
 
 import json
 from typing import Any
@@ -52,7 +52,7 @@ def page(made: Any, line: Any = "200 ml rye") -> dict[str, Any]:
         page("1", {"@type": "PropertyValue", "name": "Rye", "value": 50, "unitText": "ml"}),
     ],
 )
-def test_one_drink_has_fifty_millilitres(fields: dict[str, Any]) -> None:
+def test_each_recipe_layout_is_read_as_50_ml_per_serving(fields: dict[str, Any]) -> None:
     parsed = read(fields)
     assert (parsed.errors, parsed.incomplete) == ((), ())
     lines = parsed.products[0].lines
@@ -73,9 +73,7 @@ def test_one_drink_has_fifty_millilitres(fields: dict[str, Any]) -> None:
         (page(["1", "1 litre"]), "1 litre"),
     ],
 )
-def test_a_drink_that_lost_something_waits_to_be_confirmed(
-    fields: dict[str, Any], reason: str
-) -> None:
+def test_incomplete_recipe_is_left_out_until_confirmed(fields: dict[str, Any], reason: str) -> None:
     parsed = read(fields)
     assert (parsed.products, parsed.products_left_out) == ((), ("Manhattan",))
     assert reason in parsed.incomplete[0].reasons[0]
@@ -83,7 +81,7 @@ def test_a_drink_that_lost_something_waits_to_be_confirmed(
     assert (len(confirmed.products), confirmed.errors) == (1, ())
 
 
-def test_a_price_in_json_leaves_the_recipe_of_today() -> None:
+def test_price_only_json_keeps_the_existing_recipe() -> None:
     (today,) = read(page(4)).products
     (priced,) = read({"price": "9"}, products={"manhattan": today}).products
     assert (priced.price_minor, priced.lines) == (900, today.lines)

@@ -1,4 +1,4 @@
-"""One menu, saved in the ways in which people and programs save tables, is the same menu."""
+"""Tests that a menu table is read the same in any encoding, CSV dialect or workbook."""
 
 import codecs
 import json
@@ -25,13 +25,13 @@ Sours,Daiquiri,"Rum, lime",9.50,White rum,60,ml
 
 
 def read(data: str | bytes, **options: object) -> ParsedMenu:
-    """As a bar in euros reads it."""
+    """Parses a menu for a bar whose currency is EUR."""
     content = data.encode() if isinstance(data, str) else data
     return parse_csv(content, currency="EUR", options=ReadOptions(**options))  # type: ignore[arg-type]
 
 
 def accepted(data: str | bytes) -> ParsedMenu:
-    """A file without a fault."""
+    """Parses a menu and asserts that it has no errors."""
     parsed = read(data)
     assert parsed.errors == ()
     return parsed
@@ -40,7 +40,7 @@ def accepted(data: str | bytes) -> ParsedMenu:
 WANTED = read(MENU).products
 
 
-def test_the_menu_is_what_it_says() -> None:
+def test_sample_menu_has_the_expected_prices_sections_and_amounts() -> None:
     daiquiri, cognac = WANTED
     assert (daiquiri.price_minor, cognac.price_minor) == (950, 1200)
     assert cognac.section == "Sours", "a section holds until the next one"
@@ -71,12 +71,12 @@ def test_the_menu_is_what_it_says() -> None:
         MENU.replace('"Rum, lime"', "“Rum, lime”").replace("section", "“section”"),
     ],
 )
-def test_it_is_the_same_however_it_is_saved(data: str | bytes) -> None:
+def test_menu_is_the_same_in_every_encoding_and_csv_dialect(data: str | bytes) -> None:
     assert accepted(data).products == WANTED
 
 
 @pytest.mark.parametrize("delimiter", [";", "\t", "|"])
-def test_cells_end_at_other_signs_where_commas_are_decimal(delimiter: str) -> None:
+def test_other_delimiters_are_read_with_decimal_commas(delimiter: str) -> None:
     text = MENU.replace('"Rum, lime"', "Rum§ lime").replace(",", delimiter)
     text = text.replace("9.50", "9,50").replace("§", ",")
     assert accepted(text).products == WANTED
@@ -84,7 +84,7 @@ def test_cells_end_at_other_signs_where_commas_are_decimal(delimiter: str) -> No
     assert accepted(f"sep={delimiter}\r\n{text}").products == WANTED
 
 
-def test_columns_stand_in_any_order_and_unknown_ones_are_named() -> None:
+def test_columns_can_be_in_any_order_and_unknown_ones_are_reported() -> None:
     rows = [line.split(",") for line in MENU.replace('"Rum, lime"', "Rum").splitlines()]
     turned = "\n".join(",".join([*reversed(row), "checked"]) for row in rows)
     parsed = accepted(turned.replace("section,checked", "section,Remarks"))
@@ -92,7 +92,7 @@ def test_columns_stand_in_any_order_and_unknown_ones_are_named() -> None:
     assert parsed.notes == ("unknown columns were ignored: “Remarks”",)
 
 
-def test_a_column_says_its_unit_or_currency_once() -> None:
+def test_unit_or_currency_in_a_header_applies_to_its_column() -> None:
     parsed = accepted("Name;Preis (EUR);Zutat;Menge (cl)\nNegroni;9,5;Gin;3\n")
     assert parsed.products[0].price_minor == 950
     assert parsed.products[0].lines[0].quantity_base == 30_000
@@ -110,7 +110,7 @@ def test_a_price_list_changes_prices_and_nothing_else() -> None:
     assert (palmetto.section, palmetto.lines) == ("Drinks", ())
 
 
-def test_one_price_that_could_be_two_is_settled_by_the_others_or_refused() -> None:
+def test_ambiguous_price_is_resolved_by_other_prices_or_refused() -> None:
     head = "product;price\nMagnum;1.234\n"
     assert read(head + "Glass;7,50\n").products[0].price_minor == 123_400
     (fault,) = read(head + "Glass;7\n").errors
@@ -133,7 +133,7 @@ def test_one_price_that_could_be_two_is_settled_by_the_others_or_refused() -> No
         ("cp932", "レモン汁, ウイスキー, 梅酒"),
     ],
 )
-def test_words_tell_their_code_page_at_a_bar_in_western_europe(codec: str, text: str) -> None:
+def test_code_page_is_detected_from_the_words_with_default_settings(codec: str, text: str) -> None:
     assert read_code_page(text.encode(codec)).text == text
 
 
@@ -148,12 +148,12 @@ def test_words_tell_their_code_page_at_a_bar_in_western_europe(codec: str, text:
         ("EUR", "Europe/Berlin", "Äpfel"),
     ],
 )
-def test_the_page_of_the_place_goes_first(currency: str, timezone: str, text: str) -> None:
+def test_code_page_of_the_bars_region_is_preferred(currency: str, timezone: str, text: str) -> None:
     usual = usual_code_page(currency, timezone)
     assert read_code_page(text.encode(usual), usual).text == text
 
 
-def test_a_code_page_that_is_in_doubt_is_asked_for() -> None:
+def test_ambiguous_code_page_is_refused_until_one_is_stated() -> None:
     data = "product,price\nGin,5\nŞeker,5\n".encode("cp1254")
     (fault,) = read(data).errors
     assert fault.row == 3
@@ -164,7 +164,7 @@ def test_a_code_page_that_is_in_doubt_is_asked_for() -> None:
         read_code_page(b"\x81\x8d\x8f\x90\x9d")
 
 
-def test_one_damaged_letter_does_not_turn_a_file_into_another_code_page() -> None:
+def test_one_invalid_utf8_byte_is_an_error_and_does_not_switch_the_code_page() -> None:
     data = MENU.encode().replace("ñ".encode(), b"\xf1")
     (fault,) = read(data).errors
     assert fault.row == 4
@@ -175,15 +175,15 @@ def test_every_code_page_that_may_be_stated_is_known_to_python() -> None:
     assert all(codecs.lookup(codec) for codec in CODE_PAGES.values())
 
 
-# Workbooks, once their cells are text
+# Workbooks, after their cells are converted to text
 
 
 def workbook(*rows: list[str], dates: tuple[tuple[int, int], ...] = ()) -> bytes:
-    """What the reader of workbooks hands over."""
+    """Builds the intermediate data that the workbook reader produces."""
     return MARK + json.dumps([{"name": "Menu", "rows": rows, "dates": dates}]).encode()
 
 
-def test_percentages_of_a_workbook_are_not_a_hundredth_of_what_they_say() -> None:
+def test_workbook_percentage_cells_are_scaled_to_percent() -> None:
     head = ["product", "price", "abv"]
     strong, weak = read(workbook(head, ["Gin", "5", "0.24"], ["Beer", "4", "0.05"])).products
     assert strong.details is not None
@@ -196,7 +196,7 @@ def test_percentages_of_a_workbook_are_not_a_hundredth_of_what_they_say() -> Non
     assert "0.4 or 40 percent" in fault.message
 
 
-def test_a_date_that_a_workbook_made_is_no_name_no_price_and_no_amount() -> None:
+def test_workbook_date_cell_is_refused_as_a_name_price_or_amount() -> None:
     head = ["product", "price", "ingredient", "amount", "unit"]
     date = "1-Feb-2026"
     for column, name in ((0, "product"), (1, "price"), (2, "ingredient"), (3, "amount")):
@@ -209,7 +209,7 @@ def test_a_date_that_a_workbook_made_is_no_name_no_price_and_no_amount() -> None
         assert expected in faults[0].message
 
 
-def test_thousands_of_a_table_with_decimal_commas_are_no_decimals() -> None:
+def test_point_is_a_thousands_separator_in_a_table_with_decimal_commas() -> None:
     text = "product;price;ingredient;amount;unit\nPunch;90;Wine;1.500;ml\n;;Rum;22,5;ml\n"
     assert [line.quantity_base for line in accepted(text).products[0].lines] == [1_500_000, 22_500]
 
@@ -218,9 +218,7 @@ def test_thousands_of_a_table_with_decimal_commas_are_no_decimals() -> None:
     ("opened_in", "saved_in"),
     [("cp1252", "utf-8"), ("cp1252", "utf-16"), ("mac_roman", "utf-8"), ("cp1250", "utf-8")],
 )
-def test_letters_that_a_spreadsheet_took_apart_are_whole_again(
-    opened_in: str, saved_in: str
-) -> None:
+def test_mojibake_in_a_csv_file_is_repaired(opened_in: str, saved_in: str) -> None:
     taken_apart = MENU.encode().decode(opened_in)
     assert "Crème" not in taken_apart
     parsed = accepted(taken_apart.encode(saved_in))
@@ -228,19 +226,19 @@ def test_letters_that_a_spreadsheet_took_apart_are_whole_again(
     assert "is read as `" in parsed.notes[0]
 
 
-def test_letters_that_were_taken_apart_before_a_workbook_was_saved_are_whole_again() -> None:
+def test_mojibake_in_a_workbook_is_repaired() -> None:
     parsed = read(workbook(["product", "price"], ["CrÃ¨me BrÃ»lÃ©e", "5"]))
     assert [product.name for product in parsed.products] == ["Crème Brûlée"]
     assert "is read as `Crème`" in parsed.notes[0]
 
 
 @pytest.mark.parametrize("word", ["Degtinė", "Spanguolių gėrimas", "Ķiršu liķieris"])
-def test_a_few_baltic_words_are_read_right_or_the_doubt_is_told(word: str) -> None:
+def test_short_baltic_text_is_decoded_correctly_or_gets_a_note(word: str) -> None:
     reading = read_code_page(word.encode("cp1257"))
     assert reading.text == word or "If it is `" in reading.notes[0]
 
 
-def test_a_row_that_adds_up_the_others_is_no_drink() -> None:
+def test_total_row_is_not_imported_as_a_drink() -> None:
     for total in ("Total,,,21.50,,,\n", ",Summe:,,21.50,,,\n"):
         parsed = accepted(MENU + total)
         assert parsed.products == WANTED
@@ -248,7 +246,7 @@ def test_a_row_that_adds_up_the_others_is_no_drink() -> None:
 
 
 @pytest.mark.parametrize("text", ["莫吉托 crème de pêche", "Crème de pêche"])
-def test_french_letters_in_a_chinese_file_are_no_other_chinese(text: str) -> None:
+def test_french_letters_in_a_gbk_file_are_decoded_correctly(text: str) -> None:
     assert read_code_page(text.encode("gbk")).text == text
 
 

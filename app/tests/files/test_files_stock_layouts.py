@@ -1,4 +1,4 @@
-"""A known delivery or count, in any layout, is read as its true quantity or raises a question."""
+"""Tests that a delivery or count in a random layout is read correctly or raises a question."""
 
 import csv
 import io
@@ -29,7 +29,7 @@ class Goods(NamedTuple):
 
 
 def stocked(chance: random.Random, goods: Goods) -> StockItem:
-    """Bought by the bottle or by the case, at about the price in the file."""
+    """Returns a stock item bought by the bottle or case, at about the price in the file."""
     holds = {"bottle": goods.size_ml, "case": goods.size_ml * goods.per_case}
     units = chance.choice([("bottle",), ("case",), ("bottle", "case"), ("case", "bottle")])
     conversions = tuple(
@@ -43,7 +43,7 @@ def stocked(chance: random.Random, goods: Goods) -> StockItem:
 def amount_cells(
     chance: random.Random, goods: Goods, *, is_priced: bool
 ) -> tuple[dict[str, str], int]:
-    """The cells by header, and the number of things that they count."""
+    """Returns the quantity cells by header, and the number of cases or bottles in them."""
     ml, per = goods.size_ml, goods.per_case
     size = chance.choice([f"{ml}ml", f"{ml / 10:g} cl", f"{ml / 1_000:g} l"])
     multipack = chance.choice([f"{per}x{size}", f"{per} × {size}", f"{size} x {per}"])
@@ -71,7 +71,7 @@ def amount_cells(
         {"Qty": f"{count} {word}"},
         {"Qty": str(count), "Unit": word},
     ]
-    if is_priced:  # Only the price can tell what these count.
+    if is_priced:  # Only the price shows whether these count cases or bottles.
         layouts += [{"Qty": str(count)}, {"Qty": str(count), "Unit": "each"}]
     return cells | chance.choice(layouts), count
 
@@ -106,7 +106,7 @@ def written(chance: random.Random, cells: dict[str, str]) -> bytes:
 
 
 @pytest.mark.parametrize("kind", ["delivery", "stocktake"])
-def test_a_file_gives_the_true_quantity_or_a_question(kind: StockFileKind) -> None:
+def test_random_stock_file_gives_the_correct_quantity_or_a_question(kind: StockFileKind) -> None:
     chance = random.Random(1)
     read = 0
     for _ in range(FILES):

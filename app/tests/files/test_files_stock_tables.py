@@ -1,5 +1,3 @@
-"""Stocktakes and deliveries out of other people's tables."""
-
 from typing import Any
 
 import pytest
@@ -45,7 +43,7 @@ def read(
 
 
 def only(file: StockFile) -> tuple[int, int | None]:
-    """In ml or pieces, and the cost."""
+    """Returns the only line's quantity, in ml or pieces, and its cost."""
     assert (file.errors, file.mapping.questions) == ((), [])
     (line,) = file.lines
     item, quantity = line.item, line.quantity
@@ -105,7 +103,7 @@ def only(file: StockFile) -> tuple[int, int | None]:
         ("Item,Count⏎Bar,⏎Gin,1⏎Total bar,1⏎Cellar,⏎Gin,1", 1_400),
     ],
 )
-def test_a_count_is_found_in_its_unit(text: str, counted: int) -> None:
+def test_count_column_is_detected_and_converted_from_its_unit(text: str, counted: int) -> None:
     assert only(read(text)) == (counted, None)
 
 
@@ -122,7 +120,7 @@ def test_a_count_is_found_in_its_unit(text: str, counted: int) -> None:
         ("Item,Fridge,Cellar⏎Gin,1,2", 2_100),
     ],
 )
-def test_a_count_in_several_columns_is_asked_about(text: str, together: int) -> None:
+def test_count_in_several_columns_is_summed_after_a_question(text: str, together: int) -> None:
     file = read(text)
     (asked,) = file.mapping.questions
     assert (file.lines, asked.kind) == ((), "clash")
@@ -175,7 +173,7 @@ def test_a_column_that_would_change_the_result_is_not_ignored(
         ("Item,Full bottles,Open at bar⏎Gin,2,50", "stocktake", "must be %, tenths or a measure"),
     ],
 )
-def test_a_row_in_doubt_is_an_error(text: str, kind: StockFileKind, message: str) -> None:
+def test_ambiguous_stock_row_is_an_error(text: str, kind: StockFileKind, message: str) -> None:
     file = read(text, kind)
     assert file.lines == ()
     assert message in file.errors[0].message
@@ -199,16 +197,16 @@ def test_a_row_in_doubt_is_an_error(text: str, kind: StockFileKind, message: str
         "Item,Qty,Unit price⏎Gin,4,15⏎Gin,2,15⏎Cola,0,1",
     ],
 )
-def test_a_delivery_has_its_amount_and_what_the_line_cost(text: str) -> None:
+def test_delivery_amount_and_line_cost_are_read_from_each_layout(text: str) -> None:
     assert only(read(text, "delivery")) == (4_200, 9_000)
 
 
-def test_cases_and_bottles_in_one_cell_are_no_fraction() -> None:
+def test_cases_and_bottles_in_one_cell_are_not_read_as_a_fraction() -> None:
     file = read("Item,Qty (CS/BT)⏎Vodka,1/3", "delivery", MappingOverrides(("#2=amount",)))
     assert "in separate columns" in file.errors[0].message
 
 
-def test_a_price_per_litre_is_for_a_litre() -> None:
+def test_price_per_litre_is_multiplied_by_the_litres_delivered() -> None:
     assert only(read("Item,Bottles,Price (€/l)⏎Gin,2,20", "delivery")) == (1_400, 2_800)
 
 
@@ -217,7 +215,7 @@ def test_an_unknown_column_of_case_sizes_is_asked_about() -> None:
     assert ([one.field for one in file.mapping.questions], file.lines) == (["per_case"], ())
 
 
-def test_a_bare_price_may_be_for_one_or_for_the_line() -> None:
+def test_bare_price_column_asks_whether_it_is_per_unit_or_per_line() -> None:
     text = "Item,Qty,Price⏎Gin,6,15"
     (asked,) = read(text, "delivery").mapping.questions
     costs = [only(read(text, "delivery", answer.stated))[1] for answer in asked.answers]
@@ -240,7 +238,7 @@ def test_each_factor_of_a_quantity_counts_once_and_is_shown(text: str) -> None:
 
 
 @pytest.mark.parametrize("row", ["Lager 24x330ml,48,each", "Lager 330ml,48,"])
-def test_cases_or_bottles_is_a_question(row: str) -> None:
+def test_ambiguous_quantity_asks_whether_it_is_cases_or_bottles(row: str) -> None:
     text = f"Product,Qty,Unit⏎{row}"
     (asked,) = read(text, "delivery").mapping.questions
     cases, bottles = (only(read(text, "delivery", one.stated))[0] for one in asked.answers)
@@ -306,7 +304,7 @@ def test_a_repeated_count_is_added_only_once_confirmed() -> None:
         "Article;Qté;Montant HT;TVA⏎Gin;2;30,00;19%",
     ],
 )
-def test_a_bar_that_charges_tax_pays_the_net_total(text: str) -> None:
+def test_delivery_cost_is_net_if_the_bar_charges_tax_and_gross_otherwise(text: str) -> None:
     assert only(read(text, "delivery", charges_tax=True)) == (1_400, 3_000)
     assert only(read(text, "delivery")) == (1_400, 3_570)
 
@@ -326,7 +324,7 @@ def test_a_gross_amount_without_a_rate_is_not_taken_as_net(text: str) -> None:
     assert only(read(text, "delivery")) == (1_400, 3_570)
 
 
-def test_a_total_beside_tax_may_include_it() -> None:
+def test_total_next_to_a_tax_column_asks_whether_it_includes_tax() -> None:
     text = "Item,Qty,VAT,Total⏎Gin,2,5.70,35.70"
     (asked,) = read(text, "delivery", charges_tax=True).mapping.questions
     costs = [only(read(text, "delivery", one.stated, charges_tax=True))[1] for one in asked.answers]

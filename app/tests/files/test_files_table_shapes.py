@@ -1,4 +1,4 @@
-"""Menu tables without a header, with headings or totals, and with names that the bar knows."""
+"""Tests menu tables with no header, with headings or totals, and with existing products."""
 
 from typing import Any
 
@@ -33,7 +33,7 @@ def amounts(parsed: ParsedMenu) -> dict[str, int]:
         "Name,Price⏎Cocktail of the day,9⏎Pils,4.50 €⏎Pils,４.５０\u00a0€",
     ],
 )
-def test_only_the_drinks_of_a_table_are_read(text: str) -> None:
+def test_titles_totals_and_repeated_headers_are_not_read_as_drinks(text: str) -> None:
     found = [(one.name, one.price_minor) for one in read(text).products]
     assert found == [("Cocktail of the day", 900), ("Pils", 450)]
 
@@ -45,7 +45,7 @@ def test_a_row_with_only_a_name_is_a_section(header: str) -> None:
     assert found == [("Cocktails", "Negroni"), ("Beer", "Pils"), ("Beer", "Ale")]
 
 
-def test_a_drink_without_a_price_is_no_section() -> None:
+def test_drink_with_an_empty_price_is_an_error_and_not_a_section() -> None:
     (error,) = parse_csv(b"Name,Price\nPils,4\nAle,\nCola,2", currency="EUR").errors
     assert (error.row, error.column) == (3, "price")
 
@@ -57,12 +57,12 @@ def test_a_drink_without_a_price_is_no_section() -> None:
         "drink,category,glass,ingredient-1,measurement-1,ingredient-2,measurement-2",
     ],
 )
-def test_a_recipe_row_that_says_cocktail_is_no_header(header: str) -> None:
+def test_recipe_row_containing_the_word_cocktail_is_not_a_header(header: str) -> None:
     parsed = read(header + "⏎Gimlet,Cocktail,Cocktail glass,Gin,2 oz,Cordial,1/2 oz")
     assert amounts(parsed) == {"Gin": 60_000, "Cordial": 15_000}
 
 
-def test_ounces_of_a_solid_are_a_weight() -> None:
+def test_ounces_of_a_solid_are_read_as_weight() -> None:
     parsed = read("Drink,Ingredient,Amount⏎Punch,Sugar,2 oz", kept_units={"sugar": "g"})
     assert amounts(parsed) == {"Sugar": 56_699}
 
@@ -96,6 +96,6 @@ def test_a_price_for_one_size_keeps_the_others(text: str, prices: list[int]) -> 
     assert (amounts(parsed), group.options[1].changes) == ({"Pils": 250_000}, MORE)
 
 
-def test_an_archived_size_still_goes() -> None:
+def test_archived_size_is_removed_from_an_existing_drink() -> None:
     parsed = read("Name,Size,Price,Archived⏎Pils,0.25 l,3,N⏎Pils,0.5 l,5,Y", **PILS)
     assert parsed.choices[0].groups == ()

@@ -1,4 +1,4 @@
-"""An importer asks about a column that it cannot read, if it may change what guests get."""
+"""Tests that importers ask about an unknown column if it could affect what guests get."""
 
 import json
 from typing import Any
@@ -29,7 +29,7 @@ def counted(text: str, *names: str) -> dict[str, int]:
 
 @pytest.mark.parametrize("amount", ["n/a", "N.A.", "k. A.", "tbd", "?", "-", "ask Sam"])
 @pytest.mark.parametrize("unit", ["ml", "dash"])
-def test_a_placeholder_is_no_amount(amount: str, unit: str) -> None:
+def test_placeholder_text_is_refused_as_an_amount(amount: str, unit: str) -> None:
     (error,) = read(f"name,price,ingredient,amount,unit\nSour,9,Gin,{amount},{unit}").errors
     assert (error.row, error.column) == (2, "amount")
 
@@ -54,13 +54,13 @@ def test_a_drink_that_is_not_for_sale_is_skipped_or_hidden(key: str, on: Any, of
     [("Live", "FALSE", "available"), ("Status", "paused", "available"),
      ("Allergen list", "nuts", "allergens"), ("Brand", "Acme", "brand")],
 )  # fmt: skip
-def test_a_column_that_may_matter_is_asked_about(header: str, cell: str, field: str) -> None:
+def test_unknown_relevant_column_raises_a_question(header: str, cell: str, field: str) -> None:
     table = f"name,price,{header}\nPils,4,{cell}"
     assert [error.column for error in read(table).errors] == [field]
     assert read(table, stated=MappingOverrides(("#3=ignore",))).products
 
 
-def test_the_question_about_a_column_of_yes_and_no_is_a_sentence() -> None:
+def test_question_about_a_yes_no_column_quotes_a_value_and_names_the_field() -> None:
     (error,) = read("name,price,Live\nPils,4,FALSE").errors
     assert "(FALSE) the `available` column?" in error.message
 
@@ -83,7 +83,7 @@ def test_ingredients_without_amounts_are_kept_in_the_description() -> None:
 
 
 @pytest.mark.parametrize(("abv", "permille"), [("32.94", 329), ("32.9512345678", 330)])
-def test_an_abv_is_rounded(abv: str, permille: int) -> None:
+def test_abv_is_rounded_to_permille(abv: str, permille: int) -> None:
     drink = {"name": "Negroni", "price": "9", "abv": float(abv)}
     recipe = drink | {"ingredients": ["30 ml gin"]}
     for content in (f"name,price,abv\nNegroni,9,{abv}", drink, recipe):
@@ -92,7 +92,7 @@ def test_an_abv_is_rounded(abv: str, permille: int) -> None:
         assert details.abv_permille == permille
 
 
-def test_brand_and_item_are_one_name() -> None:
+def test_brand_and_item_columns_are_joined_into_one_name() -> None:
     sheet = "Brand,Item,Count,Unit\nAcme,Gin,1,l\n,Gin,2,l\nCampari,,3,l\nBols,Bols Blue,4,l"
     found = counted(sheet, "Gin", "Acme Gin", "Campari", "Bols Blue")
     assert list(found.items()) == [
@@ -102,7 +102,7 @@ def test_brand_and_item_are_one_name() -> None:
 
 
 @pytest.mark.parametrize("header", ["Bottle Volume (ml)", "bottle_size_ml", "Can volume in ml"])
-def test_the_unit_of_a_size_column_counts(header: str) -> None:
+def test_unit_in_a_size_column_header_is_applied(header: str) -> None:
     assert counted(f"Item,{header},Count\nGin,750,2", "Gin") == {"Gin": 1_500_000}
 
 
@@ -115,7 +115,7 @@ def test_a_upc_e_equals_its_upc_a(upc_e: str, upc_a: str) -> None:
     assert upc_e in stored_forms(f"0{upc_a}")
 
 
-def test_a_barcode_may_have_lost_its_leading_zero() -> None:
+def test_barcode_without_its_leading_zero_is_matched() -> None:
     assert counted("Barcode,Count,Unit\n4252614,1,l", "Cola") == {"Cola": 1_000_000}
 
 
