@@ -1,5 +1,3 @@
-"""What protects sign-in: throttling, password rules, hashing that never blocks."""
-
 import asyncio
 from collections.abc import Collection
 from typing import cast
@@ -28,8 +26,8 @@ from bitebyte.service.kernel.ids import Uuid7Source
 pytestmark = pytest.mark.anyio
 
 
-class CountingNode:
-    """A node that applies at once to a state in memory."""
+class InMemoryNode:
+    """A fake node that applies commands immediately to an in-memory state."""
 
     def __init__(self) -> None:
         self.state = MemoryState()
@@ -47,8 +45,8 @@ class CountingNode:
         return Proposed(self.state.applied_index, applied.result)
 
 
-class HandClock:
-    """Goes on when it is told to."""
+class ManualClock:
+    """A clock that advances only when the test changes `ms`."""
 
     def __init__(self) -> None:
         self.ms = 1_764_000_000_000
@@ -61,18 +59,18 @@ class HandClock:
 
 
 class Guessing:
-    """Attempts at one throttle."""
+    """Makes sign-in and table code attempts against one `AttemptThrottle`."""
 
     def __init__(self) -> None:
-        self.node = CountingNode()
-        self.clock = HandClock()
+        self.node = InMemoryNode()
+        self.clock = ManualClock()
         real = cast("Node", self.node)
         self.throttle = AttemptThrottle(
             Backend(node=real, queries=cast("Queries", None), clock=self.clock, ids=Uuid7Source())
         )
 
     async def fail(self, name: str, address: str = "10.0.0.1", *, device: str | None = None) -> str:
-        """The refusal of a wrong guess."""
+        """Tries a wrong password and returns the error code."""
         try:
             async with self.throttle.guarding(name, address, device=device):
                 raise Denied("invalid_credentials", "wrong")
@@ -82,7 +80,7 @@ class Guessing:
     async def succeed(
         self, name: str, address: str = "10.0.0.1", *, device: str | None = None
     ) -> str:
-        """The refusal of a right guess, if it is refused."""
+        """Tries the right password and returns `ok` or the error code."""
         try:
             async with self.throttle.guarding(name, address, device=device):
                 return "ok"
@@ -90,7 +88,7 @@ class Guessing:
             return denied.code
 
     async def try_code(self, code: str, *, table: str = "window", is_right: bool = False) -> str:
-        """What somebody hears who scans it."""
+        """Tries a table code and returns `ok` or the error code."""
         try:
             async with self.throttle.guarding_table(table, code, "10.0.0.1"):
                 if not is_right:
@@ -100,11 +98,11 @@ class Guessing:
             return denied.code
 
 
-async def test_an_account_is_closed_to_an_address_after_ten_failures() -> None:
+async def test_account_is_locked_for_an_ip_address_after_ten_failures() -> None:
     guessing = Guessing()
     assert {await guessing.fail("ada") for _ in range(10)} == {"invalid_credentials"}
     assert await guessing.succeed("ada") == "too_many_attempts"
-    # Its owner, who is somewhere else, is not locked out.
+    # The account's owner can still sign in from another address.
     assert await guessing.succeed("ada", "10.0.0.2") == "ok"
     assert await guessing.succeed("bob") == "ok"
     guessing.clock.ms += WINDOW_MS
@@ -112,7 +110,7 @@ async def test_an_account_is_closed_to_an_address_after_ten_failures() -> None:
 
 
 @pytest.mark.security_check(7)
-async def test_all_nodes_count_together() -> None:
+async def test_failed_attempts_are_counted_across_nodes() -> None:
     here, there = Guessing(), Guessing()
     for _ in range(10):
         await here.fail("ada")
@@ -120,7 +118,7 @@ async def test_all_nodes_count_together() -> None:
     assert await there.succeed("ada") == "too_many_attempts"
 
 
-async def test_an_address_is_closed_after_fifty_failures_on_any_accounts() -> None:
+async def test_ip_address_is_locked_after_fifty_failures_on_any_accounts() -> None:
     guessing = Guessing()
     for n in range(50):
         await guessing.fail(f"{n}")
@@ -128,7 +126,7 @@ async def test_an_address_is_closed_after_fifty_failures_on_any_accounts() -> No
     assert await guessing.succeed("new", "10.0.0.2") == "ok"
 
 
-async def test_a_reset_opens_a_closed_address_for_its_own_account_only() -> None:
+async def test_password_reset_unlocks_an_ip_address_for_that_account_only() -> None:
     guessing = Guessing()
     for n in range(50):
         await guessing.fail(f"{n}")
@@ -139,8 +137,8 @@ async def test_a_reset_opens_a_closed_address_for_its_own_account_only() -> None
     assert await guessing.succeed("ada") == "too_many_attempts"
 
 
-async def test_nobody_closes_an_account_to_a_device_that_it_has_signed_in_from() -> None:
-    """All come from one address: that of a load balancer."""
+async def test_known_device_can_sign_in_while_its_ip_address_is_locked() -> None:
+    """All attempts come from one address, as they would behind a load balancer."""
     guessing = Guessing()
     for n in range(60):
         await guessing.fail("ada" if n < 10 else f"{n}")
@@ -148,7 +146,7 @@ async def test_nobody_closes_an_account_to_a_device_that_it_has_signed_in_from()
     assert await guessing.succeed("ada", device="tablet") == "ok"
 
 
-async def test_a_device_has_as_many_guesses_as_an_address_and_takes_them_from_nobody() -> None:
+async def test_known_device_has_its_own_limit_of_ten_failures() -> None:
     guessing = Guessing()
     refusals = [await guessing.fail("ada", device="stolen") for _ in range(11)]
     assert refusals == ["invalid_credentials"] * 10 + ["too_many_attempts"]
@@ -159,14 +157,14 @@ async def test_a_device_has_as_many_guesses_as_an_address_and_takes_them_from_no
     assert await guessing.succeed("ada", device="stolen") == "ok"
 
 
-async def test_a_code_that_is_over_closes_no_table_however_many_scan_it() -> None:
+async def test_repeating_one_expired_table_code_does_not_lock_the_table() -> None:
     guessing = Guessing()
     refusals = {await guessing.try_code("YESTERDAY") for _ in range(30)}
     assert refusals == {"table_code_invalid"}
     assert await guessing.try_code("TODAY", is_right=True) == "ok"
 
 
-async def test_whoever_guesses_codes_closes_that_table_and_no_sign_in() -> None:
+async def test_guessing_table_codes_locks_tables_but_not_sign_in() -> None:
     guessing = Guessing()
     refusals = [await guessing.try_code(f"{n}") for n in range(11)]
     assert refusals == ["table_code_invalid"] * 10 + ["too_many_attempts"]
@@ -177,8 +175,8 @@ async def test_whoever_guesses_codes_closes_that_table_and_no_sign_in() -> None:
     assert await guessing.succeed("ada") == "ok"
 
 
-async def test_who_has_a_whole_network_is_counted_as_one() -> None:
-    """A subscriber to IPv6 gets 2^64 addresses at least (RFC 6177)."""
+async def test_addresses_in_one_ipv6_64_prefix_share_a_limit() -> None:
+    """An IPv6 subscriber gets at least 2^64 addresses (RFC 6177)."""
     guessing = Guessing()
     refusals = [await guessing.fail("ada", f"2001:db8:1:2::{n:x}") for n in range(1, 12)]
     assert refusals == ["invalid_credentials"] * 10 + ["too_many_attempts"]
@@ -197,7 +195,7 @@ async def test_who_has_a_whole_network_is_counted_as_one() -> None:
         ("", ""),
     ],
 )
-async def test_an_address_is_the_same_however_a_proxy_writes_it(address: str, same: str) -> None:
+async def test_ip_address_is_normalised_however_a_proxy_formats_it(address: str, same: str) -> None:
     guessing = Guessing()
     for n in range(10):
         assert await guessing.fail("ada", same.format(n=40_000 + n)) == "invalid_credentials"
@@ -205,7 +203,7 @@ async def test_an_address_is_the_same_however_a_proxy_writes_it(address: str, sa
     assert await guessing.succeed("ada", "198.51.100.8") == "ok"
 
 
-async def test_success_forgives_the_account_and_not_the_address() -> None:
+async def test_successful_sign_in_resets_the_account_count_but_not_the_address_count() -> None:
     guessing = Guessing()
     for _ in range(5):
         for _ in range(9):
@@ -217,7 +215,7 @@ async def test_success_forgives_the_account_and_not_the_address() -> None:
 
 
 @pytest.mark.security_check(6)
-async def test_who_has_an_account_is_not_told_without_end() -> None:
+async def test_registration_attempts_with_taken_emails_are_throttled() -> None:
     guessing = Guessing()
     for _ in range(REGISTRATIONS_REFUSED_MAX):
         with pytest.raises(Denied, match="email_taken"):
@@ -230,7 +228,7 @@ async def test_who_has_an_account_is_not_told_without_end() -> None:
         pass
 
 
-async def test_of_many_guesses_at_once_the_late_ones_open_nothing() -> None:
+async def test_attempt_in_flight_is_refused_if_the_limit_is_reached_meanwhile() -> None:
     guessing = Guessing()
     async with guessing.throttle.guarding("ada", "10.0.0.1") as still_allowed:
         await still_allowed()
@@ -240,7 +238,7 @@ async def test_of_many_guesses_at_once_the_late_ones_open_nothing() -> None:
             await still_allowed()
 
 
-async def test_the_state_stays_bounded_whoever_tries() -> None:
+async def test_stored_failed_attempts_are_bounded() -> None:
     guessing = Guessing()
     for n in range(3_000):
         command = RecordAttempt(
@@ -255,7 +253,7 @@ async def test_the_state_stays_bounded_whoever_tries() -> None:
 @pytest.mark.parametrize(
     "password", ["short", "a" * 129, "password123", "PASSWORD123", "ada@example.org"]
 )
-async def test_passwords_that_would_be_guessed_are_refused(password: str) -> None:
+async def test_weak_or_overlong_password_is_refused(password: str) -> None:
     with pytest.raises(Denied, match="validation_failed"):
         check_password(password, email="ada@example.org")
 
@@ -272,7 +270,7 @@ async def test_a_password_matches_its_own_hash_and_an_unknown_account_matches_no
 
 
 @pytest.mark.security_check(8)
-async def test_more_sign_ins_than_the_queue_holds_are_refused_at_once() -> None:
+async def test_sign_ins_beyond_the_hashing_queue_are_refused_as_busy() -> None:
     passwords = Passwords()
     tries = [
         asyncio.create_task(passwords.verify("x", "$not$a$hash")) for _ in range(QUEUE_MAX + 20)

@@ -1,5 +1,3 @@
-"""A night belongs to its evening, wherever and whenever clocks are changed."""
-
 import datetime
 import itertools
 from zoneinfo import ZoneInfo
@@ -21,13 +19,13 @@ HOUR_MS = 3_600_000
 
 
 def moment(text: str, timezone: str = BERLIN, *, fold: int = 0) -> int:
-    """Milliseconds of what a clock there shows; with `fold`, when it shows it again."""
+    """Converts local time to epoch milliseconds. `fold=1` picks the repeat of a repeated time."""
     at = datetime.datetime.fromisoformat(text).replace(tzinfo=ZoneInfo(timezone), fold=fold)
     return int(at.timestamp()) * 1000
 
 
 def days_of_changes(timezone: str, year: int) -> list[datetime.date]:
-    """The first of January, and the days around each change of the clock there."""
+    """Returns January 1 and the days around each UTC offset change in that zone and year."""
     noons = [datetime.datetime(year, 1, 1, 12, tzinfo=ZoneInfo(timezone))]
     while noons[-1].year == year:
         noons.append(noons[-1] + datetime.timedelta(days=1))
@@ -45,12 +43,15 @@ def days_of_changes(timezone: str, year: int) -> list[datetime.date]:
         ("UTC", 2026),
         (BERLIN, 2026),
         ("Asia/Kathmandu", 2026),
-        ("Australia/Lord_Howe", 2026),  # by half an hour
-        ("Africa/Cairo", 2026),  # forward at midnight
-        ("America/Havana", 2026),  # back from one to midnight
-        ("America/Sao_Paulo", 2018),  # forward at midnight, and back to the day before
-        ("America/St_Johns", 2010),  # back at one past midnight to the day before
-        ("Pacific/Apia", 2011),  # a day was left out
+        ("Australia/Lord_Howe", 2026),  # shifts by half an hour
+        ("Africa/Cairo", 2026),  # jumps forward at midnight
+        ("America/Havana", 2026),  # falls back from 01:00 to midnight
+        (
+            "America/Sao_Paulo",
+            2018,
+        ),  # jumps forward at midnight, and falls back into the previous day
+        ("America/St_Johns", 2010),  # falls back at 00:01 into the previous day
+        ("Pacific/Apia", 2011),  # skipped a whole day
     ],
 )
 def test_every_day_begins_when_the_day_before_ends(
@@ -66,14 +67,14 @@ def test_every_day_begins_when_the_day_before_ends(
             assert business_day(end_ms - 1, timezone, days) == day
 
 
-def test_an_order_at_half_past_one_counts_to_the_evening() -> None:
+def test_time_before_the_day_start_belongs_to_the_previous_business_day() -> None:
     late = moment("2026-12-20 01:30")
     assert str(business_day(late, BERLIN, AT_FIVE)) == "2026-12-19"
     assert str(business_day(late, BERLIN, AT_MIDNIGHT)) == "2026-12-20"
     assert str(business_day(moment("2026-12-20 05:00"), BERLIN, AT_FIVE)) == "2026-12-20"
 
 
-def test_a_night_has_an_hour_less_or_more_when_clocks_change() -> None:
+def test_business_day_has_23_or_25_hours_when_clocks_change() -> None:
     lengths = [
         day_begins_at_ms(day + datetime.timedelta(days=1), BERLIN, AT_FIVE)
         - day_begins_at_ms(day, BERLIN, AT_FIVE)
@@ -84,18 +85,18 @@ def test_a_night_has_an_hour_less_or_more_when_clocks_change() -> None:
     assert lengths == [23 * HOUR_MS, 24 * HOUR_MS, 25 * HOUR_MS]
 
 
-def test_a_day_whose_beginning_is_skipped_begins_when_the_clock_is_put_forward() -> None:
+def test_day_whose_start_time_is_skipped_starts_at_the_clock_change() -> None:
     days = BusinessDays("bar", "02:30")
     begin_ms = day_begins_at_ms(datetime.date(2026, 3, 29), BERLIN, days)
     assert begin_ms == moment("2026-03-29 03:00") == moment("2026-03-29 01:59") + 60_000
 
 
-def test_a_day_whose_beginning_comes_twice_begins_the_first_time_and_goes_on() -> None:
+def test_day_whose_start_time_repeats_starts_at_the_first_occurrence() -> None:
     days = BusinessDays("bar", "02:30")
     first, again = (moment("2026-10-25 02:30", fold=fold) for fold in (0, 1))
     assert day_begins_at_ms(datetime.date(2026, 10, 25), BERLIN, days) == first
     assert again == first + HOUR_MS
-    # By the clock it is before half past two once more; the party goes on in the new day.
+    # The clock shows a time before 02:30 again, but the new business day continues.
     at_ten_past_two_again = moment("2026-10-25 02:10", fold=1)
     assert str(business_day(at_ten_past_two_again, BERLIN, days)) == "2026-10-25"
 
@@ -103,18 +104,18 @@ def test_a_day_whose_beginning_comes_twice_begins_the_first_time_and_goes_on() -
 @pytest.mark.parametrize(
     ("now", "before", "after", "first_day"),
     [
-        # In the evening: the night that is coming belongs to it already.
+        # In the evening: the change already applies to the coming night.
         ("2026-12-19 21:00", "00:00", "05:00", "2026-12-20"),
-        # In the middle of the party: it goes on in the day that has begun at midnight.
+        # After midnight: the day that began at midnight continues.
         ("2026-12-20 01:30", "00:00", "05:00", "2026-12-21"),
-        # Back to midnight: a day that would have begun already begins as it was said before.
+        # Back to midnight: a day that would already have begun keeps the old start time.
         ("2026-12-20 01:30", "05:00", "00:00", "2026-12-21"),
         ("2026-12-19 21:00", "05:00", "00:00", "2026-12-20"),
-        # Too close: another node may not have heard of it.
+        # Too close to the day start: another node may not have applied the change yet.
         ("2026-12-19 23:59:30", "00:00", "05:00", "2026-12-21"),
     ],
 )
-def test_a_change_leaves_the_day_alone_that_has_begun(
+def test_changing_the_day_start_does_not_affect_the_current_business_day(
     now: str, before: str, after: str, first_day: str
 ) -> None:
     days = BusinessDays("bar", before)
@@ -132,7 +133,7 @@ def test_a_change_leaves_the_day_alone_that_has_begun(
 
 
 @pytest.mark.parametrize("timezone", [BERLIN, "Asia/Kathmandu", "Australia/Lord_Howe"])
-def test_every_minute_is_in_the_hour_that_the_clock_shows(timezone: str) -> None:
+def test_hours_between_assigns_every_minute_to_its_local_hour(timezone: str) -> None:
     zone = ZoneInfo(timezone)
     for day in days_of_changes(timezone, 2026):
         begin_ms = day_begins_at_ms(day, timezone, BusinessDays("bar", "05:30"))

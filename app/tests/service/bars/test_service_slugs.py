@@ -1,5 +1,3 @@
-"""Every name becomes an address that people can read, type and say."""
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -28,12 +26,12 @@ from bitebyte.service.bars.slugs import spell_slug
         ("0199c82c-c000-7000-8000-000000000001", "bar-0199c82c-c000-7000-8000-000000000001"),
     ],
 )
-def test_a_name_is_spelt_for_any_keyboard(name: str, slug: str) -> None:
+def test_name_is_transliterated_to_an_ascii_slug(name: str, slug: str) -> None:
     assert spell_slug(name) == slug
 
 
 @given(st.text(max_size=120))
-def test_whatever_may_be_a_name_has_an_address(name: str) -> None:
+def test_any_valid_name_gives_a_valid_slug(name: str) -> None:
     try:
         name = clean_text(name, length_max=120)
     except TextError:

@@ -1,4 +1,4 @@
-"""A new time zone leaves the past as it was, and no business day comes twice."""
+"""Tests that a time zone change keeps past business days and never repeats one."""
 
 import datetime
 from itertools import permutations
@@ -15,7 +15,7 @@ from bitebyte.service.bars.business_days import (
 
 HOUR_MS = 3_600_000
 START_MS = int(datetime.datetime(2026, 3, 28, 0, 10, tzinfo=datetime.UTC).timestamp()) * 1000
-"""The day before Europe's clocks go forward."""
+"""The day before daylight saving time starts in Europe."""
 ZONES = ("Europe/Paris", "Asia/Kolkata", "Pacific/Kiritimati", "Pacific/Pago_Pago")
 AT_FIVE = BusinessDays("bar", "05:00")
 

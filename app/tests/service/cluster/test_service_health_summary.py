@@ -1,5 +1,3 @@
-"""What owners are told of machines and backups."""
-
 import pytest
 
 from bitebyte.raft.types import ConfState
@@ -28,15 +26,17 @@ NOW_S = 1_800_000_000
         ((), (), set[int](), 0),
     ],
 )
-def test_a_machine_may_go_if_more_than_half_stay_whichever_it_is(
+def test_tolerated_failures_are_the_healthy_voters_beyond_a_quorum(
     voters: tuple[int, ...], outgoing: tuple[int, ...], healthy: set[int], spare: int
 ) -> None:
     assert may_fail(ConfState(voters=voters, voters_outgoing=outgoing), healthy) == spare
 
 
-def told(made_ago_s: int | None, copied_ago_s: int | None) -> tuple[int | None, bool, int | None]:
-    """When the last one was made, whether it is late, and since when the log is behind; the times
-    as seconds ago."""
+def backup_status(
+    made_ago_s: int | None, copied_ago_s: int | None
+) -> tuple[int | None, bool, int | None]:
+    """Returns the last backup's age, whether it is late, and how long the log copy has been
+    behind. Times are in seconds."""
     known = BackupReport(
         made_at_s=0 if made_ago_s is None else NOW_S - made_ago_s,
         log_copied_at_s=0 if copied_ago_s is None else NOW_S - copied_ago_s,
@@ -51,15 +51,15 @@ def told(made_ago_s: int | None, copied_ago_s: int | None) -> tuple[int | None, 
     )
 
 
-def test_a_missed_night_and_a_log_that_is_not_copied_are_told_with_their_time() -> None:
-    assert told(3600, 5) == (3600, False, None)
-    assert told(BACKUP_LATE_S + 1, 5) == (BACKUP_LATE_S + 1, True, None)
-    assert told(3600, LOG_BEHIND_S + 1) == (3600, False, LOG_BEHIND_S + 1)
+def test_late_backup_and_lagging_log_copy_are_reported_with_their_times() -> None:
+    assert backup_status(3600, 5) == (3600, False, None)
+    assert backup_status(BACKUP_LATE_S + 1, 5) == (BACKUP_LATE_S + 1, True, None)
+    assert backup_status(3600, LOG_BEHIND_S + 1) == (3600, False, LOG_BEHIND_S + 1)
 
 
-def test_a_backup_holds_the_log_before_it_and_what_nobody_knows_is_no_alarm() -> None:
-    assert told(60, LOG_BEHIND_S + 1) == (60, False, None)
-    assert told(None, None) == (None, False, None)
+def test_recent_backup_or_unknown_status_raises_no_alarm() -> None:
+    assert backup_status(60, LOG_BEHIND_S + 1) == (60, False, None)
+    assert backup_status(None, None) == (None, False, None)
     assert backups_of(None, now_ms=NOW_S * 1000) is None
 
 
@@ -73,7 +73,7 @@ def test_a_backup_holds_the_log_before_it_and_what_nobody_knows_is_no_alarm() ->
         (BackupReport(), None),
     ],
 )
-def test_a_problem_is_told_until_a_later_backup_is_verified(
+def test_backup_problem_is_reported_until_a_later_backup_is_verified(
     report: BackupReport, problem: str | None
 ) -> None:
     found = backups_of(report, now_ms=NOW_S * 1000)

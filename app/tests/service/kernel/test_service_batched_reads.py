@@ -1,4 +1,4 @@
-"""Who misses a row shares a read with others, and is none the worse for it."""
+"""Tests that concurrent cache misses share one database read without affecting each other."""
 
 import asyncio
 from collections.abc import Collection
@@ -18,7 +18,7 @@ ONE, OTHER = Staff("one", ("ada",)), Staff("other", ("bob",))
 
 
 class SlowNode:
-    """Has nothing in memory; the test answers its reads."""
+    """A fake node with an empty cache. The test completes its reads."""
 
     def __init__(self) -> None:
         self.reads = list[asyncio.Future[list[Entity]]]()
@@ -31,7 +31,7 @@ class SlowNode:
         return {row.key: row for row in await self.reads[-1] if row.key in keys}
 
 
-async def test_all_of_one_turn_share_a_read_that_outlives_who_began_it() -> None:
+async def test_concurrent_callers_share_one_read_that_survives_the_first_cancelling() -> None:
     node = SlowNode()
     gathered = BatchedRowReader(cast("Any", node))
     keys = (ONE.key, ONE.key, OTHER.key, Staff.at("none"))
@@ -43,7 +43,7 @@ async def test_all_of_one_turn_share_a_read_that_outlives_who_began_it() -> None
     assert await asyncio.gather(*others) == [ONE, OTHER, None]
 
 
-async def test_who_asks_after_a_read_has_begun_gets_neither_its_rows_nor_its_error() -> None:
+async def test_caller_arriving_after_a_read_started_gets_a_separate_read() -> None:
     node = SlowNode()
     gathered = BatchedRowReader(cast("Any", node))
     early = asyncio.create_task(gathered.row(ONE.key))

@@ -1,5 +1,3 @@
-"""Those who wait for the one reader are served in turn, account by account."""
-
 import asyncio
 
 import pytest
@@ -25,7 +23,7 @@ async def work(turns: FairQueue, account: str, done: list[str]) -> None:
     [("aaabbc", "abcaba"), ("aaaab", "Aabaa"), ("aaabbbcccddde", "Eabcdabcdabcd")],
     ids=["in turn", "a quarter of the places each", "all places taken"],
 )
-async def test_accounts_take_turns_and_who_finds_no_place_is_refused_at_once(
+async def test_accounts_are_served_round_robin_and_overflow_is_refused_immediately(
     come: str, leave: str
 ) -> None:
     turns = FairQueue(3)
@@ -35,7 +33,7 @@ async def test_accounts_take_turns_and_who_finds_no_place_is_refused_at_once(
         assert "".join(done) == leave
 
 
-async def test_who_gives_up_waiting_or_working_leaves_the_place_and_the_turn() -> None:
+async def test_cancelled_caller_frees_its_queue_slot_and_its_turn() -> None:
     turns, done = FairQueue(1), list[str]()
     given_up = [asyncio.create_task(work(turns, account, done)) for account in "ab"]
     await asyncio.sleep(0)

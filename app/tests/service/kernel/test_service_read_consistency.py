@@ -1,6 +1,6 @@
-"""Nothing is denied from stale state: what a node that lags or is cut off says.
+"""Tests that a lagging or partitioned node does not deny a request based on stale state.
 
-The node is a double whose rows appear when it has caught up, as a follower's do.
+The node is a fake whose rows appear after it catches up, like a follower's.
 """
 
 from collections.abc import Collection
@@ -40,7 +40,7 @@ STALE = ReadIntent(Consistency.STALE, denies_at_once=True)
 
 
 class LaggingNode:
-    """Knows the rows only after it has asked the leader, if there is one."""
+    """A fake follower that has the rows only after a read barrier, which needs a leader."""
 
     def __init__(self, *rows: Entity, has_leader: bool = True) -> None:
         self.applied_index = 5
@@ -91,33 +91,33 @@ def _session(token: str, *, ended_at_ms: int | None = None, expires_at_ms: int =
 
 
 @pytest.mark.parametrize("bar_ref", [BAR.id, BAR.slug])
-async def test_a_bar_that_was_just_opened_elsewhere_is_found(bar_ref: str) -> None:
+async def test_lagging_node_catches_up_to_find_a_new_bar(bar_ref: str) -> None:
     node = LaggingNode(BAR, CLAIM, MEMBER)
     found = await _bars(node).find_as_staff(OWNER, bar_ref, ReadIntent())
     assert (found.value, found.index) == (BAR, 9)
     assert node.barriers == 1
 
 
-async def test_a_membership_that_is_news_to_the_node_counts() -> None:
+async def test_lagging_node_catches_up_to_find_a_new_staff_member() -> None:
     node = LaggingNode(MEMBER)
     assert await _bars(node).is_staff(OWNER, BAR.id, ReadIntent())
     assert node.barriers == 1
 
 
-async def test_who_asks_for_stale_is_denied_at_once() -> None:
+async def test_explicitly_stale_read_is_denied_without_a_read_barrier() -> None:
     node = LaggingNode(BAR, CLAIM)
     with pytest.raises(Denied, match="bar_not_found"):
         await _bars(node).find(BAR.slug, STALE)
     assert node.barriers == 0
 
 
-async def test_a_public_read_that_is_stale_by_default_still_asks_before_it_denies() -> None:
+async def test_read_that_is_stale_by_default_catches_up_before_denying() -> None:
     node = LaggingNode(BAR, CLAIM)
     found = await _bars(node).find(BAR.slug, ReadIntent(Consistency.STALE))
     assert found.value == BAR
 
 
-async def test_a_node_that_is_cut_off_says_so_instead_of_denying() -> None:
+async def test_partitioned_node_raises_no_leader_instead_of_denying() -> None:
     node = LaggingNode(BAR, CLAIM, has_leader=False)
     with pytest.raises(NoLeader):
         await _bars(node).find(BAR.slug, ReadIntent())
@@ -125,13 +125,13 @@ async def test_a_node_that_is_cut_off_says_so_instead_of_denying() -> None:
         await _sessions(node).authenticate(new_token())
 
 
-async def test_a_linearizable_read_always_asks_first() -> None:
+async def test_linearizable_read_always_uses_a_read_barrier() -> None:
     node = LaggingNode(BAR, CLAIM)
     found = await _bars(node).find(BAR.slug, ReadIntent(Consistency.LINEARIZABLE))
     assert (found.index, node.barriers) == (9, 1)
 
 
-async def test_a_session_that_was_just_opened_elsewhere_is_accepted() -> None:
+async def test_lagging_node_catches_up_to_accept_a_new_session() -> None:
     token = new_token()
     node = LaggingNode(_session(token))
     assert (await _sessions(node).authenticate(token)).account_id == "ada"
@@ -140,13 +140,13 @@ async def test_a_session_that_was_just_opened_elsewhere_is_accepted() -> None:
     assert node.barriers == 1
 
 
-async def test_a_node_out_of_touch_asks_before_it_trusts_a_session_that_it_remembers() -> None:
+async def test_node_without_recent_leader_contact_revalidates_a_cached_session() -> None:
     token = new_token()
     node = LaggingNode(_session(token))
     sessions = _sessions(node)
     await sessions.authenticate(token)
     node._coming = {row.key: row for row in (_session(token, ended_at_ms=1),)}  # pyright: ignore
-    # In touch, it would have been told of the end.
+    # With recent leader contact, the node trusts its cached session.
     await sessions.authenticate(token)
     node.leader_contact_age_s = 1.5
     assert sessions.authenticate_at_once(token) is None
@@ -155,7 +155,7 @@ async def test_a_node_out_of_touch_asks_before_it_trusts_a_session_that_it_remem
 
 
 @pytest.mark.security_check(12)
-async def test_sessions_that_ended_or_expired_are_nobody() -> None:
+async def test_ended_or_expired_session_is_not_authenticated() -> None:
     for session in (
         _session(token := new_token(), ended_at_ms=1),
         _session(token, expires_at_ms=1),
@@ -166,7 +166,7 @@ async def test_sessions_that_ended_or_expired_are_nobody() -> None:
         assert _sessions(node).authenticate_at_once(token) is None
 
 
-async def test_what_has_no_form_of_a_token_asks_nobody() -> None:
+async def test_malformed_token_is_refused_without_a_read_barrier() -> None:
     node = LaggingNode(has_leader=False)
     for text in ("", "x" * 42, "x" * 44, "ü" * 43, "a b" * 15):
         with pytest.raises(Denied, match="not_authenticated"):

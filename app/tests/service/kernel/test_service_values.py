@@ -1,4 +1,4 @@
-"""Ids, business days, menus: what the use cases compute before and after the state machine."""
+"""Tests values that services compute: IDs, business days, request hashes and servings left."""
 
 from uuid import UUID
 
@@ -20,7 +20,7 @@ NOON_UTC_MS = 1_800_014_400_000  # 2027-01-15 12:00
 
 
 @pytest.mark.security_check(29)
-def test_ids_are_version_7_carry_the_time_and_sort_as_they_were_made() -> None:
+def test_ids_are_uuidv7_with_the_time_and_sort_in_creation_order() -> None:
     source = Uuid7Source()
     made = [source.new_id(NOON_UTC_MS) for _ in range(10_000)]
     made += [source.new_id(NOON_UTC_MS - 5_000), source.new_id(NOON_UTC_MS + 5_000)]
@@ -34,7 +34,7 @@ def test_ids_are_version_7_carry_the_time_and_sort_as_they_were_made() -> None:
     assert len({one[-17:] for one in made}) == len(made), "no random part is used twice"
 
 
-def test_the_business_day_is_that_of_the_bars_own_clock() -> None:
+def test_business_day_uses_the_bars_time_zone() -> None:
     eleven_pm_utc = NOON_UTC_MS + 11 * 3_600_000
     at_midnight = BusinessDays("bar")
     assert business_day(eleven_pm_utc, "UTC", at_midnight).isoformat() == "2027-01-15"
@@ -43,7 +43,7 @@ def test_the_business_day_is_that_of_the_bars_own_clock() -> None:
 
 
 @given(st.lists(st.tuples(st.text(), st.integers(1, 100), st.text()), min_size=1))
-def test_the_hash_of_a_request_is_that_of_its_meaning(lines: list[tuple[str, int, str]]) -> None:
+def test_request_hash_depends_on_every_argument(lines: list[tuple[str, int, str]]) -> None:
     order = tuple(OrderLineInput(*line) for line in lines)
     assert request_hash("a", "b", order) == request_hash("a", "b", order)
     others = {
@@ -77,13 +77,13 @@ def test_an_ingredient_that_a_recipe_takes_twice_is_summed() -> None:
     assert _left(twice, _ingredient("gin", on_hand=149)) == (True, 2)
 
 
-def test_optional_and_uncounted_ingredients_limit_nothing() -> None:
+def test_optional_and_untracked_ingredients_do_not_limit_servings() -> None:
     product = _product(("gin", 50, True), ("ice", 50, False))
     ice = _ingredient("ice", on_hand=0, tracking="ample")
     assert _left(product, _ingredient("gin", on_hand=0), ice) == (True, None)
 
 
-def test_what_ran_out_is_not_available_whether_counted_or_not() -> None:
+def test_product_with_a_short_or_missing_ingredient_is_unavailable() -> None:
     assert _left(_product(("gin", 50, False)), _ingredient("gin", on_hand=49)) == (False, 0)
     assert _left(_product(("gin", 50, False))) == (False, None)
 

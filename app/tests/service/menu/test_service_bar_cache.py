@@ -1,4 +1,4 @@
-"""The cache behind menus and search indexes is bounded, and degrades gradually when it is full."""
+"""Tests that the cache of menus and search indexes is bounded and degrades gradually when full."""
 
 import pytest
 
@@ -6,9 +6,7 @@ from bitebyte.service.menu.bar_cache import IDLE_S_MAX, BarCache
 
 
 @pytest.mark.parametrize(("bars", "percent_min"), [(100, 100), (105, 85), (125, 55)])
-def test_bars_that_take_turns_mostly_hit_a_cache_that_is_too_small(
-    bars: int, percent_min: int
-) -> None:
+def test_round_robin_access_mostly_hits_an_undersized_cache(bars: int, percent_min: int) -> None:
     cache, ids = BarCache[str](lambda: 0, count_min=1, size_max=1_000), list(map(str, range(bars)))
     hits = 0
     for bar_id in ids * 21:

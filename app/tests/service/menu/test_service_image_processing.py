@@ -1,4 +1,4 @@
-"""Pictures: whatever is sent, what is kept is small, clean and a picture."""
+"""Tests that uploaded pictures are re-encoded small and without metadata, or refused."""
 
 import io
 import struct
@@ -14,7 +14,7 @@ from bitebyte.service.menu.image_processing import PictureRefused, format_of, ma
 
 
 def photograph(name: str, size: tuple[int, int] = (1_600, 900), *, turned: bool = False) -> bytes:
-    """A picture full of noise, which compresses badly, with a place in its metadata."""
+    """Returns a noisy image, which compresses badly, with location data in its EXIF."""
     noise = Image.effect_noise(size, 90).convert("RGB")
     exif = Image.Exif()
     exif[0x0112] = 6 if turned else 1
@@ -28,7 +28,7 @@ def photograph(name: str, size: tuple[int, int] = (1_600, 900), *, turned: bool 
 @pytest.mark.part("components")
 @pytest.mark.part("product", cases=["JPEG"], order=8)
 @pytest.mark.parametrize("name", ["JPEG", "PNG", "WEBP"])
-def test_a_photograph_becomes_three_small_pictures_that_tell_nothing(name: str) -> None:
+def test_photo_becomes_three_bounded_webp_images_without_metadata(name: str) -> None:
     picture = make_picture(photograph(name))
     for encoded, side, bytes_max in (
         (picture.small, 160, SMALL_BYTES_MAX),
@@ -43,7 +43,7 @@ def test_a_photograph_becomes_three_small_pictures_that_tell_nothing(name: str) 
         assert b"at home" not in encoded
 
 
-def test_a_picture_stands_upright_as_its_camera_was_held() -> None:
+def test_exif_orientation_is_applied() -> None:
     picture = make_picture(photograph("JPEG", (640, 320), turned=True))
     assert picture.ref.width < picture.ref.height
 
@@ -55,7 +55,7 @@ def test_a_photo_of_a_50_megapixel_phone_is_accepted() -> None:
 
 
 def bomb(side: int) -> bytes:
-    """A PNG that says it is huge, in a few bytes."""
+    """Returns a tiny PNG whose header claims `side` by `side` pixels."""
     header = struct.pack(">IIBBBBB", side, side, 8, 2, 0, 0, 0)
 
     def chunk(kind: bytes, data: bytes) -> bytes:
@@ -82,7 +82,7 @@ def bomb(side: int) -> bytes:
         (bomb(500), "damaged"),
     ],
 )
-def test_what_is_no_usable_picture_is_refused_with_a_reason(content: bytes, reason: str) -> None:
+def test_unusable_picture_is_refused_with_the_reason(content: bytes, reason: str) -> None:
     with pytest.raises(PictureRefused, match=reason):
         make_picture(content)
 
@@ -92,7 +92,7 @@ SAMPLES = [photograph(name, (64, 48)) for name in ("JPEG", "PNG", "WEBP")]
 
 @pytest.mark.filterwarnings(
     "ignore::UserWarning:PIL"
-)  # of damaged details, which are dropped anyway
+)  # Pillow warns about damaged metadata, which is dropped anyway
 @settings(max_examples=60, deadline=None)
 @given(
     sample=st.sampled_from(SAMPLES),
@@ -100,7 +100,7 @@ SAMPLES = [photograph(name, (64, 48)) for name in ("JPEG", "PNG", "WEBP")]
     junk=st.binary(max_size=40),
     cut=st.integers(0, 10_000),
 )
-def test_a_damaged_file_is_drawn_or_refused(sample: bytes, at: int, junk: bytes, cut: int) -> None:
+def test_damaged_image_is_encoded_or_refused(sample: bytes, at: int, junk: bytes, cut: int) -> None:
     at %= len(sample)
     content = sample[:at] + junk + sample[at + len(junk) : len(sample) - cut % 200]
     try:

@@ -1,4 +1,4 @@
-"""Where everything stands after a part of the menu was arranged."""
+"""Tests the order of the whole menu after a request arranges part of it."""
 
 import pytest
 
@@ -23,7 +23,7 @@ def planned(*order: tuple[str, str]) -> list[tuple[str, str]]:
         ([("Long", "e"), ("Hot", "d")], [("Long", "e"), ("Hot", "d"), ("Sours", "abc")]),
     ],
 )
-def test_what_is_named_comes_first_and_all_else_follows_as_it_stood(
+def test_listed_items_come_first_and_the_rest_keep_their_order(
     order: list[tuple[str, str]], expected: list[tuple[str, str]]
 ) -> None:
     assert planned(*order) == expected
@@ -39,7 +39,7 @@ def test_what_is_named_comes_first_and_all_else_follows_as_it_stood(
         [("Long", "e"), ("Hot", "")],
     ],
 )
-def test_what_has_no_place_or_two_is_refused(order: list[tuple[str, str]]) -> None:
+def test_unknown_duplicate_or_emptied_items_are_refused(order: list[tuple[str, str]]) -> None:
     with pytest.raises(Denied) as refused:
         planned(*order)
     assert refused.value.errors[0].pointer == f"/sections/{len(order) - 1}"

@@ -1,5 +1,3 @@
-"""Names in recipes and files, matched to a bar's own ingredients."""
-
 import pytest
 
 from bitebyte.domain.inventory.ingredient import Ingredient
@@ -41,7 +39,7 @@ def matcher(names: str) -> NameMatcher:
         ("Pineapple juice", "apple juice", "", False),
     ],
 )
-def test_a_name_is_a_match_a_question_or_nothing(
+def test_name_gives_a_certain_match_uncertain_candidates_or_none(
     stocked: str, name: str, candidates: str, is_certain: bool
 ) -> None:
     found = matcher(stocked).find(name)
@@ -49,12 +47,12 @@ def test_a_name_is_a_match_a_question_or_nothing(
     assert found.is_certain == is_certain
 
 
-def test_a_file_is_offered_only_an_ingredient_that_its_unit_suits() -> None:
+def test_ingredient_is_suggested_only_if_its_unit_is_compatible() -> None:
     matches = matcher("Bourbon").match([("whiskey", "ul"), ("whisky", "mg")])
     assert [one.ingredient and one.ingredient.name for one in matches] == ["Bourbon", None]
 
 
-def test_a_file_is_not_offered_a_spirit_for_an_alcohol_free_product() -> None:
+def test_spirit_is_not_suggested_for_an_alcohol_free_product() -> None:
     names = ("Tanqueray 0.0%", "Gordon's 0.0", "Alkoholfreier Gin", "Gordon's", "Coke Zero")
     matches = matcher("Tanqueray, Cola").match((name, "") for name in names)
     offered = [one.ingredient and one.ingredient.name for one in matches]

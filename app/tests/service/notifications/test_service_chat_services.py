@@ -1,4 +1,4 @@
-"""Apprise's real plugins, with every request redirected to a stand-in on loopback."""
+"""Tests Apprise's real plugins, with every request redirected to a fake service on loopback."""
 
 import asyncio
 import json
@@ -46,7 +46,7 @@ async def service(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Receiver]:
                 await client.close()
 
         monkeypatch.setattr(PublicClient, "ask", ask)
-        # `carry_out` replaces it, and this restores it.
+        # `carry_out` replaces `get_adapter`. This makes monkeypatch restore it afterwards.
         monkeypatch.setattr(requests.Session, "get_adapter", requests.Session.get_adapter)
         monkeypatch.setattr(NotifyBase, "throttle", lambda *_, **__: None)
         monkeypatch.setattr(apprise_process, "PART_PAUSE_S", 0, raising=False)
@@ -83,7 +83,7 @@ async def test_a_long_alert_is_split_between_lines_to_the_services_limit(
     assert [line for text in texts for line in text.splitlines() if name in line] == lines
 
 
-async def test_the_parts_are_bounded_and_the_last_keeps_the_link(service: Receiver) -> None:
+async def test_long_message_has_at_most_ten_parts_and_keeps_its_link(service: Receiver) -> None:
     await send(DISCORD, f"{'🍸' * 20_000}\nhttps://bar.example.org/work")
     texts = [one["content"] for one in service.events]
     assert len(texts) == 10
@@ -113,7 +113,7 @@ async def test_an_error_inside_a_200_response_is_a_failure(
     assert "secret" not in error
 
 
-async def test_a_web_page_is_no_delivery(service: Receiver) -> None:
+async def test_html_response_counts_as_a_failed_delivery(service: Receiver) -> None:
     service.body = b"<!doctype html><title>Welcome</title>"
     assert "web page" in (await send(NTFY)).error
 
@@ -123,7 +123,7 @@ async def test_a_bare_ntfy_topic_is_sent_over_https(service: Receiver) -> None:
     assert service.received[0][0]["to"] == "https://ntfy.sh/"
 
 
-async def test_the_check_refuses_what_could_never_be_delivered(service: Receiver) -> None:
+async def test_url_check_refuses_undeliverable_urls_without_sending(service: Receiver) -> None:
     plain = service.url.replace("http", "ntfy")
     assert "must use ntfys://" in (await send(plain, "")).error
     assert "public Internet" in (await send(plain.replace("ntfy", "ntfys"), "")).error
@@ -140,13 +140,13 @@ def test_each_scheme_has_the_plugin_that_declares_it(scheme: str) -> None:
     assert scheme in plugin.schemas(plugin)
 
 
-def test_a_channel_may_be_written_with_its_hash_sign() -> None:
+def test_slack_channel_may_start_with_a_hash_sign() -> None:
     url = SLACK.replace("/bar", "/#bar")
     assert vars(apprise_process.load_plugin(url, apprise.AppriseAsset()))["channels"] == ["#bar"]
 
 
-def test_the_child_imports_only_the_plugin_that_it_needs() -> None:
-    """Importing all of them takes a busy machine longer than a client waits."""
+def test_subprocess_imports_only_the_plugin_that_it_needs() -> None:
+    """On a busy machine, importing every plugin takes longer than the client's timeout."""
     job = {"allows_loopback": False, "hosts": [], "url": "ntfys://127.0.0.1/bar?mode=private"}
     child = subprocess.run(
         [sys.executable, "-v", "-m", apprise_process.__name__],

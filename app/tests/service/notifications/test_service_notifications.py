@@ -1,4 +1,4 @@
-"""What is owed to whom, and how it is sent. Every server is the test's own, on loopback."""
+"""Tests which notifications are due and how they are sent. All servers run on loopback."""
 
 import re
 from collections.abc import AsyncIterator
@@ -39,7 +39,7 @@ async def client() -> AsyncIterator[PublicClient]:
 
 
 @pytest.mark.parametrize("security", ["starttls", "tls"])
-async def test_names_stay_text_in_headers_and_bodies(
+async def test_user_text_cannot_inject_email_headers_or_markup(
     client: PublicClient, tmp_path: Path, security: str
 ) -> None:
     text = "金酒 <b>\n.\nBcc: eve@example.org =?utf-8?q?=0ACc:_eve@example.org?=\n"
@@ -91,7 +91,7 @@ async def test_a_mail_server_must_be_among_the_outbound_hosts(tmp_path: Path) ->
         '"@c',
     ],
 )
-def test_only_one_plain_address_is_a_mailbox(text: str) -> None:
+def test_mailbox_rejects_anything_but_one_plain_address(text: str) -> None:
     with pytest.raises(ValueError, match="one e-mail address"):
         mailbox(text)
 
@@ -115,7 +115,7 @@ async def test_apprise_follows_the_address_rules() -> None:
 @pytest.mark.parametrize(
     "url", ["syslog://", "slack://a/b/c?template=x", "ntfy://a?to=b;verify=no", "ntfy://a,dbus://"]
 )
-def test_apprise_gets_no_url_that_could_leave_http(url: str) -> None:
+def test_apprise_urls_with_non_http_schemes_or_unsafe_options_are_refused(url: str) -> None:
     assert refuse_url(url) is not None
 
 
@@ -124,11 +124,11 @@ def test_apprise_gets_no_url_that_could_leave_http(url: str) -> None:
     [("7", 7), ("Thu, 01 Jan 1970 00:02:00 GMT", 20), ("-1", 0), ("soon", 0), ("9" * 400, 86_400)],
     ids=range(5),
 )
-def test_retry_after_is_a_delay_or_a_date(text: str, wait_s: int) -> None:
+def test_retry_after_is_parsed_as_seconds_or_a_date(text: str, wait_s: int) -> None:
     assert parse_retry_after(text, 100) == wait_s
 
 
-def test_a_lost_member_is_reported_once_across_leaders_and_a_restart_never() -> None:
+def test_lost_member_is_reported_once_across_leaders_and_a_brief_restart_is_not() -> None:
     told, sent_at = tuple[str, ...](), list[int]()
     for term in ("+--+---", "----+----+++---"):
         watch = ClusterWatch(patience_s=2)
@@ -140,7 +140,7 @@ def test_a_lost_member_is_reported_once_across_leaders_and_a_restart_never() -> 
     assert sent_at == [6, 14]
 
 
-def test_the_digest_is_due_once_a_day_by_the_bars_clock() -> None:
+def test_digest_is_due_once_a_day_in_the_bars_time_zone() -> None:
     at_7, at_8, at_23, tomorrow = (digest_notice(BAR, 8, n * HOUR_MS) for n in (22, 23, 38, 47))
     assert (at_7.is_due, at_8.is_due) == (False, True)
     assert at_8.key == at_23.key != tomorrow.key
@@ -155,7 +155,7 @@ def test_many_shortages_make_one_bounded_message() -> None:
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_every_language_has_every_phrase_with_its_values(language: str) -> None:
+def test_every_language_has_every_phrase_with_the_same_placeholders(language: str) -> None:
     english, other = (
         {key: set(re.findall(r"{.*?}", text)) for key, text in WORDS[one].items()}
         for one in ("en", language)

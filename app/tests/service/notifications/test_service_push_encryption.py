@@ -1,4 +1,4 @@
-"""Messages to browsers are those of the standards, and keys are taken in one form only."""
+"""Tests Web Push encryption and VAPID against the RFCs, and strict parsing of keys."""
 
 import json
 
@@ -22,8 +22,8 @@ BROWSER_KEY = (
 SITE = "https://owl.example"
 
 
-def test_the_example_of_rfc_8291_comes_out_as_printed_there() -> None:
-    """Section 5."""
+def test_encryption_reproduces_the_example_of_rfc_8291() -> None:
+    """The example is in section 5."""
     body = sealed(
         b"When I grow up, I want to be a watermelon",
         BROWSER_KEY,
@@ -38,7 +38,7 @@ def test_the_example_of_rfc_8291_comes_out_as_printed_there() -> None:
     )
 
 
-def test_a_push_service_can_tell_who_sends_to_it() -> None:
+def test_vapid_header_has_the_expected_claims_and_a_valid_signature() -> None:
     public, secret = make_key_pair()
     header = signed_authorization(
         "https://push.example:8443/a?b=c", SITE, public, secret, now_s=1_700_000_000
@@ -64,11 +64,11 @@ def test_a_push_service_can_tell_who_sends_to_it() -> None:
         ("é", "base64url"),
         (BROWSER_KEY + "=", "base64url"),
         (BROWSER_KEY.replace("_", "/").replace("-", "+"), "base64url"),
-        (BROWSER_KEY[:-1] + "5", "base64url"),  # bits that no byte has
+        (BROWSER_KEY[:-1] + "5", "base64url"),  # non-zero padding bits
         (BROWSER_KEY[:-4] + "AAAA", "point on the curve"),
         (BROWSER_KEY[:40], "point on the curve"),
     ],
 )
-def test_a_key_that_no_browser_gives_is_refused(text: str, words: str) -> None:
+def test_malformed_browser_key_is_refused(text: str, words: str) -> None:
     with pytest.raises(ValueError, match=words):
         to_public_key(text)

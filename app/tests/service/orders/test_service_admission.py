@@ -1,9 +1,9 @@
-"""How many orders may wait at a node."""
+"""Tests admission control, which limits the orders that wait at a node."""
 
 from bitebyte.service.orders.admission import WAIT_S_MAX, WAITING_MAX, WAITING_MIN, Admission
 
 
-def test_one_that_leaves_makes_room_for_one() -> None:
+def test_full_queue_admits_again_after_an_order_leaves() -> None:
     admission = Admission(lambda: 0.0)
     tickets = [admission.enter() for _ in range(WAITING_MAX)]
     assert admission.is_full
@@ -11,7 +11,7 @@ def test_one_that_leaves_makes_room_for_one() -> None:
     assert not admission.is_full
 
 
-def test_fewer_may_wait_while_the_oldest_waits_too_long() -> None:
+def test_queue_limit_shrinks_while_the_oldest_order_waits_too_long() -> None:
     now_s = 0.0
     admission = Admission(lambda: now_s)
     oldest = admission.enter()

@@ -1,4 +1,4 @@
-"""A call to a receiver may be given up at any moment, as when a leader stops."""
+"""Tests that an outbound request can be cancelled at any point, as when a leader stops."""
 
 import asyncio
 import contextlib
@@ -10,7 +10,7 @@ from member_waiting import until
 from bitebyte.service.outbound.public_client import PublicClient
 
 
-def test_a_call_that_is_given_up_at_any_turn_of_the_loop_leaves_no_connection() -> None:
+def test_request_cancelled_at_any_loop_iteration_leaks_no_connection() -> None:
     connected = set[asyncio.BaseTransport]()
 
     class Receiver(asyncio.Protocol):
@@ -25,13 +25,15 @@ def test_a_call_that_is_given_up_at_any_turn_of_the_loop_leaves_no_connection() 
         def connection_lost(self, error: Exception | None) -> None:
             connected.remove(self.transport)
 
-    async def whole() -> None:
+    async def scenario() -> None:
         client = PublicClient(allows_loopback=True)
         server = await asyncio.get_running_loop().create_server(Receiver, "127.0.0.1")
         with contextlib.closing(server):
             url = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}/"
             assert (await client.post(url, b"news", {})).status == 503
-            client._resolve = lambda _: asyncio.sleep(0, "127.0.0.1")  # a thread takes any turns
+            client._resolve = lambda _: asyncio.sleep(
+                0, "127.0.0.1"
+            )  # a resolver thread's timing would vary
             for turns in range(60):
                 call = asyncio.create_task(client.post(url, b"news", {}))
                 for _ in range(turns):
@@ -40,6 +42,6 @@ def test_a_call_that_is_given_up_at_any_turn_of_the_loop_leaves_no_connection() 
                 await asyncio.gather(call, return_exceptions=True)
                 await until(lambda: not connected, f"it is closed after {turns} turns")
             await client.close()
-        gc.collect()  # which warns of a connection that nobody has closed
+        gc.collect()  # warns about any connection that was not closed
 
-    uvloop.run(whole())
+    uvloop.run(scenario())

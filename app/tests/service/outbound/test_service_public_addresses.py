@@ -1,4 +1,4 @@
-"""Whoever chooses an address makes a node talk to the public Internet, and to nothing else."""
+"""Tests that a user-supplied address can make a node connect only to the public Internet."""
 
 import pytest
 
@@ -10,7 +10,7 @@ from bitebyte.service.outbound.public_addresses import refuse_address
     ["8.8.8.8", "2606:4700::1111", "64:ff9b::808:808"],
     ids=["IPv4", "IPv6", "IPv4 behind NAT64, where a cluster has IPv6 only"],
 )
-def test_the_public_internet_may_be_called(address: str) -> None:
+def test_public_addresses_are_allowed(address: str) -> None:
     assert refuse_address(address) is None
 
 
@@ -24,11 +24,11 @@ def test_the_public_internet_may_be_called(address: str) -> None:
         *("64:ff9b::7f00:1", "64:ff9b::a9fe:a9fe", "64:ff9b::a83f:8110", "64:ff9b:1::808:808"),
     ],
 )
-def test_no_other_address_may_be_called_in_whatever_form(address: str) -> None:
+def test_private_and_reserved_addresses_are_refused_in_any_notation(address: str) -> None:
     assert refuse_address(address) is not None
 
 
-def test_for_developing_it_is_this_machine_and_no_other() -> None:
+def test_development_mode_allows_only_loopback_addresses() -> None:
     assert refuse_address("127.0.0.1", allows_loopback=True) is None
     assert refuse_address("::1", allows_loopback=True) is None
     assert refuse_address("10.0.0.1", allows_loopback=True) is not None

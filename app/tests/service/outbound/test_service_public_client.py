@@ -1,4 +1,4 @@
-"""Over TLS the connection goes to the address that was checked, and to nobody but its name."""
+"""Tests that outbound requests go to the checked address and verify the TLS host name."""
 
 import socket
 import ssl
@@ -20,13 +20,14 @@ NAME = "receiver.example"
 
 
 def resolve_here(host: str, port: int, **_: Any) -> list[Any]:
-    """Stands in for DNS: every name is this machine."""
+    """A fake `getaddrinfo` that resolves every name to loopback."""
     return [(socket.AF_INET, socket.SOCK_STREAM, 6, "", ("127.0.0.1", port))]
 
 
 @pytest.fixture
 def authority(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Authority:
-    """Known to the client, whose rule on addresses is out of the way: there is no other machine."""
+    """Returns a CA that the client trusts. The address check is disabled, because the receiver
+    runs on loopback."""
     authority = Authority(tmp_path)
     monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "ca.crt"))
     monkeypatch.setattr(public_client.socket, "getaddrinfo", resolve_here)
@@ -35,7 +36,7 @@ def authority(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Authority:
 
 
 @pytest.mark.parametrize(("holder", "outcome"), [(NAME, "accepted"), ("a.test", "unreachable")])
-async def test_only_who_has_the_certificate_of_the_name_is_told(
+async def test_request_is_sent_only_if_the_certificate_matches_the_host_name(
     authority: Authority, holder: str, outcome: str
 ) -> None:
     files = authority.issue(holder)
@@ -56,10 +57,10 @@ async def test_only_who_has_the_certificate_of_the_name_is_told(
     await client.close()
 
 
-async def test_a_name_that_also_leads_into_the_own_network_is_not_called(
+async def test_name_that_also_resolves_to_a_private_address_is_refused(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """Looked at before every attempt: a name may lead elsewhere since it was added."""
+    """The check runs before every attempt, because DNS may have changed since the URL was added."""
     found = [*resolve_here("", 443), *resolve_here("", 443)]
     found[0] = (*found[0][:4], ("8.8.8.8", 443))
     monkeypatch.setattr(public_client.socket, "getaddrinfo", lambda *_, **__: found)
@@ -79,7 +80,7 @@ async def test_a_name_that_also_leads_into_the_own_network_is_not_called(
     ],
     ids=["no such name", "no DNS server answers"],
 )
-async def test_a_name_server_that_is_away_is_not_taken_for_a_wrong_address(
+async def test_dns_outage_is_unreachable_and_an_unknown_name_is_forbidden(
     error: int, outcome: str, words: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def fail(*_: Any, **__: Any) -> Any:
@@ -94,8 +95,8 @@ async def test_a_name_server_that_is_away_is_not_taken_for_a_wrong_address(
     await client.close()
 
 
-async def test_a_receiver_leaves_nothing_behind_for_whoever_shares_its_address() -> None:
-    """Cookies of all bars' receivers would come together by address, and stay for ever."""
+async def test_cookies_from_a_receiver_are_not_stored() -> None:
+    """A cookie jar would mix the cookies of different bars' receivers and grow without limit."""
     client = PublicClient(allows_loopback=True)
     async with receiving() as receiver:
         receiver.more_headers = "Set-Cookie: bar=first; Path=/\r\n"
