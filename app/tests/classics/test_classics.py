@@ -1,4 +1,4 @@
-"""The library of classics: its data, brands, and what a shelf can make."""
+"""Tests the library of classic cocktails: its data, brand matching and shelf matching."""
 
 import random
 
@@ -26,7 +26,7 @@ def makeable(*names: str) -> set[str]:
     return {one.classic.name for one in matches(*names) if not one.missing}
 
 
-def test_every_classic_has_words_in_every_language_and_a_name_of_its_own() -> None:
+def test_every_classic_has_a_unique_name_and_description_in_every_language() -> None:
     known = library()
     assert len(CLASSICS) >= 150
     for language in LANGUAGES:
@@ -39,7 +39,7 @@ def test_every_classic_has_words_in_every_language_and_a_name_of_its_own() -> No
         assert tuple(known.methods[classic.method]) == LANGUAGES, classic.name
 
 
-def test_every_classic_has_a_glass_and_tastes_and_names_the_garnish_in_its_recipe() -> None:
+def test_every_classic_has_a_glass_and_tastes_and_its_garnish_matches_its_recipe() -> None:
     for classic in CLASSICS.values():
         assert {classic.glass, classic.garnish} - {""} <= library().names.keys(), classic.name
         assert classic.glass, classic.name
@@ -49,7 +49,7 @@ def test_every_classic_has_a_glass_and_tastes_and_names_the_garnish_in_its_recip
         assert classic.garnish in in_recipe or in_recipe <= {"Sea salt"}, classic.name
 
 
-def test_every_kind_is_used_measured_one_way_and_recognised_by_each_of_its_names() -> None:
+def test_every_ingredient_kind_is_used_in_one_base_unit_and_recognised_by_all_its_names() -> None:
     lines = [line for classic in CLASSICS.values() for line in classic.recipe]
     assert {line.kind.name for line in lines} == KINDS.keys() - {"Apple juice"}
     assert all(line.quantity.base_unit == line.kind.base_unit for line in lines)
@@ -63,7 +63,7 @@ def test_every_kind_is_used_measured_one_way_and_recognised_by_each_of_its_names
             assert kind_of(name) is kind or kind.name == "Ginger beer", name
 
 
-def test_exactly_the_drinks_listed_as_without_alcohol_have_none() -> None:
+def test_only_drinks_in_the_without_alcohol_section_have_zero_abv() -> None:
     for found in matches(*KINDS):
         strength = typical_label(found).abv_permille
         assert strength is not None, found.classic.name
@@ -101,7 +101,7 @@ def test_exactly_the_drinks_listed_as_without_alcohol_have_none() -> None:
         ("", None),
     ],
 )
-def test_a_brand_counts_as_its_kind_and_another_product_does_not(
+def test_brand_name_resolves_to_its_ingredient_kind_and_other_products_do_not(
     name: str, kind: str | None
 ) -> None:
     assert kind_of(name) is KINDS.get(kind or "")
@@ -130,7 +130,7 @@ def test_a_brand_counts_as_its_kind_and_another_product_does_not(
         ("威士忌可乐", None),
     ],
 )
-def test_a_premix_or_a_bottle_of_another_strength_is_not_the_kind_that_it_names(
+def test_premix_or_bottle_with_an_untypical_abv_is_not_identified_as_the_named_kind(
     name: str, abv_permille: int | None
 ) -> None:
     assert identify(name, abv_permille) is None
@@ -153,7 +153,7 @@ def test_a_premix_or_a_bottle_of_another_strength_is_not_the_kind_that_it_names(
         ("Torani Amaretto", "Amaretto"),
     ],
 )
-def test_a_name_that_leaves_the_strength_open_is_uncertain_until_it_is_declared(
+def test_name_with_an_ambiguous_abv_is_uncertain_until_the_abv_is_declared(
     name: str, kind: str
 ) -> None:
     typical = KINDS[kind].abv_permille
@@ -162,30 +162,30 @@ def test_a_name_that_leaves_the_strength_open_is_uncertain_until_it_is_declared(
     assert identify(name, typical) == (KINDS[kind], True, typical)
 
 
-def test_a_declared_strength_overrules_the_name_which_overrules_the_typical_one() -> None:
+def test_declared_abv_overrides_abv_in_the_name_which_overrides_the_typical_abv() -> None:
     assert identify("Acme Gin 57,15 % vol") == (KINDS["Gin"], True, 572)
     assert identify("Acme Gin 5%", 400) == (KINDS["Gin"], True, 400)
 
 
-def test_a_search_finds_the_kind_by_part_of_a_brand_or_by_a_whole_label() -> None:
+def test_search_finds_a_kind_by_partial_brand_or_full_label() -> None:
     assert [kind.name for kind in find_kinds("tanq")] == ["Gin"]
     assert [kind.name for kind in find_kinds("Acme London Dry")] == ["Gin"]
     assert find_kinds(" ") == []
 
 
-def test_a_drink_needs_every_line_but_the_optional_ones() -> None:
+def test_drink_is_makeable_when_all_required_ingredients_are_on_the_shelf() -> None:
     assert makeable("Gin", "Campari", "Red vermouth") == {"Negroni", "Gin and It", "Milano-Torino"}
     assert makeable() == set()
 
 
-def test_a_stand_in_serves_unless_the_recipe_has_it_already() -> None:
+def test_substitute_is_used_unless_the_recipe_already_contains_it() -> None:
     assert "Manhattan" in makeable("Bourbon", "Red vermouth", "Angostura bitters")
     mai_tai = ("Dark rum", "Triple sec", "Orgeat", "Lime juice")
     assert "Mai Tai" not in makeable(*mai_tai)
     assert "Mai Tai" in makeable(*mai_tai, "Aged rum")
 
 
-def test_a_counted_bottle_serves_only_if_one_serving_is_left() -> None:
+def test_tracked_bottle_counts_only_if_at_least_one_serving_is_left() -> None:
     def is_makeable(gin_ul: int) -> bool:
         bottles = shelf("Tonic water") | {"Gin": [Bottle(KINDS["Gin"], "Gin", gin_ul)]}
         return not match(CLASSICS["Gin and Tonic"], bottles).missing
@@ -194,7 +194,7 @@ def test_a_counted_bottle_serves_only_if_one_serving_is_left() -> None:
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_the_first_purchase_unlocks_as_much_as_any_and_each_unlocks_what_it_says(seed: int) -> None:
+def test_top_suggested_purchase_unlocks_the_most_drinks_and_all_are_accurate(seed: int) -> None:
     have = random.Random(seed).sample([one.name for one in KINDS.values() if one.is_common], 12)
     before = makeable(*have)
     gained = {

@@ -1,4 +1,4 @@
-"""The matcher on model-labelled names as shops, labels and recipe sites spell them."""
+"""Tests the ingredient matcher on model-labelled names from shops, labels and recipe sites."""
 
 import csv
 from collections import Counter
@@ -21,12 +21,12 @@ def outcome(row: dict[str, str]) -> str:
     return "unknown" if row["kind"] else "right"
 
 
-def test_no_name_is_silently_wrong() -> None:
+def test_no_sample_name_is_matched_to_the_wrong_kind_without_asking() -> None:
     assert [row["name"] for row in NAMES if outcome(row) == "wrong"] == []
 
 
-def test_the_figures_in_the_manual_hold() -> None:
-    """If they change, update docs/running-a-bar/shelf.md."""
+def test_matcher_accuracy_equals_the_figures_in_the_manual() -> None:
+    """If these figures change, update docs/running-a-bar/shelf.md."""
     assert Counter((row["set"], outcome(row)) for row in NAMES) == {
         ("tuning", "right"): 251,
         ("tuning", "asked"): 64,
@@ -48,7 +48,7 @@ def test_the_figures_in_the_manual_hold() -> None:
         ("Whole egg", "Egg white"),
     ],
 )
-def test_a_name_that_may_be_another_product_is_asked_about(name: str, candidate: str) -> None:
+def test_ambiguous_name_returns_candidates_instead_of_a_match(name: str, candidate: str) -> None:
     found = recognise(name)
     assert (found.kind, found.candidates[0].name) == (None, candidate)
 
@@ -61,7 +61,5 @@ def test_a_name_that_may_be_another_product_is_asked_about(name: str, candidate:
         ("gin", ["Gin", "Old Tom gin", "Sloe gin"]),
     ],
 )
-def test_a_search_completes_words_but_does_not_look_inside_them(
-    text: str, kinds: list[str]
-) -> None:
+def test_search_matches_word_prefixes_but_not_substrings(text: str, kinds: list[str]) -> None:
     assert [kind.name for kind in find_kinds(text)] == kinds

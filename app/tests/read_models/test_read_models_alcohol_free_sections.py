@@ -1,5 +1,3 @@
-"""Headings that promise no alcohol."""
-
 from bitebyte.classics.library import library
 from bitebyte.domain.kernel.languages import LANGUAGES
 from bitebyte.read_models.alcohol_free_sections import OTHER_DRINKS, promises_no_alcohol
@@ -18,7 +16,7 @@ OTHER = (
 )
 
 
-def test_a_heading_promises_no_alcohol_unless_it_also_names_alcoholic_drinks() -> None:
+def test_heading_is_alcohol_free_unless_it_also_names_alcoholic_drinks() -> None:
     own = [library().name_in(language, "Without Alcohol") for language in LANGUAGES]
     assert [one for one in (*own, *PROMISING.split("|")) if not promises_no_alcohol(one)] == []
     neutral = [OTHER_DRINKS[language] for language in LANGUAGES]

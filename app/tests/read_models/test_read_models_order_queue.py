@@ -1,4 +1,4 @@
-"""What a bar makes next, how long that takes, and how much one customer may have open."""
+"""Tests the order queue, wait estimates and the limit on a customer's open orders."""
 
 import random
 
@@ -22,7 +22,7 @@ from bitebyte.read_models.order_queue import (
 def order(
     name: str, placed_at_ms: int, *, drinks: int = 1, status: str = "placed", ready_at_ms: int = 0
 ) -> Order:
-    """An order called `ada 2` is Ada's."""
+    """Builds an order. The first word of `name` is the customer, so `ada 2` is Ada's."""
     line = OrderLine("", "Gimlet", drinks, 0, 0, "", 1)
     history = (OrderHistory("placed", placed_at_ms, ""), OrderHistory("ready", ready_at_ms, ""))
     return Order(
@@ -35,7 +35,7 @@ def names(orders: list[Order]) -> list[str]:
     return [one.id for one in orders]
 
 
-def test_nobodys_second_order_comes_before_somebodys_first() -> None:
+def test_every_customers_first_order_comes_before_any_second_order() -> None:
     ada = [order(f"ada {n}", n) for n in range(3)]
     others = [order("bob 1", 10), order("eve 1", 11), order("bob 2", 12)]
     assert names(fair_queue([*others, *ada])) == [
@@ -43,7 +43,7 @@ def test_nobodys_second_order_comes_before_somebodys_first() -> None:
     ]  # fmt: skip
 
 
-def test_what_staff_take_at_the_counter_is_for_somebody_each_time() -> None:
+def test_staff_orders_are_queued_as_separate_customers() -> None:
     counter = [order(f"barkeeper {n}", n) for n in range(3)]
     queue = [*counter, order("ada 1", 3), order("ada 2", 4)]
     assert names(fair_queue(queue, {"barkeeper"})) == [
@@ -54,15 +54,15 @@ def test_what_staff_take_at_the_counter_is_for_somebody_each_time() -> None:
     assert place.position == 3
 
 
-def test_an_order_is_next_once_the_one_before_it_is_made() -> None:
-    """However many others come: so nobody waits for ever."""
+def test_second_order_is_next_once_the_customers_first_order_is_made() -> None:
+    """This holds however many new orders arrive, so no order starves."""
     late = [order(f"new{n} 1", 100 + n) for n in range(50)]
     making = order("ada 1", 1, status="preparing")
     assert names(fair_queue([*late, making, order("ada 2", 2)]))[-1] == "ada 2"
     assert names(fair_queue([*late, order("ada 2", 2)]))[0] == "ada 2"
 
 
-def test_what_is_being_made_has_no_place_and_takes_its_time() -> None:
+def test_order_in_preparation_has_no_position_but_adds_to_the_wait() -> None:
     made = [order("x 1", n, ready_at_ms=(n + 1) * MINUTE_MS) for n in range(ORDERS_MADE_MIN)]
     pace = pace_of(made)
     queue = [order("ada 1", 1, drinks=3, status="preparing"), order("bob 1", 2)]
@@ -73,14 +73,14 @@ def test_what_is_being_made_has_no_place_and_takes_its_time() -> None:
     assert (place.position, place.wait.minutes_min, place.wait.minutes_max) == (1, 4, 4)
 
 
-def test_nothing_is_said_of_the_wait_before_there_is_something_to_go_by() -> None:
+def test_no_wait_is_estimated_before_enough_orders_are_made() -> None:
     made = [order("x 1", n, ready_at_ms=n + 1) for n in range(ORDERS_MADE_MIN - 1)]
     place = place_in_queue("bob 1", [order("bob 1", 2)], pace_of(made), now_ms=3)
     assert place == Place(1, None)
 
 
-def test_nothing_is_said_of_the_wait_once_the_bar_has_stalled() -> None:
-    """Else the last order of the evening would be two minutes away all night."""
+def test_no_wait_is_estimated_once_the_bar_has_stalled() -> None:
+    """Otherwise the last order of the evening would show a two-minute wait all night."""
     made = [order("x 1", n, ready_at_ms=(n + 1) * 2 * MINUTE_MS) for n in range(ORDERS_MADE_MIN)]
     placed_at_ms = 60 * MINUTE_MS
     queue = [order("bob 1", placed_at_ms), order("eve 1", placed_at_ms + 1)]
@@ -91,14 +91,14 @@ def test_nothing_is_said_of_the_wait_once_the_bar_has_stalled() -> None:
     assert [place is not None and place.wait for place in places] == [Wait(4, 4), Wait(4, 4), None]
 
 
-def test_orders_that_are_said_to_be_ready_all_at_once_promise_no_miracle() -> None:
+def test_orders_marked_ready_all_at_once_do_not_give_a_near_zero_wait() -> None:
     made = [order("x 1", n, ready_at_ms=MINUTE_MS) for n in range(ORDERS_MADE_MIN)]
     pace = pace_of(made)
     assert pace is not None
     assert forecast_wait(pace, 60).minutes_max == 10
 
 
-def test_a_quiet_hour_between_two_orders_is_nobodys_work() -> None:
+def test_idle_time_between_orders_does_not_count_as_preparation_time() -> None:
     hour_ms = 60 * MINUTE_MS
     made = [
         order("x 1", n * hour_ms, drinks=2, ready_at_ms=n * hour_ms + 4 * MINUTE_MS)
@@ -109,8 +109,8 @@ def test_a_quiet_hour_between_two_orders_is_nobodys_work() -> None:
     assert (pace.drink_ms, pace.variance_ms2) == (2 * MINUTE_MS, 0)
 
 
-def test_how_long_the_oldest_order_had_waited_does_not_count() -> None:
-    """It waited for orders that are not among these: a busy bar would seem slow all evening."""
+def test_queue_time_of_the_oldest_sampled_order_is_ignored() -> None:
+    """It waited behind orders outside the sample. Counting that would make a busy bar look slow."""
     made = [order("x 1", (n - 20) * MINUTE_MS, ready_at_ms=n * MINUTE_MS) for n in range(100, 130)]
     pace = pace_of(made)
     assert pace is not None
@@ -121,9 +121,9 @@ def ready_at_ms(made: Order) -> int:
     return made.history[-1].at_ms
 
 
-def evening(chance: random.Random, open_orders: int) -> list[Order]:
-    """Drinks that take from half a minute to four. Orders come by chance; or, if so many are always
-    open, each when one is ready."""
+def simulate_evening(chance: random.Random, open_orders: int) -> list[Order]:
+    """Simulates orders whose drinks take 30 s to 4 min each. Orders arrive at random or, if
+    `open_orders` is set, so that this many are always open."""
     free_at_ms, orders = 0, list[Order]()
     by_chance = sorted(chance.randrange(4 * 60 * MINUTE_MS) for _ in range(80))
     for n, placed_at_ms in enumerate(by_chance):
@@ -137,12 +137,12 @@ def evening(chance: random.Random, open_orders: int) -> list[Order]:
 
 
 @pytest.mark.parametrize("open_orders", [0, 10])
-def test_about_four_of_five_waits_end_in_the_range_that_was_told(open_orders: int) -> None:
-    """Replays 60 nights."""
+def test_about_80_percent_of_waits_fall_within_the_estimated_range(open_orders: int) -> None:
+    """Simulates 60 evenings."""
     chance = random.Random(7)
     are_inside: list[bool] = []
     for _ in range(60):
-        orders = evening(chance, open_orders)
+        orders = simulate_evening(chance, open_orders)
         for n, one in enumerate(orders):
             made = [past for past in orders[:n] if ready_at_ms(past) <= one.placed_at_ms]
             pace = pace_of(made[-30:])
@@ -155,7 +155,7 @@ def test_about_four_of_five_waits_end_in_the_range_that_was_told(open_orders: in
 
 
 class Limited:
-    """A bar where everybody may have two orders open."""
+    """A bar that allows each customer two open orders."""
 
     def __init__(self) -> None:
         self.scene = BarScene()
@@ -169,7 +169,7 @@ class Limited:
 
 
 @pytest.mark.parametrize("end", [("rejected",), ("cancelled",), ("accepted", "preparing", "ready")])
-def test_a_customer_has_so_many_orders_open_and_no_more(end: tuple[str, ...]) -> None:
+def test_customer_cannot_exceed_the_open_order_limit(end: tuple[str, ...]) -> None:
     bar = Limited()
     scene = bar.scene
     first, _ = scene.order((bar.neat, 1)), scene.order((bar.neat, 1))
@@ -182,13 +182,13 @@ def test_a_customer_has_so_many_orders_open_and_no_more(end: tuple[str, ...]) ->
     assert scene.refused(scene.place_command((bar.neat, 1))).code == "open_orders_limit_reached"
 
 
-def test_who_works_at_the_bar_orders_for_others_and_has_no_limit() -> None:
+def test_staff_are_exempt_from_the_open_order_limit() -> None:
     bar = Limited()
     for _ in range(3):
         bar.scene.order((bar.neat, 1), actor_id=bar.scene.merchant_id)
 
 
-def test_orders_from_before_there_was_a_limit_do_not_count() -> None:
+def test_orders_placed_before_the_limit_was_set_do_not_count() -> None:
     bar = Limited()
     scene = bar.scene
     bar.limit(0)
@@ -199,7 +199,7 @@ def test_orders_from_before_there_was_a_limit_do_not_count() -> None:
     assert scene.refused(scene.place_command((bar.neat, 1))).code == "open_orders_limit_reached"
 
 
-def test_a_limit_is_a_number_that_limits_somebody() -> None:
+def test_open_order_limit_out_of_range_is_refused() -> None:
     scene = BarScene()
     for wrong in (-1, 1_001):
         command = scene.command(SetOrdering, bar_id=scene.bar_id, open_orders_max=wrong)

@@ -1,5 +1,3 @@
-"""A quote says beforehand what placing the order would say."""
-
 from bar_scene import BarScene, takes
 from hypothesis import given
 from hypothesis import strategies as st
@@ -14,21 +12,21 @@ def quote(scene: BarScene, *lines: tuple[str, int]) -> Quote | Refused:
     return quote_order(scene.state, scene.bar_id, wanted, minute_of_week=0)
 
 
-def test_what_is_left_of_a_drink_counts_what_the_other_lines_take() -> None:
+def test_servings_left_for_a_line_account_for_the_other_lines() -> None:
     scene = BarScene()
     lime = scene.ingredient("Lime juice", "100")
     sour = scene.product(takes(lime, "20"))
     gimlet = scene.product(takes(lime, "30"))
     quoted = quote(scene, (sour, 2), (gimlet, 3))
     assert isinstance(quoted, Quote)
-    # 130 ml of 100: 10 ml are left beside three gimlets, 60 ml beside two sours.
+    # The order needs 130 of 100 ml. Three gimlets leave 10 ml, and two sours leave 60 ml.
     assert quoted.servings_left == (0, 2)
     assert [(short.name, short.needed, short.available) for short in quoted.shortages] == [
         ("Lime juice", 130_000, 100_000)
     ]
 
 
-def test_a_drink_that_is_not_on_the_menu_has_no_price() -> None:
+def test_quote_for_an_unknown_product_is_refused() -> None:
     scene = BarScene()
     refused = quote(scene, (scene.new_id(), 1))
     assert isinstance(refused, Refused)
@@ -38,7 +36,7 @@ def test_a_drink_that_is_not_on_the_menu_has_no_price() -> None:
 
 
 @given(st.lists(st.tuples(st.integers(0, 2), st.integers(1, 4)), min_size=1, max_size=4))
-def test_the_order_gets_what_the_quote_said(chosen: list[tuple[int, int]]) -> None:
+def test_placed_order_matches_its_quote(chosen: list[tuple[int, int]]) -> None:
     scene = BarScene()
     gin, lime = scene.ingredient("Gin", "200"), scene.ingredient("Lime juice", "90")
     drinks = (

@@ -1,5 +1,3 @@
-"""Search: forgiving, in two languages, and the same everywhere."""
-
 import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
@@ -48,12 +46,12 @@ NAMES = list(MENU)
         ("", NAMES),
     ],
 )
-def test_people_find_what_they_mean(query: str, found: list[str]) -> None:
+def test_search_matches_prefixes_typos_and_translations(query: str, found: list[str]) -> None:
     assert [NAMES[number] for number in INDEX.find(query)] == found
 
 
 @given(word=st.text("abcdefgh", min_size=4, max_size=12), data=st.data())
-def test_one_typing_error_is_within_one(word: str, data: st.DataObject) -> None:
+def test_one_typo_is_within_edit_distance_one(word: str, data: st.DataObject) -> None:
     at = data.draw(st.integers(0, len(word) - 2))
     letter = data.draw(st.sampled_from("abcdefgh"))
     for typed in (
@@ -67,15 +65,15 @@ def test_one_typing_error_is_within_one(word: str, data: st.DataObject) -> None:
     assert not is_within(word + "xyz", word, 2)
 
 
-@example("𝕊")  # lower case already, and a capital S once taken apart
+@example("𝕊")  # unchanged by lowercasing, but decomposes to a capital S
 @given(st.text(max_size=60))
-def test_whatever_is_typed_is_searched(query: str) -> None:
+def test_any_query_is_normalised_and_returns_no_duplicates(query: str) -> None:
     found = INDEX.find(query)
     assert len(set(found)) == len(found)
     assert all(word == search_words(word)[0] for word in search_words(query))
 
 
-def test_the_words_of_both_languages_are_as_they_are_compared() -> None:
+def test_translation_table_keys_are_already_normalised() -> None:
     assert all(search_words(word) == [word] for word in OTHER_LANGUAGE)
 
 
@@ -100,12 +98,12 @@ def test_a_short_word_is_not_found_as_part_of_another(query: str) -> None:
         ("no", ParsedQuery("no")),
     ],
 )
-def test_a_negation_is_a_filter(queries: str, wishes: ParsedQuery) -> None:
+def test_negation_in_a_query_becomes_a_filter(queries: str, wishes: ParsedQuery) -> None:
     for query in queries.split("|"):
         assert parse_search_query(query, lambda word: word == "mint") == wishes, query
 
 
-def test_whole_words_come_first_and_short_ones_alone() -> None:
+def test_whole_word_matches_rank_first_and_hide_prefix_matches_of_short_words() -> None:
     drinks = [("Lemonade", "Soda"), ("Ginger Mule", "Rum"), ("Sour", "Gin, Lemon juice")]
     texts = [[SearchText(name, 4), SearchText(ingredients, 2)] for name, ingredients in drinks]
     assert SearchIndex(texts).find("gin") == [2]

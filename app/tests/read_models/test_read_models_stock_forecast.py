@@ -1,4 +1,4 @@
-"""How long stock lasts and what to buy: by whole weeks, and not at all before there is one."""
+"""Tests stock forecasts and purchase suggestions. A forecast needs a full week of usage."""
 
 import pytest
 from bar_scene import BarScene
@@ -18,25 +18,25 @@ from bitebyte.read_models.stock_forecast import (
 BOTTLE = IngredientDetails("", (), "bottle", 700_000, 1_890)
 EVERY_DAY = frozenset(range(1, 91))
 DAILY = WeeklyUsage((100_000,) * 7, 1, 0)
-"""100 ml a day."""
+"""A usage of 100 ml every day."""
 
 
 @pytest.mark.parametrize(
     ("stock", "rhythm", "hours", "purchase"),
     [
-        # Tonight has five hours left and takes 100 ml; 300 ml last two whole days more.
+        # Tonight has five hours left and uses 100 ml, so 300 ml last two more full days.
         ("300", DAILY, 5 + 48, Purchase("runs_out", 700_000, 1, 1_890)),
         ("60", DAILY, 3, Purchase("low", 1_400_000, 2, 3_780)),
         ("", DAILY, 0, Purchase("out", 1_400_000, 2, 3_780)),
         ("5000", DAILY, 5 + 49 * 24, None),
         ("5000", WeeklyUsage((0,) * 7, 1, 0), None, None),
-        # Nothing is known, and still: what is out or low is bought, and nothing else.
+        # Without a forecast, only ingredients that are out or low are suggested.
         ("300", None, None, None),
         ("60", None, None, Purchase("low", 700_000, 1, 1_890)),
         ("", None, None, Purchase("out", 700_000, 1, 1_890)),
     ],
 )
-def test_what_lasts_so_long_is_bought_in_whole_packs(
+def test_hours_to_empty_and_purchase_in_whole_packs_follow_the_usage(
     stock: str, rhythm: WeeklyUsage | None, hours: int | None, purchase: Purchase | None
 ) -> None:
     scene = BarScene()
@@ -52,7 +52,7 @@ def test_a_shortfall_is_bought_even_without_a_threshold_or_a_forecast() -> None:
     assert bought == Purchase("out", 1_400_000, 2, 3_780)
 
 
-def test_what_is_not_counted_is_bought_when_it_is_out() -> None:
+def test_untracked_ingredient_in_stock_has_no_forecast_or_purchase() -> None:
     scene = BarScene()
     ice = scene.get_ingredient(scene.ingredient("Ice", tracking="ample"))
     assert hours_to_empty(ice, DAILY, 5) is None
@@ -60,13 +60,13 @@ def test_what_is_not_counted_is_bought_when_it_is_out() -> None:
 
 
 @pytest.mark.parametrize("days_known", [0, 1, 6])
-def test_less_than_a_week_says_nothing_of_the_next(days_known: int) -> None:
+def test_less_than_a_week_of_history_gives_no_forecast(days_known: int) -> None:
     used = dict.fromkeys(range(days_known + 1), 2_000_000)
     assert weekly_usage_of(used, frozenset(used), days_known) is None
 
 
-def test_of_one_week_only_the_open_days_are_believed() -> None:
-    # Yesterday and the day before, 900 and 300 ml; tonight 50 already.
+def test_one_week_of_history_is_averaged_over_the_open_days() -> None:
+    # Yesterday used 900 ml, the day before 300 ml, and tonight 50 ml so far.
     rhythm = weekly_usage_of({0: 50, 1: 900, 2: 300}, frozenset({0, 1, 2}), 10)
     assert rhythm is not None
     assert [needed_for(rhythm, days) for days in (1, 4, 5, 6, 7, 14)] == [
@@ -79,8 +79,8 @@ def test_of_one_week_only_the_open_days_are_believed() -> None:
     ]
 
 
-def test_from_two_weeks_on_each_weekday_goes_by_itself() -> None:
-    # Saturdays, yesterday and a week before, take most; on Fridays somebody has one.
+def test_two_weeks_of_history_are_forecast_per_weekday() -> None:
+    # Saturdays (1 and 8 days ago) use the most. Fridays (2 and 9 days ago) use very little.
     used = {1: 900, 8: 1100, 2: 10, 9: 30}
     rhythm = weekly_usage_of(used, EVERY_DAY, 14)
     assert rhythm is not None
@@ -94,7 +94,7 @@ def test_weeks_in_which_the_bar_was_closed_do_not_count() -> None:
     assert needed_for(closed_between, 7) == 300
 
 
-def test_what_was_ordered_tonight_is_not_expected_again() -> None:
+def test_usage_so_far_tonight_is_subtracted_from_the_forecast() -> None:
     tonight = WeeklyUsage((1000, 0, 0, 0, 0, 0, 0), 1, 700)
     assert needed_for(tonight, 6) == 300
     more_than_ever = WeeklyUsage((1000, 0, 0, 0, 0, 0, 0), 1, 1700)
@@ -113,9 +113,7 @@ def test_what_was_ordered_tonight_is_not_expected_again() -> None:
         ("piece", 3_000, 3_000),
     ],
 )
-def test_an_amount_is_one_that_people_write_on_a_list(
-    unit: str, needed_base: int, bought_base: int
-) -> None:
+def test_purchase_amount_is_rounded_up(unit: str, needed_base: int, bought_base: int) -> None:
     scene = BarScene()
     ingredient = scene.get_ingredient(scene.ingredient("Aperol", unit=unit))
     assert as_bought(needed_base, ingredient) == bought_base
