@@ -9,13 +9,13 @@ import { useLiveOrders, useWorkingOrders } from "./api";
 
 let orders: string[] = [];
 let askedCount = 0;
-/** What the queue's answers wait for on their way. */
+/** The fake server delays its queue responses until this promise resolves. */
 let way = Promise.resolve();
 let streamWay = Promise.resolve();
 let beginStream: () => void;
 let arrive: () => void;
 
-/** A bar whose stream sends a snapshot and then is silent. */
+/** A fake server whose event stream sends one snapshot and nothing more. */
 async function answer(request: Request | string, init?: RequestInit): Promise<Response> {
   if (typeof request === "string") {
     await streamWay;
@@ -86,7 +86,7 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-it("shows an order that came while somebody looked elsewhere for a moment", async () => {
+it("shows an order that arrived while the board was briefly closed", async () => {
   const queryClient = createQueryClient();
   orders = ["first"];
   const board = visitBoard(queryClient);
@@ -98,7 +98,7 @@ it("shows an order that came while somebody looked elsewhere for a moment", asyn
   again.leave();
 });
 
-it("shows an order that came after the first answer was on its way and before the stream began", async () => {
+it("shows an order placed between the first queue response and the start of the stream", async () => {
   way = new Promise((resolve) => {
     arrive = resolve;
   });

@@ -8,18 +8,18 @@ import { hasEnded, statusPath } from "~/lib/order-status";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { refreshQueries, showPushed } from "~/lib/refresh-queries";
 
-/** `expires_at` only shortly before it does, and `lacks` only if the stock does not cover it. */
+/** `expires_at` is set only shortly before the order expires, and `lacks` only if ingredients are short. */
 export type Order = OrderAnswer & { expires_at?: string | undefined; lacks?: LackingIngredientAnswer[] | undefined };
 export type Disposition = "release" | "waste";
 
 const PAGE_SIZE = 100;
-const PAGES_MAX = 2; // 200 orders that wait to be picked up: more than any bar can look at.
-const RESTORABLE_POLL_MS = 30_000; // They leave the list after an hour, without an event.
+const PAGES_MAX = 2; // The board shows at most 200 orders that await pickup.
+const RESTORABLE_POLL_MS = 30_000; // Expired orders leave the list after an hour, without an event.
 
 type BoardItems = { sequence: string[]; expires_at: Record<string, string> } & Pick<QueueAnswer, "shortfalls"> &
   Record<string, OrderAnswer>;
 
-/** By id, orders as this page has changed them, until the stream has caught up. */
+/** Orders that this page has changed, by id. They override the stream's copy until the stream catches up. */
 const ahead = new Map<string, Order>();
 
 function readOrders(bar: string): Promise<Order[]> {
@@ -38,7 +38,7 @@ function readOrders(bar: string): Promise<Order[]> {
         PAGES_MAX,
       ),
     ]);
-    // An order may have become ready between the two answers.
+    // An order may have become ready between the two responses.
     const readyIds = new Set(ready.map(({ id }) => id));
     const open: Order[] = queue.items.filter(({ id }) => !readyIds.has(id));
     for (const order of open) {
@@ -49,7 +49,7 @@ function readOrders(bar: string): Promise<Order[]> {
   });
 }
 
-/** What is to be made, the next one first, then what waits to be picked up. */
+/** Loads the board's orders: the queue in the order of preparation, followed by the orders that await pickup. */
 export function useWorkingOrders(bar: string) {
   return useQuery({ queryKey: ["board", bar], queryFn: () => readOrders(bar) });
 }
@@ -64,7 +64,7 @@ export function useLiveOrders(bar: string, isOn = true): void {
       recordLogIndex(bar, index);
       for (const { id, version } of ahead.values())
         if (updates === 0 || (items[id]?.version ?? version) >= version) ahead.delete(id);
-      // An earlier update must not put a ticket back where the bartender has just taken it from.
+      // A delayed update must not move a ticket back to the column that the bartender just moved it from.
       const orderOf = (id: string) =>
         ahead.get(id) ?? { ...(items[id] as Order), expires_at: items.expires_at[id], lacks: items.shortfalls?.[id] };
       showPushed(queryClient, queryKey, () =>
@@ -86,7 +86,7 @@ export interface Move {
   disposition?: Disposition;
 }
 
-/** The order as the change has left it; what is read afterwards is not older. */
+/** Returns the changed order and records the response's log index, so that later reads include the change. */
 async function changed(bar: string, call: ReturnType<typeof moveOrder>): Promise<Order> {
   const order = await unwrap(call);
   recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
@@ -111,7 +111,7 @@ async function move(bar: string, { order, to, reason = "", disposition }: Move):
   return step(current, to);
 }
 
-/** Shows `moved` where it is now, unless the stream was faster. */
+/** Puts the moved order into the query cache, unless the stream has already delivered that version. */
 function show(queryClient: QueryClient, bar: string, moved: Order): void {
   queryClient.setQueryData<Order[]>(["board", bar], (orders) =>
     orders?.flatMap((order) =>
@@ -122,7 +122,7 @@ function show(queryClient: QueryClient, bar: string, moved: Order): void {
 
 const movesOf = (bar: string) => ["move-order", bar];
 
-/** Moves an order on. Refused with `stale_version` if somebody else moved it meanwhile. */
+/** Changes an order's status. Fails with `stale_version` if someone else has changed the order meanwhile. */
 export function useMoveOrder(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({
@@ -141,7 +141,7 @@ async function recall(bar: string, { id, version, steps, number }: Recall): Prom
   return steps > 1 ? recall(bar, { id, number, version: order.version, steps: steps - 1 }) : order;
 }
 
-/** Takes the last steps of an order back, also of one that was handed over. Refused if it has moved since. */
+/** Undoes an order's last status changes, even after pickup. Fails if the order has changed since. */
 export function useRecallOrder(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({
@@ -177,7 +177,7 @@ export function useRestoreOrder(bar: string) {
   });
 }
 
-/** The ids of the orders that are on their way to another column. */
+/** Returns the ids of the orders with a status change in flight. */
 export function useMovingIds(bar: string): ReadonlySet<string> {
   const moving = useMutationState({
     filters: { mutationKey: movesOf(bar), status: "pending" },

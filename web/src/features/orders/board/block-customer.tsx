@@ -8,7 +8,9 @@ import { describeError } from "~/lib/problem";
 import { useAccount, useIsOwner } from "~/lib/session";
 import type { Order } from "./api";
 
-/** For owners. Table guests are blocked on the tables page, which also changes their table's code. */
+/**
+ * Lets an owner block a customer. Table guests are blocked on the tables page, which also changes the table's code.
+ */
 export function BlockCustomer({ order }: { order: Order }) {
   const { bar_id: bar, customer_id, customer_name: name } = order;
   const isOwner = useIsOwner(bar);

@@ -9,7 +9,7 @@ interface BoardColumnProps {
   column: Column;
   orders: readonly Order[];
   board: OnBoard;
-  /** Nobody knows how many orders there are now. */
+  /** The data may be out of date, so the number of orders is unknown. */
   isStale: boolean;
 }
 

@@ -37,7 +37,7 @@ import { useTickets } from "./use-tickets";
 import styles from "./board.module.css";
 
 const NOTHING: readonly Order[] = [];
-const AGES_MS = 5_000; // Ages are in minutes.
+const AGES_MS = 5_000; // Order ages are shown in whole minutes.
 
 /** The live queue: new orders, those in progress, and those ready for pickup. `notices` share one row above it. */
 export function BoardView({ bar, notices }: { bar: string; notices: ReactNode }) {
@@ -65,7 +65,7 @@ export function BoardView({ bar, notices }: { bar: string; notices: ReactNode })
   useKeptFocus(cards);
   useBoardKeys(root, () => {
     const next = pedalMove(orders.data ?? NOTHING, isHome);
-    // A second step of the foot is for the order as it is after the first.
+    // Ignore a second pedal press until the first one has moved the order.
     if (next !== null && !movingIds.has(next.order.id)) move(next);
   });
 
@@ -169,7 +169,7 @@ export function BoardView({ bar, notices }: { bar: string; notices: ReactNode })
   );
 }
 
-/** How the orders share the board: as chosen on this device, or as their numbers ask for. */
+/** Chooses the ticket size and column widths from the number of orders, unless this device has a fixed size. */
 function useRoom(count: number, waiting: number) {
   const { density: chosen } = useDeviceSettings();
   const [before, setBefore] = useState<{ density: Density; isWide: boolean }>({ density: "roomy", isWide: true });

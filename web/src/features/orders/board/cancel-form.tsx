@@ -15,7 +15,7 @@ interface CancelFormProps {
   onClose(): void;
 }
 
-/** Why an order is not made; and, once it was begun, what became of what was in the shaker. */
+/** Asks why an order is cancelled and, if it was already started, whether its ingredients were wasted. */
 export function CancelForm({ order, onMove, onClose }: CancelFormProps) {
   const isShort = order.lacks !== undefined;
   const [reason, setReason] = useState(isShort ? t`We ran out of something` : "");

@@ -6,12 +6,12 @@ import { COLUMNS, findArrivals, formatWait, isIn, urgencyOf } from "./columns";
 const order = (id: string, status: Order["status"] = "placed") => ({ id, status }) as Order;
 const now = Date.parse("2026-01-01T12:00:00Z");
 
-it("has one column for each state that is at work", () => {
+it("has a column for each open order status", () => {
   const shown = ORDER_STATUSES.filter((status) => COLUMNS.some((column) => isIn(column, { status })));
   expect(shown.toSorted()).toEqual(["accepted", "placed", "preparing", "ready"]);
 });
 
-it("finds the orders that came in since the last look, and none at the first", () => {
+it("reports only unseen new orders as arrivals, and none on the first load", () => {
   expect(findArrivals([order("a")], null)).toEqual([]);
   expect(findArrivals([order("a"), order("b")], new Set(["a"]))).toEqual(["b"]);
   expect(findArrivals([order("a"), order("back again", "ready")], new Set(["a"]))).toEqual([]);
@@ -21,11 +21,11 @@ it.each([
   ["2026-01-01T11:58:00Z", "fresh"],
   ["2026-01-01T11:55:00Z", "waiting"],
   ["2026-01-01T11:50:00Z", "late"],
-])("calls an order of %s %s at noon", (placed_at, urgency) => {
+])("at noon, rates the urgency of an order placed at %s as %s", (placed_at, urgency) => {
   expect(urgencyOf({ placed_at }, now)).toBe(urgency);
 });
 
-it("says how long an order has waited in minutes, and in hours when nobody counts minutes any more", () => {
+it("formats a short wait in minutes and a long wait in hours", () => {
   expect(formatWait({ placed_at: "2026-01-01T11:55:10Z" }, now)).toBe("4 min");
   expect(formatWait({ placed_at: "2026-01-01T10:00:00Z" }, now)).toBe("2 hr");
   expect(formatWait({ placed_at: "2026-01-01T12:00:30Z" }, now)).toBe("0 min");

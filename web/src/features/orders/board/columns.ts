@@ -6,9 +6,9 @@ import type { Order } from "./api";
 type Status = Order["status"];
 
 export interface Column {
-  /** That of the orders in it, or `open` for all of them. */
+  /** The phase of the orders in this column, or `open` for all open orders. */
   phase: "waiting" | "making" | "ready" | "open";
-  /** Where one tap takes a card of this column. */
+  /** The status that one tap gives to an order in this column. */
   next: Status;
 }
 
@@ -26,7 +26,7 @@ export function titleOf({ phase }: Column): string {
   return { waiting: t({ message: "New", context: "Orders" }), making: t`In progress`, ready: t`Ready` }[phase];
 }
 
-/** What stands in a column without orders. */
+/** Returns the placeholder text of an empty column. */
 export function emptyTextOf({ phase }: Column): string {
   return {
     waiting: t`No new orders. They’ll appear here automatically.`,
@@ -43,7 +43,7 @@ export function isIn(column: Column, { status }: Pick<Order, "status">): boolean
 /** Whether nobody has started the order yet. */
 export const isNew = ({ status }: Pick<Order, "status">) => ORDER_STATES[status].phase === "waiting";
 
-/** How long an order has waited, in the words of the board. */
+/** An order's waiting time, in the three levels that the board shows. */
 export type Urgency = "fresh" | "waiting" | "late";
 
 const MINUTE_MS = 60_000;
@@ -65,14 +65,16 @@ const hours = localized(
 );
 const MINUTES_MAX = 99;
 
-/** The age of an order at a glance: `4 min`, `1.7 hr`. Seconds would only make twenty cards flicker. */
+/** Formats an order's age as `4 min` or `1.7 hr`. Showing seconds would make every card flicker. */
 export function formatWait(order: Pick<Order, "placed_at">, nowMs: number): string {
   const age = Math.max(0, Math.floor((nowMs - Date.parse(order.placed_at)) / MINUTE_MS));
   return age > MINUTES_MAX ? hours().format(age / 60) : minutes().format(age);
 }
 
-/** The ids of the waiting orders that `seen` does not know. The first look at a board finds nothing new, and
- * a drink that comes back from the counter is not news either. */
+/**
+ * Returns the ids of the new orders that are not in `seen`. Nothing counts as an arrival on the first load, and neither
+ * does a completed order that is recalled to Ready.
+ */
 export function findArrivals(orders: readonly Order[], seen: ReadonlySet<string> | null): string[] {
   const waiting = orders.filter(isNew);
   return seen === null ? [] : waiting.map(({ id }) => id).filter((id) => !seen.has(id));

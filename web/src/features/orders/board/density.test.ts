@@ -6,18 +6,18 @@ it.each([
   [8, "close"],
   [20, "tight"],
   [40, "tight"],
-] as const)("shows %i orders %s", (count, density) => {
+] as const)("shows %i orders at the density %s", (count, density) => {
   expect(densityFor(count, "roomy")).toBe(density);
 });
 
-it("makes room again only when a few orders have left, so that the board keeps still", () => {
+it("returns to larger tickets only after several orders have left, to keep the layout stable", () => {
   expect(densityFor(12, "tight")).toBe("tight");
   expect(densityFor(9, "tight")).toBe("close");
   expect(densityFor(6, "close")).toBe("close");
   expect(densityFor(3, "tight")).toBe("roomy");
 });
 
-it("gives the width to the orders that wait when they are clearly more than the others", () => {
+it("widens the New column when it has clearly more orders than the other columns", () => {
   expect(isWaitingWide(14, 6, false)).toBe(true);
   expect(isWaitingWide(7, 8, true)).toBe(true);
   expect(isWaitingWide(0, 12, true)).toBe(false);

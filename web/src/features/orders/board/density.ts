@@ -1,22 +1,22 @@
-/** How much room an order gets on the board, from few orders to many. */
+/** The ticket sizes, from largest to smallest. */
 export const DENSITIES = ["roomy", "close", "tight"] as const;
 export type Density = (typeof DENSITIES)[number];
 
-/** More orders than this, and the next density begins. */
+/** The most orders that each density shows before the board switches to the next smaller one. */
 const ORDERS_MAX: Record<Density, number> = { roomy: 6, close: 12, tight: Number.POSITIVE_INFINITY };
-/** So many orders must leave before there is more room again: a board that jumps at every order is not read. */
+/** Hysteresis: this many orders must leave before tickets grow again, so that the layout stays stable. */
 const ORDERS_BACK = 3;
 
-/** The density for `count` orders, on a board that has the density `before`. */
+/** Returns the density for `count` orders, given the current density `before`. */
 export function densityFor(count: number, before: Density): Density {
   const fits = (density: Density, spare: number) => count <= ORDERS_MAX[density] - spare;
   const roomier = DENSITIES.slice(0, DENSITIES.indexOf(before)).find((density) => fits(density, ORDERS_BACK));
   return roomier ?? DENSITIES.slice(DENSITIES.indexOf(before)).find((density) => fits(density, 0)) ?? "tight";
 }
 
-const LEAN_AT = 3; // A board that is nearly even keeps the widths that it has.
+const LEAN_AT = 3; // A smaller difference in order counts leaves the column widths unchanged.
 
-/** Whether what waits needs most of the width, on a board where that was `before`. */
+/** Whether the New column should take most of the width. `before` is the previous result. */
 export function isWaitingWide(waiting: number, others: number, before: boolean): boolean {
   if (Math.abs(waiting - others) < LEAN_AT) return before;
   return waiting > others;

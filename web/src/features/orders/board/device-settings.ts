@@ -2,15 +2,15 @@ import { readStored, writeStored } from "~/lib/storage";
 import { createStore, useStore } from "~/lib/store";
 import { DENSITIES, type Density } from "./density";
 
-/** Of a receipt printer's roll, in millimetres. */
+/** The width of a receipt printer's paper roll, in millimetres. */
 export type PaperWidth = "58" | "80";
 
-/** How the board works on this device. Another one behind the same bar has its own. */
+/** The board's settings. Each device stores its own. */
 export interface DeviceSettings {
   density: Density | "auto";
-  /** Whether letters and arrows move orders. */
+  /** Whether keyboard shortcuts are enabled. */
   hasKeys: boolean;
-  /** What the foot pedal sends, as `KeyboardEvent.key` has it. */
+  /** The `KeyboardEvent.key` that the foot pedal sends. */
   pedal: string | null;
   chimes: boolean;
   staysAwake: boolean;
@@ -29,7 +29,7 @@ const DEFAULTS: DeviceSettings = {
 };
 const STORED_AS = "board";
 
-/** What is stored, as far as this version of the page knows it. */
+/** Parses stored settings. Missing or unknown values get their defaults. */
 export function parseSettings(stored: unknown): DeviceSettings {
   const known = (typeof stored === "object" && stored !== null ? stored : {}) as Partial<DeviceSettings>;
   return {
@@ -49,7 +49,7 @@ export function useDeviceSettings(): DeviceSettings {
   return useStore(settings);
 }
 
-/** Changes what is named, and remembers it for the next evening. */
+/** Updates the given settings and saves them in the browser. */
 export function changeDeviceSettings(change: Partial<DeviceSettings>): void {
   settings.set(parseSettings({ ...settings.get(), ...change }));
   writeStored(STORED_AS, settings.get());

@@ -6,9 +6,9 @@ import { useIdempotentMutation } from "~/lib/idempotent-mutation";
 import { refreshQueries } from "~/lib/refresh-queries";
 import type { Order } from "./api";
 
-const HANDED_OVER_MAX = 30; // The drinks of older orders are finished.
+const HANDED_OVER_MAX = 30; // Older orders are unlikely to need a remake.
 
-/** One edit of this version of the order, however often it is sent. */
+/** Edits this version of the order. An idempotency key makes retries safe. */
 export function useEditOrder({ id, version }: Order, onEdited: () => void) {
   const queryClient = useQueryClient();
   return useIdempotentMutation({
@@ -19,7 +19,7 @@ export function useEditOrder({ id, version }: Order, onEdited: () => void) {
   });
 }
 
-/** The newest completed orders, read afresh each time that they are shown. */
+/** Loads the newest completed orders again each time they are shown. */
 export function useHandedOver(bar: string) {
   const query = { status: "completed", limit: HANDED_OVER_MAX };
   return useQuery({
@@ -30,7 +30,7 @@ export function useHandedOver(bar: string) {
   });
 }
 
-/** What a drink can be swapped for. Sold-out ones are included: the swap may release what they need. */
+/** Loads the drinks that a line can be swapped for. Sold-out ones are included: the swap may free their stock. */
 export function useReplacements(bar: string) {
   return useQuery({
     queryKey: ["replacements", bar],

@@ -9,7 +9,7 @@ import { formatClock } from "~/lib/time";
 import { useRestorableOrders, useRestoreOrder, type Order } from "./api";
 import styles from "./expiry.module.css";
 
-/** Says that orders are about to expire, and what keeps them. */
+/** Warns that orders are about to expire, and explains how to prevent it. */
 export function ExpiryWarning({ orders, now }: { orders: readonly Order[]; now: number }) {
   const times = orders.flatMap(({ expires_at: at }) => at ?? []).toSorted();
   const [first] = times;
@@ -32,11 +32,11 @@ export function ExpiryWarning({ orders, now }: { orders: readonly Order[]; now: 
 interface ExpiredOrdersProps {
   bar: string;
   names: OrderNames;
-  /** What is on the board. */
+  /** The orders on the board. */
   working: readonly Order[];
 }
 
-/** What left the board while nobody was tending it, for as long as it can be restored. */
+/** Lists the expired orders that can still be restored. */
 export function ExpiredOrders({ bar, names, working }: ExpiredOrdersProps) {
   const expired = useRestorableOrders(bar).data ?? [];
   if (expired.length === 0) return null;

@@ -3,7 +3,7 @@ import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
 import styles from "./dialogs.module.css";
 
-/** Every key of the board, and what it does. */
+/** The board's keyboard shortcuts and their descriptions. */
 const keys = (): [keys: string[], meaning: string][] => [
   [["↓", "J"], t`Next order`],
   [["↑", "K"], t`Previous order`],

@@ -9,7 +9,7 @@ import { isProblem } from "~/lib/problem";
 import { useRefreshOn } from "~/lib/refresh-on";
 
 const PAGE_SIZE = 200;
-/** Younger orders leave the queue only because they are closed. The server waits two hours. */
+/** A younger order cannot leave the queue by becoming left over, because the server waits two hours. */
 const AGE_MS_MIN = 60 * 60 * 1000;
 const NO_EVENT = /^$/;
 

@@ -10,10 +10,10 @@ const QUANTITY_MAX = 100;
 /** How many of the line's drinks the guest is still waiting for. */
 export const unservedOf = ({ quantity, served_quantity: served = 0 }: Line) => quantity - served;
 
-/** The line for scaling its recipe; one drink if all are served, for a remake. */
+/** Returns the line with its unserved quantity, for scaling its recipe. A fully served line counts as one remake. */
 export const stillToMake = (line: Line): Line => ({ ...line, quantity: Math.max(1, unservedOf(line)) });
 
-/** What can be done with the line, the usual thing first. Nothing can be added to a ready order. */
+/** Returns the edits allowed on the line, the most common first. Nothing can be added to a ready order. */
 export function actionsFor(line: Line, status: OrderAnswer["status"]): [Action, ...Action[]] {
   if (hasEnded(status)) return ["remake"];
   const isReady = ORDER_STATES[status].phase === "ready";
@@ -21,7 +21,7 @@ export function actionsFor(line: Line, status: OrderAnswer["status"]): [Action, 
   return isReady ? ["serve", "void", "remake"] : ["set_quantity", "void", "swap", "serve", "remake"];
 }
 
-/** The numbers that the action takes, and the one that it starts with. */
+/** Returns the minimum, maximum and initial quantity for an edit. */
 export function rangeOf(action: Action, line: Line): { min: number; max: number; start: number } {
   if (action === "set_quantity") return { min: line.served_quantity ?? 1, max: QUANTITY_MAX, start: line.quantity };
   return { min: 1, max: action === "remake" ? line.quantity : unservedOf(line), start: 1 };
@@ -37,7 +37,7 @@ export function nameAction(action: Action): string {
   }[action];
 }
 
-/** For the button that does it; `drinks` is like "2 × Negroni". */
+/** Returns the label of the button that confirms an edit. `drinks` is a text such as "2 × Negroni". */
 export function describeEdit(action: Action, drinks: string): string {
   return {
     set_quantity: t`Change to ${drinks}`,

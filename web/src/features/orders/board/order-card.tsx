@@ -13,13 +13,13 @@ import { Shortfall } from "./shortfall";
 import { TicketDrinks } from "./ticket-drinks";
 import styles from "./card.module.css";
 
-/** What all cards of the board know of it. */
+/** The state and callbacks that all cards on the board share. */
 export interface OnBoard {
   arrivals: ReadonlySet<string>;
   movingIds: ReadonlySet<string>;
-  /** What somebody makes in one go. */
+  /** The orders of the selected batch. */
   marked: readonly Order[];
-  /** See `findHeldBack`. */
+  /** Maps each held-back order to the same guest's earlier order. See `findHeldBack`. */
   heldBack: ReadonlyMap<Order, Order>;
   isTight: boolean;
   isHome: boolean;
@@ -38,7 +38,7 @@ interface OrderCardProps {
   board: OnBoard;
 }
 
-/** What a bartender needs of an order from two metres away; the rest is behind its number. */
+/** An order's ticket, readable from two metres. Tapping its number opens the details. */
 export function OrderCard({ order, column, board }: OrderCardProps) {
   const [dialog, setDialog] = useState<"details" | "cancel" | null>(null);
   const { id, number, status } = order;
@@ -81,7 +81,7 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
       <TicketDrinks order={order} board={board} />
       <Shortfall order={order} names={board.names} onCancel={() => setDialog("cancel")} />
       <Steps order={order} column={column} board={board} />
-      {/* A key without a button in sight: the dialog has it. */}
+      {/* This hidden button only provides the keyboard shortcut. The visible one is in the dialog. */}
       <button type="button" hidden aria-label={t`Print ticket`} data-key="p" onClick={() => onPrint(order)} />
       {dialog !== null && (
         <OrderDialog
@@ -112,7 +112,7 @@ function Steps({ order, column, board: { isHome, movingIds, onMove } }: OrderCar
             key={to}
             look={isNext ? "primary" : "secondary"}
             data-step={isNext ? to : undefined}
-            aria-disabled={isMoving} // A button that is really disabled would lose the focus.
+            aria-disabled={isMoving} // With `disabled`, the button would lose the focus.
             aria-label={isHome ? t`Done: order ${number}` : t`${step} order ${number}`}
             onClick={() => {
               if (!isMoving) onMove({ order, to });

@@ -25,7 +25,7 @@ interface OrderDialogProps {
   onClose(): void;
 }
 
-/** What is rarely done with an order, in buttons that a wet hand hits. */
+/** The less common actions on an order, with buttons large enough for wet hands. */
 export function OrderDialog({ order, follows, names, startsCancelling, onMove, onPrint, onClose }: OrderDialogProps) {
   const [isCancelling, setIsCancelling] = useState(startsCancelling);
   const [isEditing, setIsEditing] = useState(false);

@@ -8,12 +8,12 @@ import { Switch } from "./switch";
 const WAITS_MINUTES = [1, 2, 5, 10, 15, 30, 60];
 const OPEN_ORDERS = [0, 1, 2, 3, 5, 10];
 
-/** `values` with the one that is set, even if it came from elsewhere. */
+/** Adds the current value to the preset `values` if it is not among them. */
 function withCurrent(values: readonly number[], current: number): readonly number[] {
   return values.includes(current) ? values : [...values, current];
 }
 
-/** What becomes of orders that nobody looks at. For owners. */
+/** Lets an owner choose how the bar handles unattended orders. */
 export function OrderingRules({ bar }: { bar: string }) {
   const { data } = useBar(bar);
   const set = useChangeBar(bar);

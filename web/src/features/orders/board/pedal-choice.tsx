@@ -5,7 +5,7 @@ import { changeDeviceSettings, useDeviceSettings } from "./device-settings";
 import { isFree } from "./pedal";
 import styles from "./dialogs.module.css";
 
-/** Learns what a foot pedal sends: to a computer, it is a keyboard with one key. */
+/** Records the key that a foot pedal sends. To the browser, a pedal is a keyboard with one key. */
 export function PedalChoice() {
   const { pedal } = useDeviceSettings();
   const [isListening, setIsListening] = useState(false);

@@ -1,18 +1,20 @@
 import type { Move, Order } from "./api";
 import { COLUMNS, HOME_COLUMN, isIn } from "./columns";
 
-/** What the page and the board do with other keys. */
+/** Keys that the browser or the board already uses. */
 const TAKEN = new Set(["Enter", " ", "Tab", "Escape", "Backspace", "Shift", "Control", "Alt", "Meta"]);
 const TAKEN_BY_BOARD = new Set(["ArrowUp", "ArrowDown", "ArrowLeft", "ArrowRight", ..."jkromptb?"]);
 
-/** Whether a pedal may send `key`: it must mean nothing else here. */
+/** Whether `key` is unused, so that it can be assigned to the pedal. */
 export function isFree(key: string): boolean {
   return !TAKEN.has(key) && !TAKEN_BY_BOARD.has(key);
 }
 
-/** The step of a foot that has no eyes: the oldest order that is being made is ready, and where there
- * is none, the next one is begun. Whoever hands a drink over sees the guest, and uses a hand. At a
- * home bar it finishes the first ticket. */
+/**
+ * Returns the move for a pedal press: mark the oldest order in progress as ready or, if there is none, start the next
+ * one. The pedal never marks a pickup, because staff must see the guest for that. At a home bar it finishes the first
+ * ticket.
+ */
 export function pedalMove(orders: readonly Order[], isHome = false): Move | null {
   if (isHome) return orders[0] === undefined ? null : { order: orders[0], to: HOME_COLUMN.next };
   for (const phase of ["making", "waiting"]) {

@@ -19,14 +19,14 @@ export type RecipeLine = Pick<
   Order["lines"][number],
   "product_id" | "name" | "quantity" | "note" | "substitutions" | "choices" | "recipe" | "label"
 > & {
-  /** Of several orders, whose substitutes and so whose allergens may differ. */
+  /** The line sums several orders, whose substitutes, and therefore allergens, may differ. */
   isTotal?: boolean;
 };
 
 export interface OpenRecipe {
-  /** What is made together. */
+  /** The lines of the order or batch. */
   lines: readonly RecipeLine[];
-  /** The one that is looked at first. */
+  /** The index of the line that is shown first. */
   first: number;
 }
 
@@ -36,7 +36,7 @@ interface RecipeDialogProps extends OpenRecipe {
   onClose(): void;
 }
 
-/** How a drink is made, for as many as were ordered. The order's other drinks are one tap away. */
+/** Shows a drink's recipe, scaled to the ordered quantity, with buttons for the order's other drinks. */
 export function RecipeDialog({ bar, names, lines, first, onClose }: RecipeDialogProps) {
   const [shown, setShown] = useState(first);
   const recipes = useRecipes(bar);

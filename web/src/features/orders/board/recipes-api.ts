@@ -12,15 +12,15 @@ export type Product = ProductAnswer;
 
 export interface Recipes {
   products: ReadonlyMap<string, Product>;
-  /** By the id of an ingredient. */
+  /** Ingredient names by id. */
   names: ReadonlyMap<string, string>;
 }
 
 const PAGE_SIZE = 200;
 const PAGES_MAX = 10; // 2,000 ingredients.
-const FRESH_MS = 5 * 60_000; // The bar's stream tells of changes; this is for a stream that is silent.
+const FRESH_MS = 5 * 60_000; // A fallback in case the stream's change events do not arrive.
 
-/** How the bar makes its drinks, kept true by the board's stream. */
+/** Loads the bar's recipes, and reloads them on menu events. */
 export function useRecipes(bar: string) {
   useRefreshOn(bar, /^menu\./, ["recipes", bar]);
   return useQuery({
@@ -42,7 +42,7 @@ export function useRecipes(bar: string) {
   });
 }
 
-/** Drinks and ingredients in the language of whoever stands at this board, as far as the bar has them in it. */
+/** Returns drink and ingredient names in the user's language, where the bar has translated them. */
 export function useBoardNames(bar: string): OrderNames {
   const about = useBar(bar).data;
   const recipes = useRecipes(bar).data;
@@ -53,7 +53,7 @@ export function useBoardNames(bar: string): OrderNames {
   }).data?.items;
   return useMemo(() => {
     if (about === undefined || recipes === undefined) return orderNamesOf();
-    // As for the menu, the case of a translated text does not matter.
+    // Translations are matched case-insensitively, as on the menu.
     const byText = new Map(texts?.map(({ text, translations }) => [text.toLowerCase(), translations]));
     const ingredients = [...recipes.names.values()].map((text) => ({
       text,

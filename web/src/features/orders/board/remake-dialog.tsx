@@ -16,7 +16,7 @@ interface RemakeProps {
   onClose(): void;
 }
 
-/** For a drink that is spilled after its order has left the board. */
+/** Remakes a drink of a completed order, for example after a spill. */
 export function RemakeDialog({ bar, names, onClose }: RemakeProps) {
   const { data: orders, error, isPending, refetch } = useHandedOver(bar);
   const [id, setId] = useState("");

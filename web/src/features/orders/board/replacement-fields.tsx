@@ -20,7 +20,7 @@ interface ReplacementFieldsProps {
   onChange(value: Replacement): void;
 }
 
-/** The drink that a swap brings, with its options and note. */
+/** The fields for the replacement drink in a swap, with its options and note. */
 export function ReplacementFields({ bar, names, value, onChange }: ReplacementFieldsProps) {
   const { data: drinks = [], error, refetch } = useReplacements(bar);
   if (error !== null) return <ErrorState error={error} onRetry={() => void refetch()} />;

@@ -12,7 +12,7 @@ const line = (ingredient_id: string, amount: string, unit: string, more: object 
   ...more,
 });
 
-it("says what goes into several drinks at once, and what does instead", () => {
+it("scales a recipe to several drinks and lists its substitutes", () => {
   const recipe = [
     line("rum", "22.5", "ml", { substitutes: ["cachaca"] }),
     line("lime", "0.1", "piece"),

@@ -7,11 +7,11 @@ export interface ScaledLine {
   id: string;
   amount: string;
   name: string;
-  /** What is special about it, and what does instead. */
+  /** Remarks on the ingredient, including its substitutes. */
   detail: string;
 }
 
-/** A recipe for `quantity` drinks in one go, in words. `say` gives the reader's name of a substitute. */
+/** Scales a recipe to `quantity` drinks and formats it for display. `say` translates a substitute's name. */
 export function scaledRecipe(
   recipe: Product["recipe"],
   quantity: number,

@@ -5,14 +5,14 @@ import styles from "./switch.module.css";
 
 interface SwitchProps {
   label: string;
-  /** What it does, or why it cannot. */
+  /** Explains the setting, or why it is disabled. */
   hint?: ReactNode;
   isOn: boolean;
   isDisabled?: boolean;
   onChange(isOn: boolean): void;
 }
 
-/** Something that is on or off from the moment of the tap. */
+/** A toggle that takes effect immediately. */
 export function Switch({ label, hint, isOn, isDisabled = false, onChange }: SwitchProps) {
   return (
     <AriaLocale>

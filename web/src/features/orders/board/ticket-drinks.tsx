@@ -11,8 +11,10 @@ import { describeServing } from "./serving";
 import { TicketRecipe } from "./ticket-recipe";
 import styles from "./card.module.css";
 
-/** One target for a wet finger, however many drinks there are; it opens at the drink that was touched. There is
- * room for one name of each, the reader's; the recipe has the bar's own, too. */
+/**
+ * A ticket's drinks as one large button, which opens the recipe of the tapped drink. There is room only for the
+ * translated names; the recipe also shows the bar's original ones.
+ */
 export function TicketDrinks({ order, board }: { order: Order; board: OnBoard }) {
   const { names, recipes, isHome, isTight, onRecipe } = board;
   const open = ({ target }: MouseEvent) => {

@@ -6,7 +6,7 @@ import { changeDeviceSettings, useDeviceSettings } from "./device-settings";
 import { Switch } from "./switch";
 import { markPrinted, withoutTicket } from "./tickets";
 
-/** For the receipt printer that hangs on this device, if there is one. */
+/** The settings for a receipt printer connected to this device. */
 export function TicketOptions({ orders }: { orders: readonly Order[] }) {
   const { paper, printsTickets } = useDeviceSettings();
   return (
@@ -31,7 +31,7 @@ export function TicketOptions({ orders }: { orders: readonly Order[] }) {
         }
         isOn={printsTickets}
         onChange={(isOn) => {
-          markPrinted(withoutTicket(orders, [])); // Whoever made these so far did without.
+          markPrinted(withoutTicket(orders, [])); // Do not print orders that are already accepted.
           changeDeviceSettings({ printsTickets: isOn });
         }}
       />

@@ -13,8 +13,8 @@ import { describeServing } from "./serving";
 import styles from "./ticket.module.css";
 
 const PX_PER_MM = 96 / 25.4;
-const CUT_MM = 8; // Between the last line and the knife.
-const PRINT_MS_MAX = 60_000; // Some browsers do not say when they are done; the next order waits no longer.
+const CUT_MM = 8; // The margin between the last line and the printer's cutter.
+const PRINT_MS_MAX = 60_000; // A timeout for browsers that never report the end of printing.
 
 interface TicketPrinterProps {
   bar: string;
@@ -23,7 +23,7 @@ interface TicketPrinterProps {
   onPrinted(order: Order): void;
 }
 
-/** Prints the ticket of one order, once for each time that it comes on the page, by the browser's own printing, on a page that is as long as the ticket. */
+/** Prints an order's ticket through the browser each time it is mounted. The page is as long as the ticket. */
 export function TicketPrinter({ bar, order, paper, onPrinted }: TicketPrinterProps) {
   const ticket = useRef<HTMLDivElement>(null);
   const finish = useRef(() => onPrinted(order));
@@ -36,7 +36,7 @@ export function TicketPrinter({ bar, order, paper, onPrinted }: TicketPrinterPro
 
   useEffect(() => {
     const heightMm = Math.ceil((ticket.current?.offsetHeight ?? 0) / PX_PER_MM) + CUT_MM;
-    // A sheet of its own, since the content policy allows no style in the page.
+    // The Content Security Policy forbids inline styles, so this uses a constructed style sheet.
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(`@page { size: ${paper}mm ${heightMm}mm; margin: 0 }`);
     document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];

@@ -3,10 +3,10 @@ import { readStored, writeStored } from "~/lib/storage";
 import { createStore, useStore } from "~/lib/store";
 import type { Order } from "./api";
 
-/** Which orders this device has printed, so that a page that is loaded again prints none of them twice. */
+/** The storage key for the orders that this device has printed, so that a reload does not print them again. */
 
 const STORED_AS = "board.printed";
-const REMEMBERED_MAX = 500; // More than a bar has open at once, and little to store.
+const REMEMBERED_MAX = 500; // This exceeds the number of orders that a bar has open at once.
 
 const printed = createStore<readonly string[]>(
   readStored(STORED_AS, (value) => (Array.isArray(value) ? value.map(String) : null)) ?? [],

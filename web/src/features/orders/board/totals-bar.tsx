@@ -16,7 +16,7 @@ interface TotalsBarProps {
   onRecipe(line: RecipeLine): void;
 }
 
-/** What is to be made in all. Choosing one marks its orders, and one more tap takes all of them on. */
+/** Shows the totals still to make. Tapping a total selects its orders, and another tap advances them all. */
 export function TotalsBar({ batch, names, onMove, onRecipe }: TotalsBarProps) {
   const { drinks, shared, chosen, marked } = batch;
   if (drinks.length === 0) return null;

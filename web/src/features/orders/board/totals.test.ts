@@ -35,15 +35,15 @@ const recipes = {
 const said = (totals: { name: string; servings: number }[]) =>
   totals.map(({ name, servings }) => `${servings} ${name}`);
 
-it("counts what is still to be made of each drink", () => {
+it("totals the servings still to make for each drink", () => {
   expect(said(drinkTotals(orders))).toEqual(["3 Daiquiri", "3 Gimlet", "1 Negroni"]);
 });
 
-it("counts the drinks that share an ingredient, garnishes aside", () => {
+it("totals the drinks that share an ingredient, ignoring garnishes", () => {
   expect(said(ingredientTotals(orders, recipes))).toEqual(["6 Lime juice", "4 Gin"]);
 });
 
-it("takes all orders of a batch on that are equally far", () => {
+it("advances together the orders of a batch that are in the same column", () => {
   const [daiquiris] = drinkTotals(orders);
   if (daiquiris === undefined) throw new Error("no total");
   const steps = batchSteps(ordersOf(daiquiris, [...orders, order("e", "accepted", { Daiquiri: 1, Gimlet: 1 })]));
@@ -53,7 +53,7 @@ it("takes all orders of a batch on that are equally far", () => {
   ]);
 });
 
-it("keeps a drink that was changed out of the batch of the plain ones", () => {
+it("totals a customized drink separately from the standard one", () => {
   const changed = order("e", "placed", { Daiquiri: 2 });
   Object.assign(changed.lines[0] ?? {}, made("lime", "gin"));
   expect(said(drinkTotals([...orders, changed]))).toEqual(["3 Daiquiri", "3 Gimlet", "2 Daiquiri", "1 Negroni"]);

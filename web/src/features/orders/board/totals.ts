@@ -6,21 +6,21 @@ import type { Recipes } from "./recipes-api";
 
 type Line = Order["lines"][number];
 
-/** So many servings of one drink, or of drinks with one ingredient, over all orders that are not ready. */
+/** The servings of one drink, or of all drinks with one ingredient, across the orders that are not ready. */
 export interface Total {
   id: string;
   name: string;
   servings: number;
   variants: ReadonlySet<string>;
-  /** One of its lines. */
+  /** One of the order lines in this total. */
   line: Line;
 }
 
-const INGREDIENTS_MAX = 6; // More of them would push the drinks out of sight.
+const INGREDIENTS_MAX = 6; // More ingredient totals would push the drink totals out of view.
 
 const isToMake = (order: Order) => COLUMNS.some((column) => column.phase !== "ready" && isIn(column, order));
 
-/** Equal for what can be made in one shaker: a double does not go with a single. */
+/** Returns a key that is equal for lines that can be mixed together. A double and a single have different keys. */
 const variantOf = ({ product_id: id, choices, recipe }: Line) => JSON.stringify([id, describeChoices(choices), recipe]);
 
 function add(totals: Map<string, Total>, id: string, name: string, line: Line): void {
@@ -37,7 +37,7 @@ function add(totals: Map<string, Total>, id: string, name: string, line: Line): 
 
 const most = (totals: Map<string, Total>) => [...totals.values()].toSorted((a, b) => b.servings - a.servings);
 
-/** What is to be made of each drink, the most first. */
+/** Totals the servings still to make for each drink, largest first. */
 export function drinkTotals(orders: readonly Order[]): Total[] {
   const totals = new Map<string, Total>();
   for (const line of orders.filter(isToMake).flatMap(({ lines }) => lines))
@@ -45,7 +45,7 @@ export function drinkTotals(orders: readonly Order[]): Total[] {
   return most(totals);
 }
 
-/** What several of those drinks need, the most first: one goes for the limes once. */
+/** Totals the ingredients that several drinks share, largest first, so that staff can fetch each one once. */
 export function ingredientTotals(orders: readonly Order[], { products, names }: Recipes): Total[] {
   const totals = new Map<string, Total>();
   for (const line of orders.filter(isToMake).flatMap(({ lines }) => lines)) {
@@ -59,12 +59,12 @@ export function ingredientTotals(orders: readonly Order[], { products, names }: 
     .slice(0, INGREDIENTS_MAX);
 }
 
-/** The orders that a total is made for. */
+/** Returns the orders that contribute to a total. */
 export function ordersOf(total: Total, orders: readonly Order[]): Order[] {
   return orders.filter((order) => isToMake(order) && order.lines.some((line) => total.variants.has(variantOf(line))));
 }
 
-/** The steps that a batch can take, each for all of its orders that are so far: to begin, to be ready. */
+/** Groups a batch's orders by column, and returns the moves that advance each group. */
 export function batchSteps(orders: readonly Order[]): Move[][] {
   return COLUMNS.map((column) =>
     orders.filter((order) => isIn(column, order)).map((order) => ({ order, to: column.next })),

@@ -12,7 +12,7 @@ export function useArrivals(orders: readonly Order[] | undefined): ReadonlySet<s
   useEffect(() => {
     if (orders === undefined) return;
     const arrived = findArrivals(orders, seen.current);
-    // Ids of orders that have left the board are forgotten, so the memory stays as small as it.
+    // Forget orders that have left the board, so that the set stays bounded.
     seen.current = new Set(orders.map(({ id }) => id));
     if (arrived.length === 0) return;
     setArrivals((known) => new Set([...known, ...arrived]));

@@ -3,7 +3,7 @@ import type { Order } from "./api";
 import { useRecipes } from "./recipes-api";
 import { drinkTotals, ingredientTotals, ordersOf } from "./totals";
 
-/** What is to be made in all, and the total that somebody makes in one go. */
+/** Computes the totals still to make, and tracks the one that is selected as a batch. */
 export function useBatch(bar: string, orders: readonly Order[]) {
   const [chosenId, choose] = useState<string | null>(null);
   const recipes = useRecipes(bar).data;

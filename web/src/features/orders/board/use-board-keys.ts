@@ -2,14 +2,14 @@ import { useEffect, useRef, type RefObject } from "react";
 import { useDeviceSettings } from "./device-settings";
 import { focusPlace, placesIn } from "./use-kept-focus";
 
-/** Whose keys are their own: what is typed, and what a dialog does with them. */
+/** Elements that handle their own keys. The board's shortcuts do not apply inside them. */
 const OTHERS = "input, select, textarea, [role=dialog], [role=alertdialog], [role=menu]";
 const TOTALS = "[data-total]";
 
 /**
- * Everything on the board by keys. A control that has one says so itself, with `data-key`.
+ * Handles the board's keyboard shortcuts. A control declares its shortcut with `data-key`.
  *
- * `onPedal` is for the key that the foot pedal of this device sends. It works beside a dialog, too.
+ * `onPedal` is called for the key of this device's foot pedal, even while a dialog is open.
  */
 export function useBoardKeys(root: RefObject<HTMLElement | null>, onPedal: () => void): void {
   const { hasKeys, pedal } = useDeviceSettings();
@@ -26,7 +26,7 @@ export function useBoardKeys(root: RefObject<HTMLElement | null>, onPedal: () =>
         event.preventDefault();
         if (!event.repeat) step.current();
       } else if (hasKeys && target.closest(OTHERS) === null) {
-        const key = event.key.length === 1 ? event.key.toLowerCase() : event.key; // Caps Lock is no other key.
+        const key = event.key.length === 1 ? event.key.toLowerCase() : event.key; // Ignore Caps Lock.
         if (press(key, event.repeat, target, root.current)) event.preventDefault();
       }
     };
@@ -35,7 +35,7 @@ export function useBoardKeys(root: RefObject<HTMLElement | null>, onPedal: () =>
   }, [root, hasKeys, pedal]);
 }
 
-/** Does what the key is for. Whether that was anything. */
+/** Runs the key's shortcut, and returns whether the key was handled. */
 function press(key: string, isRepeated: boolean, target: Element, root: HTMLElement): boolean {
   const card = target.closest("[data-order-id]");
   const step = STEPS[key] ?? 0;
@@ -43,7 +43,7 @@ function press(key: string, isRepeated: boolean, target: Element, root: HTMLElem
     return focusBeside(target, [...root.querySelectorAll<HTMLElement>(TOTALS)], key === "ArrowRight" ? 1 : -1);
   if (step !== 0) return focusBeside(card?.querySelector("[data-step]"), placesIn(root), step);
   if (key === "ArrowRight" || key === "ArrowLeft") return focusColumn(card, root, key === "ArrowRight" ? 1 : -1);
-  // A finger that rests on Enter takes one order on, not all of them.
+  // Ignore key repeat, so that holding Enter advances only one order.
   if (key === "Enter") return isRepeated && card !== null;
   if (isRepeated) return false;
   const control = [...root.querySelectorAll<HTMLElement>("[data-key]")].find((candidate) => {
@@ -65,7 +65,7 @@ function focusBeside(from: Element | null | undefined, places: readonly HTMLElem
   return places.length > 0;
 }
 
-/** The first order of the next column that has one, as it is seen: the other way round from right to left. */
+/** Focuses the first order of the adjacent non-empty column. The direction is mirrored in right-to-left layouts. */
 function focusColumn(card: Element | null, root: HTMLElement, step: 1 | -1): boolean {
   const columns = [...root.querySelectorAll("section")].filter((column) => placesIn(column).length > 0);
   const index = columns.findIndex((column) => card !== null && column.contains(card));

@@ -26,7 +26,7 @@ function Board({ waiting, making }: { waiting: string[]; making: string[] }) {
 
 afterEach(() => document.body.replaceChildren());
 
-it("passes the focus of an order that leaves to the one in its place, then to the last, then to the next column", async () => {
+it("moves the focus from a removed order to the next one, then the last one, then the next column", async () => {
   const page = createRoot(document.body.appendChild(document.createElement("div")));
   const show = (waiting: string[], making: string[]) =>
     act(async () => page.render(<Board waiting={waiting} making={making} />));

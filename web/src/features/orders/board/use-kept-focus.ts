@@ -1,6 +1,6 @@
 import { useEffect, useRef, type RefObject } from "react";
 
-/** What takes an order on: where somebody who works with keys is. */
+/** Selects the buttons that advance an order. Keyboard navigation moves the focus between them. */
 const PLACES = "[data-step]";
 
 interface Place {
@@ -9,7 +9,7 @@ interface Place {
   index: number;
 }
 
-/** The places of `column`, or of the whole board. */
+/** Returns the buttons that advance an order, within a column or the whole board. */
 export function placesIn(column: Element | null): HTMLElement[] {
   return [...(column?.querySelectorAll<HTMLElement>(PLACES) ?? [])];
 }
@@ -21,8 +21,8 @@ function placeOf(element: Element): Place {
 }
 
 /**
- * Focuses a place, and keeps the top of its ticket in view. Left to itself, the browser scrolls to the button at
- * the bottom, which hides the guest's name and notes. After a tap, the page moves only if the top is hidden.
+ * Focuses a ticket's button and keeps the top of the ticket in view. By default the browser scrolls to the button at
+ * the bottom, which hides the guest's name and notes. After a tap, the page scrolls only if the top is hidden.
  */
 export function focusPlace(place: HTMLElement | undefined, isByKey = true): void {
   const ticket = place?.closest("li");
@@ -36,8 +36,8 @@ export function focusPlace(place: HTMLElement | undefined, isByKey = true): void
 }
 
 /**
- * Keeps the focus on the board when the order that had it leaves: it goes to the one that takes its
- * place, then to the last of the column, then to the first of the board. Elsewhere the focus is left alone.
+ * Keeps the focus on the board when the focused order leaves. It moves to the order now in that position, else to the
+ * column's last order, else to the board's first. Focus outside the board is not changed.
  */
 export function useKeptFocus(board: RefObject<HTMLElement | null>): void {
   const last = useRef<Place | null>(null);
@@ -45,7 +45,7 @@ export function useKeptFocus(board: RefObject<HTMLElement | null>): void {
 
   useEffect(() => {
     const remember = ({ target }: Event) => {
-      // A dialog gives the focus back, and by then its order may have left.
+      // Ignore focus inside a dialog: by the time it closes and restores the focus, its order may have left.
       if (!(target instanceof Element) || target.closest("[role=dialog]") !== null) return;
       const control = target.closest("button");
       last.current = control !== null && board.current?.contains(control) === true ? placeOf(control) : null;
@@ -60,7 +60,7 @@ export function useKeptFocus(board: RefObject<HTMLElement | null>): void {
     return () => stop.abort();
   }, [board]);
 
-  // After every drawing, for each may have taken the order away, or moved it.
+  // This runs after every render, because any render may remove or move the focused order.
   useEffect(() => {
     if (last.current === null) return;
     const { element, column, index } = last.current;

@@ -14,7 +14,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it("takes back what was handed over last, and then what was before", async () => {
+it("undo reverts the latest pickup first, and then the step before it", async () => {
   const asked: string[] = [];
   let version = 4;
   client.setConfig({ baseUrl: "http://bar.test" });

@@ -6,19 +6,19 @@ import { statusTexts, statusPath } from "~/lib/order-status";
 import { describeError, isProblem } from "~/lib/problem";
 import { useMoveOrder, useMovingIds, useRecallOrder, type Move, type Order, type Recall } from "./api";
 
-const STEPS_MAX = 20; // A slip of the finger is noticed soon; a step of long ago is no slip.
+const STEPS_MAX = 20; // The depth of the undo stack. Mistaken taps are noticed quickly.
 
-/** Moves orders on, one or a batch, says what became of it, and takes the last step back. */
+/** Advances one order or a batch, reports the result, and provides undo. */
 export function useMoves(bar: string, isHome = false) {
   const { mutateAsync: moveOne } = useMoveOrder(bar);
   const { mutateAsync: recallOne } = useRecallOrder(bar);
   const movingIds = useMovingIds(bar);
-  /** What was done here and can be taken back, the last step at the end. */
+  /** The undo stack of this page, with the latest step last. */
   const done = useRef<Recall[][]>([]);
 
-  /** The versions that taking a step back has made: the step before was made with an older one. */
+  /** Each order's version after an undo. Earlier entries of the undo stack still hold an older version. */
   const recalled = useRef(new Map<string, number>());
-  /** What became of the last step. Beside the orders: messages on top of them would hide some all night. */
+  /** The result of the last step. It is shown beside the orders, because toasts would keep covering tickets. */
   const [news, setNews] = useState("");
 
   const undo = async () => {
@@ -54,7 +54,7 @@ function countSteps(changes: readonly Move[], id: string): number {
   return Math.max(1, way.filter((status) => status !== "accepted").length);
 }
 
-/** Does `step` to all of `things` at once; the browser sends no more than it has connections for. */
+/** Runs `step` on all `things` concurrently. The browser's connection limit bounds the requests in flight. */
 async function settle<T>(things: readonly T[], step: (thing: T) => Promise<Order>) {
   const outcomes = await Promise.allSettled(things.map(step));
   const moved: Order[] = [];

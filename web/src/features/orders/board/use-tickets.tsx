@@ -4,8 +4,10 @@ import { useDeviceSettings } from "./device-settings";
 import { TicketPrinter } from "./ticket-printer";
 import { markPrinted, usePrinted, withoutTicket } from "./tickets";
 
-/** Prints tickets one after the other: those asked for by hand, and where this device does so each order
- * that has been accepted. `printer` has to be on the page. */
+/**
+ * Prints tickets one at a time: those requested manually and, if automatic printing is on, each accepted order. The
+ * caller must render `printer`.
+ */
 export function useTickets(bar: string, orders: readonly Order[]) {
   const { paper, printsTickets } = useDeviceSettings();
   const printed = usePrinted();

@@ -9,7 +9,7 @@ const products = [
   { id: "Martini", available: false, translations: [{ locale: "en", name: "Dry Martini" }] },
 ];
 
-it("takes what can be had, and names each other drink once, as the guest reads it", () => {
+it("reorders the available drinks, and lists each unavailable one once by its translated name", () => {
   const menu = { sections: [{ name: "", products }] } as unknown as MenuAnswer;
   const { offered, missing } = sortByOffer({ lines } as unknown as Order, menu);
   expect(offered.map(({ name }) => name)).toEqual(["Negroni"]);

@@ -16,7 +16,7 @@ const list = localized((locale) => new Intl.ListFormat(locale, { type: "conjunct
 const wantedIn = ({ choices }: Order["lines"][number]) =>
   choices?.map(({ group, options }) => ({ group, options: options.map(({ name }) => name) }));
 
-/** The lines of an order that can be had now, and the names of the drinks that cannot. */
+/** Splits an order into the lines that are available now and the names of the unavailable drinks. */
 export function sortByOffer({ lines }: Pick<Order, "lines">, menu: MenuAnswer) {
   const names = namesOnMenu(menu);
   const drinks = new Map(menu.sections.flatMap(({ products }) => products).map((drink) => [drink.id, drink]));
@@ -30,8 +30,10 @@ export function sortByOffer({ lines }: Pick<Order, "lines">, menu: MenuAnswer) {
   return { offered, missing: [...new Set(missing)] };
 }
 
-/** Puts the drinks of an order into the cart once more, and says which are not to be had any more. Into the
- * cart, not straight to the bar: prices may have changed. */
+/**
+ * Adds a past order's drinks to the cart, and reports those that are unavailable. It does not place the order, because
+ * prices may have changed.
+ */
 export function useOrderAgain() {
   const queryClient = useQueryClient();
   const navigate = useNavigate();

@@ -5,9 +5,9 @@ import { Icon } from "~/components/icon";
 import { countInCart, useCart } from "./cart";
 import styles from "./cart-bar.module.css";
 
-/** The way to the cart, always at hand while something is in it. */
+/** A link to the cart that stays visible while the cart is not empty. */
 export function CartBar({ barId, bar }: { barId: string; bar: string }) {
-  const count = useDeferredValue(countInCart(useCart(barId))); // The number under the thumb comes first.
+  const count = useDeferredValue(countInCart(useCart(barId))); // Deferred, so that the tapped drink updates first.
   if (count === 0) return null;
   return (
     <div className={styles.place}>

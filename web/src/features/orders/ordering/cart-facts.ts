@@ -4,13 +4,13 @@ import type { Label } from "~/lib/label";
 import type { CartLine } from "./cart";
 import type { OfferedDrink } from "./ways-out";
 
-/** The quote knows a line's options and substitutes. Until it is here, the menu speaks for a drink as it comes. */
+/** Returns a line's allergen label. The quote reflects options and substitutes; until it loads, the menu is used. */
 export function labelOf(line: CartLine, drink: OfferedDrink | undefined, quoted: QuoteLineAnswer | undefined): Label {
   if (quoted !== undefined) return quoted;
   return drink !== undefined && line.choices === undefined ? drink : { allergens: drink?.allergens ?? [] };
 }
 
-/** The menu says what is in a drink as it comes. Of one that was changed, the quote tells whether it lacks anything. */
+/** Returns the ingredients that may be short for a line: from the menu, or from the quote if it has options. */
 export function ingredientsAtStake(
   line: CartLine,
   drink: OfferedDrink | undefined,
@@ -21,7 +21,7 @@ export function ingredientsAtStake(
   return (quoted?.servings_left ?? line.quantity) < line.quantity ? shortages.map(({ name }) => name) : [];
 }
 
-/** While it is unknown whether the order arrived. */
+/** Returns the message that is shown while it is unknown whether the order arrived. */
 export function describeRetry(totalMinor: number): string {
   return totalMinor > 0
     ? t`Connection lost. We’re retrying, and you won’t be charged twice.`

@@ -15,20 +15,20 @@ import type { OfferedDrink } from "./ways-out";
 
 interface CartLineRowProps {
   line: CartLine;
-  /** Undefined: it is no longer on the menu. */
+  /** Undefined if the drink is no longer on the menu. */
   drink: OfferedDrink | undefined;
   names: OrderNames;
   short: readonly string[];
-  /** What is replaced because it has run out; empty: nothing. */
+  /** Describes the substitutions for ingredients that have run out. Empty if there are none. */
   replaced: string;
-  /** Its allergens and alcohol. */
+  /** Describes the drink's allergens and alcohol content. */
   contents: string;
-  /** What is in it that the guest must not have; empty: nothing. */
+  /** The warning about the guest's allergens in this drink. Empty if there are none. */
   warning: string;
   isLocked: boolean;
   onChange(quantity: number): void;
   onAllowSubstitutes(isAllowed: boolean): void;
-  /** What can be done where the bar can't make it. */
+  /** The alternatives that are offered if the bar cannot make the drink. */
   children?: ReactNode;
 }
 

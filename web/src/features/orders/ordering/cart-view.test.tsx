@@ -11,7 +11,7 @@ const line = (name: string) => ({ productId: `id-${name}`, name, quantity: 1, no
 
 let bar = "";
 let keys: string[] = [];
-/** What the bar says to an order. */
+/** The fake server's response to an order. */
 let answer: () => Promise<Response>;
 
 const accept = async () => Response.json({ id: "order-7" }, { status: 201 });
@@ -24,7 +24,7 @@ const acceptLater = () =>
 
 let page: ReturnType<typeof visitCart> | undefined;
 
-/** An order that was sent some time ago, and whose answer never came. */
+/** Stores a submission that was sent `ageMs` ago and got no response. Returns its idempotency key. */
 function leaveUnanswered(ageMs: number): string {
   const { key } = beginSubmission(bar);
   const { lines, submission } = cartOf(bar).get();
@@ -54,14 +54,14 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-it("sends an order again by itself right after a reload", async () => {
+it("automatically resends a recent unconfirmed order after a reload", async () => {
   const key = leaveUnanswered(MINUTE_MS);
   page = visitCart(bar);
   await waitFor(() => expect(page?.address()).toBe("/orders/order-7"));
   expect(keys).toEqual([key]);
 });
 
-it("asks before it sends an older one, with the same key", async () => {
+it("asks before resending an older unconfirmed order, and reuses its idempotency key", async () => {
   const key = leaveUnanswered(5 * MINUTE_MS);
   page = visitCart(bar);
   await page.has("We couldn’t confirm this order.");
@@ -71,7 +71,7 @@ it("asks before it sends an older one, with the same key", async () => {
   expect(keys).toEqual([key]);
 });
 
-it("lets go of an order that nobody wants any more", async () => {
+it("discards an unconfirmed order on request without resending it", async () => {
   leaveUnanswered(5 * MINUTE_MS);
   addToCart(bar, line("Martini"));
   page = visitCart(bar);
@@ -83,7 +83,7 @@ it("lets go of an order that nobody wants any more", async () => {
   expect(keys).toEqual([]);
 });
 
-it("never sends one again whose key the server may have forgotten", async () => {
+it("never resends an order whose idempotency key may have expired", async () => {
   leaveUnanswered(24 * 60 * MINUTE_MS);
   page = visitCart(bar);
   await page.has("This order can’t be resent.");
@@ -91,7 +91,7 @@ it("never sends one again whose key the server may have forgotten", async () => 
   expect(page.place.querySelector("a[href='/orders']")).not.toBeNull();
 });
 
-it("keeps what was added meanwhile, and stays where the guest has gone", async () => {
+it("keeps drinks added while an order is in flight, and does not redirect a guest who left the cart", async () => {
   answer = acceptLater;
   page = visitCart(bar);
   await page.tap("Place order");
@@ -104,7 +104,7 @@ it("keeps what was added meanwhile, and stays where the guest has gone", async (
   expect(page.address()).toBe("/bars/bar");
 });
 
-it("waits for the same answer when the cart is opened again meanwhile", async () => {
+it("does not send a second request when the cart is reopened while an order is in flight", async () => {
   answer = acceptLater;
   page = visitCart(bar);
   await page.tap("Place order");
@@ -118,7 +118,7 @@ it("waits for the same answer when the cart is opened again meanwhile", async ()
   expect(keys).toHaveLength(1);
 });
 
-it("sends the same order with the same key after signing in again", async () => {
+it("resends an order with the same idempotency key after the guest signs in again", async () => {
   const key = leaveUnanswered(MINUTE_MS);
   answer = async () => Response.json({ code: "not_authenticated" }, { status: 401 });
   page = visitCart(bar);

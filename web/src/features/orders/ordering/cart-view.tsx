@@ -29,13 +29,13 @@ import { WaysOut } from "./ways-out-view";
 interface CartViewProps {
   barId: string;
   bar: string;
-  /** What the menu says now about the drinks, by id. */
+  /** The current menu's drinks, by id. */
   offered: ReadonlyMap<string, OfferedDrink>;
   names: OrderNames;
   currency: string;
 }
 
-/** The order before it is placed: last changes, the total, and one button. */
+/** The cart page, where a guest edits the order, sees the total and places it. */
 export function CartView({ barId, bar, offered, names, currency }: CartViewProps) {
   const cart = useCart(barId);
   const avoided = useAllergies();
@@ -60,7 +60,7 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
   }, 0);
 
   useEffect(() => {
-    // Whoever has left the cart meanwhile stays where they are.
+    // Only a guest who is still on the cart page is redirected.
     if (placed !== undefined) void navigate({ to: "/orders/$orderId", params: { orderId: placed.id }, replace: true });
   }, [placed, navigate]);
 

@@ -17,16 +17,16 @@ import { createStore, useStore } from "~/lib/store";
 import { CartView } from "./cart-view";
 import type { OfferedDrink } from "./ways-out";
 
-/** What the visited page knows of the menu. */
+/** The menu that the rendered cart receives. */
 export const visitedMenu = createStore<ReadonlyMap<string, OfferedDrink>>(new Map());
 
-// The router's store is CommonJS, which no alias reaches in tests: it asks React itself for hooks. These are Preact's.
+// The router's store is CommonJS, so in tests it bypasses the Preact alias and imports React. Give it Preact's hooks.
 createRequire(import.meta.url)("react")["__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE"].H = hooks;
 
 const button = (name: string) =>
   [...document.querySelectorAll("button")].find(({ textContent }) => textContent === name);
 
-/** For tests: the site with the cart and, in place of all other pages, their addresses. */
+/** Test helper that renders the cart in a router. Every other route shows only its URL. */
 export function visitCart(bar: string, names = orderNamesOf()) {
   const root = createRootRoute();
   const cart = createRoute({

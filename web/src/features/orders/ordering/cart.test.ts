@@ -20,7 +20,7 @@ beforeEach(() => {
 });
 
 describe("the cart", () => {
-  it("joins the same drink with the same note into one line", () => {
+  it("merges the same drink with the same note into one line", () => {
     addToCart(bar, line("Negroni"));
     addToCart(bar, line("Negroni", 2));
     addToCart(bar, line("Negroni", 1, "no ice"));
@@ -35,7 +35,7 @@ describe("the cart", () => {
     expect(countInCart(cartOf(bar).get())).toBe(4);
   });
 
-  it("asks for no substitutes for who avoids allergens, unless they choose otherwise", () => {
+  it("disallows substitutes by default for a guest with allergies", () => {
     accountStore.set({ id: "ada", email: "", display_name: "Ada", role: "customer", allergens: ["milk"] });
     addToCart(bar, line("Flip"));
     accountStore.set(null);
@@ -49,32 +49,32 @@ describe("the cart", () => {
     expect(asked()).toEqual([true, undefined]);
   });
 
-  it("drops a line at none", () => {
+  it("removes a line when its quantity is set to zero", () => {
     addToCart(bar, line("Negroni"));
     setQuantity(bar, 0, 0);
     expect(cartOf(bar).get().lines).toEqual([]);
   });
 
-  it("never asks for more of a drink than the API takes", () => {
+  it("caps a line's quantity at the API's limit", () => {
     addToCart(bar, line("Negroni", 80));
     addToCart(bar, line("Negroni", 80));
     expect(cartOf(bar).get().lines[0]?.quantity).toBe(100);
   });
 
-  it("keeps each bar's cart apart, and for the next visit", () => {
+  it("saves a separate cart for each bar in local storage", () => {
     addToCart(bar, line("Negroni"));
     expect(cartOf(`${bar}-other`).get().lines).toEqual([]);
     expect(localStorage.getItem(`bitebyte.cart.${bar}`)).toContain("Negroni");
   });
 
-  it("survives storage that holds nonsense", () => {
+  it("starts empty if the stored cart is invalid", () => {
     localStorage.setItem(`bitebyte.cart.${bar}`, '{"lines":[{"productId":5}]}');
     expect(cartOf(bar).get().lines).toEqual([]);
   });
 });
 
 describe("a submission", () => {
-  it("keeps its key until its answer is known", () => {
+  it("keeps its idempotency key until the outcome is known", () => {
     addToCart(bar, line("Negroni"));
     const first = beginSubmission(bar);
     expect(beginSubmission(bar)).toEqual(first);
@@ -82,7 +82,7 @@ describe("a submission", () => {
     expect(localStorage.getItem(`bitebyte.cart.${bar}`)).toContain(first.key);
   });
 
-  it("gets another key after a refusal, because the order is another", () => {
+  it("gets a new idempotency key after a refusal", () => {
     addToCart(bar, line("Negroni"));
     const first = beginSubmission(bar);
     endSubmission(bar, first, true);
@@ -90,24 +90,24 @@ describe("a submission", () => {
     expect(beginSubmission(bar).key).not.toBe(first.key);
   });
 
-  it("empties the cart once the order is in", () => {
+  it("empties the cart once the order is placed", () => {
     addToCart(bar, line("Negroni"));
     endSubmission(bar, beginSubmission(bar), false);
     expect(cartOf(bar).get()).toEqual({ lines: [], submission: null });
   });
 
-  it("leaves in the cart what was added while it was sent", () => {
+  it("leaves drinks in the cart that were added while it was in flight", () => {
     addToCart(bar, line("Negroni"));
     addToCart(bar, line("Martini"));
     const sent = beginSubmission(bar);
     addToCart(bar, line("Negroni", 2));
     addToCart(bar, line("Negroni", 1, "no ice"));
     endSubmission(bar, sent, false);
-    endSubmission(bar, sent, false); // Two pages waited for the same answer.
+    endSubmission(bar, sent, false); // Two pages waited for the same response.
     expect(cartOf(bar).get()).toEqual({ lines: [line("Negroni", 2), line("Negroni", 1, "no ice")], submission: null });
   });
 
-  it("of an older version of this page has no age, and is not sent again", () => {
+  it("is never resent if an older release stored it without a timestamp", () => {
     localStorage.setItem(
       `bitebyte.cart.${bar}`,
       JSON.stringify({ lines: [line("Negroni")], submission: { key: "k", lines: [line("Negroni")] } }),
@@ -123,10 +123,10 @@ const MINUTE_MS = 60_000;
 it.each([
   ["a minute", MINUTE_MS, "ada", "alone"],
   ["three minutes", 3 * MINUTE_MS, "ada", "by_tap"],
-  ["a day but a half hour", 23.5 * 60 * MINUTE_MS, "ada", "never"],
+  ["23.5 hours", 23.5 * 60 * MINUTE_MS, "ada", "never"],
   ["a minute, signed out", MINUTE_MS, undefined, "by_tap"],
   ["a minute, as somebody else", MINUTE_MS, "bob", "never"],
   ["a clock that was set back by an hour", -60 * MINUTE_MS, "ada", "by_tap"],
-] as const)("after %s, an order without an answer goes out again: %#", (_, ageMs, askerId, way) => {
+] as const)("chooses how to resend an unconfirmed order after %s (case %#)", (_, ageMs, askerId, way) => {
   expect(wayToResend({ key: "k", lines: [], sentAtMs: 1e12, accountId: "ada" }, askerId, 1e12 + ageMs)).toBe(way);
 });

@@ -4,31 +4,33 @@ import { createIdempotencyKey } from "~/lib/idempotency";
 import { hasStorage, onStoredElsewhere, readStored, writeStored } from "~/lib/storage";
 import { createStore, useStore, type Store } from "~/lib/store";
 
-/** What a guest is about to order at one bar. Lives in this browser only, survives a reload. */
+/** A line of a guest's cart at one bar. The cart is stored only in this browser and survives a reload. */
 
 export interface CartLine {
   productId: string;
   name: string;
   quantity: number;
   note: string;
-  /** Rather refused than made with anything else than the recipe has first. Unsaid, the server
-   * decides: it replaces nothing for who avoids allergens. */
+  /**
+   * If true, the order is refused rather than made with substitutes. If unset, the server decides: it makes no
+   * substitutions for guests with allergies.
+   */
   noSubstitutes?: boolean;
   choices?: RequestedChoices;
 }
 
-/** An order that was sent and whose answer is not known yet, or one that waits for the network. */
+/** An order that was sent and has no known outcome yet, or that is queued until the browser is online. */
 export interface Submission {
-  /** The Idempotency-Key: the same for every attempt, so that only one of them can count. */
+  /** The idempotency key. Every attempt uses the same one, so that the order is placed at most once. */
   key: string;
   lines: readonly CartLine[];
-  /** When it was first sent, in milliseconds since 1970; 0 where nobody wrote that down. */
+  /** The time of the first attempt, in Unix milliseconds, or 0 if it was not recorded. */
   sentAtMs: number;
-  /** Who sent it: keys of another account are other keys. */
+  /** The account that sent the order. Idempotency keys are scoped to an account. */
   accountId: string;
-  /** Made without a network and never sent; `sentAtMs` says when it was made. */
+  /** The order was created offline and has not been sent. `sentAtMs` is then its creation time. */
   isWaiting?: boolean;
-  /** What the guest has agreed to pay in all, in minor units; the bar takes no more. */
+  /** The total that the guest agreed to, in minor units. The server does not charge more. */
   totalMinor?: number;
 }
 
@@ -37,10 +39,10 @@ export interface Cart {
   submission: Submission | null;
 }
 
-export const LINE_QUANTITY_MAX = 100; // The API's own bounds.
+export const LINE_QUANTITY_MAX = 100; // These limits match the API's.
 export const LINES_MAX = 50;
-const RESEND_ALONE_MS_MAX = 2 * 60_000; // A fail-over or a reload; after that the guest may have ordered at the counter.
-const RESEND_MS_MAX = 23 * 3_600_000; // The server knows a key for 24 hours, and clocks differ.
+const RESEND_ALONE_MS_MAX = 2 * 60_000; // Covers a failover or reload. Later, the guest may have ordered in person.
+const RESEND_MS_MAX = 23 * 3_600_000; // The server keeps a key for 24 hours; this allows for clock skew.
 const EMPTY: Cart = { lines: [], submission: null };
 
 const carts = new Map<string, Store<Cart>>();
@@ -81,7 +83,7 @@ function parseCart(value: unknown): Cart | null {
 
 const storedName = (barId: string) => `cart.${barId}`;
 
-/** The cart for the bar with this id, the same on all pages of this browser. */
+/** Returns the bar's cart, which all tabs of this browser share. */
 export function cartOf(barId: string): Store<Cart> {
   let cart = carts.get(barId);
   if (cart === undefined) {
@@ -99,7 +101,7 @@ export function useCart(barId: string): Cart {
   return useStore(cartOf(barId));
 }
 
-/** Equal for what is one line. */
+/** Returns a key that is equal for lines with the same drink, note and choices. */
 export function keyOfLine({ productId, note, choices = [] }: CartLine): string {
   return JSON.stringify([productId, note, choices]);
 }
@@ -115,7 +117,7 @@ export function addToCart(barId: string, line: CartLine): void {
   const index = lines.findIndex((one) => isSame(one, line));
   const found = lines[index];
   if (found === undefined) {
-    // Nobody has said what a substitute contains. Here they see it, and can choose otherwise.
+    // A substitute's allergens may be undeclared, so guests with allergies start opted out. They can change that.
     const choice = (accountStore.get()?.allergens ?? []).length > 0 ? { noSubstitutes: true } : {};
     if (lines.length < LINES_MAX) cart.set({ lines: [...lines, { ...line, ...choice }], submission });
     return;
@@ -124,7 +126,7 @@ export function addToCart(barId: string, line: CartLine): void {
   cart.set({ lines: lines.with(index, { ...found, quantity }), submission });
 }
 
-/** Sets how many a line asks for; none takes the line out. */
+/** Sets a line's quantity. Zero removes the line. */
 export function setQuantity(barId: string, index: number, quantity: number): void {
   const cart = cartOf(barId);
   const { lines, submission } = cart.get();
@@ -133,7 +135,7 @@ export function setQuantity(barId: string, index: number, quantity: number): voi
   cart.set({ lines: quantity < 1 ? lines.toSpliced(index, 1) : lines.with(index, { ...line, quantity }), submission });
 }
 
-/** Puts another drink in the place of one, as many of it and with the same note. */
+/** Replaces a line's drink, and keeps its quantity and note. */
 export function replaceDrink(barId: string, index: number, productId: string, name: string): void {
   const cart = cartOf(barId);
   const { lines, submission } = cart.get();
@@ -142,7 +144,7 @@ export function replaceDrink(barId: string, index: number, productId: string, na
     cart.set({ lines: lines.with(index, { ...line, productId, name, choices: undefined }), submission });
 }
 
-/** Whether the bar may replace what has run out. */
+/** Sets whether the bar may use substitutes for a line's ingredients that have run out. */
 export function allowSubstitutes(barId: string, index: number, isAllowed: boolean): void {
   const cart = cartOf(barId);
   const { lines, submission } = cart.get();
@@ -150,7 +152,7 @@ export function allowSubstitutes(barId: string, index: number, isAllowed: boolea
   if (line !== undefined) cart.set({ lines: lines.with(index, { ...line, noSubstitutes: !isAllowed }), submission });
 }
 
-/** The line as the API takes it. */
+/** Converts a cart line to the API's request format. */
 export function toRequest({ productId, quantity, note, noSubstitutes, choices }: CartLine) {
   return {
     product_id: productId,
@@ -163,7 +165,7 @@ export function toRequest({ productId, quantity, note, noSubstitutes, choices }:
 
 type Terms = Pick<Submission, "totalMinor" | "isWaiting">;
 
-/** Freezes the cart into a submission with a key of its own. Keeps one that is under way. */
+/** Snapshots the cart as a submission with a new idempotency key, or returns the submission in flight. */
 export function beginSubmission(barId: string, terms: Terms = {}): Submission {
   const cart = cartOf(barId);
   const { lines, submission } = cart.get();
@@ -175,12 +177,12 @@ export function beginSubmission(barId: string, terms: Terms = {}): Submission {
 }
 
 /**
- * Lets a waiting order go out. From here on it counts as sent, whatever happens to this page, and so keeps its
- * key. Does nothing where another page has sent it or taken it back.
+ * Releases an order that was queued offline. From now on it counts as sent and keeps its key, even if this page closes.
+ * Does nothing if another tab has already sent or cancelled it.
  */
 export function releaseSubmission(barId: string, key: string, agreedMinor?: number): void {
   const cart = cartOf(barId);
-  // A page that slept may not have heard of the others yet.
+  // A suspended tab may have missed changes from other tabs, so read the storage again.
   if (hasStorage()) cart.set(readStored(storedName(barId), parseCart) ?? EMPTY);
   const { lines, submission } = cart.get();
   if (submission?.key !== key || submission.isWaiting !== true) return;
@@ -190,25 +192,27 @@ export function releaseSubmission(barId: string, key: string, agreedMinor?: numb
 }
 
 /**
- * How a submission without an answer may be sent again: by the page itself, by a tap, or never,
- * because the server would take it for another order. Who is signed out may still sign in again.
+ * Decides how an unconfirmed submission may be resent: automatically, after a tap, or never, because the server would
+ * treat it as a new order. A signed-out guest may still sign in again and resend it.
  */
 export function wayToResend(
   { sentAtMs, accountId }: Submission,
   askerId: string | undefined,
   nowMs: number,
 ): "alone" | "by_tap" | "never" {
-  const ageMs = Math.abs(nowMs - sentAtMs); // A clock that was set back makes nothing young.
+  const ageMs = Math.abs(nowMs - sentAtMs); // A clock set back must not make an old order look recent.
   if (ageMs > RESEND_MS_MAX || (askerId !== undefined && askerId !== accountId)) return "never";
   return askerId !== undefined && ageMs <= RESEND_ALONE_MS_MAX ? "alone" : "by_tap";
 }
 
-/** The submission is over. One that was refused leaves the cart as it is; otherwise what it asked for
- * is taken out, and what was added since stays. */
+/**
+ * Ends a submission. A refusal leaves the cart unchanged. Otherwise the submitted drinks are removed, and drinks added
+ * since then stay.
+ */
 export function endSubmission(barId: string, { key, lines: sent }: Submission, isRefused: boolean): void {
   const cart = cartOf(barId);
   const { lines, submission } = cart.get();
-  if (submission?.key !== key) return; // Ended before, by another page of this visit.
+  if (submission?.key !== key) return; // Another page has already ended this submission.
   const rest = isRefused
     ? lines
     : lines.flatMap((line) => {

@@ -13,7 +13,7 @@ const ADA: Account = { id: "ada", email: "ada@example.org", display_name: "Ada",
 const QUOTED = { allergens: ["eggs"], allergens_incomplete: false, substitutions: [], servings_left: null };
 
 let bar = "";
-/** The last part of the path of each request that changed something. */
+/** The last path segment of each write request. */
 let writes: string[] = [];
 let page: ReturnType<typeof visitCart> | undefined;
 

@@ -26,11 +26,11 @@ interface CheckoutProps {
   /** The bar has refused the order because it takes orders only from table guests and members. */
   needsTable: boolean;
   onPlace(): void;
-  /** The drinks. They follow the name, so that a long order does not hide it. */
+  /** The cart's lines. They come after the name field, so that a long order does not hide it. */
   children: ReactNode;
 }
 
-/** Finds out who orders, and places the order. Somebody who has scanned a table's code joins that table first. */
+/** Identifies the guest and places the order. A guest who has scanned a table's code joins that table first. */
 export function Checkout({
   barId,
   bar,
@@ -46,7 +46,7 @@ export function Checkout({
   const scanned = useStore(lastScan);
   const scan = scanned?.barId === barId ? scanned : null;
   const seat = findSeat(account);
-  // A table guest's session is good at one bar only.
+  // A table guest's session is valid at only one bar.
   const orderer = seat === null || seat.barId === barId ? account : null;
   const need = scan === null ? "no" : needToJoin(scan, orderer, seat);
   const [choice, setChoice] = useState<Identity>("keep");

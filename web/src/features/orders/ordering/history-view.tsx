@@ -13,7 +13,7 @@ import { useMenuNames } from "./menu-names";
 import { useMyOrders, type Order } from "./orders-api";
 import styles from "./history.module.css";
 
-/** Every order of this account, newest first. `TabLink` leads to what is owed at the last bar. */
+/** Lists the account's orders, newest first. `TabLink` links to the guest's tab at the most recent bar. */
 export function HistoryView({ TabLink }: { TabLink: ComponentType<{ barId: string }> }) {
   const orders = useMyOrders();
   const now = useNow(30_000);

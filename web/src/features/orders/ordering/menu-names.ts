@@ -8,7 +8,7 @@ export function namesOnMenu(menu: MenuAnswer | undefined): OrderNames {
   return orderNamesOf(menu, new Map(drinks?.map((drink) => [drink.id, drink])));
 }
 
-/** What the guest has read on the menu of the bar with this id; also without a network, where that is kept. */
+/** Returns the names that the guest saw on this bar's menu. It also works offline if the menu is cached. */
 export function useMenuNames(barId: string): OrderNames {
   const menu = useSeenMenu(barId);
   return useMemo(() => namesOnMenu(menu), [menu]);

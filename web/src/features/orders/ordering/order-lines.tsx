@@ -13,7 +13,7 @@ function Served({ served }: { served: number }) {
   return <strong className={styles.receiptNote}>{t`${served} served`}</strong>;
 }
 
-/** What was ordered, at the prices that it was ordered at. */
+/** Lists an order's drinks at the prices that applied when it was placed. */
 export function OrderLines({ order }: { order: Order }) {
   const names = useMenuNames(order.bar_id);
   return (

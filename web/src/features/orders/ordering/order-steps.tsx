@@ -5,7 +5,7 @@ import { hasEnded, statusTexts, STEPS } from "~/lib/order-status";
 import type { Order } from "./orders-api";
 import styles from "./tracking.module.css";
 
-/** The way of the order, with the time of each step that is behind it. */
+/** Shows an order's progress, with the time of each completed step. */
 export function OrderSteps({ order }: { order: Order }) {
   const reached = STEPS.findLastIndex((status) => order.history.some((entry) => entry.status === status));
   return (

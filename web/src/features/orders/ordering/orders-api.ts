@@ -14,7 +14,7 @@ const placeOptions = (orderId: string) => ({
   queryFn: () => unwrap(getPlaceInQueue({ path: { order_id: orderId } })),
 });
 
-/** One order. The stream sends each change of it, and of its place in the queue. */
+/** Loads an order. The stream pushes changes to the order and to its position in the queue. */
 export function useOrder(orderId: string) {
   const queryClient = useQueryClient();
   const queryKey = ["order", orderId];
@@ -42,7 +42,7 @@ export function useOrder(orderId: string) {
   return query;
 }
 
-/** Where an order stands that nobody has begun to make; `useOrder` keeps it current. */
+/** Returns the queue position of an order that has not been started. `useOrder` keeps it current. */
 export function usePlace({ id }: Order) {
   return useQuery({ ...placeOptions(id), enabled: false });
 }
@@ -59,7 +59,7 @@ export function useMyOrders() {
   });
 }
 
-/** Takes an order back that nobody has started to make. */
+/** Cancels an order that staff have not started. */
 export function useCancelOrder() {
   const queryClient = useQueryClient();
   return useMutation({

@@ -22,7 +22,7 @@ function describePosition(position: number): string {
   return ahead === 0 ? t`You’re next` : plural(ahead, { one: "# order ahead of you", other: "# orders ahead of you" });
 }
 
-/** What the guest was told of when it is ready, on this visit and before. */
+/** Returns the first and latest ready-time estimates shown to the guest, including those from before a reload. */
 function useTold(orderId: string, place: ReturnType<typeof usePlace>): Told | null {
   const wait = place.data?.wait ?? null;
   const { dataUpdatedAt } = place;
@@ -36,7 +36,7 @@ function useTold(orderId: string, place: ReturnType<typeof usePlace>): Told | nu
   return told;
 }
 
-/** Which place, and when: for an order that somebody still waits for. */
+/** Shows an open order's position in the queue and its estimated ready time. */
 export function PlaceAndTime({ order }: { order: Order }) {
   const place = usePlace(order);
   const told = useTold(order.id, place);

@@ -33,14 +33,14 @@ describe("sending an order", () => {
     vi.useRealTimers();
   });
 
-  it("goes on after a lost connection and an unknown outcome until there is an answer", async () => {
+  it("retries after a lost connection or an unknown outcome until it gets a definite response", async () => {
     const unknown = new ApiProblem(503, "outcome_unknown", "", [], {});
     const send = answering(new ConnectionLost(), unknown, unknown, "order 7");
     expect(await sendUntilDefinite(send, sending)).toBe("order 7");
     expect(uncertain).toBe(3);
   });
 
-  it.each([404, 429])("goes on after a proxy's %i, which says nothing about an earlier attempt", async (status) => {
+  it.each([404, 429])("retries after a proxy's %i, which leaves the outcome unknown", async (status) => {
     const answers = [502, status, 201].map((one) => ({
       data: "order 7",
       error: "the proxy's own page",
@@ -55,7 +55,7 @@ describe("sending an order", () => {
     [401, "the proxy's own page"],
     [403, "the proxy's own page"],
     [429, { code: "too_many_requests" }],
-  ])("stays uncertain when a repeat gets a %i that ignores its key", async (status, error) => {
+  ])("keeps the outcome unknown when a retry gets a %i that ignores the idempotency key", async (status, error) => {
     const send = () => unwrap(Promise.resolve({ error, response: new Response(null, { status }) }));
     await expect(sendUntilDefinite(send, { ...sending, isRepeat: true })).rejects.toBeInstanceOf(ConnectionLost);
     await expect(sendUntilDefinite(send, sending)).rejects.toBeInstanceOf(ApiProblem);
@@ -66,7 +66,7 @@ describe("sending an order", () => {
     ["overloaded", "3600", 4_000, 4_000],
     ["overloaded", "Fri, 31 Dec 1999 23:59:59 GMT", 400, 400],
     ["no_leader", "1", 400, 400],
-  ])("after %s with Retry-After %s pauses for %i to %i ms", async (code, asked, msMin, msMax) => {
+  ])("after %s with Retry-After %s, waits %i to %i ms before retrying", async (code, asked, msMin, msMax) => {
     const response = new Response(null, { status: 503, headers: { "Retry-After": asked } });
     const send = () => unwrap(Promise.resolve({ data: undefined, error: { code }, response }));
     await expect(sendUntilDefinite(send, sending)).rejects.toMatchObject({ code });
@@ -74,13 +74,13 @@ describe("sending an order", () => {
     expect(waits[0]).toBeLessThanOrEqual(msMax);
   });
 
-  it("takes a refusal for an answer", async () => {
+  it("treats a refusal as final and does not retry", async () => {
     const sent = sendUntilDefinite(answering(refusal), sending);
     await expect(sent).rejects.toBe(refusal);
     expect(uncertain).toBe(0);
   });
 
-  it("gives up after about a minute, without an answer", async () => {
+  it("gives up after about a minute without a definite response", async () => {
     const lost = new ConnectionLost();
     await expect(sendUntilDefinite(answering(lost), sending)).rejects.toBe(lost);
     const totalMs = waits.reduce((sum, ms) => sum + ms, 0);
@@ -88,7 +88,7 @@ describe("sending an order", () => {
     expect(totalMs).toBeLessThan(90_000);
   });
 
-  it("takes a session that ended for an answer only if nothing was sent before", async () => {
+  it("treats an expired session as a final refusal only on the first attempt", async () => {
     const lost = new ConnectionLost();
     await expect(sendUntilDefinite(answering(signedOut), sending)).rejects.toBe(signedOut);
     await expect(sendUntilDefinite(answering(lost, signedOut), sending)).rejects.toBe(lost);
@@ -97,7 +97,7 @@ describe("sending an order", () => {
     );
   });
 
-  it("orders nothing when a telephone wakes up that slept in the middle of it", async () => {
+  it("stops retrying when the phone wakes from a long sleep", async () => {
     vi.useFakeTimers({ toFake: ["Date"] });
     const lost = new ConnectionLost();
     await expect(sendUntilDefinite(answering(lost, "order 7"), { ...sending, wait: sleepAnHour })).rejects.toBe(lost);

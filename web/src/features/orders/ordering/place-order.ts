@@ -8,13 +8,15 @@ import { classifyFailure } from "~/lib/failure";
 import { ApiProblem, ConnectionLost } from "~/lib/problem";
 import { beginSubmission, cartOf, endSubmission, toRequest, useCart, wayToResend, type Submission } from "./cart";
 
-const ATTEMPTS_MAX = 20; // With the delays below about a minute, longer than any fail-over.
-const SENDING_MS_MAX = 2 * 60_000; // A telephone that slept meanwhile orders nothing when it wakes.
+const ATTEMPTS_MAX = 20; // With the delays below, this lasts about a minute, longer than any failover.
+const SENDING_MS_MAX = 2 * 60_000; // A phone that wakes from sleep must not send an old order.
 const DELAY_MS_MIN = 400;
 const DELAY_MS_MAX = 4_000;
 
-/** An overloaded bar gets the pause that it asks for, and up to half more, lest all come back at one moment. An
- * election is often over sooner than its `Retry-After`. */
+/**
+ * Exponential backoff. An overloaded server's `Retry-After` is honoured, with up to 50% jitter so that clients do not
+ * retry together. It is ignored for elections, which often end sooner.
+ */
 function delayMs(attempt: number, error: unknown): number {
   const askedMs = error instanceof ApiProblem && error.code === "overloaded" ? error.retryAfterMs : 0;
   return Math.min(DELAY_MS_MAX, Math.max(DELAY_MS_MIN * 2 ** (attempt - 1), askedMs * (1 + Math.random() / 2)));
@@ -28,11 +30,10 @@ interface Sending {
 }
 
 /**
- * Sends until the answer is definite: the order, or a refusal.
+ * Retries until the response is definite: the order or a refusal.
  *
- * `send` is the same request with the same key each time, so an attempt that did arrive answers
- * for all of them. Raises the last error after about a minute without a definite answer. A
- * refusal that ignores the key says nothing of earlier attempts, and is no answer after one.
+ * `send` must repeat the same request with the same idempotency key. The last error is thrown after about a minute. A
+ * refusal that ignores the key says nothing about earlier attempts, so it is definite only on the first one.
  */
 export async function sendUntilDefinite<T>(
   send: () => Promise<T>,
@@ -67,15 +68,17 @@ function send(barId: string, { key, lines, totalMinor }: Submission): Promise<Or
 
 const pause = (ms: number) => new Promise<void>((resolve) => void setTimeout(resolve, ms));
 
-/** The orders that are being sent, by key. A page that is opened again meanwhile waits for the same answer. */
+/** The requests in flight, by idempotency key. A reopened cart page waits for the same response. */
 const underWay = new Map<string, Promise<OrderAnswer>>();
 
 interface Attempt extends Pick<Sending, "isRepeat"> {
   submission: Submission;
 }
 
-/** Placing the cart's order, again by itself after a reload in the middle of it. One that is made without a
- * network waits: see `useWaitingOrder`. */
+/**
+ * Places the cart's order, and resumes automatically after a reload. An order created offline is queued instead: see
+ * `useWaitingOrder`.
+ */
 export function usePlaceOrder(barId: string) {
   const queryClient = useQueryClient();
   const [isUncertain, setIsUncertain] = useState(false);

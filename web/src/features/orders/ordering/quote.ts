@@ -4,10 +4,12 @@ import { quoteOrder } from "~/client/sdk.gen";
 import { unwrap } from "~/lib/api";
 import { toRequest, type CartLine } from "./cart";
 
-const REFRESH_MS = 20_000; // Others order meanwhile.
+const REFRESH_MS = 20_000; // Other guests' orders change the stock.
 
-/** What the cart costs and whether there is enough for it, as the bar says now. Asked again whenever `menu` is
- * another one: stock and prices move it. */
+/**
+ * Loads the cart's current price and availability. It refetches whenever `menu` changes, which happens when stock or
+ * prices change.
+ */
 export function useQuote(barId: string, lines: readonly CartLine[], isAsked: boolean, menu: object) {
   const wanted = lines.map(toRequest);
   const quote = useQuery({

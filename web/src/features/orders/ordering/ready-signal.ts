@@ -22,7 +22,7 @@ export function awaitsPickup(order: Order, nowMs: number): boolean {
   return isFinishedAtOnce(order) && nowMs - Date.parse(order.history.at(-1)?.at ?? "") < WAITING_MS;
 }
 
-/** The latest order ids of some kind, which survive a reload. */
+/** Creates a stored list of recent order ids that survives a reload. */
 export function createOrderIds(name: string) {
   const ids = createStore(readStored(name, (value) => (Array.isArray(value) ? (value as string[]) : null)) ?? []);
   const add = (id: string) => {

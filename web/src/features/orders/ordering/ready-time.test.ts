@@ -6,17 +6,17 @@ import { formatReadyTime, formatWait, isLate, readTold, readyTimeOf, rememberTol
 const NOW = new Date(2026, 0, 2, 21, 31).getTime();
 const MINUTE = 60_000;
 const wait = (from: number, to: number) => readyTimeOf({ minutes_min: from, minutes_max: to }, NOW);
-/** Other spaces than the usual one are between the parts of a time. */
+/** Normalizes the special spaces that `Intl` puts into times. */
 const plain = (text: string) => text.replaceAll(/\s/g, " ");
 
 beforeEach(() => localStorage.clear());
 
-it("names the time by the clock, in fives where the range is wide", () => {
+it("formats the ready time as a clock range, rounded to five minutes if the range is wide", () => {
   expect(plain(formatReadyTime(wait(4, 9)))).toBe("9:35 – 9:40 PM");
   expect(plain(formatReadyTime(wait(11, 23)))).toBe("9:40 – 9:55 PM");
 });
 
-it("names the time in the bar's time zone", () => {
+it("formats the ready time in the bar's time zone", () => {
   const { unmount } = renderHook(() => useBarTimezone({ timezone: "Asia/Kathmandu" }));
   const ready = readyTimeOf({ minutes_min: 4, minutes_max: 9 }, Date.parse("2026-01-02T12:01:00Z"));
   expect(plain(formatReadyTime(ready))).toBe("5:50 – 5:55 PM");
@@ -35,7 +35,7 @@ it("counts down while the page is open", () => {
   ]);
 });
 
-it("is late when the first time has passed, or the bar names a later one", () => {
+it("reports a delay when the first estimate has passed or a new estimate is much later", () => {
   const told = tell(null, wait(4, 9))!;
   expect(isLate(told, NOW + 9 * MINUTE)).toBe(false);
   expect(isLate(told, NOW + 11 * MINUTE)).toBe(true);
@@ -43,14 +43,14 @@ it("is late when the first time has passed, or the bar names a later one", () =>
   expect(isLate(tell(told, wait(8, 20))!, NOW)).toBe(true);
 });
 
-it("remembers what was told first, also after a reload and when the bar falls silent", () => {
+it("keeps the first estimate after a reload and when the server sends no new one", () => {
   rememberTold("7", tell(null, wait(4, 9))!);
   expect(tell(readTold("7"), wait(8, 20))).toEqual({ first: wait(4, 9), latest: wait(8, 20) });
   expect(tell(readTold("7"), null)?.latest).toEqual(wait(4, 9));
   expect(readTold("8")).toBeNull();
 });
 
-it("keeps to the last ten orders, and ignores what is no time", () => {
+it("stores estimates for only the last ten orders, and ignores invalid stored data", () => {
   for (let id = 0; id < 12; id += 1) rememberTold(String(id), tell(null, wait(1, 2))!);
   expect([readTold("1"), readTold("2")]).toEqual([null, tell(null, wait(1, 2))]);
   localStorage.setItem("bitebyte.told", '[["2", {"first": 3}], null, 7]');

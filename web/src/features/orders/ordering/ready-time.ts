@@ -4,7 +4,7 @@ import { shownTimezone } from "~/lib/bar-timezone";
 import { formatLocale } from "~/lib/language";
 import { readStored, writeStored } from "~/lib/storage";
 
-/** When an order will be ready, as a time that stays true while the page is open. */
+/** Ready-time estimates. They are absolute times, so that they stay correct while the page is open. */
 
 const MINUTE_MS = 60_000;
 
@@ -13,41 +13,41 @@ export interface ReadyTime {
   untilMs: number;
 }
 
-/** What a guest was told of one order. */
+/** The ready-time estimates that a guest was shown for one order. */
 export interface Told {
-  /** The first time that was named: what they count on. */
+  /** The first estimate, which the guest relies on. */
   first: ReadyTime;
   latest: ReadyTime;
 }
 
-const LATER_MS = 3 * MINUTE_MS; // Less than that is no other time to somebody who waits.
-const ORDERS_REMEMBERED_MAX = 10; // Of one evening.
+const LATER_MS = 3 * MINUTE_MS; // An estimate that slips by less than this does not count as a delay.
+const ORDERS_REMEMBERED_MAX = 10; // This is enough for one evening.
 const STORED_AS = "told";
 
-/** The bar's answer counts minutes from when it was given. */
+/** Converts the server's estimate, in minutes from the time of the response, to absolute times. */
 export function readyTimeOf({ minutes_min: from, minutes_max: to }: WaitAnswer, askedAtMs: number): ReadyTime {
   return { fromMs: askedAtMs + from * MINUTE_MS, untilMs: askedAtMs + to * MINUTE_MS };
 }
 
-/** What has been told now that the bar also says `answer`. */
+/** Records `answer` as the latest estimate, and keeps the first one. */
 export function tell(told: Told | null, answer: ReadyTime | null): Told | null {
   if (answer === null) return told;
   return { first: told?.first ?? answer, latest: answer };
 }
 
-/** Whether that time has passed, and there is nothing to say of it any more. */
+/** Whether the estimate has passed by more than a minute. */
 export function isOver({ untilMs }: ReadyTime, nowMs: number): boolean {
   return nowMs > untilMs + MINUTE_MS;
 }
 
-/** Whether it takes longer than the guest was told at first, or will. */
+/** Whether the order is taking, or is expected to take, longer than the first estimate. */
 export function isLate({ first, latest }: Told, nowMs: number): boolean {
   return isOver(first, nowMs) || latest.untilMs > first.untilMs + LATER_MS;
 }
 
 const ROUNDED_FROM_MS = 10 * MINUTE_MS;
 
-/** "9:40 – 9:50 PM". A wide range names fives of minutes, or it would pretend to know better. */
+/** Formats an estimate as "9:40 – 9:50 PM". A wide range is rounded to five minutes to avoid false precision. */
 export function formatReadyTime({ fromMs, untilMs }: ReadyTime): string {
   const stepMs = untilMs - fromMs < ROUNDED_FROM_MS ? MINUTE_MS : 5 * MINUTE_MS;
   const from = Math.floor(fromMs / stepMs) * stepMs;
@@ -57,7 +57,7 @@ export function formatReadyTime({ fromMs, untilMs }: ReadyTime): string {
   return from === until ? clock.format(from) : clock.formatRange(from, until);
 }
 
-/** "in 4 to 9 minutes", as of `nowMs`. */
+/** Formats an estimate relative to `nowMs`, as "in 4 to 9 minutes". */
 export function formatWait({ fromMs, untilMs }: ReadyTime, nowMs: number): string {
   const to = Math.ceil((untilMs - nowMs) / MINUTE_MS);
   const from = Math.max(0, Math.floor((fromMs - nowMs) / MINUTE_MS));
@@ -82,7 +82,7 @@ function parseAll(value: unknown): [string, Told][] | null {
   });
 }
 
-/** What was told of this order on this device before. */
+/** Reads the estimates that this device has stored for the order. */
 export function readTold(orderId: string): Told | null {
   return readStored(STORED_AS, parseAll)?.find(([id]) => id === orderId)?.[1] ?? null;
 }

@@ -8,7 +8,7 @@ const PROFILE_URL: GetProfileData["url"] = "/api/v1/me";
 /** The first page waits for the response. After a failure it opens signed out, and the next start asks again. */
 const TIMEOUT_MS = 5_000;
 
-/** Asks the server whose session the cookie is, and stores the account and its table again. */
+/** Restores the account and its table from the session cookie by asking the server. */
 export async function recoverSession(): Promise<void> {
   // The generated client leaves the cookie out while no account is known.
   const response = await fetchFromMember(PROFILE_URL, { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MS) });

@@ -11,7 +11,7 @@ import type { Scan } from "~/lib/visit";
 /** Joining a table. A guest continues only through this browser's session; a name is just what the bar calls out. */
 
 const STORED_AS = "seat";
-const RETRIES_MAX = 8; // One a second, which outlasts a failover.
+const RETRIES_MAX = 8; // With one retry per second, this outlasts a failover.
 const RETRY_DELAY_MS = 1_000;
 
 /** The table that this browser joined, and the guest account that it got there. */
@@ -21,7 +21,7 @@ export interface Seat {
   tableId: string;
 }
 
-/** Null for a registered account, and for a guest who joined under an earlier release. */
+/** Returns the account's seat, or null for a registered account or a guest who joined under an earlier release. */
 export function findSeat(account: Account | null): Seat | null {
   const seat = readStored(STORED_AS, (value) => value as Seat | null);
   return account !== null && seat?.accountId === account.id ? seat : null;

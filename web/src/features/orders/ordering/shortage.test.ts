@@ -19,11 +19,11 @@ it("names each short ingredient with what is needed and what is left", () => {
   expect(shortagesOf(refusal)).toEqual([{ name: "Lime juice", needed: "60 ml", available: "45 ml" }]);
 });
 
-it("finds the drinks that want it", () => {
+it("finds which of a drink's ingredients are short", () => {
   expect(shortIngredients(["White rum", "Lime juice"], shortagesOf(refusal))).toEqual(["Lime juice"]);
   expect(shortIngredients(["Gin"], shortagesOf(refusal))).toEqual([]);
 });
 
-it("finds none in another refusal", () => {
+it("finds no shortages in a refusal that is not about stock", () => {
   expect(shortagesOf(parseProblem(401, { code: "not_signed_in" }))).toEqual([]);
 });

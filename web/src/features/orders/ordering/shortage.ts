@@ -1,7 +1,7 @@
 import { ApiProblem } from "~/lib/problem";
 import { formatQuantity } from "~/lib/quantity";
 
-/** An ingredient that an order needs more of than there is. */
+/** An ingredient with too little stock for an order. */
 export interface Shortage {
   name: string;
   needed: string;
@@ -13,13 +13,13 @@ function describeQuantity(value: unknown): string {
   return typeof amount === "string" && typeof unit === "string" ? formatQuantity({ amount, unit }) : "";
 }
 
-/** The shortages that a refusal names; none where it was refused for something else. */
+/** Returns the shortages of an `insufficient_stock` error, and none for any other error. */
 export function shortagesOf(error: unknown): Shortage[] {
   if (!(error instanceof ApiProblem) || error.code !== "insufficient_stock") return [];
   return readShortages(error.body.shortages);
 }
 
-/** The shortages of a refusal or of a quote. */
+/** Parses the shortages of a refusal or a quote. */
 export function readShortages(shortages: unknown): Shortage[] {
   if (!Array.isArray(shortages)) return [];
   return shortages.flatMap((item: unknown) => {

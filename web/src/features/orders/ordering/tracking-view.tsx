@@ -24,19 +24,19 @@ interface DrawingProps {
   barId: string;
   productId: string;
   name: string;
-  /** How full the glass is, 0 to 1: how far the order has come. */
+  /** The glass's fill level from 0 to 1, which shows the order's progress. */
   level: number;
 }
 
 interface TrackingViewProps {
   orderId: string;
-  /** Draws the first drink of the order. Only the menu knows what colours it. */
+  /** Draws the order's first drink. It is passed in because only the menu feature knows the drink's colours. */
   Drawing: ComponentType<DrawingProps>;
-  /** Leads to what is owed at the bar. */
+  /** Links to the guest's tab at the bar. */
   TabLink: ComponentType<{ barId: string }>;
 }
 
-/** One order, live: what is happening, how far it is, what it was. */
+/** The live tracking page of an order: its status, progress and drinks. */
 export function TrackingView({ orderId, ...parts }: TrackingViewProps) {
   const order = useOrder(orderId);
   const isOpen = order.data !== undefined && !hasEnded(order.data.status);

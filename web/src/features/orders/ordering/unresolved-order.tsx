@@ -16,7 +16,7 @@ interface UnresolvedOrderProps {
   onTryAgain(): void;
 }
 
-/** What can be done about an order that was sent and never answered. */
+/** Offers the guest's options for an order that was sent but got no response. */
 export function UnresolvedOrder({ barId, bar, submission, onTryAgain }: UnresolvedOrderProps) {
   const account = useAccount();
   const now = useNow(30_000);

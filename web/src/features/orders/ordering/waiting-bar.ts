@@ -1,10 +1,10 @@
 import { readStored, writeStored } from "~/lib/storage";
 import { createStore } from "~/lib/store";
 
-/** Where an order waits for the network. One bar: nobody sits in two, and the other's cart has its own. */
+/** The bar with an order queued offline. Only one is tracked; another bar's queued order stays in its own cart. */
 export interface WaitingBar {
   barId: string;
-  /** As the page's address has it. */
+  /** The bar as it appears in the page's URL. */
   bar: string;
 }
 

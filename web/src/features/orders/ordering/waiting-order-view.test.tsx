@@ -11,9 +11,9 @@ const ADA = { id: "ada", email: "", display_name: "Ada", role: "customer" } as c
 const line = (name: string) => ({ productId: `id-${name}`, name, quantity: 1, note: "" });
 
 let bar = "";
-/** Of the orders that arrived at the bar. */
+/** The idempotency keys of the orders that the fake server received. */
 let keys: string[] = [];
-/** What the cart costs now. */
+/** The price that the fake server currently quotes for the cart. */
 let priceMinor = 0;
 let page: ReturnType<typeof visitCart> | undefined;
 
@@ -43,7 +43,7 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-/** An order made without a network, and the page closed. */
+/** Places an order while offline, and then closes the page. */
 async function orderOffline(): Promise<string> {
   onlineManager.setOnline(false);
   page = visitCart(bar);
@@ -55,7 +55,7 @@ async function orderOffline(): Promise<string> {
 
 const comeBack = () => act(() => onlineManager.setOnline(true));
 
-it("keeps an order that was made without a network, and sends it once there is one", async () => {
+it("queues an order created offline, and sends it when the connection returns", async () => {
   const key = await orderOffline();
   page = visitCart(bar);
   await page.has("Your order is waiting for a connection.");
@@ -66,7 +66,7 @@ it("keeps an order that was made without a network, and sends it once there is o
   expect(cartOf(bar).get()).toEqual({ lines: [], submission: null });
 });
 
-it("asks before it sends an order that waited at another price", async () => {
+it("asks before sending a queued order whose price has changed", async () => {
   const key = await orderOffline();
   priceMinor = 1250;
   page = visitCart(bar);
@@ -78,7 +78,7 @@ it("asks before it sends an order that waited at another price", async () => {
   expect(keys).toEqual([key]);
 });
 
-it("sends no order that another page has taken back meanwhile", async () => {
+it("does not send a queued order that another tab has cancelled", async () => {
   await orderOffline();
   page = visitCart(bar);
   localStorage.setItem(`bitebyte.cart.${bar}`, JSON.stringify({ lines: [line("Martini")], submission: null }));
@@ -88,7 +88,7 @@ it("sends no order that another page has taken back meanwhile", async () => {
   expect(keys).toEqual([]);
 });
 
-it("lets go of an order that waits", async () => {
+it("cancelling a queued order keeps its drinks in the cart and sends nothing", async () => {
   await orderOffline();
   page = visitCart(bar);
   await page.tap("Edit order");

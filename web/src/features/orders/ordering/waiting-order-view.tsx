@@ -12,7 +12,7 @@ import { useWaitingOrder, WAITING_MS_MAX, type Doubt } from "./waiting-order";
 
 const WAITING_MINUTES_MAX = WAITING_MS_MAX / 60_000;
 
-/** What the guest is asked, and why. */
+/** The message for each reason why a queued order was not sent automatically. */
 const QUESTIONS: Record<Doubt, (made: string, price: string) => string> = {
   old: (made) => t`You started this order ${made} while offline. Do you still want it?`,
   price: (_, price) =>
@@ -25,10 +25,10 @@ const QUESTIONS: Record<Doubt, (made: string, price: string) => string> = {
   signed_out: () => t`You’re signed out. Sign in to send your order.`,
 };
 
-/** Nothing but another order, or waiting, helps there. */
+/** With these problems the order cannot be sent. The guest can only change it or wait. */
 const IMPOSSIBLE: ReadonlySet<Doubt> = new Set(["short", "paused"]);
 
-/** An order that was made without a network: how it is with it, and what can be done. */
+/** Shows the status of an order that was queued offline, and the guest's options. */
 export function WaitingOrder({ barId, bar }: { barId: string; bar: string }) {
   const { waiting, isOnline, doubt, quote, error } = useWaitingOrder(barId);
   useEffect(() => waitingBar.set({ barId, bar }), [barId, bar]);

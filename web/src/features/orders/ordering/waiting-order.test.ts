@@ -10,7 +10,7 @@ const shortage = { ingredient_id: "gin", name: "Gin", needed: quantity, availabl
 const replaced = { substitutions: [{ name: "Vodka", instead_of: "Gin", servings: 1 }] } as never;
 
 it.each([
-  ["is as it was", {}, "ada", 5, null],
+  ["is unchanged", {}, "ada", 5, null],
   ["is older than ten minutes", {}, "ada", 11, "old"],
   ["is from a clock that was ahead", {}, "ada", -60, "old"],
   ["was made by somebody else", {}, "bob", 5, "old"],
@@ -18,9 +18,12 @@ it.each([
   ["costs more", { total_minor: 1250 }, "ada", 5, "price"],
   ["costs less", { total_minor: 1050 }, "ada", 5, "price"],
   ["cannot be made", { shortages: [shortage] }, "ada", 5, "short"],
-  ["would be made otherwise", { lines: [replaced] }, "ada", 5, "replaced"],
+  ["needs a substitute", { lines: [replaced] }, "ada", 5, "replaced"],
   ["is for a bar that has paused", { ordering_state: "paused" }, "ada", 5, "paused"],
-] as const)("an order that waited and %s: %#", (_, change, askerId, ageMinutes, doubt) => {
-  const now = made.sentAtMs + ageMinutes * MINUTE_MS;
-  expect(findDoubt(made, { ...quote, ...change } as QuoteAnswer, askerId, now)).toBe(doubt);
-});
+] as const)(
+  "decides whether to ask about a queued order that %s (case %#)",
+  (_, change, askerId, ageMinutes, doubt) => {
+    const now = made.sentAtMs + ageMinutes * MINUTE_MS;
+    expect(findDoubt(made, { ...quote, ...change } as QuoteAnswer, askerId, now)).toBe(doubt);
+  },
+);

@@ -8,15 +8,15 @@ import { useAccount } from "~/lib/session";
 import { useNow } from "~/lib/time";
 import { releaseSubmission, toRequest, useCart, type Submission } from "./cart";
 
-/** For so long an order that waits for the network is sent without another question. */
+/** An order queued offline is sent without confirmation until it is this old. */
 export const WAITING_MS_MAX = 10 * 60_000;
 
-const REFRESH_MS = 15_000; // The bar takes orders again, or has restocked.
+const REFRESH_MS = 15_000; // The bar may resume ordering or restock.
 
-/** Why a waiting order is not sent by itself. */
+/** The reason why a queued order is not sent automatically. */
 export type Doubt = "old" | "signed_out" | "paused" | "short" | "replaced" | "price";
 
-/** What the guest has to be asked about before the order goes out; null: nothing, it is what they wanted. */
+/** Returns the reason to ask the guest before sending a queued order, or null if nothing has changed. */
 export function findDoubt(
   { sentAtMs, accountId, totalMinor }: Submission,
   quote: QuoteAnswer,
@@ -28,13 +28,13 @@ export function findDoubt(
   if (quote.shortages.length > 0) return "short";
   if (quote.lines.some(({ substitutions }) => substitutions.length > 0)) return "replaced";
   if (quote.total_minor !== totalMinor) return "price";
-  // A clock that was set back makes nothing young.
+  // A clock set back must not make an old order look recent.
   return Math.abs(nowMs - sentAtMs) > WAITING_MS_MAX || accountId !== askerId ? "old" : null;
 }
 
 /**
- * Follows the order that waits for the network at this bar, and sends it once there is one and nothing about
- * it has changed. Any number of pages may do so: the order keeps its key.
+ * Watches this bar's queued order, and sends it once the browser is online, provided that nothing has changed. Several
+ * tabs can do this safely, because they share the order's idempotency key.
  */
 export function useWaitingOrder(barId: string) {
   const { submission } = useCart(barId);

@@ -9,7 +9,7 @@ import { waitingBar, type WaitingBar } from "./waiting-bar";
 import { useWaitingOrder } from "./waiting-order";
 import styles from "./waiting-strip.module.css";
 
-/** Says on every page but the cart, which does it itself, that an order waits for the network, and sends it. */
+/** Shows a banner for an order queued offline, and sends it. The cart page does both itself, so it has no banner. */
 export function WaitingStrip(waiting: WaitingBar) {
   const isAtCart = useMatchRoute()({ to: "/bars/$bar/cart" }) !== false;
   return isAtCart ? null : <Strip {...waiting} />;

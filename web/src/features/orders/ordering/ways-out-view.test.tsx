@@ -28,7 +28,7 @@ let page: ReturnType<typeof visitCart>;
 
 const quantity = (amount: string) => ({ amount, unit: "ml" });
 
-/** Somebody else orders: the menu's stream tells the page. */
+/** Simulates a shortage caused by another guest's order, with the menu update that the stream would push. */
 function runShort(): void {
   shortages = [{ name: "Bitter", needed: quantity("90"), available: quantity("60") }];
   void act(() => visitedMenu.set(menuOf()));
@@ -57,7 +57,7 @@ afterEach(() => {
 
 const inEnglish = (name: string) => ({ translations: [{ locale: "en", name }] });
 
-it("says what is short, and what else there is, by the names that the guest has read on the menu", async () => {
+it("describes a shortage and its alternatives with the menu's translated names", async () => {
   const products = [
     { id: "id-Negroni", ...inEnglish("The Count") },
     { id: "id-Martini", ...inEnglish("Silver Bullet") },
@@ -77,7 +77,7 @@ it.each([
   ["Reduce to 2", [["Negroni", 2]]],
   ["Martini instead, €10.00", [["Martini", 3]]],
   ["Remove from order", []],
-])("hears of a shortage while the cart is open, and helps with one tap: %s", async (tapped, left) => {
+])("shows a shortage that arises while the cart is open, and resolves it with one tap: %s", async (tapped, left) => {
   await page.has("Add more drinks");
   expect(page.place.textContent).not.toContain("Remove from order");
   runShort();

@@ -15,7 +15,7 @@ interface WaysOutProps extends Trouble {
   onReplace(drink: OfferedDrink): void;
 }
 
-/** What a tap can do about a drink that the bar can't make: fewer of it, another one like it, or none. */
+/** Offers one-tap fixes for a drink that the bar cannot make: order fewer, switch to a similar drink, or remove it. */
 export function WaysOut({ barId, offered, names, onChange, onReplace, ...trouble }: WaysOutProps) {
   const { lines } = useCart(barId);
   const avoided = useAllergies();

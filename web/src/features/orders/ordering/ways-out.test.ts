@@ -18,7 +18,7 @@ const negroni = drink("Negroni", ["Gin", "Bitter", "Vermouth"]);
 const line = { productId: negroni.id, name: negroni.name, quantity: 3, note: "" };
 const noBitter = { line, drink: negroni, short: ["Bitter"], servingsLeft: 2 };
 
-it("offers as many as there are, and one less where other drinks of the order need the same", () => {
+it("suggests the servings left, or one fewer if other drinks in the order share the ingredient", () => {
   expect(findLess(noBitter)).toBe(2);
   expect(findLess({ ...noBitter, servingsLeft: 9 })).toBe(2);
   expect(findLess({ ...noBitter, servingsLeft: 0 })).toBe(0);
@@ -30,26 +30,26 @@ const manhattan = drink("Manhattan", ["Rye", "Vermouth"]);
 const similar = (offered: OfferedDrink[], change: object = {}, cart = [line], avoided: string[] = []) =>
   findSimilar({ ...noBitter, ...change }, [negroni, ...offered], cart, avoided)?.name;
 
-it("offers the drink with the same main ingredient first", () => {
+it("prefers a replacement with the same main ingredient", () => {
   expect(similar([manhattan, martini])).toBe("Martini");
 });
 
-it("offers another with something in common where the main ingredient has run out", () => {
+it("suggests a drink with another shared ingredient if the main one has run out", () => {
   expect(similar([manhattan, martini], { short: ["Gin"] })).toBe("Manhattan");
 });
 
 it.each([
   ["is sold out", { available: false }],
-  ["is too scarce", { servings_left: 2 }],
-  ["stands elsewhere on the menu", { section: "Sours" }],
-  ["needs the same missing thing", { ingredients: ["Gin", "Bitter"] }],
+  ["has too few servings left", { servings_left: 2 }],
+  ["is in another menu section", { section: "Sours" }],
+  ["needs the same missing ingredient", { ingredients: ["Gin", "Bitter"] }],
   ["has nothing in common", { ingredients: ["Cognac"] }],
-  ["the guest must not have", { allergens: ["sulphites"] }],
+  ["the guest is allergic to", { allergens: ["sulphites"] }],
   ["has undeclared allergens", { allergens_incomplete: true }],
-])("offers no drink that %s", (_, change) => {
+])("does not suggest a drink that %s", (_, change) => {
   expect(similar([{ ...martini, ...change }], {}, [line], ["sulphites"])).toBeUndefined();
 });
 
-it("offers nothing that is in the order already", () => {
+it("does not suggest a drink that is already in the cart", () => {
   expect(similar([martini], {}, [line, { ...line, productId: martini.id }])).toBeUndefined();
 });

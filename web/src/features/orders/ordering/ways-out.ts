@@ -2,16 +2,16 @@ import { allergyWarning } from "~/lib/allergens";
 import { isOffered, type Priced } from "~/lib/choices";
 import type { CartLine } from "./cart";
 
-/** What the menu says about a drink. */
+/** A drink as it is listed on the menu. */
 export interface OfferedDrink extends Priced {
   id: string;
   name: string;
   section: string;
   currency: string;
   available: boolean;
-  /** Null: nothing that it needs is counted. */
+  /** Null if none of the drink's ingredients has tracked stock. */
   servings_left: number | null;
-  /** The main one first. */
+  /** The main ingredient comes first. */
   ingredients: readonly string[];
   allergens: readonly string[];
   allergens_incomplete?: boolean;
@@ -19,23 +19,23 @@ export interface OfferedDrink extends Priced {
 
 export interface Trouble {
   line: CartLine;
-  /** Undefined: it is no longer on the menu. */
+  /** Undefined if the drink is no longer on the menu. */
   drink: OfferedDrink | undefined;
-  /** What the whole order needs too much of. */
+  /** The ingredients that are short for the order as a whole. */
   short: readonly string[];
-  /** How many of this drink alone could be made; null: as many as one likes. */
+  /** The servings that could be made of this drink alone, or null if unlimited. */
   servingsLeft: number | null;
 }
 
-/** A smaller number of the drink that may be had; 0: none. The bar is asked again after each change. */
+/** Returns a smaller quantity that may be available, or 0. The cart gets a new quote after each change. */
 export function findLess({ line, drink, servingsLeft }: Trouble): number {
   if (drink === undefined || !drink.available || !isOffered(drink, line.choices)) return 0;
   return Math.max(0, Math.min(line.quantity - 1, servingsLeft ?? line.quantity));
 }
 
 /**
- * The drink that comes closest: of the same section, with the main ingredient of the one that is missing, or
- * with something else in common where that has run out. Undefined: there is none that the guest may have.
+ * Finds the most similar drink in the same section: one with the same main ingredient or, if that has run out, another
+ * shared ingredient. Returns undefined if none is suitable for the guest.
  */
 export function findSimilar(
   { line, drink, short }: Trouble,

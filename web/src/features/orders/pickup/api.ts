@@ -7,9 +7,9 @@ import { useRefreshOn } from "~/lib/refresh-on";
 
 export type Pickup = PickupAnswer;
 
-const POLL_MS = 30_000; // For what leaves by itself after an hour.
+const POLL_MS = 30_000; // Orders leave the screen after an hour, without an event.
 
-/** The numbers that are being made and that are ready, for everybody; kept true by the bar's stream. */
+/** Loads the public list of order numbers in progress and ready, and reloads it on the bar's events. */
 export function usePickup(bar: string) {
   const queryKey = ["pickup", bar];
   useRefreshOn(bar, /^(pickup|order)\./, queryKey, { staysInBackground: true });

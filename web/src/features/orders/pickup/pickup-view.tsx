@@ -12,8 +12,10 @@ import { usePickup } from "./api";
 import { useCalled } from "./use-called";
 import styles from "./pickup.module.css";
 
-/** A screen for guests: whose drink is being made, and whose is ready. Stands in a corner all night and
-    needs nobody, so all that can be done with it is to touch it once for the sound. */
+/**
+ * The pickup screen, which shows guests the orders in progress and ready. It runs unattended; its only interaction is
+ * one tap to enable sound.
+ */
 export function PickupView({ bar }: { bar: string }) {
   const pickup = usePickup(bar);
   const isStale = useIsStale(pickup, SCREEN_HEARTBEAT_MS);
@@ -55,7 +57,7 @@ export function PickupView({ bar }: { bar: string }) {
   );
 }
 
-/** As large as fits: they are read from the other end of the room. */
+/** Chooses the largest size that fits, because the numbers are read from across the room. */
 function sizeOf(count: number): "huge" | "large" | "small" {
   if (count > 20) return "small";
   return count > 6 ? "large" : "huge";

@@ -2,12 +2,12 @@ import { useEffect, useRef, useState } from "react";
 
 const CALLED_MS = 15_000;
 
-/** The numbers of `ready` that `known` does not have. The first look calls nobody. */
+/** Returns the numbers in `ready` that are not in `known`, and none on the first load. */
 export function findCalled(ready: readonly number[], known: readonly number[] | null): number[] {
   return known === null ? [] : ready.filter((number) => !known.includes(number));
 }
 
-/** The orders that have just become ready, each for as long as it takes to look up from a talk. */
+/** Returns the numbers of newly ready orders, each for long enough that a guest can notice it. */
 export function useCalled(ready: readonly number[] | undefined, onCall: () => void): readonly number[] {
   const known = useRef<readonly number[] | null>(null);
   const signal = useRef(onCall);
