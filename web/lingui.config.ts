@@ -5,9 +5,9 @@ import { LANGUAGES } from "./src/client/languages.gen";
 
 const inSource = (files: string) => `<rootDir>/src/${files}`;
 
-/** What a guest needs to look at the menu. Its words are loaded before the first page is drawn. */
+/** The files that a guest needs to view the menu. Their messages load before the first render. */
 const FIRST = [
-  "app/!(require-session).{ts,tsx}", // Not the folder: what is excluded below would be all pages.
+  "app/!(require-session).{ts,tsx}", // Not the whole folder, or `rest` would exclude every page.
   "app/routes/{home,menu}-route.tsx",
   "components/!(amount-check|copy-button|kind-choice).{ts,tsx}",
   "lib/!(order-status|quantity|sales-figures|stock-doubts|stock-levels|substitutions).ts",
@@ -15,7 +15,7 @@ const FIRST = [
   "features/{notifications/inbox/bell,orders/ordering/cart-bar}.tsx",
 ].map(inSource);
 
-/** What ordering and one's own orders need, on the guest's side and behind the bar. */
+/** The files for ordering and order history. Some staff pages use them too. */
 const ORDER = [
   "app/require-session.tsx",
   "app/routes/{cart,notifications,orders,short-link}-route.tsx",
@@ -29,7 +29,7 @@ const TESTS = "**/*.test.{ts,tsx}";
 
 export default {
   sourceLocale: "en",
-  // `en-XB` is no language: longer words with marks, which show what was not translated.
+  // `en-XB` is a pseudo-locale with longer, accented words, which reveals untranslated text.
   locales: [...LANGUAGES, "en-XB"],
   pseudoLocale: "en-XB",
   catalogs: [
@@ -37,7 +37,7 @@ export default {
     { path: "<rootDir>/src/locales/{locale}/order", include: ORDER, exclude: [TESTS] },
     { path: "<rootDir>/src/locales/{locale}/rest", include: [inSource("")], exclude: [...FIRST, ...ORDER, TESTS] },
   ],
-  // All of the page is drawn anew when the language changes, so nothing has to listen for it.
+  // The whole page remounts when the language changes, so `Trans` needs no context provider.
   runtimeConfigModule: { Trans: ["~/components/translated", "Translated"] },
   extractors: [createSwcExtractor()], // Several times faster than the default, Babel.
   format: formatter({ lineNumbers: false }),

@@ -1,7 +1,7 @@
 import { defineConfig } from "@hey-api/openapi-ts";
 
-// The client is generated from the server's own document and committed, so that a change of the
-// contract is a change that a reviewer sees. `scripts/check-codegen.mjs` refuses drift.
+// The client is generated from the server's OpenAPI document and committed, so that reviewers see API changes.
+// `scripts/check-codegen.mjs` fails if it is out of date.
 export default defineConfig({
   input: "./openapi.json",
   output: { path: process.env.CODEGEN_OUTPUT ?? "./src/client", postProcess: [] },

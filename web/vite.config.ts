@@ -15,27 +15,27 @@ export default defineConfig({
   plugins: [lingui({ macroTransform: true }), writePreloads(), writeFileList()],
   resolve: {
     alias: [
-      // React has had it since 18; the shim for older ones costs a guest a kilobyte.
+      // React 18 and later include this hook, and the shim for older versions adds a kilobyte to the first view.
       {
         find: /^use-sync-external-store\/shim\/with-selector(\.js)?$/,
         replacement: "use-sync-external-store/with-selector.js",
       },
-      // The generated client can follow events; the site does that itself (`lib/event-stream.ts`).
+      // Drops the generated client's event stream code. The site uses `lib/event-stream.ts` instead.
       { find: /^\.\.\/core\/serverSentEvents\.gen$/, replacement: `${source}lib/no-generated-stream.ts` },
       { find: /^~\//, replacement: source },
     ],
   },
   build: {
-    target: ["chrome111", "firefox121", "safari16.4", "ios16.4"], // The oldest that the manual promises.
+    target: ["chrome111", "firefox121", "safari16.4", "ios16.4"], // The oldest browsers that the manual lists.
     manifest: true,
-    license: { fileName: "licenses.txt" }, // The notices of what is bundled, which the minifier drops.
-    assetsInlineLimit: 0, // The content policy allows images of our own address only.
+    license: { fileName: "licenses.txt" }, // The minifier drops the bundled packages' licence notices.
+    assetsInlineLimit: 0, // The content security policy allows only same-origin images.
     modulePreload: { polyfill: false },
     rolldownOptions: {
       input: { index: "index.html", worker: "src/worker/worker.ts" },
       output: {
         entryFileNames: ({ name }) => (name === "worker" ? WORKER_FILE : "assets/[name]-[hash].js"),
-        // One file for what is needed at one time, with all that it imports: a dozen cost bytes and round trips.
+        // Groups modules that load together, with their imports, because many small chunks cost bytes and round trips.
         codeSplitting: {
           groups: [
             { name: "early", tags: ["$initial"], test: (id) => !id.includes("/src/worker/"), priority: 1 },
@@ -46,7 +46,7 @@ export default defineConfig({
         },
       },
       onwarn(warning, warn) {
-        // Libraries mark files for React Server Components, which this site has none of.
+        // Libraries carry directives for React Server Components, which this site does not use.
         if (warning.code !== "MODULE_LEVEL_DIRECTIVE") warn(warning);
       },
     },
@@ -54,14 +54,14 @@ export default defineConfig({
   server: { host: "127.0.0.1", proxy: { "/api": nodeAddress, "/livez": nodeAddress, "/readyz": nodeAddress } },
   test: {
     environment: "happy-dom",
-    isolate: false, // One browser-like world for all files: a third of the time.
+    isolate: false, // All test files share one DOM, which takes a third of the time.
     provide: { deadlineMs },
-    // Longer than a single wait, whose failure says what it waited for.
+    // A test's timeout exceeds that of a single wait, because the wait's error message is more useful.
     testTimeout: 3 * deadlineMs,
     hookTimeout: 3 * deadlineMs,
     teardownTimeout: deadlineMs,
     expect: { poll: { timeout: deadlineMs } },
-    // The tier runner reads the report, to say how to rerun what failed.
+    // The tier runner reads this report to print the commands that rerun failed tests.
     reporters: ["minimal", ["junit", { outputFile: "../build/tests/lint-and-site.xml" }]],
     setupFiles: ["src/test-setup.ts"],
     include: ["src/**/*.test.{ts,tsx}"],

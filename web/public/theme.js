@@ -1,9 +1,9 @@
-// Runs before the first paint, so that a chosen theme never flashes the other one.
+// Applies the saved theme before the first paint, to avoid a flash of the other theme.
 (function () {
   try {
     var theme = localStorage.getItem("bitebyte.theme");
     if (theme === "dark" || theme === "light") document.documentElement.dataset.theme = theme;
   } catch {
-    // Storage may be forbidden; the system's preference then decides.
+    // If storage is blocked, the system preference applies.
   }
 })();

@@ -1,4 +1,4 @@
-// Refuses a committed client that the committed `openapi.json` would not generate.
+// Fails if the committed client differs from the one that `openapi.json` generates.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

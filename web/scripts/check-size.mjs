@@ -1,7 +1,7 @@
-// Refuses a build whose first view of the menu is heavier than its budget.
+// Fails if the first view of the menu exceeds its size budget.
 //
-// That is what a browser must load to show a menu: the page, the chunks that it names,
-// everything that those import statically, and the words of the language that needs most.
+// The first view is the HTML page, the chunks that it references, their static imports, and the largest language's
+// `first` catalogue.
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 

@@ -1,8 +1,8 @@
-// Writes each large file of the build once more with Brotli, which browsers take over HTTPS: a seventh less than gzip.
+// Writes a Brotli copy of each large build file. Browsers accept it over HTTPS, and it is a seventh smaller than gzip.
 import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { brotliCompressSync } from "node:zlib";
 
-const BYTES_MIN = 4096; // Smaller ones are a packet or two either way.
+const BYTES_MIN = 4096; // A smaller file takes only a packet or two anyway.
 
 for (const file of globSync("dist/assets/*.{js,css}")) {
   const body = readFileSync(file);

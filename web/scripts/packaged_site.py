@@ -1,8 +1,6 @@
-"""Puts the built site into the package, and builds it before unless that was done since the last
-change of its sources.
+"""A Hatchling hook that adds the built site to the wheel, and rebuilds it if it is out of date.
 
-A hook of hatchling, which runs it for a wheel. An editable install has none: there the site is
-`web/dist`.
+An editable install skips the hook and serves `web/dist`.
 """
 
 import os
@@ -14,7 +12,7 @@ from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 
 class PackagedSite(BuildHookInterface[Any]):
-    """`bitebyte/site` in the wheel."""
+    """Packages `web/dist` as `bitebyte/site`."""
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         if self.target_name != "wheel" or version == "editable":
@@ -27,7 +25,7 @@ class PackagedSite(BuildHookInterface[Any]):
 
 
 def _is_built(web: Path) -> bool:
-    """By the same rule as `make`: what was built is no older than any source."""
+    """Whether the build is at least as new as every source file, as `make` would decide."""
     built = web / "dist" / "index.html"
     made = {web / "dist", web / "node_modules"}
     sources = (
@@ -37,7 +35,9 @@ def _is_built(web: Path) -> bool:
         for path in (top.rglob("*") if top.is_dir() else (top,))
     )
     return built.is_file() and all(
-        path.stat().st_mtime <= built.stat().st_mtime for path in sources if path.is_file() and path.suffix != ".pyc"
+        path.stat().st_mtime <= built.stat().st_mtime
+        for path in sources
+        if path.is_file() and path.suffix != ".pyc"
     )
 
 
@@ -51,4 +51,6 @@ def _build(web: Path) -> None:
         ["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"],
         ["run", "--silent", "build"],
     ):
-        subprocess.run([str(node / "bin" / "node"), str(npm), *command], cwd=web, env=env, check=True)
+        subprocess.run(
+            [str(node / "bin" / "node"), str(npm), *command], cwd=web, env=env, check=True
+        )

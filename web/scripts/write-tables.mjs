@@ -1,4 +1,4 @@
-// Writes tables of the server's beside the generated client, so that the site has none of its own.
+// Generates the server's lookup tables next to the client, so that the site needs no hand-written copies.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 

@@ -9,7 +9,7 @@ interface Import {
   to: string;
 }
 
-/** Every import between files of ours, both ends as paths below `src`. */
+/** Lists every import between the site's own files, as paths relative to `src`. */
 function listImports(): Import[] {
   return readdirSync(root, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && /\.tsx?$/.test(entry.name))
@@ -29,12 +29,12 @@ const imports = listImports();
 const layerOf = (path: string) => path.split("/")[0] ?? "";
 const featureOf = (path: string) => path.split("/").slice(0, 3).join("/");
 
-describe("the map of the site", () => {
-  it("is read from files that do import each other", () => {
+describe("the site's architecture", () => {
+  it("has enough imports for these checks to be meaningful", () => {
     expect(imports.length).toBeGreaterThan(50);
   });
 
-  it("groups its features under the names of the server's", () => {
+  it("names each feature group after a domain folder of the server", () => {
     const serverFolders = readdirSync(join(root, "../../app/bitebyte/domain"));
     expect(readdirSync(join(root, "features")).filter((group) => !serverFolders.includes(group))).toEqual([]);
   });
@@ -73,7 +73,7 @@ describe("the map of the site", () => {
     ["lib", ["app", "features", "components"]],
     ["early", ["app", "features", "components"]],
     ["client", ["app", "features", "components", "lib"]],
-  ])("keeps %s below %s", (layer, above) => {
+  ])("keeps %s from importing %s", (layer, above) => {
     expect(imports.filter(({ from, to }) => layerOf(from) === layer && above.includes(layerOf(to)))).toEqual([]);
   });
 });

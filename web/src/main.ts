@@ -1,12 +1,12 @@
-// Small enough to run while React is still on its way: words and menu travel beside it, not after it.
+// This small entry point runs before React has loaded, so that the messages and the menu download in parallel with it.
 import { fetchCatalogue, startingLanguage } from "~/early/catalogues";
 import { prefetchMenu } from "~/early/menu";
 
 const language = startingLanguage();
 prefetchMenu(location.pathname);
 void fetchCatalogue(language, "first");
-// A browser reads its tables of languages when they are first used, which is best while it waits anyway.
+// The browser loads its locale data on first use. Triggering that now hides it behind the network wait.
 setTimeout(() => new Intl.NumberFormat(language));
 setTimeout(() => new Intl.Locale(language).maximize());
-// To read the code is one task and to start it another: neither holds a slow phone for long.
+// Evaluating the code and starting the site are separate tasks, so that neither blocks a slow phone for long.
 void import("~/app/start").then(({ startSite }) => setTimeout(startSite));

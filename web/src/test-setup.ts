@@ -9,10 +9,10 @@ declare module "vitest" {
   }
 }
 
-// Tests read English, which is in the source itself.
+// Tests use the English source messages, so they need no catalogue.
 i18n.loadAndActivate({ locale: "en", messages: {} });
 
-// React warns of changes that a test did not wait for.
+// Makes React warn about state updates that a test did not wait for.
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 
 configure({ asyncUtilTimeout: inject("deadlineMs") });

@@ -4,7 +4,7 @@ import { page } from "~/app/page-loading";
 
 const load = () => import("~/app/routes/account-route");
 
-/** Signing in, recovering an account, and the profile. */
+/** Creates the routes for sign-in, registration, account recovery and the profile. */
 export function createAccountRoutes<Parent extends AnyRoute>(rootRoute: Parent) {
   return [
     createRoute({

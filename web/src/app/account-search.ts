@@ -3,8 +3,8 @@ export interface AccountSearch {
   next?: string;
 }
 
-/** Only a path of this site: an address from elsewhere must not be able to send people away. Browsers drop
- * tabs and ends of lines from an address, which may bring two slashes together. */
+/** Accepts only a local path as `next`, to prevent an open redirect. Whitespace is rejected because browsers strip tabs
+ * and newlines from URLs, which could join two slashes. */
 export function parseAccountSearch({ next }: Record<string, unknown>): AccountSearch {
   return typeof next === "string" && /^\/(?![/\\])\S*$/.test(next) ? { next } : {};
 }

@@ -5,10 +5,10 @@ import { ApiProblem, isProblem } from "~/lib/problem";
 import { useLanguage } from "~/lib/language";
 import { forgetOnSignOut } from "~/lib/session";
 
-const RETRIES_MAX = 4; // With the delays below some eight seconds: an election and then some.
+const RETRIES_MAX = 4; // About eight seconds with the delays below, which outlasts an election.
 
-/** A refusal stays one; a node that restarts or has no leader yet is worth waiting for. Who turns
- * out to be signed out asks once more as a guest. */
+/** Retries while a node is restarting or has no leader, but not after a refusal. If the session has expired, the
+ * request is retried once as a guest. */
 function shouldRetry(failures: number, error: Error): boolean {
   if (isProblem(error, "not_authenticated")) return failures < 1;
   return failures < RETRIES_MAX && !(error instanceof ApiProblem && !error.isIndefinite);
@@ -20,12 +20,12 @@ export function createQueryClient(): QueryClient {
       queries: {
         staleTime: 5_000,
         refetchOnReconnect: "always",
-        // The stream tells of a change once, so a read that has failed must come back by itself.
+        // The stream reports each change only once, so a failed query has to refetch by itself.
         refetchInterval: ({ state }) => state.error !== null && shouldRetry(1, state.error) && 30_000,
         retry: shouldRetry,
         retryDelay: (failures) => Math.min(4_000, 500 * 2 ** failures),
       },
-      // A change is sent at once or fails where the person sees it; it never waits in secret.
+      // Mutations are sent at once or fail visibly. They are never queued silently while offline.
       mutations: { networkMode: "always", retry: false },
     },
   });

@@ -2,7 +2,7 @@ import { Link } from "@tanstack/react-router";
 import { lookOf, useCurrentBar } from "~/lib/bar-look";
 import styles from "./brand.module.css";
 
-/** Whose page it is: the bar's own sign where it has one, or BiteByte's. */
+/** Shows the current bar's logo and name, or BiteByte's if the bar has no logo. */
 export function Brand() {
   const bar = useCurrentBar();
   const { logo } = lookOf(bar);

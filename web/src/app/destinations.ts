@@ -9,8 +9,7 @@ export interface Destination {
   link: Pick<LinkProps, "to" | "params" | "search" | "activeOptions">;
 }
 
-/** Where this person can go: the same places in the header and in the tabs at the thumb. `bar` is the one whose
- * menu they last opened. */
+/** Returns the navigation links for the header and the bottom bar. `bar` is the bar whose menu was opened last. */
 export function destinationsOf(account: Account | null, bar: string | null): Destination[] {
   const link: Destination["link"] = bar === null ? { to: "/" } : { to: "/bars/$bar", params: { bar } };
   const menu: Destination = { label: t`Menu`, icon: "glass", link };

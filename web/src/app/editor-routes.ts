@@ -1,7 +1,7 @@
 import { createRoute, type AnyRoute } from "@tanstack/react-router";
 import { staffPage } from "~/app/page-loading";
 
-/** Where drinks and ingredients are looked at and changed one by one, below the pages of a bar. */
+/** Creates the staff routes for editing drinks and prices, and for an ingredient's stock history. */
 export function createEditorRoutes<Parent extends AnyRoute>(workBarRoute: Parent) {
   return [
     createRoute({

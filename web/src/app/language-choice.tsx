@@ -3,7 +3,7 @@ import { Icon } from "~/components/icon";
 import { chooseLanguage, LANGUAGE_NAMES, useLanguage, type Language } from "~/lib/language";
 import styles from "./language-choice.module.css";
 
-/** The languages of the site, each in its own words, behind a globe. */
+/** A globe button that lists the supported languages by their native names. */
 export function LanguageChoice() {
   return (
     <label className={styles.choice}>

@@ -1,7 +1,7 @@
 import { createRoute, type AnyRoute } from "@tanstack/react-router";
 import { staffPage } from "~/app/page-loading";
 
-/** Further settings pages. The last two are not about the bar, but staff keep their navigation on them. */
+/** Creates further settings routes. The last two are not specific to a bar, but keep the staff navigation. */
 export function createOwnerRoutes<Parent extends AnyRoute>(workBarRoute: Parent) {
   return [
     createRoute({

@@ -4,7 +4,7 @@ import { ButtonLink } from "~/components/button";
 import { EmptyState } from "~/components/states";
 import { useIsOwner } from "~/lib/session";
 
-/** What the bar's owners see; others of its staff read who can help. */
+/** Shows `children` to the bar's owners, and tells other staff to ask an owner. */
 export function OwnersOnly({ bar, children }: { bar: string; children: ReactNode }) {
   if (useIsOwner(bar)) return children;
   return (

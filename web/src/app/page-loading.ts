@@ -2,7 +2,7 @@ import { lazyRouteComponent, type RouteComponent } from "@tanstack/react-router"
 import type { staffChunks } from "~/app/staff-chunks";
 import { withCatalogues } from "~/lib/language";
 
-/** A page of its own chunk, with the words that a guest who looks at the menu does without. */
+/** Lazy-loads a page together with all message catalogues. */
 export function page<Module extends Record<string, unknown>, Name extends keyof Module & string>(
   load: () => Promise<Module>,
   name: Name,
@@ -10,7 +10,7 @@ export function page<Module extends Record<string, unknown>, Name extends keyof 
   return lazyRouteComponent(withCatalogues(load), name);
 }
 
-/** The same for guests, with the words of ordering alone. */
+/** Lazy-loads a guest page together with only the `order` catalogue. */
 export function guestPage<Module extends Record<string, unknown>, Name extends keyof Module & string>(
   load: () => Promise<Module>,
   name: Name,
@@ -20,7 +20,7 @@ export function guestPage<Module extends Record<string, unknown>, Name extends k
 
 type Chunks = typeof staffChunks;
 
-/** A `page` that costs one more request, and next to nothing in the first view. */
+/** Like `page`, but loads through `staff-chunks.ts`. This costs one more request, and keeps the first view small. */
 export function staffPage<Chunk extends keyof Chunks>(
   chunk: Chunk,
   name: keyof Awaited<ReturnType<Chunks[Chunk]>> & string,

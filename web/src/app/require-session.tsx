@@ -9,12 +9,12 @@ import type { Account } from "~/lib/account-store";
 import { useAccount } from "~/lib/session";
 
 interface RequireSessionProps {
-  /** Only accounts that were registered as this. */
+  /** Restricts the page to accounts with this role. */
   only?: Account["role"];
   children(account: Account): ReactNode;
 }
 
-/** What needs somebody to be signed in; sends a guest to sign in and then back here. */
+/** Shows `children` to a signed-in user. Anyone else is redirected to sign-in, and returns here afterwards. */
 export function RequireSession({ only, children }: RequireSessionProps) {
   const account = useAccount();
   const { pathname } = useLocation();

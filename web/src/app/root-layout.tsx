@@ -10,7 +10,7 @@ import { useAccount, useProfile } from "~/lib/session";
 import { withCatalogues } from "~/lib/language";
 import { useStore } from "~/lib/store";
 
-// Without a network only the service worker has it. Where there is none, the cart's page says the same.
+// Offline, this chunk loads only from the service worker. Without it, the cart page shows the same information.
 const WaitingStrip = lazy(() =>
   withCatalogues(() => import("~/features/orders/ordering/waiting-strip"), ["order"])().then(
     ({ WaitingStrip }) => ({ default: WaitingStrip }),
@@ -25,7 +25,7 @@ const ReadyBanner = lazy<ComponentType>(() =>
   ),
 );
 
-/** Puts the focus on the new page, so that a screen reader and the tab key begin there. */
+/** Focuses the main content after navigation, so that screen readers and the Tab key start there. */
 function useFocusOnNavigation(): void {
   const router = useRouter();
   useEffect(
@@ -37,7 +37,7 @@ function useFocusOnNavigation(): void {
   );
 }
 
-/** Gives whoever signs in the favourites that this device has kept for them. */
+/** Moves the favourites stored on this device to the account when a user signs in. */
 function useFavouritesMove(): void {
   const accountId = useAccount()?.id;
   const queryClient = useQueryClient();
@@ -45,7 +45,7 @@ function useFavouritesMove(): void {
     if (accountId === undefined) return;
     void import("~/features/menu/guest-menu/mark-favourite")
       .then(({ moveFavourites }) => moveFavourites(queryClient))
-      .catch(() => undefined); // With the next page that is loaded.
+      .catch(() => undefined); // The next page load tries again.
   }, [accountId, queryClient]);
 }
 
@@ -56,7 +56,7 @@ export function RootLayout() {
   const waiting = useStore(waitingBar);
   const account = useAccount();
   const isGuestPage = useLocation({ select: ({ pathname }) => !/^\/(work|admin)\b/.test(pathname) });
-  // A screen on the wall is only looked at.
+  // The pickup screen is a wall display, so it has no header or navigation.
   const isScreen = useMatchRoute()({ to: "/bars/$bar/pickup" }) !== false;
   if (isScreen) return <Outlet />;
   return (

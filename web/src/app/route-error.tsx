@@ -2,8 +2,8 @@ import { t } from "@lingui/core/macro";
 import { Page } from "~/components/page";
 import { ErrorState } from "~/components/states";
 
-/** A page that failed to load or to draw. A new version of the site is the usual reason: the old
- * page asks for files that are gone, and loading it anew helps. */
+/** Shown when a page fails to load or render. The usual cause is a site update that has removed the old page's files,
+ * which a reload fixes. */
 export function RouteError({ error }: { error: unknown }) {
   return (
     <Page title={t`Something went wrong`}>

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { router } from "./router";
 
-it("has one route for each address", () => {
+it("registers the stock and drinks routes under a bar's staff pages", () => {
   const paths = Object.keys(router.routesByPath);
   expect(paths).toContain("/work/$bar/stock");
   expect(paths).toContain("/work/$bar/drinks");
@@ -16,7 +16,7 @@ it.each([
   ["https:elsewhere.example", {}],
   ["https://elsewhere.example", {}],
   ["javascript:alert(1)", {}],
-])("goes on after a sign-in to paths of its own only: %s (check 38)", (next, kept) => {
+])("accepts only a local path as the redirect after sign-in: %s (check 38)", (next, kept) => {
   const validate = router.routesByPath["/sign-in"].options.validateSearch as (
     search: Record<string, unknown>,
   ) => unknown;

@@ -11,7 +11,7 @@ import { createScreenRoutes } from "~/app/screen-routes";
 import { createOwnTabRoute, createTabRoutes } from "~/app/tab-routes";
 import { createTableRoutes } from "~/app/table-routes";
 
-// The menu comes with the site, every other page as a chunk: a guest loads nothing of the bar's side.
+// The menu is in the main bundle and every other page is lazy-loaded, so that guests download no staff code.
 const rootRoute = createRootRoute({ component: RootLayout, notFoundComponent: NotFound, errorComponent: RouteError });
 
 const homeRoute = createRoute({

@@ -1,7 +1,7 @@
 import { createRoute, type AnyRoute } from "@tanstack/react-router";
 import { staffPage } from "~/app/page-loading";
 
-/** What hangs on a wall of the bar, and is looked at by everybody. */
+/** Creates the route for the public pickup screen. */
 export function createScreenRoutes<Parent extends AnyRoute>(rootRoute: Parent) {
   return [
     createRoute({

@@ -10,7 +10,7 @@ import { LanguageChoice } from "~/app/language-choice";
 import { useDestinations } from "~/app/use-destinations";
 import styles from "./site-header.module.css";
 
-// Of no use to a guest who looks at the menu, so not in what they load.
+// The bell is lazy-loaded, because guests who only view the menu do not need it.
 const Bell = lazy(async () => ({ default: (await import("~/features/notifications/inbox/bell")).Bell }));
 
 export function SiteHeader() {

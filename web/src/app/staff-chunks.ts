@@ -1,5 +1,5 @@
-/** Each import comes with a list of the files that it needs. Here those lists stay out of the first view. The service
- * worker keeps these pages for staff only. */
+/** The lazy imports of all staff pages. The bundler adds a dependency list to each import, and this module keeps those
+ * lists out of the first view. The service worker caches these pages only for staff. */
 export const staffChunks = {
   admin: () => import("~/app/routes/admin-route"),
   alerts: () => import("~/app/routes/alerts-route"),
@@ -16,7 +16,7 @@ export const staffChunks = {
   stock: () => import("~/app/routes/stock-route"),
   stockUpload: () => import("~/app/routes/stock-upload-route"),
   tables: () => import("~/app/routes/tables-route"),
-  tabs: () => import("~/app/routes/tabs-route"), // One chunk: whoever has the list can open a tab offline.
+  tabs: () => import("~/app/routes/tabs-route"), // One chunk, so that a tab opens offline once the list has loaded.
   upload: () => import("~/app/routes/upload-route"),
   webhooks: () => import("~/app/routes/webhooks-route"),
   work: () => import("~/app/routes/work-route"),

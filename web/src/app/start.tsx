@@ -16,7 +16,7 @@ import { readStored } from "~/lib/storage";
 import "~/styles/tokens.css";
 import "~/styles/base.css";
 
-/** Draws the page that the address names. */
+/** Initialises the site and renders the page for the current URL. */
 export async function startSite(): Promise<void> {
   configureClient();
   followNetwork();
@@ -27,15 +27,15 @@ export async function startSite(): Promise<void> {
   if (hasUnknownSession())
     await import("~/features/orders/ordering/recover-session")
       .then(({ recoverSession }) => recoverSession())
-      .catch(() => undefined); // At the next start.
+      .catch(() => undefined); // The next page load tries again.
   const queryClient = createQueryClient();
-  // The page's own code and its words come at the same time, not one after the other.
+  // The page's code, its messages and the menu load in parallel.
   await Promise.all([startLanguage(), router.load(), awaitEarlyMenu(queryClient)]);
-  // As a transition it is drawn in slices, between which the phone answers.
+  // A transition lets React render in slices, so that a slow phone stays responsive.
   startTransition(() => createRoot(root).render(<App queryClient={queryClient} />));
   setTimeout(goLive);
   setTimeout(() => prepareForFailures(queryClient));
-  setTimeout(prepareRest, 1_000); // By then the menu is there.
+  setTimeout(prepareRest, 1_000); // The menu has rendered by then.
 }
 
 function goLive(): void {
@@ -47,7 +47,7 @@ function goLive(): void {
     });
 }
 
-/** Without their code the page works as long as its member does. */
+/** Loads offline support and browser failover. If that fails, the page still works while its member is up. */
 function prepareForFailures(queryClient: QueryClient): void {
   void import("~/lib/offline").then(({ workOffline }) => workOffline(queryClient)).catch(() => undefined);
   const tag = findMembersTag();
@@ -55,15 +55,15 @@ function prepareForFailures(queryClient: QueryClient): void {
     void import("~/lib/failover/failover").then(({ startFailover }) => startFailover(tag)).catch(() => undefined);
 }
 
-/** Loads what the first page does without, before somebody needs it. */
+/** Preloads code and messages that the first view does not need. */
 function prepareRest(): void {
   prepareDialogs();
-  void loadCatalogue("order").catch(() => undefined); // Whoever orders asks again.
+  void loadCatalogue("order").catch(() => undefined); // The ordering pages retry the download.
   prepareProblems();
   if (readStored("sign-out", Boolean))
     void import("~/features/accounts/account/sign-out")
       .then(({ finishSignOut }) => finishSignOut())
-      .catch(() => undefined); // At the next visit.
+      .catch(() => undefined); // The next visit tries again.
 }
 
 function prepareProblems(): void {

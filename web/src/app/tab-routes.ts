@@ -10,7 +10,7 @@ export function createOwnTabRoute<Parent extends AnyRoute>(rootRoute: Parent) {
   });
 }
 
-/** The register, tabs and the till behind the bar. */
+/** Creates the staff routes for the register, tabs and the till. */
 export function createTabRoutes<Parent extends AnyRoute>(workBarRoute: Parent) {
   const tabs = staffPage("tabs", "TabsRoute"); // Shared, so that the list keeps its search and scroll position.
   return [

@@ -4,7 +4,7 @@ import { useDestinations } from "~/app/use-destinations";
 import { Icon } from "~/components/icon";
 import styles from "./tabs.module.css";
 
-/** The main places at the thumb, on a phone. */
+/** The bottom navigation bar on a phone. */
 export function Tabs() {
   const destinations = useDestinations();
   if (destinations.length === 0) return null;

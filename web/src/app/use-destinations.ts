@@ -4,7 +4,7 @@ import { useAccount } from "~/lib/session";
 import { useStore } from "~/lib/store";
 import { lastMenu } from "~/lib/visit";
 
-/** None behind the bar, where the staff have their own navigation. */
+/** Returns the main navigation links. Staff pages get none, because they have their own navigation. */
 export function useDestinations(): Destination[] {
   const account = useAccount();
   const bar = useStore(lastMenu);

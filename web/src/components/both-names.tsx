@@ -1,7 +1,7 @@
 import type { ShownName } from "~/lib/translations";
 import styles from "./both-names.module.css";
 
-/** The reader's name, and beside it the one that stands on the bottle and is said at the counter. */
+/** Shows a translated name next to the bar's original name, which is the one that the staff know. */
 export function BothNames({ name: { text, lang, own } }: { name: ShownName }) {
   return (
     <>

@@ -22,7 +22,7 @@ export function Button({ look, wide, large, type = "button", ...rest }: ButtonPr
 
 type ButtonLinkProps = Appearance & LinkProps & { children: ReactNode };
 
-/** A link that looks like a button: it goes somewhere, it does not do something. */
+/** A link that looks like a button. Use it for navigation, and `Button` for actions. */
 export function ButtonLink({ look, wide, large, ...rest }: ButtonLinkProps) {
   return <Link {...rest} className={classNames({ look, wide, large })} />;
 }

@@ -1,7 +1,7 @@
 import type { InputHTMLAttributes, ReactNode } from "react";
 import styles from "./chips.module.css";
 
-/** Many small things to choose from, as many in a row as fit. */
+/** A group of `Chip`s that wraps onto as many rows as it needs. */
 export function Chips({ legend, hint, children }: { legend: string; hint?: string; children: ReactNode }) {
   return (
     <fieldset className={styles.chips}>
@@ -33,7 +33,7 @@ interface ManyOfProps<T> {
   onChange(value: T[]): void;
 }
 
-/** Any of these. */
+/** A multiple-choice field with one chip per option. */
 export function ManyOf<T extends string>({ legend, value, options, onChange }: ManyOfProps<T>) {
   return (
     <Chips legend={legend}>

@@ -5,22 +5,22 @@ import { Dialog } from "~/components/dialog";
 import styles from "./dialog.module.css";
 
 interface ConfirmButtonProps {
-  /** What the button says, and what is said to it where it stands among others like it. */
+  /** The button's text. `description` is its accessible name, which tells similar buttons apart. */
   label: string;
   description?: string;
   look?: "quiet" | "danger";
   disabled?: boolean;
   question: string;
-  /** What the answer that does it says. */
+  /** The label of the button that confirms. */
   answer: string;
   onConfirm(): void;
-  /** What will be gone. */
+  /** The explanation of the consequences. */
   children: ReactNode;
-  /** A field that is answered with the question. */
+  /** An extra input in the confirmation dialog. */
   field?: ReactNode;
 }
 
-/** A button for what nobody can undo: it asks first. */
+/** A button that asks for confirmation before an irreversible action. */
 export function ConfirmButton({
   label,
   description,
@@ -55,7 +55,7 @@ export interface Confirmation {
   question: string;
   /** The label of the button that confirms. */
   answer: string;
-  /** The consequences. */
+  /** The explanation of the consequences. */
   text: ReactNode;
   field?: ReactNode;
 }

@@ -4,9 +4,9 @@ import { useSyncExternalStore } from "react";
 import { currentAt } from "~/lib/kept-answers";
 import { formatRelative, useNow } from "~/lib/time";
 
-const RECENT_MS = 60_000; // Nobody's drink changes its price in that time.
+const RECENT_MS = 60_000; // Newer data is unlikely to have outdated prices.
 
-/** When the oldest of what this page keeps showing was true, in milliseconds since 1970. */
+/** Returns when the oldest cached data on this page was last current, in epoch milliseconds. */
 function useShownSince(): number {
   const queries = useQueryClient().getQueryCache();
   return useSyncExternalStore(
@@ -23,7 +23,7 @@ function useShownSince(): number {
   );
 }
 
-/** Says since when the page is without news. */
+/** Tells the user how long ago the page was last updated. */
 export function ConnectionAge() {
   const since = useShownSince();
   const now = useNow(15_000);

@@ -5,7 +5,7 @@ import styles from "./connection-banner.module.css";
 
 const describeLoss = () => t`Reconnecting… This page may be out of date.`;
 
-// Needed when there may be no network to load it from: the service worker has it, or it is done without.
+// This chunk is needed while offline. Unless the service worker has cached it, the banner omits the age.
 const Age = lazy(() =>
   import("~/components/connection-age").then(
     ({ ConnectionAge }) => ({ default: ConnectionAge }),
@@ -13,7 +13,7 @@ const Age = lazy(() =>
   ),
 );
 
-/** Says that the page has lost the bar and is on it, and how old the page is. Goes away by itself. */
+/** Shows that the page is reconnecting, and how old its data is. It disappears when the connection returns. */
 export function ConnectionBanner() {
   const isLost = useIsConnectionLost();
   return (

@@ -4,14 +4,15 @@ import { showToast } from "./toasts";
 
 interface CopyButtonProps {
   text: string;
-  /** "Copy the link". */
+  /** The button's text, such as "Copy link". */
   label: string;
-  /** "Link copied." */
+  /** The toast after copying, such as "Link copied." */
   done: string;
   look?: "primary" | "secondary";
 }
 
-/** Pages that came over plain HTTP, as a home install's do, have no clipboard API and must copy a selection. */
+/** Copies `text`. Over plain HTTP, as at most home bars, there is no Clipboard API, so it copies a selection
+ * instead. */
 async function copy(text: string, button: HTMLElement): Promise<void> {
   if (isSecureContext) return navigator.clipboard.writeText(text);
   const field = Object.assign(document.createElement("textarea"), { value: text, readOnly: true });

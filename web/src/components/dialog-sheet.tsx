@@ -7,10 +7,8 @@ import type { DialogProps } from "~/components/dialog";
 import { Icon } from "~/components/icon";
 import styles from "./dialog.module.css";
 
-/**
- * Gives the focus back to the sheet when what had it is gone or disabled, such as the button that took a picture away:
- * keys would go to the page below, and Escape to nobody.
- */
+/** Returns the focus to the dialog when the focused element is removed or disabled, such as a "Remove photo" button.
+ * Otherwise key presses would go to the page below, and Escape would not close the dialog. */
 function useFocusKept(sheet: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const observer = new MutationObserver(() => {
@@ -24,11 +22,11 @@ function useFocusKept(sheet: RefObject<HTMLElement | null>): void {
 }
 
 interface SheetProps extends DialogProps {
-  /** All that is seen of it. With the attribute `data-leaving` it is out of sight before it is closed. */
+  /** A ref to the overlay. Setting `data-leaving` on it hides the dialog before it is closed. */
   scrim?: RefObject<HTMLDivElement | null>;
 }
 
-/** The library keeps the focus inside, closes on Escape or a tap beside the sheet, and gives the focus back. */
+/** The dialog itself. React Aria traps the focus, closes it on Escape or a tap outside, and restores the focus. */
 export default function DialogSheet({ title, hasHiddenTitle = false, scrim, onClose, children }: SheetProps) {
   const sheet = useRef<HTMLElement>(null);
   useFocusKept(sheet);

@@ -2,7 +2,7 @@ import { lazy, Suspense, type ReactNode } from "react";
 
 export interface DialogProps {
   title: string;
-  /** Hides the title from sight where the content shows it anyway. */
+  /** Hides the title visually, for content that shows it anyway. */
   hasHiddenTitle?: boolean;
   onClose(): void;
   children: ReactNode;
@@ -11,12 +11,12 @@ export interface DialogProps {
 const loadSheet = () => import("~/components/dialog-sheet");
 const Sheet = lazy(loadSheet);
 
-/** Loads what dialogs are made of before somebody opens one: the first page shows without it. */
+/** Preloads the dialog code, which is not part of the first view. */
 export function prepareDialogs(): void {
-  void loadSheet().catch(() => undefined); // Whoever opens one asks again.
+  void loadSheet().catch(() => undefined); // Opening a dialog retries the download.
 }
 
-/** A modal sheet: from the bottom on a phone, in the middle elsewhere. */
+/** A modal dialog. It is a bottom sheet on a phone, and centred on larger screens. */
 export function Dialog(props: DialogProps) {
   return (
     <Suspense>

@@ -5,9 +5,9 @@ import styles from "./field.module.css";
 type FieldProps = InputHTMLAttributes<HTMLInputElement> & {
   label: string;
   hint?: string | undefined;
-  /** What is wrong with the value. Read out with the field. */
+  /** The validation error. Screen readers announce it with the field. */
   error?: string | undefined;
-  /** Why the amount has to be confirmed. By default, a decimal one that looks like a barcode has to. */
+  /** A warning that the user must confirm. By default, decimal fields warn about values that look like a barcode. */
   doubt?: string | undefined;
 };
 
@@ -39,14 +39,14 @@ export function Field({ label, hint, error, doubt, ...rest }: FieldProps) {
   );
 }
 
-/** A text field without a visible label, for rows whose place says what it is for. */
+/** A text field without a visible label, for rows where its purpose is clear from the layout. */
 export function Input(props: InputHTMLAttributes<HTMLInputElement> & { "aria-label": string }) {
   return <input {...props} className={styles.input} />;
 }
 
 type TextAreaProps = TextareaHTMLAttributes<HTMLTextAreaElement> & { label: string; error?: string | undefined };
 
-/** The same for a few sentences. */
+/** A labelled multi-line text field. */
 export function TextArea({ label, error, ...rest }: TextAreaProps) {
   const id = useId();
   return (
@@ -75,7 +75,7 @@ interface SelectProps {
   value: string;
   options: readonly (readonly [value: string, label: string])[];
   onChange(value: string): void;
-  /** Why the value cannot be changed. */
+  /** Disables the field, and shows this text as the reason. */
   lock?: string | undefined;
 }
 
@@ -117,7 +117,7 @@ interface ChoiceProps<T extends string> {
   onChange(value: NoInfer<T>): void;
 }
 
-/** One of a few, all in sight. */
+/** A group of radio buttons. */
 export function Choice<T extends string>({ legend, name, value, options, onChange }: ChoiceProps<T>) {
   return (
     <fieldset className={styles.choice}>

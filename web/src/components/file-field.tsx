@@ -2,13 +2,12 @@ import styles from "./file-field.module.css";
 
 interface FileFieldProps {
   label: string;
-  /** As `<input accept>` takes it. */
+  /** The value of the input's `accept` attribute. */
   accept: string;
   disabled?: boolean;
   onFile(file: File): void;
 }
 
-/** A labelled field to choose a file with. */
 export function FileField({ label, accept, disabled, onFile }: FileFieldProps) {
   return (
     <label className={styles.file}>
@@ -21,7 +20,7 @@ export function FileField({ label, accept, disabled, onFile }: FileFieldProps) {
           const input = event.currentTarget;
           const file = input.files?.[0];
           if (file !== undefined) onFile(file);
-          input.value = ""; // So that the same file, corrected, can be chosen again.
+          input.value = ""; // Lets the user choose the same file again after correcting it.
         }}
       />
     </label>

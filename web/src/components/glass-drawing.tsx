@@ -4,16 +4,16 @@ import { drawGlass, LIQUIDS, type Citrus, type Garnish, type GlassShape } from "
 interface Outline {
   /** The bowl that holds the liquid. */
   bowl: string;
-  /** Stem, foot or handle. */
+  /** The path of the stem, foot or handle. */
   stand?: string;
-  /** Top and bottom of the liquid when the glass is full. */
+  /** The y coordinates of the liquid's top and bottom when the glass is full. */
   top: number;
   bottom: number;
-  /** Where the garnish sits on the rim. */
+  /** The x coordinate of the garnish on the rim. */
   rimX: number;
 }
 
-// Drawn on a 64 × 64 board, each with its rim between y = 12 and y = 18.
+// The outlines are drawn on a 64 × 64 canvas, each with its rim between y = 12 and y = 18.
 const OUTLINES: Record<GlassShape, Outline> = {
   coupe: { bowl: "M11 18h42c0 11-9 18-21 18S11 29 11 18Z", stand: "M32 36v18m-10 1h20", top: 21, bottom: 36, rimX: 46 },
   martini: { bowl: "M10 16h44L32 39Z", stand: "M32 39v15m-10 1h20", top: 19, bottom: 39, rimX: 46 },
@@ -127,7 +127,7 @@ function GarnishMark({ garnish, x, y }: { garnish: Garnish; x: number; y: number
   }
 }
 
-const ICE_DEPTH_MIN = 16; // In less liquid the cubes would stand out of the bowl.
+const ICE_DEPTH_MIN = 16; // In shallower liquid, the ice cubes would stick out of the bowl.
 
 const FOAM_DEPTH = 4;
 
@@ -149,7 +149,7 @@ export function GlassDrawing({ name, ingredients, level, isEmpty }: GlassDrawing
   const isFull = !isEmpty && level === 1;
   const foamEnd = hasFoam && isFull ? FOAM_DEPTH / (64 - surface) : 0;
   const rimY = shape === "rocks" ? 20 : top - 4;
-  // A long menu has hundreds, so it is made of few parts: the liquid is the bowl's own fill, clear above its surface.
+  // A long menu has hundreds of glasses, so each uses few elements: one gradient in the bowl draws the liquid.
   return (
     <>
       <linearGradient id={id} gradientUnits="userSpaceOnUse" x2="0" y1={surface} y2="64">

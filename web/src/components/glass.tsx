@@ -1,6 +1,6 @@
 import { createStore, useStore } from "~/lib/store";
 
-// The drawings load like pictures: the menu shows without waiting for them, and keeps their space free.
+// The drawing code is lazy-loaded. The menu renders without waiting for it, and reserves the space.
 const drawings = createStore<typeof import("~/components/glass-drawing") | null>(null);
 void import("~/components/glass-drawing").then(drawings.set).catch(() => undefined);
 
@@ -13,7 +13,7 @@ interface GlassProps {
   isEmpty?: boolean;
 }
 
-/** A drawn glass for a drink. Decoration: the drink's name always stands beside it. */
+/** Draws a drink's glass. Screen readers skip it, because the drink's name is always next to it. */
 export function Glass({ name, ingredients, sizePx, level = 1, isEmpty = false }: GlassProps) {
   const loaded = useStore(drawings);
   return (

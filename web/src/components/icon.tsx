@@ -37,7 +37,7 @@ export type IconName = keyof typeof PATHS;
 
 export const ICON_NAMES = Object.keys(PATHS) as IconName[];
 
-/** A line icon. Decoration: the word for it stands beside it or names the button. */
+/** A line icon. Screen readers skip it, so it needs visible text next to it or a label on its button. */
 export function Icon({ name, sizePx = 20 }: { name: IconName; sizePx?: number }) {
   return (
     <svg

@@ -3,21 +3,21 @@ import styles from "./page.module.css";
 
 interface PageProps {
   title: string;
-  /** Above the title: where this page belongs. */
+  /** A line above the title, such as the bar's name. */
   eyebrow?: ReactNode;
-  /** Beside the title. */
+  /** Controls next to the title. */
   actions?: ReactNode;
   width?: "narrow" | "middle" | "wide";
   children: ReactNode;
 }
 
 interface MainProps {
-  /** `full` is for what is read from afar, and has no heading but its own. */
+  /** `full` has no maximum width and little padding, for pages that lay out their own heading. */
   width: "narrow" | "middle" | "wide" | "full";
   children: ReactNode;
 }
 
-/** The content of the page, where the skip link leads. */
+/** The page's `<main>` element, which is the target of the skip link. */
 export function Main({ width, children }: MainProps) {
   return (
     <main id="main" tabIndex={-1} className={`${styles.page} ${styles[width]}`}>
@@ -26,7 +26,7 @@ export function Main({ width, children }: MainProps) {
   );
 }
 
-/** A page with its heading; the tab gets the same title. */
+/** A page with a heading, which is also used as the document's title. */
 export function Page({ title, eyebrow, actions, width = "middle", children }: PageProps) {
   useDocumentTitle(title);
   return (
@@ -57,7 +57,7 @@ export function useDocumentTitle(title: string): void {
   }, [title]);
 }
 
-/** Passes the title of this page and all later ones through `next`, until it is called without one. */
+/** Applies `next` to the document's title on this and later pages. Call it without an argument to stop. */
 export function decorateTitle(next?: typeof decorate): void {
   decorate = next;
   showTitle();

@@ -2,10 +2,10 @@ import { useNavigate, type NavigateOptions } from "@tanstack/react-router";
 import { useEffect, useRef } from "react";
 
 /**
- * Goes elsewhere, once, instead of showing something here.
+ * Redirects once, on mount.
  *
- * The router's own Navigate goes again for every render with new properties, and the page that is
- * being left renders again on the way: the two would chase each other.
+ * The router's own `Navigate` navigates again whenever its props change. The page that is being left re-renders during
+ * the navigation, which would cause a loop.
  */
 export function Redirect(options: NavigateOptions) {
   const navigate = useNavigate();

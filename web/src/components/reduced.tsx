@@ -3,15 +3,15 @@ import { formatMoney } from "~/lib/money";
 import styles from "./reduced.module.css";
 
 interface ReducedProps {
-  /** Of a drink, or of an order line. */
+  /** The price of a drink or an order line. */
   price: { price_minor?: number; total_minor?: number; price_rule?: string; regular_price_minor?: number };
   currency: string;
   quantity?: number;
-  /** For lists: shows only the usual price, struck through. Screen readers still hear why. */
+  /** Shows only the regular price, struck through, for use in lists. Screen readers still hear the reason. */
   isBrief?: boolean;
 }
 
-/** Why a price is lower than usual, and what is usual; nothing at the regular price, or if it is free. */
+/** Shows a discount's name and the regular price. Renders nothing if there is no discount or the drink is free. */
 export function Reduced({ price, currency, quantity = 1, isBrief = false }: ReducedProps) {
   const { price_rule: rule, regular_price_minor: regularMinor } = price;
   if (rule === undefined || regularMinor === undefined || (price.price_minor ?? price.total_minor) === 0) return null;

@@ -3,10 +3,10 @@ import type { ReactNode } from "react";
 import { Icon } from "~/components/icon";
 import styles from "./stale-notice.module.css";
 
-/** For what a `StaleNotice` is about: takes its colours away. */
+/** Returns the class that greys out stale content next to a `StaleNotice`. */
 export const staleClass = (isStale: boolean) => (isStale ? styles.stale : "");
 
-/** Says on a live page, large enough to be seen from across the bar, that it is not live now, and what follows. */
+/** A "Not connected" warning for live pages, large enough to read across the bar. `children` explain the effect. */
 export function StaleNotice({ children }: { children: ReactNode }) {
   return (
     <div role="status" className={styles.notice} data-testid="stale-notice">

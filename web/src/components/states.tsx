@@ -6,7 +6,7 @@ import { Icon } from "~/components/icon";
 import { describeError } from "~/lib/problem";
 import styles from "./states.module.css";
 
-/** Grey shapes of what is coming. `rows` of them, so that the page keeps its height. */
+/** A loading placeholder. Choose `rows` so that the page keeps its height when the content arrives. */
 export function Skeleton({ rows, label }: { rows: number; label: string }) {
   return (
     <div role="status" aria-label={label} className={styles.skeletons}>
@@ -23,7 +23,7 @@ interface EmptyStateProps {
   action?: ReactNode;
 }
 
-/** Says why there is nothing here, and what to do about it. */
+/** Explains why a page is empty, and offers a next step. */
 export function EmptyState({ title, children, action }: EmptyStateProps) {
   return (
     <div className={styles.state}>
@@ -35,7 +35,7 @@ export function EmptyState({ title, children, action }: EmptyStateProps) {
   );
 }
 
-/** What went wrong, in words, and another try. */
+/** Shows an error message, with an optional retry button. */
 export function ErrorState({ error, onRetry }: { error: unknown; onRetry?: () => void }) {
   return (
     <div className={styles.state} role="alert">
@@ -55,12 +55,12 @@ export function ErrorState({ error, onRetry }: { error: unknown; onRetry?: () =>
 
 type Tone = "good" | "warn" | "bad" | "accent" | "plain";
 
-/** A short state in words. The colour only supports what the words say. */
+/** A status badge. Its text must be clear without its colour. */
 export function Pill({ tone, children }: { tone: Tone; children: ReactNode }) {
   return <span className={`${styles.pill} ${styles[tone]}`}>{children}</span>;
 }
 
-/** A message beside what it is about. */
+/** An inline message. Screen readers announce the `bad` tone as an alert. */
 export function Notice({ tone, children }: { tone: Tone; children: ReactNode }) {
   return (
     <div className={`${styles.notice} ${styles[tone]}`} role={tone === "bad" ? "alert" : "status"}>

@@ -3,7 +3,7 @@ import { Icon } from "~/components/icon";
 import styles from "./stepper.module.css";
 
 interface StepperProps {
-  /** What is counted, for a screen reader: "Negroni". */
+  /** The name of the counted item for screen readers, such as "Negroni". */
   label: string;
   value: number;
   min: number;

@@ -9,6 +9,6 @@ it.each([
   ["gin", []],
   ["rum", []],
   ["", kept],
-])("offers for %j what has it, the beginning first", (typed, expected) => {
+])("suggests the options that contain %j, prefix matches first", (typed, expected) => {
   expect(matchOptions(typed, kept)).toEqual(expected);
 });

@@ -13,15 +13,15 @@ const SHOWN_MAX = 6; // As many as fit between the field and a phone's keyboard.
 
 interface SuggestFieldProps {
   label: string;
-  /** Hides the label from sight where the place says it. */
+  /** Hides the label visually, where the layout makes the field's purpose clear. */
   hasHiddenLabel?: boolean;
   value: string;
-  /** What there is already. Anything else may be typed, too. */
+  /** The suggestions. The user may also type any other value. */
   options: readonly string[];
   onChange(value: string): void;
   hint?: string | undefined;
   error?: string | undefined;
-  /** The id of a text elsewhere that belongs to the field, in place of `hint` and `error`. */
+  /** The id of an external element that describes the field, instead of `hint` and `error`. */
   noteId?: string | undefined;
   isInvalid?: boolean;
   placeholder?: string;
@@ -29,7 +29,7 @@ interface SuggestFieldProps {
   required?: boolean;
 }
 
-/** The options that have what was typed, those that begin with it first; none once one is typed out. */
+/** Returns the options that contain `typed`, prefix matches first. Empty once the only match is typed in full. */
 export function matchOptions(typed: string, options: readonly string[]): string[] {
   const sought = fold(typed.trim());
   const found = options.filter((option) => fold(option).includes(sought));
@@ -38,7 +38,7 @@ export function matchOptions(typed: string, options: readonly string[]): string[
   return [...found.filter(isStart), ...found.filter((option) => !isStart(option))].slice(0, SHOWN_MAX);
 }
 
-/** A text field that offers what there is already. */
+/** A text field with autocomplete suggestions. */
 export function SuggestField({
   label,
   hasHiddenLabel = false,

@@ -14,9 +14,9 @@ interface Message extends ToastOptions {
   text: string;
 }
 
-const SHOWN_MS = 5_000; // The library stops the clock while somebody points at it or is in it.
+const SHOWN_MS = 5_000; // React Aria pauses the timer while a toast is hovered or focused.
 const WITH_ACTION_SHOWN_MS = 8_000;
-const COUNT_MAX = 3; // A board that fails ten times must not hide behind ten messages.
+const COUNT_MAX = 3; // Repeated failures must not bury the page under toasts.
 
 function createToasts() {
   const queue = new ToastQueue<Message>({ maxVisibleToasts: COUNT_MAX });

@@ -3,7 +3,7 @@ import { createStore, useStore } from "~/lib/store";
 
 export interface ToastOptions {
   isBad?: boolean;
-  /** What can still be done about it, such as taking it back. */
+  /** A button in the toast, such as "Undo". */
   action?: { label: string; onPress(): void };
 }
 
@@ -11,7 +11,7 @@ const loadRegion = () => import("~/components/toast-region");
 const Region = lazy(loadRegion);
 const isNeeded = createStore(false);
 
-/** Shows a sentence for some seconds and reads it out without moving the focus. */
+/** Shows a message for a few seconds, and announces it to screen readers without moving the focus. */
 export function showToast(text: string, options: ToastOptions = {}): void {
   isNeeded.set(true);
   void loadRegion().then(({ toasts }) => toasts.show({ text, ...options }));

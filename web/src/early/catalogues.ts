@@ -4,19 +4,19 @@ import { readStored, writeStored } from "~/lib/storage";
 
 export type Language = (typeof LANGUAGES)[number];
 
-/** Longer words with marks, from right to left: whoever looks at it sees what was forgotten. */
+/** A right-to-left pseudo-locale with longer, accented words. It reveals text that was left untranslated. */
 export const PSEUDO = "en-XB";
 
 const STORED_AS = "language";
 
-/** What the menu needs; what ordering needs; all else (`lingui.config.ts`). */
+/** The message catalogues: `first` for the menu, `order` for ordering, and `rest` (see `lingui.config.ts`). */
 export type Catalogue = "first" | "order" | "rest";
 
 function isLanguage(value: unknown): value is Language {
   return LANGUAGES.some((known) => known === value);
 }
 
-/** The first of `preferred` that the site speaks, whatever its region; English if there is none. */
+/** Returns the first supported language in `preferred`, ignoring its region. Falls back to English. */
 export function matchLanguage(preferred: readonly string[]): Language {
   for (const tag of preferred) {
     const [base] = tag.split("-");
@@ -26,18 +26,18 @@ export function matchLanguage(preferred: readonly string[]): Language {
   return "en";
 }
 
-/** Chosen on this device, or the browser's. */
+/** Returns the language saved on this device, or else the best match for the browser's languages. */
 export function startingLanguage(): string {
   const chosen = readStored(STORED_AS, (value) => (isLanguage(value) || value === PSEUDO ? value : null));
   return chosen ?? matchLanguage(navigator.languages);
 }
 
-/** Pages that are loaded on this device from now on start with `chosen`. */
+/** Saves the language for later page loads on this device. */
 export function keepLanguage(chosen: Language): void {
   writeStored(STORED_AS, chosen);
 }
 
-/** The browser asks the node once, however often this is called. */
+/** Imports a catalogue. The browser downloads it only once, however often this is called. */
 export function fetchCatalogue(locale: string, catalogue: Catalogue): Promise<{ messages: Messages }> {
   return import(`../locales/${locale}/${catalogue}.po`) as Promise<{ messages: Messages }>;
 }

@@ -3,26 +3,26 @@ import type { GetMenuData, MenuAnswer } from "~/client/types.gen";
 const MENU_PAGE = /^\/bars\/([\w-]+)(\/tables\/[\w-]+)?\/?$/;
 const MENU_URL: GetMenuData["url"] = "/api/v1/bars/{bar}/menu";
 
-let asked: { bar: string; answer: Promise<MenuAnswer | undefined> } | undefined;
+let prefetched: { bar: string; answer: Promise<MenuAnswer | undefined> } | undefined;
 
-/** Asks for the menu, as a guest, if `path` is a menu's page. */
+/** Starts fetching the menu without credentials, if `path` is a menu page. */
 export function prefetchMenu(path: string): void {
   const bar = MENU_PAGE.exec(path)?.[1];
   if (bar === undefined) return;
   const answer = fetch(MENU_URL.replace("{bar}", bar), { credentials: "omit" })
     .then((response) => (response.ok ? (response.json() as Promise<MenuAnswer>) : undefined))
     .catch(() => undefined);
-  asked = { bar, answer };
+  prefetched = { bar, answer };
 }
 
-/** Whose menu was asked for, until it is taken. */
+/** Returns the bar whose menu was prefetched, until `takePrefetchedMenu` is called. */
 export function prefetchedBar(): string | undefined {
-  return asked?.bar;
+  return prefetched?.bar;
 }
 
-/** That answer, once. Nothing if it failed in any way: whoever needs the menu asks again, and can say why. */
+/** Returns the prefetched menu, once. After a failure it is undefined: the caller refetches and reports the error. */
 export function takePrefetchedMenu(bar: string): Promise<MenuAnswer | undefined> | undefined {
-  const answer = asked?.bar === bar ? asked.answer : undefined;
-  asked = undefined;
+  const answer = prefetched?.bar === bar ? prefetched.answer : undefined;
+  prefetched = undefined;
   return answer;
 }

@@ -1,6 +1,6 @@
 import type { HtmlTagDescriptor, Plugin } from "vite";
 
-/** What `main.ts` loads for every page. */
+/** The module that `main.ts` imports on every page. */
 const START = "src/app/start.tsx";
 
 const link = (rel: string, file: string): HtmlTagDescriptor => ({
@@ -9,7 +9,7 @@ const link = (rel: string, file: string): HtmlTagDescriptor => ({
   injectTo: "head",
 });
 
-/** Names the site's code and styles in the page itself, so that a browser asks for them a round trip earlier. */
+/** Adds preload links for the site's code and styles to the HTML, which saves the browser a round trip. */
 export function writePreloads(): Plugin {
   return {
     name: "site-preloads",

@@ -1,18 +1,18 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { accentOf, contrastOf, GROUNDS } from "./accent";
+import { accentOf, contrastOf, BACKGROUNDS } from "./accent";
 
 const tokens = readFileSync(join(import.meta.dirname, "../styles/tokens.css"), "utf8");
 const SCHEMES = ["light", "dark"] as const;
 
-/** What `tokens.css` says of a colour. */
+/** Reads a colour's value from `tokens.css`. */
 function token(name: string, scheme: (typeof SCHEMES)[number]): string {
   const [, light = "", dark = ""] = new RegExp(`--${name}: light-dark\\((#\\w+), (#\\w+)\\)`).exec(tokens) ?? [];
   return scheme === "light" ? light : dark;
 }
 
-/** The whole cube, 17 shades of each of red, green and blue: 4,913 colours. */
+/** Samples the RGB cube with 17 shades per channel, which gives 4,913 colours. */
 const SHADES = Array.from({ length: 17 }, (_, index) =>
   Math.min(255, index * 16)
     .toString(16)
@@ -20,16 +20,16 @@ const SHADES = Array.from({ length: 17 }, (_, index) =>
 );
 const COLORS = SHADES.flatMap((red) => SHADES.flatMap((green) => SHADES.map((blue) => `#${red}${green}${blue}`)));
 
-it("measures contrast as WCAG does", () => {
+it("computes the WCAG contrast ratio", () => {
   expect(contrastOf("#000000", "#ffffff")).toBe(21);
   expect(contrastOf("#777777", "#ffffff")).toBeCloseTo(4.48, 2);
 });
 
 describe.each(SCHEMES)("in the %s theme", (scheme) => {
-  it("knows the grounds of the design", () => {
+  it("uses the same background colours as tokens.css", () => {
     const surfaces = ["page", "surface", "surface-raised", "surface-sunk"].map((name) => token(name, scheme));
-    expect(GROUNDS[scheme].surfaces).toEqual(surfaces);
-    expect(GROUNDS[scheme].onAccent).toBe(token("on-accent", scheme));
+    expect(BACKGROUNDS[scheme].surfaces).toEqual(surfaces);
+    expect(BACKGROUNDS[scheme].onAccent).toBe(token("on-accent", scheme));
   });
 
   it("keeps all text readable, whatever colour the owner picks", () => {
@@ -38,7 +38,7 @@ describe.each(SCHEMES)("in the %s theme", (scheme) => {
       return !(
         contrastOf(onAccent, accent) >= 4.5 &&
         contrastOf(onAccent, strong) >= 4.5 &&
-        GROUNDS[scheme].surfaces.every(
+        BACKGROUNDS[scheme].surfaces.every(
           (surface) =>
             contrastOf(strong, surface) >= 4.5 &&
             contrastOf(strong, surface, wash) >= 4.5 &&
@@ -51,7 +51,7 @@ describe.each(SCHEMES)("in the %s theme", (scheme) => {
     expect(unreadable).toEqual([]);
   });
 
-  it("leaves a colour alone that can be read", () => {
+  it("leaves an accent colour unchanged if it already has enough contrast", () => {
     const own = token("accent", scheme);
     expect(accentOf(own, scheme).accent).toBe(own);
   });

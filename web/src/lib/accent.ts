@@ -1,9 +1,9 @@
-/** The accent colours of a bar, made from the one that its owner has picked so that all text stays readable. */
+/** Derives a bar's accent colours from the colour that its owner picked, so that all text stays readable. */
 
 type Rgb = readonly [red: number, green: number, blue: number];
 type Scheme = "light" | "dark";
 
-/** What `styles/tokens.css` calls `--accent`, `--accent-strong`, `--on-accent`, `--accent-wash` and `--lamp`. */
+/** The values of `--accent`, `--accent-strong`, `--on-accent`, `--accent-wash` and `--lamp` in `styles/tokens.css`. */
 export interface Accent {
   accent: string;
   strong: string;
@@ -13,19 +13,19 @@ export interface Accent {
 }
 
 const TEXT_CONTRAST_MIN = 4.5; // WCAG 2.2, 1.4.3, for text of any size.
-const SHAPE_CONTRAST_MIN = 3; // 1.4.11: borders and marks that say something.
+const SHAPE_CONTRAST_MIN = 3; // WCAG 1.4.11, for meaningful borders and icons.
 
-interface Ground {
-  /** Whatever the accent stands on, as in `styles/tokens.css`. */
+interface Background {
+  /** The background colours that the accent appears on, copied from `styles/tokens.css`. */
   surfaces: readonly string[];
-  /** Text on the accent. */
+  /** The colour of text on an accent background. */
   onAccent: string;
-  /** Where colours go until they can be read. */
+  /** The colour (black or white) that is mixed in until the contrast is high enough. */
   away: Rgb;
   washAlpha: number;
 }
 
-export const GROUNDS: Readonly<Record<Scheme, Ground>> = {
+export const BACKGROUNDS: Readonly<Record<Scheme, Background>> = {
   light: {
     surfaces: ["#f6efe2", "#fffaf0", "#fffdf8", "#ede2cd"],
     onAccent: "#fff6e8",
@@ -40,19 +40,19 @@ export const GROUNDS: Readonly<Record<Scheme, Ground>> = {
   },
 };
 
-const STEPS = 50; // 2 % each: nobody sees the difference.
-const HOVER_STEPS = 9; // How far the stronger one is beyond the other at least.
+const STEPS = 50; // Each step of 2% is too small to notice.
+const HOVER_STEPS = 9; // The minimum number of steps between `accent` and `strong`.
 
 function parse(color: string): Rgb {
   const value = Number.parseInt(color.slice(1, 7), 16);
   return [value >> 16, (value >> 8) & 255, value & 255];
 }
 
-function write(color: Rgb): string {
+function toHex(color: Rgb): string {
   return `#${color.map((part) => Math.round(part).toString(16).padStart(2, "0")).join("")}`;
 }
 
-/** `share` of `other` in `color`, 0 to 1. */
+/** Mixes `other` into `color`. `share` ranges from 0 to 1. */
 function mix(color: Rgb, other: Rgb, share: number): Rgb {
   const part = (index: 0 | 1 | 2) => color[index] + (other[index] - color[index]) * share;
   return [part(0), part(1), part(2)];
@@ -71,27 +71,27 @@ function contrast(one: Rgb, other: Rgb): number {
   return (light + 0.05) / (dark + 0.05);
 }
 
-/** From 1, the same, to 21, black on white (WCAG 2.2). `wash` lies over `ground`, as strong as its last two digits say. */
+/** Returns the WCAG 2.2 contrast ratio, from 1 to 21. `wash` is a `#rrggbbaa` overlay on `ground`. */
 export function contrastOf(text: string, ground: string, wash?: string): number {
-  const under = wash === undefined ? parse(ground) : lay(wash, parse(ground));
+  const under = wash === undefined ? parse(ground) : overlay(wash, parse(ground));
   return contrast(parse(text), under);
 }
 
-function lay(wash: string, ground: Rgb): Rgb {
+function overlay(wash: string, ground: Rgb): Rgb {
   return mix(ground, parse(wash), Number.parseInt(wash.slice(7, 9), 16) / 255);
 }
 
 function withAlpha(color: Rgb, alpha: number): string {
-  return write(color) + alpha.toString(16).padStart(2, "0");
+  return toHex(color) + alpha.toString(16).padStart(2, "0");
 }
 
-/** The accent for `color`, `#rrggbb`: itself where that can be read, or else the nearest shade of it that can. */
+/** Builds the accent colours from `color` (`#rrggbb`), or from its nearest shade that has enough contrast. */
 export function accentOf(color: string, scheme: Scheme): Accent {
-  const { surfaces, onAccent, away, washAlpha } = GROUNDS[scheme];
+  const { surfaces, onAccent, away, washAlpha } = BACKGROUNDS[scheme];
   const grounds = surfaces.map(parse);
   const ink = parse(onAccent);
   const picked = parse(color);
-  const shade = (step: number) => write(mix(picked, away, Math.min(step, STEPS) / STEPS));
+  const shade = (step: number) => toHex(mix(picked, away, Math.min(step, STEPS) / STEPS));
   const findStep = (from: number, isReadable: (shaded: Rgb) => boolean) => {
     let step = from;
     while (step < STEPS && !isReadable(parse(shade(step)))) step += 1;
@@ -107,7 +107,7 @@ export function accentOf(color: string, scheme: Scheme): Accent {
   const accent = shade(step);
   const wash = withAlpha(parse(accent), washAlpha);
   const strong = findStep(step + HOVER_STEPS, (shaded) =>
-    grounds.every((ground) => contrast(shaded, lay(wash, ground)) >= TEXT_CONTRAST_MIN),
+    grounds.every((ground) => contrast(shaded, overlay(wash, ground)) >= TEXT_CONTRAST_MIN),
   );
   return { accent, strong: shade(strong), onAccent, wash, lamp: wash };
 }

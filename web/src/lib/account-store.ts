@@ -5,20 +5,20 @@ import { createStore } from "~/lib/store";
 /**
  * The account that this browser is signed in with, or null for a guest.
  *
- * The session itself is a cookie that scripts cannot read. What is kept here is the account that
- * it was last seen with, so that a guest's page asks nothing and a signed-in page shows at once.
+ * The session is a cookie that scripts cannot read. Its last known account is stored separately, so that a guest's page
+ * needs no request and a signed-in page renders at once.
  */
 
 export type Account = Pick<AccountAnswer, "id" | "email" | "display_name" | "role"> & {
-  /** What the person must not have. */
+  /** The user's allergies. */
   allergens?: readonly string[];
 };
 
 const STORED_AS = "account";
 
-/** A cookie that says only that there is a session. An iPhone copies cookies to a home-screen app, but no storage. */
+/** This cookie only signals that a session exists. iOS copies cookies to a home-screen app, but not local storage. */
 const MARK = "bitebyte_signed_in=1";
-const MARK_S = 12 * 3_600; // As long as a session lasts.
+const MARK_S = 12 * 3_600; // The lifetime of a session.
 
 function markSession(maxAgeS: number): void {
   document.cookie = `${MARK}; Path=/; SameSite=Lax; Max-Age=${maxAgeS}`;
@@ -43,21 +43,21 @@ export function rememberAccount({ id, email, display_name, role, allergens }: Ac
   accountStore.set(kept);
 }
 
-/** Makes the next page that is loaded a guest's. */
+/** Removes the stored account, so that the next page load starts signed out. */
 export function forgetAccount(): void {
   writeStored(STORED_AS, null);
   markSession(0);
-  writeStored("answers.own", null); // What was kept for reading without a network.
+  writeStored("answers.own", null); // The account's offline cache.
 }
 
-/** The session is over, by wish or by the server's word. Pages that need one ask for it. */
+/** Clears the account after a sign-out or an expired session. Protected pages then redirect to sign-in. */
 export function endSession(): void {
   forgetAccount();
   accountStore.set(null);
 }
 
-/** How a request that only reads is to be sent. A guest leaves the cookie out: one of a session
- * that has ended would be refused even where anybody may read. */
+/** Returns the fetch credentials mode for a GET request. Guests omit cookies, because the server rejects an expired
+ * session cookie even on public routes. */
 export function readCredentialsMode(): RequestCredentials {
   return accountStore.get() === null ? "omit" : "same-origin";
 }

@@ -1,4 +1,4 @@
-/** Calls `work` when the next frame is painted: a touch is answered first, and paid for afterwards. */
+/** Runs `work` after the next frame is painted, so that it does not delay the feedback for a tap. */
 export function afterPaint(work: () => void): void {
   requestAnimationFrame(() => setTimeout(work));
 }

@@ -4,7 +4,7 @@ import type { ProfileUpdate } from "~/client/types.gen";
 
 export type Allergen = NonNullable<ProfileUpdate["allergens"]>[number];
 
-/** Those that bars have to name, in the order in which they are shown. */
+/** The allergens that bars must declare, in display order. */
 export const ALLERGENS: readonly Allergen[] = [
   "celery",
   "crustaceans",
@@ -42,7 +42,7 @@ export function nameAllergen(allergen: string): string {
   return (names as Record<string, string>)[allergen] ?? allergen;
 }
 
-/** "Contains eggs, milk": what is in a drink of that which somebody must not have; empty if nothing is. */
+/** Lists the drink's allergens that the user avoids, as "Contains eggs, milk". Empty if there are none. */
 export function describeAllergens(contained: readonly string[], avoided: readonly string[]): string {
   const found = contained.filter((allergen) => avoided.includes(allergen));
   if (found.length === 0) return "";
@@ -50,7 +50,7 @@ export function describeAllergens(contained: readonly string[], avoided: readonl
   return t`Contains ${names}`;
 }
 
-/** Why somebody with these allergies should not order the drink; empty only if it is declared free of them. */
+/** Returns the warning for a user with these allergies. It is empty only if the drink is declared free of them. */
 export function allergyWarning(
   drink: { allergens: readonly string[]; allergens_incomplete?: boolean },
   avoided: readonly string[],

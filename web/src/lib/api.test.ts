@@ -7,13 +7,13 @@ function traceparentOf(headers: Headers): string {
   return headers.get("traceparent") ?? "";
 }
 
-it("names another trace for each request", () => {
+it("gives each request without an idempotency key a new trace id", () => {
   const [first, second] = [traceparentOf(new Headers()), traceparentOf(new Headers())];
   expect(first).toMatch(/^00-[0-9a-f]{16}([0-9a-f]{16})-\1-00$/u);
   expect(second).not.toBe(first);
 });
 
-it("names the same trace for all attempts at one change", () => {
+it("gives all requests with the same idempotency key the same trace id", () => {
   const headers = { "Idempotency-Key": createIdempotencyKey() };
   expect(traceparentOf(new Headers(headers))).toBe(traceparentOf(new Headers(headers)));
 });

@@ -5,12 +5,12 @@ import { createIdempotencyKey } from "~/lib/idempotency";
 import { fetchFromMember } from "~/lib/member";
 import { ConnectionLost, isProblem, parseProblem } from "~/lib/problem";
 
-const GATEWAY_STATUSES = new Set([502, 504]); // An ingress speaks for a node that is gone.
+const GATEWAY_STATUSES = new Set([502, 504]); // An ingress returns these when the node is down.
 
 /**
- * Names the trace of a request (W3C Trace Context), and leaves to the node whether there is one: the
- * parent is the latter half of the trace id, which tells it that no span was made here. All attempts
- * at one change are one trace, over however many nodes, for its key is the trace id.
+ * Sets the W3C `traceparent` header, and leaves the sampling decision to the node. The parent id is the second half of
+ * the trace id, which tells the node that the browser recorded no span. The idempotency key is the trace id, so all
+ * retries of a change share one trace across nodes.
  */
 export function setTraceHeader(headers: Headers): void {
   const traceId = headers.get("Idempotency-Key") ?? createIdempotencyKey();
@@ -35,7 +35,7 @@ async function fetchAndReport(request: RequestInfo | URL, init?: RequestInit): P
   return response;
 }
 
-/** Points the generated client at the cluster. Called once, at the start. */
+/** Points the generated client at the cluster. Call it once at startup. */
 export function configureClient(): void {
   client.setConfig({ baseUrl: "", credentials: "same-origin", fetch: fetchAndReport as typeof fetch });
 }
@@ -46,10 +46,7 @@ interface Answer<T> {
   response?: Response;
 }
 
-/**
- * The data of an answer. Raises ApiProblem for an answer that is not a success and
- * ConnectionLost where there was none.
- */
+/** Returns the data of a response. Throws `ApiProblem` for an error status, and `ConnectionLost` for no response. */
 export async function unwrap<T>(call: Promise<Answer<T>>): Promise<T> {
   let answer: Answer<T>;
   try {
@@ -63,14 +60,14 @@ export async function unwrap<T>(call: Promise<Answer<T>>): Promise<T> {
   if (!response.ok) {
     const problem = parseProblem(response.status, error, response.headers);
     if (problem.code === "not_authenticated") endSession();
-    // Sent by a proxy, so an earlier attempt may have succeeded. Traefik says 404 while there is no leader.
+    // A proxy sent this, so an earlier attempt may have succeeded. Traefik returns 404 while there is no leader.
     if (isProblem(problem, "http_404", "http_429")) throw new ConnectionLost();
     throw problem;
   }
   return data as T;
 }
 
-/** The whole list behind a paged one, up to `pagesMax` pages: what one screen can show. */
+/** Loads up to `pagesMax` pages of a paginated list, and returns their items. */
 export async function collectPages<T>(
   load: (cursor: string | undefined) => Promise<{ items: T[]; next_cursor?: string | null }>,
   pagesMax: number,

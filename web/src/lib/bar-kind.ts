@@ -3,7 +3,7 @@ import { useBar } from "~/lib/bar";
 
 export type BarKind = BarAnswer["kind"];
 
-/** Whether this is a home bar, whose pages have less on them. */
+/** Whether the bar is a home bar, which gets simpler pages. */
 export function useIsHome(bar: string): boolean {
   return useBar(bar).data?.kind === "home";
 }

@@ -4,40 +4,40 @@ import { accentProperties } from "~/lib/accent";
 import { useBarTimezone } from "~/lib/bar-timezone";
 import { createStore, useStore } from "~/lib/store";
 
-/** The look of the bar whose pages are open: its colours on the page, and who it is for the header. */
+/** Applies the current bar's branding: its colours to the page, and its name and logo to the header. */
 
 type Look = BarAnswer["look"];
 
 const NO_LOOK: Look = { accent_color: null, language: null, logo: null, photograph: null };
 
-/** How the bar looks. Answers of the version before, which a device may have kept, say nothing of it. */
+/** Returns the bar's branding. A response that was cached by the previous release has none, and gets the default. */
 export function lookOf(bar: BarAnswer | null | undefined): Look {
   return (bar as Partial<BarAnswer> | null | undefined)?.look ?? NO_LOOK;
 }
 
-const worn = createStore<BarAnswer | null>(null);
+const currentBar = createStore<BarAnswer | null>(null);
 
-/** The bar that a guest is at; null on all other pages. */
+/** Returns the bar whose guest pages are open, or null on any other page. */
 export function useCurrentBar(): BarAnswer | null {
-  return useStore(worn);
+  return useStore(currentBar);
 }
 
-/** Colours the page. Returns a function that gives it back its own colours. */
-function wear(color: string): () => void {
+/** Applies the accent colour to the page. Returns a function that restores the default colours. */
+function applyAccent(color: string): () => void {
   const { style, dataset } = document.documentElement;
   for (const [property, value] of accentProperties(color)) style.setProperty(property, value);
   dataset.accent = color;
   return () => delete dataset.accent;
 }
 
-/** Gives the page the look and the time zone of `bar` for as long as the component is on it. */
+/** Applies the bar's branding and time zone to the page while the component is mounted. */
 export function useBarLook(bar: BarAnswer | undefined): void {
   const color = lookOf(bar).accent_color;
   useBarTimezone(bar);
   useEffect(() => {
-    worn.set(bar ?? null);
-    return () => worn.set(null);
+    currentBar.set(bar ?? null);
+    return () => currentBar.set(null);
   }, [bar]);
-  // Before the page is painted: afterwards it would flash, and be styled twice.
-  useLayoutEffect(() => (color === null ? undefined : wear(color)), [color]);
+  // A layout effect runs before the paint, which avoids a flash of the default colours and a second style pass.
+  useLayoutEffect(() => (color === null ? undefined : applyAccent(color)), [color]);
 }

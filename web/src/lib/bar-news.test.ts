@@ -5,7 +5,7 @@ import { parseProblem } from "~/lib/problem";
 const refuse = () => Promise.reject(parseProblem(503, { code: "node_behind" }));
 const askedFor = (bar: string) => readWithMinIndex(bar, async (headers) => headers["BiteByte-Min-Index"]);
 
-it("asks for nothing older than the newest news of a bar, in whatever order they came", async () => {
+it("sends the bar's highest seen log index as the minimum for reads", async () => {
   expect(await askedFor("owl")).toBeUndefined();
   recordLogIndex("owl", 12);
   recordLogIndex("owl", "9");
@@ -14,7 +14,7 @@ it("asks for nothing older than the newest news of a bar, in whatever order they
   expect(await askedFor("another")).toBeUndefined();
 });
 
-it("takes what there is when no node is that far", async () => {
+it("drops the minimum log index after a node_behind error", async () => {
   recordLogIndex("restored", 900);
   await expect(readWithMinIndex("restored", refuse)).rejects.toThrow();
   expect(await askedFor("restored")).toBeUndefined();

@@ -1,20 +1,20 @@
 import { isProblem } from "~/lib/problem";
 
 /**
- * How far this page has seen what happens at a bar, as a position in the bar's log.
+ * The highest log index that this page has seen for each bar.
  *
- * A node that takes over from another may be a moment behind. Its answers must not show an order in a
- * state that the page has seen it leave, so reads ask for nothing older than this.
+ * After a failover, the new node may lag briefly. Reads send this index as their minimum, so that an order never
+ * appears to go back to an earlier status.
  */
 const newest = new Map<string, number>();
 
-/** Remembers news at `index`, if that is a position at all. */
+/** Raises the bar's highest seen log index to `index`. A missing or invalid index is ignored. */
 export function recordLogIndex(bar: string, index: unknown): void {
   const position = Number(index ?? 0);
   if (position > (newest.get(bar) ?? 0)) newest.set(bar, position);
 }
 
-/** An answer that is not older than the news that the page has seen of the bar. */
+/** Runs `read` with a header that requires data at least as new as the bar's highest seen log index. */
 export async function readWithMinIndex<T>(
   bar: string,
   read: (headers: { "BiteByte-Min-Index"?: string }) => Promise<T>,
@@ -23,7 +23,7 @@ export async function readWithMinIndex<T>(
   try {
     return await read(index === undefined ? {} : { "BiteByte-Min-Index": String(index) });
   } catch (error) {
-    // Far behind, or of a cluster that was put back to an earlier moment: the next attempt takes what is there.
+    // The node lags badly, or the cluster was restored to an earlier point, so the retry drops the minimum.
     if (isProblem(error, "node_behind")) newest.delete(bar);
     throw error;
   }

@@ -22,7 +22,8 @@ export function useBarTimezone(bar: BarClock | undefined): void {
   }, [bar]);
 }
 
-/** The time zone in which to write a moment. It is undefined, which means the device's, outside a bar's pages. */
+/** Returns the time zone in which to show a moment. Outside a bar's pages it is undefined, meaning the device's
+ * zone. */
 export function shownTimezone(moment: string): string | undefined {
   return current && timezoneAt(current, moment);
 }

@@ -5,7 +5,7 @@ import { unwrap } from "~/lib/api";
 import { readWithMinIndex } from "~/lib/bar-news";
 import { useRefreshOn } from "~/lib/refresh-on";
 
-/** The bar itself: what it was opened with, and how it works. */
+/** Loads a bar's details and settings, and keeps them current. */
 export function useBar(bar: string) {
   useRefreshOn(bar, /^(settings|menu\.published)$/, ["bar", bar]);
   return useQuery({
@@ -15,7 +15,7 @@ export function useBar(bar: string) {
   });
 }
 
-/** The name of a bar that the visitor does not work at yet. Undefined until it is known. */
+/** Loads a bar's name for a visitor who is not on its staff yet. Undefined while loading. */
 export function useBarName(bar: string | undefined): string | undefined {
   return useQuery({
     queryKey: ["bar-name", bar],
@@ -24,12 +24,12 @@ export function useBarName(bar: string | undefined): string | undefined {
   }).data;
 }
 
-/** Whether all drinks are free, so that the staff's pages show no prices either. */
+/** Whether the bar is in party mode, where all drinks are free and staff pages hide prices too. */
 export function usePartyMode(bar: string): boolean {
   return useBar(bar).data?.party_mode === true;
 }
 
-/** Changes what is named and leaves the rest. */
+/** Updates the given settings of a bar, and leaves the others unchanged. */
 export function useChangeBar(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({

@@ -15,7 +15,7 @@ function hasPrices({ bar, sections }: MenuAnswer): boolean {
   );
 }
 
-/** False in party mode and where nothing on the menu has a price; undefined while that is not known. */
+/** Whether the bar charges for drinks. False in party mode or if the menu has no prices; undefined while loading. */
 export function useCharges(bar: string): boolean | undefined {
   const queryKey = ["menu", bar, "charges"];
   useRefreshOn(bar, /^menu\.published/, queryKey);
@@ -24,7 +24,7 @@ export function useCharges(bar: string): boolean | undefined {
     queryFn: async () =>
       hasPrices(await readWithMinIndex(bar, (headers) => unwrap(getMenu({ path: { bar }, headers })))),
     staleTime: Infinity,
-    meta: { isKept: true }, // Staff find their tabs without a network.
+    meta: { isKept: true }, // Cached so that staff can reach the tabs offline.
   });
-  return data ?? (isFetching && failureCount === 0 ? undefined : true); // An outage hides nothing.
+  return data ?? (isFetching && failureCount === 0 ? undefined : true); // An outage must not hide any page.
 }

@@ -2,7 +2,7 @@ import { act, renderHook } from "@testing-library/react";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { playChime, prepareChime, useIsChimeMuted } from "./chime";
 
-/** One for all tests, as a page has one. Like iOS, it resumes only when it is allowed to. */
+/** A fake `AudioContext`, shared by all tests because a page has only one. As on iOS, resuming it can fail. */
 const audio = {
   state: "running",
   mayResume: true,
@@ -41,18 +41,18 @@ beforeEach(() => {
 
 afterEach(() => vi.unstubAllGlobals());
 
-it("sounds in a browser that cannot tell whether the page was touched", async () => {
+it("plays the chime in a browser without the userActivation API", async () => {
   playChime();
   await expect.poll(() => notes).toBe(2);
 });
 
-it("resumes after iOS has interrupted it, and sounds", async () => {
+it("resumes audio after an iOS interruption, and plays the chime", async () => {
   audio.become("interrupted");
   playChime();
   await expect.poll(() => notes).toBe(2);
 });
 
-it("asks for a tap while it cannot resume, and resumes at that tap", async () => {
+it("reports the chime as muted while audio cannot resume, and unmutes it on the next tap", async () => {
   const end = prepareChime();
   const { result, unmount } = renderHook(useIsChimeMuted);
   audio.mayResume = false;

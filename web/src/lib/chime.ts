@@ -1,22 +1,22 @@
 import { createStore, useStore } from "~/lib/store";
 
-/** The two notes of a small bell, made by the browser itself: there is no file to load or to lose. */
+/** Synthesises a two-note chime with Web Audio, so that there is no sound file to load. */
 
-const NOTES_HZ = [880, 1318.5]; // A and the E above it: heard over voices, and friendly all night.
+const NOTES_HZ = [880, 1318.5]; // A5 and E6 carry over voices without becoming annoying.
 const NOTE_APART_S = 0.16;
 const NOTE_FADES_S = 0.9;
 const LOUDNESS = 0.35;
-/** A chime that had to wait longer for a touch is dropped: they would all sound at once. */
+/** A chime that waits longer than this for a user gesture is dropped, or the queued chimes would all play at once. */
 const LATE_MS_MAX = 1_000;
 
 let context: AudioContext | undefined;
-/** Browsers keep a page silent until somebody has touched it, and iOS again after a call or a locked screen. */
+/** Browsers block audio until the first user gesture. iOS blocks it again after a phone call or a screen lock. */
 const isMuted = createStore(false);
 
-/** Resolves once the page may sound. Undefined where the browser has no sound, as that of an old television. */
-async function wake(): Promise<AudioContext | undefined> {
+/** Starts or resumes the audio context. Returns undefined if audio is blocked or unsupported, as on an old TV. */
+async function resumeAudio(): Promise<AudioContext | undefined> {
   if (!("AudioContext" in globalThis)) return undefined;
-  // Asked before somebody has touched the page, the browser refuses and complains. Older ones cannot tell.
+  // An `AudioContext` created before a user gesture logs a warning. Older browsers lack `userActivation`.
   if (context === undefined && "userActivation" in navigator && !navigator.userActivation.hasBeenActive) {
     isMuted.set(true);
     return undefined;
@@ -26,28 +26,28 @@ async function wake(): Promise<AudioContext | undefined> {
   // oxlint-disable-next-line unicorn/prefer-add-event-listener -- replaces the listener of the last call
   audio.onstatechange = showState;
   showState();
-  if (audio.state !== "running") await audio.resume().catch(() => undefined); // Refused during a phone call.
+  if (audio.state !== "running") await audio.resume().catch(() => undefined); // Fails during a phone call.
   return audio.state === "running" ? audio : undefined;
 }
 
-/** Gets ready to sound: now, on any tap or key, and on returning to the page. Returns what ends that. */
+/** Tries to enable audio now, on every tap or key press, and when the page becomes visible. Returns a stop function. */
 export function prepareChime(): () => void {
   const ended = new AbortController();
   // Not `pointerdown`: a finger counts as a user gesture only once it is lifted.
   for (const kind of ["click", "keydown", "visibilitychange"])
-    document.addEventListener(kind, () => void wake(), { capture: true, signal: ended.signal });
-  void wake();
+    document.addEventListener(kind, () => void resumeAudio(), { capture: true, signal: ended.signal });
+  void resumeAudio();
   return () => ended.abort();
 }
 
-/** Whether somebody has to touch the page before a chime is heard. */
+/** Whether the browser blocks the chime until the user taps the page. */
 export function useIsChimeMuted(): boolean {
   return useStore(isMuted);
 }
 
 export function playChime(): void {
   const askedAt = performance.now();
-  void wake().then((audio) => audio !== undefined && performance.now() - askedAt < LATE_MS_MAX && ring(audio));
+  void resumeAudio().then((audio) => audio !== undefined && performance.now() - askedAt < LATE_MS_MAX && ring(audio));
 }
 
 function ring(audio: AudioContext): void {

@@ -25,11 +25,11 @@ it.each<[ReductionAnswer[], number]>([
   [[{ name: "Club", kind: "amount_off", price_minor: 2000 }], 0],
   [[half, { name: "Crew", kind: "fixed_price", price_minor: 300 }], 449],
   [[{ name: "Dear", kind: "fixed_price", price_minor: 2000 }], 1049],
-])("prices choices and defaults by the lowest of %j", (reductions, minor) => {
+])("prices a drink and its options with the best discount among %j", (reductions, minor) => {
   expect(priceOf(drink(...reductions), rum).price_minor).toBe(minor);
 });
 
-it("knows what is sold out, renamed or too little", () => {
+it("rejects a choice that is sold out, unknown or missing", () => {
   const offered = [["Rum"], ["Port"], ["Gone"], []].map((options) =>
     isOffered(drink(), [{ group: "Spirit", options }]),
   );
@@ -37,7 +37,7 @@ it("knows what is sold out, renamed or too little", () => {
   expect(isOffered({ price_minor: 900 }, rum)).toBe(false);
 });
 
-it("says what differs from the defaults, also what is taken out", () => {
+it("describes the options that differ from the defaults, including removed ones", () => {
   expect(describeChoices(asChosen(drink(), [...rum, { group: "With", options: [] }]))).toBe(
     "Spirit: Rum · With: without Soda",
   );

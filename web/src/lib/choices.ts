@@ -2,20 +2,20 @@ import { t } from "@lingui/core/macro";
 import type { ChoiceRequest, ChosenAnswer, MenuProductAnswer, OfferedGroupAnswer } from "~/client/types.gen";
 import { joinNames } from "~/lib/lists";
 
-/** What is chosen of a drink, and what it then costs: for menu, cart and board alike. */
+/** Resolves a drink's chosen options and its price, for the menu, the cart and the order board. */
 
-/** Of a group that is not named, the defaults are wanted. */
+/** The options that a guest has chosen. A group that is not listed gets its defaults. */
 export type RequestedChoices = readonly ChoiceRequest[];
 export type Priced = Pick<MenuProductAnswer, "price_minor" | "price_rule" | "regular_price_minor" | "choices">;
 
-/** The options of `group` that the drink comes with. */
+/** Returns the selected options of `group`, or its defaults if the guest chose nothing. */
 export function selectedOptions(group: OfferedGroupAnswer, wanted: RequestedChoices = []) {
   const said = wanted.find((choice) => choice.group === group.name)?.options;
   return group.options.filter((option) => said?.includes(option.name) ?? option.default);
 }
 
-/** The price of one. It is worked out as the bar does it, so that it is known without a network; an order says
- * its total, and is never placed for more. */
+/** Computes the unit price with the server's rules, so that it is available offline. An order carries its expected
+ * total, and is never placed for more. */
 export function priceOf(drink: Priced, wanted: RequestedChoices = []): Priced {
   if (drink.choices === undefined) return drink;
   const { groups, base_price_minor: base, reductions } = drink.choices;
@@ -36,7 +36,7 @@ export function priceOf(drink: Priced, wanted: RequestedChoices = []): Priced {
   return best;
 }
 
-/** Whether the menu still has all that is wanted, and asks for nothing more. */
+/** Whether every chosen option is still available, and every group has a valid number of options. */
 export function isOffered({ choices }: Priced, wanted: RequestedChoices = []): boolean {
   const groups = choices?.groups ?? [];
   if (wanted.length === 0) return choices?.needs_choice !== true;
@@ -51,7 +51,7 @@ export function isOffered({ choices }: Priced, wanted: RequestedChoices = []): b
   );
 }
 
-/** What is wanted, as an order would tell it. */
+/** Converts the requested choices to the form that they have in an order response. */
 export function asChosen(drink: Priced | undefined, wanted: RequestedChoices = []): ChosenAnswer[] {
   return wanted.map(({ group, options }) => {
     const offered = drink?.choices?.groups.find(({ name }) => name === group);
@@ -64,22 +64,22 @@ export function asChosen(drink: Priced | undefined, wanted: RequestedChoices = [
   });
 }
 
-/** "Size: Double · Ice: None": what differs from the defaults; empty if nothing does. */
+/** Describes the options that differ from the defaults, as "Size: Double · Ice: None". Empty if there are none. */
 export function describeChoices(
   chosen: readonly ChosenAnswer[] = [],
   words?: { ingredient(name: string): { text: string } },
 ): string {
-  const say = (own: string) => words?.ingredient(own).text ?? own;
+  const translate = (own: string) => words?.ingredient(own).text ?? own;
   return chosen
     .flatMap(({ group, options, without }) => {
-      const asked = options.filter((option) => !option.default).map(({ name }) => say(name));
-      const parts = [...asked, ...without.map(say).map((name) => t`without ${name}`)];
-      return parts.length === 0 ? [] : `${say(group)}: ${joinNames(parts)}`;
+      const asked = options.filter((option) => !option.default).map(({ name }) => translate(name));
+      const parts = [...asked, ...without.map(translate).map((name) => t`without ${name}`)];
+      return parts.length === 0 ? [] : `${translate(group)}: ${joinNames(parts)}`;
     })
     .join(" · ");
 }
 
-/** "Gimlet (Size: Double)". */
+/** Appends the chosen options to a drink's name, as in "Gimlet (Size: Double)". */
 export function withChoices(name: string, ...what: Parameters<typeof describeChoices>): string {
   const chosen = describeChoices(...what);
   return chosen === "" ? name : `${name} (${chosen})`;

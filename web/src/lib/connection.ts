@@ -4,14 +4,13 @@ import { fetchFromMember } from "~/lib/member";
 import { createStore, useStore } from "~/lib/store";
 
 /**
- * Whether this page can reach the bar.
+ * Tracks whether this page can reach the server.
  *
- * Two things can be lost: the answers to requests, and the live stream. Either shows the banner.
- * While answers are lost, queries pause (`onlineManager`) and keep what is on the screen; a probe
- * of `/livez` brings them back, and they then ask again by themselves.
+ * The banner shows when requests fail or the live stream is down. While requests fail, queries pause (`onlineManager`)
+ * and keep their data. They refetch once a probe of `/livez` succeeds.
  */
 
-const BANNER_DELAY_MS = 400; // A stream that moves to another node at once is nobody's business.
+const BANNER_DELAY_MS = 400; // A quick reconnection to another node should not flash the banner.
 const PROBE_DELAY_MS_MIN = 500;
 const PROBE_DELAY_MS_MAX = 3_000;
 
@@ -25,7 +24,7 @@ export function useIsConnectionLost(): boolean {
   return useStore(isLost);
 }
 
-/** Whether requests are answered, as far as this page knows. */
+/** Whether requests currently reach the server, as far as this page knows. */
 export function useIsOnline(): boolean {
   return useSyncExternalStore(
     (listener) => onlineManager.subscribe(listener),
@@ -33,7 +32,7 @@ export function useIsOnline(): boolean {
   );
 }
 
-/** `part` is out of reach: `"answers"`, or the address of a stream. */
+/** Marks one part of the connection as down: `"answers"` (requests), `"stream"` or `"heartbeat"`. */
 export function reportUnreachable(part: string): void {
   if (lost.has(part)) return;
   lost.add(part);
@@ -45,7 +44,7 @@ export function reportUnreachable(part: string): void {
   }
 }
 
-/** `part` is in reach again, or nobody wants it any more. */
+/** Marks one part of the connection as working again, or as no longer needed. */
 export function reportReachable(part: string): void {
   if (!lost.delete(part)) return;
   if (part === "answers") {
@@ -74,7 +73,7 @@ async function probe(): Promise<void> {
   }
 }
 
-/** Lets the browser's own news of the network shorten the wait. Called once, at the start. */
+/** Listens to the browser's online and offline events to notice changes sooner. Call it once at startup. */
 export function followNetwork(): void {
   onlineManager.setEventListener(() => () => undefined); // `reportUnreachable` decides, not the browser.
   addEventListener("offline", () => reportUnreachable("answers"));

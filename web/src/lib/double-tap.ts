@@ -1,4 +1,4 @@
-/** From the release of one tap to the press of the next: longer than in a double tap, shorter than reading and aiming. */
+/** The longest gap between the two taps of a double tap. Reading a new control and aiming at it takes longer. */
 const DOUBLE_TAP_MS = 400;
 /** How far the second tap can stray from the first. Both are less than the size of a control. */
 const MOUSE_SLIP_PX = 12;
@@ -10,7 +10,7 @@ interface Tap {
   x: number;
   y: number;
   target: Element;
-  /** Where a second tap would land. */
+  /** The area in which a second tap would land. */
   zone: Record<"left" | "top" | "right" | "bottom", number>;
   /** The event time until which a press in the zone is a second tap. */
   untilMs: number;
@@ -21,7 +21,8 @@ function controlOf(element: Element | null): Element | null {
   return control ?? element?.closest("li, tr")?.querySelector("[data-row-target]") ?? null;
 }
 
-/** The area around a press, without the neighbouring controls: a quick tap on one of those is deliberate. */
+/** Returns the area around a press, without neighbouring controls, because a quick tap on one of those is
+ * deliberate. */
 function zoneAround(x: number, y: number, slipPx: number): Tap["zone"] {
   const edge = (dx: number, dy: number, facing: keyof Tap["zone"]) => {
     const [from, step] = dx === 0 ? [y, dy] : [x, dx];
@@ -76,7 +77,7 @@ function coverZone(tap: Tap): void {
  */
 export function ignoreSecondTaps(): void {
   let last: Tap | undefined;
-  /** The press in progress, and the tap that it is the second of. */
+  /** The press in progress. If it is the second tap of a double tap, `first` is the first one. */
   let press: { tap: Tap; first: Tap | undefined; releasedMs: number } | undefined;
 
   const begin = (event: PointerEvent, target: Element) => {
@@ -90,7 +91,7 @@ export function ignoreSecondTaps(): void {
 
   const remember = (tap: Tap, releasedMs: number) => {
     last = tap;
-    // Nobody can have aimed at the result of a tap before it is drawn, however long that takes.
+    // The user cannot aim at the result of a tap before it is painted, so the guard lasts at least until then.
     requestAnimationFrame(() => {
       tap.untilMs = Math.max(releasedMs + DOUBLE_TAP_MS, performance.now());
       coverZone(tap);

@@ -2,33 +2,33 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import { createFrameParser, followEventStream, type StreamHandlers } from "~/lib/event-stream";
 
 describe("the frame parser", () => {
-  it("reads kind, data and id of an event", () => {
+  it("reads an event's kind, data and id", () => {
     const parse = createFrameParser();
     expect(parse('id: 42\nevent: order.placed\ndata: {"a":1}\n\n')).toEqual([
       { kind: "order.placed", data: '{"a":1}', id: "42", retryMs: undefined },
     ]);
   });
 
-  it("joins an event that comes in pieces", () => {
+  it("joins an event that arrives in several chunks", () => {
     const parse = createFrameParser();
     expect(parse("event: order.re")).toEqual([]);
     expect(parse("ady\ndata: {}\n")).toEqual([]);
     expect(parse("\n")).toMatchObject([{ kind: "order.ready", data: "{}" }]);
   });
 
-  it("joins the lines of data and takes off one space only", () => {
+  it("joins data lines, and strips only one leading space from each", () => {
     expect(createFrameParser()("data:  a\ndata:b\n\n")).toMatchObject([{ data: " a\nb" }]);
   });
 
-  it("makes nothing of a heartbeat", () => {
+  it("yields no event for a heartbeat comment", () => {
     expect(createFrameParser()(": still here\n\n")).toEqual([]);
   });
 
-  it.each(["\n", "\r\n", "\r"])("ends lines at %j", (end) => {
+  it.each(["\n", "\r\n", "\r"])("accepts %j as a line ending", (end) => {
     expect(createFrameParser()(["event: x", "data: y", "", ""].join(end))).toMatchObject([{ kind: "x", data: "y" }]);
   });
 
-  it("takes the server's retry delay", () => {
+  it("reads the server's retry delay", () => {
     expect(createFrameParser()("retry: 1500\n\n")).toMatchObject([{ retryMs: 1500 }]);
   });
 });
@@ -58,10 +58,10 @@ function follow(answers: (() => Promise<Response>)[]) {
   return { done: followEventStream("/events", handlers, { signal: stop.signal, credentials: "omit" }), seen, requests };
 }
 
-describe("following a stream", () => {
+describe("the event stream client", () => {
   afterEach(() => vi.unstubAllGlobals());
 
-  it("resumes after the last id at whichever node answers next", async () => {
+  it("reconnects with the last event id after a lost connection", async () => {
     const { done, seen, requests } = follow([
       async () => respond("retry: 1\n\nid: 7\nevent: order.placed\ndata: {}\n\n"),
       () => Promise.reject(new TypeError("refused")),
@@ -72,13 +72,13 @@ describe("following a stream", () => {
     expect(requests.map((headers) => headers.get("last-event-id"))).toEqual([null, "7", "7", "8"]);
   });
 
-  it("stops at the end of the session", async () => {
+  it("stops reconnecting after a 401", async () => {
     const { done, seen } = follow([async () => new Response("", { status: 401 })]);
     await done;
     expect(seen).toEqual(["unauthorized"]);
   });
 
-  it("asks once at an address that does not exist, and calls nothing lost", async () => {
+  it("stops after a 404 from the API, without reporting a lost connection", async () => {
     const { done, seen, requests } = follow([
       async () => new Response("{}", { status: 404, headers: { "content-type": "application/problem+json" } }),
     ]);

@@ -1,5 +1,5 @@
-/** Reading of server-sent events over fetch, which shows what EventSource hides: status codes and
- * heartbeats, so that a session's end and a silent connection are noticed. */
+/** Reads server-sent events with fetch. Unlike EventSource, fetch exposes status codes and heartbeats, so the page can
+ * detect an expired session and a stalled connection. */
 
 import { currentMember } from "~/lib/member";
 
@@ -12,11 +12,11 @@ export interface StreamHandlers {
   onEvent(event: StreamEvent): void;
   onOpen(): void;
   onLost(): void;
-  /** The session ended (401). The stream has stopped. */
+  /** Called when the session has expired (401). The stream does not reconnect. */
   onUnauthorized(): void;
 }
 
-const SILENCE_MS_MAX = 25_000; // Two heartbeats of 10 s and some.
+const SILENCE_MS_MAX = 25_000; // Two heartbeat intervals of 10 s, plus a margin.
 const DELAY_MS_DEFAULT = 1_000;
 const DELAY_MS_MAX = 3_000;
 
@@ -27,7 +27,7 @@ export interface ParsedFrame {
   retryMs: number | undefined;
 }
 
-/** Cuts a text into events as the HTML standard says (§9.2.6). Keeps what is not complete. */
+/** Creates a parser that splits text into events (HTML standard, §9.2.6). It buffers an incomplete event. */
 export function createFrameParser(): (text: string) => ParsedFrame[] {
   let pending = "";
   return (text) => {
@@ -65,7 +65,7 @@ function parseData(text: string): Record<string, unknown> {
   }
 }
 
-/** Ends early when the page moves to another member. */
+/** Waits for `ms`, or until `signal` is aborted or the page fails over to another member. */
 function wait(ms: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const end = () => {
@@ -81,11 +81,11 @@ function wait(ms: number, signal: AbortSignal): Promise<void> {
 }
 
 /**
- * Follows the stream at `url` until `signal` is aborted, through lost connections and other nodes.
- * Ends by itself where there is nothing to follow: when the API refuses the request.
+ * Reads the stream at `url` until `signal` is aborted or the API refuses the request. After a lost connection or a
+ * failover, it reconnects with the last event id.
  *
- * Sends the last id that it saw. Waits between attempts as the server asks (`retry`),
- * doubled up to 3 s, with jitter so that the guests of a dead node do not return as one.
+ * The delay starts at the server's `retry` value and doubles up to 3 s, with jitter so that the clients of a failed
+ * node do not all reconnect together.
  */
 export async function followEventStream(
   url: string,
@@ -125,18 +125,18 @@ export async function followEventStream(
           ...(lastEventId === undefined ? {} : { "last-event-id": lastEventId }),
         },
         cache: "no-store",
-        priority: "low", // It never ends, and nothing that a page needs to load shall wait behind it.
+        priority: "low", // The stream never ends, so it must not delay the page's other requests.
         credentials,
         signal: attempt.signal,
       });
       if (response.status === 401) return handlers.onUnauthorized();
-      // Only the API itself knows that there is nothing: a proxy says 404 while it takes up its routes.
+      // Only a refusal from the API itself is final. A proxy returns 404 while it is loading its routes.
       if (
         [403, 404, 422].includes(response.status) &&
         response.headers.get("content-type")?.startsWith("application/problem+json") === true
       )
         return;
-      // Without a leader no session can be checked, so a signed-in page gets this instead of the event.
+      // A node without a leader cannot check sessions, so a signed-in page gets a 503 instead of the event.
       if (response.status === 503 && parseData(await response.text()).code === "no_leader")
         handlers.onEvent({ kind: "no_leader", data: {} });
       if (response.ok && response.body !== null) {
@@ -148,7 +148,7 @@ export async function followEventStream(
         });
       }
     } catch {
-      // The node is gone or the line was silent for too long; the next attempt tells.
+      // The node is down or the stream has stalled. The loop reconnects.
     } finally {
       clearTimeout(silence);
       unsubscribe();

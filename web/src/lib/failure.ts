@@ -10,7 +10,7 @@ import { ApiProblem, isProblem } from "~/lib/problem";
  */
 export type Failure = "refused" | "key_used" | "turned_away" | "unknown";
 
-/** These depend on who is signed in, and are checked before the idempotency key. */
+/** The server checks these session-dependent errors before it looks at the idempotency key. */
 const SESSION_CODES = ["register_locked", "password_required", "owner_required", "forbidden", "cross_site_request"];
 
 export function classifyFailure(error: unknown): Failure {

@@ -18,21 +18,21 @@ import type {
 } from "~/client/types.gen";
 
 /**
- * What the first view of a menu asks for.
+ * Hand-written versions of the API calls that the first view of a menu needs.
  *
- * The generated calls are one module, so that whoever wants one loads them all. These are the same, and their
- * addresses and answers are held to the same types.
+ * The generated calls are in one module, so importing one would load them all. The URLs and responses here are checked
+ * against the generated types.
  */
-function reading<Data extends { url: string }, Responses, Errors>(url: Data["url"]) {
+function createGet<Data extends { url: string }, Responses, Errors>(url: Data["url"]) {
   return (options: Omit<Data, "url" | "body">) => client.get<Responses, Errors>({ url, ...options });
 }
 
-export const getMenu = reading<GetMenuData, GetMenuResponses, GetMenuErrors>("/api/v1/bars/{bar}/menu");
-export const getTableName = reading<GetTableNameData, GetTableNameResponses, GetTableNameErrors>(
+export const getMenu = createGet<GetMenuData, GetMenuResponses, GetMenuErrors>("/api/v1/bars/{bar}/menu");
+export const getTableName = createGet<GetTableNameData, GetTableNameResponses, GetTableNameErrors>(
   "/api/v1/bars/{bar}/tables/{table_id}",
 );
-export const listBars = reading<ListBarsData, ListBarsResponses, ListBarsErrors>("/api/v1/bars");
-export const getProfile = reading<GetProfileData, GetProfileResponses, GetProfileErrors>("/api/v1/me");
-export const listFavourites = reading<ListFavouritesData, ListFavouritesResponses, ListFavouritesErrors>(
+export const listBars = createGet<ListBarsData, ListBarsResponses, ListBarsErrors>("/api/v1/bars");
+export const getProfile = createGet<GetProfileData, GetProfileResponses, GetProfileErrors>("/api/v1/me");
+export const listFavourites = createGet<ListFavouritesData, ListFavouritesResponses, ListFavouritesErrors>(
   "/api/v1/me/favourites",
 );

@@ -16,7 +16,7 @@ it("keeps the vowels of scripts that write them as marks", () => {
   expect(fold("ส้ม")).not.toBe(fold("สม"));
 });
 
-it("takes Chinese and Japanese apart by character, and other scripts by word", () => {
+it("splits Chinese and Japanese by character, and other scripts by word", () => {
   expect(foldedWords("金酒 & Tonic")).toEqual(["金", "酒", "tonic"]);
   expect(foldedWords("Gin金酒")).toEqual(["gin", "金", "酒"]);
   expect(foldedWords("लाल शरबत")).toHaveLength(2);

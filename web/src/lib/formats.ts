@@ -1,6 +1,6 @@
 import { formatLocale } from "~/lib/language";
 
-/** A format of `Intl` for the language that the page speaks now, made when it is first needed. */
+/** Returns a getter for an `Intl` formatter in the current locale. Each formatter is created on first use. */
 export function localized<T>(create: (locale: string) => T): () => T {
   const formats = new Map<string, T>();
   return () => {

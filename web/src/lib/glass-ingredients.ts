@@ -61,7 +61,7 @@ const KINDS = [
 
 export type IngredientKind = (typeof KINDS)[number][0];
 
-/** `name` is in lower case. */
+/** Returns the kind of an ingredient. `name` must be in lower case. */
 export function classifyIngredient(name: string): IngredientKind {
   return KINDS.find(([, pattern]) => pattern.test(name))?.[0] ?? "neutral";
 }

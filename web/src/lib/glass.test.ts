@@ -31,7 +31,7 @@ it.each([
   ["Tequila Sunrise", "sunrise", "orange wheel"],
   ["Bloody Mary", "red", "celery"],
   ["Piña Colada", "cream", "pineapple"],
-])("draws the %s %s, with %s", (name, liquid, garnish) => {
+])("draws the %s with %s liquid and the garnish %s", (name, liquid, garnish) => {
   expect(CLASSICS.filter((drink) => drink.name === name).map(drawGlass)).toMatchObject([{ liquid, garnish }]);
 });
 
@@ -57,7 +57,7 @@ it.each([
   ["Mojito", ["White rum", "Mint"], "highball"],
   ["Something new", ["Gin", "Soda water"], "highball"],
   ["Daiquiri", ["White rum", "Lime juice"], "coupe"],
-])("serves a %s in the right glass", (name, ingredients, shape) => {
+])("chooses the right glass for a %s", (name, ingredients, shape) => {
   expect(drawGlass({ name, ingredients }).shape).toBe(shape);
 });
 
@@ -67,11 +67,11 @@ it.each([
   ["马天尼", ["金酒", "干味美思"], "martini", "olive"],
   ["De la casa", ["Ron blanco", "Jugo de lima", "Soda"], "highball", "lime wheel"],
   ["Piña Colada", ["Ron blanco", "Crema de coco"], "hurricane", "none"],
-])("draws %s by the words of its menu", (name, ingredients, shape, garnish) => {
+])("chooses the glass and garnish for %s from non-English ingredients", (name, ingredients, shape, garnish) => {
   expect(drawGlass({ name, ingredients })).toMatchObject({ shape, garnish });
 });
 
-it("colours a Piña Colada by its coconut, although a cola is in its name", () => {
+it("does not colour a Piña Colada as cola, although its name contains that word", () => {
   const colada = drawGlass({ name: "Piña Colada", ingredients: ["White rum", "Coconut cream"] });
   expect(colada.liquid).toBe(drawGlass({ name: "Snow", ingredients: ["Coconut cream"] }).liquid);
 });

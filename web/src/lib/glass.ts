@@ -7,7 +7,7 @@ export type Citrus = "lemon" | "lime" | "orange" | "grapefruit";
 export type Garnish =
   `${Citrus} ${"wheel" | "twist"}` | "none" | "cherry" | "berry" | "leaf" | "olive" | "celery" | "pineapple";
 
-/** The colours at the surface and at the bottom. */
+/** Each liquid's colour at the surface and at the bottom of the glass. */
 export const LIQUIDS = {
   clear: ["#dfe9e8", "#b9ccce"],
   lime: ["#e2e8b4", "#bcc981"],
@@ -45,7 +45,7 @@ export interface GlassDrawing {
   hasFoam: boolean;
 }
 
-/** Applies if the drink meets every condition: a pattern in its name, a kind of ingredient, or one kind of a list. */
+/** A rule applies if the drink meets all its conditions: a name pattern, an ingredient kind, or any kind in a list. */
 type Rule<Result> = readonly [Result, ...(RegExp | IngredientKind | readonly IngredientKind[])[]];
 
 const SOUR = ["lemon", "lime"] as const;
@@ -115,7 +115,7 @@ const SHAPE_RULES: readonly Rule<GlassShape>[] = [
   ["wine", ["wine", "redWine"]],
 ];
 
-/** For a recipe that lists no garnish. */
+/** These rules choose a garnish when the recipe lists none. */
 const GARNISH_RULES: readonly Rule<Garnish>[] = [
   ["olive", "olive"],
   ["cherry", "cherry"],
@@ -145,7 +145,7 @@ const WHEEL = /wheel|wedge|slice|scheibe|spalte|rodaja|rondelle|quartier|片|角
 const FROTHY = /e[sx]presso martini|irish coffee|café irland|浓缩马天尼|爱尔兰咖啡/;
 const ICED: ReadonlySet<GlassShape> = new Set(["rocks", "highball", "hurricane"]);
 
-/** The citrus garnish that an ingredient is, such as "Lemon twist". */
+/** Returns the citrus garnish that an ingredient such as "Lemon twist" names, if any. */
 function asGarnish(ingredient: string): Garnish | undefined {
   const kind = classifyIngredient(ingredient);
   const cut = TWIST.test(ingredient) ? "twist" : WHEEL.test(ingredient) ? "wheel" : undefined;

@@ -1,6 +1,6 @@
 import { reportReachable, reportUnreachable } from "~/lib/connection";
 
-/** Notices a member that is silent or cut off from the others. A connection to it stays open and shows nothing. */
+/** Detects a member that is unresponsive or partitioned. An open connection to such a member reports no error. */
 
 const PART = "heartbeat";
 const RESPONSE_MS_MAX = 1_500;
@@ -12,7 +12,8 @@ export type Probe = (signal: AbortSignal) => Promise<boolean>;
 
 export const pause = (ms: number) => new Promise<void>((resolve) => void setTimeout(resolve, ms));
 
-/** Of the member at `origin`. With `clusterId`, only a member of that cluster counts. */
+/** Creates a readiness probe for the member at `origin`. If `clusterId` is given, the member must be in that
+ * cluster. */
 export function probeOf(origin: string, clusterId?: string): Probe {
   return (signal) =>
     fetch(`${origin}/readyz`, { cache: "no-store", credentials: "omit", signal }).then(
@@ -23,16 +24,14 @@ export function probeOf(origin: string, clusterId?: string): Probe {
 
 export const isReady = (probe: Probe) => probe(AbortSignal.timeout(RESPONSE_MS_MAX));
 
-/**
- * The member to use now: `current` if it is ready, else the first of all that is. Null if none is, which the page
- * then shows as a lost connection.
- */
+/** Returns `current` if it is ready, or else the first member that becomes ready. Returns null if none does, which the
+ * page shows as a lost connection. */
 export async function findReady<T extends { probe: Probe }>(current: T, others: readonly T[]): Promise<T | null> {
   if (await isReady(current.probe)) return current;
   const search = new AbortController();
   const deadline = setTimeout(() => search.abort(), SEARCH_MS_MAX);
   const waitFor = async (member: T): Promise<T> => {
-    // After an election all are ready at once, and the page need not move.
+    // The current member gets a head start: after an election all members are ready, and the page need not move.
     if (member !== current) await pause(SEARCH_PAUSE_MS * (1 + Math.random() / 2));
     while (!search.signal.aborted) {
       if (await member.probe(search.signal)) return member;
@@ -46,8 +45,8 @@ export async function findReady<T extends { probe: Probe }>(current: T, others: 
   return found;
 }
 
-/** Calls `check`, which says whether the bar is in reach, every `intervalMs` and whenever the page is looked at
- * again. Returns what stops it. */
+/** Calls `check` every `intervalMs` and whenever the page becomes visible. `check` returns whether the server is
+ * reachable. Returns a stop function. */
 export function startHeartbeat(check: () => Promise<boolean>, intervalMs: number): () => void {
   let isStopped = false;
   let isChecking = false;

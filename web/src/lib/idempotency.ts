@@ -1,8 +1,7 @@
 /**
- * A key for one intended change, sent with every attempt at it so that only one can count.
+ * Creates the key that all attempts at one change share, so that the server applies the change only once.
  *
- * `crypto.randomUUID` exists only on HTTPS; a home bar may well be plain HTTP on the house's
- * network, so this takes 128 random bits itself.
+ * The key is 128 random bits. `crypto.randomUUID` needs HTTPS, and home bars often use plain HTTP.
  */
 export function createIdempotencyKey(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));

@@ -6,7 +6,7 @@ import { ConnectionLost, parseProblem } from "~/lib/problem";
 
 afterEach(cleanup);
 
-/** Whether the attempt after a lost response and then `outcome` still has the first key. Null is a success. */
+/** Whether the third attempt reuses the key, after a lost response and then `outcome`. Null means success. */
 async function keepsKey(outcome: Error | null, keepsKeyOnRefusal = false): Promise<boolean> {
   const keys: string[] = [];
   const client = new QueryClient();
@@ -37,14 +37,14 @@ it.each([
   [403, "customer_blocked", false],
   [409, "insufficient_stock", false],
   [422, "unit_mismatch", false],
-])("after a %i (%s), keeps the key: %s", async (status, code, isKept) => {
+])("after a %i (%s), reuses the idempotency key: %s", async (status, code, isKept) => {
   expect(await keepsKey(parseProblem(status, { code }))).toBe(isKept);
 });
 
-it("takes a new key after a success", async () => {
+it("uses a new idempotency key after a success", async () => {
   expect(await keepsKey(null, true)).toBe(false);
 });
 
-it("keeps the key after a refusal that the server does not store", async () => {
+it("reuses the idempotency key after a refusal if keepsKeyOnRefusal is set", async () => {
   expect(await keepsKey(parseProblem(409, { code: "till_short" }), true)).toBe(true);
 });

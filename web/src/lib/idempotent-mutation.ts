@@ -7,7 +7,7 @@ export type KeyHeader = { "Idempotency-Key": string };
 
 interface Options<T, V> extends Omit<UseMutationOptions<T, Error, V>, "mutationFn"> {
   mutationFn(variables: V, headers: KeyHeader): Promise<T>;
-  /** For tabs and the till, which store no refusals: with a new key, a delayed earlier attempt could count as well. */
+  /** Set this for tabs and the till. They store no refusals, so with a new key a delayed attempt could also apply. */
   keepsKeyOnRefusal?: boolean;
 }
 

@@ -10,7 +10,7 @@ const LONG_AGO = 1e12;
 const menu = { queryKey: ["menu", "owl"], meta: { isKept: true, isPublic: true } };
 const orders = { queryKey: ["orders"], meta: { isKept: true } };
 
-/** A visit that has seen `data`, and ends. */
+/** Simulates a visit that loads these queries and stores them for offline use. */
 function visit(...seen: { queryKey: string[]; meta: Record<string, unknown>; data: unknown }[]): void {
   const client = new QueryClient();
   for (const { queryKey, meta, data } of seen) {
@@ -21,7 +21,7 @@ function visit(...seen: { queryKey: string[]; meta: Record<string, unknown>; dat
   client.clear();
 }
 
-/** What the next visit shows under `queryKey` when the bar is out of reach. */
+/** Returns the data that the next visit shows for `queryKey` while offline. */
 function readOffline({ queryKey, meta }: typeof orders) {
   const client = new QueryClient();
   persistQueries(client);
@@ -47,14 +47,14 @@ afterEach(() => {
   localStorage.clear();
 });
 
-it("shows the last menu and one's own orders without a network, with their age", () => {
+it("restores the last menu and the user's orders offline, with their age", () => {
   visit({ ...menu, data: "Negroni" }, { ...orders, data: "order 7" });
   expect(readOffline(menu)).toEqual({ data: "Negroni", updatedAt: LONG_AGO });
   onlineManager.setOnline(true);
   expect(readOffline(orders)).toEqual({ data: "order 7", updatedAt: LONG_AGO });
 });
 
-it("keeps nothing that was not asked to be", () => {
+it("does not store a query that lacks meta.isKept", () => {
   visit({ queryKey: ["stock"], meta: {}, data: "secret" });
   expect(JSON.stringify(localStorage)).not.toContain("secret");
 });
@@ -62,26 +62,26 @@ it("keeps nothing that was not asked to be", () => {
 it.each([
   ["signs out", forgetAccount],
   ["is signed out", endSession],
-])("forgets one's own orders when somebody %s, and keeps the menu", (_, leave) => {
+])("deletes cached orders but keeps the cached menu when the user %s", (_, leave) => {
   visit({ ...menu, data: "Negroni" }, { ...orders, data: "order 7" });
   leave();
   expect(JSON.stringify({ ...localStorage })).not.toContain("order 7");
   expect(readOffline(menu).data).toBe("Negroni");
 });
 
-it("writes nothing of an account that is being signed out", () => {
-  forgetAccount(); // The page is still there, and loads anew.
+it("stores no private data while the account is being signed out", () => {
+  forgetAccount(); // The page keeps running until it reloads.
   visit({ ...orders, data: "order 7" });
   expect(JSON.stringify({ ...localStorage })).not.toContain("order 7");
 });
 
-it("shows nobody the orders of somebody else", () => {
+it("does not restore one account's cached orders for another account", () => {
   visit({ ...orders, data: "order 7" });
   rememberAccount(BOB);
   expect(readOffline(orders).data).toBeUndefined();
 });
 
-it("is bounded: the newest answers that fit", () => {
+it("limits the number and total size of cached responses", () => {
   const seen = Array.from({ length: 20 }, (_, index) => ({ ...menu, queryKey: ["menu", `bar-${index}`], data: "x" }));
   visit(...seen, { ...menu, queryKey: ["menu", "huge"], data: "x".repeat(1_000_000) });
   const kept = localStorage.getItem("bitebyte.answers.public") ?? "";

@@ -4,14 +4,14 @@ import { lastHeartbeatAt } from "~/lib/live-stream";
 import { readStored, writeStored } from "~/lib/storage";
 
 /**
- * What can be read without a network: the last answers to queries with `meta.isKept`.
+ * The offline cache: stores the latest responses of queries with `meta.isKept` in local storage.
  *
- * They are shown only while the bar cannot be reached, with their age. What belongs to an account is
- * kept apart and goes with it (`forgetAccount`).
+ * They are shown, with their age, only while the server is unreachable. An account's responses are stored separately,
+ * and `forgetAccount` deletes them.
  */
 
-const ANSWERS_MAX = 8; // Of each kind: the last menus, and a list of orders with those that were looked at.
-const CHARS_MAX = 700_000; // Of each kind: the cart needs room, too, and some browsers give 2.5 million.
+const ANSWERS_MAX = 8; // Per storage key. Enough for recent menus, or an order list and the orders opened.
+const CHARS_MAX = 700_000; // Per storage key. Some browsers allow only 2.5 million, and the cart needs space too.
 const WRITE_DELAY_MS = 1_000; // A busy bar's menu changes several times a second.
 
 const PUBLIC = "answers.public";
@@ -24,7 +24,7 @@ interface KeptAnswer {
 }
 
 interface Kept {
-  /** Whose answers these are; null: anybody's. */
+  /** The account that owns these responses, or null for public ones. */
   accountId: string | null;
   answers: KeptAnswer[];
 }
@@ -39,12 +39,12 @@ function readAnswers(name: string, accountId: string | null): KeptAnswer[] {
   return kept?.accountId === accountId ? kept.answers : [];
 }
 
-/** The account that this browser will be signed in with when it loads the next page. */
+/** Returns the account id in local storage, which the next page load will use. */
 function storedAccountId(): string | null {
   return readStored("account", (value) => (value as { id?: string } | null)?.id ?? null);
 }
 
-/** The newest that fit. */
+/** Returns the newest responses that fit within the count and size limits. */
 function selectAnswers(answers: readonly KeptAnswer[]): KeptAnswer[] {
   let chars = 0;
   return answers
@@ -71,13 +71,13 @@ function write(queryClient: QueryClient, name: string): void {
 
 const confirmedAt = new WeakMap<Query, number>();
 
-/** When its data was last known to be current: a heartbeat says that nothing on the page has changed. */
+/** Returns when a query's data was last known to be current. A stream heartbeat confirms that it is unchanged. */
 export const currentAt = (query: Query) => Math.max(query.state.dataUpdatedAt, confirmedAt.get(query) ?? 0);
 
 const isKept = ({ meta }: Query) => meta?.isKept === true;
 const nameOf = ({ meta }: Query) => (meta?.isPublic === true ? PUBLIC : OWN);
 
-/** The answer that was kept for `key`, if there is one that this account may see. */
+/** Returns the stored response for `key`, if it is public or belongs to the current account. */
 export function findPersisted(key: QueryKey): KeptAnswer | undefined {
   const hash = hashKey(key);
   return [...readAnswers(PUBLIC, null), ...readAnswers(OWN, accountStore.get()?.id ?? "")].find(
@@ -91,7 +91,7 @@ function restore(query: Query): void {
   if (kept !== undefined) query.setData(kept.data, { updatedAt: kept.updatedAt, manual: true });
 }
 
-/** Keeps answers from now on, and shows the kept ones whenever the bar is out of reach. */
+/** Starts storing query results, and restores them whenever the server is unreachable. */
 export function persistQueries(queryClient: QueryClient): void {
   const queries = queryClient.getQueryCache();
   const changed = new Set<string>();
@@ -125,7 +125,7 @@ export function persistQueries(queryClient: QueryClient): void {
     }
   });
   addEventListener("pagehide", flush);
-  // What was answered or lost before this was loaded.
+  // Catches up on responses that arrived, or a connection that was lost, before this module loaded.
   for (const query of queries.getAll()) if (isKept(query)) changed.add(nameOf(query));
   flush();
   if (!onlineManager.isOnline()) queries.getAll().forEach(restore);

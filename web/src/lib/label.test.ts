@@ -10,6 +10,6 @@ it.each([
     { allergens: ["eggs", "nuts"], may_contain: ["nuts"], allergens_incomplete: false },
     "Contains eggs · May contain nuts",
   ],
-])("tells “none” from “not declared”: %j", (label, text) => {
+])("distinguishes “no allergens” from “not declared” for the label %j", (label, text) => {
   expect(describeContents(label)).toBe(text);
 });

@@ -4,10 +4,10 @@ import { describeAllergens, nameAllergen } from "~/lib/allergens";
 import { localized } from "~/lib/formats";
 import { joinNames } from "~/lib/lists";
 
-/** What a node says is in a drink. An older node, or a menu kept from one, says less: that is undeclared. */
+/** A drink's allergen and alcohol label. Older nodes and cached menus omit fields, which count as undeclared. */
 export type Label = Partial<Omit<LabelAnswer, "allergens">> & { allergens: readonly string[] };
 
-/** "Contains eggs. May contain nuts", "No allergens" or "Allergens not declared": never empty. */
+/** Returns text such as "Contains eggs · May contain nuts", "No allergens" or "Allergens not declared", never "". */
 export function describeLabel(label: Label = { allergens: [] }): string {
   const { allergens, may_contain: possible = [] } = label;
   const isDeclared = label.allergens_incomplete === false;
@@ -25,7 +25,7 @@ export function describeLabel(label: Label = { allergens: [] }): string {
 
 const strength = localized((locale) => new Intl.NumberFormat(locale, { style: "percent", maximumFractionDigits: 1 }));
 
-/** Empty if it is not known. */
+/** Describes the alcohol content, or returns "" if it is unknown. */
 export function describeAlcohol(abvPermille: number | null = null): string {
   if (abvPermille === null) return "";
   if (abvPermille === 0) return t`Alcohol-free`;
@@ -33,7 +33,7 @@ export function describeAlcohol(abvPermille: number | null = null): string {
   return t`${percent} ABV`;
 }
 
-/** Allergens and alcohol in one line. */
+/** Describes a drink's allergens and alcohol content in one line. */
 export function describeContents(label: Label | undefined): string {
   return [describeLabel(label), describeAlcohol(label?.abv_permille)].filter(Boolean).join(" · ");
 }

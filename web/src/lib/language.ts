@@ -11,7 +11,7 @@ import { createStore, useStore } from "~/lib/store";
 
 export { matchLanguage, type Language } from "~/early/catalogues";
 
-/** The languages of the site, as their readers call them. */
+/** The native name of each supported language. */
 export const LANGUAGE_NAMES: Readonly<Record<Language, string>> = {
   en: "English",
   "zh-CN": "简体中文",
@@ -40,18 +40,18 @@ async function speak(locale: string): Promise<void> {
   language.set(locale);
 }
 
-/** Loads the words that every page needs. Nothing is drawn before. */
+/** Loads the messages that every page needs. The first render waits for this. */
 export async function startLanguage(): Promise<void> {
   await speak(language.get());
 }
 
-/** Speaks `chosen` from now on, on this device. */
+/** Switches the page to `chosen`, and saves the choice on this device. */
 export async function chooseLanguage(chosen: Language): Promise<void> {
   keepLanguage(chosen);
   await speak(chosen);
 }
 
-/** Loads a page or a part of one together with the words that a guest who looks at the menu does without. */
+/** Wraps a lazy import so that it also loads message catalogues that are not part of the menu's first view. */
 export function withCatalogues<T>(
   loadPage: () => Promise<T>,
   catalogues: readonly Catalogue[] = ["order", "rest"],
@@ -62,13 +62,13 @@ export function withCatalogues<T>(
   };
 }
 
-/** Loads words before somebody needs them. They stay there when another language is chosen. */
+/** Loads a message catalogue ahead of its use. It is also loaded for any language that is chosen later. */
 export function loadCatalogue(catalogue: Catalogue): Promise<void> {
   wanted.add(catalogue);
   return load(language.get(), catalogue);
 }
 
-/** Calls `listener` whenever the page begins to speak another language. */
+/** Calls `listener` whenever the page's language changes. */
 export function onLanguageChosen(listener: () => void): void {
   language.subscribe(listener);
 }
@@ -81,13 +81,13 @@ export function currentLanguage(): string {
   return language.get();
 }
 
-/** The browser's own region of the language, which decides how dates and numbers are written. */
+/** Adds the browser's region to the language, because the region decides how dates and numbers are formatted. */
 function formatLocaleOf(locale: string): string {
   const base = locale.split("-")[0] ?? locale;
   return navigator.languages.find((tag) => tag.split("-")[0] === base) ?? locale;
 }
 
-/** What `Intl` is to write dates, numbers and money for. */
+/** Returns the `Intl` locale for dates, numbers and money. */
 export function formatLocale(): string {
   return formatLocaleOf(language.get());
 }

@@ -4,11 +4,11 @@ import { createStore, useStore } from "~/lib/store";
 /** The origins for links that other devices open. Pages get them through `components/staff/shared-link.tsx`. */
 
 export interface LinkOrigins {
-  /** What shared links start with. This page's own address may be that of one machine, or localhost. */
+  /** The origin for shared links. The page's own origin may be a single machine's address, or localhost. */
   origin: string;
-  /** An origin that needs no mDNS, if `origin` does. */
+  /** An alternative origin that works without mDNS, if `origin` needs mDNS. */
   fallback: string | undefined;
-  /** Neither the server nor this page's address names the machine on the network, so the user has to. */
+  /** True if the user must enter the network address, because neither the server nor the page's URL provides it. */
   needsAddress: boolean;
 }
 
@@ -17,7 +17,7 @@ const LOOPBACK_HOST = /^((.+\.)?localhost\.?|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$
 
 const typedOrigin = createStore(readStored(STORED_AS, (value) => parseAddress(String(value))));
 
-/** Whether the URL leads whichever device opens it back to that device. */
+/** Whether the URL's host is a loopback address, which no other device can use. */
 export function isLoopback(url: string): boolean {
   return LOOPBACK_HOST.test(parseUrl(url)?.hostname ?? "");
 }
@@ -30,7 +30,7 @@ function parseUrl(text: string): URL | null {
   }
 }
 
-/** The origin that a user means by `text`, or null if phones cannot open it. A bare host gets this page's port. */
+/** Parses a typed address into an origin, or null if phones cannot open it. A bare host gets this page's port. */
 export function parseAddress(text: string): string | null {
   const isBare = !text.includes("://");
   const url = parseUrl(isBare ? `${location.protocol}//${text}` : text);

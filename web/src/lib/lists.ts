@@ -1,6 +1,6 @@
 import { plural, t } from "@lingui/core/macro";
 
-/** "gin, lime, sugar". With `countMax` no more than that many, and how many more of `total` there are. */
+/** Joins names, as in "gin, lime, sugar". After `countMax` names, the rest of `total` becomes "and 2 more". */
 export function joinNames(names: readonly string[], countMax = names.length, total = names.length): string {
   const shown = names.slice(0, countMax).join(t({ message: ", ", comment: "Between the things of a list" }));
   const left = total - countMax;

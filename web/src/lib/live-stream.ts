@@ -4,15 +4,15 @@ import { followEventStream, type StreamEvent } from "~/lib/event-stream";
 import { followers, isLeaderless, type Follower, type TopicState } from "~/lib/live";
 import { createStore } from "~/lib/store";
 
-/** The page's one stream: over HTTP/1.1 a browser has six connections for all its tabs. */
+/** Serves all topics over one stream, because over HTTP/1.1 a browser has six connections for all its tabs. */
 
 const PART = "stream";
-const TOPICS_MAX = 12; // As the API has it. Any others are polled.
+const TOPICS_MAX = 12; // The API's limit. Further topics are polled.
 const LINGER_MS = 5_000; // The next page often wants the same topics.
 const POLL_MS = 10_000;
 export const USUAL_HEARTBEAT_S = 10;
 
-/** How often the page wants to hear that its node is ready, and when it last did. */
+/** The heartbeat interval that the page requests from its node, and the time of the last heartbeat. */
 export const heartbeatS = createStore(USUAL_HEARTBEAT_S);
 export const lastHeartbeatAt = createStore(0);
 
@@ -29,21 +29,21 @@ let mayPoll = true;
 let timer: ReturnType<typeof setTimeout> | undefined;
 let stopLive: (() => void) | undefined;
 const states = new Map<string, TopicState>();
-const told = new WeakMap<Follower, TopicState>();
+const delivered = new WeakMap<Follower, TopicState>();
 
 function wantedTopics(): string[] {
   const all = followers.get();
   if (document.hidden && !all.some(({ handlers }) => handlers.current.staysInBackground === true)) return [];
-  // The bell loads late, and would open the stream a second time.
+  // Subscribes to `me` at once. Otherwise the notification bell, which loads late, would reopen the stream.
   const own = accountStore.get() === null ? [] : ["me"];
   return [...new Set([...own, ...all.map(({ topic }) => topic)])].slice(0, TOPICS_MAX).toSorted();
 }
 
-function tellFollowers(): void {
+function notifyFollowers(): void {
   for (const follower of followers.get()) {
     const state = states.get(follower.topic);
-    if (state === undefined || told.get(follower) === state) continue;
-    told.set(follower, state);
+    if (state === undefined || delivered.get(follower) === state) continue;
+    delivered.set(follower, state);
     follower.handlers.current.onState(state);
   }
 }
@@ -60,7 +60,7 @@ function onEvent({ kind, data }: StreamEvent): void {
     snapshot: before?.snapshot ?? ++snapshots,
     updates: before === undefined ? 0 : before.updates + 1,
   });
-  tellFollowers();
+  notifyFollowers();
 }
 
 function onLost(): void {
@@ -75,7 +75,8 @@ function close(): void {
   reportReachable(PART);
 }
 
-/** At most once per interval: a poll can remount followers, whose stream is then refused again. */
+/** Polls the topics that the stream does not serve, at most once per interval. A poll can remount followers, whose
+ * stream would be refused and trigger another poll. */
 function pollUnserved(): void {
   if (!mayPoll) return;
   for (const { topic, handlers } of followers.get()) {
@@ -102,7 +103,7 @@ async function reopen(): Promise<void> {
     { signal: opened.stop.signal, credentials: opened.accountId === undefined ? "omit" : "same-origin" },
   );
   if (stream !== opened) return;
-  // Refused: a right has ended, or the node is of an earlier release. Reads will say which.
+  // The API refused the stream: access was revoked, or the node runs an older release. Polling shows which.
   close();
   pollUnserved();
 }
@@ -117,16 +118,16 @@ function reconcile(): void {
     wanted.every((topic) => open.includes(topic));
   if (!isEnough || (document.hidden && wanted.length === 0)) void reopen();
   else if (wanted.length < open.length) timer = setTimeout(reopen, LINGER_MS);
-  tellFollowers();
+  notifyFollowers();
 }
 
-/** After all components of one render have said what they follow. */
+/** Defers the reconciliation until all components of the current render have subscribed. */
 function reconcileSoon(): void {
   clearTimeout(timer);
   timer = setTimeout(reconcile);
 }
 
-/** Serves the followers from now on, unless that is done already. Returns what stops it. */
+/** Starts the live stream, unless it is running already. Returns a stop function. */
 export function startLive(): () => void {
   if (stopLive !== undefined) return stopLive;
   const stops = [followers, accountStore, heartbeatS].map((store) => store.subscribe(reconcileSoon));
@@ -136,10 +137,10 @@ export function startLive(): () => void {
   const polling = setInterval(() => {
     mayPoll = true;
     if (stream === undefined) reconcileSoon();
-    else if (stream === previous) pollUnserved(); // A new stream has its snapshots on the way.
+    else if (stream === previous) pollUnserved(); // A new stream is still waiting for its snapshots.
     previous = stream;
   }, POLL_MS);
-  // Without followers the first page is not drawn yet.
+  // If there are no followers, the first page has not rendered yet.
   if (followers.get().length > 0) reconcileSoon();
   stopLive = () => {
     for (const stop of stops) stop();

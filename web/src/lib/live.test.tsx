@@ -51,7 +51,7 @@ function send(kind: string, items: object) {
   return pass(1);
 }
 
-it("keeps one stream for all topics, and drops those that nobody follows", async () => {
+it("uses one stream for all topics, and drops topics that have no subscriber", async () => {
   await show("menu:a");
   const second = await show("bar:a");
   expect(open()).toEqual(["bar:a,menu:a"]);
@@ -60,7 +60,7 @@ it("keeps one stream for all topics, and drops those that nobody follows", async
   expect(open()).toEqual(["menu:a"]);
 });
 
-it("applies updates, and gives a later follower the result without a request", async () => {
+it("applies updates, and gives a later subscriber the current state without a request", async () => {
   await show("menu:a");
   await send("snapshot", { gin: 1, rum: 2 });
   await send("update", { gin: null, rye: 3 });
@@ -70,7 +70,7 @@ it("applies updates, and gives a later follower the result without a request", a
   expect(onPoll).not.toHaveBeenCalled();
 });
 
-it("forgets what was removed while the connection was lost", async () => {
+it("drops items that were removed while the stream was disconnected", async () => {
   const { container } = await show("menu:a");
   await send("snapshot", { gin: 1 });
   streams[0]?.body.close();
@@ -79,13 +79,13 @@ it("forgets what was removed while the connection was lost", async () => {
   expect(container.textContent).toBe("rum,2");
 });
 
-it("polls behind a proxy that holds the stream back", async () => {
+it("falls back to polling when a proxy buffers the stream", async () => {
   await show("menu:a");
   await pass(21_000);
   expect(onPoll).toHaveBeenCalledOnce();
 });
 
-it("polls, and no longer says that it reconnects, once the stream is refused", async () => {
+it("falls back to polling and clears the reconnecting state when the API refuses the stream", async () => {
   const fetch = vi
     .fn(async () => new Response("{}", { status: 404, headers: { "content-type": "application/problem+json" } }))
     .mockRejectedValueOnce(new TypeError("refused"));

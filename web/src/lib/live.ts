@@ -1,23 +1,23 @@
 import { useEffect, useRef } from "react";
 import { createStore } from "~/lib/store";
 
-/** What the page follows. `live-stream.ts` serves all of it with one stream, and is not in the first view. */
+/** Topic subscriptions. `live-stream.ts`, which loads after the first view, serves them all over one stream. */
 
 export interface TopicState<Items = Record<string, unknown>> {
-  /** All of them, with the updates applied. */
+  /** All items of the topic, with the updates applied. */
   items: Items;
-  /** They are at least as new as this log index. */
+  /** The items are at least as new as this log index. */
   index: number;
-  /** Which of the page's snapshots this began with, and how many updates have followed. */
+  /** The sequence number of the snapshot that this state began with. `updates` counts the updates since. */
   snapshot: number;
   updates: number;
 }
 
 export interface TopicHandlers<Items = Record<string, unknown>> {
   onState(state: TopicState<Items>): void;
-  /** Called regularly while the stream does not work: read instead. */
+  /** Called periodically while the stream is unavailable, so that the follower can refetch instead. */
   onPoll(): void;
-  /** Keep the stream while the tab is in the background. Off: it resumes when it is looked at. */
+  /** Keeps the stream open in a background tab. By default, it closes until the tab is visible again. */
   staysInBackground?: boolean;
 }
 
@@ -31,7 +31,7 @@ export const isLeaderless = createStore(false);
 
 export const followers = createStore<readonly Follower[]>([]);
 
-/** Follows a topic of `GET /live` while the component is on the page; null follows nothing. */
+/** Subscribes to a topic of `GET /live` while the component is mounted. A null topic subscribes to nothing. */
 export function useTopic<Items = Record<string, unknown>>(topic: string | null, latest: TopicHandlers<Items>): void {
   const handlers = useRef(latest);
   useEffect(() => {

@@ -1,10 +1,10 @@
 import { createStore } from "~/lib/store";
 
-/** A member of the cluster, as this page reaches it. */
+/** A cluster member that this page can send requests to. */
 export interface Member {
-  /** Empty for the one that served the page. */
+  /** The member's origin, or "" for the member that served the page. */
   origin: string;
-  /** Calls of `fetchFromMember` that wait for their response. */
+  /** The number of `fetchFromMember` calls in flight. */
   pending: number;
   fetch(input: RequestInfo | URL, init?: RequestInit): Promise<Response>;
 }
@@ -16,13 +16,14 @@ export const currentMember = createStore<Member>({
   fetch: (input, init) => fetch(input, init),
 });
 
-/** Names the other members, in a page that may move to them (docs/internals/browser-failover.md). */
+/** Finds the meta tag that lists the members. Only pages that can fail over have it
+ * (docs/internals/browser-failover.md). */
 export function findMembersTag(): HTMLMetaElement | null {
   return document.querySelector(`meta[name="bitebyte-members"][data-origin="${location.origin}"]`);
 }
 
-/** `fetch` from the current member. Fails like a lost connection if the page moves before the whole body has arrived:
- * a dead machine would keep it waiting for minutes. */
+/** Calls `fetch` on the current member. If the page fails over before the whole body has arrived, the call fails like a
+ * lost connection, because a dead machine would keep it waiting for minutes. */
 export async function fetchFromMember(input: RequestInfo | URL, init?: RequestInit): Promise<Response> {
   const attempt = new AbortController();
   const signal = init?.signal ?? (input instanceof Request ? input.signal : undefined);
@@ -36,7 +37,7 @@ export async function fetchFromMember(input: RequestInfo | URL, init?: RequestIn
     // A download can be hundreds of megabytes, and the browser may keep a blob on disk.
     if (response.headers.has("Content-Disposition")) return new Response(await response.blob(), response);
     const body = await response.arrayBuffer();
-    return new Response(body.byteLength > 0 ? body : null, response); // A 204 may not have one.
+    return new Response(body.byteLength > 0 ? body : null, response); // A 204 must have no body.
   } finally {
     member.pending -= 1;
     unsubscribe();

@@ -15,20 +15,20 @@ const SCRIPTS = new Map(
   }),
 );
 
-/** What a person reads in a price of that locale, exactly, in the currency's minor unit. */
+/** Parses a formatted price as a reader in that locale would, into exact minor units. */
 function readAsPersonDoes(text: string, locale: string, digits: number): number {
   const { numerals = [], point = "" } = SCRIPTS.get(locale) ?? {};
   const characters = [...text]
     .map((character) => (numerals.includes(character) ? String(numerals.indexOf(character)) : character))
     .join("");
-  // Symbols such as "kr." and "S/." have points of their own: only what stands between digits counts.
+  // Currency symbols such as "kr." and "S/." contain points, so only the text between digits is parsed.
   const price = /\d(?:.*\d)?/.exec(characters)?.[0] ?? "";
   const [whole = "", fraction = ""] = price.split(point);
   const minor = Number(whole.replaceAll(/\D/g, "") + fraction.padEnd(digits, "0"));
   return /[-−]/.test(characters) ? -minor : minor;
 }
 
-it.each(CURRENCIES)("%s is read as it was counted, in every locale", (currency) => {
+it.each(CURRENCIES)("formats %s amounts without losing precision in any locale", (currency) => {
   const digits = MINOR_UNIT_DIGITS[currency] ?? -1;
   for (const amountMinor of AMOUNTS_MINOR) {
     for (const locale of LOCALES) {
@@ -46,7 +46,7 @@ it.each([
   [1_200, "EUR", "12.00"],
   [1_250, "JPY", "1,250"],
   [1_250, "KWD", "1.250"],
-])("writes %i of %s as people do where it is money", (amountMinor, currency, digits) => {
+])("formats %i minor units of %s with the currency's usual decimal places", (amountMinor, currency, digits) => {
   expect(formatMoney(amountMinor, currency, "en-GB").replaceAll(/[^\d.,]/g, "")).toBe(digits);
 });
 
@@ -55,6 +55,6 @@ it.each([
   [1_250, "EUR", "12.50"],
   [1_250, "JPY", "1250"],
   [1_250, "KWD", "1.250"],
-])("puts %i of %s into a field with a point and all its digits", (amountMinor, currency, text) => {
+])("formats %i minor units of %s for an input field with all decimal places", (amountMinor, currency, text) => {
   expect(moneyForField(amountMinor, currency)).toBe(text);
 });

@@ -2,17 +2,17 @@ import { formatLocale } from "~/lib/language";
 import { MINOR_UNIT_DIGITS } from "~/client/currencies.gen";
 
 /**
- * Money is an integer of the currency's minor unit; it becomes text only here.
+ * Formats money, which is an integer in the currency's minor unit everywhere else.
  *
- * How many digits are minor is the server's to say (ISO 4217). Browsers know how many people print,
- * which is another number for HUF, IDR, COP and a dozen more.
+ * The number of minor digits comes from the server (ISO 4217). Browsers only know how many digits are usually printed,
+ * which differs for HUF, IDR, COP and a dozen other currencies.
  */
 
 const formats = new Map<string, Intl.NumberFormat>();
 
-/** How many digits of an amount are after the point. */
+/** Returns the currency's number of decimal places. */
 export function minorUnitDigits(currency: string): number {
-  return MINOR_UNIT_DIGITS[currency] ?? 2; // A currency younger than this page; nearly all have two.
+  return MINOR_UNIT_DIGITS[currency] ?? 2; // Nearly all currencies have two, so assume that for a new one.
 }
 
 function createFormat(currency: string, locale: string): Intl.NumberFormat {
@@ -27,7 +27,7 @@ function createFormat(currency: string, locale: string): Intl.NumberFormat {
   });
 }
 
-/** `1250, "EUR"` as a person writes it, by default in the language of the page. */
+/** Formats an amount in minor units for display, such as `1250, "EUR"` as €12.50. */
 export function formatMoney(amountMinor: number, currency: string, locale = formatLocale()): string {
   const key = `${currency} ${locale}`;
   let format = formats.get(key);
@@ -38,12 +38,12 @@ export function formatMoney(amountMinor: number, currency: string, locale = form
   return format.format(amountMinor / 10 ** minorUnitDigits(currency));
 }
 
-/** What a guest pays. What is free has no price, which is all that party mode needs. */
+/** Formats a price, or returns "" if it is zero. This is how party mode hides prices. */
 export function formatPrice(amountMinor: number, currency: string): string {
   return amountMinor === 0 ? "" : formatMoney(amountMinor, currency);
 }
 
-/** `1250, "EUR"` as `12.50`: what a field for a price begins with. */
+/** Formats an amount as the initial value of a price field, such as `1250, "EUR"` as `12.50`. */
 export function moneyForField(amountMinor: number, currency: string): string {
   const digits = minorUnitDigits(currency);
   return (amountMinor / 10 ** digits).toFixed(digits);

@@ -1,4 +1,4 @@
-/** In the place of the generated client's own stream, which nobody calls: a guest need not load it. */
+/** Replaces the generated client's unused event stream code, so that guests do not download it. */
 export function createSseClient(): never {
   throw new Error("Events are followed by lib/event-stream.");
 }

@@ -2,16 +2,16 @@ import type { QueryClient } from "@tanstack/react-query";
 import { accountStore } from "~/lib/account-store";
 import { persistQueries } from "~/lib/kept-answers";
 
-const WORKER_DELAY_MS = 1_500; // It fetches all pages of guests; the one that is open has the network first.
+const WORKER_DELAY_MS = 1_500; // The worker downloads every guest page, so let the open page load first.
 
-/** A guest's files are kept for everybody. Who works at a bar gets the others, too, so that an update of the
- * site takes no page away from under them. */
+/** Asks the service worker to cache the staff pages too, so that a site update does not break them for staff who have
+ * the site open. Guest pages are cached for everybody. */
 function keepStaffFiles(): void {
   if (accountStore.get()?.role === "merchant") navigator.serviceWorker.controller?.postMessage("keep_staff_files");
 }
 
-/** Lets the site open, and be read, without a network. Over plain HTTP browsers have no workers: pages that
- * are open then still keep what they show. */
+/** Enables the offline cache and the service worker. Browsers allow no service worker over plain HTTP, where only pages
+ * that are already open keep working offline. */
 export function workOffline(queryClient: QueryClient): void {
   persistQueries(queryClient);
   if (!import.meta.env.PROD || !("serviceWorker" in navigator)) return;
@@ -19,8 +19,8 @@ export function workOffline(queryClient: QueryClient): void {
   accountStore.subscribe(keepStaffFiles);
   keepStaffFiles();
   setTimeout(() => {
-    // Refused where storage is forbidden or the certificate is not trusted; the site then needs its network.
-    // A classic script, since it imports nothing: not every supported browser runs a worker as a module.
+    // Registration fails if storage is blocked or the certificate is untrusted. The site then works only online. The
+    // worker is a classic script without imports, because some supported browsers lack module workers.
     navigator.serviceWorker.register("/worker.js").catch(() => undefined);
   }, WORKER_DELAY_MS);
 }

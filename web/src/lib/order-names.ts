@@ -1,14 +1,14 @@
 import { menuTranslator, type Named, type ShownName } from "~/lib/translations";
 
-/** Carts and orders hold the bar's own names. These are the same for readers of the page. */
+/** Translates the names in carts and orders, which are stored in the bar's language, into the page's language. */
 export interface OrderNames {
-  /** By `name` alone where the drink is not known, or not any more. */
+  /** Falls back to `name` if the drink is unknown or has been removed. */
   drink(productId: string, name: string): ShownName;
-  /** Also of a group of choices, or an option. */
+  /** Also translates the names of choice groups and options. */
   ingredient(name: string): ShownName;
 }
 
-/** The names by a bar's `texts` and its `drinks`, by id; the bar's own while these are not there. */
+/** Builds the translator from a bar's `texts` and its `drinks` by id. Without them, names stay untranslated. */
 export function orderNamesOf(
   texts?: Parameters<typeof menuTranslator>[0],
   drinks?: ReadonlyMap<string, Named>,

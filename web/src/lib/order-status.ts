@@ -5,27 +5,27 @@ import type { OrderAnswer } from "~/client/types.gen";
 export type OrderStatus = OrderAnswer["status"];
 
 export interface StatusText {
-  /** The answer to "what is happening?". */
+  /** The heading on the guest's order page. */
   headline: string;
   detail: string;
   short: string;
   tone: "good" | "warn" | "bad" | "accent" | "plain";
   /** How full the drawn glass is, 0 to 1. */
   level: number;
-  /** The button on the board that takes an order there. */
+  /** The label of the board button that moves an order to this status. */
   button: string;
-  /** What an inbox says of the order with that number. */
+  /** Returns the notification text for the order with this number. */
   news(order: string): string;
-  /** "Tell it when …": what a webhook waits for. */
+  /** The label of this status in the list of webhook events. */
   event: string;
 }
 
-/** The words for a status, in the language of the page. */
+/** Returns the texts for a status in the page's language. */
 export function statusTexts(status: OrderStatus): StatusText {
   return ALL_TEXTS[status]();
 }
 
-/** The words for an order. One that is left from an earlier business day is no longer on its way. */
+/** Returns the texts for an order. An order left over from an earlier business day is shown as out of the queue. */
 export function orderStatusTexts({ status, is_left_over: isLeftOver }: OrderAnswer): StatusText {
   if (!isLeftOver) return statusTexts(status);
   return {
@@ -132,17 +132,17 @@ const ALL_TEXTS: Record<OrderStatus, () => StatusText> = {
 
 export const ORDER_STATUSES = Object.keys(ORDER_STATES) as OrderStatus[];
 
-/** Where somebody may take an order, its exits aside. */
+/** Returns the statuses that an order can advance to, without those that cancel or abandon it. */
 export function nextStatuses(status: OrderStatus): OrderStatus[] {
   return ORDER_STATES[status].next.filter((to) => !["called_off", "left_standing"].includes(ORDER_STATES[to].phase));
 }
 
-/** How the bar calls an order off. */
+/** Returns the status that an order gets when the bar calls it off: rejected or cancelled. */
 export function cancellationStatus(status: OrderStatus): OrderStatus {
   return ORDER_STATES[status].next.find((to) => ORDER_STATES[to].phase === "called_off") ?? "cancelled";
 }
 
-/** The statuses that an order passes on its way to `to`, which is the last. Empty if it cannot get there. */
+/** Returns the statuses that an order passes through after `from`, ending with `to`. Empty if `to` is unreachable. */
 export function statusPath(from: OrderStatus, to: OrderStatus): OrderStatus[] {
   if (nextStatuses(from).includes(to)) return [to];
   const [next] = nextStatuses(from);
@@ -150,7 +150,7 @@ export function statusPath(from: OrderStatus, to: OrderStatus): OrderStatus[] {
   return next === undefined || rest.length === 0 ? [] : [next, ...rest];
 }
 
-/** The way of an order that goes well, until it is fetched. */
+/** The statuses of a successful order before it is picked up. */
 export const STEPS: readonly OrderStatus[] = stepsFrom("placed");
 
 function stepsFrom(status: OrderStatus): OrderStatus[] {
@@ -163,7 +163,7 @@ export function hasEnded(status: OrderStatus): boolean {
   return phase !== "waiting" && phase !== "making" && phase !== "ready";
 }
 
-/** A guest may still change their mind until the bartender starts. */
+/** A guest can cancel an order until the bartender starts making it. */
 export function isCancellable(status: OrderStatus): boolean {
   return ORDER_STATES[status].phase === "waiting";
 }

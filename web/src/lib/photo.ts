@@ -1,7 +1,7 @@
-/** What the API takes of every format. Phones take photos of up to 200 megapixels and 40 MB. */
+/** The API's upload limits that hold for every image format. Phone photos can reach 200 megapixels and 40 MB. */
 const BYTES_MAX = 10 * 1024 * 1024;
 const PIXELS_MAX = 25_000_000;
-/** The API keeps 1,024 pixels at most. */
+/** The longest side after scaling down. The API stores at most 1,024 pixels. */
 const SHRUNK_SIDE = 1_536;
 const JPEG_QUALITY = 0.92;
 
@@ -16,7 +16,7 @@ async function shrink(file: File): Promise<Blob> {
     if (drawing === null) return file;
     drawing.imageSmoothingQuality = "high";
     drawing.drawImage(photo, 0, 0, canvas.width, canvas.height);
-    // Anything but a JPEG may be transparent.
+    // Formats other than JPEG may have transparency, which PNG keeps.
     const type = file.type === "image/jpeg" ? file.type : "image/png";
     return await canvas.convertToBlob({ type, quality: JPEG_QUALITY });
   } finally {
@@ -24,8 +24,8 @@ async function shrink(file: File): Promise<Blob> {
   }
 }
 
-/** Body and headers that upload a photo, scaled down if the API would refuse it for its size. A file that the
- * browser cannot read goes as it is, and the API says what is wrong with it. */
+/** Returns the body and headers for a photo upload, and scales the photo down if it exceeds the API's limits. A file
+ * that the browser cannot decode is sent unchanged, so that the API reports the error. */
 export async function photoUpload(file: File): Promise<{ body: Blob; headers: Record<string, string> }> {
   const body = await shrink(file).catch(() => file);
   return { body, headers: { "Content-Type": body.type } };

@@ -5,13 +5,13 @@ import { unwrap } from "~/lib/api";
 
 const OPEN: PoliciesAnswer = { registration: "anyone", bar_opening: "anyone" };
 
-/** Who may register and open a bar. Until that is known, forms are shown and the server decides. */
+/** Loads who may register and open a bar. While loading, it allows everybody, and the server enforces the policy. */
 export function usePolicies(): PoliciesAnswer {
   return useQuery({ queryKey: ["policies"], queryFn: () => unwrap(getPolicies()), staleTime: 0 }).data ?? OPEN;
 }
 
-/** The code of the invitation that this tab was opened with: kept while somebody signs in first. Without a bar it
- * is an administrator's. */
+/** Returns the invitation code that this tab was opened with, and keeps it across a sign-in. Without `bar`, it is an
+ * administrator's invitation to the site. */
 export function invitationCode(bar = ""): string {
   const key = `invitation:${bar}`;
   const code = location.hash.slice(1);

@@ -8,17 +8,17 @@ describe("a problem document", () => {
     errors: [{ pointer: "/email", message: "must be an e-mail" }, { pointer: 7 }],
   });
 
-  it("gives its code and its text", () => {
+  it("exposes its code and its detail text", () => {
     expect(isProblem(problem, "email_taken", "invalid_fields")).toBe(true);
     expect(describeError(problem)).toBe("One field is at fault.");
   });
 
-  it("finds the message of a field, and ignores what is malformed", () => {
+  it("returns a field's error message, and ignores malformed field errors", () => {
     expect(problem.messageAt("/email")).toBe("must be an e-mail");
     expect(problem.errors).toHaveLength(1);
   });
 
-  it("quotes the literals that the API marks", () => {
+  it("shows backticked literals in quotation marks", () => {
     const marked = parseProblem(422, {
       detail: "`x` is no unit.",
       errors: [{ pointer: "/unit", message: "give `700` `ml`" }],
@@ -28,7 +28,7 @@ describe("a problem document", () => {
     expect(quoteLiterals("a ` alone stays")).toBe("a ` alone stays");
   });
 
-  it("is not needed: a proxy's page still has a text", () => {
+  it("falls back to a message with the status code for a proxy's HTML page", () => {
     expect(describeError(parseProblem(502, "<html>"))).toContain("502");
   });
 });
@@ -40,6 +40,6 @@ it.each([
   [409, false],
   [401, false],
   [422, false],
-])("takes a %i for indefinite: %s", (status, isIndefinite) => {
+])("treats the outcome of a %i response as unknown: %s", (status, isIndefinite) => {
   expect(new ApiProblem(status, "x", "", [], {}).isIndefinite).toBe(isIndefinite);
 });

@@ -1,16 +1,16 @@
 import { t } from "@lingui/core/macro";
 
-/** What an answer other than success says, after RFC 9457. */
+/** Parses the API's error responses (RFC 9457 problem details). */
 
 export interface FieldProblem {
   pointer: string;
-  /** In the language of the page where there is a `code`. */
+  /** The message is translated into the page's language if there is a `code`. */
   message: string;
   code?: string;
   values?: Readonly<Record<string, string>>;
 }
 
-/** An answer of the server that is not a success. `code` is stable, `detail` is for people. */
+/** An error response from the server. `code` is a stable identifier, and `detail` is for display. */
 export class ApiProblem extends Error {
   override readonly name = "ApiProblem";
 
@@ -19,26 +19,26 @@ export class ApiProblem extends Error {
     readonly code: string,
     readonly detail: string,
     readonly errors: readonly FieldProblem[],
-    /** The whole document, for the members that only some codes have. */
+    /** The whole problem document, for fields that only some codes have. */
     readonly body: Readonly<Record<string, unknown>>,
-    /** What `Retry-After` asks for; 0 if it names no seconds. */
+    /** The `Retry-After` delay, or 0 if the header gives no number of seconds. */
     readonly retryAfterMs = 0,
   ) {
     super(detail);
   }
 
-  /** Whether the request may still have been carried out, or may be if it is sent again. */
+  /** Whether the outcome is unknown: the request may have been applied, or may succeed on a retry. */
   get isIndefinite(): boolean {
     return this.status >= 500 || this.status === 408;
   }
 
-  /** The message for the field at `pointer`, where that field is at fault. */
+  /** Returns the error message for the field at `pointer`, if there is one. */
   messageAt(pointer: string): string | undefined {
     return this.errors.find((error) => error.pointer === pointer)?.message;
   }
 }
 
-/** No answer came: the node died, the network is gone. Whatever was asked may have happened. */
+/** No response arrived, because the node or the network is down. The request may still have been applied. */
 export class ConnectionLost extends Error {
   override readonly name = "ConnectionLost";
 
@@ -47,14 +47,14 @@ export class ConnectionLost extends Error {
   }
 }
 
-/** Others have changed the same as this person meanwhile, and nothing was saved. */
+/** An edit conflict: another user has changed the same fields, so nothing was saved. */
 export class ChangedMeanwhile extends Error {
   override readonly name = "ChangedMeanwhile";
 
   constructor(
-    /** What the others have made of it. */
+    /** The current version, with the other user's changes. */
     readonly current: object,
-    /** The fields that both have changed. */
+    /** The fields that both users have changed. */
     readonly fields: readonly string[],
   ) {
     super(t`Someone else has just changed this. Save again to overwrite their changes, or close to keep them.`);
@@ -65,12 +65,12 @@ function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** A message of the server for reading: its `literal` marks become quotation marks. */
+/** Replaces the backticks around literals in a server message with quotation marks. */
 export function quoteLiterals(message: string): string {
   return message.replaceAll(/`([^`]+)`/g, "“$1”");
 }
 
-/** The fields at fault that an answer names, for reading. */
+/** Parses the field errors of a response, and prepares their messages for display. */
 export function parseFieldProblems(value: unknown): FieldProblem[] {
   if (!Array.isArray(value)) return [];
   return value.flatMap((item: unknown) =>
@@ -80,7 +80,7 @@ export function parseFieldProblems(value: unknown): FieldProblem[] {
   );
 }
 
-/** Reads a problem document; an answer that is none (a proxy's page, say) still gets a text. */
+/** Parses a problem document. Any other body, such as a proxy's error page, gets a generic message. */
 export function parseProblem(status: number, body: unknown, headers?: Headers): ApiProblem {
   const document = isRecord(body) ? body : {};
   const text = [document.detail, document.title].find((part) => typeof part === "string" && part !== "");
@@ -96,19 +96,19 @@ export function parseProblem(status: number, body: unknown, headers?: Headers): 
 
 let translate: (said: ApiProblem | Partial<FieldProblem>) => string | undefined = () => undefined;
 
-/** Has problems told in the language of the page, where it is not the server's. */
+/** Installs the function that translates the server's error messages into the page's language. */
 export function translateProblems(wordsForCode: typeof translate): void {
   translate = wordsForCode;
 }
 
-/** A sentence that a person can act on. */
+/** Returns a message for the user about any error. */
 export function describeError(error: unknown): string {
   if (error instanceof ApiProblem) return translate(error) ?? error.message;
   if (error instanceof ConnectionLost || error instanceof ChangedMeanwhile) return error.message;
   return t`Something went wrong. Try reloading the page.`;
 }
 
-/** Whether the answer was `code`. */
+/** Whether `error` is an API error with one of `codes`. */
 export function isProblem(error: unknown, ...codes: string[]): boolean {
   return error instanceof ApiProblem && codes.includes(error.code);
 }

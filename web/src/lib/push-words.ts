@@ -1,15 +1,13 @@
-/**
- * What the service worker says of an order, in the guest's language. It has no catalogue, so the page leaves it
- * these few sentences in Cache Storage. Types only: the worker shares no code with pages.
- */
+/** The translated texts for order notifications. The service worker has no message catalogue, so the page stores these
+ * texts in Cache Storage. This file has only types, because the worker shares no code with pages. */
 export interface PushWords {
   language: string;
   direction: "ltr" | "rtl";
-  /** By status; `NumberMark` stands for the order's number. */
+  /** The texts for each order status. `NumberMark` is the placeholder for the order number. */
   news: Readonly<Record<string, { title: string; detail: string }>>;
 }
 
-/** The name of the cache, and the address of the words in it. */
+/** The cache name and the URL under which the texts are stored. */
 export type PushWordsPlace = readonly ["push-words", "/push-words"];
 
 export type NumberMark = "{number}";

@@ -2,10 +2,10 @@ import { getPushKey } from "~/client/sdk.gen";
 import { unwrap } from "~/lib/api";
 import { readStored, writeStored } from "~/lib/storage";
 
-/** What this browser can do about telling people while the page is closed. */
+/** Whether this browser can receive push notifications, or else the reason why not. */
 export type PushSupport = "possible" | "after_installing" | "refused" | "needs_https" | "impossible";
 
-/** iPhones and iPads offer it to pages on the home screen only, and have no `PushManager` before. */
+/** Detects push support. iOS and iPadOS provide `PushManager` only to sites that were added to the home screen. */
 export function findPushSupport(): PushSupport {
   if ("serviceWorker" in navigator && "PushManager" in window && "Notification" in window)
     return Notification.permission === "denied" ? "refused" : "possible";

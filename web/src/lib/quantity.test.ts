@@ -8,6 +8,6 @@ it.each([
   ["0", "piece", "0 pieces"],
   ["1", "piece", "1 piece"],
   ["2", "dash", "2 dashes"],
-])("writes %s of the unit %s as %s", (amount, unit, text) => {
+])("formats the amount %s with the unit %s as %s", (amount, unit, text) => {
   expect(formatQuantity({ amount, unit })).toBe(text);
 });

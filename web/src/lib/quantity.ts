@@ -1,7 +1,7 @@
 import { plural } from "@lingui/core/macro";
 import { localized } from "~/lib/formats";
 
-/** Amounts arrive as exact decimal strings with a unit code; they become a person's text only here. */
+/** Formats quantities, which the API sends as exact decimal strings with a unit code. */
 
 export interface Quantity {
   amount: string;
@@ -10,7 +10,7 @@ export interface Quantity {
 
 const number = localized((locale) => new Intl.NumberFormat(locale, { maximumFractionDigits: 6 }));
 
-/** Of the units that are words. The others are symbols and stay as they are (SI brochure, 5.3). */
+/** Translates a unit that is a word. Unit symbols stay unchanged (SI brochure, 5.3). */
 function nameUnit(unit: string, count: number): string {
   const names: Record<string, string> = {
     piece: plural(count, { one: "piece", other: "pieces" }),
@@ -36,7 +36,7 @@ function nameUnit(unit: string, count: number): string {
   return names[unit] ?? unit;
 }
 
-/** As the bar reads them when they are typed, in any language of the page. */
+/** The English plurals that the server accepts in typed amounts, whatever the page's language is. */
 const PLURALS: Readonly<Record<string, string>> = {
   piece: "pieces",
   cup: "cups",
@@ -56,13 +56,13 @@ const PLURALS: Readonly<Record<string, string>> = {
   can: "cans",
 };
 
-/** `{ amount: "899970", unit: "ml" }` as `899,970 ml`; `{ amount: "0", unit: "piece" }` as `0 pieces`. */
+/** Formats a quantity for display, such as `899,970 ml` or `0 pieces`. */
 export function formatQuantity({ amount, unit }: Quantity): string {
   const value = Number(amount);
   return `${number().format(value)} ${nameUnit(unit, value)}`;
 }
 
-/** `{ amount: "1500", unit: "ml" }` as `1500 ml`: what a field begins with, and reads back. */
+/** Formats a quantity as the initial value of a field, in a form that the server can parse, such as `1500 ml`. */
 export function quantityForField({ amount, unit }: Quantity): string {
   return `${amount} ${Number(amount) === 1 ? unit : (PLURALS[unit] ?? unit)}`;
 }

@@ -4,17 +4,17 @@ import { useTopic } from "~/lib/live";
 import { refreshQueries } from "~/lib/refresh-queries";
 
 interface Options {
-  /** Instead of the bar's: `me`, or null for none. */
+  /** Overrides the bar's topic. Use `me` for the account's events, or null for none. */
   topic?: string | null;
   predicate?: (query: Query) => boolean;
   staysInBackground?: boolean;
 }
 
-/** What each key was last read for. It outlasts a page, so that the next one reads only if something has happened. */
-const readFor = new Map<string, string>();
+/** The events that each query was last refetched for. This outlives a page, so that navigation causes no refetch. */
+const lastEvents = new Map<string, string>();
 
-/** Reads `queryKey` again after events of those kinds, and whenever some may have been missed. For what changes
- * rarely or has few viewers; the rest is sent as a topic of its own. */
+/** Refetches `queryKey` after events that match `kinds`, and whenever events may have been missed. Use it for data that
+ * changes rarely or has few viewers. Other data is pushed as a topic of its own. */
 export function useRefreshOn(bar: string, kinds: RegExp, queryKey: QueryKey, options: Options = {}): void {
   const { topic = `bar:${bar}`, predicate, staysInBackground = false } = options;
   const queryClient = useQueryClient();
@@ -23,8 +23,8 @@ export function useRefreshOn(bar: string, kinds: RegExp, queryKey: QueryKey, opt
     onState: ({ items, index }) => {
       const name = hashKey([queryKey, kinds.source]);
       const latest = hashKey(Object.entries(items).filter(([kind]) => kind === "since" || kinds.test(kind)));
-      if (readFor.get(name) === latest) return;
-      readFor.set(name, latest);
+      if (lastEvents.get(name) === latest) return;
+      lastEvents.set(name, latest);
       recordLogIndex(bar, index);
       refresh();
     },
@@ -33,7 +33,7 @@ export function useRefreshOn(bar: string, kinds: RegExp, queryKey: QueryKey, opt
   });
 }
 
-/** The same for the events of the signed-in account. */
+/** Like `useRefreshOn`, for the events of the signed-in account. */
 export function useRefreshOnOwn(kinds: RegExp, queryKey: QueryKey): void {
   useRefreshOn("", kinds, queryKey, { topic: "me" });
 }

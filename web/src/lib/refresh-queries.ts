@@ -1,10 +1,10 @@
 import type { Query, QueryClient, QueryKey } from "@tanstack/react-query";
 
 /**
- * Asks again for what is shown under `queryKey`, because there is news.
+ * Refetches the queries under `queryKey` after an event.
  *
- * A first answer that is under way may be older than the news, and the library leaves it alone: the
- * page shows it, and it is asked for once more after that.
+ * TanStack Query does not restart an initial fetch, whose response may predate the event. That response is shown, and
+ * the query is then fetched once more.
  */
 export async function refreshQueries(
   queryClient: QueryClient,
@@ -20,7 +20,7 @@ export async function refreshQueries(
   if (first.length > 0) await queryClient.invalidateQueries({ predicate: (query) => first.includes(query) });
 }
 
-/** Shows what the stream has sent. A read that is under way may be older, and is repeated. */
+/** Writes data from the live stream into the query cache. A fetch in flight may be older, so it is repeated. */
 export function showPushed<T>(
   queryClient: QueryClient,
   queryKey: QueryKey,
@@ -28,7 +28,7 @@ export function showPushed<T>(
 ): void {
   const state = queryClient.getQueryState(queryKey);
   queryClient.setQueryData<T>(queryKey, update);
-  // Setting data also ends an invalidation, whose reason the update may not cover.
+  // `setQueryData` also clears an invalidation, although the update may not cover the reason for it.
   if (state?.fetchStatus === "fetching" || state?.isInvalidated === true)
     void refreshQueries(queryClient, queryKey, (query) => query.queryKey.length === queryKey.length);
 }

@@ -6,10 +6,10 @@ export type SalesFigures = SalesFiguresAnswer;
 /** A line of the sales summary, as the sales report and the daily report both show it. */
 export interface SalesLine {
   label: string;
-  /** Negative for what is taken off, so that the lines above a sum add up to it. */
+  /** Returns the amount. Deductions are negative, so that the lines above a total add up to it. */
   minorOf(figures: SalesFigures): number;
   isSum?: boolean;
-  /** Left out while it is zero. */
+  /** Hides the line while its amount is zero. */
   isRare?: boolean;
 }
 
@@ -21,7 +21,7 @@ function shownFor(total: SalesFigures, lines: SalesLine[]): SalesLine[] {
   return lines.filter(({ isRare, minorOf }) => isRare !== true || minorOf(total) !== 0);
 }
 
-/** From gross sales to net sales, at menu prices. */
+/** Returns the lines that lead from gross sales to net sales, at menu prices. */
 export function netSalesLines(total: SalesFigures): SalesLine[] {
   return shownFor(total, [
     { label: t`Gross sales`, minorOf: added("gross_sales_minor") },
@@ -34,7 +34,7 @@ export function netSalesLines(total: SalesFigures): SalesLine[] {
   ]);
 }
 
-/** From net sales to the money that changed hands. */
+/** Returns the lines that lead from net sales to the total collected. */
 export function collectedLines(total: SalesFigures): SalesLine[] {
   return shownFor(total, [
     { label: t`Net sales excl. tax`, minorOf: added("net_sales_excl_tax_minor") },

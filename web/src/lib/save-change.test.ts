@@ -10,7 +10,7 @@ const OPENED = {
 };
 type Drink = typeof OPENED;
 
-/** A drink on the server, which refuses what was not meant for its version. */
+/** Simulates a server that rejects stale versions. Before each write, it applies the next concurrent change. */
 function serve(...meanwhile: Partial<Drink>[]) {
   let stored = OPENED;
   const write = async (change: Partial<Drink>, version: number) => {
@@ -24,7 +24,7 @@ function serve(...meanwhile: Partial<Drink>[]) {
 }
 
 describe("saving a change", () => {
-  it("keeps what others have changed beside it", async () => {
+  it("keeps another user's changes to other fields", async () => {
     const saved = await saveChange(
       OPENED,
       { glass: "rocks" },
@@ -33,7 +33,7 @@ describe("saving a change", () => {
     expect(saved).toMatchObject({ glass: "rocks", allergens: ["milk", "nuts"], threshold: null });
   });
 
-  it("saves nothing where others have changed the same, until the person knows of it", async () => {
+  it("reports a conflict if another user changed the same field, and overwrites it on the next save", async () => {
     const server = serve({ allergens: ["milk", "nuts"] });
     const change = { allergens: ["eggs", "milk"], glass: "rocks" };
     const error: unknown = await saveChange(OPENED, change, server).catch((reason: unknown) => reason);
@@ -42,7 +42,7 @@ describe("saving a change", () => {
     expect(await saveChange(lastSeen(OPENED, error), change, server)).toMatchObject(change);
   });
 
-  it("has no quarrel with somebody who changed it to the same", async () => {
+  it("succeeds if another user set the field to the same value", async () => {
     const saved = await saveChange(
       OPENED,
       { threshold: { amount: "70" } },
@@ -51,13 +51,13 @@ describe("saving a change", () => {
     expect(saved.threshold).toMatchObject({ amount: "70" });
   });
 
-  it("gives up on what somebody changes all the time", async () => {
+  it("fails with stale_version if every retry meets another concurrent change", async () => {
     const restless = serve(...Array.from({ length: 9 }, () => ({ threshold: null })));
     await expect(saveChange(OPENED, { glass: "rocks" }, restless)).rejects.toMatchObject({ code: "stale_version" });
   });
 });
 
-it("sends only what differs from what was there", () => {
+it("includes only the changed fields in an update", () => {
   expect(changesOf(OPENED, { glass: "coupe", allergens: ["milk"], threshold: { amount: "50" } })).toEqual({});
   expect(changesOf(OPENED, { glass: "rocks", allergens: [], threshold: null })).toEqual({
     glass: "rocks",

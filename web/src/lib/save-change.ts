@@ -1,33 +1,33 @@
 import { ChangedMeanwhile, isProblem } from "~/lib/problem";
 
-const ATTEMPTS_MAX = 4; // Each one more means that somebody saved in the very moment before.
+const ATTEMPTS_MAX = 4; // Each retry means that another user saved just before this one.
 
-/** Whether `found` says what `wanted` does. Answers say more about a thing than requests, so members
- * that only `found` has don't count. */
-function agrees(found: unknown, wanted: unknown): boolean {
+/** Whether `found` matches `wanted`. Properties that only `found` has are ignored, because responses have more fields
+ * than requests. */
+function matches(found: unknown, wanted: unknown): boolean {
   if (typeof found !== "object" || found === null || typeof wanted !== "object" || wanted === null)
     return found === wanted;
   if (Array.isArray(wanted) && Array.isArray(found) && wanted.length !== found.length) return false;
-  return Object.entries(wanted).every(([name, value]) => agrees((found as Record<string, unknown>)[name], value));
+  return Object.entries(wanted).every(([name, value]) => matches((found as Record<string, unknown>)[name], value));
 }
 
-/** What of `wanted` is not so in `before`: all that a form should send. */
+/** Returns the fields of `wanted` that differ from `before`, which are all that a form should send. */
 export function changesOf<T extends object>(before: object, wanted: T): Partial<T> {
   return Object.fromEntries(
-    Object.entries(wanted).filter(([name, value]) => !agrees((before as Record<string, unknown>)[name], value)),
+    Object.entries(wanted).filter(([name, value]) => !matches((before as Record<string, unknown>)[name], value)),
   ) as Partial<T>;
 }
 
 interface Access<T, C> {
   read(): Promise<T>;
-  /** Refused with `stale_version` if the thing no longer has this version. */
+  /** Fails with `stale_version` if the resource no longer has this version. */
   write(change: C, version: number): Promise<T>;
 }
 
 /**
- * Saves `change` to what the person saw as `known`, and keeps what others have changed beside it.
+ * Saves `change`, which the user made to the version `known`, and keeps concurrent changes to other fields.
  *
- * Raises ChangedMeanwhile where they have changed the same to something else.
+ * Throws `ChangedMeanwhile` if another user has set one of the same fields to a different value.
  */
 export async function saveChange<T extends { version: number }, C extends object>(
   known: T,
@@ -49,7 +49,7 @@ export async function saveChange<T extends { version: number }, C extends object
   }
 }
 
-/** The `known` of the next attempt: `opened`, or what others have made of it if the last error said so. */
+/** Returns `known` for the next `saveChange`: the current version after an edit conflict, and otherwise `opened`. */
 export function lastSeen<T extends object>(opened: T, error: unknown): T {
   return error instanceof ChangedMeanwhile ? (error.current as T) : opened;
 }

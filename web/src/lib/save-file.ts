@@ -1,4 +1,4 @@
-/** Gives the person a file that the page holds. */
+/** Makes the browser download `content` as a file. */
 export function saveFile(name: string, content: Blob): void {
   const address = URL.createObjectURL(content);
   Object.assign(document.createElement("a"), { href: address, download: name }).click();

@@ -3,15 +3,15 @@ import { getMenu } from "~/client/sdk.gen";
 import type { MenuAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 
-/** The menu that an order was chosen from. */
+/** The query options for a bar's menu by bar id, which is how an order refers to its bar. */
 export const menuOfBar = (barId: string) => ({
   queryKey: ["menu", barId],
   queryFn: () => unwrap(getMenu({ path: { bar: barId } })),
   meta: { isPublic: true, isKept: true },
 });
 
-/** That menu as it was last seen; also without a network, where it is kept. A guest who comes from the cart has it
- * already, under the bar's slug. */
+/** Returns the most recently loaded menu of a bar, also from the offline cache. A guest who comes from the cart already
+ * has it cached under the bar's slug. */
 export function useSeenMenu(barId: string): MenuAnswer | undefined {
   const cache = useQueryClient().getQueryCache();
   const findSeen = () =>

@@ -11,26 +11,26 @@ export function useAccount(): Account | null {
 
 const NOTHING: readonly string[] = [];
 
-/** What the signed-in person must not have. */
+/** Returns the signed-in user's allergies. */
 export function useAllergies(): readonly string[] {
   return useAccount()?.allergens ?? NOTHING;
 }
 
-/** Forgets what the account that left could see. */
+/** Removes private queries from the cache when the account signs out or changes. */
 export function forgetOnSignOut(queryClient: QueryClient): void {
   let previousId = accountStore.get()?.id;
   accountStore.subscribe(() => {
     const id = accountStore.get()?.id;
     if (previousId !== undefined && id !== previousId)
       queryClient.removeQueries({ predicate: ({ meta }) => meta?.isPublic !== true });
-    // Members and staff have prices of their own.
+    // The menu is refetched, because members and staff have their own prices.
     if (id !== previousId) void queryClient.invalidateQueries({ queryKey: ["menu"] });
     previousId = id;
   });
 }
 
-/** The signed-in account with the bars that it works at. Also notices that the session ended
- * while this browser was away. Asks nothing for a guest. */
+/** Loads the signed-in account and the bars that it works at. The request also detects a session that expired while the
+ * site was closed. Guests make no request. */
 export function useProfile() {
   const known = useAccount();
   return useQuery({
@@ -42,12 +42,12 @@ export function useProfile() {
     },
     enabled: known !== null,
     staleTime: 60_000,
-    refetchOnMount: ({ state }) => state.isInvalidated, // The stream tells of new roles and of a session's end.
-    meta: { isKept: known?.role === "merchant" }, // Staff settle tabs without a network.
+    refetchOnMount: ({ state }) => state.isInvalidated, // The stream reports role changes and ended sessions.
+    meta: { isKept: known?.role === "merchant" }, // Cached so that staff can settle tabs offline.
   });
 }
 
-/** Whether the signed-in account owns the bar: others don't see what only owners may change. */
+/** Whether the signed-in account owns the bar. Pages use this to hide owner-only controls. */
 export function useIsOwner(bar: string): boolean {
   const profile = useProfile();
   return profile.data?.bars.some(({ id, slug, role }) => (bar === slug || bar === id) && role === "owner") ?? false;

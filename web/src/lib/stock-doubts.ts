@@ -3,7 +3,7 @@ import type { DoubtAnswer } from "~/client/types.gen";
 import { formatMoney } from "./money";
 import { formatQuantity } from "./quantity";
 
-/** The question about an unusual amount or cost, in a form or a file. */
+/** Returns the confirmation question for an unusual amount or cost in a form or an imported file. */
 export function describeDoubt(doubt: DoubtAnswer, currency: string): string {
   const { name } = doubt;
   const amount = formatQuantity(doubt.quantity);

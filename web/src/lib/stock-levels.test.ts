@@ -21,7 +21,7 @@ it.each([
     "Gin has run out. Affects A, B, C and 6 more.",
   ],
   [gin(150, { drinks_left: null, drinks: [], drink_count: 0 }), "Gin is low: ¼ bottle."],
-])("says what a host needs to know: %#", (level, words) => {
+])("describes an ingredient's stock level and the affected drinks: %#", (level, words) => {
   expect(describeLevel(level)).toBe(words);
 });
 
@@ -30,6 +30,6 @@ it.each([
   [gin(1750), "2.5 bottles"],
   [gin(40), "40 ml"],
   [gin(180, { pack: { unit: "lemon", size_base: 45_000, count: 6 } }), "4 lemons"],
-])("gives an amount in bottles or fruit: %#", (level, words) => {
+])("formats a stock amount in bottles or fruit where possible: %#", (level, words) => {
   expect(describeAmount(level)).toBe(words);
 });

@@ -31,7 +31,7 @@ export function useStockLevels(bar: string) {
   return useQuery(query);
 }
 
-/** The levels that have an unresolved alert. While there are none, an order causes no request. */
+/** Loads the levels that have an unresolved alert. While there are none, new orders cause no refetch. */
 export function useAlertedLevels(bar: string) {
   const query = levelsQuery(bar, true);
   useRefreshOn(bar, /^stock\.(?!changed)/, query.queryKey);
@@ -46,7 +46,7 @@ interface Outcome {
   onError(error: Error): void;
 }
 
-/** Use one per button, because its retries share an idempotency key. */
+/** Corrects a stock level. Use one hook per button, because its retries share an idempotency key. */
 export function useCorrectLevel(bar: string, { ingredient_id }: Level, outcome: Outcome) {
   const queryClient = useQueryClient();
   return useIdempotentMutation({
@@ -56,7 +56,7 @@ export function useCorrectLevel(bar: string, { ingredient_id }: Level, outcome: 
   });
 }
 
-/** "¾ bottle", "2.5 bottles", "4 lemons". Empty for too little to say in packs. */
+/** Formats a number of packs, as in "¾ bottle", "2.5 bottles" or "4 lemons". Empty if it rounds to zero. */
 export function describePacks(packs: number, { unit, count }: Pack): string {
   const rounded = count > 1 ? Math.round(packs) : Math.round(packs * 4) / 4;
   if (rounded === 0) return "";
@@ -73,7 +73,7 @@ export function describeDrinksLeft(count: number): string {
   return plural(count, { one: "about # more drink", other: "about # more drinks" });
 }
 
-/** "Gin is low: about 3 more drinks." */
+/** Describes an ingredient's stock, as in "Gin is low: about 3 more drinks." */
 export function describeState(level: Level): string {
   const { name, state, tracked, drinks_left: drinksLeft } = level;
   if (state === "out") return t`${name} has run out.`;
@@ -82,13 +82,13 @@ export function describeState(level: Level): string {
   return state === "low" ? t`${name} is low: ${left}.` : t`${name}: ${left}.`;
 }
 
-/** "Affects Negroni, Gimlet." Empty if no drink uses it. */
+/** Lists the drinks that use the ingredient, as in "Affects Negroni, Gimlet." Empty if there are none. */
 export function describeAffected({ drinks, drink_count: count }: Level): string {
   const names = joinNames(drinks, DRINKS_NAMED_MAX, count);
   return count === 0 ? "" : t`Affects ${names}.`;
 }
 
-/** "300 ml short for open orders". Empty if the stock covers them. */
+/** Describes a shortfall, as in "300 ml short for open orders". Empty if the stock covers all open orders. */
 export function describeShortfall({ shortfall }: Pick<Level, "shortfall">): string {
   const quantity = formatQuantity(shortfall);
   return shortfall.base > 0 ? t`${quantity} short for open orders` : "";
@@ -98,7 +98,7 @@ export function describeLevel(level: Level): string {
   return `${describeState(level)} ${describeAffected(level)}`.trim();
 }
 
-/** The new state, or the open orders that need an ingredient of which too little is left. */
+/** Describes the stock after a correction, or lists the open orders that it no longer covers. */
 export function describeCorrected(level: CorrectedLevelAnswer): string {
   const { name, order_numbers: numbers } = level;
   if (numbers.length === 0) return describeState(level);
@@ -109,7 +109,7 @@ export function describeCorrected(level: CorrectedLevelAnswer): string {
   return t`There isn’t enough ${name} for these open orders: ${orders}. Reject any that you can’t make.`;
 }
 
-/** Sorts what has run out first, then what has the fewest drinks left. */
+/** Sorts ingredients that have run out first, and the others by how few drinks they have left. */
 export function byUrgency(a: Level, b: Level): number {
   return urgencyOf(a) - urgencyOf(b);
 }

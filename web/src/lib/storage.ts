@@ -1,8 +1,8 @@
-/** Local storage that may be full, forbidden or written by an older version of this page. */
+/** Wraps local storage, which may be full, blocked, or hold values from an older version of the site. */
 
 const PREFIX = "bitebyte.";
 
-/** The value under `name`, or null where there is none that `parse` accepts. */
+/** Returns the value stored under `name`, or null if it is missing or `parse` rejects it. */
 export function readStored<T>(name: string, parse: (value: unknown) => T | null): T | null {
   try {
     const text = localStorage.getItem(PREFIX + name);
@@ -20,7 +20,7 @@ export function onStoredElsewhere(name: string, listener: () => void, signal?: A
   addEventListener("storage", onStorage, signal && { signal });
 }
 
-/** Whether anything is kept at all. */
+/** Whether local storage is accessible and holds any value. */
 export function hasStorage(): boolean {
   try {
     return localStorage.length > 0;
@@ -29,7 +29,7 @@ export function hasStorage(): boolean {
   }
 }
 
-/** Keeps `value` for the next visit where the browser lets us; null forgets it. */
+/** Stores `value` if the browser allows it. Null removes the entry. */
 export function writeStored(name: string, value: unknown): void {
   try {
     if (value === null) localStorage.removeItem(PREFIX + name);

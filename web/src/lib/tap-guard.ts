@@ -1,9 +1,9 @@
-/** Longer than it takes to stop a finger, and shorter than it takes to read a row and aim at it. */
+/** How long a moved row ignores taps: longer than it takes to stop a finger, and shorter than reading and aiming. */
 const SETTLE_MS = 400;
-/** A pressed button shrinks by less than this. */
+/** Smaller movements are ignored, because a button shrinks slightly when it is pressed. */
 const MOVE_PX_MIN = 8;
 const TARGETS = "li, tr, a, button, label";
-/** These move things without changing the document, and the user expects it. */
+/** These events move elements without a DOM change, in ways that the user expects. */
 const EXPECTED_MOVES = ["scroll", "resize", "toggle", "animationend"];
 const EDGES = ["top", "right", "bottom", "left"] as const;
 

@@ -16,14 +16,14 @@ export function useTheme(): Theme {
   return useStore(theme);
 }
 
-/** Shows the other theme and remembers it on this device. */
+/** Switches between the light and dark theme, and saves the choice on this device. */
 export function toggleTheme(): void {
   const next: Theme = theme.get() === "dark" ? "light" : "dark";
   document.documentElement.dataset.theme = next;
   try {
     localStorage.setItem(KEY, next);
   } catch {
-    // It then lasts until the page is closed.
+    // Without storage, the choice lasts until the page is closed.
   }
   theme.set(next);
 }

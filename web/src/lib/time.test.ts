@@ -11,7 +11,7 @@ it.each([
   ["2026-01-01T09:00:00Z", "3 hours ago"],
   ["2025-12-31T11:00:00Z", "yesterday"],
   ["2026-01-01T12:05:00Z", "just now"],
-])("says when %s was", (time, words) => {
+])("formats %s as a relative time", (time, words) => {
   expect(formatRelative(time, now)).toBe(words);
 });
 
@@ -32,7 +32,7 @@ it.each([
   ["2026-03-29T03:30", "2026-03-29T01:30:00.000Z"],
   ["0020-01-01T00:30", null],
   ["", null],
-])("reads %s on the clock of a bar in Berlin", (typed, moment) => {
+])("parses %s as local time for a bar in Berlin", (typed, moment) => {
   renderHook(() => useBarTimezone({ timezone: "Europe/Berlin" }));
   expect(parseWallClock(typed)).toBe(moment);
 });

@@ -10,7 +10,7 @@ const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 
-/** "3 minutes ago", as of `nowMs`. A time that lies ahead by clock skew counts as now. */
+/** Formats a time relative to `nowMs`, as in "3 minutes ago". A future time, caused by clock skew, counts as now. */
 export function formatRelative(time: string, nowMs: number): string {
   const ageMs = Math.max(0, nowMs - Date.parse(time));
   if (ageMs < MINUTE_MS) return t`just now`;
@@ -39,12 +39,12 @@ export function formatDayAndClock(time: string): string {
   return `${formatDay(time)}, ${formatClock(time)}`;
 }
 
-/** `05:00`, as it is written here. */
+/** Formats a time of day such as `05:00` for the page's locale. */
 export function formatTimeOfDay(time: string): string {
   return timeOfDay().format(new Date(`2000-01-01T${time}:00Z`));
 }
 
-/** The bar's wall clock at a moment, as if that were UTC. */
+/** Returns the bar's local time at a moment, encoded as a UTC timestamp. */
 export function wallClockMs(momentMs: number): number {
   const moment = new Date(momentMs);
   // Swedish writes dates in the ISO order.
@@ -52,7 +52,7 @@ export function wallClockMs(momentMs: number): number {
   return Date.parse(`${written.replace(" ", "T")}Z`);
 }
 
-/** The moment at which the bar's clock shows the value of an `<input type="datetime-local">`. Null if it is invalid. */
+/** Converts the value of an `<input type="datetime-local">` from the bar's time zone to UTC. Null if it is invalid. */
 export function parseWallClock(typed: string): string | null {
   const wallMs = Date.parse(`${typed}Z`);
   // The second step corrects a first guess on the wrong side of a change to or from summer time.
@@ -60,7 +60,7 @@ export function parseWallClock(typed: string): string | null {
   return /^[12]\d{3}-/.test(typed) && !Number.isNaN(wallMs) ? new Date(step(step(wallMs))).toISOString() : null;
 }
 
-/** The time now, again every `intervalMs`, so that ages on the page stay true. */
+/** Returns the current time and updates it every `intervalMs`, so that relative times stay correct. */
 export function useNow(intervalMs: number): number {
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {

@@ -12,8 +12,8 @@ const drink = {
   ],
 };
 
-describe("the name that a page shows", () => {
-  it("is the one in its language, with the bar's own beside it", () => {
+describe("a drink's displayed name", () => {
+  it("uses the page's language, and includes the bar's original name", () => {
     expect(nameOf(drink, "en", "zh-CN")).toEqual({
       text: "金汤力",
       lang: undefined,
@@ -21,37 +21,37 @@ describe("the name that a page shows", () => {
     });
   });
 
-  it("is of another region rather than of another language", () => {
+  it("prefers another region of the page's language to another language", () => {
     expect(nameOf(drink, "en", "de").text).toBe("Gin Tonic");
   });
 
-  it("is marked where only another script is there", () => {
+  it("gets a lang attribute if only another script is available", () => {
     const { text, lang } = nameOf({ ...drink, translations: drink.translations.slice(0, 1) }, "en", "zh-CN");
     expect([text, lang]).toEqual(["琴通寧", "zh-TW"]);
   });
 
-  it("is the bar's own where that fits or nothing does", () => {
+  it("stays the original if that matches the page's language or no translation does", () => {
     expect(nameOf(drink, "en", "en-XB")).toEqual({ text: "Gin & Tonic", lang: undefined, own: null });
     expect(nameOf(drink, "en", "fr")).toEqual({ text: "Gin & Tonic", lang: "en", own: null });
     expect(nameOf(drink, null, "fr")).toEqual({ text: "Gin & Tonic", lang: undefined, own: null });
   });
 
-  it("stands there once where the translation says the same", () => {
+  it("omits the original if the translation is identical", () => {
     const same = { name: "Negroni", translations: [{ locale: "de", name: "Negroni" }] };
     expect(nameOf(same, "en", "de").own).toBeNull();
   });
 
-  it("survives a language that is none", () => {
+  it("ignores a translation with an invalid language tag", () => {
     expect(nameOf({ name: "Sour", translations: [{ locale: "x_!", name: "?" }] }, "en", "de").text).toBe("Sour");
   });
 });
 
-it("describes in the bar's words what nobody has translated", () => {
+it("falls back to the original description if it has no translation", () => {
   expect(descriptionOf(drink, "en", "zh-CN")).toEqual({ text: "清爽微苦", lang: undefined });
   expect(descriptionOf(drink, "en", "de")).toEqual({ text: "Long and bitter", lang: "en" });
 });
 
-it("says ingredients in the page's language, and others as they stand on the menu", () => {
+it("translates ingredient names, and keeps the original if there is no translation", () => {
   const bar = { look: { language: "en", accent_color: null, logo: null, photograph: null } } as unknown as BarAnswer;
   const translations = [{ locale: "fr", name: "Jus de citron vert" }];
   const words = menuTranslator({ bar, ingredient_translations: [{ text: "Lime juice", translations }] }, "fr");

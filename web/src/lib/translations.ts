@@ -2,18 +2,18 @@ import type { BarAnswer } from "~/client/types.gen";
 import { lookOf } from "~/lib/bar-look";
 import { currentLanguage } from "~/lib/language";
 
-/** Which of a bar's texts a page shows: for menu, cart and board alike. */
+/** Chooses which translation of a bar's texts to show, for the menu, the cart and the order board. */
 
-/** A text of a bar. */
+/** A text that the bar wrote or translated. */
 export interface BarText {
   text: string;
-  /** Its language where that is another than the page's: for the `lang` of its element. */
+  /** The `lang` attribute for the text's element, if its language differs from the page's. */
   lang: string | undefined;
 }
 
-/** A name as the page says it. */
+/** A name in the best available language for the page. */
 export interface ShownName extends BarText {
-  /** As the bar says it, where that is something else: what stands on the bottle and is said at the counter. */
+  /** The bar's original name if it differs, since that is what the bottle says and what the staff call it. */
   own: BarText | null;
 }
 
@@ -23,95 +23,99 @@ interface Translation {
   description?: string;
 }
 
-/** What has a name of the bar's, and maybe others. */
+/** An item with the bar's original name and optional translations. */
 export interface Named {
   name: string;
   translations?: readonly Translation[];
 }
 
-interface Written {
+interface ParsedLocale {
   language: string;
   /** `zh-TW` and `zh-CN` are one language in two scripts. */
   script: string | undefined;
 }
 
-const written = new Map<string, Written>();
-const WRITTEN_MAX = 500; // As many tags as there are languages in use; only nonsense makes more.
+const parsedLocales = new Map<string, ParsedLocale>();
+const PARSED_LOCALES_MAX = 500; // Bounds the cache. Only invalid language tags could exceed this.
 
-function read(locale: string): Written {
-  let known = written.get(locale);
+function parseLocale(locale: string): ParsedLocale {
+  let known = parsedLocales.get(locale);
   if (known === undefined) {
     try {
       const { language, script } = new Intl.Locale(locale).maximize();
       known = { language, script };
     } catch {
-      known = { language: locale, script: undefined }; // No tag at all fits only itself.
+      known = { language: locale, script: undefined }; // An invalid tag matches only itself.
     }
-    if (written.size < WRITTEN_MAX) written.set(locale, known);
+    if (parsedLocales.size < PARSED_LOCALES_MAX) parsedLocales.set(locale, known);
   }
   return known;
 }
 
-/** How well somebody who reads `page` reads `locale`: 3 the same tag, 2 another region, 1 another script, 0 not. */
-function fitOf(locale: string, page: string): number {
+/** Scores how well `locale` matches `page`: 3 same tag, 2 another region, 1 another script, 0 another language. */
+function matchScore(locale: string, page: string): number {
   if (locale === page) return 3;
-  const [one, other] = [read(locale), read(page)];
+  const [one, other] = [parseLocale(locale), parseLocale(page)];
   if (one.language !== other.language) return 0;
   return one.script === other.script ? 2 : 1;
 }
 
-function say(text: string, locale: string | null, page: string): BarText {
-  return { text, lang: locale === null || fitOf(locale, page) >= 2 ? undefined : locale };
+function tagText(text: string, locale: string | null, page: string): BarText {
+  return { text, lang: locale === null || matchScore(locale, page) >= 2 ? undefined : locale };
 }
 
-/** The translation for readers of `page`. The bar's own words come first where they fit as well. */
-function find({ translations = [] }: Named, menuLanguage: string | null, page: string): Translation | undefined {
+/** Finds the best translation for the language `page`. The bar's original wins a tie, and gives undefined. */
+function findTranslation(
+  { translations = [] }: Named,
+  menuLanguage: string | null,
+  page: string,
+): Translation | undefined {
   let best: Translation | undefined;
-  let bestFit = menuLanguage === null ? 0 : fitOf(menuLanguage, page);
+  let bestFit = menuLanguage === null ? 0 : matchScore(menuLanguage, page);
   for (const translation of translations) {
-    const fit = fitOf(translation.locale, page);
+    const fit = matchScore(translation.locale, page);
     if (fit > bestFit && translation.name !== "") [best, bestFit] = [translation, fit];
   }
   return best;
 }
 
-/** The name for readers of `page`. `menuLanguage` is what the bar writes its menu in; null: it does not say. */
+/** Returns the name for the language `page`. `menuLanguage` is the menu's original language, or null if unset. */
 export function nameOf(named: Named, menuLanguage: string | null, page: string): ShownName {
-  const own = say(named.name, menuLanguage, page);
-  const translation = find(named, menuLanguage, page);
+  const own = tagText(named.name, menuLanguage, page);
+  const translation = findTranslation(named, menuLanguage, page);
   if (translation === undefined) return { ...own, own: null };
-  return { ...say(translation.name, translation.locale, page), own: translation.name === named.name ? null : own };
+  return { ...tagText(translation.name, translation.locale, page), own: translation.name === named.name ? null : own };
 }
 
-/** The same for the description; the bar's own where nobody has translated it. */
+/** Returns the description for the language `page`, or the original if it has no translation. */
 export function descriptionOf(
   named: Named & { description: string },
   menuLanguage: string | null,
   page: string,
 ): BarText {
-  const translation = find(named, menuLanguage, page);
+  const translation = findTranslation(named, menuLanguage, page);
   const text = translation?.description ?? "";
   return translation === undefined || text === ""
-    ? say(named.description, menuLanguage, page)
-    : say(text, translation.locale, page);
+    ? tagText(named.description, menuLanguage, page)
+    : tagText(text, translation.locale, page);
 }
 
-/** How a page says what stands on one menu. */
+/** Translates the texts of one menu into the page's language. */
 export interface MenuTranslator {
-  /** Of a drink or a section. */
+  /** Translates the name of a drink or a section. */
   nameOf(named: Named): ShownName;
   descriptionOf(named: Named & { description: string }): BarText;
-  /** Of an ingredient, by the name that it has on the menu. */
+  /** Translates an ingredient, given its original name on the menu. */
   ingredient(name: string): ShownName;
 }
 
 interface MenuTexts {
   bar: BarAnswer;
-  /** Menus that a device has kept from the version before have none. */
+  /** A menu that was cached by the previous release lacks this field. */
   ingredient_translations?: readonly { text: string; translations: readonly Translation[] }[];
 }
 
-/** The words for readers of the page; without a menu, its own. */
+/** Creates the translator for a menu. Without a menu, ingredient names stay untranslated. */
 export function menuTranslator(menu: MenuTexts | undefined, page = currentLanguage()): MenuTranslator {
   const menuLanguage = lookOf(menu?.bar).language;
   const ingredients = new Map(

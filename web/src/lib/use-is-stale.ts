@@ -4,16 +4,14 @@ import { findReady, probeOf, startHeartbeat } from "~/lib/heartbeat";
 import { lastHeartbeatAt, heartbeatS, startLive, USUAL_HEARTBEAT_S } from "~/lib/live-stream";
 import { findMembersTag } from "~/lib/member";
 
-export const SCREEN_HEARTBEAT_MS = 2_000; // A bar has few boards and pickup screens,
-export const GUEST_HEARTBEAT_MS = 5_000; // and many guests who wait.
+export const SCREEN_HEARTBEAT_MS = 2_000; // A bar has few boards and pickup screens, so they can check often.
+export const GUEST_HEARTBEAT_MS = 5_000; // Guests are many, so their pages check less often.
 
-/**
- * Whether what a live page shows of `query` may be out of date: the bar is out of reach, or the last read failed.
- * Checks the connection whenever the stream has had no heartbeat for `heartbeatMs`, unless that is null.
- */
+/** Whether the data of `query` may be out of date, because the server is unreachable or the last refetch failed. Unless
+ * `heartbeatMs` is null, it probes the server whenever the stream has sent no heartbeat for that long. */
 export function useIsStale(query: { isRefetchError: boolean }, heartbeatMs: number | null): boolean {
   useEffect(() => {
-    startLive(); // In case loading it at the start has failed: these pages must not go without.
+    startLive(); // These pages need the stream, and loading it at startup may have failed.
     // A page that can fail over has a heartbeat already.
     if (heartbeatMs === null || findMembersTag() !== null) return undefined;
     const watch = () => startHeartbeat(async () => (await findReady({ probe: probeOf("") }, [])) !== null, heartbeatMs);
@@ -22,7 +20,7 @@ export function useIsStale(query: { isRefetchError: boolean }, heartbeatMs: numb
       stop();
       stop = watch();
     });
-    heartbeatS.set(Math.round((heartbeatMs * 0.8) / 1_000)); // With time for the way.
+    heartbeatS.set(Math.round((heartbeatMs * 0.8) / 1_000)); // Leaves a margin for network latency.
     return () => {
       heartbeatS.set(USUAL_HEARTBEAT_S);
       unsubscribe();

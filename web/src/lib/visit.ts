@@ -1,16 +1,16 @@
 import { readStored, writeStored } from "~/lib/storage";
 import { createStore } from "~/lib/store";
 
-/** The menu and the table link that this browser opened last. Neither signs anybody in. */
+/** Remembers the menu and the table link that this browser opened last. Neither one creates a session. */
 
-const VISIT_MS = 12 * 3_600_000; // As long as a guest's session lasts.
+const VISIT_MS = 12 * 3_600_000; // The lifetime of a guest's session.
 
 export interface Scan {
   barId: string;
   /** The bar's slug. */
   bar: string;
   tableId: string;
-  /** Empty if the link had none. */
+  /** The table's code, or "" if the link had none. */
   code: string;
 }
 

@@ -1,11 +1,11 @@
 import { useEffect } from "react";
 
-/** Browsers keep a screen on only for pages that came over HTTPS, or from this machine. */
+/** Whether the Wake Lock API is available. Browsers provide it only over HTTPS or on localhost. */
 export function canStayAwake(): boolean {
   return "wakeLock" in navigator;
 }
 
-/** Keeps the screen on while `isOn` and the page is looked at. */
+/** Keeps the screen on while `isOn` is true and the page is visible. */
 export function useWakeLock(isOn: boolean): void {
   useEffect(() => {
     if (!isOn || !canStayAwake()) return undefined;
@@ -17,10 +17,10 @@ export function useWakeLock(isOn: boolean): void {
         lock = await navigator.wakeLock.request("screen");
         if (hasEnded) void lock.release();
       } catch {
-        // The device saves its battery. It is asked again when somebody comes back to the page.
+        // The device refused, probably to save battery. The hook retries when the page next becomes visible.
       }
     };
-    const onVisibility = () => void request(); // The browser lets go of the lock with the page.
+    const onVisibility = () => void request(); // The browser releases the lock when the page is hidden.
     void request();
     document.addEventListener("visibilitychange", onVisibility);
     return () => {

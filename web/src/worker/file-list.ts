@@ -1,18 +1,18 @@
 import { createHash } from "node:crypto";
 import type { Plugin, Rolldown } from "vite";
 
-/** The worker's file: at the root, for it answers for all below its address, and always of this name. */
+/** The service worker has a fixed name, and is at the root because its scope is the folder that it is served from. */
 export const WORKER_FILE = "worker.js";
 
 const PUBLIC_FILES = ["/theme.js", "/favicon.svg", "/manifest.webmanifest"];
 const STAFF_PAGES = "/app/staff-chunks.ts"; // Every `staffPage` is loaded through it.
-const PSEUDO_LANGUAGE = "/locales/en-XB/"; // For whoever writes pages, not for who reads them.
+const PSEUDO_LANGUAGE = "/locales/en-XB/"; // The pseudo-locale is only for developers.
 
 type Bundle = Rolldown.OutputBundle;
 
 const address = (name: string) => `/${name}`;
 
-/** `entry` and all that a page may load from there, now or later, except through pages of the bar's side. */
+/** Lists `entry` and every file that it imports, statically or dynamically, except through staff pages. */
 export function listGuestFiles(bundle: Bundle, entry: string): string[] {
   const found = new Set<string>();
   const pending = [entry];
@@ -28,7 +28,7 @@ export function listGuestFiles(bundle: Bundle, entry: string): string[] {
   return [...found].toSorted();
 }
 
-/** Tells the worker which files this build has. */
+/** Writes the build's file lists and version into the service worker. */
 export function writeFileList(): Plugin {
   return {
     name: "site-file-list",
@@ -45,7 +45,7 @@ export function writeFileList(): Plugin {
         const guest = listGuestFiles(bundle, entry.fileName);
         const staff = Object.keys(bundle).filter((name) => /\.(js|css)$/.test(name) && !guest.includes(name));
         const version = createHash("sha256").update(page.source).update(Object.keys(bundle).toSorted().join());
-        // For pages that fail over, which have no worker over plain HTTP (`lib/failover/site-files.ts`).
+        // Browser failover reads this list, because plain HTTP has no service worker (`lib/failover/site-files.ts`).
         const lists = { guest: guest.map(address), staff: staff.filter((name) => name !== WORKER_FILE).map(address) };
         this.emitFile({ type: "asset", fileName: "files.json", source: JSON.stringify(lists) });
         const written = {

@@ -3,7 +3,7 @@ import { describeOrderUpdate, showPushMessage } from "./notifications";
 
 const news = { type: "order", order_id: "o-7", number: 12, status: "ready", bar_name: "Night Owl" } as const;
 
-/** What the page has left. */
+/** The notification texts that the page has stored. */
 let left: object | undefined;
 const match = async () => (left === undefined ? undefined : Response.json(left));
 
@@ -13,7 +13,7 @@ beforeEach(() => {
 
 afterEach(() => vi.unstubAllGlobals());
 
-it("tells of an order in the guest's language, and leads to it", async () => {
+it("builds an order notification in the guest's language, with a link to the order", async () => {
   const words = { title: "Bestellung {number} ist fertig", detail: "Komm an die Bar." };
   left = { language: "de", direction: "ltr", news: { ready: words } };
   const [title, options] = await describeOrderUpdate(news);
@@ -21,14 +21,14 @@ it("tells of an order in the guest's language, and leads to it", async () => {
   expect(options).toMatchObject({ body: "Komm an die Bar.\nNight Owl", lang: "de", tag: "o-7", data: "/orders/o-7" });
 });
 
-it("names bar and order where it has no words for the news", async () => {
+it("falls back to the bar's name and the order number if no text is stored for the status", async () => {
   left = undefined;
   expect((await describeOrderUpdate(news))[0]).toBe("Night Owl");
   left = { language: "de", direction: "ltr", news: {} };
   expect((await describeOrderUpdate(news))[1].body).toBe("#12");
 });
 
-it("sounds again when ready replaces accepted, but not for a repeat", async () => {
+it("plays a sound when an order's status changes, but not for a duplicate message", async () => {
   const said = { accepted: { title: "Accepted", detail: "" }, ready: { title: "Ready", detail: "" } };
   left = { language: "en", direction: "ltr", news: said };
   const shown: { title: string; renotify?: boolean }[] = [];
@@ -42,7 +42,7 @@ it("sounds again when ready replaces accepted, but not for a repeat", async () =
   expect(shown.map(({ renotify }) => renotify)).toEqual([true, true, false]);
 });
 
-it("shows a staff alert as worded, and leads to its page", async () => {
+it("shows a staff alert with the server's text and a link to its page", async () => {
   const showNotification = vi.fn<ServiceWorkerRegistration["showNotification"]>();
   const registration = { getNotifications: async () => [], showNotification } as unknown as ServiceWorkerRegistration;
   await showPushMessage(registration, {

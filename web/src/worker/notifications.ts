@@ -4,7 +4,7 @@ const [CACHE, ADDRESS]: PushWordsPlace = ["push-words", "/push-words"];
 const NUMBER_MARK: NumberMark = "{number}";
 const ICON = "/icons/192.png";
 
-/** News of an order, as the bar pushes it. */
+/** The push message that the server sends when an order's status changes. */
 export interface OrderUpdate {
   type: "order";
   order_id: string;
@@ -13,7 +13,7 @@ export interface OrderUpdate {
   bar_name: string;
 }
 
-/** An alert for staff, which the server has already worded. */
+/** A push message for staff. The server has already written its text. */
 export interface StaffAlert {
   type: "alert";
   title: string;
@@ -26,13 +26,13 @@ function describeAlert({ title, body, path, tag }: StaffAlert): [title: string, 
   return [title, { body, tag, icon: ICON, data: path }];
 }
 
-/** Undefined where the browser has thrown them away. */
+/** Reads the notification texts that the page stored. Undefined if the browser has evicted them. */
 async function readWords(): Promise<PushWords | undefined> {
   const kept = await (await caches.open(CACHE)).match(ADDRESS);
   return kept === undefined ? undefined : ((await kept.json()) as PushWords);
 }
 
-/** Shows the news, with sound unless the very same is shown already, as after a failover. */
+/** Shows a notification. It makes a sound unless an identical one is already shown, as happens after a failover. */
 export async function showPushMessage(
   registration: ServiceWorkerRegistration,
   news: OrderUpdate | StaffAlert,
@@ -45,13 +45,13 @@ export async function showPushMessage(
   await registration.showNotification(title, alerting);
 }
 
-/** The news in the guest's language; the bar's name and the order's number where there are no words for it. */
+/** Builds an order notification in the guest's language. Without stored texts, it has only the bar and the number. */
 export async function describeOrderUpdate(news: OrderUpdate): Promise<[title: string, options: NotificationOptions]> {
   const words = await readWords().catch(() => undefined);
   const said = words?.news[news.status];
   const number = String(news.number);
   const options = {
-    tag: news.order_id, // The next news of an order takes the place of the last, and none comes twice.
+    tag: news.order_id, // Each update of an order replaces its previous notification.
     icon: ICON,
     data: `/orders/${encodeURIComponent(news.order_id)}`,
   };

@@ -1,7 +1,7 @@
-/** What a service worker sees of the browser, as far as ours uses it: the types of pages know none of it. */
+/** The service worker types that `worker.ts` uses. TypeScript's DOM library does not include them. */
 
 export interface ExtendableEvent extends Event {
-  /** The worker is not put to sleep before this is over. */
+  /** Keeps the worker alive until `work` settles. */
   waitUntil(work: Promise<unknown>): void;
 }
 

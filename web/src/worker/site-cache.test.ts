@@ -4,7 +4,7 @@ import { serveFile, servePage, deleteOldBuilds, cacheFiles, cacheSite } from "./
 const BAR = "https://bar.test";
 const build = (version: string) => ({ version, entry: `assets/index-${version}.js` });
 
-/** What the nodes have, by path. Missing: no network. */
+/** The files that the server has, by path. Any other path fails like a network error. */
 let served: Map<string, string>;
 let kept: Map<string, Map<string, string>>;
 
@@ -17,7 +17,7 @@ async function fetchServed(request: Request | string): Promise<Response> {
   return new Response(body);
 }
 
-/** Cache Storage as far as the worker uses it, with its rule that `addAll` keeps all or nothing. */
+/** A fake of the Cache API. Like the real one, `addAll` stores all files or none. */
 function openKept(name: string) {
   const files = kept.get(name) ?? new Map<string, string>();
   kept.set(name, files);
@@ -60,21 +60,21 @@ beforeEach(() => {
 
 afterEach(() => vi.unstubAllGlobals());
 
-it("opens any page without a network", async () => {
+it("serves the cached page for any path while offline", async () => {
   serve("one");
   await install("one");
   served.clear();
   expect(await textOf(servePage(build("one"), new Request(`${BAR}/bars/night-owl`)))).toContain("index-one");
 });
 
-it("shows the page that the node has while there is one", async () => {
+it("serves the page from the network while a node responds", async () => {
   serve("one");
   await install("one");
   served.set("/orders", "of the node");
   expect(await textOf(servePage(build("one"), new Request(`${BAR}/orders`)))).toBe("of the node");
 });
 
-it("opens the kept page when the network says nothing for seconds", async () => {
+it("serves the cached page when the network request times out", async () => {
   serve("one");
   await install("one");
   vi.useFakeTimers();
@@ -85,7 +85,7 @@ it("opens the kept page when the network says nothing for seconds", async () => 
   expect(await opened).toContain("index-one");
 });
 
-it("gives a page of the build before its files after an update", async () => {
+it("still serves the previous build's files after an update", async () => {
   serve("one");
   await install("one");
   serve("two");
@@ -95,16 +95,16 @@ it("gives a page of the build before its files after an update", async () => {
   expect(await textOf(serveFile(build("two"), late))).toBe("cart one");
 });
 
-it("keeps three builds, the present one among them", async () => {
+it("keeps three builds in the cache, always including the current one", async () => {
   for (const version of ["one", "two", "three", "four"]) {
     serve(version);
     await install(version);
   }
-  await deleteOldBuilds(build("one")); // The one before the update is back.
+  await deleteOldBuilds(build("one")); // The site was rolled back to the first build.
   expect([...kept.keys()]).toEqual(["site-one", "site-three", "site-four"]);
 });
 
-it("is not installed while another node still serves the build before", async () => {
+it("fails to install while a node still serves the previous build's page", async () => {
   serve("two");
   served.set("/", '<script src="/assets/index-one.js">');
   await expect(install("two")).rejects.toThrow("another build");
@@ -114,7 +114,7 @@ it("is not installed while another node still serves the build before", async ()
   expect(await textOf(servePage(build("two"), new Request(`${BAR}/`)))).toContain("index-two");
 });
 
-it("fetches no file twice", async () => {
+it("does not download a file that is already cached", async () => {
   serve("one");
   await install("one");
   served.clear();

@@ -1,8 +1,8 @@
 /**
- * The service worker: opens the site where there is no network, and tells of orders when no page is open.
+ * The service worker opens the site offline and shows push notifications.
  *
- * It answers for the page and its files only. What the API says never goes through it: pages keep that
- * themselves (`lib/kept-answers.ts`), and know how old it is.
+ * It serves only the HTML page and static files. Pages cache API responses themselves (`lib/kept-answers.ts`), so that
+ * they can show the age of the data.
  */
 import { showPushMessage, type OrderUpdate, type StaffAlert } from "./notifications";
 import type { WorkerScope } from "./scope";
@@ -10,7 +10,7 @@ import { serveFile, servePage, deleteOldBuilds, cacheFiles, cacheSite } from "./
 
 const worker = globalThis as unknown as WorkerScope;
 
-// The build writes them here (`file-list.ts`).
+// The build replaces these placeholders (`file-list.ts`).
 const GUEST_FILES = "%GUEST_FILES%".split(" ");
 const STAFF_FILES = "%STAFF_FILES%".split(" ");
 const build = { version: "%VERSION%", entry: "%ENTRY%" };
@@ -19,7 +19,7 @@ const SITE_FILE = /^\/(assets|icons)\/|^\/[\w-]+\.(js|svg|webmanifest)$/;
 const NOT_THE_SITE = /^\/(api|livez|readyz)(\/|$)/;
 
 worker.addEventListener("install", (event) => {
-  // At once, not when all pages are closed: telephones never close them.
+  // Activates at once instead of waiting for all tabs to close, which rarely happens on a phone.
   event.waitUntil(cacheSite(build, GUEST_FILES).then(() => worker.skipWaiting()));
 });
 

@@ -23,13 +23,13 @@ tellProblemsInOwnWords();
 const signInRoute = getRouteApi("/sign-in");
 const registerRoute = getRouteApi("/register");
 
-/** Back to where somebody was asked to sign in; otherwise to their side of the bar. */
-function useGoOn(next: string | undefined) {
+/** Returns a function that navigates to `next`, or else to the start page for the user's role. */
+function useContinueTo(next: string | undefined) {
   const navigate = useNavigate();
   return (role?: string) => void navigate({ to: next ?? (role === "merchant" ? "/work" : "/"), replace: true });
 }
 
-/** "Join Night Owl", for somebody on the way to accept a staff invitation. */
+/** Returns a title such as "Join Night Owl" if `next` leads to a staff invitation. */
 function useJoinTitle(next: string | undefined): string | undefined {
   const name = useBarName(next?.match(/^\/join\/([^/]+)$/)?.[1]);
   return name && t`Join ${name}`;
@@ -43,7 +43,7 @@ export function SignInRoute() {
   const [isSwitching, setIsSwitching] = useState(
     account?.role === "guest" || (account?.role === "customer" && search.next?.startsWith("/work") === true),
   );
-  // `next` is some path of this site, which the route has checked; the router wants one that it knows.
+  // The route has validated `next` as a local path. The cast is needed because the router's types list known paths.
   if (account !== null && !isSwitching)
     return <Redirect to={(search.next ?? (account.role === "merchant" ? "/work" : "/")) as "/"} />;
   return (
@@ -73,7 +73,7 @@ export function SignInRoute() {
 
 export function RegisterRoute() {
   const search = registerRoute.useSearch();
-  const goOn = useGoOn(search.next);
+  const goOn = useContinueTo(search.next);
   const joinTitle = useJoinTitle(search.next);
   return (
     <Page title={joinTitle ?? t`Create an account`} eyebrow={joinTitle && t`Create an account`} width="narrow">
@@ -103,7 +103,7 @@ export function ForgotPasswordRoute() {
 
 export function ResetPasswordRoute() {
   const { hash } = useLocation();
-  const goOn = useGoOn("/sign-in");
+  const goOn = useContinueTo("/sign-in");
   return (
     <Page title={t`Reset your password`} eyebrow={t`This signs you out on all devices.`} width="narrow">
       <ResetPasswordForm key={hash} token={hash} onDone={goOn} />
@@ -113,7 +113,7 @@ export function ResetPasswordRoute() {
 
 export function ConfirmEmailRoute() {
   const { hash } = useLocation();
-  const goOn = useGoOn("/profile");
+  const goOn = useContinueTo("/profile");
   return (
     <Page title={t`Confirm email address`} width="narrow">
       <ConfirmEmailView key={hash} token={hash} onDone={() => goOn()} />

@@ -34,7 +34,7 @@ export function AdminPage() {
   );
 }
 
-/** Where an administrator's invitation link leads. */
+/** The page that an administrator's invitation link opens. */
 export function InvitationRoute() {
   const code = invitationCode();
   const navigate = useNavigate();

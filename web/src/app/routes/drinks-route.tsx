@@ -15,7 +15,7 @@ const route = getRouteApi("/work/$bar");
 export function DrinksRoute() {
   const { bar } = route.useParams();
   const isOwner = useIsOwner(bar);
-  const hasDrinks = useHasDrinks(bar) === true; // An empty bar has its own three ways to go on.
+  const hasDrinks = useHasDrinks(bar) === true; // The empty state offers its own three actions.
   const isParty = usePartyMode(bar);
   const canEdit = isOwner && hasDrinks;
   const params = { bar };

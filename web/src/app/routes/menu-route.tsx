@@ -11,7 +11,7 @@ import { rememberMenu, rememberScan } from "~/lib/visit";
 import { addToCart, cartOf } from "~/features/orders/ordering/cart";
 import { CartBar } from "~/features/orders/ordering/cart-bar";
 
-/** How many of a drink are in the cart, or a plus. */
+/** Shows the drink's quantity in the cart, or a plus icon if it is not in the cart. */
 function InCart({ barId, productId }: InCartProps) {
   const cart = cartOf(barId);
   const count = useSyncExternalStore(cart.subscribe, () =>

@@ -13,7 +13,7 @@ import { useSeenMenu } from "~/lib/seen-menu";
 const route = getRouteApi("/orders/$orderId");
 const NOTHING: readonly string[] = [];
 
-// With words of its own; nobody misses it where it can't be loaded.
+// The push offer needs another catalogue. It is optional, so it renders nothing if loading fails.
 const PushOffer = lazy(() =>
   withCatalogues(() => import("~/features/notifications/push/push-offer"))().then(
     ({ PushOffer }) => ({ default: PushOffer }),

@@ -31,7 +31,7 @@ export function AuditRoute() {
   );
 }
 
-/** Where the link of an invitation leads. */
+/** The page that a staff invitation link opens. */
 export function JoinRoute() {
   const { bar } = joinRoute.useParams();
   const navigate = useNavigate();

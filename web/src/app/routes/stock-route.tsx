@@ -41,7 +41,7 @@ export function StocktakeRoute() {
   );
 }
 
-/** While a party is planned, its list comes first. */
+/** Shows the party's shopping list while a party is planned, and otherwise the restocking list. */
 export function ShoppingRoute() {
   const { bar } = route.useParams();
   const query = usePartyPlan(bar);

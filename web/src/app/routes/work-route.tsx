@@ -35,7 +35,7 @@ tellProblemsInOwnWords();
 const route = getRouteApi("/work/$bar");
 const BarSwitch = lazy(() => import("~/features/bars/own-bars/bar-switch")); // Few people have two bars.
 
-/** The bars that a merchant runs; straight in where there is one, and a first one where none is. */
+/** Lists a merchant's bars. With one bar it redirects there, and with none it shows the form to open one. */
 export function WorkRoute() {
   return <RequireSession only="merchant">{() => <OwnBars />}</RequireSession>;
 }
@@ -46,7 +46,7 @@ function OwnBars() {
   const bars = profile.data?.bars;
   const [only, ...others] = bars ?? [];
   if (bars?.length === 0 && !hadNone) setHadNone(true);
-  // A bar that has just been opened has no orders to show: it starts with its bottles.
+  // A newly opened bar has no orders yet, so it starts on the shelf page.
   if (only !== undefined && others.length === 0)
     return <Redirect to={hadNone ? "/work/$bar/classics" : "/work/$bar"} params={{ bar: only.slug }} />;
   return (
@@ -62,7 +62,7 @@ function OwnBars() {
   );
 }
 
-/** What all pages of a bar's staff share: only staff see them. */
+/** The layout of all staff pages of a bar. It admits only that bar's staff. */
 export function WorkBarLayout() {
   return <RequireSession only="merchant">{() => <StaffOnly />}</RequireSession>;
 }

@@ -13,13 +13,13 @@ import { isAt, sectionsFor, type Section } from "./sections";
 import { useHeaderSlot } from "./use-header-slot";
 import { describeWaiting, useWaiting } from "./waiting";
 
-const ON_A_PHONE_MAX = 5; // With "More". Further labels would not fit in German or French.
+const ON_A_PHONE_MAX = 5; // Includes "More". Further labels would not fit in German or French.
 const COUNT_MAX = 99;
 
-/** The tasks, in the header or at the thumb, and the pages of the current one. */
+/** Shows the staff sections in the header or the bottom bar, and the pages of the current section. */
 export function StaffNavigation({ bar }: { bar: string }) {
   const { pathname } = useLocation();
-  useTerms(bar); // Kept at hand like the open tabs: the network may be gone when somebody wants to pay.
+  useTerms(bar); // Preloaded like the open tabs, because the device may be offline when a guest pays.
   const charges = useCharges(bar);
   const isHome = useIsHome(bar);
   const sections = sectionsFor({
@@ -32,7 +32,7 @@ export function StaffNavigation({ bar }: { bar: string }) {
   const listing = sections.find(({ pages }) => pages.some(([to]) => isAt(to, pathname)));
   const current = listing ?? sections.find(({ unlisted }) => unlisted?.some((to) => isAt(to, pathname)));
   const slot = useHeaderSlot();
-  if (charges === undefined) return null; // Or the links would move under a finger.
+  if (charges === undefined) return null; // Rendering early would move the links under a finger.
   return (
     <>
       {slot !== null && createPortal(<Tasks {...{ bar, sections, current, isHome }} />, slot)}
@@ -53,7 +53,7 @@ interface TasksProps {
   bar: string;
   sections: Section[];
   current: Section | undefined;
-  /** A home bar keeps the rest under More on a wide screen too. */
+  /** A home bar keeps the remaining sections under "More" even on a wide screen. */
   isHome: boolean;
 }
 
@@ -61,7 +61,7 @@ function Tasks({ bar, sections, current, isHome }: TasksProps) {
   const [showsMore, setShowsMore] = useState(false);
   const more = sections.length > ON_A_PHONE_MAX ? sections.slice(ON_A_PHONE_MAX - 1) : [];
   const waiting = useWaiting(bar);
-  /** The badge and the description of a control that leads to `among`. */
+  /** Returns the badge and tooltip that count the waiting work in these sections. */
   const waitingIn = (among: Section[]) => {
     const kinds = among.flatMap(({ counts }) => (counts !== undefined && waiting[counts]?.length ? [counts] : []));
     const count = kinds.reduce((sum, kind) => sum + (waiting[kind]?.length ?? 0), 0);

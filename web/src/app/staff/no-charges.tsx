@@ -3,7 +3,7 @@ import { ButtonLink } from "~/components/button";
 import { Page } from "~/components/page";
 import { EmptyState } from "~/components/states";
 
-/** In place of a page about money, for whoever follows an old link. */
+/** Replaces a payment page at a bar where everything is free, for users who follow an old link. */
 export function NoCharges({ bar, title }: { bar: string; title: string }) {
   return (
     <Page title={title} width="narrow">

@@ -6,7 +6,7 @@ import styles from "./announcer.module.css";
 import { lastWorkBar } from "./last-bar";
 import { describeWaiting, useWaiting } from "./waiting";
 
-/** Announces the last bar that this device worked at, on a page without the staff navigation. */
+/** Announces new orders on pages without the staff navigation, for the bar that this device last worked at. */
 export function OwnBarAnnouncer() {
   const profile = useProfile().data;
   const bar = lastWorkBar();

@@ -7,7 +7,7 @@ import { TextField } from "~/features/billing/tabs/parts/fields";
 import type { ChoicesProps } from "~/features/billing/tabs/register/register-view";
 import { isOffered } from "~/lib/choices";
 
-/** The menu's choices, for a line of the register's ticket. */
+/** Lets the cashier choose a drink's options and note for a line of the register's ticket. */
 export function RegisterChoices({ bar, drink, line, words, onDone }: ChoicesProps) {
   const choosing = useChoosing(bar, drink, line?.choices);
   const [note, setNote] = useState(line?.note ?? "");
@@ -15,7 +15,7 @@ export function RegisterChoices({ bar, drink, line, words, onDone }: ChoicesProp
   const choose = (name: string, options: string[]) => {
     const choices = [...choosing.wanted.filter(({ group }) => group !== name), { group: name, options }];
     const asked = groups.length === 1 ? groups[0] : choosing.lacking;
-    // The tap that answers the only open question also adds the drink.
+    // If this tap completes the only open choice, it also adds the drink.
     if (line === undefined && asked?.name === name && asked.max === 1 && isOffered(drink, choices))
       onDone({ choices, note });
     else choosing.choose(name, options);

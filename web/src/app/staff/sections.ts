@@ -6,14 +6,14 @@ import type { Waiting } from "./waiting";
 type Path = NonNullable<LinkProps["to"]>;
 export type StaffPage = readonly [to: Path, label: string];
 
-/** One task. Its link leads to the first of its pages. */
+/** One entry of the staff navigation. Its link leads to the first of its pages. */
 export interface Section {
   label: string;
   icon: IconName;
   pages: StaffPage[];
-  /** Pages that belong to it without being listed. */
+  /** Pages that belong to the section but have no link in it. */
   unlisted?: Path[];
-  /** The kind of waiting work that its link counts. */
+  /** The kind of waiting work that the section's badge counts. */
   counts?: keyof Waiting;
 }
 
@@ -28,7 +28,7 @@ export interface Viewer {
 
 const when = (isShown: boolean, ...pages: StaffPage[]) => (isShown ? pages : []);
 
-/** Where this person can go behind the bar. A home bar has the same pages, with a host's four tasks first. */
+/** Returns the staff sections for this user. A home bar has the same pages, with the host's four main ones first. */
 export function sectionsFor({ isOwner, isAdministrator, isHome, charges, hasOpenTabs }: Viewer): Section[] {
   const register = t({ message: "Register", context: "point of sale" });
   const sales: Section = { label: register, icon: "store", pages: when(charges, ["/work/$bar/register", register]) };
@@ -78,7 +78,7 @@ export function sectionsFor({ isOwner, isAdministrator, isHome, charges, hasOpen
   return sections.filter(({ pages }) => pages.length > 0);
 }
 
-/** What follows `/work/<bar>/`. */
+/** Returns the path segment after `/work/<bar>/`. */
 const pageOf = (path: string) => (path.startsWith("/work/") ? (path.split("/")[3] ?? "") : path);
 
 export function isAt(to: Path, pathname: string): boolean {

@@ -8,10 +8,10 @@ import { readStored, writeStored } from "~/lib/storage";
 const REMEMBERED_MAX = 2_000; // More than a bar has open at once.
 const HINT_STORED_AS = "sound.hinted";
 
-/** The ids seen in each list. They outlast a page, so that navigating neither repeats nor loses a chime. */
+/** The ids seen in each list. They outlive a page, so that navigating neither repeats nor loses a chime. */
 const seen = new Map<string, string[]>();
 
-/** Remembers `ids`, and returns those that are new to `list`. The first look at a list finds nothing new. */
+/** Records `ids` and returns those that are new to `list`. The first call for a list returns none. */
 export function noteArrivals(list: string, ids: readonly string[]): string[] {
   const before = seen.get(list);
   const known = new Set(before);

@@ -10,7 +10,7 @@ function writeInAnotherTab(holder: string | null): void {
   act(() => void dispatchEvent(new StorageEvent("storage", { key })));
 }
 
-it("watches in the background until another tab is opened, and again once that tab closes", () => {
+it("keeps a background tab on duty until another tab opens, and again after that tab closes", () => {
   const hidden = vi.spyOn(document, "hidden", "get").mockReturnValue(false);
   const { result, unmount } = renderHook(() => useIsOnDuty("owl"));
   hidden.mockReturnValue(true);

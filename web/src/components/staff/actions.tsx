@@ -18,7 +18,7 @@ export type Action = Target & {
   label: string;
   isDanger?: boolean;
   isDisabled?: boolean;
-  /** Asked before `onAction` is called. */
+  /** A confirmation to ask for before `onAction` is called. */
   confirm?: Confirmation | undefined;
 };
 

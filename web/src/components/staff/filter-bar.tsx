@@ -8,7 +8,7 @@ export function FilterBar({ children }: { children: ReactNode }) {
 }
 
 interface SearchProps {
-  /** Also the placeholder. */
+  /** The accessible name, which is also the placeholder. */
   label: string;
   value: string;
   onChange(value: string): void;
@@ -31,7 +31,7 @@ export function Search({ label, value, onChange }: SearchProps) {
 }
 
 interface SegmentsProps<T> {
-  /** Read out, not shown. */
+  /** The group's name for screen readers. It is not displayed. */
   label: string;
   value: T;
   options: readonly (readonly [value: NoInfer<T>, label: string, count?: number])[];

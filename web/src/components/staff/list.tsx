@@ -12,13 +12,13 @@ export function List(props: HTMLAttributes<HTMLUListElement>) {
 
 interface ListRowProps extends HTMLAttributes<HTMLLIElement> {
   title: string;
-  /** After the title: `Pill`s. */
+  /** `Pill`s to show after the title. */
   badge?: ReactNode;
-  /** The second line. */
+  /** The row's second line. */
   detail?: ReactNode;
-  /** Before the title: a picture or an icon. */
+  /** A picture or an icon to show before the title. */
   start?: ReactNode;
-  /** At the end of the row: an amount, or at most one button. */
+  /** An amount, or at most one button, to show at the end of the row. */
   end?: ReactNode;
   /** Makes the whole row a link or a button. */
   target?: RowTarget | false | undefined;

@@ -7,7 +7,7 @@ interface SectionProps extends HTMLAttributes<HTMLElement> {
   title: string;
   /** A sentence below the title. */
   hint?: ReactNode;
-  /** Beside the title: a button or an `ActionMenu`. */
+  /** A button or an `ActionMenu` to show next to the title. */
   action?: ReactNode;
 }
 
@@ -65,7 +65,7 @@ export function Figures({ figures, ...rest }: FiguresProps) {
 
 interface LoadedProps<Data> {
   query: Pick<UseQueryResult<Data>, "data" | "error" | "isPending"> & { refetch(): unknown };
-  /** Read out while it loads: "Loading staff". */
+  /** The text for screen readers while the query loads, such as "Loading staff". */
   label: string;
   children(data: Data): ReactNode;
 }

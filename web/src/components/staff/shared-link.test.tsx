@@ -45,7 +45,7 @@ it("switches from the .local name to the IP address with one tap", () => {
   expect(screen.queryByText(WARNING)).toBeNull();
 });
 
-it.each(["localhost", "bar.localhost", "127.0.0.2", "[::1]", "0.0.0.0"])("knows that %s is loopback", (host) => {
+it.each(["localhost", "bar.localhost", "127.0.0.2", "[::1]", "0.0.0.0"])("treats %s as loopback", (host) => {
   expect(isLoopback(`http://${host}:8080`)).toBe(true);
 });
 

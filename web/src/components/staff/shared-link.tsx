@@ -26,7 +26,7 @@ export function SharedLink({ children }: { children(origin: string): ReactNode }
   );
 }
 
-/** The same for paper, which has room for both origins. Put a `LoopbackWarning` next to the button that prints. */
+/** Gives its children both origins for a printed link. Put a `LoopbackWarning` next to the print button. */
 export function PrintedLink({ children }: { children(origin: string, fallback: string | undefined): ReactNode }) {
   const { origin, fallback } = useLinkOrigins();
   return (
@@ -63,7 +63,7 @@ function AddressChange({ origin }: { origin: string }) {
   );
 }
 
-/** This is not a form, because some links are shown inside one. */
+/** The address input has no `<form>` of its own, because some links are shown inside a form. */
 function AddressField({ initial = "", onDone }: { initial?: string; onDone?: () => void }) {
   const [text, setText] = useState(initial);
   const [isWrong, setIsWrong] = useState(false);

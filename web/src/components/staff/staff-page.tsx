@@ -7,11 +7,11 @@ import styles from "./staff-page.module.css";
 
 interface PageHeaderProps {
   title: string;
-  /** The page above this one, for pages that are not in the navigation. */
+  /** A link to the parent page, for pages that are not in the navigation. */
   back?: { label: string; link: Destination } | undefined;
-  /** The one button that most visitors come for. */
+  /** The button for the page's primary action. */
   primary?: ReactNode;
-  /** All other actions. */
+  /** All other actions, which go into the "⋯" menu. */
   menu?: Actions | undefined;
 }
 

@@ -41,7 +41,7 @@ describe("a table", () => {
     expect(sortBy("Name")).toEqual(["Gin", "Ice", "Rum"]);
   });
 
-  it("opens a row once from anywhere in it, except from another control", () => {
+  it("triggers a row's action once for a click anywhere in the row, except on another control", () => {
     const onAction = vi.fn();
     showTable(onAction);
     for (const text of ["20", "Rum", "Order Ice"]) fireEvent.click(screen.getByText(text));
@@ -50,7 +50,7 @@ describe("a table", () => {
 });
 
 describe("an action menu", () => {
-  it("runs an action with a confirmation only once that is given", async () => {
+  it("runs an action that needs confirmation only after the user confirms", async () => {
     const onAction = vi.fn();
     const confirm = { question: "Remove Gin?", answer: "Yes", text: "It will be gone." };
     render(<ActionMenu name="Gin" actions={[false, { label: "Remove", confirm, onAction }]} />);

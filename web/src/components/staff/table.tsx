@@ -14,18 +14,18 @@ export interface Column<Row> {
   value?(row: Row): Cell;
   /** The cell's content, if it is not just the value. */
   show?(row: Row): ReactNode;
-  /** Aligned at the end, and sorted with the largest first. */
+  /** Aligns the column to the end, and sorts it in descending order first. */
   isNumeric?: boolean;
-  /** Left out on a narrow screen. */
+  /** Hides the column on a narrow screen. */
   isOptional?: boolean;
-  /** A column of buttons. Its label is only read out. */
+  /** Marks a column of buttons. Only screen readers get its label. */
   isControl?: boolean;
   /** The column's cell in a last row of totals. */
   total?: ReactNode;
 }
 
 export interface Sorting {
-  /** The column's label. */
+  /** The label of the column to sort by. */
   by: string;
   isDescending: boolean;
 }
@@ -44,11 +44,11 @@ export function sortRows<Row>(rows: readonly Row[], columns: readonly Column<Row
 }
 
 interface TableProps<Row> extends HTMLAttributes<HTMLDivElement> {
-  /** Read out, not shown. */
+  /** The table's name for screen readers. It is not displayed. */
   caption: string;
   /** The first column names the row. */
   columns: readonly (Column<Row> | false)[];
-  /** In the order that they have until a heading is tapped. */
+  /** The rows, in the order that they have until the user sorts the table. */
   rows: readonly Row[];
   keyOf(row: Row, index: number): string | number;
   /** Makes the whole row a link or a button. */

@@ -17,18 +17,16 @@ function handOver(headers: HeadersInit): Promise<Response | null> {
   return fetch(HANDOVER_URL, { method: "POST", headers, signal }).catch(() => null);
 }
 
-/**
- * What the cookies say at the member that served the page, for the members that get no cookies: the session, and the
- * newest write. The token stays in this page's memory.
- */
+/** Holds the session token and the index of the latest write for requests to other members, which do not receive the
+ * cookies of the member that served the page. The token is kept only in memory. */
 export class CarriedSession {
   #token: string | null = null;
-  /** The session was opened at another member. */
+  /** True if the session was opened on another member, so that the cookie is out of date. */
   #isCookieBehind = false;
   #needsToken = true;
   #writtenIndex = 0;
 
-  /** Somebody has signed in or out, here or in another page of this browser. */
+  /** Called after a sign-in or sign-out in any tab of this browser. */
   noteAccount(): void {
     this.#needsToken = true;
     if (accountStore.get() !== null) return;
@@ -47,7 +45,7 @@ export class CarriedSession {
     else if (this.#token === before && accountStore.get() !== null) this.#token = token;
   }
 
-  /** Before the page returns to the cookie's member; whether it may. */
+  /** Copies the session into the cookie before the page returns to its home member. Returns false if that failed. */
   async putIntoCookie(): Promise<boolean> {
     if (!this.#isCookieBehind) return true;
     const token = this.#token;
@@ -56,7 +54,7 @@ export class CarriedSession {
     return !this.#isCookieBehind;
   }
 
-  /** Adds to a request for another member what the cookies would have said. */
+  /** Adds the session token and the minimum log index, which replace the cookies, to a request for another member. */
   addTo(headers: Headers, method: string): void {
     if (this.#token === null) return;
     headers.set("Authorization", `Bearer ${this.#token}`);
@@ -64,9 +62,9 @@ export class CarriedSession {
       headers.set("BiteByte-Min-Index", String(this.#writtenIndex));
   }
 
-  /** Takes from a response what its cookies would have kept. */
+  /** Records the write index and any new session token from a response. */
   async note(method: string, response: Response, { setsCookies }: { setsCookies: boolean }): Promise<void> {
-    // The cluster may have been put back to an earlier moment.
+    // The cluster may have been restored to an earlier point in time.
     if (response.status === 503 && (await jsonOf(response)).code === "node_behind") this.#writtenIndex = 0;
     if (method === "GET" || !response.ok) return;
     this.#writtenIndex = Math.max(this.#writtenIndex, Number(response.headers.get("BiteByte-Index")));

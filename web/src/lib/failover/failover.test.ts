@@ -28,7 +28,7 @@ function respond(path: string, state: State): Response {
   return Response.json({ token: "of-the-cookie" }, { headers });
 }
 
-/** Three machines. */
+/** A fake `fetch` for three members, each of which behaves as `states` says. */
 async function network(input: string, init: RequestInit = {}): Promise<Response> {
   const origin = [SECOND, THIRD].find((one) => input.startsWith(one)) ?? HOME;
   const path = input.slice(origin.length);
@@ -39,7 +39,7 @@ async function network(input: string, init: RequestInit = {}): Promise<Response>
     init.signal?.addEventListener("abort", () => fail(init.signal?.reason));
   if (state === "silent") return new Promise((_, reject) => onAbort(reject));
   if (state !== "dying") return respond(path, state);
-  states[origin] = "silent"; // Between the headers and the body.
+  states[origin] = "silent"; // The member dies between the headers and the body.
   return new Response(new ReadableStream({ start: (body) => onAbort((reason) => body.error(reason)) }));
 }
 
@@ -74,16 +74,16 @@ afterEach(async () => {
   vi.unstubAllGlobals();
 });
 
-it.each(["silent", "refusing", "without quorum"] as const)("leaves a member that is %s within 5 s", async (state) => {
+it.each(["silent", "refusing", "without quorum"] as const)("fails over in 5 s if a member is %s", async (state) => {
   await pass(1_001); // Just after a heartbeat.
   states = { [HOME]: state, [SECOND]: "without quorum", [THIRD]: "without quorum" };
-  await pass(2_000); // The election.
+  await pass(2_000); // The election takes this long.
   states = { [HOME]: state };
   await pass(2_000);
   expect([SECOND, THIRD]).toContain(origin());
 });
 
-it("stays through an election that its member survives", async () => {
+it("stays on the home member if it is ready again after an election", async () => {
   states = { [HOME]: "without quorum", [SECOND]: "without quorum", [THIRD]: "silent" };
   await pass(1_100);
   states = { [THIRD]: "silent" };
@@ -91,14 +91,14 @@ it("stays through an election that its member survives", async () => {
   expect(origin()).toBe(HOME);
 });
 
-it("sends nothing to a device of another cluster that has a member's address", async () => {
+it("never fails over or sends the token to another cluster's node at a member's address", async () => {
   states = { [HOME]: "silent", [SECOND]: "stranger", [THIRD]: "refusing" };
   await pass(20_000);
   expect(origin()).toBe(HOME);
   expect(seen.filter(({ headers }) => headers.has("Authorization"))).toEqual([]);
 });
 
-it.each(["silent", "dying"] as const)("ends a request that waits for a %s member", async (state) => {
+it.each(["silent", "dying"] as const)("aborts a request to a %s member on failover", async (state) => {
   states = { [HOME]: state };
   const failed = vi.fn<(error: unknown) => void>();
   void fetchFromMember("/api/v1/me")
@@ -108,7 +108,7 @@ it.each(["silent", "dying"] as const)("ends a request that waits for a %s member
   expect(String(failed.mock.lastCall)).toContain("moved to another member");
 });
 
-it("takes the session and its own writes along, without cookies", async () => {
+it("sends the session token and last write index to the new member, without cookies", async () => {
   states = { [HOME]: "silent", [THIRD]: "silent" };
   await pass(5_000);
   await fetchFromMember("/api/v1/me", { method: "PATCH", body: "{}" });
@@ -122,7 +122,7 @@ it("takes the session and its own writes along, without cookies", async () => {
   expect(last("/api/v1/me")?.headers.has("Authorization")).toBe(false);
 });
 
-it("returns with a session that was opened elsewhere, and puts it into the cookie", async () => {
+it("copies a session opened on another member into the cookie when returning to the home member", async () => {
   states = { [HOME]: "refusing" };
   await pass(5_000);
   await fetchFromMember("/api/v1/session", { method: "POST", body: "{}" });
@@ -133,7 +133,7 @@ it("returns with a session that was opened elsewhere, and puts it into the cooki
   expect(seen.find(({ path }) => path.endsWith("/handover"))?.headers.get("Authorization")).toBe("Bearer new");
 });
 
-it("does not return while a response is arriving", async () => {
+it("does not return to the home member while a response is still arriving", async () => {
   states = { [HOME]: "refusing", [THIRD]: "refusing" };
   await pass(5_000);
   states = { [SECOND]: "slow" };
@@ -148,7 +148,7 @@ it("caches every page, since a guest may sign in as staff after a failover", () 
   expect([last("/assets/cart.js")?.origin, last("/assets/board.js")?.origin]).toEqual([HOME, HOME]);
 });
 
-it("asks again for a file that an overloaded member refused", async () => {
+it("retries caching the site's files after a 503 from an overloaded member", async () => {
   const cacheSiteFiles = createSiteCacher();
   states = { [HOME]: "overloaded" };
   await cacheSiteFiles();

@@ -10,9 +10,9 @@ import { createSiteCacher } from "./site-files";
 
 /** Moves the page to another member when its own fails, and back (docs/internals/browser-failover.md). */
 
-const HEARTBEAT_MS = 1_000; // With the 1.5 s that a response may take, the page moves about 3 s after a failure.
+const HEARTBEAT_MS = 1_000; // With the 1.5 s response timeout, the page moves about 3 s after a failure.
 
-/** `tag` is that of `findMembersTag`. Returns what stops it. */
+/** Starts monitoring the members listed in `tag` (see `findMembersTag`). Returns a stop function. */
 export function startFailover(tag: HTMLMetaElement): () => void {
   const session = new CarriedSession();
   const cacheSiteFiles = createSiteCacher();
@@ -25,7 +25,7 @@ export function startFailover(tag: HTMLMetaElement): () => void {
   const moveTo = (member: WatchedMember) => {
     current = member;
     currentMember.set(member);
-    setTimeout(() => reportReachable("answers")); // After the requests that the move has ended have failed.
+    setTimeout(() => reportReachable("answers")); // Runs after the requests aborted by the move have failed.
   };
   const prepare = () => {
     if (current !== home) return;
@@ -54,7 +54,7 @@ export function startFailover(tag: HTMLMetaElement): () => void {
     prepare();
   };
 
-  // Not a move: what is under way goes on.
+  // Replaces `fetch` in place. Setting the store would count as a move, and abort the requests in flight.
   Object.assign(currentMember.get(), { fetch: home.fetch });
   const unsubscribe = accountStore.subscribe(onAccount);
   onStoredElsewhere("account", onAccount);

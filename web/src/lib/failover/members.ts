@@ -20,7 +20,7 @@ export function homeMember(session: CarriedSession): WatchedMember {
   };
 }
 
-/** Another one. It gets the same requests, with the session as a bearer token. */
+/** A member that did not serve the page. Requests to it carry the session as a bearer token. */
 export function otherMember(origin: string, clusterId: string, session: CarriedSession): WatchedMember {
   return {
     origin,
@@ -36,7 +36,7 @@ export function otherMember(origin: string, clusterId: string, session: CarriedS
         method,
         headers,
         ...(method === "GET" ? {} : { body: await request.arrayBuffer() }),
-        cache: "no-store", // What the browser has kept from that member lacks the CORS headers.
+        cache: "no-store", // Responses that the browser has cached from that member lack the CORS headers.
         credentials: "omit",
         redirect: "error",
         signal: init?.signal ?? null,

@@ -1,12 +1,12 @@
 import { currentMember, fetchFromMember } from "~/lib/member";
 
-/** Photos and QR codes come from the API. The content policy allows images from the page's own origin and as data, so
- * those of another member are fetched and shown as data. */
+/** Photos and QR codes come from the API. The content security policy allows only same-origin and data URL images, so
+ * images from another member are fetched and shown as data URLs. */
 
 const FROM_API = 'img[src^="/api/"]';
 
-/** By picture, the address that is being fetched for it. */
-const asked = new WeakMap<HTMLImageElement, string>();
+/** The URL that is being fetched for each image. */
+const pendingUrls = new WeakMap<HTMLImageElement, string>();
 
 function asDataUrl(blob: Blob): Promise<string> {
   return new Promise((resolve, reject) => {
@@ -19,8 +19,8 @@ function asDataUrl(blob: Blob): Promise<string> {
 
 async function show(picture: HTMLImageElement): Promise<void> {
   const address = picture.getAttribute("src") ?? "";
-  if (asked.get(picture) === address || (picture.complete && picture.naturalWidth > 0)) return;
-  asked.set(picture, address);
+  if (pendingUrls.get(picture) === address || (picture.complete && picture.naturalWidth > 0)) return;
+  pendingUrls.set(picture, address);
   try {
     const response = await fetchFromMember(address);
     if (!response.ok) return;
@@ -29,9 +29,9 @@ async function show(picture: HTMLImageElement): Promise<void> {
     picture.removeAttribute("srcset");
     picture.src = data;
   } catch {
-    // That member is gone, too.
+    // That member is unreachable too.
   }
-  asked.delete(picture);
+  pendingUrls.delete(picture);
 }
 
 function showAll(): void {

@@ -1,5 +1,5 @@
-/** The content policy lets a page run code from its own origin only. So the page puts the code of the other pages into
- * the browser's cache while its member still responds. */
+/** The content security policy allows scripts only from the page's own origin. The page therefore loads the code of all
+ * other pages into the browser's cache while its member is still up. */
 
 const FILES_URL = "/files.json"; // The build writes it (`worker/file-list.ts`).
 
@@ -24,7 +24,7 @@ export function createSiteCacher(): () => Promise<void> {
       }
       isComplete = true;
     } catch {
-      // The member is gone.
+      // The member is unreachable. The next call continues.
     } finally {
       isCaching = false;
     }

@@ -16,7 +16,7 @@ export type Role = "customer" | "merchant";
 export interface Credentials {
   email: string;
   password: string;
-  /** Of an authenticator, for accounts that ask for one. */
+  /** The one-time code, for accounts with two-factor authentication. */
   code?: string;
 }
 
@@ -28,7 +28,7 @@ export interface Registration extends Credentials {
 async function signIn(credentials: Credentials): Promise<void> {
   const account = await openSession(createSession({ body: credentials }));
   rememberAccount(account);
-  // Mail is written in the account's language. If this fails, the next sign-in tries again.
+  // Saves the page's language on the account, for emails. If this fails, the next sign-in tries again.
   const locale = LANGUAGES.find((one) => one === currentLanguage() && one !== account.locale);
   if (locale !== undefined) unwrap(updateProfile({ body: { locale } })).catch(() => undefined);
 }
@@ -37,7 +37,7 @@ export function useSignIn() {
   return useMutation({ mutationFn: signIn });
 }
 
-/** Registers and signs in: one form, one tap. */
+/** Registers an account and then signs in with it. */
 export function useRegister() {
   return useMutation({
     mutationFn: async (registration: Registration) => {
@@ -47,16 +47,16 @@ export function useRegister() {
   });
 }
 
-/** The browser forgets the account whether or not a node answers. */
+/** Signs out. The browser forgets the account even if no node responds. */
 export function useSignOut() {
   return useMutation({
     mutationFn: closeSession,
-    // Loading the site anew leaves nothing in memory of what the account could see.
+    // A full page load clears the account's data from memory.
     onSuccess: () => {
       forgetAccount();
       location.assign(`${currentMember.get().origin}/`);
     },
-    // Without a node the site may not load again.
+    // The page is not reloaded here, because that could fail without a node.
     onError: () => {
       endSession();
       closeSessionLater();
@@ -73,7 +73,7 @@ interface Avoidance {
 export function useSaveAllergies() {
   return useMutation({
     mutationFn: async ({ allergen, isAvoided }: Avoidance) => {
-      // The list is sent as a whole, and another device may have added to it.
+      // The update replaces the whole list, so first read any allergens that another device has added.
       const { allergens } = await unwrap(getProfile({ query: { consistency: "linearizable" } }));
       return unwrap(
         updateProfile({

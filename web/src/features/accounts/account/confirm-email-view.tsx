@@ -13,7 +13,8 @@ function describe(error: unknown): string {
   return describeError(error);
 }
 
-/** Where a confirmation link leads. Signs in on the spot, so that the token never enters a query string. */
+/** The page that an email confirmation link opens. It has its own sign-in form, to keep the token out of query
+ * strings. */
 export function ConfirmEmailView({ token, onDone }: { token: string; onDone(): void }) {
   const account = useAccount();
   const confirm = useConfirmEmail();

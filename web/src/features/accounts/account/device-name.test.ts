@@ -12,6 +12,6 @@ it.each([
   ["curl/8.5.0", "curl"],
   ["Mozilla/5.0 (compatible)", "Unknown device"],
   ["", "Unknown device"],
-])("names %s", (userAgent, name) => {
+])("derives the device name from the user agent %s", (userAgent, name) => {
   expect(nameDevice(userAgent)).toBe(name);
 });

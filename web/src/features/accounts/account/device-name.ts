@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 
-/** Browsers also name those that they descend from, so the more specific ones come first. */
+/** A user agent string also names the browsers that it derives from, so the more specific patterns come first. */
 const BROWSERS = [
   [/\bEdg(e|A|iOS)?\//, "Edge"],
   [/\b(OPR|OPT|OPiOS)\//, "Opera"],
@@ -20,7 +20,7 @@ const SYSTEMS = [
   [/\bLinux\b/, "Linux"],
 ] as const;
 
-/** "Safari on iPhone" for a browser's user agent, and the program's name for any other. */
+/** Returns a name such as "Safari on iPhone" for a browser's user agent, or the program's name for other clients. */
 export function nameDevice(userAgent: string): string {
   const browser = BROWSERS.find(([pattern]) => pattern.test(userAgent))?.[1];
   const system = SYSTEMS.find(([pattern]) => pattern.test(userAgent))?.[1];

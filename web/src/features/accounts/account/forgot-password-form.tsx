@@ -8,7 +8,7 @@ import { useRecoveryOptions, useRequestResetLink } from "./recovery-api";
 
 const COMMAND = "bitebyte account reset EMAIL";
 
-/** Mails a reset link, or says whom to ask for one. */
+/** Emails a password reset link. If the site sends no email, it explains whom to ask for one. */
 export function ForgotPasswordForm() {
   const [typed, setTyped] = useState("");
   const options = useRecoveryOptions();

@@ -7,7 +7,7 @@ import { Section } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { useActivateSecondFactor, useEndSecondFactor, useOfferSecondFactor } from "./security-api";
 
-/** One-time codes besides the password: on, off, or on the way there. */
+/** Sets up or turns off two-factor authentication. */
 export function OneTimeCodes({ isOn }: { isOn: boolean }) {
   const [password, setPassword] = useState("");
   const [code, setCode] = useState("");

@@ -22,7 +22,7 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-it("keeps an allergen that was named on another device", async () => {
+it("keeps an allergy that was added on another device when saving a new one", async () => {
   let stored = { ...ADA, allergens: ["milk", "nuts"] };
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", async (request: Request) => {

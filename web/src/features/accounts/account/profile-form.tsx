@@ -72,10 +72,10 @@ export function ProfileForm({ account }: { account: Account }) {
   );
 }
 
-/** What somebody must not have; saved with each tap. */
+/** Lets the user select their allergies. Each tap is saved at once. */
 function AllergensForm({ avoided }: { avoided: readonly string[] }) {
   const avoid = useSaveAllergies();
-  // What was tapped shows at once, before it is saved.
+  // Shows a change optimistically while it is being saved.
   const isChosen = (one: Allergen) =>
     avoid.isPending && avoid.variables.allergen === one ? avoid.variables.isAvoided : avoided.includes(one);
   return (

@@ -10,8 +10,8 @@ import { useAccount } from "~/lib/session";
 import { lastMenu } from "~/lib/visit";
 import { useRegister, type Role } from "./api";
 
-/** The invitation that brought somebody here. One to a bar's staff is accepted on its own page, unless registering
- * needs it. */
+/** Returns the invitation to send with the registration. A staff invitation is included only if registration requires
+ * one. Otherwise it is accepted later, on its own page. */
 function findInvitation(next: string | undefined, isRequired: boolean) {
   const bar = isRequired ? next?.match(/^\/join\/([a-z0-9-]+)$/)?.[1] : undefined;
   const code = bar !== undefined || next === "/invitation" ? invitationCode(bar) : "";

@@ -7,7 +7,7 @@ import { showToast } from "~/components/toasts";
 import { ApiProblem, describeError, isProblem } from "~/lib/problem";
 import { useResetPassword } from "./recovery-api";
 
-/** Where a reset link leads. Asks for the second factor once the server does. */
+/** The form that a password reset link opens. It asks for a one-time code if the server requires one. */
 export function ResetPasswordForm({ token, onDone }: { token: string; onDone(): void }) {
   const [password, setPassword] = useState("");
   const [code, setCode] = useState<string>();

@@ -20,7 +20,7 @@ export function useSessions() {
   return useQuery({ queryKey: ["me", "sessions"], queryFn: async () => (await unwrap(listSessions())).items });
 }
 
-/** One change of what protects the account; whatever it is, it is read anew. */
+/** Wraps a change to the account's security settings, and refetches the account afterwards. */
 function useSecurityChange<Input, Output>(change: (input: Input) => Promise<Output>) {
   const queryClient = useQueryClient();
   return useMutation({ mutationFn: change, onSuccess: () => queryClient.invalidateQueries({ queryKey: ["me"] }) });

@@ -16,7 +16,7 @@ import { nameDevice } from "./device-name";
 import { EmailAddress } from "./email-address";
 import { OneTimeCodes } from "./one-time-codes";
 
-/** What protects the account: password, one-time codes, and where it is signed in. */
+/** The account's security settings: email, password, two-factor authentication, sessions and deletion. */
 export function SecurityView() {
   const profile = useProfile();
   return (

@@ -34,7 +34,7 @@ afterEach(() => {
   endSession();
 });
 
-it("forgets the account without a node, and ends the session when one answers", async () => {
+it("signs out locally while offline, and ends the session once a node responds", async () => {
   expect([accountStore.get(), Object.keys(localStorage)]).toEqual([null, ["bitebyte.sign-out"]]);
   await vi.advanceTimersByTimeAsync(RETRY_DELAY_MS);
   node.mockResolvedValue(new Response(null, { status: 204 }));
@@ -43,7 +43,7 @@ it("forgets the account without a node, and ends the session when one answers", 
   expect(Object.keys(localStorage)).toEqual([]);
 });
 
-it("leaves the session of whoever has signed in meanwhile", async () => {
+it("stops retrying an offline sign-out once a user has signed in again", async () => {
   rememberAccount(ADA);
   await vi.advanceTimersByTimeAsync(10 * RETRY_DELAY_MS);
   expect(node).toHaveBeenCalledOnce();

@@ -4,22 +4,22 @@ import { unwrap } from "~/lib/api";
 import { isProblem } from "~/lib/problem";
 import { readStored, writeStored } from "~/lib/storage";
 
-/** Ending the session. Only a node can do that, and take the cookie back: scripts cannot touch it. */
+/** Ends the session on the server. Scripts cannot delete the session cookie, so only a node's response can. */
 
 const STORED_AS = "sign-out"; // Also named in start.tsx.
-const ANSWER_MS_MAX = 5_000;
+const RESPONSE_MS_MAX = 5_000;
 export const RETRY_DELAY_MS = 5_000;
 
-/** Raises unless the session is known to be over. */
+/** Throws unless the server confirms that the session has ended. */
 export async function closeSession(): Promise<void> {
   try {
-    await unwrap(signOut({ signal: AbortSignal.timeout(ANSWER_MS_MAX) }));
+    await unwrap(signOut({ signal: AbortSignal.timeout(RESPONSE_MS_MAX) }));
   } catch (error) {
     if (!isProblem(error, "not_authenticated")) throw error;
   }
 }
 
-/** Tries until a node answers, also at the next visit, or until somebody signs in: that ends it, too. */
+/** Retries the sign-out, also on later visits, until a node responds or a new sign-in replaces the session. */
 export function closeSessionLater(): void {
   writeStored(STORED_AS, true);
   setTimeout(() => void finishSignOut(), RETRY_DELAY_MS);
@@ -27,7 +27,7 @@ export function closeSessionLater(): void {
 
 export async function finishSignOut(): Promise<void> {
   try {
-    // Another page of this browser may have signed in, which only the storage tells.
+    // Another tab may have signed in, which only local storage shows.
     if (accountStore.get() === null && readStored("account", Boolean) === null) await closeSession();
     writeStored(STORED_AS, null);
   } catch {

@@ -5,7 +5,7 @@ import { unwrap } from "~/lib/api";
 import { describeError } from "~/lib/problem";
 import { saveFile } from "~/lib/save-file";
 
-const PAGE_SIZE = 10; // The server measures every bar that it lists.
+const PAGE_SIZE = 10; // Small, because the server computes the storage use of each listed bar.
 
 export type ListPage<Item> = (query: {
   search: string;
@@ -23,7 +23,7 @@ export function usePages<Item>(name: string, search: string, list: ListPage<Item
   });
 }
 
-/** A change that reloads the list of that name, or shows why it failed. */
+/** A mutation that refetches the list called `name` on success, and shows a toast on failure. */
 export function useChange<Output, Input = void>(name: string, change: (input: Input) => Promise<Output>) {
   const queryClient = useQueryClient();
   return useMutation({

@@ -7,7 +7,7 @@ import { Form } from "~/components/staff/form";
 import { rememberAccount } from "~/lib/account-store";
 import { unwrap } from "~/lib/api";
 
-/** Accepting an administrator's invitation with an existing account. `children` then open the bar. */
+/** Accepts an administrator's invitation with an existing account. A merchant then sees `children`, to open a bar. */
 export function InvitationView({ code, children }: { code: string; children: ReactNode }) {
   const queryClient = useQueryClient();
   const accept = useMutation({

@@ -8,7 +8,7 @@ import { ErrorState, Skeleton } from "~/components/states";
 import { usePages, type ListPage } from "./api";
 
 interface SearchListProps<Item> {
-  /** What `useChange` reloads it by. */
+  /** The list's name in its query key, which `useChange` uses to refetch it. */
   name: string;
   title: string;
   label: string;

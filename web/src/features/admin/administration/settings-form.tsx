@@ -49,7 +49,7 @@ export function SettingsForm({ saved }: { saved: SiteSettingsAnswer }) {
 
 interface QuotaFieldProps {
   label: string;
-  /** What an empty field means. Its value is 0. */
+  /** The text that explains an empty field, whose value is 0. */
   placeholder: string;
   value: number;
   onChange(value: number): void;

@@ -18,12 +18,12 @@ function useHealth<T>(select: (health: Health) => T) {
   return useQuery({ queryKey, queryFn: (): Promise<Health> => unwrap(getCluster()), select });
 }
 
-/** How the machines of the bar are, as the one sees it that served this page; null for who runs no bar. */
+/** Loads the status of servers and backups as the serving node sees it. Null for users who run no bar. */
 export function useUpkeep() {
   return useHealth((cluster) => cluster.upkeep);
 }
 
-/** The date that new orders get, while that is in the future; otherwise null. */
+/** Loads the timestamp that new orders get if it is in the future, and null otherwise. */
 export function useFutureLogTime() {
   return useHealth((cluster) => cluster.future_log_time);
 }

@@ -6,7 +6,7 @@ import styles from "./cluster.module.css";
 
 const formatDateAndTime = barTimeFormat({ dateStyle: "long", timeStyle: "short" });
 
-/** Tells all staff while the bar dates its orders in the future, and nothing otherwise. */
+/** Warns all staff while new orders get future timestamps because of a wrong server clock. */
 export function ClockLine() {
   const time = useFutureLogTime().data;
   if (!time) return null;

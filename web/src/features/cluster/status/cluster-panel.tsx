@@ -9,7 +9,7 @@ import styles from "./cluster.module.css";
 
 const MINUTE_MS = 60_000;
 
-/** The machines that run the bar, and its backups, for somebody who stands before them. */
+/** Shows the bar's owner the status of the servers and backups. */
 export function ClusterPanel() {
   const upkeep = useUpkeep();
   const now = useNow(MINUTE_MS);
@@ -44,14 +44,14 @@ export function ClusterPanel() {
   );
 }
 
-/** A line each for what is wrong with the machines and the backups, and nothing otherwise. */
+/** Shows one notice each for server and backup problems, and nothing while both are healthy. */
 export function ClusterLine() {
   const upkeep = useUpkeep();
   const now = useNow(MINUTE_MS);
   if (upkeep.data === undefined || upkeep.data === null) return null;
   const machines = describeMachines(upkeep.data, now);
   const backups = describeBackups(upkeep.data, now);
-  // That no backups are kept is for the settings: it is no news on a busy evening.
+  // "Backups are off" appears only in the settings, so that it does not distract during service.
   const told = [machines.tone !== "good" && machines, backups.tone === "bad" && backups].filter((one) => one !== false);
   if (told.length === 0) return null;
   return (

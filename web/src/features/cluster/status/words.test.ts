@@ -15,35 +15,35 @@ const HEALTHY: Upkeep = {
   machines: [machine("bar"), machine("cellar"), machine("office")],
   backups: null,
 };
-const tell = (upkeep: Partial<Upkeep>) => describeMachines({ ...HEALTHY, ...upkeep }, NOW);
+const describeWith = (upkeep: Partial<Upkeep>) => describeMachines({ ...HEALTHY, ...upkeep }, NOW);
 
-it("says in one sentence whether another machine may be switched off", () => {
-  expect(tell({})).toEqual({
+it("says whether another server can go offline without stopping orders", () => {
+  expect(describeWith({})).toEqual({
     tone: "good",
     text: "All 3 servers are online. Any one can fail without stopping orders.",
   });
   const machines = [machine("bar"), machine("cellar", new Date(2026, 11, 20, 21, 14)), machine("office")];
-  const { tone, text } = tell({ machines, may_fail: 0 });
+  const { tone, text } = describeWith({ machines, may_fail: 0 });
   expect(tone).toBe("bad");
   expect(text).toMatch(/^One of 3 servers has been offline since .*9?:?14.*: cellar\. Ordering still works, but don’t/);
 });
 
-it("does not say that the bar works where nobody can order", () => {
+it("reports lost quorum, full disks and a halted node as outages", () => {
   const machines = [machine("bar"), machine("cellar", new Date(0)), machine("office", new Date(0))];
-  const { tone, text } = tell({ machines, may_fail: 0, takes_orders: false, outage: "no_quorum" });
+  const { tone, text } = describeWith({ machines, may_fail: 0, takes_orders: false, outage: "no_quorum" });
   expect(tone).toBe("bad");
   expect(text).toMatch(/^2 of 3 servers are offline: cellar, office\. Ordering is down until more than half/);
   expect(text).toContain("bitebyte status");
-  expect(tell({ takes_orders: false, outage: "volumes_full" }).text).toContain("disks are full");
-  expect(tell({ takes_orders: false, outage: "halted" }).text).toContain("software error");
+  expect(describeWith({ takes_orders: false, outage: "volumes_full" }).text).toContain("disks are full");
+  expect(describeWith({ takes_orders: false, outage: "halted" }).text).toContain("software error");
 });
 
-it("does not wait for a dead server during a failover", () => {
+it("says that ordering will resume shortly during a failover", () => {
   const machines = [machine("bar"), machine("cellar", new Date(0)), machine("office")];
-  expect(tell({ machines, takes_orders: false, outage: "no_leader" }).text).toContain("in a moment");
+  expect(describeWith({ machines, takes_orders: false, outage: "no_leader" }).text).toContain("in a moment");
 });
 
-it("tells a missed backup from one that was tried out", () => {
+it("distinguishes a verified backup, a missed backup and disabled backups", () => {
   const backups = {
     last_at: new Date(NOW - 60_000).toISOString(),
     is_late: false,

@@ -10,12 +10,12 @@ export interface StatusSummary {
   text: string;
 }
 
-/** `21:14`, or the day where that was longer ago than the clock says. */
+/** Formats a time within the last 24 hours as `21:14`, and an older one as its day. */
 function formatSince(time: string, nowMs: number): string {
   return nowMs - Date.parse(time) < DAY_MS ? formatClock(time) : formatDay(time);
 }
 
-function tellAway(machines: Upkeep["machines"], nowMs: number): string {
+function describeOffline(machines: Upkeep["machines"], nowMs: number): string {
   const away = machines.filter(({ answers }) => !answers);
   const [first] = away;
   const names = joinNames(away.map(({ name }) => name));
@@ -30,7 +30,7 @@ function tellAway(machines: Upkeep["machines"], nowMs: number): string {
   });
 }
 
-/** Whether the bar goes on, and what its owner may do: what to know before touching a plug. */
+/** Says whether ordering works, and how many more servers can safely go offline. */
 export function describeMachines({ machines, may_fail: mayFail, outage }: Upkeep, nowMs: number): StatusSummary {
   const isWhole = machines.every(({ answers }) => answers);
   if (outage === "volumes_full")
@@ -39,7 +39,7 @@ export function describeMachines({ machines, may_fail: mayFail, outage }: Upkeep
     return { tone: "bad", text: t`Ordering is down because of a software error. Run “bitebyte status” on a server.` };
   if (outage === "no_leader") return { tone: "bad", text: t`Switching servers. Ordering will resume in a moment.` };
   if (outage === "no_quorum") {
-    const away = tellAway(machines, nowMs);
+    const away = describeOffline(machines, nowMs);
     return {
       tone: "bad",
       text: t`${away} Ordering is down until more than half are online. Check their power and network, or run “bitebyte status” on a server.`,
@@ -54,7 +54,7 @@ export function describeMachines({ machines, may_fail: mayFail, outage }: Upkeep
           one: "Ordering will keep working even if one more fails.",
           other: "Ordering will keep working even if # more fail.",
         });
-  if (!isWhole) return { tone: mayFail === 0 ? "bad" : "warn", text: t`${tellAway(machines, nowMs)} ${advice}` };
+  if (!isWhole) return { tone: mayFail === 0 ? "bad" : "warn", text: t`${describeOffline(machines, nowMs)} ${advice}` };
   const all = machines.length;
   if (mayFail === 0)
     return { tone: "warn", text: t`All ${all} servers are online. Ordering will stop if one goes offline.` };
@@ -67,7 +67,7 @@ export function describeMachines({ machines, may_fail: mayFail, outage }: Upkeep
   };
 }
 
-/** Whether the bar would come back if all machines were lost. */
+/** Says whether the backups are working and current. */
 export function describeBackups({ backups }: Upkeep, nowMs: number): StatusSummary {
   if (backups === null)
     return { tone: "warn", text: t`Backups are off. If you lose all servers, you lose all your data.` };

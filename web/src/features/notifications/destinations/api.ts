@@ -8,7 +8,7 @@ export type Destination = DestinationAnswer;
 export type Topic = Destination["topics"][number];
 
 const KEY = "notification-settings";
-const POLL_MS = 10_000; // Delivery errors come and go without an event.
+const POLL_MS = 10_000; // Polled, because no event reports delivery errors.
 
 function useSetting<Answer>(name: string, read: () => Promise<Answer>) {
   return useQuery({ queryKey: [KEY, name, useAccount()?.id], queryFn: read, refetchInterval: POLL_MS });
@@ -18,7 +18,7 @@ export const useDestinations = () => useSetting("own", () => unwrap(listDestinat
 export const useMailSettings = () => useSetting("mail", () => unwrap(getMailSettings()));
 export const useServices = () => useSetting("services", () => unwrap(listNotificationServices()));
 
-/** The settings are read again afterwards. Changes of one `scope` are sent in order. */
+/** A mutation that refetches the notification settings afterwards. Changes with the same `scope` are sent in order. */
 export function useChange<Output, Input = void>(change: (input: Input) => Promise<Output>, scope?: string) {
   const queryClient = useQueryClient();
   return useMutation({

@@ -12,18 +12,18 @@ import { useChange, type Destination } from "./api";
 interface DeliveryRowProps {
   name: string;
   detail?: string | undefined;
-  /** Of the last attempt. */
+  /** The error of the last delivery attempt. */
   error: string | null;
-  /** What removing it means. */
+  /** The warning in the dialog that confirms removal. */
   warning: string;
   onTest(): Promise<SendingAnswer>;
   onRemove(): Promise<unknown>;
-  /** Hides the action to remove it. */
+  /** Hides the "Remove" action. */
   isManaged?: boolean;
   children?: ReactNode;
 }
 
-/** Something that messages go through: whether it works, and the buttons to test and remove it. */
+/** A row for a notification destination or the mail server, with its last error and actions to test and remove it. */
 export function DeliveryRow({ name, detail, error, warning, onTest, onRemove, isManaged, children }: DeliveryRowProps) {
   const test = useChange(onTest);
   const remove = useChange(onRemove);

@@ -16,7 +16,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it("registers this browser for alerts, and then stops offering that", async () => {
+it("registers this browser for push alerts, and then hides the offer", async () => {
   const items: object[] = [];
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", async (request: Request) => {

@@ -16,7 +16,7 @@ import { DestinationRow } from "./delivery-row";
 import { PhoneAlerts } from "./phone-alerts";
 import { TopicChoices } from "./topic-choices";
 
-/** Where this account is alerted while no page is open, and of what. */
+/** Lets the user choose where their alerts are sent, and which alerts each destination gets. */
 export function DestinationsView() {
   const found = useDestinations();
   if (found.isPending) return <Skeleton rows={3} label={t`Loading notification settings`} />;

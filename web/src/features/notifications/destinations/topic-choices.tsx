@@ -26,7 +26,7 @@ function listHours() {
   return Array.from({ length: 24 }, (_, hour) => [String(hour), format.format(hour * 3_600_000)] as const);
 }
 
-/** What one destination is told. Each change is saved at once. */
+/** Lets the user choose which alerts one destination gets. Each change is saved at once. */
 export function TopicChoices({ one, allowed }: { one: Destination; allowed: readonly Topic[] }) {
   const save = useChange((body: Chosen) => unwrap(chooseTopics({ path: { destination_id: one.id }, body })), one.id);
   const [unsaved, setUnsaved] = useState<Chosen | null>(null);

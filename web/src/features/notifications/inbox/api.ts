@@ -10,9 +10,9 @@ import { useAccount } from "~/lib/session";
 
 export type Notification = NotificationAnswer;
 
-const SHOWN_MAX = 100; // All that an inbox holds.
+const SHOWN_MAX = 100; // The capacity of an inbox.
 
-/** The whole inbox, newest first. Asks nothing for who is not signed in. */
+/** Loads the whole inbox, newest first. It makes no request while nobody is signed in. */
 export function useInbox() {
   const account = useAccount();
   useRefreshOnOwn(/^inbox$/, ["notifications"]);
@@ -33,7 +33,7 @@ export function useUnreadCount(): number {
       void refreshQueries(queryClient, ["me"]);
       void unwrap(listNotifications({ query: { limit: 1 } })).then(
         ({ unread_count: unread }) => setOwn({ unread }),
-        () => undefined, // With the next poll.
+        () => undefined, // The next poll tries again.
       );
     },
   });
@@ -44,7 +44,7 @@ export function useUnreadCount(): number {
   return own.unread;
 }
 
-/** Marks one notification as read, or all without one. */
+/** Marks one notification as read, or all of them if none is given. */
 export function useMarkRead() {
   const queryClient = useQueryClient();
   return useMutation({

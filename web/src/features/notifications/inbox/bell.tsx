@@ -4,7 +4,7 @@ import { Icon } from "~/components/icon";
 import { useUnreadCount } from "./api";
 import styles from "./inbox.module.css";
 
-/** Leads to the inbox, and says how many notifications nobody has read. */
+/** A link to the inbox, with the number of unread notifications. */
 export function Bell() {
   const unread = useUnreadCount();
   return (

@@ -10,7 +10,7 @@ import { useInbox, useMarkRead, type Notification } from "./api";
 import { describe } from "./words";
 import styles from "./inbox.module.css";
 
-/** What this account was told, newest first. */
+/** Lists the account's notifications, newest first. */
 export function InboxView() {
   const inbox = useInbox();
   const markRead = useMarkRead();
@@ -55,7 +55,7 @@ function Row({ one, now, onRead }: { one: Notification; now: number; onRead(): v
       <span className={styles.words}>
         <strong>
           {!one.is_read && <span className="visually-hidden">{t`Unread:`} </span>}
-          {one.kind === "stock.low" ? <StockNews one={one} /> : describe(one)}
+          {one.kind === "stock.low" ? <StockStatus one={one} /> : describe(one)}
         </strong>
         {one.kind.startsWith("order.") && reason !== "" && <span>{t`“${reason}”`}</span>}
         <span className={styles.detail}>{t`${bar}, ${when}`}</span>
@@ -71,8 +71,8 @@ function Row({ one, now, onRead }: { one: Notification; now: number; onRead(): v
   );
 }
 
-/** The ingredient's current state, not the one that raised the alert. */
-function StockNews({ one }: { one: Notification }) {
+/** Describes the ingredient's current stock, rather than its stock when the alert was raised. */
+function StockStatus({ one }: { one: Notification }) {
   const { data: levels } = useAlertedLevels(one.bar.slug);
   if (levels === undefined) return describe(one);
   const level = levels.find(({ alert }) => alert?.id === one.id);
@@ -80,7 +80,7 @@ function StockNews({ one }: { one: Notification }) {
   return level === undefined ? t`${name} was low and has been restocked.` : describeLevel(level);
 }
 
-/** The page of what it is about. */
+/** A link to the page that the notification is about. */
 function Subject({ one: { kind, bar, subject_id: id } }: { one: Notification }) {
   if (kind.startsWith("order."))
     return (

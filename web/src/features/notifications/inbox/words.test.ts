@@ -19,6 +19,6 @@ it.each([
   ["stock.low", "Gin", "shortage", "Not enough Gin for an order"],
   ["staff.joined", "Ada", "", "Ada joined the staff"],
   ["moon.rose", "Luna", "", "moon.rose: Luna"],
-])("says %s of %s (%s) as “%s”", (kind, subject, reason, words) => {
+])("describes a %s notification about %s (%s) as “%s”", (kind, subject, reason, words) => {
   expect(describeNotification(notification(kind, subject, reason))).toBe(words);
 });

@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { ORDER_STATUSES, statusTexts } from "~/lib/order-status";
 import type { Notification } from "./api";
 
-/** What happened, in one sentence. A kind that a newer node knows is shown by its name. */
+/** Describes a notification in one sentence. An unknown kind from a newer node is shown by its identifier. */
 export function describe({ kind, subject_name: subject, reason }: Notification): string {
   const status = ORDER_STATUSES.find((one) => kind === `order.${one}`);
   if (status !== undefined) return statusTexts(status).news(subject);

@@ -12,11 +12,11 @@ import { readStored, writeStored } from "~/lib/storage";
 const [CACHE, ADDRESS]: PushWordsPlace = ["push-words", "/push-words"];
 const NUMBER_MARK: NumberMark = "{number}";
 
-/** Order updates are off, although the subscription stays for staff alerts. */
+/** This flag turns order updates off while the subscription stays active for staff alerts. */
 const MUTED = "push.muted";
 
-/** The sentences of today's language, for the worker. */
-async function leaveWords(): Promise<void> {
+/** Stores the notification texts in the current language for the service worker. */
+async function storeTextsForWorker(): Promise<void> {
   const news = ORDER_STATUSES.map((status) => {
     const { news: describe, detail } = statusTexts(status);
     return [status, { title: describe(NUMBER_MARK), detail }];
@@ -27,7 +27,7 @@ async function leaveWords(): Promise<void> {
 }
 
 async function register(subscription: PushSubscription): Promise<string> {
-  await leaveWords();
+  await storeTextsForWorker();
   const body = subscription.toJSON() as PushSubscriptionRequest;
   return (await unwrap(addPushSubscription({ body }))).id;
 }
@@ -42,13 +42,13 @@ async function findSubscription(): Promise<PushSubscription | null> {
   return (await registration?.pushManager.getSubscription()) ?? null;
 }
 
-/** Whether this browser is told of the account's orders, and the ways to change that. */
+/** Returns this browser's push subscription for order updates, and the mutations that turn it on and off. */
 export function usePush() {
   const queryClient = useQueryClient();
   const queryKey = ["push", useAccount()?.id, currentLanguage()];
   const told = useQuery({
     queryKey,
-    // The bar forgets a browser with its session, so who is told already says so anew.
+    // The server drops a subscription when its session ends, so an existing one is registered again.
     queryFn: async () => {
       const subscription = await findSubscription();
       return subscription === null || readStored(MUTED, Boolean) ? null : register(subscription);

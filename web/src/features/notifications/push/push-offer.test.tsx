@@ -55,7 +55,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it("has the bar tell this browser, and leaves the worker its words", async () => {
+it("subscribes the browser to order updates, and stores the texts for the service worker", async () => {
   offer();
   fireEvent.click(await screen.findByText("Notify me when it’s ready"));
   await screen.findByText("We’ll notify you when it’s ready, even if you close this page.");
@@ -63,14 +63,14 @@ it("has the bar tell this browser, and leaves the worker its words", async () =>
   expect(words).toContain("Order {number} is ready");
 });
 
-it("says so anew for a browser that is told already, because the bar forgot it with the last session", async () => {
+it("registers an existing subscription again, because the server drops it when a session ends", async () => {
   await pushManager.subscribe({ applicationServerKey: "known" });
   offer();
   await screen.findByText("We’ll notify you when it’s ready, even if you close this page.");
   expect(sent).toHaveLength(1);
 });
 
-it("says what works instead where notifications are blocked, and where there are none", () => {
+it("explains when notifications are blocked or unsupported", () => {
   vi.stubGlobal("Notification", { permission: "denied" });
   offer();
   expect(document.body.textContent).toContain("are blocked in your browser. Keep this page open");
@@ -80,7 +80,7 @@ it("says what works instead where notifications are blocked, and where there are
   expect(document.body.textContent).toContain("This browser doesn’t support notifications.");
 });
 
-it("blames plain HTTP, not the browser, where that is the cause", () => {
+it("explains that notifications need HTTPS when the page uses plain HTTP", () => {
   Reflect.deleteProperty(navigator, "serviceWorker");
   vi.stubGlobal("isSecureContext", false);
   offer();

@@ -6,7 +6,7 @@ import { findPushSupport, type PushSupport } from "~/lib/push";
 import { usePush } from "./api";
 import styles from "./push.module.css";
 
-/** What works instead, where this browser tells nobody. */
+/** The advice to show for each reason why push notifications are unavailable. */
 const INSTEAD: Record<Exclude<PushSupport, "possible">, () => string> = {
   after_installing: () =>
     t`To get notifications, add this site to your home screen. For now, keep this page open to see when your order is ready.`,
@@ -16,7 +16,7 @@ const INSTEAD: Record<Exclude<PushSupport, "possible">, () => string> = {
   impossible: () => t`This browser doesn’t support notifications. Keep this page open to see when your order is ready.`,
 };
 
-/** Offers to say when an order is ready while the page is closed. For who has ordered, never before. */
+/** Offers a push notification for when the order is ready. It is shown only after the guest has ordered. */
 export function PushOffer() {
   const { told, begin, end } = usePush();
   const support = findPushSupport();
@@ -43,7 +43,7 @@ export function PushOffer() {
   );
 }
 
-/** Browsers refuse with errors of their own, in words that nobody can act on. */
+/** Replaces the browser's own push errors, which mean nothing to a guest, with advice. */
 function describeFailure(error: Error): string {
   return error instanceof DOMException
     ? t`We couldn’t turn on notifications. Keep this page open to see when your order is ready.`

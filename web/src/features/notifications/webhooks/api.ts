@@ -7,7 +7,7 @@ export type Webhook = WebhookAnswer;
 export type TestAnswer = WebhookTestAnswer;
 export type WebhookEvent = NewWebhook["events"][number];
 
-const POLL_MS = 10_000; // Deliveries are written down every few seconds.
+const POLL_MS = 10_000; // The server records deliveries every few seconds.
 
 export function useWebhooks(bar: string) {
   return useQuery({
@@ -17,7 +17,7 @@ export function useWebhooks(bar: string) {
   });
 }
 
-/** One change; whatever it is, the list is read anew. */
+/** Wraps a change to a webhook, and refetches the list afterwards. */
 function useWebhookChange<Input, Output>(bar: string, change: (input: Input) => Promise<Output>) {
   const queryClient = useQueryClient();
   return useMutation({

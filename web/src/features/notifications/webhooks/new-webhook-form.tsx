@@ -20,7 +20,7 @@ interface NewWebhookFormProps {
   onAdded(secret: string): void;
 }
 
-/** One more address, with what it is told. */
+/** Adds a webhook with its URL and events. */
 export function NewWebhookForm({ bar, onAdded }: NewWebhookFormProps) {
   const add = useAddWebhook(bar);
   const [url, setUrl] = useState("");

@@ -12,7 +12,7 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-it("offers to copy the secret", async () => {
+it("shows a new webhook's secret with a copy button", async () => {
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", async ({ method }: Request) =>
     Response.json(method === "POST" ? { secret: "whsec_1" } : { items: [] }),

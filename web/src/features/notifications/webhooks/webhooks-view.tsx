@@ -45,7 +45,7 @@ function describeTest({ outcome, status, duration_ms: duration, detail }: TestAn
   return `${said} ${detail}`;
 }
 
-/** Where the bar's events are sent to, and whether they arrive. */
+/** Lists the bar's webhooks and their recent deliveries. */
 export function WebhooksView({ bar }: { bar: string }) {
   const webhooks = useWebhooks(bar);
   const now = useNow(15_000);
