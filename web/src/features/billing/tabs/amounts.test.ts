@@ -13,16 +13,16 @@ it.each([
   ["1e3", "EUR", null],
   [".", "EUR", null],
   ["", "EUR", null],
-])("reads %j in %s as %j", (text, currency, minor) => {
+])("parses the amount %j in %s as %j minor units", (text, currency, minor) => {
   expect(parseMoney(text, currency)).toBe(minor);
 });
 
-it("rounds what is paid out like what is paid in", () => {
+it("rounds cash refunds and cash payments symmetrically", () => {
   expect([1002, 1003, -1002, -1003].map((minor) => roundCash(minor, 5))).toEqual([1000, 1005, -1000, -1005]);
   expect([1005, -1005].map((minor) => roundCash(minor, 10))).toEqual([1010, -1010]);
 });
 
-it("offers only notes that are more than is due", () => {
+it("suggests only cash amounts above the amount due", () => {
   expect(likelyNotes(3350)).toEqual([3500, 4000, 5000]);
   expect(likelyNotes(2000)).toEqual([5000, 10000, 20000]);
 });

@@ -7,12 +7,15 @@ export function sumOf<T>(items: readonly T[], amountOf: (item: T) => number): nu
   return items.reduce((sum, item) => sum + amountOf(item), 0);
 }
 
-/** What may be typed for a number with so many decimals. No thousands: `1,000` is one or a thousand by who typed it. */
+/**
+ * Returns the input pattern for a number with up to `digits` decimals. Thousands separators are rejected, because
+ * `1,000` means one or a thousand depending on the locale.
+ */
 export function decimalPattern(digits: number): string {
   return digits === 0 ? " *[0-9]{1,10} *" : ` *(?=[.,]?[0-9])[0-9]{0,10}([.,][0-9]{0,${digits}})? *`;
 }
 
-/** `12,5` with two digits as 1250, without a float between. Null: no such number. */
+/** Parses `12,5` with two digits as 1250, without floating-point arithmetic. Returns null for invalid input. */
 export function parseDecimal(text: string, digits: number): number | null {
   if (!new RegExp(`^${decimalPattern(digits)}$`).test(text)) return null;
   const [whole = "", fraction = ""] = text.trim().split(/[.,]/);
@@ -23,12 +26,12 @@ export function parseMoney(text: string, currency: string): number | null {
   return parseDecimal(text, minorUnitDigits(currency));
 }
 
-/** To the nearest that coins can pay, halves away from zero, as the receipt will have it. */
+/** Rounds to the nearest cash step, with halves away from zero, as the receipt does. */
 export function roundCash(amountMinor: number, stepMinor: number): number {
   return Math.sign(amountMinor) * Math.round(Math.abs(amountMinor) / stepMinor) * stepMinor;
 }
 
-/** The next three round sums that somebody may hand over for so much. */
+/** Returns the three round amounts that a guest is most likely to hand over for this total. */
 export function likelyNotes(totalMinor: number): number[] {
   const unit = 10 ** Math.max(0, String(totalMinor).length - 2);
   const sums = [5, 10, 20, 50, 100, 200].map((note) => Math.ceil(totalMinor / (note * unit)) * note * unit);

@@ -17,26 +17,26 @@ type Reading = { path: { bar: string }; headers: { "BiteByte-Min-Index"?: string
 type Paging = Reading & { query: { limit: number; cursor: string | undefined } };
 
 const PAGES_MAX = 10; // 2,000 open tabs: more than one till can serve.
-const GUEST_TERMS_FRESH_MS = 60_000; // From the cart to the order's page.
+const GUEST_TERMS_FRESH_MS = 60_000; // Long enough to get from the cart to the order's page.
 
-/** An answer that is not older than what this page has booked or heard. */
+/** Runs a read that includes every change that this page has made or been notified of. */
 export function read<T>(bar: string, call: (options: Reading) => Call<T>): Promise<T> {
   return readWithMinIndex(bar, (headers) => unwrap(call({ path: { bar }, headers })));
 }
 
-/** The answer to a change; what is read afterwards is not older. */
+/** Runs a write and records its log index, so that later reads include the change. */
 export async function book<T>(bar: string, call: Call<T>): Promise<T> {
   const answer = await unwrap(call);
   recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
   return answer;
 }
 
-/** Asks again for all that is shown of tabs and till. */
+/** Refetches all tab and till queries. */
 export function refreshBooks(queryClient: QueryClient, bar: string): void {
   void refreshQueries(queryClient, ["tabs", bar]);
 }
 
-/** Keeps all of that current while the page is there, except for the queries that do so themselves. */
+/** Refetches tab and till queries on billing events, except for the queries that have their own live updates. */
 export function useLiveBooks(bar: string, reader: "staff" | "guest"): void {
   useRefreshOn(bar, /^(tab|tab_settings|till|receipt)\./, ["tabs", bar], {
     predicate: ({ meta }) => meta?.isLive !== true,
@@ -44,7 +44,7 @@ export function useLiveBooks(bar: string, reader: "staff" | "guest"): void {
   });
 }
 
-/** By bar, the last update of its `tabs` topic that is in the cache. */
+/** The last update of each bar's `tabs` topic that was applied to the cache. */
 const applied = new Map<string, string>();
 
 /** Applies the tabs that the stream sends, and reads them again after a gap. */
@@ -65,7 +65,7 @@ function useLiveTabs(bar: string): void {
   });
 }
 
-/** A change that counts once, however often its form is sent: the key stays until it has succeeded. */
+/** An idempotent mutation. It keeps its key until it succeeds, so resubmitting the form records the change once. */
 export function useBooking<T>(bar: string, call: (headers: KeyHeader) => Call<T>, onBooked?: (answer: T) => void) {
   const queryClient = useQueryClient();
   return useIdempotentMutation({
@@ -76,7 +76,7 @@ export function useBooking<T>(bar: string, call: (headers: KeyHeader) => Call<T>
   });
 }
 
-/** How the bar charges. Staff have it without a network, too. */
+/** Loads the bar's billing terms. For staff, they are also stored for offline use. */
 export function useTerms(bar: string) {
   const isKept = useAccount()?.role === "merchant";
   const queryKey = ["tabs", bar, "terms"];
@@ -89,7 +89,7 @@ export function useTerms(bar: string) {
   });
 }
 
-/** With all their lines, so that they can be settled without a network. */
+/** Loads the open tabs with all their lines, so that they can be settled offline. */
 export function useOpenTabs(bar: string) {
   useLiveTabs(bar);
   const readPage = (cursor: string | undefined) =>
@@ -106,7 +106,7 @@ export function readTab(bar: string, id: string): Promise<Tab> {
   return read(bar, ({ headers }) => getTab({ path: { bar, tab_id: id }, headers }));
 }
 
-/** The newest that this device knows of one tab. */
+/** Returns the newest version of a tab that this device has. */
 export function useTab(bar: string, id: string) {
   const open = useOpenTabs(bar);
   const listed = open.data?.find((tab) => tab.id === id);
@@ -120,7 +120,7 @@ export function useTab(bar: string, id: string) {
   return { data: (listed?.version ?? -1) > (data?.version ?? -1) ? listed : data, error, isPending, refetch };
 }
 
-/** Shows `tab`, unless a newer version is known. */
+/** Puts `tab` into the query cache, unless the cache has a newer version. */
 export function showTab(queryClient: QueryClient, bar: string, tab: Tab): void {
   const queryKey = ["tabs", bar, "one", tab.id];
   const listKey = ["tabs", bar, "open"];
@@ -142,7 +142,7 @@ export function showTab(queryClient: QueryClient, bar: string, tab: Tab): void {
     });
 }
 
-/** A list that begins with the newest, page by page. */
+/** Loads a paginated list, newest first. */
 export function usePages<T>(
   bar: string,
   name: string,

@@ -9,10 +9,10 @@ import { useBooking, useOpenTabs, type Tab } from "./api";
 import styles from "./tabs.module.css";
 import { findTabs, numberTab, whoseTab } from "./words";
 
-/** More would push the tickets down. */
+/** The most bill requests that the board shows by name. More would push the tickets down. */
 const NAMED_MAX = 2;
 
-/** For the guest: the button that asks for the bill, or the confirmation. */
+/** The guest's button that requests the bill, or the confirmation once it is requested. */
 export function AskForBill({ bar, tab }: { bar: string; tab: Tab }) {
   const ask = useBooking(bar, () => requestBill({ path: { bar, tab_id: tab.id } }));
   if (tab.bill_requested_at) return <Notice tone="good">{t`The bar knows that you’d like to pay.`}</Notice>;
@@ -24,7 +24,7 @@ export function AskForBill({ bar, tab }: { bar: string; tab: Tab }) {
   );
 }
 
-/** For staff, on a tab whose guest asked for the bill at `at`. */
+/** Tells staff that a tab's guest requested the bill at the time `at`. */
 export function BillRequest({ bar, tabId, at }: { bar: string; tabId: string; at: string }) {
   const dismiss = useBooking(bar, () => dismissBillRequest({ path: { bar, tab_id: tabId } }));
   const when = formatRelative(at, useNow(60_000));
@@ -38,7 +38,7 @@ export function BillRequest({ bar, tabId, at }: { bar: string; tabId: string; at
   );
 }
 
-/** For the board: links to the tabs whose guests want to pay. */
+/** The board's links to the tabs whose guests want to pay. */
 export function BillRequestLinks({ bar }: { bar: string }) {
   const asking = findTabs(useOpenTabs(bar).data?.filter((tab) => tab.bill_requested_at) ?? [], "");
   if (asking.length > NAMED_MAX)

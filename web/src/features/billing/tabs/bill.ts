@@ -8,7 +8,7 @@ import { joinParts, nameItem, nameTax } from "./words";
 
 export type Line = TabLineAnswer;
 
-/** A tab has a line for each serving; people read those that are alike as one. */
+/** Groups identical lines for display, because a tab has a separate line for each serving. */
 export function groupLines(lines: readonly Line[]): [Line, ...Line[]][] {
   const groups = new Map<string, [Line, ...Line[]]>();
   for (const line of lines) {
@@ -27,7 +27,7 @@ export function groupLines(lines: readonly Line[]): [Line, ...Line[]][] {
   return [...groups.values()];
 }
 
-/** Charges again what an expiry took off. */
+/** Whether the line charges again for an expired order that was restored. */
 function isRestored(line: Line): boolean {
   return line.kind === "called_off" && line.price_minor > 0;
 }
@@ -42,7 +42,7 @@ function isPaid(line: Line): boolean {
   return line.paid_minor !== 0 && line.due_minor === 0;
 }
 
-/** The charges of which either side still owes something. */
+/** Returns the charges with an open balance, whether the guest or the bar owes it. */
 export function dueLines(tab: Pick<Tab, "lines">): Line[] {
   return tab.lines.filter((line) => line.corrects === null && line.due_minor !== 0);
 }
@@ -51,7 +51,7 @@ export function dueOf(tab: Pick<Tab, "lines">, numbers: readonly number[]): numb
   return sumOf(tab.lines, (line) => (numbers.includes(line.number) ? line.due_minor : 0));
 }
 
-/** What went to another tab is read there. Every other correction stays in sight. */
+/** Returns the lines without those that were moved to another tab. All other corrections stay visible. */
 function withoutMoved({ lines }: Tab): Line[] {
   const moves = lines.filter(({ kind }) => kind === "moved");
   const restOf = (line: Line): Line[] => {
@@ -68,7 +68,7 @@ export function taxRow(tax: TaxSumAnswer, currency: string, letter = ""): Row {
   return { label: joinParts(letter, nameTax(tax)), note: t`on ${net} net`, minor: tax.tax_minor };
 }
 
-/** What is on a tab and what it comes to. Paper that a guest gets says neither who nor why. */
+/** Builds a tab's bill with its items and totals. The guest's copy omits names and the reasons for corrections. */
 export function billOf(tab: Tab, { isForGuest }: { isForGuest: boolean }): Block[] {
   const items = groupLines(withoutMoved(tab)).map((group) => {
     const [line] = group;

@@ -30,7 +30,7 @@ type Way = "link" | "transfer";
 
 const nameWay = (way: Way) => (way === "link" ? t`Pay online` : t`Pay by bank transfer`);
 
-/** A guest's tabs at one bar, live, the newest first. */
+/** Shows a guest's tabs at one bar, newest first, with live updates. */
 export function GuestView({ bar }: { bar: string }) {
   useLiveBooks(bar, "guest");
   const tabs = usePages(bar, "mine", (options) => listMyTabs(options));

@@ -8,12 +8,12 @@ import { useProfile } from "~/lib/session";
 import { useOpenTabs, useTerms } from "./api";
 import styles from "./tabs.module.css";
 
-/** The bar's address, for whoever works there. */
+/** Returns the bar's slug if the signed-in account works there. */
 function useWorkplace(bar: string): string | undefined {
   return useProfile().data?.bars.find(({ id, slug }) => bar === id || bar === slug)?.slug;
 }
 
-/** What somebody should know before ordering: that tax or deposits come on top, and staff on whose tab it goes. */
+/** Notes in the cart that tax or deposits will be added, and tells staff whose tab the order goes on. */
 export function CartHints({ bar, currency }: { bar: string; currency: string }) {
   const terms = useTerms(bar).data;
   const workplace = useWorkplace(bar);
@@ -42,7 +42,7 @@ function HeldTab({ bar }: { bar: string }) {
   );
 }
 
-/** From orders to the tab that they are on, where the bar keeps tabs. */
+/** Links from an order to the user's tab, if the bar uses tabs. */
 export function OwnTabLink({ barId }: { barId: string }) {
   const workplace = useWorkplace(barId);
   const bar = useSeenMenu(barId)?.bar.slug ?? barId;

@@ -40,7 +40,7 @@ export function useGoToTab(bar: string): (tab: Tab) => void {
   };
 }
 
-/** One tab behind the bar: what is on it, and all that can be done with it. */
+/** The staff's view of one tab, with its lines and all its actions. */
 export function TabView({ bar, tab, terms }: TabViewProps) {
   const waiting = waitingFor(tab, useTaken(bar));
   const shown = afterWaiting(tab, waiting);
@@ -99,7 +99,7 @@ export function TabView({ bar, tab, terms }: TabViewProps) {
   );
 }
 
-/** `isLocked` while a payment waits: a change that overtook it would have it refused. */
+/** `isLocked` is set while a payment is pending, because an edit that arrived first would get the payment refused. */
 function Header({ bar, tab, terms, isLocked }: TabViewProps & { isLocked: boolean }) {
   const [title, setTitle] = useState("");
   const canChange = useIsOnline() && !isLocked;

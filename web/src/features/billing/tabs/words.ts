@@ -7,7 +7,7 @@ import { joinNames } from "~/lib/lists";
 
 const percent = localized((locale) => new Intl.NumberFormat(locale, { style: "percent", maximumFractionDigits: 4 }));
 
-/** Those that say something, with a dot between. */
+/** Joins the non-empty parts with a middle dot. */
 export function joinParts(...parts: (string | false)[]): string {
   return parts.filter(Boolean).join(" · ");
 }
@@ -16,7 +16,7 @@ export function numberTab(number: number): string {
   return t`Tab ${number}`;
 }
 
-/** Where and who, as far as that is known, and which part of a split: `Window · Sam · 2/3`. */
+/** Describes a tab by its table, guests and split part, where known: `Window · Sam · 2/3`. */
 export function whoseTab(tab: TabAnswer): string {
   const part = !!tab.split_part && `${tab.split_part.number}/${tab.split_part.count}`;
   return joinParts(tab.table_name, tab.name || joinNames(tab.guest_names, 3), part);
@@ -61,7 +61,7 @@ export function nameKind(kind: TabLineKind): string {
   }[kind];
 }
 
-/** `Negroni`, `2 × Negroni (share)`, `Deposit: 2 × Glass`. */
+/** Formats an item as `Negroni`, `2 × Negroni (share)` or `Deposit: 2 × Glass`. */
 export function nameItem(item: { kind: TabLineKind; name: string; is_share: boolean }, quantity?: number): string {
   const name = quantity === undefined ? item.name : `${quantity} × ${item.name}`;
   const what = item.is_share ? t`${name} (share)` : name;
@@ -77,12 +77,12 @@ export function nameTax({ name, rate_ppm }: TaxAnswer): string {
   return `${name} ${formatPercent(rate_ppm / 10_000)}`;
 }
 
-/** With its year and by the bar's clock, wherever the accountant sits. */
+/** Formats a date and time with the year, in the bar's time zone instead of the reader's. */
 export function formatMoment(time: string, timeZone: string | undefined): string {
   return new Date(time).toLocaleString(formatLocale(), { dateStyle: "medium", timeStyle: "short", timeZone });
 }
 
-/** `2026-12-24`, which is the same day everywhere. */
+/** Formats a date such as `2026-12-24`, independently of the browser's time zone. */
 export function formatBusinessDay(day: string): string {
   return new Date(day).toLocaleDateString(formatLocale(), { dateStyle: "medium", timeZone: "UTC" });
 }

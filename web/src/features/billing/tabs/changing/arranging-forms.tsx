@@ -14,16 +14,16 @@ import { LinePicker } from "../parts/line-picker";
 import styles from "../tabs.module.css";
 import { findTabs, nameTab } from "../words";
 
-const PARTS_MAX = 30; // As the API has it.
+const PARTS_MAX = 30; // This matches the API's limit.
 
 export interface ChangeProps {
   bar: string;
   tab: Tab;
-  /** With the tab to look at next. */
+  /** Called with the tab to show next. */
   onChanged(tab: Tab): void;
 }
 
-/** Name and table of a tab; without one, of a new tab. */
+/** Edits a tab's name and table, or creates a tab if `tab` is not given. */
 export function NameForm({ bar, tab, onChanged }: Omit<ChangeProps, "tab"> & { tab?: Tab }) {
   const tables = useQuery({ queryKey: ["tables", bar], queryFn: () => read(bar, listTables) }).data?.items ?? [];
   const [name, setName] = useState(tab?.name ?? "");
@@ -56,7 +56,7 @@ export function NameForm({ bar, tab, onChanged }: Omit<ChangeProps, "tab"> & { t
   );
 }
 
-/** Makes tabs of their own of what is due. */
+/** Splits the amount due into separate tabs. */
 export function SplitForm({ bar, tab, onChanged }: ChangeProps) {
   const [by, setBy] = useState<"even" | "person" | "lines">("even");
   const [parts, setParts] = useState(2);
@@ -103,7 +103,7 @@ export function SplitForm({ bar, tab, onChanged }: ChangeProps) {
   );
 }
 
-/** Puts some drinks on another tab, or all, which merges the two. */
+/** Moves drinks to another tab. Moving all of them merges the two tabs. */
 export function MoveForm({ bar, tab, onChanged }: ChangeProps) {
   const others = (useOpenTabs(bar).data ?? []).filter(({ id }) => id !== tab.id);
   const [to, setTo] = useState("");
@@ -134,7 +134,7 @@ export function MoveForm({ bar, tab, onChanged }: ChangeProps) {
         onChange={setPart}
       />
       {part === "lines" && <LinePicker tab={tab} value={lines} onChange={setLines} />}
-      {/* The key that ends a search must not merge the tabs. */}
+      {/* Pressing Enter in the search must not submit the form and merge the tabs. */}
       <div role="presentation" onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}>
         <Search label={t`Name, table or number`} value={search} onChange={setSearch} />
       </div>

@@ -14,11 +14,11 @@ import styles from "../tabs.module.css";
 import { formatPercent, nameKind } from "../words";
 import type { ChangeProps } from "./arranging-forms";
 
-const QUANTITY_MAX = 100; // As the API has it.
+const QUANTITY_MAX = 100; // This matches the API's limit.
 const CHARGES = ["deposit_return", "deposit", "extra"] as const;
 const CORRECTIONS = ["treat", "discount", "void", "write_off"] as const;
 
-/** What is no order: glasses that go out or come back, and things that are not on the menu. */
+/** Adds a line that is not an order: a deposit, a deposit return, or an item that is not on the menu. */
 export function ChargeForm({ bar, tab, terms, onChanged }: ChangeProps & { terms: Terms }) {
   const { deposits, tax_classes: classes } = terms;
   const [kind, setKind] = useState<TabCharge["kind"]>(deposits.length > 0 ? "deposit_return" : "extra");
@@ -71,7 +71,7 @@ export function ChargeForm({ bar, tab, terms, onChanged }: ChangeProps & { terms
   );
 }
 
-/** Takes something off what is due, with who and why. What is paid goes back by a refund. */
+/** Reduces the amount due, and records who did it and why. Amounts that are already paid need a refund. */
 export function CorrectionForm({ bar, tab, onChanged }: ChangeProps) {
   const [kind, setKind] = useState<TabCorrection["kind"]>("treat");
   const [part, setPart] = useState<"all" | "lines">("lines");

@@ -16,14 +16,14 @@ interface Controlled<T> {
 
 type TextFieldProps = Omit<ComponentProps<typeof Field>, "onChange" | "value"> & Controlled<string>;
 
-/** As long as the API lets a reason be, unless it says otherwise. */
+/** A text field whose default maximum length is the API's limit for a reason. */
 export function TextField({ onChange, ...rest }: TextFieldProps) {
   return (
     <Field autoComplete="off" maxLength={280} {...rest} onChange={(event) => onChange(event.currentTarget.value)} />
   );
 }
 
-/** The key that puts a phone's keyboard away must not book money. */
+/** Enter only closes the phone's keyboard. It must not submit a form that records money. */
 function endTyping(event: KeyboardEvent<HTMLInputElement>): void {
   if (event.key !== "Enter") return;
   event.preventDefault();
@@ -32,11 +32,11 @@ function endTyping(event: KeyboardEvent<HTMLInputElement>): void {
 
 type MoneyFieldProps = TextFieldProps & {
   currency: string;
-  /** More than this has to be confirmed. 0: nothing says what is usual. */
+  /** A larger amount needs confirmation. 0 disables the check. */
   usualMinorMax?: number;
 };
 
-/** Its form is not sent while it has anything in it but an amount, or an unlikely one that nobody confirmed. */
+/** A money input. It blocks its form while the amount is invalid, or unusually large and not confirmed. */
 export function MoneyField({ currency, error, usualMinorMax = 0, ...rest }: MoneyFieldProps) {
   const example = moneyForField(1250, currency);
   const minor = parseMoney(rest.value, currency);
@@ -69,7 +69,7 @@ export function Check({ label, hint, value, onChange }: Controlled<boolean> & { 
 
 type ChipsProps<T> = Controlled<T> & { options: readonly (readonly [value: NoInfer<T>, label: string])[] };
 
-/** One of a few in a single row, where a `Choice` would push the rest of a payment off a phone. None need be chosen. */
+/** An optional single-row picker, used where a `Choice` would push the payment form off a phone's screen. */
 export function Chips<T extends string>({ label, value, options, onChange }: ChipsProps<T>) {
   if (options.length === 0) return null;
   return (
@@ -85,7 +85,7 @@ export function Chips<T extends string>({ label, value, options, onChange }: Chi
 
 interface BookingFormProps {
   booking: { mutate(): void; isPending: boolean; error: unknown };
-  /** What the button says. */
+  /** The submit button's label. */
   action: string;
   isReady?: boolean;
   children: ReactNode;

@@ -13,7 +13,7 @@ export interface Row {
   isSum?: boolean;
 }
 
-/** Bills, receipts and reports are blocks of rows, so that screen, paper and mail say the same. */
+/** A block of rows in a bill, receipt or report. Screen, print and email all render the same blocks. */
 export interface Block {
   heading?: string;
   rows: Row[];
@@ -28,7 +28,7 @@ export function unlessZero(label: string, minor: number | null): Row[] {
   return minor ? [{ label, minor }] : [];
 }
 
-/** A row for each that says something. */
+/** Returns a row for each non-empty text. */
 export function textRows(...texts: (string | false)[]): Row[] {
   return texts.flatMap((label) => (label ? [{ label }] : []));
 }
@@ -63,7 +63,7 @@ export function Figures({ blocks, currency }: FiguresProps) {
   );
 }
 
-/** An amount that is read at arm's length. */
+/** Shows an amount in large type, readable at arm's length. */
 export function LargeFigure({ label, minor, currency }: { label: string; minor: number; currency: string }) {
   return (
     <p className={styles.large} role="status">
@@ -79,11 +79,11 @@ function mailAddress(subject: string, { blocks, currency }: FiguresProps): strin
     .filter(({ rows }) => rows.length > 0)
     .map(({ heading = "", rows }) => [heading, ...rows.map(write)].join("\n").trim())
     .join("\n\n");
-  // Lines end with both characters: RFC 6068, section 5.
+  // A mailto body needs CRLF line endings (RFC 6068, section 5).
   return `mailto:?subject=${encodeURIComponent(subject)}&body=${encodeURIComponent(text.replaceAll("\n", "\r\n"))}`;
 }
 
-/** Figures to take away. While this is on the page, the browser prints nothing else. */
+/** Shows figures that can be printed or emailed. While it is mounted, the browser prints nothing else. */
 export function Paper({ subject, ...figures }: FiguresProps & { subject: string }) {
   return (
     <>

@@ -9,14 +9,14 @@ import { joinParts, nameItem } from "../words";
 
 interface LinePickerProps {
   tab: Tab;
-  /** To choose from; otherwise what is due. */
+  /** The lines to choose from. The default is the lines with an amount due. */
   lines?: Line[];
-  /** The numbers of the chosen ones. */
+  /** The numbers of the selected lines. */
   value: number[];
   onChange(numbers: number[]): void;
 }
 
-/** Two of the three Negronis. */
+/** Selects individual servings on a tab, such as two of three Negronis. */
 export function LinePicker({ tab, lines = dueLines(tab), value, onChange }: LinePickerProps) {
   return (
     <ul className={styles.list}>

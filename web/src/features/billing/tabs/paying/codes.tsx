@@ -11,8 +11,8 @@ import { Figures, LargeFigure, textRows } from "../parts/figures";
 import styles from "../tabs.module.css";
 import type { Sums } from "./draft";
 
-const CHECK_MS = 4_000; // Somebody stands at the counter; each time, the provider is asked.
-const QUICK_CHECKS = 30; // After these two minutes, each wait is a tenth longer than the last.
+const CHECK_MS = 4_000; // The guest is waiting at the counter, but each check calls the provider.
+const QUICK_CHECKS = 30; // After these two minutes, each interval is 10% longer than the last.
 const CHECK_MS_MAX = 60_000;
 
 function Code({ bar, path }: { bar: string; path: string }) {
@@ -21,7 +21,7 @@ function Code({ bar, path }: { bar: string; path: string }) {
   );
 }
 
-/** For a banking app, and in letters for whoever has that on the same phone. */
+/** Shows bank transfer details as a QR code, and as text for a guest whose banking app is on the same phone. */
 export function TransferCode({ bar, tab, totalMinor }: { bar: string; tab: Tab; totalMinor: number }) {
   const transfer = useQuery({
     queryKey: ["transfer", tab.id, totalMinor],
@@ -56,7 +56,7 @@ export function usePaymentLink(bar: string, tab: Tab, sums: Sums, onMade?: (link
   return useBooking(bar, (headers) => createPaymentLink({ path: { bar, tab_id: tab.id }, headers, body }), onMade);
 }
 
-/** A payment link for the guest's camera, until it is paid. */
+/** Shows a payment link as a QR code, and polls until it is paid. */
 export function LinkCode({ bar, link, currency }: { bar: string; link: PaymentLinkAnswer; currency: string }) {
   const { data = link } = useQuery({
     queryKey: ["payment-link", link.id],

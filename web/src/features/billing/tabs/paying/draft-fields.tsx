@@ -9,9 +9,9 @@ import styles from "../tabs.module.css";
 import { formatPercent } from "../words";
 import { areDuesKnown, type DraftProps } from "./draft";
 
-const TENDERED_TIMES_MAX = 100; // The largest note for the smallest drink.
+const TENDERED_TIMES_MAX = 100; // Allows the largest banknote for the cheapest drink.
 
-/** All of the tab, some drinks, or an amount. */
+/** Chooses what to pay: the whole tab, some drinks or a custom amount. */
 export function PartFields({ tab, draft, sums, onChange }: DraftProps<Tab>) {
   if (tab.balance_minor <= 0) return null;
   const due = formatMoney(tab.balance_minor, tab.currency);
@@ -66,7 +66,7 @@ export function TipFields({ tab, draft, sums, percents, onChange }: DraftProps &
   );
 }
 
-/** What was handed over, and what goes back. */
+/** The fields for cash tendered and change due. */
 export function CashFields({ tab: { currency }, draft, sums, onChange }: DraftProps) {
   const amount = formatMoney(Math.abs(sums.changeMinor), currency);
   const given = { value: draft.tendered, onChange: (tendered: string) => onChange({ tendered }) };

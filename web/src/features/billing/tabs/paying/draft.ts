@@ -5,14 +5,14 @@ import { dueLines, dueOf } from "../bill";
 
 const ROUNDING_MINOR_MAX = 10; // Each partial payment may take one unit more of a line than its exact share.
 
-/** A payment as it is being typed. */
+/** The state of the payment form. */
 export interface Draft {
   method: PaymentMethod;
   part: "all" | "lines" | "amount";
   lines: number[];
   amount: string;
   tip: string;
-  /** Where the tip was chosen as such, it follows the amount. */
+  /** A tip chosen as a percentage is recalculated when the amount changes. */
   tipPercent: number;
   tendered: string;
   reference: string;
@@ -45,7 +45,7 @@ export function createDraft(method: PaymentMethod): Draft {
   };
 }
 
-/** False while a part of an amount waits to be booked. */
+/** Whether each line's amount due is known. It is not while a custom-amount payment is pending. */
 export function areDuesKnown(tab: Tab): boolean {
   return sumOf(dueLines(tab), (line) => line.due_minor) === tab.balance_minor;
 }
@@ -66,15 +66,18 @@ export function sumsOf(tab: Payable, draft: Draft, cashStepMinor: number) {
   return { amountMinor, tipMinor, totalMinor, tenderedMinor, changeMinor, isTooMuch, isReady };
 }
 
-/** Those that will still be due after what waits. None if that is not sure: one that is paid by then would be refused. */
+/**
+ * Returns the lines that will still be due after the pending payments. Returns none if that is uncertain, because the
+ * server refuses a payment for a line that is already paid.
+ */
 function seenLines(tab: Tab): number[] {
   if (areDuesKnown(tab)) return dueLines(tab).map(({ number }) => number);
-  const charges = dueLines(tab).filter((line) => line.due_minor > 0); // The first payment sets off the others.
+  const charges = dueLines(tab).filter((line) => line.due_minor > 0); // The first payment offsets the credits.
   const left = tab.balance_minor / sumOf(charges, (line) => line.due_minor);
   return charges.every((line) => line.due_minor * left > ROUNDING_MINOR_MAX) ? charges.map(({ number }) => number) : [];
 }
 
-/** It names the lines that were seen, so that it pays for no later order, however late it arrives. */
+/** Builds the payment request. It lists the lines on screen, so that a delayed request never pays for later orders. */
 export function requestOf(tab: Tab, draft: Draft, sums: Sums, paymentsSeen: number): NewPayment {
   const lines = draft.part === "lines" ? draft.lines : seenLines(tab);
   return {

@@ -8,7 +8,7 @@ import { Notice } from "~/components/states";
 import { unwrap } from "~/lib/api";
 import { describeError } from "~/lib/problem";
 
-/** Has the server mail a receipt. Shows nothing where no mail server is set up. */
+/** Asks the server to email a receipt. Renders nothing if no mail server is configured. */
 export function MailReceipt({ bar, receiptId }: { bar: string; receiptId: string }) {
   const [address, setAddress] = useState("");
   const hasServer = useQuery({

@@ -26,11 +26,11 @@ import {
 async function send(queryClient: QueryClient, { bar, tabId, key, body }: Taken): Promise<void> {
   const signal = AbortSignal.timeout(ANSWER_MS_MAX);
   await book(bar, payTab({ path: { bar, tab_id: tabId }, headers: { "Idempotency-Key": key }, body, signal }));
-  // It waits until the tab shows it, or the tab would ask for the same money again.
+  // The payment stays pending until the cached tab includes it. Otherwise the tab would show the money as due again.
   showTab(queryClient, bar, await readTab(bar, tabId).catch(() => Promise.reject(new ConnectionLost())));
 }
 
-/** Above every page of the staff: sends what this device has taken, and says what is not booked. */
+/** A banner on all staff pages that sends this device's pending payments and lists those not yet recorded. */
 export function OutboxStrip({ bar }: { bar: string }) {
   const payments = useTaken(bar);
   if (payments.length === 0) return null;
@@ -44,7 +44,7 @@ export function OutboxStrip({ bar }: { bar: string }) {
 
 function Sending({ bar, payments }: { bar: string; payments: Taken[] }) {
   const queryClient = useQueryClient();
-  // As a query it runs once at a time, rests without a network and begins when that is back.
+  // As a query, sending never runs concurrently, pauses while offline and resumes on reconnect.
   useQuery({
     queryKey: ["outbox", bar],
     queryFn: () => sendWaiting(bar, (payment) => send(queryClient, payment)).then(() => null),

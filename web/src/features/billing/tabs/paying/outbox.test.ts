@@ -7,7 +7,7 @@ function take(key: string, bar = "owl"): void {
   keepPayment({ key, bar, tabId: key, label: "", at: "", currency: "EUR", totalMinor: 900, body });
 }
 
-/** The keys that are sent to a bar which answers the first with `error`. */
+/** Sends the outbox to a fake server that fails the first request with `error`. Returns the keys that were sent. */
 async function sent(error?: Error): Promise<string[]> {
   const keys: string[] = [];
   await sendWaiting("owl", async ({ key }) => {
@@ -18,7 +18,7 @@ async function sent(error?: Error): Promise<string[]> {
 
 afterEach(() => outbox.get().forEach(forgetPayment));
 
-it("makes one payment of a double tap, and sends it to its own bar only", async () => {
+it("sends a double-tapped payment once, and only to its own bar", async () => {
   take("a");
   take("a");
   take("b", "lark");
@@ -27,18 +27,18 @@ it("makes one payment of a double tap, and sends it to its own bar only", async 
 });
 
 it.each([
-  ["no answer", () => new ConnectionLost()],
-  ["a leader's death", () => parseProblem(503, { code: "outcome_unknown" })],
-  ["the end of a session", () => parseProblem(401, { code: "not_authenticated" })],
-  ["a proxy's page", () => parseProblem(404, "<html>")],
-])("sends the same again after %s, and nothing overtakes it", async (_, fault) => {
+  ["a lost connection", () => new ConnectionLost()],
+  ["a leader failure", () => parseProblem(503, { code: "outcome_unknown" })],
+  ["an expired session", () => parseProblem(401, { code: "not_authenticated" })],
+  ["a proxy's error page", () => parseProblem(404, "<html>")],
+])("retries a payment after %s before it sends later ones", async (_, fault) => {
   take("a");
   take("b");
   expect(await sent(fault())).toEqual(["a"]);
   expect(await sent()).toEqual(["a", "b"]);
 });
 
-it("keeps a refused payment with the reason, and goes on with the next", async () => {
+it("keeps a refused payment with its reason, and sends the next one", async () => {
   take("a");
   take("b");
   expect(await sent(parseProblem(409, { code: "tab_settled", detail: "Settled." }))).toEqual(["a", "b"]);

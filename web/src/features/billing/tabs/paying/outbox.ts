@@ -7,29 +7,30 @@ import { sumOf } from "../amounts";
 import type { Tab } from "../api";
 
 /**
- * Money that was taken and that the bar has not confirmed.
+ * A payment that staff have taken and the server has not confirmed.
  *
- * Every payment is written here before it is sent, with a network or without, and always sent with the same key.
- * It leaves when it is booked, or when a person has read why it was not. Signing out keeps it: the cash is still there.
+ * Every payment is stored in this outbox before it is sent, online or offline, and always uses the same idempotency
+ * key. It is removed once it is recorded or staff have read the refusal. Signing out keeps it, because the cash was
+ * still taken.
  */
 export interface Taken {
   key: string;
   bar: string;
   tabId: string;
-  /** Which tab, for people. */
+  /** The tab's display name. */
   label: string;
   at: string;
   currency: string;
-  /** What changed hands, with tip and rounding. */
+  /** The amount received, including tip and rounding. */
   totalMinor: number;
   body: NewPayment;
   refusal?: string;
 }
 
-/** More than one person takes in an evening, and a small part of what a browser keeps. */
+/** The outbox's limit: more than one person takes in an evening, and well within the browser's storage quota. */
 export const TAKEN_MAX = 500;
-export const ANSWER_MS_MAX = 15_000; // Wi-Fi that swallows a request says nothing.
-export const RETRY_MS = 2_000; // About an election. Without end: nobody else knows of this money.
+export const ANSWER_MS_MAX = 15_000; // Bad Wi-Fi can drop a request without an error.
+export const RETRY_MS = 2_000; // About one election. Retries never stop: only this device has the payment.
 const STORED_AS = "payments";
 
 function readTaken(): Taken[] {
@@ -37,10 +38,10 @@ function readTaken(): Taken[] {
 }
 
 export const outbox = createStore(readTaken());
-/** False where the browser's storage is full or forbidden: payments then last as long as the page. */
+/** False if the browser's storage is full or blocked. Pending payments are then lost when the page closes. */
 export const isDurable = createStore(true);
 
-// Another page of this browser may have written a moment ago.
+// Read the storage again, because another browser tab may have just written to it.
 const current = () => (isDurable.get() ? readTaken() : outbox.get());
 onStoredElsewhere(STORED_AS, () => outbox.set(current()));
 
@@ -66,7 +67,7 @@ export function isWaiting(payment: Taken): boolean {
   return payment.refusal === undefined;
 }
 
-/** Sends what waits in the order in which it was taken, until one gets no clear answer. */
+/** Sends the pending payments in the order they were taken, and stops at the first without a definite response. */
 export async function sendWaiting(bar: string, send: (payment: Taken) => Promise<void>): Promise<void> {
   for (const payment of current().filter((one) => one.bar === bar && isWaiting(one))) {
     try {
@@ -76,21 +77,21 @@ export async function sendWaiting(bar: string, send: (payment: Taken) => Promise
       const failure = classifyFailure(error);
       if (failure !== "refused" && failure !== "key_used") return;
       const refused = { ...payment, refusal: describeError(error) };
-      // Only what was booked has used its key.
+      // The server reports a used key only if the payment was already recorded.
       if (failure === "key_used") forgetPayment(payment);
       else write(current().map((one) => (one.key === payment.key ? refused : one)));
     }
   }
 }
 
-/** Those that `tab` does not show yet. */
+/** Returns the tab's pending payments that `tab` does not include yet. */
 export function waitingFor(tab: Tab, payments: readonly Taken[]): Taken[] {
   return payments.filter(
     (one) => one.tabId === tab.id && isWaiting(one) && one.body.payments_seen >= tab.payments.length,
   );
 }
 
-/** The tab as it will be when they are booked. How a part of an amount falls on its lines, only the bar knows. */
+/** Predicts the tab after its pending payments. Only the server knows how a custom amount is spread over the lines. */
 export function afterWaiting(tab: Tab, payments: readonly Taken[]): Tab {
   const waiting = waitingFor(tab, payments).map(({ body }) => body);
   const dueOf = (numbers: number[]) => sumOf(numbers, (number) => tab.lines[number - 1]?.due_minor ?? 0);

@@ -17,11 +17,11 @@ import { CashFields, PartFields, TipFields } from "./draft-fields";
 import { afterWaiting, isWaiting, keepPayment, TAKEN_MAX, useTaken, waitingFor, type Taken } from "./outbox";
 import { RefusalText } from "./outbox-strip";
 
-const NO_CARD_NUMBER = "(?!.*([0-9][ \\-]?){13}).*"; // The bar would refuse one, but only after this device had stored it.
+const NO_CARD_NUMBER = "(?!.*([0-9][ \\-]?){13}).*"; // Rejects card numbers before this device stores them.
 
 interface PayFormProps {
   bar: string;
-  /** As the bar has it now. */
+  /** The current version of the tab. */
   tab: Tab;
   terms: Terms;
   onReceipt(id: string): void;
@@ -43,7 +43,7 @@ export function describeAction(method: PaymentMethod, totalMinor: number, curren
   }[method];
 }
 
-/** Takes one payment. Its sums stay those that the guest was told until the bartender asks for newer ones. */
+/** Takes one payment. The amounts stay as they were quoted to the guest until the bartender refreshes them. */
 export function PayForm({ bar, tab: live, terms, onReceipt, onDone }: PayFormProps) {
   const payments = useTaken(bar);
   const now = look(live, payments);

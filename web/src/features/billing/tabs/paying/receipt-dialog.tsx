@@ -20,7 +20,7 @@ import { blocksOf, titleOf } from "./receipt";
 import { Refunding } from "./refund-form";
 import { UndoSaleOfReceipt } from "./undo-sale";
 
-/** The payments and refunds of a tab, each the way to its receipt. */
+/** Lists a tab's payments and refunds. Each one opens its receipt. */
 export function Payments({ tab, onOpen }: { tab: Tab; onOpen(receiptId: string): void }) {
   return (
     <List>
@@ -49,7 +49,7 @@ interface ReceiptDialogProps {
   onUndone?(sale: SaleAnswer): void;
 }
 
-/** To print or mail; an owner refunds from here, and then sees the refund's own. */
+/** Shows a receipt for printing or emailing. An owner can issue a refund here, and then sees the refund's receipt. */
 export function ReceiptDialog({ bar, id, onClose, onUndone }: ReceiptDialogProps) {
   const [{ receipt_id, isRefunding }, show] = useState({ receipt_id: id, isRefunding: false });
   const isOwner = useIsOwner(bar);

@@ -10,7 +10,7 @@ export function titleOf({ title, number, refund_of_number }: ReceiptAnswer): str
   return ["Receipt", "Refund"].includes(title) ? nameReceipt(number, refund_of_number !== null) : `${title} ${number}`;
 }
 
-/** All that a receipt says. A letter tells which taxes an item has. */
+/** Builds the contents of a receipt. A letter beside each item marks the taxes that apply to it. */
 export function blocksOf(receipt: ReceiptAnswer, timeZone: string): Block[] {
   const { seller, refund_of_number: number, amount_minor, added_tax_minor } = receipt;
   const letterOf = (tax: TaxAnswer) =>

@@ -18,7 +18,7 @@ interface RefundingProps {
   onRefunded(refund: ReceiptAnswer): void;
 }
 
-/** Gives back all of a payment, some drinks or an amount. It begins with what was paid too much, if anything was. */
+/** Refunds a whole payment, some drinks or a custom amount. Any overpayment is preselected. */
 export function Refunding(props: RefundingProps) {
   return (
     <Loaded query={useTab(props.bar, props.receipt.tab_id)} label={t`Loading`}>

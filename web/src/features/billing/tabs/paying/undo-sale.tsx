@@ -36,7 +36,7 @@ export function UndoSale(props: UndoSaleProps) {
   );
 }
 
-/** The same button, if the receipt is for one register sale that still stands. */
+/** Shows `UndoSale` if the receipt is for a single register sale that has not been undone. */
 export function UndoSaleOfReceipt(props: Omit<UndoSaleProps, "orderId"> & { receipt: ReceiptAnswer }) {
   const { data: tab } = useTab(props.bar, props.receipt.tab_id);
   const orderId = tab && saleOf(tab, props.receipt);

@@ -10,9 +10,9 @@ import { ANSWER_MS_MAX, RETRY_MS } from "../paying/outbox";
 import { sendTicket } from "./sending";
 import { ticketAt, type Line, type Ticket } from "./ticket";
 
-const REQUOTE_MS = 10_000; // Happy hour ends, and colleagues sell the same stock.
+const REQUOTE_MS = 10_000; // Prices and stock can change while a ticket is open.
 
-/** The menu at guests' prices: asked for without the session, which would bring staff prices. */
+/** Loads the menu at guest prices. The request omits the session, which would return staff prices. */
 export function useCounterMenu(bar: string) {
   const queryKey = ["menu", bar, "counter"];
   useRefreshOn(bar, /^(menu|stock)\./, queryKey);
@@ -25,7 +25,7 @@ export function useCounterMenu(bar: string) {
   });
 }
 
-/** What the ticket comes to with tax and deposits, or why it cannot be sold. */
+/** Loads the ticket's total with tax and deposits, or the reason why it cannot be sold. */
 export function useSaleQuote(bar: string, { key, lines, sent }: Ticket) {
   return useQuery({
     queryKey: ["sale-quote", key, lines],
@@ -36,7 +36,7 @@ export function useSaleQuote(bar: string, { key, lines, sent }: Ticket) {
   });
 }
 
-/** Sends the ticket's sale until there is a clear response. Returns whether an attempt has failed. */
+/** Retries the ticket's sale until there is a definite response. Returns whether an attempt has failed. */
 export function useSending(bar: string, onSold?: (sale: SaleAnswer) => void): boolean {
   const queryClient = useQueryClient();
   const store = ticketAt(bar);
@@ -61,7 +61,7 @@ export function useSending(bar: string, onSold?: (sale: SaleAnswer) => void): bo
   return data === true;
 }
 
-/** The drinks of an order, to ring them up again. */
+/** Loads an order's drinks, so that staff can ring up the same round again. */
 export async function readRound(orderId: string): Promise<Line[]> {
   const { lines } = await unwrap(getOrder({ path: { order_id: orderId } }));
   return lines.map(({ product_id, quantity, note, choices = [] }) => ({

@@ -46,7 +46,7 @@ function bestMatch(found: Drink[], sought: string, words: MenuTranslator): Drink
   );
 }
 
-/** The favourites, then the menu by section, or just one of them. Drinks keep their places when they sell out. */
+/** Shows the favourites and the menu by section, or one selected group. Sold-out drinks keep their positions. */
 export function DrinkGrid({ bar, menu, words, lines, staff, onAdd, onChoose }: DrinkGridProps) {
   const [search, setSearch] = useState("");
   const [chosen, choose] = useState(ALL);
@@ -66,7 +66,7 @@ export function DrinkGrid({ bar, menu, words, lines, staff, onAdd, onChoose }: D
   });
   const found = sections.flatMap(({ drinks }) => drinks);
   const best = sought.length > 0 ? bestMatch(found, sought.join(" "), words) : undefined;
-  // While marking, a growing first row would move the grid under the finger.
+  // Hide the favourites row while it is edited, because its growth would shift the grid between taps.
   const first = sought.length > 0 || isMarking ? [] : found.filter(({ id }) => favourites.includes(id));
   const groups = [{ id: FAVOURITES, title: t`Favourites`, drinks: first }, ...sections];
   const offered = groups.filter(({ id }) => id !== FAVOURITES || favourites.length > 0);

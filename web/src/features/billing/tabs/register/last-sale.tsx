@@ -15,7 +15,7 @@ interface LastSaleProps {
   onUndone(sale: SaleAnswer): void;
 }
 
-/** The change to give, until the next drink is tapped. */
+/** Shows the last sale and its change due, until the next drink is tapped. */
 export function LastSale({ bar, sale, onUndone }: LastSaleProps) {
   const { receipt, tab, order_number: number } = sale;
   const [showsReceipt, setShowsReceipt] = useState(false);

@@ -64,7 +64,7 @@ export function PourButton({ bar, Choices }: PourProps) {
     },
   });
   const send = (next: Pour) => {
-    // Only the same drink is a retry of one that got no response.
+    // Reuse the idempotency key of an unconfirmed request only for the same drink.
     if (JSON.stringify(next.line) !== JSON.stringify(pour.variables?.line)) pour.startOver();
     pour.mutate(next);
   };

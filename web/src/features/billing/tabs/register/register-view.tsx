@@ -30,11 +30,11 @@ interface RegisterViewProps {
   bar: string;
   menu: MenuAnswer;
   Choices: ComponentType<ChoicesProps>;
-  /** Who is at the register. */
+  /** Shows the staff member who is using the register. */
   staff: ReactNode;
 }
 
-/** The drinks, and beside them the current ticket with the ways to pay. */
+/** The register: the drink grid, and beside it the current ticket with the payment buttons. */
 export function RegisterView({ bar, menu, Choices, staff }: RegisterViewProps) {
   const ticket = useStore(ticketAt(bar));
   const [last, setLast] = useState<SaleAnswer | null>(null);
@@ -118,7 +118,7 @@ export function RegisterView({ bar, menu, Choices, staff }: RegisterViewProps) {
   );
 }
 
-/** How many of a line's drinks get the choices and the note. */
+/** Selects how many of a line's drinks get the choices and the note. */
 function EditedCount({ total, value, onChange }: { total: number; value: number; onChange(value: number): void }) {
   return (
     <div className={styles.count}>

@@ -15,7 +15,7 @@ interface SalePayFormProps {
   onPay(payment: Omit<SalePayment, "amount_minor">): void;
 }
 
-/** A sale with a tip, or with an amount of cash that has no button. */
+/** The payment form for a sale with a tip or a custom cash amount. */
 export function SalePayForm({ bar, totalMinor, currency, onPay }: SalePayFormProps) {
   const terms = useTerms(bar).data;
   const [draft, setDraft] = useState(createDraft("cash"));

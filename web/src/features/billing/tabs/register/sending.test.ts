@@ -16,13 +16,13 @@ it.each([
   new ConnectionLost(),
   parseProblem(503, { code: "outcome_unknown" }),
   parseProblem(401, { code: "not_authenticated" }),
-])("keeps a sale unchangeable while it may have been booked: %s", async (error) => {
+])("locks the ticket while its sale may have been recorded: %s", async (error) => {
   const store = await afterFailing(error);
   changeTicket("bar", { lines: [] });
   expect(store.get()).toMatchObject({ key: "first", lines, sent: { lines } });
 });
 
-it("gives a refused ticket back with its reason and its key", async () => {
+it("unlocks a refused ticket, and keeps the reason and the idempotency key", async () => {
   const store = await afterFailing(parseProblem(409, { code: "insufficient_stock", detail: "No gin." }));
   expect(store.get()).toMatchObject({
     key: "first",
@@ -32,7 +32,7 @@ it("gives a refused ticket back with its reason and its key", async () => {
   });
 });
 
-it("starts a new ticket when an earlier attempt turns out to be booked", async () => {
+it("starts a new ticket if an earlier attempt was already recorded", async () => {
   const { key, ...rest } = (await afterFailing(parseProblem(422, { code: "idempotency_key_reused" }))).get();
   expect([key === "first", rest.lines, rest.sent]).toEqual([false, [], undefined]);
 });

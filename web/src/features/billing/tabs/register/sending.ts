@@ -5,7 +5,7 @@ import { describeError, isProblem } from "~/lib/problem";
 import type { Store } from "~/lib/store";
 import { emptyTicket, type Ticket } from "./ticket";
 
-/** One attempt at the ticket's sale. Without a clear response the ticket stays as it is, for the next. */
+/** Sends the ticket's sale once. Without a definite response, the ticket stays locked for a retry. */
 export async function sendTicket(
   store: Store<Ticket>,
   send: (sale: NewSale, key: string) => Promise<void>,
@@ -17,13 +17,13 @@ export async function sendTicket(
     await send(ticket.sent, ticket.key);
   } catch (error) {
     const failure = classifyFailure(error);
-    // An upgrade can take long, and the ticket keeps its key, so it is safe to hand it back.
+    // `not_yet_supported` can last for a whole upgrade. Unlocking the ticket is safe, because it keeps its key.
     if (failure !== "refused" && failure !== "key_used" && !isProblem(error, "not_yet_supported")) return;
     next =
       failure === "key_used"
         ? { ...next, refusal: t`An earlier attempt at this sale was recorded. Check the receipts and tabs.` }
         : { ...ticket, sent: undefined, refusal: `${t`The sale was not recorded.`} ${describeError(error)}` };
   }
-  // Another page of this browser may have finished it and begun the next.
+  // Another browser tab may have finished this ticket and started the next.
   if (store.get().key === ticket.key) store.set(next);
 }

@@ -17,7 +17,7 @@ import { changeTicket, merged } from "./ticket";
 
 interface TabPickerProps {
   bar: string;
-  /** Without drinks on the ticket, a tab is only chosen. */
+  /** If the ticket is empty, picking a tab only selects it and charges nothing. */
   isEmpty: boolean;
   onRing(how: Partial<NewSale>): void;
   onClose(): void;

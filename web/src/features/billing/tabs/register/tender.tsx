@@ -17,7 +17,7 @@ import { SalePayForm } from "./sale-pay-form";
 import { TabPicker } from "./tab-picker";
 import { changeTicket, type Ticket } from "./ticket";
 
-/** The total, and the buttons that end the sale. They keep their places whatever is on the ticket. */
+/** Shows the total and the buttons that complete the sale. Their positions do not depend on the ticket. */
 export function Tender({ bar, ticket, currency }: { bar: string; ticket: Ticket; currency: string }) {
   const { lines, isServed, tab } = ticket;
   const { data, error } = useSaleQuote(bar, ticket);

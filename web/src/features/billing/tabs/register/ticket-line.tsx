@@ -11,7 +11,7 @@ import { QUANTITY_MAX, type Line } from "./ticket";
 
 interface TicketLineProps {
   line: Line;
-  /** Undefined if it has left the menu. */
+  /** Undefined if the drink is no longer on the menu. */
   drink: MenuProductAnswer | undefined;
   words: MenuTranslator;
   onQuantity(quantity: number): void;
@@ -20,7 +20,7 @@ interface TicketLineProps {
 
 export function TicketLine({ line, drink, words, onQuantity, onEdit }: TicketLineProps) {
   const row = useRef<HTMLDivElement>(null);
-  // A new line comes into sight. `scrollIntoView` would move the grid as well.
+  // Scroll a new line into view. `scrollIntoView` would also move the grid.
   useEffect(() => void row.current?.parentElement?.scrollBy(0, row.current.offsetTop), []);
   const name = drink === undefined ? t`No longer on the menu` : words.nameOf(drink).text;
   const price =

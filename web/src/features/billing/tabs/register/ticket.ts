@@ -3,7 +3,7 @@ import { createIdempotencyKey } from "~/lib/idempotency";
 import { onStoredElsewhere, readStored, writeStored } from "~/lib/storage";
 import { createStore, type Store } from "~/lib/store";
 
-export const QUANTITY_MAX = 100; // As the API allows.
+export const QUANTITY_MAX = 100; // This matches the API's limit.
 
 export interface Line {
   product_id: string;
@@ -14,13 +14,13 @@ export interface Line {
 
 /** The sale that is being rung up. It survives a reload, signing out and a switch of staff. */
 export interface Ticket {
-  /** Stays until the sale is booked, also over refusals: a late copy of an earlier attempt cannot count as well. */
+  /** The idempotency key. It is kept even after refusals, so that a delayed earlier attempt cannot sell twice. */
   key: string;
   lines: Line[];
   isServed: boolean;
-  /** Chosen before the drinks. */
+  /** The tab, if staff selected it before adding drinks. */
   tab?: { id: string; label: string } | undefined;
-  /** Written before it is sent. Until a clear response the ticket cannot change, and this is sent again. */
+  /** The request, stored before it is sent. It is retried, and the ticket is locked, until a definite response. */
   sent?: NewSale | undefined;
   refusal?: string | undefined;
 }
@@ -29,9 +29,9 @@ export function emptyTicket(isServed = true): Ticket {
   return { key: createIdempotencyKey(), lines: [], isServed };
 }
 
-const tickets = new Map<string, Store<Ticket>>(); // One for each bar at which this person works.
+const tickets = new Map<string, Store<Ticket>>(); // There is one ticket per bar.
 
-/** Shared by all pages of this browser, so that none overwrites another's unconfirmed sale. */
+/** Returns the bar's ticket. All browser tabs share it, so that none overwrites another's unconfirmed sale. */
 export function ticketAt(bar: string): Store<Ticket> {
   const known = tickets.get(bar);
   if (known !== undefined) return known;
@@ -56,12 +56,12 @@ export function changeTicket(bar: string, change: Partial<Ticket>): void {
   if (store.get().sent === undefined) store.set({ ...store.get(), refusal: undefined, ...change });
 }
 
-/** The same for lines that `merged` joins. */
+/** Returns a key that is equal for the lines that `merged` combines. */
 export function keyOfLine({ product_id, choices, note }: Line): string {
   return JSON.stringify([product_id, choices, note]);
 }
 
-/** Equal drinks as one line, and none with a quantity of 0. */
+/** Combines equal drinks into one line, and drops lines with a quantity of 0. */
 export function merged(lines: readonly Line[]): Line[] {
   const byDrink = new Map<string, Line>();
   for (const line of lines) {
@@ -72,7 +72,7 @@ export function merged(lines: readonly Line[]): Line[] {
   return [...byDrink.values()];
 }
 
-/** The lines after `count` of one line's drinks got other choices or another note. */
+/** Applies new choices or a new note to `count` of one line's drinks, and returns all lines. */
 export function withChoices(
   lines: readonly Line[],
   line: Line,

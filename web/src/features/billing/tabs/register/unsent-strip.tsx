@@ -6,7 +6,7 @@ import styles from "../tabs.module.css";
 import { useSending } from "./api";
 import { ticketAt } from "./ticket";
 
-/** On the staff's other pages: goes on sending a sale that was left unconfirmed, and says if it was refused. */
+/** A banner on the other staff pages that keeps retrying an unconfirmed sale and reports a refusal. */
 export function UnsentStrip({ bar }: { bar: string }) {
   const { refusal } = useStore(ticketAt(bar));
   if (!useSending(bar) && refusal === undefined) return null;

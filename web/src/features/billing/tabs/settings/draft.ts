@@ -2,7 +2,7 @@ import type { TabSettingsAnswer, TabSettingsRequest } from "~/client/types.gen";
 import { moneyForField } from "~/lib/money";
 import { parseDecimal, parseMoney, RATE_DIGITS } from "../amounts";
 
-/** The settings with their numbers as they are typed. */
+/** The state of the settings form, with numbers as the typed text. */
 export type Draft = ReturnType<typeof draftOf>;
 
 export interface DraftProps {
@@ -10,7 +10,7 @@ export interface DraftProps {
   currency: string;
   draft: Draft;
   onChange(change: Partial<Draft>): void;
-  /** What the bar has refused about the field at that pointer. */
+  /** Returns the server's validation error for the field at this JSON pointer. */
   faultAt(pointer: string): string | undefined;
 }
 
@@ -35,14 +35,14 @@ export function draftOf(settings: TabSettingsAnswer, currency: string) {
       name,
       sections,
       product_ids,
-      // By its place, so that it follows a class that gets another name. -1: none.
+      // An index, so that the reference survives renaming the tax class. -1 means none.
       classIndex: settings.tax_classes.findIndex((one) => one.name === tax_class),
       price: moneyForField(price_minor, currency),
     })),
   };
 }
 
-/** Of a draft whose fields have let it through. */
+/** Converts a draft that has passed field validation into the API request. */
 export function requestOf({ cashStep, tips, classes, deposits, ...rest }: Draft, currency: string): TabSettingsRequest {
   return {
     ...rest,

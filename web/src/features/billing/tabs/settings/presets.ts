@@ -6,7 +6,7 @@ interface Preset {
   country: string;
   region?: string;
   currency: string;
-  /** Percent by the name of the tax, on a cocktail that is served at the bar. Empty: the owner has to say. */
+  /** The percentage of each tax, by name, on a cocktail served at the bar. If empty, the owner must enter it. */
   usual: Record<string, string>;
   reduced?: Record<string, string>;
   isAdded?: boolean;
@@ -14,11 +14,11 @@ interface Preset {
 }
 
 /**
- * What a form is filled with for the owner to check; nothing is charged by this table.
+ * Tax presets that prefill the form for the owner to check. Nothing is charged directly from this table.
  *
- * Rates of 2025. Today's are in the European Commission's "Taxes in Europe" database, and with HMRC, the Swiss ESTV,
- * the Canada Revenue Agency, Revenu Québec, the ATO and New Zealand's IRD. Spain and Italy tax what a bar serves as
- * catering. In the US the rate is the town's.
+ * The rates are from 2025. For current ones, see the European Commission's "Taxes in Europe" database, HMRC, the Swiss
+ * ESTV, the Canada Revenue Agency, Revenu Québec, the ATO and New Zealand's IRD. Spain and Italy tax bar service as
+ * catering. In the US the rate depends on the town.
  */
 export const PRESETS: readonly Preset[] = [
   { country: "AT", currency: "EUR", usual: { "USt.": "20" }, reduced: { "USt.": "10" } },

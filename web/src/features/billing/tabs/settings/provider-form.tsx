@@ -10,7 +10,7 @@ import { BookingForm, TextField } from "../parts/fields";
 
 const STRIPE = { provider: "stripe", api_url: "https://api.stripe.com" } as const;
 
-/** The key with which payment links are made. The bar never tells it again. */
+/** Sets the payment provider's secret key for payment links. The server never returns the key. */
 export function ProviderForm({ bar, isConnected }: { bar: string; isConnected: boolean }) {
   const [secret, setSecret] = useState("");
   const path = { bar };

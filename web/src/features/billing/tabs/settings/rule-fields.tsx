@@ -14,7 +14,7 @@ import styles from "../tabs.module.css";
 import type { Draft, DraftProps } from "./draft";
 import { applyPreset, createClass, namePreset, PRESETS } from "./presets";
 
-const RULES_MAX = 10; // Both as the API has them.
+const RULES_MAX = 10; // Both limits match the API's.
 const TAXES_MAX = 4;
 
 type Scope = { sections: string[]; product_ids: string[] };
@@ -24,7 +24,7 @@ type Deposit = Draft["deposits"][number];
 const toggle = (all: string[], one: string) =>
   all.includes(one) ? all.filter((other) => other !== one) : [...all, one];
 
-/** The sections and single drinks that a rule is for. */
+/** Selects the menu sections and individual drinks that a rule applies to. */
 function ScopeFields({ bar, scope, onChange }: { bar: string; scope: Scope; onChange(change: Partial<Scope>): void }) {
   const menu = useQuery({ queryKey: ["tabs-menu", bar], queryFn: () => read(bar, getMenu) }).data?.sections ?? [];
   const drinks = menu.flatMap(({ products }) => products);

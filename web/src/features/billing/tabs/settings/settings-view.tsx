@@ -14,7 +14,7 @@ import { draftOf, requestOf, type Draft, type DraftProps } from "./draft";
 import { ProviderForm } from "./provider-form";
 import { DepositFields, TaxFields } from "./rule-fields";
 
-/** How the bar charges. One that never kept tabs sees the switch alone. */
+/** The billing settings. A bar that has never used tabs sees only the switch that enables them. */
 export function TabSettingsView({ bar, currency }: { bar: string; currency: string }) {
   const query = useQuery({ queryKey: ["tabs", bar, "settings"], queryFn: () => read(bar, getTabSettings), gcTime: 0 });
   return (
@@ -34,12 +34,12 @@ export function TabSettingsView({ bar, currency }: { bar: string; currency: stri
 
 function onSaved(): void {
   showToast(t`Saved.`);
-  scrollTo(0, 0); // Where it says what the law asks.
+  scrollTo(0, 0); // The legal notice is at the top of the page.
 }
 
 function SettingsForm({ bar, currency, settings }: { bar: string; currency: string; settings: TabSettingsAnswer }) {
   const [draft, setDraft] = useState(() => draftOf(settings, currency));
-  // Fields that are out of sight are not checked, so what was typed there is not saved.
+  // Hidden fields are not validated, so changes to them are not saved.
   const body = requestOf(draft.is_on ? draft : { ...draftOf(settings, currency), is_on: false }, currency);
   const headers = settings.version > 0 ? { "If-Match": `"${settings.version}"` } : {};
   const booking = useBooking(bar, () => setTabSettings({ path: { bar }, headers, body }), onSaved);

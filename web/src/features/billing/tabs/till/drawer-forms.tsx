@@ -13,7 +13,7 @@ import { useTaken } from "../paying/outbox";
 import { ticketAt } from "../register/ticket";
 import { describeDifference } from "./report";
 
-const USUAL_TIMES_MAX = 50; // Of what the drawer should hold. A missed decimal point makes it 100.
+const USUAL_TIMES_MAX = 50; // A multiple of the expected cash. A missed decimal point gives 100 times.
 
 interface DrawerProps<Answer = TillAnswer> {
   bar: string;
@@ -72,7 +72,7 @@ export function MovementForm({ bar, till: { currency, expected_minor }, onBooked
 
 export function ClosingForm({ bar, till, onBooked }: DrawerProps<TillReportAnswer>) {
   const { currency, expected_minor } = till;
-  const [number] = useState(till.number); // If somebody else closes it meanwhile, this does not close the next.
+  const [number] = useState(till.number); // Fixed, so that this form never closes the next till instead.
   const [counted, setCounted] = useState("");
   const [left, setLeft] = useState("");
   const [note, setNote] = useState("");

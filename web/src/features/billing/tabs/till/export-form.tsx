@@ -14,7 +14,7 @@ type Query = NonNullable<ExportTillData["query"]>;
 
 const DATEV = { adviser: "", client: "", month: "1", chart: "skr03" as "skr03" | "skr04" };
 
-/** Fetched and then saved, so that a refusal is read on the page and not in a file. */
+/** Fetches the export before saving it, so that an error appears on the page and not in the file. */
 async function download(bar: string, query: Query): Promise<void> {
   const call = exportTill({ path: { bar }, query, parseAs: "blob" });
   const bytes = await unwrap(call);
@@ -22,7 +22,7 @@ async function download(bar: string, query: Query): Promise<void> {
   saveFile(name ?? `${query.format}.csv`, new Blob([bytes], { type: "text/csv" }));
 }
 
-/** Files for the accountant. It begins with the month up to `day`; this device remembers what DATEV asks for. */
+/** Exports files for the accountant, by default for the month up to `day`. This device stores the DATEV fields. */
 export function ExportForm({ bar, currency, day }: { bar: string; currency: string; day: string }) {
   const [format, setFormat] = useState("journal");
   const [first_day, setFirstDay] = useState(`${day.slice(0, 8)}01`);

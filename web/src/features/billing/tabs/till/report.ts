@@ -51,7 +51,7 @@ function drawerRows(till: TillAnswer | TillReportAnswer): Row[] {
   ];
 }
 
-/** The figures of a till, running or closed. The rows of each block add up to its sum. */
+/** Builds the figures of an open or closed till. The rows of each block add up to its total. */
 export function figuresOf(till: TillAnswer): Block[] {
   const total = { label: t`Total`, minor: totalOf(till.methods), isSum: true };
   const part = (label: string, minor: number) => minor !== 0 && `${label} ${formatMoney(minor, till.currency)}`;
@@ -104,7 +104,7 @@ export function figuresOf(till: TillAnswer): Block[] {
   ];
 }
 
-/** Whose report it is, of when, and of which receipts. */
+/** Builds a till report's header: the bar, the period, who closed it and the range of receipt numbers. */
 export function headOf(report: TillReportAnswer, { name, ...clock }: { name: string } & BarClock): Block {
   const { receipt_number_first: first, receipt_number_last: last, closed_by_name: who } = report;
   const times = [report.opened_at ?? report.closed_at, report.closed_at].map((time) =>

@@ -27,7 +27,7 @@ import { describeDifference, figuresOf, headOf, nameReport } from "./report";
 
 type DrawerTask = "float" | "movement" | "closing";
 
-/** The drawer since the last closing, all receipts, and for owners the closed days. */
+/** Shows the cash drawer since the last closing, all receipts and, for owners, the closed days. */
 export function TillView({ bar }: { bar: string }) {
   const barQuery = useBar(bar);
   const place = barQuery.data;
