@@ -26,7 +26,7 @@ export type HourSales = HourSalesAnswer;
 export type StockUse = StockUseReportAnswer["items"][number];
 export type Waste = WasteReportAnswer["items"][number];
 
-/** Business days, both included. Without one the bar's last seven days are meant. */
+/** An inclusive range of business days. Without a period, reports cover the bar's last seven days. */
 export interface Period {
   from: string;
   to: string;
@@ -80,7 +80,7 @@ export function useStockUse(bar: string, period: Period | null) {
   });
 }
 
-/** What was on hand of one ingredient; nothing is asked before one is known. */
+/** Loads one ingredient's stock levels over time. The query is disabled until an ingredient is selected. */
 export function useStockLevels(bar: string, ingredientId: string | undefined, period: Period | null) {
   return useQuery({
     queryKey: ["reports", bar, "stock-levels", ingredientId, period],

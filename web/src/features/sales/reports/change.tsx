@@ -4,13 +4,13 @@ import styles from "./reports.module.css";
 
 interface ChangeProps {
   now: number;
-  /** Undefined while the period before is not known. */
+  /** Undefined until the previous period has loaded. */
   before: number | undefined;
   /** The figure, formatted. */
   children: ReactNode;
 }
 
-/** A headline figure with its change against the period before. */
+/** Shows a headline figure with its change from the previous period. */
 export function WithChange({ now, before, children }: ChangeProps) {
   const change = before === undefined ? "" : describeChange(now, before);
   return (

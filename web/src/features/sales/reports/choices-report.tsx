@@ -12,7 +12,7 @@ import { countDrinks } from "./words";
 
 type Shown = ChoicesReportAnswer & { words: KindWords };
 
-/** What guests chose and what lower prices gave away; nothing for a bar that has neither. */
+/** Reports the options that guests chose and the cost of discounts. Renders nothing if there are neither. */
 export function ChoicesReport({ bar, period }: { bar: string; period: Period | null }) {
   const { data, error, refetch } = useChoicesReport(bar, period);
   const words = useKindWords(bar);

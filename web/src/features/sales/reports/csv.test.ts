@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { toCsv } from "./csv";
 
-it("opens in columns where numbers have a comma, too", () => {
+it("separates columns with semicolons in locales that use a decimal comma", () => {
   expect(
     toCsv(
       [
@@ -21,6 +21,6 @@ it.each([
   ["\t=1", `"'\t'=1"`],
   ["'=1", `"''=1"`],
   ["7-up", `"7-up"`],
-])("lets no spreadsheet compute with %j", (text, cell) => {
+])("prevents formula injection by the text %j", (text, cell) => {
   expect(toCsv([[text]], ".")).toBe(`\ufeff${cell}\r\n`);
 });

@@ -2,7 +2,7 @@ import type { Cell } from "~/components/staff/table";
 import { formatLocale } from "~/lib/language";
 import { saveFile } from "~/lib/save-file";
 
-// As the server does it: wherever a spreadsheet may begin a cell, a formula gets an apostrophe before it (OWASP).
+// Prevents CSV injection as the server does: a formula at any possible cell start gets an apostrophe (OWASP).
 const FORMULA = /(?:^|(?<=[;\t\r\n]))(?='*[ "]*[=+\-@\uff1d\uff0b\uff0d\uff20])|^(?='*[\t\r\n])/g;
 
 function decimalSign(): string {
@@ -11,9 +11,9 @@ function decimalSign(): string {
 }
 
 /**
- * A table as a file that a double click opens in columns, with all letters and nothing that computes.
+ * Formats a table as CSV that spreadsheets open correctly, with formulas escaped.
  *
- * Spreadsheets split at semicolons where numbers have a comma, and know UTF-8 by the mark at its start.
+ * Spreadsheets split at semicolons in locales with a decimal comma, and need a byte order mark to detect UTF-8.
  */
 export function toCsv(rows: readonly (readonly Cell[])[], decimal = decimalSign()): string {
   const write = (cell: Cell) => {
@@ -25,7 +25,7 @@ export function toCsv(rows: readonly (readonly Cell[])[], decimal = decimalSign(
   return `\ufeff${rows.map((row) => row.map(write).join(separator)).join("\r\n")}\r\n`;
 }
 
-/** Gives the person the file. It is made in the page: no address shows another's figures. */
+/** Downloads the rows as a CSV file. It is generated in the browser, so no URL exposes the figures. */
 export function saveCsv(name: string, rows: readonly (readonly Cell[])[]): void {
   saveFile(`${name}.csv`, new Blob([toCsv(rows)], { type: "text/csv;charset=utf-8" }));
 }

@@ -7,15 +7,15 @@ import styles from "./reports.module.css";
 
 const HEIGHT = 220;
 const ROOM = { left: 36, bottom: 28, top: 10 };
-const LABEL_PX = 52; // As wide as a day is written.
+const LABEL_PX = 52; // The width of a date label.
 
 interface DayChartProps {
-  /** What is to be seen, for who cannot see it. */
+  /** The chart's description for screen readers. */
   label: string;
   days: readonly { day: string; count: number }[];
 }
 
-/** A bar a day, in their order. */
+/** A bar chart with one bar per day. */
 export function DayChart({ label, days }: DayChartProps) {
   const [ref, width] = useWidth();
   const x = scaleBand({ domain: days.map(({ day }) => day), range: [ROOM.left, width], padding: 0.25 });

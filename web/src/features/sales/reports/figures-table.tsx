@@ -5,19 +5,19 @@ import { Disclosure } from "~/components/staff/section";
 import { sortRows, Table, type Cell, type Column as TableColumn, type Sorting } from "~/components/staff/table";
 import { saveCsv } from "./csv";
 
-/** Its value is also what the file has: money in whole units, not in cents. */
+/** A table column. `value` is what the CSV export contains, with money in major units rather than cents. */
 export type Column<Row> = TableColumn<Row> & { value(row: Row): Cell };
 
 interface FiguresTableProps<Row> {
   caption: string;
-  /** Of the file, without its ending. */
+  /** The export's file name, without the extension. */
   fileName: string;
   columns: readonly Column<Row>[];
   rows: readonly Row[];
   keyOf(row: Row): string;
 }
 
-/** The figures behind a chart, which can be exported in the order shown. */
+/** A chart's data as a table, which can be exported in its current sort order. */
 export function FiguresTable<Row>({ caption, fileName, columns, rows, keyOf }: FiguresTableProps<Row>) {
   const [sorting, setSorting] = useState<Sorting | null>(null);
   const align = (column: Column<Row>) => ({

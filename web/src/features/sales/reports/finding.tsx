@@ -3,14 +3,14 @@ import { Section } from "~/components/staff/section";
 import styles from "./reports.module.css";
 
 interface FindingProps {
-  /** What it is about: `By day`. */
+  /** The section's title, such as `By day`. */
   topic: string;
-  /** What is to be seen, as a sentence. */
+  /** The main finding, as a sentence. */
   says: string;
   children?: ReactNode;
 }
 
-/** One thing that the figures say, with what shows it. */
+/** A report section: one finding, followed by the chart or table that supports it. */
 export function Finding({ topic, says, children }: FindingProps) {
   return (
     <Section title={topic}>

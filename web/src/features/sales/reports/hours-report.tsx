@@ -9,7 +9,7 @@ import { useKindWords } from "./kind-words";
 import { countDrinks, describeBusiestHour, formatHour, formatWeekday } from "./words";
 import styles from "./reports.module.css";
 
-/** On which evening, and at which hour, how much is sold. */
+/** Reports sales by weekday and hour. */
 export function HoursReport({ bar, period }: { bar: string; period: Period | null }) {
   const sales = useSalesByHour(bar, period);
   const words = useKindWords(bar);
@@ -18,7 +18,7 @@ export function HoursReport({ bar, period }: { bar: string; period: Period | nul
   const { currency } = sales.data;
   const hours = addUpHours(sales.data.hours);
   const busiest = busiestHour(hours);
-  if (busiest === undefined) return null; // The report by day says that there was nothing.
+  if (busiest === undefined) return null; // The daily report already says that nothing was sold.
   const says = describeBusiestHour(busiest.weekday, busiest.hour);
   return (
     <Finding topic={t`By hour`} says={says}>
@@ -44,7 +44,7 @@ export function HoursReport({ bar, period }: { bar: string; period: Period | nul
   );
 }
 
-/** A dot for each hour of the week, as large as what was sold in it. */
+/** A grid with a dot for each hour of the week, sized by its sales. */
 function WeekGrid({ hours, busiest, label }: { hours: readonly HourOfWeek[]; busiest: HourOfWeek; label: string }) {
   const columns = openHours(hours);
   return (

@@ -22,7 +22,7 @@ it("adds up the same hour of all Fridays", () => {
   expect(busiestHour([])).toBeUndefined();
 });
 
-it("shows the evening as it went, over midnight, and the week from Monday on", () => {
+it("orders the hours across midnight, and the weekdays from Monday", () => {
   expect(openHours(WEEKS)).toEqual([19, 20, 21, 22, 23, 0, 1]);
   expect(openHours(addUpHours([hour("2026-12-11", 12, 1)]))).toEqual([12]);
   expect(openHours([])).toEqual([]);

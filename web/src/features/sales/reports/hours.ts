@@ -3,7 +3,7 @@ import type { HourSales } from "./api";
 const HOURS = 24;
 const MONDAY_FIRST = [1, 2, 3, 4, 5, 6, 0];
 
-/** What was sold in one hour of one weekday, in all weeks of the period together. */
+/** The sales of one hour of one weekday, summed over all weeks of the period. */
 export interface HourOfWeek {
   /** 0 is Sunday, as for `Date`. The hours after midnight belong to the evening before. */
   weekday: number;
@@ -29,17 +29,17 @@ export function addUpHours(hours: readonly HourSales[]): HourOfWeek[] {
   return [...found.values()];
 }
 
-/** The one in which most was sold; undefined if nothing was. */
+/** Returns the hour with the most drinks sold, or undefined if there were no sales. */
 export function busiestHour(hours: readonly HourOfWeek[]): HourOfWeek | undefined {
   return hours.toSorted((left, right) => right.sold - left.sold)[0];
 }
 
-/** The weekdays on which anything was sold, from Monday on. */
+/** Returns the weekdays with any sales, starting from Monday. */
 export function openDays(hours: readonly HourOfWeek[]): number[] {
   return MONDAY_FIRST.filter((day) => hours.some(({ weekday }) => weekday === day));
 }
 
-/** The hours from when the bar opens to when it closes, over midnight: 18 to 2, not 0 to 23. */
+/** Returns the hours from opening to closing, across midnight: 18 to 2, not 0 to 23. */
 export function openHours(hours: readonly HourOfWeek[]): number[] {
   const used = new Set(hours.map(({ hour }) => hour));
   const clock = Array.from({ length: HOURS }, (_, hour) => hour);

@@ -59,7 +59,7 @@ const homeWords = (): KindWords => ({
   closing: t`At the end`,
 });
 
-/** The words in which a host and the owner of a venue differ. */
+/** Returns the report texts that differ between a home bar and a venue. */
 export function useKindWords(bar: string): KindWords {
   return useIsHome(bar) ? homeWords() : venueWords();
 }

@@ -11,12 +11,12 @@ const LABEL_PX = 70;
 const DAY_MS = 86_400_000;
 
 export interface LevelPoint {
-  /** The bar's wall clock, as UTC. */
+  /** The bar's local time, represented as a UTC date. */
   at: Date;
   amount: number;
 }
 
-/** What was on hand, from one movement to the next: stock falls in steps, not in slopes. */
+/** Charts the stock on hand as a step line, because stock changes only at each movement. */
 export function LevelChart({ label, points }: { label: string; points: readonly LevelPoint[] }) {
   const [ref, width] = useWidth();
   const [first, last] = [points[0]?.at ?? new Date(0), points.at(-1)?.at ?? new Date(1)];

@@ -11,7 +11,7 @@ it.each([
   expect(periodOf(preset, today)).toEqual({ from, to });
 });
 
-it("compares with as many days before, and a week in progress with the same weekdays", () => {
+it("compares a period with the preceding one of equal length, and a partial week with the same weekdays", () => {
   const period = { from: "2027-01-04", to: "2027-01-06" };
   expect(periodBefore(period, false)).toEqual({ from: "2027-01-01", to: "2027-01-03" });
   expect(periodBefore(period, true)).toEqual({ from: "2026-12-28", to: "2026-12-30" });

@@ -17,7 +17,7 @@ export function periodOf(preset: Preset, today: string): Period {
   }[preset];
 }
 
-/** As many days, just before. A week in progress is compared with the same weekdays of the last. */
+/** Returns the preceding period of equal length. A partial week is compared with the same days of the last week. */
 export function periodBefore({ from, to }: Period, isWeek: boolean): Period {
   const shiftMs = isWeek ? 7 * DAY_MS : Date.parse(to) - Date.parse(from) + DAY_MS;
   const shift = (day: string) => new Date(Date.parse(day) - shiftMs).toJSON()?.slice(0, 10) ?? day;

@@ -4,13 +4,13 @@ export interface Ranked {
   key: string;
   name: string;
   size: number;
-  /** The size in words: `12 drinks`. */
+  /** The formatted value, such as `12 drinks`. */
   text: string;
 }
 
-const SHOWN_MAX = 8; // The rest is in the table below it.
+const SHOWN_MAX = 8; // The table below the ranking lists the rest.
 
-/** The largest first, with bars to compare. */
+/** Shows the largest items as horizontal bars, in descending order. */
 export function Ranking({ items }: { items: readonly Ranked[] }) {
   const shown = items.toSorted((left, right) => right.size - left.size).slice(0, SHOWN_MAX);
   const most = Math.max(1, shown[0]?.size ?? 0);

@@ -12,7 +12,7 @@ import { StockUseReport } from "./stock-use-report";
 import { WasteReport } from "./waste-report";
 import { formatPeriod } from "./words";
 
-/** What the bar sold, used and wasted over some days. */
+/** The reports page: a bar's sales, stock use and waste over a period. */
 export function ReportsView({ bar }: { bar: string }) {
   // The server's default period ends with the current business day.
   return (
@@ -26,7 +26,7 @@ function Reports({ bar, today }: { bar: string; today: string }) {
   const [chosen, setChosen] = useState<Preset | Period>("last-7-days");
   const shown = typeof chosen === "string" ? periodOf(chosen, today) : chosen;
   const period = chosen === "last-7-days" ? null : shown;
-  // An emptied field is somebody at work on it; a day beyond the other end takes that along.
+  // Ignore a date field that is emptied while editing. A date beyond the other end moves that end too.
   const setFrom = (from: string) => from !== "" && setChosen({ from, to: shown.to < from ? from : shown.to });
   const setTo = (to: string) => to !== "" && setChosen({ from: to < shown.from ? to : shown.from, to });
   return (

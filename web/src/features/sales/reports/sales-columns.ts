@@ -7,7 +7,7 @@ import type { KindWords } from "./kind-words";
 import { usesTill } from "./sales-summary";
 import { describeUnsold } from "./words";
 
-/** The columns that all tables of drinks end with. The count stands beside the value of the same drinks. */
+/** The last columns of every drinks table. Each count is next to the value of the same drinks. */
 export function drinkColumns<Row extends Drinks>(sales: Sales & { words: KindWords }): Column<Row>[] {
   const { total, currency, words } = sales;
   const money = (label: string, minorOf: (row: Row) => number, format = formatMoney): Column<Row> => ({
@@ -31,7 +31,7 @@ export function drinkColumns<Row extends Drinks>(sales: Sales & { words: KindWor
 
 export const nameOther = () => t`Other (custom items, deposits, tips)`;
 
-/** The row with which drinks or sections add up to the total. */
+/** Returns the "other" row that makes the drinks or sections add up to the total. */
 export function otherRows(sales: Sales): Sales["products"] {
   const other = { ...sales.other, open_tabs_minor: sales.other_open_tabs_minor };
   const name = nameOther();

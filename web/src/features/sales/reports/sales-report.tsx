@@ -23,7 +23,7 @@ interface SalesReportProps {
 
 type Shown = Sales & { words: KindWords };
 
-/** What was sold: together, by day, by drink and by section. */
+/** Reports sales in total, by day, by drink and by section. */
 export function SalesReport({ bar, period, periodBefore }: SalesReportProps) {
   const sales = useSales(bar, period);
   const earlier = useSales(bar, periodBefore);

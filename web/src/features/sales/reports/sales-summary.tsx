@@ -5,7 +5,7 @@ import type { Sales } from "./api";
 import { Finding } from "./finding";
 import styles from "./reports.module.css";
 
-/** Whether anything went through the till. Otherwise the value of the drinks says it all. */
+/** Whether anything went through the till. If not, the value of the drinks is the only figure needed. */
 export function usesTill({ total }: Sales): boolean {
   const outside = total.outside_till_minor;
   return (
@@ -16,7 +16,7 @@ export function usesTill({ total }: Sales): boolean {
   );
 }
 
-/** From gross sales to the money collected. */
+/** Shows the breakdown from gross sales to the money collected. */
 export function SalesSummary({ total, currency }: Sales) {
   const amount = formatMoney(total.collected_minor, currency);
   return (

@@ -20,7 +20,7 @@ interface ReportProps {
 const hasMoved = ({ expected_use: used, received, wasted, adjusted, variance }: StockUse) =>
   variance !== null || [used, received, wasted, adjusted].some(({ base }) => base !== 0);
 
-/** What stocktakes have found, with what it had cost. */
+/** Summarizes the shortfalls that stocktakes found, and their cost. */
 function describeMissing(moved: readonly StockUse[], cost: string, words: KindWords): string {
   const counted = moved.filter(({ variance }) => variance !== null);
   const missing = counted.filter(({ variance }) => (variance?.base ?? 0) < 0).length;
@@ -29,7 +29,7 @@ function describeMissing(moved: readonly StockUse[], cost: string, words: KindWo
   return words.describeMissing(missing, cost);
 }
 
-/** What the recipes of made drinks say was used, what stocktakes found missing, and how the stock went. */
+/** Reports the expected use according to recipes, the stocktake variance, and stock levels over time. */
 export function StockUseReport({ bar, period }: ReportProps) {
   const use = useStockUse(bar, period);
   const words = useKindWords(bar);
@@ -97,11 +97,11 @@ function describeLevel(name: string, from: Quantity & { base: number }, to: Quan
   return t`${name} is unchanged at ${after}`;
 }
 
-/** How much of what was there was used, 0 to 1. */
+/** Returns the fraction of the available stock that was used, from 0 to 1. */
 const share = ({ expected_use: used, opening, received }: StockUse) =>
   used.base / Math.max(1, opening.base + received.base);
 
-/** One ingredient over the period; at first the one of which most was used, by what was there. */
+/** Charts one ingredient over the period. The default is the one with the largest fraction used. */
 function LevelReport({ bar, period, moved }: ReportProps & { moved: readonly StockUse[] }) {
   const [chosen, setChosen] = useState<string | null>(null);
   const item =

@@ -1,6 +1,6 @@
 import { useCallback, useState } from "react";
 
-/** How wide the element is that has the `ref`, in pixels; 0 until it is on the page. */
+/** Measures the width in pixels of the element that gets `ref`. It is 0 until the element is mounted. */
 export function useWidth(): [ref: (element: HTMLElement | null) => (() => void) | undefined, widthPx: number] {
   const [width, setWidth] = useState(0);
   const ref = useCallback((element: HTMLElement | null) => {

@@ -12,7 +12,7 @@ function nameReason(reason: string | null): string {
   return reason === null ? t`other reasons` : reason || t`no reason given`;
 }
 
-/** What each reason had cost, as far as prices are known. */
+/** Sums the cost of waste by reason, where prices are known. */
 function addUpReasons(items: readonly Waste[]): { name: string; costMinor: number }[] {
   const sums = new Map<string, number>();
   for (const { reason, cost_minor: costMinor } of items) {
@@ -22,7 +22,7 @@ function addUpReasons(items: readonly Waste[]): { name: string; costMinor: numbe
   return [...sums].map(([name, costMinor]) => ({ name, costMinor }));
 }
 
-/** What was thrown away, by reason, and what it had cost. */
+/** Reports waste and its cost by reason. */
 export function WasteReport({ bar, period }: { bar: string; period: Period | null }) {
   const waste = useWaste(bar, period);
   if (waste.isPending) return <Skeleton rows={3} label={t`Loading waste`} />;

@@ -30,20 +30,20 @@ const SUNDAY = Date.UTC(2023, 0, 1);
 const DAY_MS = 86_400_000;
 const HOUR_MS = 3_600_000;
 
-/** All days from the first to the last, both included: also those on which nothing was sold. */
+/** Lists every day from `first` to `last` inclusive, including days without sales. */
 export function listDays(first: string, last: string): string[] {
   const begin = Date.parse(`${first}T00:00:00Z`);
   const count = Math.round((Date.parse(`${last}T00:00:00Z`) - begin) / DAY_MS) + 1;
   return Array.from({ length: count }, (_, index) => new Date(begin + index * DAY_MS).toISOString().slice(0, 10));
 }
 
-/** What became of the drinks that were not sold: `2 cancelled, 1 rejected`; empty if all were. */
+/** Describes the unsold drinks, as in `2 cancelled, 1 rejected`. Empty if all were sold. */
 export function describeUnsold(drinks: Pick<Drinks, keyof typeof UNSOLD>): string {
   const columns = Object.keys(UNSOLD) as (keyof typeof UNSOLD)[];
   return joinNames(columns.filter((column) => drinks[column] > 0).map((column) => UNSOLD[column](drinks[column])));
 }
 
-/** `2026-12-31` as people write it, whatever the time zone of this browser. */
+/** Formats a date such as `2026-12-31` for the locale, independently of the browser's time zone. */
 export function formatBusinessDay(day: string): string {
   return businessDay().format(new Date(`${day}T00:00:00Z`));
 }
@@ -52,27 +52,27 @@ export function formatPeriod({ from, to }: Period): string {
   return businessDay().formatRange(new Date(from), new Date(to));
 }
 
-/** A business day, written out for a sentence. */
+/** Formats a business day in full, for use in a sentence. */
 export function formatLongDay(day: string): string {
   return longDay().format(new Date(`${day}T00:00:00Z`));
 }
 
-/** The same where there is room for five characters. */
+/** Formats a business day in about five characters, for a chart's axis. */
 export function formatShortDay(day: string): string {
   return shortDay().format(new Date(`${day}T00:00:00Z`));
 }
 
-/** 0 is Sunday, as for `Date`. */
+/** Formats a weekday number. 0 is Sunday, as for `Date`. */
 export function formatWeekday(day: number): string {
   return weekday().format(SUNDAY + day * DAY_MS);
 }
 
-/** 22 as `22` or `10 pm`. */
+/** Formats the hour 22 as `22` or `10 pm`, depending on the locale. */
 export function formatHour(hour: number): string {
   return hourOfDay().format(SUNDAY + (hour % 24) * HOUR_MS);
 }
 
-/** At an axis: `600K`, since there is room for four characters. */
+/** Formats an axis tick compactly, as in `600K`, because there is room for only four characters. */
 export function formatTick(value: number): string {
   return tick().format(value);
 }
