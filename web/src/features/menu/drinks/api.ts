@@ -35,7 +35,7 @@ async function readDrinks(bar: string) {
   return { products: products.items, report, moved: products.moved ?? [] };
 }
 
-/** Whether the bar has any drink, archived ones too; undefined until that is known. */
+/** Whether the bar has any drinks, including archived ones. Undefined while loading. */
 export function useHasDrinks(bar: string): boolean | undefined {
   return useQuery({
     queryKey: queryKeyOf(bar),
@@ -44,14 +44,14 @@ export function useHasDrinks(bar: string): boolean | undefined {
   }).data;
 }
 
-/** All products, hidden ones too, and what the stock says of each; kept true by the live stream. */
+/** Loads all products, including hidden ones, with their availability. Menu and stock events trigger a reload. */
 export function useDrinks(bar: string) {
   const queryKey = queryKeyOf(bar);
   useRefreshOn(bar, /^(menu|stock)\./, queryKey);
   return useQuery({ queryKey, queryFn: () => readDrinks(bar) });
 }
 
-/** Changes what is named of a drink. `product` is as the person saw it, not as it may be by now. */
+/** Updates the given fields of a drink. `product` is the version that the user saw, which may be outdated. */
 export function useChangeDrink(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({
@@ -72,7 +72,7 @@ export function useChangePrice(bar: string) {
   return useMutation({
     mutationFn: ({ product, price }: { product: Product; price: string }) => {
       const path = { product_id: product.id };
-      // The response's name for the field lets `saveChange` notice a colleague's new price.
+      // Use the response's field name, so that `saveChange` detects a concurrent price change.
       return saveChange(
         product,
         { price_minor: price },
@@ -96,7 +96,7 @@ export function useChangeDrinks(bar: string) {
   });
 }
 
-/** Gives the drink the picture in that file; null takes the one that is there away. */
+/** Sets a drink's picture from a file, or removes it if `file` is null. */
 export function useChangePicture(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({

@@ -16,7 +16,7 @@ interface ArrangeViewProps {
   onSaved(): void;
 }
 
-/** The order in which guests read the menu, and what its sections are called. */
+/** The page for reordering the menu and renaming its sections. */
 export function ArrangeView({ bar, onSaved }: ArrangeViewProps) {
   const drinks = useDrinks(bar);
   if (drinks.isPending) return <Skeleton rows={6} label={t`Loading drinks`} />;
@@ -39,7 +39,7 @@ export function ArrangeView({ bar, onSaved }: ArrangeViewProps) {
 }
 
 function Arranging({ bar, products, onSaved }: ArrangeViewProps & { products: Product[] }) {
-  // What others do meanwhile moves nothing under the thumb.
+  // Copy the menu once, so that live updates do not move rows during editing.
   const [sections, setSections] = useState(() => groupBySection(products));
   const arrange = useArrange(bar);
   const save = () =>
@@ -82,7 +82,7 @@ function SectionRows({ section, index, count, onChange }: SectionRowsProps) {
   if (shown.length === 0) return null;
   const move = (by: -1 | 1) => {
     onChange((before) => moveSection(before, index, by));
-    // It jumps over all drinks of its neighbour, and must not be lost from sight by that.
+    // The section jumps past all drinks of its neighbour, so scroll it back into view.
     requestAnimationFrame(() => heading.current?.scrollIntoView({ block: "center" }));
   };
   return (

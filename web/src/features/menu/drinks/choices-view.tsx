@@ -18,13 +18,13 @@ import { GroupFields } from "./group-fields";
 import { describeFailure, errorsOf, matching, partsOf } from "./list-parts";
 import { groupRequest, NEW_GROUP, pouredBy, typedGroups, type TypedGroup } from "./typed-choices";
 
-const GROUPS_MAX = 6; // The API's own bound.
+const GROUPS_MAX = 6; // This matches the API's limit.
 const readChoices = (productId: string) => unwrap(getChoices({ path: { product_id: productId } }));
 
-/** What guests can choose of one drink, and what that does to its price and its recipe. */
+/** Edits the options that guests can choose for a drink, and their effect on its price and recipe. */
 export function ChoicesView({ bar, productId }: { bar: string; productId: string }) {
   const kept = useKept(bar);
-  // Not kept: the form is filled once, and must not be filled with what was true at the last visit.
+  // Do not cache the result: the form is filled only once, and must not start from stale data.
   const choices = useQuery({
     queryKey: ["drinks", bar, "choices", productId],
     queryFn: () => readChoices(productId),

@@ -38,7 +38,7 @@ const OPENED: Product = {
 let stored = OPENED;
 const onClose = vi.fn();
 
-/** Anybody's change, as the server makes it. */
+/** Applies a change to the fake server's drink, as any client's request would. */
 function save(change: ProductPatch): void {
   stored = { ...stored, ...(change as Partial<Product>), version: stored.version + 1 };
 }
@@ -55,10 +55,10 @@ async function answer(request: Request): Promise<Response> {
 let root: Root | undefined;
 
 async function open() {
-  const place = document.body; // A dialog lies over the page, not in it.
+  const place = document.body; // A dialog is rendered in a portal, outside the page.
   root = createRoot(place.appendChild(document.createElement("div")));
   const queryClient = new QueryClient();
-  /** The list has been read anew, and gives the dialog the drink as it is now. */
+  /** Renders the dialog again with the current drink, as after a refetch of the list. */
   const refresh = () =>
     act(() =>
       root?.render(
@@ -99,14 +99,14 @@ beforeEach(() => {
 });
 
 afterEach(() => {
-  act(() => root?.unmount()); // An open dialog keeps the focus, also from the tests of other files.
+  act(() => root?.unmount()); // An open dialog would trap the focus in other test files.
   client.setConfig({ baseUrl: "" });
   vi.unstubAllGlobals();
   document.body.replaceChildren();
 });
 
 it.each(["before the list shows it", "after the list shows it"])(
-  "keeps an allergen that a colleague named meanwhile, %s",
+  "keeps an allergen that a colleague added concurrently, %s",
   async (when) => {
     const dialog = await open();
     save({ allergens: ["eggs", "nuts"] });
@@ -118,7 +118,7 @@ it.each(["before the list shows it", "after the list shows it"])(
   },
 );
 
-it("says so where both have changed the same, keeps what was typed, and saves it when told again", async () => {
+it("reports a conflicting edit, keeps the typed values, and saves them on a second submit", async () => {
   const dialog = await open();
   save({ allergens: ["eggs", "nuts"] });
   void dialog.refresh();
@@ -133,7 +133,7 @@ it("says so where both have changed the same, keeps what was typed, and saves it
   expect(stored.allergens).toEqual(["eggs", "milk", "nuts"]);
 });
 
-it("sends nothing where nothing was changed", async () => {
+it("closes without saving if nothing was changed", async () => {
   const dialog = await open();
   void dialog.submit();
   expect(onClose).toHaveBeenCalled();

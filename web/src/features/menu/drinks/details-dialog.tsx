@@ -22,9 +22,9 @@ interface DetailsDialogProps {
   onClose(): void;
 }
 
-/** What guests are told of a drink besides its name and price. */
+/** Edits a drink's alcohol content and additional allergens. */
 export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
-  const [opened] = useState(product); // The list goes on following what others do; the form does not.
+  const [opened] = useState(product); // The form ignores live updates after it opens.
   const [typed, setTyped] = useState(() => detailsOf(product));
   const edit = (part: Partial<Details>) => setTyped((before) => ({ ...before, ...part }));
   const change = useChangeDrink(bar);
@@ -73,7 +73,7 @@ export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
           value={typed.abv}
           hint={t`Leave empty to calculate it from the ingredients`}
           error={
-            // The server's bound is in thousandths.
+            // The server states its limit in permille, but this field is in percent.
             problem?.messageAt("/abv_permille") === undefined ? undefined : t`Enter a value from 0 to 100.`
           }
           onChange={(event) => edit({ abv: event.currentTarget.value })}

@@ -5,9 +5,9 @@ import { ALLERGENS, nameAllergen } from "~/lib/allergens";
 import { changesOf } from "~/lib/save-change";
 import type { Product } from "./api";
 
-/** What guests are told of a drink, as it stands in the form. */
+/** The state of the form for a drink's alcohol content and allergens. */
 export interface Details {
-  /** In per cent. */
+  /** The alcohol by volume, in percent. */
   abv: string;
   allergens: readonly string[];
 }
@@ -24,12 +24,12 @@ function toRequest({ abv, allergens }: Details) {
   } satisfies ProductPatch;
 }
 
-/** What was changed in the form since it showed `product`. */
+/** Returns the fields that were edited since the form was filled from `product`. */
 export function changedDetails(product: Product, typed: Details): ProductPatch {
   return changesOf(toRequest(detailsOf(product)), toRequest(typed));
 }
 
-/** "Allergens: nuts": what the drink says in each of these fields of the API. */
+/** Describes the drink's value for each given API field, as in "Allergens: nuts". */
 export function describeDetails(product: Product, fields: readonly string[]): string[] {
   const { abv, allergens } = detailsOf(product);
   const texts = new Map([

@@ -4,14 +4,14 @@ import type { Product } from "./api";
 import type { TypedDrink } from "./typed";
 import { typedServing } from "./typed-serving";
 
-/** What was typed and not saved yet, and what the drink was when somebody began. */
+/** A drink's unsaved edits, with its state when editing began. */
 export interface Draft {
   typed: TypedDrink;
   start: TypedDrink;
   opened?: Product | undefined;
 }
 
-/** Written by this page, so a look at the outline tells an older version's from ours. */
+/** Only this page writes drafts, so checking their shape is enough to reject an older release's format. */
 function parseDraft(value: unknown): Draft | null {
   const draft = value as Partial<Draft> | null;
   return typeof draft?.typed?.price === "string" &&
@@ -29,10 +29,7 @@ function withServing({ typed, start, opened }: Draft): Draft {
 
 const isChanged = ({ typed, start }: Draft) => typed !== start && JSON.stringify(typed) !== JSON.stringify(start);
 
-/**
- * What is typed into a form, kept in this browser until it is saved: a phone forgets a page as soon
- * as its owner looks something up elsewhere.
- */
+/** Stores a form's unsaved input in the browser, because a phone may discard the page when its user switches apps. */
 export function useDraft(name: string, begin: () => Draft) {
   const [stored] = useState(() => readStored(name, parseDraft));
   const [draft, setDraft] = useState(() => stored ?? begin());
@@ -40,14 +37,14 @@ export function useDraft(name: string, begin: () => Draft) {
   const isTouched = isChanged(draft);
   const keep = (next: Draft) => {
     latest.current = next;
-    // Written with the keystroke: an effect runs after painting, and a page that goes away first loses the last word.
+    // Store the draft synchronously. An effect runs after painting, so closing the page could lose the last keys.
     writeStored(name, isChanged(next) ? next : null);
     setDraft(next);
   };
   return {
     draft,
     isTouched,
-    /** Whether this was left unsaved before. */
+    /** Whether the draft was restored from an earlier visit. */
     isOld: stored !== null && isTouched,
     edit: (part: Partial<TypedDrink>) => keep({ ...latest.current, typed: { ...latest.current.typed, ...part } }),
     forget: () => keep(begin()),

@@ -31,7 +31,7 @@ interface DrinkFormProps {
   children: ReactNode;
 }
 
-/** The form itself, with what is wrong beside each field and what the drink would earn. */
+/** The drink editor's form, with field errors and the drink's margin. */
 export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormProps) {
   const { names, products } = kept;
   const { draft, edit, forget, isOld, isTouched } = useDraft(`drink.${bar}.${product?.id ?? "new"}`, () => {
@@ -42,7 +42,7 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
     return { typed: start, start, opened: product };
   });
   const { typed, start, opened } = draft;
-  // A drink that waits for its price is hidden until it gets one, so it keeps the field.
+  // A drink without a price stays hidden until it gets one, so it keeps the price field in party mode.
   const hidesPrice = usePartyMode(bar) && opened?.needs_price !== true;
   const save = useSaveDrink(bar);
   const news = useReading(bar, typed, names, opened?.id);

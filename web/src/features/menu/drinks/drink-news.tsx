@@ -10,7 +10,7 @@ import { describeDrink } from "./drink-words";
 import type { Reading } from "./editor-api";
 import type { Names } from "./typed";
 
-/** What a drink costs to make, and what that leaves of its price. */
+/** Shows a drink's ingredient cost and margin. */
 export function Earnings({ bar, reading }: { bar: string; reading: Reading }) {
   const { cost_minor: cost, margin_minor: margin, currency, lines } = reading;
   if (lines.length === 0) return null;
@@ -38,7 +38,7 @@ function describeCost(cost: string, margin: string | null): string {
   return margin === null ? t`Cost ${cost}.` : t`Cost ${cost}, margin ${margin}.`;
 }
 
-/** Why it was not saved, and what somebody else has made of it meanwhile. */
+/** Explains why saving failed and, after a conflict, shows the other person's values. */
 export function SaveFailure({ error, names }: { error: unknown; names: Names }) {
   const theirs = error instanceof ChangedMeanwhile ? describeDrink(error.current as Product, error.fields, names) : [];
   return (

@@ -11,13 +11,13 @@ function describeStatus(status: Product["status"]): string {
   return words[status];
 }
 
-/** `30 ml Gin, 30 ml Campari`. */
+/** Formats a recipe as `30 ml Gin, 30 ml Campari`. */
 export function describeRecipe(recipe: Product["recipe"], names: Names): string {
   const parts = recipe.map((line) => `${formatQuantity(line)} ${names.get(line.ingredient_id) ?? t`new ingredient`}`);
   return joinNames(parts) || t`nothing`;
 }
 
-/** "Price: €11.00": what the drink says in each of these fields of the API. */
+/** Describes the drink's value for each given API field, as in "Price: €11.00". */
 export function describeDrink(product: Product, fields: readonly string[], names: Names): string[] {
   const { glass, garnish, method } = product;
   const tags = product.tags.map(nameTag).join(", ");

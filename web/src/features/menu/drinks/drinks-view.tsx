@@ -24,11 +24,11 @@ const UNLOCKS_SHOWN_MAX = 3;
 interface DrinksViewProps {
   bar: string;
   isOwner: boolean;
-  /** What a bar without drinks shows. */
+  /** The content to show if the bar has no drinks. */
   empty: ReactNode;
 }
 
-/** Everything that the bar sells, in the order in which guests read it. */
+/** Lists all of the bar's drinks for staff, in menu order. */
 export function DrinksView({ empty, ...props }: DrinksViewProps) {
   return (
     <Loaded query={useDrinks(props.bar)} label={t`Loading drinks`}>

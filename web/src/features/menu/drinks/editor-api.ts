@@ -21,10 +21,10 @@ export type Reading = ReadingAnswer;
 
 const PAGE_SIZE = 200;
 const PAGES_MAX = 10; // 2,000 ingredients.
-const PAUSE_MS = 250; // Between two letters of somebody who types: no need to ask in the middle of a word.
+const PAUSE_MS = 250; // The debounce delay, which avoids a request in the middle of a word.
 
 export interface Kept {
-  /** Of ingredients, by id. */
+  /** Ingredient names by id. */
   names: Names;
   products: Product[];
   alcoholFreeSections: string[];
@@ -43,7 +43,7 @@ export function useIngredientNames(bar: string): Names | undefined {
   return useQuery({ queryKey: ["ingredient-names", bar], queryFn: () => readNames(bar) }).data;
 }
 
-/** What the bar has already: a drink is put together from it. */
+/** Loads the bar's existing ingredients and drinks for the editor. */
 export function useKept(bar: string) {
   return useQuery({
     queryKey: ["drinks", bar, "kept"],
@@ -64,7 +64,7 @@ function usePaused<T>(value: T): T {
   return paused;
 }
 
-/** How the server understands what has been typed so far: the same way as it will save it. */
+/** Asks the server to parse the form's current input, exactly as it would when saving. */
 export function useReading(bar: string, typed: TypedDrink, names: Names, productId: string | undefined) {
   const taxedAs = { product_id: productId, section: typed.section.trim() || undefined };
   const price = typed.price.trim();
@@ -94,7 +94,7 @@ export function useReading(bar: string, typed: TypedDrink, names: Names, product
   return data;
 }
 
-/** The recipes that a drink had, the newest first. Asked for when somebody wants to see them. */
+/** Loads a drink's recipe history, newest first, once `isWanted` is true. */
 export function useRecipes(bar: string, productId: string, isWanted: boolean) {
   return useQuery({
     queryKey: ["drinks", bar, "recipes", productId],
@@ -103,7 +103,7 @@ export function useRecipes(bar: string, productId: string, isWanted: boolean) {
   });
 }
 
-/** The key of one attempt at a change: another version is another request. 32 hex digits. */
+/** Derives an idempotency key of 32 hex digits for one version, because each version makes a different request. */
 function keyOf(key: string, version: number): string {
   return key.slice(0, 20) + version.toString(16).padStart(12, "0");
 }
@@ -111,7 +111,7 @@ function keyOf(key: string, version: number): string {
 interface Saving {
   typed: TypedDrink;
   names: Names;
-  /** What is different, and since when; without it the drink is new. */
+  /** The patch and the version that it is based on. Undefined for a new drink. */
   change?: { known: Product; patch: DrinkChange } | undefined;
 }
 
@@ -126,7 +126,7 @@ export function useSaveDrink(bar: string) {
       }
       const path = { product_id: change.known.id };
       const { price, ...patch } = change.patch;
-      // Under the name that the answer has for it, so that it is seen if others have changed it, too.
+      // Use the response's field name for the price, so that `saveChange` detects a concurrent price change.
       return saveChange(
         change.known,
         { ...patch, ...(price !== undefined && { price_minor: price }) },

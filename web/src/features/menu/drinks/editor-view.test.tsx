@@ -50,7 +50,7 @@ const READING = {
   lines: [{ ingredient: "Gin", is_new: false, candidates: [], quantity: null, notes: [], cost_minor: 100 }],
 };
 
-/** What was sent to be saved, with its key. */
+/** The save requests that the fake server received, with their idempotency keys. */
 let saves: { key: string | null; body: Record<string, unknown> }[] = [];
 let answerSave: () => Response | Promise<Response>;
 let stored = NEGRONI;
@@ -113,7 +113,7 @@ beforeEach(() => {
 });
 
 afterEach(() => {
-  page.unmount(); // It would go on asking how a recipe is read, in other files' tests.
+  page.unmount(); // A mounted form would keep sending requests during other test files.
   client.setConfig({ baseUrl: "" });
   vi.unstubAllGlobals();
   document.body.replaceChildren();
@@ -123,13 +123,13 @@ it("does not prefill an alcohol-free section", async () => {
   expect((await open()).field("Section")?.value).toBe("Bitter");
 });
 
-it("says why guests see a drink in another section", async () => {
+it("explains why guests see a drink in a different section", async () => {
   expect((await open("mule")).place.textContent).toContain(
     "Guests see Mule under “Other drinks”, not “Mocktails”. It can contain alcohol: Gin.",
   );
 });
 
-it("keeps what was typed through a lost answer, and repeats it under the same key", async () => {
+it("keeps the input after a lost response, and retries with the same idempotency key", async () => {
   answerSave = () => Promise.reject(new TypeError("gone"));
   const form = await open();
   void form.type("Name", "Sour");
@@ -145,7 +145,7 @@ it("keeps what was typed through a lost answer, and repeats it under the same ke
   expect(third).toBe(first); // The first attempt may have added the drink, and a new key would add it again.
 });
 
-it("shows an error at its field, and begins another attempt after it", async () => {
+it("shows a validation error at its field, and uses a new idempotency key afterwards", async () => {
   answerSave = () =>
     Response.json(
       { code: "name_taken", detail: "Taken.", errors: [{ pointer: "/name", message: "is taken" }] },
@@ -175,7 +175,7 @@ it("shows a refused line's error while the line has the focus, until it is edite
   expect(line?.textContent).not.toContain("a volume");
 });
 
-it("sends only what was changed, and shows what somebody else has made of the same", async () => {
+it("sends only the changed fields, and shows the other person's value after a conflict", async () => {
   answerSave = () => Response.json({ code: "stale_version", detail: "Stale." }, { status: 412 });
   stored = { ...NEGRONI, version: 2, price_minor: 1200 };
   const form = await open(NEGRONI.id);
@@ -189,7 +189,7 @@ it("sends only what was changed, and shows what somebody else has made of the sa
   await waitFor(() => expect(onSaved).toHaveBeenCalled());
 });
 
-it("has kept a word by the time its keystroke is over, since the page may go at any moment", async () => {
+it("stores the draft synchronously on each keystroke", async () => {
   const form = await open();
   const name = form.field("Name");
   if (name !== null) fireEvent.input(name, { target: { value: "Enzoni" } });

@@ -10,12 +10,12 @@ import { NewStockDialog } from "./new-stock-dialog";
 
 interface EditorProps {
   bar: string;
-  /** Which drink to change; without it a new one is made. */
+  /** The drink to edit. Omit it to create a new drink. */
   productId?: string | undefined;
   onSaved(product: Product): void;
 }
 
-/** A drink with its price and its recipe, typed in. */
+/** The editor for a drink's name, price and recipe. */
 export function DrinkEditor({ bar, productId, onSaved }: EditorProps) {
   const kept = useKept(bar);
   const [added, setAdded] = useState<{ saved: Product; ids: string[] } | null>(null);
@@ -48,7 +48,7 @@ export function DrinkEditor({ bar, productId, onSaved }: EditorProps) {
   );
 }
 
-/** What few drinks need, and none to begin with. */
+/** A collapsed section with the settings that few drinks need. */
 function More({ bar, product }: { bar: string; product: Product }) {
   const [isOpen, setIsOpen] = useState(false);
   return (

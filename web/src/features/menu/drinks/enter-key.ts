@@ -1,6 +1,6 @@
 import type { KeyboardEvent } from "react";
 
-/** Enter goes on to the next field: half a drink must not be saved by a thumb. */
+/** Makes Enter move to the next field, so that a half-finished drink is not saved by accident. */
 export function goOnWithEnter(event: KeyboardEvent<HTMLFormElement>): void {
   if (event.key !== "Enter" || !(event.target instanceof HTMLInputElement)) return;
   event.preventDefault();

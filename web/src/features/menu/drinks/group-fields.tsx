@@ -13,16 +13,16 @@ import { partsOf, textOf, type Part } from "./list-parts";
 import { NEW_CHANGE, NEW_OPTION, type TypedChange, type TypedGroup, type TypedOption } from "./typed-choices";
 import styles from "./drinks.module.css";
 
-const OPTIONS_MAX = 12; // The API's own bounds.
+const OPTIONS_MAX = 12; // These limits match the API's.
 const CHANGES_MAX = 6;
 export const NAME_LENGTH_MAX = 40;
 
-/** What the fields choose from. Ingredients go by their names. */
+/** The values that the fields offer. Ingredients are identified by name. */
 export interface Pantry {
   currency: string;
   all: readonly string[];
   inRecipe: readonly string[];
-  /** By the recipe, or by any option. */
+  /** The ingredients that the recipe or any option adds. */
   inGlass: readonly string[];
   saved: readonly KeptGroupAnswer[];
 }
@@ -119,7 +119,9 @@ function OptionFields({
   );
 }
 
-/** With what is chosen, even if it does not belong there any more: a form must show what it sends. */
+/**
+ * Builds a select's options. They include the current value even if it is no longer valid, because it is still sent.
+ */
 function optionsOf(names: readonly string[], chosen: string, nothing = "…") {
   return [...new Set(["", ...names, chosen])].map((name) => [name, name || nothing] as const);
 }

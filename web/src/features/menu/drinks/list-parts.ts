@@ -1,12 +1,12 @@
 import { t } from "@lingui/core/macro";
 import { ApiProblem, describeError, isProblem } from "~/lib/problem";
 
-/** What the fields of one item of a list in a form get. */
+/** The props for the fields of one list item in a form. */
 export interface Part<T> {
   value: T;
-  /** From 1. */
+  /** The item's position, starting at 1. */
   number: number;
-  /** What the server has against a field of it. */
+  /** Returns the server's validation error for one of the item's fields. */
   errorAt(field: string): string | undefined;
   onChange(change: Partial<T>): void;
   onRemove(): void;
@@ -14,7 +14,7 @@ export interface Part<T> {
 
 type ErrorAt = Part<unknown>["errorAt"];
 
-/** The items of the list that a request has as `field`. */
+/** Builds the props for each item of a list. `field` is the list's name in the request. */
 export function partsOf<T>(list: readonly T[], field: string, errorAt: ErrorAt, set: (list: T[]) => void): Part<T>[] {
   return list.map((value, index) => ({
     value,
@@ -29,7 +29,7 @@ export function errorsOf(error: unknown): ErrorAt {
   return (field) => (error instanceof ApiProblem ? error.messageAt(`/${field}`) : undefined);
 }
 
-/** The properties of a `Field` for a text of an item. */
+/** Returns the `Field` props for one of an item's text fields. */
 export function textOf<K extends string, T extends Record<K, string>>(part: Part<T>, field: K) {
   return {
     value: part.value[field],
@@ -39,13 +39,13 @@ export function textOf<K extends string, T extends Record<K, string>>(part: Part
   };
 }
 
-/** Names the first field at fault, which may have no input of its own. */
+/** Describes a failed save by its first field error, because that field may have no input of its own. */
 export function describeFailure(error: unknown): string {
   const fault = (error instanceof ApiProblem ? error.errors[0]?.message : undefined) ?? describeError(error);
   return isProblem(error, "stale_version") ? `${fault} ${t`Save again to overwrite their changes.`}` : fault;
 }
 
-/** The `If-Match` of a form: the version that it was filled from, or any once its user was told of a newer one. */
+/** Returns a form's `If-Match` header: the version it was filled from, or `*` once the user has seen the conflict. */
 export function matching(version: number, lastError: unknown) {
   return { "If-Match": isProblem(lastError, "stale_version") ? "*" : `"${version}"` };
 }

@@ -13,7 +13,7 @@ import { describePacks, useStockLevels, type Level, type Pack } from "~/lib/stoc
 
 const UNTRACKED = "untracked";
 
-/** The packs of an ingredient that BiteByte does not know, by base unit. Its page can change them. */
+/** The default packs for unknown ingredients, by base unit. They can be changed on the ingredient's page. */
 const PLAIN_PACKS: Readonly<Record<string, Pack>> = {
   ul: { unit: "bottle", size_base: 700_000, count: 1 },
   mg: { unit: "kg", size_base: 1_000_000, count: 1 },

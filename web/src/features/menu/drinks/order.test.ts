@@ -16,11 +16,11 @@ it.each([
   ["3", 1, ["B 1", "A 324"]],
   ["2", -1, ["B 132", "A 4"]],
   ["2", 1, ["B 13", "A 24"]],
-] as const)("moves drink %s by %i", (id, by, expected) => {
+] as const)("moves drink %s by %i position, crossing section boundaries", (id, by, expected) => {
   expect(shown(moveProduct(menu, id, by))).toEqual(expected);
 });
 
-it("moves and renames whole sections, and makes one of two with the same name", () => {
+it("moves and renames sections, and merges two that get the same name", () => {
   expect(shown(moveSection(menu, 1, -1))).toEqual(["A 24", "B 13"]);
   expect(shown(renameSection(menu, 0, "Sours "))).toEqual(["Sours 13", "A 24"]);
   expect(shown(renameSection(menu, 0, "A"))).toEqual(["A 1324"]);

@@ -1,11 +1,11 @@
 export interface SectionOf<T> {
-  /** Tells it apart while it is renamed. */
+  /** A stable identity for the section, which does not change when it is renamed. */
   key: string;
   name: string;
   products: T[];
 }
 
-/** The products by section, in the order in which they come. */
+/** Groups products by section, preserving their order. */
 export function groupBySection<T extends { section: string }>(products: readonly T[]): SectionOf<T>[] {
   const sections = new Map<string, T[]>();
   for (const product of products) {
@@ -16,7 +16,7 @@ export function groupBySection<T extends { section: string }>(products: readonly
   return Array.from(sections, ([name, listed]) => ({ key: name, name, products: listed }));
 }
 
-/** The list with the item at `index` one place earlier or later. */
+/** Returns the list with the item at `index` moved up or down by one. */
 function moveItem<T>(items: readonly T[], index: number, by: -1 | 1): T[] {
   const moved = [...items];
   const [item] = moved.splice(index, 1);
@@ -32,7 +32,7 @@ export function renameSection<T>(sections: readonly SectionOf<T>[], index: numbe
   return sections.map((section, place) => (place === index ? { ...section, name } : section));
 }
 
-/** The menu with the product one place earlier or later; from the edge of its section into the next one. */
+/** Moves a product up or down by one. At the edge of its section, it moves into the adjacent section. */
 export function moveProduct<T extends { id: string; status: string }>(
   sections: readonly SectionOf<T>[],
   id: string,
@@ -41,7 +41,7 @@ export function moveProduct<T extends { id: string; status: string }>(
   const from = sections.findIndex(({ products }) => products.some((product) => product.id === id));
   const section = sections[from];
   if (section === undefined) return [...sections];
-  // Archived ones are not in sight, so a move goes past them.
+  // Archived products are not shown, so a move skips them.
   const listed = [
     ...section.products.filter(({ status }) => status !== "archived"),
     ...section.products.filter(({ status }) => status === "archived"),
@@ -62,7 +62,7 @@ export function moveProduct<T extends { id: string; status: string }>(
   });
 }
 
-/** The whole menu as it is sent. Two sections that got the same name are one. */
+/** Converts the sections to the request's format, merging those that have the same name. */
 export function arrangedSections<T extends { id: string }>(
   sections: readonly SectionOf<T>[],
 ): { name: string; product_ids: string[] }[] {

@@ -13,7 +13,7 @@ interface PartyNoticeProps {
   selection: SelectionState;
 }
 
-/** Above the drinks list: the way to plan a party, or the state of the one that is planned. */
+/** Shown above the drinks list: a button to plan a party, or the status of the planned one. */
 export function PartyNotice({ bar, isOwner, selection }: PartyNoticeProps) {
   const plan = usePartyPlan(bar).data;
   const change = useChangePartyPlan(bar, showFailure);
@@ -28,7 +28,7 @@ export function PartyNotice({ bar, isOwner, selection }: PartyNoticeProps) {
   }, [wantsToChoose, plan]);
   if (plan === undefined || !isPlanned(plan)) {
     if (!isOwner) return null;
-    // The button stays while drinks are ticked, so that the list does not move under the finger.
+    // The button stays during selection, so that the list does not shift between taps.
     return (
       <div className="cluster">
         <Button disabled={selection.ids !== null} onClick={selection.open}>{t`Plan a party`}</Button>
@@ -59,7 +59,7 @@ export function PartyNotice({ bar, isOwner, selection }: PartyNoticeProps) {
   );
 }
 
-/** In the selection bar: makes the ticked drinks the party's, and opens its shopping list. */
+/** A button in the selection bar that sets the selected drinks as the party's menu and opens its shopping list. */
 export function PlanPartyButton({ bar, productIds }: { bar: string; productIds: string[] }) {
   const hasPlan = isPlanned(usePartyPlan(bar).data);
   const change = useChangePartyPlan(bar, showFailure);

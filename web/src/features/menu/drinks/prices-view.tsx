@@ -18,9 +18,9 @@ import { useKept } from "./editor-api";
 import { describeFailure, errorsOf, matching, partsOf } from "./list-parts";
 import { AFTER_WORK, RuleFields, ruleRequest, typedRule, type TypedRule } from "./rule-fields";
 
-const RULES_MAX = 20; // The API's own bound.
+const RULES_MAX = 20; // This matches the API's limit.
 
-/** Happy hours, prices for members and staff, and who the members are. */
+/** The page for happy hours, member and staff prices, and the list of members. */
 export function PricesView({ bar }: { bar: string }) {
   const about = useBar(bar);
   const kept = useKept(bar);

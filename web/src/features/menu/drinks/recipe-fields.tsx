@@ -14,11 +14,11 @@ import styles from "./drinks.module.css";
 import { withBlankLine, type TypedLine } from "./typed";
 
 export interface LineNews {
-  /** How the server understands the line. */
+  /** The server's interpretation of the line. */
   read?: Reading["lines"][number] | undefined;
-  /** What is wrong with it. */
+  /** The line's validation error. */
   error?: string | undefined;
-  /** Whether the last save was refused for this line, as it is still typed. */
+  /** Whether the last save was refused because of this line, and the line has not been edited since. */
   isRefused?: boolean;
 }
 
@@ -30,7 +30,7 @@ interface RecipeFieldsProps {
   onChange(lines: TypedLine[]): void;
 }
 
-/** A recipe as people write it: how much, and of what. There is always room for one more. */
+/** The amount and ingredient fields of a recipe. A blank line for the next ingredient is always at the end. */
 export function RecipeFields({ lines, ingredients, currency, newsOf, onChange }: RecipeFieldsProps) {
   const edit = (key: number, part: Partial<TypedLine>) =>
     onChange(withBlankLine(lines.map((line) => (line.key === key ? { ...line, ...part } : line))));
@@ -69,12 +69,12 @@ function LineFields({ line, number, ingredients, currency, news, onEdit, onRemov
   const id = useId();
   const [isHere, setIsHere] = useState(false);
   const [isOpen, setIsOpen] = useState(line.isOptional || line.isGarnish || line.substitutes !== "");
-  const isBad = news.error !== undefined && (news.isRefused === true || !isHere); // Half a word is no mistake yet.
+  const isBad = news.error !== undefined && (news.isRefused === true || !isHere); // No errors while typing.
   const note = isBad ? news.error : describeLine(line, news, currency);
   const name = line.ingredient.trim() || t`ingredient ${number}`;
   const candidates = news.read?.candidates ?? [];
   return (
-    // Only listens for where somebody is: nothing happens by it.
+    // The handlers only track the focus; the item itself is not interactive.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <li
       className={styles.line}

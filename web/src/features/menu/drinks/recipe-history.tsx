@@ -13,11 +13,11 @@ interface RecipeHistoryProps {
   bar: string;
   product: Product;
   names: Names;
-  /** Puts it into the form; nothing is saved by that. */
+  /** Copies the recipe into the form without saving it. */
   onTake(recipe: Product["recipe"]): void;
 }
 
-/** How the drink was made before, and by whom that was written. */
+/** Lists a drink's earlier recipes and their authors. */
 export function RecipeHistory({ bar, product, names, onTake }: RecipeHistoryProps) {
   const [isOpen, setIsOpen] = useState(false);
   const recipes = useRecipes(bar, product.id, isOpen);

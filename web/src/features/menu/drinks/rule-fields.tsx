@@ -13,11 +13,11 @@ import { NAME_LENGTH_MAX } from "./group-fields";
 import { partsOf, textOf, type Part } from "./list-parts";
 import styles from "./drinks.module.css";
 
-/** A price rule as it stands in the form. */
+/** The form state of a price rule. */
 export type TypedRule = Omit<PriceRuleAnswer, "percent" | "price_minor"> & { percent: string; price: string };
 
 const DAYS = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"] as const;
-const HOURS_MAX = 14; // The API's own bound.
+const HOURS_MAX = 14; // This matches the API's limit.
 export const AFTER_WORK: HoursAnswer = { days: DAYS.slice(0, 5), from: "17:00", until: "19:00" };
 const weekday = localized((locale) => new Intl.DateTimeFormat(locale, { weekday: "short" }));
 

@@ -1,7 +1,7 @@
 import type { ChangeRequest, GroupRequest, KeptGroupAnswer, KeptOptionAnswer } from "~/client/types.gen";
 import { moneyForField } from "~/lib/money";
 
-/** Choices as they stand in the form. */
+/** The form state of a recipe change that an option makes. */
 
 export interface TypedChange {
   kind: ChangeRequest["kind"];
@@ -9,7 +9,7 @@ export interface TypedChange {
   replacement: string;
   percent: string;
   amount: string;
-  /** The amount as it was saved: a unit of the bar's own is only understood apart from its number. */
+  /** The saved amount and unit. The server parses a bar's custom unit only if it is sent as a separate field. */
   saved?: { amount: string; unit: string };
 }
 
@@ -80,7 +80,7 @@ export function groupRequest({ name, min, max, options }: TypedGroup): GroupRequ
   };
 }
 
-/** What the options put into the glass. */
+/** Returns the ingredients that the options add to the drink. */
 export function pouredBy(groups: readonly TypedGroup[]): string[] {
   return groups
     .flatMap(({ options }) => options.flatMap(({ changes }) => changes.map(changeRequest)))

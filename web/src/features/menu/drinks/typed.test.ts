@@ -25,7 +25,7 @@ const product = {
 } as unknown as Product;
 const opened = typedOf(product, names, "9.00");
 
-it("shows a recipe as it is said, with room for one more ingredient", () => {
+it("fills the form from a recipe, and appends one blank line", () => {
   expect(opened.lines.map(({ amount, ingredient, substitutes }) => [amount, ingredient, substitutes])).toEqual([
     ["22.500001 ml", "Gin", "Vodka"],
     ["2 dashes", "Campari", ""],
@@ -34,7 +34,7 @@ it("shows a recipe as it is said, with room for one more ingredient", () => {
   expect(withBlankLine(opened.lines)).toHaveLength(3);
 });
 
-it("sends back what nobody touched as it came, and what was typed as it was typed", () => {
+it("sends untouched recipe lines unchanged, and edited lines as they were typed", () => {
   const [gin, campari] = opened.lines;
   if (gin === undefined || campari === undefined) throw new Error("two lines");
   const typed = {

@@ -6,28 +6,28 @@ import { servingRequest, typedServing, type Serving, type TypedServing } from ".
 
 type KeptLine = Product["recipe"][number];
 
-/** A recipe line as it stands in the form. */
+/** The form state of a recipe line. */
 export interface TypedLine {
-  /** Tells the lines of a form apart, whatever is moved or removed. */
+  /** A stable key that survives moving or removing lines. */
   key: number;
   amount: string;
   ingredient: string;
   isOptional: boolean;
   isGarnish: boolean;
-  /** Names, separated by commas. */
+  /** The substitutes' names, separated by commas. */
   substitutes: string;
-  /** What the drink had here when the form was opened. */
+  /** The saved line at the time the form was opened. */
   kept?: KeptLine | undefined;
 }
 
-/** A drink as it stands in the form. What it means is for the server to read. */
+/** The form state of a drink. The server parses the typed text. */
 export interface TypedDrink extends TypedServing {
   name: string;
   section: string;
   price: string;
   description: string;
   lines: readonly TypedLine[];
-  /** Whether guests see it; a new drink is seen. */
+  /** Whether guests see the drink. A new drink is visible. */
   status: Product["status"];
 }
 
@@ -42,7 +42,7 @@ export function blankLine(): TypedLine {
 
 const isBlank = ({ amount, ingredient }: TypedLine) => amount.trim() === "" && ingredient.trim() === "";
 
-/** The lines with exactly one empty one at the end: where the next ingredient goes. */
+/** Returns the lines with a blank one at the end for the next ingredient. */
 export function withBlankLine(lines: readonly TypedLine[]): TypedLine[] {
   // A restored draft has keys from before the page was loaded.
   keyLast = Math.max(keyLast, ...lines.map(({ key }) => key));
@@ -59,7 +59,7 @@ export const BLANK: Omit<TypedDrink, "lines"> = {
   ...typedServing(),
 };
 
-/** A recipe of the drink, of today or earlier, as it stands in the form. */
+/** Converts a current or earlier recipe to form lines. */
 export function typedRecipe(recipe: readonly KeptLine[], names: Names): TypedLine[] {
   return withBlankLine(recipe.map((line) => typedLine(line, names)));
 }
@@ -76,7 +76,7 @@ function typedLine(line: KeptLine, names: Names): TypedLine {
   };
 }
 
-/** The drink as its form begins. `price` is written by the caller, who knows its currency. */
+/** Returns the initial form state for a drink. The caller formats `price`, because it knows the currency. */
 export function typedOf(product: Product, names: Names, price: string): TypedDrink {
   const { name, section, description, recipe, status } = product;
   return { name, section, price, description, status, lines: typedRecipe(recipe, names), ...typedServing(product) };
@@ -91,7 +91,7 @@ function lineRequest(line: TypedLine, names: Names): RecipeLineRequest {
     .map((name) => name.trim())
     .filter(Boolean);
   return {
-    // What nobody touched goes back as it came, to the last digit.
+    // Untouched values are sent back exactly as they were received, without rounding.
     ...(isSame && kept !== undefined ? { ingredient_id: kept.ingredient_id } : { ingredient: line.ingredient.trim() }),
     ...(isSame && kept !== undefined && line.amount === before?.amount
       ? { amount: kept.amount, unit: kept.unit }
@@ -104,7 +104,7 @@ function lineRequest(line: TypedLine, names: Names): RecipeLineRequest {
   };
 }
 
-/** The lines that are sent, in their order: those with an ingredient, or with an amount of none. */
+/** Returns the lines to send: those with an ingredient or an amount. */
 export function filledLines({ lines }: TypedDrink): TypedLine[] {
   return lines.filter((line) => !isBlank(line));
 }
@@ -113,7 +113,7 @@ export function recipeRequest(typed: TypedDrink, names: Names): RecipeLineReques
   return filledLines(typed).map((line) => lineRequest(line, names));
 }
 
-/** A drink as it is sent. */
+/** The request body for saving a drink. */
 export interface DrinkRequest extends Serving {
   name: string;
   section: string;
@@ -122,7 +122,7 @@ export interface DrinkRequest extends Serving {
   recipe: RecipeLineRequest[];
 }
 
-/** All that the form holds. */
+/** Converts the whole form to a request. */
 export function drinkRequest(typed: TypedDrink, names: Names): DrinkRequest {
   return {
     name: typed.name.trim(),
@@ -138,7 +138,7 @@ export interface DrinkChange extends Partial<DrinkRequest> {
   status?: Product["status"];
 }
 
-/** What was changed in the form since it showed the drink as `before`. */
+/** Returns the fields that differ from the form's initial state `before`. */
 export function changedDrink(before: TypedDrink, typed: TypedDrink, names: Names): DrinkChange {
   const old = { ...drinkRequest(before, names), status: before.status };
   const wanted = { ...drinkRequest(typed, names), status: typed.status };
@@ -149,7 +149,7 @@ export function changedDrink(before: TypedDrink, typed: TypedDrink, names: Names
   );
 }
 
-/** Section names as they are written already: "sours" is "Sours". */
+/** Returns the existing section's spelling of a typed name, so that "sours" becomes "Sours". */
 export function knownSection(typed: string, sections: readonly string[]): string {
   return sections.find((name) => fold(name) === fold(typed.trim())) ?? typed;
 }

@@ -8,7 +8,7 @@ export interface ListView {
   sorting: Sorting | null;
 }
 
-/** The list as it was when its user opened one of the pages below it, such as the editor. */
+/** The list's state when the user left it for a child page, such as the editor. */
 let kept: { bar: string; view: ListView; top: number } | undefined;
 
 /** The list's search, filter and order. They and the scroll position are restored on return from the editor. */

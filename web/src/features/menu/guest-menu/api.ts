@@ -12,7 +12,7 @@ import { withLimits } from "./availability";
 export type Menu = MenuAnswer;
 export type Drink = MenuProductAnswer;
 
-const BAR_PAGES_MAX = 5; // 500 bars; a longer list wants a search of its own.
+const BAR_PAGES_MAX = 5; // The list shows at most 500 bars; more would need a search.
 
 export function useBars() {
   return useQuery({
@@ -33,8 +33,10 @@ export function useTableName(bar: string, tableId: string | undefined): string |
   }).data?.name;
 }
 
-/** By bar, the position of the last news from its stream. An answer may not be older than the news that
- * it was asked for: nodes say what happened a moment before their lists have it. */
+/**
+ * The log index of each bar's latest stream event. Reads send it as their minimum index, because a node publishes an
+ * event slightly before its queries reflect the change.
+ */
 const newsIndexes = new Map<string, number>();
 
 export function notOlderThanNews(bar: string): { "BiteByte-Min-Index"?: string } {
@@ -49,9 +51,9 @@ export const menuOptions = (bar: string) => ({
   meta: { isPublic: true, isKept: true },
 });
 
-const EARLY_WAIT_MS_MAX = 150; // Longer than that, a page that says "loading" is better than an empty one.
+const EARLY_WAIT_MS_MAX = 150; // After this long, a loading state is better than a blank page.
 
-/** Waits a moment for the menu that `main.ts` has asked for, so that the page is drawn once, with it. */
+/** Waits briefly for the menu that `main.ts` prefetched, so that the first render already has it. */
 export async function awaitEarlyMenu(queryClient: QueryClient): Promise<void> {
   const bar = prefetchedBar();
   if (bar === undefined) return;
@@ -59,13 +61,13 @@ export async function awaitEarlyMenu(queryClient: QueryClient): Promise<void> {
   await Promise.race([queryClient.prefetchQuery(menuOptions(bar)), late]);
 }
 
-/** The bar's menu. The stream sends its availability, and names its edition: only a new one is read. */
+/** Loads the bar's menu. The stream pushes availability and the edition; only a new edition is fetched again. */
 export function useMenu(bar: string) {
   const queryClient = useQueryClient();
   const options = menuOptions(bar);
   const { queryKey } = options;
   const refresh = () => void refreshQueries(queryClient, queryKey);
-  // The stream and the first read are the same for everybody, so prices for members and staff take reads.
+  // The stream and the first read are the same for everyone, so member and staff prices need separate requests.
   const [hasPersonalPrices, setHasPersonalPrices] = useState(false);
   const isPersonal = useAccount() !== null && hasPersonalPrices;
   useEffect(() => {
@@ -82,7 +84,7 @@ export function useMenu(bar: string) {
       return void refreshQueries(queryClient, [...queryKey, "search"]);
     },
     onPoll: () => {
-      newsIndexes.delete(bar); // It may be of a cluster that this one has replaced.
+      newsIndexes.delete(bar); // The index may belong to a cluster that has since been replaced.
       refresh();
     },
   });

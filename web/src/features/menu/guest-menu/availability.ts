@@ -1,11 +1,11 @@
 import type { MenuAnswer, MenuProductAnswer, OfferedGroupAnswer } from "~/client/types.gen";
 
-/** What keeps a guest from ordering a drink in any quantity and with any option. */
+/** The limits on ordering a drink: its availability, remaining servings and sold-out options. */
 export interface Limits {
   available?: false;
   servings_left?: number;
   needs_choice?: true;
-  /** The numbers of group and option. */
+  /** Pairs of group index and option index. */
   sold_out_options?: [number, number][];
 }
 

@@ -9,7 +9,7 @@ import { useProfile } from "~/lib/session";
 import { useBars } from "./api";
 import styles from "./bar-list.module.css";
 
-/** Where are you tonight? Goes straight in where there is only one bar. */
+/** Lets a guest choose a bar. If there is only one, it redirects there. */
 export function BarList() {
   const bars = useBars();
   const profile = useProfile();

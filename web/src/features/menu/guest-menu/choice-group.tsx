@@ -13,7 +13,7 @@ function describeCount({ min, max, options }: OfferedGroupAnswer): string {
   return max === options.length ? "" : t`up to ${max}`;
 }
 
-/** The options of one group. What cannot be had stays in sight, and says why. */
+/** Shows one group's options. Unavailable options stay visible, with the reason. */
 export function ChoiceGroup({
   group,
   choosing,

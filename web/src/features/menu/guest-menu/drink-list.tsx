@@ -4,28 +4,28 @@ import { useNear } from "./use-near";
 import { useTurn } from "./use-turn";
 import styles from "./menu.module.css";
 
-/** `isNear`: somebody may see it, so it is worth its drawing. */
+/** Renders a row. `isNear` means that the row is close to the viewport, so its illustration is worth rendering. */
 export type DrawRow = (drink: Drink, isNear: boolean) => ReactNode;
 
-const GROUP_SIZE = 6; // A phone's screen, and whole lines in one or two columns.
+const GROUP_SIZE = 6; // About one phone screen, and it fills whole rows in one or two columns.
 
 const sized = (drinks: readonly Drink[]) => ({ "--drinks": drinks.length }) as CSSProperties;
 
 interface DrinkListProps {
   drinks: readonly Drink[];
   row: DrawRow;
-  /** It begins on the first screen. */
+  /** Whether the list starts on the first screen. */
   isFirst: boolean;
   label?: string;
-  /** When it changes, the list begins with what is in sight again, however much of it was drawn. */
+  /** When this changes, rendering restarts with the visible drinks, however much was already rendered. */
   edition?: string;
 }
 
 /**
- * Any number of drinks, for the cost of those in sight.
+ * A list of any length whose initial rendering cost is only that of the visible drinks.
  *
- * All of them get into the page, for screen readers and the browser's own search: a group when somebody comes
- * near it, or else in its turn. A `ul` can hold no groups, hence the roles.
+ * All drinks end up in the DOM, for screen readers and the browser's search. Each group renders when it nears the
+ * viewport, or else later from a queue. The list uses ARIA roles because a `ul` cannot contain groups.
  */
 export function DrinkList({ drinks, row, isFirst, label, edition = "" }: DrinkListProps) {
   return (

@@ -23,9 +23,9 @@ interface DrinkRowProps {
   drink: Drink;
   InCart: ComponentType<InCartProps>;
   words: MenuTranslator;
-  /** Only then it has its drawings, which have more parts than all the words beside them. */
+  /** Whether the row is near the viewport. Only then are its illustrations rendered, as they have many DOM nodes. */
   isNear: boolean;
-  /** Allergens that whoever looks must not have. */
+  /** The allergens that the guest avoids. */
   avoided: readonly string[];
   warnsOfAlcohol: boolean;
   onOpen(drink: Drink): void;

@@ -32,7 +32,7 @@ interface DrinkSheetProps {
   onClose(): void;
 }
 
-/** All about one drink, and how many of it. */
+/** Shows a drink's details, and lets the guest choose options and a quantity. */
 export default function DrinkSheet({ barId, drink: listed, words, onAdd, onClose }: DrinkSheetProps) {
   const choosing = useChoosing(barId, listed);
   const { drink } = choosing;
@@ -47,10 +47,10 @@ export default function DrinkSheet({ barId, drink: listed, words, onAdd, onClose
 
   const action = price === "" ? t`Add to order` : t`Add to order · ${price}`;
 
-  // To give the page back to keys and fingers, a browser styles all of it anew. Nobody has to watch that.
+  // Closing the sheet makes the browser restyle the whole page. Hide the sheet first, so that the delay is not visible.
   const scrim = useRef<HTMLDivElement>(null);
   const leave = (then?: () => void) => {
-    if (scrim.current?.hasAttribute("data-leaving") === true) return; // The second of two quick taps.
+    if (scrim.current?.hasAttribute("data-leaving") === true) return; // Ignore a double tap.
     scrim.current?.toggleAttribute("data-leaving", true);
     afterPaint(() => {
       then?.();

@@ -9,24 +9,24 @@ import { readStored, writeStored } from "~/lib/storage";
 import { createStore, useStore } from "~/lib/store";
 import type { Sections } from "./search";
 
-/** The drinks that somebody likes: of their account, or of this device while nobody is signed in. */
+/** Favourite drinks are stored in the account, or on this device while the guest is signed out. */
 
 const STORED_AS = "favourites";
-const KEPT_MAX = 200; // As many as an account has.
+const KEPT_MAX = 200; // This matches the limit for an account.
 export const FAVOURITES = ["favourites"] as const;
 
 function parse(value: unknown): readonly string[] | null {
   return Array.isArray(value) && value.every((id) => typeof id === "string") ? value : null;
 }
 
-/** Ids of products, the newest first, that no account has yet. */
+/** The product ids of favourites that are stored only on this device, newest first. */
 export const keptFavourites = createStore<readonly string[]>(readStored(STORED_AS, parse) ?? []);
 keptFavourites.subscribe(() => {
   const ids = keptFavourites.get();
   writeStored(STORED_AS, ids.length === 0 ? null : ids);
 });
 
-/** Marks a drink on this device. */
+/** Adds or removes a favourite on this device. */
 export function keepFavourite(id: string, isFavourite: boolean): void {
   const others = keptFavourites.get().filter((one) => one !== id);
   keptFavourites.set(isFavourite ? [id, ...others].slice(0, KEPT_MAX) : others);
@@ -51,7 +51,7 @@ export function useFavourites(): ReadonlySet<string> {
   return useMemo(() => new Set([...here, ...ofAccount]), [here, ofAccount]);
 }
 
-/** The menu with the favourites on top, in its own order, where there are some. */
+/** Returns the menu's sections, preceded by a section of favourites in menu order if there are any. */
 export function useFavouritesFirst(sections: Sections): Sections {
   const favourites = useFavourites();
   return useMemo(() => {

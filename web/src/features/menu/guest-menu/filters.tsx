@@ -18,12 +18,12 @@ interface FiltersProps {
   onChange(search: Search): void;
 }
 
-/** What a search can be narrowed down by: as much as the drinks that were found have to say. */
+/** The search filters. It offers only the values that occur in the current results. */
 export default function Filters({ bar, menu, search, onChange }: FiltersProps) {
   const answer = useMenuSearch(bar, search, true);
   const isAnswered = answer.data !== undefined && !answer.isError && !answer.isPaused;
   const facets = isAnswered ? answer.data.facets : facetsHere(menu, search);
-  // What is chosen stays in sight, whatever is left of it.
+  // Selected filters stay visible, even if no result has them.
   const offered = valuesOf(search.tags, facets.tag);
   const tags = [
     ...ALL_TASTES.filter((taste) => offered.includes(taste)),
@@ -62,7 +62,7 @@ export default function Filters({ bar, menu, search, onChange }: FiltersProps) {
 
 const asFacet = (values: readonly string[]) => values.map((value) => ({ value }));
 
-/** The filter values in the menu on this device, for use while no node answers. */
+/** Computes the filter values from the cached menu, for use while the server is unreachable. */
 function facetsHere(menu: Menu, search: Search) {
   const drinks = searchHere(menu.sections, search, otherNamesOf(menu));
   return {

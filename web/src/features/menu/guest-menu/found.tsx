@@ -14,12 +14,12 @@ interface FoundProps {
   menu: Menu;
   search: Search;
   row: DrawRow;
-  /** Hears how many drinks fit. */
+  /** Called with the number of matching drinks. */
   onCount(count: number): void;
   onShowAll(): void;
 }
 
-/** The drinks that fit a search, or what to do where there are none. */
+/** Shows the search results, or suggestions if there are none. */
 export default function Found({ bar, menu, search, row, onCount, onShowAll }: FoundProps) {
   const { drinks, undeclaredCount, isLooking } = useFound(bar, menu, search);
   const { words } = search;

@@ -3,7 +3,7 @@ import { useFavourites } from "./favourites";
 import { useMarkFavourite } from "./mark-favourite";
 import styles from "./heart.module.css";
 
-/** Marks a drink as a favourite: an outline that fills, and says so. */
+/** A heart button that toggles whether a drink is a favourite. */
 export function Heart({ productId }: { productId: string }) {
   const isFavourite = useFavourites().has(productId);
   const mark = useMarkFavourite();

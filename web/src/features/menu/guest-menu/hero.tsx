@@ -5,7 +5,7 @@ import { lookOf } from "~/lib/bar-look";
 import type { Menu } from "./api";
 import styles from "./hero.module.css";
 
-/** Whose menu it is: the bar's photograph and logo, its name below them on the page's own ground. */
+/** The menu's header: the bar's photograph and logo, with its name below them on the page background. */
 export function Hero({ menu: { bar, sections }, tableName }: { menu: Menu; tableName: string | undefined }) {
   const drinks = sections.flatMap(({ products }) => products);
   const drinkCount = drinks.length;

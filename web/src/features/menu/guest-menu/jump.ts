@@ -1,7 +1,7 @@
-const HOLD_MS_MAX = 2_000; // A slow phone has drawn the neighbours by then.
+const HOLD_MS_MAX = 2_000; // Even a slow phone has rendered the adjacent sections by then.
 const OWN_MOVES = ["pointerdown", "wheel", "keydown", "focusin"];
 
-/** Scrolls to a section, and keeps it there while the guessed heights around it become real ones. */
+/** Scrolls to a section, and keeps it in place while estimated heights around it are replaced by real ones. */
 export function jumpTo(section: Element | null): void {
   if (!section?.parentElement) return;
   const scroll = () => section.scrollIntoView({ behavior: "instant" });

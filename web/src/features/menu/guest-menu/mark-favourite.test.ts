@@ -5,7 +5,7 @@ import { accountStore } from "~/lib/account-store";
 import { keepFavourite, keptFavourites } from "./favourites";
 import { moveFavourites } from "./mark-favourite";
 
-/** What the node answers for a drink; 0 is no answer. */
+/** The fake server's HTTP status for each drink. 0 simulates a network failure. */
 let statuses: Record<string, number>;
 let asked: string[];
 
@@ -32,7 +32,7 @@ afterEach(() => {
 
 const signIn = () => accountStore.set({ id: "ada", email: "", display_name: "Ada", role: "customer" });
 
-it("gives the account what the device has kept, the oldest first, and lets go of what is no drink", async () => {
+it("moves the device's favourites to the account, oldest first, and drops deleted drinks", async () => {
   statuses = { gone: 404 };
   signIn();
   await moveFavourites(new QueryClient());
@@ -40,14 +40,14 @@ it("gives the account what the device has kept, the oldest first, and lets go of
   expect(localStorage.getItem("bitebyte.favourites")).toBeNull();
 });
 
-it("keeps on the device what no node has taken", async () => {
+it("keeps favourites on the device if they could not be uploaded", async () => {
   statuses = { gone: 0 };
   signIn();
   await moveFavourites(new QueryClient());
   expect(keptFavourites.get()).toEqual(["new", "gone"]);
 });
 
-it("asks nothing for who is not signed in", async () => {
+it("uploads no favourites while the guest is signed out", async () => {
   await moveFavourites(new QueryClient());
   expect(asked).toEqual([]);
   expect(JSON.parse(localStorage.getItem("bitebyte.favourites") ?? "")).toEqual(["new", "gone", "old"]);

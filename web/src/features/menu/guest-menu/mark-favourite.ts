@@ -6,7 +6,7 @@ import { unwrap } from "~/lib/api";
 import { ApiProblem, describeError } from "~/lib/problem";
 import { FAVOURITES, keepFavourite, keptFavourites } from "./favourites";
 
-/** Makes a drink a favourite, or none. Shown at once; taken back, and said, where the node refuses it. */
+/** Adds or removes a favourite optimistically. If the server refuses, it rolls back and shows an error. */
 export function useMarkFavourite() {
   const queryClient = useQueryClient();
   return useMutation({
@@ -30,11 +30,13 @@ export function useMarkFavourite() {
   });
 }
 
-const REFUSALS = new Set([404, 409, 422]); // No drink any more, or one too many: no other try helps.
+const REFUSALS = new Set([404, 409, 422]); // The drink is gone or the list is full, so retrying is useless.
 let isMoving = false;
 
-/** Gives the account that is signed in what this device has kept, the oldest first, so that the order stays.
- * What the account cannot have (no longer a drink, too many) is let go; without an answer it waits here. */
+/**
+ * Uploads this device's favourites to the signed-in account, oldest first to preserve their order. Those that the
+ * server refuses (a deleted drink, or too many) are dropped. Those without a response stay on the device.
+ */
 export async function moveFavourites(queryClient: QueryClient): Promise<void> {
   if (isMoving || accountStore.get() === null || keptFavourites.get().length === 0) return;
   isMoving = true;
@@ -46,7 +48,7 @@ export async function moveFavourites(queryClient: QueryClient): Promise<void> {
       keepFavourite(id, false);
     }
   } catch {
-    // Tried again with the next page that is loaded.
+    // The next page load tries again.
   } finally {
     isMoving = false;
     void queryClient.invalidateQueries({ queryKey: FAVOURITES });

@@ -39,8 +39,10 @@ interface MenuViewProps {
   bar: string;
   menu: ReturnType<typeof useMenu>;
   tableName: string | undefined;
-  /** Says how many of a drink are in the cart, or shows a plus. Follows the cart by itself, so that of 700 rows
-   * one is drawn anew. */
+  /**
+   * Shows a drink's quantity in the cart, or a plus sign. It subscribes to the cart itself, so that a change renders
+   * only one row of a long menu.
+   */
   InCart: ComponentType<InCartProps>;
   onAdd(drink: Drink, quantity: number, note: string, choices?: RequestedChoices): void;
 }
@@ -50,10 +52,10 @@ const DrinkSheet = lazy(loadSheet);
 const loadFound = () => import("./found");
 const Found = lazy(loadFound);
 const Filters = lazy(() => import("./filters"));
-const PREPARE_DELAY_MS = 500; // The first screen is painted by then, and no thumb has found its drink.
+const PREPARE_DELAY_MS = 500; // After the first paint, but before a guest is likely to tap a drink.
 const NO_SECTIONS: Sections = [];
 
-/** Loads and reads what somebody needs who opens a drink or searches, once the menu is there. */
+/** Once the menu has loaded, preloads the code and the search index for opening a drink and searching. */
 function usePreparation(menu: Menu | undefined): void {
   useEffect(() => {
     if (menu === undefined) return undefined;
@@ -64,7 +66,7 @@ function usePreparation(menu: Menu | undefined): void {
         .then(([{ prepareSearch }]) => {
           if (!isOver) end = prepareSearch(menu);
         })
-        .catch(() => undefined); // Whoever needs it asks again.
+        .catch(() => undefined); // A failed preload is retried on first use.
     }, PREPARE_DELAY_MS);
     return () => {
       clearTimeout(timer);
@@ -74,7 +76,7 @@ function usePreparation(menu: Menu | undefined): void {
   }, [menu]);
 }
 
-/** Goes back up to the element when the search changes: the best that is found stands there. */
+/** Scrolls back to the element when the search changes, because the best matches are at the top. */
 function useTopOnSearch(search: Search) {
   const top = useRef<HTMLDivElement>(null);
   const before = useRef(search);
@@ -90,7 +92,7 @@ function useTopOnSearch(search: Search) {
 /** The menu of a bar: sections, search, and a sheet for each drink. */
 export function MenuView({ bar, menu, tableName, InCart, onAdd }: MenuViewProps) {
   const [typed, setSearch] = useState(WHOLE_MENU);
-  const search = useDeferredValue(typed); // A filter's mark first, then the drinks.
+  const search = useDeferredValue(typed); // Update the filter controls before the list.
   const top = useTopOnSearch(search);
   const field = useRef<HTMLInputElement>(null);
   const [isChoosing, setIsChoosing] = useState(false);

@@ -4,10 +4,12 @@ import { unwrap } from "~/lib/api";
 import { menuOptions, notOlderThanNews } from "./api";
 import { isWholeMenu, type Search } from "./search";
 
-const FOUND_SHOWN_MAX = 200; // One page of the search; whoever finds more adds a word.
+const FOUND_SHOWN_MAX = 200; // Only one page of results is shown; guests can narrow the search.
 
-/** What the node finds, the best first, with the values that it can be narrowed down by. Asked for as
- * long as there is a search, or somebody looks at the filters. */
+/**
+ * Runs the search on the server, which returns ranked drinks and facets. The query is enabled while there is a search
+ * or the filters are open.
+ */
 export function useMenuSearch(bar: string, search: Search, isChoosing: boolean) {
   const { words, tags, without, isAlcoholFree, isAvailable } = search;
   return useQuery({
@@ -30,7 +32,7 @@ export function useMenuSearch(bar: string, search: Search, isChoosing: boolean) 
       ),
     enabled: isChoosing || !isWholeMenu(search),
     placeholderData: keepPreviousData,
-    retry: false, // The menu that is here answers meanwhile.
+    retry: false, // The local search provides results instead.
     meta: { isPublic: true },
   });
 }

@@ -6,11 +6,11 @@ import styles from "./menu.module.css";
 
 interface SearchFieldProps {
   ref: Ref<HTMLInputElement>;
-  /** Hears what is in the field, once that is on the screen. */
+  /** Called with the field's text after it has been painted. */
   onWords(words: string): void;
 }
 
-/** The letter first, then the drinks: the browser keeps the text, so a key costs no drawing of ours. */
+/** An uncontrolled search input, so that each keystroke appears before the results are rendered. */
 export function SearchField({ ref, onWords }: SearchFieldProps) {
   return (
     <search className={styles.search}>

@@ -4,7 +4,7 @@ import { foldedWords } from "~/lib/fold";
 import type { Search, Sections } from "./search";
 import { findExactWords, scoreOf, type OtherNames } from "./search-texts";
 
-// Only the node reads "no egg" or "gluten-free" (search_wishes.py). To the letter they find what is not wanted.
+// Only the server understands "no egg" or "gluten-free" (search_wishes.py). A literal match would find the opposite.
 const NEGATION =
   /\b(no[nt]?|without|zero|ohne|kein(en?)?|sin|sans) \S|(free|frei(e[rs]?)?|less|mocktails?|nonalcoholic)\b|无|不/;
 
@@ -21,14 +21,16 @@ export function fits(drink: Drink, search: Search): boolean {
   );
 }
 
-/** What the menu that is here says to the letter, the best first: at once, and also for a browser that
- * reaches no node. The node forgives typing errors and adds what it finds. */
+/**
+ * Searches the loaded menu for literal matches, best first. It is instant and works offline. The server's search
+ * tolerates typos, and its results are appended.
+ */
 export function searchHere(sections: Sections, search: Search, otherNames: OtherNames): Drink[] {
   const words = foldedWords(search.words);
   const all = sections.flatMap(({ products }) => products);
   const drinks = all.filter((drink) => fits(drink, search));
   if (search.words.trim() === "") return drinks;
-  if (words.length === 0) return []; // Nothing but signs.
+  if (words.length === 0) return []; // The search contains only punctuation.
   if (isNegated(search)) return [];
   const exact = findExactWords(all, words, otherNames);
   return drinks
@@ -47,8 +49,7 @@ export function countUndeclared(sections: Sections, search: Search, otherNames: 
   ).length;
 }
 
-/** What was found here, and after it what only the node has found: nothing moves under a finger when its
- * answer comes. */
+/** Appends the drinks that only the server found to the local results, so that no row moves when they arrive. */
 export function withAnswer(here: readonly Drink[], answer: readonly Drink[]): readonly Drink[] {
   const known = new Set(here.map(({ id }) => id));
   const more = answer.filter(({ id }) => !known.has(id));

@@ -2,7 +2,7 @@ import type { MenuAnswer as Menu, MenuProductAnswer as Drink } from "~/client/ty
 import { foldedWords } from "~/lib/fold";
 import { tasteWords } from "~/lib/tastes";
 
-// Match weights, as at the node. A name outranks an ingredient, but a whole word in either outranks part of a word.
+// The server's match weights. A name outranks an ingredient, but a whole word in either outranks part of a word.
 const NAME = 4;
 const TASTE = 3;
 const INGREDIENT = 2;
@@ -19,7 +19,7 @@ interface SearchText {
   isProse?: boolean;
 }
 
-/** What ingredients are called in other languages, by their names on the menu. */
+/** The translations of each ingredient, keyed by its name on the menu. */
 export type OtherNames = ReadonlyMap<string, readonly string[]>;
 
 type Translated = Menu["ingredient_translations"];
@@ -27,9 +27,9 @@ type Translated = Menu["ingredient_translations"];
 const NO_NAMES: OtherNames = new Map();
 const namesOf = new WeakMap<Translated, OtherNames>();
 
-/** The same for the same menu, so that what was read of its drinks stays known. */
+/** Returns the ingredient translations. They are memoized per menu, so that the drinks' search texts stay cached. */
 export function otherNamesOf({ ingredient_translations: translated }: Partial<Menu>): OtherNames {
-  if (translated === undefined) return NO_NAMES; // Kept by this device from the version before.
+  if (translated === undefined) return NO_NAMES; // The menu was cached by the previous release.
   let names = namesOf.get(translated);
   if (names === undefined) {
     names = new Map(translated.map(({ text, translations }) => [text, translations.map(({ name }) => name)]));
@@ -44,7 +44,7 @@ function join(texts: readonly string[]): string {
   return ` ${texts.flatMap((text) => [...foldedWords(text), "|"]).join(" ")} `;
 }
 
-/** All that is said of a drink, in every language that it is said in. Made once for each drink. */
+/** Returns a drink's searchable texts in all its languages. They are computed once per drink. */
 function textsOf(drink: Drink, otherNames: OtherNames): readonly SearchText[] {
   let ofMenu = ready.get(otherNames);
   if (ofMenu === undefined) ready.set(otherNames, (ofMenu = new WeakMap()));
@@ -66,9 +66,9 @@ function textsOf(drink: Drink, otherNames: OtherNames): readonly SearchText[] {
   return texts;
 }
 
-const SLICE_MS = 5; // Of a frame's 16: whoever scrolls meanwhile does not notice.
+const SLICE_MS = 5; // A small part of a 16 ms frame, so that scrolling stays smooth.
 
-/** Reads the drinks before somebody searches, a few at a time. Returns what ends it. */
+/** Builds the search texts in small batches ahead of the first search. Returns a function that cancels the work. */
 export function prepareSearch(menu: Menu): () => void {
   const drinks = menu.sections.flatMap(({ products }) => products);
   const otherNames = otherNamesOf(menu);
@@ -78,12 +78,14 @@ export function prepareSearch(menu: Menu): () => void {
     while (next < drinks.length && performance.now() < endMs) textsOf(drinks[next++]!, otherNames);
     if (next < drinks.length) timer = setTimeout(read, 30);
   };
-  let timer = setTimeout(read, 500); // The menu is drawn first.
+  let timer = setTimeout(read, 500); // Let the menu render first.
   return () => clearTimeout(timer);
 }
 
-/** The short ones of `words` that are a whole word outside some drink's description. They match only as whole words:
- * "gin" does not find ginger on a menu that has gin. */
+/**
+ * Returns the short search words that occur as a whole word in some drink, outside its description. These match only
+ * whole words, so "gin" does not find ginger on a menu that has gin.
+ */
 export function findExactWords(drinks: readonly Drink[], words: readonly string[], otherNames: OtherNames): string[] {
   const has = (drink: Drink, word: string) =>
     textsOf(drink, otherNames).some((text) => text.isProse !== true && text.words.includes(` ${word} `));
@@ -99,7 +101,7 @@ function closeness({ words, isProse = false }: SearchText, word: string, isExact
   return isShort || isProse ? 0 : CONTAINS;
 }
 
-/** How well a drink fits all of `words`, as `foldedWords` gives them; 0 if one of them is not in it. */
+/** Scores a drink against `words` from `foldedWords`. The score is 0 unless every word matches. */
 export function scoreOf(
   drink: Drink,
   words: readonly string[],
@@ -114,7 +116,7 @@ export function scoreOf(
     sum += best;
   }
   if (words.length === 1) return sum;
-  // Side by side they are what was meant: 金酒 is gin, and not Campari with rum.
+  // Adjacent words get a phrase bonus, so that 金酒 ranks gin above Campari with rum.
   const phrase = ` ${words.join(" ")}`;
   return sum + Math.max(...texts.map((text) => (text.words.includes(phrase) ? SAME * text.weight : 0)));
 }

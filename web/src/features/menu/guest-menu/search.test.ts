@@ -56,8 +56,8 @@ const NO_NAMES = new Map<string, string[]>();
 const names = (search: Partial<Search>) =>
   searchHere(sections, { ...WHOLE_MENU, ...search }, NO_NAMES).map(({ name }) => name);
 
-describe("the search in the menu that is here", () => {
-  it("counts the drinks that only a missing declaration hides", () => {
+describe("the local menu search", () => {
+  it("counts the drinks that are hidden only because their allergens are undeclared", () => {
     const products = [
       drink("Mule", [], { allergens_incomplete: true }),
       drink("Mai Tai", [], { allergens: ["nuts"], allergens_incomplete: true }),
@@ -74,13 +74,13 @@ describe("the search in the menu that is here", () => {
     expect(names({ words: "cold" })).toEqual(["Grasshopper"]);
   });
 
-  it("wants every word, in any order, and ignores case and accents", () => {
+  it("requires every word, in any order, and ignores case and accents", () => {
     expect(names({ words: "LIME rum" })).toEqual(["Daiquiri"]);
     expect(names({ words: "creme" })).toEqual(["Grasshopper"]);
     expect(names({ words: "lime pisco" })).toEqual([]);
   });
 
-  it("puts the name before what is in the glass", () => {
+  it("ranks a name match above an ingredient match", () => {
     const menu = [
       {
         name: "",
@@ -102,7 +102,7 @@ describe("the search in the menu that is here", () => {
     expect(find("gin")).toEqual(["Mule"]);
   });
 
-  it("finds every language that a drink has, Chinese by character", () => {
+  it("matches all of a drink's translations, and Chinese by character", () => {
     const translations = [{ locale: "zh-CN", name: "金汤力", description: "清爽" }];
     const menu = [
       {
@@ -124,7 +124,7 @@ describe("the search in the menu that is here", () => {
     expect(find("&")).toEqual([]);
   });
 
-  it("keeps to every filter", () => {
+  it("applies every filter", () => {
     expect(names({ tags: ["sour"] })).toEqual(["Daiquiri", "Pisco sour"]);
     expect(names({ tags: ["sour"], without: ["eggs"] })).toEqual(["Daiquiri"]);
     expect(names({ isAlcoholFree: true })).toEqual(["Ginger tea"]);
@@ -132,7 +132,7 @@ describe("the search in the menu that is here", () => {
   });
 });
 
-it("knows the whole menu from a search", () => {
+it("distinguishes an empty search from one with words or filters", () => {
   expect(isWholeMenu({ ...WHOLE_MENU, words: "  " })).toBe(true);
   expect(isWholeMenu({ ...WHOLE_MENU, isAvailable: true })).toBe(false);
   expect(countFilters({ ...WHOLE_MENU, words: "gin", tags: ["sour"], isAlcoholFree: true })).toBe(2);
@@ -143,11 +143,11 @@ it.each([
   [true, 12, null],
   [true, 3, "Only 3 left"],
   [false, 0, "Sold out"],
-])("says of a drink that is available: %s, servings: %s → %s", (available, servings, text) => {
+])("describes a drink with available=%s and %s servings left as %s", (available, servings, text) => {
   expect(describeAvailability({ available, servings_left: servings })).toBe(text);
 });
 
-it("adds what only the node has found, and moves nothing", () => {
+it("appends the server's extra results without reordering the local ones", () => {
   const [daiquiri, pisco] = [drink("Daiquiri", []), drink("Pisco sour", [])];
   expect(withAnswer([daiquiri], [pisco, daiquiri])).toEqual([daiquiri, pisco]);
 });
@@ -158,7 +158,7 @@ it("never offers an undeclared drink as free of an allergen", () => {
   expect(found.map(({ name }) => name)).toEqual(["Known"]);
 });
 
-it.each(["no egg", "Ohne Ei", "egg-free", "gin"])("does not take “%s” to the letter", (words) => {
+it.each(["no egg", "Ohne Ei", "egg-free", "gin"])("returns no misleading literal match for “%s”", (words) => {
   const description = "No egg-free original, ohne Ei";
   const products = [drink("Flip", ["Egg"], { description })];
   expect(searchHere([{ name: "", translations: [], products }], { ...WHOLE_MENU, words }, NO_NAMES)).toEqual([]);
@@ -170,7 +170,7 @@ it.each([
   ["Ohne Alkohol", ["Lemonade", "Virgin Mule"]],
   ["无酒精", ["Lemonade", "Virgin Mule"]],
   ["Long drinks", ["Virgin Mule"]],
-])("warns of alcohol where a guest would not expect it under %s", (name, warned) => {
+])("warns of unexpected alcohol in the section %s", (name, warned) => {
   const products = [
     drink("Lemonade", [], { abv_permille: 34 }),
     drink("Virgin Mule", [], { abv_permille: 35 }),

@@ -4,7 +4,7 @@ import type { Allergen } from "~/lib/allergens";
 
 export type Sections = MenuAnswer["sections"];
 
-/** What a guest looks for. Everything that is said must hold. */
+/** A guest's search. A drink must meet every criterion. */
 export interface Search {
   words: string;
   tags: readonly string[];
@@ -16,7 +16,7 @@ export interface Search {
 
 export const WHOLE_MENU: Search = { words: "", tags: [], without: [], isAlcoholFree: false, isAvailable: false };
 
-/** How many filters are set beside the words. */
+/** Counts the active filters, excluding the search text. */
 export function countFilters({ tags, without, isAlcoholFree, isAvailable }: Search): number {
   return tags.length + without.length + Number(isAlcoholFree) + Number(isAvailable);
 }
@@ -42,7 +42,7 @@ export function unexpectedlyAlcoholic(sections: Sections): string[] {
 
 const SERVINGS_SHOWN_MAX = 5;
 
-/** What a guest should know about a drink's stock, or null: never more than "last 3". */
+/** Returns a drink's stock label for guests, or null. The number of servings is shown only when few are left. */
 export function describeAvailability(drink: Pick<Drink, "available" | "servings_left">): string | null {
   if (!drink.available) return t`Sold out`;
   const servings = drink.servings_left;

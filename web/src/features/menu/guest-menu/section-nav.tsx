@@ -7,7 +7,7 @@ import type { Sections } from "./search";
 import { sectionId } from "./search";
 import styles from "./section-nav.module.css";
 
-/** Jumps between the sections, and shows which one is being read. */
+/** Links to the menu's sections, and highlights the one in view. */
 export function SectionNav({ sections, words }: { sections: Sections; words: MenuTranslator }) {
   const [current, setCurrent] = useState(0);
   const centred = useRef(current);
@@ -30,7 +30,7 @@ export function SectionNav({ sections, words }: { sections: Sections; words: Men
   }, [sections]);
 
   useEffect(() => {
-    if (current === centred.current) return; // To measure is to lay the page out.
+    if (current === centred.current) return; // Measuring would force a layout.
     centred.current = current;
     const chip = list.current?.children[current] as HTMLElement | undefined;
     if (chip === undefined || list.current === null) return;

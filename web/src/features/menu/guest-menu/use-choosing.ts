@@ -6,9 +6,9 @@ import { unwrap } from "~/lib/api";
 import { selectedOptions, isOffered, priceOf, type RequestedChoices } from "~/lib/choices";
 import type { Drink } from "./api";
 
-const REFRESH_MS = 10_000; // Enough for a double may be gone without any change of the menu.
+const REFRESH_MS = 10_000; // An option such as a double can sell out without a menu event.
 
-/** What was tapped, in the order of the menu and without what is as usual: equal drinks are one line of a cart. */
+/** Normalizes the selected options to menu order and omits defaults, so that equal drinks share a cart line. */
 function wantedOf(groups: readonly OfferedGroupAnswer[], tapped: RequestedChoices): RequestedChoices {
   return groups.flatMap((group) => {
     const chosen = selectedOptions(group, tapped);
@@ -17,7 +17,7 @@ function wantedOf(groups: readonly OfferedGroupAnswer[], tapped: RequestedChoice
   });
 }
 
-/** A drink while somebody chooses: the price follows at once, all else as soon as the bar has said it. */
+/** Tracks a guest's options for a drink. The price updates at once, and the rest when the server responds. */
 export function useChoosing(barId: string, drink: Drink, initial?: RequestedChoices) {
   const groups = drink.choices?.groups ?? [];
   const [tapped, setTapped] = useState<RequestedChoices>(() =>
@@ -37,9 +37,9 @@ export function useChoosing(barId: string, drink: Drink, initial?: RequestedChoi
     retry: false,
   });
   const said = isPlaceholderData ? undefined : data;
-  // What was said a moment ago stays while the answer is on its way, so that nothing jumps under a thumb.
+  // Keep the previous response while the next one loads, so that the layout does not jump.
   const shown = said ?? (fetchStatus === "fetching" ? data : undefined);
-  // Not so its label: that was said of other options.
+  // The previous allergen label cannot be kept, because it describes other options.
   const isUnknown = said === undefined && (wanted.length > 0 || shown !== undefined);
   return {
     wanted,

@@ -7,18 +7,18 @@ import { otherNamesOf } from "./search-texts";
 
 const NOTHING: readonly Drink[] = [];
 
-/** What fits the search: at once what the menu here says, then also what only the node finds. */
+/** Returns the matching drinks: the local results at once, then also those that only the server finds. */
 export function useFound(bar: string, menu: Menu, search: Search) {
   const { sections } = menu;
   const otherNames = otherNamesOf(menu);
   const answer = useMenuSearch(bar, search, false);
   const here = useMemo(() => searchHere(sections, search, otherNames), [sections, search, otherNames]);
-  // Until the node has answered, what was found to the letter; the last answer if that is nothing.
+  // Until the server responds, show the local matches, or its previous results if there are none.
   const takesLast = here.length === 0 && !isNegated(search);
   const isAnswered = answer.data !== undefined && !answer.isError && (!answer.isPlaceholderData || takesLast);
   const answered = isAnswered ? answer.data.items : NOTHING;
   const drinks = useMemo(() => {
-    // What can be had is news, and the menu hears it first.
+    // Prefer the menu's copy of each drink, because its availability is more current.
     const byId = new Map(sections.flatMap(({ products }) => products.map((drink) => [drink.id, drink])));
     return withAnswer(
       here,

@@ -6,8 +6,10 @@ let kept: { menu: string; index: number; top: number } | undefined;
 const GROUP = `.${styles.group}`;
 const groups = () => [...document.querySelectorAll(GROUP)];
 
-/** The router restores a position in pixels, but heights above it that had become real are guesses again. This puts
- * the drinks that were in sight back where they were. */
+/**
+ * Restores the scroll position by drink. The router's position in pixels is wrong on return, because the real heights
+ * above it have been replaced by estimates again.
+ */
 export function useKeptPlace(): void {
   useLayoutEffect(() => {
     const menu = location.pathname;
@@ -18,7 +20,7 @@ export function useKeptPlace(): void {
     });
     return () => {
       cancelAnimationFrame(frame);
-      // At half height there may be a heading instead.
+      // Probe two points, because the middle of the screen may hit a heading.
       const [group] = [2, 1.4].flatMap(
         (part) => document.elementFromPoint(innerWidth / 2, innerHeight / part)?.closest(GROUP) ?? [],
       );

@@ -1,9 +1,9 @@
 import { startTransition, useEffect, useState } from "react";
 
-const FIRST_DELAY_MS = 300; // What is in sight comes first, and who types has the next letter by then.
-const DELAY_MS = 8; // Room for a touch between two turns.
+const FIRST_DELAY_MS = 300; // Visible content renders first, and a typist's next key arrives by then.
+const DELAY_MS = 8; // Leaves time to handle a touch between two renders.
 
-/** In the order of the page. */
+/** The queue of pending renders, in page order. */
 const waiting = new Set<() => void>();
 let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -12,7 +12,7 @@ function callNext(delayMs: number): void {
   timer = setTimeout(() => waiting.values().next().value?.(), delayMs);
 }
 
-/** Whether a part of the page may be drawn: at once if `isUrgent`, or when all that came before it are. */
+/** Whether a part of the page may render: at once if `isUrgent`, otherwise after all earlier parts in the queue. */
 export function useTurn(isUrgent: boolean): boolean {
   const [isCalled, setIsCalled] = useState(false);
   const isDue = isUrgent || isCalled;

@@ -8,12 +8,12 @@ import { NOTHING_STATED, statedQuery, type Stated } from "./mapping";
 
 export type MenuImport = ImportAnswer;
 
-/** How a file is to be read, beside what is in it. */
+/** The user's options for parsing a file. */
 export interface ReadingOptions {
-  /** What measures without a size hold at this bar, as typed; empty ones are not stated. */
+  /** The typed size of each vague measure, such as a shot. Empty ones are not sent. */
   sizes: Readonly<Record<string, string>>;
   leavesOutFaulty: boolean;
-  /** What somebody says of its letters; null: the file tells, or is asked. */
+  /** The encoding that the user chose, or null to detect it. */
   codePage: CodePage | null;
   stated: Stated;
   /** Drinks to import although their recipes are incomplete. */
@@ -28,7 +28,7 @@ export const AS_IT_IS: ReadingOptions = {
   confirmed: [],
 };
 
-/** What the API takes for stated sizes: `shot:4 cl;part:1 oz`. Undefined: none are stated. */
+/** Formats the sizes for the API, as in `shot:4 cl;part:1 oz`. Returns undefined if there are none. */
 export function sizesParameter(sizes: ReadingOptions["sizes"]): string | undefined {
   const stated = Object.entries(sizes).filter(([, amount]) => amount.trim() !== "");
   return stated.length === 0 ? undefined : stated.map(([measure, amount]) => `${measure}:${amount.trim()}`).join(";");
@@ -36,22 +36,22 @@ export function sizesParameter(sizes: ReadingOptions["sizes"]): string | undefin
 
 export const FILE_BYTES_MAX = 2 * 1024 * 1024; // The API refuses more.
 
-/** What the file picker offers. The API tells a file by what is in it, so any other may be dropped. */
+/** The file types that the picker offers. The API detects the type from the content, so any file may be dropped. */
 export const FILE_KINDS =
   ".csv,.tsv,.txt,.xlsx,.xls,.ods,.json,.html,.htm,.zip,text/csv,text/html,application/json,application/zip,application/vnd.openxmlformats-officedocument.spreadsheetml.sheet,application/vnd.oasis.opendocument.spreadsheet,application/vnd.ms-excel";
 
-/** Why a file cannot be a menu, before anything is sent; null where it may be one. */
+/** Returns the reason to reject a file before uploading it, or null if its size is acceptable. */
 export function describeUnfit(file: Pick<File, "size">): string | null {
   if (file.size > FILE_BYTES_MAX) return t`That file is over the 2 MB limit. Remove any images or split it up.`;
   return file.size === 0 ? t`That file is empty.` : null;
 }
 
-/** A file's bytes, untouched: a browser would take any text for UTF-8. */
+/** Sends a file as raw bytes, because the browser would decode any text as UTF-8. */
 export function asBody(file: File) {
   return { body: file as never, bodySerializer: null, headers: { "Content-Type": "application/octet-stream" } };
 }
 
-/** Sends a file and gets back what it would do. Nothing changes yet. */
+/** Uploads a file and returns a preview of its changes, without applying them. */
 export function usePreview(bar: string) {
   return useMutation({
     mutationFn: ({ file, options }: { file: File; options: ReadingOptions }) =>
@@ -72,7 +72,7 @@ export function usePreview(bar: string) {
   });
 }
 
-/** Makes the uploaded menu the menu, all or nothing. Safe to repeat. */
+/** Publishes the uploaded menu atomically. Safe to repeat. */
 export function useCommit(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({

@@ -3,9 +3,9 @@ import { plural, t } from "@lingui/core/macro";
 import type { ProductChangeAnswer } from "~/client/types.gen";
 import { Disclosure, Hint } from "~/components/staff/section";
 
-const SHOWN_MAX = 100; // Of a kind. More names than that help nobody.
+const SHOWN_MAX = 100; // The most names that are listed for each kind of change.
 
-/** What publishing would do to the menu of today, drink by drink. */
+/** Lists how publishing would change each drink on the current menu. */
 export function Changes({ changes }: { changes: readonly ProductChangeAnswer[] }) {
   const changed = changes.filter(({ change }) => change === "changed");
   const kept = changes.filter(({ change }) => change === "not_in_file");

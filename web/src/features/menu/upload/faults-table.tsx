@@ -4,7 +4,7 @@ import { Table } from "~/components/staff/table";
 import { quoteLiterals } from "~/lib/problem";
 import styles from "./upload.module.css";
 
-const ROWS_MAX = 300; // The rest shows once these are corrected.
+const ROWS_MAX = 300; // Further errors appear once these are corrected.
 
 interface FaultsTableProps {
   caption: string;
@@ -12,7 +12,7 @@ interface FaultsTableProps {
   testId: string;
 }
 
-/** Every row that is wrong, and why. */
+/** Lists the file's invalid rows with their errors. */
 export function FaultsTable({ caption, faults, testId }: FaultsTableProps) {
   return (
     <div className={styles.long}>

@@ -6,17 +6,17 @@ import styles from "./upload.module.css";
 
 interface FileDropProps {
   isBusy: boolean;
-  /** Whether a stocktake or a delivery is wanted, not a menu. */
+  /** Whether the file is a stocktake or a delivery rather than a menu. */
   isStock?: boolean;
   onFile(file: File): void;
 }
 
-/** A place to drop the file on, which is also the button to choose it. */
+/** A drop zone that also opens the file picker. */
 export function FileDrop({ isBusy, isStock = false, onFile }: FileDropProps) {
   const id = useId();
   const [isOver, setIsOver] = useState(false);
   return (
-    // Dropping is a second way; the input inside is the first, for keyboards too.
+    // Dropping is optional: the file input inside also works with a keyboard.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <label
       htmlFor={id}

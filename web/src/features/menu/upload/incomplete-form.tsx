@@ -6,7 +6,7 @@ import { Hint } from "~/components/staff/section";
 import { quoteLiterals } from "~/lib/problem";
 import styles from "./upload.module.css";
 
-const SHOWN_MAX = 30; // Their names must fit a request line; of more, all or none are confirmed.
+const SHOWN_MAX = 30; // The names must fit in the URL. Longer lists are confirmed all at once.
 const ALL = "*";
 
 interface IncompleteFormProps {
@@ -15,7 +15,7 @@ interface IncompleteFormProps {
   onConfirm(names: string[]): void;
 }
 
-/** Recipes that could not be read whole. Each stays out of the import until somebody confirms it. */
+/** Lists the recipes that were only partly parsed. Each is excluded from the import until the user confirms it. */
 export function IncompleteForm({ drinks, isBusy, onConfirm }: IncompleteFormProps) {
   if (drinks.length === 0) return null;
   const confirmed = drinks.filter((drink) => drink.confirmed).map(({ product }) => product);

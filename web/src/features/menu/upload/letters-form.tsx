@@ -6,14 +6,14 @@ import { listCodePages, type CodePage } from "./letters";
 import styles from "./upload.module.css";
 
 interface LettersFormProps {
-  /** As what the file was read; null: nothing tells. */
+  /** The encoding that was used, or null if it could not be detected. */
   codePage: CodePage | null;
-  /** Names out of the file, as they were read. */
+  /** Sample names from the file, as they were decoded. */
   names: readonly string[];
   onChoose(codePage: CodePage): void;
 }
 
-/** Asks for the language of a file that does not say how its letters were saved, and shows the result. */
+/** Asks for the file's language to determine its encoding, and shows the decoded names. */
 export function LettersForm({ codePage, names, onChoose }: LettersFormProps) {
   const known = listCodePages();
   return (

@@ -5,7 +5,7 @@ import { codePageOf, isInDoubt, lettersOf, otherNotes } from "./letters";
 const refused = (detail: string) => parseProblem(422, { code: "validation_failed", detail });
 const drink = (product: string, change: "new" | "not_in_file") => ({ product, section: "Rövidek", change, fields: [] });
 
-it("knows a file whose letters are in doubt from one that is no menu", () => {
+it("distinguishes an encoding error from other reasons to refuse a file", () => {
   expect(
     isInDoubt(refused("`á` could also be `į`. Save it as “CSV UTF-8”, or state the `encoding`, such as windows-1250.")),
   ).toBe(true);
@@ -13,7 +13,7 @@ it("knows a file whose letters are in doubt from one that is no menu", () => {
   expect(isInDoubt(refused("The file is not a menu: it is a picture."))).toBe(false);
 });
 
-it("shows names of the file with letters beyond a to z, and none that the menu had before", () => {
+it("samples the file's non-ASCII names, excluding those that come from the existing menu", () => {
   expect(
     lettersOf({
       changes: [drink("Pezsgő", "new"), drink("Gin", "new"), drink("Crème", "not_in_file")],
@@ -23,7 +23,7 @@ it("shows names of the file with letters beyond a to z, and none that the menu h
   ).toEqual(["Pezsgő", "Meggypálinka", "Rövidek"]);
 });
 
-it("shows the word that a note names where no name has such letters", () => {
+it("falls back to the word quoted in the encoding note if all names are ASCII", () => {
   const notes = ["read as windows-1252, in which a word is `süß`. If it is `sьЯ`, state the `encoding`"];
   expect(codePageOf({ notes })).toBe("windows-1252");
   expect(otherNotes({ notes })).toEqual([]);

@@ -2,10 +2,10 @@ import { t } from "@lingui/core/macro";
 import type { ImportAnswer, UploadMenuData } from "~/client/types.gen";
 import { ApiProblem } from "~/lib/problem";
 
-/** How a program that knows no Unicode saved the letters of a file, by IANA name. */
+/** The IANA name of a legacy, non-Unicode encoding. */
 export type CodePage = NonNullable<NonNullable<UploadMenuData["query"]>["encoding"]>;
 
-/** By what people know of a file: the language that is written in it. */
+/** Lists the encodings, labelled by language, because users know a file's language but not its encoding. */
 export function listCodePages(): [CodePage, string][] {
   const words: Readonly<Record<CodePage, string>> = {
     "windows-1252": t`Western European languages`,
@@ -29,23 +29,23 @@ export function listCodePages(): [CodePage, string][] {
   return Object.entries(words) as [CodePage, string][];
 }
 
-// With a word out of the file behind it, unless somebody has stated the code page.
+// Matches the server's encoding note. It quotes a word from the file, unless the user chose the encoding.
 const READ_AS = /^read as ([\w-]+)(?:[^`]*`([^`]+)`)?/;
-const IGNORED_COLUMNS = /^un(known|used) columns were ignored/; // The mapping shows them.
+const IGNORED_COLUMNS = /^un(known|used) columns were ignored/; // The column mapping already shows them.
 const SAMPLES_MAX = 6;
 
-/** In which code page the file was read; null where it said that itself. */
+/** Returns the legacy encoding that was used to read the file, or null if the file declared its own. */
 export function codePageOf({ notes }: Pick<ImportAnswer, "notes">): CodePage | null {
   const name = notes.map((note) => READ_AS.exec(note)?.[1]).find((found) => found !== undefined);
   return listCodePages().find(([codePage]) => codePage === name)?.[0] ?? null;
 }
 
-/** The notes that say something else. */
+/** Returns the notes that are not about the encoding or ignored columns. */
 export function otherNotes({ notes }: Pick<ImportAnswer, "notes">): string[] {
   return notes.filter((note) => !READ_AS.test(note) && !IGNORED_COLUMNS.test(note));
 }
 
-/** Names out of the file that show whether its letters were read right: those with others than a to z. */
+/** Returns the file's non-ASCII names, which show the user whether it was decoded correctly. */
 export function lettersOf({
   changes,
   new_ingredients: ingredients,
@@ -61,10 +61,10 @@ export function lettersOf({
   return found.length > 0 ? found : notes.flatMap((note) => READ_AS.exec(note)?.[2] ?? []);
 }
 
-// The answer has no code of its own for it, but names the parameter that helps, or what was stated.
+// Encoding errors have no code of their own, so they are recognized by their detail text.
 const ABOUT_LETTERS = /`encoding`|is not text in/;
 
-/** Whether a file was refused because nothing tells its code page, or because it is not in the chosen one. */
+/** Whether a file was refused because its encoding is unknown or is not the chosen one. */
 export function isInDoubt(error: unknown): boolean {
   return error instanceof ApiProblem && typeof error.body.detail === "string" && ABOUT_LETTERS.test(error.body.detail);
 }

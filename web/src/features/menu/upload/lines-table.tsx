@@ -4,7 +4,7 @@ import { Disclosure, Hint } from "~/components/staff/section";
 import { Table } from "~/components/staff/table";
 import { quoteLiterals } from "~/lib/problem";
 
-/** Rows that one table shows. Nobody reads more at once, and a phone has to lay them out. */
+/** The most rows that one table shows, because laying out more is slow on a phone. */
 const ROWS_MAX = 300;
 
 interface LinesTableProps {
@@ -23,7 +23,7 @@ function showReading({ reading, reason, notes }: ImportLineAnswer) {
   );
 }
 
-/** How recipe lines were read, folded away until somebody wants to look. */
+/** A collapsible table that shows how each recipe line was parsed. */
 export function LinesTable({ title, lines }: LinesTableProps) {
   if (lines.length === 0) return null;
   return (

@@ -8,7 +8,7 @@ import { joinNames } from "~/lib/lists";
 import { fieldName, IGNORE, unitsOf, withAnswer, withField, type Mapping, type Stated } from "./mapping";
 import styles from "./upload.module.css";
 
-const IGNORED_SHOWN_MAX = 4; // A till's export has dozens of columns that nobody needs to see.
+const IGNORED_SHOWN_MAX = 4; // An export from a till can have dozens of irrelevant columns.
 
 interface MappingFormProps {
   mapping: Mapping;
@@ -19,7 +19,7 @@ interface MappingFormProps {
   onChange(stated: Stated): void;
 }
 
-/** Which column became which field, and what the file leaves open. Every change reads the file again. */
+/** Maps the file's columns to fields, and asks about ambiguities. Each change parses the file again. */
 export function MappingForm(props: MappingFormProps) {
   const { mapping, stated, isBusy } = props;
   const [showsAll, setShowsAll] = useState(false);

@@ -6,12 +6,12 @@ function mapped(...fields: (string | null)[]): Mapping {
   return { columns, fields: [], questions: [] };
 }
 
-test("a column takes the place of the one that was that field", () => {
+test("mapping a column to a field unmaps the column that had it", () => {
   const stated = { ...NOTHING_STATED, columns: { 2: "price:cents" } };
   expect(statedQuery(withField(stated, mapped("product", "price", null), 3, "price")).column).toEqual(["#3=price"]);
 });
 
-test("the unit of one amount leaves the other amounts mapped", () => {
+test("setting the unit of one amount column keeps the other amount columns mapped", () => {
   const changed = withField(NOTHING_STATED, mapped("ingredient", "amount", "amount"), 3, "amount:ml");
   expect(statedQuery(changed).column).toEqual(["#2=amount", "#3=amount:ml"]);
 });

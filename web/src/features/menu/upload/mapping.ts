@@ -4,7 +4,7 @@ import { ApiProblem } from "~/lib/problem";
 
 export type Mapping = MappingAnswer;
 
-/** What somebody says of a table's columns. */
+/** The user's overrides of a table's column mapping and decimal separator. */
 export interface Stated {
   /** `price`, `amount:cl` or `ignore`, by the number of the column. */
   columns: Readonly<Record<number, string>>;
@@ -21,7 +21,7 @@ export function statedQuery({ columns, decimal }: Stated) {
   };
 }
 
-/** Makes a column that field. It takes the place of another column, unless the field has several already. */
+/** Maps a column to a field. It replaces the field's current column, unless the field already has several. */
 export function withField(stated: Stated, mapping: Mapping, number: number, target: string): Stated {
   const [field] = target.split(":");
   const holders = mapping.columns.filter((column) => column.field === field);
@@ -39,7 +39,7 @@ export function withAnswer(stated: Stated, { field, numbers, decimal }: MappingO
   };
 }
 
-/** Of a table that was refused, but that another mapping may make usable. */
+/** Returns the column mapping of a refused table, which the user may be able to correct. */
 export function mappingOf(error: unknown): Mapping | null {
   return (error instanceof ApiProblem && (error.body.mapping as Mapping | undefined)) || null;
 }
@@ -91,7 +91,7 @@ export function fieldName(field: string, isStock: boolean): string {
   return names[field] ?? field.replace("amount:", "");
 }
 
-/** The units that a column of this field can be stated to have. */
+/** Returns the units that the user can choose for a column of this field. */
 export function unitsOf(field: string | null): [string, string][] {
   if (field === "price" || field === "total" || field === "gross_total") {
     return [

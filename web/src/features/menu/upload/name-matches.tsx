@@ -10,7 +10,7 @@ import { unwrap } from "~/lib/api";
 import { describeError } from "~/lib/problem";
 import styles from "./upload.module.css";
 
-const SHOWN_MAX = 30; // The rest shows once these are answered.
+const SHOWN_MAX = 30; // Further names appear once these are matched.
 const NO_CHOICES: readonly never[] = [];
 
 interface NameMatchesProps {
@@ -19,7 +19,7 @@ interface NameMatchesProps {
   /** The ingredients to offer for any unknown name. A menu has none, because it creates new ones. */
   choices?: readonly { id: string; name: string }[];
   isBusy: boolean;
-  /** The file must be read again. */
+  /** Called when the file must be parsed again. */
   onChange(): void;
 }
 

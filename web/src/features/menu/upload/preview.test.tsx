@@ -102,7 +102,7 @@ afterEach(() => {
   onReadAgain.mockClear();
 });
 
-it("says how each amount was read, what is worth a look and what would change", () => {
+it("shows the parsed amounts, the warnings and the changes to the menu", () => {
   const text = show(IMPORT).textContent;
   expect(text).toContain("1-2 oz → 2 oz = 60 ml (60,000 µl)");
   expect(text).toContain("used the upper end of 1 to 2");
@@ -111,7 +111,7 @@ it("says how each amount was read, what is worth a look and what would change", 
   expect(text).toContain("Not in the file, kept on the menu (1)Martini");
 });
 
-it("asks how large a shot is, and reads the file again by that", () => {
+it("asks for the size of a shot, and parses the file again with it", () => {
   const place = show(IMPORT, { ...AS_IT_IS, sizes: { part: "3 cl" } });
   const field = place.querySelector<HTMLInputElement>("[data-testid=import-sizes] input");
   expect(field?.placeholder).toBe("45 ml");
@@ -121,7 +121,7 @@ it("asks how large a shot is, and reads the file again by that", () => {
   expect(onReadAgain).toHaveBeenCalledWith({ ...AS_IT_IS, sizes: { part: "3 cl", shot: "4 cl" } });
 });
 
-it("leaves out the drinks at fault only when told to, and never publishes a faulty file", () => {
+it("offers to publish a file with errors only after the user skips the invalid drinks", () => {
   const place = show(IMPORT);
   expect(button(place, "Publish menu")).toBeUndefined();
   void act(() => button(place, "Skip drinks with errors")?.click());
@@ -138,7 +138,7 @@ it("leaves out the drinks at fault only when told to, and never publishes a faul
   expect(button(then, "Publish menu")).toBeDefined();
 });
 
-it("shows the names whose letters may be wrong, and reads the file again in another language", () => {
+it("shows possibly misdecoded names, and parses the file again with the chosen encoding", () => {
   const misread: MenuImport = {
     ...IMPORT,
     notes: ["read as windows-1250, such as `Ţerbet`", "not read, as nothing is known of such columns: “Colour”"],
@@ -154,7 +154,7 @@ it("shows the names whose letters may be wrong, and reads the file again in anot
   expect(onReadAgain).toHaveBeenCalledWith({ ...AS_IT_IS, codePage: "windows-1254" });
 });
 
-it("asks nothing about letters that the file tells", () => {
+it("does not ask for the language of a file whose encoding is known", () => {
   expect(
     show({ ...IMPORT, new_ingredients: ["Crème de cassis"] }).querySelector("[data-testid=import-letters]"),
   ).toBeNull();

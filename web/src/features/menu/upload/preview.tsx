@@ -17,7 +17,7 @@ import { LinesTable } from "./lines-table";
 import { NameMatches } from "./name-matches";
 import { SizesForm } from "./sizes-form";
 
-const NAMES_MAX = 100; // More names than that help nobody.
+const NAMES_MAX = 100; // The most names that a list shows.
 const SOLD_OUT_MAX = 12;
 
 interface PreviewProps {
@@ -25,7 +25,7 @@ interface PreviewProps {
   fileName: string;
   preview: MenuImport;
   options: ReadingOptions;
-  /** Whether the file is being read again, so that this is out of date. */
+  /** Whether the file is being parsed again, which makes this preview outdated. */
   isReading: boolean;
   isCommitting: boolean;
   error: unknown;
@@ -34,7 +34,7 @@ interface PreviewProps {
   onDiscard(): void;
 }
 
-/** What the file would do and how its recipes were read, or every row that is wrong with it. */
+/** Previews an import: its changes and parsed recipes, or the rows with errors. */
 export function Preview({
   bar,
   fileName,

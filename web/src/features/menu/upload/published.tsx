@@ -4,11 +4,11 @@ import { ButtonLink } from "~/components/button";
 import { Notice } from "~/components/states";
 import type { MenuImport } from "./api";
 
-/** Says that the file is the menu now, where it is seen: who published it was at the end of the preview. */
+/** Confirms that the menu was published. It scrolls into view, because the user was at the end of the preview. */
 export function Published({ bar, menu }: { bar: string; menu: MenuImport }) {
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    ref.current?.scrollIntoView({ block: "center" }); // Its answer is no clean-up.
+    ref.current?.scrollIntoView({ block: "center" }); // An effect must not return this call's result.
   }, []);
   const unpriced = menu.without_price.length;
   return (

@@ -13,7 +13,7 @@ const refused = (detail: string, ...errors: [pointer: string, message: string][]
     ),
   );
 
-it("says once what a file is", () => {
+it("does not repeat the reason why a file is not a menu", () => {
   expect(
     refused("The file is not a menu: it is a picture. Type the drinks in.", [
       "/",
@@ -22,7 +22,7 @@ it("says once what a file is", () => {
   ).toEqual(["The file is not a menu: it is a picture. Type the drinks in."]);
 });
 
-it("says where to look", () => {
+it("names the row of an error", () => {
   expect(
     refused(
       "The file is not a menu: a quote is open.",

@@ -3,7 +3,7 @@ import { ApiProblem, describeError } from "~/lib/problem";
 
 const IN_ROW = /^row (\d+): (.*)$/s;
 
-/** Why a file was refused as a whole, said once, and with the row where there is one to look at. */
+/** Describes why a whole file was refused, without duplicates and with the row if there is one. */
 export function describeRefusal(error: unknown): string[] {
   const summary = describeError(error);
   const faults = error instanceof ApiProblem ? error.errors : [];

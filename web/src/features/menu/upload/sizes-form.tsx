@@ -12,7 +12,7 @@ interface SizesFormProps {
   onSubmit(sizes: ReadingOptions["sizes"]): void;
 }
 
-/** Asks how large a shot is at this bar, and a part, and whatever else the file names. */
+/** Asks for the size of each vague measure in the file, such as a shot or a part. */
 export function SizesForm({ unsized, sizes, onSubmit }: SizesFormProps) {
   const [typed, setTyped] = useState<Readonly<Record<string, string>>>({});
   const isAnswered = Object.values(typed).some((amount) => amount.trim() !== "");

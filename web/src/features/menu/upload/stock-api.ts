@@ -21,14 +21,14 @@ export interface Reading {
   file: File;
   stated: Stated;
   codePage: CodePage | null;
-  /** Unusual rows that are right as they were read. */
+  /** The unusual rows that the user has confirmed as correct. */
   confirmed: number[];
 }
 
 const PAGE_SIZE = 100;
 const PAGES_MAX = 100;
 
-/** Sends a file and gets back its lines. Nothing changes yet. */
+/** Uploads a stock file and returns its parsed lines, without applying them. */
 export function useReadStockFile(bar: string, kind: StockFileKind) {
   return useMutation({
     mutationFn: ({ file, stated, codePage, confirmed }: Reading) =>
@@ -42,7 +42,7 @@ export function useReadStockFile(bar: string, kind: StockFileKind) {
   });
 }
 
-/** A stocktake of its own, so that all counts take effect together and nobody else's is finished. */
+/** Records the counts in a new stocktake, so that they apply together and no colleague's stocktake is finished. */
 async function recordCounts(bar: string, counts: CountRequest[]): Promise<void> {
   const { id } = await unwrap(startStocktake({ path: { bar } }));
   const path = { stocktake_id: id };
@@ -77,7 +77,7 @@ export function useApplyStockFile(bar: string, kind: StockFileKind) {
   });
 }
 
-/** Records what a published menu's stock column said. */
+/** Records the opening stock from a published menu's stock column. */
 export function useOpeningStock(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({

@@ -21,7 +21,7 @@ function formatCount(amount: string, unit: string): string {
   return formatQuantity({ amount, unit: names[unit] ?? unit });
 }
 
-/** `2 cases × 24 × 330 ml`. */
+/** Formats a quantity's factors, as in `2 cases × 24 × 330 ml`. */
 function formatParts(parts: readonly WorkingAnswer[]): string {
   return parts
     .map(({ count, unit, per_case: perCase, size }) =>
@@ -30,7 +30,7 @@ function formatParts(parts: readonly WorkingAnswer[]): string {
     .join(" + ");
 }
 
-// A node of an earlier release sends no working and no unit cost.
+// A node of an earlier release sends neither the calculation nor the unit cost.
 function showWorking({ parts = [], quantity, total = quantity, typed }: StockFileLineAnswer) {
   const [working, result] = [formatParts(parts) || typed, formatQuantity(total)];
   return working === result ? result : `${working} = ${result}`;

@@ -20,21 +20,21 @@ import { StockLines } from "./stock-lines";
 interface StockUploadViewProps {
   bar: string;
   kind: StockFileKind;
-  /** Offered for the names that the bar does not know. */
+  /** The ingredients to offer for names that the bar does not know. */
   ingredients?: readonly { id: string; name: string; tracking: string }[];
 }
 
-/** A stocktake or a delivery out of a file, with a look before it counts. */
+/** Imports a stocktake or a delivery from a file, with a preview before it is applied. */
 export function StockUploadView({ bar, kind, ingredients }: StockUploadViewProps) {
   const [reading, setReading] = useState<Reading | null>(null);
-  // Stays while the file is read again.
+  // The previous preview stays visible while the file is parsed again.
   const [shown, setShown] = useState<StockFile | null>(null);
   const read = useReadStockFile(bar, kind);
   const apply = useApplyStockFile(bar, kind);
   const isDelivery = kind === "delivery";
   const choices = ingredients?.filter(({ tracking }) => isDelivery || tracking === "exact");
   const unfit = reading === null ? null : describeUnfit(reading.file);
-  // It may have been received. Only the same request can tell, so the file stays as it was read.
+  // The delivery may have been recorded. Only an identical retry is safe, so the file cannot be changed.
   const isOpen = isDelivery && apply.isError && !isFinalRefusal(apply.error);
 
   const readAs = (changed: Reading) => {

@@ -1,4 +1,4 @@
-/** A menu of two drinks, to start from. */
+/** A template menu with two drinks. */
 export const TEMPLATE_CSV = `section,product,description,price,ingredient,amount,unit,optional
 Sours,Daiquiri,"Rum, lime and sugar: nothing to hide behind.",9.50,White rum,60,ml,
 ,,,,Lime juice,25,ml,

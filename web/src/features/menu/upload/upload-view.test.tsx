@@ -50,7 +50,7 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-it("asks for the language of a file whose letters are in doubt, and publishes nothing that was read in another", async () => {
+it("asks for the language of a file with an unknown encoding, and withdraws the preview if decoding fails", async () => {
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", async (request: Request) => answer(new URL(request.url).searchParams.get("encoding")));
   const place = document.body.appendChild(document.createElement("div"));

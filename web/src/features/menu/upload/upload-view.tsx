@@ -27,12 +27,12 @@ import styles from "./upload.module.css";
 
 const TEMPLATE_ADDRESS = `data:text/csv;charset=utf-8,${encodeURIComponent(TEMPLATE_CSV)}`;
 
-/** The menu as a file: in, with a look before it counts, and out. */
+/** Imports the menu from a file, with a preview before publishing, and exports it. */
 export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
   const [file, setFile] = useState<File | null>(null);
   const [options, setOptions] = useState<ReadingOptions>(AS_IT_IS);
-  const [shown, setShown] = useState<MenuImport | null>(null); // Stays while the file is read again.
-  const [unmapped, setUnmapped] = useState<Mapping | null>(null); // Of a table that has no preview yet.
+  const [shown, setShown] = useState<MenuImport | null>(null); // Stays visible while the file is parsed again.
+  const [unmapped, setUnmapped] = useState<Mapping | null>(null); // The mapping of a table without a preview.
   const preview = usePreview(bar);
   const stock = useOpeningStock(bar);
   const commit = useCommit(bar);
@@ -47,7 +47,7 @@ export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
           setUnmapped(null);
         },
         onError: (error) => {
-          // What was read with other letters, columns or drinks must not be published instead.
+          // Discard a preview made with another encoding, mapping or set of drinks, so that it cannot be published.
           if (changed.sizes !== options.sizes && chosen === file && changed !== AS_IT_IS) return;
           setUnmapped(mappingOf(error) ?? (changed === AS_IT_IS ? null : (shown?.mapping ?? unmapped)));
           setShown(null);
