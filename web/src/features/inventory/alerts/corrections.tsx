@@ -8,7 +8,7 @@ import styles from "./low-stock.module.css";
 
 type Correction = NonNullable<LevelRequest["correction"]>;
 
-/** The corrections that make sense at this level, with their labels. */
+/** Returns the corrections that apply to this stock level, with their labels. */
 export function listCorrections(level: Level): [Correction, string][] {
   const { tracked, state, pack, available, marked_empty: isMarkedEmpty } = level;
   if (!tracked) return [isMarkedEmpty ? ["new_bottle", t`Back in stock`] : ["empty", t`It’s empty`]];
@@ -19,7 +19,7 @@ export function listCorrections(level: Level): [Correction, string][] {
   else if (pack !== null && available.base < purchaseBase)
     offered.push(["new_bottle", pack.unit === "bottle" ? t`Opened a new bottle` : t`Opened a new pack`]);
   if (state !== "ok") offered.push(["some_left", t`There is still some`]);
-  // With spare bottles in stock, a slip of the finger would write them all off.
+  // Offer "empty" only for the last pack, or a mistaken tap would write off all spare bottles.
   if (!isMarkedEmpty && available.base <= purchaseBase) offered.push(["empty", t`It’s empty`]);
   return offered;
 }
@@ -30,7 +30,7 @@ interface CorrectionsProps {
   onDone?: (() => void) | undefined;
 }
 
-/** One-tap corrections of a wrong estimate. */
+/** One-tap buttons that correct a wrong stock estimate. */
 export function Corrections(props: CorrectionsProps) {
   return (
     <div role="group" aria-label={props.level.name} className={styles.corrections}>

@@ -8,7 +8,7 @@ import styles from "./low-stock.module.css";
 
 const OTHERS_NAMED_MAX = 2;
 
-/** An alert that has been seen comes back when its drinks sell out, unless staff said that it is empty. */
+/** An acknowledged alert is shown again when its drinks sell out, unless staff marked the ingredient as empty. */
 function needsAttention({ alert, state, marked_empty: isMarkedEmpty, drink_count: drinkCount }: Level): boolean {
   return alert?.state === "open" || (state === "out" && !isMarkedEmpty && drinkCount > 0);
 }

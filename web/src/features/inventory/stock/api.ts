@@ -23,7 +23,7 @@ export type MovementKind = "receive" | "waste" | "count";
 const PAGE_SIZE = 200;
 const PAGES_MAX = 10; // 2,000 ingredients.
 
-/** All that the bar keeps, by name, kept true by the bar's live stream. */
+/** Loads the bar's ingredients, sorted by name, and reloads them on menu and stock events. */
 export function useIngredients(bar: string) {
   const queryKey = ["stock", bar];
   useRefreshOn(bar, /^(menu|stock)\./, queryKey);
@@ -74,7 +74,7 @@ export function useIngredient(ingredientId: string) {
   });
 }
 
-/** What came and went of one ingredient, a page at a time, newest first. */
+/** Loads one ingredient's stock history in pages, newest first. */
 export function useMovements(bar: string, ingredientId: string) {
   return useInfiniteQuery({
     queryKey: ["stock", bar, "movements", ingredientId],
@@ -100,7 +100,7 @@ export function useCreateIngredient(bar: string) {
 }
 
 export interface IngredientChange {
-  /** As the person saw it, not as it may be by now. */
+  /** The version that the user saw, which may be outdated. */
   ingredient: Ingredient;
   name?: string;
   unit?: string;
@@ -150,7 +150,7 @@ export function useDeclareContents(bar: string) {
   });
 }
 
-/** In what the bar counts its money; undefined until that is known. */
+/** Returns the bar's currency, or undefined while it loads. */
 export function useCurrency(bar: string): string | undefined {
   const { data } = useQuery({
     queryKey: ["bar", bar],

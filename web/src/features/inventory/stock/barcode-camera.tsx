@@ -7,7 +7,7 @@ import styles from "./stock.module.css";
 
 const LOOK_EVERY_MS = 150;
 
-/** Says why there is no picture, and what to do. */
+/** Explains why the camera failed, and what the user can do. */
 function describeCameraError(error: unknown): string {
   const name = error instanceof DOMException ? error.name : "";
   if (name === "NotAllowedError")
@@ -16,7 +16,7 @@ function describeCameraError(error: unknown): string {
   return t`The camera couldn’t start. Enter the barcode number instead.`;
 }
 
-/** The camera's picture until a barcode is in it. Nothing of it leaves the device. */
+/** Shows the camera until it detects a barcode. The video never leaves the device. */
 export function BarcodeCamera({ onFound }: { onFound(code: string): void }) {
   const video = useRef<HTMLVideoElement>(null);
   const found = useRef(onFound);

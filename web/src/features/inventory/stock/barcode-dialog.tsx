@@ -20,7 +20,7 @@ interface BarcodeDialogProps {
   onClose(): void;
 }
 
-/** Finds what stands on the shelf by the code on its bottle, and learns codes that nobody has named yet. */
+/** Finds an ingredient by its barcode, and lets the user assign an unknown barcode. */
 export function BarcodeDialog({ bar, shelf, onFound, onClose }: BarcodeDialogProps) {
   const [unknown, setUnknown] = useState<string | null>(null);
   const look = (code: string) => {
@@ -41,7 +41,7 @@ export function BarcodeDialog({ bar, shelf, onFound, onClose }: BarcodeDialogPro
 
 type TeachProps = Omit<BarcodeDialogProps, "onClose"> & { code: string };
 
-/** One choice, and the bar knows the bottle from then on. */
+/** Assigns an unknown barcode to the ingredient that the user picks. */
 function TeachBarcode({ bar, code, shelf, onFound }: TeachProps) {
   const [sought, setSought] = useState("");
   const change = useChangeIngredient(bar);

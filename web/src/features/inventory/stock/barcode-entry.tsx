@@ -5,7 +5,7 @@ import { Form } from "~/components/staff/form";
 import { BarcodeCamera } from "./barcode-camera";
 import { normalizeBarcode } from "./read-barcode";
 
-/** One barcode, from the camera or as typed, in the form in which the bar keeps it. */
+/** Reads one barcode from the camera or the keyboard, and normalizes it. */
 export function BarcodeEntry({ onCode }: { onCode(code: string): void }) {
   const [typed, setTyped] = useState("");
   const [isWrong, setIsWrong] = useState(false);

@@ -5,13 +5,13 @@ import RGBLuminanceSource from "@zxing/library/esm/core/RGBLuminanceSource";
 import GlobalHistogramBinarizer from "@zxing/library/esm/core/common/GlobalHistogramBinarizer";
 import MultiFormatUPCEANReader from "@zxing/library/esm/core/oned/MultiFormatUPCEANReader";
 
-// File by file: the whole library is ten times the size, for codes that no bottle has.
+// Only the EAN and UPC modules are imported, because the whole library is ten times the size.
 const hints = new Map([[DecodeHintType.POSSIBLE_FORMATS, [BarcodeFormat.EAN_13, BarcodeFormat.EAN_8]]]);
 const reader = new MultiFormatUPCEANReader(hints);
 const canvas = document.createElement("canvas");
-const WIDTH_MAX = 960; // Enough for the thinnest line of a code that fills half of the picture.
+const WIDTH_MAX = 960; // Enough to resolve a barcode that fills half of the frame.
 
-/** Reads an EAN or UPC in the middle of the picture, also upside down; null if there is none. */
+/** Decodes an EAN or UPC in the middle of the frame, even upside down. Returns null if there is none. */
 export function readBarcodeOf(video: HTMLVideoElement): string | null {
   const scale = Math.min(1, WIDTH_MAX / video.videoWidth);
   canvas.width = Math.round(video.videoWidth * scale);
@@ -29,6 +29,6 @@ export function readBarcodeOf(video: HTMLVideoElement): string | null {
   try {
     return reader.decode(picture, hints).getText();
   } catch {
-    return null; // The library throws where it finds nothing.
+    return null; // The library throws if it finds no barcode.
   }
 }

@@ -21,14 +21,14 @@ interface BatchFormProps {
   onDone(): void;
 }
 
-/** Empty if there is enough. */
+/** Describes a component's shortage, or returns an empty string if there is enough. */
 function describeLack(component: Ingredient | undefined, neededBase: number): string {
   if (component?.tracking !== "exact") return component?.is_out === true ? t`Out` : "";
   const available = formatQuantity(component.stock.available);
   return component.stock.available.base < neededBase ? t`Only ${available} available` : "";
 }
 
-/** The recipe at the size that is wanted, and the button that books it. */
+/** Shows a batch recipe scaled to the chosen size, and records the batch. */
 export function BatchForm({ bar, ingredient, recipe, onDone }: BatchFormProps) {
   const [batches, setBatches] = useState("1");
   const [made, setMade] = useState("");

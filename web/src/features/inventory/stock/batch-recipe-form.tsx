@@ -12,11 +12,11 @@ import { AddIngredient, AmountFields, IngredientLine } from "./ingredient-lines"
 import { useSaveBatchRecipe } from "./restocking-api";
 import { readAmount } from "./typed-amount";
 
-const LINES_MAX = 20; // The server refuses more.
+const LINES_MAX = 20; // This matches the API's limit.
 
-/** What a house-made ingredient is made of. For owners, because allergens follow from it. */
+/** Edits a house-made ingredient's recipe. Only owners can, because the recipe determines its allergens. */
 export function BatchRecipeForm({ bar, ingredient, onDone }: { bar: string; ingredient: Ingredient; onDone(): void }) {
-  const [opened] = useState(ingredient); // Its version refuses a save over somebody else's.
+  const [opened] = useState(ingredient); // Its version detects a concurrent edit on saving.
   const recipe = opened.batch_recipe;
   const all = useIngredients(bar).data ?? [];
   const [makes, setMakes] = useState({ amount: recipe?.makes.amount ?? "", unit: recipe?.makes.unit ?? opened.unit });
@@ -104,7 +104,7 @@ export function BatchRecipeForm({ bar, ingredient, onDone }: { bar: string; ingr
   );
 }
 
-/** Why the label may say more than the recipe does. */
+/** Explains that stock made with an earlier recipe can add allergens to the label. */
 export function EarlierStock({ bar, ingredient }: { bar: string; ingredient: Ingredient }) {
   const earlier = ingredient.batch_recipe?.earlier_ingredient_ids ?? [];
   const others = (useIngredients(bar).data ?? []).filter(({ id }) => id !== ingredient.id && earlier.includes(id));

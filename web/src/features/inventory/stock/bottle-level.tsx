@@ -6,13 +6,13 @@ import { Icon } from "~/components/icon";
 import styles from "./bottle-level.module.css";
 
 const OUTLINE = "M40 6h20v38c0 12 26 16 26 40v136a12 12 0 0 1-12 12H26a12 12 0 0 1-12-12V84c0-24 26-28 26-40Z"; // On 100 × 240.
-const TOP = 52; // Where a full bottle stands, and where an empty one does: the track of the slider in the style, too.
+const TOP = 52; // The full and empty levels. They must match the slider's track in the style sheet.
 const BOTTOM = 232;
 const TENTHS = 10;
 
 interface BottleLevelProps {
   name: string;
-  /** 0 to 9: a bottle that is full counts as a full one. */
+  /** The level in tenths, from 0 to 9. A full bottle is counted as a full pack instead. */
   tenths: number;
   onChange(tenths: number): void;
 }

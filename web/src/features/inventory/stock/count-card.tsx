@@ -18,18 +18,18 @@ import type { Trouble } from "./use-counting";
 interface CountCardProps {
   bar: string;
   ingredient: Ingredient;
-  /** What this person has set; until then the card follows the books. */
+  /** The count that the user entered. Until then, the card shows the recorded stock. */
   typed: Seen | undefined;
   trouble: Trouble | undefined;
   onType(seen: Seen): void;
   onReject(orderIds: string[]): void;
 }
 
-/** One ingredient on the shelf: full packs as a number, and the open bottle as it stands there. */
+/** Counts one ingredient: the number of full packs and the level of the open bottle. */
 export function CountCard({ bar, ingredient, typed, trouble, onType, onReject }: CountCardProps) {
   const { name, pack, unit } = ingredient;
   const seen = typed ?? booksOf(ingredient);
-  const isOpened = pack !== null && pack.unit !== unit; // A lime is there or it is not.
+  const isOpened = pack !== null && pack.unit !== unit; // Items such as limes have no open pack.
   return (
     <>
       {"full" in seen ? (
@@ -52,7 +52,7 @@ export function CountCard({ bar, ingredient, typed, trouble, onType, onReject }:
       ) : (
         <Field
           label={t`${name} (${unit})`}
-          {...amountInput(typed === undefined ? "" : unit)} // What the books say is not ambiguous.
+          {...amountInput(typed === undefined ? "" : unit)} // A prefilled amount needs no ambiguity check.
           required
           value={seen.amount}
           onChange={(event) => onType({ amount: event.currentTarget.value, unit })}

@@ -30,7 +30,7 @@ import { useReceiveDelivery } from "./restocking-api";
 import { useStockCheck } from "./stock-check";
 import styles from "./stock.module.css";
 
-/** Opens the delivery. A page that ticks items off passes its `state` of the draft. */
+/** Opens the delivery dialog. A page that ticks off items passes its own draft as `state`. */
 export function DeliveryButton({ bar, state }: { bar: string; state?: DraftState }) {
   const own = useDeliveryDraft(bar);
   const [isOpen, setIsOpen] = useState(false);

@@ -22,11 +22,11 @@ it.each([
     { amount: "1.5", unit: "l" },
   ],
   [{ amount: "", unit: "", cost: null }, {}],
-])("suggests a price only for packs, and never over a typed one: %j", (line, sent) => {
+])("suggests a price only for packs, and never replaces a typed price: %j", (line, sent) => {
   expect(requestLine({ id: "1", ...line }, GIN, "EUR")).toEqual({ ingredient_id: "1", ...sent });
 });
 
-it("does not send again once the server may have forgotten the key", () => {
+it("does not resend a delivery once its idempotency key may have expired", () => {
   const draft = { ...emptyDraft(), sent: { body: { lines: [] }, atMs: 0 } };
   expect([canSendAgain(draft, 3_600_000), canSendAgain(draft, 24 * 3_600_000)]).toEqual([true, false]);
 });

@@ -11,17 +11,17 @@ export interface DraftLine {
   id: string;
   amount: string;
   unit: string;
-  /** As typed; null until somebody types. */
+  /** The typed cost, or null until the user enters one. */
   cost: string | null;
 }
 
-/** What is ticked off the shopping list is the next delivery. It stays on this device until the bar has it. */
+/** The next delivery, built from the ticked shopping list items. This device stores it until it is recorded. */
 export interface Draft {
   lines: DraftLine[];
   note: string;
-  /** Made with the draft, so that two tabs that show it cannot both count. */
+  /** The idempotency key. It is created with the draft, so that two browser tabs cannot record it twice. */
   key: string;
-  /** A request without a definite response. Only this very one may be sent again. */
+  /** A request that got no definite response. Only this exact request may be resent. */
   sent: { body: DeliveryRequest; atMs: number } | null;
 }
 
@@ -30,7 +30,7 @@ export const emptyDraft = (): Draft => ({ lines: [], note: "", key: createIdempo
 export type DraftState = readonly [Draft, (draft: Draft) => void];
 
 export function useDeliveryDraft(bar: string): DraftState {
-  const name = `delivery.${useAccount()?.id}.${bar}`; // The server knows a key only for the account that sent it.
+  const name = `delivery.${useAccount()?.id}.${bar}`; // Idempotency keys are scoped to an account.
   const [draft, setDraft] = useState(() => readStored(name, (value) => value as Draft | null) ?? emptyDraft());
   const save = (next: Draft) => {
     writeStored(name, next.lines.length === 0 ? null : next);
@@ -46,7 +46,7 @@ export function lineOfPurchase({ ingredient_id: id, packs, pack_unit, quantity }
 
 export const unitOf = (line: DraftLine, { pack, unit }: Ingredient) => line.unit || (pack?.unit ?? unit);
 
-/** What was typed, or else so many packs at their last price. */
+/** Returns the typed cost, or else the number of packs times their last price. */
 export function costOf(line: DraftLine, ingredient: Ingredient, currency: string): string {
   if (line.cost !== null) return line.cost;
   const { pack } = ingredient;
@@ -64,7 +64,7 @@ export function requestLine(line: DraftLine, ingredient: Ingredient, currency: s
   };
 }
 
-const KEY_KEPT_MS = 23 * 3_600_000; // By the server for 24 hours; clocks differ.
+const KEY_KEPT_MS = 23 * 3_600_000; // The server keeps a key for 24 hours; this allows for clock skew.
 
 export const canSendAgain = ({ sent }: Draft, nowMs: number) =>
   sent === null || Math.abs(nowMs - sent.atMs) < KEY_KEPT_MS;

@@ -8,7 +8,7 @@ import { readAmount } from "./typed-amount";
 
 export type About = Pick<Ingredient, "name" | "unit" | "tracking">;
 
-/** An ingredient's settings, as they stand in its form. */
+/** The form state of an ingredient's settings. */
 export interface Details extends About {
   is_out: boolean;
   alertAmount: string;
@@ -49,7 +49,7 @@ export function changedDetails(opened: Ingredient, seen: Ingredient, typed: Deta
 
 export const NO_ALLERGENS = "none";
 
-/** An ingredient's declaration, as it stands in its form. Nothing marked means undeclared. */
+/** The form state of an ingredient's alcohol and allergens. If nothing is marked, the allergens are undeclared. */
 export interface Contents {
   abv: string;
   marked: readonly string[];

@@ -41,7 +41,7 @@ it.each([
   [401, "not_authenticated", 1],
   [403, undefined, 1],
   [422, "unit_mismatch", 2],
-])("after a lost response and a %i (%s), a delivery has used %i key(s)", async (status, code, count) => {
+])("after a lost response and a %i (%s), a delivery has used %i idempotency key(s)", async (status, code, count) => {
   const keys: (string | null)[] = [];
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", async (request: Request) => {
@@ -75,7 +75,7 @@ it("asks before it saves an unusual amount", async () => {
   await waitFor(() => expect(saved).toHaveBeenCalledOnce());
 });
 
-it("saves all that was edited with its one button, and repeats only the part that failed", async () => {
+it("saves all edits with one button, and retries only the request that failed", async () => {
   const sent: unknown[] = [];
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", async (request: Request) => {

@@ -50,7 +50,7 @@ interface TypedMovement {
  * order and only if edited. A part that was saved is not sent again when a later one fails.
  */
 export function IngredientForm({ bar, ingredient, currency, isOwner, onDone }: IngredientFormProps) {
-  // The list follows other people's changes, but the form does not.
+  // The form keeps the ingredient as it was when opened, and ignores live updates.
   const [details, setDetails] = useState(() => ({ opened: ingredient, typed: detailsOf(ingredient, currency) }));
   const [contents, setContents] = useState<{ opened: Ingredient; typed?: Contents }>({ opened: ingredient });
   const [movement, setMovement] = useState<TypedMovement>({
@@ -85,7 +85,7 @@ export function IngredientForm({ bar, ingredient, currency, isOwner, onDone }: I
         setContents({ opened: await declare.mutateAsync({ ingredient: known, ...declarationOf(contents.typed) }) });
       }
       if (isMoving) await record.mutateAsync({ ingredient, kind, ...quantity, reason: movement.reason.trim() });
-      // After the movement, or the empty stock would raise an alert.
+      // Set the alert level after the movement, or the empty stock would raise an alert.
       if (isTracked && !wasTracked && details.typed.alertAmount === "") await defaultThreshold.mutateAsync(ingredient);
     },
     onSuccess: () => {

@@ -20,7 +20,7 @@ interface AmountFieldsProps {
   amount: string;
   unit: string;
   isRequired: boolean;
-  /** Of the object in the request that holds the two. */
+  /** The JSON pointer to the request object that holds the amount and the unit. */
   pointer: string;
   error: unknown;
   onChange(change: { amount?: string; unit?: string }): void;

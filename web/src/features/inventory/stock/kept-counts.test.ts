@@ -5,18 +5,18 @@ import { booksOf, judgeLateCount, nextUncounted, type KeptCount, type Line } fro
 const COUNT: KeptCount = { seen: { full: 2, tenths: 4 }, books: 1_000, countedAt: "21:00", state: "sent" };
 const line = (at: string, full: number, tenths: number) => ({ at, full, tenths }) as Line;
 
-it("sends a late count only while the shelf is as it was", () => {
+it("resends a delayed count only if the recorded stock is unchanged", () => {
   expect(judgeLateCount(COUNT, line("21:00", 1, 0), 1_000)).toBe("send");
   expect(judgeLateCount(COUNT, line("21:00", 2, 4), 900)).toBe("look");
   expect(judgeLateCount({ ...COUNT, countedAt: null }, undefined, 1_000)).toBe("send");
 });
 
-it("knows its own count again, also after a drink went out, and a colleague's from it", () => {
+it("recognizes its own count on the server after a sale, and tells it from a colleague's", () => {
   expect(judgeLateCount(COUNT, line("21:05", 2, 4), 900)).toBe("arrived");
   expect(judgeLateCount(COUNT, line("21:05", 2, 3), 1_000)).toBe("look");
 });
 
-it("goes on along the shelf past what others have counted, and begins again at its top", () => {
+it("advances to the next uncounted ingredient, and wraps around to the first", () => {
   const shelf = ["gin", "lime", "rum"].map((id) => ({ id }) as Ingredient);
   const after = (id: string, ...counted: string[]) => nextUncounted(shelf, id, (other) => counted.includes(other))?.id;
   expect(after("gin")).toBe("lime");

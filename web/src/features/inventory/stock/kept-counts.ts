@@ -2,30 +2,30 @@ import { readStored, writeStored } from "~/lib/storage";
 import type { Ingredient } from "./api";
 import type { Stocktake } from "./stocktake-api";
 
-/** Full packs and tenths of the open one, or an amount where nobody said in what it is bought. */
+/** A count: full packs plus tenths of the open one, or a plain amount if the ingredient has no pack size. */
 export type Seen = { full: number; tenths: number } | { amount: string; unit: string };
 
-/** What this person saw of one ingredient, kept on the device until the bar has it. */
+/** The user's count of one ingredient. This device stores it until the server has recorded it. */
 export interface KeptCount {
   seen: Seen;
-  /** On hand by the books at that moment, in base units. */
+  /** The recorded stock on hand at the time of the count, in base units. */
   books: number;
-  /** When the ingredient had been counted before that, or null. */
+  /** The time of the ingredient's previous count, or null. */
   countedAt: string | null;
-  /** `typed` is still being set, `said` waits for the bar, `sent` may have reached it. */
+  /** `typed` is still being edited, `said` is queued for sending, and `sent` may have reached the server. */
   state: "typed" | "said" | "sent";
 }
 
 export type KeptCounts = Readonly<Record<string, KeptCount>>;
 
-const storedAs = (bar: string) => `stocktake.${bar}`; // One a bar: counts of an older one are of no use.
+const storedAs = (bar: string) => `stocktake.${bar}`; // One entry per bar; an older stocktake's counts are useless.
 
 export function readKeptCounts(bar: string, stocktakeId: string): KeptCounts {
   const kept = readStored(storedAs(bar), (value) => value as { id?: unknown; counts?: KeptCounts } | null);
   return kept?.id === stocktakeId ? (kept.counts ?? {}) : {};
 }
 
-/** How many counts of this person never arrived, once nobody counts any more: a colleague was done earlier. */
+/** Returns the number of this user's counts that were still unsent when a colleague finished the stocktake. */
 export function countLeftBehind(bar: string): number {
   const kept = readStored(storedAs(bar), (value) => value as { counts?: KeptCounts } | null);
   return Object.values(kept?.counts ?? {}).filter(({ state }) => state !== "typed").length;
@@ -44,9 +44,9 @@ function says(line: Line, seen: Seen): boolean {
 }
 
 /**
- * What to do with a count that was sent without an answer, now that the bar can be asked.
+ * Decides what to do with a count that got no response, once the server is reachable again.
  *
- * `look`: drinks were made or somebody counted since, so that the number is no longer what stands there.
+ * `look` asks for a recount, because drinks were made or someone else has counted since.
  */
 export function judgeLateCount(
   { seen, books, countedAt }: KeptCount,
@@ -57,17 +57,17 @@ export function judgeLateCount(
   return onHand === books ? "send" : "look";
 }
 
-/** What the books say, in the words of somebody at the shelf. */
+/** Converts the recorded stock to the form of a count: full packs and tenths, or an amount. */
 export function booksOf({ pack, unit, stock }: Ingredient): Seen {
   if (pack === null) return { amount: stock.on_hand.amount, unit };
-  const least = stock.on_hand.base > 0 ? 1 : 0; // A count of zero means empty, and would write off a rest.
+  const least = stock.on_hand.base > 0 ? 1 : 0; // Rounding down to zero would write off the remainder.
   const tenths = Math.max(least, Math.floor((stock.on_hand.base * 10) / pack.holds.base));
   return { full: Math.min(PACKS_MAX, Math.floor(tenths / 10)), tenths: tenths % 10 };
 }
 
-export const PACKS_MAX = 10_000; // The bar refuses more.
+export const PACKS_MAX = 10_000; // This matches the API's limit.
 
-/** The next one that nobody has counted, after `id` and then from the top; undefined: all are. */
+/** Returns the next uncounted ingredient after `id`, wrapping around, or undefined if all are counted. */
 export function nextUncounted(
   shelf: readonly Ingredient[],
   id: string | undefined,

@@ -6,7 +6,7 @@ import type { Ingredient } from "./api";
 
 export type Level = "out" | "low" | "fine" | "uncounted";
 
-/** How an ingredient stands, in one word. */
+/** Classifies an ingredient's stock level. */
 export function levelOf({
   tracking,
   is_out,
@@ -36,7 +36,7 @@ export function levelRatio({ low_stock_threshold, stock }: Pick<Ingredient, "low
 export function formatPacks({ pack, unit, stock }: Pick<Ingredient, "pack" | "unit" | "stock">): string {
   if (pack === null || pack.unit === unit) return "";
   const packs = Math.max(0, stock.available.base) / pack.holds.base;
-  const amount = packs > 0 && packs < 0.1 ? packs.toPrecision(1) : packs.toFixed(1); // A rest is not "0 bottles".
+  const amount = packs > 0 && packs < 0.1 ? packs.toPrecision(1) : packs.toFixed(1); // Never round a remainder to 0.
   return formatQuantity({ amount, unit: pack.unit });
 }
 

@@ -9,11 +9,11 @@ it.each([
   [{ ...line, kind: "count" }, "Counted: 2 bottles"],
   [{ ...line, kind: "waste", order_number: 3 }, "Wasted, order #3"],
   [{ ...line, kind: "consume", order_number: 12 }, "Used, order #12"],
-])("tells %o as %s", (movement, words) => {
+])("describes the stock movement %o as %s", (movement, words) => {
   expect(describeMovement(movement)).toBe(words);
 });
 
-it("says which way it went", () => {
+it("shows the sign of a movement as plus, minus or plus-minus", () => {
   const delta = { amount: "1", unit: "ml", base_unit: "ul" };
   expect([1000, -1000, 0].map((base) => signOf({ delta: { ...delta, base } }))).toEqual(["+", "−", "±"]);
 });

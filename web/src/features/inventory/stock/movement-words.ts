@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { formatQuantity, type Quantity } from "~/lib/quantity";
 import type { LedgerLine } from "./api";
 
-/** What happened, as one would tell it. */
+/** Describes a stock movement in plain words. */
 export function describeMovement({
   kind,
   amount,
@@ -29,7 +29,7 @@ export function describeMovement({
   }
 }
 
-/** Plus or minus, as a typographer writes it. */
+/** Returns the typographic sign of a movement. */
 export function signOf({ delta }: { delta: { base: number } }): string {
   if (delta.base === 0) return "±";
   return delta.base > 0 ? "+" : "−";

@@ -13,12 +13,12 @@ const SIZES = [
   { amount: "1", unit: "l" },
 ];
 
-/** Whether it stands on the shelf in bottles, but nobody has said how large they are. */
+/** Whether the ingredient is a liquid without a bottle size. */
 export function isUnsizedLiquid({ pack, stock }: Ingredient): boolean {
   return pack === null && stock.on_hand.base_unit === "ul";
 }
 
-/** One tap, and from then on the ingredient is counted by bottles. */
+/** Sets a bottle size with one tap, so that the ingredient is counted in bottles. */
 export function PackChoice({ bar, ingredient }: { bar: string; ingredient: Ingredient }) {
   const change = useChangeIngredient(bar);
   const choose = (equals: { amount: string; unit: string }) =>

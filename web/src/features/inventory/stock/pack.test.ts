@@ -12,7 +12,7 @@ const GIN = {
 } as unknown as Ingredient;
 const typed = { unit: "bottle", holds: "700", price: "18.90" };
 
-it("sends of a pack only what was changed", () => {
+it("sends only the pack fields that were changed", () => {
   expect(changedPack(GIN, GIN, typed, "18.90")).toBeNull();
   expect(changedPack(GIN, GIN, { ...typed, price: "" }, "18.90")).toEqual({ pack: { unit: "bottle" } });
   expect(changedPack(GIN, GIN, { ...typed, holds: "1000" }, "18.90")).toEqual({
@@ -21,7 +21,7 @@ it("sends of a pack only what was changed", () => {
   expect(changedPack(GIN, GIN, { ...typed, unit: "" }, "18.90")).toEqual({ pack: null });
 });
 
-it("keeps the other conversions that are known by now", () => {
+it("keeps other unit conversions that were added since the form opened", () => {
   const seen = { ...GIN, conversions: [bottle, dash] };
   expect(changedPack(GIN, seen, { ...typed, unit: "ml" }, "18.90")).toEqual({
     conversions: [dash],

@@ -1,18 +1,17 @@
 import type { Ingredient, IngredientChange } from "./api";
 
-/** In what something is bought, as it stands in the form. */
+/** The form state of the pack in which an ingredient is bought. */
 export interface TypedPack {
   unit: string;
-  /** How much one holds, in the ingredient's unit. */
+  /** The pack's size, in the ingredient's unit. */
   holds: string;
   price: string;
 }
 
 /**
- * What was changed in the form since it showed `opened`, with its price written as `openedPrice`;
- * null: nothing.
+ * Returns the pack changes since the form showed `opened` with the price `openedPrice`, or null if there are none.
  *
- * The API takes conversions as a whole, so the others come from `seen`, what is known by now.
+ * The API replaces all conversions at once, so the others are copied from `seen`, the latest known state.
  */
 export function changedPack(
   opened: Ingredient,
@@ -22,7 +21,7 @@ export function changedPack(
 ): Omit<IngredientChange, "ingredient"> | null {
   const { pack } = opened;
   if (unit === "") return pack === null ? null : { pack: null };
-  const isOwnUnit = unit === opened.unit; // What is bought by its own unit, limes by the piece, needs no conversion.
+  const isOwnUnit = unit === opened.unit; // A pack in the ingredient's own unit needs no conversion.
   const isOther = unit !== pack?.unit;
   const isResized = isOther || (!isOwnUnit && holds !== pack.holds.amount);
   const isRepriced = isOther || price !== openedPrice;

@@ -22,14 +22,14 @@ import { formatPurchase } from "./shopping-words";
 
 type Item = PartyPurchaseAnswer | PartyBoughtAnswer;
 
-/** "2 bottles (1.4 l)", "12 limes" or "400 g". */
+/** Formats an amount as "2 bottles (1.4 l)", "12 limes" or "400 g". */
 function describeAmount({ packs, pack_unit: unit, quantity }: PartyItemAnswer): string {
   if (packs === null || unit === null) return quantity.base === 0 ? "" : formatPurchase(quantity);
   const whole = formatQuantity({ amount: String(packs), unit });
   return unit === "bottle" ? `${whole} (${formatPurchase(quantity)})` : whole;
 }
 
-/** What to buy, make and check for the party. A ticked item is on the shelf at once. */
+/** Lists what to buy, make and check for the party. Ticking an item adds it to the stock immediately. */
 export function PartyList({ bar, plan }: { bar: string; plan: PartyPlan }) {
   const [isSharing, setIsSharing] = useState(false);
   // A ticked item keeps its place, so that the next tap hits the row that it was meant for.

@@ -20,7 +20,7 @@ const CHANGES: Readonly<Record<string, (amount: string) => string>> = {
   batch_use: (amount) => t`${amount} used in a batch`,
 };
 
-/** What happened last; of kinds that this page does not know, how much. */
+/** Describes the latest stock change. For a kind that this page does not know, it shows only the amount. */
 function describeChange(kind: string, change: Quantity): string {
   const amount = formatQuantity(change);
   return CHANGES[kind]?.(amount) ?? amount;
@@ -36,7 +36,7 @@ function showLastChange({ last_change: last }: PastLine) {
   );
 }
 
-/** What the shelf looked like at any moment, and who had changed it. */
+/** Shows the stock at a chosen time in the past, and who changed it last. */
 export function PastView({ bar }: { bar: string }) {
   const [moment, setMoment] = useState("");
   const stock = usePastStock(bar, moment);

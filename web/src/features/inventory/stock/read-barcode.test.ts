@@ -8,6 +8,6 @@ it.each([
   ["96385074", "96385074"],
   ["1234", null],
   ["gin", null],
-])("takes %j for %j", (typed, code) => {
+])("normalizes the typed barcode %j to %j", (typed, code) => {
   expect(normalizeBarcode(typed)).toBe(code);
 });

@@ -1,4 +1,4 @@
-/** What is on the picture of a camera now, or null. */
+/** Returns the barcode in the camera's current frame, or null. */
 export type ReadBarcode = (video: HTMLVideoElement) => Promise<string | null>;
 
 interface Detector {
@@ -10,9 +10,9 @@ interface DetectorClass {
   getSupportedFormats(): Promise<string[]>;
 }
 
-const FORMATS = ["ean_13", "ean_8", "upc_a"]; // What is printed on bottles.
+const FORMATS = ["ean_13", "ean_8", "upc_a"]; // The formats that are printed on bottles.
 
-/** The browser's own reader where it has one; otherwise a library, which is loaded only then. */
+/** Uses the browser's barcode detector if there is one, and otherwise loads a library on demand. */
 export async function createBarcodeReader(): Promise<ReadBarcode> {
   const Native = (globalThis as { BarcodeDetector?: DetectorClass }).BarcodeDetector;
   const known = (await Native?.getSupportedFormats().catch(() => [])) ?? [];
@@ -24,7 +24,7 @@ export async function createBarcodeReader(): Promise<ReadBarcode> {
   return async (video) => readBarcodeOf(video);
 }
 
-/** As the bar keeps it: a UPC is an EAN that begins with 0. Null for what can be no barcode of a bottle. */
+/** Normalizes a barcode as the server stores it, with a UPC as an EAN that starts with 0. Returns null if invalid. */
 export function normalizeBarcode(typed: string): string | null {
   const digits = typed.replaceAll(/[\s-]/g, "");
   if (!/^(\d{8}|\d{12,14})$/.test(digits)) return null;
@@ -32,7 +32,7 @@ export function normalizeBarcode(typed: string): string | null {
   return code.length === 12 ? `0${code}` : code;
 }
 
-/** The UPC-A that a small can's UPC-E stands for; null for any other code. */
+/** Expands a UPC-E, as found on small cans, to its UPC-A. Returns null for any other code. */
 function expandUpcE(digits: string): string | null {
   if (!/^0\d{7}$/.test(digits)) return null;
   const mode = Number(digits[6]);

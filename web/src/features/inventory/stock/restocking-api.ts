@@ -19,7 +19,7 @@ const asSeen = ({ id, version }: Ingredient) => ({
   headers: { "If-Match": `"${version}"` },
 });
 
-/** The key is the draft's, which survives a reload. */
+/** Records a delivery with the draft's idempotency key, which survives a reload. */
 export const useReceiveDelivery = (bar: string) =>
   useStockChange(bar, ({ body, key }: { body: DeliveryRequest; key: string }) =>
     unwrap(receiveDelivery({ path: { bar }, headers: { "Idempotency-Key": key }, body })),

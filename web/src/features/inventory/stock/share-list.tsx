@@ -5,8 +5,10 @@ import { Dialog } from "~/components/dialog";
 import { TextArea } from "~/components/field";
 import { showToast } from "~/components/toasts";
 
-/** The list as plain text. Over plain HTTP browsers have no share sheet and no clipboard API, so there are
- * other ways, too. */
+/**
+ * Shares the list as plain text. It has fallbacks for plain HTTP, where browsers have no share sheet and no clipboard
+ * API.
+ */
 export function ShareList({ lines, onClose }: { lines: readonly string[]; onClose(): void }) {
   const sheet = useRef<HTMLDivElement>(null);
   const title = t`Shopping list`;
@@ -23,7 +25,7 @@ export function ShareList({ lines, onClose }: { lines: readonly string[]; onClos
         <TextArea label={t`Still to buy`} readOnly rows={Math.min(lines.length + 2, 12)} value={text} />
         <div className="cluster">
           {"share" in navigator && (
-            // It rejects when the person closes the sheet.
+            // The promise rejects when the user closes the share sheet.
             <Button look="primary" onClick={() => void navigator.share({ text }).catch(() => undefined)}>
               {t`Share…`}
             </Button>

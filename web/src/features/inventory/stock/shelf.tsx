@@ -20,11 +20,11 @@ import { useCounting } from "./use-counting";
 interface ShelfProps {
   bar: string;
   stocktake: Stocktake;
-  /** All that is counted at this bar, by name. */
+  /** The bar's tracked ingredients, sorted by name. */
   shelf: Ingredient[];
 }
 
-/** Along the shelf, one ingredient a screen. Every count is on the books at once. */
+/** Steps through a stocktake, one ingredient per screen. Each count updates the stock immediately. */
 export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
   const { counts, troubles, record, reject } = useCounting(bar, stocktake);
   const card = useRef<HTMLDivElement>(null);
@@ -48,7 +48,7 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
   );
   if (current === undefined) return null;
 
-  const isByPacks = current.pack !== null; // What was typed before somebody said so is typed once more.
+  const isByPacks = current.pack !== null; // An amount typed before the pack size was set must be entered again.
   const typed = kept !== undefined && "full" in kept.seen === isByPacks ? kept.seen : undefined;
   const next = nextUncounted(shelf, current.id, isDone);
   const isSettled = isDone(current.id) && kept?.state !== "typed";
@@ -153,7 +153,7 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
   );
 }
 
-/** An amount as the bar reads it, also where people write a comma. */
+/** Converts a decimal comma in a typed amount to the point that the API expects. */
 function clean(seen: Seen): Seen {
   return "full" in seen ? seen : { ...seen, amount: readAmount(seen.amount) };
 }

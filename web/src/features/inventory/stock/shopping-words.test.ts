@@ -3,7 +3,7 @@ import { describeKnown, describeLasting, formatPurchase } from "./shopping-words
 
 const SATURDAY = Date.parse("2026-12-19T12:00:00");
 
-it("says that it takes a week to know how long things last", () => {
+it("explains that forecasts need a full week of sales, and names the weeks that they use", () => {
   expect(describeKnown({ days_known: 0, days_needed: 7 })).toMatch(/a full week of sales and start in 7 days/);
   expect(describeKnown({ days_known: 6, days_needed: 7 })).toContain("in one day");
   expect(describeKnown({ days_known: 13, days_needed: 7 })).toContain("over the last week");
@@ -16,7 +16,7 @@ it.each([
   [5, "may run out within a day"],
   [3 * 24, "lasts until Tuesday"],
   [7 * 24, "lasts until December 26"],
-])("says of %s hours until when that is", (hours, words) => {
+])("describes how long stock for %s hours will last", (hours, words) => {
   expect(describeLasting(hours, SATURDAY)).toBe(words);
 });
 
@@ -25,6 +25,6 @@ it.each([
   ["750", "ml", "750 ml"],
   ["2000", "g", "2 kg"],
   ["15", "piece", "15 pieces"],
-])("writes %s %s as on a shopping list", (amount, unit, words) => {
+])("formats %s %s for a shopping list", (amount, unit, words) => {
   expect(formatPurchase({ amount, unit })).toBe(words);
 });

@@ -14,7 +14,7 @@ interface Known {
 
 export const isEnoughKnown = ({ days_known, days_needed }: Known) => days_known >= days_needed;
 
-/** What the list goes by, or how long it takes until it can go by something. */
+/** Describes the sales history behind the shopping list, or how long it will take to have enough. */
 export function describeKnown(known: Known): string {
   if (isEnoughKnown(known)) {
     const weeks = Math.floor(known.days_known / known.days_needed);
@@ -31,7 +31,7 @@ export function describeKnown(known: Known): string {
   });
 }
 
-/** Until when there is something left: a day, since nobody knows the hour. */
+/** Describes when the stock will run out. It names only a day, because the forecast is not more precise. */
 export function describeLasting(hours: number | null | undefined, nowMs: number): string {
   if (hours === null || hours === undefined || hours === 0) return "";
   if (hours < 24) return t`may run out within a day`;
@@ -41,7 +41,7 @@ export function describeLasting(hours: number | null | undefined, nowMs: number)
 
 const LARGER: Readonly<Record<string, string>> = { ml: "l", g: "kg" };
 
-/** As on a shopping list: `1.5 l`, not `1,500 ml`. */
+/** Formats a quantity for a shopping list: `1.5 l` instead of `1,500 ml`. */
 export function formatPurchase({ amount, unit }: Quantity): string {
   const larger = LARGER[unit];
   return formatQuantity(

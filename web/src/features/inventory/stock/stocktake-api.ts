@@ -14,10 +14,10 @@ import { parseWallClock } from "~/lib/time";
 
 export type Stocktake = StocktakeAnswer;
 
-/** Below the stock's, so that the bar's stream keeps both true: colleagues count at the same time. */
+/** This key is nested under the stock's, so that stream events also refresh it while colleagues count. */
 export const stocktakeKey = (bar: string) => ["stock", bar, "stocktake"];
 
-/** The stocktake that goes on, whoever of the staff began it; null if none does. */
+/** Loads the stocktake in progress, whoever started it, or null if there is none. */
 export function useOpenStocktake(bar: string) {
   return useQuery({
     queryKey: stocktakeKey(bar),
@@ -28,7 +28,7 @@ export function useOpenStocktake(bar: string) {
   });
 }
 
-/** The last ones in which something was counted, newest first. */
+/** Loads the latest finished stocktakes that have counts, newest first. */
 export function useFinishedStocktakes(bar: string) {
   return useQuery({
     queryKey: [...stocktakeKey(bar), "finished"],
@@ -36,7 +36,7 @@ export function useFinishedStocktakes(bar: string) {
       const { items } = await unwrap(listStocktakes({ path: { bar }, query: { limit: 10 } }));
       return items.filter(({ finished_at, lines }) => finished_at !== null && lines.length > 0);
     },
-    gcTime: 0, // Right after a stocktake, the one before must not show in its place.
+    gcTime: 0, // A cached list would show the previous stocktake as the latest.
   });
 }
 
@@ -61,7 +61,7 @@ export interface OrderInTheWay {
   number: number;
 }
 
-/** The orders that hold more than was counted, if that is what was wrong. */
+/** Returns the orders that reserve more than was counted, if that is why the count was refused. */
 export function ordersInTheWay(error: unknown): OrderInTheWay[] {
   const orders = error instanceof ApiProblem ? error.body.orders : undefined;
   return Array.isArray(orders) ? (orders as OrderInTheWay[]) : [];
@@ -79,7 +79,7 @@ export function useForecast(bar: string) {
   return useQuery({ queryKey: ["stock", bar, "forecast"], queryFn: () => unwrap(getStockForecast({ path: { bar } })) });
 }
 
-/** The shelf at a moment, in the words of `<input type="datetime-local">`; empty: now. */
+/** Loads the stock at a time given in `<input type="datetime-local">` format. An empty string means now. */
 export function usePastStock(bar: string, moment: string) {
   const at = parseWallClock(moment) ?? undefined;
   return useQuery({

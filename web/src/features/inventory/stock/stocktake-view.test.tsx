@@ -15,7 +15,7 @@ const counted = vi.fn();
 const stocktake = () => ({ id: "1", finished_at: finishedAt, lines });
 
 async function answer(request: Request | string): Promise<Response> {
-  if (typeof request === "string") return new Response(new ReadableStream()); // A stream that says nothing.
+  if (typeof request === "string") return new Response(new ReadableStream()); // An event stream that stays silent.
   const quantity = { amount: onHand, unit: "ml", base: Number(onHand) * 1000, base_unit: "ul" };
   const ingredient = { id: "2", name: "Gin", unit: "ml", tracking: "exact", pack: null, stock: { on_hand: quantity } };
   if (request.method === "POST") {
@@ -73,7 +73,7 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-it("shows what a colleague has counted meanwhile, until somebody types", async () => {
+it("shows a colleague's new count until the user types their own", async () => {
   const { place, queryClient, field, type, close } = openPage();
   const count = async (amount: string) => {
     onHand = amount;
@@ -96,7 +96,7 @@ it("offers Finish beside the count, before the list of ingredients", async () =>
   close();
 });
 
-it("keeps a count that found no network over a closed page, and then says it once", async () => {
+it("keeps an offline count after the page closes, and sends it once on return", async () => {
   isReachable = false;
   const before = openPage();
   await before.type("450,5");
@@ -115,7 +115,7 @@ it("keeps a count that found no network over a closed page, and then says it onc
   after.close();
 });
 
-it("asks to look again where drinks went out before the count could arrive", async () => {
+it("asks for a recount if drinks were sold before an offline count was sent", async () => {
   isReachable = false;
   const before = openPage();
   await before.type("450");
@@ -133,7 +133,7 @@ it("asks to look again where drinks went out before the count could arrive", asy
   after.close();
 });
 
-it("says so where a colleague has finished before a count could arrive", async () => {
+it("warns if a colleague finished the stocktake before an offline count was sent", async () => {
   isReachable = false;
   const { place, queryClient, type, press, close } = openPage();
   await type("450");

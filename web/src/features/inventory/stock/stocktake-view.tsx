@@ -9,12 +9,12 @@ import { Shelf } from "./shelf";
 import { useOpenStocktake, useStartStocktake } from "./stocktake-api";
 import { VarianceView } from "./variance-view";
 
-/** A stocktake, from its start to the shelf. */
+/** The stocktake page, which starts a stocktake or continues the one in progress. */
 export function StocktakeView({ bar }: { bar: string }) {
   const stocktake = useOpenStocktake(bar);
   const ingredients = useIngredients(bar);
   const start = useStartStocktake(bar);
-  // Who has just finished sees the result first; who comes to count, the button.
+  // After finishing a stocktake, the user sees its result first. Otherwise the start button comes first.
   const [wasCounting, setWasCounting] = useState(false);
   if (stocktake.data && !wasCounting) setWasCounting(true);
   if (stocktake.isPending || ingredients.isPending) return <Skeleton rows={6} label={t`Loading stock`} />;

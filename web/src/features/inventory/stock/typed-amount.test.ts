@@ -8,6 +8,6 @@ it.each([
   ["22,5", "ml", true],
   ["0.125", "g", true],
   ["1.125", "kg", true],
-])("accepts %s %s: %s", (typed, unit, isAccepted) => {
+])("validates the amount %s %s as accepted=%s", (typed, unit, isAccepted) => {
   expect(new RegExp(`^(?:${amountInput(unit).pattern})$`, "u").test(typed)).toBe(isAccepted);
 });

@@ -3,7 +3,7 @@ import { t } from "@lingui/core/macro";
 const DECIMAL = String.raw`\d+([.,]\d{1,6})?`;
 const GROUPED = String.raw`[1-9]\d{0,2}[.,]\d{3}$`;
 
-/** For a field that takes an amount with a point or a comma. `1,500` ml or g is refused: it would be read as 1.5. */
+/** Input props for an amount with a decimal point or comma. `1,500` ml or g is rejected, as it would mean 1.5. */
 export function amountInput(unit = "") {
   return {
     inputMode: "decimal",
@@ -13,5 +13,5 @@ export function amountInput(unit = "") {
   } as const;
 }
 
-/** As the API takes it. */
+/** Converts a typed amount to the API's format. */
 export const readAmount = (typed: string) => typed.trim().replace(",", ".");

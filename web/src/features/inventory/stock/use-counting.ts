@@ -10,10 +10,10 @@ import { stocktakeKey, type Stocktake } from "./stocktake-api";
 
 const RETRY_MS = 5_000;
 
-/** Why a count is not on the books yet: an answer of the bar, or that the shelf has changed since. */
+/** The reason why a count is not recorded: a server error, or `look` if the stock has changed since. */
 export type Trouble = ApiProblem | "look";
 
-/** Keeps what is counted on this device until the bar has it, over lost networks and closed pages. */
+/** Stores counts on this device until the server records them, so that they survive outages and reloads. */
 export function useCounting(bar: string, stocktake: Stocktake) {
   const queryClient = useQueryClient();
   const [counts, setCounts] = useState(() => readKeptCounts(bar, stocktake.id));
@@ -51,13 +51,13 @@ export function useCounting(bar: string, stocktake: Stocktake) {
       const body = { counts: [{ ingredient_id: id, ...count.seen }], reject_order_ids: rejectOrderIds };
       const counted = await unwrap(countStock({ path, body }));
       queryClient.setQueryData(stocktakeKey(bar), counted);
-      if (latest.current.counts[id]?.seen === count.seen) keep(id, null); // Unless it was changed meanwhile.
+      if (latest.current.counts[id]?.seen === count.seen) keep(id, null); // Keep a count that was edited since.
       await queryClient.invalidateQueries({ queryKey: ["stock", bar] });
     },
     [bar, keep, queryClient, stocktake.id],
   );
 
-  /** Sends all that waits, one after the other. What the bar refuses stays, with its reason. */
+  /** Sends the queued counts one at a time. A refused count is kept with its reason. */
   const sendAll = useCallback(async () => {
     if (isSending.current) return;
     isSending.current = true;
@@ -70,7 +70,7 @@ export function useCounting(bar: string, stocktake: Stocktake) {
         try {
           await send(...next);
         } catch (error) {
-          if (!isFinalRefusal(error)) return; // Asked again in a moment.
+          if (!isFinalRefusal(error)) return; // It will be retried shortly.
           keep(next[0], { ...next[1], state: "typed" }, error);
         }
       }

@@ -10,7 +10,7 @@ import { useCurrency } from "./api";
 import { formatDelta, signOf } from "./movement-words";
 import { useFinishedStocktakes } from "./stocktake-api";
 
-/** What a finished stocktake found, the largest loss first. */
+/** Shows a finished stocktake's variances, with the largest loss first. */
 export function VarianceView({ bar }: { bar: string }) {
   const finished = useFinishedStocktakes(bar).data ?? [];
   const currency = useCurrency(bar);
