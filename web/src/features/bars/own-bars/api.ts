@@ -10,7 +10,7 @@ export interface OwnBar {
   role: string;
 }
 
-/** What a bar has sold since its day began. */
+/** A bar's sales in the current business day. */
 export interface Today {
   sold: number;
   orders: number;
@@ -20,7 +20,7 @@ export interface Today {
 
 const ASK_AGAIN_MS = 60_000;
 
-/** The figures of today, for each bar; undefined where they are not known, or not for this person. */
+/** Loads today's sales for each bar. An entry is undefined if it has not loaded or the user may not see it. */
 export function useToday(bars: readonly OwnBar[]): (Today | undefined)[] {
   return useQueries({
     queries: bars.map(({ slug, role }) => ({
@@ -43,7 +43,7 @@ export function useToday(bars: readonly OwnBar[]): (Today | undefined)[] {
   }).map(({ data }) => data);
 }
 
-/** Together, one sum for each currency: nobody adds euros to yen. */
+/** Sums the revenue separately for each currency. */
 export function addUpRevenue(todays: readonly (Today | undefined)[]): { currency: string; revenueMinor: number }[] {
   const sums = new Map<string, number>();
   for (const today of todays)

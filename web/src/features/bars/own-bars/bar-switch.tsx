@@ -9,12 +9,12 @@ import { samePageAt } from "./same-page";
 import styles from "./bar-switch.module.css";
 
 interface BarSwitchProps {
-  /** The slug or the id in the address. */
+  /** The bar's slug or id, as it appears in the URL. */
   bar: string;
   bars: readonly { id: string; slug: string; name: string }[];
 }
 
-/** From a page of one bar to the same page of another. */
+/** Switches to the same page of another bar. */
 export default function BarSwitch({ bar, bars }: BarSwitchProps) {
   const router = useRouter();
   const current = bars.find(({ id, slug }) => bar === slug || bar === id);

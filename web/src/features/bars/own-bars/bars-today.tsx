@@ -8,7 +8,7 @@ function describeToday({ sold, orders }: Today): string {
   return plural(orders, { one: `${drinks} in # order`, other: `${drinks} in # orders` });
 }
 
-/** All bars of one account, with what each has sold today. */
+/** Lists an account's bars with today's sales. */
 export function BarsToday({ bars }: { bars: readonly OwnBar[] }) {
   const todays = useToday(bars);
   const sums = addUpRevenue(todays).filter(({ revenueMinor }) => revenueMinor !== 0);

@@ -6,6 +6,6 @@ it.each([
   ["/", ""],
   ["/stock", "/stock"],
   ["/stock/0199c82c", "/stock"],
-])("goes from %s of one bar to %s of the other", (from, to) => {
+])("switching bars maps the path %s to %s", (from, to) => {
   expect(samePageAt(`/work/${"night-owl"}${from}`, "day-owl")).toBe(`/work/${"day-owl"}${to}`);
 });

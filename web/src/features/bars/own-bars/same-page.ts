@@ -1,4 +1,4 @@
-/** `/work/night-owl/stock/1234` at another bar: its stock, for what is deeper is of one bar only. */
+/** Returns the same top-level staff page at another bar. Deeper segments are dropped, as they belong to one bar. */
 export function samePageAt(pathname: string, slug: string): string {
   const [, work, , page] = pathname.split("/");
   return ["", work, slug, ...(page ? [page] : [])].join("/");

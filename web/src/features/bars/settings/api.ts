@@ -9,12 +9,12 @@ export type Bar = BarAnswer;
 export type PictureRole = "logo" | "photograph";
 export type TranslatedText = TranslatedTextAnswer;
 
-/** What guests read at this bar. */
+/** Loads the bar's menu as guests see it. */
 export function useMenuInShort(bar: string) {
   return useQuery({ queryKey: ["settings", bar, "menu"], queryFn: () => unwrap(getMenu({ path: { bar } })) });
 }
 
-/** Gives the bar a picture, or takes it away: null. */
+/** Sets one of the bar's pictures from a file, or removes it if the file is null. */
 export function useChangeBarPicture(bar: string, role: PictureRole) {
   const queryClient = useQueryClient();
   return useMutation({
@@ -38,12 +38,12 @@ export function useTranslations(bar: string) {
   });
 }
 
-/** Saves what was typed for one language, beside what others have translated meanwhile. */
+/** Saves the typed translations for one language, and keeps concurrent changes by others. */
 export function useSaveTranslations(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({
     mutationFn: async ({ locale, names }: { locale: string; names: Names }) => {
-      const query = { consistency: "linearizable" } as const; // The API takes all of them as a whole.
+      const query = { consistency: "linearizable" } as const; // The API replaces all translations at once.
       const { items } = await unwrap(listTranslations({ path: { bar }, query }));
       return unwrap(translateMenu({ path: { bar }, body: { items: applyNames(items, locale, names) } }));
     },

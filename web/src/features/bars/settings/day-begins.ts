@@ -21,15 +21,15 @@ const longDay = localized(
   (locale) => new Intl.DateTimeFormat(locale, { weekday: "long", day: "numeric", month: "long", timeZone: "UTC" }),
 );
 
-/** The full hours to choose from, and the one that a program may have set. */
+/** Returns the options for the start of the business day: whole hours, plus a custom time set through the API. */
 export function dayBegins(now: string): (readonly [string, string])[] {
   const times = HOURS.includes(now) ? HOURS : [...HOURS, now].toSorted();
   return times.map((time) => [time, time === "00:00" ? t`Midnight` : formatTimeOfDay(time)]);
 }
 
-/** The day from which on it counts, in words, as long as that day is today or still to come. */
+/** Formats the date on which a new day start takes effect, or returns null if that date has passed. */
 export function changesFrom(day: string | null, timeZone: string, nowMs: number): string | null {
-  // Canada writes dates as the API does.
+  // The en-CA locale formats dates as YYYY-MM-DD, like the API.
   const today = new Intl.DateTimeFormat("en-CA", {
     timeZone,
     year: "numeric",

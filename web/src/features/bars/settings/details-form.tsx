@@ -10,13 +10,13 @@ import { useBar, useChangeBar } from "~/lib/bar";
 import type { BarKind } from "~/lib/bar-kind";
 import { fieldError } from "~/lib/field-error";
 
-/** Browsers leave out UTC, and may know the bar's zone by another name. */
+/** Lists the time zones. UTC and the current one are added, because browsers omit UTC and may use other aliases. */
 function timezones(current: string) {
   const names = new Set([...Intl.supportedValuesOf("timeZone"), "UTC", current]);
   return [...names].toSorted().map((name) => [name, name.replaceAll("_", " ")] as const);
 }
 
-/** The bar's name, time zone and kind, and what cannot be changed. */
+/** Edits the bar's name, time zone and kind, and shows its read-only details. */
 export function DetailsForm({ bar }: { bar: string }) {
   const [edits, setEdits] = useState<{ name?: string; timezone?: string; kind?: BarKind }>({});
   const { data } = useBar(bar);

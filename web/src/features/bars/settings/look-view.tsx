@@ -15,9 +15,9 @@ import { useChangeBarPicture, type Bar, type PictureRole } from "./api";
 import { MenuPreview } from "./menu-preview";
 import styles from "./look.module.css";
 
-const FIRST_COLOR = "#7c2230"; // What the picker begins with: the site's own accent.
+const FIRST_COLOR = "#7c2230"; // The colour picker starts at the site's default accent.
 
-/** What makes the menu this bar's, and readable for its guests. */
+/** The page for the menu's branding and translations. */
 export function LookView({ bar }: { bar: string }) {
   const { data, isPending, error, refetch } = useBar(bar);
   if (isPending) return <Skeleton rows={4} label={t`Loading branding`} />;

@@ -8,7 +8,7 @@ import styles from "./look.module.css";
 
 const DRINKS_SHOWN = 3;
 
-/** The beginning of the menu as guests see it, while the colour is still being chosen. */
+/** Previews the top of the guests' menu in the colour that is being chosen. */
 export function MenuPreview({ bar, color }: { bar: Bar; color: string | null }) {
   const menu = useMenuInShort(bar.slug);
   const section = menu.data?.sections[0];

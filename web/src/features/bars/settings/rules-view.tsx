@@ -11,10 +11,10 @@ import { showToast } from "~/components/toasts";
 import { describeError } from "~/lib/problem";
 import { useOrderingRules, useSaveLimits, useUnblockCustomer, type Limits } from "./rules-api";
 
-const MAXIMUMS = { open_drinks_max: 200, line_quantity_max: 100, guest_quantity_max: 1000 }; // The API's own bounds.
+const MAXIMUMS = { open_drinks_max: 200, line_quantity_max: 100, guest_quantity_max: 1000 }; // The API's limits.
 type Count = keyof typeof MAXIMUMS;
 
-/** Who may order, and how much. */
+/** The settings for who may order, and how much. */
 export function RulesView({ bar }: { bar: string }) {
   const { data, isPending, error, refetch } = useOrderingRules(bar);
   if (isPending) return <Skeleton rows={4} label={t`Loading settings`} />;

@@ -21,7 +21,7 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-it("says what becomes of the night, and since when", async () => {
+it("explains which day night orders count towards, and when a change takes effect", async () => {
   const sent = vi.fn();
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", async (request: Request) => {

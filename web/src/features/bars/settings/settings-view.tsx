@@ -11,7 +11,7 @@ import { changesFrom, dayBegins } from "./day-begins";
 
 const onError = (problem: unknown) => showToast(describeError(problem), { isBad: true });
 
-/** When the bar's day begins, said as what becomes of the night; and party mode. */
+/** The settings for the start of the business day and for party mode. */
 export function SettingsView({ bar }: { bar: string }) {
   const { data, isPending, error, refetch } = useBar(bar);
   const set = useChangeBar(bar);

@@ -13,14 +13,14 @@ import { useMenuInShort, useSaveTranslations, useTranslations, type TranslatedTe
 import { missingFirst, nameIn, type Names } from "./translations";
 import styles from "./look.module.css";
 
-const NAME_LENGTH_MAX = 100; // The bar refuses longer ones.
+const NAME_LENGTH_MAX = 100; // This matches the API's limit.
 
-/** What sections and ingredients are called in other languages. */
+/** Edits the translations of section and ingredient names. */
 export function TranslationsView({ bar }: { bar: string }) {
   const menu = useMenuInShort(bar);
   const translations = useTranslations(bar);
   const reader = useLanguage();
-  const own = useBar(bar).data?.look.language ?? reader; // Who has not said it writes as they read.
+  const own = useBar(bar).data?.look.language ?? reader; // The default is the user's own language.
   const others = LANGUAGES.filter((language) => language !== own);
   const [locale, setLocale] = useState<string | null>(null);
   const texts = useMemo(() => {
@@ -67,9 +67,9 @@ interface NamesFormProps {
 function NamesForm({ bar, locale, texts, items }: NamesFormProps) {
   const [typed, setTyped] = useState<Names>({});
   const save = useSaveTranslations(bar);
-  // The order of when the page was opened: a row must not move away from who types in it.
+  // Sort the rows only once, so that a row does not move while the user types in it.
   const [rows] = useState(() => missingFirst(texts, (text) => nameIn(items, text, locale) !== ""));
-  // A drink may be called "constructor", which every object has.
+  // Use `hasOwn`, because a name such as "constructor" is a property of every object.
   const shown = (text: string) => (Object.hasOwn(typed, text) ? typed[text] : nameIn(items, text, locale));
   const missing = rows.filter((text) => shown(text) === "").length;
   const count = Object.keys(typed).length;

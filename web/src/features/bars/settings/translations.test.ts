@@ -4,7 +4,7 @@ import { applyNames, missingFirst, nameIn } from "./translations";
 const GIN = { text: "Gin", translations: [{ locale: "es", name: "Ginebra" }] };
 const SOURS = { text: "Sours", translations: [{ locale: "de", name: "Saures" }] };
 
-it("changes one language and leaves what others have translated", () => {
+it("updates one language's translations and keeps those of other languages", () => {
   const changed = applyNames([GIN, SOURS], "de", { gin: " Wacholder ", Sours: "", Lime: "Limette", Rum: "" });
   expect(changed).toEqual([
     { text: "Gin", translations: [...GIN.translations, { locale: "de", name: "Wacholder" }] },
@@ -14,6 +14,6 @@ it("changes one language and leaves what others have translated", () => {
   expect(nameIn(changed, "Lime", "es")).toBe("");
 });
 
-it("begins with what is missing", () => {
+it("sorts untranslated texts first", () => {
   expect(missingFirst(["Sours", "Gin", "Lime"], (text) => text === "Sours")).toEqual(["Gin", "Lime", "Sours"]);
 });

@@ -1,17 +1,17 @@
 import type { TranslatedText } from "./api";
 
-/** What was typed, by the text that it translates; empty: no translation. */
+/** The typed translations, keyed by the original text. An empty string means no translation. */
 export type Names = Readonly<Record<string, string>>;
 
-const keyOf = (text: string) => text.toLowerCase(); // The bar finds texts whatever their case.
+const keyOf = (text: string) => text.toLowerCase(); // The server matches texts case-insensitively.
 
-/** What `text` is called in `locale`; empty if nobody has said it. */
+/** Returns the translation of `text` in `locale`, or an empty string if there is none. */
 export function nameIn(items: readonly TranslatedText[], text: string, locale: string): string {
   const item = items.find((other) => keyOf(other.text) === keyOf(text));
   return item?.translations.find((translation) => translation.locale === locale)?.name ?? "";
 }
 
-/** All translations with those of `names` in `locale` as typed. The others stay as they are. */
+/** Applies the typed `names` to `locale`, and keeps all other translations. */
 export function applyNames(items: readonly TranslatedText[], locale: string, names: Names): TranslatedText[] {
   const typed = new Map(Object.entries(names).map(([text, name]) => [keyOf(text), { text, name: name.trim() }]));
   const known = new Set(items.map(({ text }) => keyOf(text)));
@@ -26,7 +26,7 @@ export function applyNames(items: readonly TranslatedText[], locale: string, nam
     .filter(({ translations }) => translations.length > 0);
 }
 
-/** What is missing comes first; the rest stays in the order of the menu. */
+/** Sorts untranslated texts first, and otherwise keeps the menu's order. */
 export function missingFirst(texts: readonly string[], isTranslated: (text: string) => boolean): string[] {
   return [...texts.filter((text) => !isTranslated(text)), ...texts.filter(isTranslated)];
 }

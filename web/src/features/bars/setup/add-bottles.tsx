@@ -15,7 +15,7 @@ import { NO_DRAFT, type Kind } from "./shelf-draft";
 const LEFT_OUT = "-";
 const NAMED_MAX = 8;
 
-/** `choice` is the id of a kind, or a group for a bottle of no kind. */
+/** A bottle to add. `choice` is the id of its kind, or a group if it matches no kind. */
 interface Row {
   name: string;
   choice: string;
@@ -54,11 +54,11 @@ function requestOf({ name, choice, abv, packs, sizeMl }: Row): BottleRequest {
 interface AddBottlesProps {
   bar: string;
   kinds: readonly Kind[];
-  /** Without a name, the dialog takes a list. */
+  /** The bottle's name. If undefined, the dialog accepts a list of bottles. */
   name: string | undefined;
   /** The kind that the host has already chosen for that name. */
   kind: string | undefined;
-  /** Gets the ids of the kinds that the host chose. */
+  /** Called with the ids of the kinds that the host chose. */
   onAdded?(ids: readonly string[]): void;
   onClose(): void;
 }

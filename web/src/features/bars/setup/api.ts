@@ -3,10 +3,10 @@ import { createBar, proposeSlug } from "~/client/sdk.gen";
 import type { BarRequest } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 
-const TYPING_PAUSE_MS = 250; // Nobody wants the address of half a word.
+const TYPING_PAUSE_MS = 250; // The debounce delay, which avoids a request in the middle of a word.
 const OPEN_DRINKS_MAX = 20; // A round for a large table, but not the bar's whole stock.
 
-/** The free address that the server would give a bar of that name; undefined until it has said. */
+/** Returns the unused slug that the server would give a bar with this name, or undefined while it loads. */
 export function useFreeSlug(name: string): string | undefined {
   const wanted = name.trim();
   const { data } = useQuery({
@@ -23,11 +23,11 @@ export function useFreeSlug(name: string): string | undefined {
 }
 
 interface NewBar extends Omit<BarRequest, "slug"> {
-  /** As its owner typed it; null: of the name. */
+  /** The slug that the owner typed, or null to derive it from the name. */
   address: string | null;
 }
 
-/** Opens a bar at the address that `useFreeSlug` tells. The profile then names the bar. */
+/** Creates a bar with the slug from `useFreeSlug`. The user's profile then lists the bar. */
 export function useOpenBar() {
   const queryClient = useQueryClient();
   return useMutation({
@@ -42,7 +42,7 @@ export function useOpenBar() {
   });
 }
 
-/** After ingredients or drinks have changed. */
+/** Refetches the queries that depend on ingredients or drinks. */
 export function refreshGoods(queryClient: QueryClient): Promise<unknown> {
   return Promise.all(
     ["menu", "stock", "drinks", "bar"].map((queryKey) => queryClient.invalidateQueries({ queryKey: [queryKey] })),

@@ -15,7 +15,7 @@ import styles from "./bar-setup.module.css";
 import { deviceTimezone, guessCurrency } from "./currencies";
 import { CurrencyField } from "./currency-field";
 
-/** Opens a bar: a name is enough, the rest is guessed and can be changed. */
+/** Creates a bar. Only the name is required; the other fields have guessed defaults. */
 export function CreateBarForm({ onDone }: { onDone?(slug: string): void }) {
   const isAllowed = useProfile().data?.may_open_bar !== false;
   const policy = usePolicies().bar_opening;

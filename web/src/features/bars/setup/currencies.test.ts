@@ -15,11 +15,11 @@ it.each([
   ["¥", "JPY"],
   ["yuan", "CNY"],
   ["zloty", "PLN"],
-])("finds %s", (words, code) => {
+])("finds a currency by the search text %s", (words, code) => {
   expect(findCurrencies(listCurrencies(["de-DE"]), words).map((one) => one.code)).toContain(code);
 });
 
-it("puts the currency of that code before those with the letters in their names", () => {
+it("ranks an exact currency code above matches in names", () => {
   expect(findCurrencies(listCurrencies(["en-GB"]), "all")[0]?.code).toBe("ALL");
 });
 
@@ -33,6 +33,6 @@ it.each([
   ["UTC", "en-GB", "GBP"],
   ["UTC", "ja", "JPY"],
   ["Antarctica/Troll", "en-AQ", "EUR"],
-])("expects in %s with a browser in %s: %s", (timezone, language, code) => {
+])("for the time zone %s and the language %s, guesses the currency %s", (timezone, language, code) => {
   expect(guessCurrency(timezone, [language])).toBe(code);
 });

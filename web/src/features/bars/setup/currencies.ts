@@ -3,15 +3,15 @@ import { fold } from "~/lib/fold";
 
 export interface Currency {
   code: string;
-  /** In the language of the browser. */
+  /** The currency's name in the browser's language. */
   name: string;
-  /** What it is found by, folded: code, name here and in English, and the sign on its notes. */
+  /** The folded search text: the code, the local and English names, and the symbol. */
   words: string;
 }
 
 /**
- * Currencies of several countries, or with a rival of the same beginning. Every other code begins
- * with its country's (ISO 4217), so no table is needed for it.
+ * The countries of currencies that are shared, or whose code has an ambiguous prefix. Every other code starts with its
+ * country's code (ISO 4217), so it needs no entry.
  */
 const SHARED: Readonly<Record<string, string>> = {
   AUD: "CC CX KI NF NR TV",
@@ -38,7 +38,7 @@ const BY_REGION = new Map([
   ...Object.entries(SHARED).flatMap(([code, regions]) => regions.split(" ").map((region) => [region, code] as const)),
 ]);
 
-/** Every currency that a bar can count in, by name. */
+/** Lists all supported currencies, sorted by name. */
 export function listCurrencies(languages: readonly string[] = navigator.languages): Currency[] {
   const names = new Intl.DisplayNames([...languages], { type: "currency" });
   const english = new Intl.DisplayNames("en", { type: "currency" });
@@ -48,7 +48,7 @@ export function listCurrencies(languages: readonly string[] = navigator.language
   }).toSorted((a, b) => a.name.localeCompare(b.name, [...languages]));
 }
 
-/** Those with `words` in what they are found by; a whole code comes first. */
+/** Returns the currencies that match `words`, with an exact code match first. */
 export function findCurrencies(currencies: readonly Currency[], words: string): Currency[] {
   const wanted = fold(words.trim());
   return currencies
@@ -65,7 +65,7 @@ function signOf(code: string): string {
   return parts.find(({ type }) => type === "currency")?.value ?? "";
 }
 
-/** What the bar probably counts in: by where the device is, or else by its language. */
+/** Guesses the bar's currency from the device's time zone, or else from its language. */
 export function guessCurrency(timezone: string, languages: readonly string[] = navigator.languages): string {
   return BY_REGION.get(guessRegion(timezone, languages) ?? "") ?? "EUR";
 }
@@ -75,16 +75,16 @@ export function guessRegion(timezone: string, languages: readonly string[] = nav
   const spoken = languages
     .map((language) => new Intl.Locale(language).maximize().region)
     .filter((region) => region !== undefined);
-  // Nearly everybody is where their language is at home: that saves asking for two hundred countries.
+  // Try the regions of the browser's languages first, which usually avoids checking two hundred countries.
   return [...spoken, ...BY_REGION.keys()].find((region) => hasTimezone(region, timezone)) ?? spoken[0];
 }
 
-/** Where the device says it is, as a time zone of the IANA database. */
+/** Returns the device's IANA time zone. */
 export function deviceTimezone(): string {
   return new Intl.DateTimeFormat().resolvedOptions().timeZone;
 }
 
-/** Whether clocks there show that time; never, where the browser cannot tell (Firefox). */
+/** Whether the region uses this time zone. Always false in browsers without `getTimeZones` (Firefox). */
 function hasTimezone(region: string, timezone: string): boolean {
   const locale = new Intl.Locale(`und-${region}`) as Intl.Locale & { getTimeZones?: () => string[] | undefined };
   return locale.getTimeZones?.()?.includes(timezone) ?? false;

@@ -10,7 +10,7 @@ interface CurrencyFieldProps {
   onChange(code: string): void;
 }
 
-/** One of all currencies, found by code, name or sign. */
+/** A currency picker that searches by code, name or symbol. */
 export function CurrencyField({ value, onChange }: CurrencyFieldProps) {
   const id = useId();
   const [isOpen, setIsOpen] = useState(false);

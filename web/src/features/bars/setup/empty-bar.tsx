@@ -3,7 +3,7 @@ import { ButtonLink } from "~/components/button";
 import { EmptyState } from "~/components/states";
 import styles from "./empty-bar.module.css";
 
-/** A bar without drinks: three ways to its menu. */
+/** The empty state of a bar without drinks, which offers three ways to create the menu. */
 export function EmptyBar({ bar, isOwner }: { bar: string; isOwner: boolean }) {
   if (!isOwner)
     return (

@@ -11,7 +11,7 @@ interface OpeningLevelProps {
   onChange(packs: string): void;
 }
 
-/** The amount of the kind that was ticked last. It is in the footer so that no chip moves. */
+/** Sets the amount of the most recently ticked kind. It is in the footer so that no chip moves. */
 export function OpeningLevel({ name, pack, packs = String(pack.count), onChange }: OpeningLevelProps) {
   const amount = describePacks(Number(packs), pack);
   return (

@@ -5,7 +5,7 @@ import { NO_DRAFT, type Kind } from "./shelf-draft";
 const kind = (id: string, ingredients: string[]) =>
   ({ id, ingredients, in_stock: true, allergens_declared: false, typical_allergens: [] }) as unknown as Kind;
 
-it("asks once about limes that also give the lime juice", () => {
+it("asks only once about the allergens of limes and the lime juice made from them", () => {
   const kinds = [kind("Lime", ["limes"]), kind("Lime juice", ["limes"]), kind("Gin", []), kind("Vodka", [])];
   expect(checkableIds(kinds, NO_DRAFT)).toEqual(["Lime", "Gin", "Vodka"]);
 });

@@ -20,7 +20,7 @@ interface ShelfAllergensProps {
 
 function undeclaredOf(kinds: readonly Kind[], draft: Draft): Kind[] {
   const undeclared = kinds.filter((kind) => isTicked(draft, kind) && !kind.allergens_declared);
-  // Limes are also the ingredient of lime juice, and have one label.
+  // Kinds that share an ingredient, such as limes and lime juice, need only one declaration.
   const firstWith = (name: string) => undeclared.find(({ ingredients }) => ingredients.includes(name));
   return undeclared.filter(
     (kind) => kind.ingredients.length === 0 || kind.ingredients.some((name) => firstWith(name) === kind),

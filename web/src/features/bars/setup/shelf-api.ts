@@ -20,7 +20,7 @@ import { refreshGoods } from "./api";
 import { deviceTimezone, guessRegion } from "./currencies";
 import { idsOf, NO_DRAFT, type Draft } from "./shelf-draft";
 
-/** What the shelf would make with these ticks. The previous result stays on screen until the next is here. */
+/** Loads the drinks that can be made with the ticked kinds. The previous result stays visible while it loads. */
 export function useShelf(bar: string, draft: Draft, find = "") {
   const language = matchLanguage([useLanguage()]);
   const query = { add: idsOf(draft, true).join(), remove: idsOf(draft, false).join(), find, language };
@@ -28,16 +28,16 @@ export function useShelf(bar: string, draft: Draft, find = "") {
     queryKey: ["stock", bar, "shelf", query],
     queryFn: ({ signal }) => unwrap(getShelf({ path: { bar }, query, signal })),
     placeholderData: keepPreviousData,
-    gcTime: 0, // One result for every tick and every letter.
+    gcTime: 0, // Every tick and keystroke would add a cache entry.
   });
 }
 
 interface FoundKinds {
   found: readonly string[] | null;
   isUncertain: boolean;
-  /** The search text, if it is certainly the name of a bottle of this kind. */
+  /** Returns the search text if it is certainly the name of a bottle of this kind. */
   ownName(id: string): string | undefined;
-  /** The kind that the search text may be a bottle of. Adding that bottle needs its ABV. */
+  /** The kind that the searched bottle may belong to. Adding that bottle requires its ABV. */
   doubtfulKind: string | null;
 }
 
@@ -108,7 +108,7 @@ export function useSaveShelf(bar: string) {
   });
 }
 
-/** The server tells a price by its place in the request; the host knows it by what they typed. */
+/** Describes a failed save. A price error quotes the typed price, because the server gives only its index. */
 export function describeFailure(error: unknown, drinks: readonly ClassicRequest[] = []): string {
   if (error instanceof ApiProblem)
     for (const [place, { price }] of drinks.entries()) {

@@ -10,21 +10,21 @@ const KINDS = [
   kind("Lime wheel", { tracked: true }),
 ];
 
-it("ticks what a kind gives, but never what is tracked", () => {
+it("ticking a kind also ticks the kinds derived from it, except tracked ones", () => {
   expect(changeOf(tick(NO_DRAFT, KINDS, ["Lime"], true), KINDS)?.add).toEqual(["Lime", "Lime juice"]);
 });
 
-it("has nothing to save after a tick is taken back, not even its barcode or its allergen check", () => {
+it("unticking a kind also discards its barcode and allergen check, leaving nothing to save", () => {
   const ticked = { ...tick(NO_DRAFT, KINDS, ["Lime"], true), scanned: { "96385074": "Lime" }, checked: ["Lime"] };
   expect(changeOf(ticked, KINDS)).toMatchObject({ scanned: [{ id: "Lime" }], allergens_checked: ["Lime"] });
   expect(changeOf(tick(ticked, KINDS, ["Lime"], false), KINDS)).toBeNull();
 });
 
-it("removes only what was in stock", () => {
+it("removes only the unticked kinds that were in stock", () => {
   expect(changeOf(tick(NO_DRAFT, KINDS, ["Gin", "Lime"], false), KINDS)?.remove).toEqual(["Gin"]);
 });
 
-it("tracks what is ticked, at the level chosen for it", () => {
+it("starts tracking a ticked kind at its chosen level", () => {
   const draft = { ...tick(NO_DRAFT, KINDS, ["Lime"], true), levels: { Lime: "4", Vodka: "0.5" } };
   expect(changeOf(draft, KINDS)).toMatchObject({ track: true, levels: [{ id: "Lime", packs: "4" }] });
 });

@@ -2,14 +2,14 @@ import type { ShelfKindAnswer, ShelfRequest } from "~/client/types.gen";
 
 export type Kind = ShelfKindAnswer;
 
-/** What the host has changed on the shelf and not saved yet, by the id of the kind. */
+/** The host's unsaved changes to the shelf, by kind id. */
 export interface Draft {
   ticks: Readonly<Record<string, boolean>>;
   /** The kind of each barcode that the bar does not know yet. */
   scanned: Readonly<Record<string, string>>;
-  /** Those whose allergens were compared with the label. */
+  /** The kinds whose allergens the host has checked against the label. */
   checked: readonly string[];
-  /** The number of bottles or fruit, where it is not the usual one. */
+  /** The number of bottles or fruit, if it differs from the default. */
   levels: Readonly<Record<string, string>>;
   /** The bottle's own name, where the host searched for one and then ticked its kind. */
   names: Readonly<Record<string, string>>;
@@ -21,7 +21,10 @@ export function isTicked(draft: Draft, kind: Kind): boolean {
   return draft.ticks[kind.id] ?? kind.in_stock;
 }
 
-/** Limes bring their juice along, and take it away again. A tracked kind follows its quantity instead. */
+/**
+ * Ticks or unticks kinds along with those derived from them, such as limes and lime juice. Tracked kinds are skipped,
+ * because their quantity decides.
+ */
 export function tick(draft: Draft, kinds: readonly Kind[], ids: readonly string[], isThere: boolean): Draft {
   const wanted = new Set(
     kinds.flatMap(({ id, gives, tracked }) => (ids.includes(id) && !tracked ? [id, ...gives] : [])),
@@ -35,14 +38,14 @@ export function tick(draft: Draft, kinds: readonly Kind[], ids: readonly string[
   return { ...draft, ticks };
 }
 
-/** In a stable order, so that the same ticks are the same query. */
+/** Returns the ticked or unticked ids, sorted so that the same ticks give the same query key. */
 export function idsOf({ ticks }: Draft, isThere: boolean): string[] {
   return Object.keys(ticks)
     .filter((id) => ticks[id] === isThere)
     .toSorted();
 }
 
-/** What to save; null if nothing. Barcodes, checks and levels of what was unticked again are dropped. */
+/** Builds the save request, or null if nothing changed. Barcodes, checks and levels of unticked kinds are dropped. */
 export function changeOf(draft: Draft, kinds: readonly Kind[]): ShelfRequest | null {
   const there = new Set(kinds.filter((kind) => isTicked(draft, kind)).map(({ id }) => id));
   const change = {
@@ -59,7 +62,7 @@ export function changeOf(draft: Draft, kinds: readonly Kind[]): ShelfRequest | n
   return { ...change, ...(bottles.length > 0 && { bottles }), track: true };
 }
 
-/** Gives a ticked kind the name that the host typed, or takes an earlier one away. */
+/** Sets the host's own name for a ticked kind, or removes it. */
 export function nameBottle(draft: Draft, id: string, name: string | undefined): Draft {
   const { [id]: _before, ...names } = draft.names;
   return { ...draft, names: name === undefined ? names : { ...names, [id]: name } };

@@ -22,14 +22,14 @@ function describeTypical({ typical_allergens: allergens, typical_abv_permille: a
 
 interface MakeableProps {
   shelf: ShelfAnswer;
-  /** Ids of those that the host does not want on the menu. */
+  /** The ids of the drinks that the host does not want on the menu. */
   skipped: ReadonlySet<string>;
-  /** Null where drinks have no prices. */
+  /** Null if the bar's drinks have no prices. */
   prices: { usual: string; own: Readonly<Record<string, string>>; onChange(id: string, text: string): void } | null;
   onSkip(skipped: ReadonlySet<string>): void;
 }
 
-/** What the shelf makes; all of it goes on the menu unless it is unticked. */
+/** Lists the drinks that the shelf can make. Each goes on the menu unless it is unticked. */
 export function Makeable({ shelf, skipped, prices, onSkip }: MakeableProps) {
   const drinks = shelf.classics.filter(({ missing }) => missing.length === 0);
   if (drinks.length === 0) return <NothingYet />;
@@ -92,7 +92,7 @@ interface PurchasesProps {
   onHave(ids: readonly string[]): void;
 }
 
-/** What is one bottle away, by bottle and the best first; then the rest of the library. */
+/** Lists the drinks that need one more bottle, grouped by bottle with the most useful first, then all others. */
 export function Purchases({ shelf, onHave }: PurchasesProps) {
   const { kinds, classics, purchases } = shelf;
   const near = new Set(purchases.flatMap(({ unlocks }) => unlocks));

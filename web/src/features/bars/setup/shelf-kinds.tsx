@@ -11,7 +11,7 @@ import { AddBottles } from "./add-bottles";
 import { useFoundKinds } from "./shelf-api";
 import { isTicked, type Draft, type Kind } from "./shelf-draft";
 
-const SEARCH_LENGTH_MAX = 100; // The API refuses more.
+const SEARCH_LENGTH_MAX = 100; // This matches the API's limit.
 
 function nameGroups(): [Kind["group"], string][] {
   return [
@@ -25,7 +25,7 @@ function nameGroups(): [Kind["group"], string][] {
   ];
 }
 
-/** The bar's own name for it, where that is a brand, and why it cannot be ticked. */
+/** Returns a kind's hint: the bar's brand names for it, and the reason if it cannot be ticked. */
 function hintOf({ name, id, ingredients, tracked, in_stock: isThere }: Kind): string {
   const brands = ingredients.filter((own) => own !== name && own !== id);
   return joinNames(tracked && !isThere ? [...brands, t`tracked in Stock`] : brands);
@@ -64,11 +64,11 @@ interface ShelfKindsProps {
   draft: Draft;
   scanButton: ReactNode;
   onTick(ids: readonly string[], isThere: boolean, ownName?: string): void;
-  /** The dialog that adds bottles is opening. */
+  /** Called when the dialog for adding bottles opens. */
   onAdd(): void;
 }
 
-/** What one can have, the usual first. Only a search or "Show all" moves a chip, so a thumb never misses. */
+/** Shows the kinds as chips, common ones first. Only a search or "Show all" moves them, to avoid mistaken taps. */
 export function ShelfKinds({ bar, kinds, draft, scanButton, onTick, onAdd }: ShelfKindsProps) {
   const [sought, setSought] = useState("");
   const [showsAll, setShowsAll] = useState(false);

@@ -19,13 +19,13 @@ interface ShelfScanProps {
   kinds: readonly Kind[];
   draft: Draft;
   Scanner: Scanner;
-  /** `code` is null if the bar knows it already. */
+  /** `code` is null if the bar already knows the barcode. */
   onFound(kind: Kind, code: string | null, ownName?: string): void;
-  /** The dialog that adds a bottle is opening. */
+  /** Called when the dialog for adding a bottle opens. */
   onAdd(): void;
 }
 
-/** There is no list of the world's barcodes on a node: the host names each bottle once. */
+/** Adds bottles by barcode. The server has no barcode database, so the host identifies each bottle once. */
 export function ShelfScan({ bar, kinds, draft, Scanner, onFound, onAdd }: ShelfScanProps) {
   const [isOpen, setIsOpen] = useState(false);
   const [adding, setAdding] = useState<{ name: string; kind: string; code: string | null } | null>(null);

@@ -22,16 +22,16 @@ import { TrackingOffer } from "./tracking-offer";
 
 interface ShelfViewProps {
   bar: string;
-  /** Only a bar without drinks is offered party mode here: elsewhere it would make them all free. */
+  /** Party mode is offered only if the bar has no drinks, because it would make existing drinks free. */
   isEmpty: boolean;
   /** The list of what is in stock, which bartenders see too. */
   levels: ReactNode;
   Scanner: Scanner;
-  /** The drinks are on the menu. */
+  /** Called once the drinks are on the menu. */
   onDone(): void;
 }
 
-/** Tick what you have, see what it makes, and put that on the menu. */
+/** The shelf page: the host ticks their bottles, sees the drinks that they make, and adds those to the menu. */
 export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewProps) {
   const [draft, setDraft] = useState(NO_DRAFT);
   const [chosenTab, setTab] = useState<"levels" | "add" | "makeable" | "purchases" | null>(null);
@@ -50,7 +50,7 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
     const trouble = error ?? own.error ?? stock.error;
     if (trouble === null) return <Skeleton rows={6} label={t`Loading menu and stock`} />;
     const retry = () => {
-      // Ticks that the bar refuses, because their stock is tracked by now, would be refused for ever.
+      // The server always refuses a tick whose stock has since become tracked, so discard the draft.
       if (isFinalRefusal(error)) setDraft(NO_DRAFT);
       void Promise.all([refetch(), own.refetch(), stock.refetch()]);
     };

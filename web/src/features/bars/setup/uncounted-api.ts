@@ -7,7 +7,7 @@ import { refreshGoods } from "./api";
 const PAGE_SIZE = 200;
 const PAGES_MAX = 10; // 2,000 ingredients.
 
-/** The ingredients that the bar has already. */
+/** Loads the bar's existing ingredients. */
 export function useKept(bar: string) {
   return useQuery({
     queryKey: ["stock", bar, "kept"],
@@ -19,13 +19,13 @@ export function useKept(bar: string) {
   });
 }
 
-/** Nothing was ever counted here, so that all drinks with these ingredients are sold out. */
+/** Returns the tracked ingredients if none of them has any stock, which leaves all their drinks sold out. */
 export function findUncounted(ingredients: readonly IngredientAnswer[]): IngredientAnswer[] {
   const counted = ingredients.filter(({ tracking }) => tracking === "exact");
   return counted.some(({ stock }) => stock.on_hand.base > 0) ? [] : counted;
 }
 
-/** From now on these are there until somebody says that they ran out. Safe to repeat for the rest. */
+/** Treats the ingredients as available until staff mark them as out. Safe to repeat after a partial failure. */
 export function useHaveAll() {
   const queryClient = useQueryClient();
   return useMutation({

@@ -13,7 +13,7 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-it("takes all that nobody has counted for present, by one tap, and asks no more", async () => {
+it("marks all uncounted ingredients as available with one tap, and then hides the prompt", async () => {
   const tracking: Record<string, string> = { gin: "exact", lime: "exact" };
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", async (request: Request) => {

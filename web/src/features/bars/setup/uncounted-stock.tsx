@@ -10,7 +10,7 @@ import styles from "./uncounted-stock.module.css";
 
 const NAMED_MAX = 6;
 
-/** Asks once what a bar has whose stock nobody has counted: until then its menu is sold out. */
+/** Prompts a bar that has never counted its stock, because its menu is sold out until it does. */
 export function UncountedStock({ bar }: { bar: string }) {
   const kept = useKept(bar);
   const haveAll = useHaveAll();

@@ -23,7 +23,7 @@ export function useStaff(bar: string) {
   });
 }
 
-/** Only owners may see them. */
+/** Loads the bar's invitations, which only owners may see. */
 export function useInvitations(bar: string, isOwner: boolean) {
   return useQuery({
     queryKey: ["staff", bar, "invitations"],
@@ -32,7 +32,7 @@ export function useInvitations(bar: string, isOwner: boolean) {
   });
 }
 
-/** One change of the staff; whatever it is, the lists are read anew. */
+/** Runs a staff mutation, and then refetches the staff lists. */
 function useStaffChange<Input, Output>(bar: string, change: (input: Input) => Promise<Output>) {
   const queryClient = useQueryClient();
   return useMutation({
@@ -61,7 +61,7 @@ export function useRemove(bar: string) {
   );
 }
 
-/** The newest lines of the audit log, page by page. */
+/** The filters of the audit log, which loads in pages, newest first. */
 export type AuditFilter = Pick<NonNullable<ListAuditEventsData["query"]>, "topic" | "q" | "q_means">;
 
 export function useAudit(bar: string, filter: AuditFilter) {
@@ -75,7 +75,7 @@ export function useAudit(bar: string, filter: AuditFilter) {
   });
 }
 
-/** Uses up an invitation. The account may be a merchant's from now on, so it is asked for anew. */
+/** Redeems an invitation, and refetches the account, because its role may have changed to merchant. */
 export function useJoin(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({
@@ -84,7 +84,7 @@ export function useJoin(bar: string) {
   });
 }
 
-/** The path at which an invitation is accepted. The code is behind the #, so no server ever logs it. */
+/** Returns an invitation's link. The code is in the URL fragment, so that no server logs it. */
 export function invitationLink(bar: string, code: string): string {
   return `/join/${encodeURIComponent(bar)}#${code}`;
 }

@@ -17,7 +17,7 @@ function translateEdits(value: string): string {
   return value.replaceAll(/\b(added|voided|wasted|remade)(?= \d+ ×)/g, words);
 }
 
-/** The fields that people know, with their labels. A field without a format is only said to have changed. */
+/** The fields to show, with their labels. A field without a format is reported as changed, without values. */
 function listFields(currency: string): Readonly<Record<string, readonly [label: string, format?: Format]>> {
   const money: Format = (minor) => formatMoney(Number(minor), currency);
   const kinds = {
@@ -89,17 +89,17 @@ function listFields(currency: string): Readonly<Record<string, readonly [label: 
   };
 }
 
-/** The sentence already says these when they are the only change. */
+/** If one of these fields is the only change, the event's sentence already describes it. */
 const SAID_ALONE = new Set(["is_eighty_sixed", "is_out", "is_paused"]);
 
-/** "Price: €9.00 → €9.50". Internal fields and values are left out. */
+/** Formats an event's changes, as in "Price: €9.00 → €9.50". Internal fields and values are omitted. */
 export function describeChanges({ action, changes }: AuditEvent, currency: string): string[] {
   if (changes.length === 1 && SAID_ALONE.has(changes[0]?.field ?? "")) return [];
   const fields = listFields(currency);
   const itemsFirst = changes.toSorted((a, b) => Number(b.field === "lines") - Number(a.field === "lines"));
   return itemsFirst.flatMap(({ field, before, after }) => {
     const [name, format] = fields[field] ?? [];
-    if (name === undefined || (action === "correct_tab" && field === "kind")) return []; // The sentence has the kind.
+    if (name === undefined || (action === "correct_tab" && field === "kind")) return []; // The sentence names the kind.
     if (format === undefined || before === after) return t`${name} changed`;
     const [old, now] = [before && format(before), after && format(after)];
     if (old === now) return [];

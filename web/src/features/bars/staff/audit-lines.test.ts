@@ -50,11 +50,11 @@ it.each([
     ["Ada gave a comp on tab #2", "Items: 1 × Negroni", "Amount: 9.00 EUR"],
   ],
   [event("do_something_new", "", [["some_field", "a", "b"]]), ["Ada made a change"]],
-])("words event %# plainly", (one, line) => {
+])("describes audit event %# in plain words", (one, line) => {
   expect(lines(one)).toEqual([line]);
 });
 
-it("makes one line of all that a saved shelf records, and keeps other actions apart", () => {
+it("groups the events of saving a shelf into one line, and keeps other actions separate", () => {
   expect(
     lines(
       event("commit_recipes", "", [["drinks_added", "", "18"]]),

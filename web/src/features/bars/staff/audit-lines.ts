@@ -13,7 +13,7 @@ export interface Activity {
 }
 
 const NAMES_MAX = 12;
-/** Between the commands of one request or one form. People are slower. */
+/** The longest gap between the commands of one request or form. Separate user actions are further apart. */
 const GAP_MS_MAX = 2_000;
 
 /** The steps of saving a shelf, a menu or an ingredient. The first one that occurs names the activity. */
@@ -36,7 +36,7 @@ function belongTogether(one: AuditEvent, other: AuditEvent): boolean {
   return one.actor_id === other.actor_id && gapMs <= GAP_MS_MAX && stepOf(one) >= 0 && stepOf(other) >= 0;
 }
 
-/** The events, newest first, as one line for each thing that somebody did. */
+/** Groups audit events into one line per user action, newest first. */
 export function listActivities(events: readonly AuditEvent[], currency: string): Activity[] {
   const groups: [AuditEvent, ...AuditEvent[]][] = [];
   for (const event of events) {

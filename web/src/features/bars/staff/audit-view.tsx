@@ -17,7 +17,7 @@ type Topic = NonNullable<AuditFilter["topic"]> | "all";
 const TYPING_MS = 300;
 const SEARCH_LENGTH_MAX = 100;
 
-/** Who changed what, newest first. */
+/** The audit log, which shows who changed what, newest first. */
 export function AuditView({ bar }: { bar: string }) {
   const [topic, setTopic] = useState<Topic>("all");
   const [typed, setTyped] = useState("");

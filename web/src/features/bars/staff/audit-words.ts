@@ -89,13 +89,13 @@ export function findActions(text: string): string[] {
     .map(([code]) => code);
 }
 
-/** Their target is the actor, or a shift number that nobody knows. */
+/** These actions are shown without their target, which is the actor or an internal shift number. */
 const SELF_EXPLANATORY = new Set(["join_staff", "open_till", "move_cash", "close_till"]);
 
-/** Whatever a command creates gets the command's id, and so does its audit event. */
+/** Whether the event created its target. A new object and its audit event both get the command's id. */
 export const isAddition = ({ id, target_id }: AuditEvent) => id === target_id;
 
-/** More exact words, where the changes tell what an action was for. */
+/** Returns a more specific description if the event's changes show what the action did. */
 function nameOutcome(event: AuditEvent): string | undefined {
   const { action, changes } = event;
   const after = (field: string) => changes.find((change) => change.field === field)?.after;
@@ -120,7 +120,7 @@ function nameOutcome(event: AuditEvent): string | undefined {
   return words[action === "transition_order" ? `status=${after("status")}` : only];
 }
 
-/** What follows the person's name: "added a drink: Negroni", "opened tab #4". */
+/** Returns the text that follows the person's name, such as "added a drink: Negroni" or "opened tab #4". */
 export function describeAction(event: AuditEvent): string {
   const { action, target_kind: kind, target_name: name } = event;
   // A newer node may record an action that this page does not know yet.

@@ -9,7 +9,7 @@ import { PinPad } from "./pin-pad";
 interface ColleaguesProps {
   bar: string;
   onDone?: () => void;
-  /** Below the names. */
+  /** Rendered below the list of names. */
   children?: ReactNode;
 }
 
@@ -24,7 +24,7 @@ export function Colleagues({ bar, onDone, children }: ColleaguesProps) {
     ) : (
       <Skeleton rows={2} label={t`Loading staff`} />
     );
-  // One's own PIN unlocks the device, or turns its lock on.
+  // The current user is listed if they need their PIN to unlock the device or to enable its lock.
   const needsOwnPin = data.lock_after_s > 0 && !data.locks_in_s;
   const listed = data.staff.filter(({ account_id }) => needsOwnPin || account_id !== ownId);
   const chosen = listed.find(({ account_id }) => account_id === chosenId);

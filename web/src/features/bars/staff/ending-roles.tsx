@@ -11,7 +11,7 @@ const onError = (error: unknown) => showToast(describeError(error), { isBad: tru
 const describeRevoked = ({ display_name: name }: Colleague) =>
   t`Invitations, webhooks and any payment provider that ${name} set up will be removed.`;
 
-/** Promotes at once. A demotion asks first, because it revokes things. */
+/** The action that changes a colleague's role. Only a demotion needs confirmation, because it revokes access. */
 export function useChangeRoleAction(bar: string, one: Colleague): Action {
   const changeRole = useChangeRole(bar);
   const { account_id, display_name: name } = one;

@@ -11,7 +11,7 @@ import { Colleagues } from "./colleagues";
 const REPORT_EVERY_MS = 10_000; // A third of the shortest idle time.
 const USES = ["pointerdown", "keydown", "wheel"] as const;
 
-/** Tells the server that somebody is at the device. A refusal means that it has locked meanwhile. */
+/** Reports user activity to the server. A refusal means that the session has already locked. */
 function useActivityReports(bar: string, isOn: boolean): void {
   const queryClient = useQueryClient();
   useEffect(() => {
@@ -34,7 +34,7 @@ function useActivityReports(bar: string, isOn: boolean): void {
 
 interface IdleLockProps {
   bar: string;
-  /** A way to sign in with a password instead. */
+  /** The control for signing in with a password instead. */
   signOut: ReactNode;
   children: ReactNode;
 }

@@ -10,7 +10,7 @@ import { describeError } from "~/lib/problem";
 import { useChangeRegister, useOwnCashier } from "~/lib/register-setup";
 import { PIN_INPUT } from "./pin-pad";
 
-/** Sets, unlocks or removes the PIN of whoever is signed in. */
+/** Sets, unlocks or removes the signed-in user's PIN. */
 export function OwnPinForm({ bar, onDone }: { bar: string; onDone(): void }) {
   const hasPin = typeof useOwnCashier(bar)?.pin_attempts_left === "number";
   const [typed, setTyped] = useState("");

@@ -7,7 +7,7 @@ import { useCharges } from "~/lib/charging";
 import { describeError } from "~/lib/problem";
 import { useChangeRegister, useRegisterSetup } from "~/lib/register-setup";
 
-/** What an owner lets one bartender do. */
+/** Lets an owner set one bartender's permissions. */
 export function Permissions({ bar, accountId }: { bar: string; accountId: string }) {
   const cashier = useRegisterSetup(bar).data?.staff.find(({ account_id }) => account_id === accountId);
   const change = useChangeRegister(bar, (may_close_till: boolean) =>

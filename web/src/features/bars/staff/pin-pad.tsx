@@ -16,7 +16,7 @@ export const PIN_INPUT = { type: "password", autoComplete: "off", pattern: "[0-9
 interface PinPadProps {
   bar: string;
   cashier: CashierAnswer;
-  /** Fetches how many attempts are left. */
+  /** Called after a wrong PIN, to refetch the number of attempts left. */
   onRefused(): Promise<unknown>;
   onDone?: (() => void) | undefined;
 }
@@ -31,7 +31,8 @@ export function PinPad({ bar, cashier, onRefused, onDone }: PinPadProps) {
     mutationFn: () => unwrap(switchStaff({ path: { bar }, body: { account_id, pin } })),
     onSuccess: ({ account }) => {
       onDone?.();
-      // Another account starts with nothing. The same one has a new session, with another scope and idle time.
+      // Another account starts with an empty cache. The same account must refetch, because its new session has a
+      // different scope and idle time.
       if (account.id === accountStore.get()?.id) void queryClient.invalidateQueries();
       rememberAccount(account);
     },

@@ -9,7 +9,7 @@ import { afterEach, expect, it, vi } from "vitest";
 import { client } from "~/client/client.gen";
 import { StaffView } from "./staff-view";
 
-// The router's store is CommonJS, which no alias reaches in tests: it asks React itself for hooks. These are Preact's.
+// The router's store is CommonJS, so in tests it bypasses the Preact alias and imports React. Give it Preact's hooks.
 createRequire(import.meta.url)("react")["__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE"].H = hooks;
 
 afterEach(() => {

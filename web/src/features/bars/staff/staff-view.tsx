@@ -25,7 +25,7 @@ import { SwitchStaff } from "./switch-staff";
 
 const nameRole = (role: StaffRole) => (role === "owner" ? t`Owner` : t`Bartender`);
 
-/** Who works at the bar; owners change it here. */
+/** Lists the bar's staff. Owners can also manage them here. */
 export function StaffView({ bar, accountId }: { bar: string; accountId: string }) {
   const staff = useStaff(bar);
   const invite = useInvite(bar);

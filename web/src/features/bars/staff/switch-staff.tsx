@@ -32,7 +32,7 @@ function Handover({ bar, onSetPin, onDone }: { bar: string; onSetPin(): void; on
   );
 }
 
-/** Says who works on this device, and hands it to a colleague. */
+/** Shows who is using this device, and lets a colleague take over. */
 export function SwitchStaff({ bar }: { bar: string }) {
   const name = useAccount()?.display_name ?? "";
   const [step, setStep] = useState<"switch" | "pin" | null>(null);

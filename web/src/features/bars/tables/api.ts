@@ -15,7 +15,7 @@ import { unwrap } from "~/lib/api";
 export type Table = TableAnswer;
 export type Guest = GuestAnswer;
 
-const REFRESH_MS = 30_000; // Codes change by themselves, and guests come without being announced.
+const REFRESH_MS = 30_000; // Codes rotate and guests join without a stream event.
 const GUESTS_SHOWN_MAX = 50;
 
 export function useTables(bar: string) {
@@ -34,7 +34,7 @@ export function useGuests(bar: string) {
   });
 }
 
-/** One change of the tables or their guests; whatever it is, both are read anew. */
+/** Runs a mutation of tables or their guests, and then refetches both. */
 function useTablesChange<Input, Output>(bar: string, change: (input: Input) => Promise<Output>) {
   const queryClient = useQueryClient();
   return useMutation({
@@ -57,7 +57,7 @@ export function useChangeCode(bar: string) {
   return useTablesChange(bar, ({ id }: Table) => unwrap(changeTableCode({ path: { bar, table_id: id } })));
 }
 
-/** From permanent to daily, or back. */
+/** Switches a table's code between permanent and daily. */
 export function useSwitchCodeKind(bar: string) {
   return useTablesChange(bar, ({ id, code_kind }: Table) =>
     unwrap(

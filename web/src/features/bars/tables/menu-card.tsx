@@ -87,7 +87,7 @@ function Card({
       <h3>{menu.bar.name}</h3>
       <ul>
         {drinks.map((drink) => {
-          // Paper outlasts a happy hour, and staff prices are not for guests.
+          // Print the regular price, because a card outlasts a happy hour and staff prices are not for guests.
           const price = menu.bar.party_mode ? 0 : (drink.regular_price_minor ?? drink.price_minor);
           return (
             <li key={drink.id}>

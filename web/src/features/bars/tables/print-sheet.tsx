@@ -9,11 +9,11 @@ import { describeExpiry, PrintedCode } from "./table-code";
 interface PrintSheetProps {
   bar: string;
   tables: readonly Table[];
-  /** When the codes were read, in milliseconds since 1970. */
+  /** The time when the codes were fetched, in Unix milliseconds. */
   readAt: number;
 }
 
-/** Opens the print dialog once the sheet shows the table that was asked for; null is all of them. */
+/** Opens the print dialog once the sheet has rendered the requested table. A null id means all tables. */
 export function usePrinting() {
   const [request, setRequest] = useState<{ onlyId: string | null }>();
   useEffect(() => {
@@ -29,7 +29,7 @@ export function usePrinting() {
   return { onlyId: request?.onlyId ?? null, printOnly: (onlyId: string | null) => setRequest({ onlyId }) };
 }
 
-/** Cards to cut out, four to a page. While this is on the page, the browser prints nothing else. */
+/** The printable table cards, four per page. While this is mounted, the browser prints nothing else. */
 export function PrintSheet({ bar, tables, readAt }: PrintSheetProps) {
   const barName = useBar(bar).data?.name;
   return createPortal(

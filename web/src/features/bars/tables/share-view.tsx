@@ -19,7 +19,7 @@ import { describeExpiry, linkOf, QrCode } from "./table-code";
 
 const onError = (error: unknown) => showToast(describeError(error), { isBad: true });
 
-/** How guests get to the menu: the QR code and link of the bar's first table, which a host never has to know about. */
+/** Shows the QR code and link to the menu. They belong to the bar's first table, which the host does not see. */
 export function ShareView({ bar, children }: { bar: string; children?: ReactNode }) {
   const tables = useTables(bar);
   const changeCode = useChangeCode(bar);
@@ -101,7 +101,7 @@ function CodeAndLink({ bar, table, readAt, origin }: InvitationProps & { origin:
   );
 }
 
-/** Creates one table for the whole bar: at once at home, and on request at a venue, which may want its own. */
+/** Creates one table for the whole bar: automatically at a home bar, and on request at a venue. */
 export function FirstTable({ bar }: { bar: string }) {
   const isHome = useIsHome(bar);
   const { mutate, isIdle, isError, isPending, error } = useCreateTable(bar);

@@ -12,11 +12,11 @@ import styles from "./tables.module.css";
 interface TableCodeProps {
   bar: string;
   table: Table;
-  /** When the code was read, in milliseconds since 1970. */
+  /** The time when the code was fetched, in Unix milliseconds. */
   readAt: number;
 }
 
-/** The link to send. It leads to the address in the QR code. */
+/** Returns a table's shareable link, which leads to the same page as its QR code. */
 export function linkOf(origin: string, bar: string, table: Table): string {
   if (table.short_code) return `${origin}/t#${table.short_code}`;
   return `${origin}/bars/${encodeURIComponent(bar)}/tables/${table.id}#${table.code}`;
@@ -31,7 +31,7 @@ export function describeExpiry({ code_kind, code_expires_at }: Table): string {
 
 /** `origin` comes from `SharedLink` or `PrintedLink`. */
 export function QrCode({ bar, table, readAt, origin }: TableCodeProps & { origin: string }) {
-  // An address of its own each time: a browser shows the picture that it has, whatever its headers say.
+  // The timestamp busts the cache, because browsers reuse an image with the same URL regardless of its headers.
   const query = new URLSearchParams({ origin, read: String(readAt) }).toString();
   const picture = `/api/v1/bars/${encodeURIComponent(bar)}/tables/${table.id}/qr?${query}`;
   return <img className={styles.qr} src={picture} width={200} height={200} alt={t`QR code for ${table.name}`} />;

@@ -15,12 +15,12 @@ interface TableRowProps {
   bar: string;
   isOwner: boolean;
   table: Table;
-  /** When the code was read, in milliseconds since 1970. */
+  /** The time when the code was fetched, in Unix milliseconds. */
   readAt: number;
   onPrint(): void;
 }
 
-/** A table and what staff do with it. A tap shows its code. */
+/** A table's row with its staff actions. Tapping it shows the table's code. */
 export function TableRow({ bar, isOwner, table, readAt, onPrint }: TableRowProps) {
   const [showsCode, setShowsCode] = useState(false);
   const [changeCode, switchKind] = [useChangeCode(bar), useSwitchCodeKind(bar)];

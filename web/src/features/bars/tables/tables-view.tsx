@@ -19,7 +19,7 @@ import { TableRow } from "./table-row";
 
 const onError = (error: unknown) => showToast(describeError(error), { isBad: true });
 
-/** Tables with their codes, and who sits there. */
+/** Lists the tables with their codes and guests. */
 export function TablesView({ bar, isOwner }: { bar: string; isOwner: boolean }) {
   const tables = useTables(bar);
   const { onlyId, printOnly } = usePrinting();
