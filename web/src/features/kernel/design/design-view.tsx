@@ -5,7 +5,7 @@ import { StaffKit } from "./staff-kit";
 import { Tokens } from "./tokens";
 import styles from "./design.module.css";
 
-/** Drinks whose glasses are drawn in all shapes, with and without ice. */
+/** Sample drinks that cover all glass shapes, with and without ice. */
 const DRINKS: readonly (readonly [name: string, ...ingredients: string[]])[] = [
   ["Negroni", "Gin", "Campari", "Red vermouth"],
   ["Daiquiri", "White rum", "Lime juice"],
@@ -16,8 +16,10 @@ const DRINKS: readonly (readonly [name: string, ...ingredients: string[]])[] = [
   ["Espresso Martini", "Vodka", "Espresso"],
 ];
 
-/** Everything that pages are made of, in every state: what a new page is built from, and looked at after a change.
- * For builders, so it speaks the language of the source. */
+/**
+ * A gallery of all components in every state, for building new pages and checking changes. It is for developers, so it
+ * is not translated.
+ */
 export function DesignView() {
   return (
     <div className={styles.design} lang="en" dir="ltr">

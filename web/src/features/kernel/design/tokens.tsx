@@ -1,6 +1,6 @@
 import styles from "./design.module.css";
 
-/** Text on the surface that it stands on: each pair keeps 4.5 to 1 in both themes. */
+/** Pairs of text and background colours. Each has a contrast ratio of at least 4.5:1 in both themes. */
 const PAIRS = [
   ["--text", "--page"],
   ["--text-muted", "--page"],
@@ -16,7 +16,7 @@ const PAIRS = [
 const SIZES = ["xs", "s", "m", "l", "xl", "2xl", "3xl", "4xl"] as const;
 const SPACES = ["3xs", "2xs", ...SIZES] as const;
 
-/** Names and values of `styles/tokens.css` as they are in the present theme. */
+/** Shows the names and values of `styles/tokens.css` in the current theme. */
 export function Tokens() {
   return (
     <section aria-labelledby="tokens">

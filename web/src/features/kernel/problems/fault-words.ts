@@ -2,7 +2,9 @@ import { t } from "@lingui/core/macro";
 import type { FaultCode, FaultValues } from "~/client/fault-codes.gen";
 import { formatQuantity } from "~/lib/quantity";
 
-/** What is wrong with a field, and what is allowed there. Examples stay as they have to be typed. */
+/**
+ * The message for each field error code. Examples of input are not translated, because they must be typed as shown.
+ */
 const WORDS: { [Code in FaultCode]: (values: Record<FaultValues[Code], string>) => string } = {
   required: () => t`This field is required.`,
   too_short: ({ min }) => t`Use at least ${min} characters.`,
@@ -48,7 +50,7 @@ const WORDS: { [Code in FaultCode]: (values: Record<FaultValues[Code], string>) 
   picture_too_large: ({ max }) => t`The image can’t be larger than ${max} megapixels.`,
 };
 
-/** Undefined for a code that only a newer server knows. */
+/** Returns a field error's message, or undefined for a code that only a newer server knows. */
 export function wordsForFault(code: string, values: Readonly<Record<string, string>>): string | undefined {
   const shown = { ...values };
   for (const bound of ["min", "max"]) {

@@ -15,14 +15,17 @@ beforeEach(async () => {
 
 afterEach(() => chooseLanguage("en"));
 
-it("says what is allowed in the reader's words and numbers, beside the field or below the form", () => {
+it("localizes a field error and its numbers, both beside the field and below the form", () => {
   expect(refusal(TOO_LARGE).messageAt("/amount")).toBe("Das Maximum ist 5.000 ml.");
   expect(describeError(refusal(TOO_LARGE))).toBe("Das Maximum ist 5.000 ml.");
 });
 
-it.each([{}, { code: "of_a_newer_server" }])("shows the server's English where it has no words: %o", (fault) => {
-  expect(refusal(fault).messageAt("/amount")).toBe("is too much");
-});
+it.each([{}, { code: "of_a_newer_server" }])(
+  "falls back to the server's English for an unknown error code: %o",
+  (fault) => {
+    expect(refusal(fault).messageAt("/amount")).toBe("is too much");
+  },
+);
 
 it("leaves English field errors to the server", async () => {
   await chooseLanguage("en");

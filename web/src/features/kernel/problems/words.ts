@@ -93,7 +93,7 @@ const WORDS: Readonly<Record<string, () => string>> = {
   mail_not_configured: () => t`No mail server is set up. An administrator can add one.`,
   staff_required: () => t`Only staff and administrators can receive these alerts.`,
   webhook_limit_reached: () => t`You’ve reached the webhook limit. Remove one first.`,
-  // What the site's administrator has decided.
+  // Errors that result from the site administrator's policies.
   account_disabled: () => t`This account has been disabled. Contact this site’s administrator.`,
   administrator_required: () => t`Only this site’s administrators can do this.`,
   bar_opening_closed: () => t`This site isn’t accepting new bars.`,
@@ -162,12 +162,12 @@ export function wordsForCode(said: ApiProblem | Partial<FieldProblem>): string |
   // The provider gives its reason in English only.
   if (said.code === "provider_failed") return `${words} ${said.detail}`;
   if (words !== undefined && said.code !== "validation_failed") return words;
-  // Not every form has a place beside each field.
+  // Include the field errors, because not every form can show them beside the fields.
   const faults = new Set(said.errors.flatMap((fault) => wordsForCode(fault) ?? []));
   return faults.size > 0 ? [...faults].join(" ") : words;
 }
 
-/** For pages with forms: from their first moment, and whichever language the visit began in. */
+/** Enables translated error messages. Pages with forms call it on load, whatever the current language. */
 export function tellProblemsInOwnWords(): void {
   translateProblems(wordsForCode);
 }
