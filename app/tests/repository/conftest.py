@@ -1,4 +1,4 @@
-"""An open database per test, on the shared server."""
+"""Fixtures that give each test its own open database on the shared PostgreSQL server."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -13,7 +13,7 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 
 @pytest.fixture
 async def database(postgres_dsn: str) -> AsyncIterator[Database]:
-    """Bootstrapped, empty, its log loaded."""
+    """An empty, bootstrapped database whose log is loaded."""
     opened = await Database.open(postgres_dsn)
     await opened.bootstrap(IDENTITY, CONF_STATE, log_begins_after=0)
     await opened.log.load()
@@ -23,7 +23,7 @@ async def database(postgres_dsn: str) -> AsyncIterator[Database]:
 
 @pytest.fixture
 async def joiner(joiner_dsn: str) -> AsyncIterator[Database]:
-    """A second member, which joined and knows nothing yet."""
+    """The database of a second member, which has joined but has received no data yet."""
     opened = await Database.open(joiner_dsn)
     await opened.join(IDENTITY.cluster_id, "node-4")
     await opened.log.load()
@@ -33,7 +33,7 @@ async def joiner(joiner_dsn: str) -> AsyncIterator[Database]:
 
 @pytest.fixture(scope="session")
 def stopped_data_dir(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A data directory that initdb has made; copying it is faster than making another one."""
+    """An initialized data directory. Copying it is faster than running initdb again."""
     data_dir = tmp_path_factory.mktemp("stopped-postgres")
 
     async def make() -> None:

@@ -1,4 +1,4 @@
-"""A member, and one plausible entity of each kind with every optional part filled in."""
+"""An example member identity, and one entity of each kind with every optional field set."""
 
 import uuid
 
@@ -204,7 +204,7 @@ def build_order(
 def build_movement(
     id: str, *, ingredient_id: str = GIN_ID, at_ms: int = 1_700_000_000_500, bar_id: str = BAR_ID
 ) -> StockMovement:
-    """A bottle received."""
+    """A stock movement that receives one bottle."""
     return StockMovement(
         id=id,
         bar_id=bar_id,
@@ -228,7 +228,7 @@ def build_alert(
     opened_at_ms: int = 1_700_000_000_700,
     bar_id: str = BAR_ID,
 ) -> Alert:
-    """Low stock of gin."""
+    """A low-stock alert for gin."""
     return Alert(
         id=id,
         bar_id=bar_id,
@@ -247,7 +247,7 @@ def build_alert(
 
 
 def build_bar(id: str = BAR_ID, name: str = "Night Owl") -> Bar:
-    """A bar that has served already."""
+    """A bar that has already taken orders."""
     return Bar(
         id=id,
         slug=f"bar-{id[-12:]}",
@@ -267,7 +267,7 @@ def build_bar(id: str = BAR_ID, name: str = "Night Owl") -> Bar:
 def build_idempotency_record(
     key: str = "order-1", *, created_at_ms: int = 1_700_000_100_000
 ) -> IdempotencyRecord:
-    """The kept answer of a request; its bytes are not text."""
+    """A stored response whose bytes are not valid text."""
     return IdempotencyRecord(CUSTOMER_ID, key, "ab" * 32, b"\x00\xff\x01answer", created_at_ms)
 
 
@@ -502,4 +502,4 @@ _EXAMPLES: tuple[Entity, ...] = (
     PaymentLink(BAR_ID, BAR_ID, BAR_ID, 9, 1, "cs_1", "https://pay.invalid", 5),
 )
 ONE_OF_EACH = tuple(sorted(_EXAMPLES, key=lambda row: list(TABLES).index(row.KIND)))
-"""In the order of the tables."""
+"""One example entity of each kind, in the order of `TABLES`."""

@@ -1,4 +1,4 @@
-"""A member with state worth copying, and the way of a snapshot from one member to another."""
+"""Helpers that fill a member's database and transfer its snapshot to another member."""
 
 import hashlib
 from collections.abc import Sequence
@@ -19,12 +19,12 @@ LOG_TIME_MS = 1_700_000_200_000
 CONF = ConfState((11, 12), learners=(13,))
 STATE_HASH = b"\x07" * 32
 MOVEMENTS = 1500
-"""Enough rows for more than one piece."""
+"""Enough rows for a snapshot of more than one chunk."""
 EVENT = Event("order.placed", numbered_id(1), "", False, {"number": 17})
 
 
 def many_rows() -> tuple[Entity, ...]:
-    """One of each kind, and a table that needs several pieces."""
+    """Returns one row of each kind, plus enough stock movements for several chunks."""
     movements = [
         msgspec.structs.replace(build_movement(numbered_id(n)), reason="reason " * 50)
         for n in range(1000, 1000 + MOVEMENTS)
@@ -33,7 +33,7 @@ def many_rows() -> tuple[Entity, ...]:
 
 
 async def fill(database: Database, rows: Sequence[Entity]) -> None:
-    """A log of 7 entries, of which 6 are applied, their effect being `rows`."""
+    """Writes a log of 7 entries, and flushes `rows` as the state after the first 6."""
     entries = tuple(Entry(1 if i < 5 else SNAPSHOT_TERM, i, b"command") for i in range(1, 8))
     hard_state = HardState(SNAPSHOT_TERM, 11, SNAPSHOT_INDEX)
     await database.log.append([StorageAppend(entries, hard_state, ())])
@@ -44,7 +44,7 @@ async def fill(database: Database, rows: Sequence[Entity]) -> None:
 
 
 async def export(database: Database) -> tuple[SnapshotMeta, list[bytes]]:
-    """A whole snapshot in memory."""
+    """Reads a whole snapshot into memory."""
     reader = await database.snapshots.open_snapshot()
     pieces = [piece async for piece in reader.chunks()]
     await reader.close()
@@ -52,12 +52,12 @@ async def export(database: Database) -> tuple[SnapshotMeta, list[bytes]]:
 
 
 def sha256_of(pieces: Sequence[bytes]) -> bytes:
-    """What the sender tells at the end."""
+    """Returns the checksum that the sender transmits after the last chunk."""
     return hashlib.sha256(b"".join(pieces)).digest()
 
 
 async def stage(database: Database, meta: SnapshotMeta, pieces: Sequence[bytes]) -> None:
-    """Takes a whole snapshot in, short of installing it."""
+    """Receives a whole snapshot without installing it."""
     staged = await database.snapshots.stage(meta)
     for piece in pieces:
         await staged.write(piece)
@@ -65,5 +65,4 @@ async def stage(database: Database, meta: SnapshotMeta, pieces: Sequence[bytes])
 
 
 async def all_rows(database: Database) -> list[Entity]:
-    """The whole state."""
     return [row async for row in database.state.all_rows()]

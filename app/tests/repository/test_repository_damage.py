@@ -1,4 +1,4 @@
-"""What is damage, and what only looks like it."""
+"""Database corruption is detected, and is not confused with other startup failures."""
 
 import os
 import shutil
@@ -49,14 +49,18 @@ def pg_data(tmp_path: Path) -> Path:
         ("echo shared_preload_libraries = absent >> postgresql.conf", None),
     ],
 )
-def test_only_damage_is_called_so(pg_data: Path, mishap: str, said: str | None) -> None:
+def test_find_damage_reports_corruption_but_not_permission_or_config_errors(
+    pg_data: Path, mishap: str, said: str | None
+) -> None:
     subprocess.run(["sh", "-ec", mishap], cwd=pg_data, check=True)
     found = find_damage(pg_data.parent)
     shutil.rmtree(pg_data)
     assert found is None if said is None else said in str(found)
 
 
-def test_two_copies_are_kept_and_none_goes_unless_a_sound_one_is_known(tmp_path: Path) -> None:
+def test_old_damaged_copies_are_pruned_to_two_but_never_by_the_set_aside_script(
+    tmp_path: Path,
+) -> None:
     for _ in range(9):
         (tmp_path / "postgres").mkdir()
         assert Path(set_database_aside(tmp_path)).is_dir()
@@ -70,7 +74,7 @@ def test_two_copies_are_kept_and_none_goes_unless_a_sound_one_is_known(tmp_path:
 
 
 @pytest.mark.anyio
-async def test_a_running_server_has_its_damage_found_before_anybody_meets_it(pg_data: Path) -> None:
+async def test_scrubber_finds_bad_checksums_missing_files_and_lost_pages(pg_data: Path) -> None:
     server = await EmbeddedPostgres.start(pg_data.parent)
     try:
         sql(
@@ -104,7 +108,7 @@ async def test_a_running_server_has_its_damage_found_before_anybody_meets_it(pg_
 
 
 @pytest.mark.anyio
-async def test_half_of_a_restored_backup_is_no_damage(postgres_dsn: str) -> None:
+async def test_half_restored_database_can_be_cleared(postgres_dsn: str) -> None:
     database = await Database.open(postgres_dsn)
     await database.join(1, "node-1")
     await database.found()

@@ -1,4 +1,4 @@
-"""Opening a database: safe settings, one process, the right owner, or a clear refusal."""
+"""Opening a database requires safe settings, an exclusive lock and the right identity."""
 
 import asyncio
 import os
@@ -40,7 +40,7 @@ WRITER = Path(__file__).with_name("log_writer_process.py")
 
 @pytest.fixture
 async def unsafe_server(tmp_path: Path, stopped_data_dir: Path) -> AsyncIterator[EmbeddedPostgres]:
-    """A server of this test's own, whose settings it may spoil."""
+    """A private server whose settings the test may change."""
     shutil.copytree(stopped_data_dir, tmp_path, symlinks=True, dirs_exist_ok=True)
     server = await EmbeddedPostgres.start(tmp_path)
     yield server
@@ -83,10 +83,10 @@ async def test_a_server_on_macos_that_leaves_commits_in_the_drive_cache_is_refus
         await Database.open(f"{postgres_dsn}&search_path=public,pg_catalog")
 
 
-async def test_a_server_without_checksums_is_refused_until_it_has_some(
+async def test_server_without_checksums_is_refused_until_they_are_enabled(
     tmp_path: Path, stopped_data_dir: Path
 ) -> None:
-    """By the command that the refusal names."""
+    """The test enables checksums with the command from the error message."""
     shutil.copytree(stopped_data_dir, tmp_path, symlinks=True, dirs_exist_ok=True)
     disable = await asyncio.create_subprocess_exec(
         find_bin_dir() / "pg_checksums",
@@ -201,7 +201,7 @@ async def test_bootstrap_refuses_a_database_with_a_log(postgres_dsn: str) -> Non
 
 
 @pytest.mark.parametrize("other", [Identity(7, 12, "node-2"), Identity(8, 11, "node-1")])
-async def test_the_database_of_somebody_else_is_refused(
+async def test_database_of_another_member_or_cluster_is_refused(
     database: Database, postgres_dsn: str, other: Identity
 ) -> None:
     await database.close()
@@ -212,14 +212,16 @@ async def test_the_database_of_somebody_else_is_refused(
     await (await Database.open(postgres_dsn, expect=IDENTITY)).close()
 
 
-async def test_a_database_of_nobody_is_fine_whoever_is_expected(postgres_dsn: str) -> None:
+async def test_database_without_an_identity_opens_for_any_member(postgres_dsn: str) -> None:
     database = await Database.open(postgres_dsn, expect=IDENTITY)
 
     assert await database.identity() is None
     await database.close()
 
 
-async def test_a_refused_open_leaves_nothing_behind(database: Database, postgres_dsn: str) -> None:
+async def test_refused_open_leaves_no_connection_behind(
+    database: Database, postgres_dsn: str
+) -> None:
     await database.close()
     await execute(
         postgres_dsn, "INSERT INTO schema_migration (version, name, checksum) VALUES (99, 'x', 'y')"
@@ -246,7 +248,7 @@ async def test_a_refused_open_leaves_nothing_behind(database: Database, postgres
         "not a dsn",
     ],
 )
-async def test_no_server_is_unavailable_and_says_why(dsn: str) -> None:
+async def test_unreachable_or_malformed_dsn_raises_database_unavailable(dsn: str) -> None:
     with pytest.raises(DatabaseUnavailable, match=r"the database is not available: .+"):
         await Database.open(dsn)
 
@@ -256,11 +258,11 @@ async def test_no_server_is_unavailable_and_says_why(dsn: str) -> None:
     [
         ConnectionResetError("reset by peer"),
         asyncpg.InterfaceError("connection is closed"),
-        # Seen when a backend ends in the moment in which the next statement begins.
+        # asyncpg raises this when a backend exits just as the next statement starts.
         asyncpg.InternalClientError("cannot switch to state 15; another operation is in progress"),
     ],
 )
-def test_a_lost_connection_is_one_thing_whatever_the_driver_calls_it(words: Exception) -> None:
+def test_every_driver_error_for_a_lost_connection_maps_to_the_same_errors(words: Exception) -> None:
     with pytest.raises(DatabaseUnavailable), reaching_the_database():
         raise words
     with pytest.raises(WriteFailed), WriteGuard("the log"):
@@ -271,10 +273,10 @@ def test_a_lost_connection_is_one_thing_whatever_the_driver_calls_it(words: Exce
     ("condition", "is_damage"),
     [("io_error", False), ("data_corrupted", True), ("index_corrupted", True)],
 )
-async def test_a_read_that_meets_a_bad_disk_is_no_bug_of_ours(
+async def test_io_error_or_corruption_during_a_read_raises_database_unavailable(
     condition: str, is_damage: bool, postgres_dsn: str
 ) -> None:
-    """Whoever asked is told to try again, and may come to another node."""
+    """The client is then told to retry, and may reach another node."""
     connection = await asyncpg.connect(postgres_dsn)
     with pytest.raises(DatabaseUnavailable) as raised, reaching_the_database():
         await connection.execute(f"DO 'BEGIN RAISE {condition}; END'")
@@ -287,7 +289,7 @@ async def test_an_unknown_database_is_unavailable(postgres_server: EmbeddedPostg
         await Database.open(postgres_server.dsn_of("nothing"))
 
 
-async def test_reads_of_a_server_that_is_gone_are_unavailable(
+async def test_reads_raise_database_unavailable_after_the_server_stops(
     unsafe_server: EmbeddedPostgres,
 ) -> None:
     database = await Database.open(unsafe_server.dsn)

@@ -1,4 +1,4 @@
-"""Syncs flush the drive's cache on macOS, whose F_FULLFSYNC these tests stand in for."""
+"""On macOS, syncs flush the drive's cache with F_FULLFSYNC, which these tests mock."""
 
 import errno
 import fcntl

@@ -1,4 +1,4 @@
-"""Identity: an empty database joins under a new id, and nobody's disk becomes somebody else's."""
+"""An empty database joins with a new member id, and an existing identity never changes."""
 
 import pytest
 from repository_examples import CONF_STATE, IDENTITY
@@ -46,7 +46,7 @@ async def test_joining_and_bootstrapping_happen_once(database: Database) -> None
     assert (await database.log.load()).conf_state == CONF_STATE
 
 
-async def test_one_who_joined_cannot_bootstrap(joiner: Database) -> None:
+async def test_database_that_has_joined_cannot_be_bootstrapped(joiner: Database) -> None:
     before = await joiner.identity()
 
     with pytest.raises(ForeignDatabase, match="bootstrap happens once"):

@@ -1,4 +1,4 @@
-"""The inbox of an account is bounded, and costs a look and nothing else."""
+"""An account's inbox is bounded, and is computed by a query without extra writes."""
 
 import pytest
 from repository_examples import (
@@ -18,7 +18,7 @@ from bitebyte.repository.types import AppliedEntry, FlushBatch
 pytestmark = pytest.mark.anyio
 
 
-async def test_the_oldest_notifications_go(database: Database) -> None:
+async def test_inbox_returns_only_the_newest_notifications(database: Database) -> None:
     numbers = range(1, NOTIFICATIONS_MAX + 21)
     rows: list[Entity] = [build_bar(BAR_ID, "Night Owl"), BarMember(BAR_ID, OWNER_ID, "owner")]
     rows += [

@@ -1,4 +1,4 @@
-"""Compaction: the start of the log moves in one step, its rows go in many, nothing else notices."""
+"""Log compaction moves the first index atomically, then deletes the old rows in batches."""
 
 import asyncio
 
@@ -46,7 +46,7 @@ async def reopen(database: Database, dsn: str) -> Database:
     return await Database.open(dsn)
 
 
-async def test_the_log_begins_after_what_was_compacted(
+async def test_log_starts_after_the_compacted_index_even_after_a_restart(
     database: Database, postgres_dsn: str
 ) -> None:
     await append(database, entries(1, 4) + entries(5, 7, term=3))
@@ -64,9 +64,7 @@ async def test_the_log_begins_after_what_was_compacted(
     await database.close()
 
 
-async def test_the_term_before_the_log_is_known_although_it_is_another_one(
-    database: Database,
-) -> None:
+async def test_compaction_keeps_the_term_of_the_last_compacted_entry(database: Database) -> None:
     await append(database, entries(1, 4) + entries(5, 7, term=3))
     await flush(database, 7)
 
@@ -75,7 +73,7 @@ async def test_the_term_before_the_log_is_known_although_it_is_another_one(
     assert (await database.log.load()).term_runs == (TermRun(4, 1), TermRun(5, 3))
 
 
-async def test_a_log_without_entries_knows_where_it_ended(
+async def test_fully_compacted_log_keeps_its_last_index_and_term(
     database: Database, postgres_dsn: str
 ) -> None:
     await append(database, entries(1, 4) + entries(5, 7, term=3))
@@ -93,7 +91,7 @@ async def test_a_log_without_entries_knows_where_it_ended(
     await database.close()
 
 
-async def test_what_is_compacted_cannot_be_fetched(database: Database) -> None:
+async def test_compacted_entries_cannot_be_fetched(database: Database) -> None:
     await append(database, entries(1, 9))
     await flush(database, 9)
 
@@ -124,7 +122,7 @@ async def test_compaction_never_passes_the_flushed_state(database: Database) -> 
     assert await database.log.fetch(1, 3, 1000) == entries(1, 2)
 
 
-async def test_compacting_again_or_less_changes_nothing(
+async def test_compacting_to_the_same_or_a_lower_index_changes_nothing(
     database: Database, postgres_dsn: str
 ) -> None:
     await append(database, entries(1, 9))
@@ -138,7 +136,7 @@ async def test_compacting_again_or_less_changes_nothing(
     assert (await database.log.load()).term_runs == (TermRun(5, 1),)
 
 
-async def test_rows_left_by_an_interrupted_compaction_count_for_nothing(
+async def test_rows_left_by_an_interrupted_compaction_are_ignored_and_deleted_later(
     database: Database, postgres_dsn: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     last = 3 * COMPACT_ENTRIES_MAX
@@ -170,7 +168,7 @@ async def test_rows_left_by_an_interrupted_compaction_count_for_nothing(
     await database.close()
 
 
-async def test_appends_go_on_beside_a_compaction(database: Database, postgres_dsn: str) -> None:
+async def test_appends_continue_during_a_compaction(database: Database, postgres_dsn: str) -> None:
     last = 5 * COMPACT_ENTRIES_MAX
     await append(database, entries(1, last))
     await flush(database, last)
@@ -186,7 +184,9 @@ async def test_appends_go_on_beside_a_compaction(database: Database, postgres_ds
     assert await stored_indexes(postgres_dsn) == (last + 1, last + appended, appended)
 
 
-async def test_the_missing_first_entry_is_reported(database: Database, postgres_dsn: str) -> None:
+async def test_load_reports_a_missing_first_entry_or_a_log_that_starts_after_the_state(
+    database: Database, postgres_dsn: str
+) -> None:
     await append(database, entries(1, 9))
     await flush(database, 9)
     await database.log.compact(4)

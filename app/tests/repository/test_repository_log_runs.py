@@ -1,4 +1,4 @@
-"""Entries that share a row of the log are read, cut and compacted as if each had its own."""
+"""Log entries that share one row (a run) are read, truncated and compacted like single entries."""
 
 import random
 from itertools import groupby
@@ -22,13 +22,13 @@ SAMPLE = Path(__file__).with_name("log-run-of-40.lz4")
 """The data of `entries(1, 40)`, as migration 34 stores it."""
 
 
-async def test_a_batch_is_one_row(database: Database, postgres_dsn: str) -> None:
+async def test_batch_of_entries_is_stored_as_one_row(database: Database, postgres_dsn: str) -> None:
     await append(database, entries(1, 64))
 
     assert await stored_indexes(postgres_dsn) == (64, 64, 1)
 
 
-def test_changes_of_members_and_large_entries_have_rows_of_their_own() -> None:
+def test_membership_changes_and_large_entries_get_their_own_rows() -> None:
     changes = [Entry(1, index, b"c", EntryKind.CONF_CHANGE) for index in range(201, 221)]
     large = [Entry(1, index, bytes(RUN_ENTRY_BYTES_MAX + 1)) for index in range(221, 241)]
 
@@ -39,7 +39,7 @@ def test_changes_of_members_and_large_entries_have_rows_of_their_own() -> None:
 
 @pytest.mark.part("components")
 @pytest.mark.parametrize("seed", range(4))
-async def test_the_log_is_a_list_wherever_it_is_cut_or_read(
+async def test_log_matches_a_list_model_under_random_appends_truncations_and_compactions(
     database: Database, postgres_dsn: str, seed: int
 ) -> None:
     dice, model, log = random.Random(seed), list[Entry](), database.log
@@ -74,7 +74,9 @@ async def test_the_log_is_a_list_wherever_it_is_cut_or_read(
         assert snapshot.meta.term == model[applied - 1].term
 
 
-async def test_a_cut_that_fails_leaves_the_run_whole(database: Database, postgres_dsn: str) -> None:
+async def test_failed_truncation_leaves_the_run_intact(
+    database: Database, postgres_dsn: str
+) -> None:
     await append(database, entries(1, 40))
     await database.log_writer.execute("ALTER TABLE raft_log ADD CHECK (term < 2)")
 
@@ -104,14 +106,14 @@ async def test_a_damaged_run_is_reported(database: Database, damage: str, told: 
         await database.log.fetch(100, 301, 10**6)
 
 
-async def test_the_stored_sample_opens(database: Database) -> None:
+async def test_recorded_sample_of_a_log_run_still_loads(database: Database) -> None:
     insert = "INSERT INTO raft_log VALUES (40, 1, 0, $1, 40)"
     await database.log_writer.execute(insert, SAMPLE.read_bytes())
 
     assert (await database.log.load()).entries == entries(1, 40)
 
 
-async def test_a_log_from_before_runs_is_backed_up_as_it_is_and_goes_on(postgres_dsn: str) -> None:
+async def test_log_in_the_old_row_format_can_be_backed_up_and_extended(postgres_dsn: str) -> None:
     connection = await asyncpg.connect(postgres_dsn)
     await migrate(connection, load_migrations()[:33])
     rows = [(entry.index, entry.data) for entry in entries(1, 20)]

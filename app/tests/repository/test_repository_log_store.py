@@ -1,4 +1,4 @@
-"""The log store: what `append` returned from is there after any crash, in order, without gap."""
+"""Once `append` returns, its entries survive any crash, in order and without gaps."""
 
 import asyncio
 import os
@@ -69,14 +69,14 @@ async def test_entries_and_hard_state_survive_a_restart(
     assert (stored.first_index, stored.last_index) == (1, 3)
 
 
-async def test_a_vote_alone_is_written(database: Database) -> None:
+async def test_hard_state_is_stored_even_without_entries(database: Database) -> None:
     await database.log.append([append_of(hard_state=HardState(5, 13, 0))])
 
     assert (await database.log.load()).hard_state == HardState(5, 13, 0)
 
 
 @pytest.mark.parametrize("written", [(), entries(1, 2)])
-async def test_that_the_log_was_lost_is_never_forgotten(
+async def test_has_lost_log_flag_is_stored_with_the_hard_state(
     database: Database, written: tuple[Entry, ...]
 ) -> None:
     hard_state = HardState(5, 0, 0, has_lost_log=True)
@@ -161,7 +161,7 @@ async def test_a_gap_is_refused(database: Database, gapped: tuple[Entry, ...]) -
     assert (await database.log.load()).last_index == 1
 
 
-async def test_after_a_failed_write_the_store_refuses_everything(
+async def test_log_store_refuses_further_writes_after_a_failed_write(
     database: Database, postgres_dsn: str
 ) -> None:
     await database.log.append([append_of(*entries(1, 1))])
@@ -180,7 +180,9 @@ async def test_after_a_failed_write_the_store_refuses_everything(
     assert stored.hard_state.term == 0
 
 
-async def test_a_cancelled_write_poisons_the_store(database: Database, postgres_dsn: str) -> None:
+async def test_log_store_refuses_further_writes_after_a_cancelled_write(
+    database: Database, postgres_dsn: str
+) -> None:
     blocker = await asyncpg.connect(postgres_dsn)
     transaction = blocker.transaction()
     await transaction.start()
@@ -200,10 +202,11 @@ async def test_a_cancelled_write_poisons_the_store(database: Database, postgres_
 
 
 @pytest.mark.parametrize("count", [1, 2])
-async def test_a_write_that_gets_no_answer_is_a_failed_one(
+async def test_write_that_times_out_raises_write_failed(
     database: Database, postgres_dsn: str, monkeypatch: pytest.MonkeyPatch, count: int
 ) -> None:
-    """The server ends no commit that hangs, and none when it hangs itself."""
+    """The client needs its own timeout: the server's covers neither a hung commit nor a hung
+    server."""
     await database.close()
     monkeypatch.setattr(database_module, "_WRITE_TIMEOUT_S", 2.0)
     hasty = await Database.open(postgres_dsn)
@@ -217,7 +220,7 @@ async def test_a_write_that_gets_no_answer_is_a_failed_one(
     await hasty.close()
 
 
-async def test_a_lost_connection_is_a_failed_write(database: Database, postgres_dsn: str) -> None:
+async def test_lost_connection_raises_write_failed(database: Database, postgres_dsn: str) -> None:
     await execute(
         postgres_dsn,
         "SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity"
@@ -266,7 +269,7 @@ async def test_the_commit_hint_is_clamped_to_the_log(database: Database, postgre
     assert (await database.log.load()).hard_state.commit == 2
 
 
-async def test_kill_9_of_the_writer_leaves_a_prefix_with_all_that_was_confirmed(
+async def test_every_acknowledged_append_survives_kill_9_of_the_writer(
     database: Database, postgres_dsn: str
 ) -> None:
     await database.close()
@@ -290,5 +293,5 @@ async def test_kill_9_of_the_writer_leaves_a_prefix_with_all_that_was_confirmed(
 
     assert stored.last_index >= confirmed
     assert [entry.index for entry in stored.entries] == list(range(1, stored.last_index + 1))
-    # The hard state of a batch is there exactly when its entries are.
+    # A batch's hard state and its entries are written atomically.
     assert stored.hard_state.vote == stored.last_index

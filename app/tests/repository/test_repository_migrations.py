@@ -1,4 +1,4 @@
-"""Migrations: in order, once, together with their record, and never a surprise."""
+"""Each migration runs once, in order, in the same transaction that records it."""
 
 import asyncio
 
@@ -19,7 +19,7 @@ async def connect(dsn: str) -> asyncpg.Connection:
     return await asyncpg.connect(dsn)
 
 
-async def test_missing_files_are_applied_in_order_and_only_once(postgres_dsn: str) -> None:
+async def test_pending_migrations_are_applied_in_order_and_only_once(postgres_dsn: str) -> None:
     connection = await connect(postgres_dsn)
     assert await migrate(connection, [FIRST]) == 1
 
@@ -32,7 +32,7 @@ async def test_missing_files_are_applied_in_order_and_only_once(postgres_dsn: st
     await connection.close()
 
 
-async def test_a_file_that_fails_leaves_no_trace(postgres_dsn: str) -> None:
+async def test_failed_migration_is_rolled_back(postgres_dsn: str) -> None:
     connection = await connect(postgres_dsn)
 
     with pytest.raises(asyncpg.DivisionByZeroError):
@@ -43,7 +43,7 @@ async def test_a_file_that_fails_leaves_no_trace(postgres_dsn: str) -> None:
     await connection.close()
 
 
-async def test_a_file_may_take_longer_than_a_write_of_its_connection(postgres_dsn: str) -> None:
+async def test_migration_is_exempt_from_the_connections_timeouts(postgres_dsn: str) -> None:
     connection = await asyncpg.connect(postgres_dsn, command_timeout=1)
     await connection.execute("SET statement_timeout = '1s'")
 
@@ -64,7 +64,7 @@ async def test_a_schema_newer_than_the_program_is_refused(postgres_dsn: str) -> 
     await connection.close()
 
 
-async def test_an_applied_file_that_changed_is_refused(postgres_dsn: str) -> None:
+async def test_applied_migration_whose_text_changed_is_refused(postgres_dsn: str) -> None:
     connection = await connect(postgres_dsn)
     await migrate(connection, [FIRST])
     edited = Migration(1, "first", FIRST.sql + " -- harmless?")
@@ -76,7 +76,7 @@ async def test_an_applied_file_that_changed_is_refused(postgres_dsn: str) -> Non
     await connection.close()
 
 
-async def test_two_processes_at_once_apply_each_file_once(postgres_dsn: str) -> None:
+async def test_concurrent_processes_apply_each_migration_once(postgres_dsn: str) -> None:
     connections = [await connect(postgres_dsn) for _ in range(4)]
 
     versions = await asyncio.gather(*(migrate(c, [FIRST, SECOND]) for c in connections))
@@ -87,7 +87,7 @@ async def test_two_processes_at_once_apply_each_file_once(postgres_dsn: str) -> 
         await connection.close()
 
 
-def test_the_packaged_files_are_numbered_from_1() -> None:
+def test_packaged_migrations_are_numbered_consecutively_from_1() -> None:
     migrations = load_migrations()
 
     assert [m.version for m in migrations] == list(range(1, len(migrations) + 1))

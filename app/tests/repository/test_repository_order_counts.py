@@ -1,4 +1,4 @@
-"""The metrics know how many orders there are, however they came, without reading them."""
+"""The order counts for metrics stay correct after every kind of write, without a table scan."""
 
 from contextlib import closing
 
@@ -38,7 +38,7 @@ async def placed_ready_all(dsn: str) -> tuple:
     return *found.open_by_status.values(), found.stored
 
 
-async def test_an_order_counts_once_in_its_last_status(
+async def test_each_order_is_counted_once_under_its_current_status(
     database: Database, postgres_dsn: str
 ) -> None:
     assert await placed_ready_all(postgres_dsn) == (NONE, NONE, 0)
@@ -63,7 +63,7 @@ async def test_deleted_and_copied_rows_are_counted(database: Database, postgres_
     assert await placed_ready_all(postgres_dsn) == (Open(3, 1), NONE, 3)
 
 
-async def test_a_snapshot_counts_from_when_it_is_installed_and_counting_goes_on(
+async def test_order_counts_switch_to_a_snapshot_when_it_is_installed_and_keep_updating(
     database: Database, joiner: Database, joiner_dsn: str
 ) -> None:
     await fill(database, [*BAR, order(1), order(2)])
@@ -80,11 +80,11 @@ async def test_a_snapshot_counts_from_when_it_is_installed_and_counting_goes_on(
     assert await placed_ready_all(joiner_dsn) == (Open(2, 2), Open(1, 1), 3)
 
 
-async def test_the_orders_of_an_earlier_version_are_counted(postgres_dsn: str) -> None:
+async def test_migration_counts_the_orders_that_already_exist(postgres_dsn: str) -> None:
     connection = await asyncpg.connect(postgres_dsn)
     await migrate(connection, load_migrations()[:35])
     rows = ORDERS.to_columns([order(1), order(2), order(3, "ready"), order(4, "cancelled")])
-    # Today's statement writes columns that this version lacked.
+    # The current upsert writes columns that this schema version lacks.
     later = ORDERS.columns.items() - ORDERS.columns_at(6).items()
     for name, pg_type in later:
         await connection.execute(f"ALTER TABLE orders ADD COLUMN {name} {pg_type}")
@@ -99,7 +99,9 @@ async def test_the_orders_of_an_earlier_version_are_counted(postgres_dsn: str) -
     assert (placed.count, ready.count, stored) == (2, 1, 4)
 
 
-async def test_a_look_reads_one_order_of_each_status(database: Database, postgres_dsn: str) -> None:
+async def test_collecting_order_metrics_reads_only_one_order_per_status(
+    database: Database, postgres_dsn: str
+) -> None:
     await fill(database, [*BAR, *(order(n, OPEN[n % 2]) for n in range(2000))])
     with closing(DatabaseStatistics(postgres_dsn)) as statistics:
         await statistics._fetch("BEGIN")

@@ -1,4 +1,5 @@
-"""BITEBYTE_POSTGRES_BIN_DIR replaces the bundled server, or says what is wrong with it."""
+"""BITEBYTE_POSTGRES_BIN_DIR replaces the bundled PostgreSQL, and a wrong value gives a clear
+error."""
 
 import shutil
 from pathlib import Path
@@ -59,7 +60,7 @@ def test_a_wrong_path_is_refused(monkeypatch: pytest.MonkeyPatch, named: str, pr
     assert problem in refusal()
 
 
-def test_a_missing_program_is_named(bin_dir: Path) -> None:
+def test_error_names_a_binary_that_is_missing_from_the_bin_dir(bin_dir: Path) -> None:
     (bin_dir / "initdb").unlink()
     assert refusal().endswith("has no executable initdb")
 
@@ -81,6 +82,6 @@ def test_an_unusable_server_is_refused(bin_dir: Path, program: str, problem: str
     assert problem in refusal()
 
 
-def test_the_demo_passes_the_choice_to_its_nodes() -> None:
+def test_demo_passes_the_bin_dir_variable_to_its_nodes() -> None:
     chosen = {BIN_DIR_VARIABLE: "/opt/bin"}
     assert node_environment({**chosen, "BITEBYTE_NAME": "other"}) == chosen

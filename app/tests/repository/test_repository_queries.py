@@ -1,4 +1,4 @@
-"""Lists: complete, in their stated order, page by page, whatever is inserted meanwhile."""
+"""Paginated list queries are complete and ordered, even while rows are inserted."""
 
 import base64
 from collections.abc import Awaitable, Callable, Sequence
@@ -90,7 +90,7 @@ NEWEST_FIRST = {*LIST_NAMES} - {"bars", "ingredients", "orders_oldest_first"}
 
 
 def seven_rows(name: str, *, first: int = 0, suffix: str = "") -> list[Entity]:
-    """Rows of one list in ascending order; neighbours share a time, so ids break ties."""
+    """Returns rows of one list in ascending order. Pairs share a timestamp, so ids break ties."""
     ids = [numbered_id(600 + 10 * n + first) for n in range(7)]
     times = [LATER_MS + 1000 * (n // 2) for n in range(7)]
     if name == "bars":
@@ -137,7 +137,7 @@ async def test_pages_stay_stable_under_inserts(database: Database, name: str) ->
     list_page = lists_of(database.queries)[name]
     first = await list_page(3, None)
 
-    # Between all that is there, before and after.
+    # Insert rows both before and after the cursor.
     await store(database, seven_rows(name, first=1, suffix="b"))
     rest: list[Any] = []
     cursor = first.next_cursor
@@ -153,9 +153,9 @@ async def test_pages_stay_stable_under_inserts(database: Database, name: str) ->
     assert len({item.id for item in seen}) == len(seen), "nothing twice"
 
 
-async def test_only_cursors_of_the_same_list_are_taken(database: Database) -> None:
+async def test_cursor_of_another_list_is_rejected(database: Database) -> None:
     lists = lists_of(database.queries)
-    del lists["movements_of_ingredient"]  # the ledger, narrowed: one list, one cursor
+    del lists["movements_of_ingredient"]  # It shares its cursors with "movements".
     for name in lists:
         await store(database, seven_rows(name))
     cursors = {name: (await lists[name](1, None)).next_cursor for name in lists}
@@ -170,7 +170,7 @@ async def test_only_cursors_of_the_same_list_are_taken(database: Database) -> No
                     await list_page(1, cursor)
 
 
-async def test_cursors_that_were_not_made_here_are_refused(database: Database) -> None:
+async def test_malformed_or_forged_cursors_are_rejected(database: Database) -> None:
     last_id = "ffffffff-ffff-ffff-ffff-ffffffffffff"
     forged = [
         b"null",
@@ -193,7 +193,7 @@ async def test_cursors_that_were_not_made_here_are_refused(database: Database) -
             await database.queries.bars(10, base64.urlsafe_b64encode(text).decode())
 
 
-async def test_names_are_ordered_as_people_read_them(database: Database) -> None:
+async def test_ingredient_names_are_sorted_case_insensitively(database: Database) -> None:
     names = ["ananas", "Éclair", "Basil", "apple", "Zest"]
     await store(
         database, [build_ingredient(numbered_id(n), name) for n, name in enumerate(names, 600)]
@@ -235,7 +235,7 @@ async def test_the_menu_is_in_the_order_of_its_sections(database: Database) -> N
     )
 
 
-async def test_lists_can_be_narrowed_by_status(database: Database) -> None:
+async def test_lists_can_be_filtered_by_status(database: Database) -> None:
     orders = seven_rows("orders_of_bar")
     alerts = seven_rows("alerts")
     await store(database, [*orders, *alerts])
@@ -255,7 +255,7 @@ async def test_lists_can_be_narrowed_by_status(database: Database) -> None:
 
 
 @pytest.mark.security_check(30)
-async def test_nobody_sees_rows_of_another_bar(database: Database) -> None:
+async def test_queries_return_no_rows_of_another_bar(database: Database) -> None:
     await store(
         database,
         [
@@ -285,7 +285,7 @@ async def test_malformed_ids_find_nothing(database: Database) -> None:
         assert await queries.member_role(BAR_ID, bad) is None
 
 
-async def test_members_are_found_from_both_sides(database: Database) -> None:
+async def test_membership_can_be_looked_up_by_account_and_by_bar(database: Database) -> None:
     bars = [build_bar(numbered_id(600 + n), name) for n, name in enumerate(("Zoo", "attic", "Bay"))]
     members = [BarMember(bar.id, OWNER_ID, "owner") for bar in bars[:2]]
     await store(database, [*bars, *members])
@@ -302,8 +302,8 @@ async def test_queries_cannot_write(database: Database) -> None:
 
 
 WHOLLY_READ = {"_ORDERS_OVERDUE": ("bars",), "_BARS_OVERDUE": ("bars",), "_WEBHOOKS": ("webhooks",)}
-"""What has to look at every row of a table: each bar has a time of its own for accepting orders,
-and the leader sends for all bars that have webhooks."""
+"""The queries that must scan a whole table: each bar has its own deadline for accepting orders,
+and the leader sends the webhooks of all bars."""
 
 
 async def test_queries_are_planned_on_indexes(database: Database) -> None:

@@ -1,4 +1,4 @@
-"""Recovery of a lost quorum: by hand, of one stopped member, with nothing of its log lost."""
+"""Manual recovery from quorum loss turns one stopped member into a new cluster, keeping its log."""
 
 import asyncpg
 import msgspec
@@ -43,7 +43,7 @@ PENDING = (
 
 @pytest.fixture
 async def survivor_dsn(database: Database, postgres_dsn: str) -> str:
-    """The database of a stopped member with six applied entries of ten."""
+    """The database of a stopped member that has applied six of its ten log entries."""
     await fill(database, ONE_OF_EACH)
     await database.log.compact(2)
     await database.log.append([StorageAppend(PENDING, HardState(5, 13, 7), ())])
@@ -51,7 +51,7 @@ async def survivor_dsn(database: Database, postgres_dsn: str) -> str:
     return postgres_dsn
 
 
-async def test_the_report_says_what_the_member_holds(survivor_dsn: str) -> None:
+async def test_inspect_reports_the_members_identity_log_and_state(survivor_dsn: str) -> None:
     report = await inspect(survivor_dsn)
 
     assert (report.identity, report.conf_state, report.term) == (IDENTITY, CONF, 5)
@@ -64,7 +64,7 @@ async def test_the_report_says_what_the_member_holds(survivor_dsn: str) -> None:
     assert await inspect(survivor_dsn) == report
 
 
-async def test_the_member_goes_on_alone_as_a_new_cluster(survivor_dsn: str) -> None:
+async def test_recovery_makes_the_member_the_only_voter_of_a_new_cluster(survivor_dsn: str) -> None:
     report = await inspect(survivor_dsn)
 
     identity = await recover(survivor_dsn, confirmation=report.confirmation)
@@ -81,9 +81,7 @@ async def test_the_member_goes_on_alone_as_a_new_cluster(survivor_dsn: str) -> N
     await database.close()
 
 
-async def test_the_whole_log_stays_and_pending_changes_of_members_count_for_nothing(
-    survivor_dsn: str,
-) -> None:
+async def test_recovery_keeps_the_log_and_voids_pending_member_changes(survivor_dsn: str) -> None:
     report = await inspect(survivor_dsn)
     await recover(survivor_dsn, confirmation=report.confirmation)
 
@@ -98,7 +96,7 @@ async def test_the_whole_log_stays_and_pending_changes_of_members_count_for_noth
     assert decode_change(change.data) == msgspec.structs.replace(CHANGE, is_void=True)
 
 
-async def test_old_members_find_the_door_closed(survivor_dsn: str) -> None:
+async def test_recovered_database_no_longer_opens_under_its_old_identity(survivor_dsn: str) -> None:
     report = await inspect(survivor_dsn)
     await recover(survivor_dsn, confirmation=report.confirmation)
 
@@ -122,7 +120,7 @@ async def test_a_recovery_is_recorded(survivor_dsn: str) -> None:
     assert tuple(row) == (*new, IDENTITY.cluster_id, IDENTITY.member_id, 5, 10, 4, 7, 6)
 
 
-async def test_without_its_confirmation_nothing_changes(survivor_dsn: str) -> None:
+async def test_recovery_with_a_wrong_confirmation_changes_nothing(survivor_dsn: str) -> None:
     report = await inspect(survivor_dsn)
 
     for wrong in ("", "yes", report.confirmation + "0"):
@@ -132,7 +130,7 @@ async def test_without_its_confirmation_nothing_changes(survivor_dsn: str) -> No
     assert await inspect(survivor_dsn) == report
 
 
-async def test_a_confirmation_is_worth_nothing_when_the_log_went_on(survivor_dsn: str) -> None:
+async def test_confirmation_is_rejected_if_the_log_has_grown_since(survivor_dsn: str) -> None:
     report = await inspect(survivor_dsn)
     database = await Database.open(survivor_dsn)
     await database.log.load()
@@ -143,12 +141,14 @@ async def test_a_confirmation_is_worth_nothing_when_the_log_went_on(survivor_dsn
         await recover(survivor_dsn, confirmation=report.confirmation)
 
 
-async def test_a_running_member_is_left_alone(database: Database, postgres_dsn: str) -> None:
+async def test_inspect_refuses_the_database_of_a_running_member(
+    database: Database, postgres_dsn: str
+) -> None:
     with pytest.raises(DatabaseInUse):
         await inspect(postgres_dsn)
 
 
-async def test_a_database_of_nobody_has_nothing_to_recover(joiner_dsn: str) -> None:
+async def test_inspect_refuses_a_database_that_is_empty_or_has_no_identity(joiner_dsn: str) -> None:
     with pytest.raises(RecoveryRefused, match="is empty"):
         await inspect(joiner_dsn)
     await (await Database.open(joiner_dsn)).close()
@@ -156,8 +156,8 @@ async def test_a_database_of_nobody_has_nothing_to_recover(joiner_dsn: str) -> N
         await inspect(joiner_dsn)
 
 
-async def test_a_database_of_an_older_version_is_left_to_that_version(joiner_dsn: str) -> None:
-    """Whoever only looks must not keep the old program from starting again."""
+async def test_recovery_refuses_an_older_schema_without_migrating_it(joiner_dsn: str) -> None:
+    """A migration would stop the older version from starting again."""
     *older, _ = load_migrations()
     connection = await asyncpg.connect(joiner_dsn)
     await migrate(connection, older)
@@ -171,7 +171,7 @@ async def test_a_database_of_an_older_version_is_left_to_that_version(joiner_dsn
     await connection.close()
 
 
-async def test_looking_leaves_even_what_is_of_no_use(survivor_dsn: str) -> None:
+async def test_inspect_does_not_delete_leftover_staging_tables(survivor_dsn: str) -> None:
     connection = await asyncpg.connect(survivor_dsn)
     await connection.execute(f"CREATE TABLE {STAGING_SCHEMA}.given_up ()")
 
@@ -181,7 +181,7 @@ async def test_looking_leaves_even_what_is_of_no_use(survivor_dsn: str) -> None:
     await connection.close()
 
 
-async def test_a_member_that_lost_its_log_says_so_and_may_vote_again_alone(
+async def test_inspect_reports_a_lost_log_and_recovery_clears_the_flag(
     database: Database, postgres_dsn: str
 ) -> None:
     await fill(database, ONE_OF_EACH)

@@ -1,4 +1,4 @@
-"""Sums are of one moment and of the period that was asked for, and never take for ever."""
+"""Report queries read one consistent state, cover the requested period, and are bounded."""
 
 import asyncpg
 import msgspec
@@ -30,9 +30,9 @@ async def store(database: Database, *rows: Entity) -> None:
     await database.state.flush(FlushBatch(rows, applied, 1, bytes(32), 1))
 
 
-async def test_sales_are_those_of_the_days_even_where_clocks_disagree(database: Database) -> None:
+async def test_sales_are_grouped_by_business_day_not_by_timestamp(database: Database) -> None:
     days = ("2026-11-22", "2026-11-23", "2026-11-24", "2026-11-25")
-    # By the time that its node told, each is in the day beside.
+    # Each timestamp is on the other side of the period's boundary from its business day.
     times = (BEGIN_MS + 1, BEGIN_MS - 1, END_MS + 1, END_MS - 1)
     orders = [
         msgspec.structs.replace(
@@ -47,7 +47,7 @@ async def test_sales_are_those_of_the_days_even_where_clocks_disagree(database: 
     assert told == [(order.business_day, 1, order.total_minor) for order in orders[1:3]]
 
 
-async def test_an_order_is_in_the_hour_in_which_it_was_placed(database: Database) -> None:
+async def test_sales_by_hour_uses_the_hour_when_an_order_was_placed(database: Database) -> None:
     times = (BEGIN_MS - 1, BEGIN_MS, BEGIN_MS + 10, BEGIN_MS + 10, END_MS + 1)
     orders = [
         msgspec.structs.replace(
@@ -64,7 +64,9 @@ async def test_an_order_is_in_the_hour_in_which_it_was_placed(database: Database
     assert sum(row.total_minor for row in rows) == 4 * orders[0].total_minor
 
 
-async def test_stock_is_told_by_movement_or_by_day_whichever_is_less(database: Database) -> None:
+async def test_stock_history_is_per_movement_or_per_day_whichever_has_fewer_points(
+    database: Database,
+) -> None:
     times = (BEGIN_MS + 5, BEGIN_MS + 15, BEGIN_MS + 16, BEGIN_MS + 99)
     moved = [
         msgspec.structs.replace(
@@ -82,7 +84,7 @@ async def test_stock_is_told_by_movement_or_by_day_whichever_is_less(database: D
         assert [((row.at_ms or 0) - BEGIN_MS, row.delta) for row in rows[:3]] == told
 
 
-async def test_rare_reasons_of_waste_are_summed_up_as_one(database: Database) -> None:
+async def test_rare_waste_reasons_are_combined_into_one_row(database: Database) -> None:
     wasted = [
         msgspec.structs.replace(
             build_movement(numbered_id(100 + n), at_ms=BEGIN_MS),
@@ -99,7 +101,7 @@ async def test_rare_reasons_of_waste_are_summed_up_as_one(database: Database) ->
     assert sum(row.quantity for row in rows) == 10 * len(wasted)
 
 
-async def test_a_report_that_takes_too_long_is_given_up(
+async def test_report_that_times_out_raises_report_too_large(
     database: Database, postgres_dsn: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(reports_module, "_SETTINGS", "SET LOCAL statement_timeout = '50ms'")
@@ -112,7 +114,7 @@ async def test_a_report_that_takes_too_long_is_given_up(
     assert await database.queries.reports.sales(BAR_ID, SPAN) == (0, [])
 
 
-async def test_a_report_with_too_many_rows_is_given_up(
+async def test_report_with_too_many_rows_raises_report_too_large(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(reports_module, "ROWS_MAX", 2)

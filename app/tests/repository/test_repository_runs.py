@@ -1,4 +1,4 @@
-"""The entries of a rush share rows, and nobody who reads them can tell."""
+"""Under high load, applied entries share one row (a run). Readers see no difference."""
 
 from pathlib import Path
 
@@ -16,14 +16,14 @@ from bitebyte.repository.types import AppliedEntry, FlushBatch
 pytestmark = pytest.mark.anyio
 
 SAMPLE = Path(__file__).with_name("run-of-40.lz4")
-"""Entries 1 to 40 of `batch_of`, as migration 31 has them. Never written anew."""
+"""Entries 1 to 40 of `batch_of`, as migration 31 stores them. Never regenerate this sample."""
 
 
-async def test_any_page_is_the_same_wherever_runs_begin_and_end(database: Database) -> None:
+async def test_hash_and_event_pages_do_not_depend_on_run_boundaries(database: Database) -> None:
     entries: list[AppliedEntry] = []
     for count in (3, 2 * RUN_ENTRIES_MAX + 1, RUN_ENTRIES_MIN - 1, RUN_ENTRIES_MIN, 200, 1):
         more = tuple(
-            # Now and then one tells nothing, and so does a whole run.
+            # Every seventh entry has no events, and neither does one whole run.
             AppliedEntry(i, hash_of(i), (EVENT,) if i % 7 and not 320 < i < 460 else (), i)
             for i in range(len(entries) + 1, len(entries) + count + 1)
         )
@@ -38,7 +38,7 @@ async def test_any_page_is_the_same_wherever_runs_begin_and_end(database: Databa
             assert list(await database.state.events_after(after, limit)) == told[:limit]
 
 
-async def test_a_rush_takes_few_rows_and_a_run_stays_until_all_of_it_is_old(
+async def test_large_flush_uses_few_rows_and_a_run_is_pruned_only_as_a_whole(
     database: Database, postgres_dsn: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(state_store, "APPLIED_ENTRIES_KEPT", 300)
@@ -55,7 +55,7 @@ async def test_a_rush_takes_few_rows_and_a_run_stays_until_all_of_it_is_old(
     await reopened.close()
 
 
-async def test_a_stored_run_opens_and_half_of_one_is_damage(
+async def test_recorded_sample_of_a_run_loads_and_a_truncated_one_is_reported_as_damage(
     database: Database, postgres_dsn: str
 ) -> None:
     connection = await asyncpg.connect(postgres_dsn)

@@ -1,4 +1,4 @@
-"""A crash while a snapshot is installed: the old world or the new one, never a mixture."""
+"""A crash during a snapshot's installation leaves the old state or the new one, never a mix."""
 
 import asyncio
 import os
@@ -28,12 +28,14 @@ OLD_ENTRIES = (Entry(2, 1, b"a"), Entry(2, 2, b"b"), Entry(2, 3, b"c"))
 
 
 def step_of(statement: str) -> str:
-    """The first two words, so that a statement that is repeated for every table is one step."""
+    """Returns the first two words, so that a statement repeated for every table counts as one
+    step."""
     return " ".join(statement.split()[:2])
 
 
-class ConnectionThatDies:
-    """The log writer's connection, which `killer` ends before the first step that is not spared."""
+class KillableConnection:
+    """Wraps the log writer's connection. `killer` terminates it before the first step that is
+    not in `spared`."""
 
     def __init__(self, connection: asyncpg.Connection) -> None:
         self._connection = connection
@@ -42,34 +44,35 @@ class ConnectionThatDies:
         self.steps: list[str] = []
 
     async def execute(self, statement: str, *arguments: Any) -> str:
-        await self._die_if_it_is_time(statement)
+        await self._kill_unless_spared(statement)
         return await self._connection.execute(statement, *arguments)
 
     async def fetchval(self, statement: str) -> Any:
-        await self._die_if_it_is_time(statement)
+        await self._kill_unless_spared(statement)
         return await self._connection.fetchval(statement)
 
-    async def _die_if_it_is_time(self, statement: str) -> None:
+    async def _kill_unless_spared(self, statement: str) -> None:
         self.steps.append(step_of(statement))
         if self.killer is not None and self.steps[-1] not in self.spared:
             pid = self._connection.get_server_pid()
             await self.killer.fetchval("SELECT pg_terminate_backend($1, 10000)", pid)
 
 
-def make_mortal(database: Database) -> ConnectionThatDies:
-    connection = ConnectionThatDies(database.snapshots.log_writer)
+def make_killable(database: Database) -> KillableConnection:
+    connection = KillableConnection(database.snapshots.log_writer)
     database.snapshots.log_writer = connection  # pyright: ignore[reportAttributeAccessIssue]
     return connection
 
 
-async def fill_old_world(database: Database) -> None:
-    """What the receiver holds before: three entries, two of them applied, one order."""
+async def fill_old_state(database: Database) -> None:
+    """Writes the receiver's state before the snapshot: three entries, two applied, and one
+    order."""
     await database.log.append([StorageAppend(OLD_ENTRIES, OLD_HARD_STATE, ())])
     applied = tuple(AppliedEntry(i, bytes(32), ()) for i in (1, 2))
     await database.state.flush(FlushBatch((OLD_ORDER,), applied, 2, bytes(32), 1, CONF_STATE))
 
 
-async def assert_old_world(database: Database) -> None:
+async def assert_old_state(database: Database) -> None:
     stored = await database.log.load()
     assert await all_rows(database) == [OLD_ORDER]
     assert (stored.hard_state, stored.conf_state) == (OLD_HARD_STATE, CONF_STATE)
@@ -78,7 +81,7 @@ async def assert_old_world(database: Database) -> None:
     assert [index for index, _ in await database.state.hashes(9)] == [1, 2]
 
 
-async def assert_new_world(database: Database) -> None:
+async def assert_new_state(database: Database) -> None:
     stored = await database.log.load()
     assert await all_rows(database) == list(ONE_OF_EACH)
     assert (stored.hard_state, stored.conf_state) == (NEW_HARD_STATE, CONF)
@@ -87,41 +90,41 @@ async def assert_new_world(database: Database) -> None:
     assert await database.state.hashes(9) == ()
 
 
-async def test_a_crash_before_any_step_leaves_the_old_world_and_the_commit_the_new_one(
+async def test_snapshot_install_keeps_the_old_state_if_any_step_before_the_commit_fails(
     database: Database, joiner: Database, joiner_dsn: str
 ) -> None:
     await fill(database, ONE_OF_EACH)
-    await fill_old_world(joiner)
+    await fill_old_state(joiner)
     meta, pieces = await export(database)
     killer = await asyncpg.connect(joiner_dsn)
     died_before: list[str] = []
     while True:
         await stage(joiner, meta, pieces)
-        mortal = make_mortal(joiner)
-        mortal.killer, mortal.spared = killer, died_before
+        killable = make_killable(joiner)
+        killable.killer, killable.spared = killer, died_before
         try:
             await joiner.snapshots.install(meta, NEW_HARD_STATE)
         except WriteFailed:
-            died_before.append(mortal.steps[-1])
+            died_before.append(killable.steps[-1])
             await joiner.close()
             joiner = await Database.open(joiner_dsn)
-            await assert_old_world(joiner)
+            await assert_old_state(joiner)
         else:
             break
 
-    assert died_before == list(dict.fromkeys(mortal.steps))
+    assert died_before == list(dict.fromkeys(killable.steps))
     assert died_before[0] == "BEGIN"
     assert died_before[-1] == "COMMIT"
-    assert len(mortal.steps) > 30, "the steps are those of a whole installation"
+    assert len(killable.steps) > 30, "the steps are those of a whole installation"
     await joiner.close()
     joiner = await Database.open(joiner_dsn)
-    await assert_new_world(joiner)
+    await assert_new_state(joiner)
     await joiner.close()
     await killer.close()
 
 
 @pytest.mark.parametrize("has_committed", [False, True])
-async def test_a_crash_of_the_server_leaves_the_old_world_or_the_new_one(
+async def test_server_crash_during_snapshot_install_leaves_either_the_old_or_the_new_state(
     database: Database, tmp_path: Path, stopped_data_dir: Path, has_committed: bool
 ) -> None:
     await fill(database, ONE_OF_EACH)
@@ -131,24 +134,24 @@ async def test_a_crash_of_the_server_leaves_the_old_world_or_the_new_one(
     receiver = await Database.open(server.dsn)
     await receiver.bootstrap(IDENTITY, CONF_STATE, log_begins_after=0)
     await receiver.log.load()
-    await fill_old_world(receiver)
+    await fill_old_state(receiver)
     await stage(receiver, meta, pieces)
     if has_committed:
         await receiver.snapshots.install(meta, NEW_HARD_STATE)
     else:
         log_writer = receiver.snapshots.log_writer
-        mortal = make_mortal(receiver)
-        execute = mortal.execute
+        killable = make_killable(receiver)
+        execute = killable.execute
 
         async def execute_or_crash(statement: str, *arguments: Any) -> str:
             if statement == "COMMIT":
-                os.kill(server.pid, signal.SIGQUIT)  # no checkpoint, no clean-up: recovery follows
+                os.kill(server.pid, signal.SIGQUIT)  # An immediate shutdown forces crash recovery.
                 async with asyncio.timeout(10):
                     while not log_writer.is_closed():
                         await asyncio.sleep(0)
             return await execute(statement, *arguments)
 
-        mortal.execute = execute_or_crash  # pyright: ignore[reportAttributeAccessIssue]
+        killable.execute = execute_or_crash  # pyright: ignore[reportAttributeAccessIssue]
         with pytest.raises(WriteFailed):
             await receiver.snapshots.install(meta, NEW_HARD_STATE)
     if has_committed:
@@ -158,19 +161,19 @@ async def test_a_crash_of_the_server_leaves_the_old_world_or_the_new_one(
 
     server = await EmbeddedPostgres.start(tmp_path)
     receiver = await Database.open(server.dsn)
-    await (assert_new_world if has_committed else assert_old_world)(receiver)
+    await (assert_new_state if has_committed else assert_old_state)(receiver)
     await receiver.close()
     await server.stop()
 
 
-async def test_after_a_failed_installation_both_stores_refuse_everything(
+async def test_log_and_state_stores_refuse_writes_after_a_failed_snapshot_install(
     database: Database, joiner: Database, joiner_dsn: str
 ) -> None:
     await fill(database, ONE_OF_EACH)
     meta, pieces = await export(database)
     await stage(joiner, meta, pieces)
-    mortal = make_mortal(joiner)
-    mortal.killer, mortal.spared = await asyncpg.connect(joiner_dsn), ["BEGIN", "SET LOCAL"]
+    killable = make_killable(joiner)
+    killable.killer, killable.spared = await asyncpg.connect(joiner_dsn), ["BEGIN", "SET LOCAL"]
 
     with pytest.raises(WriteFailed):
         await joiner.snapshots.install(meta, NEW_HARD_STATE)
@@ -179,4 +182,4 @@ async def test_after_a_failed_installation_both_stores_refuse_everything(
         await joiner.log.append([StorageAppend((), NEW_HARD_STATE, ())])
     with pytest.raises(WriteFailed, match="failed before"):
         await joiner.state.flush(FlushBatch((), (AppliedEntry(1, bytes(32), ()),), 1, bytes(32), 1))
-    await mortal.killer.close()
+    await killable.killer.close()

@@ -1,4 +1,4 @@
-"""Snapshots on a bad way: whatever is lost, doubled, swapped or changed, nothing of it is used."""
+"""A snapshot with a lost, duplicated, reordered or corrupted chunk is rejected as a whole."""
 
 from collections.abc import Callable
 
@@ -42,7 +42,7 @@ def number_of(pieces: Pieces, kind: PieceKind) -> int:
 
 
 def renumbered(pieces: Pieces) -> Pieces:
-    """As a sender would number them who really meant to send this."""
+    """Renumbers the chunks consecutively, so that only their content is wrong."""
     return [encode_piece(PieceKind(piece[0]), n, piece[9:]) for n, piece in enumerate(pieces)]
 
 
@@ -138,7 +138,7 @@ async def test_a_damaged_snapshot_is_refused(
     assert (await joiner.log.load()).applied_index == 0
 
 
-async def test_pieces_that_are_not_those_that_were_sent_are_refused(
+async def test_snapshot_with_a_wrong_overall_checksum_is_rejected(
     database: Database, joiner: Database
 ) -> None:
     await fill(database, ONE_OF_EACH)
@@ -149,7 +149,7 @@ async def test_pieces_that_are_not_those_that_were_sent_are_refused(
         await take(stage, pieces, bytes(32))
 
 
-async def test_an_unknown_format_is_refused_before_it_is_sent(
+async def test_snapshot_in_an_unknown_format_is_rejected_before_the_transfer(
     database: Database, joiner: Database
 ) -> None:
     await fill(database, ONE_OF_EACH)
@@ -160,7 +160,7 @@ async def test_an_unknown_format_is_refused_before_it_is_sent(
         await joiner.snapshots.stage(later)
 
 
-def test_a_piece_comes_back_as_it_was() -> None:
+def test_snapshot_chunk_round_trips_through_encoding() -> None:
     piece = decode_piece(encode_piece(PieceKind.ROWS, 70_000, b"\x00rows"), 70_000)
 
     assert (piece.kind, piece.payload) == (PieceKind.ROWS, b"\x00rows")

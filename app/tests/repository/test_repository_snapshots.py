@@ -1,4 +1,4 @@
-"""Snapshots: what one member flushed becomes the state of another, completely or not at all."""
+"""A snapshot copies one member's flushed state to another member, atomically."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -76,7 +76,7 @@ async def read_to_the_end(pieces: AsyncIterator[bytes]) -> None:
         pass
 
 
-async def test_a_snapshot_tells_what_it_holds(database: Database) -> None:
+async def test_snapshot_metadata_has_index_term_members_and_state_hash(database: Database) -> None:
     await fill(database, ONE_OF_EACH)
 
     meta, pieces = await export(database)
@@ -86,7 +86,7 @@ async def test_a_snapshot_tells_what_it_holds(database: Database) -> None:
     assert decode_piece(pieces[-1], len(pieces) - 1).kind is PieceKind.END
 
 
-async def test_the_term_is_known_although_the_entry_is_compacted(database: Database) -> None:
+async def test_snapshot_keeps_its_term_after_its_entry_is_compacted(database: Database) -> None:
     await fill(database, ONE_OF_EACH)
     await database.log.compact(SNAPSHOT_INDEX)
 
@@ -118,7 +118,9 @@ async def test_the_receiver_has_the_state_of_the_sender(
     assert stored.term_runs == (TermRun(SNAPSHOT_INDEX, SNAPSHOT_TERM),)
 
 
-async def test_a_snapshot_replaces_all_that_was_there(database: Database, joiner: Database) -> None:
+async def test_installing_a_snapshot_replaces_all_rows_hashes_and_events(
+    database: Database, joiner: Database
+) -> None:
     await fill(database, ONE_OF_EACH)
     await fill(joiner, (*many_rows(), build_order(numbered_id(77))))
     meta, pieces = await export(database)
@@ -132,9 +134,11 @@ async def test_a_snapshot_replaces_all_that_was_there(database: Database, joiner
     assert await joiner.state.oldest_event_index() == SNAPSHOT_INDEX + 1
 
 
-async def test_both_stores_go_on_after_it(database: Database, joiner: Database) -> None:
+async def test_log_and_state_stores_keep_working_after_a_snapshot_is_installed(
+    database: Database, joiner: Database
+) -> None:
     await fill(database, ONE_OF_EACH)
-    # Statements that the server has prepared for the tables that go away.
+    # Make the server prepare statements for the tables that the snapshot replaces.
     await joiner.state.load([row.key for row in ONE_OF_EACH])
     await joiner.queries.bars(10)
     meta, pieces = await export(database)
@@ -158,7 +162,7 @@ async def test_both_stores_go_on_after_it(database: Database, joiner: Database) 
     assert (await joiner.log.load()).last_index == after
 
 
-async def test_tables_keep_their_shape(
+async def test_installing_a_snapshot_preserves_columns_indexes_constraints_and_triggers(
     database: Database, joiner: Database, joiner_dsn: str, postgres_dsn: str
 ) -> None:
     await fill(database, ONE_OF_EACH)
@@ -172,10 +176,11 @@ async def test_tables_keep_their_shape(
     assert await fetch(joiner_dsn, "SELECT FROM pg_tables WHERE schemaname ~ 'staging'") == []
 
 
-async def test_a_table_that_the_sender_does_not_have_yet_is_empty_and_whole(
+async def test_table_missing_from_an_older_snapshot_is_installed_empty_with_its_schema(
     database: Database, joiner: Database, joiner_dsn: str, postgres_dsn: str
 ) -> None:
-    """During an upgrade the leader, the last to change, sends snapshots of the old version."""
+    """In a rolling upgrade the leader is upgraded last, so it sends snapshots of the old
+    version."""
     await fill(database, ONE_OF_EACH)
     with pytest.MonkeyPatch.context() as old_version:
         later = {kind: table for kind, table in TABLES.items() if table.name == "webhooks"}
@@ -192,7 +197,7 @@ async def test_a_table_that_the_sender_does_not_have_yet_is_empty_and_whole(
     assert await fetch(joiner_dsn, _SHAPE_OF_TABLES) == await fetch(postgres_dsn, _SHAPE_OF_TABLES)
 
 
-async def test_a_table_that_is_empty_is_not_sent(database: Database) -> None:
+async def test_snapshot_omits_empty_tables(database: Database) -> None:
     """During an upgrade the receiver may run an old version, which refuses tables unknown to it."""
     later = "business_days"
     await fill(database, [row for row in ONE_OF_EACH if later != row.KIND])
@@ -220,7 +225,7 @@ async def test_an_optional_column_is_sent_only_from_its_level_on(
     assert bar in await all_rows(joiner)
 
 
-async def test_a_view_is_of_the_moment_in_which_it_was_opened(database: Database) -> None:
+async def test_open_snapshot_does_not_include_later_flushes(database: Database) -> None:
     await fill(database, ONE_OF_EACH)
     reader = await database.snapshots.open_snapshot()
     before = sha256_of([piece async for piece in reader.chunks()])
@@ -245,7 +250,7 @@ async def test_a_view_is_of_the_moment_in_which_it_was_opened(database: Database
     assert (await export(database))[0].index == after
 
 
-async def test_a_slow_receiver_holds_the_sender_back(database: Database) -> None:
+async def test_slow_snapshot_receiver_applies_backpressure(database: Database) -> None:
     await fill(database, many_rows())
     reader = await database.snapshots.open_snapshot()
     taken = 0
@@ -259,7 +264,7 @@ async def test_a_slow_receiver_holds_the_sender_back(database: Database) -> None
     assert taken > 30
 
 
-async def test_only_so_many_snapshots_go_out_at_a_time(database: Database) -> None:
+async def test_number_of_concurrent_outgoing_snapshots_is_limited(database: Database) -> None:
     readers = [await database.snapshots.open_snapshot() for _ in range(SNAPSHOTS_OUT_MAX)]
 
     with pytest.raises(SnapshotBusy):
@@ -271,7 +276,7 @@ async def test_only_so_many_snapshots_go_out_at_a_time(database: Database) -> No
     await (await database.snapshots.open_snapshot()).close()
 
 
-async def test_a_reader_that_is_closed_in_the_middle_gives_its_view_back(
+async def test_closing_a_snapshot_reader_early_releases_its_connection(
     database: Database, postgres_dsn: str
 ) -> None:
     await fill(database, many_rows())
@@ -293,7 +298,7 @@ async def test_a_reader_that_is_closed_in_the_middle_gives_its_view_back(
             await asyncio.sleep(0)
 
 
-async def test_a_snapshot_does_not_wait_for_views_of_the_old_state(
+async def test_snapshot_install_aborts_open_readers_of_the_old_state_instead_of_waiting(
     database: Database, joiner: Database
 ) -> None:
     await fill(database, ONE_OF_EACH)
@@ -313,7 +318,7 @@ async def test_a_snapshot_does_not_wait_for_views_of_the_old_state(
     assert await all_rows(joiner) == list(ONE_OF_EACH)
 
 
-async def test_only_a_finished_stage_of_that_very_snapshot_is_installed(
+async def test_install_requires_the_same_snapshot_to_be_fully_staged(
     database: Database, joiner: Database
 ) -> None:
     await fill(database, ONE_OF_EACH)
@@ -334,7 +339,7 @@ async def test_only_a_finished_stage_of_that_very_snapshot_is_installed(
     assert await all_rows(joiner) == list(ONE_OF_EACH)
 
 
-async def test_a_stage_that_was_given_up_makes_room_for_the_next(
+async def test_staging_a_new_snapshot_aborts_the_unfinished_one(
     database: Database, joiner: Database
 ) -> None:
     await fill(database, many_rows())
@@ -351,7 +356,7 @@ async def test_a_stage_that_was_given_up_makes_room_for_the_next(
     assert await all_rows(joiner) == await all_rows(database)
 
 
-async def test_a_start_clears_away_what_was_staged(
+async def test_opening_the_database_deletes_a_staged_snapshot(
     database: Database, joiner: Database, joiner_dsn: str
 ) -> None:
     await fill(database, ONE_OF_EACH)

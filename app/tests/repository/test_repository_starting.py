@@ -1,4 +1,4 @@
-"""The embedded server outlives a logout, and a start that fails says why and what to do."""
+"""The embedded server survives a user's logout, and a failed start reports its cause and a fix."""
 
 import asyncio
 import contextlib
@@ -24,12 +24,12 @@ pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 @pytest.fixture
 def data_dir(stopped_data_dir: Path) -> Iterator[Path]:
-    """With a path short enough for a socket."""
+    """A data directory whose path is short enough for a socket."""
     with tempfile.TemporaryDirectory(prefix="bb-") as made:
         yield shutil.copytree(stopped_data_dir, Path(made) / "data", symlinks=True)
 
 
-async def test_the_server_maps_nothing_that_logind_would_delete(data_dir: Path) -> None:
+async def test_server_uses_no_posix_shared_memory_that_logind_would_delete(data_dir: Path) -> None:
     server = await EmbeddedPostgres.start(data_dir)
     try:
         connection = await asyncpg.connect(server.dsn)
@@ -45,7 +45,7 @@ async def test_the_server_maps_nothing_that_logind_would_delete(data_dir: Path) 
     assert re.findall(r"/dev/shm/PostgreSQL\.\d+", "".join(maps)) == []
 
 
-async def test_a_server_whose_connections_are_all_in_use_is_not_broken(data_dir: Path) -> None:
+async def test_server_at_its_connection_limit_is_not_reported_as_refusing(data_dir: Path) -> None:
     server = await EmbeddedPostgres.start(data_dir, connections_max=5)
     held = []
     try:

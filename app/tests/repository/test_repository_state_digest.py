@@ -1,4 +1,4 @@
-"""Digests: equal rows give equal digests however they lie; any other row gives another one."""
+"""A state digest depends on the content of every row, but not on the rows' physical order."""
 
 from collections.abc import Mapping
 
@@ -26,7 +26,7 @@ async def digests_of(database: Database) -> Mapping[str, bytes]:
     return digests
 
 
-async def test_every_kind_has_a_digest_of_its_own(database: Database) -> None:
+async def test_every_entity_kind_has_its_own_digest(database: Database) -> None:
     await fill(database, ONE_OF_EACH)
 
     digests = await digests_of(database)
@@ -36,7 +36,9 @@ async def test_every_kind_has_a_digest_of_its_own(database: Database) -> None:
     assert len(set(digests.values())) == len(TABLES)
 
 
-async def test_the_order_of_writing_does_not_show(database: Database, joiner: Database) -> None:
+async def test_digests_do_not_depend_on_the_order_of_writes(
+    database: Database, joiner: Database
+) -> None:
     rows = many_rows()
     await fill(database, rows)
     await fill(joiner, [row for row in reversed(rows) if row.KIND != "stock_movement"])
@@ -45,7 +47,7 @@ async def test_the_order_of_writing_does_not_show(database: Database, joiner: Da
     assert await digests_of(joiner) == await digests_of(database)
 
 
-async def test_a_snapshot_has_the_digests_of_its_origin(
+async def test_installed_snapshot_has_the_same_digests_as_its_sender(
     database: Database, joiner: Database
 ) -> None:
     await fill(database, many_rows())
@@ -95,7 +97,7 @@ async def test_two_rows_that_swap_a_field_change_the_digest(
     assert (await digests_of(database))["order"] != (await digests_of(joiner))["order"]
 
 
-async def test_a_digest_is_of_the_moment_in_which_it_was_begun(database: Database) -> None:
+async def test_digest_does_not_include_flushes_after_it_began(database: Database) -> None:
     await fill(database, ONE_OF_EACH)
     before = await digests_of(database)
     digest = await database.state.begin_digest()
@@ -108,10 +110,10 @@ async def test_a_digest_is_of_the_moment_in_which_it_was_begun(database: Databas
     await digest.close()
 
 
-async def test_records_that_count_for_nothing_any_more_do_not_count(
+async def test_digest_ignores_expired_idempotency_records(
     database: Database, joiner: Database
 ) -> None:
-    """Each member deletes them in its own time."""
+    """Members delete expired records at different times."""
     log_time_ms = 1_700_000_000_000
     expired = build_idempotency_record(
         "old", created_at_ms=log_time_ms - IDEMPOTENCY_DELETE_AFTER_MS - 1
@@ -126,14 +128,14 @@ async def test_records_that_count_for_nothing_any_more_do_not_count(
 async def flush(
     database: Database, rows: list[Entity], *, log_time_ms: int = 1_700_000_000_000
 ) -> None:
-    """One more entry."""
+    """Flushes `rows` as the result of one more applied entry."""
     index = database.state.applied_index + 1
     applied = (AppliedEntry(index, bytes(32), ()),)
     await database.state.flush(FlushBatch(tuple(rows), applied, index, bytes(32), log_time_ms))
 
 
 @pytest.mark.parametrize(("code", "is_equal"), [("bar_paused", True), ("bar_closed", False)])
-async def test_a_stored_refusal_is_digested_without_its_wording(
+async def test_digest_of_a_stored_refusal_covers_its_code_but_not_its_message(
     database: Database, joiner: Database, code: str, is_equal: bool
 ) -> None:
     refusals = (Refused("bar_paused", "No."), Refused(code, "Not now.", was="No."))

@@ -1,4 +1,4 @@
-"""The state store: rows come back as they went in, and move only together with their index."""
+"""The state store returns rows unchanged, and writes them atomically with the applied index."""
 
 from collections.abc import Sequence
 
@@ -64,7 +64,7 @@ async def test_a_tombstone_deletes_its_row_of_any_kind_and_no_other(database: Da
         assert (await database.state.load(keys)).keys() == set(left)
 
 
-async def test_every_kind_of_entity_comes_back_equal(database: Database) -> None:
+async def test_every_entity_kind_round_trips_through_the_state_store(database: Database) -> None:
     assert {entity.KIND for entity in ONE_OF_EACH} == set(TABLES)
     await database.state.flush(batch_of(ONE_OF_EACH, first=1, last=1))
 
@@ -74,7 +74,7 @@ async def test_every_kind_of_entity_comes_back_equal(database: Database) -> None
     assert [row async for row in database.state.all_rows()] == list(ONE_OF_EACH)
 
 
-async def test_any_text_comes_back_as_it_was_each_in_its_own_row(database: Database) -> None:
+async def test_special_characters_round_trip_in_a_multi_row_flush(database: Database) -> None:
     texts = ["", "null", "NULL", '"]', "\\u0000", "{a,b}", " \n\t\x01\\", "尼格罗尼 🍸\u2028"]
     order, replace = build_order(), msgspec.structs.replace
     orders = [
@@ -91,9 +91,7 @@ async def test_any_text_comes_back_as_it_was_each_in_its_own_row(database: Datab
     assert [row async for row in database.state.all_rows()] == orders
 
 
-async def test_every_kind_of_entity_comes_back_as_it_was_written_last(
-    database: Database,
-) -> None:
+async def test_load_returns_the_most_recently_flushed_version_of_a_row(database: Database) -> None:
     await database.state.flush(batch_of(ONE_OF_EACH, first=1, last=1))
     changed = (
         build_order(status="accepted"),
@@ -107,7 +105,7 @@ async def test_every_kind_of_entity_comes_back_as_it_was_written_last(
     assert list(found.values()) == list(changed)
 
 
-async def test_the_configuration_moves_with_the_applied_index(database: Database) -> None:
+async def test_flushed_membership_configuration_survives_later_flushes(database: Database) -> None:
     joint = ConfState((11, 12), (14,), voters_outgoing=(11, 12, 13), auto_leave=True)
     await database.log.append([StorageAppend(tuple(Entry(1, i, b"x") for i in (1, 2)), None, ())])
     await database.state.flush(msgspec.structs.replace(batch_of(first=1, last=1), conf_state=joint))
@@ -118,7 +116,9 @@ async def test_the_configuration_moves_with_the_applied_index(database: Database
     assert (await database.log.load()).conf_state == joint
 
 
-async def test_tables_and_schema_agree(database: Database, postgres_dsn: str) -> None:
+async def test_table_definitions_match_the_database_columns_and_defaults(
+    database: Database, postgres_dsn: str
+) -> None:
     connection = await asyncpg.connect(postgres_dsn)
     for table in TABLES.values():
         rows = await connection.fetch(
@@ -143,7 +143,7 @@ async def test_tables_and_schema_agree(database: Database, postgres_dsn: str) ->
     await connection.close()
 
 
-async def test_absent_rows_are_left_out(database: Database) -> None:
+async def test_load_omits_keys_that_have_no_row(database: Database) -> None:
     await database.state.flush(batch_of([build_order()], first=1, last=1))
     present = build_order().key
 
@@ -165,11 +165,13 @@ async def test_absent_rows_are_left_out(database: Database) -> None:
         Key("idempotency", ("nobody", "key")),
     ],
 )
-async def test_keys_that_no_row_can_have_are_absent(database: Database, key: Key) -> None:
+async def test_load_finds_nothing_for_a_malformed_key(database: Database, key: Key) -> None:
     assert await database.state.load([key]) == {}
 
 
-async def test_sixty_absent_keys_are_one_query(database: Database, postgres_dsn: str) -> None:
+async def test_load_of_sixty_keys_returns_only_the_one_that_exists(
+    database: Database, postgres_dsn: str
+) -> None:
     keys = [Key("idempotency", (CUSTOMER_ID, f"key-{n}")) for n in range(60)]
     record = build_idempotency_record("key-7")
     await database.state.flush(batch_of([record], first=1, last=1))
@@ -193,7 +195,7 @@ async def test_a_flush_is_all_or_nothing(database: Database, postgres_dsn: str) 
 
 
 @pytest.mark.parametrize("wrong", [{"reserved": 2**62}, {"on_hand": 2**63}, {"name": None}])
-async def test_rows_that_are_at_fault_leave_the_store_usable(
+async def test_state_store_stays_usable_after_refusing_invalid_rows(
     database: Database, wrong: dict[str, object]
 ) -> None:
     bad = msgspec.structs.replace(build_ingredient(), **wrong)
@@ -204,7 +206,7 @@ async def test_rows_that_are_at_fault_leave_the_store_usable(
     assert [row async for row in database.state.all_rows()] == [build_ingredient()]
 
 
-async def test_after_a_failed_flush_the_store_refuses_everything(database: Database) -> None:
+async def test_state_store_refuses_further_writes_after_a_failed_flush(database: Database) -> None:
     await database.state._connection.execute("SET default_transaction_read_only = on")
     with pytest.raises(WriteFailed, match="read-only"):
         await database.state.flush(batch_of([build_ingredient()], first=1, last=1))
@@ -215,7 +217,7 @@ async def test_after_a_failed_flush_the_store_refuses_everything(database: Datab
 
 
 @pytest.mark.parametrize(("first", "last"), [(1, 1), (3, 3), (4, 5)])
-async def test_the_applied_index_moves_on_exactly_from_the_last_flush(
+async def test_flush_must_start_right_after_the_applied_index(
     database: Database, first: int, last: int
 ) -> None:
     await database.state.flush(batch_of(first=1, last=2))
@@ -228,7 +230,9 @@ async def test_the_applied_index_moves_on_exactly_from_the_last_flush(
             await database.state.flush(batch_of(first=first, last=last))
 
 
-async def test_the_position_survives_a_restart(database: Database, postgres_dsn: str) -> None:
+async def test_log_load_returns_the_applied_index_hash_and_time_of_the_last_flush(
+    database: Database, postgres_dsn: str
+) -> None:
     await database.close()
     reopened = await Database.open(postgres_dsn)
     await reopened.log.load()
@@ -282,7 +286,7 @@ async def test_events_come_back_in_order_with_their_index(database: Database) ->
 async def test_old_applied_entries_are_pruned_in_bounded_steps(
     database: Database, postgres_dsn: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(applied_entries, "RUN_ENTRIES_MIN", 1000)  # a row each
+    monkeypatch.setattr(applied_entries, "RUN_ENTRIES_MIN", 1000)  # Store one row per entry.
     monkeypatch.setattr(state_store, "APPLIED_ENTRIES_KEPT", 100)
     monkeypatch.setattr(state_store, "PRUNE_INTERVAL_ENTRIES", 10)
     monkeypatch.setattr(state_store, "PRUNE_ROWS_MAX", 150)
@@ -304,7 +308,7 @@ async def test_old_applied_entries_are_pruned_in_bounded_steps(
     await reopened.close()
 
 
-async def test_previews_of_menus_are_deleted_by_log_time(
+async def test_menu_import_previews_are_pruned_by_log_time(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(state_store, "PRUNE_INTERVAL_ENTRIES", 1)
@@ -335,9 +339,7 @@ async def test_idempotency_records_are_pruned_by_log_time(
     assert await database.state.load([expired.key, kept.key]) == {kept.key: kept}
 
 
-async def test_idempotency_keys_are_told_apart_by_every_character_and_by_their_account(
-    database: Database,
-) -> None:
+async def test_similar_idempotency_keys_and_accounts_do_not_collide(database: Database) -> None:
     keys = ("A", "a", "\\101", "\\\\101", "\\x41", "\\", "\\\\", "'", "ä", "~" * 128)
     records = [build_idempotency_record(key) for key in keys]
     records.append(msgspec.structs.replace(records[0], account_id=BAR_ID))
@@ -349,7 +351,7 @@ async def test_idempotency_keys_are_told_apart_by_every_character_and_by_their_a
     assert found == {record.key: record for record in records}
 
 
-async def test_an_idempotency_key_that_is_used_anew_keeps_one_record(database: Database) -> None:
+async def test_reused_idempotency_key_replaces_its_record(database: Database) -> None:
     first = build_idempotency_record()
     later = msgspec.structs.replace(first, answer=b"another")
 
@@ -359,10 +361,9 @@ async def test_an_idempotency_key_that_is_used_anew_keeps_one_record(database: D
     assert [row async for row in database.state.all_rows()] == [later]
 
 
-async def test_loads_use_an_index_even_when_planned_on_an_empty_table(
-    database: Database,
-) -> None:
-    """The plan of the first calls is kept: a scan that was cheap on an empty table would stay."""
+async def test_loads_use_an_index_even_when_planned_on_an_empty_table(database: Database) -> None:
+    """PostgreSQL caches the first plan, so a sequential scan chosen for an empty table would
+    stay."""
     async with database.state._readers.acquire() as connection:
         assert await connection.fetchval("SHOW plan_cache_mode") == "force_generic_plan"
         for table in TABLES.values():
@@ -388,7 +389,7 @@ async def test_a_reader_never_sees_half_a_flush(database: Database) -> None:
     assert (await database.state.load([Key("ingredient", (GIN_ID,))])) != {}
 
 
-def test_a_kind_of_row_without_a_table_is_found_before_a_member_starts() -> None:
+def test_check_tables_fails_for_an_entity_kind_without_a_table() -> None:
     coaster = type("Coaster", (), {"KIND": "coaster"})
     with pytest.raises(AssertionError, match="no table for coaster"):
         check_tables([MenuImport, coaster])

@@ -1,4 +1,4 @@
-"""Low ingredients get series, however many older ones there are."""
+"""Low-stock ingredients get metric series even when older ingredients fill the limit."""
 
 from contextlib import closing
 

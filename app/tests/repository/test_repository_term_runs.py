@@ -1,4 +1,4 @@
-"""Terms by bisection: the runs that reading everything would give, after few looks."""
+"""Bisection finds the same term runs as reading the whole log, with few queries."""
 
 import asyncio
 from collections.abc import Mapping, Sequence
@@ -14,7 +14,7 @@ from bitebyte.repository.log.term_runs import find_term_runs
 
 
 class ListedLog:
-    """A log of which entry `start + n` has term `terms[n]`; counts how often it is asked."""
+    """A fake log in which entry `start + n` has term `terms[n]`. It counts its queries."""
 
     def __init__(self, terms: Sequence[int], start: int = 1) -> None:
         self.terms = {start + n: term for n, term in enumerate(terms)}
@@ -36,9 +36,7 @@ class ListedLog:
     ),
     st.integers(1, 1000),
 )
-def test_bisection_finds_the_runs_that_reading_everything_finds(
-    terms: list[int], start: int
-) -> None:
+def test_bisection_finds_the_same_term_runs_as_a_full_scan(terms: list[int], start: int) -> None:
     log = ListedLog(terms, start)
 
     slow = [
@@ -50,7 +48,7 @@ def test_bisection_finds_the_runs_that_reading_everything_finds(
     assert log.looks <= len(terms).bit_length()
 
 
-def test_a_long_log_takes_few_looks() -> None:
+def test_bisecting_a_million_entries_takes_at_most_20_queries() -> None:
     log = ListedLog([1] * 700_000 + [2] + [9] * 299_999)
 
     assert log.find() == (TermRun(1, 1), TermRun(700_001, 2), TermRun(700_002, 9))
@@ -58,7 +56,7 @@ def test_a_long_log_takes_few_looks() -> None:
 
 
 @pytest.mark.parametrize("terms", [[3, 1], [1, 4, 4, 2, 4, 4, 5], [1, 5, 5, 5, 3]])
-def test_terms_that_fall_are_reported(terms: list[int]) -> None:
+def test_decreasing_terms_are_reported_as_damage(terms: list[int]) -> None:
     with pytest.raises(DamagedDatabase, match="do not grow"):
         ListedLog(terms).find()
 

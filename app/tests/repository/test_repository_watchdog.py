@@ -1,4 +1,4 @@
-"""Statements that share a timer each have the whole time, and no more."""
+"""Statements share one watchdog timer, yet each gets exactly its full timeout."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -14,7 +14,7 @@ TIMEOUT_S = 1000
 
 
 class Clock:
-    """Puts the running loop's time forward."""
+    """Advances the running event loop's clock by `ahead_s`."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
         loop = asyncio.get_running_loop()
@@ -29,26 +29,26 @@ async def connection(postgres_dsn: str) -> AsyncIterator[asyncpg.Connection]:
     opened.terminate()
 
 
-async def take(connection: asyncpg.Connection, clock: Clock, share: float) -> None:
-    """A statement during which so much of the time limit passes."""
+async def run_slow_statement(connection: asyncpg.Connection, clock: Clock, share: float) -> None:
+    """Runs a statement during which `share` of the timeout elapses."""
     statement = await connection.prepare("SELECT pg_sleep(0.05)")
     later_s = clock.ahead_s + share * TIMEOUT_S
     asyncio.get_running_loop().call_soon(setattr, clock, "ahead_s", later_s)
     await statement.fetch(timeout=WITHOUT_OWN_TIMER)
-    await connection.execute("SELECT")  # however quick the answer was, timers have had their turn
+    await connection.execute("SELECT")  # Let due timers fire, however fast the response was.
 
 
 @pytest.mark.parametrize("pause_share", [0, 2])
-async def test_only_a_statement_that_is_too_slow_by_itself_ends_the_connection(
+async def test_watchdog_closes_the_connection_only_if_a_single_statement_exceeds_the_timeout(
     connection: asyncpg.Connection, monkeypatch: pytest.MonkeyPatch, pause_share: float
 ) -> None:
     clock, watchdog = Clock(monkeypatch), Watchdog(connection, TIMEOUT_S)
     for _ in range(3):
         with watchdog:
-            await take(connection, clock, 0.7)
-        await take(connection, clock, pause_share)
+            await run_slow_statement(connection, clock, 0.7)
+        await run_slow_statement(connection, clock, pause_share)
 
     with pytest.raises(TimeoutError), watchdog:
-        await take(connection, clock, 1.1)
+        await run_slow_statement(connection, clock, 1.1)
 
     assert connection.is_closed()
