@@ -1,4 +1,4 @@
-"""An evening at a bar that is backed up meanwhile, and the bar that comes of the backup."""
+"""Helpers that place orders on a node while backing it up, and start a node from that backup."""
 
 import contextlib
 import time
@@ -33,25 +33,26 @@ VERSION = "0.0.test"
 NEW = Identity(cluster_id=815, member_id=99, name="node-1")
 
 
-class Evening(msgspec.Struct, frozen=True):
-    """What happened, for those who compare."""
+class BackedUpBar(msgspec.Struct, frozen=True):
+    """A recorded backup store, and the values that a restore is compared with."""
 
     store: Path
     token: str
-    """Of the owner, who was signed in all the time."""
+    """The owner's session token."""
     backup: BackupName
     before_backup: str
-    """The order that was placed before the backup was made."""
+    """The id of the order that was placed before the backup."""
     after_backup: str
     noted_at_ms: int
-    """After that one, and before the next."""
+    """A time between the orders `after_backup` and `last`."""
     last: str
     log_index: int
     webhook_secret: str = ""
 
 
-async def play(folder: Path, receiver: Receiver, **settings: Any) -> Evening:
-    """One member, three orders, a backup after the first, and the log copied after the last."""
+async def record_backup(folder: Path, receiver: Receiver, **settings: Any) -> BackedUpBar:
+    """Places three orders on one node. Backs up after the first and archives the log after the
+    last."""
     cluster = Cluster(folder / "machines", 1)
     cluster.webhook_pace = FAST
     await cluster.start_all(insecure_cookie=True, webhooks_to_loopback=True, **settings)
@@ -90,7 +91,7 @@ async def play(folder: Path, receiver: Receiver, **settings: Any) -> Evening:
     # A running member could append a webhook checkpoint during the copy, making a second segment.
     async with server_of(folder / "machines" / "node-1") as dsn:
         archived = await LogArchive(BackupSource(dsn), store, name.cluster_id).copy()
-    return Evening(
+    return BackedUpBar(
         folder / "store",
         owner,
         name,
@@ -105,9 +106,9 @@ async def play(folder: Path, receiver: Receiver, **settings: Any) -> Evening:
 
 @contextlib.asynccontextmanager
 async def restored_bar(
-    evening: Evening, folder: Path, moment: RestoreTarget, **settings: Any
+    evening: BackedUpBar, folder: Path, moment: RestoreTarget, **settings: Any
 ) -> AsyncGenerator[tuple[Restored, httpx.AsyncClient]]:
-    """The bar as of that moment, open again, and a door to it."""
+    """Restores to `moment`, starts a node, and yields the restore's result and an API client."""
     store = await BackupStore.open(str(evening.store), PASSWORD)
     name = await choose_backup(store, None, moment)
     server = await EmbeddedPostgres.start(folder)
@@ -127,20 +128,20 @@ async def restored_bar(
             watch_member(member.node)
             await until(lambda: member.node.is_caught_up, "the bar to open")
             transport = httpx.ASGITransport(member.app)
-            async with httpx.AsyncClient(transport=transport, base_url="http://bar/api/v1") as door:
-                yield restored, door
+            async with httpx.AsyncClient(transport=transport, base_url="http://bar/api/v1") as api:
+                yield restored, api
     finally:
         await server.stop()
 
 
-async def order_ids(door: httpx.AsyncClient, token: str) -> set[str]:
-    """All that the bar knows."""
-    answer = await door.get("/bars/owl/orders", headers={"Authorization": f"Bearer {token}"})
+async def order_ids(api: httpx.AsyncClient, token: str) -> set[str]:
+    """Returns the ids of all the bar's orders."""
+    answer = await api.get("/bars/owl/orders", headers={"Authorization": f"Bearer {token}"})
     assert answer.status_code == 200, answer.text
     found: list[dict[str, Any]] = answer.json()["items"]
     return {order["id"] for order in found}
 
 
 def now_ms() -> int:
-    """The time, as commands have it."""
+    """Returns the current time in the unit that commands use."""
     return time.time_ns() // 1_000_000

@@ -1,4 +1,4 @@
-"""A gap or damage is reported with the time that is lost; what precedes it can be restored."""
+"""A missing or damaged log segment is reported with the lost period. Earlier data is restorable."""
 
 import asyncio
 import json
@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 import uvloop
-from backed_up_bar import NEW, PASSWORD, VERSION, Evening, now_ms, play
+from backed_up_bar import NEW, PASSWORD, VERSION, BackedUpBar, now_ms, record_backup
 from node_processes import joining
 from obstore.store import LocalStore
 from webhook_receiver import receiving
@@ -43,12 +43,12 @@ pytestmark = pytest.mark.anyio
 
 
 @pytest.fixture(scope="module")
-def evening(tmp_path_factory: pytest.TempPathFactory) -> Evening:
-    """With each entry in a segment of its own."""
+def evening(tmp_path_factory: pytest.TempPathFactory) -> BackedUpBar:
+    """A backup whose archived log has one segment per entry."""
 
-    async def whole() -> Evening:
+    async def record() -> BackedUpBar:
         async with receiving() as receiver:
-            played = await play(tmp_path_factory.mktemp("evening"), receiver)
+            played = await record_backup(tmp_path_factory.mktemp("evening"), receiver)
         store = await BackupStore.open(str(played.store), PASSWORD)
         [all_of_it] = await store.segments(played.backup.cluster_id)
         for entry in decode_segment(await store.read(all_of_it.path), all_of_it):
@@ -57,26 +57,26 @@ def evening(tmp_path_factory: pytest.TempPathFactory) -> Evening:
         await store.delete([all_of_it.path])
         return played
 
-    return uvloop.run(whole())
+    return uvloop.run(record())
 
 
 @pytest.fixture(scope="module")
-def cipher(evening: Evening) -> Cipher:
+def cipher(evening: BackedUpBar) -> Cipher:
     return Cipher.unlock(json.loads((evening.store / HEADER_PATH).read_text())["key"], PASSWORD)
 
 
 @pytest.fixture
-def store(evening: Evening, cipher: Cipher, tmp_path: Path) -> BackupStore:
+def store(evening: BackedUpBar, cipher: Cipher, tmp_path: Path) -> BackupStore:
     copy = shutil.copytree(evening.store, tmp_path / "copy")
     (tmp_path / "password").write_text(PASSWORD)
     return BackupStore(LocalStore(copy), str(copy), cipher)
 
 
-def _segment(store: BackupStore, evening: Evening, index: int) -> Path:
+def _segment(store: BackupStore, evening: BackedUpBar, index: int) -> Path:
     return Path(store.place, SegmentName(evening.backup.cluster_id, index, index).path)
 
 
-def _flip(path: Path) -> None:
+def _flip_bit(path: Path) -> None:
     content = bytearray(path.read_bytes())
     content[-1] ^= 1
     path.write_bytes(content)
@@ -95,11 +95,11 @@ async def _restore(store: BackupStore, dsn: str, *, allow_partial: bool = False)
     )
 
 
-@pytest.mark.parametrize("damage", [Path.unlink, _flip])
+@pytest.mark.parametrize("damage", [Path.unlink, _flip_bit])
 @pytest.mark.parametrize("which", ["first", "last"])
-async def test_a_restore_stops_at_a_bad_segment_only_when_it_is_allowed_to(
+async def test_restore_with_a_bad_segment_fails_unless_a_partial_restore_is_allowed(
     store: BackupStore,
-    evening: Evening,
+    evening: BackedUpBar,
     postgres_dsn: str,
     which: str,
     damage: Callable[[Path], None],
@@ -115,40 +115,40 @@ async def test_a_restore_stops_at_a_bad_segment_only_when_it_is_allowed_to(
     assert restored.lost.to_ms > evening.noted_at_ms
 
 
-async def test_damage_after_the_target_does_not_matter(
-    store: BackupStore, evening: Evening, postgres_dsn: str
+async def test_restore_ignores_damage_after_its_target(
+    store: BackupStore, evening: BackedUpBar, postgres_dsn: str
 ) -> None:
-    _flip(_segment(store, evening, evening.log_index))
+    _flip_bit(_segment(store, evening, evening.log_index))
     until = RestoreTarget(index=evening.log_index - 1)
     restored = await restore(store, evening.backup, until=until, dsn=postgres_dsn, new=NEW)
     assert (restored.index, restored.lost) == (until.index, None)
 
 
-async def test_a_second_copy_of_damaged_entries_is_used(
-    store: BackupStore, evening: Evening, postgres_dsn: str
+async def test_restore_uses_an_intact_copy_of_a_damaged_segment(
+    store: BackupStore, evening: BackedUpBar, postgres_dsn: str
 ) -> None:
     first, second, *_ = await store.segments(evening.backup.cluster_id, evening.backup.index)
     entries = [decode_segment(await store.read(one.path), one)[0] for one in (first, second)]
     both = SegmentName(first.cluster_id, first.first_index, second.last_index)
     await store.write(both.path, encode_segment(both.cluster_id, tuple(entries)))
-    _flip(Path(store.place, first.path))
+    _flip_bit(Path(store.place, first.path))
     assert (await _restore(store, postgres_dsn)).index == evening.log_index
 
 
-async def test_a_damaged_backup_is_replaced_by_an_older_one_and_the_log(
-    store: BackupStore, evening: Evening, postgres_dsn: str
+async def test_restore_falls_back_to_an_older_backup_and_the_log_if_the_newest_is_damaged(
+    store: BackupStore, evening: BackedUpBar, postgres_dsn: str
 ) -> None:
     older = evening.backup
     newer = BackupName(older.made_at_s + 1, older.index, older.cluster_id)
     shutil.copytree(Path(store.place, older.path), Path(store.place, newer.path))
-    _flip(Path(store.place, newer.part_path(0)))
+    _flip_bit(Path(store.place, newer.part_path(0)))
     restored = await _restore(store, postgres_dsn)
     assert (restored.backup, restored.index, restored.lost) == (older, evening.log_index, None)
     assert newer.id in restored.skipped[0]
 
 
-async def test_an_older_backup_without_the_log_up_to_the_damaged_one_is_partial(
-    store: BackupStore, evening: Evening, postgres_dsn: str
+async def test_fallback_to_an_older_backup_reports_a_gap_if_the_log_ends_too_early(
+    store: BackupStore, evening: BackedUpBar, postgres_dsn: str
 ) -> None:
     newer = BackupName(now_ms() // 1000 + 1, evening.log_index + 5, evening.backup.cluster_id)
     await store.write(newer.manifest_path, b"rubbish")
@@ -157,7 +157,7 @@ async def test_an_older_backup_without_the_log_up_to_the_damaged_one_is_partial(
 
 
 async def test_a_failed_verification_is_kept_in_the_store_until_one_succeeds(
-    store: BackupStore, evening: Evening, postgres_dsn: str
+    store: BackupStore, evening: BackedUpBar, postgres_dsn: str
 ) -> None:
     name = evening.backup
 
@@ -169,17 +169,17 @@ async def test_a_failed_verification_is_kept_in_the_store_until_one_succeeds(
         return found.newest, found.damaged
 
     await verify()
-    _flip(Path(store.place, name.part_path(0)))
+    _flip_bit(Path(store.place, name.part_path(0)))
     with pytest.raises(BackupDamaged):
         await verify()
     assert await health() == (None, name)
-    _flip(Path(store.place, name.part_path(0)))
+    _flip_bit(Path(store.place, name.part_path(0)))
     await verify()
     assert await health() == (name, None)
 
 
-async def test_list_verify_and_restore_all_fail_with_the_time_that_is_lost(
-    store: BackupStore, evening: Evening, tmp_path: Path
+async def test_list_verify_and_restore_fail_on_a_gap_and_report_the_lost_period(
+    store: BackupStore, evening: BackedUpBar, tmp_path: Path
 ) -> None:
     async def run(*words: str) -> tuple[int, dict[str, Any]]:
         program = Path(sys.executable).with_name("bitebyte")
@@ -201,10 +201,10 @@ async def test_list_verify_and_restore_all_fail_with_the_time_that_is_lost(
     assert (status, told["index"], told["lost"]) == (0, evening.backup.index, gap)
 
 
-async def test_a_cluster_that_restores_itself_is_given_the_same_choices(
-    store: BackupStore, evening: Evening, postgres_dsn: str, tmp_path: Path
+async def test_restore_at_bootstrap_requires_choosing_a_lineage_and_allowing_a_gap(
+    store: BackupStore, evening: BackedUpBar, postgres_dsn: str, tmp_path: Path
 ) -> None:
-    """As on Kubernetes."""
+    """Clusters on Kubernetes are restored this way."""
     rival = BackupName(now_ms() // 1000, 99, cluster_id=evening.backup.cluster_id + 1)
     await store.write(rival.manifest_path, b"")
     _segment(store, evening, evening.log_index).unlink()

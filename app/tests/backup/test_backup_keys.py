@@ -91,7 +91,8 @@ async def bootstrapped(folder: Path, dsn: str, **settings: Any) -> AsyncGenerato
 
 
 async def _run_and_lose_a_bar(folder: Path) -> LostBar:
-    """The full backup needs the generated key, and the log after it a key that was added later."""
+    """Backs up a bar, then deletes its key files. The full backup needs the generated key, and
+    the archived log needs a key that was added later."""
     store, password_file, own = folder / "store", folder / "password", folder / "own"
     password_file.write_text(BACKUP_PASSWORD)
     opened = await BackupStore.open(str(store), BACKUP_PASSWORD, may_begin=True)
@@ -136,7 +137,7 @@ def lost(tmp_path_factory: pytest.TempPathFactory) -> LostBar:
     return uvloop.run(_run_and_lose_a_bar(tmp_path_factory.mktemp("lost")))
 
 
-def restoring(lost: LostBar, folder: Path) -> dict[str, Any]:
+def restore_settings(lost: LostBar, folder: Path) -> dict[str, Any]:
     shutil.copy(lost.password_file, folder)
     return {
         "restore_store": str(lost.store),
@@ -148,7 +149,9 @@ def restoring(lost: LostBar, folder: Path) -> dict[str, Any]:
 async def test_an_interrupted_restore_resumes_reencrypts_and_may_use_its_parents_store(
     lost: LostBar, postgres_dsn: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    settings = restoring(lost, tmp_path) | {"generated_keys_file": key_file(tmp_path / "k", NEW)}
+    settings = restore_settings(lost, tmp_path) | {
+        "generated_keys_file": key_file(tmp_path / "k", NEW)
+    }
     options = joining(tmp_path, "owl-0", postgres_dsn, insecure_cookie=True, **settings)
     database = await Database.open(postgres_dsn)
     await database.join(CLUSTER_ID, "owl-0")
@@ -170,10 +173,10 @@ async def test_an_interrupted_restore_resumes_reencrypts_and_may_use_its_parents
         await database.close()
 
 
-async def test_a_restore_waits_for_a_key_file_that_is_missing(
+async def test_restore_fails_while_the_configured_key_file_is_missing(
     lost: LostBar, postgres_dsn: str, tmp_path: Path
 ) -> None:
-    settings = restoring(lost, tmp_path) | {"sealing_keys_file": tmp_path / "absent"}
+    settings = restore_settings(lost, tmp_path) | {"sealing_keys_file": tmp_path / "absent"}
     config = load_node_config(**joining(tmp_path, "owl-0", postgres_dsn, **settings))
     database = await Database.open(postgres_dsn)
     await database.join(CLUSTER_ID, "owl-0")
@@ -182,7 +185,9 @@ async def test_a_restore_waits_for_a_key_file_that_is_missing(
         await begin_with_backup(config, postgres_dsn)
 
 
-async def test_a_restore_at_home_decrypts_and_says_so(lost: LostBar, tmp_path: Path) -> None:
+async def test_home_restore_decrypts_secrets_and_warns_that_they_are_unencrypted(
+    lost: LostBar, tmp_path: Path
+) -> None:
     home = tmp_path / "home"
     said = lost.run(tmp_path, "backup", "restore", "--data", str(home), "--no-backups")
     assert "now stored unencrypted" in said

@@ -1,4 +1,5 @@
-"""A restore chooses by itself only if that loses nothing, and retention spares other lineages."""
+"""Restore picks a lineage automatically only if no data is lost. Retention spares other
+lineages."""
 
 from pathlib import Path
 
@@ -36,7 +37,8 @@ def store(tmp_path: Path) -> BackupStore:
 async def _lineage(
     store: BackupStore, cluster_id: int, *days: int, log: int, branch: int | None = None
 ) -> None:
-    """A backup on each day, at entry 10 times the day; a copy began on day 5 at `branch`."""
+    """Writes one backup per day, at log index 10 * day. With `branch`, the lineage is a copy of
+    BAR that was restored on day 5 at that index."""
     for day in days:
         name = BackupName(day * DAY_S, day * 10, cluster_id)
         await store.write(name.manifest_path, b"")
@@ -52,7 +54,7 @@ async def _chosen(store: BackupStore, until: RestoreTarget, lineage: int | None 
     return names[0].cluster_id
 
 
-async def test_a_restore_that_took_everything_along_replaces_its_parent(store: BackupStore) -> None:
+async def test_restore_prefers_a_child_lineage_with_all_parent_changes(store: BackupStore) -> None:
     await _lineage(store, BAR, 4, log=45)
     await _lineage(store, COPY, 6, log=65, branch=45)
     assert await _chosen(store, RestoreTarget()) == COPY
@@ -64,7 +66,7 @@ async def test_a_restore_that_took_everything_along_replaces_its_parent(store: B
     [((6,), 44), ((6,), None), ((), 44), ((), 45)],
     ids=["the bar went on", "restored by release 2", "no backup yet", "a successor without one"],
 )
-async def test_lineages_with_changes_of_their_own_are_listed_and_not_chosen(
+async def test_restore_lists_diverged_lineages_instead_of_choosing_one(
     store: BackupStore, days: tuple[int, ...], branch: int | None
 ) -> None:
     await _lineage(store, BAR, 4, log=45)
@@ -80,7 +82,7 @@ async def test_lineages_with_changes_of_their_own_are_listed_and_not_chosen(
 
 
 @pytest.mark.parametrize(("branch", "kept"), [(44, [20, 30, 40]), (45, [])])
-async def test_a_copy_expires_its_parent_only_if_it_has_all_its_changes(
+async def test_retention_deletes_a_parent_lineage_only_if_its_child_has_all_its_changes(
     store: BackupStore, branch: int, kept: list[int]
 ) -> None:
     await _lineage(store, BAR, 1, 2, 3, 4, log=45)

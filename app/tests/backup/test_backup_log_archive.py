@@ -1,4 +1,4 @@
-"""The log is copied without a gap, whoever copies it."""
+"""The archived log has no gaps, even if different members archive it."""
 
 import asyncio
 from pathlib import Path
@@ -21,15 +21,15 @@ pytestmark = pytest.mark.anyio
 CLUSTER_ID = 7
 
 
-class Log:
-    """That of a member, which forgets what is old."""
+class FakeLog:
+    """A member's log, whose old entries can be compacted away."""
 
     def __init__(self) -> None:
         self.first_index = 1
         self.applied_index = 0
 
     async def committed_after(self, index: int, bytes_max: int) -> CommittedEntries:
-        """As `BackupSource` does."""
+        """Mimics `BackupSource.committed_after`."""
         del bytes_max
         kept = range(index + 1, self.applied_index + 1) if index + 1 >= self.first_index else ()
         entries = tuple(Entry(1, one, b"") for one in kept)
@@ -41,8 +41,8 @@ async def store(tmp_path: Path) -> BackupStore:
     return await BackupStore.open(str(tmp_path / "store"), "four horses in a barn", may_begin=True)
 
 
-async def test_what_another_member_has_copied_is_no_gap(store: BackupStore) -> None:
-    log = Log()
+async def test_entries_archived_by_another_member_are_not_a_gap(store: BackupStore) -> None:
+    log = FakeLog()
     first, second = (LogArchive(cast("BackupSource", log), store, CLUSTER_ID) for _ in range(2))
     log.applied_index = 10
     assert (await first.copy()).index == 10
@@ -54,8 +54,8 @@ async def test_what_another_member_has_copied_is_no_gap(store: BackupStore) -> N
     assert await store.segments(CLUSTER_ID, 50) == (SegmentName(CLUSTER_ID, 51, 60),)
 
 
-async def test_a_node_goes_on_while_its_password_is_worked_with(store: BackupStore) -> None:
-    """Else it would miss heartbeats, and lose its lead."""
+async def test_opening_the_store_does_not_block_the_event_loop(store: BackupStore) -> None:
+    """A node that blocked on key derivation would miss heartbeats and lose leadership."""
     opening = asyncio.create_task(BackupStore.open(store.place, "four horses in a barn"))
     turns = 0
     while not opening.done():
@@ -65,8 +65,8 @@ async def test_a_node_goes_on_while_its_password_is_worked_with(store: BackupSto
     assert turns > 50, "the loop stood still"
 
 
-async def test_what_nobody_has_copied_in_time_is_one(store: BackupStore) -> None:
-    log = Log()
+async def test_entries_compacted_before_archiving_are_reported_as_a_gap(store: BackupStore) -> None:
+    log = FakeLog()
     archive = LogArchive(cast("BackupSource", log), store, CLUSTER_ID)
     log.applied_index = 10
     await archive.copy()
@@ -75,15 +75,15 @@ async def test_what_nobody_has_copied_in_time_is_one(store: BackupStore) -> None
     assert (archived.index, archived.has_gap) == (60, True)
 
 
-async def test_two_members_never_mix_their_backups(store: BackupStore) -> None:
-    """Both would have the same name, if they begin in the same second."""
+async def test_second_member_cannot_overwrite_a_backup_in_progress(store: BackupStore) -> None:
+    """Two backups that start in the same second would have the same name."""
     await store.write("one", b"of the first", is_first=True)
     with pytest.raises(BackupError, match="another member is writing"):
         await store.write("one", b"of the second", is_first=True)
     assert await store.read("one") == b"of the first"
 
 
-async def test_a_backup_in_the_second_of_another_one_takes_the_next(
+async def test_two_backups_in_the_same_second_get_different_names(
     store: BackupStore, postgres_dsn: str
 ) -> None:
     database = await Database.open(postgres_dsn)

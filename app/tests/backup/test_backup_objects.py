@@ -22,7 +22,7 @@ def objects(tmp_path: Path) -> Objects:
     return Objects(LocalStore(tmp_path), tmp_path)
 
 
-async def test_the_content_is_synced_before_its_name_and_every_new_folder_too(
+async def test_put_syncs_new_folders_and_the_content_before_the_file_gets_its_name(
     objects: Objects, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file, sync_file = tmp_path / "a" / "b" / "object", disk_sync.sync_file
@@ -39,7 +39,7 @@ async def test_the_content_is_synced_before_its_name_and_every_new_folder_too(
     assert synced == [(path.stat().st_ino, is_named) for path, is_named in order]
 
 
-async def test_of_writers_that_race_exactly_one_creates_the_object(objects: Objects) -> None:
+async def test_exactly_one_concurrent_writer_creates_the_object(objects: Objects) -> None:
     won = await asyncio.gather(*(objects.create("a/one", b"%d" % n) for n in range(4)))
     assert won.count(True) == 1
     assert await objects.get("a/one") == b"%d" % won.index(True)
@@ -52,7 +52,7 @@ async def test_the_claim_of_a_writer_that_crashed_expires(objects: Objects, tmp_
     assert await objects.create("one", b"content")
 
 
-async def test_backups_whose_key_file_is_lost_get_no_new_key(
+async def test_store_with_backups_but_no_key_file_is_reported_as_damaged(
     objects: Objects, tmp_path: Path
 ) -> None:
     await objects.put("0000000000001267/head", b"")

@@ -44,7 +44,7 @@ async def test_only_one_of_two_new_clusters_gets_an_empty_store(tmp_path: Path) 
     assert set(outcomes) == {type(None), StoreTaken}
 
 
-async def test_a_released_store_admits_its_cluster_and_that_clusters_heirs(tmp_path: Path) -> None:
+async def test_old_store_accepts_only_its_cluster_and_restored_successors(tmp_path: Path) -> None:
     shutil.copytree(RELEASED_STORE, tmp_path, dirs_exist_ok=True)
     store = await BackupStore.open(str(tmp_path), PASSWORD)
     await claim_store(source(RELEASED_CLUSTER_ID), store)
@@ -53,7 +53,7 @@ async def test_a_released_store_admits_its_cluster_and_that_clusters_heirs(tmp_p
         await claim_store(source(3, 2), store)
 
 
-async def test_a_new_cluster_says_why_it_does_not_write_until_the_store_is_shared(
+async def test_new_cluster_reports_store_taken_and_writes_nothing_until_the_store_is_shared(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for pause in ("LOG_EVERY_S", "REOPEN_AFTER_S"):

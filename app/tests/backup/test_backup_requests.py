@@ -1,4 +1,4 @@
-"""A request for a backup may be repeated at any time."""
+"""Backup requests are idempotent."""
 
 import asyncio
 
@@ -9,14 +9,14 @@ from bitebyte.backup.formats import FoundBackup
 from bitebyte.backup.requests import BackupRequests
 
 
-def test_one_is_worked_on_at_a_time_and_only_another_attempt_begins_it_again() -> None:
+def test_backup_requests_run_one_at_a_time_and_rerun_only_with_a_new_attempt_number() -> None:
     begun: list[str] = []
 
     async def fail(key: str) -> FoundBackup:
         begun.append(key)
         raise StoreUnavailable("no room")
 
-    async def scene() -> None:
+    async def scenario() -> None:
         requests = BackupRequests("place", fail)
         assert [requests.ask(key, 0).state for key in "aab"] == ["running", "running", "busy"]
         await until(lambda: requests.ask("a", 0).reason == "no room", "the failure")
@@ -25,4 +25,4 @@ def test_one_is_worked_on_at_a_time_and_only_another_attempt_begins_it_again() -
         assert begun == ["a", "a"]
         await requests.close()
 
-    asyncio.run(scene())
+    asyncio.run(scenario())

@@ -1,4 +1,4 @@
-"""A bar comes back as it was at a moment, from a backup and the log that followed it."""
+"""Point-in-time recovery from a backup and the archived log that follows it."""
 
 import asyncio
 import os
@@ -15,10 +15,10 @@ from backed_up_bar import (
     NEW,
     PASSWORD,
     VERSION,
-    Evening,
+    BackedUpBar,
     now_ms,
     order_ids,
-    play,
+    record_backup,
     restored_bar,
 )
 from node_client import PASSWORD as OWNERS_PASSWORD
@@ -56,24 +56,24 @@ pytestmark = pytest.mark.anyio
 
 
 @pytest.fixture(scope="module")
-def evening(tmp_path_factory: pytest.TempPathFactory) -> Evening:
-    async def whole() -> Evening:
+def evening(tmp_path_factory: pytest.TempPathFactory) -> BackedUpBar:
+    async def record() -> BackedUpBar:
         async with receiving() as receiver:
-            return await play(tmp_path_factory.mktemp("evening"), receiver)
+            return await record_backup(tmp_path_factory.mktemp("evening"), receiver)
 
-    return uvloop.run(whole())
+    return uvloop.run(record())
 
 
 @pytest.fixture(scope="module")
-def cipher(evening: Evening) -> Cipher:
-    """Unlocked once: that takes a second, on purpose."""
+def cipher(evening: BackedUpBar) -> Cipher:
+    """Unlocks the store's key once per module, because key derivation is deliberately slow."""
     header = msgspec.json.decode((evening.store / HEADER_PATH).read_bytes(), type=StoreHeader)
     return Cipher.unlock(header.key, PASSWORD)
 
 
 @pytest.fixture
-def store(evening: Evening, cipher: Cipher, tmp_path: Path) -> BackupStore:
-    """A copy that may be damaged."""
+def store(evening: BackedUpBar, cipher: Cipher, tmp_path: Path) -> BackupStore:
+    """A copy of the backup store that a test may damage."""
     copy = tmp_path / "copy"
     shutil.copytree(evening.store, copy)
     return BackupStore(LocalStore(copy), str(copy), cipher)
@@ -89,84 +89,84 @@ def _rename_backup(store: BackupStore, name: BackupName) -> None:
     folder.rename(folder.with_name(folder.name.replace("-", "-9")))
 
 
-async def _sign_in(door: httpx.AsyncClient) -> str:
+async def _sign_in(api: httpx.AsyncClient) -> str:
     person = {"email": "olga@example.org", "password": OWNERS_PASSWORD}
-    answer = await door.post("/session", json=person)
+    answer = await api.post("/session", json=person)
     assert answer.status_code in (200, 201), answer.text
     return answer.json()["token"]
 
 
-async def test_everything_that_was_archived_comes_back_and_is_told_nobody_twice(
-    tmp_path: Path,
-) -> None:
-    """Sealed secrets come back sealed, and work as soon as their key is there."""
+async def test_restore_recovers_all_archived_orders_and_resends_no_webhook(tmp_path: Path) -> None:
+    """Encrypted secrets stay encrypted, and work as soon as their key file is back."""
     file, key = tmp_path / "sealing-keys", SealingKey(b"a" * 32)
     keys = format_keys(SealingKeys((key,), key))
     file.write_bytes(keys)
     async with receiving() as receiver:
-        evening = await play(tmp_path, receiver, sealing_keys_file=file)
+        evening = await record_backup(tmp_path, receiver, sealing_keys_file=file)
         told = len(receiver.received)
         file.unlink()
         restoring = restored_bar(evening, tmp_path / "new", RestoreTarget(), sealing_keys_file=file)
-        async with restoring as (restored, door):
+        async with restoring as (restored, api):
             assert restored.index == evening.log_index
             old = {"Authorization": f"Bearer {evening.token}"}
-            assert (await door.get("/me", headers=old)).status_code == 401, "signed in again"
-            token = await _sign_in(door)
+            assert (await api.get("/me", headers=old)).status_code == 401, "signed in again"
+            token = await _sign_in(api)
             everything = {evening.before_backup, evening.after_backup, evening.last}
-            assert await order_ids(door, token) == everything
-            await _refuses_what_needs_a_key(door, token)
+            assert await order_ids(api, token) == everything
+            await _assert_webhook_test_fails_without_key(api, token)
             file.write_bytes(keys)
-            await _is_told_only_what_is_new(receiver, told, door, token)
+            await _assert_only_new_orders_send_webhooks(receiver, told, api, token)
             assert receiver.is_signed(told, evening.webhook_secret)
 
 
-async def _is_told_only_what_is_new(
-    receiver: Receiver, told: int, door: httpx.AsyncClient, token: str
+async def _assert_only_new_orders_send_webhooks(
+    receiver: Receiver, told: int, api: httpx.AsyncClient, token: str
 ) -> None:
     headers = {"Authorization": f"Bearer {token}", "Idempotency-Key": "last"}
-    [product] = (await door.get("/bars/owl/products", headers=headers)).json()["items"]
+    [product] = (await api.get("/bars/owl/products", headers=headers)).json()["items"]
     body = {"lines": [{"product_id": product["id"], "quantity": 1}]}
-    again = await door.post("/bars/owl/orders", json=body, headers=headers)
+    again = await api.post("/bars/owl/orders", json=body, headers=headers)
     assert again.headers["Idempotent-Replayed"] == "true", "no order is doubled by a restored bar"
     headers["Idempotency-Key"] = "new"
-    placed = await door.post("/bars/owl/orders", json=body, headers=headers)
+    placed = await api.post("/bars/owl/orders", json=body, headers=headers)
     assert placed.status_code == 201
     await receiver.until_count(told + 1)
     assert receiver.events[told]["data"]["order_id"] == placed.json()["id"]
 
 
-async def _refuses_what_needs_a_key(door: httpx.AsyncClient, token: str) -> None:
+async def _assert_webhook_test_fails_without_key(api: httpx.AsyncClient, token: str) -> None:
     headers = {"Authorization": f"Bearer {token}"}
-    [webhook] = (await door.get("/bars/owl/webhooks", headers=headers)).json()["items"]
-    refused = await door.post(f"/bars/owl/webhooks/{webhook['id']}/test", headers=headers)
+    [webhook] = (await api.get("/bars/owl/webhooks", headers=headers)).json()["items"]
+    refused = await api.post(f"/bars/owl/webhooks/{webhook['id']}/test", headers=headers)
     assert (refused.status_code, refused.json()["code"]) == (503, "sealing_key_missing")
 
 
-async def test_backups_of_the_first_format_are_restored_for_ever(tmp_path: Path) -> None:
-    """Written when that format was; never to be written anew."""
+async def test_backup_in_format_1_can_still_be_restored(tmp_path: Path) -> None:
+    """The sample was recorded when format 1 was current. Never regenerate it."""
     sample = Path(__file__).with_name("format-1")
     store = await BackupStore.open(str(sample / "store"), PASSWORD)
     told = msgspec.json.decode((sample / "evening.json").read_bytes())
     name = await choose_backup(store, None, RestoreTarget())
-    evening = Evening(sample / "store", "", name, *told["orders"][:2], 0, *told["orders"][2:], 0)
-    async with restored_bar(evening, tmp_path, RestoreTarget()) as (restored, door):
+    evening = BackedUpBar(
+        sample / "store", "", name, *told["orders"][:2], 0, *told["orders"][2:], 0
+    )
+    async with restored_bar(evening, tmp_path, RestoreTarget()) as (restored, api):
         assert restored.index == told["index"]
-        assert await order_ids(door, await _sign_in(door)) == set(told["orders"])
+        assert await order_ids(api, await _sign_in(api)) == set(told["orders"])
 
 
-async def test_what_happened_after_the_moment_never_happened(
-    evening: Evening, tmp_path: Path
+async def test_point_in_time_restore_omits_orders_after_the_target(
+    evening: BackedUpBar, tmp_path: Path
 ) -> None:
     moment = RestoreTarget(time_ms=evening.noted_at_ms)
-    async with restored_bar(evening, tmp_path, moment) as (restored, door):
+    async with restored_bar(evening, tmp_path, moment) as (restored, api):
         assert evening.backup.index < restored.index < evening.log_index
-        token = await _sign_in(door)
-        assert await order_ids(door, token) == {evening.before_backup, evening.after_backup}
+        token = await _sign_in(api)
+        assert await order_ids(api, token) == {evening.before_backup, evening.after_backup}
 
 
-async def test_a_backup_counts_when_it_was_restored_and_compared(
-    evening: Evening, store: BackupStore, postgres_dsn: str
+async def test_verification_marks_the_backup_as_verified(
+    evening: BackedUpBar, store: BackupStore, postgres_dsn: str
 ) -> None:
     [found] = await store.backups()
     assert (found.is_whole, found.is_verified) == (True, False)
@@ -178,11 +178,11 @@ async def test_a_backup_counts_when_it_was_restored_and_compared(
     assert found.is_verified
 
 
-def _cut(path: Path) -> None:
+def _truncate(path: Path) -> None:
     path.write_bytes(path.read_bytes()[:-40])
 
 
-def _flip(path: Path) -> None:
+def _flip_bit(path: Path) -> None:
     content = bytearray(path.read_bytes())
     content[len(content) // 2] ^= 1
     path.write_bytes(content)
@@ -193,12 +193,12 @@ def _flip(path: Path) -> None:
     [
         (what, damage)
         for what in ("backups/*/00001", "backups/*/manifest", "log/*")
-        for damage in (_cut, _flip, Path.unlink)
+        for damage in (_truncate, _flip_bit, Path.unlink)
     ],
 )
-async def test_what_is_damaged_is_refused_before_the_database_is_touched(
+async def test_restore_rejects_a_damaged_backup_before_writing_to_the_database(
     store: BackupStore,
-    evening: Evening,
+    evening: BackedUpBar,
     postgres_dsn: str,
     what: str,
     damage: Callable[[Path], None],
@@ -216,16 +216,16 @@ async def test_what_is_damaged_is_refused_before_the_database_is_touched(
         await database.close()
 
 
-async def test_a_backup_goes_into_an_empty_database_only(
-    store: BackupStore, evening: Evening, postgres_dsn: str
+async def test_restore_refuses_a_database_that_is_not_empty(
+    store: BackupStore, evening: BackedUpBar, postgres_dsn: str
 ) -> None:
     await restore(store, evening.backup, until=RestoreTarget(), dsn=postgres_dsn, new=NEW)
     with pytest.raises(ForeignDatabase, match=f"that of node-1 of cluster {NEW.cluster_id}"):
         await restore(store, evening.backup, until=RestoreTarget(), dsn=postgres_dsn, new=NEW)
 
 
-async def test_what_a_newer_program_wrote_is_left_to_it(
-    store: BackupStore, evening: Evening, postgres_dsn: str
+async def test_restore_refuses_a_backup_in_a_newer_format(
+    store: BackupStore, evening: BackedUpBar, postgres_dsn: str
 ) -> None:
     path = evening.backup.manifest_path
     manifest = (await store.read(path)).replace(b'"format_version": 1', b'"format_version": 2', 1)
@@ -234,18 +234,18 @@ async def test_what_a_newer_program_wrote_is_left_to_it(
         await restore(store, evening.backup, until=RestoreTarget(), dsn=postgres_dsn, new=NEW)
 
 
-async def test_one_backup_under_the_name_of_another_is_no_backup(
-    store: BackupStore, evening: Evening, postgres_dsn: str
+async def test_restore_rejects_a_renamed_backup(
+    store: BackupStore, evening: BackedUpBar, postgres_dsn: str
 ) -> None:
-    """Whoever can write there, but does not know the password, can only move things."""
+    """An attacker with write access but no password can still move objects."""
     _rename_backup(store, evening.backup)
     name = await choose_backup(store, None, RestoreTarget())
     with pytest.raises(BackupDamaged, match="belongs to another backup"):
         await restore(store, name, until=RestoreTarget(), dsn=postgres_dsn, new=NEW)
 
 
-async def test_an_account_that_may_not_create_databases_is_told_so(
-    store: BackupStore, evening: Evening, postgres_dsn: str
+async def test_verification_without_the_createdb_privilege_explains_how_to_grant_it(
+    store: BackupStore, evening: BackedUpBar, postgres_dsn: str
 ) -> None:
     connection = await asyncpg.connect(postgres_dsn)
     await connection.execute("CREATE ROLE modest LOGIN")
@@ -260,8 +260,8 @@ async def test_an_account_that_may_not_create_databases_is_told_so(
         await connection.close()
 
 
-async def test_a_moment_that_nobody_kept_is_named_with_what_there_is(
-    store: BackupStore, evening: Evening, postgres_dsn: str
+async def test_restore_target_outside_the_archive_reports_the_available_range(
+    store: BackupStore, evening: BackedUpBar, postgres_dsn: str
 ) -> None:
     with pytest.raises(BackupNotFound, match=f"backup that old. The oldest is {evening.backup.id}"):
         await choose_backup(store, None, RestoreTarget(time_ms=1))
@@ -270,14 +270,14 @@ async def test_a_moment_that_nobody_kept_is_named_with_what_there_is(
         await restore(store, evening.backup, until=beyond, dsn=postgres_dsn, new=NEW)
 
 
-async def test_two_members_may_have_copied_the_same_entries(
-    store: BackupStore, evening: Evening, postgres_dsn: str
+async def test_restore_accepts_overlapping_log_segments(
+    store: BackupStore, evening: BackedUpBar, postgres_dsn: str
 ) -> None:
-    [whole] = await store.segments(evening.backup.cluster_id)
-    entries = decode_segment(await store.read(whole.path), whole)
-    await store.delete([whole.path])
+    [record] = await store.segments(evening.backup.cluster_id)
+    entries = decode_segment(await store.read(record.path), record)
+    await store.delete([record.path])
     for part in (entries[:-2], entries[3:]):
-        name = SegmentName(whole.cluster_id, part[0].index, part[-1].index)
+        name = SegmentName(record.cluster_id, part[0].index, part[-1].index)
         await store.write(name.path, encode_segment(name.cluster_id, part))
     restored = await restore(
         store, evening.backup, until=RestoreTarget(), dsn=postgres_dsn, new=NEW
@@ -285,15 +285,15 @@ async def test_two_members_may_have_copied_the_same_entries(
     assert restored.index == evening.log_index
 
 
-async def test_without_the_password_nothing_is_read(evening: Evening) -> None:
+async def test_store_is_unreadable_without_the_password(evening: BackedUpBar) -> None:
     with pytest.raises(WrongPassword):
         await BackupStore.open(str(evening.store), "four horses in a boat")
     readable = b"".join(path.read_bytes() for path in evening.store.rglob("*") if path.is_file())
     assert b"olga" not in readable
 
 
-async def test_a_place_without_backups_is_never_begun_by_reading(tmp_path: Path) -> None:
-    """It may be the folder of a disk that is not connected."""
+async def test_failed_open_does_not_initialize_an_empty_store(tmp_path: Path) -> None:
+    """An empty folder may be the mount point of a disconnected disk."""
     with pytest.raises(BackupNotFound, match="that the disk is connected"):
         await BackupStore.open(str(tmp_path), PASSWORD)
     with pytest.raises(BackupNotFound, match="there is no folder"):
@@ -303,10 +303,10 @@ async def test_a_place_without_backups_is_never_begun_by_reading(tmp_path: Path)
     assert not os.listdir(tmp_path)
 
 
-async def test_a_cluster_can_begin_with_a_backup_by_itself(
-    evening: Evening, postgres_dsn: str, tmp_path: Path
+async def test_node_restores_a_backup_at_bootstrap_even_after_an_interrupted_attempt(
+    evening: BackedUpBar, postgres_dsn: str, tmp_path: Path
 ) -> None:
-    """As on Kubernetes: the operator orders a waiting member to found, and knows no backups."""
+    """On Kubernetes, the operator only requests the bootstrap. The node does the restore."""
     (tmp_path / "password").write_text(f"{PASSWORD}\n")
     options = joining(
         tmp_path,
@@ -320,20 +320,18 @@ async def test_a_cluster_can_begin_with_a_backup_by_itself(
     await _interrupt_a_restore(evening, postgres_dsn)
     async with serving(**options) as node:
         waiting = await node.identity()
-        async with asyncio.timeout(
-            DEADLINE_S
-        ):  # as the operator, it asks again while the restore goes on
+        async with asyncio.timeout(DEADLINE_S):  # Like the operator, retry while the restore runs.
             while (founded := await node.order(CLUSTER_ID, waiting["id"])).status_code == 503:
                 pass
         assert founded.json()["state"] == "voter"
         assert (await node.identity())["name"] == "night-owl-0", "not its name who made the backup"
         await node.until_ready()
-        async with httpx.AsyncClient(base_url=f"{node.http.base_url}/api/v1") as door:
-            assert evening.last in await order_ids(door, await _sign_in(door))
+        async with httpx.AsyncClient(base_url=f"{node.http.base_url}/api/v1") as api:
+            assert evening.last in await order_ids(api, await _sign_in(api))
 
 
-async def _interrupt_a_restore(evening: Evening, dsn: str) -> None:
-    """The process was killed when the rows were there, and the log was not."""
+async def _interrupt_a_restore(evening: BackedUpBar, dsn: str) -> None:
+    """Simulates a restore that was killed after loading the rows but before replaying the log."""
     store = await BackupStore.open(str(evening.store), PASSWORD)
     manifest = await read_manifest(store, evening.backup)
     database = await Database.open(dsn)

@@ -1,4 +1,4 @@
-"""The members back the bar up by themselves, whichever of them dies."""
+"""Members make backups automatically, and another member takes over if one fails."""
 
 import contextlib
 import time
@@ -24,8 +24,8 @@ from bitebyte_e2e.waiting import DEADLINE_S
 PASSWORD = "four horses in a barn"
 
 
-class _Kept:
-    """A member that looks after backups."""
+class _Scheduler:
+    """Runs the backup scheduler of one member."""
 
     def __init__(self, cluster: Cluster, number: int, plan: BackupPlan) -> None:
         self._cluster = cluster
@@ -35,7 +35,7 @@ class _Kept:
         self.metrics = Metrics().backups
 
     async def start(self) -> None:
-        """Beside the running member."""
+        """Starts the scheduler for a member that is already running."""
         folder = self._cluster.folder / f"node-{self._number}"
         dsn = await self._stack.enter_async_context(server_of(folder))
         node = self._cluster.members[self._number].node
@@ -43,23 +43,23 @@ class _Kept:
         await self._stack.enter_async_context(keeping)
 
     async def stop(self) -> None:
-        """As its process does, the keeper first."""
+        """Stops the scheduler. Call this before stopping the member, as a real process does."""
         await self._stack.aclose()
 
     @property
     def made(self) -> float:
-        """Backups that it made."""
+        """The number of backups that this member has completed."""
         return self.metrics.attempts.at("done").value
 
 
-def test_a_follower_backs_up_and_the_next_one_when_it_dies(
+def test_follower_makes_the_backup_and_another_member_takes_over_when_it_stops(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(backup_scheduler, "LOG_EVERY_S", 0.2)
     (tmp_path / "password").write_text(f"{PASSWORD}\n")
     plan = BackupPlan(str(tmp_path / "store"), tmp_path / "password", hour=5, kept_days=30)
 
-    async def whole() -> None:
+    async def run_scenario() -> None:
         cluster = Cluster(tmp_path, 3)
         await cluster.start_all()
         try:
@@ -67,7 +67,7 @@ def test_a_follower_backs_up_and_the_next_one_when_it_dies(
         finally:
             await cluster.stop_all()
 
-    uvloop.run(whole())
+    uvloop.run(run_scenario())
 
 
 async def _scenario(cluster: Cluster, plan: BackupPlan) -> None:
@@ -75,7 +75,7 @@ async def _scenario(cluster: Cluster, plan: BackupPlan) -> None:
     nodes = cluster.nodes
     await until(lambda: all(len(node.healthy_ids()) == 3 for node in nodes), "all to be heard")
     leader = cluster.number_of_leader()
-    kept = {number: _Kept(cluster, number, plan) for number in cluster.members}
+    kept = {number: _Scheduler(cluster, number, plan) for number in cluster.members}
     async with contextlib.AsyncExitStack() as stack:
         for one in kept.values():
             await one.start()
@@ -83,7 +83,9 @@ async def _scenario(cluster: Cluster, plan: BackupPlan) -> None:
         await until(lambda: any(one.made for one in kept.values()), "a backup")
         [found] = await store.backups()
         assert found.is_verified
-        await until(lambda: all(_knows(node, found.name.made_at_s) for node in nodes), "the news")
+        await until(
+            lambda: all(_reports_backup(node, found.name.made_at_s) for node in nodes), "the news"
+        )
         [maker] = [number for number, one in kept.items() if one.made]
         has_led_all_the_time = cluster.number_of_leader() == leader
         assert maker != leader or not has_led_all_the_time, "every order waits for the leader"
@@ -95,7 +97,7 @@ async def _scenario(cluster: Cluster, plan: BackupPlan) -> None:
 
 
 @pytest.mark.anyio
-async def test_the_owner_is_told_of_a_lost_disk_and_of_damage_also_after_a_restart(
+async def test_missing_backup_disk_and_log_damage_are_reported_even_after_a_restart(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for pause in ("LOG_EVERY_S", "CHECK_EVERY_S", "LIST_EVERY_S", "REOPEN_AFTER_S"):
@@ -106,7 +108,7 @@ async def test_the_owner_is_told_of_a_lost_disk_and_of_damage_also_after_a_resta
     await BackupStore.open(plan.place, PASSWORD, may_begin=True)
     cluster = Cluster(tmp_path, 1)
     await cluster.start_all()
-    node, kept = cluster.leader, _Kept(cluster, cluster.number_of_leader(), plan)
+    node, kept = cluster.leader, _Scheduler(cluster, cluster.number_of_leader(), plan)
 
     def problem() -> str | None:
         told = backups_of(node.keeper.backups(), now_ms=int(time.time() * 1000))
@@ -142,14 +144,15 @@ async def test_the_owner_is_told_of_a_lost_disk_and_of_damage_also_after_a_resta
         await cluster.stop_all()
 
 
-def _knows(node: Node, made_at_s: int) -> bool:
-    """Whether it could tell an owner of the backup and of the copied log, whoever made them."""
+def _reports_backup(node: Node, made_at_s: int) -> bool:
+    """Returns whether the node reports this backup and the archived log, whichever member made
+    them."""
     told = node.keeper.backups()
     return told is not None and told.made_at_s == made_at_s <= told.log_copied_at_s
 
 
 def _copied_index(place: str) -> int:
-    """How far the log lies there."""
+    """Returns the highest log index that is archived in the store."""
     names = (
         SegmentName.parse(str(path.relative_to(place))) for path in Path(place).glob("*/log/*")
     )

@@ -1,4 +1,4 @@
-"""Verifications on one server take turns, such as a manual one and the member's nightly one."""
+"""Backup verifications on one database server run one at a time, whether manual or nightly."""
 
 import asyncio
 

@@ -1,4 +1,4 @@
-"""A program that has used the store ends as it means to."""
+"""A program that has used the backup store exits cleanly."""
 
 import subprocess
 import sys
@@ -20,6 +20,6 @@ Loop().run_until_complete(is_begun(sys.argv[1]))
 """
 
 
-def test_a_thread_of_the_store_that_is_late_does_not_abort_the_program(tmp_path: Path) -> None:
+def test_store_thread_that_outlives_the_loop_does_not_abort_the_program(tmp_path: Path) -> None:
     command = [sys.executable, "-c", WITH_A_LATE_THREAD, tmp_path]
     assert subprocess.run(command, check=False, cwd=tmp_path, timeout=DEADLINE_S).returncode == 0
