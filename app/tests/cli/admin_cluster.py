@@ -1,4 +1,4 @@
-"""Members in this process, with a database each and real admin listeners, for the command line."""
+"""An in-process cluster for CLI tests. Each member has a database and a real admin listener."""
 
 import asyncio
 import contextlib
@@ -31,7 +31,7 @@ RUNNER = CliRunner(env={"COLUMNS": "200", "TERM": "dumb", "NO_COLOR": "1"})
 
 
 class AdminCluster:
-    """Bootstrapped members, and a command line that knows their addresses."""
+    """Starts members and runs CLI commands against their admin addresses."""
 
     def __init__(self, folder: Path, server: EmbeddedPostgres, size: int) -> None:
         self._folder = folder
@@ -43,7 +43,7 @@ class AdminCluster:
 
     @property
     def seeds(self) -> list[str]:
-        """The members that it was bootstrapped with."""
+        """The `--member` values that the cluster was bootstrapped with."""
         return [f"node-{n}={n}@127.0.0.1:{p}" for n, p in enumerate(self.ports, 1)]
 
     def config(self, number: int, dsn: str, **changes: object) -> NodeConfig:
@@ -62,8 +62,8 @@ class AdminCluster:
         return load_node_config(**{**options, **changes})
 
     def own_server(self, number: int) -> dict[str, object]:
-        """Options of a node that starts a server for itself: the shared one has connections for
-        three."""
+        """Returns options for a node with its own PostgreSQL, because the shared server only has
+        enough connections for three nodes."""
         data_dir = self._folder / f"node-{number}"
         make_data_dir(data_dir, migrated=True)
         return {"data_dir": data_dir, "database_dsn_file": None}
@@ -72,7 +72,7 @@ class AdminCluster:
         return f"cli_{self._folder.name.replace('-', '_')}_{number}"
 
     async def change_rows(self, name: str, statement: str) -> None:
-        """Behind the back of that member, as a broken disk would."""
+        """Changes a member's rows directly in its database, to simulate disk corruption."""
         number = int(name.removeprefix("node-"))
         connection = await asyncpg.connect(self._server.dsn_of(self._database_of(number)))
         await connection.execute(statement)
@@ -96,15 +96,15 @@ class AdminCluster:
         return member
 
     async def bootstrap(self) -> None:
-        # The nodes live in the process whose stdout the command line writes to.
+        # The nodes share this process with the CLI, so keep their logs out of its stdout.
         structlog.configure(logger_factory=structlog.PrintLoggerFactory(sys.__stderr__))
         for number in range(1, len(self.ports) + 1):
             await self.start(number, bootstrap=True)
         await self.until_known()
 
     async def until_known(self) -> None:
-        """Until all are ready, and the leader has heard all of them lately and has written
-        down their names and what they know."""
+        """Waits until all members are caught up and healthy, and the leader has recorded their
+        names and command levels."""
 
         def is_known() -> bool:
             nodes = [member.node for member in self.members.values()]
@@ -134,8 +134,8 @@ class AdminCluster:
     async def run(
         self, *arguments: str, asks: list[str] | None = None, columns: int = 200
     ) -> Result:
-        """The command, with the addresses of all members, or of those in `asks`, in a terminal of
-        so many columns."""
+        """Runs a CLI command against the members in `asks` (default: all), in a terminal that is
+        `columns` wide."""
         command = list(arguments)
         for name in asks or list(self.members):
             command += ["--admin", self.urls[name]]
@@ -145,7 +145,7 @@ class AdminCluster:
     async def run_json(
         self, *arguments: str, exit_code: int = 0, asks: list[str] | None = None
     ) -> Any:
-        """The same with --json: what it answered."""
+        """Runs a CLI command with --json and returns the parsed output."""
         result = await self.run(*arguments, "--json", asks=asks)
         assert result.exit_code == exit_code, result.output
         return json.loads(result.stdout)
@@ -155,7 +155,7 @@ class AdminCluster:
 async def running_admin_cluster(
     folder: Path, server: EmbeddedPostgres, size: int
 ) -> AsyncGenerator[AdminCluster]:
-    """Voters that know each other, for the length of a `with`."""
+    """Yields a bootstrapped cluster of `size` voters, and stops it afterwards."""
     cluster = AdminCluster(folder, server, size)
     await cluster.bootstrap()
     try:

@@ -1,4 +1,4 @@
-"""A small real HTTP server that gives every request the same answer, as a node would."""
+"""A stub node: a small HTTP server that sends the same response to every request."""
 
 import contextlib
 import json
@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 
 def cluster_body(*, leader: str | None, term: int = 3, healthy: str = "123") -> dict[str, object]:
-    """An answer about three members of which `leader` ("1" to "3") leads."""
+    """Returns a cluster status body with three members. `leader` is "1", "2", "3" or None."""
     return {
         "cluster_id": "7",
         "term": term,
@@ -32,8 +32,8 @@ def cluster_body(*, leader: str | None, term: int = 3, healthy: str = "123") -> 
     }
 
 
-class Heard(NamedTuple):
-    """A request as it arrived."""
+class ReceivedRequest(NamedTuple):
+    """A request that the stub server received."""
 
     method: str
     path: str
@@ -47,9 +47,9 @@ def serve(
     *,
     status: int = 200,
     content_type: str = "application/json",
-    heard: list[Heard] | None = None,
+    heard: list[ReceivedRequest] | None = None,
 ) -> Generator[str]:
-    """Serves the body for every request on a free port; gives the address, keeps what it heard."""
+    """Serves `body` on a free port, yields the URL, and appends each request to `heard`."""
     content = json.dumps(body).encode()
 
     class Handler(BaseHTTPRequestHandler):
@@ -58,7 +58,7 @@ def serve(
 
         def do_GET(self) -> None:
             length = int(self.headers.get("Content-Length", 0))
-            request = Heard(
+            request = ReceivedRequest(
                 self.command, self.path, dict(self.headers.items()), self.rfile.read(length)
             )
             if heard is not None:
@@ -71,7 +71,7 @@ def serve(
             self.wfile.write(content)
 
         def log_message(self, format: str, *args: object) -> None:
-            """The base class would write to stderr."""
+            """Suppresses the base class's logging to stderr."""
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     thread = threading.Thread(target=server.serve_forever, args=(0.01,))

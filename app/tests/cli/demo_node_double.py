@@ -1,5 +1,5 @@
-"""Answers like a node of the demo, on the port that it is given; with `removed`, like one that is
-no member any more."""
+"""A stub demo node that listens on the given port. With the argument `removed`, it reports that
+it was removed from the cluster."""
 
 import sys
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -7,14 +7,14 @@ from pathlib import Path
 
 import msgspec
 
-# PYTHONSAFEPATH keeps the script's own folder out of the way.
+# PYTHONSAFEPATH leaves the script's own folder out of sys.path.
 sys.path.insert(0, str(Path(__file__).parent))
 
 from cluster_double import cluster_body
 
 
 class Handler(BaseHTTPRequestHandler):
-    """Every node knows the same cluster."""
+    """Reports the same cluster status on every stub node."""
 
     def do_GET(self) -> None:
         status, body = 200, cluster_body(leader="1")

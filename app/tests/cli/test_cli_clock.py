@@ -1,4 +1,4 @@
-"""One start with a clock that is three years ahead, and the way back."""
+"""`bitebyte clock reset` repairs a bar that once ran with its clock three years ahead."""
 
 import asyncio
 import contextlib
@@ -49,7 +49,7 @@ def ms_of(text: str) -> int:
 
 
 async def reset(member: OpenMember, *options: str, typed: str | None = None) -> Result:
-    # The node lives in the process whose stdout the command line writes to.
+    # The node shares this process with the CLI, so keep its logs out of the CLI's stdout.
     structlog.configure(logger_factory=structlog.PrintLoggerFactory(sys.__stderr__))
     assert member.log_clock is not None
     routers = [clock_router(member.log_clock)]
@@ -69,7 +69,7 @@ async def findings(http: Http) -> list[str]:
     return [one.remedy for one in log_time_findings(parse_report(await http.get("/cluster")))]
 
 
-def test_a_bar_comes_back_from_the_future(
+def test_clock_reset_corrects_future_dates_and_keeps_orders_and_idempotency_keys(
     postgres_server: EmbeddedPostgres, tmp_path: Path, set_clock: Callable[[int], None]
 ) -> None:
     async def run(member: OpenMember, http: Http) -> None:
@@ -114,7 +114,7 @@ def test_a_bar_comes_back_from_the_future(
         now_ms = SystemClock().now_ms()
         tomorrow = time.strftime("%F", time.gmtime(time.time() + 86_400))
         assert [r for r in rows if redated(r, Redating(r.key, now_ms, tomorrow), now_ms) != r] == []
-        # Orders keep the number that their guests were told, and a retry gets the first response.
+        # Orders keep the numbers that guests were given, and a retry gets the first response.
         day = newest["business_day"]
         assert set(check(rows)) <= {
             f"bar {bar.id}: 2 orders have number {during['number']} of {day}",

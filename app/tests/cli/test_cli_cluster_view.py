@@ -1,4 +1,4 @@
-"""Several nodes' answers put together: the newest term wins, the largest index is freshest."""
+"""Merging the status reports of several nodes: the newest term and the highest indexes win."""
 
 import pytest
 
@@ -13,7 +13,7 @@ from bitebyte.demo.cluster_view import (
 )
 
 Indexes = tuple[int | None, int | None]
-"""commit_index and applied_index."""
+"""A member's commit_index and applied_index."""
 
 
 def report(
@@ -25,7 +25,7 @@ def report(
     healthy: str = "123",
     cluster_id: str = "7",
 ) -> ClusterReport:
-    """A report on three members; `roles` has a letter for each: l, f, c or u."""
+    """Builds a report on three members. `roles` has one letter per member: l, f, c or u."""
     words = {"l": "leader", "f": "follower", "c": "candidate", "u": "unknown"}
     return ClusterReport(
         cluster_id=cluster_id,
@@ -50,7 +50,7 @@ def report(
 NOTHING: Indexes = (None, None)
 
 
-def test_the_leaders_view_is_completed_by_what_followers_know_of_themselves() -> None:
+def test_merge_completes_the_leaders_report_with_the_followers_own_indexes() -> None:
     leader = report(term=4, leader="1", roles="lff", indexes=((20, 20), (18, 15), (18, None)))
     follower = report(term=4, leader="1", roles="uuf", indexes=(NOTHING, NOTHING, (19, 17)))
     view = merge([follower, leader])
@@ -61,7 +61,7 @@ def test_the_leaders_view_is_completed_by_what_followers_know_of_themselves() ->
     assert view.can_serve
 
 
-def test_a_node_that_was_cut_off_does_not_bring_its_old_leader_back() -> None:
+def test_merge_ignores_a_leader_from_an_older_term() -> None:
     cut_off = report(term=4, leader="1", roles="lff", indexes=((20, 20), (20, 20), (20, 20)))
     newer = report(term=5, leader="2", roles="flf", indexes=(NOTHING, (22, 22), (22, 21)))
     view = merge([cut_off, newer])
@@ -76,7 +76,7 @@ def test_without_a_leader_the_cluster_cannot_serve() -> None:
 
 
 @pytest.mark.parametrize(("healthy", "serves"), [("123", True), ("12", True), ("1", False)])
-def test_a_leader_serves_with_more_than_half_of_the_voters(healthy: str, serves: bool) -> None:
+def test_cluster_needs_a_majority_of_healthy_voters_to_serve(healthy: str, serves: bool) -> None:
     view = merge(
         [
             report(
@@ -91,13 +91,13 @@ def test_a_leader_serves_with_more_than_half_of_the_voters(healthy: str, serves:
     assert view.can_serve is serves
 
 
-def test_what_nobody_knows_stays_unknown() -> None:
+def test_merge_leaves_unreported_indexes_unknown() -> None:
     view = merge([report(term=2, leader="1", roles="uuf", indexes=(NOTHING, NOTHING, (5, 5)))])
     assert [member.applied_index for member in view.members] == [None, None, 5]
     assert [member.lag for member in view.members] == [None, None, 0]
 
 
-def test_addresses_of_different_clusters_are_noticed() -> None:
+def test_reports_from_different_clusters_are_detected() -> None:
     one = report(term=1, leader="1", roles="lff", indexes=(NOTHING, NOTHING, NOTHING))
     other = report(
         term=1, leader="1", roles="lff", indexes=(NOTHING, NOTHING, NOTHING), cluster_id="8"
@@ -106,7 +106,7 @@ def test_addresses_of_different_clusters_are_noticed() -> None:
     assert "different clusters (a: 7, b: 8)" in (describe_reports({"a": one, "b": other}) or "")
 
 
-def test_an_answer_of_the_api_is_read_and_newer_fields_are_left_out() -> None:
+def test_parse_report_reads_a_response_and_ignores_unknown_fields() -> None:
     parsed = parse_report(
         {
             "cluster_id": "7",
@@ -136,6 +136,6 @@ def test_an_answer_of_the_api_is_read_and_newer_fields_are_left_out() -> None:
 
 
 @pytest.mark.parametrize("body", [None, "text", [], {}, {"cluster_id": 7}])
-def test_anything_else_is_refused(body: object) -> None:
+def test_parse_report_rejects_a_body_that_is_not_a_cluster_report(body: object) -> None:
     with pytest.raises(NotAClusterReport):
         parse_report(body)

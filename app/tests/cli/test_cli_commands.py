@@ -1,4 +1,4 @@
-"""The command line says what it does, what it saw, and how it ended."""
+"""Help texts, output and exit codes of the CLI, mainly of `status` and `demo`."""
 
 import socket
 from collections.abc import Generator
@@ -40,13 +40,13 @@ COMPLETE_COMMANDS = [
 
 @pytest.fixture
 def closed_url() -> Generator[str]:
-    """An address where nothing listens, and nothing will while the test runs."""
+    """A URL whose port is reserved for the test but has no listener."""
     with socket.socket() as reserved:
         reserved.bind(("127.0.0.1", 0))
         yield f"http://127.0.0.1:{reserved.getsockname()[1]}"
 
 
-def test_without_a_command_the_program_explains_itself() -> None:
+def test_cli_without_arguments_lists_its_commands() -> None:
     result = RUNNER.invoke(app, [])
     for command in COMMANDS:
         assert command in result.output
@@ -65,7 +65,7 @@ def test_version_names_the_program_and_its_version() -> None:
     assert result.output.startswith(f"bitebyte {__version__} (Python 3.")
 
 
-def test_status_shows_who_leads_and_how_far_everyone_is() -> None:
+def test_status_shows_the_leader_and_each_members_progress() -> None:
     with serve(cluster_body(leader="2")) as url:
         result = RUNNER.invoke(app, ["status", "--url", url])
     assert result.exit_code == 0, result.output
@@ -77,8 +77,8 @@ def test_status_shows_who_leads_and_how_far_everyone_is() -> None:
     assert result.stderr == ""
 
 
-def test_status_asks_the_node_in_whose_environment_it_is_typed() -> None:
-    """As in a pod, where the node listens on all addresses."""
+def test_status_defaults_to_the_address_in_bitebyte_http_listen() -> None:
+    """In a pod, the node listens on all addresses."""
     with serve(cluster_body(leader="2")) as url:
         listen = url.replace("http://127.0.0.1", "0.0.0.0")
         result = RUNNER.invoke(app, ["status"], env={"BITEBYTE_HTTP_LISTEN": listen})
@@ -86,13 +86,13 @@ def test_status_asks_the_node_in_whose_environment_it_is_typed() -> None:
     assert "node-2 leads in term 3" in result.stdout
 
 
-def test_status_names_the_variable_that_it_cannot_read() -> None:
+def test_status_names_an_invalid_environment_variable() -> None:
     result = RUNNER.invoke(app, ["status"], env={"BITEBYTE_HTTP_LISTEN": "here"})
     assert result.exit_code == 2
     assert "BITEBYTE_HTTP_LISTEN: 'here' is not host:port" in result.stderr
 
 
-def test_status_says_how_to_name_a_node_where_no_demo_runs(
+def test_status_suggests_the_url_option_if_the_default_addresses_are_unreachable(
     monkeypatch: pytest.MonkeyPatch, closed_url: str
 ) -> None:
     monkeypatch.setattr("bitebyte.cli.status.URLS_DEFAULT", (closed_url,))
@@ -101,14 +101,14 @@ def test_status_says_how_to_name_a_node_where_no_demo_runs(
     assert "set --url or BITEBYTE_URL to your node's address" in result.stderr
 
 
-def test_status_names_what_it_cannot_reach_and_still_answers(closed_url: str) -> None:
+def test_status_lists_an_unreachable_url_and_still_succeeds(closed_url: str) -> None:
     with serve(cluster_body(leader="1")) as url:
         result = RUNNER.invoke(app, ["status", "--url", url, "--url", closed_url])
     assert result.exit_code == 0, result.output
     assert f"unreachable: {closed_url} does not answer: Connection refused" in result.stdout
 
 
-def test_status_calls_no_member_healthy_whose_address_does_not_answer(closed_url: str) -> None:
+def test_status_does_not_show_an_unreachable_member_as_healthy(closed_url: str) -> None:
     first, second = (cluster_body(leader="1") | {"node": {"id": number}} for number in ("1", "2"))
     with serve(first) as one, serve(second) as two:
         asked = [argument for url in (one, two, closed_url) for argument in ("--url", url)]
@@ -143,14 +143,14 @@ def test_status_fails_when_the_cluster_cannot_confirm_orders(
     assert "node-3" in result.stdout
 
 
-def test_status_knows_a_stranger_from_a_node() -> None:
+def test_status_reports_a_server_that_is_not_a_bitebyte_node() -> None:
     with serve({"hello": "world"}) as url:
         result = RUNNER.invoke(app, ["status", "--url", url])
     assert result.exit_code == 1
     assert "is not a BiteByte node" in result.stdout.replace("\n", " ")
 
 
-def test_a_cluster_does_not_begin_at_the_address_of_a_web_page() -> None:
+def test_member_bootstrap_rejects_a_url_that_is_not_an_admin_address() -> None:
     with serve("<html>", content_type="text/html") as url:
         result = RUNNER.invoke(app, ["member", "bootstrap", url])
     assert result.exit_code == 1
@@ -160,7 +160,7 @@ def test_a_cluster_does_not_begin_at_the_address_of_a_web_page() -> None:
 @pytest.mark.parametrize(
     "url", ["nonsense", "ftp://127.0.0.1", "http://", "http://127.0.0.1:99999", "http://["]
 )
-def test_status_refuses_what_is_no_address(url: str) -> None:
+def test_status_rejects_a_malformed_url(url: str) -> None:
     result = RUNNER.invoke(app, ["status", "--url", url])
     assert result.exit_code == 2
     assert "is not an address" in result.stderr

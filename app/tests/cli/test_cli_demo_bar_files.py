@@ -1,4 +1,4 @@
-"""The demo's menu and stock fit together, so that every drink can be ordered at once."""
+"""The demo's menu and stock files are consistent, so every drink can be ordered from the start."""
 
 import csv
 import io
@@ -21,7 +21,7 @@ SERVINGS_MIN = 20
 
 
 def menu_rows() -> list[dict[str, str]]:
-    """The recipe lines, each with the product it belongs to."""
+    """Returns the menu's recipe lines, with product and section filled in on each."""
     rows: list[dict[str, str]] = []
     product, section = "", ""
     for row in csv.DictReader(io.StringIO(menu_csv().decode("utf-8"))):
@@ -34,7 +34,7 @@ def stock_by_name() -> dict[str, StockItem]:
     return {item.ingredient: item for item in parse_stock(stock_csv())}
 
 
-def test_the_upload_endpoint_finds_nothing_wrong_with_the_menu() -> None:
+def test_demo_menu_passes_import_validation() -> None:
     parsed = parse_csv(menu_csv(), currency=CURRENCY)
     assert parsed.error_count == 0, parsed.errors
     assert len(parsed.products) == len({row["product"] for row in menu_rows()})
@@ -43,7 +43,7 @@ def test_the_upload_endpoint_finds_nothing_wrong_with_the_menu() -> None:
     assert len(optional) == sum(row["optional"] == "yes" for row in menu_rows()) > 0
 
 
-def test_the_menu_with_its_translations_is_the_same_menu() -> None:
+def test_translated_demo_menu_has_the_same_products_as_the_csv() -> None:
     document = json.dumps(menu_document(CURRENCY, menu_words())).encode()
     translated = parse_json(document, currency=CURRENCY)
     assert translated.errors == ()
@@ -53,7 +53,7 @@ def test_the_menu_with_its_translations_is_the_same_menu() -> None:
     ]
 
 
-def test_all_that_the_menu_says_has_words_in_every_language_and_nothing_else_has() -> None:
+def test_demo_translations_cover_exactly_the_menus_texts_in_every_language() -> None:
     words, rows = menu_words(), menu_rows()
     drinks = {row["product"] for row in rows}
     texts = {row["section"] for row in rows} | {row["ingredient"] for row in rows}
@@ -75,7 +75,7 @@ def test_all_that_the_menu_says_has_words_in_every_language_and_nothing_else_has
     assert chosen - texts == CHOICE_NAMES.keys()
 
 
-def test_no_two_drinks_and_no_two_ingredients_have_one_name_in_any_language() -> None:
+def test_demo_drink_and_ingredient_names_are_unique_in_every_language() -> None:
     names = menu_words().names
     for column in ("product", "ingredient"):
         own = {row[column] for row in menu_rows()}
@@ -84,7 +84,7 @@ def test_no_two_drinks_and_no_two_ingredients_have_one_name_in_any_language() ->
             assert len({*said}) == len(said), (column, language)
 
 
-def test_the_menu_is_an_evenings_choice_with_drinks_without_alcohol() -> None:
+def test_demo_menu_has_a_realistic_size_and_alcohol_free_drinks() -> None:
     products = {row["product"] for row in menu_rows()}
     sections = {row["section"] for row in menu_rows()}
     dry = {row["product"] for row in menu_rows() if row["section"] == "Without Alcohol"}
@@ -93,7 +93,7 @@ def test_the_menu_is_an_evenings_choice_with_drinks_without_alcohol() -> None:
     assert len(dry) >= 5
 
 
-def test_every_product_is_described_once_in_one_sentence_of_its_own_and_priced() -> None:
+def test_every_demo_product_has_a_unique_name_and_description_and_a_plausible_price() -> None:
     heads = [
         row for row in csv.DictReader(io.StringIO(menu_csv().decode("utf-8"))) if row["product"]
     ]

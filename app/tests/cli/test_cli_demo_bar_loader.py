@@ -1,4 +1,4 @@
-"""The bar is loaded through the public API of a real node, once, whatever interrupts it."""
+"""The demo loads its data through a real node's public API exactly once, even if interrupted."""
 
 import contextlib
 import random
@@ -42,7 +42,7 @@ def clock(tmp_path: Path) -> HistoryClock:
 
 @pytest.fixture
 def node_url(tmp_path: Path, clock: HistoryClock) -> Generator[str]:
-    """A cluster of one node, in a process of its own, with its own PostgreSQL."""
+    """Starts a single-node cluster in a subprocess with its own PostgreSQL, and yields its URL."""
     plan = NodePlan(
         name="node-1",
         member_id=random.getrandbits(62) + 1,
@@ -69,7 +69,7 @@ def node_url(tmp_path: Path, clock: HistoryClock) -> Generator[str]:
 
 
 class InterruptedApi(PublicApi):
-    """Stops answering after so many calls, as if the demo had been ended there."""
+    """Fails every request after the first `calls_max`, as if the demo had been stopped."""
 
     def __init__(self, url: str, *, calls_max: int) -> None:
         super().__init__([url], deadline_s=DEADLINE_S, stopping=threading.Event())
@@ -101,7 +101,7 @@ class InterruptedApi(PublicApi):
 
 
 def items(api: PublicApi, path: str) -> list[Any]:
-    """All items of a list, over all of its pages."""
+    """Returns the items from all pages of a list endpoint."""
     found: list[dict[str, object]] = []
     cursor = ""
     while True:
@@ -115,7 +115,7 @@ def items(api: PublicApi, path: str) -> list[Any]:
         cursor = f"&cursor={answer.field('next_cursor')}"
 
 
-def assert_bar_is_as_written(api: PublicApi) -> None:
+def assert_bar_matches_demo_files(api: PublicApi) -> None:
     ingredients = {str(one["name"]): one for one in items(api, f"/bars/{BAR_SLUG}/ingredients")}
     assert set(ingredients) == {item.ingredient for item in STOCK}
     for item in STOCK:
@@ -148,7 +148,7 @@ def assert_bar_is_as_written(api: PublicApi) -> None:
     assert {"text": "Gin", "translations": [{"locale": "zh-CN", "name": "金酒"}]} in texts
 
 
-def assert_search_finds_what_is_meant(api: PublicApi) -> None:
+def assert_search_handles_allergens_and_negation(api: PublicApi) -> None:
     def found(words: str, more: str = "") -> set[str]:
         path = f"/bars/{BAR_SLUG}/menu/search?limit=100&q={quote(words)}{more}"
         drinks: Any = api.request("GET", path).field("items")
@@ -169,7 +169,7 @@ def report(api: PublicApi, name: str) -> Any:
     return answer.body
 
 
-def assert_the_books_of_two_weeks_agree(api: PublicApi) -> None:
+def assert_sales_closings_and_receipts_agree(api: PublicApi) -> None:
     bar = f"/bars/{BAR_SLUG}"
     today = date.fromisoformat(report(api, "sales")["last_day"])
     days = [today - timedelta(days=ago) for ago in range(DAYS, 0, -1)]
@@ -203,7 +203,7 @@ def assert_every_report_has_data(api: PublicApi) -> None:
     assert [one["name"] for one in ingredients if one["is_low"]] == [LOW_INGREDIENT]
 
 
-def assert_evening_is_as_written(api: PublicApi, *, since_ms: int) -> None:
+def assert_sample_orders_are_loaded(api: PublicApi, *, since_ms: int) -> None:
     bar, since = f"/bars/{BAR_SLUG}", time_text(since_ms)
     orders = [
         (one["customer_name"], one["status"])
@@ -217,11 +217,11 @@ def assert_evening_is_as_written(api: PublicApi, *, since_ms: int) -> None:
     assert len(items(api, f"{bar}/tables")) == len(TABLES)
     assert "Happy hour" in api.request("GET", f"{bar}/menu").content.decode()
     assert "Negroni" in api.request("GET", f"{bar}/reports/sales").content.decode()
-    api.token = None  # As at a later start.
+    api.token = None  # A restarted demo has no session.
     assert (table_path(api) or "").startswith(f"{bar}/tables/")
 
 
-def test_a_load_that_was_interrupted_is_finished_and_repeated_without_doubling(
+def test_interrupted_demo_load_resumes_and_creates_no_duplicates(
     node_url: str, clock: HistoryClock
 ) -> None:
     for calls_max in (5, 60):
@@ -231,9 +231,9 @@ def test_a_load_that_was_interrupted_is_finished_and_repeated_without_doubling(
     api = PublicApi([node_url], deadline_s=DEADLINE_S, stopping=threading.Event())
     for _ in range(2):
         load_bar(api, stock=STOCK)
-        assert_bar_is_as_written(api)
+        assert_bar_matches_demo_files(api)
     assert is_bar_there(api)
-    assert_search_finds_what_is_meant(api)
+    assert_search_handles_allergens_and_negation(api)
 
     now_ms = SystemClock().now_ms()
     for calls_max in (7, 8, 9, 10, 25, 60, 100):
@@ -244,7 +244,7 @@ def test_a_load_that_was_interrupted_is_finished_and_repeated_without_doubling(
     sign_in(api, MERCHANT)
     load_history(api, clock, stock=STOCK, now_ms=now_ms)
     assert not clock.is_set
-    assert_the_books_of_two_weeks_agree(api)
+    assert_sales_closings_and_receipts_agree(api)
     assert_every_report_has_data(api)
 
     for calls_max in (4, 12, 15, 40, 30):
@@ -254,4 +254,4 @@ def test_a_load_that_was_interrupted_is_finished_and_repeated_without_doubling(
             load_sample_data(interrupted, now_ms=SystemClock().now_ms())
     for _ in range(2):
         load_sample_data(api, now_ms=SystemClock().now_ms())
-        assert_evening_is_as_written(api, since_ms=now_ms)
+        assert_sample_orders_are_loaded(api, since_ms=now_ms)

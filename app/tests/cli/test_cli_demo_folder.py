@@ -14,7 +14,7 @@ from bitebyte.demo.plan import DemoOptions, plan_nodes
 from bitebyte.demo.ports import check_ports
 
 
-def test_a_second_demo_on_the_same_folder_is_told_who_holds_it(tmp_path: Path) -> None:
+def test_second_demo_on_the_same_folder_fails_with_the_first_demos_pid(tmp_path: Path) -> None:
     with (
         data_folder.hold(tmp_path / "demo"),
         pytest.raises(DataFolderInUse, match=rf"process {os.getpid()}\b.*--data"),
@@ -29,7 +29,7 @@ def test_the_folder_is_free_again_when_the_demo_has_ended(tmp_path: Path) -> Non
             pass
 
 
-def test_a_folder_that_cannot_be_made_is_named(tmp_path: Path) -> None:
+def test_data_folder_that_cannot_be_created_gives_a_clear_error(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("not a folder")
     with (
         pytest.raises(DataFolderBroken, match=r"cannot be used.*--data"),
@@ -38,7 +38,7 @@ def test_a_folder_that_cannot_be_made_is_named(tmp_path: Path) -> None:
         pass
 
 
-def test_the_second_start_finds_the_cluster_of_the_first(tmp_path: Path) -> None:
+def test_cluster_file_persists_between_demo_starts(tmp_path: Path) -> None:
     first = data_folder.read_or_draw_cluster(tmp_path)
     assert data_folder.read_or_draw_cluster(tmp_path) == first
     changed = first.with_bootstrapped("node-1")
@@ -52,7 +52,7 @@ def test_a_database_without_its_cluster_file_is_not_adopted(tmp_path: Path) -> N
         data_folder.read_or_draw_cluster(tmp_path)
 
 
-def test_a_long_log_moves_aside_and_only_five_old_ones_are_kept(tmp_path: Path) -> None:
+def test_log_rotation_keeps_five_old_logs(tmp_path: Path) -> None:
     log_path = tmp_path / "node.log"
     for round_number in range(1, 9):
         log_path.write_text(f"round {round_number}\n" * 10)
@@ -64,7 +64,7 @@ def test_a_long_log_moves_aside_and_only_five_old_ones_are_kept(tmp_path: Path) 
     assert (tmp_path / "node.log.5").read_text().startswith("round 4")
 
 
-def test_a_running_node_goes_on_writing_after_its_log_has_moved(tmp_path: Path) -> None:
+def test_open_log_file_stays_writable_after_rotation(tmp_path: Path) -> None:
     log_path = tmp_path / "node.log"
     with log_path.open("a") as log:
         log.write("before\n" * 20)
@@ -74,7 +74,7 @@ def test_a_running_node_goes_on_writing_after_its_log_has_moved(tmp_path: Path) 
     assert log_path.read_text() == "after\n"
 
 
-def test_a_long_log_becomes_short_on_a_full_disk_too(
+def test_log_rotation_truncates_the_log_even_on_a_full_disk(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def copy_until_full(source: Path, target: Path) -> None:
@@ -89,19 +89,19 @@ def test_a_long_log_becomes_short_on_a_full_disk_too(
     assert list(tmp_path.iterdir()) == [log_path]
 
 
-def test_a_short_or_missing_log_stays_as_it_is(tmp_path: Path) -> None:
+def test_short_or_missing_log_is_not_rotated(tmp_path: Path) -> None:
     assert not data_folder.rotate_log(tmp_path / "node.log")
     (tmp_path / "node.log").write_text("short")
     assert not data_folder.rotate_log(tmp_path / "node.log")
 
 
-def test_the_end_of_a_log_explains_a_failure(tmp_path: Path) -> None:
+def test_last_lines_returns_the_end_of_a_log_or_nothing_if_it_is_missing(tmp_path: Path) -> None:
     (tmp_path / "node.log").write_text("".join(f"line {number}\n" for number in range(100)))
     assert data_folder.last_lines(tmp_path / "node.log", lines_max=2) == "line 98\nline 99"
     assert data_folder.last_lines(tmp_path / "absent.log") == ""
 
 
-def test_a_taken_port_is_named_with_what_to_do(tmp_path: Path) -> None:
+def test_port_in_use_error_names_the_port_and_the_option_to_change(tmp_path: Path) -> None:
     cluster = data_folder.read_or_draw_cluster(tmp_path)
     with socket.socket() as other_program:
         other_program.bind(("127.0.0.1", 0))
@@ -114,9 +114,7 @@ def test_a_taken_port_is_named_with_what_to_do(tmp_path: Path) -> None:
             check_ports(plan_nodes(options, cluster))
 
 
-def test_a_node_that_has_reached_the_present_never_follows_the_history_clock_again(
-    tmp_path: Path,
-) -> None:
+def test_released_history_clock_cannot_set_a_nodes_time_back_again(tmp_path: Path) -> None:
     demo, node = HistoryClock(tmp_path), HistoryClock(tmp_path)
     demo.set(1_000)
     assert node.now_ms() == 1_000

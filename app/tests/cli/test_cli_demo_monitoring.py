@@ -1,4 +1,4 @@
-"""What `make demo MONITORING=1` adds, and that the bar does not depend on it."""
+"""`make demo MONITORING=1` adds Prometheus, and the demo keeps running without it."""
 
 import asyncio
 import random
@@ -18,25 +18,25 @@ def plans(options: DemoOptions) -> tuple[NodePlan, ...]:
     return plan_nodes(options, draw_cluster(random.Random(7).getrandbits))
 
 
-def test_nodes_show_metrics_only_if_somebody_looks() -> None:
-    assert "127.0.0.1:9182" in command_of_the_last(OPTIONS)
-    assert "--metrics-listen" not in command_of_the_last(replace(OPTIONS, rules_path=None))
+def test_demo_nodes_expose_metrics_only_when_monitoring_is_on() -> None:
+    assert "127.0.0.1:9182" in last_node_command(OPTIONS)
+    assert "--metrics-listen" not in last_node_command(replace(OPTIONS, rules_path=None))
 
 
-def command_of_the_last(options: DemoOptions) -> tuple[str, ...]:
+def last_node_command(options: DemoOptions) -> tuple[str, ...]:
     nodes = plans(options)
     return node_command(nodes[-1], nodes, python="python", cluster_id=1, site_dir=None, entry=None)
 
 
-def test_the_reader_is_told_where_to_look_or_what_to_install() -> None:
+def test_demo_prints_the_prometheus_url_or_how_to_install_it() -> None:
     assert "http://127.0.0.1:9183/alerts" in where_to_look(OPTIONS, has_prometheus=True)
     assert "apt-get install prometheus" in where_to_look(OPTIONS, has_prometheus=False)
 
 
-def test_a_prometheus_that_ends_is_told_of_and_ends_nothing_else(tmp_path: Path) -> None:
+def test_prometheus_exit_is_reported_and_does_not_stop_the_demo(tmp_path: Path) -> None:
     options, said = replace(OPTIONS, data_dir=tmp_path), list[str]()
 
-    async def scene() -> None:
+    async def scenario() -> None:
         stopping = asyncio.Event()
         async with asyncio.timeout(DEADLINE_S):
             await run_prometheus(
@@ -44,5 +44,5 @@ def test_a_prometheus_that_ends_is_told_of_and_ends_nothing_else(tmp_path: Path)
             )
         assert not stopping.is_set()
 
-    asyncio.run(scene())
+    asyncio.run(scenario())
     assert [str(tmp_path / "prometheus" / "prometheus.log") in text for text in said] == [True]

@@ -1,4 +1,4 @@
-"""What the demo starts, what it remembers, and what it refuses to do."""
+"""The demo's cluster file, node command lines, start modes and restart delays."""
 
 import random
 from pathlib import Path
@@ -35,7 +35,7 @@ def test_a_new_cluster_has_three_members_with_distinct_63_bit_identities() -> No
     assert cluster.bootstrapped == ()
 
 
-def test_identities_are_never_zero_and_never_drawn_twice() -> None:
+def test_generated_ids_are_nonzero_and_unique() -> None:
     drawn = iter([0, 5, 5, 6, 0, 7, 8])
     cluster = draw_cluster(lambda _: next(drawn))
     assert [cluster.cluster_id, *(member.id for member in cluster.members)] == [5, 6, 7, 8]
@@ -46,7 +46,7 @@ def test_the_cluster_file_reads_back_as_it_was_written() -> None:
     assert cluster_file.decode(cluster_file.encode(cluster)) == cluster
 
 
-def test_bootstrapping_is_remembered_once() -> None:
+def test_marking_a_node_as_bootstrapped_is_idempotent() -> None:
     cluster = some_cluster().with_bootstrapped("node-1")
     assert cluster.with_bootstrapped("node-1") is cluster
 
@@ -62,7 +62,7 @@ def test_bootstrapping_is_remembered_once() -> None:
         (b"{", b"["),
     ],
 )
-def test_a_cluster_file_of_another_kind_is_refused(old: bytes, new: bytes) -> None:
+def test_invalid_or_newer_cluster_file_is_rejected(old: bytes, new: bytes) -> None:
     content = cluster_file.encode(some_cluster())
     assert old in content
     with pytest.raises(DataFolderBroken, match=r"cluster\.json"):
@@ -84,7 +84,7 @@ def test_nodes_take_consecutive_ports_and_a_folder_each() -> None:
     ]
 
 
-def test_a_node_is_told_who_it_is_and_who_its_peers_are() -> None:
+def test_node_command_includes_the_nodes_identity_and_its_peers() -> None:
     cluster = some_cluster()
     plans = plan_nodes(OPTIONS, cluster)
     command = node_command(
@@ -110,7 +110,7 @@ def test_a_node_is_told_who_it_is_and_who_its_peers_are() -> None:
     assert command[command.index("--site-dir") + 1] == "/bar/site"
 
 
-def test_a_node_without_a_site_or_an_order_to_bootstrap_gets_neither_option() -> None:
+def test_node_command_omits_site_dir_and_bootstrap_unless_requested() -> None:
     plans = plan_nodes(OPTIONS, some_cluster())
     command = node_command(
         plans[0], plans, python="python", cluster_id=1, site_dir=None, entry=None
@@ -127,7 +127,7 @@ def test_a_node_is_bootstrapped_until_it_was_seen_running() -> None:
     assert decide_entry(plan, seen, databases=("node-1",)) is None
 
 
-def test_a_node_whose_database_vanished_joins_anew_if_most_have_theirs() -> None:
+def test_node_that_lost_its_database_rejoins_only_if_a_majority_kept_theirs() -> None:
     cluster = some_cluster()
     for name in ("node-1", "node-2", "node-3"):
         cluster = cluster.with_bootstrapped(name)
@@ -140,12 +140,12 @@ def test_a_node_whose_database_vanished_joins_anew_if_most_have_theirs() -> None
         decide_entry(plan, cluster, databases=("node-2",))
 
 
-def test_options_meant_for_another_node_do_not_reach_the_demos_nodes() -> None:
+def test_demo_nodes_do_not_inherit_bitebyte_environment_variables() -> None:
     environment = {"BITEBYTE_BOOTSTRAP": "1", "PATH": "/bin", "LANG": "C.UTF-8"}
     assert node_environment(environment) == {"PATH": "/bin", "LANG": "C.UTF-8"}
 
 
-def test_a_node_that_keeps_dying_is_started_ever_later_up_to_half_a_minute() -> None:
+def test_restart_delay_doubles_up_to_30_seconds() -> None:
     assert [restart_delay_s(failures) for failures in (1, 2, 3, 4, 5, 1_000)] == [
         3.0,
         6.0,
@@ -160,13 +160,13 @@ def test_a_node_that_keeps_dying_is_started_ever_later_up_to_half_a_minute() -> 
     ("http_port", "peer_port", "overlap"),
     [(8080, 7080, False), (8080, 8083, False), (8080, 8082, True), (8082, 8080, True)],
 )
-def test_port_ranges_that_share_a_port_are_noticed(
+def test_overlapping_port_ranges_are_detected(
     http_port: int, peer_port: int, overlap: bool
 ) -> None:
     assert overlapping_ports(http_port, peer_port) is overlap
 
 
-def test_a_node_is_told_where_browsers_find_it() -> None:
+def test_node_command_sets_the_site_origin_to_the_nodes_url() -> None:
     plans = plan_nodes(OPTIONS, some_cluster())
     command = node_command(
         plans[1], plans, python="python", cluster_id=1, site_dir=None, entry=None

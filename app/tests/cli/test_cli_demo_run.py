@@ -1,4 +1,4 @@
-"""The demo opens as soon as all of its nodes are ready that can ever be."""
+"""The demo opens once all its nodes are ready, not counting nodes removed from the cluster."""
 
 import io
 import signal
@@ -19,7 +19,7 @@ NODE = Path(__file__).with_name("demo_node_double.py")
 
 
 class Terminal(io.StringIO):
-    """Somebody reads it who presses Ctrl-C as soon as the bar is open."""
+    """Captures the demo's output, and sends Ctrl-C as soon as the demo reports that it is open."""
 
     def write(self, text: str) -> int:
         if "is open" in text:
@@ -27,7 +27,7 @@ class Terminal(io.StringIO):
         return super().write(text)
 
 
-def test_it_opens_although_a_node_was_removed_from_the_cluster(
+def test_demo_opens_although_a_node_was_removed_from_the_cluster(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def command(plan: NodePlan, *_: object, **__: object) -> tuple[str, ...]:
@@ -48,7 +48,7 @@ def test_it_opens_although_a_node_was_removed_from_the_cluster(
     assert "node-3    http" not in welcome
 
 
-def test_outside_a_checkout_it_serves_the_installed_site(
+def test_demo_serves_the_installed_site_outside_a_checkout(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     runs = list[DemoOptions]()

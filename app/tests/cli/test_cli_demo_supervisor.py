@@ -1,4 +1,4 @@
-"""A keeper holds one real process: starts it, starts it again, ends it."""
+"""`NodeSupervisor` starts, restarts and stops one real process."""
 
 import asyncio
 import sys
@@ -13,15 +13,15 @@ from bitebyte.demo.plan import NodePlan
 from bitebyte.demo.supervisor import NodeSupervisor
 from bitebyte_e2e.waiting import DEADLINE_S
 
-STAYS = "import signal; print('up', flush=True); signal.pause()"
-STAYS_DEAF = (
+RUNS_FOREVER = "import signal; print('up', flush=True); signal.pause()"
+IGNORES_SIGTERM = (
     "import signal; signal.signal(signal.SIGTERM, signal.SIG_IGN); "
     "print('up', flush=True)\nwhile True: signal.pause()"
 )
 
 
-class Stage:
-    """A keeper of a Python one-liner, what it said, and the means to stop it."""
+class SupervisedProgram:
+    """A `NodeSupervisor` that runs a Python one-liner, with its messages and its stop event."""
 
     def __init__(self, folder: Path, program: str) -> None:
         self.said: list[str] = []
@@ -48,110 +48,114 @@ class Stage:
                 await asyncio.sleep(0.01)
 
 
-def play(scene: Callable[[], Coroutine[None, None, None]]) -> None:
-    asyncio.run(scene())
+def run_scenario(scenario: Callable[[], Coroutine[None, None, None]]) -> None:
+    asyncio.run(scenario())
 
 
-def test_a_node_that_is_killed_is_started_again_and_the_demo_says_so(tmp_path: Path) -> None:
-    async def scene() -> None:
-        stage = Stage(tmp_path, STAYS)
-        running = asyncio.create_task(stage.keeper.run())
-        await stage.until(lambda: stage.log.count("up") == 1, running)
-        first_pid = stage.keeper.pid
-        stage.keeper.kill()
-        await stage.until(lambda: stage.log.count("up") == 2, running)
-        assert stage.keeper.pid not in (None, first_pid)
-        assert stage.said == [
+def test_killed_node_is_restarted_and_the_restart_is_reported(tmp_path: Path) -> None:
+    async def scenario() -> None:
+        node = SupervisedProgram(tmp_path, RUNS_FOREVER)
+        running = asyncio.create_task(node.keeper.run())
+        await node.until(lambda: node.log.count("up") == 1, running)
+        first_pid = node.keeper.pid
+        node.keeper.kill()
+        await node.until(lambda: node.log.count("up") == 2, running)
+        assert node.keeper.pid not in (None, first_pid)
+        assert node.said == [
             "node-1 was killed by signal 9; restarting in 0 s.",
-            f"node-1 was restarted, pid {stage.keeper.pid}.",
+            f"node-1 was restarted, pid {node.keeper.pid}.",
         ]
-        stage.stopping.set()
+        node.stopping.set()
         await asyncio.wait_for(running, DEADLINE_S)
 
-    play(scene)
+    run_scenario(scenario)
 
 
-def test_stopping_ends_the_node_politely_and_starts_it_no_more(tmp_path: Path) -> None:
-    async def scene() -> None:
+def test_stopping_sends_sigterm_and_does_not_restart_the_node(tmp_path: Path) -> None:
+    async def scenario() -> None:
         program = (
             "import signal, sys\n"
             "signal.signal(signal.SIGTERM, lambda *_: sys.exit(print('bye', flush=True)))\n"
             "print('up', flush=True); signal.pause()"
         )
-        stage = Stage(tmp_path, program)
-        running = asyncio.create_task(stage.keeper.run())
-        await stage.until(lambda: "up" in stage.log, running)
-        stage.stopping.set()
+        node = SupervisedProgram(tmp_path, program)
+        running = asyncio.create_task(node.keeper.run())
+        await node.until(lambda: "up" in node.log, running)
+        node.stopping.set()
         await asyncio.wait_for(running, DEADLINE_S)
-        assert stage.log == "up\nbye\n"
-        assert stage.keeper.pid is None
-        assert stage.keeper.state is ProcessState.STOPPED
-        assert stage.said == []
+        assert node.log == "up\nbye\n"
+        assert node.keeper.pid is None
+        assert node.keeper.state is ProcessState.STOPPED
+        assert node.said == []
 
-    play(scene)
+    run_scenario(scenario)
 
 
-def test_a_node_that_does_not_listen_can_be_killed(tmp_path: Path) -> None:
-    async def scene() -> None:
-        stage = Stage(tmp_path, STAYS_DEAF)
-        running = asyncio.create_task(stage.keeper.run())
-        await stage.until(lambda: "up" in stage.log, running)
-        stage.stopping.set()
-        await stage.until(lambda: stage.keeper.state is ProcessState.STOPPED, running)
-        stage.keeper.kill()
+def test_node_that_ignores_sigterm_can_be_killed(tmp_path: Path) -> None:
+    async def scenario() -> None:
+        node = SupervisedProgram(tmp_path, IGNORES_SIGTERM)
+        running = asyncio.create_task(node.keeper.run())
+        await node.until(lambda: "up" in node.log, running)
+        node.stopping.set()
+        await node.until(lambda: node.keeper.state is ProcessState.STOPPED, running)
+        node.keeper.kill()
         await asyncio.wait_for(running, DEADLINE_S)
-        assert stage.keeper.pid is None
+        assert node.keeper.pid is None
 
-    play(scene)
+    run_scenario(scenario)
 
 
 @pytest.mark.parametrize(("exit_code", "starts"), [(2, 1), (3, 1), (1, 3)])
-def test_a_node_that_cannot_start_ends_the_demo_with_its_own_words(
+def test_node_that_cannot_start_ends_the_demo_with_an_excerpt_of_its_log(
     tmp_path: Path, exit_code: int, starts: int
 ) -> None:
-    async def scene() -> None:
-        stage = Stage(tmp_path, f"import sys; print('no such bar'); sys.exit({exit_code})")
+    async def scenario() -> None:
+        node = SupervisedProgram(
+            tmp_path, f"import sys; print('no such bar'); sys.exit({exit_code})"
+        )
         with pytest.raises(NodeRefused, match=r"node-1 .*node\.log:\n(no such bar\n?)+$"):
-            await asyncio.wait_for(stage.keeper.run(), DEADLINE_S)
-        assert stage.log.count("no such bar") == starts
+            await asyncio.wait_for(node.keeper.run(), DEADLINE_S)
+        assert node.log.count("no such bar") == starts
 
-    play(scene)
+    run_scenario(scenario)
 
 
-def test_a_node_that_has_served_is_started_again_whatever_it_says(tmp_path: Path) -> None:
-    async def scene() -> None:
-        stage = Stage(tmp_path, "import sys; print('down', flush=True); sys.exit(3)")
-        stage.keeper.has_served = True
-        running = asyncio.create_task(stage.keeper.run())
-        await stage.until(lambda: stage.log.count("down") >= 4, running)
-        stage.stopping.set()
+def test_node_that_has_served_is_restarted_even_after_a_fatal_exit_code(tmp_path: Path) -> None:
+    async def scenario() -> None:
+        node = SupervisedProgram(tmp_path, "import sys; print('down', flush=True); sys.exit(3)")
+        node.keeper.has_served = True
+        running = asyncio.create_task(node.keeper.run())
+        await node.until(lambda: node.log.count("down") >= 4, running)
+        node.stopping.set()
         await asyncio.wait_for(running, DEADLINE_S)
 
-    play(scene)
+    run_scenario(scenario)
 
 
-def test_a_cancelled_keeper_leaves_no_process_behind(tmp_path: Path) -> None:
-    async def scene() -> None:
-        stage = Stage(tmp_path, STAYS)
-        running = asyncio.create_task(stage.keeper.run())
-        await stage.until(lambda: "up" in stage.log, running)
+def test_cancelled_supervisor_leaves_no_process_behind(tmp_path: Path) -> None:
+    async def scenario() -> None:
+        node = SupervisedProgram(tmp_path, RUNS_FOREVER)
+        running = asyncio.create_task(node.keeper.run())
+        await node.until(lambda: "up" in node.log, running)
         running.cancel()
         with pytest.raises(asyncio.CancelledError):
             await running
-        assert stage.keeper.pid is None
+        assert node.keeper.pid is None
 
-    play(scene)
+    run_scenario(scenario)
 
 
-def test_ctrl_c_in_the_terminal_does_not_reach_the_node_by_itself(tmp_path: Path) -> None:
-    async def scene() -> None:
-        stage = Stage(tmp_path, "import os; print('group', os.getpgrp(), os.getpid(), flush=True)")
-        stage.keeper.has_served = True
-        running = asyncio.create_task(stage.keeper.run())
-        await stage.until(lambda: "group" in stage.log, running)
-        _, group, pid = stage.log.splitlines()[0].split()
+def test_node_runs_in_its_own_process_group_so_ctrl_c_does_not_reach_it(tmp_path: Path) -> None:
+    async def scenario() -> None:
+        node = SupervisedProgram(
+            tmp_path, "import os; print('group', os.getpgrp(), os.getpid(), flush=True)"
+        )
+        node.keeper.has_served = True
+        running = asyncio.create_task(node.keeper.run())
+        await node.until(lambda: "group" in node.log, running)
+        _, group, pid = node.log.splitlines()[0].split()
         assert group == pid
-        stage.stopping.set()
+        node.stopping.set()
         await asyncio.wait_for(running, DEADLINE_S)
 
-    play(scene)
+    run_scenario(scenario)

@@ -1,4 +1,4 @@
-"""What a person reads while the demo runs."""
+"""The demo's terminal output: status lines, the welcome text and redrawing."""
 
 import io
 from pathlib import Path
@@ -23,7 +23,7 @@ PLAN = NodePlan(
 )
 
 
-def sight(
+def node_snapshot(
     process: ProcessState, *, pid: int | None = 4242, applied: int | None = 1204, lag: int = 0
 ) -> NodeSnapshot:
     member = MemberReport(
@@ -39,28 +39,30 @@ def sight(
     )
 
 
-def test_a_running_node_says_where_it_is_and_how_far() -> None:
-    assert status_line(sight(ProcessState.RUNNING)).text == (
+def test_status_line_of_a_running_node_shows_its_url_role_and_progress() -> None:
+    assert status_line(node_snapshot(ProcessState.RUNNING)).text == (
         "node-2  http://127.0.0.1:8081  leader     term 3  applied 1,204  lag 0  pid 4242"
     )
 
 
-def test_progress_alone_is_no_news_but_another_role_or_process_is() -> None:
-    line = status_line(sight(ProcessState.RUNNING))
-    assert status_line(sight(ProcessState.RUNNING, applied=9999, lag=7)).gist == line.gist
-    assert status_line(sight(ProcessState.RUNNING, pid=77)).gist != line.gist
+def test_status_line_gist_changes_with_the_pid_but_not_with_log_progress() -> None:
+    line = status_line(node_snapshot(ProcessState.RUNNING))
+    assert status_line(node_snapshot(ProcessState.RUNNING, applied=9999, lag=7)).gist == line.gist
+    assert status_line(node_snapshot(ProcessState.RUNNING, pid=77)).gist != line.gist
 
 
-def test_a_node_that_died_or_is_silent_says_so() -> None:
-    assert "down, will be restarted" in status_line(sight(ProcessState.WAITING, pid=None)).text
-    assert "starting" in status_line(sight(ProcessState.STARTING)).text
+def test_status_line_shows_a_node_that_is_down_starting_or_unresponsive() -> None:
+    assert (
+        "down, will be restarted" in status_line(node_snapshot(ProcessState.WAITING, pid=None)).text
+    )
+    assert "starting" in status_line(node_snapshot(ProcessState.STARTING)).text
     silent = NodeSnapshot(plan=PLAN, process=ProcessState.RUNNING, pid=1, member=None, term=None)
     assert "does not answer" in status_line(silent).text
 
 
-def test_a_node_that_was_removed_says_so_whatever_others_still_think_of_it() -> None:
+def test_status_line_shows_a_removed_node_as_removed_despite_its_reported_role() -> None:
     removed = msgspec.structs.replace(
-        sight(ProcessState.RUNNING), outside="removed from the cluster"
+        node_snapshot(ProcessState.RUNNING), outside="removed from the cluster"
     )
     assert status_line(removed).text == (
         "node-2  http://127.0.0.1:8081  removed from the cluster  pid 4242"
@@ -80,7 +82,7 @@ def test_the_welcome_says_how_to_get_the_site_when_it_is_not_built() -> None:
     assert "http://127.0.0.1:8081/api/v1/bars/night-owl/menu" in text
 
 
-def test_an_ending_is_told_in_words() -> None:
+def test_exit_status_is_described_in_words() -> None:
     assert ending(-9) == "was killed by signal 9"
     assert ending(2) == "has an invalid configuration"
     assert ending(17) == "exited with code 17"
@@ -90,7 +92,7 @@ def lines(*texts: str) -> list[StatusLine]:
     return [StatusLine(text=text, gist=text.split("!")[0]) for text in texts]
 
 
-def test_off_a_terminal_only_news_is_printed() -> None:
+def test_without_a_terminal_only_changed_status_lines_are_printed() -> None:
     out = io.StringIO()
     screen = Screen(out, is_terminal=False, columns=lambda: 80)
     screen.show(lines("one!1", "two!1"))
@@ -101,7 +103,7 @@ def test_off_a_terminal_only_news_is_printed() -> None:
 
 
 def rows_on_terminal(written: str) -> list[str]:
-    """What a terminal shows after the given output: rows of text, without the empty ones."""
+    """Returns the non-empty rows that a terminal would show after this output."""
     rows: list[str] = [""]
     at = 0
     for part in written.replace("\x1b[2K", "\x00").replace("\x1b[", "\n\x1b").split("\n"):

@@ -1,4 +1,4 @@
-"""What goes wrong at home is named, with what to do; a healthy machine is left in peace."""
+"""`bitebyte doctor` reports each problem with a remedy, and reports none on a healthy machine."""
 
 import errno
 from dataclasses import replace
@@ -37,7 +37,7 @@ DATABASE = Database(launch_error=None, given_to=None, found_version="18", brough
 
 
 def cluster(*, cluster_id: str = "7", healthy: bool = True, version: str = "2.0") -> ClusterReport:
-    """What node-1 says of itself and of the others."""
+    """Builds node-1's report on a cluster of three."""
     members = [
         {"id": "1", "name": "node-1", "role": "leader", "voter": True, "healthy": True},
         {"id": "2", "name": "node-2", "role": "follower", "voter": True, "healthy": healthy},
@@ -73,7 +73,7 @@ def port(number: int) -> dict[str, object]:
     return {"ports": (Port("--listen", "0.0.0.0:80", number),)}
 
 
-def test_nothing_is_said_against_a_machine_that_is_well() -> None:
+def test_doctor_finds_no_problem_on_a_healthy_machine() -> None:
     assert {one.level for one in examine(WELL)} == {Level.OK}
     assert {one.level for one in examine(replace(WELL, own=cluster()))} == {Level.OK}
     assert {one.level for one in examine(replace(WELL, wsl_networking="mirrored"))} == {Level.OK}
@@ -147,7 +147,7 @@ def test_nothing_is_said_against_a_machine_that_is_well() -> None:
         ({"own": cluster(), "own_version": "3.0"}, "warning", "running version 2.0", "Restart"),
     ],
 )
-def test_what_is_wrong_is_said_with_what_to_do(
+def test_doctor_reports_each_problem_with_its_severity_and_remedy(
     change: dict[str, object], level: str, text: str, remedy: str
 ) -> None:
     findings = examine(replace(WELL, **change))  # pyright: ignore[reportArgumentType]
@@ -155,7 +155,7 @@ def test_what_is_wrong_is_said_with_what_to_do(
     assert [(one.level, remedy in one.remedy) for one in bad] == [(level, True)], findings
 
 
-def test_a_bar_that_runs_is_not_blamed_for_its_own_ports() -> None:
+def test_doctor_does_not_report_ports_that_the_running_bar_itself_uses() -> None:
     taken = replace(WELL, own=cluster(), ports=(Port("--listen", "0.0.0.0:8080", 98),))
     assert not [one for one in examine(taken) if one.about.startswith("port")]
 
@@ -174,7 +174,7 @@ def test_a_bar_that_runs_is_not_blamed_for_its_own_ports() -> None:
         (Backups("/b", age_s=60, is_log_behind=True), True, Level.PROBLEM, "latest orders"),
     ],
 )
-def test_backups_that_would_not_bring_the_bar_back_are_named(
+def test_doctor_reports_missing_stale_or_damaged_backups(
     backups: Backups, is_running: bool, level: Level, words: str
 ) -> None:
     readings = replace(WELL, backups=backups, own=cluster() if is_running else None)

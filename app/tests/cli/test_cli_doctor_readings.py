@@ -1,4 +1,4 @@
-"""The doctor reads a machine as it is, and leaves nothing behind."""
+"""`bitebyte doctor` inspects the real machine without changing it."""
 
 import errno
 import json
@@ -32,11 +32,11 @@ MOUNTS = """\
         ("/media/disk/bar/node-1", "nfs4"),
     ],
 )
-def test_a_folder_is_on_the_innermost_file_system(path: str, kind: str) -> None:
+def test_file_system_of_a_folder_is_that_of_its_innermost_mount(path: str, kind: str) -> None:
     assert machine.file_system_of(Path(path), MOUNTS) == kind
 
 
-def test_a_folder_that_is_not_there_yet_is_judged_by_what_is_above_it(tmp_path: Path) -> None:
+def test_missing_folder_is_checked_through_its_nearest_existing_parent(tmp_path: Path) -> None:
     read = machine.read_volume(tmp_path / "not" / "yet")
     assert not read.is_there
     assert read.write_error is None
@@ -55,7 +55,7 @@ def test_a_folder_that_is_not_there_yet_is_judged_by_what_is_above_it(tmp_path: 
         (errno.EACCES, "folder", "Permission denied", "Run BiteByte as"),
     ],
 )
-def test_the_first_finding_names_why_nothing_can_be_written(
+def test_first_finding_names_the_cause_of_a_write_error(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, number: int, about: str, text: str, remedy: str
 ) -> None:
     def refuse(_descriptor: int) -> None:
@@ -71,14 +71,14 @@ def test_the_first_finding_names_why_nothing_can_be_written(
     assert "Run BiteByte as" not in str(others)
 
 
-def test_data_of_another_postgresql_is_recognised(tmp_path: Path) -> None:
+def test_doctor_reads_the_postgresql_version_of_existing_data(tmp_path: Path) -> None:
     (tmp_path / "postgres").mkdir()
     (tmp_path / "postgres" / "PG_VERSION").write_text("17\n")
     read = machine.read_database(tmp_path)
     assert (read.launch_error, read.found_version) == (None, "17")
 
 
-def test_a_port_is_free_again_after_the_look() -> None:
+def test_port_probe_detects_a_port_in_use_and_releases_a_free_one() -> None:
     with socket.create_server(("127.0.0.1", 0)) as listening:
         number = listening.getsockname()[1]
         assert machine.try_port("--listen", "127.0.0.1", number).error_number == errno.EADDRINUSE
@@ -86,7 +86,7 @@ def test_a_port_is_free_again_after_the_look() -> None:
         assert machine.try_port("--listen", "127.0.0.1", number).error_number is None
 
 
-def test_another_machine_tells_its_time() -> None:
+def test_peer_probe_reads_clock_offset_and_report_and_rejects_other_servers() -> None:
     with serve(cluster_body(leader="1")) as url:
         other = probes.ask_other(url)
         assert other.error is None
@@ -114,19 +114,19 @@ def test_a_taken_port_of_a_bar_at_home_is_a_problem(tmp_path: Path) -> None:
     assert not list(tmp_path.iterdir()), "it changes nothing"
 
 
-def test_a_bar_whose_database_is_gone_is_a_problem(tmp_path: Path) -> None:
+def test_doctor_reports_a_missing_database_as_a_problem(tmp_path: Path) -> None:
     identity = {"format": "bitebyte-home", "format_version": 1, "cluster_id": 5, "member_id": 6}
     (tmp_path / "identity.json").write_text(json.dumps(identity | {"has_served": True}))
     [finding] = doctor("--data", str(tmp_path), exit_code=1)
     assert "this bar's database is missing" in finding["text"]
 
 
-def test_every_wrong_option_of_a_node_is_a_problem() -> None:
+def test_doctor_reports_every_invalid_node_option() -> None:
     findings = doctor("--name", "node-1", "--http-listen", "nonsense", exit_code=1)
     assert {one["text"].partition(":")[0] for one in findings} == {"cluster_id", "http_listen"}
 
 
-def test_it_looks_where_the_bar_at_home_is(tmp_path: Path) -> None:
+def test_doctor_checks_the_default_home_folder_without_options(tmp_path: Path) -> None:
     said = CliRunner().invoke(app, ["doctor"], env={"XDG_DATA_HOME": str(tmp_path)}).stdout
     assert f"{tmp_path / 'bitebyte'} yet" in said
 

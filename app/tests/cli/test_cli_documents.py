@@ -1,4 +1,4 @@
-"""What the documents tell a newcomer to do exists."""
+"""The make targets, commands, links, pictures and files that the docs mention exist."""
 
 import re
 from pathlib import Path
@@ -51,7 +51,7 @@ def test_commands_that_a_document_names_exist(document: Path, commands: set[str]
     assert named <= commands
 
 
-def test_links_between_documents_lead_somewhere(document: Path) -> None:
+def test_links_between_documents_resolve(document: Path) -> None:
     for target in re.findall(r"\]\(([^)#:]+)\)", document.read_text("utf-8")):
         assert (document.parent / target).exists(), target
 

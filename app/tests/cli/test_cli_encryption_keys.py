@@ -1,4 +1,4 @@
-"""The file of keys as docs/operating/encryption.md has it made, and members that lack it."""
+"""The key file commands in docs/operating/encryption.md, and members that lack the key file."""
 
 import stat
 from pathlib import Path
@@ -29,7 +29,7 @@ def file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "sealing-keys"
 
 
-def typed(command: str, exit_code: int = 0) -> str:
+def run_documented(command: str, exit_code: int = 0) -> str:
     result = RUNNER.invoke(
         app,
         command_from_page(REPOSITORY / "docs" / "operating" / "encryption.md", command).split()[1:],
@@ -38,11 +38,11 @@ def typed(command: str, exit_code: int = 0) -> str:
     return result.output
 
 
-def test_a_key_opens_before_it_seals_and_old_ones_stay(file: Path) -> None:
-    assert "create it with add-key" in typed(USE, 1)
+def test_new_key_encrypts_only_after_use_key_and_old_keys_are_kept(file: Path) -> None:
+    assert "create it with add-key" in run_documented(USE, 1)
     said, steps = "", []
     for command in (ADD, USE, ADD, USE):
-        said += typed(command)
+        said += run_documented(command)
         steps.append(parse_keys(file.read_bytes()))
     old, new = steps[-1].opening
     assert [keys.sealing for keys in steps] == [None, old, old, new]
@@ -61,13 +61,15 @@ def test_a_key_opens_before_it_seals_and_old_ones_stay(file: Path) -> None:
     ],
     ids=["empty", "cut", "changed", "two seal"],
 )
-def test_a_damaged_file_is_left_as_it_is(file: Path, content: bytes, reason: str) -> None:
+def test_add_key_rejects_a_damaged_key_file_and_leaves_it_unchanged(
+    file: Path, content: bytes, reason: str
+) -> None:
     file.write_bytes(content)
-    assert reason in typed(ADD, 1)
+    assert reason in run_documented(ADD, 1)
     assert file.read_bytes() == content
 
 
-def test_a_secret_opens_only_whole_and_at_its_place() -> None:
+def test_secret_decrypts_only_if_intact_and_with_the_same_context() -> None:
     sealed = KEY.seal("gin", "table 1")
     assert KEYS.open(sealed, "table 1") == "gin"
     assert KEYS.open(sealed, "table 2") is None
@@ -76,11 +78,11 @@ def test_a_secret_opens_only_whole_and_at_its_place() -> None:
 
 
 @pytest.mark.anyio
-async def test_members_without_the_file_take_orders_and_seat_nobody(
+async def test_members_without_the_key_file_accept_orders_but_refuse_table_codes(
     tmp_path: Path, postgres_server: EmbeddedPostgres, file: Path
 ) -> None:
-    typed(ADD)
-    typed(USE)
+    run_documented(ADD)
+    run_documented(USE)
     cluster = AdminCluster(tmp_path, postgres_server, 3)
     try:
         for number, its_file in enumerate((file, tmp_path / "absent", None), 1):

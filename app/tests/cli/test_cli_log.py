@@ -21,14 +21,14 @@ async def cluster(
     postgres_server: EmbeddedPostgres,
     tmp_path_factory: pytest.TempPathFactory,
 ) -> AsyncIterator[AdminCluster]:
-    """A single voter."""
+    """A cluster with a single voter."""
     folder = tmp_path_factory.mktemp("log")
     async with running_admin_cluster(folder, postgres_server, 1) as running:
         yield running
 
 
 async def register(cluster: AdminCluster) -> None:
-    """The newest entry is an account of hers."""
+    """Registers an account, so that the newest log entry contains personal data."""
     command = RegisterAccount(
         id=Uuid7Source().new_id(1),
         at_ms=1,
@@ -64,7 +64,7 @@ async def test_show_beyond_the_end_is_an_empty_page(cluster: AdminCluster) -> No
 
 
 @pytest.mark.parametrize("columns", [80, 120])
-async def test_show_has_one_line_for_each_entry_and_no_person_in_it(
+async def test_show_prints_one_line_per_entry_without_personal_data(
     cluster: AdminCluster, columns: int
 ) -> None:
     await register(cluster)
@@ -77,7 +77,7 @@ async def test_show_has_one_line_for_each_entry_and_no_person_in_it(
     assert EMAIL not in result.stdout
 
 
-async def test_show_tells_all_fields_and_persons_when_it_is_asked_to(
+async def test_show_prints_all_fields_with_full_and_personal_data_only_with_personal(
     cluster: AdminCluster,
 ) -> None:
     await register(cluster)

@@ -1,4 +1,4 @@
-"""Members change from the command line, and every outcome is told as what it is."""
+"""`bitebyte member` changes the membership and reports each outcome accurately."""
 
 from collections.abc import AsyncIterator
 
@@ -18,7 +18,7 @@ async def cluster(
     postgres_server: EmbeddedPostgres,
     tmp_path_factory: pytest.TempPathFactory,
 ) -> AsyncIterator[AdminCluster]:
-    """Three voters."""
+    """A cluster of three voters."""
     folder = tmp_path_factory.mktemp("member")
     async with running_admin_cluster(folder, postgres_server, 3) as running:
         yield running
@@ -42,7 +42,7 @@ async def test_list_shows_every_member_from_the_leaders_side_at_any_width(
     assert "?" not in text
 
 
-async def test_list_asked_at_a_follower_says_who_knows_more(cluster: AdminCluster) -> None:
+async def test_list_from_a_follower_refers_the_user_to_the_leader(cluster: AdminCluster) -> None:
     leader = cluster.leader()
     follower = next(name for name in cluster.members if name != leader)
     result = await cluster.run("member", "list", asks=[follower], columns=80)
@@ -51,9 +51,7 @@ async def test_list_asked_at_a_follower_says_who_knows_more(cluster: AdminCluste
     assert f"add the admin address of {leader} with --admin" in text
 
 
-async def test_transfer_lets_the_named_member_lead_whichever_node_is_asked(
-    cluster: AdminCluster,
-) -> None:
+async def test_transfer_makes_the_named_member_the_leader(cluster: AdminCluster) -> None:
     for name in ("node-1", "node-2", "node-3", "node-3"):
         answer = await cluster.run_json("member", "transfer", name)
         assert answer["outcome"] == "done"
@@ -70,7 +68,7 @@ async def test_a_voter_is_demoted_and_promoted_again(cluster: AdminCluster) -> N
     assert answer["member"]["state"] == "voter"
 
 
-async def test_what_is_against_a_rule_is_refused_with_the_rule(cluster: AdminCluster) -> None:
+async def test_invalid_membership_change_gets_a_specific_error_code(cluster: AdminCluster) -> None:
     answer = await cluster.run_json("member", "remove", "node-9", exit_code=1)
     assert answer["code"] == "member_not_found"
     assert "node-1 (1)" in answer["detail"]
@@ -80,18 +78,14 @@ async def test_what_is_against_a_rule_is_refused_with_the_rule(cluster: AdminClu
     assert answer["code"] == "already_voter"
 
 
-async def test_a_node_of_this_cluster_is_added_only_by_its_admin_address(
-    cluster: AdminCluster,
-) -> None:
+async def test_add_rejects_an_argument_that_is_not_an_admin_url(cluster: AdminCluster) -> None:
     result = await cluster.run("member", "add", "node-4:9080")
     assert result.exit_code == 2
     assert "is not an address" in result.stderr
 
 
-async def test_a_new_node_is_added_votes_and_takes_the_place_of_another(
-    cluster: AdminCluster,
-) -> None:
-    """The members that there were before are there again at the end."""
+async def test_new_node_can_be_added_replaced_and_removed(cluster: AdminCluster) -> None:
+    """The test ends with the original three members, because the cluster is shared."""
     for number in (4, 5):
         await cluster.start(number, join=True, **cluster.own_server(number))
     old = ["node-1", "node-2", "node-3"]
@@ -124,9 +118,7 @@ async def test_a_new_node_is_added_votes_and_takes_the_place_of_another(
         await cluster.stop(name)
 
 
-async def test_nobody_answering_is_a_refusal_and_not_an_unknown_outcome(
-    cluster: AdminCluster,
-) -> None:
+async def test_list_exits_with_1_only_if_no_admin_address_responds(cluster: AdminCluster) -> None:
     urls = cluster.urls | {"nobody": "http://127.0.0.1:1"}
     cluster.urls = urls
     result = await cluster.run("member", "list", asks=["nobody"])
@@ -136,7 +128,7 @@ async def test_nobody_answering_is_a_refusal_and_not_an_unknown_outcome(
     assert result.exit_code == 0
 
 
-async def test_options_that_do_not_fit_together_are_wrong_usage(cluster: AdminCluster) -> None:
+async def test_incomplete_admin_tls_options_are_a_usage_error(cluster: AdminCluster) -> None:
     result = await cluster.run("member", "list", "--admin-ca", "ca.crt")
     assert result.exit_code == 2
     assert "must be set together" in result.stderr

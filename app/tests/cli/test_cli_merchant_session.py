@@ -1,4 +1,4 @@
-"""What a merchant's command says when no node answers tells whether anything may have changed."""
+"""Merchant commands report whether a failed request may have taken effect, and warn about HTTP."""
 
 import threading
 
@@ -15,7 +15,7 @@ from bitebyte.demo.api_client import PublicApi
     ("decides", "exit_code", "words"),
     [(False, 1, "503 no_leader"), (True, 3, "outcome unknown")],
 )
-def test_a_call_that_decides_ends_as_not_known(
+def test_failed_write_exits_with_outcome_unknown_and_a_failed_read_with_the_error(
     decides: bool, exit_code: int, words: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with serve({"code": "no_leader", "detail": "an election"}, status=503) as url:
@@ -27,7 +27,9 @@ def test_a_call_that_decides_ends_as_not_known(
     assert words in capsys.readouterr().err
 
 
-def test_who_sends_a_password_in_the_open_is_warned(capsys: pytest.CaptureFixture[str]) -> None:
+def test_unencrypted_url_gives_a_warning_unless_it_is_loopback(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
     warn_if_readable(["http://127.0.0.1:8080", "http://localhost", "https://bar.example"])
     assert capsys.readouterr().err == ""
     warn_if_readable(["http://192.168.1.7:8080"])

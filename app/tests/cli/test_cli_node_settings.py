@@ -1,4 +1,4 @@
-"""A setting of a node is one field: its flag, its help and its row in the documents follow."""
+"""Each node setting is one config field, which generates its flag, help text and reference row."""
 
 import re
 from pathlib import Path
@@ -20,7 +20,7 @@ GIVEN = (
 
 @pytest.fixture
 def configured(monkeypatch: pytest.MonkeyPatch) -> list[NodeConfig]:
-    """What `bitebyte node` would run with."""
+    """Captures the configurations that `bitebyte node` would run with."""
     configs: list[NodeConfig] = []
 
     def note(config: NodeConfig) -> int:
@@ -31,7 +31,7 @@ def configured(monkeypatch: pytest.MonkeyPatch) -> list[NodeConfig]:
     return configs
 
 
-def test_the_page_of_settings_is_what_the_configuration_says() -> None:
+def test_configuration_reference_is_up_to_date() -> None:
     assert PAGE.read_text(encoding="utf-8") == write_reference(), "run `make reference`"
 
 
@@ -49,9 +49,7 @@ def test_the_help_names_every_setting_with_its_bounds_and_default() -> None:
         assert setting.default is None or f"default: {setting.default}]" in line
 
 
-def test_what_is_typed_wins_over_the_environment_and_this_over_the_default(
-    configured: list[NodeConfig],
-) -> None:
+def test_flags_override_variables_which_override_defaults(configured: list[NodeConfig]) -> None:
     environment = {"BITEBYTE_SHUTDOWN_DELAY_S": "9", "BITEBYTE_HTTP_PROXIES": "1"}
     result = CliRunner().invoke(app, ["node", *GIVEN], env=environment)
     assert result.exit_code == 0, result.output
@@ -65,7 +63,7 @@ def test_what_is_typed_wins_over_the_environment_and_this_over_the_default(
     assert (config.bootstrap, config.join) == (True, False)
 
 
-def test_the_environment_alone_is_enough(configured: list[NodeConfig]) -> None:
+def test_environment_variables_alone_can_configure_a_node(configured: list[NodeConfig]) -> None:
     environment = {
         "BITEBYTE_NAME": "node-1",
         "BITEBYTE_CLUSTER_ID": "5",
@@ -80,7 +78,7 @@ def test_the_environment_alone_is_enough(configured: list[NodeConfig]) -> None:
     assert (len(config.member), config.join, config.traces_sampler) == (2, True, "always_off")
 
 
-def test_a_flag_takes_no_value_and_has_no_opposite(configured: list[NodeConfig]) -> None:
+def test_boolean_flag_has_no_negated_form(configured: list[NodeConfig]) -> None:
     result = CliRunner().invoke(app, ["node", *GIVEN, "--no-bootstrap"])
     assert result.exit_code == node.EXIT_BAD_CONFIG
     assert not configured

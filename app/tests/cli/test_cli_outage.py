@@ -18,8 +18,10 @@ from bitebyte.home.folder import Identity, Running, write_identity, write_runnin
 Body = dict[str, Any]
 
 
-def answer(*, leader: str | None, heard: str, read_only: bool = False, halted: str = "") -> Body:
-    """Of node-1, to every request. Without a leader it calls itself unhealthy."""
+def node_response(
+    *, leader: str | None, heard: str, read_only: bool = False, halted: str = ""
+) -> Body:
+    """Builds node-1's response to every request. Without a leader, it reports itself unhealthy."""
     body: Body = cluster_body(leader=leader, healthy=heard + ("1" if leader else ""))
     for member in body["members"]:
         member |= {"state": "voter", "peer_address": f"10.0.0.{member['id']}:7080"}
@@ -66,21 +68,30 @@ NO_QUORUM = (
 @pytest.mark.parametrize(
     ("body", "told"),
     [
-        (answer(leader=None, heard=""), NO_QUORUM),
-        (answer(leader="1", heard=""), NO_QUORUM),
-        (answer(leader=None, heard="2"), ("NOT being taken here: no leader", "`bitebyte doctor`")),
-        (answer(leader="1", heard="23", read_only=True), ("NOT being taken: disks are full",)),
-        (answer(leader="1", heard="2"), ("taken without node-3, and one more failure stops them",)),
-        (answer(leader="1", heard="23", halted="123"), HALTED),
-        (answer(leader="1", heard="2", halted="12"), HALTED),
-        (answer(leader="1", heard="23", halted="3"), ("rders are being taken", "halted")),
+        (node_response(leader=None, heard=""), NO_QUORUM),
+        (node_response(leader="1", heard=""), NO_QUORUM),
+        (
+            node_response(leader=None, heard="2"),
+            ("NOT being taken here: no leader", "`bitebyte doctor`"),
+        ),
+        (
+            node_response(leader="1", heard="23", read_only=True),
+            ("NOT being taken: disks are full",),
+        ),
+        (
+            node_response(leader="1", heard="2"),
+            ("taken without node-3, and one more failure stops them",),
+        ),
+        (node_response(leader="1", heard="23", halted="123"), HALTED),
+        (node_response(leader="1", heard="2", halted="12"), HALTED),
+        (node_response(leader="1", heard="23", halted="3"), ("rders are being taken", "halted")),
     ],
     ids=[
         *("alone", "a leader left alone", "an election", "full disks", "one is down"),
         *("all have halted", "all that run have halted", "one has halted"),
     ],
 )
-def test_no_command_promises_what_is_not_so(
+def test_every_status_command_reports_the_outage_and_claims_no_fault_tolerance(
     command: Callable[[Body, Path], str], body: Body, told: tuple[str, ...], tmp_path: Path
 ) -> None:
     said = command(body, tmp_path)
@@ -88,14 +99,14 @@ def test_no_command_promises_what_is_not_so(
     assert "may fail" not in said
 
 
-def test_with_all_machines_up_any_one_may_fail(tmp_path: Path) -> None:
-    said = machine_list(answer(leader="1", heard="23"), tmp_path)
+def test_machine_list_says_one_machine_may_fail_when_all_three_are_up(tmp_path: Path) -> None:
+    said = machine_list(node_response(leader="1", heard="23"), tmp_path)
     assert said.endswith("Orders are being taken.\nThree machines: any one may fail.\n")
 
 
 @pytest.mark.parametrize("command", [status, doctor])
-def test_a_database_that_refuses_is_named(
+def test_status_and_doctor_report_a_database_that_refuses_the_node(
     command: Callable[[Body, Path], str], tmp_path: Path
 ) -> None:
-    body = answer(leader="1", heard="23") | {"node": {"id": "1", "database_refuses": True}}
+    body = node_response(leader="1", heard="23") | {"node": {"id": "1", "database_refuses": True}}
     assert "refuses" in command(body, tmp_path)

@@ -1,10 +1,10 @@
-"""Calls to a cluster of which any node may be gone."""
+"""`PublicApi` retries requests across the nodes of a cluster."""
 
 import socket
 import threading
 
 import pytest
-from cluster_double import Heard, serve
+from cluster_double import ReceivedRequest, serve
 
 from bitebyte.demo.api_client import PublicApi, Unreachable, call
 from bitebyte_e2e.waiting import DEADLINE_S, NEVER_S
@@ -26,17 +26,17 @@ def test_a_call_goes_on_to_the_next_node_when_one_has_no_leader_or_is_gone() -> 
     assert (answer.status, answer.field("ok")) == (200, 1)
 
 
-def test_a_refusal_is_an_answer_and_is_not_repeated() -> None:
-    heard: list[Heard] = []
+def test_409_response_is_returned_without_a_retry() -> None:
+    heard: list[ReceivedRequest] = []
     with serve({"code": "slug_taken", "detail": "taken"}, status=409, heard=heard) as url:
         answer = api(url).request("POST", "/bars", json={"slug": "night-owl"})
     assert (answer.field("code"), answer.text) == ("slug_taken", "409 slug_taken: taken")
     assert len(heard) == 1
 
 
-def test_a_repeated_call_is_the_same_call() -> None:
-    refused: list[Heard] = []
-    taken: list[Heard] = []
+def test_retry_sends_the_same_body_idempotency_key_and_token() -> None:
+    refused: list[ReceivedRequest] = []
+    taken: list[ReceivedRequest] = []
     with (
         serve(PROBLEM, status=503, heard=refused) as busy,
         serve({}, status=201, heard=taken) as good,
@@ -52,8 +52,8 @@ def test_a_repeated_call_is_the_same_call() -> None:
         assert request.headers["Authorization"] == "Bearer a-token"
 
 
-def test_every_call_asks_for_what_was_seen_before() -> None:
-    heard: list[Heard] = []
+def test_request_sends_the_last_seen_log_index_as_its_minimum_index() -> None:
+    heard: list[ReceivedRequest] = []
     with serve({}, heard=heard) as url:
         client = api(url)
         client.request("GET", "/bars")
@@ -61,7 +61,7 @@ def test_every_call_asks_for_what_was_seen_before() -> None:
     assert [one.headers["BiteByte-Min-Index"] for one in heard] == ["0", "1230"]
 
 
-def test_after_the_deadline_the_last_problem_is_told() -> None:
+def test_error_after_the_deadline_includes_the_last_failure() -> None:
     with (
         serve(PROBLEM, status=503) as url,
         pytest.raises(Unreachable, match="503 no_leader: an election is under way"),
@@ -69,14 +69,14 @@ def test_after_the_deadline_the_last_problem_is_told() -> None:
         api(url, deadline_s=0.0).request("GET", "/bars")
 
 
-def test_a_demo_that_is_stopped_waits_for_no_election() -> None:
+def test_retries_end_when_the_demo_is_stopped() -> None:
     stopping = threading.Event()
     stopping.set()
     with serve(PROBLEM, status=503) as url, pytest.raises(Unreachable, match="being stopped"):
         api(url, deadline_s=NEVER_S, stopping=stopping).request("GET", "/bars")
 
 
-def test_what_is_not_json_is_shown_as_it_is() -> None:
+def test_non_json_response_is_returned_as_text() -> None:
     with serve({"a": 1}, content_type="text/html") as url:
         answer = call(url, "GET", "/", timeout_s=DEADLINE_S)
     assert answer.body == '{"a": 1}'

@@ -1,4 +1,5 @@
-"""Recovery tells what is at stake, and does nothing without having been told that it was read."""
+"""`bitebyte recover` explains the consequences and acts only with the confirmation code it
+prints."""
 
 import asyncio
 import json
@@ -17,7 +18,7 @@ RUNNER = CliRunner(env={"COLUMNS": "200", "TERM": "dumb", "NO_COLOR": "1"})
 
 @pytest.fixture
 def dsn_file(postgres_dsn: str, tmp_path: Path) -> Path:
-    """The database of member 7 of a cluster of three."""
+    """A DSN file for the database of member 7 in a cluster of three."""
 
     async def bootstrap() -> None:
         database = await Database.open(postgres_dsn)
@@ -30,7 +31,7 @@ def dsn_file(postgres_dsn: str, tmp_path: Path) -> Path:
     return path
 
 
-def test_without_a_confirmation_it_tells_and_changes_nothing(dsn_file: Path) -> None:
+def test_recover_without_confirmation_prints_a_report_and_changes_nothing(dsn_file: Path) -> None:
     command = ["recover", "--database-dsn-file", str(dsn_file)]
     result = RUNNER.invoke(app, command)
     assert result.exit_code == 0, result.output
@@ -47,9 +48,7 @@ def test_a_wrong_confirmation_is_refused(dsn_file: Path) -> None:
     assert "read the report again" in result.stderr
 
 
-def test_with_the_value_that_it_printed_the_member_is_alone_in_a_new_cluster(
-    dsn_file: Path,
-) -> None:
+def test_confirmed_recovery_makes_the_node_the_only_member_of_a_new_cluster(dsn_file: Path) -> None:
     command = ["recover", "--database-dsn-file", str(dsn_file), "--json"]
     told = json.loads(RUNNER.invoke(app, command).stdout)
     assert told["left_out"] == ["8", "9"]
@@ -62,15 +61,13 @@ def test_with_the_value_that_it_printed_the_member_is_alone_in_a_new_cluster(
     assert (again["id"], again["left_out"]) == (done["id"], [])
 
 
-def test_options_that_name_no_database_are_wrong_usage(tmp_path: Path) -> None:
+def test_recover_without_a_database_is_a_usage_error(tmp_path: Path) -> None:
     for options in ([], ["--data-dir", str(tmp_path)]):
         assert RUNNER.invoke(app, ["recover", *options]).exit_code == 2
 
 
 @pytest.mark.parametrize("special", "/#?[")
-def test_a_password_that_makes_the_dsn_unreadable_is_not_repeated(
-    tmp_path: Path, special: str
-) -> None:
+def test_error_for_an_unparsable_dsn_omits_the_password(tmp_path: Path, special: str) -> None:
     dsn_file = tmp_path / "dsn"
     dsn_file.write_text(f"postgresql://bitebyte:Krill{special}Plankton@127.0.0.1:1/bitebyte")
     result = RUNNER.invoke(app, ["recover", "--database-dsn-file", str(dsn_file)])

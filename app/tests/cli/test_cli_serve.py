@@ -1,5 +1,5 @@
-"""The commands of a bar at home talk to the node of their own folder, and to nobody else. The rest
-is tried on machines of its own, in `e2e/suites/install`."""
+"""Home commands talk only to the node that belongs to their data folder. `e2e/suites/install`
+tests the rest of their behaviour on separate machines."""
 
 import json
 import sys
@@ -32,7 +32,7 @@ CODE = "1BAJ-Y2GV-MWRY-NC5E-MBBQ-KMXK-HHAZ-WS90"
 
 
 class Node(BaseHTTPRequestHandler):
-    """Is ready, and says who it is."""
+    """A stub node that is always ready and serves `identity`."""
 
     identity = OWN
 
@@ -45,7 +45,7 @@ class Node(BaseHTTPRequestHandler):
         self.wfile.write(body)
 
     def log_message(self, format: str, *args: object) -> None:
-        """Quiet."""
+        """Suppresses request logging."""
 
 
 @pytest.fixture
@@ -62,7 +62,7 @@ def url() -> Iterator[str]:
     ("identity", "is_own"),
     [(OWN, True), (OWN | {"id": "12"}, False), (OWN | {"cluster_id": "8"}, False), ({}, False)],
 )
-def test_a_node_of_somebody_else_is_never_taken_for_ours(
+def test_identity_at_accepts_only_a_node_with_matching_cluster_and_member_ids(
     url: str, identity: dict[str, str], is_own: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Node, "identity", identity)
@@ -72,7 +72,7 @@ def test_a_node_of_somebody_else_is_never_taken_for_ours(
 @pytest.mark.parametrize(
     "command", [["invite"], ["machine", "list"], ["machine", "remove", "kitchen"]]
 )
-def test_a_node_that_runs_for_another_folder_is_left_alone(
+def test_home_commands_do_not_use_a_node_that_belongs_to_another_folder(
     url: str, command: list[str], tmp_path: Path
 ) -> None:
     typed = [*command, f"--data={tmp_path}"]
@@ -85,7 +85,7 @@ def test_a_node_that_runs_for_another_folder_is_left_alone(
     assert (told.exit_code, "is not running on this machine" in told.output) == (1, True)
 
 
-def test_a_mistyped_code_changes_nothing(tmp_path: Path) -> None:
+def test_join_with_a_mistyped_code_creates_no_data_folder(tmp_path: Path) -> None:
     mistyped = CODE.replace("A", "B", 1)
     told = CliRunner().invoke(app, ["join", mistyped, f"--data={tmp_path / 'new'}"])
     assert (told.exit_code, "Check it against" in told.output) == (2, True)

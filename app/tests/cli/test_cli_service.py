@@ -1,6 +1,6 @@
-"""`bitebyte service` writes the unit and has systemd take notice. Here systemd is a small program
-that notes what it was asked; `e2e/suites/install/test_e2e_service.py` has the real one judge the
-unit."""
+"""`bitebyte service` writes the unit file and reloads systemd. These tests use a fake
+`systemctl` that records its calls. `e2e/suites/install/test_e2e_service.py` checks the unit with
+real systemd."""
 
 import os
 from pathlib import Path
@@ -12,8 +12,8 @@ from bitebyte.cli import app, service
 from bitebyte_e2e.ports import free_ports
 
 
-class Systemd:
-    """A machine with a unit folder, and what `systemctl` was asked."""
+class FakeSystemd:
+    """A unit folder and a fake `systemctl` that records its calls."""
 
     def __init__(self, folder: Path) -> None:
         self.units = folder / "units"
@@ -29,7 +29,7 @@ class Systemd:
 
     @property
     def asked(self) -> list[str]:
-        """Since the last look."""
+        """Returns and clears the recorded `systemctl` calls."""
         asked = self._asked.read_text().splitlines()
         self._asked.unlink()
         return asked
@@ -41,8 +41,8 @@ class Systemd:
 
 
 @pytest.fixture
-def systemd(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Systemd:
-    made = Systemd(tmp_path)
+def systemd(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> FakeSystemd:
+    made = FakeSystemd(tmp_path)
     monkeypatch.setattr(service, "UNITS", made.units)
     monkeypatch.setattr(service, "SYSTEMD_RUNS", made.runs)
     monkeypatch.setattr(os, "geteuid", lambda: 0)
@@ -50,7 +50,7 @@ def systemd(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Systemd:
     return made
 
 
-def test_the_bar_opens_with_the_machine_until_it_is_told_not_to(systemd: Systemd) -> None:
+def test_install_starts_the_service_and_uninstall_removes_it(systemd: FakeSystemd) -> None:
     installed = systemd.type("install", f"--data={systemd.bar}", "--listen=0.0.0.0:80")
     assert installed.exit_code == 0, installed.output
     unit = (systemd.units / "bitebyte.service").read_text()
@@ -64,14 +64,14 @@ def test_the_bar_opens_with_the_machine_until_it_is_told_not_to(systemd: Systemd
     assert systemd.type("uninstall").exit_code == 1
 
 
-def test_where_systemd_does_not_run_it_opens_the_bar_later(systemd: Systemd) -> None:
+def test_install_only_enables_the_service_if_systemd_is_not_running(systemd: FakeSystemd) -> None:
     systemd.runs.rmdir()
     told = systemd.type("install", f"--data={systemd.bar}")
     assert (told.exit_code, "when the machine next boots" in told.output) == (0, True)
     assert systemd.asked == ["enable bitebyte.service"]
 
 
-def test_nothing_is_installed_for_nobody_or_for_root(systemd: Systemd) -> None:
+def test_install_rejects_a_missing_folder_an_unknown_user_and_root(systemd: FakeSystemd) -> None:
     assert systemd.type("install", f"--data={systemd.bar / 'none'}").exit_code == 1
     for user in ("root", "no-such-person"):
         told = systemd.type("install", f"--data={systemd.bar}", f"--user={user}")
@@ -79,8 +79,8 @@ def test_nothing_is_installed_for_nobody_or_for_root(systemd: Systemd) -> None:
     assert list(systemd.units.iterdir()) == []
 
 
-def test_whoever_may_not_is_told_what_to_type(
-    systemd: Systemd, monkeypatch: pytest.MonkeyPatch
+def test_install_without_root_prints_the_sudo_command(
+    systemd: FakeSystemd, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
     told = systemd.type("install", f"--data={systemd.bar}")

@@ -1,4 +1,4 @@
-"""A filled-in sheet comes back from any spreadsheet, and nothing else is taken for one."""
+"""Stocktake sheets are read as any spreadsheet program saves them. Other files are rejected."""
 
 import pytest
 from msgspec.structs import replace
@@ -18,7 +18,7 @@ BOTTLE = Measured("700", "ml", 700_000, "ul")
 
 
 def shelved(name: str, pack: Pack | None = None) -> ShelfIngredient:
-    """Something in a bar that keeps it in ml, and may buy it in bottles."""
+    """Builds an ingredient that is stocked in ml and, with `pack`, bought in bottles."""
     conversions = () if pack is None else (Conversion("1", "bottle", BOTTLE),)
     stock = Stock(Measured("1000", "ml", 1_000_000, "ul"))
     return ShelfIngredient(name, name, "ml", "exact", stock, conversions, pack)
@@ -30,14 +30,14 @@ COUNTED = [("Gin", 1_750_000), ("Crème de pêche", 250_000)]
 
 
 def counted(data: bytes) -> list[tuple[str, int]]:
-    """The counts of a sheet without a fault."""
+    """Returns the counts in a sheet, and asserts that it has no errors."""
     counts, faults = read_sheet(data, SHELF)
     assert faults == ()
     return [(count.ingredient.name, count.base) for count in counts]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252", "mac_roman"])
-def test_a_sheet_is_read_in_whatever_it_is_saved(encoding: str) -> None:
+def test_sheet_is_read_in_every_common_encoding(encoding: str) -> None:
     assert counted(SHEET.encode(encoding)) == COUNTED
 
 
@@ -45,7 +45,7 @@ def test_a_sheet_is_read_in_whatever_it_is_saved(encoding: str) -> None:
     ("name", "encoding"),
     [("Šťáva", "cp1250"), ("Водка", "cp1251"), ("Ķiršu sīrups", "cp1257"), ("梅酒", "cp932")],
 )
-def test_names_of_the_shelf_tell_the_code_page(name: str, encoding: str) -> None:
+def test_code_page_is_detected_from_the_ingredient_names(name: str, encoding: str) -> None:
     counts, faults = read_sheet(f"item;count\n{name};5\n".encode(encoding), [shelved(name)])
     assert (len(counts), faults) == (1, ())
 
@@ -60,7 +60,7 @@ def test_names_of_the_shelf_tell_the_code_page(name: str, encoding: str) -> None
         "товар;остаток;единица\nGin;2,5;bottle\nCrème de pêche;250;ml\n",
     ],
 )
-def test_columns_are_called_as_people_call_them(text: str) -> None:
+def test_common_column_names_and_layouts_are_recognized(text: str) -> None:
     assert counted(text.encode()) == COUNTED
 
 
@@ -73,12 +73,12 @@ def test_columns_are_called_as_people_call_them(text: str) -> None:
         '{"format": "bitebyte-menu"}',
     ],
 )
-def test_a_menu_is_called_by_its_name(menu: str) -> None:
+def test_menu_file_is_rejected_with_an_error_that_says_it_is_a_menu(menu: str) -> None:
     with pytest.raises(SheetError, match="it is a menu"):
         read_sheet(menu.encode(), SHELF)
 
 
-def test_any_other_file_is_called_by_its_name() -> None:
+def test_pdf_is_rejected_with_an_error_that_says_it_is_a_pdf() -> None:
     with pytest.raises(SheetError, match="it is a PDF"):
         read_sheet(b"%PDF-1.7\n", SHELF)
 

@@ -1,4 +1,4 @@
-"""Members whose databases hold the same are told from those that do not."""
+"""`bitebyte verify` detects members whose databases differ."""
 
 from collections.abc import AsyncIterator
 
@@ -20,13 +20,13 @@ async def cluster(
     postgres_server: EmbeddedPostgres,
     tmp_path_factory: pytest.TempPathFactory,
 ) -> AsyncIterator[AdminCluster]:
-    """Three voters."""
+    """A cluster of three voters."""
     folder = tmp_path_factory.mktemp("verify")
     async with running_admin_cluster(folder, postgres_server, 3) as running:
         yield running
 
 
-async def test_verify_finds_equal_databases_equal(cluster: AdminCluster) -> None:
+async def test_verify_succeeds_when_all_databases_are_equal(cluster: AdminCluster) -> None:
     result = await cluster.run("verify", "--timeout", str(DEADLINE_S))
     assert result.exit_code == 0, result.output
     assert "equal: 3 members" in result.stdout
@@ -60,7 +60,7 @@ async def test_verify_names_the_member_whose_rows_differ_and_their_kind(
     ]
 
 
-def test_members_with_different_schemas_are_not_called_different() -> None:
+def test_verify_reports_different_schema_versions_instead_of_different_rows() -> None:
     checked = [
         Checked(str(n), f"node-{n}", "done", "h", schema_version=3 + n // 3) for n in (1, 2, 3)
     ]
