@@ -1,5 +1,4 @@
-"""`bitebyte node` that is killed right after the database holds the new cluster, before anybody is
-answered."""
+"""Runs `bitebyte node`, and kills it after the bootstrap is stored but before it responds."""
 
 import os
 import signal
@@ -16,6 +15,6 @@ async def found_and_die(self: Database) -> bool:
     raise AssertionError("killed")
 
 
-Database.found = found_and_die  # pyright: ignore - what a power cut would do
+Database.found = found_and_die  # pyright: ignore - simulates a power cut
 
 app()

@@ -1,4 +1,4 @@
-"""What a node needed for a moment does not stay in its memory."""
+"""A node returns memory to the operating system after a temporary peak."""
 
 import subprocess
 import sys

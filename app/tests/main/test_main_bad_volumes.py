@@ -1,4 +1,4 @@
-"""Who steps back for a full or damaged volume, and who must not."""
+"""When a member with a full or damaged volume stops serving, and when it must keep serving."""
 
 import asyncio
 from pathlib import Path
@@ -30,7 +30,7 @@ DAMAGED = StatusReport(1, 1, 1, "", is_damaged=True)
 
 
 @pytest.mark.parametrize("size_mib", [1024, 4_000_000])
-def test_a_volume_is_full_by_what_is_left_and_does_not_flap(size_mib: int) -> None:
+def test_volume_is_full_below_a_free_space_threshold_with_hysteresis(size_mib: int) -> None:
     volume = None
     for free_mib, is_full in ((900, False), (96, False), (95, True), (127, True), (128, False)):
         volume = judge_volume(size_mib * MIB, free_mib * MIB, volume)
@@ -47,7 +47,7 @@ def test_a_bar_is_read_only_when_full_volumes_leave_no_majority() -> None:
     assert judge_room(1, ConfState(voters=(1,)), {}, is_full=True) is DiskFull.READ_ONLY
 
 
-def test_damaged_members_go_one_at_a_time_and_only_from_a_sound_leader() -> None:
+def test_damaged_members_are_replaced_one_at_a_time_and_only_under_a_healthy_leader() -> None:
     assert can_be_spared(1, 3, THREE, {2: DAMAGED, 3: WELL})
     assert not can_be_spared(2, 3, THREE, {1: DAMAGED, 3: WELL})
     assert not can_be_spared(2, 3, THREE, {3: WELL})
@@ -57,7 +57,7 @@ def test_damaged_members_go_one_at_a_time_and_only_from_a_sound_leader() -> None
 
 
 @pytest.mark.anyio
-async def test_the_only_member_serves_while_it_can_and_its_data_never_moves(
+async def test_damaged_sole_member_serves_while_it_can_and_never_sets_its_data_aside(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(damage_watch, "GLANCE_EVERY_S", 0.1)
@@ -75,7 +75,7 @@ async def test_the_only_member_serves_while_it_can_and_its_data_never_moves(
         async with serving(**options) as node, asyncio.timeout(DEADLINE_S):
             await found(node)
             while (await node.answer("GET", "/members")).json()["cluster_version"] == 1:
-                await asyncio.sleep(0.05)  # until it has nothing more to write
+                await asyncio.sleep(0.05)  # Wait until the node has finished its first writes.
             own_identity = file_of(pg_data, "member_identity")
             file_of(pg_data, "recovery_history").unlink()
             while not any(line["event"] == "node.damaged" for line in lines):
@@ -91,10 +91,10 @@ async def test_the_only_member_serves_while_it_can_and_its_data_never_moves(
 
 
 @pytest.mark.anyio
-async def test_a_member_that_has_lost_rows_passes_its_state_to_no_member_and_no_backup(
+async def test_member_that_has_lost_rows_sends_no_snapshot_and_makes_no_backup(
     tmp_path: Path, joiner_dsn: str
 ) -> None:
-    """A page of zeros has no wrong checksum: a copy would lack its rows, and look sound."""
+    """A zeroed page passes the checksum, so a copy would lack its rows and still look intact."""
     pg_data, store, password = tmp_path / "node" / "postgres", tmp_path / "store", tmp_path / "key"
     make_data_dir(pg_data.parent)
     options = joining(tmp_path, "node-1", "", database_dsn_file=None, data_dir=pg_data.parent)
@@ -107,7 +107,7 @@ async def test_a_member_that_has_lost_rows_passes_its_state_to_no_member_and_no_
     await BackupStore.open_with_file(str(store), password, may_begin=True)
     options |= {"backup_store": str(store), "backup_password_file": password}
 
-    async def until_said(*events: str) -> dict[str, Any]:
+    async def until_logged(*events: str) -> dict[str, Any]:
         while not (said := [line for line in lines if line["event"] in events]):
             await asyncio.sleep(0.05)
         return dict(said[0])
@@ -118,14 +118,14 @@ async def test_a_member_that_has_lost_rows_passes_its_state_to_no_member_and_no_
             serving(**joining(tmp_path, "node-2", joiner_dsn)) as new,
             asyncio.timeout(DEADLINE_S),
         ):
-            assert "of accounts is gone" in (await until_said("node.damaged"))["reason"]
+            assert "of accounts is gone" in (await until_logged("node.damaged"))["reason"]
             again = await node.http.post("/api/v1/accounts", json=ANN)
             assert again.json().get("code") == "database_unavailable"
-            await node.until_ready()  # nobody is better off
+            await node.until_ready()  # No healthier member can take over.
             said = await new.identity()
             learner = {key: said[key] for key in ("id", "name", "peer_address")}
             await node.answer("POST", "/members", learner | {"wants_vote": False})
-            sending = await until_said("snapshot.sent", "snapshot.not_sent")
+            sending = await until_logged("snapshot.sent", "snapshot.not_sent")
             assert "has lost rows" in sending.get("reason", "it was sent")
             backup = {"state": "running"}
             while backup["state"] == "running":

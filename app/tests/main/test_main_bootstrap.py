@@ -1,4 +1,4 @@
-"""A cluster begins by an order to one waiting node: once, and whatever dies on the way."""
+"""A bootstrap request turns one waiting node into a cluster exactly once, even across a crash."""
 
 import asyncio
 import contextlib
@@ -42,7 +42,9 @@ async def test_a_waiting_node_becomes_the_only_voter_in_the_same_process(
         assert confirmed.json()["leader_id"] == waiting["id"]
 
 
-async def test_the_order_may_be_repeated_also_at_once(postgres_dsn: str, tmp_path: Path) -> None:
+async def test_bootstrap_request_is_idempotent_even_when_sent_concurrently(
+    postgres_dsn: str, tmp_path: Path
+) -> None:
     async with serving(**joining(tmp_path, "node-1", postgres_dsn)) as node:
         own_id = (await node.identity())["id"]
 
@@ -53,10 +55,10 @@ async def test_the_order_may_be_repeated_also_at_once(postgres_dsn: str, tmp_pat
         assert {answer.json()["id"] for answer in answers} == {own_id}
 
 
-async def test_while_it_takes_a_backup_in_it_lives_and_is_not_ready(
+async def test_node_is_live_but_not_ready_while_it_restores_a_backup(
     postgres_dsn: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Else whoever probes it would end it, and it would begin again for ever."""
+    """A failing liveness probe would restart the node, and the restore would never finish."""
     done = asyncio.Event()
 
     async def restore(config: object, dsn: str) -> None:
@@ -83,7 +85,7 @@ async def test_while_it_takes_a_backup_in_it_lives_and_is_not_ready(
         await node.until_ready()
 
 
-async def test_the_addresses_come_back_without_waiting_for_probes_to_end(
+async def test_listeners_restart_after_bootstrap_without_waiting_for_probes_to_stop(
     postgres_dsn: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(listeners, "HTTP_SHUTDOWN_S", NEVER_S)
@@ -93,7 +95,7 @@ async def test_the_addresses_come_back_without_waiting_for_probes_to_end(
 
         async def probe(client: httpx.AsyncClient) -> None:
             while not is_done:
-                # As a probe does it: a connection of its own for each request.
+                # Like a kubelet probe, use a new connection for each request.
                 with contextlib.suppress(httpx.TransportError):
                     answer = await client.get("/livez", headers={"Connection": "close"})
                     assert answer.status_code == 200
@@ -109,7 +111,7 @@ async def test_the_addresses_come_back_without_waiting_for_probes_to_end(
 @pytest.mark.parametrize(
     ("cluster_id", "member_id"), [(CLUSTER_ID + 1, None), (CLUSTER_ID, "17"), ("1", "1")]
 )
-async def test_an_order_for_another_member_or_cluster_changes_nothing(
+async def test_bootstrap_request_for_another_member_or_cluster_gets_409(
     postgres_dsn: str, tmp_path: Path, cluster_id: object, member_id: object
 ) -> None:
     async with serving(**joining(tmp_path, "node-1", postgres_dsn)) as node:
@@ -129,7 +131,7 @@ async def test_an_order_for_another_member_or_cluster_changes_nothing(
         {"cluster_id": "5", "member_id": "5", "voters": 3},
     ],
 )
-async def test_what_is_no_order_is_a_problem(
+async def test_malformed_bootstrap_request_gets_422(
     postgres_dsn: str, tmp_path: Path, body: dict[str, Any]
 ) -> None:
     async with serving(**joining(tmp_path, "node-1", postgres_dsn)) as node:
@@ -138,7 +140,7 @@ async def test_what_is_no_order_is_a_problem(
         assert (await node.identity())["state"] == "outsider"
 
 
-async def test_who_belongs_to_a_cluster_with_others_is_not_founded_anew(
+async def test_member_of_a_larger_cluster_refuses_a_bootstrap_request(
     postgres_dsn: str, joiner_dsn: str, tmp_path: Path
 ) -> None:
     async with (
@@ -156,7 +158,7 @@ async def test_who_belongs_to_a_cluster_with_others_is_not_founded_anew(
             assert (refused.status_code, refused.json()["code"]) == (409, "already_member")
 
 
-async def test_a_waiting_node_knows_no_leader_to_confirm_anything(
+async def test_waiting_node_responds_503_to_a_leader_confirmed_member_list(
     postgres_dsn: str, tmp_path: Path
 ) -> None:
     async with serving(**joining(tmp_path, "node-1", postgres_dsn)) as node:
@@ -166,7 +168,7 @@ async def test_a_waiting_node_knows_no_leader_to_confirm_anything(
         assert (await node.answer("GET", "/members")).status_code == 200
 
 
-async def test_killed_before_it_answered_it_has_founded_and_says_so(
+async def test_bootstrap_retry_succeeds_after_the_node_was_killed_before_responding(
     postgres_dsn: str, tmp_path: Path
 ) -> None:
     options = joining(tmp_path, "node-1", postgres_dsn)
@@ -196,7 +198,9 @@ async def test_killed_before_it_answered_it_has_founded_and_says_so(
         await node.until_ready()
 
 
-async def test_the_command_line_begins_a_cluster_too(postgres_dsn: str, tmp_path: Path) -> None:
+async def test_member_bootstrap_command_creates_a_cluster_and_is_idempotent(
+    postgres_dsn: str, tmp_path: Path
+) -> None:
     async with serving(**joining(tmp_path, "node-1", postgres_dsn)) as node:
         own_id = (await node.identity())["id"]
         for _ in range(2):

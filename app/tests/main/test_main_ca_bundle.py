@@ -36,7 +36,8 @@ CREDENTIALS = b"""<AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityR
 
 
 class Cloud(http.server.BaseHTTPRequestHandler):
-    """Accepts any POST, exchanges the pod's token for a key, and shows that key an empty bucket."""
+    """Fakes STS and S3: accepts any POST, exchanges the pod's token for an access key, and shows
+    an empty bucket to that key."""
 
     def do_POST(self) -> None:
         sent = self.path.encode() + self.rfile.read(int(self.headers.get("Content-Length", 0)))
@@ -54,7 +55,7 @@ class Cloud(http.server.BaseHTTPRequestHandler):
 
 
 @pytest.fixture(autouse=True)
-def as_in_the_image(monkeypatch: pytest.MonkeyPatch) -> None:
+def container_environment(monkeypatch: pytest.MonkeyPatch) -> None:
     for name in list(os.environ):
         if name.startswith(("AWS_", "OTEL_")) or name.upper().endswith(("_PROXY", "_CA_BUNDLE")):
             monkeypatch.delenv(name)
@@ -148,7 +149,8 @@ async def test_backup_and_restore_trust_the_bundle_and_use_the_pods_identity(
     (tmp_path / "password").write_text("four horses in a barn")
     monkeypatch.setenv("AWS_WEB_IDENTITY_TOKEN_FILE", str(tmp_path / "token"))
     monkeypatch.setenv("AWS_ROLE_ARN", "arn:aws:iam::111122223333:role/backups")
-    # The last two keep a client that falls back to its default addresses on this machine.
+    # The last two variables keep a client on this machine even if it falls back to its default
+    # addresses.
     for name in ("AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_STS", "AWS_METADATA_ENDPOINT", "ALL_PROXY"):
         monkeypatch.setenv(name, url)
     monkeypatch.setenv("NO_PROXY", "localhost")
@@ -166,7 +168,7 @@ def test_the_public_cas_stay_trusted() -> None:
 
 
 @pytest.mark.parametrize("content", [None, "", "no certificate"])
-def test_an_unusable_bundle_is_named(
+def test_unusable_ca_bundle_exits_with_an_error_that_names_the_file(
     content: str | None,
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,

@@ -1,4 +1,4 @@
-"""A certificate ends after a year, and a process may run for longer: it shows the renewed one."""
+"""A node serves renewed certificates without a restart, since it may outlive their one year."""
 
 import asyncio
 import contextlib
@@ -30,13 +30,15 @@ def options_of(purpose: str, files: PeerTls) -> dict[str, object]:
     }
 
 
-async def until_shown(address: Address, files: PeerTls, client: ssl.SSLContext) -> None:
-    """Until whoever connects there is shown the certificate that lies in the file."""
+async def until_certificate_served(
+    address: Address, files: PeerTls, client: ssl.SSLContext
+) -> None:
+    """Waits until the listener at `address` serves the certificate that is in the file."""
     wanted = x509.load_pem_x509_certificate(files.certificate_file.read_bytes())
     shown = None
     async with asyncio.timeout(DEADLINE_S):
         while shown != wanted:
-            with contextlib.suppress(OSError):  # it does not listen yet
+            with contextlib.suppress(OSError):  # The listener may not be up yet.
                 _, writer = await asyncio.open_connection(
                     address.host, address.port, ssl=client, server_hostname="node-1"
                 )
@@ -46,8 +48,8 @@ async def until_shown(address: Address, files: PeerTls, client: ssl.SSLContext) 
             await asyncio.sleep(0.01)
 
 
-async def until_told(port: int, files: dict[str, PeerTls]) -> None:
-    """Until the metrics say of each that it ends when its file says so."""
+async def until_expiry_reported(port: int, files: dict[str, PeerTls]) -> None:
+    """Waits until the expiry metric of each certificate matches its file."""
     wanted = {name: expiry_of(one.certificate_file) for name, one in files.items()}
     async with asyncio.timeout(DEADLINE_S):
         while {
@@ -56,7 +58,7 @@ async def until_told(port: int, files: dict[str, PeerTls]) -> None:
             await asyncio.sleep(0.01)
 
 
-async def test_files_that_are_replaced_are_taken_up_without_a_restart(
+async def test_replaced_certificate_files_are_reloaded_without_a_restart(
     postgres_dsn: str, tmp_path: Path
 ) -> None:
     authorities = {name: Authority(tmp_path / name) for name in ("peer", "admin")}
@@ -70,13 +72,13 @@ async def test_files_that_are_replaced_are_taken_up_without_a_restart(
         assert node.config.admin_listen is not None
         listening = {"peer": node.config.peer_listen, "admin": node.config.admin_listen}
         for name, address in listening.items():
-            await until_shown(address, files[name], clients[name])
-        await until_told(port, files)
+            await until_certificate_served(address, files[name], clients[name])
+        await until_expiry_reported(port, files)
 
         for name, authority in authorities.items():
             first_s = expiry_of(files[name].certificate_file)
             while expiry_of(authority.issue("node-1").certificate_file) == first_s:
-                await asyncio.sleep(0.1)  # certificates count whole seconds
+                await asyncio.sleep(0.1)  # Expiry times have a resolution of one second.
         for name, address in listening.items():
-            await until_shown(address, files[name], clients[name])
-        await until_told(port, files)
+            await until_certificate_served(address, files[name], clients[name])
+        await until_expiry_reported(port, files)

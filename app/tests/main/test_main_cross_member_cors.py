@@ -1,4 +1,4 @@
-"""A page that one member has served may call the others, and no other page may."""
+"""A page served by one member may call the other members. Pages from other origins may not."""
 
 import contextlib
 from collections.abc import AsyncGenerator
@@ -62,7 +62,7 @@ async def three_members(folder: Path) -> AsyncGenerator[Cluster]:
         await cluster.stop_all()
 
 
-async def test_only_the_clusters_own_pages_move_between_members(tmp_path: Path) -> None:
+async def test_csp_cors_and_session_handover_allow_only_cluster_origins(tmp_path: Path) -> None:
     async with (
         three_members(tmp_path) as cluster,
         browser_at(cluster, 1, FIRST) as home,
@@ -140,7 +140,7 @@ async def check_handover(
     await home.post("/api/v1/accounts", json=ANN | {"display_name": "Ann", "role": "customer"})
     token = (await home.post("/api/v1/session", json=ANN)).json()["token"]
     assert (await home.post(HANDOVER, headers={"Origin": FIRST})).json() == {"token": token}
-    for origin in (ELSEWHERE, SECOND):  # a cookie counts on its own origin only, as before
+    for origin in (ELSEWHERE, SECOND):  # A cookie is valid only on its own origin.
         refused = await home.post(HANDOVER, headers={"Origin": origin})
         assert refused.json()["code"] == "cross_site_request"
     cookie = {"Cookie": f"bitebyte_session={token}"}
@@ -153,7 +153,7 @@ async def check_handover(
     assert replaced.status_code == 401
 
 
-def test_a_member_at_a_new_address_is_sought_there_and_its_open_pages_stay_trusted() -> None:
+def test_member_that_moves_is_listed_at_its_new_origin_and_its_old_one_stays_trusted() -> None:
     origins = SiteOrigins(1, (FIRST,))
     origins.note(2, ((2, (SECOND,)),))
     origins.note(2, ((2, (ELSEWHERE,)),))
@@ -181,7 +181,7 @@ def configured(*origins: str) -> tuple[str, ...]:
     return load_node_config(site_origin=origins, **options).site_origin
 
 
-def test_an_origin_is_written_as_browsers_write_it() -> None:
+def test_configured_origins_are_normalized_and_deduplicated() -> None:
     assert configured("HTTP://Bar.local:80/", FIRST, FIRST) == ("http://bar.local", FIRST)
 
 
@@ -189,6 +189,6 @@ def test_an_origin_is_written_as_browsers_write_it() -> None:
     "origin",
     ["*", "bar.local", "http://*.local", "http://a/b", "http://a:70000", "http://a b", "https://a"],
 )
-def test_what_is_no_origin_of_this_site_is_refused(origin: str) -> None:
+def test_invalid_site_origin_is_rejected(origin: str) -> None:
     with pytest.raises(ConfigProblems, match=r"site_origin.*http://"):
         configured(origin)

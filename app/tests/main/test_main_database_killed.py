@@ -33,12 +33,12 @@ async def test_serve_survives_a_kill_during_a_log_write_and_never_confirms_that_
     ports = [f"--listen=127.0.0.1:{http}", f"--peer-port={peer}", f"--admin-port={admin}"]
     serve = start_process(["serve", f"--data={folder}", *ports], output)
 
-    async def until_said(text: str) -> None:
+    async def until_printed(text: str) -> None:
         await until(lambda: text in output.read_text() or serve.poll() is not None, text)
         assert serve.poll() is None, output.read_text()
 
     try:
-        await until_said("The bar is open")
+        await until_printed("The bar is open")
         async with device(f"http://127.0.0.1:{http}") as client:
             owner = await sign_up(Http(client), "merchant")
             bar = await open_bar(owner)
@@ -59,8 +59,8 @@ async def test_serve_survives_a_kill_during_a_log_write_and_never_confirms_that_
                 os.kill(pid, signal.SIGKILL)
             database.terminate()
             assert (await writing).json()["code"] == "outcome_unknown"
-            await until_said("\nThe database stopped working and is restarting.")
-            await until_said("\nThis machine is taking orders again.")
+            await until_printed("\nThe database stopped working and is restarting.")
+            await until_printed("\nThis machine is taking orders again.")
             retried = await owner.post(path, body, headers=key)
             stored = {one["id"] for one in (await owner.get(path))["items"]}
             assert stored == {confirmed["id"], retried["id"]}

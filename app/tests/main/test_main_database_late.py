@@ -19,7 +19,7 @@ pytestmark = pytest.mark.anyio
 
 
 class LateServer:
-    """The way to a server that leads nowhere until it is opened."""
+    """A DSN whose socket folder does not exist until `open` is called."""
 
     def __init__(self, dsn: str, folder: Path) -> None:
         url = urlsplit(dsn)
@@ -33,7 +33,7 @@ class LateServer:
 
 @pytest.fixture
 def late(postgres_dsn: str) -> Iterator[LateServer]:
-    with tempfile.TemporaryDirectory() as folder:  # the path of a socket has to be short
+    with tempfile.TemporaryDirectory() as folder:  # A socket's path must be short.
         yield LateServer(postgres_dsn, Path(folder))
 
 
@@ -43,7 +43,9 @@ async def until_it_waits(lines: list[dict[str, object]]) -> None:
             await asyncio.sleep(0.01)
 
 
-async def test_it_waits_for_its_database_and_then_starts(late: LateServer, tmp_path: Path) -> None:
+async def test_node_waits_for_its_database_and_then_starts(
+    late: LateServer, tmp_path: Path
+) -> None:
     with capture_logs() as lines:
         async with serving(**joining(tmp_path, "node-1", late.dsn)) as node:
             await until_it_waits(lines)
@@ -51,13 +53,15 @@ async def test_it_waits_for_its_database_and_then_starts(late: LateServer, tmp_p
             assert (await node.identity())["state"] == "outsider"
 
 
-async def test_it_can_be_told_to_stop_while_it_waits(late: LateServer, tmp_path: Path) -> None:
+async def test_node_stops_cleanly_while_waiting_for_its_database(
+    late: LateServer, tmp_path: Path
+) -> None:
     with capture_logs() as lines:
         async with serving(ends_with=0, **joining(tmp_path, "node-1", late.dsn)):
             await until_it_waits(lines)
 
 
-async def test_it_does_not_wait_for_ever(
+async def test_node_gives_up_waiting_for_its_database_after_the_timeout(
     late: LateServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(process, "DATABASE_WAIT_S_MAX", 0.3)

@@ -26,7 +26,7 @@ REFUSES = ["its database refuses connections"]
 
 @pytest.fixture
 def folder(monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
-    """With a path short enough for a socket."""
+    """A folder whose path is short enough for a socket. Also shortens the probe intervals."""
     monkeypatch.setattr(database_probe, "INTERVAL_S", 0.1)
     monkeypatch.setattr(database_probe, "AGAIN_S", 0.3)
     with tempfile.TemporaryDirectory(prefix="bb-") as made:
@@ -52,7 +52,7 @@ def postmaster_of(data_dir: Path) -> int:
     return int((data_dir / "postgres" / "postmaster.pid").read_text().split()[0])
 
 
-async def test_an_embedded_server_that_refuses_is_reported_and_restarted(folder: Path) -> None:
+async def test_embedded_database_that_refuses_connections_is_restarted(folder: Path) -> None:
     data_dir = folder / "data"
     options: dict[str, Any] = joining(folder, "node-1", "", data_dir=data_dir)
     del options["database_dsn_file"]
@@ -70,7 +70,7 @@ async def test_an_embedded_server_that_refuses_is_reported_and_restarted(folder:
             assert (await node.identity())["id"] == before["id"]
 
 
-async def test_somebody_elses_server_is_reported_for_as_long_as_it_refuses(
+async def test_node_is_unready_while_an_external_database_refuses_connections(
     folder: Path, postgres_dsn: str
 ) -> None:
     way = LateServer(postgres_dsn, folder)

@@ -1,4 +1,4 @@
-"""The metrics of the database say what is wrong with it, for as long as it is."""
+"""The database metrics collector retries after errors, and polls large tables less often."""
 
 from itertools import pairwise
 from types import SimpleNamespace
@@ -26,20 +26,21 @@ from bitebyte.telemetry.metrics import Metrics
 pytestmark = pytest.mark.anyio
 
 
-async def test_whatever_the_database_says_it_is_asked_again(
+async def test_metrics_collection_continues_after_a_query_error(
     postgres_dsn: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """This one answers each time that it has no such table."""
+    """The database has no schema, so every query fails."""
     monkeypatch.setattr(database_watch, "INTERVAL_S", 0.01)
     metrics = Metrics()
     async with watching_database(postgres_dsn, cast("Any", SimpleNamespace()), metrics):
         await until(lambda: metrics.database.collection_errors.value > 1, "a second look")
 
 
-async def looks_between(
+async def polling_intervals(
     monkeypatch: pytest.MonkeyPatch, *, bars: int | None, ingredients: int, sessions: int
 ) -> dict[str, list[int]]:
-    """The first four reads of each kind. Without `bars`, orders take too long to read."""
+    """Returns the number of polls between the first four reads of each kind. If `bars` is None,
+    reading orders times out."""
     read_at = {"orders": [], "stock": [], "counts": []}
 
     class Crowded(DatabaseStatistics):
@@ -69,7 +70,7 @@ async def looks_between(
     metrics.database.up = Mock()
     async with watching_database("", Mock(**{"app.order_meter.take_confirmed": _none}), metrics):
         await until(lambda: min(map(len, read_at.values())) >= 4, "four reads of each kind")
-    # Also at the looks that leave out what has failed.
+    # `up` keeps its value even in polls that skip the failed query.
     assert {call.args for call in metrics.database.up.set.mock_calls} == {(bars is not None,)}
     return {kind: [b - a for a, b in pairwise(at[:4])] for kind, at in read_at.items()}
 
@@ -86,15 +87,17 @@ def _none(**_: int) -> list[str]:
         (10**7, 100, 10**7, {"orders": 120, "stock": 1, "counts": 120}),
     ],
 )
-async def test_the_more_rows_of_a_kind_there_are_the_less_often_they_are_read(
+async def test_larger_tables_are_polled_less_often(
     monkeypatch: pytest.MonkeyPatch, bars: int, ingredients: int, sessions: int, every: dict
 ) -> None:
-    found = await looks_between(monkeypatch, bars=bars, ingredients=ingredients, sessions=sessions)
+    found = await polling_intervals(
+        monkeypatch, bars=bars, ingredients=ingredients, sessions=sessions
+    )
     assert found == {kind: [looks] * 3 for kind, looks in every.items()}
 
 
-async def test_what_takes_too_long_is_tried_less_and_less_often(
+async def test_metrics_query_that_times_out_is_retried_with_exponential_backoff(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    found = await looks_between(monkeypatch, bars=None, ingredients=100, sessions=100)
+    found = await polling_intervals(monkeypatch, bars=None, ingredients=100, sessions=100)
     assert (found["orders"], found["stock"]) == ([2, 4, 8], [1, 1, 1])

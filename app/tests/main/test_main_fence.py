@@ -1,4 +1,4 @@
-"""A member whose name stands in the file `fenced` does not run, and is itself afterwards."""
+"""A member that is listed in the `fenced` file does not run, and keeps its identity for later."""
 
 import asyncio
 import contextlib

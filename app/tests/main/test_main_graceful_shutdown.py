@@ -1,5 +1,5 @@
-"""A node that is told to stop hands over, says that it is not ready, and goes on answering until
-those who send requests have heard of it: no request fails."""
+"""A stopping node transfers leadership, reports not ready, and keeps serving until load
+balancers have noticed, so that no request fails."""
 
 import asyncio
 import contextlib
@@ -21,7 +21,7 @@ SLICE = "bar/night-owl-leader"
 
 
 async def found(node: ServedNode) -> str:
-    """Begins a cluster with it, and returns the member's id."""
+    """Bootstraps a cluster on the node and returns its member id."""
     own_id = (await node.identity())["id"]
     assert (await node.order(CLUSTER_ID, own_id)).status_code == 200
     await node.until_ready()
@@ -29,7 +29,7 @@ async def found(node: ServedNode) -> str:
 
 
 async def add_voter(leader: ServedNode, node: ServedNode) -> None:
-    """Has the cluster add it, and waits for its vote."""
+    """Adds the node to the cluster and waits until it is a voter."""
     said = await node.identity()
     new = {key: said[key] for key in ("id", "name", "peer_address")}
     assert (await leader.answer("POST", "/members", new)).status_code == 200
@@ -43,7 +43,7 @@ async def add_voter(leader: ServedNode, node: ServedNode) -> None:
 async def on_kubernetes(
     folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> AsyncGenerator[SliceServer]:
-    """An API server, and the environment that a container has."""
+    """Runs a fake API server and sets the environment variables that a pod has."""
     server = SliceServer(folder)
     monkeypatch.setenv("KUBERNETES_SERVICE_HOST", "localhost")
     monkeypatch.setenv("KUBERNETES_SERVICE_PORT", str(server.port))
@@ -51,7 +51,7 @@ async def on_kubernetes(
         yield server
 
 
-async def test_no_request_fails_while_a_leader_withdraws(
+async def test_no_request_fails_while_a_leader_shuts_down(
     postgres_dsn: str, joiner_dsn: str, tmp_path: Path
 ) -> None:
     options = joining(tmp_path, "node-1", postgres_dsn, shutdown_delay_s=DELAY_S)
@@ -65,7 +65,7 @@ async def test_no_request_fails_while_a_leader_withdraws(
         answered: list[int] = []
 
         async def place_orders() -> None:
-            # Ordinary keep-alive connections, as those of an ingress.
+            # Use keep-alive connections, as an ingress does.
             for number in itertools.count():
                 try:
                     answer = await first.http.post(
@@ -100,7 +100,7 @@ async def test_no_request_fails_while_a_leader_withdraws(
         assert (await second.identity())["state"] == "voter"
 
 
-async def test_the_slice_names_the_founder_and_nobody_when_it_has_gone(
+async def test_endpoint_slice_lists_the_sole_member_and_is_emptied_when_it_stops(
     postgres_dsn: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async with on_kubernetes(tmp_path / "account", monkeypatch) as server:
@@ -121,7 +121,7 @@ async def test_the_slice_names_the_founder_and_nobody_when_it_has_gone(
         assert server.addresses == []
 
 
-async def test_a_hand_over_moves_the_slice_and_never_empties_it(
+async def test_leadership_transfer_updates_the_endpoint_slice_without_emptying_it(
     postgres_dsn: str, joiner_dsn: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async with on_kubernetes(tmp_path / "account", monkeypatch) as server:
@@ -153,7 +153,8 @@ async def test_a_hand_over_moves_the_slice_and_never_empties_it(
                     await asyncio.sleep(0.01)
             assert all(len(write["endpoints"]) == 1 for write in server.writes)
 
-            # One of two members is no quorum, so the survivor steps down and then stands in.
+            # One of two members is no quorum, so the survivor steps down and then publishes its
+            # address as a stand-in.
             async with asyncio.timeout(DEADLINE_S):
                 while (await second.http.get("/readyz")).is_success:
                     await asyncio.sleep(0.05)

@@ -54,7 +54,7 @@ async def until_applied(setting: str) -> None:
         await until(lambda: any(line.get("setting") == setting for line in lines), setting)
 
 
-async def test_a_managed_policy_is_applied_locked_and_handed_back(site: Site) -> None:
+async def test_managed_policy_is_applied_and_locked_while_it_is_in_the_file(site: Site) -> None:
     admin, change = site.admin, "PATCH /admin/settings"
     await site.declare(registration="nobody")
     await until_applied("policies")
@@ -73,7 +73,7 @@ async def test_a_managed_policy_is_applied_locked_and_handed_back(site: Site) ->
     assert await outcome(admin, change, {"registration": "anyone"}) == "ok"
 
 
-async def test_a_managed_mail_server_follows_its_credentials(site: Site, tmp_path: Path) -> None:
+async def test_managed_mail_server_picks_up_changed_credentials(site: Site, tmp_path: Path) -> None:
     admin = site.admin
     with smtp_server(tmp_path) as smtp:
         mail = smtp.settings()

@@ -1,4 +1,4 @@
-"""A node says how it is on a port of its own, whatever state it is in."""
+"""A node serves metrics on a separate port in every state."""
 
 import asyncio
 import contextlib
@@ -30,7 +30,7 @@ async def samples(port: int) -> list[Sample]:
 
 
 async def readings(port: int) -> dict[str, float]:
-    """Every series without labels."""
+    """Returns the value of every series that has no labels."""
     return {one.name: one.value for one in await samples(port) if not one.labels}
 
 
@@ -43,7 +43,7 @@ async def until_reads(port: int, **wanted: float) -> None:
             await asyncio.sleep(0.05)
 
 
-async def test_a_node_tells_how_it_is_before_and_after_it_leads(
+async def test_node_serves_metrics_before_and_after_it_becomes_leader(
     postgres_dsn: str, tmp_path: Path
 ) -> None:
     (port,) = free_ports(1)
@@ -66,7 +66,7 @@ async def test_a_node_tells_how_it_is_before_and_after_it_leads(
             assert (await client.post("/metrics")).status_code == 405
 
 
-async def test_a_database_is_left_alone_where_nobody_can_ask_for_metrics(
+async def test_node_without_a_metrics_listener_opens_no_metrics_database_connection(
     postgres_dsn: str, tmp_path: Path
 ) -> None:
     async with serving(**joining(tmp_path, "node-1", postgres_dsn)) as node:

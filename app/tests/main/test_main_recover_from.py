@@ -1,4 +1,4 @@
-"""One setting, the same for all members, makes a new cluster of the survivor of a lost one."""
+"""`recover_from`, set alike on all members, builds a new cluster from one surviving member."""
 
 from pathlib import Path
 from typing import Any
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.anyio
 NEW_ID = 777
 
 
-async def test_the_survivor_goes_on_alone_once_and_the_others_wait_with_their_data_aside(
+async def test_survivor_recovers_only_once_and_other_members_set_their_data_aside(
     postgres_dsn: str, joiner_dsn: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(bootstrap_from_survivor, "LISTEN_S", 0.1)
@@ -45,7 +45,7 @@ async def test_the_survivor_goes_on_alone_once_and_the_others_wait_with_their_da
     assert recovered["last_term"] > TERMS_SKIPPED
     assert len(await schemas_kept(joiner_dsn)) == 1
 
-    # As if the survivor's volume of before were put back, at a member of the new cluster.
+    # Simulate putting the survivor's old volume back into a member of the new cluster.
     connection = await asyncpg.connect(joiner_dsn)
     await connection.execute(
         "UPDATE member_identity SET cluster_id = $1, member_id = $2", CLUSTER_ID, int(survivor_id)
@@ -66,7 +66,7 @@ async def test_the_survivor_goes_on_alone_once_and_the_others_wait_with_their_da
         ({"recover_from": "1:2", "join": False}, "recover_from requires join"),
     ],
 )
-def test_an_order_that_cannot_be_meant_is_refused(
+def test_invalid_recover_from_setting_is_rejected(
     tmp_path: Path, changes: dict[str, object], said: str
 ) -> None:
     with pytest.raises(ConfigProblems, match=said):

@@ -1,4 +1,5 @@
-"""A member that was removed comes back on its old disk as a new one; nothing goes on a guess."""
+"""A removed member rejoins on its old disk with a new id, but only once its removal is
+confirmed."""
 
 import asyncio
 from pathlib import Path
@@ -54,7 +55,7 @@ async def schemas_kept(dsn: str) -> list[str]:
     return [row["nspname"] for row in rows]
 
 
-async def test_who_was_removed_while_away_sets_its_data_aside_and_joins_as_a_new_member(
+async def test_member_removed_while_offline_sets_its_data_aside_and_rejoins_with_a_new_id(
     postgres_dsn: str, joiner_dsn: str, tmp_path: Path
 ) -> None:
     options = joining(tmp_path, "node-2", joiner_dsn)
@@ -79,7 +80,7 @@ async def test_who_was_removed_while_away_sets_its_data_aside_and_joins_as_a_new
         assert str(kept) == old_id
 
 
-async def test_who_is_removed_while_it_runs_joins_anew_after_a_restart_with_no_peer_to_ask(
+async def test_member_removed_while_running_gets_a_new_id_on_restart_even_without_peers(
     postgres_dsn: str, joiner_dsn: str, tmp_path: Path
 ) -> None:
     options = joining(tmp_path, "node-2", joiner_dsn)
@@ -92,7 +93,7 @@ async def test_who_is_removed_while_it_runs_joins_anew_after_a_restart_with_no_p
             assert said["id"] == old_id, "as long as it runs it says who it was"
             unready = await second.http.get("/readyz")
             assert unready.json()["reasons"] == ["removed from the cluster"]
-            # Its word is durable before anybody is told to stop it.
+            # Wait until the removal is stored before stopping the node.
             async with asyncio.timeout(DEADLINE_S):
                 connection = await asyncpg.connect(joiner_dsn)
                 while not await connection.fetchval("SELECT count(*) FROM member_retirement"):
@@ -102,7 +103,7 @@ async def test_who_is_removed_while_it_runs_joins_anew_after_a_restart_with_no_p
         assert (await until_state(second, "outsider"))["id"] != old_id
 
 
-async def test_with_no_peer_to_ask_nothing_is_set_aside_on_a_guess(
+async def test_member_keeps_its_data_while_no_peer_can_confirm_its_removal(
     postgres_dsn: str, joiner_dsn: str, tmp_path: Path
 ) -> None:
     options = joining(tmp_path, "node-2", joiner_dsn)
@@ -121,7 +122,7 @@ async def test_with_no_peer_to_ask_nothing_is_set_aside_on_a_guess(
     assert await schemas_kept(joiner_dsn) == []
 
 
-async def test_two_former_members_are_kept_and_older_ones_dropped(postgres_dsn: str) -> None:
+async def test_only_the_two_newest_retired_schemas_are_kept(postgres_dsn: str) -> None:
     schemas: list[str] = []
     for _ in range(4):
         database = await Database.open(postgres_dsn)
@@ -137,7 +138,7 @@ async def test_two_former_members_are_kept_and_older_ones_dropped(postgres_dsn: 
     assert await schemas_kept(postgres_dsn) == schemas[-2:]
 
 
-async def test_a_note_of_another_member_says_nothing_of_this_one(postgres_dsn: str) -> None:
+async def test_member_ignores_the_retirement_record_of_another_member(postgres_dsn: str) -> None:
     database = await Database.open(postgres_dsn)
     identity = await database.join(7, "node-1")
     await database.note_retired(identity.member_id ^ 1)
@@ -145,10 +146,10 @@ async def test_a_note_of_another_member_says_nothing_of_this_one(postgres_dsn: s
     await database.close()
 
 
-async def test_who_was_removed_before_its_snapshot_arrived_joins_anew_too(
+async def test_member_removed_before_its_first_snapshot_also_gets_a_new_id(
     postgres_dsn: str, joiner_dsn: str, tmp_path: Path
 ) -> None:
-    """It has no configuration, so it remembers who had dialled it."""
+    """The joiner has no membership configuration yet, so it asks the peer that contacted it."""
     options = joining(tmp_path, "node-2", joiner_dsn)
     port = int(str(options["peer_listen"]).rpartition(":")[2])
     async with serving(**joining(tmp_path, "node-1", postgres_dsn)) as leader:

@@ -1,4 +1,4 @@
-"""A process whose member was removed says so when it is told to stop."""
+"""The process of a removed member exits with a distinct code."""
 
 import asyncio
 from pathlib import Path
@@ -14,13 +14,13 @@ pytestmark = pytest.mark.anyio
 
 
 async def until_state(node: ServedNode, state: str) -> None:
-    """Until the node itself knows that this is what it is."""
+    """Waits until the node itself reports this membership state."""
     async with asyncio.timeout(DEADLINE_S):
         while (await node.identity())["state"] != state:
             await asyncio.sleep(0.01)
 
 
-async def test_a_removed_member_that_is_told_to_stop_ends_with_a_code_of_its_own(
+async def test_removed_member_exits_with_the_removed_code_when_stopped(
     postgres_dsn: str, tmp_path: Path
 ) -> None:
     make_data_dir(tmp_path / "data-2")

@@ -83,7 +83,9 @@ async def test_an_existing_account_is_promoted_only_with_its_own_password(
     ("name", "value"),
     [("password", "tiny"), ("timezone", "Mars"), ("bar-opening", "friends"), ("barr", "Owl")],
 )
-def test_a_wrong_value_is_named_and_not_quoted(tmp_path: Path, name: str, value: str) -> None:
+def test_error_for_an_invalid_setup_value_names_the_key_but_not_the_value(
+    tmp_path: Path, name: str, value: str
+) -> None:
     problem = str(read_setup(secret(tmp_path, **ADA | {name: value})))
     assert problem.startswith(f"{name}: ")
     assert value not in problem

@@ -1,4 +1,4 @@
-"""The site speaks HTTPS with its owner's certificate, and who comes without it finds the way."""
+"""The site serves HTTPS with the owner's certificate, and redirects plain HTTP."""
 
 import asyncio
 import contextlib
@@ -32,7 +32,7 @@ ANN = {
 
 @dataclass
 class SecureSite:
-    """A bar of one node with a certificate, and its guests."""
+    """A single node that serves HTTPS, and a client that trusts its CA."""
 
     node: ServedNode
     authority: Authority
@@ -44,7 +44,7 @@ class SecureSite:
         return self.node.config.http_listen.port
 
     def trusting(self, version: ssl.TLSVersion | None = None) -> ssl.SSLContext:
-        """What a browser brings; with `version` one that knows no newer TLS."""
+        """Returns a browser-like TLS context. `version` sets its highest TLS version."""
         context = ssl.create_default_context(cafile=self.authority.folder / "ca.crt")
         if version is not None:
             context.minimum_version = ssl.TLSVersion.MINIMUM_SUPPORTED
@@ -53,7 +53,7 @@ class SecureSite:
         return context
 
     async def shown(self, context: ssl.SSLContext) -> bytes | None:
-        """The certificate that somebody who connects now is shown."""
+        """Connects and returns the certificate that the server presents."""
         _, writer = await asyncio.open_connection(HOST, self.port, ssl=context)
         found = writer.get_extra_info("ssl_object").getpeercert(binary_form=True)
         writer.close()
@@ -63,7 +63,7 @@ class SecureSite:
 
 @pytest.fixture
 def anyio_backend() -> tuple[str, dict[str, bool]]:
-    """The loop of a real node, since the door is made of its readers."""
+    """Uses uvloop as a real node does, because the listener relies on the loop's socket readers."""
     return "asyncio", {"use_uvloop": True}
 
 
@@ -98,7 +98,7 @@ async def is_ready(browser: httpx.AsyncClient) -> bool:
     return False
 
 
-async def test_a_session_travels_by_https_only(site: SecureSite) -> None:
+async def test_https_session_uses_a_secure_host_cookie_and_hsts(site: SecureSite) -> None:
     assert (await site.browser.post("/api/v1/accounts", json=ANN)).status_code == 201
     signing_in = {key: ANN[key] for key in ("email", "password")}
     answer = await site.browser.post("/api/v1/session", json=signing_in)
@@ -110,7 +110,7 @@ async def test_a_session_travels_by_https_only(site: SecureSite) -> None:
     assert (await site.browser.get("/api/v1/me")).status_code == 200
 
 
-async def test_who_types_no_https_is_sent_there(site: SecureSite) -> None:
+async def test_plain_http_request_is_redirected_to_https(site: SecureSite) -> None:
     plain = site.node.http
     for path in ("/bars/night-owl?table=4", "/livez"):
         answer = await plain.get(path, headers={"Host": f"bar.home:{site.port}"})
@@ -119,7 +119,7 @@ async def test_who_types_no_https_is_sent_there(site: SecureSite) -> None:
     assert (await plain.get("/livez")).status_code == 200, "this machine asks itself"
 
 
-async def test_a_renewed_certificate_is_shown_and_open_connections_go_on(site: SecureSite) -> None:
+async def test_renewed_certificate_is_served_and_connections_stay_open(site: SecureSite) -> None:
     first = await site.shown(site.trusting())
     reader, writer = await asyncio.open_connection(HOST, site.port, ssl=site.trusting())
     writer.write(b"GET /livez HTTP/1.1\r\nHost: bar\r\n\r\n")
@@ -136,20 +136,20 @@ async def test_a_renewed_certificate_is_shown_and_open_connections_go_on(site: S
 
 
 @pytest.mark.filterwarnings("ignore:ssl.TLSVersion:DeprecationWarning")
-async def test_tls_is_1_2_at_least(site: SecureSite) -> None:
+async def test_site_accepts_tls_1_2_and_rejects_tls_1_1(site: SecureSite) -> None:
     assert await site.shown(site.trusting(ssl.TLSVersion.TLSv1_2))
     with pytest.raises((ssl.SSLError, ConnectionError)):
         await site.shown(site.trusting(ssl.TLSVersion.TLSv1_1))
 
 
-async def test_tls_1_2_takes_no_cipher_without_authentication(site: SecureSite) -> None:
+async def test_tls_1_2_accepts_only_aead_ciphers(site: SecureSite) -> None:
     context = site.trusting(ssl.TLSVersion.TLSv1_2)
     context.set_ciphers("ALL:!AESGCM:!CHACHA20")
     with pytest.raises((ssl.SSLError, ConnectionError)):
         await site.shown(context)
 
 
-async def test_who_says_nothing_keeps_nobody_out(
+async def test_idle_connections_do_not_block_new_clients(
     site: SecureSite, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(acceptor, "GREETED_MAX", 2)
@@ -160,8 +160,8 @@ async def test_who_says_nothing_keeps_nobody_out(
         writer.close()
 
 
-async def test_who_connects_at_the_end_is_served(site: SecureSite) -> None:
-    """The handshake takes a while, and the request comes after it."""
+async def test_client_that_connects_just_before_shutdown_is_served(site: SecureSite) -> None:
+    """The TLS handshake and the request both happen after the shutdown has started."""
     context = site.trusting()
     raw = socket.socket()
     raw.setblocking(False)

@@ -1,4 +1,4 @@
-"""A database's password stays out of the log, also where it makes the DSN unreadable."""
+"""The database password is never logged, even if it makes the DSN unparsable."""
 
 import asyncio
 from pathlib import Path
@@ -14,7 +14,7 @@ from bitebyte.telemetry.logs import LogLines
 
 
 @pytest.mark.parametrize("special", "/#?[")
-def test_a_password_that_is_not_encoded_is_refused_and_not_repeated(
+def test_dsn_with_an_unencoded_password_is_rejected_without_logging_the_password(
     tmp_path: Path, special: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     dsn = f"postgresql://bitebyte:Krill{special}Plankton@127.0.0.1:1/bitebyte"
