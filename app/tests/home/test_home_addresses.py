@@ -1,4 +1,4 @@
-"""What a machine is called, and where others reach it."""
+"""How a home machine chooses its name and the addresses that it advertises."""
 
 from ipaddress import IPv4Address
 
@@ -15,7 +15,7 @@ docker0\t000011AC\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0
 """
 
 
-def test_shared_addresses_and_containers_are_no_way_to_the_machine() -> None:
+def test_addresses_are_ordered_with_the_default_route_first_and_the_shared_address_last() -> None:
     found = [
         Found("lo", IPv4Address("127.0.0.1"), 24),
         Found("eth0", IPv4Address("192.168.1.50"), 32),
@@ -29,7 +29,7 @@ def test_shared_addresses_and_containers_are_no_way_to_the_machine() -> None:
     )
 
 
-def test_without_a_way_out_those_of_home_networks_come_first() -> None:
+def test_private_addresses_come_first_without_a_default_route() -> None:
     found = [Found("a", IPv4Address("9.9.9.9"), 24), Found("b", IPv4Address("10.0.0.2"), 24)]
     assert default_route_interface("") is None
     assert in_order(found, None) == ("10.0.0.2", "9.9.9.9")
@@ -45,7 +45,7 @@ def test_without_a_way_out_those_of_home_networks_come_first() -> None:
         ("-" * 80, ("machine",), "machine-2"),
     ],
 )
-def test_machines_are_called_as_people_call_them(
+def test_machine_name_is_derived_from_the_host_name_and_made_unique(
     host_name: str, taken: tuple[str, ...], name: str
 ) -> None:
     assert machine_name(host_name, taken) == name

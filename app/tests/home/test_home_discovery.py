@@ -1,5 +1,7 @@
-"""Machines that have lost each other say where they are, and believe nobody else. All machines
-share the address 127.0.0.1 and the port here, so one socket receives for all of them."""
+"""Machines of a bar announce their addresses to each other and ignore unauthenticated messages.
+
+Here all machines share 127.0.0.1 and one port, so one socket receives for all of them.
+"""
 
 import socket
 from collections.abc import Iterator
@@ -14,7 +16,7 @@ KITCHEN = DiscoveryMessage(2, "kitchen", "127.0.0.2:7080", asks=True)
 KEY = b"of the bar"
 
 SILENCE_S = 0.05
-"""How long a test listens for a message that must not come."""
+"""How long a test waits to confirm that no message arrives."""
 
 
 @pytest.fixture
@@ -30,7 +32,9 @@ def counter(port: int) -> Iterator[DiscoverySocket]:
         yield finder
 
 
-def test_whoever_calls_is_heard_and_answered_once(counter: DiscoverySocket, port: int) -> None:
+def test_discovery_request_is_received_and_answered_once(
+    counter: DiscoverySocket, port: int
+) -> None:
     with DiscoverySocket(KEY, "127.0.0.1", port) as kitchen:
         kitchen.call(KITCHEN, "127.0.0.1")
     assert counter.hear(COUNTER, timeout_s=DEADLINE_S) == KITCHEN
@@ -40,7 +44,7 @@ def test_whoever_calls_is_heard_and_answered_once(counter: DiscoverySocket, port
 
 
 @pytest.mark.parametrize("key", [b"of another bar", KEY])
-def test_neither_other_bars_nor_oneself_are_heard(
+def test_discovery_ignores_other_bars_and_its_own_messages(
     counter: DiscoverySocket, port: int, key: bytes
 ) -> None:
     with DiscoverySocket(key, "127.0.0.1", port) as stranger:
@@ -48,7 +52,7 @@ def test_neither_other_bars_nor_oneself_are_heard(
         assert counter.hear(COUNTER, timeout_s=DEADLINE_S) is None
 
 
-def test_noise_is_not_heard(counter: DiscoverySocket, port: int) -> None:
+def test_discovery_ignores_malformed_datagrams(counter: DiscoverySocket, port: int) -> None:
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as noise:
         for content in (b"", b"x" * 2000):
             noise.sendto(content, ("127.0.0.1", port))

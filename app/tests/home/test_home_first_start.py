@@ -1,4 +1,4 @@
-"""The first start opens the bar, and can do so again after it was interrupted."""
+"""The first start creates the owner and the bar, and resumes after an interruption."""
 
 from pathlib import Path
 from typing import Any
@@ -11,8 +11,8 @@ from bitebyte.home.messages import fault_tolerance_text, qr_text, welcome
 OPENING = FirstBarSetup("Zur Eule", "EUR", "olga@eule.example", "shaken", "Europe/Berlin")
 
 
-class Answer:
-    """As the public API gives it."""
+class FakeResponse:
+    """A response with the interface of those that `PublicApi` returns."""
 
     def __init__(self, status: int, **fields: Any) -> None:
         self.status, self._fields = status, fields
@@ -22,45 +22,52 @@ class Answer:
         return self._fields.get(name)
 
 
-class Script:
-    """Answers in their order, and what was asked."""
+class ScriptedApi:
+    """Returns the given responses in order, and records the requests."""
 
-    def __init__(self, *answers: Answer) -> None:
+    def __init__(self, *answers: FakeResponse) -> None:
         self.answers, self.asked = list(answers), list[str]()
         self.token: str | None = None
 
-    def request(self, method: str, path: str, *, json: object = None) -> Answer:
+    def request(self, method: str, path: str, *, json: object = None) -> FakeResponse:
         self.asked.append(f"{method} {path}")
         return self.answers.pop(0)
 
 
-SIGNED_IN = Answer(201, token="t")
+SIGNED_IN = FakeResponse(201, token="t")
 
 
-def test_the_owner_and_the_bar_are_made() -> None:
-    api = Script(Answer(201), SIGNED_IN, Answer(200, bars=[]), Answer(201, slug="zur-eule"))
+def test_first_start_creates_the_owner_and_the_bar() -> None:
+    api = ScriptedApi(
+        FakeResponse(201), SIGNED_IN, FakeResponse(200, bars=[]), FakeResponse(201, slug="zur-eule")
+    )
     assert OPENING.open(api) == "/bars/zur-eule"
     assert api.asked == ["POST /accounts", "POST /session", "GET /me", "POST /bars"]
     assert api.token == "t"
 
 
-def test_what_was_made_before_an_interruption_is_found_again() -> None:
-    taken = Answer(409, code="email_taken")
-    api = Script(taken, SIGNED_IN, Answer(200, bars=[{"slug": "zur-eule"}]))
+def test_first_start_reuses_the_account_and_bar_of_an_interrupted_attempt() -> None:
+    taken = FakeResponse(409, code="email_taken")
+    api = ScriptedApi(taken, SIGNED_IN, FakeResponse(200, bars=[{"slug": "zur-eule"}]))
     assert OPENING.open(api) == "/bars/zur-eule"
 
 
 @pytest.mark.parametrize(
     "answers",
     [
-        [Answer(422, code="password_too_common")],
-        [Answer(409, code="email_taken"), Answer(401, code="wrong_password")],
-        [Answer(201), SIGNED_IN, Answer(200, bars=[]), Answer(422, code="validation_failed")],
+        [FakeResponse(422, code="password_too_common")],
+        [FakeResponse(409, code="email_taken"), FakeResponse(401, code="wrong_password")],
+        [
+            FakeResponse(201),
+            SIGNED_IN,
+            FakeResponse(200, bars=[]),
+            FakeResponse(422, code="validation_failed"),
+        ],
     ],
 )
-def test_a_refusal_is_told_in_the_words_of_the_api(answers: list[Answer]) -> None:
+def test_first_start_error_includes_the_api_error_code(answers: list[FakeResponse]) -> None:
     with pytest.raises(ValueError, match=answers[-1].field("code")):
-        OPENING.open(Script(*answers))
+        OPENING.open(ScriptedApi(*answers))
 
 
 def test_the_time_zone_is_that_of_the_machine(tmp_path: Path) -> None:
@@ -74,7 +81,7 @@ def test_the_time_zone_is_that_of_the_machine(tmp_path: Path) -> None:
     assert machine_timezone(nothing, tmp_path / "nothing") == "UTC"
 
 
-def test_phones_are_told_the_best_address_and_a_code_for_it() -> None:
+def test_welcome_shows_phone_urls_and_a_qr_code_unless_listening_on_loopback() -> None:
     urls = ["http://192.168.1.5:8080", "http://10.0.0.5:8080"]
     text = welcome(urls, bar_path="/bars/zur-eule", qr=qr_text(urls[0]))
     assert "on phones       http://192.168.1.5:8080/bars/zur-eule\n" in text
@@ -99,7 +106,7 @@ def test_phones_are_told_the_best_address_and_a_code_for_it() -> None:
         (11, "11 machines: any five may fail."),
     ],
 )
-def test_people_are_told_what_their_machines_can_bear(machines: int, promise: str) -> None:
+def test_fault_tolerance_text_matches_the_number_of_machines(machines: int, promise: str) -> None:
     assert promise in fault_tolerance_text(machines)
 
 

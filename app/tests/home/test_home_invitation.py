@@ -1,4 +1,4 @@
-"""Who is let in, and who is not. All on loopback."""
+"""An invitation admits one machine that has the join code. All connections use loopback."""
 
 import socket
 import time
@@ -32,13 +32,13 @@ def invitation() -> Iterator[Invitation]:
 
 
 @pytest.fixture
-def aside() -> Iterator[Callable[..., Future[object]]]:
+def in_background() -> Iterator[Callable[..., Future[object]]]:
     with ThreadPoolExecutor(1) as pool:
         yield pool.submit
 
 
 def host(invitation: Invitation, patience_s: float = DEADLINE_S) -> int:
-    """Lets the first newcomer in; the id that its node has."""
+    """Admits the first joining machine and returns its member id."""
     until_s = time.monotonic() + patience_s
     with invitation.newcomer(until_s=until_s) as (newcomer, asks):
         assert asks.host_name == "kitchen.lan"
@@ -52,10 +52,10 @@ def ask(secret: bytes) -> Asks:
     return Asks(secret, "kitchen.lan", 1)
 
 
-def test_whoever_has_the_code_comes_in_once(
-    invitation: Invitation, aside: Callable[..., Future[object]]
+def test_join_code_admits_exactly_one_machine(
+    invitation: Invitation, in_background: Callable[..., Future[object]]
 ) -> None:
-    hosting = aside(host, invitation)
+    hosting = in_background(host, invitation)
     with accepting(invitation.code, ask) as (bar, welcome):
         assert welcome == WELCOME
         with (
@@ -68,10 +68,10 @@ def test_whoever_has_the_code_comes_in_once(
     assert hosting.result() == 11
 
 
-def test_wrong_secrets_are_refused_until_nobody_is_let_in(
-    invitation: Invitation, aside: Callable[..., Future[object]]
+def test_invitation_closes_after_too_many_wrong_secrets(
+    invitation: Invitation, in_background: Callable[..., Future[object]]
 ) -> None:
-    hosting = aside(host, invitation)
+    hosting = in_background(host, invitation)
     wrong = msgspec.structs.replace(invitation.code, secret=b"none")
     for _ in range(TRIES_MAX):
         with (
@@ -83,10 +83,10 @@ def test_wrong_secrets_are_refused_until_nobody_is_let_in(
         hosting.result()
 
 
-def test_a_secret_is_told_to_nobody_but_who_shows_the_certificate(
-    invitation: Invitation, aside: Callable[..., Future[object]]
+def test_secret_is_not_sent_to_a_host_with_the_wrong_certificate(
+    invitation: Invitation, in_background: Callable[..., Future[object]]
 ) -> None:
-    hosting = aside(host, invitation, 1.0)
+    hosting = in_background(host, invitation, 1.0)
     other = msgspec.structs.replace(invitation.code, fingerprint=b"01234567")
     with pytest.raises(InvitationError, match="out of date"), accepting(other, pytest.fail):
         pass
@@ -94,10 +94,10 @@ def test_a_secret_is_told_to_nobody_but_who_shows_the_certificate(
         hosting.result()
 
 
-def test_strangers_at_the_port_keep_nobody_out(
-    invitation: Invitation, aside: Callable[..., Future[object]]
+def test_unrelated_connection_does_not_block_the_invited_machine(
+    invitation: Invitation, in_background: Callable[..., Future[object]]
 ) -> None:
-    hosting = aside(host, invitation)
+    hosting = in_background(host, invitation)
     with socket.create_connection((invitation.code.address, invitation.code.port)) as stranger:
         stranger.sendall(b"GET / HTTP/1.1\r\n\r\n")
     with accepting(invitation.code, ask) as (bar, _):
@@ -106,12 +106,14 @@ def test_strangers_at_the_port_keep_nobody_out(
     assert hosting.result() == 11
 
 
-def test_a_refusal_says_why(invitation: Invitation, aside: Callable[..., Future[object]]) -> None:
+def test_joining_machine_gets_the_reason_for_a_refusal(
+    invitation: Invitation, in_background: Callable[..., Future[object]]
+) -> None:
     def refuse() -> None:
         with invitation.newcomer(until_s=time.monotonic() + DEADLINE_S) as (newcomer, _):
             newcomer.say(Refusal("an older program"))
 
-    refusing = aside(refuse)
+    refusing = in_background(refuse)
     with pytest.raises(InvitationError, match="an older program"), accepting(invitation.code, ask):
         pass
     refusing.result()

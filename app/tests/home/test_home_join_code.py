@@ -1,4 +1,4 @@
-"""The code that is typed on another machine: whoever mistypes it is told."""
+"""Parsing the join code that a user types on another machine, including typo detection."""
 
 import ipaddress
 
@@ -20,18 +20,18 @@ EXAMPLE = Code(str(ipaddress.IPv4Address("192.168.1.5")), 7079, b"01234567", b"s
 
 
 @given(CODES)
-def test_a_code_says_what_was_put_into_it(code: Code) -> None:
+def test_join_code_round_trips_through_its_text_form(code: Code) -> None:
     assert parse_code(str(code)) == code
 
 
-def test_whoever_reads_letters_for_digits_is_understood() -> None:
+def test_join_code_accepts_lower_case_spaces_and_look_alike_letters() -> None:
     shown = str(EXAMPLE)
     sloppy = shown.lower().replace("0", "o").replace("1", "l").replace("-", " ")
     assert sloppy != shown
     assert parse_code(sloppy) == EXAMPLE
 
 
-def test_every_wrong_character_is_found() -> None:
+def test_join_code_detects_every_single_wrong_character() -> None:
     shown = str(EXAMPLE).replace("-", "")
     for at, right in enumerate(shown):
         for wrong in set(LETTERS) - {right}:
@@ -39,7 +39,7 @@ def test_every_wrong_character_is_found() -> None:
                 parse_code(shown[:at] + wrong + shown[at + 1 :])
 
 
-def test_neighbours_that_changed_places_are_found() -> None:
+def test_join_code_detects_swapped_adjacent_characters() -> None:
     shown = str(EXAMPLE).replace("-", "")
     for at in range(len(shown) - 1):
         swapped = shown[:at] + shown[at + 1] + shown[at] + shown[at + 2 :]
@@ -57,6 +57,6 @@ def test_neighbours_that_changed_places_are_found() -> None:
         ("!" * 32, "invalid character"),
     ],
 )
-def test_what_is_no_code_is_refused(typed: str, problem: str) -> None:
+def test_malformed_join_code_is_rejected_with_the_reason(typed: str, problem: str) -> None:
     with pytest.raises(BadCode, match=problem):
         parse_code(typed)

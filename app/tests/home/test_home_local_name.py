@@ -1,4 +1,4 @@
-"""What a bar at home is called. The responder is tested in network namespaces, in
+"""A home bar's `.local` name. The mDNS responder is tested in network namespaces, in
 `e2e/suites/browser/test_e2e_machine_failure.py`."""
 
 import re
@@ -15,13 +15,13 @@ from bitebyte.home.mdns import Responder
 from bitebyte.home.messages import welcome
 
 
-def test_the_name_follows_from_the_bars_authority() -> None:
-    # Printed QR codes have it, so it must never change.
+def test_local_name_is_derived_from_the_bars_ca_certificate() -> None:
+    # Printed QR codes contain this name, so the derivation must never change.
     assert local_name(b"one bar", None) == "bitebyte-d1b7.local"
     assert local_name(b"another bar", None) != local_name(b"one bar", None)
 
 
-def test_a_restored_bars_authority_carries_its_former_name() -> None:
+def test_restored_bar_keeps_its_former_local_name_in_its_ca_certificate() -> None:
     certificate = draw_authority("bitebyte-d1b7.local").certificate
     assert local_name(certificate, None) == "bitebyte-d1b7.local"
     assert local_name(certificate, "eule") == "eule.local"
@@ -35,14 +35,14 @@ def test_the_owner_can_choose_the_name(chosen: str, name: str | None) -> None:
 
 
 @pytest.mark.parametrize("chosen", ["night owl", "a.b.local", "-a", "ü", "a" * 64, ".local"])
-def test_a_name_that_no_phone_resolves_is_refused(chosen: str) -> None:
+def test_invalid_local_name_is_rejected(chosen: str) -> None:
     with pytest.raises(ValueError, match="BITEBYTE_LOCAL_NAME must be"):
         local_name(b"", chosen)
 
 
 @pytest.mark.parametrize("address", [None, "127.0.0.2", "10.1.2.3"])
 @pytest.mark.parametrize("listen", ["127.0.0.1:8080", "localhost:8080", "[::1]:8080"])
-def test_a_site_on_loopback_is_announced_nowhere(
+def test_site_on_loopback_has_no_local_name_and_no_origins(
     listen: str, address: str | None, tmp_path: Path
 ) -> None:
     authority = files_of(tmp_path).ca
@@ -56,7 +56,7 @@ def test_a_site_on_loopback_is_announced_nowhere(
 def test_the_responder_passes_only_arguments_that_zeroconf_has(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """The stand-in checks signatures. Real multicast is tested in `e2e/suites/install`."""
+    """The mock checks signatures. Real multicast is tested in `e2e/suites/install`."""
     stand_in = create_autospec(zeroconf.Zeroconf)
     monkeypatch.setattr(zeroconf, "Zeroconf", stand_in)
     responder = Responder("eule.local", "127.0.0.1", 8080)

@@ -1,4 +1,4 @@
-"""The unit of the service, what the service tells systemd, and the settings of keepalived."""
+"""The systemd unit, readiness notifications and the keepalived configuration of a home bar."""
 
 import socket
 from ipaddress import IPv4Interface
@@ -14,7 +14,7 @@ from bitebyte.home.systemd import notify
 CARD = NetworkInterface("wlan0", IPv4Interface("192.168.1.5/24"))
 
 
-def test_the_unit_runs_the_command_as_it_would_be_typed() -> None:
+def test_unit_escapes_its_command_and_paths_and_drops_all_capabilities() -> None:
     unit = service_unit("olga", Path("/srv/my bar"), ["/x/bitebyte", "100% $x"], port=8080)
     assert 'ExecStart=/x/bitebyte "100%% $$x"\n' in unit
     assert 'ReadWritePaths="/srv/my bar" -/media' in unit
@@ -22,12 +22,14 @@ def test_the_unit_runs_the_command_as_it_would_be_typed() -> None:
     assert "\nCapabilityBoundingSet=\n" in unit
 
 
-def test_only_a_port_that_needs_it_brings_a_capability() -> None:
+def test_unit_grants_the_bind_capability_for_a_privileged_port() -> None:
     unit = service_unit("olga", Path("/bar"), ["bitebyte"], port=80)
     assert "\nAmbientCapabilities=CAP_NET_BIND_SERVICE\n" in unit
 
 
-def test_systemd_is_told_if_it_asks(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_systemd_is_notified_only_if_notify_socket_is_set(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.delenv("NOTIFY_SOCKET", raising=False)
     notify("READY=1")
     monkeypatch.chdir(tmp_path)  # a socket's path is limited to about 100 bytes
@@ -38,7 +40,7 @@ def test_systemd_is_told_if_it_asks(tmp_path: Path, monkeypatch: pytest.MonkeyPa
         assert listening.recv(100) == b"READY=1"
 
 
-def test_keepalived_is_told_this_machine_s_card() -> None:
+def test_keepalived_config_names_the_interface_and_the_shared_address() -> None:
     settings = keepalived_conf("192.168.1.50", CARD, "http://127.0.0.1:8080")
     assert "interface wlan0\n" in settings
     assert "virtual_router_id 50\n" in settings
