@@ -1,4 +1,4 @@
-"""Catches parsers whose work grows quadratically, however busy the machine is."""
+"""A CPU time limit that catches quadratic parsers, however busy the machine is."""
 
 import signal
 from collections.abc import Iterator
@@ -6,7 +6,7 @@ from collections.abc import Iterator
 import pytest
 
 CPU_S_MAX = 30.0
-"""Linear work on the tests' input takes a fraction of a second, and quadratic work minutes."""
+"""On the tests' input, a linear parser takes under a second and a quadratic one takes minutes."""
 
 
 @pytest.fixture

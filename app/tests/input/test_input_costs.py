@@ -1,7 +1,8 @@
-"""Ten times the input costs ten times as much at most, and a small input never unpacks to much.
+"""Parsing costs grow at most linearly, and a small input never expands to a large one.
 
-Calls and bytes are counted, so the machine does not matter. What a regular expression or Unicode's
-tables do cannot be counted: they get input for which quadratic work would never end.
+The tests count calls and bytes, so machine speed does not matter. Work inside regular
+expressions and Unicode normalization cannot be counted, so those get input on which quadratic
+work times out.
 """
 
 import io
@@ -27,11 +28,11 @@ pytestmark = pytest.mark.part("components")
 
 MIB = 2**20
 MARKS = "\u0301\u0316"
-"""Two accents in the wrong order."""
+"""Two combining accents in non-canonical order."""
 
 
 def calls_of(work: Callable[[], object]) -> int:
-    """Of functions, also of those that are written in C."""
+    """Counts the function calls that `work` makes, including calls of C functions."""
     count = 0
 
     def note(_frame: object, event: str, _argument: object) -> None:
@@ -94,15 +95,15 @@ GROWING: dict[str, tuple[int, Callable[[int], bytes]]] = {
     "cookie": (10, lambda n: b"a=b; " * n),
     "backup_part": (20, lambda n: b"\0\0\0\1a" * n),
 }
-"""By parser: of how many things the usual input has, and an input of so many."""
+"""For each parser: the item count of a typical input, and a function that builds n items."""
 
 
 @pytest.mark.parametrize("name", GROWING)
 def test_ten_times_the_usual_input_takes_ten_times_the_calls(name: str) -> None:
     count, make = GROWING[name]
     read, usual, tenfold = PARSERS[name].read, make(count), make(10 * count)
-    assert not getattr(read(usual), "errors", ())  # and what is loaded once is there
-    # Names get a digit more.
+    assert not getattr(read(usual), "errors", ())  # This call also warms up lazy imports.
+    # The extra 0.5 allows for names that are one digit longer.
     assert calls_of(lambda: read(tenfold)) <= 10.5 * calls_of(lambda: read(usual))
 
 
@@ -119,7 +120,9 @@ def test_ten_times_the_usual_input_takes_ten_times_the_calls(name: str) -> None:
         ("recipe_json", lambda: _json([menus.RECIPE | {"recipeIngredient": _COMMAS}] * 10)),
     ],
 )
-def test_what_once_took_quadratic_time_ends(name: str, make: Callable[[], bytes]) -> None:
+def test_input_that_used_to_take_quadratic_time_stays_within_the_cpu_budget(
+    name: str, make: Callable[[], bytes]
+) -> None:
     PARSERS[name].outcome(make())
 
 
@@ -135,13 +138,13 @@ def test_lines_of_recipes_beyond_the_limit_are_not_read() -> None:
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_DEFLATED, zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
-def test_no_archive_is_unpacked_beyond_its_bound(method: int) -> None:
+def test_zip_bomb_is_rejected_without_being_unpacked(method: int) -> None:
     data = menus.archive({"cocktails/a/data.json": b" " * 8 * MIB}, method)
     assert peak_bytes_of(lambda: read_menu(data)) < 2 * MIB
     assert read_menu(data).errors
 
 
-def test_a_workbook_that_says_one_long_text_in_every_cell_is_refused() -> None:
+def test_small_workbook_that_expands_through_a_shared_string_is_rejected() -> None:
     file = io.BytesIO()
     with xlsxwriter.Workbook(file, {"in_memory": True}) as workbook:
         sheet = workbook.add_worksheet()
@@ -152,7 +155,7 @@ def test_a_workbook_that_says_one_long_text_in_every_cell_is_refused() -> None:
         plain_cells(file.getvalue())
 
 
-def test_a_body_of_nothing_but_values_is_refused_before_it_is_parsed() -> None:
+def test_json_body_with_too_many_values_is_rejected_before_parsing() -> None:
     def refused() -> None:
         with pytest.raises(Denied, match=f"at most {VALUES_MAX:,} values"):
             parse_json(b"[" + b"0," * 500_000 + b"0]")
@@ -160,6 +163,6 @@ def test_a_body_of_nothing_but_values_is_refused_before_it_is_parsed() -> None:
     assert calls_of(refused) < 1_000
 
 
-def test_depth_costs_a_body_no_memory() -> None:
+def test_deeply_nested_json_needs_less_than_twice_the_memory_of_flat_json() -> None:
     flat, deep = (b"[" * depth + b"0," * 20_000 + b"0" + b"]" * depth for depth in (1, 30))
     assert peak_bytes_of(lambda: parse_json(deep)) < 2 * peak_bytes_of(lambda: parse_json(flat))

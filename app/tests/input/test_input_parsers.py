@@ -1,6 +1,6 @@
-"""Whatever a parser is given, it reads it or refuses it by name.
+"""Fuzz tests: every parser either reads its input or rejects it with its declared error.
 
-BITEBYTE_FUZZ_SEEDS says how many seeds are tried. A failure has its seed in the name of the test.
+BITEBYTE_FUZZ_SEEDS sets the number of seeds. The name of a failing test includes its seed.
 """
 
 import json
@@ -17,11 +17,11 @@ from bitebyte.domain.kernel.unicode_normalization import normalize
 DAMAGED_A_SEED = 500
 STRETCHED_A_SEED = 3
 STRETCHED_BYTES = 120_000
-"""A table's cell may be that long. What is quadratic takes minutes for it."""
+"""A table cell can be this long, and a quadratic parser would take minutes for it."""
 
 
 @pytest.mark.parametrize("name", PARSERS)
-def test_the_samples_are_good_input(name: str) -> None:
+def test_fuzzing_samples_parse_without_errors(name: str) -> None:
     for sample in PARSERS[name].samples:
         assert not getattr(PARSERS[name].read(sample), "errors", ())
 
@@ -38,7 +38,7 @@ def test_damaged_input_is_read_or_refused(name: str, seed: int) -> None:
 @pytest.mark.usefixtures("cpu_budget")
 @pytest.mark.parametrize("name", PARSERS)
 @pytest.mark.parametrize("seed", SEEDS)
-def test_no_run_of_one_thing_makes_a_parser_hang(name: str, seed: int) -> None:
+def test_long_repeated_sequence_does_not_make_a_parser_hang(name: str, seed: int) -> None:
     parser, chance = PARSERS[name], random.Random(f"{name} {seed}")
     for _ in range(STRETCHED_A_SEED):
         head, run, tail = stretched(parser.samples, chance)
@@ -61,12 +61,12 @@ def _drink(**fields: object) -> bytes:
     ],
     ids=["short row", "nesting", "surrogate", "marked section", "reference", "archive"],
 )
-def test_what_once_ended_a_reader_of_menus_is_a_fault_of_the_file(data: bytes, told: str) -> None:
+def test_menu_reader_reports_former_crash_inputs_as_file_errors(data: bytes, told: str) -> None:
     assert told in read_menu(data).errors[0].message
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_long_text_has_the_normal_form_that_unicode_gives_it(seed: int) -> None:
+def test_normalize_matches_unicodedata_on_long_text(seed: int) -> None:
     chance = random.Random(seed)
     for _ in range(100):
         text = "".join(

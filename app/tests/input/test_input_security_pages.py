@@ -1,4 +1,4 @@
-"""The pages on security name tests that exist, and leave no requirement out."""
+"""The security docs name only tests that exist, and list every requirement and log event."""
 
 import re
 from pathlib import Path
@@ -24,8 +24,8 @@ LEVEL_2 = {
     16: (1, 5, 4, 3, 3),
     17: (1, 4, 2),
 }
-"""Of ASVS 5.0.0, by chapter: how many requirements of each section are of level 1 or 2. They are
-its first."""
+"""For each chapter of ASVS 5.0.0: the number of level 1 and 2 requirements in each section.
+These requirements come first in their section."""
 
 
 def page(name: str) -> str:
@@ -40,7 +40,7 @@ def test_every_test_that_the_asvs_checklist_names_exists() -> None:
     assert not named - defined
 
 
-def test_every_requirement_of_level_2_stands_once() -> None:
+def test_asvs_checklist_lists_every_level_2_requirement_once() -> None:
     cells = " ".join(re.findall(r"^\| (\d[^|]*)", page("reference/asvs.md"), re.MULTILINE))
     listed = [
         (int(chapter), int(section), number)
