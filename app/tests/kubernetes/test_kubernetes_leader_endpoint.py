@@ -1,4 +1,4 @@
-"""The leader's EndpointSlice names the newest leader, whoever sleeps, races or is cut off."""
+"""The leader EndpointSlice points to the newest leader, despite pauses, races and partitions."""
 
 import asyncio
 import contextlib
@@ -26,8 +26,8 @@ EMPTY_AFTER_S = 0.15
 CHALLENGE_TIMEOUT_S = 1.0
 
 
-class Member:
-    """What the endpoint asks of a node, as the test says it."""
+class FakeMember:
+    """The node state that `LeaderEndpoint` reads, set directly by the test."""
 
     def __init__(self) -> None:
         self.leading_term = 0
@@ -42,7 +42,7 @@ class Member:
         self.leader_changed = asyncio.Event()
 
 
-def endpoint(server: SliceServer, member: Member, number: int) -> LeaderEndpoint:
+def endpoint(server: SliceServer, member: FakeMember, number: int) -> LeaderEndpoint:
     return LeaderEndpoint(
         ApiServer(host="localhost", port=server.port, credentials_dir=server.folder),
         NAME,
@@ -58,10 +58,10 @@ def endpoint(server: SliceServer, member: Member, number: int) -> LeaderEndpoint
 
 
 @contextlib.asynccontextmanager
-async def kept(
+async def running_endpoint(
     server: SliceServer, number: int, *, can_stand_in: bool = False
-) -> AsyncGenerator[Member]:
-    member = Member()
+) -> AsyncGenerator[FakeMember]:
+    member = FakeMember()
     member.can_stand_in = can_stand_in
     kept_endpoint = endpoint(server, member, number)
     try:
@@ -78,7 +78,7 @@ async def until(condition: Callable[[], object]) -> None:
 
 
 async def looks(server: SliceServer, count: int) -> None:
-    """Waits for so many more."""
+    """Waits until the API server has received `count` more reads of the slice."""
     enough = server.looks + count
     await until(lambda: server.looks >= enough)
 
@@ -90,10 +90,8 @@ async def server(tmp_path: Path) -> AsyncIterator[SliceServer]:
         yield made
 
 
-async def test_a_new_leader_writes_its_address_at_once_and_touches_nothing_else(
-    server: SliceServer,
-) -> None:
-    async with kept(server, 1) as member:
+async def test_new_leader_writes_its_address_and_keeps_other_fields(server: SliceServer) -> None:
+    async with running_endpoint(server, 1) as member:
         member.change(leads_term=7)
         await until(lambda: server.addresses == ["10.0.0.1"])
         assert server.annotations == {TERM_ANNOTATION: "7", MEMBER_ANNOTATION: "1"}
@@ -105,15 +103,15 @@ async def test_a_new_leader_writes_its_address_at_once_and_touches_nothing_else(
         assert server.stored["endpoints"][0]["targetRef"] == {"kind": "Pod", "name": "night-owl-1"}
 
 
-async def test_a_leader_that_finds_itself_there_writes_nothing(server: SliceServer) -> None:
-    async with kept(server, 1) as member:
+async def test_leader_does_not_rewrite_a_slice_that_is_already_correct(server: SliceServer) -> None:
+    async with running_endpoint(server, 1) as member:
         member.change(leads_term=7)
         await looks(server, 10)
         assert len(server.writes) == 1
 
 
-async def test_a_follower_asks_nothing_of_the_api_server(server: SliceServer) -> None:
-    async with kept(server, 1) as follower, kept(server, 2) as leader:
+async def test_follower_does_not_poll_the_api_server(server: SliceServer) -> None:
+    async with running_endpoint(server, 1) as follower, running_endpoint(server, 2) as leader:
         follower.change(has_leader=True)
         leader.change(leads_term=3)
         await until(lambda: server.addresses == ["10.0.0.2"])
@@ -125,8 +123,8 @@ async def test_a_follower_asks_nothing_of_the_api_server(server: SliceServer) ->
         assert server.addresses == ["10.0.0.2"], "the next leader writes itself"
 
 
-async def test_what_somebody_else_made_of_it_is_put_right(server: SliceServer) -> None:
-    async with kept(server, 1) as member:
+async def test_leader_reverts_external_changes_to_the_slice(server: SliceServer) -> None:
+    async with running_endpoint(server, 1) as member:
         member.change(leads_term=7)
         await until(lambda: server.addresses == ["10.0.0.1"])
         for wrong in ([], [{"addresses": ["10.9.9.9"], "conditions": {"ready": True}}]):
@@ -134,15 +132,13 @@ async def test_what_somebody_else_made_of_it_is_put_right(server: SliceServer) -
             await until(lambda: server.addresses == ["10.0.0.1"])
 
 
-async def test_a_former_leader_that_wakes_up_does_not_overwrite_a_later_one(
-    server: SliceServer,
-) -> None:
-    async with kept(server, 1) as old, kept(server, 2) as new:
+async def test_paused_former_leader_does_not_overwrite_its_successor(server: SliceServer) -> None:
+    async with running_endpoint(server, 1) as old, running_endpoint(server, 2) as new:
         old.change(leads_term=7)
         await until(lambda: server.addresses == ["10.0.0.1"])
         new.change(leads_term=8)
         await until(lambda: server.addresses == ["10.0.0.2"])
-        # It slept through the election, and still believes that it leads.
+        # The old leader missed the election and still believes that it leads.
         with capture_logs() as lines:
             await looks(server, 10)
         assert server.addresses == ["10.0.0.2"]
@@ -152,9 +148,7 @@ async def test_a_former_leader_that_wakes_up_does_not_overwrite_a_later_one(
         assert len(told) <= 1, "once a term, not at every look"
 
 
-async def test_a_former_leader_that_looked_before_the_later_one_wrote_loses_the_race(
-    server: SliceServer,
-) -> None:
+async def test_former_leaders_stale_write_loses_to_the_new_leader(server: SliceServer) -> None:
     async def the_later_one_writes() -> None:
         server.write(
             {
@@ -164,16 +158,14 @@ async def test_a_former_leader_that_looked_before_the_later_one_wrote_loses_the_
         )
 
     server.before_write = the_later_one_writes
-    async with kept(server, 1) as old:
+    async with running_endpoint(server, 1) as old:
         old.change(leads_term=7)
         await looks(server, 5)
         assert server.addresses == ["10.0.0.2"]
         assert server.writes == []
 
 
-async def test_a_later_leader_that_looked_before_the_former_one_wrote_wins_in_the_end(
-    server: SliceServer,
-) -> None:
+async def test_new_leader_retries_after_a_write_conflict(server: SliceServer) -> None:
     async def the_former_one_writes() -> None:
         server.write(
             {
@@ -183,16 +175,14 @@ async def test_a_later_leader_that_looked_before_the_former_one_wrote_wins_in_th
         )
 
     server.before_write = the_former_one_writes
-    async with kept(server, 2) as new:
+    async with running_endpoint(server, 2) as new:
         new.change(leads_term=8)
         await until(lambda: server.addresses == ["10.0.0.2"])
         assert server.annotations[TERM_ANNOTATION] == "8"
 
 
-async def test_who_steps_down_without_a_successor_takes_its_address_out(
-    server: SliceServer,
-) -> None:
-    async with kept(server, 1) as member:
+async def test_deposed_leader_without_a_successor_removes_its_address(server: SliceServer) -> None:
+    async with running_endpoint(server, 1) as member:
         member.change(leads_term=7)
         await until(lambda: server.addresses == ["10.0.0.1"])
         member.change(has_leader=False)
@@ -202,8 +192,8 @@ async def test_who_steps_down_without_a_successor_takes_its_address_out(
         await until(lambda: server.addresses == ["10.0.0.1"])
 
 
-async def test_who_steps_down_never_takes_out_the_address_of_another(server: SliceServer) -> None:
-    async with kept(server, 1) as old, kept(server, 2) as new:
+async def test_deposed_leader_does_not_remove_its_successors_address(server: SliceServer) -> None:
+    async with running_endpoint(server, 1) as old, running_endpoint(server, 2) as new:
         old.change(leads_term=7)
         await until(lambda: server.addresses == ["10.0.0.1"])
         new.change(leads_term=8)
@@ -216,7 +206,7 @@ async def test_who_steps_down_never_takes_out_the_address_of_another(server: Sli
 async def test_without_quorum_the_former_leader_keeps_the_service_while_it_can_serve(
     server: SliceServer,
 ) -> None:
-    async with kept(server, 1, can_stand_in=True) as member:
+    async with running_endpoint(server, 1, can_stand_in=True) as member:
         member.change(leads_term=7)
         await until(lambda: server.addresses == ["10.0.0.1"])
         member.change(has_leader=False)
@@ -232,7 +222,10 @@ async def test_without_quorum_a_survivor_stands_in_for_a_dead_leader_until_the_n
 ) -> None:
     annotations = {TERM_ANNOTATION: "7", MEMBER_ANNOTATION: "1"}
     server.write({"metadata": {"annotations": annotations}, "endpoints": endpoints})
-    async with kept(server, 2, can_stand_in=True) as survivor, kept(server, 3) as returning:
+    async with (
+        running_endpoint(server, 2, can_stand_in=True) as survivor,
+        running_endpoint(server, 3) as returning,
+    ):
         await until(lambda: server.addresses == ["10.0.0.2"])
         assert server.annotations == {TERM_ANNOTATION: "7", MEMBER_ANNOTATION: "2"}
         survivor.change(has_leader=True)
@@ -241,7 +234,7 @@ async def test_without_quorum_a_survivor_stands_in_for_a_dead_leader_until_the_n
 
 
 async def test_a_stand_in_that_stops_removes_its_address(server: SliceServer) -> None:
-    async with kept(server, 2, can_stand_in=True):
+    async with running_endpoint(server, 2, can_stand_in=True):
         await until(lambda: server.addresses == ["10.0.0.2"])
     assert server.addresses == []
 
@@ -250,15 +243,15 @@ async def test_a_stand_in_that_stops_removes_its_address(server: SliceServer) ->
 async def test_a_deposed_leader_never_takes_the_service_from_a_live_member(
     server: SliceServer, has_successor: bool
 ) -> None:
-    """It is cut off from its peers, but still reaches the API server."""
+    """The deposed leader is cut off from its peers, but still reaches the API server."""
     annotations = {TERM_ANNOTATION: "8", MEMBER_ANNOTATION: "2"}
     server.write(
         {"metadata": {"annotations": annotations}, "endpoints": [{"addresses": ["10.0.0.2"]}]}
     )
-    async with kept(server, 2, can_stand_in=True) as live:
+    async with running_endpoint(server, 2, can_stand_in=True) as live:
         live.change(leads_term=8 if has_successor else 0, has_leader=False)
         await looks(server, 1)
-        async with kept(server, 1, can_stand_in=True) as deposed:
+        async with running_endpoint(server, 1, can_stand_in=True) as deposed:
             deposed.change(leads_term=7)
             await looks(server, 4)
             deposed.change(has_leader=False)
@@ -267,10 +260,8 @@ async def test_a_deposed_leader_never_takes_the_service_from_a_live_member(
     assert published == {"10.0.0.2"}
 
 
-async def test_a_leader_that_ends_without_a_successor_takes_its_address_out(
-    server: SliceServer,
-) -> None:
-    async with kept(server, 1) as member:
+async def test_stopping_leader_without_a_successor_removes_its_address(server: SliceServer) -> None:
+    async with running_endpoint(server, 1) as member:
         member.change(leads_term=7)
         await until(lambda: server.addresses == ["10.0.0.1"])
     assert server.addresses == []
@@ -279,19 +270,17 @@ async def test_a_leader_that_ends_without_a_successor_takes_its_address_out(
 async def test_a_leader_that_handed_over_leaves_the_slice_to_the_next_one(
     server: SliceServer,
 ) -> None:
-    async with kept(server, 1) as member:
+    async with running_endpoint(server, 1) as member:
         member.change(leads_term=7)
         await until(lambda: server.addresses == ["10.0.0.1"])
         member.change(has_leader=True)
     assert server.addresses == ["10.0.0.1"]
 
 
-async def test_without_an_api_server_the_node_goes_on_and_one_line_says_so(
-    tmp_path: Path,
-) -> None:
+async def test_api_server_outage_is_logged_once_and_the_write_is_retried(tmp_path: Path) -> None:
     server = SliceServer(tmp_path)
     with capture_logs() as lines:
-        async with kept(server, 1) as member:
+        async with running_endpoint(server, 1) as member:
             member.change(leads_term=7)
             await until(lambda: any("not_written" in line["event"] for line in lines))
             ticks = 0
@@ -307,10 +296,10 @@ async def test_without_an_api_server_the_node_goes_on_and_one_line_says_so(
     assert any(line["event"] == "leader_endpoint.recovered" for line in lines)
 
 
-async def test_a_slice_that_is_not_there_yet_is_waited_for(server: SliceServer) -> None:
+async def test_leader_waits_for_a_slice_that_does_not_exist_yet(server: SliceServer) -> None:
     made, server.stored = server.stored, None
     with capture_logs() as lines:
-        async with kept(server, 1) as member:
+        async with running_endpoint(server, 1) as member:
             member.change(leads_term=7)
             await until(lambda: lines)
             server.stored = made
@@ -318,8 +307,8 @@ async def test_a_slice_that_is_not_there_yet_is_waited_for(server: SliceServer) 
     assert "the operator creates the slice" in lines[0]["hint"]
 
 
-async def test_the_token_is_read_anew_for_every_call(server: SliceServer) -> None:
-    async with kept(server, 1) as member:
+async def test_rotated_service_account_token_is_picked_up(server: SliceServer) -> None:
+    async with running_endpoint(server, 1) as member:
         member.change(leads_term=7)
         await until(lambda: server.addresses == ["10.0.0.1"])
         server.token = "second"
@@ -328,21 +317,23 @@ async def test_the_token_is_read_anew_for_every_call(server: SliceServer) -> Non
         await until(lambda: server.addresses == ["10.0.0.1"])
 
 
-async def test_no_secret_is_in_the_log(server: SliceServer) -> None:
+async def test_rejected_token_is_not_logged(server: SliceServer) -> None:
     server.give_token("a-wrong-token")
     with capture_logs() as lines:
-        async with kept(server, 1) as member:
+        async with running_endpoint(server, 1) as member:
             member.change(leads_term=7)
             await until(lambda: lines)
     assert "401" in lines[0]["reason"]
     assert "a-wrong-token" not in str(lines)
 
 
-async def test_another_ca_is_not_believed(server: SliceServer, tmp_path: Path) -> None:
+async def test_api_server_certificate_from_an_unknown_ca_is_rejected(
+    server: SliceServer, tmp_path: Path
+) -> None:
     foreign = SliceServer(tmp_path / "foreign")
     server.folder.joinpath("ca.crt").write_bytes(foreign.folder.joinpath("ca.crt").read_bytes())
     with capture_logs() as lines:
-        async with kept(server, 1) as member:
+        async with running_endpoint(server, 1) as member:
             member.change(leads_term=7)
             await until(lambda: lines)
     assert server.looks == 0
@@ -360,7 +351,7 @@ async def test_another_ca_is_not_believed(server: SliceServer, tmp_path: Path) -
         ({"KUBERNETES_SERVICE_HOST": "10.0.0.1", "KUBERNETES_SERVICE_PORT": "443"}, "token"),
     ],
 )
-def test_outside_of_kubernetes_the_option_is_refused(
+def test_in_cluster_client_fails_clearly_outside_kubernetes(
     tmp_path: Path, environ: dict[str, str], text: str
 ) -> None:
     with pytest.raises(NotInCluster, match=text):
