@@ -1,4 +1,4 @@
-"""The catalogue of metrics: what it promises, and that its page says the same."""
+"""The metrics catalogue follows Prometheus conventions and matches its reference page."""
 
 import re
 from pathlib import Path
@@ -16,11 +16,11 @@ PAGE = Path(__file__).parents[3] / "docs" / "reference" / "metrics.md"
 ADDED_BY_PROMETHEUS = {"job", "instance", "pod", "namespace"}
 
 
-def test_the_page_of_metrics_is_what_the_catalogue_says():
+def test_metrics_reference_is_up_to_date():
     assert PAGE.read_text(encoding="utf-8") == write_reference(Metrics()), "run `make reference`"
 
 
-def test_the_registry_exposes_what_the_page_names_and_nothing_else():
+def test_registry_exposes_exactly_the_documented_metrics():
     named = set(re.findall(r"^\| `(\w+)` \|", PAGE.read_text(encoding="utf-8"), re.MULTILINE))
     exposed = {
         family.name + ("_total" if family.type == "counter" else "")
@@ -39,7 +39,7 @@ def test_names_and_labels_follow_the_rules_of_prometheus():
         assert not ADDED_BY_PROMETHEUS & {label.name for label in metric.labels}, metric.name
 
 
-def test_every_known_series_of_events_starts_at_zero():
+def test_every_counter_series_with_known_labels_starts_at_zero():
     metrics = Metrics()
     for metric, collector in zip(
         metrics.registry.metrics, metrics.registry.collectors, strict=False
@@ -55,7 +55,7 @@ def test_every_known_series_of_events_starts_at_zero():
             assert values == [0.0] * series, metric.name
 
 
-def test_a_value_that_is_not_known_or_one_too_many_becomes_other():
+def test_unknown_or_excess_label_values_are_recorded_as_other():
     registry = Registry()
     closed = registry.counters("closed_total", "One.", Label("outcome", ("won", "lost")))
     open_ = registry.gauge("open", "Two.", Label("peer", values_max=2), scope=Scope.LEADER)
@@ -71,13 +71,13 @@ def test_a_value_that_is_not_known_or_one_too_many_becomes_other():
     assert seen == [{"won": 0, "lost": 0, "other": 2}, {"a": 0, "b": 1, "other": 3}]
 
 
-def test_a_metric_is_defined_once():
+def test_registering_a_metric_twice_fails():
     registry = Registry()
     registry.counter("twice_total", "One.")
     with pytest.raises(AssertionError, match="twice_total"):
         registry.counter("twice_total", "One.")
 
 
-def test_orders_are_counted_in_every_state_that_they_have() -> None:
+def test_order_metrics_cover_every_order_status() -> None:
     assert sorted(STATUSES) == sorted(OrderStatus)
     assert sorted(OPEN_STATUSES) == sorted(statuses_in(OPEN))

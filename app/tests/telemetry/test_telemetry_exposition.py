@@ -24,7 +24,7 @@ from bitebyte.telemetry.registry import Registry
         ),
     ],
 )
-def test_the_page_is_what_the_client_library_renders_in_one_piece(accept):
+def test_sliced_scrape_equals_the_client_librarys_output(accept):
     metrics, whole = Metrics(), CollectorRegistry()
     for number in range(20):
         metrics.requests.duration.at("GET", f'/"limón"\n# EOF\n{number}', "2xx").observe(0.2)

@@ -1,4 +1,4 @@
-"""Whatever a process has to say, and whoever says it, is one line in one form."""
+"""All log output of a process, including that of libraries and crashes, has one format."""
 
 import json
 import os
@@ -55,15 +55,15 @@ PROGRAM = """
 """
 
 
-def said(log_format: str) -> tuple[list[str], str]:
-    """The log of the program, and what else it had to say."""
+def run_program(log_format: str) -> tuple[list[str], str]:
+    """Runs PROGRAM and returns its log lines and its stdout."""
     program = [sys.executable, "-c", dedent(PROGRAM), log_format]
     ended = subprocess.run(program, capture_output=True, text=True, timeout=DEADLINE_S, check=False)
     return ended.stderr.splitlines(), ended.stdout
 
 
-def test_each_fact_is_a_line_of_json_that_says_whose_it_is() -> None:
-    texts, counts = said("json")
+def test_json_format_writes_one_line_per_event_with_the_members_context() -> None:
+    texts, counts = run_program("json")
     assert "hunter2" not in "".join(texts), "what a library quotes may be anything"
     lines: list[dict[str, Any]] = [json.loads(text) for text in texts]
     first, other, drink, lonely, warning, thread, crash = lines
@@ -86,8 +86,8 @@ def test_each_fact_is_a_line_of_json_that_says_whose_it_is() -> None:
     assert counts.strip() == str({"info": 1, "warning": 2, "error": 2, "critical": 1})
 
 
-def test_an_exception_is_told_in_fields_of_bounded_length() -> None:
-    texts, _ = said("json")
+def test_exception_is_logged_as_fields_of_bounded_length() -> None:
+    texts, _ = run_program("json")
     (drink,) = [line for line in map(json.loads, texts) if line["event"] == "drink.failed"]
     outer, cause = drink["exception"]
     assert (outer["type"], outer["message"]) == ("RuntimeError", "no drink")
@@ -97,14 +97,14 @@ def test_an_exception_is_told_in_fields_of_bounded_length() -> None:
     assert len(drink["exception"]) <= ERRORS_MAX
 
 
-def test_a_person_reads_the_event_and_what_belongs_to_it() -> None:
-    texts, _ = said("console")
+def test_console_format_shows_the_event_its_fields_and_exceptions() -> None:
+    texts, _ = run_program("console")
     assert texts[0].split()[1:] == ["[info", "]", "node.begins", "port=8080"]
     assert "RuntimeError: no drink" in texts
 
 
 def test_the_brief_format_has_one_line_for_each_problem_and_nothing_else() -> None:
-    texts, counts = said("brief")
+    texts, counts = run_program("brief")
     other, drink, lonely, _warning, thread, crash = (text.split(" ", 1)[1] for text in texts)
     assert other.startswith("Warning: other refused: long long")
     assert drink.startswith("Error: drink failed: RuntimeError: no drink (at: <string>:")
@@ -120,7 +120,7 @@ def test_a_brief_line_ends_with_the_hint_and_has_no_control_characters() -> None
     assert line[9:] == "Warning: peer refused us: no [2J (peer: kitchen). Wait."
 
 
-DEAF = """
+LOGS_TO_BROKEN_STDERR = """
     import contextlib, logging, sys
 
     import structlog
@@ -140,9 +140,9 @@ DEAF = """
 """
 
 
-def test_who_has_something_to_say_goes_on_when_it_cannot_be_written() -> None:
+def test_logging_does_not_raise_when_stderr_is_unwritable() -> None:
     with Path(os.devnull).open() as unwritable:
-        program = [sys.executable, "-c", dedent(DEAF)]
+        program = [sys.executable, "-c", dedent(LOGS_TO_BROKEN_STDERR)]
         ended = subprocess.run(
             program,
             stdout=subprocess.PIPE,

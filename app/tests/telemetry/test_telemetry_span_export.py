@@ -1,4 +1,4 @@
-"""Whatever the collector does, nobody in the node waits for it."""
+"""Span export never blocks the node, even if the collector is slow or down."""
 
 import socket
 import threading
@@ -28,7 +28,7 @@ def span(number: int) -> Span:
     return made
 
 
-def test_spans_arrive_as_they_were_written_down() -> None:
+def test_exported_span_reaches_the_collector_with_all_its_fields() -> None:
     with receiving() as receiver:
         export = SpanExport(receiver.url, RESOURCE, interval_s=0.1)
         told = span(2)
@@ -48,7 +48,7 @@ def test_spans_arrive_as_they_were_written_down() -> None:
     assert export.exported_count == 1
 
 
-def test_a_collector_that_never_answers_holds_up_neither_the_node_nor_its_end(
+def test_unresponsive_collector_blocks_neither_recording_nor_shutdown(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setenv("OTEL_EXPORTER_OTLP_TIMEOUT", str(NEVER_S))
@@ -59,14 +59,14 @@ def test_a_collector_that_never_answers_holds_up_neither_the_node_nor_its_end(
         for one in spans:
             export.put(one)
         assert export.dropped_count >= 1000 - 1 - BATCH_SPANS_MAX
-        # The SDK's shutdown would give up by itself, and hide a `close` that waits for it.
+        # The SDK's shutdown has its own timeout, which would hide a `close` that waits for it.
         is_closed, shut_down = threading.Event(), export._processor.shutdown
         monkeypatch.setattr(export._processor, "shutdown", lambda: is_closed.wait() and shut_down())
         export.close()
         is_closed.set()
 
 
-def test_what_a_collector_does_not_take_is_counted_and_later_spans_arrive(
+def test_failed_export_is_counted_and_later_spans_still_arrive(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setenv("OTEL_EXPORTER_OTLP_TIMEOUT", "3")

@@ -1,4 +1,4 @@
-"""Which requests are traced, and how a trace that began elsewhere goes on here."""
+"""Which requests are sampled, and how a caller's `traceparent` header is continued."""
 
 import pytest
 
@@ -17,17 +17,17 @@ def begin(traceparent: str | None, sampler: Sampler | None = None) -> Span | Non
     return tracer(sampler).begin_request("GET", value, is_read=True)
 
 
-def test_a_trace_of_the_caller_goes_on() -> None:
+def test_sampled_traceparent_continues_the_callers_trace() -> None:
     span = begin(f"00-{TRACE}-{PARENT}-01")
     assert span is not None
     assert (span.context.trace_id, span.parent_id) == (int(TRACE, 16), int(PARENT, 16))
 
 
-def test_what_the_caller_does_not_sample_is_not_sampled_here() -> None:
+def test_request_with_an_unsampled_traceparent_is_not_traced() -> None:
     assert begin(f"00-{TRACE}-{PARENT}-00") is None
 
 
-def test_the_site_names_the_trace_and_leaves_the_rest_to_the_node() -> None:
+def test_traceparent_from_the_site_sets_the_trace_id_and_lets_the_node_sample() -> None:
     span = begin(f"00-{TRACE}-{TRACE[16:]}-00")
     assert span is not None
     assert (span.context.trace_id, span.parent_id) == (int(TRACE, 16), 0)
@@ -46,20 +46,20 @@ def test_the_site_names_the_trace_and_leaves_the_rest_to_the_node() -> None:
         f"00-{TRACE.upper()}-{PARENT}-01",
     ],
 )
-def test_a_traceparent_that_is_none_begins_a_trace_of_its_own(value: str | None) -> None:
+def test_missing_or_invalid_traceparent_starts_a_new_trace(value: str | None) -> None:
     span = begin(value)
     assert span is not None
     assert span.context.trace_id != int(TRACE, 16)
     assert span.parent_id == 0
 
 
-def test_a_later_version_of_the_header_is_read_as_far_as_it_is_known() -> None:
+def test_traceparent_of_a_newer_version_is_read_up_to_its_known_fields() -> None:
     span = begin(f"cc-{TRACE}-{PARENT}-01-more")
     assert span is not None
     assert span.context.trace_id == int(TRACE, 16)
 
 
-def test_a_flood_of_reads_leaves_room_for_what_writes() -> None:
+def test_reads_do_not_use_up_the_sampling_budget_of_writes() -> None:
     busy = tracer()
     reads = [busy.begin_request("GET", None, is_read=True) for _ in range(100)]
     assert sum(span is not None for span in reads) == TRACES_BURST_MAX
@@ -76,7 +76,7 @@ def test_under_load_one_request_a_second_is_traced() -> None:
     assert sum(taken[-3000:]) == 30
 
 
-def test_nobody_outside_can_make_a_node_trace_more_than_its_share() -> None:
+def test_sampled_traceparent_cannot_exceed_the_nodes_sampling_budget() -> None:
     busy = tracer()
     forced = f"00-{TRACE}-{PARENT}-01".encode()
     spans = [busy.begin_request("POST", forced, is_read=False) for _ in range(100)]
@@ -102,7 +102,7 @@ def test_the_standard_samplers_do_what_their_names_say(
     assert decided == [without, unsampled, sampled]
 
 
-def test_every_node_takes_the_same_share_of_traces() -> None:
+def test_ratio_sampler_decides_by_the_trace_id() -> None:
     low, high = "0" * 15 + "1", "f" * 16
     assert begin(f"00-{TRACE[:16]}{low}-{PARENT}-00", Sampler("traceidratio", 0.5)) is not None
     assert begin(f"00-{TRACE[:16]}{high}-{PARENT}-00", Sampler("traceidratio", 0.5)) is None
