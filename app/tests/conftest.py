@@ -1,4 +1,4 @@
-"""What tests of every part may use: asyncio for async tests, and a fresh database each."""
+"""Fixtures for all app tests: the asyncio backend, and a fresh database for each test."""
 
 import asyncio
 import itertools
@@ -17,19 +17,19 @@ structlog.dev.ConsoleRenderer.get_active().exception_formatter = structlog.dev.p
 _numbers = itertools.count(1)
 
 SHARED_CONNECTIONS_MAX = 80
-"""Members of several files are open on one server at the same time, with up to 14 each."""
+"""Members from several test files share one server, and each uses up to 14 connections."""
 
 
 @pytest.fixture(scope="session")
 def anyio_backend() -> str:
-    """Tests marked `anyio` run on asyncio's own loop: on uvloop a failing test was seen to hang
-    the whole run instead of failing."""
+    """Runs `anyio` tests on asyncio's own loop. On uvloop, a failing test can hang the whole
+    run."""
     return "asyncio"
 
 
 @pytest.fixture(scope="session")
 def postgres_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmbeddedPostgres]:
-    """One real server, safe settings and all, shared by the whole run."""
+    """One real PostgreSQL server with production settings, shared by the whole test session."""
     data_dir: Path = tmp_path_factory.mktemp("shared-postgres")
     with asyncio.Runner() as runner:
         server = runner.run(
@@ -43,14 +43,14 @@ def postgres_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Embedd
 def postgres_dsn(
     postgres_server: EmbeddedPostgres, request: pytest.FixtureRequest
 ) -> Iterator[str]:
-    """The DSN of an empty database of this test alone. It already has its schema if the fixture
-    `database` would create that anyway."""
+    """The DSN of an empty database for this test only. It is already migrated if the test also
+    uses the `database` fixture."""
     yield from _database(postgres_server, migrated="database" in request.fixturenames)
 
 
 @pytest.fixture
 def joiner_dsn(postgres_server: EmbeddedPostgres, request: pytest.FixtureRequest) -> Iterator[str]:
-    """The same for a second member, and the fixture `joiner`."""
+    """The DSN of a second member's database. It is already migrated if the test uses `joiner`."""
     yield from _database(postgres_server, migrated="joiner" in request.fixturenames)
 
 

@@ -12,7 +12,7 @@ from bitebyte_tiers.declaration import Tiers, load
 ROOT = Path(__file__).resolve().parents[2]
 HARNESS = ("e2e/bitebyte_e2e/", "e2e/tools/bitebyte_releases/")
 UNTIMED = ("app/tests/raft/", "app/tests/simulation/test_simulation_loop.py")
-"""These run in simulated time."""
+"""These tests run in simulated time, so their timeouts are not checked."""
 
 VALUE = r"(?P<value>\d[\d_.]*|[A-Z_]{4,}\b)"
 PYTHON_TIMEOUTS = [
@@ -20,7 +20,7 @@ PYTHON_TIMEOUTS = [
     for pattern in (
         rf"timeout(?<![\w?&-]timeout)(?:_s)?(?:=|: float = ){VALUE}(?=[,)\n])",
         rf"timeout\({VALUE}\)",
-        rf"\.(?:wait|join|result)\({VALUE}\)(?!:)",  # With the colon, it paces a loop.
+        rf"\.(?:wait|join|result)\({VALUE}\)(?!:)",  # With a colon, the wait paces a loop.
         rf"wait_for\(\s*.+,\s+{VALUE},?\s*\)",
     )
 ]
@@ -74,5 +74,5 @@ def test_every_wait_uses_the_shared_deadline() -> None:
         ("waiters.wait(index, timeout_s=0)", False),
     ],
 )
-def test_the_check_finds_each_form(source: str, is_found: bool) -> None:
+def test_timeout_check_detects_each_form_of_hard_coded_timeout(source: str, is_found: bool) -> None:
     assert any(own_timeouts(source)) == is_found

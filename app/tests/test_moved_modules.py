@@ -1,4 +1,4 @@
-"""Programs that use a released name keep working, and are told the current one."""
+"""Imports of released names keep working, with a deprecation warning that gives the new name."""
 
 import subprocess
 import sys
@@ -47,4 +47,4 @@ def test_a_name_that_never_existed_is_an_ordinary_error():
     with pytest.raises(ImportError, match="cannot import name 'Nothing'"):
         from bitebyte.service.cluster import Nothing  # noqa: F401 - only the error matters
     with pytest.raises(ModuleNotFoundError):
-        import bitebyte.domain.people.nothing  # noqa: F401 - the same
+        import bitebyte.domain.people.nothing  # noqa: F401 - only the error matters

@@ -1,4 +1,4 @@
-"""The style rules that a linter does not know, as a test over every file of the repository."""
+"""Repository-wide style rules that the linters do not check."""
 
 import ast
 import functools
@@ -31,18 +31,18 @@ def name_of(path: Path) -> str:
     return path.relative_to(ROOT).as_posix()
 
 
-def test_no_module_is_a_drawer_for_everything() -> None:
+def test_no_module_has_a_catch_all_name_such_as_utils() -> None:
     drawers = [name_of(path) for path in tracked(".py", ".ts") if path.stem in BANNED_MODULE_NAMES]
     assert not drawers
 
 
-def test_containers_are_not_packages() -> None:
+def test_top_level_folders_are_not_python_packages() -> None:
     """A package named `operator` would hide the standard library's."""
     packages = [f for f in ("app", "operator", "e2e") if (ROOT / f / "__init__.py").exists()]
     assert not packages
 
 
-def test_test_files_have_names_of_their_own() -> None:
+def test_test_file_names_are_unique() -> None:
     """pytest imports test files by base name."""
     seen: dict[str, Path] = {}
     twice: list[str] = []
@@ -54,7 +54,7 @@ def test_test_files_have_names_of_their_own() -> None:
     assert not twice
 
 
-def test_nothing_is_left_for_later_in_a_comment() -> None:
+def test_source_files_have_no_todo_markers() -> None:
     marked = [
         f"{name_of(path)}:{number}"
         for path in tracked(".py", ".ts", ".tsx", ".sql", ".css")
@@ -66,7 +66,7 @@ def test_nothing_is_left_for_later_in_a_comment() -> None:
 
 
 def test_no_blanket_except_without_a_reason() -> None:
-    """Only an outermost loop may catch everything, and says why beside it."""
+    """Only an outermost loop may catch every exception, and a comment on that line must say why."""
     bare: list[str] = []
     for path in tracked(".py"):
         text = path.read_text()
@@ -85,8 +85,8 @@ def test_no_blanket_except_without_a_reason() -> None:
     assert not bare
 
 
-def test_the_project_names_no_machine_and_no_registry() -> None:
-    """A clone stands alone, whichever mirror its packages come from."""
+def test_no_file_contains_a_local_path_or_a_registry_host() -> None:
+    """A clone must work on any machine and with any package mirror."""
     pattern = re.compile(r"/(?<![^\s\"'(=]/)(?:home|work|root)/\w|pythonhosted|registry\.npmjs")
     named = [
         f"{name_of(path)}:{number}"
