@@ -1,4 +1,4 @@
-"""When each alert has to fire, and when not. Written by hand: this is what the alerts promise."""
+"""Scenarios that specify when each alert must fire. They are not generated from the rules."""
 
 from backup_rehearsals import BACKUPS
 from inventory_rehearsals import INVENTORY
@@ -31,7 +31,7 @@ SERVICE_LEVELS = (
     ),
     Rehearsal(
         alert="OrderAvailabilityBurn",
-        about="one order an hour fails at a home bar: nobody has to get up",
+        about="one order an hour fails at a home bar, which must not page",
         series={
             ORDERS % "accepted": climb((1, 5 * HOUR)),
             ORDERS % "failed": " ".join(f"{hour}+0x59" for hour in range(5)),
@@ -43,7 +43,7 @@ SERVICE_LEVELS = (
     ),
     Rehearsal(
         alert="OrderAvailabilityBurn",
-        about="one in a hundred fails for hours",
+        about="1% of orders fail for hours",
         series={
             ORDERS % "accepted": climb((10, 6 * HOUR), (9.9, 6 * HOUR), (10, 2 * HOUR)),
             ORDERS % "unknown": climb((0, 6 * HOUR), (0.1, 6 * HOUR), (0, 2 * HOUR)),
@@ -55,7 +55,7 @@ SERVICE_LEVELS = (
     ),
     Rehearsal(
         alert="OrderAvailabilityBurn",
-        about="four in a thousand fail for a day",
+        about="0.4% of orders fail for a day",
         series={
             ORDERS % "accepted": climb((10, DAY), (9.96, DAY), (10, 4 * HOUR)),
             ORDERS % "failed": climb((0, DAY), (0.04, DAY), (0, 4 * HOUR)),
@@ -67,7 +67,7 @@ SERVICE_LEVELS = (
     ),
     Rehearsal(
         alert="OrderAvailabilityBurn",
-        about="two in a thousand fail for days",
+        about="0.2% of orders fail for days",
         series={
             ORDERS % "accepted": climb((10, DAY), (9.98, 3 * DAY), (10, DAY)),
             ORDERS % "failed": climb((0, DAY), (0.02, 3 * DAY), (0, DAY)),
@@ -91,7 +91,7 @@ SERVICE_LEVELS = (
     ),
     Rehearsal(
         alert="ReadAvailabilityBurn",
-        about="every tenth menu fails for a quarter of an hour",
+        about="every tenth read fails for a quarter of an hour",
         series={
             READS % "200": climb((10, 60), (9, 15), (10, 60)),
             READS % "503": climb((0, 60), (1, 15), (0, 60)),
@@ -106,7 +106,7 @@ SERVICE_LEVELS = (
 CLUSTER = (
     Rehearsal(
         alert="BarDown",
-        about="one member after the other goes, and one comes back",
+        about="both members fail in turn, then one recovers",
         series={
             'up{instance="node-1"}': level((1, 5), (0, 20)),
             'up{instance="node-2"}': level((1, 10), (0, 7), (1, 8)),
@@ -150,7 +150,7 @@ CLUSTER = (
     ),
     Rehearsal(
         alert="BarDown",
-        about="a bar is deleted, and its volumes take their time",
+        about="a cluster is deleted, and its volumes are slow to go",
         series={
             'up{instance="night-owl-0"}': f"{level((1, 5), (0, 3))} {gone(12)}",
             CONDITION % "Initialized": f"{level((1, 15))} {gone(5)}",
@@ -244,7 +244,7 @@ CLUSTER = (
     ),
     Rehearsal(
         alert="MemberDown",
-        about="the one that is left does not answer once",
+        about="one scrape of the surviving member fails",
         series={
             'up{instance="node-1"}': level((1, 12), (0, 1), (1, 20)),
             'up{instance="node-2"}': level((1, 5), (0, 28)),
@@ -255,7 +255,7 @@ CLUSTER = (
     ),
     Rehearsal(
         alert="MemberDown",
-        about="all are down: that is another alert",
+        about="all members are down, which BarDown reports instead",
         series={'up{instance="node-1"}': level((0, 30)), 'up{instance="node-2"}': level((0, 30))},
         quiet_at=(15, 29),
     ),
@@ -292,7 +292,7 @@ CLUSTER = (
     ),
     Rehearsal(
         alert="RaftLeaderFlapping",
-        about="three changes of a rolling restart, then one every three minutes",
+        about="three leader changes in a rolling restart, then one every three minutes",
         series={
             'bitebyte_raft_leader_changes_total{instance="node-1"}': climb(
                 (0, 10), (1, 3), (0, 60), (0.34, 40), (0, 60)
@@ -323,7 +323,7 @@ CLUSTER = (
     ),
     Rehearsal(
         alert="TracesLost",
-        about="the collector is started anew, and later it is away for an hour",
+        about="the collector restarts, and later is down for an hour",
         series={
             'bitebyte_otel_spans_total{instance="node-2",outcome="exported"}': climb((60, 200)),
             'bitebyte_otel_spans_total{instance="node-2",outcome="failed"}': climb(
@@ -346,10 +346,10 @@ CLUSTER = (
     ),
 )
 
-PROMISES = (
+INVARIANTS = (
     Rehearsal(
         alert="AcknowledgedOrderMissing",
-        about="one is missing, once",
+        about="one acknowledged order goes missing",
         series={
             'bitebyte_acknowledged_orders_missing_total{instance="node-1"}': climb(
                 (0, 10), (1, 1), (0, 8 * HOUR)
@@ -361,7 +361,7 @@ PROMISES = (
     ),
     Rehearsal(
         alert="IngredientOversold",
-        about="one ingredient, until somebody counts it",
+        about="one ingredient is oversold until it is recounted",
         series={
             'bitebyte_stock_oversold_ingredients{instance="node-1"}': level((0, 5), (1, 5), (0, 5))
         },
@@ -409,7 +409,7 @@ PROMISES = (
 DATABASE = (
     Rehearsal(
         alert="PostgresDown",
-        about="the server ends, and is started again",
+        about="PostgreSQL stops and is restarted",
         series={
             'bitebyte_pg_up{instance="node-2"}': level((1, 5), (0, 10), (1, 5)),
             'bitebyte_pg_last_collection_timestamp_seconds{instance="node-2"}': "0+60x19",
@@ -421,7 +421,7 @@ DATABASE = (
     ),
     Rehearsal(
         alert="PostgresDown",
-        about="the server hangs: its last answer gets older",
+        about="PostgreSQL hangs, so the last collection goes stale",
         series={
             'bitebyte_pg_up{instance="node-2"}': level((1, 30)),
             'bitebyte_pg_last_collection_timestamp_seconds{instance="node-2"}': "0+60x9"
@@ -451,7 +451,7 @@ DATABASE = (
     ),
     Rehearsal(
         alert="VolumeFull",
-        about="the same volume when nobody does anything: an hour before PostgreSQL stops",
+        about="a volume fills up until PostgreSQL is an hour from stopping",
         series={
             VOLUME % "size": level((1e10, 240)),
             VOLUME % "available": "5e9-2.5e7x199 5e9+0x39",
@@ -463,7 +463,7 @@ DATABASE = (
     ),
     Rehearsal(
         alert="VolumeFull",
-        about="a small volume has less room than PostgreSQL's own log may take",
+        about="a small volume has less free space than the WAL may need",
         series={
             VOLUME % "size": level((1e9, 30)),
             VOLUME % "available": level((3e8, 10), (2e8, 10), (6e8, 10)),
@@ -474,7 +474,7 @@ DATABASE = (
     ),
     Rehearsal(
         alert="PostgresTransactionOpen",
-        about="somebody goes home with psql open",
+        about="a psql session leaves a transaction open",
         series={
             'bitebyte_pg_longest_transaction_seconds{instance="node-1"}': f"0+60x40 {level((0, 9))}"
         },
@@ -485,7 +485,7 @@ DATABASE = (
     ),
     Rehearsal(
         alert="PostgresConnectionsShort",
-        about="idle ones pile up",
+        about="idle connections pile up",
         series={
             'bitebyte_pg_connections{instance="node-1",state="idle"}': level(
                 (5, 5), (85, 12), (5, 3)
@@ -499,7 +499,7 @@ DATABASE = (
     ),
     Rehearsal(
         alert="PostgresWraparound",
-        about="vacuum does not get through, and then does",
+        about="vacuum falls behind, then catches up",
         series={
             'bitebyte_pg_transaction_id_age{instance="node-1"}': level(
                 (2e8, 30), (6e8, 90), (5e7, 9)
@@ -511,4 +511,4 @@ DATABASE = (
     ),
 )
 
-REHEARSALS = (*SERVICE_LEVELS, *CLUSTER, *PROMISES, *INVENTORY, *DATABASE, *BACKUPS, *OPERATORS)
+REHEARSALS = (*SERVICE_LEVELS, *CLUSTER, *INVARIANTS, *INVENTORY, *DATABASE, *BACKUPS, *OPERATORS)

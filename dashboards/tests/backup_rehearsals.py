@@ -1,4 +1,4 @@
-"""When somebody has to be told that the bar is not backed up, and when not."""
+"""Scenarios in which the backup alerts must fire or stay quiet."""
 
 from rehearsal import Rehearsal, gone, level
 
@@ -21,7 +21,7 @@ BACKUPS = (
     ),
     Rehearsal(
         alert="BackupLogBehind",
-        about="the store does not answer for a quarter of an hour, then another member copies",
+        about="the store is down for 15 minutes, then another member archives the log",
         series={
             COPIED % "node-1": f"0+60x9 {level((540, 40))}",
             COPIED % "node-2": f"{level((0, 25))} {25 * 60}+60x24",

@@ -1,4 +1,4 @@
-"""When each alert about ingredients and what is told of them has to fire, and when not."""
+"""Scenarios in which the stock, waiting-order and webhook alerts must fire or stay quiet."""
 
 from rehearsal import Rehearsal, climb, gone, level
 
@@ -82,7 +82,7 @@ INVENTORY = (
     ),
     Rehearsal(
         alert="WebhooksUndelivered",
-        about="one receiver of several is away, then one says that it is gone, then nobody answers",
+        about="one receiver is down, then one refuses a delivery, then all are unreachable",
         series={
             WEBHOOKS % ("node-1", "accepted"): climb((2, 120), (0, 300), (2, 60)),
             WEBHOOKS % ("node-1", "refused"): climb((0, 180), (1, 1), (0, 299)),

@@ -1,4 +1,4 @@
-"""Every series that a query may ask for: of the catalogues, of the rules, and Prometheus's own."""
+"""The series that a query may use: catalogued metrics, recording rules and Prometheus built-ins."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -8,16 +8,17 @@ from bitebyte.telemetry.metrics import Metrics
 from bitebyte_operator.metrics.catalogue import CATALOGUE as OPERATOR_CATALOGUE
 
 TARGET_LABELS: Final = frozenset({"job", "instance", "namespace", "barcluster"})
-"""What Prometheus adds to everything it scrapes. Outside Kubernetes the last two may be missing."""
+"""The labels that Prometheus adds to every series. `namespace` and `barcluster` may be missing
+outside Kubernetes."""
 
 
 @dataclass(frozen=True)
 class Known:
-    """What may be said about a series."""
+    """The metric type and the labels of a series."""
 
     kind: str
     values: Mapping[str, tuple[str, ...]] = field(default_factory=dict[str, tuple[str, ...]])
-    """Its own labels; those without values take them from the running system."""
+    """The series' own labels and their allowed values. An empty tuple allows any value."""
     added: frozenset[str] = TARGET_LABELS
 
     @property
@@ -26,12 +27,12 @@ class Known:
 
 
 def recorded(labels: frozenset[str]) -> Known:
-    """What a rule keeps has the labels of its query, and no more."""
+    """Describes a recording rule's series, which has only the labels of its query."""
     return Known("gauge", added=labels)
 
 
 def catalogued() -> dict[str, Known]:
-    """The catalogues of a node and of an operator, as the series that a scrape has."""
+    """Returns the series of the node's and the operator's metrics, with histograms expanded."""
     found: dict[str, Known] = {}
     for metric in (*Metrics().registry.metrics, *OPERATOR_CATALOGUE):
         values = {label.name: tuple(label.values) for label in metric.labels}

@@ -1,4 +1,4 @@
-"""When each alert about the operator and its BarClusters has to fire, and when not."""
+"""Scenarios in which the operator and BarCluster alerts must fire or stay quiet."""
 
 from rehearsal import Rehearsal, climb, gone, level
 
@@ -14,7 +14,7 @@ MEMBER = 'up{job="bitebyte",barcluster="night-owl",instance="night-owl-0"%s}'
 OPERATORS = (
     Rehearsal(
         alert="OperatorDown",
-        about="the Lease is not renewed, then the pods are gone, then it is back",
+        about="the Lease is not renewed, then the pods are gone, then the operator returns",
         series={
             'bitebyte_operator_is_leader{instance="operator-1"}': level((1, 5), (0, 15))
             + f" {gone(15)} {level((1, 5))}",
@@ -29,7 +29,7 @@ OPERATORS = (
     ),
     Rehearsal(
         alert="OperatorDown",
-        about="that of one namespace goes, while that of another one is at work",
+        about="one namespace loses its operator while another's keeps running",
         series={
             'bitebyte_operator_is_leader{instance="operator-1"}': f"{level((1, 5))} {gone(35)}",
             LAST_SUCCESS: f"0+60x4 {gone(35)}",
@@ -55,7 +55,7 @@ OPERATORS = (
     ),
     Rehearsal(
         alert="OperatorDown",
-        about="nobody misses one outside Kubernetes, or for pods that are of no BarCluster",
+        about="nodes outside Kubernetes or without a BarCluster need no operator",
         series={
             MEMBER % ',namespace=""': level((1, 30)),
             'up{job="bitebyte",instance="own-0"}': level((1, 30)),
@@ -76,7 +76,7 @@ OPERATORS = (
     ),
     Rehearsal(
         alert="OperatorStuck",
-        about="no pass goes through for half an hour",
+        about="no reconciliation succeeds for half an hour",
         series={
             LAST_SUCCESS: f"0+60x9 {level((540, 30))} 2400+60x9",
             SUCCESSES: climb((2, 9), (0, 30), (2, 11), start=1),
@@ -89,7 +89,7 @@ OPERATORS = (
     ),
     Rehearsal(
         alert="OperatorStuck",
-        about="no pass over a new bar ever goes through, until it is deleted",
+        about="reconciling a new cluster always fails, until it is deleted",
         series={
             LAST_SUCCESS: f"{gone(5)} {level((300, 25))} {gone(15)}",
             SUCCESSES: f"{gone(5)} {level((0, 25))} {gone(15)}",

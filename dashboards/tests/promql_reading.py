@@ -1,4 +1,4 @@
-"""Reads a query as Prometheus would, and says what is wrong with it before anybody runs it."""
+"""Statically checks PromQL queries against the known series and their labels."""
 
 import re
 from collections.abc import Mapping
@@ -13,22 +13,22 @@ _TO_NOTHING = {"time", "vector", "scalar", "pi"}
 
 
 def _parsed(query: str) -> promql.Expr:
-    """With durations where Grafana and Prometheus put in their own."""
+    """Parses a query, with fixed durations for Grafana's variables and default subquery steps."""
     return promql.parse(_DEFAULT_STEP.sub(":1m]", _GRAFANA_DURATION.sub("5m", query)))
 
 
 class WrongQuery(AssertionError):
-    """It would return nothing, or nonsense."""
+    """The query would return no data or a meaningless result."""
 
 
 def labels_of(query: str, known: Mapping[str, Known]) -> frozenset[str]:
-    """The labels of what the query returns. Raises WrongQuery for a series, a label or a value that
-    does not exist, and for functions that do not suit the kind of metric."""
+    """Returns the labels of the query's result. Raises WrongQuery for an unknown series, label
+    or value, and for a function that does not suit the metric type."""
     return _Reader(known).read(_parsed(query))
 
 
 def series_of(query: str) -> set[str]:
-    """Names of the series that it asks for."""
+    """Returns the names of the series that the query selects."""
     found: set[str] = set()
 
     def visit(expr: promql.Expr) -> None:
@@ -44,7 +44,7 @@ class _Reader:
     def __init__(self, known: Mapping[str, Known]) -> None:
         self._known = known
         self._is_test_for_zero = False
-        """Whether a counter is compared with 0, which asks if anything has happened at all."""
+        """True inside `counter == 0`, which is the only valid use of a counter without a rate."""
 
     def read(self, expr: promql.Expr) -> frozenset[str]:
         match expr:

@@ -1,4 +1,5 @@
-"""An alert played through with made-up numbers, one a minute, by Prometheus's own test runner."""
+"""Runs an alert rule against synthetic series, one sample per minute, with `promtool test
+rules`."""
 
 import re
 import subprocess
@@ -17,31 +18,32 @@ BAR = 'job="bitebyte",namespace="bar",barcluster="night-owl"'
 
 @dataclass(frozen=True)
 class Rehearsal:
-    """What happens, and when the alert has to fire. Times are in minutes."""
+    """A test scenario for one alert: its input series and when it must fire. Times are in
+    minutes."""
 
     alert: str
     about: str
-    """What the numbers tell, for whoever reads a failure."""
+    """A description of the scenario, shown when it fails."""
     series: Mapping[str, str]
-    """By name and own labels, as `up{instance="node-1"}`; those of the target that it does not name
-    itself are added."""
+    """The values of each series, keyed like `up{instance="node-1"}`. The labels of `target` are
+    added unless the key sets them."""
     quiet_at: tuple[int, ...] = ()
     fires_at: tuple[int, ...] = ()
     over_at: tuple[int, ...] = ()
-    """When it has ended."""
+    """The minutes at which the alert must have resolved."""
     window: str = ""
     says: str = ""
-    """The summary while it fires, where it names something."""
+    """The expected summary of the firing alert. If empty, the summary is not checked."""
     target: str = BAR
 
     @property
     def pace(self) -> int:
-        """Minutes between two evaluations: days need no closer look."""
+        """The evaluation interval in minutes. Long windows are evaluated less often."""
         return 5 if self.window in ("6h", "1d", "3d") else 1
 
     def rules(self) -> dict[str, Any]:
-        """The alert with the rules that it stands on. What it says becomes a label, because only
-        labels can be asked for."""
+        """Returns the alert and its recording rules. The summary is copied into a label, because
+        queries cannot match annotations."""
         [alert] = [one for one in ALERTS if (one.name, one.window) == (self.alert, self.window)]
         document = rules_for([alert])
         rule = document["groups"][0]["rules"][-1]
@@ -49,7 +51,7 @@ class Rehearsal:
         return document
 
     def as_test(self) -> dict[str, Any]:
-        """For `promtool test rules`."""
+        """Returns this scenario as a test case for `promtool test rules`."""
         chosen = f'alertname="{self.alert}",alertstate="firing"'
         chosen += f',says="{self.says}"' if self.says else ""
         expected = {
@@ -90,7 +92,7 @@ def rules_for(alerts: Sequence[Alert]) -> dict[str, Any]:
 
 
 def promtool(*arguments: str | Path) -> str:
-    """What Prometheus's own tool says; it must be content."""
+    """Runs promtool, asserts that it succeeds, and returns its output."""
     done = subprocess.run(["promtool", *arguments], capture_output=True, text=True, check=False)
     failures = re.sub(r"Unit Testing: .*\n +SUCCESS\n+", "", done.stdout)
     assert done.returncode == 0, failures + done.stderr
@@ -98,18 +100,18 @@ def promtool(*arguments: str | Path) -> str:
 
 
 def level(*parts: tuple[float, int]) -> str:
-    """A gauge: value and for how many minutes, one after the other."""
+    """Builds a gauge's values from consecutive (value, minutes) pairs."""
     return " ".join(f"{value:g}+0x{minutes - 1}" for value, minutes in parts)
 
 
 def gone(minutes: int) -> str:
-    """No number for so long, at least two minutes: the target is gone, or shows the series no more.
-    Prometheus notes that, and does not go on with the last number."""
+    """Builds a gap of at least two minutes, as when a target or series disappears. The stale
+    marker stops Prometheus from repeating the last value."""
     return f"stale _x{minutes - 1}"
 
 
 def climb(*parts: tuple[float, int], start: float = 0) -> str:
-    """A counter: how much more a minute and for how many minutes, one after the other."""
+    """Builds a counter's values from consecutive (increase per minute, minutes) pairs."""
     written: list[str] = []
     for more, minutes in parts:
         written.append(f"{start:g}+{more:g}x{minutes - 1}")

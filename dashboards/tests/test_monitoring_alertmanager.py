@@ -1,4 +1,4 @@
-"""Who is told of what, judged by a real Alertmanager with the configuration that we hand out."""
+"""Routing and inhibition in our example configuration, tested with a real Alertmanager."""
 
 import re
 import subprocess
@@ -52,7 +52,7 @@ def test_the_released_files_keep_their_severities_and_differ_in_nothing_else(nam
     assert renamed == (CONFIGURATION.parent / f"{name}-standard.yaml").read_text()
 
 
-def test_only_alerts_that_there_are_keep_others_back() -> None:
+def test_inhibit_rules_name_only_alerts_that_exist() -> None:
     _, _, rules = CONFIGURATION.read_text().partition("inhibit_rules:")
     named = set(re.findall(r"\b[A-Z][a-z]+(?:[A-Z][a-z]+)+\b", rules.partition("receivers:")[0]))
     assert named
@@ -68,7 +68,7 @@ def alertmanager(tmp_path: Path) -> Iterator[httpx.Client]:
         yield client
 
 
-def test_a_lost_majority_is_one_message_and_not_five(alertmanager: httpx.Client) -> None:
+def test_quorum_loss_inhibits_the_other_alerts_of_its_cluster(alertmanager: httpx.Client) -> None:
     bar = {"namespace": "bar", "barcluster": "night-owl"}
     fire = [
         {"alertname": "RaftNoLeader", "severity": "page", **bar},
@@ -78,7 +78,7 @@ def test_a_lost_majority_is_one_message_and_not_five(alertmanager: httpx.Client)
     ]
     alertmanager.post("/api/v2/alerts", json=[{"labels": labels} for labels in fire])
 
-    def told() -> set[str] | None:
+    def active_alerts() -> set[str] | None:
         alerts = alertmanager.get("/api/v2/alerts").json()
         states = {alert["status"]["state"] for alert in alerts}
         if len(alerts) < len(fire) or "unprocessed" in states:
@@ -90,6 +90,6 @@ def test_a_lost_majority_is_one_message_and_not_five(alertmanager: httpx.Client)
         }
 
     wait_until(
-        lambda: told() == {"RaftNoLeader night-owl", "MemberDown day"},
+        lambda: active_alerts() == {"RaftNoLeader night-owl", "MemberDown day"},
         what="the other alerts are kept back",
     )

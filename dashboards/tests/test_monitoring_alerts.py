@@ -1,4 +1,4 @@
-"""Every alert fires when it has to, stays quiet otherwise, and ends. Its own tools judge."""
+"""promtool checks that every alert fires when it must, stays quiet otherwise, and resolves."""
 
 import json
 import re
@@ -22,7 +22,7 @@ def test_prometheus_accepts_the_rules() -> None:
     assert "SUCCESS" in promtool("check", "rules", "--lint=all", "--lint-fatal", RULES)
 
 
-def test_the_generated_files_are_what_the_definitions_say() -> None:
+def test_generated_monitoring_files_are_up_to_date() -> None:
     differing = [
         name
         for name, text in generated_files().items()
@@ -31,7 +31,7 @@ def test_the_generated_files_are_what_the_definitions_say() -> None:
     assert not differing, "run `make dashboards`, and commit what it writes"
 
 
-def test_every_alert_is_rehearsed_from_its_beginning_to_its_end() -> None:
+def test_every_alert_has_a_scenario_in_which_it_is_quiet_fires_and_resolves() -> None:
     complete = {
         (rehearsal.alert, rehearsal.window)
         for rehearsal in REHEARSALS
@@ -42,7 +42,7 @@ def test_every_alert_is_rehearsed_from_its_beginning_to_its_end() -> None:
     assert {"1h", "6h", "1d", "3d"} <= {window for _, window in complete}
 
 
-def test_alerts_fire_and_end_as_rehearsed(tmp_path: Path) -> None:
+def test_alerts_fire_and_resolve_as_their_scenarios_specify(tmp_path: Path) -> None:
     for number, rehearsal in enumerate(REHEARSALS):
         document = {
             "rule_files": [f"rules-{number}.json"],
@@ -105,7 +105,7 @@ def test_a_notification_gives_the_first_step(
 
 
 @pytest.mark.parametrize("alert", ALERTS, ids=lambda alert: f"{alert.name}{alert.window}")
-def test_an_alert_says_what_its_reader_needs(alert: Alert) -> None:
+def test_alert_has_a_short_summary_a_description_and_a_delay_unless_it_pages(alert: Alert) -> None:
     assert len(alert.summary) <= 80, "a telephone shows no more"
     assert not alert.summary.endswith(".")
     assert alert.description.endswith(".")

@@ -1,4 +1,4 @@
-"""Rules that every board keeps, so that its reader finds an answer and not a riddle."""
+"""Layout and query conventions that every Grafana dashboard follows."""
 
 import json
 import re
@@ -18,12 +18,12 @@ from bitebyte_monitoring.panels import Board, Drawing, Panel
 
 PANELS = [panel for board in BOARDS for panel in board.panels]
 TITLE_CHARACTERS_MAX = 32
-"""At 390 px, beside the menu and the links."""
+"""The longest title that fits beside a panel's menu and links at 390 px."""
 QUERIES_MAX = 3
 OVERVIEW_PANELS_MAX = 12
-"""More do not fit on one screen."""
+"""More panels than this do not fit on one screen."""
 CHOICES_OF_BARS = ["namespace", "barcluster"]
-"""An operator is none of their members."""
+"""The variables of the operator's dashboard. It has no `instance`: an operator is not a member."""
 UNITS = {value for name, value in vars(units).items() if not name.startswith("_")}
 
 by_title = pytest.mark.parametrize("panel", PANELS, ids=lambda panel: panel.title)
@@ -35,7 +35,7 @@ def file_of(board: Board) -> dict[str, Any]:
 
 
 @by_board
-def test_a_board_cannot_be_edited_and_leads_to_the_others(board: Board) -> None:
+def test_dashboard_is_read_only_and_links_to_the_other_dashboards(board: Board) -> None:
     file = file_of(board)
     assert file["editable"] is False
     assert file["graphTooltip"] == 1, "the cross is on all panels at once"
@@ -52,7 +52,7 @@ def test_a_dashboard_opens_on_the_last_hour(board: Board) -> None:
 
 
 @by_board
-def test_a_board_lets_its_reader_choose(board: Board) -> None:
+def test_dashboard_has_multi_select_filter_variables(board: Board) -> None:
     variables = {variable["name"]: variable for variable in file_of(board)["templating"]["list"]}
     choices = ["namespace", "barcluster", "instance"] if board.job == NODES else CHOICES_OF_BARS
     assert list(variables) == ["datasource", *choices]
@@ -63,8 +63,9 @@ def test_a_board_lets_its_reader_choose(board: Board) -> None:
 
 
 @by_board
-def test_a_panel_for_one_moment_asks_for_now(board: Board) -> None:
-    """Of a time range Grafana shows the last number, however old: a dead leader still leads."""
+def test_stat_and_bar_gauge_panels_use_instant_queries(board: Board) -> None:
+    """With a range query, Grafana shows the last value however old, so a dead leader still
+    leads."""
     for panel in file_of(board)["panels"]:
         is_of_now = panel["type"] in {"stat", "bargauge"}
         for target in panel.get("targets", ()):
@@ -83,14 +84,14 @@ def test_an_unknown_value_is_shown_as_a_warning(panel: Panel) -> None:
 
 
 @by_board
-def test_a_rate_looks_back_for_two_minutes_at_least(board: Board) -> None:
-    """Four times this, by Grafana's rule: whoever scrapes once a minute has two numbers in it."""
+def test_dashboard_queries_have_a_minimum_interval_of_30_seconds(board: Board) -> None:
+    """Grafana's rate window is four intervals, which holds two samples at one scrape a minute."""
     for panel in file_of(board)["panels"]:
         assert {target["interval"] for target in panel.get("targets", ())} <= {"30s"}
 
 
 @by_board
-def test_every_panel_asks_the_chosen_prometheus(board: Board) -> None:
+def test_every_panel_uses_the_datasource_variable(board: Board) -> None:
     for panel in file_of(board)["panels"]:
         for target in panel.get("targets", ()):
             assert target["datasource"]["uid"] == panel["datasource"]["uid"] == "${datasource}"
@@ -107,7 +108,7 @@ def test_a_panel_with_a_runbook_gives_its_first_step_and_no_dead_link(board: Boa
             assert shown[panel.title]["description"].endswith(f"`{first.text}`\n\nRunbook: {path}")
 
 
-def test_boards_and_panels_have_names_of_their_own() -> None:
+def test_dashboard_uids_and_panel_titles_and_ids_are_unique() -> None:
     assert len({board.uid for board in BOARDS}) == len(BOARDS) == 5
     for board in BOARDS:
         titles = [panel.title for panel in board.panels]
@@ -121,7 +122,7 @@ def test_the_overview_fits_on_a_screen() -> None:
 
 
 @by_title
-def test_a_panel_says_what_it_answers(panel: Panel) -> None:
+def test_panel_has_a_short_title_a_description_a_unit_and_expectations(panel: Panel) -> None:
     assert len(panel.title) <= TITLE_CHARACTERS_MAX
     assert panel.question.endswith("?")
     assert panel.description.startswith(panel.question)
@@ -134,19 +135,19 @@ def test_a_panel_says_what_it_answers(panel: Panel) -> None:
 
 
 @by_title
-def test_a_panel_follows_the_zoom(panel: Panel) -> None:
-    """A fixed window shows gaps when it is too short, and lies when it is too long."""
+def test_panel_rate_windows_follow_the_selected_time_range(panel: Panel) -> None:
+    """A fixed window shows gaps if it is too short, and misleads if it is too long."""
     for query in panel.queries:
         for window in re.findall(r"(?:rate|increase)\([^[]*\[([^]]*)\]", query.expr):
             assert window in {"$__rate_interval", "$__range"}
 
 
 @by_title
-def test_a_panel_shows_only_ours(panel: Panel) -> None:
+def test_panel_queries_select_only_bitebyte_series(panel: Panel) -> None:
     for query in panel.queries:
         for series, matchers in re.findall(r"([\w:]+){([^}]*)}", query.expr):
             assert (
-                ":" in series  # kept by one of our rules
+                ":" in series  # One of our recording rules.
                 or f'job="{NODES}"' in matchers
                 or f'job="{OPERATORS}"' in matchers
                 or ("alertstate" in matchers)
@@ -157,8 +158,8 @@ def test_a_panel_shows_only_ours(panel: Panel) -> None:
     "expr",
     [query.expr for panel in PANELS for query in panel.queries] + [alert.expr for alert in ALERTS],
 )
-def test_nothing_is_divided_by_what_may_be_nought(expr: str) -> None:
-    """0 / 0 is NaN: a gap that looks like good news."""
+def test_every_division_by_a_rate_guards_against_zero(expr: str) -> None:
+    """0 / 0 is NaN, which shows as a gap that looks healthy."""
 
     def visit(part: promql.Expr) -> None:
         if isinstance(part, promql.BinaryExpr) and str(part.op) == "/":
@@ -168,8 +169,8 @@ def test_nothing_is_divided_by_what_may_be_nought(expr: str) -> None:
     promql.walk(promql.parse(re.sub(r"\$__\w+", "5m", expr)), visit)
 
 
-def test_every_file_is_one_of_a_board() -> None:
-    """One that is no longer made would be shipped for ever."""
+def test_every_dashboard_file_belongs_to_a_defined_dashboard() -> None:
+    """Otherwise the file of a removed dashboard would keep being shipped."""
     for folder in ("dashboards", "charts/bitebyte-operator/files/monitoring"):
         found = {path.stem for path in (REPOSITORY / folder).glob("*.json")}
         assert found == {board.uid for board in BOARDS}

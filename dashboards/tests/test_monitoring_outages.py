@@ -33,7 +33,7 @@ Values = list[float | None]
 
 @dataclass(frozen=True)
 class Failure:
-    """A rehearsal, at the first minute in which its alert must fire."""
+    """An alert's test scenario, at the first minute in which the alert must fire."""
 
     rehearsal: Rehearsal
 
@@ -135,7 +135,7 @@ def test_every_series_of_a_rule_has_one_source() -> None:
     assert sorted(declared) == sorted(read), "see series_sources.py"
 
 
-def test_every_alert_is_tested_here() -> None:
+def test_every_alert_has_a_firing_scenario_for_the_outage_tests() -> None:
     assert {one.rehearsal.alert for one in FAILURES} == {alert.name for alert in ALERTS}
 
 

@@ -20,9 +20,9 @@ pytestmark = pytest.mark.part("components")
 
 
 MINUTES = 70
-"""When somebody looks."""
+"""The minute at which the queries are evaluated."""
 VARIABLES = {"$__rate_interval": "2m", "$__range": "1h"}
-"""What Grafana puts in; all others are `.*`."""
+"""The values of Grafana's built-in variables. All other variables become `.*`."""
 
 HERE = 'namespace="bar",barcluster="night-owl"'
 TEST = 'namespace="test",barcluster="night-owl"'
@@ -34,15 +34,15 @@ BUCKET = "bitebyte_order_duration_seconds_bucket{%s}"
 
 
 @dataclass(frozen=True)
-class Glance:
-    """Somebody looks at a panel."""
+class PanelCase:
+    """The input series for one panel query, and the values that it must return."""
 
     about: str
     panel: Panel
     series: Mapping[str, str]
-    """By name and labels, `job` left out."""
+    """The values of each input series, keyed by name and labels without `job`."""
     shows: Mapping[str, float]
-    """Each line by its labels, again without `job`."""
+    """The expected value of each result series, keyed by its labels without `job`."""
     query: int = 0
     """The position of the query in the panel."""
 
@@ -52,7 +52,7 @@ def always(number: float) -> str:
 
 
 def died(number: float) -> str:
-    """A minute ago."""
+    """Returns a constant series that went stale a minute before the evaluation."""
     return f"{level((number, MINUTES - 1))} {gone(2)}"
 
 
@@ -77,8 +77,8 @@ def latencies(metric: str, labels: str = NODE) -> dict[str, str]:
 
 def known(
     panel: Panel, series: Mapping[str, str], shows: Mapping[str, float], query: int = 0
-) -> Glance:
-    return Glance("a known workload", panel, series, shows, query)
+) -> PanelCase:
+    return PanelCase("a known workload", panel, series, shows, query)
 
 
 def gauges(labels: str = NODE, **values: float) -> dict[str, str]:
@@ -162,7 +162,7 @@ WORKLOADS = (
         of_outcomes("bitebyte_webhook_attempts_total", refused=4),
         {'outcome="refused"': 4},
     ),
-    Glance("a member is dead", raft.ROLES, {f"up{{{NODE}}}": always(0)}, {NODE: 0}),
+    PanelCase("a member is dead", raft.ROLES, {f"up{{{NODE}}}": always(0)}, {NODE: 0}),
     known(raft.TERM, gauges(raft_term=7), {NODE: 7}),
     known(
         raft.LEADERLESS,
@@ -238,7 +238,7 @@ WORKLOADS = (
         {NODE: 0.05},
     ),
     *(
-        Glance(
+        PanelCase(
             about="two clusters have backups, and the store of a third has never worked",
             panel=panel,
             series={
@@ -293,15 +293,15 @@ WORKLOADS = (
     ),
 )
 
-GLANCES = (
+PANEL_CASES = (
     *WORKLOADS,
-    Glance(
+    PanelCase(
         about="the leader is dead",
         panel=overview.LEADER,
         series={'bitebyte_raft_is_leader{instance="node-1"}': died(1)},
         shows={},
     ),
-    Glance(
+    PanelCase(
         about="one of three members is dead",
         panel=overview.SERVING,
         series={
@@ -312,25 +312,25 @@ GLANCES = (
         },
         shows={"": 2},
     ),
-    Glance(
+    PanelCase(
         about="all members are dead",
         panel=overview.SERVING,
         series={'up{instance="node-1"}': always(0), 'bitebyte_ready{instance="node-1"}': died(1)},
         shows={"": 0},
     ),
-    Glance(
-        about="nobody looks at the members, so nobody knows",
+    PanelCase(
+        about="no member is scraped, so the value is unknown",
         panel=overview.SERVING,
         series={'up{instance="node-1"}': died(1), 'bitebyte_ready{instance="node-1"}': died(1)},
         shows={},
     ),
-    Glance(
+    PanelCase(
         about="there was an order an hour ago",
         panel=overview.DURATION,
         series={BUCKET % 'le="0.5"': always(1), BUCKET % 'le="+Inf"': always(1)},
         shows={},
     ),
-    Glance(
+    PanelCase(
         about="a busy bar whose second member was scraped earlier, and one that has just begun",
         panel=overview.LAG,
         series={
@@ -347,7 +347,7 @@ GLANCES = (
             f'{TEST},instance="night-owl-0"': 1,
         },
     ),
-    Glance(
+    PanelCase(
         about="plain processes, as in the demo",
         panel=overview.LAG,
         series={
@@ -358,8 +358,8 @@ GLANCES = (
         },
         shows={'instance="node-1"': 0, 'instance="node-2"': 5},
     ),
-    Glance(
-        about="members of one name lead one bar and follow in the other",
+    PanelCase(
+        about="members with the same name have different roles in two clusters",
         panel=raft.ROLES,
         series={
             f'bitebyte_raft_role{{{bar},instance="night-owl-0",role="{role}"}}': always(role == has)
@@ -368,8 +368,8 @@ GLANCES = (
         },
         shows={f'{HERE},instance="night-owl-0"': 3, f'{TEST},instance="night-owl-0"': 1},
     ),
-    Glance(
-        about="databases of members of one name",
+    PanelCase(
+        about="members with the same name in two clusters",
         panel=database.CONNECTIONS,
         series={
             f'bitebyte_pg_connections{{{HERE},instance="night-owl-0",state="idle"}}': always(25),
@@ -380,8 +380,8 @@ GLANCES = (
         shows={f'{HERE},instance="night-owl-0"': 0.25, f'{TEST},instance="night-owl-0"': 0.5},
     ),
     *(
-        Glance(
-            about="all members say the same of their bar, and bars add up",
+        PanelCase(
+            about="members of one cluster count once, and clusters are summed",
             panel=panel,
             series={
                 f'{metric}{{{HERE},instance="night-owl-0",{label}}}': always(3),
@@ -397,7 +397,7 @@ GLANCES = (
             (orders.UNNOTICED, "bitebyte_stock_alerts", 'state="open"'),
         )
     ),
-    Glance(
+    PanelCase(
         about="gin is low in one bar only",
         panel=orders.LOWEST,
         series={
@@ -408,7 +408,7 @@ GLANCES = (
         },
         shows={f"{HERE},{GIN}": 0.5, f"{TEST},{GIN}": 2},
     ),
-    Glance(
+    PanelCase(
         about="gin is ordered in one bar only",
         panel=orders.NEXT_OUT,
         series={
@@ -421,35 +421,37 @@ GLANCES = (
 
 
 def test_every_query_has_a_case_with_a_value() -> None:
-    checked = {(glance.panel.title, glance.query) for glance in GLANCES if glance.shows}
+    checked = {
+        (panel_case.panel.title, panel_case.query) for panel_case in PANEL_CASES if panel_case.shows
+    }
     panels = [panel for board in BOARDS for panel in board.panels]
     assert checked == {(panel.title, n) for panel in panels for n in range(len(panel.queries))}
 
 
 def test_panels_show_the_expected_values(tmp_path: Path) -> None:
-    document = {"evaluation_interval": "1m", "tests": list(map(_as_test, GLANCES))}
+    document = {"evaluation_interval": "1m", "tests": list(map(_as_test, PANEL_CASES))}
     (tmp_path / "test.json").write_text(json.dumps(document))
     promtool("test", "rules", tmp_path / "test.json")
 
 
 def test_the_lines_of_a_panel_have_different_legends() -> None:
-    for glance in GLANCES:
-        form = glance.panel.queries[glance.query].legend
-        legends = {_legend(form, labels) for labels in glance.shows}
-        assert len(legends) == len(glance.shows), glance.panel.title
+    for panel_case in PANEL_CASES:
+        form = panel_case.panel.queries[panel_case.query].legend
+        legends = {_legend(form, labels) for labels in panel_case.shows}
+        assert len(legends) == len(panel_case.shows), panel_case.panel.title
 
 
-def _as_test(glance: Glance) -> dict[str, object]:
-    [job] = (board.job for board in BOARDS if glance.panel in board.panels)
-    expr = f"round(max without (job) ({glance.panel.queries[glance.query].expr}), 0.001)"
+def _as_test(panel_case: PanelCase) -> dict[str, object]:
+    [job] = (board.job for board in BOARDS if panel_case.panel in board.panels)
+    expr = f"round(max without (job) ({panel_case.panel.queries[panel_case.query].expr}), 0.001)"
     for name, value in VARIABLES.items():
         expr = expr.replace(name, value)
     return {
-        "name": f"{glance.panel.title}: {glance.about}",
+        "name": f"{panel_case.panel.title}: {panel_case.about}",
         "interval": "1m",
         "input_series": [
             {"series": series.replace("{", f'{{job="{job}",'), "values": values}
-            for series, values in glance.series.items()
+            for series, values in panel_case.series.items()
         ],
         "promql_expr_test": [
             {
@@ -457,7 +459,7 @@ def _as_test(glance: Glance) -> dict[str, object]:
                 "eval_time": f"{MINUTES}m",
                 "exp_samples": [
                     {"labels": f"{{{labels}}}", "value": value}
-                    for labels, value in glance.shows.items()
+                    for labels, value in panel_case.shows.items()
                 ],
             }
         ],

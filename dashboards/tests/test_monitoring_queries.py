@@ -1,4 +1,4 @@
-"""Every query asks for what is there. Rename a metric, drop a label, and one of these fails."""
+"""Every query uses only existing metrics and labels, so renaming or dropping one fails a test."""
 
 import json
 import re
@@ -30,7 +30,9 @@ PANELS = [panel for board in BOARDS for panel in board.panels]
 
 
 @pytest.mark.parametrize("panel", PANELS, ids=lambda panel: panel.title)
-def test_a_panel_asks_for_what_the_catalogue_has(panel: Panel, known: dict[str, Known]) -> None:
+def test_panel_uses_only_catalogued_metrics_and_labels(
+    panel: Panel, known: dict[str, Known]
+) -> None:
     for query in panel.queries:
         labels = labels_of(query.expr, known)
         assert set(re.findall(r"{{(\w+)}}", query.legend)) <= labels, query
@@ -38,18 +40,22 @@ def test_a_panel_asks_for_what_the_catalogue_has(panel: Panel, known: dict[str, 
 
 
 @pytest.mark.parametrize("alert", ALERTS, ids=lambda alert: f"{alert.name}{alert.window}")
-def test_an_alert_asks_for_what_the_catalogue_has(alert: Alert, known: dict[str, Known]) -> None:
+def test_alert_uses_only_catalogued_metrics_and_labels(
+    alert: Alert, known: dict[str, Known]
+) -> None:
     labels = labels_of(alert.expr, known)
     assert set(re.findall(r"\$labels\.(\w+)", alert.summary + full_description(alert))) <= labels
 
 
-def test_the_lines_of_leader_changes_are_of_the_catalogue(known: dict[str, Known]) -> None:
+def test_leader_change_annotation_uses_only_catalogued_metrics(known: dict[str, Known]) -> None:
     assert labels_of(LEADER_CHANGES, known)
 
 
 @pytest.mark.parametrize("board", BOARDS, ids=lambda board: board.uid)
-def test_choices_are_labels_that_the_panels_ask_for(board: Board, known: dict[str, Known]) -> None:
-    """Else a reader who chooses a bar sees nothing of it."""
+def test_dashboard_variables_are_existing_labels_that_the_panels_filter_by(
+    board: Board, known: dict[str, Known]
+) -> None:
+    """Otherwise choosing a cluster in a dashboard would not show its data."""
     asked = "".join(query.expr for panel in board.panels for query in panel.queries)
     for variable in json.loads(board_json(board))["templating"]["list"]:
         if variable["type"] == "query":
@@ -59,7 +65,7 @@ def test_choices_are_labels_that_the_panels_ask_for(board: Board, known: dict[st
             assert f'{called[2]}=~"${variable["name"]}"' in asked
 
 
-def test_only_histograms_with_exemplars_are_asked_for_them(known: dict[str, Known]) -> None:
+def test_panels_request_exemplars_only_from_metrics_that_have_them(known: dict[str, Known]) -> None:
     asked = [query for panel in PANELS for query in panel.queries if query.has_exemplars]
     assert asked
     for query in asked:
@@ -78,22 +84,20 @@ def every_query() -> list[str]:
     return shown + [rule.expr for group in GROUPS for rule in group.rules]
 
 
-def test_a_renamed_metric_is_noticed(known: dict[str, Known]) -> None:
-    """Whatever series of the catalogue is in use."""
+def test_query_check_fails_if_any_used_metric_is_renamed(known: dict[str, Known]) -> None:
     for name in {name for query in every_query() for name in series_of(query)}:
         without = {other: series for other, series in known.items() if other != name}
-        assert not all(is_right(query, without) for query in every_query()), name
+        assert not all(is_valid(query, without) for query in every_query()), name
 
 
-def test_a_dropped_label_is_noticed(known: dict[str, Known]) -> None:
-    """Of those that a query names."""
+def test_query_check_fails_if_a_used_label_is_dropped(known: dict[str, Known]) -> None:
     dropped = {**known, "bitebyte_orders_total": Known("counter")}
     wrong = Query('sum by (outcome) (rate(bitebyte_orders_total{job="bitebyte"}[5m]))')
-    assert is_right(wrong.expr, known)
-    assert not is_right(wrong.expr, dropped)
+    assert is_valid(wrong.expr, known)
+    assert not is_valid(wrong.expr, dropped)
 
 
-def is_right(query: str, known: dict[str, Known]) -> bool:
+def is_valid(query: str, known: dict[str, Known]) -> bool:
     try:
         labels_of(query, known)
     except WrongQuery:

@@ -80,7 +80,7 @@ def wait_for_series(node: NodeProcess, names: frozenset[str]) -> dict[str, float
     )
 
 
-def test_a_node_that_starts_without_its_database_says_so(tmp_path: Path) -> None:
+def test_node_that_starts_without_its_database_exports_outage_metrics(tmp_path: Path) -> None:
     (tmp_path / "dsn").write_text(f"postgresql://bitebyte@/postgres?host={tmp_path}")
     with running_node(tmp_path, "--database-dsn-file", str(tmp_path / "dsn")) as node:
         found = wait_for_series(node, PROCESS.series)

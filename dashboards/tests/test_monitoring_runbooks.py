@@ -1,4 +1,4 @@
-"""Every alert has its page, and every page says something that can be typed."""
+"""Every alert has a runbook, and every runbook has commands that an operator can run."""
 
 import re
 from pathlib import Path
@@ -19,12 +19,12 @@ FROM_LABELS = {"NAMESPACE", "CLUSTER", "POD"}
 by_page = pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
 
 
-def test_every_alert_has_a_page_and_every_page_an_alert() -> None:
+def test_every_alert_has_a_runbook_and_every_runbook_an_alert() -> None:
     assert {page.stem for page in PAGES} == {alert.name for alert in ALERTS}
 
 
 @by_page
-def test_a_page_has_its_five_parts(page: Path) -> None:
+def test_runbook_has_all_five_sections(page: Path) -> None:
     text = page.read_text()
     assert text.startswith(f"# {page.stem}\n")
     assert re.findall(r"^## (.*)$", text, re.MULTILINE) == SECTIONS
@@ -46,7 +46,7 @@ def test_mitigation_starts_with_kubernetes_if_it_has_commands(page: Path) -> Non
 
 
 @by_page
-def test_a_page_says_how_to_set_its_variables(page: Path) -> None:
+def test_runbook_explains_how_to_set_its_shell_variables(page: Path) -> None:
     used = {name for one in commands(page) for name in re.findall(r"\$(\w+)", one.text)}
     text = page.read_text()
     if used & FROM_LABELS:
@@ -80,7 +80,7 @@ def test_log_searches_name_events_that_are_logged() -> None:
 
 
 @by_page
-def test_a_page_names_panels_that_there_are(page: Path) -> None:
+def test_runbook_names_only_panels_that_exist(page: Path) -> None:
     titles = {panel.title for board in BOARDS for panel in board.panels}
     prose = re.sub(r"```.*?```", "", page.read_text(), flags=re.DOTALL)
     named = {" ".join(name.split()) for name in re.findall(r'"([^"]+)"', prose)}
@@ -88,6 +88,6 @@ def test_a_page_names_panels_that_there_are(page: Path) -> None:
 
 
 @by_page
-def test_links_of_a_page_lead_somewhere(page: Path) -> None:
+def test_runbook_links_resolve(page: Path) -> None:
     for target in re.findall(r"\]\(([^)#]+)[^)]*\)", page.read_text()):
         assert (page.parent / target).exists(), target
