@@ -1,4 +1,4 @@
-"""What every suite shares."""
+"""Pytest settings and hooks for all test suites."""
 
 import contextlib
 import functools
@@ -20,35 +20,35 @@ from bitebyte_e2e.waiting import DEADLINE_S
 
 MEMORY_DISK = "/dev/shm"
 MEMORY_DISK_FREE_BYTES_MIN = 8 * 2**30
-"""Databases of the largest suite take half of that at once."""
+"""The largest suite's databases use half of this at their peak."""
 
 
 @pytest.hookimpl(tryfirst=True)  # Before pytest-timeout reads its option.
 def pytest_configure(config: pytest.Config) -> None:
-    """Temporary folders are in memory where there is room: the databases of the tests have fsync
-    on, and a disk that others use too would decide how long they take. PYTEST_DEBUG_TEMPROOT,
-    pytest's own setting, puts them elsewhere."""
+    """Puts temporary folders on a RAM disk if it has room. The test databases use fsync, so a
+    shared disk would decide how long tests take. Set pytest's PYTEST_DEBUG_TEMPROOT to override
+    this."""
     if "PYTEST_DEBUG_TEMPROOT" not in os.environ and _has_room(MEMORY_DISK):
         os.environ["PYTEST_DEBUG_TEMPROOT"] = MEMORY_DISK
-    # No node of a test may reach the public ntfy server. Tests of phone alerts name their own.
+    # Test nodes must not reach the public ntfy server. Phone alert tests configure their own.
     os.environ["BITEBYTE_NTFY_SERVER"] = "off"
     httpx._transports.default.create_ssl_context = _client_ssl_context
     _replace_default_timeouts(config)
-    # As in a node: with the default threshold, the collector takes a fifth of the time.
+    # Use the node's GC threshold. With the default, garbage collection takes a fifth of the time.
     gc.set_threshold(50_000, 20, 100)
 
 
 def pytest_collection_finish() -> None:
-    """Modules and collected tests live until the end. Scanning them again and again costs CPU, and
-    pauses the members that run in this process."""
+    """Freezes modules and collected tests, which live until the end. Rescanning them in each
+    garbage collection costs CPU and pauses the members that run in this process."""
     gc.collect()
     gc.freeze()
 
 
 def _replace_default_timeouts(config: pytest.Config) -> None:
-    """The libraries' defaults would fail a test because the machine is slow."""
+    """Raises the libraries' default timeouts, which would fail tests on a slow machine."""
     if config.option.timeout is None:
-        # Longer than a single wait, whose failure says what it waited for.
+        # This outlasts a single wait, whose own failure message is more useful.
         config.option.timeout = 3 * DEADLINE_S
     vars(httpx._config.DEFAULT_TIMEOUT_CONFIG).update(httpx.Timeout(DEADLINE_S).as_dict())
     with contextlib.suppress(ImportError):  # The operator's tests also run without the node.
@@ -63,7 +63,7 @@ def _replace_default_timeouts(config: pytest.Config) -> None:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call() -> Generator[None]:
-    """Fails a test during which a node died, also if the test has failed on the outage."""
+    """Fails a test during which a node died, even if the outage has already failed it."""
     try:
         return (yield)
     finally:

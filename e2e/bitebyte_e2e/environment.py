@@ -1,4 +1,4 @@
-"""The environment of the programs that the suites start."""
+"""Builds the environment variables for the subprocesses that tests start."""
 
 import os
 from pathlib import Path
@@ -8,11 +8,13 @@ _OF_MAKE = ("MAKEFLAGS", "MAKELEVEL", "MFLAGS")
 
 
 def child_environment() -> dict[str, str]:
-    """Ours, with compiled bytecode kept in the build folder even where writing it is switched
-    off. Without it each of the many starts compiles every imported module anew: 1.7 s of CPU for
-    1,700 of them, and 8 instead of 2.3 s until a killed node is back under load.
+    """Returns this process's environment, with bytecode caching enabled and make's variables
+    removed.
 
-    A `make` inside does what it does for a person: nothing comes from the `make` that runs us."""
+    Without the cache, each start recompiles 1,700 modules, which takes 1.7 s of CPU. Under load,
+    a killed node then needs 8 s instead of 2.3 s to return. Without make's variables, a nested
+    `make` behaves as it does for a user.
+    """
     environment = {name: value for name, value in os.environ.items() if name not in _OF_MAKE}
     environment.pop("PYTHONDONTWRITEBYTECODE", None)
     environment["PYTHONPYCACHEPREFIX"] = str(_BYTECODE_DIR)

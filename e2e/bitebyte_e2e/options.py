@@ -4,7 +4,7 @@ import argparse
 
 
 def positive(text: str) -> int:
-    """A whole number from 1."""
+    """Parses an integer that is at least 1."""
     if not text.isdecimal() or int(text) < 1:
         raise argparse.ArgumentTypeError(f"{text!r} is not a whole number from 1")
     return int(text)

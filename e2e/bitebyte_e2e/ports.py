@@ -8,18 +8,18 @@ from collections.abc import Collection
 
 _PORT_MIN = 20000
 _PORT_MAX = 32000
-"""Below Linux' ephemeral range (from 32768): while a node is down, no outgoing connection of
-another process can take its port."""
+"""The range is below Linux's ephemeral ports (from 32768), so that no outgoing connection can
+take the port of a node that is down."""
 
 _TEST_PROCESSES_MAX = 4
 
 _recent = deque[int](maxlen=500)
-"""The last ports returned. They look free until their server starts."""
+"""The most recently returned ports, which look free until their server starts."""
 
 
 def free_ports(count: int, *, besides: Collection[int] = ()) -> list[int]:
-    """`count` different ports that nothing listens on right now, and that are none of `besides`:
-    those of servers that are yet to start, or are down for a while."""
+    """Returns `count` distinct free ports. Pass the ports of servers that are down or not yet
+    started as `besides`."""
     port_min, port_max = _own_range()
     found: list[int] = []
     for _ in range(1000):
@@ -33,7 +33,7 @@ def free_ports(count: int, *, besides: Collection[int] = ()) -> list[int]:
 
 
 def free_port_block(count: int) -> int:
-    """The first of `count` consecutive free ports."""
+    """Returns the first of `count` consecutive free ports."""
     port_min, port_max = _own_range()
     for _ in range(1000):
         first = random.randint(port_min, port_max - count)
@@ -43,8 +43,8 @@ def free_port_block(count: int) -> int:
 
 
 def _own_range() -> tuple[int, int]:
-    """First and last port for this process: of several test processes, none may take the port of a
-    node that another has just killed."""
+    """Returns this test process's first and last port. The ranges are disjoint, so that no
+    process takes the port of a node that another has just killed."""
     number = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))
     size = (_PORT_MAX - _PORT_MIN) // _TEST_PROCESSES_MAX
     first = _PORT_MIN + number % _TEST_PROCESSES_MAX * size
@@ -52,7 +52,7 @@ def _own_range() -> tuple[int, int]:
 
 
 def is_free(port: int) -> bool:
-    """Whether a server could listen on 127.0.0.1:`port` now."""
+    """Returns whether a server could listen on 127.0.0.1:`port` now."""
     with socket.socket(socket.AF_INET, socket.SOCK_STREAM) as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:

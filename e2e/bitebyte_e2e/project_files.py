@@ -1,4 +1,4 @@
-"""The files of a checkout, found without git: `make test` also runs in a source archive."""
+"""Lists a checkout's files without git, because `make test` also runs in a source archive."""
 
 import os
 from collections.abc import Iterator
@@ -8,7 +8,7 @@ from pathspec import GitIgnoreSpec
 
 
 def project_files(root: Path) -> Iterator[Path]:
-    """Every file that the top-level `.gitignore` does not exclude, relative to `root`."""
+    """Yields every file that the top-level `.gitignore` does not exclude, relative to `root`."""
     ignored = GitIgnoreSpec.from_lines([".git", *(root / ".gitignore").read_text().splitlines()])
     for parent, folders, files in os.walk(root):
         here = Path(parent).relative_to(root)

@@ -1,4 +1,4 @@
-"""Git in a repository that a test has made, independent of the user's configuration."""
+"""Runs git in a test's own repository, independently of the user's configuration."""
 
 import os
 import subprocess
@@ -16,6 +16,6 @@ def git(folder: Path, *arguments: str, date: str = "") -> str:
 
 
 def commit_all(folder: Path, *, date: str = "") -> None:
-    """Commits whatever is in `folder`, even if nothing has changed."""
+    """Commits all files in `folder`, even if nothing has changed."""
     git(folder, "add", "--all")
     git(folder, "commit", "--quiet", "--allow-empty", "--message=test", date=date)

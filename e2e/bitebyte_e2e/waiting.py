@@ -1,4 +1,4 @@
-"""Waiting for a condition, always with a deadline and a name."""
+"""Waits for conditions, always with a deadline and a description for the failure message."""
 
 import os
 import threading
@@ -17,11 +17,11 @@ NEVER_S = 10 * DEADLINE_S
 hangs, which proves "at once" without measuring time."""
 
 _POLL_PAUSE_S = 0.05
-"""Short against an election timeout (0.6 s), long enough to leave the CPU to the nodes."""
+"""This is short compared with an election timeout (0.6 s), but leaves the CPU to the nodes."""
 
 
 class WaitExpired(AssertionError):
-    """What was waited for did not happen in time; the text says what it was."""
+    """A condition did not become true in time. The message describes the condition."""
 
 
 def wait_until(

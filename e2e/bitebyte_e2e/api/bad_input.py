@@ -33,7 +33,7 @@ BAD_EMAILS = ("", "x", "@", "a@", "a b@c.example", "a@b@c.example", "x" * 300 + 
 
 @dataclass(frozen=True)
 class BadBody:
-    """A body and why it must be refused."""
+    """An invalid request body, and the reason why the API must reject it."""
 
     why: str
     content: bytes
@@ -41,7 +41,7 @@ class BadBody:
 
 
 def broken_bodies(good: dict[str, Any]) -> Iterator[BadBody]:
-    """Bodies that are no JSON object of the known fields at all."""
+    """Yields bodies that are malformed as a whole, such as invalid JSON or an unknown field."""
     text = json.dumps(good)
     first = next(iter(good))
     yield BadBody("no body", b"")
@@ -65,7 +65,7 @@ def broken_bodies(good: dict[str, Any]) -> Iterator[BadBody]:
 
 
 def bad_fields(good: dict[str, Any]) -> Iterator[BadBody]:
-    """The good body with one value, at any depth, that its field cannot have."""
+    """Yields copies of the valid body, each with one invalid value at any depth."""
     for path, value in _leaves(good):
         for bad in _bad_values(path[-1], value):
             where = "/".join(str(part) for part in path)
@@ -74,7 +74,7 @@ def bad_fields(good: dict[str, Any]) -> Iterator[BadBody]:
 
 
 def missing_fields(good: dict[str, Any], optional: frozenset[str]) -> Iterator[BadBody]:
-    """The good body without one of the fields that it needs."""
+    """Yields copies of the valid body, each without one required field."""
     for name in good:
         if name not in optional:
             body = {key: value for key, value in good.items() if key != name}
@@ -85,7 +85,7 @@ Path = tuple[str | int, ...]
 
 
 def _leaves(value: Any, path: Path = ()) -> Iterator[tuple[Path, Any]]:
-    """Every value below the top, containers included."""
+    """Yields every nested value with its path, including lists and objects."""
     if path:
         yield path, value
     if isinstance(value, dict):

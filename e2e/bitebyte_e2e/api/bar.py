@@ -10,20 +10,20 @@ from decimal import Decimal
 from bitebyte_e2e.api.client import Client, Json
 
 PASSWORD = "stirred-not-shaken-71"
-"""Of every account that the suites register."""
+"""The password of every account that the tests register."""
 
 _BASE_PER_UNIT = {"ml": 1000, "piece": 1000, "dash": 900}
-"""µl per ml, thousandths per piece. Dashes are only used for what is not counted."""
+"""Base units per unit: µl per ml, thousandths per piece. Only untracked ingredients use dashes."""
 
 
 @dataclass(frozen=True)
 class IngredientPlan:
-    """An ingredient, and how much of it is delivered before the first order."""
+    """An ingredient to create, with its initial stock."""
 
     name: str
     unit: str
     initial: str
-    """Decimal, in `unit`; ignored unless `tracking` is `exact`."""
+    """The initial stock as a decimal in `unit`. It is ignored unless `tracking` is `exact`."""
     threshold: str
     tracking: str = "exact"
 
@@ -34,7 +34,7 @@ class IngredientPlan:
 
 @dataclass(frozen=True)
 class ProductPlan:
-    """A drink; the recipe maps an ingredient's name to its amount in that ingredient's unit."""
+    """A drink to create. Its recipe maps ingredient names to amounts in each ingredient's unit."""
 
     name: str
     section: str
@@ -44,19 +44,19 @@ class ProductPlan:
 
 @dataclass(frozen=True)
 class Bar:
-    """The bar as it was set up through the API."""
+    """The ids, stock and prices of a bar that `open_bar` created."""
 
     id: str
     slug: str
     merchant_email: str
     products: dict[str, str]
-    """Product id by name."""
+    """Maps product names to ids."""
     ingredients: dict[str, str]
-    """Ingredient id by name."""
+    """Maps ingredient names to ids."""
     initial_base: dict[str, int]
-    """Delivered of each counted ingredient, by ingredient id."""
+    """Maps each tracked ingredient's id to its initial stock."""
     demand_base: dict[str, dict[str, int]]
-    """By product id: what one serving takes of each counted ingredient id."""
+    """Maps each product id to the amount of each tracked ingredient in one serving."""
     prices_minor: dict[str, int]
 
 
@@ -74,7 +74,7 @@ INGREDIENTS = (
     IngredientPlan("Mint", "piece", "60000", "20"),
     IngredientPlan("Soda", "ml", "0", "0", tracking="ample"),
 )
-"""Egg white, aged rum and violet liqueur run out during a load, so that orders are refused."""
+"""Egg white, aged rum and violet liqueur run out under load, so that some orders are refused."""
 
 PRODUCTS = (
     ProductPlan(
@@ -118,7 +118,8 @@ PRODUCTS = (
 
 
 def zone_at_noon() -> str:
-    """Where no business day ends during the round, which would begin the order numbers anew."""
+    """Returns a time zone where it is about noon, so that no new business day restarts the order
+    numbers during a test."""
     return f"Etc/GMT{time.gmtime().tm_hour - 12:+}"
 
 
@@ -132,7 +133,8 @@ def open_bar(
     email: str = "",
     password: str = PASSWORD,
 ) -> Bar:
-    """Signs `merchant` in as `email`, or as a new merchant, and sets the bar up and stocks it."""
+    """Creates and stocks a bar. Signs `merchant` in as `email`, or as a new account if it is
+    empty."""
     if not email:
         email = f"owner@{slug}.example"
         merchant.register(
@@ -185,7 +187,7 @@ def _product_body(plan: ProductPlan, ids: dict[str, str], units: dict[str, str])
 
 
 def register_customers(client: Client, *, slug: str, count: int) -> list[str]:
-    """Registers `count` customers and signs each in; their tokens."""
+    """Registers and signs in `count` customers, and returns their tokens."""
     tokens: list[str] = []
     for number in range(count):
         email = f"guest-{number}@{slug}.example"

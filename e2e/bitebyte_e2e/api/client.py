@@ -20,22 +20,20 @@ Json = dict[str, Any]
 
 @dataclass(frozen=True)
 class ApiResponse:
-    """An HTTP answer, read to its end."""
-
     status: int
     headers: httpx.Headers
     content: bytes
     body: Any
-    """The decoded JSON; None where there is none."""
+    """The decoded JSON body, or None if the response has none."""
 
     @property
     def code(self) -> str | None:
-        """The stable code of a problem, or None."""
+        """The error code of a problem response, or None."""
         return self.body.get("code") if isinstance(self.body, dict) else None
 
     @property
     def index(self) -> int | None:
-        """The log position that the answer reflects."""
+        """The log index that the response reflects."""
         value = self.headers.get("BiteByte-Index")
         return int(value) if value is not None else None
 
@@ -45,15 +43,14 @@ class ApiResponse:
 
 
 class UnexpectedResponse(AssertionError):
-    """The server answered something that this step cannot go on with."""
+    """The response had a different status code than the caller required."""
 
 
 class Client:
-    """One person (or nobody) talking to one node at a time; `base_url` may be changed.
-    Signs in with bearer tokens and keeps no cookies. With a `host`, every request is for that name,
-    whatever the address in `base_url`: an ingress goes by it.
+    """An API client for one user, signed in or anonymous. Change `base_url` to use another node.
 
-    For use from one thread. Close it, or use it in a `with`.
+    It uses bearer tokens and keeps no cookies. `host` overrides the Host header, which an
+    ingress routes by. It is not thread-safe. Close it, or use it as a context manager.
     """
 
     def __init__(
@@ -90,7 +87,8 @@ class Client:
         params: dict[str, str] | None = None,
         base_url: str | None = None,
     ) -> ApiResponse:
-        """One request, one answer, whatever its status. Raises httpx.TransportError."""
+        """Sends one request and returns the response, whatever its status. Raises
+        httpx.TransportError."""
         sent = httpx.Headers({} if self._host is None else {"Host": self._host})
         if self.min_index:
             sent["BiteByte-Min-Index"] = str(self.min_index)
@@ -106,7 +104,7 @@ class Client:
             headers=sent,
             params=params,
         )
-        self._http.cookies.clear()  # the token is all that this client is known by
+        self._http.cookies.clear()  # Only the token may identify this client.
         is_json = "json" in response.headers.get("Content-Type", "") and response.content
         answer = ApiResponse(
             response.status_code,
@@ -118,7 +116,7 @@ class Client:
         return answer
 
     def expect(self, status: int, method: str, path: str, **request: Any) -> Any:
-        """The decoded body of an answer that must have this status; UnexpectedAnswer if not."""
+        """Returns the decoded response body. Raises UnexpectedResponse for any other status."""
         answer = self.request(method, path, **request)
         if answer.status != status:
             raise UnexpectedResponse(
@@ -131,7 +129,7 @@ class Client:
         return self.expect(201, "POST", "/accounts", json=body)
 
     def sign_in(self, *, email: str, password: str) -> Json:
-        """Opens a session and uses its token from here on."""
+        """Opens a session, whose token all later requests use."""
         session = self.expect(201, "POST", "/session", json={"email": email, "password": password})
         self.token = session["token"]
         return session
@@ -179,7 +177,7 @@ class Client:
         )
 
     def every(self, path: str, **params: str) -> Iterator[Json]:
-        """All items of a list, page by page."""
+        """Yields all items of a paginated list."""
         cursor: str | None = None
         while True:
             page_params = {"limit": str(PAGE_LIMIT)} | params

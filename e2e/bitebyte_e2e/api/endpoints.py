@@ -12,7 +12,7 @@ from bitebyte_e2e.api.bar import PASSWORD
 
 @dataclass(frozen=True)
 class Endpoint:
-    """A call with a good body; `{...}` in the path is filled from the evening."""
+    """An endpoint with a valid body. The test fills in the path's `{...}` placeholders."""
 
     method: str
     path: str
@@ -121,4 +121,4 @@ ENDPOINTS = (
         headers={"If-Match": '"1"'},
     ),
 )
-"""`INGREDIENT` and `PRODUCT` stand for ids that only a running bar has."""
+"""`INGREDIENT` and `PRODUCT` are placeholders for ids that are known only at run time."""

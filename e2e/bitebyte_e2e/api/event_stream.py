@@ -1,4 +1,4 @@
-"""Reading a server-sent event stream (HTML standard, section 9.2), with a deadline."""
+"""Reads a server-sent event stream (HTML standard, section 9.2) with a deadline."""
 
 import json
 import time
@@ -14,7 +14,7 @@ from bitebyte_e2e.waiting import DEADLINE_S
 
 @dataclass(frozen=True)
 class StreamEvent:
-    """One event. `id` is the last id seen so far, as a browser would send it on reconnecting."""
+    """A server-sent event. `id` is the last id seen, which a browser would send to reconnect."""
 
     kind: str
     id: str
@@ -29,7 +29,8 @@ def open_events(
     last_event_id: str | None = None,
     timeout: httpx.Timeout | float = DEADLINE_S,
 ) -> Generator[Iterator[StreamEvent]]:
-    """The events of `url` as they come. Raises httpx errors; AssertionError if refused."""
+    """Yields an iterator over the stream's events. Raises httpx errors, or AssertionError for an
+    error response."""
     headers = {"Authorization": f"Bearer {token}", "Accept": "text/event-stream"}
     if last_event_id is not None:
         headers["Last-Event-ID"] = last_event_id
@@ -60,7 +61,7 @@ def _parse(lines: Iterator[str], last_id: str) -> Iterator[StreamEvent]:
 def wait_event(
     events: Iterator[StreamEvent], kind: str, *, timeout_s: float = DEADLINE_S
 ) -> StreamEvent:
-    """The next event of that kind; AssertionError if others came for `timeout_s`."""
+    """Returns the next event of this kind. Fails if only other events arrive for `timeout_s`."""
     deadline = time.monotonic() + timeout_s
     for event in events:
         if event.kind == kind:

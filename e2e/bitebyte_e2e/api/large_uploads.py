@@ -23,7 +23,7 @@ def check_large_uploads(owner: Client, bar: Bar) -> None:
     jpeg, csv = {"Content-Type": "image/jpeg"}, {"Content-Type": "text/csv"}
     owner.expect(200, "PUT", product, content=photograph.getvalue(), headers=jpeg)
     owner.expect(201, "POST", f"/bars/{bar.id}/menu-imports", content=menu, headers=csv)
-    # Who sends too much is told so by the product.
+    # The 413 for an oversized body must come from BiteByte and not from the proxy.
     too_large = photograph.getvalue().ljust(10 * MIB + 1, b"\0")
     refused = owner.request("PUT", product, content=too_large, headers=jpeg)
     assert (refused.status, refused.code) == (413, "body_too_large")

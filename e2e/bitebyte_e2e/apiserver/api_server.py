@@ -40,7 +40,7 @@ rules:
 
 
 class ApiError(Exception):
-    """The API server said no."""
+    """An error response from the API server."""
 
     def __init__(self, status: int, reason: str, message: str) -> None:
         self.status = status
@@ -51,14 +51,14 @@ class ApiError(Exception):
 
 @dataclass(frozen=True)
 class Credentials:
-    """A client certificate: the common name is the user, the organisations are groups."""
+    """A client certificate. Its common name is the user, and its organisations are the groups."""
 
     certificate_file: Path
     key_file: Path
 
 
 class ApiServer:
-    """A running API server. Calls are made as an administrator, unless told otherwise."""
+    """A running API server. Requests are made as an administrator by default."""
 
     def __init__(
         self, url: str, folder: Path, authority: "CertificateAuthority", etcd_url: str
@@ -73,7 +73,6 @@ class ApiServer:
     def client(
         self, user: str = "admin", groups: tuple[str, ...] = ("system:masters",)
     ) -> httpx.Client:
-        """Calls as that user."""
         known = self._clients.get(user)
         if known is None:
             credentials = self.credentials(user, groups)
@@ -86,11 +85,10 @@ class ApiServer:
         return known
 
     def credentials(self, user: str, groups: tuple[str, ...] = ()) -> Credentials:
-        """A certificate for that user, made at the first call."""
+        """Returns the user's certificate, which is issued on first use."""
         return self.authority.leaf(user, groups)
 
     def kubeconfig(self, user: str, groups: tuple[str, ...] = (), namespace: str = "") -> Path:
-        """A kubeconfig file for that user."""
         credentials = self.credentials(user, groups)
         path = self.folder / f"{_file_name(user)}.kubeconfig"
         cluster = {
@@ -126,7 +124,7 @@ class ApiServer:
         content_type: str = "application/json",
         **query: str,
     ) -> dict[str, Any]:
-        """The answer's object. Raises Refusal."""
+        """Sends a request and returns the decoded response. Raises ApiError."""
         client = self.client() if user is None else self.client(user, _groups_of(user))
         text = yaml.dump(body, Dumper=yaml.CSafeDumper) if content_type.endswith("yaml") else None
         answer = client.request(
@@ -146,7 +144,6 @@ class ApiServer:
     def apply(
         self, path: str, manifest: Mapping[str, Any], *, manager: str = "test", **options: str
     ) -> dict[str, Any]:
-        """Server-side apply."""
         return self.call(
             "PATCH",
             path,
@@ -158,7 +155,6 @@ class ApiServer:
         )
 
     def find(self, path: str) -> dict[str, Any] | None:
-        """The object at `path`, or None."""
         try:
             return self.call("GET", path)
         except ApiError as error:
@@ -167,22 +163,19 @@ class ApiServer:
             raise
 
     def forget_before(self, resource_version: str) -> None:
-        """Compacts etcd, as happens every five minutes: older lists and watches of ConfigMaps
-        expire. Other kinds are still served from a cache."""
+        """Compacts etcd, as Kubernetes does every five minutes. Older lists and watches of
+        ConfigMaps then expire. Other kinds are still served from the watch cache."""
         asked = {"revision": resource_version}
         httpx.post(
             f"{self._etcd_url}/v3/kv/compaction", json=asked, timeout=DEADLINE_S
         ).raise_for_status()
 
     def close(self) -> None:
-        """Closes the connections."""
         for client in self._clients.values():
             client.close()
 
 
 class CertificateAuthority:
-    """The certificate authority of one API server."""
-
     def __init__(self, folder: Path) -> None:
         self._folder = folder
         self._key = ec.generate_private_key(ec.SECP256R1())
@@ -196,7 +189,7 @@ class CertificateAuthority:
         self.certificate_file.write_bytes(built.public_bytes(serialization.Encoding.PEM))
 
     def leaf(self, user: str, groups: tuple[str, ...] = ()) -> Credentials:
-        """A certificate for client and server, also good for 127.0.0.1."""
+        """Returns the files of a client and server certificate that is valid for 127.0.0.1."""
         made = Credentials(
             self._folder / f"{_file_name(user)}.crt", self._folder / f"{_file_name(user)}.key"
         )
@@ -214,7 +207,7 @@ class CertificateAuthority:
         end: datetime.datetime | None = None,
         address: str = "127.0.0.1",
     ) -> tuple[bytes, bytes]:
-        """A new certificate and its key, in PEM."""
+        """Issues a certificate, and returns it with its key in PEM format."""
         key = ec.generate_private_key(ec.SECP256R1())
         attributes = [x509.NameAttribute(NameOID.ORGANIZATION_NAME, group) for group in groups]
         attributes.append(x509.NameAttribute(NameOID.COMMON_NAME, user))
@@ -249,8 +242,8 @@ class CertificateAuthority:
 
 @contextlib.contextmanager
 def running_api_server(folder: Path, programs: Mapping[str, Path]) -> Generator[ApiServer]:
-    """etcd and an API server for the length of the context; logs are in `folder`. `programs` are
-    those of the cluster's level `apiserver`."""
+    """Runs etcd and an API server, with their logs in `folder`. `programs` holds the binaries of
+    the test cluster's `apiserver` level."""
     authority = CertificateAuthority(folder)
     etcd_client, etcd_peer, port = free_ports(3)
     with contextlib.ExitStack() as stack:
@@ -311,14 +304,14 @@ def _api_server_options(
         f"--service-account-key-file={token_key}",
         f"--service-account-signing-key-file={token_key}",
         "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
-        # Nobody makes the default ServiceAccounts that this one would ask for.
+        # No controller creates the default ServiceAccounts that this plugin requires.
         "--disable-admission-plugins=ServiceAccount",
         "--watch-cache-sizes=configmaps#0",  # see `forget_before`
         "--endpoint-reconciler-type=none",
         f"--audit-policy-file={policy}",
         f"--audit-log-path={folder / 'audit.log'}",
         "--audit-log-mode=blocking",
-        "--audit-log-maxsize=100000",  # MB: tests count its lines, so it is never rotated
+        "--audit-log-maxsize=100000",  # In MB. Tests count its lines, so it must not rotate.
     ]
 
 
@@ -346,12 +339,12 @@ def _running(log_file: Path, command: list[str | Path]) -> Generator["subprocess
     try:
         yield process
     finally:
-        process.kill()  # its data is thrown away, and a graceful shutdown takes seconds
+        process.kill()  # Its data is discarded, and a graceful shutdown takes seconds.
         process.wait()
 
 
 def _groups_of(user: str) -> tuple[str, ...]:
-    """The groups that a ServiceAccount is in by its name."""
+    """Returns the groups that Kubernetes derives from a ServiceAccount's user name."""
     if not user.startswith("system:serviceaccount:"):
         return ()
     namespace = user.split(":")[2]

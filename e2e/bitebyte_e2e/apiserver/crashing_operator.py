@@ -27,7 +27,7 @@ GROUPS = ("system:serviceaccounts", "system:serviceaccounts:operators")
 
 
 class SingleWriteProxy:
-    """Passes calls on to the API server until one has written."""
+    """Forwards requests to the API server until the first successful write."""
 
     def __init__(self, api_server: ApiServer) -> None:
         self._client = api_server.client(ACCOUNT, GROUPS)
@@ -35,21 +35,21 @@ class SingleWriteProxy:
         self.is_over = False
 
     def end(self) -> None:
-        """Nothing passes any more. May be called from any thread."""
+        """Stops forwarding requests. This is thread-safe."""
         self.is_over = True
 
     async def forward(self, request: web.BaseRequest) -> web.StreamResponse:
-        """One call."""
+        """Forwards one request, and drops the response if it was a successful write."""
         body = await request.read()
         is_write = request.method != "GET"
         if self.is_over:
-            return _broken(request)
+            return _drop_connection(request)
         if is_write:
-            self.is_over = True  # for all that comes while this one is under way
+            self.is_over = True  # Blocks the requests that arrive during this write.
         answer = await asyncio.to_thread(self._forward, request, body)
         if is_write and answer.status_code < 400:
-            return _broken(request)
-        if is_write:  # refused: nothing was written
+            return _drop_connection(request)
+        if is_write:  # The write was rejected, so nothing changed.
             self.is_over = False
         content_type = answer.headers.get("Content-Type", "application/json").partition(";")[0]
         return web.Response(
@@ -61,50 +61,52 @@ class SingleWriteProxy:
         return self._client.request(request.method, request.raw_path, content=body, headers=headers)
 
 
-def _broken(request: web.BaseRequest) -> web.StreamResponse:
+def _drop_connection(request: web.BaseRequest) -> web.StreamResponse:
     if request.transport is not None:
         request.transport.abort()
     return web.Response()
 
 
 class CrashingOperator:
-    """One operator after the other, for one BarCluster."""
+    """Runs the operator for one BarCluster, and restarts it after each crash."""
 
-    def __init__(self, way: SingleWriteProxy, namespace: str, name: str) -> None:
-        self._way = way
+    def __init__(self, proxy: SingleWriteProxy, namespace: str, name: str) -> None:
+        self._proxy = proxy
         self._key = (namespace, name)
         self.lives = 0
 
     def crash(self) -> None:
-        """The one at work has changed something at a node."""
-        self._way.end()
+        """Crashes the running operator. Call this when it has changed something through a node's
+        admin API."""
+        self._proxy.end()
 
     async def work_until(
         self, is_done: Callable[[], bool], *, what: Callable[[], str], timeout_s: float
     ) -> int:
-        """Returns how many have died meanwhile. Raises TimeoutError."""
+        """Runs operators until `is_done`, and returns the number of crashes. Raises
+        TimeoutError."""
         before = self.lives
         try:
             async with asyncio.timeout(timeout_s):
                 while not await asyncio.to_thread(is_done):
-                    await self._live(is_done)
+                    await self._run_until_crash(is_done)
         except TimeoutError:
             raise TimeoutError(f"after {self.lives - before} lives: {what()}") from None
         return self.lives - before
 
-    async def _live(self, is_done: Callable[[], bool]) -> None:
-        self._way.is_over = False
-        kube = Kube(Login.always(Connection(server=self._way.url)))
+    async def _run_until_crash(self, is_done: Callable[[], bool]) -> None:
+        self._proxy.is_over = False
+        kube = Kube(Login.always(Connection(server=self._proxy.url)))
         controller = Controller(_context(kube))
         try:
-            while not self._way.is_over:
+            while not self._proxy.is_over:
                 controller.wake(*self._key)
                 await asyncio.sleep(POLL_S)
                 if await asyncio.to_thread(is_done):
                     return
             self.lives += 1
         finally:
-            self._way.end()  # what runs to its end here writes nothing any more
+            self._proxy.end()  # Tasks that are still finishing must not write.
             await controller.stop()
             await kube.close()
 
@@ -113,16 +115,15 @@ class CrashingOperator:
 async def crashing_operators(
     api_server: ApiServer, namespace: str, name: str
 ) -> AsyncGenerator[CrashingOperator]:
-    """For the length of the context."""
-    way = SingleWriteProxy(api_server)
-    handler: Callable[[web.BaseRequest], Awaitable[web.StreamResponse]] = way.forward
+    proxy = SingleWriteProxy(api_server)
+    handler: Callable[[web.BaseRequest], Awaitable[web.StreamResponse]] = proxy.forward
     runner = web.ServerRunner(web.Server(handler), handle_signals=False, shutdown_timeout=0.1)
     await runner.setup()
     await web.TCPSite(runner, "127.0.0.1", 0).start()
     host, port = runner.addresses[0][:2]
-    way.url = f"http://{host}:{port}"
+    proxy.url = f"http://{host}:{port}"
     try:
-        yield CrashingOperator(way, namespace, name)
+        yield CrashingOperator(proxy, namespace, name)
     finally:
         await runner.cleanup()
 

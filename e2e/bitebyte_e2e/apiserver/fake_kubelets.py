@@ -27,7 +27,7 @@ Manifest = dict[str, Any]
 
 
 class FakeKubelets:
-    """Looks after the pods of one BarCluster, in a thread of its own."""
+    """Manages the pods of one BarCluster in a background thread."""
 
     def __init__(self, api: ApiServer, namespace: str, name: str, *, network: int) -> None:
         self._api = api
@@ -35,20 +35,20 @@ class FakeKubelets:
         self._sets = f"/apis/apps/v1/namespaces/{namespace}/statefulsets"
         self._name = name
         self._network = network
-        """The pods' addresses are 127.1.NETWORK.1 and on: loopback, and each its own.
-        Test files run in parallel, so no two may use the same number."""
+        """Each pod gets its own loopback address, starting at 127.1.NETWORK.1. Test files run in
+        parallel, so each needs a different number."""
         self._servers: dict[str, AdminServer] = {}
         self._folder = tempfile.TemporaryDirectory()
         self.bar = FakeCluster()
         self.failing_images: set[str] = set()
-        """Pods with one of these never run."""
+        """Pods that use one of these images never start."""
         self.volumes_away: set[str] = set()
-        """Uids of claims whose machine is gone: their pods find no place."""
+        """The UIDs of claims whose machine is lost. Their pods cannot be scheduled."""
         self.failures: list[Exception] = []
 
     @contextlib.contextmanager
     def running(self) -> Generator["FakeKubelets"]:
-        """For the length of the context. What went wrong is raised at its end."""
+        """Runs the background thread, and raises its first error on exit."""
         stop = threading.Event()
 
         def work() -> None:
@@ -72,56 +72,56 @@ class FakeKubelets:
         self.raise_failure()
 
     def close(self) -> None:
-        """Ends the nodes. Only for whoever plays the rounds without `at_work`."""
+        """Stops the nodes. Call this only if you call `round` yourself instead of using
+        `running`."""
         for server in self._servers.values():
             server.close()
         self._folder.cleanup()
 
     def raise_failure(self) -> None:
-        """Raises what went wrong with the playing itself."""
+        """Raises the first error of the background thread, if there was one."""
         if self.failures:
             raise self.failures[0]
 
     def pods(self) -> list[Manifest]:
-        """All pods, in the order of their names."""
         selector = f"app.kubernetes.io/instance={self._name}"
         found = self._api.call("GET", f"{self._core}/pods", labelSelector=selector)["items"]
         return sorted(found, key=lambda pod: pod["metadata"]["name"])
 
     def start_as_voters(self, stateful_set: Manifest) -> None:
-        """Runs all pods as a cluster that began long ago, without an operator's help."""
+        """Starts all pods as voters of an established cluster, without an operator."""
         for ordinal in range(stateful_set["spec"]["replicas"]):
-            self._begin(stateful_set, f"{self._name}-{ordinal}", ordinal)
+            self._create_pod(stateful_set, f"{self._name}-{ordinal}", ordinal)
         for pod in self.pods():
             self._run(stateful_set, pod)
         self.bar.states = {node.member_id: "voter" for node in self.bar.nodes.values()}
-        self._tell(stateful_set)
+        self._update_set_status(stateful_set)
 
     def crash(self, name: str) -> None:
-        """That pod's node ends and stays down, and its kubelet says so."""
+        """Stops the pod's node without restarting it, and marks the pod as not ready."""
         self._stop(name)
         unready = {"conditions": [{"type": "Ready", "status": "False"}]}
         self._patch(f"{self._core}/pods/{name}/status", {"status": unready})
 
     def round(self) -> None:
-        """Once what controllers and kubelets do all the time."""
+        """Runs one iteration of the controllers' and kubelets' sync loops."""
         pods = self.pods()
         for name in self._servers.keys() - {pod["metadata"]["name"] for pod in pods}:
-            self._stop(name)  # its pod was deleted by force
-        self._let_claims_go(pods)
+            self._stop(name)  # Its pod was force-deleted.
+        self._sync_claims(pods)
         stateful_set = self._api.find(f"{self._sets}/{self._name}")
         if ending := [pod for pod in pods if "deletionTimestamp" in pod["metadata"]]:
             for pod in ending:
-                self._end(pod)
+                self._delete_pod(pod)
             pods = self.pods()
         if stateful_set is None:
-            for pod in self.pods():  # what the garbage collector would do
+            for pod in self.pods():  # This does the garbage collector's job.
                 if "ownerReferences" in pod["metadata"]:
-                    self._end(pod)
+                    self._delete_pod(pod)
             return
         if "orphan" in stateful_set["metadata"].get("finalizers", ()):
             for pod in self.pods():
-                self._own(pod, None)
+                self._set_owners(pod, None)
             self._patch(f"{self._sets}/{self._name}", {"metadata": {"finalizers": None}})
             return
         wanted = {
@@ -131,19 +131,19 @@ class FakeKubelets:
         there = {pod["metadata"]["name"]: pod for pod in pods}
         for name, ordinal in wanted.items():
             if name not in there:
-                self._begin(stateful_set, name, ordinal)
+                self._create_pod(stateful_set, name, ordinal)
             elif "ownerReferences" not in there[name]["metadata"]:
-                self._own(there[name], [_as_owner(stateful_set)])
+                self._set_owners(there[name], [_as_owner(stateful_set)])
             elif "podIP" not in there[name].get("status", {}):
                 self._run(stateful_set, there[name])
         for name, pod in there.items():
             if name not in wanted:
                 self._api.call("DELETE", f"{self._core}/pods/{name}")
-                self._end(pod)
-        self._tell(stateful_set)
+                self._delete_pod(pod)
+        self._update_set_status(stateful_set)
 
-    def _let_claims_go(self, pods: list[Manifest]) -> None:
-        """A claim that is being deleted is held until no pod uses it."""
+    def _sync_claims(self, pods: list[Manifest]) -> None:
+        """Finishes deleting claims that no pod uses, and provisions volumes for the others."""
         selector = f"app.kubernetes.io/instance={self._name}"
         path = f"{self._core}/persistentvolumeclaims"
         in_use = {f"data-{pod['metadata']['name']}" for pod in pods}
@@ -155,19 +155,19 @@ class FakeKubelets:
             else:
                 provision_volume(self._api, f"{path}/{metadata['name']}", claim)
 
-    def _own(self, pod: Manifest, owners: list[Manifest] | None) -> None:
+    def _set_owners(self, pod: Manifest, owners: list[Manifest] | None) -> None:
         change = {"metadata": {"ownerReferences": owners}}
         self._patch(f"{self._core}/pods/{pod['metadata']['name']}", change)
 
     # StatefulSet controller ---------------------------------------------------------------------
 
-    def _begin(self, stateful_set: Manifest, name: str, ordinal: int) -> None:
+    def _create_pod(self, stateful_set: Manifest, name: str, ordinal: int) -> None:
         spec = stateful_set["spec"]
         (template,) = spec["volumeClaimTemplates"]
         claim = f"data-{name}"
         there = self._api.find(f"{self._core}/persistentvolumeclaims/{claim}")
         if there is not None and "deletionTimestamp" in there["metadata"]:
-            return  # the pod comes when it is gone
+            return  # The pod is created once the old claim is gone.
         if there is None:
             metadata = {**template["metadata"], "name": claim}
             body = {"metadata": metadata, "spec": template["spec"]}
@@ -184,7 +184,7 @@ class FakeKubelets:
         metadata = {"name": name, "labels": labels, "ownerReferences": [owner]}
         self._api.call("POST", f"{self._core}/pods", {"metadata": metadata, "spec": pod_spec})
 
-    def _tell(self, stateful_set: Manifest) -> None:
+    def _update_set_status(self, stateful_set: Manifest) -> None:
         pods = self.pods()
         revision = _revision(stateful_set)
         outdated = {pod["metadata"]["labels"]["controller-revision-hash"] for pod in pods}
@@ -222,16 +222,16 @@ class FakeKubelets:
         if survivor_id := environment.get("BITEBYTE_RECOVER_FROM", "").partition(":")[2]:
             self.bar.recover(name, environment["BITEBYTE_CLUSTER_ID"], survivor_id)
         with self.bar.lock:
-            played = self.bar.nodes.get(name)
-            if played is None or played.member_id in self.bar.removed:
-                # An empty volume, or one of a removed member: in both cases a new member.
-                played = FakeNode(
+            fake_node = self.bar.nodes.get(name)
+            if fake_node is None or fake_node.member_id in self.bar.removed:
+                # The volume is empty or belongs to a removed member, so the node is a new member.
+                fake_node = FakeNode(
                     name,
                     environment["BITEBYTE_CLUSTER_ID"],
                     environment["BITEBYTE_PEER_ADVERTISE"].replace("$(BITEBYTE_NAME)", name),
                 )
-                self.bar.nodes[name] = played
-            played.is_up = True
+                self.bar.nodes[name] = fake_node
+            fake_node.is_up = True
         ordinal = int(name.rpartition("-")[2])
         address = str(ipaddress.IPv4Address("127.1.0.1") + 256 * self._network + ordinal)
         if name not in self._servers:
@@ -261,7 +261,7 @@ class FakeKubelets:
         status = {"phase": "Pending", "conditions": [condition], "containerStatuses": []}
         self._patch(f"{self._core}/pods/{name}/status", {"status": status})
 
-    def _end(self, pod: Manifest) -> None:
+    def _delete_pod(self, pod: Manifest) -> None:
         name = pod["metadata"]["name"]
         self._stop(name)
         self._api.call(
@@ -279,7 +279,7 @@ class FakeKubelets:
                 self.bar.nodes[name].is_up = False
 
     def _tls_dir(self, stateful_set: Manifest, pod: Manifest) -> Path:
-        """The files of the Secret that is mounted for the admin API."""
+        """Writes the admin API's TLS Secret to a folder, and returns the folder."""
         del stateful_set
         volumes = {one["name"]: one for one in pod["spec"]["volumes"]}
         secret_name = volumes["admin-tls"]["secret"]["secretName"]

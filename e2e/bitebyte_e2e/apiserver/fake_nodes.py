@@ -23,7 +23,7 @@ VERSION = "0.1.0"
 
 @dataclass
 class FakeNode:
-    """One database with its node. A pod that comes again finds the same one."""
+    """The persistent state of one node, which survives the recreation of its pod."""
 
     name: str
     cluster_id: str
@@ -35,41 +35,41 @@ class FakeNode:
 
 
 class FakeCluster:
-    """The cluster that the nodes agree on. Safe to use from several threads."""
+    """The membership state that all fake nodes share. It is thread-safe."""
 
     def __init__(self) -> None:
         self.lock = threading.RLock()
         self.nodes: dict[str, FakeNode] = {}
         self.states: dict[str, str] = {}
-        """Members: `voter` or `learner` by id."""
+        """Maps each member id to `voter` or `learner`."""
         self.lost: dict[str, FakeNode] = {}
-        """Members whose databases are gone, by id. They count until somebody takes their place."""
+        """The members that lost their database, by id. They remain members until they are
+        replaced."""
         self.replacing: dict[str, str] = {}
-        """By the id of a learner: who leaves when it gets its vote."""
+        """Maps a learner's id to the member that is removed when the learner is promoted."""
         self.removed: set[str] = set()
         self.leader_id: str | None = None
         self.term = 0
         self.bootstraps: list[str] = []
-        """Member ids that were made the first of a cluster; more than one is a disaster."""
+        """The ids of members that bootstrapped a cluster. More than one means split brain."""
         self.calls: list[str] = []
-        """Changes that were asked for, in order."""
+        """The mutating requests received, in order."""
         self.is_promoting = True
         self.after_change: Callable[[], None] = lambda: None
-        """Called when a change was made, before its answer goes out."""
+        """A hook that runs after a change, before the response is sent."""
 
     def node_of(self, member_id: str) -> FakeNode | None:
-        """The node with that id."""
         return next((node for node in self.nodes.values() if node.member_id == member_id), None)
 
     def lose_disk(self, name: str) -> None:
-        """The node's database is gone. Whoever comes in its place is somebody else."""
+        """Deletes the node's database, so that its pod comes back as a new member."""
         with self.lock:
             old = self.nodes.pop(name, None)
             if old is not None and old.member_id in self.states:
                 self.lost[old.member_id] = replace(old, is_up=False)
 
     def recover(self, name: str, cluster_id: str, survivor_id: str) -> None:
-        """What the node does at its start with a database of the cluster that was given up."""
+        """Simulates disaster recovery when a node starts with the abandoned cluster's database."""
         with self.lock:
             node = self.nodes.get(name)
             if node is None or node.cluster_id == cluster_id:
@@ -81,13 +81,11 @@ class FakeCluster:
                 self.lose_disk(name)
 
     def lead(self, name: str) -> None:
-        """Has that node lead from now on."""
         with self.lock:
             self.leader_id, self.term = self.nodes[name].member_id, self.term + 1
 
     def settle(self) -> None:
-        """What the members do among themselves, once: give votes, and elect when the leader is
-        gone."""
+        """Promotes running learners, and elects a new leader if the current one is down."""
         with self.lock:
             up = {node.member_id for node in self.nodes.values() if node.is_up}
             for member_id, state in tuple(self.states.items()):
@@ -105,7 +103,7 @@ class FakeCluster:
     def answer(
         self, name: str, method: str, path: str, body: dict[str, Any]
     ) -> tuple[int, dict[str, Any]]:
-        """The status and the body that the node `name` answers with."""
+        """Handles a request to the node `name`, and returns the response's status and body."""
         with self.lock:
             self.settle()
             url = urlsplit(path)
@@ -218,7 +216,7 @@ class FakeCluster:
 
 
 class AdminServer:
-    """The admin listener of one pod. To be closed."""
+    """The admin API server of one pod. The caller must close it."""
 
     def __init__(
         self, bar: FakeCluster, name: str, address: tuple[str, int], tls_dir: Path
@@ -254,7 +252,7 @@ class AdminServer:
             connections: ClassVar[set[Any]] = set()
 
             def server_bind(self) -> None:
-                """Without asking DNS for its own name, as HTTPServer would."""
+                """Binds without the DNS lookup that HTTPServer does for its own name."""
                 socketserver.TCPServer.server_bind(self)
 
             def process_request(self, request: Any, client_address: Any) -> None:
@@ -266,7 +264,7 @@ class AdminServer:
                 super().shutdown_request(request)
 
             def handle_error(self, request: Any, client_address: Any) -> None:
-                """A caller without a certificate is none of the test's business."""
+                """Ignores errors, such as a client that connects without a certificate."""
                 del request, client_address
 
         self._server = Server(address, Handler)
@@ -274,14 +272,13 @@ class AdminServer:
         self._server.socket = context.wrap_socket(
             self._server.socket, server_side=True, do_handshake_on_connect=False
         )
-        # Without polling, so that thousands cost nothing: `close` wakes it.
+        # The server does not poll, so thousands of them use no CPU. `close` wakes it.
         self._thread = threading.Thread(
             target=self._server.serve_forever, args=(None,), daemon=True
         )
         self._thread.start()
 
     def close(self) -> None:
-        """Stops listening, and ends what is connected."""
         with contextlib.suppress(OSError):
             socket.socket.shutdown(self._server.socket, socket.SHUT_RDWR)
         self._server.shutdown()

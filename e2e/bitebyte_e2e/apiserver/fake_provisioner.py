@@ -9,7 +9,7 @@ _MERGE = "application/merge-patch+json"
 
 
 def provision_volume(api: ApiServer, path: str, claim: dict[str, Any]) -> None:
-    """Gives the claim at that path a volume, as large as it asks for by now."""
+    """Binds the claim at `path` to a volume of the size that it currently requests."""
     metadata, spec = claim["metadata"], claim["spec"]
     wanted = spec["resources"]["requests"]
     if "storageClassName" not in spec or claim["status"].get("capacity") == wanted:

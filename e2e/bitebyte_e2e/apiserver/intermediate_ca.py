@@ -15,7 +15,8 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 def intermediate_ca_secret(
     name: str, namespace: str, *, is_ca: bool = True, is_rsa: bool = False
 ) -> dict[str, Any]:
-    """Unlike the operator's own it has a chain, and another kind of key identifier."""
+    """Returns the CA's Secret. Unlike the operator's own CA, it has a certificate chain and a
+    random key identifier."""
     root_key, key = (ec.generate_private_key(ec.SECP256R1()) for _ in range(2))
     if is_rsa:
         key = rsa.generate_private_key(65537, 2048)

@@ -1,4 +1,4 @@
-"""The operator as a process of its own."""
+"""Runs the operator as a subprocess."""
 
 import contextlib
 import signal
@@ -17,8 +17,6 @@ from bitebyte_operator.metrics.catalogue import RECONCILE_START
 
 
 class OperatorProcess:
-    """A running operator. It may be killed and another one started."""
-
     def __init__(self, kubeconfig: Path, log_file: Path, **options: str) -> None:
         (self.port,) = free_ports(1)
         environment = child_environment() | {
@@ -48,23 +46,24 @@ class OperatorProcess:
             return []
 
     def metric(self, name: str) -> float | None:
-        """The value of a metric without labels; None if nobody answers."""
+        """Returns the value of an unlabelled metric, or None if the operator does not respond."""
         lines = (line.split() for line in self._scrape())
         return next((float(line[1]) for line in lines if line[0] == name), None)
 
     @property
     def is_idle(self) -> bool:
-        """Whether it responds, and has no reconciliation in progress."""
+        """Whether the operator responds and has no reconciliation in progress."""
         lines = self._scrape()
         return bool(lines) and not any(line.startswith(RECONCILE_START.name) for line in lines)
 
     @property
     def is_leading(self) -> bool:
-        """Whether it holds the Lease."""
+        """Whether the operator holds the leader election Lease."""
         return self.metric("bitebyte_operator_is_leader") == 1
 
     def wait_until_leading(self, timeout_s: float = DEADLINE_S) -> None:
-        """Raises WaitExpired, or AssertionError if the process ends."""
+        """Waits until the operator holds the Lease. Raises WaitExpired, or AssertionError if it
+        exits."""
         poll_until(
             lambda: self.assert_runs() and self.is_leading,
             what=f"the operator leads ({self.log_file})",
@@ -72,17 +71,15 @@ class OperatorProcess:
         )
 
     def assert_runs(self) -> bool:
-        """Raises AssertionError if the process has ended."""
         assert self.process.poll() is None, f"the operator ended: {self.log_file}"
         return True
 
     def kill(self) -> None:
-        """Power off."""
         self.process.kill()
         self.process.wait()
 
     def stop(self) -> int:
-        """As Kubernetes ends it. Returns the exit code."""
+        """Stops the operator with SIGTERM, as Kubernetes does, and returns its exit code."""
         self.process.send_signal(signal.SIGTERM)
         return self.process.wait(DEADLINE_S)
 
@@ -91,7 +88,6 @@ class OperatorProcess:
 def running_operator(
     kubeconfig: Path, log_file: Path, **options: str
 ) -> Generator[OperatorProcess]:
-    """An operator for the length of the context."""
     operator = OperatorProcess(kubeconfig, log_file, **options)
     try:
         yield operator

@@ -23,7 +23,7 @@ _OF_A_CLUSTER = ("DATABASE_DSN_FILE", "DATABASE_VOLUME", "LEADER_ENDPOINTSLICE",
 
 
 class ProcessKubelets(FakeKubelets):
-    """The pods of one BarCluster in the namespace `default`."""
+    """Runs a node process for each pod of one BarCluster in the `default` namespace."""
 
     def __init__(self, api: ApiServer, name: str, folder: Path, *, network: int) -> None:
         super().__init__(api, "default", name, network=network)
@@ -31,24 +31,23 @@ class ProcessKubelets(FakeKubelets):
         self._synced_s = 0.0
         self._http = httpx.Client(timeout=PROBE_TIMEOUT_S)
         self.processes: dict[str, WatchedProcess] = {}
-        """By pod. One that ends is started again."""
+        """The node processes by pod name. A process that exits is restarted."""
         self.expected_exits: set[int] = set()
-        """The codes with which its nodes may exit by themselves."""
+        """The exit codes that do not count as an unplanned death."""
         self.late: set[str] = set()
-        """Pods whose kubelet brings them no new Secrets."""
+        """The pods whose mounted Secrets are not updated."""
 
     @property
     def urls(self) -> dict[str, str]:
-        """Where each pod answers guests."""
         return {name: f"http://{self._ip(name)}:8080" for name in list(self.processes)}
 
     def log(self, name: str) -> str:
-        """All that the nodes of a pod have said."""
+        """Returns the pod's node output, including that from before restarts."""
         file = self._root / f"{name}.out"
         return file.read_text() if file.exists() else ""
 
     def is_ready(self, name: str) -> bool:
-        """As its readiness probe."""
+        """Runs the pod's readiness probe."""
         try:
             return self._http.get(f"http://{self._ip(name)}:8080/readyz").is_success
         except httpx.TransportError:
@@ -76,7 +75,7 @@ class ProcessKubelets(FakeKubelets):
         self._synced_s = time.monotonic()
 
     def _run(self, stateful_set: Manifest, pod: Manifest) -> None:
-        del stateful_set, pod  # `round` does it, for those that have run before, too
+        del stateful_set, pod  # `round` starts the processes, and also restarts them.
 
     def _stop(self, name: str) -> None:
         if (process := self.processes.pop(name, None)) is not None:
@@ -91,7 +90,7 @@ class ProcessKubelets(FakeKubelets):
         return {key: base64.b64decode(text).decode() for key, text in data.items()}
 
     def _mount(self, name: str, pod: Manifest) -> None:
-        """All files of a Secret change at once, as a kubelet does it."""
+        """Mounts the pod's Secrets. Like a kubelet, it swaps all files of a Secret atomically."""
         mounts = pod["spec"]["containers"][0]["volumeMounts"]
         paths = {one["name"]: Path(f"{self._root / name}{one['mountPath']}") for one in mounts}
         for volume in (one for one in pod["spec"]["volumes"] if "secret" in one):

@@ -11,7 +11,7 @@ _MODULE_PX = 4
 
 
 def _modules(code: str) -> str:
-    """The lines of an EAN-13 (GS1 General Specifications, 5.2), 1 for black."""
+    """Encodes an EAN-13 (GS1 General Specifications, 5.2) as modules, with 1 for black."""
     inverted = str.maketrans("01", "10")
     digits = [int(digit) for digit in code]
     left = "".join(
@@ -23,7 +23,7 @@ def _modules(code: str) -> str:
 
 
 def write_barcode_video(path: Path, code: str) -> Path:
-    """One still frame for `--use-file-for-fake-video-capture`, which plays it over and over."""
+    """Writes a still video for Chromium's `--use-file-for-fake-video-capture`, which loops it."""
     lines = b"".join(
         (b"\x10" if module == "1" else b"\xeb") * _MODULE_PX for module in _modules(code)
     )

@@ -1,4 +1,4 @@
-"""A bar in the middle of an evening: whichever page is opened, there is something on it."""
+"""Creates a bar with sample data for every page of the site."""
 
 import subprocess
 import sys
@@ -14,25 +14,26 @@ STEPS = ("accepted", "preparing", "ready", "completed")
 
 @dataclass(frozen=True)
 class BusyBar:
-    """The bar, and who is there. All of them have PASSWORD."""
+    """A bar with sample data, and its accounts. All accounts use PASSWORD."""
 
     bar: Bar
     emails: dict[str, str]
-    """Of `owner`, `bartender` and `guest`."""
+    """Maps `owner`, `bartender` and `guest` to their email addresses."""
     known: dict[str, str]
-    """What the site's routes have in their addresses, by the router's names."""
+    """Maps the router's path parameters to their values in this bar."""
     codes: dict[str, str]
-    """What a link has behind its `#`, by the page that it leads to."""
+    """Maps a page's path to the code that its link carries after the `#`."""
 
     def title_of(self, path: str) -> str:
-        """The address as the router has it: without ids and codes, which differ each time."""
+        """Returns a stable name for the path, without the ids and codes that differ in each run."""
         for name, value in self.known.items():
             path = path.replace(value, name)
         return path.partition("#")[0]
 
 
 def open_busy_bar(url: str, *, slug: str, webhook_url: str) -> BusyBar:
-    """Opens it through the API. `webhook_url` has to listen: it is told of every order."""
+    """Creates the bar through the API. A server must listen at `webhook_url`, which gets every
+    order."""
     with Client(url) as owner, Client(url) as guest:
         bar = open_bar(owner, slug=slug)
         register_customers(guest, slug=slug, count=2)
@@ -57,11 +58,11 @@ def open_busy_bar(url: str, *, slug: str, webhook_url: str) -> BusyBar:
         owner.waste_stock(bar.id, bar.ingredients["Gin"], "700", "ml")
         _fill_back_office(url, owner, bar, table)
         owner.expect(201, "POST", f"{path}/stocktakes")
-        owner.create_bar(  # with a second one there is a choice of bars on every page
+        owner.create_bar(  # A second bar puts the bar switcher on every page.
             name="The Other Bar", slug=f"{slug}-2", currency="EUR", timezone="Europe/Berlin"
         )
         favourite = f"/me/favourites/{bar.products['Negroni']}"
-        wait_until(  # members that have just started do not know of each other yet what they can
+        wait_until(  # New members have not yet agreed on the command level.
             lambda: guest.request("PUT", favourite).status == 204,
             what="all members know favourites",
         )
@@ -103,13 +104,14 @@ def _fill_back_office(url: str, owner: Client, bar: Bar, table: Json) -> None:
 
 
 def promote(admin_url: str, email: str) -> None:
-    """Makes the account an administrator, as an operator would."""
+    """Makes the account an administrator with the `bitebyte account promote` command."""
     command = [sys.executable, "-m", "bitebyte", "account", "promote", email, "--admin", admin_url]
     subprocess.run(command, check=True, timeout=DEADLINE_S)
 
 
 def enable_tabs(owner: Client, slug: str, **settings: Any) -> None:
-    """Switches tabs on: with VAT, transfers, and a deposit on long drinks, unless it says else."""
+    """Enables tabs with VAT, bank transfers and a deposit on long drinks. `settings` overrides
+    these."""
     usual = {
         "is_on": True,
         "seller": {"address": "Owl Lane 1\n10115 Berlin", "tax_id": "VAT no. DE123456789"},
@@ -126,7 +128,7 @@ def enable_tabs(owner: Client, slug: str, **settings: Any) -> None:
 
 
 def _order(owner: Client, guest: Client, bar: Bar) -> list[Json]:
-    """One order in each state, the newest first: placed, accepted and so on."""
+    """Places one order in each status and returns them, newest (`placed`) first."""
     orders: list[Json] = []
     for steps in range(len(STEPS), -1, -1):
         lines = [

@@ -56,11 +56,11 @@ _SMALL_TARGETS = """(minimum) => [...document.querySelectorAll("button, select, 
 
 
 class ChromiumMissing(AssertionError):
-    """No browser to test with; the text says how to get one."""
+    """Chromium was not found. The message explains how to install it."""
 
 
 def chromium_path(*, is_full: bool) -> str:
-    """Of $BITEBYTE_CHROMIUM, or of an installed Chromium. Raises ChromiumMissing."""
+    """Returns $BITEBYTE_CHROMIUM, or the path of an installed Chromium. Raises ChromiumMissing."""
     chosen = os.environ.get("BITEBYTE_CHROMIUM")
     if chosen is not None:
         if not os.access(chosen, os.X_OK):
@@ -78,14 +78,14 @@ def chromium_path(*, is_full: bool) -> str:
 
 @contextmanager
 def running_chromium(*more_flags: str, is_full: bool = False) -> Generator[Browser]:
-    """A headless Chromium for the length of a `with`: the headless shell, if installed.
+    """Runs a headless Chromium, preferring the headless shell unless `is_full` is set.
 
-    The full browser spends more CPU on its invisible windows than on our pages. Only it has
+    The full browser spends more CPU on its invisible windows than on our pages, but only it has
     permissions, notifications and the network policies that users get.
     """
     flags = [*_FLAGS, *more_flags]
     if os.geteuid() == 0:
-        flags.append("--no-sandbox")  # Chromium refuses its sandbox to root
+        flags.append("--no-sandbox")  # Chromium's sandbox does not run as root.
     expect.set_options(timeout=DEADLINE_MS)
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(
@@ -98,7 +98,8 @@ def running_chromium(*more_flags: str, is_full: bool = False) -> Generator[Brows
 
 
 class Person:
-    """A user's device: one browser profile with one tab. Only the stream updates its pages."""
+    """A user's device: one browser profile with one tab. Polling is disabled, so only the event
+    stream updates its pages."""
 
     def __init__(
         self,
@@ -116,7 +117,7 @@ class Person:
             has_touch=size in {PHONE, TABLET},
             is_mobile=size == PHONE,
             locale="en-GB",
-            ignore_https_errors=True,  # an ingress of a test has a certificate of its own making
+            ignore_https_errors=True,  # Test ingresses use self-signed certificates.
             reduced_motion="reduce",
         )
         self._context.set_default_timeout(DEADLINE_MS)
@@ -124,40 +125,38 @@ class Person:
         self._screenshots = screenshots
         self._prefix = f"{'phone' if size == PHONE else 'desktop'}-{scheme}"
         self.page: Page = self._context.new_page()
-        self.complaints: list[str] = []
-        """Console errors and warnings of the page, uncaught exceptions, CSP violations."""
+        self.console_errors: list[str] = []
+        """The page's console errors and warnings, uncaught exceptions and CSP violations."""
         self.loads = 0
-        """How many documents were loaded: a change that needed a reload shows here."""
+        """The number of document loads, which lets a test detect a reload."""
         self.page.on("console", self._heard)
-        self.page.on("pageerror", lambda error: self.complaints.append(f"uncaught: {error}"))
+        self.page.on("pageerror", lambda error: self.console_errors.append(f"uncaught: {error}"))
         self.page.on("domcontentloaded", lambda _page: self._count_load())
 
     def _heard(self, message: ConsoleMessage) -> None:
         if message.type in {"error", "warning"}:
-            self.complaints.append(f"{message.type}: {message.text} ({message.location})")
+            self.console_errors.append(f"{message.type}: {message.text} ({message.location})")
 
     def _count_load(self) -> None:
         self.loads += 1
 
     def screenshot(self, name: str) -> None:
-        """Keeps a picture of the whole page, for a person to look at."""
         self._screenshots.mkdir(parents=True, exist_ok=True)
         path = self._screenshots / f"{name}-{self._prefix}.png"
         self.page.screenshot(path=path, full_page=True, animations="disabled")
 
     def overflows_sideways(self) -> bool:
-        """Whether the page is wider than the screen, so that a thumb has to scroll sideways."""
+        """Returns whether the page is wider than the screen and so scrolls horizontally."""
         return self.page.evaluate(
             "document.documentElement.scrollWidth > document.documentElement.clientWidth + 1"
         )
 
     def small_targets(self) -> list[str]:
-        """Visible controls that a thumb can miss: under 44 px in a direction. Links inside a
-        sentence are exempt (WCAG 2.2, 2.5.8), and a control inside its label counts with it."""
+        """Lists the visible controls that are under 44 px wide or high. Inline links are exempt
+        (WCAG 2.2, 2.5.8), and a control inside a label is measured by that label."""
         return self.page.evaluate(_SMALL_TARGETS, TARGET_PX_MIN)
 
     def use_scheme(self, scheme: Scheme) -> None:
-        """Switches the device between dark and light."""
         self.page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
         self._prefix = f"{self._prefix.split('-')[0]}-{scheme}"
 

@@ -9,9 +9,9 @@ from playwright.sync_api import Locator
 Pointer = Literal["mouse", "finger"]
 
 GAP_S: Final = 0.15
-"""The time between the two taps, as their events state it."""
+"""The interval between the two taps' event timestamps."""
 SLIP_PX: Final = 4
-"""The second tap never hits quite the same point."""
+"""The offset of the second tap, because a finger never hits the same point twice."""
 
 _CENTRE = """(control) => {
   const { x, y, width, height } = control.getBoundingClientRect();

@@ -5,10 +5,10 @@ from typing import Any, Final
 from playwright.sync_api import Page
 
 TABS_MAX: Final = 80
-"""More than any page of the tests has stops; nobody would go on."""
+"""The limit of Tab presses. No tested page has this many tab stops."""
 
 _FOCUSED = """async () => {
-  // What moves away at once moves within the next frame, such as the link that skips the header.
+  // Wait a frame, because some controls move when they get the focus, such as the skip link.
   await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
   const focused = document.activeElement;
   if (focused === document.body) return null;
@@ -31,18 +31,18 @@ _FOCUSED = """async () => {
 
 
 class FocusNotVisible(AssertionError):
-    """The focus went where nobody sees it (WCAG 2.4.7 and 2.4.11)."""
+    """The focused control has no outline or is covered (WCAG 2.4.7 and 2.4.11)."""
 
 
 def tab_to(page: Page, name: str) -> None:
-    """Presses the tab key until the control of this name has the focus, which is seen at each stop:
-    with an outline, and not below a bar that stays in its place. Raises FocusUnseen."""
+    """Presses Tab until the named control has the focus. Raises FocusNotVisible if a control on
+    the way has no focus outline or is covered by a sticky bar."""
     stops: list[str] = []
     for _ in range(TABS_MAX):
         page.keyboard.press("Tab")
         focused: dict[str, Any] | None = page.evaluate(_FOCUSED)
         if focused is None:
-            continue  # behind the last control, where the browser's own begin
+            continue  # The focus has left the page for the browser's own controls.
         if not (focused["hasOutline"] and focused["isOnTop"]):
             raise FocusNotVisible(f"{focused} after {stops}")
         if focused["name"] == name:
@@ -52,6 +52,6 @@ def tab_to(page: Page, name: str) -> None:
 
 
 def press(page: Page, name: str) -> None:
-    """Goes to the control of this name as `tab_to` does, and presses Enter there."""
+    """Moves the focus to the named control with `tab_to`, and presses Enter."""
     tab_to(page, name)
     page.keyboard.press("Enter")

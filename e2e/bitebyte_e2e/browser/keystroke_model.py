@@ -1,8 +1,8 @@
-"""How long a person needs for what a test does in a moment.
+"""Estimates how long a person would need for a test's taps, typing and reading.
 
-The keystroke-level model (Card, Moran and Newell 1980, Communications of the ACM 23:7) with its
-values for decisions, for pointing, and for typing codes, which is slower than words. What a page
-says is read at 238 words a minute (Brysbaert 2019, Journal of Memory and Language 109).
+It uses the keystroke-level model (Card, Moran and Newell 1980, Communications of the ACM 23:7),
+with its times for decisions, pointing, and typing codes, which is slower than typing words. The
+reading speed is 238 words a minute (Brysbaert 2019, Journal of Memory and Language 109).
 """
 
 from typing import Final
@@ -16,7 +16,7 @@ READING_WORDS_PER_S: Final = 238 / 60
 
 
 class KeystrokeModel:
-    """Taps and types on a phone, and counts."""
+    """Taps, types and reads on a page, and counts each action."""
 
     def __init__(self, page: Page) -> None:
         self._page = page
@@ -25,23 +25,21 @@ class KeystrokeModel:
         self.words = 0
 
     def tap(self, target: Locator) -> None:
-        """Taps it, scrolling there if need be."""
         target.tap()
         self.taps += 1
 
     def type(self, field: Locator, text: str) -> None:
-        """Taps the field and types."""
         self.tap(field)
         field.press_sequentially(text)
         self.characters += len(text)
 
     def read(self, part: Locator | None = None) -> None:
-        """Reads all that the page says, or only that part of it."""
+        """Counts the words of `part`, or of the page's main content, as read."""
         self.words += len((part or self._page.get_by_role("main")).inner_text().split())
 
     @property
     def seconds(self) -> float:
-        """What a person needs for all of it."""
+        """The estimated time that a person needs for all actions so far."""
         return (
             self.taps * (DECISION_S + POINTING_S)
             + self.characters * KEY_S

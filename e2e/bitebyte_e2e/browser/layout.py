@@ -11,7 +11,7 @@ from playwright.sync_api import Page
 from bitebyte_e2e.browser.chromium import DESKTOP, TABLET
 
 NARROW: Final = (360, 780)
-"""The narrowest phone that is still sold a lot."""
+"""The narrowest common phone screen."""
 UPRIGHT_TABLET: Final = (768, 1024)
 
 _FAULTS: Final = Path(__file__).with_name("layout_faults.js").read_text().rstrip(";\n")
@@ -38,7 +38,7 @@ EVERY_SCREEN: Final = tuple(
 
 @contextmanager
 def shown_on(page: Page, screen: Screen) -> Generator[None]:
-    """Resizes the open page and its text for the length of a `with`."""
+    """Resizes the open page and its text, and restores both on exit."""
     before = page.viewport_size
     assert before is not None
     page.set_viewport_size({"width": screen.size[0], "height": screen.size[1]})
@@ -51,7 +51,7 @@ def shown_on(page: Page, screen: Screen) -> Generator[None]:
 
 
 def layout_faults(page: Page, screens: Iterable[Screen]) -> list[str]:
-    """Clipped or overlapping text and controls out of reach, in the page or its open dialog."""
+    """Lists clipped or overlapping text and unreachable controls in the page or its open dialog."""
     faults: list[str] = []
     for screen in screens:
         with shown_on(page, screen):

@@ -1,10 +1,10 @@
 // Lists the text on the open page that is clipped or overlapped, and the controls that cannot be reached.
-// If a dialog is open, only that is examined.
+// If a dialog is open, only the dialog is checked.
 async () => {
   const SLACK_PX = 2; // Rounding, and glyphs that lean out of their boxes.
   const CONTROLS = "a[href], button, input, select, textarea, summary";
 
-  // Charts follow a new width one frame later.
+  // Charts resize one frame after the window.
   for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame);
   scrollTo({ top: 0, left: 0, behavior: "instant" });
 
@@ -30,7 +30,7 @@ async () => {
     return display !== "contents" && (hasBorder || backgroundColor !== "rgba(0, 0, 0, 0)");
   };
 
-  /** The part of `rect` that scroll containers leave in view. `report` hears of any part that no scrolling reveals. */
+  /** Returns the visible part of `rect`. Calls `report` if a part is clipped and cannot be scrolled into view. */
   function visiblePart(element, rect, report) {
     const part = { left: rect.left, right: rect.right, top: rect.top, bottom: rect.bottom };
     for (const [overflow, start, end] of [
@@ -65,7 +65,7 @@ async () => {
     range.selectNodeContents(node);
     const name = quote(node.data);
     for (const { left, right, top, bottom, height } of range.getClientRects()) {
-      // A font's box is taller than its letters, so that close lines overlap without touching.
+      // A font's box is taller than its letters, so the boxes of close lines overlap although the text does not.
       const letters = { left, right, top: top + height / 4, bottom: bottom - height / 4 };
       const part = visiblePart(element, letters, (fault) => faults.add(`${name} ${fault}`));
       lines.push({ node, element, name, layer: layerOf(element), ...part });
@@ -95,7 +95,7 @@ async () => {
     for (const other of others) if (overlap(line, other)) faults.add(`${line.name} overlaps ${other.name}`);
   });
 
-  // Two things pass by themselves: rows that have just moved ignore taps, and toasts cover the page.
+  // Two obstructions are temporary: rows that have just moved ignore taps, and toasts cover the page.
   const settled = new CSSStyleSheet();
   settled.replaceSync(`[style*="pointer-events"] { pointer-events: auto !important }
     [data-react-aria-top-layer] { display: none !important }`);

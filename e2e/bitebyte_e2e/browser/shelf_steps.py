@@ -14,12 +14,12 @@ def tick_bottles(page: Page, names: Iterable[str], tap: Tap = Locator.tap) -> No
 
 
 def add_classics(page: Page, tap: Tap = Locator.tap) -> None:
-    """Saves the ticks, and puts all drinks that they make on the menu."""
+    """Saves the ticked bottles, and adds all drinks that they can make to the menu."""
     tap(page.get_by_role("button", name=re.compile(r"Add \d+ drinks? to menu")))
 
 
 def low_stock_strip(page: Page) -> Locator:
-    """Returns the board's strip: the most urgent shortage, its corrections, and other names."""
+    """Returns the board's low-stock strip, which shows the most urgent shortage first."""
     return page.get_by_role("region", name="Low stock")
 
 

@@ -1,4 +1,4 @@
-"""`make pages`: a picture of every page of the site, and one page to leaf through them."""
+"""`make pages`: takes a screenshot of every page of the site, and writes an HTML gallery."""
 
 import html
 import sys
@@ -22,8 +22,6 @@ PICTURES_DIR: Final = REPOSITORY / "build" / "pages"
 
 @dataclass(frozen=True)
 class Appearance:
-    """How the site is looked at."""
-
     name: str
     size: tuple[int, int]
     scheme: Scheme
@@ -46,7 +44,7 @@ img { height: 40rem; border-radius: 0.5rem }
 
 
 def photograph_site(url: str, busy: BusyBar, site_dir: Path, folder: Path) -> None:
-    """Leaves `folder`/index.html with a row for each page and person, and a picture a look."""
+    """Writes `folder`/index.html, with a row per page and role and a screenshot per appearance."""
     folder.mkdir(parents=True, exist_ok=True)
     rows: dict[str, list[str]] = {}
     with running_chromium() as chromium:
@@ -55,7 +53,7 @@ def photograph_site(url: str, busy: BusyBar, site_dir: Path, folder: Path) -> No
                 taken = _photograph(chromium, url, busy, site_dir, folder, who, look)
                 for title, file in taken.items():
                     rows.setdefault(f"{who} {title}", []).append(file)
-    (folder / "index.html").write_text(_leaf_through(rows))
+    (folder / "index.html").write_text(_gallery_html(rows))
 
 
 def _photograph(
@@ -67,7 +65,7 @@ def _photograph(
     who: str,
     look: Appearance,
 ) -> dict[str, str]:
-    """The files that were made, by the page's address without ids."""
+    """Takes one role's screenshots, and returns their file names by page."""
     person = Person(chromium, url, size=look.size, scheme=look.scheme, screenshots=folder)
     taken: dict[str, str] = {}
     try:
@@ -88,7 +86,7 @@ def _photograph(
     return taken
 
 
-def _leaf_through(rows: dict[str, list[str]]) -> str:
+def _gallery_html(rows: dict[str, list[str]]) -> str:
     body = ""
     for title, files in rows.items():
         row = "".join(f'<img src="{file}" alt="{file}" loading="lazy">' for file in files)
@@ -97,7 +95,7 @@ def _leaf_through(rows: dict[str, list[str]]) -> str:
 
 
 def main() -> None:
-    """Opens a bar of its own on free ports, and closes it at the end."""
+    """Starts a temporary cluster with sample data and takes the screenshots."""
     site_dir = REPOSITORY / "web" / "dist"
     with (
         tempfile.TemporaryDirectory() as folder,

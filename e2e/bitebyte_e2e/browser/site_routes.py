@@ -6,13 +6,14 @@ from pathlib import Path
 
 _ROUTE = re.compile(r'getParentRoute: \(\) => (\w+),\s+path: "([^"]+)"')
 ROUTES_MIN = 30
-"""Fewer were read than the site has: the pattern no longer fits the router's files."""
+"""Finding fewer routes than this means that `_ROUTE` no longer matches the router's source."""
 
 
 def every_route(site_dir: Path, known: Mapping[str, str]) -> list[str]:
-    """The address of each page, with `known` in the place of `$bar` and the like.
+    """Returns the path of every page, with parameters such as `$bar` filled in from `known`.
 
-    `site_dir` is the built site, beside whose source it lies. KeyError: a route wants to know more.
+    `site_dir` is the built site, next to its source. Raises KeyError if `known` lacks a
+    parameter.
     """
     app = site_dir.parent / "src/app"
     files = [app / "router.tsx", *sorted(app.glob("*-routes.ts"))]

@@ -1,4 +1,4 @@
-"""What people do on the site, by the words that they read there."""
+"""Common browser steps, which find controls by their visible labels."""
 
 import json
 import re

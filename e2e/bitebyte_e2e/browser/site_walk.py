@@ -1,4 +1,4 @@
-"""Somebody who goes through the whole site, page by page, and what can be measured on each."""
+"""Visits every page of the site as one user, and checks each page's accessibility and layout."""
 
 import json
 from collections.abc import Iterator, Sequence
@@ -15,9 +15,9 @@ from bitebyte_e2e.browser.layout import Screen, layout_faults
 from bitebyte_e2e.browser.site_routes import every_route
 
 STANDARD: Final = ("wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa")
-"""WCAG 2.0 to 2.2, levels A and AA, by the tags of axe-core."""
+"""The axe-core tags for WCAG 2.0 to 2.2, levels A and AA."""
 COLOURS: Final = ("color-contrast", "link-in-text-block")
-"""The rules that another theme can break. The others look at what is in the page, not at how."""
+"""The axe-core rules that depend on the colour theme. All others check only the content."""
 
 _GO = """(path) => {
   if (location.pathname === path) return;
@@ -30,7 +30,7 @@ _IS_THERE = """() => {
   return main !== null && main.innerText.trim().length > 10
     && (location.pathname === "/design" || main.querySelector('[class*="skeleton"]') === null);
 }"""
-"""All has arrived that grey shapes stood for. The page of the components shows those, too."""
+"""True once no loading skeleton is left. The `/design` page always shows skeletons."""
 
 _SHOWN = """() => ({
   address: location.href,
@@ -43,11 +43,11 @@ _SHOWN = """() => ({
 _AXE = """async (only) => {
   const isMoving = () => document.getAnimations().some(({ playState }) => playState === "running");
   do await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
-  while (isMoving()); // Colours of another theme come by a transition, and begin others.
+  while (isMoving()); // A theme change runs colour transitions, which can start others.
   const options = { runOnly: only, resultTypes: ["violations"] };
-  // Experimental in axe-core: it takes the number on a button, which nobody says, for its name.
-  // And it measures what a bar at the thumb leaves of a control, as if nobody could scroll;
-  // `Person.small_targets` asks for more.
+  // The label rule is experimental, and mistakes a button's unspoken count for its name.
+  // The size rule ignores that a control under the bottom bar can be scrolled into view.
+  // `Person.small_targets` is stricter anyway.
   const off = { enabled: false };
   if (only.type === "tag")
     options.rules = { "label-content-name-mismatch": off, "target-size": off };
@@ -74,16 +74,16 @@ _UNFOLD = """() => document.querySelectorAll("main details").forEach((one) => on
 
 PEOPLE: Final = ("nobody", "guest", "bartender", "owner")
 ACCOUNT: Final = ("/sign-in", "/register")
-"""Only for who is not signed in."""
+"""The pages that only signed-out visitors see."""
 STAFF_ACCOUNT: Final = ("/profile", "/notifications", "/notifications/settings")
 """Pages outside a bar that show more to staff than to guests."""
 BARTENDERS: Final = ("/work", "/stock", "/stocktake", "/drinks", "/alerts", "/tables", "/staff")
-"""How the addresses end of what looks different for whoever is no owner."""
+"""The path suffixes of the pages that look different for bartenders than for owners."""
 
 
 def pages_of(who: str, busy: BusyBar, site_dir: Path) -> list[str]:
-    """The addresses that this person uses, with the codes that links have. Owners see all of a
-    bar's side, and guests all else; who is not signed in reads a menu and signs in."""
+    """Returns the paths that this role visits, including the codes in links. Owners get all
+    staff pages and guests all others. Signed-out visitors get the menu and the sign-in pages."""
     found = every_route(site_dir, busy.known)
     routes = [
         path + ("#" + busy.codes[path] if path in busy.codes else "")
@@ -104,19 +104,21 @@ def pages_of(who: str, busy: BusyBar, site_dir: Path) -> list[str]:
 
 
 class SiteWalker:
-    """One person in one language. Pages follow each other as by links, without a new document."""
+    """Visits pages as one user, with client-side navigation instead of page loads."""
 
     def __init__(self, person: Person, paths: Sequence[str], *, axe: Path | None = None) -> None:
-        """`paths` of the pages to look at; `axe`: the built axe-core, for `barriers`."""
+        """`paths` are the pages to visit. `axe` is the axe-core script, which `axe_violations`
+        needs."""
         self._person = person
         self._paths = paths
         self.page: Page = person.page
         if axe is not None:
-            # Not by a tag in the page: the site's content policy stays as strict as it is.
+            # A script tag would require loosening the site's content security policy.
             self.page.add_init_script(path=axe)
 
     def set_language(self, language: str) -> None:
-        """Loads the site anew in a language that this device has chosen, `en-XB` among them."""
+        """Stores the device's language, which may be the pseudo-locale `en-XB`, and reloads the
+        site."""
         self.page.goto("/")
         chosen = json.dumps(language)
         self.page.evaluate("(chosen) => localStorage.setItem('bitebyte.language', chosen)", chosen)
@@ -124,13 +126,12 @@ class SiteWalker:
         self.page.wait_for_function(_IS_THERE)
 
     def use_scheme(self, scheme: Scheme) -> None:
-        """Switches the device between dark and light."""
         self._person.use_scheme(scheme)
 
     def pages(self) -> Iterator[str]:
-        """Opens one after the other, and stays on each until the next is asked for."""
+        """Opens each page in turn, and yields its path while it is open."""
         for path in self._paths:
-            # A page below the open one may share its `main`, which would hide that it has arrived.
+            # A child route may reuse the open page's `main`, which would hide that it has loaded.
             is_below = path.startswith(f"{urlsplit(self.page.url).path}/")
             for step in ("/no/such/page", path) if is_below else (path,):
                 self.page.evaluate(_GO, step)
@@ -148,33 +149,34 @@ class SiteWalker:
             }
             raise AssertionError(
                 f"{path} did not load. The page shows {self.page.evaluate(_SHOWN)},"
-                f" has no response to {sorted(waiting)}, and logged {self._person.complaints[-5:]}"
+                f" has no response to {sorted(waiting)},"
+                f" and logged {self._person.console_errors[-5:]}"
             ) from error
 
     def axe_violations(self, rules: Sequence[str] = ()) -> list[str]:
-        """What axe-core finds by all of STANDARD, or by these `rules` alone."""
+        """Lists axe-core's violations of `rules`, or of all rules in STANDARD by default."""
         only: dict[str, Any] = {"type": "tag", "values": list(STANDARD)}
         if rules:
             only = {"type": "rule", "values": list(rules)}
         return self.page.evaluate(_AXE, only)
 
     def sideways(self, text_percent: int = 100) -> list[str]:
-        """Why the page has to be scrolled sideways with letters of this size; [] if it has not."""
+        """Lists the elements that make the page scroll horizontally at this text size."""
         wider: list[str] | None = self.page.evaluate(_WIDER, text_percent)
         return [] if wider is None else [f"wider than the screen at {text_percent} %: {wider}"]
 
     def layout_faults(self, screens: Sequence[Screen]) -> list[str]:
-        """Clipped or overlapping text and controls out of reach, with folded sections open."""
+        """Opens all collapsed sections, then lists clipped or overlapping text and unreachable
+        controls."""
         self.page.evaluate(_UNFOLD)
         return layout_faults(self.page, screens)
 
     def small_targets(self) -> list[str]:
-        """Controls that a thumb would miss."""
         return [f"too small for a thumb: {target}" for target in self._person.small_targets()]
 
-    def complaints(self) -> list[str]:
-        """What the console has said since the last time. A message without a translation is among
-        it: Lingui warns of those."""
-        heard = list(self._person.complaints)
-        self._person.complaints.clear()
+    def console_errors(self) -> list[str]:
+        """Returns the console errors and warnings since the last call. They include Lingui's
+        warnings about missing translations."""
+        heard = list(self._person.console_errors)
+        self._person.console_errors.clear()
         return heard

@@ -1,4 +1,4 @@
-"""A bar that keeps tabs, and what its people do on their phones, by the words that they read."""
+"""A test bar for billing scenarios, and browser steps that find controls by their labels."""
 
 import re
 import uuid
@@ -16,11 +16,11 @@ from bitebyte_e2e.browser.chromium import PHONE, Person, Scheme
 from bitebyte_e2e.browser.site_steps import open_session
 
 BARTENDER = "guest-2"
-"""Registered as a guest like the two before, and then hired."""
+"""The third registered guest, whom the scenario hires as a bartender."""
 
 
 class TabScenario:
-    """An owner, a bartender and two guests. Made by `an_evening`."""
+    """A bar with an owner, a bartender and two guests. Create it with `tab_scenario`."""
 
     def __init__(self, stack: ExitStack, browser: Browser, url: str, pictures: Path) -> None:
         self._stack, self._browser, self._url, self._pictures = stack, browser, url, pictures
@@ -38,7 +38,8 @@ class TabScenario:
         enable_tabs(self._client, self.bar.slug, **settings)
 
     def request(self, target: str, body: Any = None, *, by: str = "owner") -> Any:
-        """The answer of the API to `GET /till` or the like, below the bar's path or a product's."""
+        """Sends a request such as `GET /till`, and returns the response body. Paths are relative
+        to the bar, except those under `/products/`."""
         method, path = target.split(" ")
         self._client.token = self._tokens[by]
         key = {"Idempotency-Key": uuid.uuid4().hex}
@@ -59,16 +60,15 @@ class TabScenario:
         return self._client.transition(order, status).body
 
     def receipts(self) -> list[tuple[str, int]]:
-        """Method and total of each, the oldest first."""
+        """Returns each receipt's payment method and total, oldest first."""
         items = self.request("GET /receipts?consistency=linearizable")["items"]
         return [(one["method"], one["total_minor"]) for one in reversed(items)]
 
     def phone(self, who: str, path: str, scheme: Scheme = "dark") -> Person:
-        """Signed in, at that page."""
         return self.device(who, path, PHONE, scheme)
 
     def device(self, who: str, path: str, size: tuple[int, int], scheme: Scheme = "dark") -> Person:
-        """The same on a screen of any size."""
+        """Opens `path` on a device of this size that is signed in as `who`."""
         person = Person(
             self._browser, self._url, size=size, scheme=scheme, screenshots=self._pictures
         )
@@ -80,13 +80,13 @@ class TabScenario:
 
 @contextmanager
 def tab_scenario(browser: Browser, url: str, artifacts_dir: Path) -> Generator[TabScenario]:
-    """At a new bar, whose tabs are still off."""
+    """Yields a scenario at a new bar, where tabs are not enabled yet."""
     with ExitStack() as stack:
         yield TabScenario(stack, browser, url, artifacts_dir.parent / "screenshots")
 
 
 def tap(where: Page | Locator, *names: str) -> None:
-    """Buttons or links, one after the other."""
+    """Clicks the named buttons or links in order."""
     for name in names:
         button = where.get_by_role("button", name=name, exact=True)
         button.or_(where.get_by_role("link", name=name, exact=True)).click()

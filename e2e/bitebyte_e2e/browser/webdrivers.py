@@ -1,4 +1,4 @@
-"""The installed Firefox and WebKit, through WebDriver: Playwright drives only its own builds."""
+"""Drives the installed Firefox and WebKit with WebDriver, since Playwright needs its own builds."""
 
 import os
 import shutil
@@ -52,7 +52,7 @@ def _environment(home: Path) -> dict[str, str]:
 
 @contextmanager
 def running_firefox(home: Path) -> Generator[WebDriver]:
-    """A headless Firefox that keeps its files in `home`."""
+    """Runs a headless Firefox that keeps its files in `home`."""
     options = webdriver.FirefoxOptions()
     options.binary_location = _program("firefox-esr")
     options.add_argument("-headless")
@@ -71,7 +71,7 @@ def running_firefox(home: Path) -> Generator[WebDriver]:
 
 @contextmanager
 def _display() -> Generator[str]:
-    """WebKitGTK has no headless mode."""
+    """Runs a virtual X display, because WebKitGTK has no headless mode."""
     command = [_program("Xvfb"), "-displayfd", "1", "-screen", "0", "1280x900x24"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as server:
         try:
@@ -83,18 +83,18 @@ def _display() -> Generator[str]:
 
 @contextmanager
 def running_webkit(home: Path) -> Generator[WebDriver]:
-    """WebKitGTK's MiniBrowser, with Safari's engine, that keeps its files in `home`."""
+    """Runs WebKitGTK's MiniBrowser, which has Safari's engine, with its files in `home`."""
     with _display() as display:
         environment = _environment(home) | {"DISPLAY": display, "NO_AT_BRIDGE": "1"}
         [port] = free_ports(1)
         service = webdriver.WebKitGTKService(_program("WebKitWebDriver"), port, env=environment)
-        service.start()  # Not through `webdriver.WebKitGTK`, which calls a deprecated API.
+        service.start()  # `webdriver.WebKitGTK` would call a deprecated API.
         try:
             connection = RemoteConnection(
                 client_config=ClientConfig(service.service_url, timeout=DEADLINE_S)
             )
             with webdriver.Remote(connection, options=webdriver.WebKitGTKOptions()) as driver:
-                driver.file_detector = UselessFileDetector()  # It reads our files where they are.
+                driver.file_detector = UselessFileDetector()  # Local files need no upload.
                 driver.set_script_timeout(DEADLINE_S)
                 yield driver
         finally:
@@ -108,7 +108,8 @@ ENGINES: dict[str, Callable[[Path], AbstractContextManager[WebDriver]]] = {
 
 
 class Device:
-    """One window. Each step waits for its element, by XPath, and retries if it is redrawn."""
+    """A browser window. Each step waits for an element by XPath, and retries if it is
+    re-rendered."""
 
     def __init__(self, driver: WebDriver, base_url: str, size: tuple[int, int]) -> None:
         self.driver = driver
@@ -119,8 +120,8 @@ class Device:
         self.driver.get(self._base_url + path)
 
     def stop_polling(self) -> None:
-        """From now on only the stream updates this page. WebDriver has no init scripts, so this
-        also cancels the timers that the page has started already."""
+        """Disables polling, so that only the event stream updates this page. WebDriver has no
+        init scripts, so this also cancels the timers that the page has already started."""
         self.driver.execute_async_script(WITHOUT_SLOW_TIMERS + _CANCEL_EARLIER_TIMERS)
 
     def see(self, xpath: str) -> None:

@@ -20,17 +20,17 @@ Json = dict[str, Any]
 
 
 class HelmError(Exception):
-    """Helm ended with an error; the text is what a user would read."""
+    """Helm failed. The message is its output."""
 
 
 @dataclass(frozen=True)
 class Helm:
-    """One Helm binary. It talks to no cluster, but in `release`."""
+    """Runs one Helm binary. Only `release` connects to a cluster."""
 
     binary: Path
 
     def version(self) -> str:
-        """As `v4.3.1`."""
+        """Returns Helm's version, such as `v4.3.1`."""
         return self._run(["version", "--template", "{{.Version}}"]).strip()
 
     def text(
@@ -43,7 +43,8 @@ class Helm:
         api_versions: Sequence[str] = (),
         with_tests: bool = False,
     ) -> str:
-        """What `helm template` prints for a chart of this repository. Raises HelmRefused."""
+        """Returns the output of `helm template` for a chart of this repository. Raises
+        HelmError."""
         command = ["template", release, str(CHARTS / chart), "--namespace", namespace]
         # Helm's default version changes with every Helm release.
         command += ["--kube-version", KUBERNETES_VERSION, "--values", "-"]
@@ -54,7 +55,7 @@ class Helm:
         return self._run(command, values or {})
 
     def objects(self, chart: str, values: Json | None = None, **options: Any) -> list[Json]:
-        """The same, parsed, in the order in which Helm prints them."""
+        """Renders the chart and returns its objects in Helm's order."""
         return parsed(self.text(chart, values, **options))
 
     def notes(
@@ -65,20 +66,21 @@ class Helm:
         release: str = "night-owl",
         namespace: str = "bar",
     ) -> str:
-        """What a user reads after `helm install`. Helm 4 only: Helm 3 asks a cluster first."""
+        """Returns the notes that `helm install` prints. This needs Helm 4, because Helm 3 needs
+        a cluster."""
         command = ["install", release, str(CHARTS / chart), "--namespace", namespace]
         command += ["--dry-run=client", "--output", "json", "--values", "-"]
         return json.loads(self._run(command, values or {}))["info"]["notes"]
 
     def lint(self, chart: str, values: Json | None = None) -> str:
-        """`helm lint --strict`: warnings are errors. Raises HelmRefused."""
+        """Runs `helm lint --strict`, which treats warnings as errors. Raises HelmError."""
         command = ["lint", "--strict", str(CHARTS / chart), "--values", "-"]
         return self._run([*command, "--kube-version", KUBERNETES_VERSION], values or {})
 
     def release(
         self, kubeconfig: Path, verb: str, *words: str | Path, values: Json | None = None
     ) -> str:
-        """`helm install`, `upgrade`, .. on the cluster of that kubeconfig. Raises HelmRefused."""
+        """Runs a command such as `helm install` on the kubeconfig's cluster. Raises HelmError."""
         command = [verb, *(str(word) for word in words)]
         if values is not None:
             command += ["--values", "-"]
@@ -91,7 +93,7 @@ class Helm:
         kubeconfig: Path | None = None,
     ) -> str:
         with tempfile.TemporaryDirectory() as home:
-            # Without a kubeconfig: no cluster, whatever this shell is logged in to.
+            # The default is a missing file, so that Helm never uses the developer's own cluster.
             known = kubeconfig or Path(home) / "no-kubeconfig"
             done = subprocess.run(
                 [str(self.binary), *command],
@@ -107,12 +109,12 @@ class Helm:
 
 
 def parsed(text: str) -> list[Json]:
-    """The objects of a stream of YAML documents, without the empty ones."""
+    """Parses a multi-document YAML stream, and skips empty documents."""
     return [document for document in yaml.load_all(text, yaml.CSafeLoader) if document]
 
 
 def only(objects: Sequence[Json], kind: str, name: str | None = None) -> Json:
-    """The one object of that kind (and name); an assertion fails if there is none, or several."""
+    """Returns the object with this kind and name. Fails unless exactly one matches."""
     found = [
         item
         for item in objects
@@ -123,5 +125,4 @@ def only(objects: Sequence[Json], kind: str, name: str | None = None) -> Json:
 
 
 def kinds(objects: Sequence[Json]) -> list[str]:
-    """`Kind/name` of each, sorted."""
     return sorted(f"{item['kind']}/{item['metadata']['name']}" for item in objects)

@@ -16,22 +16,20 @@ from bitebyte_e2e.waiting import DEADLINE_S
 Json = dict[str, Any]
 
 _GRADE_OK = 10
-"""kube-score: 1 is critical, 5 a warning, 10 is good."""
+"""kube-score grades a check as 1 (critical), 5 (warning) or 10 (good)."""
 
 
 @dataclass(frozen=True, order=True)
 class Finding:
-    """One check that an object does not pass."""
-
     object: str
-    """`Kind/name`."""
+    """The object as `Kind/name`."""
     check: str
     text: str = ""
 
 
 def nonconforming(binary: Path, schemas: Path, objects: Iterable[Json]) -> list[Finding]:
-    """What kubeconform refuses of `objects`, by the schemas in that folder. A kind without schema
-    is refused too."""
+    """Validates the objects with kubeconform against the schemas in that folder. An object whose
+    kind has no schema also fails."""
     command = [str(binary), "-strict", "-output", "json", "-verbose"]
     command += ["-schema-location", f"{schemas}/{FILE_NAME_TEMPLATE}"]
     done = _run(command, objects)
@@ -45,8 +43,8 @@ def nonconforming(binary: Path, schemas: Path, objects: Iterable[Json]) -> list[
 def low_scores(
     binary: Path, objects: Iterable[Json], *, with_waivers: bool = True
 ) -> list[Finding]:
-    """What kube-score finds critical or worth a warning. Without waivers: also what the annotation
-    `kube-score/ignore` of an object waives."""
+    """Returns kube-score's critical findings and warnings. With `with_waivers=False`, it ignores
+    the objects' `kube-score/ignore` annotations."""
     version = f"v{KUBERNETES_VERSION.rpartition('.')[0]}"
     command = [str(binary), "score", "--output-format", "json", "--kubernetes-version", version]
     if not with_waivers:
@@ -65,7 +63,7 @@ def _findings(scored: Any) -> Iterator[Finding]:
 
 
 def _run(command: list[str], objects: Iterable[Json]) -> str:
-    """Both end with 1 where they have found something."""
+    """Runs a linter and returns its output. Both linters exit with 1 if they have findings."""
     done = subprocess.run(
         command,
         input=yaml.dump_all(objects, Dumper=yaml.CSafeDumper),

@@ -11,7 +11,7 @@ Json = dict[str, Any]
 
 
 def operands(bar: Json) -> list[Json]:
-    """The objects that a BarCluster owns, certificates excepted."""
+    """Returns the objects that a BarCluster owns, except for certificates."""
     cluster = BarCluster(
         name=bar["metadata"]["name"],
         namespace=bar["metadata"]["namespace"],

@@ -1,8 +1,7 @@
-"""JSON schemas of Kubernetes' own kinds and of ours, strict, for kubeconform.
+"""Generates strict JSON schemas of the built-in kinds and our CRDs, for kubeconform.
 
-The published collections of such schemas are on the network. Here they come from the OpenAPI
-document that the API server serves and from the CRDs in the chart, so they match the versions
-under test.
+Published schema collections need network access. These schemas come from the API server's
+OpenAPI document and the chart's CRDs, so they match the versions under test.
 """
 
 import json
@@ -18,15 +17,15 @@ _ALSO_NUMBERS = {
     "io.k8s.apimachinery.pkg.util.intstr.IntOrString",
     "io.k8s.apimachinery.pkg.api.resource.Quantity",
 }
-"""The document calls these strings; the API server takes numbers too."""
+"""The OpenAPI document declares these types as strings, but the API server also accepts numbers."""
 
 FILE_NAME_TEMPLATE = "{{.Group}}-{{.ResourceAPIVersion}}-{{.ResourceKind}}.json"
-"""How kubeconform finds the schema of an object in the folder."""
+"""The file name pattern by which kubeconform finds an object's schema."""
 
 
 def write_schemas(folder: Path, openapi: Json, definitions: Iterable[Json]) -> None:
-    """One file for each kind of `openapi` that can be applied, and for each version of each
-    CustomResourceDefinition."""
+    """Writes a schema file for each applicable kind in `openapi`, and for each version of each
+    CRD."""
     for group, version, kind, schema in _builtin(openapi):
         _write(folder, group, version, kind, schema)
     meta = _self_contained(openapi, "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta")
@@ -45,13 +44,13 @@ def write_schemas(folder: Path, openapi: Json, definitions: Iterable[Json]) -> N
 
 
 def strict(schema: Any) -> Any:
-    """The same schema in plain JSON schema, which refuses properties that it does not name."""
+    """Converts an OpenAPI schema to a plain JSON schema that rejects unknown properties."""
     if isinstance(schema, list):
         return [strict(item) for item in schema]
     if not isinstance(schema, dict):
         return schema
     plain = {key: strict(inner) for key, inner in schema.items() if not _is_extension(key)}
-    if "properties" in schema:  # names of the user's own, which may look like keywords
+    if "properties" in schema:  # Property names may look like schema keywords.
         plain["properties"] = {name: strict(inner) for name, inner in schema["properties"].items()}
     if schema.get("x-kubernetes-int-or-string"):
         plain["type"] = ["integer", "string"]
@@ -75,7 +74,7 @@ def _builtin(openapi: Json) -> Iterator[tuple[str, str, str, Json]]:
 
 
 def _self_contained(openapi: Json, name: str) -> Json:
-    """A schema that holds every definition that it refers to."""
+    """Returns a schema that includes every definition that it refers to."""
     needed: dict[str, Json] = {}
     waiting = [name]
     while waiting:
@@ -103,7 +102,6 @@ def _references(schema: Any) -> Iterator[str]:
 
 
 def _write(folder: Path, group: str, version: str, kind: str, schema: Json) -> None:
-    # As kubeconform fills in the template: the kind in lower case, and the core group, which has no
-    # name, called by its version.
+    # kubeconform lowercases the kind, and uses the version as the name of the core group.
     name = f"{group or version}-{version}-{kind.lower()}.json"
     (folder / name).write_text(json.dumps(schema))

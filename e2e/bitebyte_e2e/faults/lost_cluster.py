@@ -24,12 +24,13 @@ from bitebyte_e2e.waiting import wait_until
 
 CUSTOMERS = 8
 EVENING_S = 12.0
-"""On each side of the moment that somebody remembers: more than one copy of the log."""
+"""How long the workload runs before and after the restore point. The log is backed up more than
+once in this time."""
 
 
 @dataclass(frozen=True)
 class Moment:
-    """The same instant by two clocks: people's, and that of the history."""
+    """An instant on both the wall clock and the history's monotonic clock."""
 
     wall_s: float
     monotonic_ns: int
@@ -40,13 +41,13 @@ class Moment:
 
     @property
     def text(self) -> str:
-        """As people type it, with the fraction that a test needs."""
+        """The local time as a user would type it, with fractional seconds."""
         return datetime.fromtimestamp(self.wall_s).isoformat(sep=" ")
 
 
 @dataclass(frozen=True)
 class LostCluster:
-    """What is left: memories and backups."""
+    """The record of a destroyed cluster. `remembered` is the target for point-in-time recovery."""
 
     bar: Bar
     history: History
@@ -62,8 +63,8 @@ def lose_cluster(
     begin: Callable[[Path], object],
     seed: int,
 ) -> LostCluster:
-    """Three machines back a bar up while customers order; then all three are killed at once, and
-    their disks are gone. `begin` makes the first backup by hand, of that database."""
+    """Runs three nodes with backups under load, then kills all of them for good. `begin` takes a
+    node's data directory and makes the first backup."""
     options = ("--backup-store", str(store), "--backup-password-file", str(password_file))
     with running_cluster(folder / "machines", seed=seed, arguments=options) as cluster:
         with Client(cluster.urls["node-1"]) as client:
@@ -91,7 +92,7 @@ def lose_cluster(
 
 @contextmanager
 def restored_member(data_dir: Path, told: str) -> Generator[str]:
-    """Where the member answers that a restore made. It is started as that has `told`, in JSON."""
+    """Starts a restored member and yields its URL. `told` is the restore command's JSON output."""
     report = json.loads(told)
     http, peer = free_ports(2)
     spec = NodeSpec(report["name"], int(report["id"]), http, peer, 0, 0, data_dir)
@@ -115,7 +116,7 @@ def restored_member(data_dir: Path, told: str) -> Generator[str]:
 
 
 def restored_state(url: str, bar: Bar) -> NodeState:
-    """What the bar holds, for its merchant, who has to sign in again."""
+    """Signs the merchant in again, and returns the restored bar's orders and stock."""
     with Client(url) as client:
         client.sign_in(email=bar.merchant_email, password=PASSWORD)
         assert client.token is not None
@@ -123,13 +124,13 @@ def restored_state(url: str, bar: Bar) -> NodeState:
 
 
 def lost_orders(lost: LostCluster, state: NodeState) -> list[Operation]:
-    """Orders that a customer was told of, and that are not there."""
+    """Returns the confirmed orders that the restored state lacks."""
     found = {key_of(order) for order in state.orders}
     return [one for one in lost.history.confirmed if one.key not in found]
 
 
 def invariant_violations(lost: LostCluster, state: NodeState) -> list[str]:
-    """What a restored bar holds that it must not: whatever was lost, what is there is right."""
+    """Checks the invariants of the restored state, ignoring the orders that were lost."""
     gone = {operation.key for operation in lost_orders(lost, state)}
     kept = [operation for operation in lost.history.operations if operation.key not in gone]
     history = History.of(kept)

@@ -15,7 +15,8 @@ TRANSFERS = 8
 
 
 def planned_operation(work: Callable[[Cluster, Workload, random.Random], None]) -> Fault:
-    """Measures the longest time without a confirmed order while the work goes on."""
+    """Wraps planned maintenance as a fault that measures the longest gap between order
+    responses."""
 
     def fault(cluster: Cluster, workload: Workload, chance: random.Random) -> Outage:
         begin_ns = time.monotonic_ns()
@@ -30,7 +31,7 @@ def planned_operation(work: Callable[[Cluster, Workload, random.Random], None]) 
 
 
 def transfer_in_a_loop(cluster: Cluster, workload: Workload, chance: random.Random) -> None:
-    """Leadership goes to another member, again and again."""
+    """Transfers leadership to a random other member, TRANSFERS times."""
     for _ in range(TRANSFERS):
         leader = cluster.wait_leader().name
         target = chance.choice([name for name in sorted(cluster.nodes) if name != leader])
@@ -39,7 +40,7 @@ def transfer_in_a_loop(cluster: Cluster, workload: Workload, chance: random.Rand
 
 
 def rolling_restart(cluster: Cluster, _: Workload, chance: random.Random) -> None:
-    """Each node is told to stop and started again, the leader last, as an upgrade does it."""
+    """Restarts each node gracefully, the leader last, as an upgrade does."""
     leader = cluster.wait_leader().name
     others = [name for name in sorted(cluster.nodes) if name != leader]
     chance.shuffle(others)
@@ -50,7 +51,7 @@ def rolling_restart(cluster: Cluster, _: Workload, chance: random.Random) -> Non
 
 
 def grow_and_shrink(cluster: Cluster, _: Workload, chance: random.Random) -> None:
-    """Three members become five, then three again, of which the old leader is none."""
+    """Grows the cluster to five members, then removes the leader and one other member."""
     for name in ("node-4", "node-5"):
         joiner = cluster.start_joiner(name)
         wait_until(
@@ -67,7 +68,7 @@ def grow_and_shrink(cluster: Cluster, _: Workload, chance: random.Random) -> Non
 
 
 def replace_dead_member(cluster: Cluster, workload: Workload, chance: random.Random) -> None:
-    """A member dies with its disk; one command puts a new one in its place."""
+    """Destroys a member with its disk, and replaces it with `bitebyte member replace`."""
     victim = chance.choice(sorted(cluster.nodes))
     lose_disk(cluster, victim)
     workload.run_for(0.5)
@@ -81,8 +82,8 @@ def replace_dead_member(cluster: Cluster, workload: Workload, chance: random.Ran
 
 
 def lose_disk(cluster: Cluster, name: str) -> None:
-    """kill -9 of a node, whose folder is gone when this returns; its database, which dies with it a
-    moment later, may still take files away at the same time."""
+    """Kills a node and deletes its data directory. Deletion is retried, because the node's
+    database exits a moment later and may still be removing files."""
     cluster.kill(name)
     folder = cluster.nodes[name].spec.data_dir
 
@@ -94,7 +95,7 @@ def lose_disk(cluster: Cluster, name: str) -> None:
 
 
 def kill_some(cluster: Cluster, workload: Workload, chance: random.Random) -> Outage:
-    """kill -9 of any members at once, from one to all of them."""
+    """Kills between one and all members at once, then restarts them."""
     names = sorted(cluster.nodes)
     victims = chance.sample(names, chance.randint(1, len(names)))
     begin_ns = time.monotonic_ns()

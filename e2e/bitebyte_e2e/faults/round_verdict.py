@@ -11,7 +11,8 @@ from bitebyte_e2e.nodes.cluster import Cluster
 def run_checked_round(
     cluster: Cluster, name: str, fault: Fault, seed: int, artifacts_dir: Path
 ) -> Round:
-    """A round that broke no promise; else an error with all that is known."""
+    """Runs a round and saves its measurements. Fails with the node logs if it violated an
+    invariant."""
     print(f"BITEBYTE_E2E_SEED={seed}")
     chance = random.Random(f"{seed}-{name}")
     try:

@@ -17,32 +17,31 @@ from bitebyte_e2e.waiting import wait_until
 
 CUSTOMERS = 16
 CONFIRMED_MIN = 50
-"""A round that confirmed fewer orders, before or after the fault, has shown nothing."""
+"""A round must confirm this many orders both before and after the fault to be meaningful."""
 REPLAYS = 60
-"""Orders repeated with their first key after each round, at a random node each."""
+"""The number of orders that are retried with their original idempotency key after each round."""
 
 
 @dataclass(frozen=True)
 class Outage:
-    """How long a fault was felt."""
+    """Measures how long a fault affected customers."""
 
     recovery_s: float
-    """From the kill to the first order confirmed by a request that began after the processes had
-    ended."""
+    """The time from the kill to the first confirmed order whose request began after the
+    processes exited."""
     rejoin_s: float
-    """From the restart until what was killed is ready again, under load."""
+    """The time from the restart until the killed nodes are ready again, under load."""
     gap_s: float = 0.0
-    """The longest time without a confirmation between the fault's begin and its end, where the
-    fault is planned work that customers should not notice."""
+    """The longest time without an order response during planned maintenance."""
     failures: int = 0
-    """Attempts in that time without a definite answer."""
+    """The number of attempts during planned maintenance that got no definite response."""
 
 
 Fault = Callable[[Cluster, Workload, random.Random], Outage]
 
 
 def kill_leader(cluster: Cluster, workload: Workload, chance: random.Random) -> Outage:
-    """kill -9 of the leader; it is started again after up to a second of the new leader."""
+    """Kills the leader, and restarts it up to a second after the new leader confirms an order."""
     victim = cluster.wait_leader().name
     killed_ns = time.monotonic_ns()
     cluster.kill(victim)
@@ -55,8 +54,8 @@ def kill_leader(cluster: Cluster, workload: Workload, chance: random.Random) -> 
 
 
 def kill_all(cluster: Cluster, workload: Workload, chance: random.Random) -> Outage:
-    """kill -9 of every node at once: what was confirmed must have been on disk by then. They are
-    started again in random order."""
+    """Kills all nodes at once and restarts them in random order. Confirmed orders survive only
+    if they were already on disk."""
     killed_ns = time.monotonic_ns()
     cluster.kill_all()
     dead_ns = time.monotonic_ns()
@@ -78,7 +77,7 @@ def _first_confirmation(history: History, after_ns: int) -> Operation:
 
 @dataclass(frozen=True)
 class Evidence:
-    """What the people of a bar did and were told."""
+    """A bar and the workload that ran on it, with all requests and responses."""
 
     bar: Bar
     merchant_token: str
@@ -91,7 +90,8 @@ class Evidence:
 
 @dataclass(frozen=True)
 class Round(Evidence):
-    """That, and how the cluster took its one fault."""
+    """The result of a round: its workload, the leader before and after the fault, and the
+    outage."""
 
     before: Leader
     after: Leader
@@ -99,8 +99,7 @@ class Round(Evidence):
 
 
 def run_round(cluster: Cluster, slug: str, fault: Fault, chance: random.Random) -> Round:
-    """Opens a bar of its own, lets customers order, lets the fault happen while they do, and
-    lets them order on."""
+    """Opens a new bar, and injects the fault while customers keep ordering."""
     with Client(chance.choice(sorted(cluster.urls.values()))) as client:
         bar = open_bar(client, slug=slug, timezone=zone_at_noon())
         merchant_token = str(client.token)
@@ -131,8 +130,8 @@ def _wait_confirmed(history: History, count: int) -> None:
 def replay_some(
     cluster: Cluster, played: Evidence, chance: random.Random, count: int = REPLAYS
 ) -> list[str]:
-    """Repeats definite orders with their first key, each at a random node; those whose first
-    answer came only after a retry before all others."""
+    """Retries finished orders with their original idempotency key at random nodes, and returns
+    the violations. Orders that originally needed several attempts are chosen first."""
     definite = played.history.confirmed + played.history.refused
     chance.shuffle(definite)
     definite.sort(key=lambda operation: len(operation.attempts) == 1)
@@ -158,8 +157,9 @@ def invariant_violations(
     earlier_hashes: int = 10,
     replays: int = REPLAYS,
 ) -> list[str]:
-    """Everything that must hold once the cluster is whole again. Beside the last state hash, so
-    many earlier ones are compared, which a member that has just had a snapshot does not know."""
+    """Checks every invariant once the cluster has recovered, and returns the violations. It also
+    compares `earlier_hashes` earlier state hashes, which a member lacks just after installing a
+    snapshot."""
     broken = replay_some(cluster, played, chance, replays)
     index = cluster.wait_settled()
     states = node_states(cluster, played.bar, token=played.merchant_token, at_least=index)
@@ -180,7 +180,7 @@ def invariant_violations(
 
 
 def inconclusive_reasons(played: Round) -> list[str]:
-    """Reasons why the round has shown nothing, whatever the checks say."""
+    """Lists the reasons why the round proves nothing, even if all its checks passed."""
     reasons: list[str] = []
     if played.after.term <= played.before.term:
         reasons.append(f"no new term: {played.before} → {played.after}")

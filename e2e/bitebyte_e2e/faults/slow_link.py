@@ -9,12 +9,12 @@ from bitebyte_e2e.servers.server_thread import ServerThread
 
 STEP_BYTES = 512
 STEP_S = 0.1
-"""5 KiB/s on each connection: plenty for heartbeats, and seconds for the smallest snapshot."""
+"""This gives 5 KiB/s per connection. Heartbeats pass easily, but any snapshot takes seconds."""
 
 
 class SlowLink:
-    """Listens on a free loopback port and passes connections on to `port`, slowly as long as it is
-    not `open`."""
+    """Forwards connections from a free loopback port to `port`, throttled until `open` is
+    called."""
 
     def __init__(self, port: int) -> None:
         self._port = port
@@ -22,13 +22,13 @@ class SlowLink:
         self._thread = ServerThread()
         self._loop = self._thread.loop
         self.address = ""
-        """`host:port` that leads there."""
+        """The proxy's `host:port`."""
         self.passed_bytes = 0
         self._ways = set[asyncio.Future[None]]()
 
     def cut(self) -> None:
-        """Breaks the connections that there are, as the death of a machine would: what a killed
-        process has written waits in buffers of the system, and would go on arriving."""
+        """Drops the current connections, as a machine failure would. Otherwise the data that a
+        killed process left in kernel buffers would keep arriving."""
 
         async def cancel_all() -> None:
             for way in self._ways:
@@ -37,7 +37,7 @@ class SlowLink:
         asyncio.run_coroutine_threadsafe(cancel_all(), self._loop).result()
 
     def open(self) -> None:
-        """From now on everything passes at once."""
+        """Removes the throttle."""
         self._opened.set()
 
     def start(self) -> None:
@@ -45,7 +45,7 @@ class SlowLink:
         self.address = f"127.0.0.1:{port}"
 
     def stop(self) -> None:
-        """Breaks all connections."""
+        """Stops the proxy and drops all connections."""
         self._thread.stop()
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -76,7 +76,6 @@ class SlowLink:
 
 @contextlib.contextmanager
 def slow_link(port: int) -> Generator[SlowLink]:
-    """For the length of a `with`."""
     link = SlowLink(port)
     link.start()
     try:

@@ -61,11 +61,11 @@ OWNED_KINDS = (
     "NetworkPolicy",
     "Ingress",
 )
-"""Everything that an operator makes for a BarCluster."""
+"""The kinds of object that the operator creates for a BarCluster."""
 
 
 class ApiError(Exception):
-    """The API server said no; `status` is its HTTP status, the text its message."""
+    """An error response from the API server, with its HTTP status code."""
 
     def __init__(self, status: int, message: str) -> None:
         super().__init__(f"{status}: {message}")
@@ -73,7 +73,7 @@ class ApiError(Exception):
 
 
 class Api:
-    """One connection of the administrator. For use from one thread at a time."""
+    """A Kubernetes API client with administrator rights. It is not thread-safe."""
 
     def __init__(self, kubeconfig: Path) -> None:
         config = json.loads(kubeconfig.read_text())
@@ -88,7 +88,6 @@ class Api:
         self._http.close()
 
     def get(self, kind: str, name: str, namespace: str | None = None) -> Json | None:
-        """The object, or None if there is none."""
         try:
             return self._call("GET", f"{_collection(kind, namespace)}/{name}")
         except ApiError as problem:
@@ -114,7 +113,7 @@ class Api:
         return self._call("POST", _collection(manifest["kind"], namespace), body=manifest)
 
     def apply(self, manifest: Json, *, dry_run: bool = False) -> Json:
-        """Server-side apply. Raises Refused."""
+        """Applies the manifest with server-side apply. Raises ApiError."""
         metadata = manifest["metadata"]
         params = {"fieldManager": _FIELD_MANAGER, "force": "true"}
         if dry_run:
@@ -125,7 +124,7 @@ class Api:
         )
 
     def patch(self, kind: str, name: str, namespace: str | None, body: Json) -> Json:
-        """A merge patch. Raises Refused."""
+        """Applies a JSON merge patch. Raises ApiError."""
         return self._call(
             "PATCH",
             f"{_collection(kind, namespace)}/{name}",
@@ -137,7 +136,7 @@ class Api:
     def delete(
         self, kind: str, name: str, namespace: str | None = None, *, grace_s: int | None = None
     ) -> None:
-        """Asks for it to be deleted; what is gone already is no error."""
+        """Requests the object's deletion. A missing object is not an error."""
         params = {} if grace_s is None else {"gracePeriodSeconds": str(grace_s)}
         try:
             self._call("DELETE", f"{_collection(kind, namespace)}/{name}", params=params)
@@ -146,7 +145,7 @@ class Api:
                 raise
 
     def is_eviction_refused(self, pod: str, namespace: str) -> bool:
-        """Whether a disruption budget forbids to evict the pod now. Nothing is evicted."""
+        """Returns whether a PodDisruptionBudget blocks evicting the pod. This is a dry run."""
         eviction = {
             "apiVersion": "policy/v1",
             "kind": "Eviction",
@@ -162,7 +161,7 @@ class Api:
         return False
 
     def logs(self, pod: str, namespace: str, container: str, *, previous: bool = False) -> str:
-        """The last lines that a container wrote; what cannot be had is said in its place."""
+        """Returns the end of a container's log, or an error text if the log is unavailable."""
         params = {"container": container, "tailLines": "2000"}
         params |= {"previous": "true"} if previous else {}
         path = f"{_collection('Pod', namespace)}/{pod}/log"
@@ -173,7 +172,7 @@ class Api:
         return answer.text
 
     def is_alive(self) -> bool:
-        """Whether the API server answers at all."""
+        """Returns whether the API server is ready."""
         try:
             return self._http.get("/readyz", timeout=PROBE_TIMEOUT_S).status_code == 200
         except httpx.TransportError:
@@ -209,7 +208,7 @@ def _tls_context(cluster: Json, user: Json) -> ssl.SSLContext:
     context = ssl.create_default_context(
         cadata=base64.b64decode(cluster["certificate-authority-data"]).decode()
     )
-    with tempfile.TemporaryDirectory() as folder:  # Python loads a client's key from a file only
+    with tempfile.TemporaryDirectory() as folder:  # `ssl` loads keys only from files.
         certificate, key = Path(folder) / "crt", Path(folder) / "key"
         certificate.write_bytes(base64.b64decode(user["client-certificate-data"]))
         key.touch(mode=0o600)
@@ -219,12 +218,11 @@ def _tls_context(cluster: Json, user: Json) -> ssl.SSLContext:
 
 
 def conditions(thing: Json) -> dict[str, Json]:
-    """An object's conditions by type."""
     return {each["type"]: each for each in thing.get("status", {}).get("conditions", [])}
 
 
 def owned_by(api: Api, namespace: str, instance: str) -> Iterator[tuple[str, Json]]:
-    """All that is labelled as part of a BarCluster, with its kind."""
+    """Yields the kind and object of everything that carries the BarCluster's instance label."""
     for kind in OWNED_KINDS:
         for thing in api.list(kind, namespace, f"app.kubernetes.io/instance={instance}"):
             yield kind, thing

@@ -10,12 +10,12 @@ LINE_BYTES_MAX = 2**16
 
 @dataclass(frozen=True)
 class Write:
-    """One request that changed something, or tried to; they are in the order of their answers."""
+    """A mutating API request, whether or not it succeeded. The log orders them by response time."""
 
     user: str
     verb: str
     resource: str
-    """Plural, with its subresource: `barclusters/status`."""
+    """The plural resource name with any subresource, such as `barclusters/status`."""
     namespace: str
     name: str
     status: int
@@ -25,7 +25,7 @@ class Write:
 
 
 class AuditLog:
-    """Reads on from where it was opened."""
+    """Reads the entries that are appended to the audit log after this object was created."""
 
     def __init__(self, path: Path) -> None:
         self._path = path
@@ -35,8 +35,8 @@ class AuditLog:
             self._offset = start + file.read().rfind(b"\n") + 1
 
     def writes(self, user: str | None = None) -> list[Write]:
-        """New ones since the last call, of one user or of all. Leases are left out: whoever is on
-        duty renews one all the time."""
+        """Returns the writes since the last call, optionally of one user. Lease writes are
+        omitted, because their holders renew them constantly."""
         with self._path.open("rb") as file:
             file.seek(self._offset)
             text = file.read()

@@ -16,11 +16,11 @@ POSTGRES_IMAGE = "localhost/bitebyte-postgres:dev"
 HTTP_PORT = 8080
 
 CHANGE_TIMEOUT_S = 2 * DEADLINE_S
-"""Three pods one after the other, on two cores that do other things as well."""
+"""Long enough for a rolling update of three pods on two busy cores."""
 
 
 class BarCluster:
-    """One BarCluster by name; it need not exist yet. For use from one thread."""
+    """A handle for one BarCluster, which need not exist yet. It is not thread-safe."""
 
     def __init__(self, api: Api, namespace: str, name: str) -> None:
         self.api = api
@@ -32,7 +32,7 @@ class BarCluster:
         self._http.close()
 
     def manifest(self, **spec: Any) -> Json:
-        """A small bar; `spec` has what differs, by field."""
+        """Returns the manifest of a small cluster. `spec` overrides its top-level fields."""
         whole: Json = {
             "replicas": 3,
             "image": APP_IMAGE,
@@ -58,7 +58,8 @@ class BarCluster:
         return self.api.patch("BarCluster", self.name, self.namespace, {"spec": spec})
 
     def replace_spec(self, **spec: Any) -> Json:
-        """The spec of `manifest` and nothing else, whoever wrote what before."""
+        """Replaces the whole spec with that of `manifest`, including fields that other managers
+        set."""
         whole = self.manifest(**spec)
         found = self.get()
         surplus = {name: None for name in found["spec"] if name not in whole["spec"]}
@@ -79,7 +80,8 @@ class BarCluster:
         return self.get().get("status", {})
 
     def condition(self, kind: str) -> tuple[str, str, str]:
-        """Status, reason and message; Unknown where nobody has said anything yet."""
+        """Returns the condition's status, reason and message. The status is Unknown if it is not
+        set."""
         found = conditions(self.get()).get(kind)
         return (
             (found["status"], found["reason"], found["message"]) if found else ("Unknown", "", "")
@@ -88,7 +90,8 @@ class BarCluster:
     def wait_condition(
         self, kind: str, status: str, *, reason: str | None = None, timeout_s: float = DEADLINE_S
     ) -> tuple[str, str, str]:
-        """Waits until a condition is so, for the spec as it is now; what it says then."""
+        """Waits until the condition has this status for the current generation. Returns its
+        status, reason and message."""
 
         def as_wanted() -> tuple[str, str, str] | None:
             thing = self.get()
@@ -105,13 +108,13 @@ class BarCluster:
         return self._wait(as_wanted, what=what, timeout_s=timeout_s)
 
     def wait_ready(self, *, timeout_s: float = CHANGE_TIMEOUT_S) -> Json:
-        """Waits until the cluster is as its spec wants it; the status."""
+        """Waits until the cluster is ready, and returns its status."""
 
         self._wait(self.is_ready, what=f"{self.name} is Ready", timeout_s=timeout_s)
         return self.status
 
     def is_ready(self) -> bool:
-        """Whether it is Ready for the spec that is there, with as many voters as wanted."""
+        """Returns whether the current generation is Ready, with the requested number of voters."""
         thing = self.get()
         status, spec = thing.get("status", {}), thing["spec"]
         condition = conditions(thing).get("Ready", {})
@@ -149,7 +152,6 @@ class BarCluster:
         return f"app.kubernetes.io/name=bitebyte,app.kubernetes.io/instance={self.name}"
 
     def pods(self) -> dict[str, Json]:
-        """By name, as far as they exist."""
         found = self.api.list("Pod", self.namespace, self.selector)
         return {pod["metadata"]["name"]: pod for pod in found}
 
@@ -157,7 +159,7 @@ class BarCluster:
         return {name: pod["metadata"]["uid"] for name, pod in self.pods().items()}
 
     def pod_urls(self) -> dict[str, str]:
-        """Where each pod that has an address answers, without any Service between."""
+        """Returns the direct HTTP URL of each pod that has an IP address."""
         return {
             name: f"http://{in_url(pod['status']['podIP'])}:{HTTP_PORT}"
             for name, pod in sorted(self.pods().items())
@@ -165,17 +167,17 @@ class BarCluster:
         }
 
     def node_of(self, pod: str) -> str:
-        """The machine that a pod runs on."""
+        """Returns the name of the Kubernetes node that runs the pod."""
         return self.pods()[pod]["spec"]["nodeName"]
 
     def service_url(self, which: str = "leader") -> str:
-        """Of the `leader` or the `read` Service, by its address."""
+        """Returns the cluster IP URL of the `leader` or `read` Service."""
         service = self.api.get("Service", f"{self.name}-{which}", self.namespace)
         assert service is not None, f"there is no Service {self.name}-{which}"
         return f"http://{in_url(service['spec']['clusterIP'])}"
 
     def view(self, url: str, *, at: int | None = None) -> Json | None:
-        """What a node says of the cluster; None where it does not answer."""
+        """Returns a node's response to `GET /cluster`, or None if the request fails."""
         params = {} if at is None else {"at": str(at)}
         try:
             answer = self._http.get(f"{url}/api/v1/cluster", params=params)
@@ -184,7 +186,8 @@ class BarCluster:
         return answer.json() if answer.status_code == 200 else None
 
     def leader(self) -> str | None:
-        """The pod that calls itself leader in the highest term, whatever the status says."""
+        """Returns the pod that reports being leader in the highest term, regardless of the
+        status."""
         best: tuple[int, str] | None = None
         for pod, url in self.pod_urls().items():
             seen = self.view(url)
@@ -200,13 +203,13 @@ class BarCluster:
         return wait_until(found, what="a leader", timeout_s=timeout_s)
 
     def slice_address(self) -> str | None:
-        """The address that the leader Service leads to."""
+        """Returns the address in the leader Service's EndpointSlice."""
         found = self.api.get("EndpointSlice", f"{self.name}-leader", self.namespace)
         endpoints = (found or {}).get("endpoints") or []
         return endpoints[0]["addresses"][0] if endpoints else None
 
     def container_id(self, pod: str, container: str) -> str:
-        """As the runtime knows it."""
+        """Returns the id that the container runtime uses for this container."""
         status = self.pods()[pod]["status"]
         for each in status.get("initContainerStatuses", []) + status.get("containerStatuses", []):
             if each["name"] == container and each.get("containerID"):

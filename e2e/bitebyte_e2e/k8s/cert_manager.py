@@ -15,13 +15,13 @@ from bitebyte_e2e.waiting import DEADLINE_S
 
 
 def stored_certificates(api: Api, namespace: str, secret: str, key: str) -> list[x509.Certificate]:
-    """Those under one key of a Secret; none while the Secret is missing."""
+    """Returns the certificates under one key of a Secret, or [] if the Secret is missing."""
     found = api.get("Secret", secret, namespace)
     return x509.load_pem_x509_certificates(base64.b64decode(found["data"][key])) if found else []
 
 
 def served_certificate(host: str) -> bytes | None:
-    """The certificate that a new HTTPS connection gets. Raises OSError unless it is valid."""
+    """Returns the certificate that a new HTTPS connection gets. Raises OSError if it is invalid."""
     with (
         socket.create_connection((host, 443), timeout=DEADLINE_S) as plain,
         ssl.create_default_context().wrap_socket(plain, server_hostname=host) as secure,

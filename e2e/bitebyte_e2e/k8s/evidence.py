@@ -21,14 +21,14 @@ _KINDS = (
 )
 
 _EVIDENCE_S_MAX = 30.0
-"""The test has already failed, and the cluster may not respond at all."""
+"""A short timeout, because the test has already failed and the cluster may not respond."""
 
 
 def save_diagnostics(
     api: Api, kubectl: Path, kubeconfig: Path, folder: Path, namespaces: list[str]
 ) -> None:
-    """Objects, events, `kubectl describe` and logs of these namespaces, one file each. What cannot
-    be had is left out: this runs when things are broken."""
+    """Saves the objects, events, `kubectl describe` output and logs of these namespaces. It
+    skips whatever is unavailable, because the cluster may be broken."""
     folder.mkdir(parents=True, exist_ok=True)
     for namespace in namespaces:
         try:

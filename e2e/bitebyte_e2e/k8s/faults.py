@@ -11,8 +11,8 @@ from bitebyte_e2e.waiting import wait_until
 
 
 def kill_node_process(cluster: BarCluster, pod: str) -> int:
-    """kill -9 of the BiteByte process in a pod; its database lives on. The monotonic nanosecond in
-    which it was killed: it is gone when this returns."""
+    """Kills the pod's BiteByte process but not its database. Returns the monotonic time of the
+    kill in nanoseconds, once the process is gone."""
     container = cluster.container_id(pod, "node")
     killed_ns = time.monotonic_ns()
     assert kill_marked(container) > 0, f"{pod}: nothing to kill"
@@ -20,13 +20,13 @@ def kill_node_process(cluster: BarCluster, pod: str) -> int:
 
 
 def kill_pod_processes(cluster: BarCluster, pod: str) -> None:
-    """kill -9 of everything in a pod, the database too."""
+    """Kills all of the pod's processes, including the database."""
     for container in ("node", "postgres"):
         assert kill_marked(cluster.container_id(pod, container)) > 0, f"{pod}: nothing to kill"
 
 
 def signal_node_process(cluster: BarCluster, pod: str, what: signal.Signals) -> None:
-    """SIGSTOP and SIGCONT, for a process that does not get the CPU for a while."""
+    """Signals the pod's BiteByte process. SIGSTOP and SIGCONT simulate CPU starvation."""
     pids = container_pids(cluster.container_id(pod, "node"))
     assert pids, f"{pod}: no process"
     for pid in pids:
@@ -34,8 +34,8 @@ def signal_node_process(cluster: BarCluster, pod: str, what: signal.Signals) -> 
 
 
 def cut_between(machines: Machines, node: str, cluster: BarCluster) -> list[str]:
-    """Cuts a machine off from those that carry the cluster's other pods, but not from the control
-    plane; those peers."""
+    """Partitions a machine from those that run the cluster's other pods, and returns their
+    names. The control plane stays reachable."""
     peers = sorted({cluster.node_of(pod) for pod in cluster.pods()} - {node})
     machines.cut_off(node, *peers)
     return peers
@@ -47,7 +47,7 @@ def is_node_ready(api: Api, node: str) -> bool:
 
 
 def wait_node(api: Api, node: str, *, ready: bool) -> None:
-    """Waits until Kubernetes has noticed."""
+    """Waits until Kubernetes reports the node as ready, or as not ready."""
     wait_until(
         lambda: is_node_ready(api, node) == ready,
         what=f"{node} is {'ready' if ready else 'missed'}",
@@ -55,7 +55,7 @@ def wait_node(api: Api, node: str, *, ready: bool) -> None:
 
 
 def restore(machines: Machines, api: Api) -> None:
-    """Everything on, thawed and connected again, whatever a test has left behind."""
+    """Undoes all faults: boots, thaws, reconnects and uncordons every machine."""
     for name in machines.names:
         machines.thaw(name)
         machines.boot(name)

@@ -1,4 +1,4 @@
-"""Measurements of the Kubernetes scenarios: one line of JSON for each test, below build/."""
+"""Records the Kubernetes tests' measurements under build/, as one line of JSON per test."""
 
 import json
 import time
@@ -10,13 +10,13 @@ from bitebyte_e2e.k8s.steps import report_observation
 
 
 class Figures:
-    """Appends the figures of all tests, workers and parts to one file."""
+    """Appends the measurements of all tests, workers and parts to one file."""
 
     def __init__(self, path: Path) -> None:
         self._path = path
 
     def record(self, test: str, **figures: Any) -> None:
-        """Prints a test's figures and keeps them. Names end in their unit."""
+        """Prints and saves a test's measurements. Each name ends in its unit."""
         line = json.dumps({"test": test, "at": time.strftime("%FT%T%z")} | figures)
         with self._path.open("a") as file:
             file.write(line + "\n")
@@ -26,12 +26,13 @@ class Figures:
 
 
 def check_time(what: str, measured_s: float, limit_s: float) -> None:
-    """Fails if it took longer than promised. For the full tier only: it needs an idle machine."""
+    """Fails if a duration exceeds its limit. Use it only in the full tier, which has an idle
+    machine."""
     assert measured_s <= limit_s, f"{what}: {measured_s:.3f} s, at most {limit_s:g} s are promised"
 
 
 def percentile(values: Sequence[float], percent: float) -> float:
-    """By the nearest rank: always a value that was measured."""
+    """Returns the nearest-rank percentile, which is always one of the measured values."""
     assert values, "nothing was measured"
     ordered = sorted(values)
     rank = max(1, -(-len(ordered) * percent // 100))

@@ -16,28 +16,29 @@ from bitebyte_e2e.orders.workload import THINK_PAUSE_S_MAX, Workload
 from bitebyte_e2e.waiting import DEADLINE_S, pause, wait_until
 
 CUSTOMERS = 4
-"""Enough for orders at any moment; more would only starve two cores that carry three machines."""
+"""This keeps an order in flight at all times. More would starve two cores that run three
+machines."""
 THINK_S_MAX = float(os.environ.get("BITEBYTE_K8S_THINK_S") or THINK_PAUSE_S_MAX)
 """A customer's longest pause between orders. The default load takes about one core."""
 CONFIRMED_MIN = 15
-"""Fewer orders have shown nothing."""
+"""A run must confirm this many orders to be meaningful."""
 _REPLAYS = 30
 _GAPS_TOLD = 4
 
 
 @dataclass(frozen=True)
 class Disturbance:
-    """What customers felt between two moments."""
+    """The effect of a fault on customers during a time interval."""
 
     gap_s: float
-    """The longest time without an answer to an order."""
+    """The longest time without a response to an order."""
     failures: int
-    """Attempts without a definite answer."""
+    """The number of attempts that got no definite response."""
     confirmed: int
 
 
 class GuestLoad:
-    """A bar of its own with customers at it. `with` lets them order; `judge` must follow."""
+    """An order workload on a new bar. It runs inside `with`; call `check_invariants` afterwards."""
 
     def __init__(
         self,
@@ -49,8 +50,8 @@ class GuestLoad:
         email: str = "",
         password: str = PASSWORD,
     ) -> None:
-        """Opens the bar through the leader Service. `urls` is where customers go, by name: that
-        Service if it is not told. Without an `email`, a new merchant opens the bar."""
+        """Opens the bar through the leader Service. Customers order at `urls`, or at that
+        Service by default. Without an `email`, a new merchant account opens the bar."""
         self._cluster = cluster
         self._chance = random.Random(seed)
         self.url = cluster.service_url()
@@ -73,7 +74,7 @@ class GuestLoad:
         )
 
     def wait_served(self, *, timeout_s: float = DEADLINE_S) -> None:
-        """Waits until the leader Service leads to a node."""
+        """Waits until the leader Service routes to a node."""
         wait_until(
             lambda: self._cluster.view(self.url) is not None,
             what=f"{self.url} answers",
@@ -93,7 +94,6 @@ class GuestLoad:
         self.workload.__exit__(*problem)
 
     def wait_more(self, count: int = CONFIRMED_MIN) -> None:
-        """Waits until so many more orders are confirmed."""
         wanted = self.history.confirmed_count() + count
         wait_until(
             lambda: self.history.confirmed_count() >= wanted,
@@ -101,8 +101,8 @@ class GuestLoad:
         )
 
     def recovery_s(self, begin_ns: int, *, done_ns: int | None = None) -> float:
-        """From the begin of a fault to the end of the first confirmed order that was asked for when
-        the fault was complete, at `done_ns` (now, if it is not told)."""
+        """Returns the time from the start of a fault to the first confirmed order that was sent
+        after `done_ns`. That is when the fault was fully injected, and defaults to now."""
         after_ns = time.monotonic_ns() if done_ns is None else done_ns
         first = wait_until(
             lambda: self.history.first_confirmation_after(after_ns),
@@ -111,7 +111,7 @@ class GuestLoad:
         return (first.ended_ns - begin_ns) / 1e9
 
     def since(self, begin_ns: int) -> Disturbance:
-        """What was felt from that moment until now."""
+        """Measures how customers were affected between `begin_ns` and now."""
         end_ns = time.monotonic_ns()
         gaps = self.history.gaps_s(begin_ns, end_ns)
         longest = [f"{gap_s:.3f} s after {at_s:.1f} s" for gap_s, at_s in gaps[:_GAPS_TOLD]]
@@ -124,8 +124,9 @@ class GuestLoad:
         )
 
     def check_invariants(self, *, pods: int) -> None:
-        """After the load: every node holds every confirmed order once, as promised; nothing was
-        sold twice; all nodes have the same state. `pods` is how many must agree."""
+        """Checks that every node has each confirmed order exactly once, that nothing was
+        oversold, and that all `pods` nodes have the same state. Call it after the load has
+        stopped."""
         with step(f"{pods} nodes agree, and no confirmed order is lost, doubled or oversold"):
             summary = self.history.summary()
             report_observation(f"{summary}")
@@ -171,7 +172,7 @@ class GuestLoad:
         }
 
     def _replayed(self) -> list[str]:
-        """Orders repeated with their first key get their first answer."""
+        """Retries orders with their original idempotency key, and reports responses that differ."""
         definite = self.history.confirmed + self.history.refused
         self._chance.shuffle(definite)
         definite.sort(key=lambda operation: len(operation.attempts) == 1)

@@ -15,7 +15,7 @@ USER = "ann"
 
 
 class NamespaceUser:
-    """Types commands as they stand. The cluster's own admin lends her name and no more rights."""
+    """Runs shell commands verbatim, impersonating a user who has rights in only one namespace."""
 
     def __init__(self, api: Api, paths: Paths, namespace: str, folder: Path) -> None:
         api.apply(
@@ -44,8 +44,8 @@ class NamespaceUser:
         }
 
     def type(self, line: str, *, timeout_s: float = DEADLINE_S, **variables: str) -> str:
-        """What the command prints; `variables` are set in the shell. Raises AssertionError with
-        all that it said if the command fails."""
+        """Runs the command with `variables` set, and returns its standard output. Raises
+        AssertionError with all output if it fails."""
         done = subprocess.run(
             self._shell(line),
             env=self._environment | variables,
@@ -58,7 +58,7 @@ class NamespaceUser:
         return done.stdout
 
     def begin(self, line: str) -> "subprocess.Popen[bytes]":
-        """A command that goes on until it is ended."""
+        """Starts a command in the background. The caller must stop it."""
         return subprocess.Popen(
             self._shell(f"exec {line}"), env=self._environment, stdout=subprocess.DEVNULL
         )

@@ -25,7 +25,7 @@ _PASSWD: Final = f"{USER_ID}:x:{USER_ID}:0:{USER_ID} user:/tmp:/sbin/nologin\n"
 
 
 def _admitted(pod: Json) -> Json:
-    """The verdict on a pod's spec."""
+    """Returns the admission response for a pod spec."""
     containers = [*pod.get("initContainers", ()), *pod["containers"]]
     named = {key for part in (pod, *containers) for key in part.get("securityContext", ())}
     if own := named & {"runAsUser", "fsGroup"}:
@@ -51,7 +51,7 @@ class _Admission(BaseHTTPRequestHandler):
         self.wfile.write(json.dumps(review | {"response": response}).encode())
 
     def log_message(self, format: str, *args: object) -> None:
-        """Says nothing."""
+        """Suppresses the request log."""
 
 
 def _configuration(url: str, certificate: Path, namespaces: list[str]) -> Json:
@@ -80,7 +80,7 @@ def _configuration(url: str, certificate: Path, namespaces: list[str]) -> Json:
 def assigned_user_ids(
     kubernetes: Kubernetes, namespaces: list[str], folder: Path
 ) -> Generator[None]:
-    """Meanwhile every new pod of these namespaces runs as USER_ID, in the group 0."""
+    """Runs the webhook, so that new pods in these namespaces run as USER_ID in group 0."""
     address = kubernetes.paths.network.address_of("host")
     assert kubernetes.paths.network is not IPV6, "the webhook listens on IPv4"
     certificate, key = folder / "webhook.crt", folder / "webhook.key"

@@ -10,18 +10,18 @@ from bitebyte_e2e.k8s.polling import poll_until
 NAMESPACE = "bitebyte-system"
 RELEASE = "bitebyte-operator"
 USER = f"system:serviceaccount:{NAMESPACE}:{RELEASE}"
-"""As the audit log knows it."""
+"""The operator's user name in the audit log."""
 IMAGE = "localhost/bitebyte-operator:dev"
 REPLICAS = 2
 
 RESTRICTED = {
     f"pod-security.kubernetes.io/{mode}": "restricted" for mode in ("enforce", "warn", "audit")
 }
-"""Labels of every namespace of these tests."""
+"""The Pod Security labels of every test namespace."""
 
 
 def ensure_namespace(api: Api, name: str) -> None:
-    """A namespace that takes restricted pods only."""
+    """Creates a namespace that enforces the restricted Pod Security Standard."""
     labels = dict(RESTRICTED)
     api.apply(
         {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name, "labels": labels}}
@@ -29,7 +29,7 @@ def ensure_namespace(api: Api, name: str) -> None:
 
 
 class OperatorInstall:
-    """One release of charts/bitebyte-operator, for all namespaces."""
+    """A cluster-wide Helm release of charts/bitebyte-operator."""
 
     def __init__(self, api: Api, kubeconfig: Path, helm: Path, charts: Path) -> None:
         self._api = api
@@ -38,8 +38,7 @@ class OperatorInstall:
         self._chart = charts / "bitebyte-operator"
 
     def install(self, *, image: str = IMAGE, is_open_shift: bool = False) -> None:
-        """Installs it, or brings what is there up to date, and waits until both replicas are
-        ready."""
+        """Installs or upgrades the operator, and waits until both replicas are ready."""
         ensure_namespace(self._api, NAMESPACE)
         repository, tag = image.rsplit(":", 1)
         run(
@@ -62,7 +61,7 @@ class OperatorInstall:
         return {pod["metadata"]["name"]: pod for pod in found}
 
     def scale(self, replicas: int) -> None:
-        """Waits until so many are ready, or until every pod is gone."""
+        """Scales the Deployment and waits until it is ready, or until all pods are gone for 0."""
         self._api.patch("Deployment", RELEASE, NAMESPACE, {"spec": {"replicas": replicas}})
         self.wait_ready(replicas)
 
@@ -86,7 +85,7 @@ class OperatorInstall:
         return (found or {}).get("spec", {})
 
     def holder(self) -> str | None:
-        """The pod that is on duty, by the Lease; None while nobody is."""
+        """Returns the pod that holds the leader election Lease, or None."""
         named = str(self.lease().get("holderIdentity") or "")
         return next((name for name in self.pods() if named.startswith(name)), None)
 
@@ -98,7 +97,6 @@ class OperatorInstall:
         return poll_until(found, what="an operator on duty")
 
     def container_ids(self) -> list[str]:
-        """Of all its running processes' containers, as the runtime knows them."""
         return [
             each["containerID"].split("://", 1)[1]
             for pod in self.pods().values()
@@ -107,6 +105,6 @@ class OperatorInstall:
         ]
 
     def kill_containers(self, ids: list[str]) -> int:
-        """kill -9 of everything in these containers, which come back by themselves; how many
-        processes there were. Asks nobody, so that it is quick."""
+        """Kills all processes in these containers, which the kubelet restarts, and returns their
+        number. It makes no API request, so it is fast."""
         return sum(kill_marked(each) for each in ids)

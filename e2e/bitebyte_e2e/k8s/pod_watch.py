@@ -14,8 +14,8 @@ from bitebyte_e2e.nodes.node_deaths import STOPPED_CODES, last_lines, report_dea
 _SELECTOR: Final = "app.kubernetes.io/name=bitebyte"
 _CONTAINER: Final = "node"
 _ENDED_FROM_OUTSIDE: Final = (*STOPPED_CODES, 128, 137, 143, 255)
-"""Stopped, deleted while starting, SIGKILL, SIGTERM, and a machine that lost power. A pod's status
-does not say whether the test or the kubelet sent a signal."""
+"""The exit codes after a stop, a deletion during startup, SIGKILL, SIGTERM or a power loss. A
+pod's status does not show whether the test or the kubelet sent a signal."""
 _WATCH_S: Final = 3
 """The length of one watch request, and so the longest wait for the thread to end."""
 _RETRY_S: Final = 1
@@ -28,7 +28,7 @@ class PodWatch:
     def __init__(self, is_own: Callable[[str], bool]) -> None:
         """`is_own` selects namespaces: several test processes may share the cluster."""
         self.expected_exits: Collection[int] = ()
-        """The codes with which nodes may exit by themselves."""
+        """The exit codes that do not count as an unplanned death."""
         self._is_own = is_own
         self._seen = set[str]()
 
@@ -54,7 +54,7 @@ class PodWatch:
 
 @contextlib.contextmanager
 def watching_pods(kubeconfig: Path, is_own: Callable[[str], bool]) -> Generator[PodWatch]:
-    """Runs a `PodWatch` in a thread for the length of the context."""
+    """Runs a `PodWatch` in a background thread, and stops it on exit."""
     watch, stopping = PodWatch(is_own), threading.Event()
 
     def follow(api: Api) -> None:

@@ -1,4 +1,4 @@
-"""Waiting for something that has to be read from an API server."""
+"""Polls for conditions that must be read from an API server."""
 
 from collections.abc import Callable
 from typing import TypeVar
@@ -8,9 +8,9 @@ from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 T = TypeVar("T")
 
 INTERVAL_S = 0.25
-"""A read costs milliseconds of CPU in three processes; faster polling starves what is tested."""
+"""Each read costs milliseconds of CPU in three processes, so faster polling starves the cluster."""
 
 
 def poll_until(condition: Callable[[], T | None], *, what: str, timeout_s: float = DEADLINE_S) -> T:
-    """`wait_until` at a slower pace. Not for states that pass quickly."""
+    """Calls `wait_until` with a longer interval. It can miss short-lived states."""
     return wait_until(condition, what=what, timeout_s=timeout_s, interval_s=INTERVAL_S)

@@ -1,8 +1,8 @@
-"""Everything that BiteByte tells a person to type on Kubernetes, and the test that types it.
+"""Lists every Kubernetes command that BiteByte recommends, and the test that runs it.
 
-Conditions and events take their commands from `bitebyte_operator.decide.remedies`; the rest stands
-in pages, and in what Helm prints after an installation. For a command that no test types,
-`operator/tests/test_operator_recommended.py` fails.
+Conditions and events take their commands from `bitebyte_operator.decide.remedies`. The others
+are in the manual and in Helm's installation notes. `operator/tests/test_operator_recommended.py`
+fails for a command that no test runs.
 """
 
 import re
@@ -30,7 +30,7 @@ GUIDE: Final = tuple(
         "installing/uninstall.md",
     )
 )
-"""The life of one cluster, in the order in which it is tested."""
+"""The manual pages that cover a cluster's lifecycle, in the order in which they are tested."""
 WALKED: Final = (
     BACKUPS,  # by `e2e/suites/apiserver/test_apiserver_backups.py`
     CERTIFICATES,  # by `e2e/suites/apiserver/test_apiserver_certificates.py`
@@ -38,7 +38,7 @@ WALKED: Final = (
     MANIFESTS,  # by `e2e/suites/kubernetes_guide/test_walk_manifests.py`
     REPOSITORY / remedies.RECOVERY,  # by `e2e/suites/kubernetes/test_k8s_most_volumes_gone.py`
 )
-"""Pages whose blocks of shell commands a test types, from top to bottom."""
+"""The pages whose shell blocks a test runs from top to bottom."""
 
 REMEDIES: Final[dict[Callable[..., str], str]] = {
     remedies.describe_pod: "e2e/suites/apiserver/test_apiserver_remedies.py",
@@ -53,7 +53,7 @@ REMEDIES: Final[dict[Callable[..., str], str]] = {
     remedies.remove_member: "e2e/suites/kubernetes/test_k8s_recommended_commands.py",
     remedies.void_entry: "e2e/suites/kubernetes/test_k8s_halted.py",
 }
-"""Where each is typed. The file names the function."""
+"""Maps each remedy to the test file that runs it, which must mention the function's name."""
 
 ON_A_CLUSTER: Final = (
     "kubectl --namespace bar port-forward pod/night-owl-0 8080:8080",
@@ -64,7 +64,7 @@ ON_A_CLUSTER: Final = (
     "kubectl --namespace bar logs -l app.kubernetes.io/name=bitebyte -c node --tail=-1"
     " | grep 4bf92f3577b34da6a3ce929d0e0e4736",
 )
-"""Typed one by one by `e2e/suites/kubernetes/test_k8s_recommended_commands.py`."""
+"""`e2e/suites/kubernetes/test_k8s_recommended_commands.py` runs each of these."""
 
 IN_A_POD: Final = (
     "kubectl --namespace bar exec statefulset/night-owl -- bitebyte verify",
@@ -73,7 +73,7 @@ IN_A_POD: Final = (
     " rm -r /var/lib/bitebyte/postgres.damaged-000001",
     "kubectl --namespace bar exec --stdin statefulset/night-owl -- bitebyte clock reset",
 )
-"""Maintenance commands, typed by `e2e/suites/kubernetes/test_k8s_recommended_commands.py`."""
+"""`e2e/suites/kubernetes/test_k8s_recommended_commands.py` runs these maintenance commands."""
 
 WITHOUT_AN_OPERATOR: Final = (
     "kubectl --namespace bar patch barcluster night-owl --type merge"
@@ -81,48 +81,47 @@ WITHOUT_AN_OPERATOR: Final = (
     "kubectl --namespace bar delete pvc --selector app.kubernetes.io/instance=night-owl",
     "kubectl delete crd barclusters.bitebyte.io",
 )
-"""Typed in this order by `e2e/suites/apiserver/test_apiserver_remedies.py`, where no operator
-is."""
+"""`e2e/suites/apiserver/test_apiserver_remedies.py` runs these in order, without an operator."""
 
 BACKED_UP: Final = (
     "kubectl --namespace bar create secret generic night-owl-backups --from-env-file=backups.env",
     "helm upgrade night-owl charts/bitebyte --namespace bar --reset-then-reuse-values"
     " --set backup.store=s3://BUCKET/FOLDER,backup.secretName=night-owl-backups",
 )
-"""Typed in this order by `e2e/suites/apiserver/test_apiserver_remedies.py`."""
+"""`e2e/suites/apiserver/test_apiserver_remedies.py` runs these in order."""
 
 NEEDS_STORAGE: Final = (
     "kubectl --namespace bar exec night-owl-0 --container node -- bitebyte backup list",
 )
-"""Typed by no test: the clusters of the tests have no storage that speaks S3. `app/tests` types the
-command itself."""
+"""No test runs this through kubectl, because the test clusters have no S3 storage. `app/tests`
+runs the inner command."""
 
 GIVE_SEALING_KEYS: Final = (
     "kubectl --namespace bar create secret generic night-owl-sealing --from-file=sealing-keys"
     " --dry-run=client -o yaml | kubectl apply --server-side -f -"
 )
-"""Typed by `e2e/suites/kubernetes/test_k8s_encryption.py`."""
+"""`e2e/suites/kubernetes/test_k8s_encryption.py` runs this command."""
 
 REPLACE_TRIAL_CERTIFICATE: Final = (
     "helm upgrade night-owl charts/bitebyte --namespace bar --reset-then-reuse-values"
     " --set ingress.tlsSecretName=night-owl-tls"
 )
-"""Typed by `e2e/suites/charts/test_charts_installed.py`."""
+"""`e2e/suites/charts/test_charts_installed.py` runs this command."""
 
 SHOW_ADDRESSES: Final = (
     "kubectl --namespace bar get ingress night-owl",
     "kubectl --namespace ingress get gateway public",
 )
-"""Run by `e2e/suites/kubernetes/test_k8s_gateway.py`."""
+"""`e2e/suites/kubernetes/test_k8s_gateway.py` runs these commands."""
 
 RESET_PASSWORD: Final = (
     "kubectl --namespace bar exec night-owl-0 --container node --"
     " bitebyte account reset 'ada@example.org' --site-url https://bar.example.com"
 )
-"""Run by `e2e/suites/kubernetes/test_k8s_create.py`."""
+"""`e2e/suites/kubernetes/test_k8s_create.py` runs this command."""
 
 KEPT_VOLUMES: Final = "kubectl get persistentvolumes --selector bitebyte.io/kept-for=night-owl"
-"""Typed by `e2e/suites/apiserver/test_apiserver_repairs.py`."""
+"""`e2e/suites/apiserver/test_apiserver_repairs.py` runs this command."""
 
 WITH_THE_PLUGIN: Final = (
     "kubectl bar status --namespace bar",
@@ -131,7 +130,7 @@ WITH_THE_PLUGIN: Final = (
     "kubectl bar restore before-the-rush --until 2026-12-23T21:30:00+01:00 --dry-run"
     " --namespace bar",
 )
-"""Typed by `e2e/suites/apiserver/test_apiserver_kubectl_bar.py`."""
+"""`e2e/suites/apiserver/test_apiserver_kubectl_bar.py` runs these commands."""
 
 
 _EXAMPLE_VALUES: Final = {
@@ -144,15 +143,16 @@ _EXAMPLE_VALUES: Final = {
 
 
 class Recommended(NamedTuple):
-    """A whole command, for the bar `night-owl` in the namespace `bar`."""
+    """A recommended command and its location, for the cluster `night-owl` in the namespace
+    `bar`."""
 
     place: str
     text: str
 
 
 def in_pages() -> Iterator[Recommended]:
-    """What pages and notes tell to type, beside the blocks that are walked. Names of programs and
-    subcommands alone (`kubectl scale`) tell nobody to type anything."""
+    """Yields the commands in the manual and the chart notes. A bare mention of a subcommand,
+    such as `kubectl scale`, does not count."""
     pages = [*REPOSITORY.glob("docs/**/*.md"), *REPOSITORY.glob("charts/*/README.md")]
     for page in sorted(pages):
         yield from _in_page(page)
@@ -161,13 +161,14 @@ def in_pages() -> Iterator[Recommended]:
 
 
 def guide_commands() -> list[Command]:
-    """What `e2e/suites/kubernetes_guide` runs. The pages also cover other kinds of installation."""
+    """Returns the guide's kubectl and Helm commands, which `e2e/suites/kubernetes_guide` runs.
+    The pages also cover other kinds of installation."""
     found = (command for page in GUIDE for command in commands(page))
     return [command for command in found if command.text.startswith(("kubectl ", "helm "))]
 
 
 def walkthrough_commands() -> frozenset[str]:
-    """The commands of the pages that are walked, and of the runbooks."""
+    """Returns the commands of the runbooks and of the pages that tests run from top to bottom."""
     whole = (command for page in WALKED for command in commands(page))
     found = frozenset(command.text for command in (*whole, *guide_commands()))
     return found | {*runbooks.diagnostics(), *runbooks.REPAIRS}
@@ -189,7 +190,7 @@ def _in_page(page: Path) -> Iterator[Recommended]:
 
 
 def _in_notes(notes: Path) -> Iterator[Recommended]:
-    """With the names that the pages use in the place of the template's."""
+    """Yields the commands in a chart's notes, with the manual's example names filled in."""
     is_operators = notes.parents[1].name == "bitebyte-operator"
     own = "bitebyte-operator" if is_operators else "night-owl"
     for number, line in enumerate(notes.read_text().splitlines(), 1):

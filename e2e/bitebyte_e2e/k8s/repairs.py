@@ -14,12 +14,12 @@ from bitebyte_e2e.waiting import WaitExpired
 
 
 def member_ids(cluster: BarCluster) -> dict[str, str]:
-    """By the name of the pod."""
+    """Maps each pod name to its member id."""
     return {one["name"]: one["memberID"] for one in cluster.status["members"]}
 
 
 def volume_names(cluster: BarCluster) -> dict[str, str]:
-    """By the name of the pod."""
+    """Maps each pod name to the name of its PersistentVolume."""
     claims = cluster.api.list("PersistentVolumeClaim", cluster.namespace, cluster.selector)
     return {
         claim["metadata"]["name"].removeprefix("data-"): claim["spec"].get("volumeName", "")
@@ -28,7 +28,8 @@ def volume_names(cluster: BarCluster) -> dict[str, str]:
 
 
 def wait_for_suggested_command(cluster: BarCluster, condition: str, holding: str) -> str:
-    """Waits until that condition recommends a command with these words in it; the command."""
+    """Waits until the condition's message suggests a command that contains `holding`, and
+    returns it."""
 
     def found() -> str | None:
         told = cluster.condition(condition)[2]
@@ -44,7 +45,7 @@ def wait_for_suggested_command(cluster: BarCluster, condition: str, holding: str
 
 
 def wait_replaced(cluster: BarCluster, *old_ids: str) -> None:
-    """Until none of these is a member, and all is well."""
+    """Waits until none of these ids is a member and the cluster is ready."""
     poll_until(
         lambda: not set(old_ids) & set(member_ids(cluster).values()),
         what=f"members {old_ids} have left",
@@ -57,8 +58,8 @@ def wait_replaced(cluster: BarCluster, *old_ids: str) -> None:
 def expecting_repair(
     cluster: BarCluster, guests: GuestLoad, figures: Figures, what: str, *, deleted: str = ""
 ) -> Generator[None]:
-    """From a fault to full redundancy. No volume that there was may be gone afterwards, but that
-    of the pod `deleted`, which the fault destroys."""
+    """Wraps a fault, waits for full redundancy and records the recovery time. Fails if a volume
+    was deleted, except that of the pod `deleted`, which the fault itself destroys."""
     before = {volume for pod, volume in volume_names(cluster).items() if pod != deleted}
     began_ns = time.monotonic_ns()
     yield

@@ -45,7 +45,7 @@ OUTPUTS: Final = {
     "/readyz": r"ready",
     "/metrics": r"(?m)^bitebyte_\w+(\{.*\})? \d",
 }
-"""For a diagnostic command that contains the key, a pattern for its output on a healthy cluster."""
+"""Maps a part of a diagnostic command to a pattern for its output on a healthy cluster."""
 
 REPORT: Final = 'kubectl bar report "$CLUSTER" -n "$NAMESPACE"'
 DUMP: Final = f'{_IN_DATABASE} pg_dump --format=custom > "$POD.dump"'
@@ -70,7 +70,7 @@ EXPAND_WITH_HELM: Final = (
     'helm upgrade "$CLUSTER" charts/bitebyte -n "$NAMESPACE" --reset-then-reuse-values'
     " --set storage.size=20Gi"
 )
-"""Run by `e2e/suites/charts/test_charts_installed.py`."""
+"""`e2e/suites/charts/test_charts_installed.py` runs this command."""
 RESTART_OPERATOR: Final = (
     'kubectl rollout restart deployment/bitebyte-operator -n "$OPERATOR_NAMESPACE"'
 )
@@ -78,7 +78,7 @@ REPAIRS: Final = frozenset(
     {REPORT, DUMP, VACUUM, END_TRANSACTIONS, VOID, TRANSFER, RESTART, REPLACE, FENCE, UNFENCE}
     | {BACK_UP, RECOVER, EXPAND, EXPAND_WITH_HELM, RESTART_OPERATOR}
 )
-"""The commands under "Mitigation"."""
+"""The commands in the runbooks' "Mitigation" sections."""
 
 
 def kubernetes_commands(*sections: str, alert: str = "*") -> list[str]:
@@ -98,7 +98,6 @@ def diagnostics() -> list[str]:
 
 
 def expected_output(command: str) -> str | None:
-    """Returns the command's pattern in OUTPUTS."""
     return next((pattern for part, pattern in OUTPUTS.items() if part in command), None)
 
 
@@ -109,7 +108,7 @@ def split_log_search(command: str) -> tuple[str, str] | None:
 
 
 class OnCallShell:
-    """A reader of the runbooks, who has installed the plugin and works in `folder`.
+    """Runs runbook commands in `folder`, with the kubectl plugin installed.
 
     Commands run with the `admin` role in the cluster's namespace. Only those for the operator or
     for all namespaces run with cluster-wide access.

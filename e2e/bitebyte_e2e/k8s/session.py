@@ -18,12 +18,12 @@ ARTIFACTS = REPOSITORY / "build" / "e2e"
 INGRESS_HOST = "bar.test"
 
 NewCluster = Callable[[str], BarCluster]
-"""A handle of a BarCluster of that name in the test file's namespace."""
+"""A factory that returns the handle for a named BarCluster in the test file's namespace."""
 
 
 @dataclass
 class Kubernetes:
-    """The cluster that the tests run on."""
+    """The Kubernetes cluster that the tests run on."""
 
     paths: Paths
     machines: Machines
@@ -32,7 +32,7 @@ class Kubernetes:
     namespaces: set[str] = field(default_factory=set)
 
     def audit(self) -> AuditLog:
-        """Reads who changes what from here on."""
+        """Returns a reader for the audit log entries written from now on."""
         return AuditLog(self.paths.machine(CONTROL_PLANE) / "log" / "audit.log")
 
     def keep_evidence(self, folder: Path) -> None:

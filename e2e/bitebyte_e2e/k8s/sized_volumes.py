@@ -1,6 +1,6 @@
-"""Volumes that can be full, and grow while in use: a file system in memory on each machine.
+"""Provides volumes that can fill up and be expanded online, using a tmpfs on each machine.
 
-The cluster's own volumes are folders, which have no size. This stands where a CSI driver would.
+The test cluster's default volumes are folders without a size limit. This replaces a CSI driver.
 """
 
 import contextlib
@@ -26,7 +26,8 @@ class SizedVolumes:
 
     @contextlib.contextmanager
     def offered(self, size: str) -> Generator[None]:
-        """They grow with their claims for the length of the context."""
+        """Creates the StorageClass and its volumes, and expands a volume whenever its claim
+        grows."""
         self._api.create(
             {
                 "apiVersion": "storage.k8s.io/v1",
@@ -53,7 +54,7 @@ class SizedVolumes:
                 growing.result()
 
     def fill(self, node: str, *, leaving_bytes: int) -> None:
-        """With a file that is not the bar's."""
+        """Fills the machine's volume with an unrelated file, leaving `leaving_bytes` free."""
         free = self._machines.inside(node, "df", "-B1", "--output=avail", self._folder)
         length = str(int(free.split()[-1]) - leaving_bytes)
         file = f"{self._folder}/filler-{secrets.token_hex(3)}"

@@ -9,7 +9,7 @@ _BEGAN_S = time.monotonic()
 
 @contextmanager
 def step(sentence: str) -> Generator[None]:
-    """Says what is done, since when, and how long it took, whether it worked or not."""
+    """Prints the step with its start time, and then its duration and any failure."""
     began_s = time.monotonic()
     print(f"[{began_s - _BEGAN_S:7.1f} s] {sentence} ...", flush=True)
     try:
@@ -22,5 +22,4 @@ def step(sentence: str) -> Generator[None]:
 
 
 def report_observation(sentence: str) -> None:
-    """Something that was seen or measured."""
     print(f"              {sentence}", flush=True)

@@ -1,4 +1,4 @@
-"""The shell of a user who has one Helm, one kubectl and a kubeconfig."""
+"""Runs shell commands as a user who has Helm, kubectl and a kubeconfig."""
 
 import os
 import subprocess
@@ -8,18 +8,18 @@ from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.waiting import DEADLINE_S
 
 _TIMEOUT_S = 4 * DEADLINE_S
-"""Enough to build the images."""
+"""This timeout is long enough to build the images."""
 
 
 class UserShell:
-    """`home` holds its programs and their caches."""
+    """A shell whose Helm and kubectl binaries and their caches are in `home`."""
 
     def __init__(self, home: Path, kubeconfig: Path, *, helm: Path, kubectl: Path) -> None:
         self.programs = home / "bin"
         self.programs.mkdir(parents=True)
         (self.programs / "helm").symlink_to(helm)
         (self.programs / "kubectl").symlink_to(kubectl)
-        # The make that started the tests would pass on its own command line.
+        # A nested make must not inherit the flags of the make that started the tests.
         inherited = {key: value for key, value in os.environ.items() if not key.startswith("MAKE")}
         self.environment = inherited | {
             "HOME": str(home),
@@ -28,7 +28,8 @@ class UserShell:
         }
 
     def run(self, line: str, *, fails: bool = False, folder: Path = REPOSITORY) -> str:
-        """Its standard output and standard error."""
+        """Runs the command and returns its combined output. It must succeed, or fail if `fails`
+        is set."""
         done = subprocess.run(
             ["bash", "-euo", "pipefail", "-c", line],
             cwd=folder,

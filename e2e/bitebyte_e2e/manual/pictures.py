@@ -32,7 +32,7 @@ class Picture(NamedTuple):
     """The demo account that is signed in."""
     size: tuple[int, int]
     path: str
-    """The page's address, in which `{order}` and `{tab}` stand for ids."""
+    """The page's path, in which `{order}` and `{tab}` are placeholders for ids."""
     text: str
     """Sample data that the page shows once it has loaded."""
     prepare: Callable[[Page], None] | None = None
@@ -72,7 +72,7 @@ PICTURES: Final = {
     "till": Picture("merchant", PHONE, f"{_WORK}/till", "€150.00"),
     "reports": Picture("merchant", DESKTOP, f"{_WORK}/reports", "Negroni", _scroll_to_the_charts),
 }
-"""By file name, without `.webp`."""
+"""The pictures by file name, without `.webp`."""
 
 
 def _order_as_guest(demo: DemoProcess) -> dict[str, str]:

@@ -1,6 +1,6 @@
-"""Everything that BiteByte tells a person to type outside Kubernetes, and what tests type of it.
+"""Lists the commands that BiteByte recommends outside Kubernetes, and those that tests run.
 
-`bitebyte_e2e.k8s.recommended` has what is typed on Kubernetes.
+`bitebyte_e2e.k8s.recommended` covers the Kubernetes commands.
 """
 
 import ast
@@ -16,7 +16,7 @@ PROGRAMS: Final = (
     *("kill", "chmod", "apt-get", "PYTHONPATH="),
 )
 COMMAND: Final = rf"(?!bitebyte\.io/)(?:{'|'.join(map(re.escape, PROGRAMS))})[^`]* [^`]*"
-"""A program and its arguments. `bitebyte.io/` begins a Kubernetes annotation instead."""
+"""Matches a program with arguments, but not a `bitebyte.io/` Kubernetes annotation."""
 
 WALKED: Final = {
     "README.md": "e2e/suites/install/test_e2e_demo.py",
@@ -27,11 +27,11 @@ WALKED: Final = {
     "docs/reference/merchant-commands.md": "app/tests/api/test_api_merchant_commands.py",
     "docs/runbooks/*.md": "e2e/suites/monitoring/test_e2e_monitoring.py",
 }
-"""Pages whose blocks of shell commands a test types, and the test. Beside them, tests type what
-they get from `of_page` and `of_message`."""
+"""Maps pages to the test that runs all their shell blocks. Other tests run single commands,
+which they get from `command_from_page` and `command_from_message`."""
 
 MADE: Final = (REPOSITORY / ".ci" / "run", REPOSITORY / "e2e" / "tiers.toml")
-"""Files whose make targets run in CI."""
+"""The files whose make targets run in CI."""
 MAKES: Final = r'^(?:command = ")?make (?:--\S+ )*([\w-]+)'
 
 UNTYPED: Final = {
@@ -40,17 +40,18 @@ UNTYPED: Final = {
     ".venv/bin/python -m bitebyte_releases 5": "a minute; its parts"
     " are tried by `e2e/suites/compatibility`",
 }
-"""What no test types, and why."""
+"""Maps each command that no test runs to the reason."""
 
 
 class Recommended(NamedTuple):
-    """A command, with `…` where a message says what it knows at that moment."""
+    """A recommended command and its location. `…` replaces the values that a message fills in."""
 
     place: str
     text: str
 
     def is_typed(self, typed: frozenset[str]) -> bool:
-        """Whether these begin with it. Of a message tests know the beginning only."""
+        """Returns whether a tested command starts with this one. For a command in a message, a
+        test need only name its beginning."""
         text = _plain(self.text)
         if any(f"{one} ".startswith(f"{text} ") for one in typed):
             return True
@@ -58,8 +59,8 @@ class Recommended(NamedTuple):
 
 
 def in_pages() -> Iterator[Recommended]:
-    """Lines of shell blocks, and commands between backticks, without comments. The changelog says
-    what there is, and recommends nothing."""
+    """Yields the commands in the docs' shell blocks and inline code, without comments. The
+    changelog is skipped, because it recommends nothing."""
     folders = (REPOSITORY / "docs", REPOSITORY / "dashboards")
     pages = [page for folder in folders for page in folder.rglob("*.md")]
     for page in sorted([REPOSITORY / "README.md", REPOSITORY / "CONTRIBUTING.md", *pages]):
@@ -71,15 +72,15 @@ def in_pages() -> Iterator[Recommended]:
 
 
 def in_messages() -> Iterator[Recommended]:
-    """What errors, logs and screens of the program say, between backticks."""
+    """Yields the commands that the program's errors, logs and output quote in backticks."""
     for file in sorted((REPOSITORY / "app" / "bitebyte").rglob("*.py")):
         for text in _texts(ast.parse(file.read_text())):
             yield from _quoted(str(file.relative_to(REPOSITORY)), text)
 
 
 def tested_commands() -> frozenset[str]:
-    """What tests type: all of the pages that are walked, and what they ask pages and messages
-    for."""
+    """Returns the commands that tests run, from the pages in WALKED, the runbooks, CI and the
+    string literals of tests that use `runbook_shell`."""
     pages = [page for pattern in WALKED for page in REPOSITORY.glob(pattern)]
     found = {command.text for page in pages for command in commands(page)}
     found |= {text for page in RUNBOOKS.glob("*.md") for text in standalone_commands(page)}
@@ -104,7 +105,7 @@ def _quoted(place: str, text: str) -> Iterator[Recommended]:
 
 
 def _texts(tree: ast.Module) -> Iterator[str]:
-    """String literals that are no docstrings."""
+    """Yields the module's string literals, except for docstrings."""
     inner = {
         id(node)
         for whole in ast.walk(tree)

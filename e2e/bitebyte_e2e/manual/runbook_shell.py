@@ -19,11 +19,12 @@ _STANDALONE_FORMS: Final = {
     r"kubectl exec .*/readyz.*": 'curl --silent --show-error "$MEMBER_URL/readyz"',
     r'kubectl wait .*"pod/.*': 'curl --fail --silent --show-error "$MEMBER_URL/readyz"',
 }
-"""The translation table in `docs/runbooks/README.md`."""
+"""Maps Kubernetes commands to their standalone forms, as `docs/runbooks/README.md` does."""
 
 
 def backup_options(folder: Path) -> tuple[str, ...]:
-    """With which the nodes of that folder back themselves up, as soon as a reader has begun."""
+    """Creates a backup folder with a password file, and returns the node options that use them.
+    Automatic backups start after the first manual one."""
     backups = folder / "backups"
     backups.mkdir(parents=True, exist_ok=True)
     (backups / "password").write_text("four horses in a barn\n")
@@ -34,7 +35,7 @@ def backup_options(folder: Path) -> tuple[str, ...]:
 
 
 class RunbookShell:
-    """Has set what `docs/runbooks/README.md` says, for one of the members."""
+    """A shell with the variables from `docs/runbooks/README.md` set for one member."""
 
     def __init__(self, cluster: Cluster, member: str) -> None:
         spec = cluster.nodes[member].spec
@@ -62,12 +63,13 @@ class RunbookShell:
         self._exports = exports
 
     def type(self, line: str, *, exit_code: int = 0) -> str:
-        """What the line says, on both ways. It must end with that code."""
+        """Runs the command, checks its exit code, and returns its combined output."""
         return run_line(f"{self._exports}\n{line}", exit_code=exit_code)
 
 
 def run_line(line: str, *, exit_code: int = 0, folder: Path = REPOSITORY, **variables: str) -> str:
-    """The same in a shell in which nothing is set but these variables."""
+    """Runs a command in bash with these extra variables, checks its exit code, and returns its
+    combined output."""
     done = subprocess.run(
         ["bash", "-euo", "pipefail", "-c", line],
         check=False,
@@ -84,7 +86,8 @@ def run_line(line: str, *, exit_code: int = 0, folder: Path = REPOSITORY, **vari
 
 
 def command_from_page(page: Path, command: str) -> str:
-    """That command, which the page has to tell its reader to run, in a block or in a sentence."""
+    """Returns `command` after checking that the page recommends it, in a block or as inline
+    code."""
     lines = {without_comment(one.text) for one in commands(page)}
     is_said = command in lines or f"`{command}`" in " ".join(page.read_text().split())
     assert is_said, f"{page} does not say: {command}"
@@ -109,7 +112,7 @@ def _translate(command: str) -> str:
 
 
 def command_from_message(message: str, beginning: str) -> str:
-    """The command in a message, between backticks, that begins so."""
+    """Returns the backtick-quoted command in `message` that starts with `beginning`."""
     text = " ".join(message.split())
     found = re.search(rf"`({re.escape(beginning)}[^`]*)`", text)
     assert found is not None, f"no `{beginning} ...` in: {message}"

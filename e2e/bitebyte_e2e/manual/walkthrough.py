@@ -8,28 +8,27 @@ from pathlib import Path
 REPOSITORY = Path(__file__).resolve().parents[3]
 
 RUN = "sh"
-"""Blocks of this language are run. Whatever is only to be read is `text`."""
+"""Tests run the code blocks of this language. Blocks that must not run are marked `text`."""
 
 
 @dataclass(frozen=True)
 class Command:
-    """One line of a block."""
+    """One line of a shell block."""
 
     section: str
-    """The heading that it stands under."""
+    """The heading above the block."""
     line: int
-    """Its number in the file."""
+    """The line number in the file."""
     text: str
 
     @property
     def words(self) -> list[str]:
-        """As a shell splits them."""
         return shlex.split(self.text)
 
 
 @dataclass(frozen=True)
 class Block:
-    """A fenced block of a page."""
+    """A fenced code block of a Markdown page."""
 
     section: str
     language: str
@@ -37,7 +36,7 @@ class Block:
 
 
 def blocks(page: Path) -> list[Block]:
-    """The fenced blocks of a Markdown file, in order."""
+    """Returns the fenced code blocks of a Markdown file, in order."""
     found: list[Block] = []
     section, language = "", None
     inside: list[tuple[int, str]] = []
@@ -56,7 +55,7 @@ def blocks(page: Path) -> list[Block]:
 
 
 def commands(page: Path) -> list[Command]:
-    """Every command that the page tells its reader to run, one a line, in order."""
+    """Returns each non-empty line of the page's shell blocks, in order."""
     return [
         Command(block.section, number, line)
         for block in blocks(page)
@@ -67,5 +66,4 @@ def commands(page: Path) -> list[Command]:
 
 
 def without_comment(line: str) -> str:
-    """What a shell would do of it."""
     return re.sub(r"\s+# .*", "", line)

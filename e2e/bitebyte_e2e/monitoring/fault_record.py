@@ -12,16 +12,16 @@ from bitebyte_monitoring.faults import Fault
 
 CALM_S: Final = 4.0
 FAULT_S: Final = 6.0
-"""At least; so long a panel that must not move has time to do so."""
+"""A fault's minimum duration, which gives a panel that must stay flat enough time to move."""
 SEEN_S_MAX: Final = 120.0
-"""Until everything that shall tell of a fault has told. The slowest alert waits for 50 s."""
+"""The longest wait for all alerts and panels to show a fault. The slowest alert takes 50 s."""
 LOOK_EVERY_S: Final = 1.0
-"""As often as Prometheus finds out something new."""
+"""The polling interval, which equals the scrape interval."""
 
 
 @dataclass(frozen=True)
 class Span:
-    """From when to when, in seconds of Prometheus's clock."""
+    """A time interval, in seconds on Prometheus's clock."""
 
     start_s: float
     end_s: float
@@ -29,17 +29,17 @@ class Span:
 
 @dataclass
 class FaultRecord:
-    """Each fault has its time, and a calm time before it."""
+    """Records the time span of each fault, and of a calm baseline period before it."""
 
     prometheus: Prometheus
     calm_s: float = CALM_S
     began_s: float = field(default_factory=time.time)
     faults: dict[Fault, tuple[Span, Span]] = field(default_factory=dict[Fault, tuple[Span, Span]])
-    """The calm time, and its own."""
+    """Maps each fault to its baseline span and its own span."""
 
     @property
     def whole(self) -> Span:
-        """From its beginning until now."""
+        """The span from the start of the recording until now."""
         return Span(self.began_s, time.time())
 
     def inject(
@@ -49,12 +49,12 @@ class FaultRecord:
         *,
         is_seen: Callable[[], bool] = lambda: True,
     ) -> None:
-        """Looks for a while, then enters `cause`, which begins the fault; leaving it ends it.
+        """Records a calm baseline, then keeps the fault active until `record` returns.
 
-        It lasts as long as `record` does.
+        Entering `cause` starts the fault, and leaving it ends the fault.
         """
         wait_until(self.is_quiet, what="alerts have ended")
-        pause(RATE_WINDOW_S)  # what is averaged still shows what was before
+        pause(RATE_WINDOW_S)  # Rates still include the previous fault.
         before = observe_for(self.calm_s)
         start_s = time.time()
         with cause:
@@ -71,7 +71,7 @@ class FaultRecord:
             self.faults[fault] = (calm, Span(start_s, time.time()))
 
     def is_quiet(self) -> bool:
-        """Whether no alert fires, but those that look back for long."""
+        """Returns whether no alert is firing, ignoring long-window alerts and those about load."""
         return all(
             alert["state"] != "firing"
             or "window" in alert["labels"]
@@ -80,17 +80,18 @@ class FaultRecord:
         )
 
     def fired(self, fault: Fault) -> set[str]:
-        """Names of the alerts that the fault made fire."""
+        """Returns the names of the alerts that fired during the fault."""
         return {name for name, state, _ in self._alerts(fault) if state == "firing"}
 
     def alert_timeline(self, fault: Fault) -> str:
-        """Which alerts were there during the fault, since when and about whom: for a person."""
+        """Describes the alerts during the fault for a failure message, with their times and
+        subjects."""
         _, during = self.faults[fault]
         lasted = f"{fault.value} for {during.end_s - during.start_s:.0f} s"
         return "\n".join([lasted, *(f"  {text}" for _, _, text in self._alerts(fault))])
 
     def _alerts(self, fault: Fault) -> list[tuple[str, str, str]]:
-        """Name, state and a line about each."""
+        """Returns the name, state and description of each alert during the fault."""
         _, during = self.faults[fault]
         found = self.prometheus.query_range(
             'ALERTS{window=""}', start_s=during.start_s, end_s=during.end_s
@@ -107,13 +108,12 @@ class FaultRecord:
 
 
 def observe_for(duration_s: float) -> Span:
-    """Lets so much time pass."""
     start_s = time.time()
     pause(duration_s)
     return Span(start_s, time.time())
 
 
 def _is_about_load(labels: Mapping[str, str]) -> bool:
-    """Of an alert that is right to fire wherever a test's machine is overloaded, or one bartender
-    with a hundred orders a minute."""
+    """Returns whether the alert may rightly fire without a fault, because the test machine is
+    overloaded or one bartender gets a hundred orders a minute."""
     return labels["alertname"] in {"DiskSlow", "OrderLatencyBurn", "OrdersWaiting"}

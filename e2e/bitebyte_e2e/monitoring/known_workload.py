@@ -26,16 +26,17 @@ Range = tuple[float, float]
 
 @dataclass(frozen=True)
 class Expectations:
-    """The range of values for some lines of each panel, at the end of a time window."""
+    """The expected value ranges of panel series at the end of a time window."""
 
     end_s: int
     window_s: int
     lines: list[tuple[Panel, str, Range]]
-    """The legend is as Grafana shows it, without trailing spaces."""
+    """Each entry names a series by its Grafana legend, without trailing spaces."""
 
 
 def run_known_workload(monitored: MonitoredCluster, scene: FaultContext) -> Expectations:
-    """Needs an otherwise idle cluster, after `Fault.SOLD_OUT` has restocked the scarce bottle."""
+    """Runs the workload and returns the expected values. The cluster must be otherwise idle, and
+    `Fault.SOLD_OUT` must have restocked the scarce ingredient."""
     with Client(scene.url, token=scene.guests.merchant_token) as merchant, following(scene):
         pause(1)
         start_s = math.floor(time.time())
@@ -43,7 +44,7 @@ def run_known_workload(monitored: MonitoredCluster, scene: FaultContext) -> Expe
         began_s = time.time()
         _send_requests(scene, merchant)
         busy_s = time.time() - began_s
-        for _ in range(2):  # the first count may have begun before the last write was flushed
+        for _ in range(2):  # The first count may have begun before the last write was flushed.
             monitored.wait_counted()
         end_s = math.floor(time.time())
         statuses = Counter(
@@ -51,7 +52,8 @@ def run_known_workload(monitored: MonitoredCluster, scene: FaultContext) -> Expe
         )
 
     def per(seconds: float, count: float) -> Range:
-        """Prometheus extrapolates from the first and last scrape to the edges of the window."""
+        """Returns the expected rate as a range, because Prometheus extrapolates to the window's
+        edges."""
         rate = count * seconds / (end_s - start_s)
         return 0.9 * rate, 1.5 * rate
 

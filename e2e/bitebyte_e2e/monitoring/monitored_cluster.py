@@ -26,23 +26,23 @@ from bitebyte_monitoring.faults import Fault
 from bitebyte_monitoring.rules import rules_document
 
 HASTENED_BY: Final = 12.0
-"""A fault lasts seconds here and minutes in a bar: five minutes become 25 seconds."""
+"""Alert durations are divided by this factor, so that five minutes become 25 seconds."""
 
 THINK_S_MAX: Final = 0.4
-"""About ten orders a second. That is enough for every query to return data, and at full speed the
-orders alone would make the WAL rate vary more than a fault may."""
+"""This gives about ten orders a second, enough for every query to return data. At full speed,
+the orders alone would make the WAL rate vary more than a fault may."""
 
 ORDERS_MIN: Final = 20
-"""Before anybody looks what orders change: a busy machine takes seconds for them."""
+"""The number of orders to confirm before checking panels. A busy machine takes seconds for them."""
 
 PANELS: Final = [panel for board in BOARDS if board.job == NODES for panel in board.panels]
-"""Of the boards about nodes."""
+"""The panels of the node dashboards."""
 
 OLDEST_COUNT: Final = "min(bitebyte_pg_last_collection_timestamp_seconds)"
 
 
 class MonitoredCluster(FaultRecord):
-    """What happened when."""
+    """A cluster, with the record of its faults and alerts."""
 
     def __init__(self, cluster: Cluster, prometheus: Prometheus) -> None:
         super().__init__(prometheus)
@@ -52,11 +52,11 @@ class MonitoredCluster(FaultRecord):
 
     @contextlib.contextmanager
     def opened(self, *, seed: int) -> Generator[Callable[[Fault], None]]:
-        """The bar is open and guests order for the length of a `with`. What it gives causes a fault
-        and ends it; afterwards the record tells of it."""
+        """Opens a bar and runs an order workload. Yields a function that injects, records and
+        ends a fault."""
         self.scene = scene = FaultContext(self.cluster, open_monitored_bar(self.cluster))
         self._wait_seen()
-        pause(RATE_WINDOW_S + 2)  # what is averaged still shows how the bar was set up
+        pause(RATE_WINDOW_S + 2)  # Rates still include the bar's setup.
         before = observe_for(self.calm_s)
         with ordering(scene, seed=seed, think_s_max=THINK_S_MAX) as guests, following(scene):
             wait_until(
@@ -67,14 +67,14 @@ class MonitoredCluster(FaultRecord):
             self.record(Fault.ORDERS, before, time.time(), lambda: self._is_seen(Fault.ORDERS))
 
             def cause(fault: Fault) -> None:
-                # Until ready nodes are seen there is no calm time to compare with.
+                # The baseline is valid only once Prometheus scrapes all nodes.
                 self._wait_seen()
                 self.inject(fault, CAUSES[fault](scene), is_seen=lambda: self._is_seen(fault))
 
             yield cause
 
     def _is_seen(self, fault: Fault) -> bool:
-        """Whether every alert and every panel has told that promises to."""
+        """Returns whether every alert and panel that declares this fault has shown it."""
         return alerts_of(fault) <= self.fired(fault) and all(
             shows_fault(self, panel, fault) for panel in PANELS if fault in panel.moved_by
         )
@@ -83,8 +83,8 @@ class MonitoredCluster(FaultRecord):
         wait_until(self.prometheus.are_targets_up, what="all nodes are seen")
 
     def wait_counted(self) -> None:
-        """Until Prometheus knows the stock of all nodes as it is now: they count it every few
-        seconds."""
+        """Waits until Prometheus has fresh stock metrics from all nodes, which collect them
+        every few seconds."""
         since_s = time.time()
 
         def is_counted() -> bool:
@@ -96,13 +96,12 @@ class MonitoredCluster(FaultRecord):
 
 
 def alerts_of(fault: Fault) -> set[str]:
-    """Names of those that promise to fire."""
+    """Returns the names of the alerts that must fire on this fault."""
     return {alert.name for alert in ALERTS if fault in alert.fires_on}
 
 
 def targets_of(cluster: Cluster) -> list[Target]:
-    """The nodes of this machine."""
-    labels = {"barcluster": "night-owl"}  # no namespace: nobody misses an operator here
+    labels = {"barcluster": "night-owl"}  # Without a namespace, no operator is expected.
     return [
         Target(f"127.0.0.1:{spec.metrics_port}", "bitebyte", spec.name, labels)
         for spec in cluster.specs
@@ -111,8 +110,7 @@ def targets_of(cluster: Cluster) -> list[Target]:
 
 @contextlib.contextmanager
 def running_monitored_cluster(folder: Path, *, seed: int) -> Generator[MonitoredCluster]:
-    """Three nodes, and Prometheus beside them with all alerts, which it judges faster than in a
-    bar."""
+    """Runs three nodes and a Prometheus with all alert rules, whose durations are shortened."""
     rules = rules_document(GROUPS, hastened_by=HASTENED_BY)
     options = backup_options(folder / "cluster")
     with (

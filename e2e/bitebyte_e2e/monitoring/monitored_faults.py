@@ -37,7 +37,7 @@ NONSENSE_EVERY_S: Final = 0.1
 FROZEN_S: Final = 5.0
 STOP_S: Final = 0.3
 RUN_S: Final = 0.1
-"""A disk that hangs: it does nothing, then works for a moment."""
+"""A stalling disk is simulated by pausing the database for STOP_S and running it for RUN_S."""
 
 SCARCE: Final = "Rare bitter"
 SCARCE_ML: Final = "100"
@@ -55,9 +55,7 @@ MENU: Final = (
 
 
 @dataclass(frozen=True)
-class Guests:
-    """Who is at the bar."""
-
+class BarSessions:
     bar: Bar
     merchant_token: str
     tokens: Sequence[str]
@@ -65,18 +63,16 @@ class Guests:
 
 @dataclass(frozen=True)
 class FaultContext:
-    """Where it happens."""
+    """The cluster and bar into which faults are injected."""
 
     cluster: Cluster
-    guests: Guests
+    guests: BarSessions
 
     @property
     def url(self) -> str:
-        """Of any node."""
         return next(iter(self.cluster.urls.values()))
 
     def follower(self) -> str:
-        """The name of a node that does not lead."""
         leader = self.cluster.wait_leader().name
         return next(name for name in self.cluster.nodes if name != leader)
 
@@ -84,19 +80,19 @@ class FaultContext:
 Cause = Callable[[FaultContext], AbstractContextManager[None]]
 
 
-def open_monitored_bar(cluster: Cluster) -> Guests:
-    """A bar with enough of everything but one ingredient."""
+def open_monitored_bar(cluster: Cluster) -> BarSessions:
+    """Opens a bar that has plenty of every ingredient except SCARCE."""
     # The nodes are still deriving the backup key and making their first backup.
     with Client(next(iter(cluster.urls.values()))) as client:
         bar = open_bar(client, slug="long-evening", ingredients=STOCK, products=MENU)
         assert client.token is not None
         merchant_token = client.token
         tokens = register_customers(client, slug=bar.slug, count=GUESTS)
-    return Guests(bar, merchant_token, tokens)
+    return BarSessions(bar, merchant_token, tokens)
 
 
 def ordering(scene: FaultContext, *, seed: int, think_s_max: float) -> Workload:
-    """People who order what there is enough of."""
+    """Returns a workload that orders only the drink that cannot sell out."""
     guests = scene.guests
     return Workload(
         urls=lambda: scene.cluster.urls,
@@ -110,8 +106,8 @@ def ordering(scene: FaultContext, *, seed: int, think_s_max: float) -> Workload:
 
 @contextlib.contextmanager
 def following(scene: FaultContext) -> Generator[None]:
-    """A browser of the staff at every node, until its node ends."""
-    told = threading.Event()
+    """Keeps a staff event stream open to every node, until that node exits."""
+    stopping = threading.Event()
 
     def follow(url: str) -> None:
         address = f"{url}/api/v1/bars/{scene.guests.bar.id}/events"
@@ -120,7 +116,7 @@ def following(scene: FaultContext) -> Generator[None]:
             open_events(address, token=scene.guests.merchant_token) as events,
         ):
             for _ in events:
-                if told.is_set():
+                if stopping.is_set():
                     return
 
     threads = [
@@ -132,7 +128,7 @@ def following(scene: FaultContext) -> Generator[None]:
     try:
         yield
     finally:
-        told.set()
+        stopping.set()
 
 
 @contextlib.contextmanager
@@ -194,8 +190,8 @@ def _restarted(scene: FaultContext) -> Generator[None]:
 
 @contextlib.contextmanager
 def _sold_out(scene: FaultContext) -> Generator[None]:
-    """The only bottle falls. Were it sold, the staff might reject those orders, and all of it would
-    be there again."""
+    """Sells out the scarce ingredient by wasting it. If it were ordered instead, the workload's
+    merchant might reject those orders and release the stock."""
     guests = scene.guests
     body = {"lines": [{"product_id": guests.bar.products[RARE], "quantity": 1, "note": ""}]}
     with Client(scene.url, token=guests.merchant_token) as merchant:
@@ -211,12 +207,12 @@ def _sold_out(scene: FaultContext) -> Generator[None]:
 
 @contextlib.contextmanager
 def _bad_requests(scene: FaultContext) -> Generator[None]:
-    """A scanner that tries one address after the other."""
-    told = threading.Event()
+    """Sends a steady stream of requests for an unknown path to every node."""
+    stopping = threading.Event()
 
     def scan() -> None:
         with httpx.Client() as client:
-            while not told.wait(NONSENSE_EVERY_S):
+            while not stopping.wait(NONSENSE_EVERY_S):
                 for url in scene.cluster.urls.values():
                     client.get(f"{url}/api/v1/bars/no-such-bar/nothing")
 
@@ -225,14 +221,14 @@ def _bad_requests(scene: FaultContext) -> Generator[None]:
     try:
         yield
     finally:
-        told.set()
+        stopping.set()
         thread.join()
 
 
 @contextlib.contextmanager
 def _database_locked(scene: FaultContext) -> Generator[None]:
-    """Somebody takes a lock in psql and goes home; somebody else waits for it. It is none of the
-    node's own locks, whose loss would end it."""
+    """Holds an advisory lock in one psql session while a second session waits for it. The lock
+    is none of the node's own, because losing those would stop the node."""
     dsn = dsn_of(scene.cluster.nodes[scene.follower()].spec.data_dir)
     people = [
         subprocess.Popen([PSQL, "--quiet", dsn], stdin=subprocess.PIPE, stdout=subprocess.DEVNULL)
@@ -252,11 +248,11 @@ def _database_locked(scene: FaultContext) -> Generator[None]:
 
 @contextlib.contextmanager
 def _disks_slow(scene: FaultContext) -> Generator[None]:
-    """All databases stand still most of the time, as with a disk that hangs."""
-    told = threading.Event()
+    """Pauses all database processes most of the time, to simulate stalling disks."""
+    stopping = threading.Event()
 
     def hang() -> None:
-        while not told.is_set():
+        while not stopping.is_set():
             for pid in (pids := _databases(scene.cluster)):
                 _send(pid, signal.SIGSTOP)
             pause(STOP_S)
@@ -269,13 +265,13 @@ def _disks_slow(scene: FaultContext) -> Generator[None]:
     try:
         yield
     finally:
-        told.set()
+        stopping.set()
         thread.join()
         scene.cluster.wait_ready()
 
 
 def _databases(cluster: Cluster) -> list[int]:
-    """Process ids of all servers and their workers."""
+    """Returns the process ids of all PostgreSQL servers and their workers."""
     found: list[int] = []
     for spec in cluster.specs:
         server = int((spec.data_dir / "postgres/postmaster.pid").read_text().split()[0])
@@ -285,7 +281,7 @@ def _databases(cluster: Cluster) -> list[int]:
 
 
 def _send(pid: int, sign: signal.Signals) -> None:
-    with contextlib.suppress(ProcessLookupError):  # a worker has ended meanwhile
+    with contextlib.suppress(ProcessLookupError):  # The worker has already exited.
         os.kill(pid, sign)
 
 

@@ -19,35 +19,32 @@ from opentelemetry.proto.trace.v1.trace_pb2 import Span as WireSpan
 
 @dataclass(frozen=True)
 class ReceivedSpan:
-    """A span as it arrived."""
-
     name: str
     kind: str
     node: str
-    """`service.instance.id` of the sender."""
+    """The sender's `service.instance.id`."""
     trace_id: str
     span_id: str
     parent_id: str
-    """Empty for the first of a trace."""
+    """The parent's span id, which is empty for a root span."""
     start_ns: int
     end_ns: int
     attributes: dict[str, Any]
     events: tuple[str, ...]
     links: tuple[str, ...]
-    """Ids of the spans that it links to."""
+    """The ids of the linked spans."""
     is_error: bool
 
 
 @dataclass
 class Receiver:
-    """What has arrived so far. May be read from any thread."""
+    """Holds the spans received so far. Any thread may read them."""
 
     url: str = ""
     spans: list[ReceivedSpan] = field(default_factory=list[ReceivedSpan])
     resources: list[dict[str, Any]] = field(default_factory=list[dict[str, Any]])
 
     def take(self, request: ExportTraceServiceRequest) -> None:
-        """Keeps the spans of one request."""
         for batch in request.resource_spans:
             resource = _plain(batch.resource.attributes)
             self.resources.append(resource)
@@ -56,19 +53,19 @@ class Receiver:
                 self.spans.extend(_seen(span, node) for span in scope.spans)
 
     def trace(self, trace_id: str) -> list[ReceivedSpan]:
-        """All spans of that trace so far, in order of their start."""
+        """Returns the trace's spans so far, sorted by start time."""
         found = [span for span in list(self.spans) if span.trace_id == trace_id]
         return sorted(found, key=lambda span: (span.start_ns, -span.end_ns))
 
 
 class _Server(ThreadingHTTPServer):
     def handle_error(self, request: Any, client_address: Any) -> None:
-        """A node that is killed leaves its connection open: no matter."""
+        """Ignores errors, such as the broken connection of a killed node."""
 
 
 @contextmanager
 def receiving(port: int = 0, *, tls: ssl.SSLContext | None = None) -> Generator[Receiver]:
-    """Listens on that loopback port, or a free one, for the length of the context."""
+    """Runs the collector on this loopback port, or on a free one by default."""
     receiver = Receiver()
 
     class Handler(BaseHTTPRequestHandler):
@@ -87,7 +84,7 @@ def receiving(port: int = 0, *, tls: ssl.SSLContext | None = None) -> Generator[
             self.wfile.write(answer)
 
         def log_message(self, format: str, *args: Any) -> None:
-            """Silent."""
+            """Suppresses the request log."""
 
     server = _Server(("127.0.0.1", port), Handler)
     server.daemon_threads = True
@@ -104,8 +101,8 @@ def receiving(port: int = 0, *, tls: ssl.SSLContext | None = None) -> Generator[
 
 
 def shape(spans: list[ReceivedSpan], names: dict[str, str]) -> str:
-    """Which spans there are, children below their parents; the same for equal runs. `names`: what
-    to call the nodes."""
+    """Formats the spans as a tree without times, so that equal runs give equal text. `names`
+    maps nodes to their labels."""
 
     def text(span: ReceivedSpan, depth: int) -> str:
         line = f"{'  ' * depth}{span.name} [{names[span.node]}]"
@@ -117,7 +114,7 @@ def shape(spans: list[ReceivedSpan], names: dict[str, str]) -> str:
 
 
 def timed_tree(spans: list[ReceivedSpan]) -> str:
-    """The same for people, with begin and length of each."""
+    """Formats the spans as a tree with each span's start time and duration."""
     first_ns = min(span.start_ns for span in spans)
     known = {span.span_id for span in spans}
     lines: list[str] = []

@@ -9,46 +9,46 @@ from bitebyte_monitoring.faults import Fault
 from bitebyte_monitoring.panels import Panel, Query
 
 NOISE: Final = 0.25
-"""A line has moved when it leaves the band of its calm time by this share of the band's top, or of
-the panel's scale if that is more."""
+"""A series has moved if it leaves its baseline range by this share of the range's largest value,
+or of the panel's scale if that is larger."""
 
 BRIEF: Final = 3
-"""Seconds for which a new line has to be there."""
+"""A new series must exist for this many seconds to count."""
 
 LINES_TOLD_MAX: Final = 6
-"""Of a panel that did not keep its word: enough to see why."""
+"""The maximum number of series in the failure message for one panel."""
 
 Band = tuple[float, float]
 
 
 def query_series(record: FaultRecord, query: Query, span: Span) -> list[Series]:
-    """The lines that the query draws in that time."""
     return record.prometheus.query_range(query.expr, start_s=span.start_s, end_s=span.end_s)
 
 
 def panel_violations(record: FaultRecord, panel: Panel) -> list[str]:
-    """What the panel says of all the faults that were there, and is not so."""
+    """Lists the recorded faults to which the panel does not react as it declares."""
     return [
         claim for fault in record.faults for claim in panel_violations_for(record, panel, fault)
     ]
 
 
 def panel_violations_for(record: FaultRecord, panel: Panel, fault: Fault) -> Iterator[str]:
-    """The same of one of them, with the lines that say so."""
+    """Yields a message, with the panel's values, if it does not react to this fault as it
+    declares."""
     if fault in panel.moved_by and not shows_fault(record, panel, fault):
-        yield f'"{panel.title}" does not show that {fault.value}{_told(record, panel, fault)}'
+        yield f'"{panel.title}" does not show that {fault.value}{_ranges(record, panel, fault)}'
     if fault in panel.unmoved_by and has_left_band(record, panel, fault):
-        yield f'"{panel.title}" moves when {fault.value}{_told(record, panel, fault)}'
+        yield f'"{panel.title}" moves when {fault.value}{_ranges(record, panel, fault)}'
 
 
 def shows_fault(record: FaultRecord, panel: Panel, fault: Fault) -> bool:
-    """Whether anything in the panel is different from before the fault."""
+    """Returns whether the panel looks different during the fault than before it."""
     return has_series_changed(record, panel, fault) or has_left_band(record, panel, fault)
 
 
 def has_series_changed(record: FaultRecord, panel: Panel, fault: Fault) -> bool:
-    """Whether there are other lines than before. A missing line alone is no proof of a
-    fault: on a busy machine Prometheus may not have got an answer in time."""
+    """Returns whether a series appeared or disappeared during the fault. A missing series alone
+    does not prove a fault, because a scrape can time out on a busy machine."""
     before, during = record.faults[fault]
     calm, now = bands(record, panel, before), bands(record, panel, during)
     new = bands(record, panel, during, values_min=BRIEF).keys()
@@ -56,7 +56,7 @@ def has_series_changed(record: FaultRecord, panel: Panel, fault: Fault) -> bool:
 
 
 def has_left_band(record: FaultRecord, panel: Panel, fault: Fault) -> bool:
-    """Whether a line left its band when the fault was there."""
+    """Returns whether a series left its baseline range during the fault."""
     before, during = record.faults[fault]
     calm, now = bands(record, panel, before), bands(record, panel, during)
     return any(_is_outside(now[key], calm[key], panel.scale) for key in calm.keys() & now.keys())
@@ -65,8 +65,8 @@ def has_left_band(record: FaultRecord, panel: Panel, fault: Fault) -> bool:
 def bands(
     record: FaultRecord, panel: Panel, span: Span, *, values_min: float | None = None
 ) -> dict[str, Band]:
-    """How low and how high each line is that is there for half of the time, or for so many
-    seconds: one that has just ended is still drawn for a moment."""
+    """Returns the value range of each series that exists for `values_min` seconds, or half the
+    span by default. This skips series that have just ended but are still drawn."""
     if values_min is None:
         values_min = (span.end_s - span.start_s) / 2
     return {
@@ -77,8 +77,8 @@ def bands(
     }
 
 
-def _told(record: FaultRecord, panel: Panel, fault: Fault) -> str:
-    """Lowest and highest value of each line, before and during the fault."""
+def _ranges(record: FaultRecord, panel: Panel, fault: Fault) -> str:
+    """Describes each series' value range before and during the fault."""
     before, during = record.faults[fault]
     calm = bands(record, panel, before, values_min=1)
     now = bands(record, panel, during, values_min=1)
@@ -91,7 +91,7 @@ def _text(found: dict[str, Band], name: str) -> str:
 
 
 def _band(values: Sequence[float]) -> Band:
-    """Without the lowest and the highest: a single second is an accident of the machine."""
+    """Returns the range without the lowest and highest value, since one sample may be noise."""
     ordered = sorted(values)
     inner = ordered[1:-1] or ordered
     return inner[0], inner[-1]

@@ -18,7 +18,7 @@ from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 SCRAPE_INTERVAL: Final = "1s"
 
 RATE_WINDOW_S: Final = 4
-"""Four scrapes, as Grafana takes it."""
+"""Four scrape intervals, which is Grafana's minimum rate window."""
 
 _VARIABLES: Final = {
     "namespace": ".*",
@@ -28,14 +28,14 @@ _VARIABLES: Final = {
     "__interval": "1s",
     "__range": "60s",
 }
-"""What Grafana puts in for a reader who has chosen everything, at this scrape interval."""
+"""The values of Grafana's variables at this scrape interval, with "All" selected everywhere."""
 
 Labels = Mapping[str, str]
 
 
 @dataclass(frozen=True)
 class Target:
-    """Where a program shows its metrics, and the labels that its series get."""
+    """A scrape target's address, and the labels that its series get."""
 
     address: str
     job: str
@@ -45,21 +45,19 @@ class Target:
 
 @dataclass(frozen=True)
 class Series:
-    """One line of an answer."""
+    """One time series of a query result."""
 
     labels: Labels
     values: tuple[float, ...]
-    """In order; one for each second where there was one."""
+    """The samples in time order, at most one per second."""
     times_s: tuple[float, ...]
 
 
 class QueryRefused(AssertionError):
-    """Prometheus did not understand, or had something to say about the query."""
+    """Prometheus rejected the query or returned a warning for it."""
 
 
 class Prometheus:
-    """A running server."""
-
     def __init__(self, url: str) -> None:
         self.url = url
         self._http = httpx.Client(base_url=url, timeout=DEADLINE_S)
@@ -74,11 +72,11 @@ class Prometheus:
             return False
 
     def query_range(self, expr: str, *, start_s: float, end_s: float) -> list[Series]:
-        """What a panel would draw: a value for each whole second within, at least for the last one
-        before `end_s`. So whatever one query has shown, a later one over more time shows too.
+        """Runs a panel's query, which may use Grafana variables, and drops non-finite values.
 
-        Variables of Grafana may be in the query. Values that are no numbers are left out. Raises
-        QueryRefused, also for a mere warning.
+        It samples each whole second, and at least the last one before `end_s`, so a later query
+        over a longer range repeats an earlier one's values. Raises QueryRefused, even for a
+        warning.
         """
         last_s = math.floor(end_s)
         parameters = {
@@ -92,21 +90,20 @@ class Prometheus:
         return [series for series in found if series.values]
 
     def alerts(self) -> list[dict[str, Any]]:
-        """Those of this moment, with the texts that their receivers get."""
+        """Returns the active alerts, with the annotations that receivers get."""
         return self._ask("alerts", {})["alerts"]
 
     def rule_names(self) -> set[str]:
-        """Of the alerts, and of what is kept for them."""
+        """Returns the names of all alerting and recording rules."""
         groups = self._ask("rules", {})["groups"]
         return {rule["name"] for group in groups for rule in group["rules"]}
 
     def label_values(self, label: str, selector: str) -> list[str]:
-        """As a variable of a board asks for them."""
+        """Returns a label's values, as a dashboard variable would query them."""
         parameters = {"match[]": without_variables(selector)}
         return self._ask(f"label/{label}/values", parameters)
 
     def are_targets_up(self) -> bool:
-        """Whether the last scrape of each worked."""
         targets = self._ask("targets", {"state": "active"})["activeTargets"]
         return bool(targets) and all(target["health"] == "up" for target in targets)
 
@@ -118,7 +115,7 @@ class Prometheus:
 
 
 def without_variables(expr: str) -> str:
-    """The query as Grafana sends it."""
+    """Substitutes Grafana's variables in a query."""
     return re.sub(r"\$(\w+)", lambda name: _VARIABLES[name[1]], expr)
 
 
@@ -158,7 +155,7 @@ def running_prometheus(
     *,
     alertmanagers: Sequence[str] = (),
 ) -> Generator[Prometheus]:
-    """A server for the length of a `with`, with these rules; its data stays in the folder."""
+    """Runs Prometheus with these rules, and stops it on exit. Its data stays in the folder."""
     folder.mkdir(parents=True, exist_ok=True)
     (folder / "rules.json").write_text(json.dumps(rules))
     (folder / "prometheus.json").write_text(json.dumps(_configuration(targets, alertmanagers)))

@@ -22,14 +22,12 @@ from bitebyte_e2e.waiting import DEADLINE_S, WaitExpired, pause, wait_until
 
 @dataclass(frozen=True)
 class Leader:
-    """Who leads, as the leader itself says."""
-
     name: str
     term: int
 
 
 class Cluster:
-    """Starts, kills and inspects the nodes. For use from one thread."""
+    """Starts, kills and inspects the nodes. It is not thread-safe."""
 
     def __init__(
         self,
@@ -41,9 +39,12 @@ class Cluster:
         program: Path | None = None,
         place: Callable[[NodeSpec], NodeSpec] = lambda spec: spec,
     ) -> None:
-        """Lays the cluster out; nothing runs yet. Same seed, same ids (ports differ).
-        `arguments`: more of them, for every node. `program`: see NodeProcess. `place` may give each
-        node another address and folder."""
+        """Prepares the nodes without starting them. The same seed gives the same ids, but not
+        ports.
+
+        `arguments` are extra arguments for every node. For `program`, see NodeProcess. `place`
+        can give each node another address and folder.
+        """
         chance = random.Random(seed)
         self.folder = folder
         self._site_dir = site_dir
@@ -52,14 +53,15 @@ class Cluster:
         self._place = place
         self.cluster_id = chance.getrandbits(62) + 1
         self._ports: list[int] = []
-        """Of all nodes that were ever laid out."""
+        """Every port that was ever assigned to a node of this cluster."""
         founders = [
             self._lay_out(f"node-{number}", member_id=chance.getrandbits(62) + 1)
             for number in (1, 2, 3)
         ]
         self._founders = founders
         self.nodes = {spec.name: self._node(spec) for spec in founders}
-        """Those that take part, by name. Replaced as a whole, so that other threads may look."""
+        """The tracked nodes by name. The dict is replaced, never mutated, so other threads can
+        read it."""
         self._http = new_http_client()
 
     def _lay_out(self, name: str, *, member_id: int) -> NodeSpec:
@@ -99,38 +101,36 @@ class Cluster:
 
     @property
     def specs(self) -> tuple[NodeSpec, ...]:
-        """Of those that take part."""
         return tuple(node.spec for node in self.nodes.values())
 
     @property
     def urls(self) -> dict[str, str]:
-        """Where each node answers, by name."""
         return {spec.name: spec.url for spec in self.specs}
 
     @property
     def admin_urls(self) -> dict[str, str]:
-        """Where each node takes orders of its operators, by name."""
         return {spec.name: spec.admin_url for spec in self.specs}
 
     def bootstrap(self, *, timeout_s: float = DEADLINE_S) -> None:
-        """First start of all nodes, and waits until all are ready."""
+        """Starts all nodes for the first time, and waits until they are ready."""
         for node in self.nodes.values():
             node.start("--bootstrap")
         self.wait_ready(timeout_s=timeout_s)
 
     def start_joiner(self, name: str) -> NodeProcess:
-        """Starts a node with an empty database that waits to be added. It takes part, for this
-        harness, only after `admit`."""
+        """Starts a node with an empty database that waits to be added. Call `track` once it has
+        joined."""
         node = self.create_joiner(name)
         node.start()
         return node
 
     def create_joiner(self, name: str) -> NodeProcess:
-        """The same before its start, for who has to know its ports first."""
+        """Creates a joining node without starting it, so that a test can read its ports."""
         return self._node(self._lay_out(name, member_id=0), "--join")
 
     def is_admin_api_up(self, node: NodeProcess) -> bool:
-        """Whether it takes orders of operators, member or not. An error if it has ended."""
+        """Returns whether the node's admin API responds, member or not. Fails if the node has
+        exited."""
         if not node.is_running:
             raise AssertionError(f"{node.spec.name} ended ({node.exit_code}); {node.log_tail()}")
         try:
@@ -140,34 +140,35 @@ class Cluster:
         return answer.status_code == 200
 
     def track(self, node: NodeProcess) -> None:
-        """From now on customers may ask it, and it is judged like the others."""
+        """Adds a joined node to `nodes`, so that workloads use it and checks include it."""
         self.nodes = {**self.nodes, node.spec.name: node}
 
     def stop_and_forget(self, name: str) -> None:
-        """It is no member any more: stops it, if it runs, and forgets it."""
+        """Stops a removed member if it is running, and drops it from `nodes`."""
         node = self.nodes[name]
         self.nodes = {other: node for other, node in self.nodes.items() if other != name}
         if node.is_running:
             node.stop()
 
     def start(self, name: str) -> None:
-        """Starts a node that ended; `wait_ready` tells when it serves."""
+        """Restarts a stopped node. Call `wait_ready` to wait until it serves requests."""
         self.nodes[name].start()
 
     def kill(self, name: str) -> None:
-        """kill -9 of the node; its database dies with it."""
+        """Kills the node with SIGKILL, which also ends its database."""
         self.nodes[name].kill()
 
     def kill_all(self) -> None:
-        """kill -9 of all nodes within microseconds, before waiting for any."""
+        """Sends SIGKILL to all nodes within microseconds, and then waits for them to exit."""
         for node in self.nodes.values():
             node.send_kill()
         for node in self.nodes.values():
             node.reap()
 
     def close(self) -> dict[str, int | None]:
-        """Stops what runs; the exit codes by name. Never leaves a process behind. Raises
-        AssertionError if a node has died unplanned, which also fails benchmarks and the soak."""
+        """Stops all nodes, even after errors, and returns their exit codes by name. Raises
+        AssertionError if a node died unexpectedly, which also fails benchmarks and the soak
+        test."""
         codes: dict[str, int | None] = {}
         problems: list[AssertionError] = []
         for name, node in self.nodes.items():
@@ -182,7 +183,6 @@ class Cluster:
         return codes
 
     def is_ready(self, name: str) -> bool:
-        """Whether the node says that it serves."""
         try:
             url = f"{self.urls[name]}/readyz"
             return self._http.get(url, timeout=PROBE_TIMEOUT_S).status_code == 200
@@ -190,8 +190,8 @@ class Cluster:
             return False
 
     def wait_ready(self, *names: str, timeout_s: float = DEADLINE_S) -> None:
-        """Waits until these nodes (default: all) are ready. A node that ended is an error at
-        once, with the end of its output."""
+        """Waits until these nodes (default: all) are ready. Fails at once, with the log, if one
+        exits."""
         wanted = names or tuple(self.nodes)
 
         def all_ready() -> bool:
@@ -209,7 +209,8 @@ class Cluster:
             raise WaitExpired(f"{problem}\n{tails}") from None
 
     def view(self, name: str, *, at: int | None = None) -> dict[str, Any] | None:
-        """`GET /cluster` of one node; None where it does not answer or does not know `at`."""
+        """Returns a node's response to `GET /cluster`, or None if it is down or lacks the index
+        `at`."""
         params = {} if at is None else {"at": str(at)}
         # Without `at`, callers poll all nodes, including frozen ones.
         timeout_s = PROBE_TIMEOUT_S if at is None else DEADLINE_S
@@ -221,7 +222,7 @@ class Cluster:
         return answer.json() if answer.status_code == 200 else None
 
     def leader(self) -> Leader | None:
-        """The node that calls itself leader in the highest term, or None."""
+        """Returns the node that reports being leader in the highest term, or None."""
         found: Leader | None = None
         for spec in self.specs:
             seen = self.view(spec.name)
@@ -239,7 +240,7 @@ class Cluster:
         return None if seen is None else int(seen["state"]["index"])
 
     def wait_settled(self, *, timeout_s: float = DEADLINE_S) -> int:
-        """Waits until all nodes have applied the same index and it stays; that index."""
+        """Waits until all nodes stay at the same applied index, and returns that index."""
 
         def common_index() -> int | None:
             first = {self.applied_index(name) for name in self.nodes}
@@ -252,7 +253,7 @@ class Cluster:
         return wait_until(common_index, what="all nodes at one index", timeout_s=timeout_s)
 
     def state_hashes(self, at: int) -> dict[str, str | None]:
-        """The chained hash of each node after entry `at`; None where it is not known."""
+        """Returns each node's chained state hash after entry `at`, or None where it is unknown."""
         hashes: dict[str, str | None] = {}
         for name in self.nodes:
             seen = self.view(name, at=at)
@@ -260,7 +261,7 @@ class Cluster:
         return hashes
 
     def logs(self) -> str:
-        """The end of every node's output."""
+        """Returns the end of every node's output."""
         return "\n\n".join(node.log_tail() for node in self.nodes.values())
 
 
@@ -273,7 +274,6 @@ def running_cluster(
     arguments: tuple[str, ...] = (),
     program: Path | None = None,
 ) -> Generator[Cluster]:
-    """A bootstrapped cluster for the length of a `with`; stopped whatever happens."""
     cluster = Cluster(folder, seed=seed, site_dir=site_dir, arguments=arguments, program=program)
     try:
         cluster.bootstrap()

@@ -18,7 +18,7 @@ from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 COMPOSE: Final = REPOSITORY / "images" / "compose"
 LIMIT: Final = 32_768
-"""Of open files and of processes: plenty for a bar."""
+"""The containers' limit of open files and of processes, which is ample for a node."""
 NEEDED: Final = {
     "podman": "apt-get install podman",
     "runc": "apt-get install runc",
@@ -27,20 +27,19 @@ NEEDED: Final = {
 
 
 class ComposeShell:
-    """Types lines beside the compose files."""
+    """Runs shell commands in the folder of the Compose files."""
 
     def __init__(self, variables: dict[str, str]) -> None:
         self._variables = variables
         self._reported = set[str]()
 
     def type(self, line: str, **variables: str) -> str:
-        """What the line says. It must succeed."""
         self._report_restarts()
         return run_line(line, exit_code=0, folder=COMPOSE, **(self._variables | variables))
 
     def _report_restarts(self) -> None:
-        """Podman restarts only a node that has exited by itself. This looks before each line,
-        because the line may kill or remove the container."""
+        """Reports restarted nodes, since Podman restarts only those that exited by themselves.
+        It runs before each command, because the command may kill or remove the container."""
         own = f"label=com.docker.compose.project.working_dir={COMPOSE}"
         ids = self._podman("ps", "--all", "--quiet", "--filter", own).split()
         for found in json.loads(self._podman("container", "inspect", *ids) or "[]"):
@@ -55,7 +54,8 @@ class ComposeShell:
                 report_death(container, f"{name} exited and was restarted:\n{last_lines(said)}")
 
     def _podman(self, *words: str, stderr: int = subprocess.DEVNULL) -> str:
-        """Ignores the exit code: `inspect` fails without containers, or if one has just gone."""
+        """Runs Podman and ignores its exit code, because `inspect` fails for a missing
+        container."""
         return subprocess.run(
             ["podman", *words],
             env=child_environment() | self._variables,
@@ -68,8 +68,8 @@ class ComposeShell:
 
 @contextlib.contextmanager
 def compose_shell(folder: Path, **variables: str) -> Generator[ComposeShell]:
-    """With an engine of its own for the length of the context. `folder` is empty; `variables` are
-    those of the compose files. The images are there already."""
+    """Starts a private Podman service and yields a shell for it. `folder` must be empty, and the
+    images must be built. `variables` are passed to the Compose files."""
     missing = [f"{name} ({how})" for name, how in NEEDED.items() if shutil.which(name) is None]
     assert not missing, f"containers need {', '.join(missing)}"
     _check_images()
@@ -106,8 +106,8 @@ def _check_images() -> None:
 
 
 def _settings() -> str:
-    """Podman asks for more files and processes than a confined machine may give, and its own
-    runtime knows no control groups of version 1, which `bitebyte_cluster` needs."""
+    """Returns a containers.conf that lowers Podman's ulimits to what a confined host allows. It
+    selects runc, because the default runtime lacks cgroup v1, which `bitebyte_cluster` needs."""
     kinds = {"nofile": resource.RLIMIT_NOFILE, "nproc": resource.RLIMIT_NPROC}
     given = {name: resource.getrlimit(kind)[1] for name, kind in kinds.items()}
     limits = {name: LIMIT if most < 0 else min(most, LIMIT) for name, most in given.items()}

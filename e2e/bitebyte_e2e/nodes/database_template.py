@@ -17,12 +17,12 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte_e2e.waiting import DEADLINE_S
 
 CLUSTER_NAME = "postgres"
-"""Of the folder in a data directory that initdb makes."""
+"""The name of the subfolder that initdb creates in a node's data directory."""
 
 
 def make_data_dir(data_dir: Path, *, migrated: bool = False) -> None:
-    """The directory with a database cluster in it. To be called before anybody uses it.
-    `migrated`: with the current schema, so not for an earlier release."""
+    """Creates a new data directory with an initialised database. `migrated` adds the current
+    schema, which an earlier release cannot use."""
     data_dir.mkdir(parents=True)
     shutil.copytree(_original(migrated) / CLUSTER_NAME, data_dir / CLUSTER_NAME)
 
@@ -31,7 +31,7 @@ def make_data_dir(data_dir: Path, *, migrated: bool = False) -> None:
 def _original(migrated: bool) -> Path:
     folder = Path(tempfile.mkdtemp(prefix="bitebyte-made-"))
     atexit.register(shutil.rmtree, folder, ignore_errors=True)
-    # In a thread: whoever asks may be on an event loop that is running.
+    # This runs in a thread, because the caller may be inside a running event loop.
     maker = threading.Thread(target=lambda: asyncio.run(_make(folder, migrated)))
     maker.start()
     maker.join(DEADLINE_S)
@@ -41,7 +41,7 @@ def _original(migrated: bool) -> Path:
 
 
 async def _make(folder: Path, migrated: bool) -> None:
-    """Started and stopped once, so that a copy is of a server that shut down cleanly."""
+    """Starts and stops the server once, so that copies come from a clean shutdown."""
     server = await EmbeddedPostgres.start(folder)
     try:
         if migrated:

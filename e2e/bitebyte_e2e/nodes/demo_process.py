@@ -16,17 +16,17 @@ from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 @dataclass(frozen=True)
 class DemoAccount:
-    """A sign-in as the demo prints it."""
+    """The credentials of an account, as the demo prints them."""
 
     email: str
     password: str
 
 
 class DemoProcess:
-    """One start of the demo. Its output is kept in `output_path`."""
+    """One run of the demo. Its output is saved to `output_path`."""
 
     def __init__(self, line: str, *, data_dir: Path, output: Path) -> None:
-        """`line` is what is typed in the folder of BiteByte. It names the ports."""
+        """`line` is the command to run in the repository root. It must set the ports."""
         ports = {name: int(port) for name, port in re.findall(r"--(\w+)-port (\d+)", line)}
         self.data_dir = data_dir
         self.urls = [f"http://127.0.0.1:{ports['http'] + number}" for number in range(3)]
@@ -47,7 +47,6 @@ class DemoProcess:
         return self.output_path.read_text(errors="replace")
 
     def wait_open(self) -> None:
-        """Waits for the welcome with addresses and sign-ins."""
 
         def is_open() -> bool:
             assert self._process.poll() is None, f"the demo ended:\n{self.output}"
@@ -60,30 +59,29 @@ class DemoProcess:
             raise
 
     def account(self, role: str) -> DemoAccount:
-        """The printed sign-in of `guest` or `merchant`."""
+        """Returns the printed credentials of `guest` or `merchant`."""
         found = re.search(rf"^\s*{role}\s+(\S+@\S+)\s+(\S+)\s*$", self.output, re.MULTILINE)
         assert found is not None, f"no sign-in of the {role} in:\n{self.output}"
         return DemoAccount(found[1], found[2])
 
     def node_pids(self, name: str) -> list[int]:
-        """Every process id that the node's status lines have shown, in order."""
+        """Returns every process id that the demo has printed for this node, in order."""
         shown = re.findall(rf"^{name}\b.*\bpid (\d+)", self.output, re.MULTILINE)
         return list(dict.fromkeys(int(pid) for pid in shown))
 
     def node_logs(self) -> str:
-        """The end of each node's own log, for the text of a failure."""
         return "\n".join(
             f"{path}:\n" + "\n".join(path.read_text(errors="replace").splitlines()[-30:])
             for path in sorted(self.data_dir.glob("node-*/node.log"))
         )
 
     def interrupt(self) -> int:
-        """Ctrl-C, and the exit code."""
+        """Sends SIGINT, as Ctrl-C does, and returns the exit code."""
         self._process.send_signal(signal.SIGINT)
         return self._process.wait(DEADLINE_S)
 
     def wait_exit(self, code: int) -> None:
-        """For a demo that is expected to end by itself, with that exit code."""
+        """Waits until the demo exits by itself, which it must do with this code."""
         self._process.wait_exit(code)
 
     def expect_kill(self, name: str) -> None:
@@ -91,7 +89,7 @@ class DemoProcess:
         self._expected_exits.append((name, "was killed by signal 9"))
 
     def close(self) -> None:
-        """Ends it whatever state it is in: in order, and by force if that takes too long."""
+        """Stops the demo with SIGTERM if it is running, and kills it if that takes too long."""
         if self._process.poll() is None:
             self._process.send_signal(signal.SIGTERM)
             try:
@@ -102,7 +100,8 @@ class DemoProcess:
         self._report_deaths()
 
     def _report_deaths(self) -> None:
-        """The demo announces each node that it restarts, but not one that crashes as it stops."""
+        """Reports the nodes that died unexpectedly. It also reads their logs, because the demo
+        does not announce a crash during shutdown."""
         exits = Counter(re.findall(r"^(node-\d) (.+); restarting in", self.output, re.MULTILINE))
         deaths = dict((exits - Counter(self._expected_exits)).keys())
         for log in sorted(self.data_dir.glob("node-*/node.log")):

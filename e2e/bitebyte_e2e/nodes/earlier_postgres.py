@@ -20,12 +20,12 @@ from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 REPOSITORY: Final = Path(__file__).resolve().parents[3]
 IMAGE: Final = REPOSITORY / "images" / "postgres"
 PASSED_ON: Final = REPOSITORY / "build" / "postgresql"
-"""Programs that were fetched once, in a folder for each version."""
+"""The cache of downloaded PostgreSQL binaries, with one folder per version."""
 ROWS: Final = ("pg_dump", "--data-only", "--dbname=bitebyte")
 
 
 def find_earlier(version: str) -> Path:
-    """The folder of its `bin`; fetched the first time, which takes some seconds."""
+    """Returns the installation folder of this PostgreSQL version, and downloads it on first use."""
     folder = PASSED_ON / version
     if not os.access(folder / "bin" / "postgres", os.X_OK):
         assert shutil.which("micromamba"), (
@@ -41,7 +41,7 @@ def find_earlier(version: str) -> Path:
 
 
 def copy_settings(folder: Path) -> Path:
-    """Makes `folder` what /etc/bitebyte/postgres is in the image."""
+    """Fills `folder` with the files that the image has in /etc/bitebyte/postgres."""
     shutil.copytree(IMAGE, folder, dirs_exist_ok=True)
     shutil.copy(postgres_upgrade.SCRIPT, folder)
     shutil.copy(aside.SCRIPT, folder)
@@ -50,7 +50,7 @@ def copy_settings(folder: Path) -> Path:
 
 @contextlib.contextmanager
 def socket_folder() -> Generator[Path]:
-    """With a path that is short enough for a socket."""
+    """Yields a temporary folder whose path is short enough for a Unix socket."""
     made = Path(tempfile.mkdtemp(prefix="bb-"))
     try:
         yield made
@@ -59,7 +59,7 @@ def socket_folder() -> Generator[Path]:
 
 
 def run(launch: Launch, program: str, *arguments: str, given: str | None = None) -> str:
-    """What a program of PostgreSQL has said; it must succeed."""
+    """Runs a PostgreSQL program, which must succeed, and returns its output."""
     done = subprocess.run(
         launch.command(program, *arguments),
         input=given,
@@ -72,7 +72,7 @@ def run(launch: Launch, program: str, *arguments: str, given: str | None = None)
 
 
 def rows_at(launch: Launch, socket_dir: Path) -> str:
-    """All rows of the database `bitebyte`, as text that is the same for each version."""
+    """Dumps all rows of the `bitebyte` database as text that is the same in every version."""
     said = run(launch, *ROWS, f"--host={socket_dir}", "--username=bitebyte")
     ours = (
         line for line in said.splitlines() if not line.startswith(("--", "\\restrict", "\\unr"))
@@ -81,11 +81,12 @@ def rows_at(launch: Launch, socket_dir: Path) -> str:
 
 
 class DatabaseContainer:
-    """start.sh with the programs of today, in a process namespace of its own: what it starts ends
-    with it. Only the settings tell other folders, and let in another user than the image's."""
+    """Runs the image's start.sh with the current PostgreSQL in a PID namespace, so that its
+    children exit with it. Only the folders and the allowed user differ from the image's
+    settings."""
 
     def __init__(self, volume: Path, socket_dir: Path, **environment: str) -> None:
-        """`environment` goes beside the variables of the image."""
+        """`environment` adds to the image's variables."""
         self._socket_dir = socket_dir
         self._log_path = volume.with_suffix(".log")
         settings = copy_settings(volume.with_name("settings"))
@@ -100,23 +101,23 @@ class DatabaseContainer:
 
     @property
     def said(self) -> str:
-        """Since it was started last."""
+        """The output since the last start."""
         return self._log_path.read_text(errors="replace")
 
     @property
     def has_ended(self) -> bool:
-        """Since it was started last."""
+        """Whether the process has exited since the last start."""
         return self._process is not None and self._process.poll() is not None
 
     def begin(self) -> None:
-        """Starts it, and does not wait."""
+        """Starts the script without waiting for the database."""
         with self._log_path.open("wb") as log:
             self._process = subprocess.Popen(
                 self._command, env=self._environment, stdout=log, stderr=log
             )
 
     def start(self) -> None:
-        """Starts it, and waits until the database answers."""
+        """Starts the script and waits until the database accepts connections."""
         self.begin()
         wait_until(self._answers, what="the database answers")
 
@@ -127,13 +128,13 @@ class DatabaseContainer:
         return subprocess.run(ready, check=False).returncode == 0
 
     def kill(self) -> None:
-        """As the kernel does it when the machine dies."""
+        """Kills all processes at once, as a machine failure would."""
         assert self._process is not None
         self._process.kill()
         self._process.wait(DEADLINE_S)
 
     def stop(self) -> None:
-        """As the kubelet does it."""
+        """Stops the database gracefully, as the kubelet does."""
         pid_file = Path(self._environment["BITEBYTE_VOLUME"], "postgres", "postmaster.pid")
         assert pid_file.exists()
         assert self._process is not None
@@ -143,10 +144,10 @@ class DatabaseContainer:
 
 
 class MemberDatabase:
-    """The database of one member: PostgreSQL 17 has it until `upgrade`."""
+    """One member's external database, which runs PostgreSQL 17 until `upgrade` is called."""
 
     def __init__(self, data_dir: Path, launch: Launch) -> None:
-        """`data_dir` is that of the node, whose own server is never started."""
+        """`data_dir` is the node's data directory. The node's embedded server is never started."""
         self._old = Launch(find_earlier("17") / "bin", launch.prefix, launch.owner)
         self._volume = data_dir / "volume"
         self._sockets = socket_dir_of(data_dir)
@@ -157,7 +158,7 @@ class MemberDatabase:
         self._new: DatabaseContainer | None = None
 
     def start(self) -> None:
-        """Makes an empty one, with 17."""
+        """Creates and starts an empty PostgreSQL 17 database."""
         self._volume.mkdir()
         self._sockets.mkdir(mode=0o700)
         options = ("--username=bitebyte", "--auth=trust", "--data-checksums", "--encoding=UTF8")
@@ -167,7 +168,7 @@ class MemberDatabase:
         self._run("pg_ctl", "start", "--wait", log, "-o", server)
 
     def upgrade(self) -> None:
-        """As the kubelet does it when a pod gets a newer image. Nobody may be connected."""
+        """Restarts the database as a pod with a newer image would. No client may be connected."""
         self._run("pg_ctl", "stop", "--mode=fast")
         versions = str(find_earlier("17").parent)
         self._new = DatabaseContainer(
@@ -177,7 +178,7 @@ class MemberDatabase:
         assert "from PostgreSQL 17 to 18" in self._new.said
 
     def end(self) -> None:
-        """Whichever runs."""
+        """Stops the running server, whether it is the old or the new version."""
         if self._new is not None:
             self._new.kill()
         else:

@@ -30,14 +30,12 @@ with zeroconf.Zeroconf(interfaces=[sys.argv[2]]) as asking:
     name.request(asking, 2000)
     print(*name.parsed_addresses())'"""
 _WITHOUT_IPV6: Final = ("addrgenmode", "none")
-"""A card with an IPv6 address multicasts by itself."""
+"""Disables IPv6 addresses, because an interface that has one sends multicast by itself."""
 _RUNS_A_NODE: Final = re.compile(r"bitebyte (serve|join|node)\b")
 _AS: Final = 'echo "$0" > /proc/sys/kernel/hostname; exec "$@"'
 
 
 class RunningCommand:
-    """A command that runs, and what it has said so far."""
-
     def __init__(self, process: WatchedProcess, output: Path) -> None:
         self.process = process
         self._output = output
@@ -47,8 +45,8 @@ class RunningCommand:
         return self._output.read_text(errors="replace")
 
     def wait_for_output(self, pattern: str, *, timeout_s: float = DEADLINE_S) -> str:
-        """What the pattern finds (its first group, if it has one). Fails if the command ends
-        without having said it."""
+        """Waits until the output matches, and returns the first group or else the whole match.
+        Fails if the command exits first."""
 
         def look() -> str | None:
             has_ended = self.process.poll() is not None
@@ -63,14 +61,14 @@ class RunningCommand:
             raise
 
     def end(self, number: signal.Signals = signal.SIGINT) -> int:
-        """Stops it, if it runs; the exit code."""
+        """Signals the command if it is running, and returns its exit code."""
         if self.process.poll() is None:
             self.process.send_signal(number)
         return self.process.wait(DEADLINE_S)
 
 
 class Machine:
-    """One of them."""
+    """A simulated machine, with its own network namespace, host name and home folder."""
 
     def __init__(self, house: str, name: str, number: int, home: Path) -> None:
         self.name = name
@@ -89,11 +87,12 @@ class Machine:
         return is_ready(self.url)
 
     def resolve(self, name: str) -> str:
-        """The addresses of a `.local` name, by multicast DNS; empty if nobody answers."""
+        """Resolves a `.local` name by multicast DNS. Returns an empty string if no machine
+        responds."""
         return self.type(f"{_RESOLVE} {name} {self.address}").strip()
 
     def start(self, line: str, **variables: str) -> RunningCommand:
-        """Types the line; the command goes on."""
+        """Starts a command in the background."""
         output = self.home / f"typed-{len(self.typed)}.txt"
         process = WatchedProcess(
             self._inside("bash", "-c", f"exec {line}"),
@@ -110,7 +109,7 @@ class Machine:
         return self.typed[-1]
 
     def type(self, line: str, *, exit_code: int = 0) -> str:
-        """What the line says. It must end with that code."""
+        """Runs the command, checks its exit code, and returns its output."""
         typed = self.start(line)
         typed.process.expect_exit(exit_code)
         ended = typed.process.wait(DEADLINE_S)
@@ -118,7 +117,8 @@ class Machine:
         return typed.said
 
     def end(self) -> None:
-        """Ends whatever was typed here, newest first: a command fails if its node goes first."""
+        """Kills this machine's commands, newest first, because a command fails if its node exits
+        first."""
         for typed in reversed(self.typed):
             if typed.process.poll() is None:
                 typed.process.kill()
@@ -144,7 +144,7 @@ class HomeNetwork:
         self.machines: dict[str, Machine] = {}
 
     def machine(self, name: str) -> Machine:
-        """A new one, plugged in and empty."""
+        """Creates a machine with an empty home folder, and connects it to the network."""
         home = self._folder / name
         home.mkdir()
         machine = Machine(self.name, name, 10 + len(self.machines), home)
@@ -160,21 +160,19 @@ class HomeNetwork:
         return machine
 
     def pull_cable(self, machine: Machine) -> None:
-        """The others hear nothing more of it, and it of them."""
         _ip("-n", self.name, "link", "set", machine.cable, "down")
 
     def plug_in(self, machine: Machine) -> None:
-        """The cable again."""
         _ip("-n", self.name, "link", "set", machine.cable, "up")
 
     def end(self) -> None:
-        """Ends what runs on all machines, and takes them away."""
+        """Kills the commands on all machines, and deletes their namespaces."""
         for machine in self.machines.values():
             machine.end()
             _ip("netns", "del", machine.namespace)
 
     def move(self, machine: Machine, number: int) -> None:
-        """The router gives it another address."""
+        """Gives the machine a new IP address, as a DHCP server might."""
         _ip("-n", machine.namespace, "addr", "flush", "dev", "eth0")
         machine.address = f"{NETWORK}.{number}"
         _ip("-n", machine.namespace, "addr", "add", f"{machine.address}/24", "dev", "eth0")
@@ -182,7 +180,7 @@ class HomeNetwork:
 
 @contextlib.contextmanager
 def running_home_network(folder: Path) -> Generator[HomeNetwork]:
-    """For the length of a `with`; whatever runs there is ended."""
+    """Creates the network. On exit, it kills all commands and removes the network."""
     made = HomeNetwork(folder)
     name = made.name
     with contextlib.ExitStack() as undoing:

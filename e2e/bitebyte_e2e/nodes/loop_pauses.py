@@ -17,7 +17,7 @@ ASK_TIMEOUT_S = 10.0
 
 
 class Pauses:
-    """The latencies that were seen, in milliseconds."""
+    """Collects `/livez` latencies in milliseconds."""
 
     def __init__(self) -> None:
         self._latencies_ms: list[float] = []
@@ -26,12 +26,11 @@ class Pauses:
         self._latencies_ms.append(latency_ms)
 
     def longest_ms(self) -> float:
-        """Raises AssertionError if nothing was seen, which would say nothing."""
+        """Returns the longest latency. Raises AssertionError if there are no samples."""
         assert self._latencies_ms, "nobody was asked"
         return max(self._latencies_ms)
 
     def p999_ms(self) -> float:
-        """All but one in a thousand are at most so long."""
         assert self._latencies_ms, "nobody was asked"
         ordered = sorted(self._latencies_ms)
         return ordered[min(len(ordered) - 1, int(len(ordered) * 0.999))]
@@ -39,23 +38,23 @@ class Pauses:
 
 @contextmanager
 def watching_pauses(url: str) -> Generator[Pauses]:
-    """Asks the node at `url` all the time, for the length of the `with`."""
+    """Polls the node at `url` in a background thread, and yields the latencies so far."""
     pauses = Pauses()
-    told = threading.Event()
-    thread = threading.Thread(target=_ask, args=(url, pauses, told), daemon=True)
+    stopping = threading.Event()
+    thread = threading.Thread(target=_poll, args=(url, pauses, stopping), daemon=True)
     thread.start()
     try:
         yield pauses
     finally:
-        told.set()
+        stopping.set()
         thread.join(ASK_TIMEOUT_S + 1)
 
 
-def _ask(url: str, pauses: Pauses, told: threading.Event) -> None:
+def _poll(url: str, pauses: Pauses, stopping: threading.Event) -> None:
     address = urlsplit(url)
     assert address.hostname is not None
     connection = http.client.HTTPConnection(address.hostname, address.port, timeout=ASK_TIMEOUT_S)
-    while not told.wait(ASK_EVERY_S):
+    while not stopping.wait(ASK_EVERY_S):
         begin_s = time.perf_counter()
         connection.request("GET", "/livez")
         connection.getresponse().read()

@@ -12,11 +12,11 @@ from bitebyte_e2e.waiting import DEADLINE_S
 
 
 class CommandFailed(AssertionError):
-    """The command ended with another code than 0; the text holds what it said."""
+    """A command exited with a non-zero code. The message includes its output."""
 
 
 def bitebyte(*arguments: str, timeout_s: float = DEADLINE_S) -> Any:
-    """Runs a command with `--json` and returns what it printed. Raises CommandFailed."""
+    """Runs a command with `--json` and returns its decoded output. Raises CommandFailed."""
     command = [sys.executable, "-m", "bitebyte", *arguments, "--json"]
     done = subprocess.run(
         command,
@@ -32,12 +32,12 @@ def bitebyte(*arguments: str, timeout_s: float = DEADLINE_S) -> Any:
 
 
 def add_learner(cluster: Cluster, joiner: NodeProcess) -> None:
-    """Makes a waiting node a copy without a vote; does not wait until it has caught up."""
+    """Adds a joining node as a non-voting learner, without waiting for it to catch up."""
     _member(cluster, "add", joiner.spec.admin_url, "--learner", "--no-wait")
 
 
 def member(cluster: Cluster, name: str) -> Any:
-    """What the cluster knows of that member."""
+    """Returns the member's entry in `bitebyte member list`."""
     answer = _member(cluster, "list")
     return next(member for member in answer["members"] if member["name"] == name)
 
@@ -48,41 +48,39 @@ def _member(cluster: Cluster, *arguments: str) -> Any:
 
 
 def add(cluster: Cluster, joiner: NodeProcess) -> None:
-    """Makes a waiting node a member, and waits until it votes."""
+    """Adds a joining node, and waits until it is a voter."""
     _member(cluster, "add", joiner.spec.admin_url)
     cluster.track(joiner)
 
 
 def remove(cluster: Cluster, name: str) -> None:
-    """Takes a member out of the configuration, then stops its process."""
+    """Removes a member from the configuration, then stops its process."""
     _member(cluster, "remove", name)
     cluster.stop_and_forget(name)
 
 
 def replace(cluster: Cluster, name: str, joiner: NodeProcess) -> None:
-    """Puts a waiting node in a dead member's place, in one change; waits until it votes."""
+    """Replaces a dead member with a joining node in one change, and waits until it is a voter."""
     cluster.stop_and_forget(name)
     _member(cluster, "replace", name, joiner.spec.admin_url)
     cluster.track(joiner)
 
 
 def transfer(cluster: Cluster, name: str) -> None:
-    """Hands leadership over to that member."""
     _member(cluster, "transfer", name)
 
 
 def voters(cluster: Cluster) -> set[str]:
-    """The names of those who vote."""
     answer = _member(cluster, "list")
     return {member["name"] for member in answer["members"] if member["state"] == "voter"}
 
 
 def level(cluster: Cluster) -> int:
-    """What every member knows: the newer commands are used from then on."""
+    """Returns the cluster's command level, which all members support."""
     return _member(cluster, "list")["cluster_version"]
 
 
 def verify(cluster: Cluster, *, timeout_s: float = DEADLINE_S) -> Any:
-    """Whether all members' databases hold the same; the answer of `bitebyte verify`."""
+    """Returns the result of `bitebyte verify`, which compares the members' databases."""
     admins = [part for url in cluster.admin_urls.values() for part in ("--admin", url)]
     return bitebyte("verify", *admins, f"--timeout={timeout_s}", timeout_s=timeout_s)

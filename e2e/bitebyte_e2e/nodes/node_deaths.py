@@ -23,7 +23,7 @@ OUTPUT_LINES_MAX: Final = 60
 NATIVE_CRASH: Final = "Fatal Python error"
 """The first words of the stacks that a node prints when it crashes in native code."""
 STOPPED_CODES: Final = (0, 5)
-"""The exit codes of a node that was told to stop; 5 if it has been removed from its cluster."""
+"""The exit codes of a graceful stop. A node exits with 5 if it was removed from its cluster."""
 
 _CODES_AFTER_SIGNAL: Final[Mapping[int, Sequence[int]]] = {
     signal.SIGKILL: (-signal.SIGKILL,),
@@ -44,7 +44,7 @@ class WatchedProcess(subprocess.Popen[bytes]):
     def __init__(
         self, command: Sequence[str | Path], *, name: str, output: Path, **options: Any
     ) -> None:
-        """`options` are those of `subprocess.Popen`."""
+        """`options` are passed to `subprocess.Popen`."""
         self._name = name
         self._output = output
         self._expected_codes = set[int]()
@@ -57,16 +57,18 @@ class WatchedProcess(subprocess.Popen[bytes]):
             _processes.append(self)
 
     def expect_exit(self, *codes: int) -> None:
-        """Allows it to exit by itself with one of these codes; negative ones are signals."""
+        """Allows the process to exit by itself with one of these codes. Negative codes are
+        signals."""
         self._expected_codes.update(codes)
 
     def wait_exit(self, code: int) -> None:
-        """Waits until it exits by itself, which it must do with that code."""
+        """Waits until the process exits by itself, which it must do with this code."""
         self.expect_exit(code)
         assert self.wait(DEADLINE_S) == code, f"expected exit code {code}: {self._describe_exit()}"
 
     def send_signal(self, sig: int) -> None:
-        """`kill` and `terminate` also come here. A signal does not excuse an earlier death."""
+        """Sends the signal and allows the exit that it causes, unless the process is already
+        dead. `kill` and `terminate` also call this."""
         if self.poll() is None:
             self.expect_exit(*_CODES_AFTER_SIGNAL.get(sig, ()))
             super().send_signal(sig)
@@ -82,7 +84,7 @@ class WatchedProcess(subprocess.Popen[bytes]):
         return code
 
     def unplanned_death(self) -> str | None:
-        """Describes how it died, or returns None if it runs or has exited as expected."""
+        """Describes the process's death, or returns None if it is running or exited as expected."""
         if self.poll() is None:
             return None
         # A planned kill can arrive while the process prints its stacks.
@@ -96,7 +98,8 @@ class WatchedProcess(subprocess.Popen[bytes]):
         return f"{self._name} {how}. The end of {self._output}:\n{self._last_output}"
 
     def _keep_last_output(self) -> None:
-        """Reads it at once, because a restart may overwrite the file and a teardown deletes it."""
+        """Saves the output now, because a restart may overwrite the file and a teardown deletes
+        it."""
         if self._last_output is None:
             self._last_output = last_output(self._output, start=self._output_start)
 

@@ -13,11 +13,11 @@ from bitebyte_e2e.waiting import DEADLINE_S
 
 @dataclass(frozen=True)
 class NodeSpec:
-    """All that a node is started with; the same for its whole life."""
+    """A node's name, id, ports and data directory, which stay the same across restarts."""
 
     name: str
     member_id: int
-    """0: it makes its own when it joins."""
+    """If this is 0, the node generates its own id when it joins."""
     http_port: int
     peer_port: int
     admin_port: int
@@ -25,7 +25,7 @@ class NodeSpec:
     data_dir: Path
     host: str = "127.0.0.1"
     launcher: tuple[str, ...] = ()
-    """A command that becomes the program which follows it, such as `nsenter`."""
+    """A command prefix that executes the node, such as `nsenter`."""
 
     @property
     def url(self) -> str:
@@ -41,20 +41,20 @@ class NodeSpec:
 
     @property
     def member(self) -> str:
-        """In the form of the `--member` flag."""
+        """The node as a value for the `--member` flag."""
         return f"{self.name}={self.member_id}@{self.host}:{self.peer_port}"
 
 
 @dataclass
 class NodeProcess:
-    """The process of a node. Its database is its child and dies with it."""
+    """A node's process. Its database is a child process and dies with it."""
 
     spec: NodeSpec
     arguments: tuple[str, ...]
     log_path: Path
     program: Path | None = None
-    """The sources of another version (`released_program`), from the next start on. None: those that
-    are checked out."""
+    """The sources of another release (see `released_program`) to use from the next start, or
+    None for this checkout."""
     _process: WatchedProcess | None = None
 
     @property
@@ -68,11 +68,12 @@ class NodeProcess:
 
     @property
     def exit_code(self) -> int | None:
-        """None while it runs; negative: the signal that ended it."""
+        """The exit code, or None while the node runs. A negative code is the signal that killed
+        it."""
         return None if self._process is None else self._process.poll()
 
     def start(self, *extra_arguments: str) -> None:
-        """Starts it with its output appended to `log_path`. Returns at once."""
+        """Starts the node without waiting, and appends its output to `log_path`."""
         assert not self.is_running, f"{self.spec.name} is already running"
         self.log_path.parent.mkdir(parents=True, exist_ok=True)
         environment = child_environment()
@@ -93,17 +94,16 @@ class NodeProcess:
         self._process.expect_exit(*codes)
 
     def send_stop(self) -> None:
-        """SIGTERM without waiting."""
         assert self._process is not None
         self._process.terminate()
 
     def kill(self) -> None:
-        """kill -9, and waits until the kernel has ended it."""
+        """Sends SIGKILL and waits until the process has exited."""
         self.send_kill()
         self.reap()
 
     def send_kill(self) -> None:
-        """kill -9 without waiting; `reap` must follow."""
+        """Sends SIGKILL without waiting. Call `reap` afterwards."""
         assert self._process is not None
         self._process.kill()
 
@@ -113,7 +113,8 @@ class NodeProcess:
         self._process.wait()
 
     def stop(self) -> int:
-        """SIGTERM, and returns the exit code; kill -9 after a deadline."""
+        """Sends SIGTERM and returns the exit code. Kills the node and fails if it does not stop
+        in time."""
         assert self._process is not None
         if self.is_running:
             self._process.send_signal(signal.SIGCONT)
@@ -127,7 +128,7 @@ class NodeProcess:
             ) from None
 
     def freeze(self) -> None:
-        """SIGSTOP: the process gets no CPU until `thaw`."""
+        """Suspends the process with SIGSTOP until `thaw` is called."""
         assert self._process is not None
         self._process.send_signal(signal.SIGSTOP)
 
@@ -136,7 +137,6 @@ class NodeProcess:
         self._process.send_signal(signal.SIGCONT)
 
     def log_tail(self, lines_max: int = 60) -> str:
-        """The end of its output, for the text of a failure."""
         if not self.log_path.exists():
             return f"{self.log_path} does not exist"
         tail = self.log_path.read_text(errors="replace").splitlines()[-lines_max:]

@@ -9,8 +9,9 @@ REPOSITORY: Final = Path(__file__).resolve().parents[3]
 
 
 def unpack_release(number: int) -> Path:
-    """Its sources, for `NodeProcess.program`. They run with the packages that are installed, and
-    stay in the build folder, so that they are compiled once."""
+    """Returns the folder with a release's sources, for `NodeProcess.program`. They use the
+    currently installed packages, and stay in the build folder so that they are compiled only
+    once."""
     folder = REPOSITORY / "build" / "released" / str(number)
     if not folder.exists():
         fresh = folder.with_name(f"{number}.new-{os.getpid()}")

@@ -1,4 +1,4 @@
-"""`bitebyte serve` from an installed package, as it runs on the machine under the counter."""
+"""Runs `bitebyte serve` from an installed package, as a home user would."""
 
 import os
 import signal
@@ -13,10 +13,11 @@ from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 
 class ServedBar:
-    """One folder with a bar. It can be started again after it was stopped or killed."""
+    """A `bitebyte serve` process with its data folder. It can be restarted after a stop or a
+    kill."""
 
     def __init__(self, program: Path, folder: Path) -> None:
-        """`folder` is where it is typed, and empty at first."""
+        """`folder` is the command's working directory, and is initially empty."""
         self._program = program
         self._folder = folder
         self._ports = free_ports(3)
@@ -26,16 +27,17 @@ class ServedBar:
 
     @property
     def output(self) -> str:
-        """What it has printed since it was started last."""
+        """The output since the last start."""
         return self.output_path.read_text(errors="replace")
 
     def start(self, *options: str, password: str = "", stdin: int = subprocess.DEVNULL) -> None:
-        """Starts it and waits until it says that the bar is open. `stdin` may be a terminal."""
+        """Starts the server and waits until it reports that the bar is open. `stdin` may be a
+        terminal."""
         self._launch(options, password, stdin)
         wait_until(self._is_open, what="the bar is open")
 
     def refusal(self, exit_code: int) -> str:
-        """Starts it, expects it to exit with that code, and returns its output."""
+        """Starts the server, expects it to exit with this code, and returns its output."""
         self._launch((), "", subprocess.DEVNULL).wait_exit(exit_code)
         return self.output
 
@@ -49,7 +51,7 @@ class ServedBar:
             output=self.output_path,
             cwd=self._folder,
             stdin=stdin,
-            # Else password prompts would go to the terminal in which the tests run.
+            # Otherwise password prompts would go to the terminal that runs the tests.
             start_new_session=stdin != subprocess.DEVNULL,
             env={"PATH": os.environ["PATH"], "BITEBYTE_PASSWORD": password},
         )
@@ -61,7 +63,7 @@ class ServedBar:
         return "The bar is open" in self.output and httpx.get(self.url).status_code == 200
 
     def end(self, number: signal.Signals = signal.SIGINT) -> int:
-        """Stops it as told, or kills it; returns the exit code."""
+        """Sends the signal if the server is running, and returns its exit code."""
         assert self._process is not None
         if self._process.poll() is None:
             self._process.send_signal(number)

@@ -14,14 +14,14 @@ from bitebyte_e2e.orders.history import History, Operation
 from bitebyte_e2e.orders.workload import ConfirmedTransition
 
 RESERVING = frozenset({"placed", "accepted", "preparing"})
-"""An order in these states holds its ingredients."""
+"""An order with one of these statuses has its ingredients reserved."""
 CONSUMED = frozenset({"ready", "completed", "abandoned"})
-"""Its ingredients are gone: taken off on_hand when it became ready."""
+"""An order with one of these statuses has consumed its ingredients, which happens at `ready`."""
 
 
 @dataclass(frozen=True)
 class Stock:
-    """Of one counted ingredient, in base units."""
+    """The stock of one tracked ingredient, in base units."""
 
     on_hand: int
     reserved: int
@@ -30,22 +30,22 @@ class Stock:
 
 @dataclass(frozen=True)
 class NodeState:
-    """What one node holds of one bar."""
+    """One bar's orders and stock, as one node reports them."""
 
     node: str
     orders: list[Json]
     stock: dict[str, Stock]
-    """By ingredient id; counted ingredients only."""
+    """The stock of each tracked ingredient, by id."""
 
 
 def key_of(order: Json) -> str:
-    """The Idempotency-Key that the workload put into the first line's note."""
+    """Returns the idempotency key, which the workload stores in the first line's note."""
     return order["lines"][0]["note"]
 
 
 def check_orders(state: NodeState, history: History) -> list[str]:
-    """Every confirmed order exactly once, with the promised content; nothing else but what a
-    customer asked for and never got an answer to."""
+    """Checks that each confirmed order exists exactly once and is unchanged. The only other
+    orders allowed are those whose outcome the customer never learned."""
     broken: list[str] = []
     operations = {operation.key: operation for operation in history.operations}
     found = {key_of(order): order for order in state.orders}
@@ -73,7 +73,7 @@ def check_orders(state: NodeState, history: History) -> list[str]:
 
 
 def check_totals(state: NodeState, bar: Bar) -> list[str]:
-    """Each total is the sum of the menu's prices, never the client's."""
+    """Checks that each order's total is the sum of the menu prices."""
     broken: list[str] = []
     for order in state.orders:
         total = sum(
@@ -87,7 +87,8 @@ def check_totals(state: NodeState, bar: Bar) -> list[str]:
 
 
 def check_stock(state: NodeState, bar: Bar) -> list[str]:
-    """on_hand = delivered - consumed, reserved = what open orders hold, and never negative."""
+    """Checks that on_hand is deliveries minus consumption, that reserved matches the open
+    orders, and that nothing was oversold."""
     broken: list[str] = []
     reserved: Counter[str] = Counter()
     consumed: Counter[str] = Counter()
@@ -114,8 +115,8 @@ def check_stock(state: NodeState, bar: Bar) -> list[str]:
 
 
 def check_order_numbers(state: NodeState, history: History) -> list[str]:
-    """Numbers are 1..n without gap or repeat, and an order that was confirmed before another
-    was asked for has the smaller one (linearizability of the bar's counter)."""
+    """Checks that order numbers are 1..n without gaps or repeats, and are linearizable: an order
+    that was confirmed before another was sent has the smaller number."""
     broken: list[str] = []
     numbers = sorted(order["number"] for order in state.orders)
     if numbers != list(range(1, len(numbers) + 1)):
@@ -142,7 +143,7 @@ def check_order_numbers(state: NodeState, history: History) -> list[str]:
 
 
 def check_transitions(state: NodeState, confirmed: Iterable[ConfirmedTransition]) -> list[str]:
-    """Every step that the merchant was told of is in the order's history, once."""
+    """Checks that each confirmed status change appears exactly once in its order's history."""
     broken: list[str] = []
     orders = {order["id"]: order for order in state.orders}
     for step in confirmed:
@@ -160,7 +161,6 @@ def check_transitions(state: NodeState, confirmed: Iterable[ConfirmedTransition]
 
 
 def check_same_everywhere(states: Sequence[NodeState]) -> list[str]:
-    """All nodes hold the same orders and the same stock, field by field."""
     broken: list[str] = []
     first = states[0]
     expected = {order["id"]: order for order in first.orders}
@@ -177,8 +177,9 @@ def check_same_everywhere(states: Sequence[NodeState]) -> list[str]:
 
 
 def check_replay(operation: Operation, answer: ApiResponse) -> list[str]:
-    """A repeat with the same key gives the first answer: byte for byte if it was confirmed, the
-    same refusal if it was refused; and says that it is a repeat."""
+    """Checks that a retry with the same idempotency key repeats the first response. A
+    confirmation must be identical byte for byte and marked as a replay. A refusal may differ in
+    its request id."""
     first = operation.last
     where = f"repeat of key {operation.key}"
     if answer.status != first.status:
@@ -194,12 +195,12 @@ def check_replay(operation: Operation, answer: ApiResponse) -> list[str]:
 
 
 def _refusal(content: bytes) -> Json:
-    """A problem without the id of the one request that it answered."""
+    """Decodes a problem response without its request id."""
     return {name: value for name, value in json.loads(content).items() if name != "request_id"}
 
 
 def check_refusals(history: History) -> list[str]:
-    """A well-formed order of a signed-in customer is refused for one reason only."""
+    """Checks that the workload's orders were refused only for insufficient stock."""
     return [
         f"key {operation.key}: {operation.last.status} {operation.last.content[:300]!r}"
         for operation in history.refused
@@ -208,7 +209,7 @@ def check_refusals(history: History) -> list[str]:
 
 
 def check_hashes(hashes_at: dict[int, dict[str, str | None]]) -> list[str]:
-    """At each index all nodes have the same state hash, and each knows it."""
+    """Checks that all nodes report the same state hash at each index."""
     return [
         f"state hashes at {index} differ or are unknown: {hashes}"
         for index, hashes in hashes_at.items()

@@ -18,28 +18,28 @@ from bitebyte_e2e.waiting import pause
 SERVING_ML = 40
 REPEATS_MAX = 50
 REPEAT_AFTER_S = 0.1
-"""After a 503 the same request is safe to send again, and says what became of the first."""
+"""The pause before a retry after a 503. The idempotency key makes the retry safe."""
 
 
 @dataclass(frozen=True)
 class ContentionResult:
-    """What became of it."""
+    """The responses and final state after many orders competed for limited stock."""
 
     winners: tuple[Json, ...]
-    """The orders, as their customers were told."""
+    """The confirmed orders, as their responses described them."""
     refusals: Counter[tuple[int, str | None, str]]
-    """Status, code and what was short → how often."""
+    """Counts the refusals by HTTP status, error code and missing ingredient."""
     queue: tuple[Json, ...]
-    """The orders that the bar has, equal at every node."""
+    """The bar's stored orders, which are the same on every node."""
     stock: Json
-    """Of the one ingredient."""
+    """The final stock of the bar's only ingredient."""
 
 
 def run_contended_orders(
     cluster: Cluster, *, slug: str, attempts: int, servings: int, at_once: int
 ) -> ContentionResult:
-    """`attempts` orders of one drink each, every one with a key of its own, sent by `at_once`
-    customers who take the nodes in turn."""
+    """Sends `attempts` single-drink orders with distinct idempotency keys. `at_once` concurrent
+    customers spread them over all nodes."""
     keg = IngredientPlan("Keg", "ml", str(servings * SERVING_ML), "1")
     pint = ProductPlan("Pint", "Beer", 500, {"Keg": str(SERVING_ML)})
     urls = sorted(cluster.urls.values())
@@ -81,7 +81,8 @@ def run_contended_orders(
 
 
 def check_contention(result: ContentionResult, *, attempts: int, servings: int) -> None:
-    """Exactly as many winners as servings, the right answer for all others, and balanced books."""
+    """Checks that exactly `servings` orders succeeded, that all others got a 409, and that the
+    stock adds up."""
     assert len(result.winners) == servings
     assert result.refusals == {(409, "insufficient_stock", "Keg"): attempts - servings}
     assert {order["id"] for order in result.queue} == {order["id"] for order in result.winners}

@@ -22,22 +22,22 @@ _SOCKET_NAME = ".s.PGSQL.5432"
 
 @dataclass(frozen=True)
 class Rows:
-    """Of one bar, in one node's database."""
+    """One bar's rows in one node's database."""
 
     node: str
     orders: dict[str, tuple[int, str, int, int]]
-    """Number, status, total in minor units and version, by order id."""
+    """Maps each order id to its number, status, total in minor units and version."""
     stock: dict[str, Stock]
-    """Of all ingredients, by id."""
+    """The stock of every ingredient, by id."""
     ledger: dict[str, int]
-    """Sum of all stock movements, by ingredient id."""
+    """Maps each ingredient id to the sum of its stock movements."""
     answers: dict[str, int]
-    """How many remembered answers there are, by idempotency key."""
+    """Maps each idempotency key to the number of stored responses."""
 
 
 def socket_dir_of(data_dir: Path) -> Path:
-    """Where the node's server listens: in its folder, or in the system's temporary folder when
-    that path would be too long for a socket."""
+    """Returns the folder of the database's socket. It is in the data directory, or in the
+    system's temporary folder if that path would be too long."""
     socket_dir = data_dir / "postgres-socket"
     if not (socket_dir / _SOCKET_NAME).exists():
         digest = hashlib.sha256(os.fsencode(data_dir.absolute())).hexdigest()[:16]
@@ -46,12 +46,11 @@ def socket_dir_of(data_dir: Path) -> Path:
 
 
 def dsn_of(data_dir: Path) -> str:
-    """How to connect to the node's server."""
     return f"postgresql://bitebyte@/postgres?host={quote(str(socket_dir_of(data_dir)))}"
 
 
 def staged_tables(data_dir: Path) -> int:
-    """How many tables hold parts of snapshots that are not installed (yet)."""
+    """Counts the staging tables, which hold snapshots that have not been installed."""
 
     async def count() -> int:
         connection = await asyncpg.connect(dsn_of(data_dir), timeout=DEADLINE_S)
@@ -67,7 +66,7 @@ def staged_tables(data_dir: Path) -> int:
 
 
 def read_rows(node: str, data_dir: Path, bar_id: str, *, at_least: int) -> Rows:
-    """The bar's rows, once the database reflects log index `at_least`."""
+    """Waits until the database reflects log index `at_least`, and returns the bar's rows."""
 
     def once() -> Rows | None:
         return asyncio.run(_read(node, dsn_of(data_dir), bar_id, at_least))
@@ -118,8 +117,8 @@ async def _read_tables(node: str, connection: Any, bar_id: str) -> Rows:
 
 
 def check_rows(rows: Rows, state: NodeState, definite_keys: set[str]) -> list[str]:
-    """The database holds what the node's API tells, the ledger adds up to what is on hand, and
-    each definite answer is remembered exactly once."""
+    """Checks that the database matches the API, that the stock ledger sums to the stock on hand,
+    and that each definite response is stored exactly once."""
     broken: list[str] = []
     told = {
         order["id"]: (order["number"], order["status"], order["total_minor"], order["version"])

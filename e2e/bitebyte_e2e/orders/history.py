@@ -23,16 +23,16 @@ class Attempt:
     invoked_ns: int
     ended_ns: int
     status: int | None
-    """None: no answer came."""
+    """The HTTP status, or None if no response arrived."""
     code: str | None
     content: bytes
-    """Empty where no answer came."""
+    """The response body, which is empty if no response arrived."""
     failure: str = ""
 
 
 @dataclass
 class Operation:
-    """One wanted order. Only its own customer's thread writes to it."""
+    """One order with all attempts to place it. Only its customer's thread modifies it."""
 
     key: str
     token: str
@@ -57,17 +57,17 @@ class Operation:
 
     @property
     def invoked_ns(self) -> int:
-        """When it may have happened at the earliest."""
+        """The earliest time at which the order can have been placed."""
         return self.attempts[0].invoked_ns
 
     @property
     def ended_ns(self) -> int:
-        """When it had happened at the latest, if it was confirmed."""
+        """The latest time at which a confirmed order can have been placed."""
         return self.last.ended_ns
 
 
 def attempt_of(node: str, invoked_ns: int, outcome: ApiResponse | Exception) -> Attempt:
-    """An attempt that ends now, with an answer or with a transport error."""
+    """Returns an attempt that ends now, with a response or a transport error."""
     now = time.monotonic_ns()
     if isinstance(outcome, Exception):
         return Attempt(node, invoked_ns, now, None, None, b"", type(outcome).__name__)
@@ -75,7 +75,7 @@ def attempt_of(node: str, invoked_ns: int, outcome: ApiResponse | Exception) -> 
 
 
 class History:
-    """All operations of a run. Customers add from their own threads."""
+    """All operations of a run. Customer threads may add to it concurrently."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
@@ -83,7 +83,6 @@ class History:
 
     @classmethod
     def of(cls, operations: Iterable[Operation]) -> "History":
-        """One of these alone."""
         history = cls()
         history._operations = list(operations)
         return history
@@ -97,7 +96,7 @@ class History:
 
     @property
     def operations(self) -> list[Operation]:
-        """Those with at least one attempt that ended."""
+        """The operations that have at least one finished attempt."""
         with self._lock:
             return [operation for operation in self._operations if operation.attempts]
 
@@ -114,7 +113,7 @@ class History:
         return [operation for operation in self.operations if operation.is_unknown]
 
     def has_order_under_way(self) -> bool:
-        """Whether somebody waits for the answer to a first attempt."""
+        """Returns whether an order's first attempt is still waiting for its response."""
         with self._lock:
             return any(not operation.attempts for operation in self._operations)
 
@@ -122,19 +121,18 @@ class History:
         return len(self.confirmed)
 
     def first_confirmation_after(self, moment_ns: int) -> Operation | None:
-        """The first to be confirmed by an attempt that began after `moment_ns`: an answer
-        that was already on its way does not count."""
+        """Returns the first order that was confirmed by an attempt sent after `moment_ns`. A
+        response that was already in flight does not count."""
         late = [operation for operation in self.confirmed if operation.last.invoked_ns > moment_ns]
         return min(late, key=lambda operation: operation.ended_ns, default=None)
 
     def longest_gap_s(self, begin_ns: int, end_ns: int) -> float:
-        """The longest time in which nobody who ordered was answered."""
+        """Returns the longest time in this interval without a definite response to any order."""
         return self.gaps_s(begin_ns, end_ns)[0][0]
 
     def gaps_s(self, begin_ns: int, end_ns: int) -> list[tuple[float, float]]:
-        """The times between two answers, the longest first, each with when it began: seconds after
-        `begin_ns`. An order that is refused, since something ran out, counts like a confirmed one:
-        both are decided by a majority."""
+        """Returns the gaps between definite responses, longest first, as (length, seconds after
+        `begin_ns`). Refusals count as well as confirmations, because both need a quorum."""
         times = sorted(
             operation.ended_ns
             for operation in self.operations
@@ -147,7 +145,7 @@ class History:
         return sorted(gaps, reverse=True)
 
     def failures_between(self, begin_ns: int, end_ns: int) -> list[Attempt]:
-        """Attempts that ended in this time without a definite answer."""
+        """Returns the attempts that ended in this interval with a 5xx or without a response."""
         return [
             attempt
             for operation in self.operations
@@ -157,7 +155,7 @@ class History:
         ]
 
     def summary(self) -> dict[str, Any]:
-        """Counts for the text of a report."""
+        """Counts the operations by outcome and the attempts by status, for a report."""
         attempts = [attempt for operation in self.operations for attempt in operation.attempts]
         answers: dict[str, int] = {}
         for attempt in attempts:

@@ -7,11 +7,10 @@ from bitebyte_e2e.orders.checks import NodeState, Stock
 
 
 def node_state(name: str, url: str, bar: Bar, *, token: str, at_least: int | None) -> NodeState:
-    """Orders and stock of the bar as the node's own database has them.
+    """Returns the bar's orders and stock from this node's own database.
 
-    A session read with `BiteByte-Min-Index` is answered by the node that was asked, from its
-    own rows, no earlier than `at_least`; None: than all that was confirmed. `token` is of the
-    bar's merchant.
+    The read reflects at least the log index `at_least`, or is linearizable if that is None.
+    `token` must belong to the bar's merchant.
     """
     consistency = "linearizable" if at_least is None else "session"
     with Client(url, token=token) as client:
@@ -31,7 +30,6 @@ def node_state(name: str, url: str, bar: Bar, *, token: str, at_least: int | Non
 
 
 def node_states(cluster: Cluster, bar: Bar, *, token: str, at_least: int) -> list[NodeState]:
-    """`node_state` of every node, in name order."""
     return [
         node_state(name, url, bar, token=token, at_least=at_least)
         for name, url in sorted(cluster.urls.items())

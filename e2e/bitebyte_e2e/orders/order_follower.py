@@ -10,7 +10,8 @@ from bitebyte_e2e.waiting import pause
 
 _RETRY_S = 1.0
 _ATTEMPT = httpx.Timeout(5.0, read=15.0)
-"""When to reconnect, as the site does. A healthy node sends a heartbeat every 10 s."""
+"""These timeouts trigger a reconnect, as in the site. A healthy node sends a heartbeat every 10
+s."""
 
 
 class OrderFollower:

@@ -17,17 +17,16 @@ from bitebyte_e2e.waiting import DEADLINE_S
 GUESTS = 100
 ROUNDS = 5
 USUAL_IDLE_S = 5.0
-"""After which many servers close a connection. The answers of a round come one after the other, and
-the next round is sent so long after the middle one: while some connections are just being
-closed."""
+"""Many servers close a connection that is idle for this long. Each round starts this long after
+the previous round's median response, so it races with connections that are being closed."""
 
 RUSH_GUESTS = 8
 RUSH_PAUSE_S = 0.05
 
 
 async def order_in_rounds(url: str, bar: Bar, token: str) -> Counter[int]:
-    """Hundreds of orders, GUESTS at a time, on connections that were idle in between; how many
-    answers had which status."""
+    """Places ROUNDS bursts of GUESTS orders, with the connections idle in between. Returns the
+    number of responses by status."""
     loop = asyncio.get_running_loop()
     seen = Counter[int]()
     answered_s = list[float]()
@@ -45,8 +44,8 @@ async def order_in_rounds(url: str, bar: Bar, token: str) -> Counter[int]:
 
 
 async def order_during(url: str, bar: Bar, token: str, work: Callable[[], None]) -> Counter[int]:
-    """Orders without a break while `work` is done in another thread; how many answers had which
-    status."""
+    """Places orders continuously while `work` runs in another thread. Returns the number of
+    responses by status."""
     seen = Counter[int]()
     working = asyncio.create_task(asyncio.to_thread(work))
 

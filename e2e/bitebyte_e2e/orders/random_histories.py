@@ -12,8 +12,8 @@ from bitebyte_simulation.models import MODELS
 def random_linear_history(
     random: Random, model: str, count: int, clients: int = 4, unknown_chance: float = 0.2
 ) -> list[Operation]:
-    """A history that one copy really produced: operations take effect one by one at moments
-    inside their intervals. Some outcomes stay unknown; a third of those never took effect."""
+    """Returns a linearizable history, in which each operation takes effect within its interval.
+    Some outcomes are unknown, and a third of those operations never took effect."""
     moments = list(range(1, count + 1))
     state = LinearCopy(model)
     free_at = dict.fromkeys(range(1, clients + 1), 0)
@@ -54,7 +54,7 @@ def random_linear_history(
 
 
 def mutated(random: Random, operations: list[Operation]) -> list[Operation]:
-    """The history with one answer, interval or outcome changed; mostly no longer legal."""
+    """Changes one operation's output, interval or outcome, which usually breaks linearizability."""
     if not operations:
         return operations
     place = random.randrange(len(operations))
@@ -94,8 +94,8 @@ def mutated(random: Random, operations: list[Operation]) -> list[Operation]:
 
 
 class LinearCopy:
-    """One copy that does one thing at a time: what a correct system looks like from outside.
-    Written anew, so that a mistake in the models does not repeat itself here."""
+    """A sequential reference implementation of the models. It is written independently of the
+    checker's models, so that it does not share their mistakes."""
 
     def __init__(self, model: str) -> None:
         assert model in MODELS

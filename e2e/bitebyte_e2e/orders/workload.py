@@ -22,10 +22,11 @@ from bitebyte_e2e.waiting import pause
 ATTEMPT_TIMEOUT_S = 5.0
 """How long a customer waits for one node, which may be frozen, before trying another."""
 DEFINITE_TIMEOUT_S = 30.0
-"""How long a customer tries to learn the outcome of one order."""
+"""How long a customer retries one order whose outcome is unknown."""
 _RETRY_PAUSE_S_MAX = 0.2
 THINK_PAUSE_S_MAX = 0.03
-"""Between two orders of a customer: the load is to find races, not to starve two cores."""
+"""The longest pause between a customer's orders. The load should find races, not starve two
+cores."""
 _TRANSITION_BATCH = 20
 
 Job = Callable[[Client, random.Random], None]
@@ -33,7 +34,7 @@ Job = Callable[[Client, random.Random], None]
 
 @dataclass(frozen=True)
 class ConfirmedTransition:
-    """A step of an order that the merchant was told has happened."""
+    """A status change that the API confirmed to the merchant."""
 
     order_id: str
     to: str
@@ -41,7 +42,8 @@ class ConfirmedTransition:
 
 
 def random_order(chance: random.Random, bar: Bar, key: str) -> Json:
-    """One to three lines; sometimes the same drink twice, so that demand must be summed."""
+    """Returns an order of one to three lines. Some repeat a drink, so that demand must be
+    summed."""
     products = sorted(bar.products.values())
     chosen = [chance.choice(products) for _ in range(chance.randint(1, 3))]
     if len(chosen) > 1 and chance.random() < 0.2:
@@ -54,8 +56,8 @@ def random_order(chance: random.Random, bar: Bar, key: str) -> Json:
 
 
 class Workload:
-    """Threads that order until they are stopped. `with` starts and stops them. `urls` is asked
-    before each attempt, since members come and go."""
+    """Places orders from several threads while used as a context manager. It calls `urls` before
+    each attempt, because the membership can change."""
 
     def __init__(
         self,
@@ -96,7 +98,7 @@ class Workload:
         self.stop()
 
     def stop(self) -> None:
-        """Lets everybody finish the order they are at, then raises what went wrong, if any."""
+        """Lets each thread finish its current order, then raises the first error, if any."""
         self._stopping.set()
         for thread in self._threads:
             thread.join()
@@ -104,12 +106,13 @@ class Workload:
             raise self._failures[0]
 
     def give_up(self) -> None:
-        """Nobody will ever answer again: the outcome of what is under way stays unknown."""
+        """Stops without retrying, for a cluster that will not return. Pending outcomes stay
+        unknown."""
         self._is_hopeless = True
         self.stop()
 
     def run_for(self, duration_s: float) -> None:
-        """Lets them order; ends early when one of them failed."""
+        """Lets the workload run for this duration, or until a thread fails."""
         deadline = time.monotonic() + duration_s
         while time.monotonic() < deadline and not self._failures:
             pause(0.02)
@@ -155,7 +158,7 @@ class Workload:
             pause(chance.uniform(0, _RETRY_PAUSE_S_MAX))
 
     def _serve(self, client: Client, chance: random.Random) -> None:
-        """The merchant: takes placed orders through their states, and turns some away."""
+        """Acts as the merchant: advances placed orders, and rejects or cancels some of them."""
         while not self._stopping.is_set():
             client.base_url = chance.choice(sorted(self._urls().values()))
             try:

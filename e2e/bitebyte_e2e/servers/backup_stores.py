@@ -81,7 +81,8 @@ def seaweed_s3(folder: Path) -> Generator[dict[str, str]]:
 
 
 def s3_variables(url: str, access_key: str, secret_key: str) -> dict[str, str]:
-    """With an endpoint and keys, a client asks neither AWS nor a metadata service."""
+    """Returns AWS variables with an endpoint and keys, so that a client contacts neither AWS nor
+    a metadata service."""
     return {
         "AWS_ENDPOINT_URL": url,
         "AWS_METADATA_ENDPOINT": url,

@@ -12,7 +12,7 @@ from xml.etree import ElementTree
 
 
 class FakeS3(http.server.ThreadingHTTPServer):
-    """One bucket, whatever it is called."""
+    """An S3 server with a single bucket, which accepts any bucket name."""
 
     def __init__(self, host: str) -> None:
         super().__init__((host, 0), _Handler)
@@ -20,12 +20,12 @@ class FakeS3(http.server.ThreadingHTTPServer):
         self.url = f"http://{host}:{self.server_port}"
         self.access_key = f"key-{self.server_port}"
         self.refuses = ""
-        """Objects whose names end so cannot be written."""
+        """Writes to keys with this suffix get a 403."""
         self.conditions: Literal["enforced", "ignored", "rejected"] = "enforced"
-        """What becomes of a conditional PUT. Providers differ."""
+        """How the server treats a conditional PUT, which differs between S3 providers."""
 
     def secret(self, name: str, namespace: str) -> dict[str, object]:
-        """The Secret of a bar that keeps its backups here."""
+        """Returns the Kubernetes Secret for a cluster that stores its backups here."""
         return {
             "apiVersion": "v1",
             "kind": "Secret",
@@ -39,11 +39,11 @@ class FakeS3(http.server.ThreadingHTTPServer):
         }
 
     def backups_for(self, uid: str) -> list[str]:
-        """Ids of those that were written for a BarBackup."""
+        """Returns the ids of the backups that were made for the BarBackup with this UID."""
         return [key.split("/")[-2] for key in list(self.objects) if key.endswith(f"request-{uid}")]
 
     def listing(self, query: dict[str, str]) -> bytes:
-        """ListObjectsV2, on one page."""
+        """Implements ListObjectsV2, without pagination."""
         prefix, found = query.get("prefix", ""), dict[str, None]()
         for key, content in sorted(self.objects.copy().items()):
             if key.startswith(prefix) and key > query.get("start-after", ""):
@@ -57,7 +57,7 @@ class FakeS3(http.server.ThreadingHTTPServer):
         return f"<ListBucketResult>{''.join(found)}</ListBucketResult>".encode()
 
     def delete(self, request: bytes) -> bytes:
-        """DeleteObjects."""
+        """Implements DeleteObjects."""
         keys = [one.text or "" for one in ElementTree.fromstring(request).findall(".//{*}Key")]
         for key in keys:
             self.objects.pop(key, None)
@@ -75,7 +75,7 @@ class _Handler(http.server.BaseHTTPRequestHandler):
         self.send_header("Content-Length", str(len(content)))
         self.send_header("ETag", '"1"')
         self.send_header("Last-Modified", self.date_time_string())
-        with contextlib.suppress(ConnectionError):  # members are killed
+        with contextlib.suppress(ConnectionError):  # Tests kill members mid-request.
             self.end_headers()
             self.wfile.write(content)
 
@@ -111,7 +111,6 @@ class _Handler(http.server.BaseHTTPRequestHandler):
 def running_fake_s3(
     host: str = "127.0.0.1", tls: ssl.SSLContext | None = None
 ) -> Generator[FakeS3]:
-    """Serves for the length of the context."""
     with FakeS3(host) as storage:
         if tls is not None:
             storage.socket = tls.wrap_socket(storage.socket, server_side=True)

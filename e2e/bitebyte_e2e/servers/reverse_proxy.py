@@ -48,8 +48,9 @@ http {{
     }}
 }}
 """
-"""What ingress-nginx writes with its defaults (rootfs/etc/nginx/template/nginx.tmpl), as far as it
-decides about connections and sizes; but idle ones are kept for an hour, as Envoy does."""
+"""The connection and size settings that ingress-nginx generates by default
+(rootfs/etc/nginx/template/nginx.tmpl). Idle connections are kept for an hour instead, as in
+Envoy."""
 
 _INGRESS_NGINX = "nginx.ingress.kubernetes.io/"
 _DIRECTIVES = {
@@ -58,7 +59,7 @@ _DIRECTIVES = {
     "proxy-read-timeout": "proxy_read_timeout {}s",
     "proxy-send-timeout": "proxy_send_timeout {}s",
 }
-"""What ingress-nginx makes of annotations."""
+"""Maps ingress-nginx annotations to the nginx directives that they generate."""
 
 _TRAEFIK = """\
 http:
@@ -70,7 +71,7 @@ http:
 
 
 def connections_to(node_urls: Collection[str]) -> set[tuple[str, str]]:
-    """The open connections to these nodes, by both of their ends (proc_pid_net(5))."""
+    """Returns both endpoints of each established connection to these nodes (proc_pid_net(5))."""
     ports = {f"{int(url.rpartition(':')[2]):04X}" for url in node_urls}
     lines = [line.split() for line in Path("/proc/net/tcp").read_text().splitlines()[1:]]
     established = {(line[1], line[2]) for line in lines if line[3] == "01"}
@@ -81,15 +82,15 @@ def connections_to(node_urls: Collection[str]) -> set[tuple[str, str]]:
 def nginx(
     folder: Path, node_urls: Collection[str], annotations: Mapping[str, str]
 ) -> Generator[str]:
-    """Debian's nginx before these nodes, set up as ingress-nginx would for an Ingress with these
-    annotations; its address."""
+    """Runs nginx in front of the nodes and yields its URL. It is configured as ingress-nginx
+    would configure it for these annotations."""
     binary = shutil.which("nginx", path=f"{os.environ['PATH']}:/usr/sbin")
     assert binary is not None, "nginx is not installed (Debian: apt-get install nginx)"
     (port,) = free_ports(1)
     for name in ("bodies", "answers", "unused"):
         (folder / name).mkdir(parents=True)
-    # An ingress counts no failures: who is ready is told to it. By default nginx would ask a server
-    # that was restarted only after ten seconds, in which a fast machine restarts all of them.
+    # An ingress relies on readiness and does not count failures. By default, nginx would avoid a
+    # restarted server for ten seconds, in which a fast machine can restart all of them.
     servers = " ".join(f"server {url.removeprefix('http://')} max_fails=0;" for url in node_urls)
     own = {
         name.removeprefix(_INGRESS_NGINX): value
@@ -107,7 +108,7 @@ def nginx(
 
 @contextmanager
 def traefik(folder: Path, binary: Path, node_urls: Collection[str]) -> Generator[str]:
-    """Traefik with its defaults before these nodes; its address."""
+    """Runs Traefik with default settings in front of the nodes, and yields its URL."""
     (port,) = free_ports(1)
     folder.mkdir(parents=True, exist_ok=True)
     written = folder / "routes.yaml"

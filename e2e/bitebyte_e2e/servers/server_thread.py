@@ -1,4 +1,4 @@
-"""An asyncio server on a thread of its own, for tests that block."""
+"""Runs an asyncio server in a background thread, for synchronous tests."""
 
 import asyncio
 import threading
@@ -7,7 +7,7 @@ from typing import Any
 
 
 class ServerThread:
-    """Leaves no socket open when it stops, whatever its clients are doing."""
+    """Runs one server, and closes all its sockets on stop, whatever the clients are doing."""
 
     def __init__(self) -> None:
         self.loop = asyncio.SelectorEventLoop()
@@ -15,7 +15,7 @@ class ServerThread:
         self._server: asyncio.Server | None = None
 
     def start(self, listen: Coroutine[Any, Any, asyncio.Server]) -> int:
-        """Returns the port."""
+        """Starts the server and returns its port."""
         self._thread.start()
         self._server = asyncio.run_coroutine_threadsafe(listen, self.loop).result()
         return self._server.sockets[0].getsockname()[1]
@@ -45,6 +45,7 @@ class ServerThread:
             await asyncio.sleep(0)
 
     def _open_transports(self) -> list[asyncio.Transport]:
-        # Private, but Server.abort_clients needs Python 3.13 and misses outgoing connections.
+        # This API is private, but Server.abort_clients needs Python 3.13 and misses outgoing
+        # connections.
         transports = vars(self.loop)["_transports"].values()
         return [one for one in transports if one.get_extra_info("socket").fileno() >= 0]

@@ -13,27 +13,27 @@ from bitebyte_e2e.waiting import DEADLINE_S
 
 @dataclass
 class Receiver:
-    """What has arrived so far. May be read from any thread."""
+    """Holds the webhook events received so far. Any thread may read them."""
 
     unanswered: int
-    """Which request gets no answer, counted from 1."""
+    """The number of the request that gets no response, counted from 1."""
     url: str = ""
     events: list[Json] = field(default_factory=list[Json])
-    """In the order of their arrival, repeats too."""
+    """The events in order of arrival, including duplicates."""
     holds: threading.Event = field(default_factory=threading.Event)
-    """That request is here, and its sender waits."""
+    """Set when the request that gets no response has arrived."""
     lets_go: threading.Event = field(default_factory=threading.Event)
-    """Set by the test: its connection ends."""
+    """The test sets this to close that request's connection."""
 
     @property
     def order_ids(self) -> list[str]:
-        """In the order in which they were told first."""
+        """The distinct order ids, in order of first arrival."""
         return list(dict.fromkeys(event["data"]["order_id"] for event in list(self.events)))
 
 
 @contextmanager
 def receiving(*, unanswered: int) -> Generator[Receiver]:
-    """A receiver on a free port for the length of a `with`."""
+    """Runs a receiver on a free port, and stops it on exit."""
     receiver = Receiver(unanswered)
 
     class Handler(BaseHTTPRequestHandler):
@@ -48,7 +48,7 @@ def receiving(*, unanswered: int) -> Generator[Receiver]:
             self.end_headers()
 
         def log_message(self, format: str, *args: object) -> None:
-            """Nothing: it is all in `events`."""
+            """Suppresses the request log."""
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     receiver.url = f"http://127.0.0.1:{server.server_port}/hook"

@@ -1,4 +1,4 @@
-"""A forgotten password, a new address and a blocked customer: Chromium, three nodes, real SMTP."""
+"""Tests password resets, email changes and blocked customers in Chromium, with real SMTP."""
 
 import subprocess
 import sys
@@ -64,21 +64,21 @@ def submit(page: Page, button: str, **fields: str) -> None:
     page.get_by_role("button", name=button, exact=True).click()
 
 
-def sees(person: Person, text: str, screenshot: str) -> None:
+def expect_text_and_check_layout(person: Person, text: str, screenshot: str) -> None:
     person.page.get_by_text(text).first.wait_for()
     assert not person.overflows_sideways()
     assert person.small_targets() == []
     person.screenshot(f"recovery-{screenshot}")
 
 
-def test_without_mail_the_command_line_lets_in_someone_who_lost_both_factors(
+def test_command_line_reset_recovers_an_account_without_password_or_second_factor(
     person: Person, client: Client, cluster: Cluster
 ) -> None:
     page, email = person.page, "locked-out@example.org"
     sign_up(client, email)
     add_second_factor(client)
     page.goto("/forgot-password")
-    sees(person, "Ask its administrator", "without-mail")
+    expect_text_and_check_layout(person, "Ask its administrator", "without-mail")
 
     unknown = account_command(cluster, "reset", "nobody@example.org")
     assert (unknown.returncode, unknown.stdout) == (1, "")
@@ -92,11 +92,11 @@ def test_without_mail_the_command_line_lets_in_someone_who_lost_both_factors(
 
     page.goto(link)
     submit(page, "Change password", new_password=NEW_PASSWORD)
-    sees(person, "already used", "used-link")
+    expect_text_and_check_layout(person, "already used", "used-link")
     assert link.rpartition(".")[2] not in cluster.logs()
 
 
-def test_an_administrators_link_lets_in_someone_whom_another_node_has_throttled(
+def test_admin_reset_link_lifts_the_sign_in_throttle_on_another_node(
     person: Person, client: Client, cluster: Cluster
 ) -> None:
     page, email, administrator = person.page, "throttled@example.org", "host@example.org"
@@ -129,7 +129,7 @@ def test_an_administrators_link_lets_in_someone_whom_another_node_has_throttled(
         elsewhere.sign_in(email=email, password=NEW_PASSWORD)
 
 
-def test_a_forgotten_password_is_reset_by_mail_and_the_address_is_changed(
+def test_user_resets_the_password_by_email_and_changes_the_email_address(
     person: Person, client: Client, cluster: Cluster, tmp_path: Path
 ) -> None:
     page, email, moved = person.page, "forgetful@example.org", "moved@example.org"
@@ -144,23 +144,23 @@ def test_a_forgotten_password_is_reset_by_mail_and_the_address_is_changed(
         page.get_by_role("link", name="Forgot password?").click()
         page.get_by_role("button", name="Send reset link").wait_for()
         submit(page, "Send reset link", email=email)
-        sees(person, "a link is on its way", "requested")
+        expect_text_and_check_layout(person, "a link is on its way", "requested")
 
         page.goto(smtp.wait_for(email, "/reset-password").get_content().split()[-1])
         assert page.url.startswith(cluster.urls["node-1"])
         submit(page, "Change password", new_password=NEW_PASSWORD)
-        sees(person, "Verification code", "second-factor")
+        expect_text_and_check_layout(person, "Verification code", "second-factor")
         submit(page, "Change password", code=codes[0])
         submit(page, "Sign in", email=email, password=NEW_PASSWORD)
         submit(page, "Sign in", code=codes[1])
         page.wait_for_url(lambda url: "/sign-in" not in url)
-        cluster.wait_settled()  # The sessions were ended through another node.
+        cluster.wait_settled()  # The sessions were revoked on another node.
         client.expect(401, "GET", "/me")
 
         page.goto(f"{cluster.urls['node-1']}/profile")
         page.get_by_text("Change email address").click()
         submit(page, "Send confirmation link", new_email=moved, email_password=NEW_PASSWORD)
-        sees(person, f"on its way to {moved}", "profile")
+        expect_text_and_check_layout(person, f"on its way to {moved}", "profile")
         page.goto(smtp.wait_for(moved).get_content().split()[-1])
         submit(page, "Confirm email address")
         page.get_by_text(f"{moved} is verified.").wait_for()
@@ -196,10 +196,10 @@ def test_an_owner_blocks_a_customer_and_edits_the_bar_and_its_limits(
     submit(page, "Save details", bar_name="Early Bird")
     page.get_by_text("Bar details saved.").wait_for()
     submit(page, "Save limits", open_drinks_max="1", guest_quantity_max="8")
-    sees(person, "Ordering limits saved.", "settings")
+    expect_text_and_check_layout(person, "Ordering limits saved.", "settings")
     expect(page.get_by_label("drinks per evening")).to_have_value("8")
     page.set_viewport_size({"width": 1024, "height": 768})
-    sees(person, "Blocked customers", "settings-tablet")
+    expect_text_and_check_layout(person, "Blocked customers", "settings-tablet")
     submit(page, "Unblock Ada")
     page.get_by_role("button", name="Unblock Ada").wait_for(state="detached")
     assert refusal("capped") == "open_drinks_limit_reached"

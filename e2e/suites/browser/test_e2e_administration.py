@@ -1,4 +1,5 @@
-"""An administrator closes the site, invites a host, and removes them again."""
+"""An administrator makes registration invitation-only, invites a host, and removes the host's
+bar."""
 
 import zipfile
 from contextlib import ExitStack, closing

@@ -20,14 +20,14 @@ from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 pytestmark = pytest.mark.part("browser", order=3)
 
 
-def sees(owner: Person, text: str, screenshot: str) -> None:
+def expect_text_and_check_layout(owner: Person, text: str, screenshot: str) -> None:
     owner.page.get_by_text(text).first.wait_for()
     assert not owner.overflows_sideways()
     owner.screenshot(f"alerts-{screenshot}")
 
 
 def set_up_mail(owner: Person, smtp: SmtpServer) -> None:
-    """With a wrong password at first."""
+    """Configures the mail server, first with a wrong password and then with the right one."""
     owner.page.goto("/admin")
     form, settings = owner.page.get_by_role("region", name="Mail server"), smtp.settings()
     form.get_by_role("button", name="Set up mail").click()
@@ -40,10 +40,10 @@ def set_up_mail(owner: Person, smtp: SmtpServer) -> None:
         "CA certificate": settings["ca_certificate"],
     }.items():
         form.get_by_label(label).fill(value)
-    sees(owner, "Site URL", "mail-form")
+    expect_text_and_check_layout(owner, "Site URL", "mail-form")
     for button in ("Save", "Send test"):
         form.get_by_role("button", name=button).click()
-    sees(owner, "The mail server replied: 535", "mail-error")
+    expect_text_and_check_layout(owner, "The mail server replied: 535", "mail-error")
     form.get_by_role("button", name="Edit mail settings").click()
     form.get_by_label("Password").fill(smtp.password)
     for button in ("Save", "Send test"):
@@ -66,7 +66,7 @@ def choose_alerts(owner: Person, smtp: SmtpServer, email: str) -> None:
         page.get_by_label("An ingredient runs out").uncheck()
     page.reload()
     page.get_by_role("button", name="Send test").click()
-    sees(owner, "Test sent.", "settings")
+    expect_text_and_check_layout(owner, "Test sent.", "settings")
     expect(page.get_by_label("An ingredient runs out")).not_to_be_checked()
 
 
@@ -76,7 +76,7 @@ def mistype_a_service(owner: Person) -> None:
     form.get_by_label("Name").fill("Kitchen")
     form.get_by_label("Apprise URL").fill("kitchen")
     form.get_by_role("button", name="Add").click()
-    sees(owner, "must start with one of ntfy://", "service-error")
+    expect_text_and_check_layout(owner, "must start with one of ntfy://", "service-error")
 
 
 def mail_a_receipt(owner: Person, smtp: SmtpServer, client: Client, bar: Bar) -> None:
@@ -93,11 +93,11 @@ def mail_a_receipt(owner: Person, smtp: SmtpServer, client: Client, bar: Bar) ->
     page.get_by_role("listitem").filter(has_text="10.50").get_by_role("button").click()
     page.get_by_label("Email the receipt to").fill("guest@example.org")
     page.get_by_role("button", name="Send receipt").click()
-    sees(owner, "Receipt sent.", "receipt")
+    expect_text_and_check_layout(owner, "Receipt sent.", "receipt")
     assert "Daiquiri" in smtp.wait_for("guest@example.org").get_content()
 
 
-def test_gin_runs_low_while_the_leader_is_killed_and_the_owner_gets_the_message(
+def test_low_stock_email_is_delivered_after_a_leader_failover(
     chromium: Browser, cluster: Cluster, artifacts_dir: Path, tmp_path: Path
 ) -> None:
     url, shots = cluster.urls["node-1"], artifacts_dir.parent / "screenshots"
@@ -114,7 +114,7 @@ def test_gin_runs_low_while_the_leader_is_killed_and_the_owner_gets_the_message(
             choose_alerts(owner, smtp, email)
             mail_a_receipt(owner, smtp, client, bar)
 
-        # The leader dies with the message in hand: it has tried, and was told to come back.
+        # Kill the leader while the email is pending, after a temporary SMTP failure.
         smtp.fail_next(10_000)
         client.waste_stock(bar.id, bar.ingredients["Gin"], "899270", "ml")
         lines = [{"product_id": bar.products["Martini"], "quantity": 1}]

@@ -1,4 +1,5 @@
-"""Behind the bar for a whole evening: by keys alone, two at once, and with a node that dies."""
+"""Tests the order board: keyboard use, double taps, sound, and two bartenders during a node
+failure."""
 
 import re
 from collections.abc import Iterator
@@ -18,7 +19,7 @@ from bitebyte_e2e.nodes.cluster import Cluster
 pytestmark = pytest.mark.shared_cluster
 
 ORDERS_COUNT: Final = 6
-"""Of each round: enough for every column to fill, and few enough for CI's hour."""
+"""The orders per batch: enough to fill every column, and few enough to keep CI fast."""
 
 WAY: Final = ["placed", "accepted", "preparing", "ready", "completed"]
 
@@ -35,7 +36,7 @@ WATCH = """() => {
   new MutationObserver(look).observe(document.body,
     { subtree: true, childList: true, attributeFilter: ["data-status"] });
 }"""
-"""Keeps every state in which the board has shown an order."""
+"""A script that records every status that the board shows for each order."""
 
 DOUBLE_TAP = """async (button) => {
   const { x, y, width, height } = button.getBoundingClientRect();
@@ -83,7 +84,7 @@ def people(chromium: Browser, cluster: Cluster, artifacts_dir: Path) -> Iterator
 
 
 class People:
-    """Whoever stands behind the bar or in front of it."""
+    """Opens browser sessions for guests and bartenders."""
 
     def __init__(
         self, chromium: Browser, cluster: Cluster, screenshots: Path, stack: ExitStack
@@ -105,7 +106,7 @@ class People:
         return person
 
     def bartender(self, node: str, bar: Bar) -> Person:
-        """At the board, signed in by keys."""
+        """Signs in by keyboard and opens the board."""
         person = self.guest(node)
         page = person.page
         page.goto("/sign-in")
@@ -121,7 +122,7 @@ class People:
 
 
 def order_round(cluster: Cluster, bar: Bar, name: str) -> list[str]:
-    """An order of each of several guests; the ids of the orders."""
+    """Places one order for each of several new guests, and returns the order ids."""
     drinks = [bar.products[drink] for drink in ("Negroni", "Daiquiri", "Gimlet")]
     with Client(cluster.urls["node-1"]) as client:
         ids: list[str] = []
@@ -138,8 +139,8 @@ def cards(page: Page) -> Locator:
     return page.get_by_test_id("board-order")
 
 
-def take_on(page: Page) -> None:
-    """One press of Enter, and the order that has the focus leaves its column."""
+def advance_focused_order(page: Page) -> None:
+    """Presses Enter, and waits until the focused order has left its column."""
     focused = page.locator('[data-testid="board-order"]:has([data-step]:focus)')
     expect(focused).to_have_count(1)
     order_id = focused.get_attribute("data-order-id")
@@ -151,11 +152,11 @@ def take_on(page: Page) -> None:
     expect(left).to_have_count(0)
 
 
-def work_through(page: Page) -> None:
-    """Until there is nothing left to hand over, without ever looking for the focus."""
+def complete_all_orders(page: Page) -> None:
+    """Presses Enter until the board is empty, relying on the board to move the focus."""
     page.keyboard.press("j")
     while cards(page).count() > 0:
-        take_on(page)
+        advance_focused_order(page)
 
 
 def history_of(cluster: Cluster, bar: Bar, order_id: str) -> list[str]:
@@ -165,7 +166,9 @@ def history_of(cluster: Cluster, bar: Bar, order_id: str) -> list[str]:
         return [step["status"] for step in order["history"]]
 
 
-def test_an_evening_is_worked_by_keys_alone(people: People, cluster: Cluster, bar: Bar) -> None:
+def test_bartender_completes_all_orders_using_only_the_keyboard(
+    people: People, cluster: Cluster, bar: Bar
+) -> None:
     orders = order_round(cluster, bar, "by-keys")
     bartender = people.bartender("node-2", bar)
     page = bartender.page
@@ -189,14 +192,14 @@ def test_an_evening_is_worked_by_keys_alone(people: People, cluster: Cluster, ba
     page.keyboard.press("Escape")
     expect(page.get_by_test_id("recipe")).to_have_count(0)
 
-    work_through(page)
-    page.keyboard.press("Backspace")  # the last one was handed to the wrong guest
+    complete_all_orders(page)
+    page.keyboard.press("Backspace")  # Undo the last pickup.
     expect(cards(page)).to_have_attribute("data-status", "ready")
     expect(screen.get_by_role("region", name="Ready for pickup")).to_contain_text(re.compile(r"\d"))
-    work_through(page)
+    complete_all_orders(page)
     assert all(history_of(cluster, bar, order)[-1] == "completed" for order in orders)
     assert bartender.loads == loads, "the board was reloaded"
-    assert bartender.complaints == []
+    assert bartender.console_errors == []
 
 
 def test_a_double_tap_does_not_advance_the_next_order(
@@ -251,10 +254,10 @@ def test_every_staff_page_announces_new_orders_and_requested_bills(
         tap(page, "3 new orders")
         expect(cards(page)).to_have_count(3)
         expect(body).to_have_attribute("data-chimes", "4")
-        assert owner.complaints == []
+        assert owner.console_errors == []
 
 
-def test_at_home_done_keeps_the_top_of_the_next_ticket_in_view(
+def test_home_bar_board_scrolls_the_next_ticket_into_view_after_done(
     chromium: Browser, cluster: Cluster, artifacts_dir: Path
 ) -> None:
     with tab_scenario(chromium, cluster.urls["node-1"], artifacts_dir) as evening:
@@ -281,7 +284,7 @@ def test_at_home_done_keeps_the_top_of_the_next_ticket_in_view(
         expect(page.get_by_role("heading", name="To make 0")).to_be_attached()
 
 
-def test_two_bartenders_share_a_board_whose_node_dies(
+def test_two_boards_show_every_order_and_never_a_stale_status_across_a_node_failure(
     people: People, cluster: Cluster, bar: Bar
 ) -> None:
     orders = order_round(cluster, bar, "two-hands")
@@ -291,20 +294,20 @@ def test_two_bartenders_share_a_board_whose_node_dies(
         expect(cards(page)).to_have_count(ORDERS_COUNT)
         page.evaluate(WATCH)
         page.keyboard.press("j")
-    other.keyboard.press("j")  # each begins with another order
+    other.keyboard.press("j")  # Each bartender starts with a different order.
 
-    take_on(one)
-    take_on(other)
+    advance_focused_order(one)
+    advance_focused_order(other)
     cluster.kill("node-3")
     expect(other.get_by_test_id("connection-banner")).to_be_visible()
-    take_on(one)
+    advance_focused_order(one)
     orders += order_round(cluster, bar, "late-guests")
     cluster.start("node-3")
     cluster.wait_ready("node-3")
     expect(cards(other)).to_have_count(len(orders))
     expect(other.locator('[data-status="preparing"]')).to_have_count(3)
 
-    work_through(other)
+    complete_all_orders(other)
     expect(cards(one)).to_have_count(0)
     assert [history_of(cluster, bar, order) for order in orders] == [WAY] * len(orders)
     for page in (one, other):

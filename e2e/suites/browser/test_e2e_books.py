@@ -1,4 +1,4 @@
-"""The owner reads the same figures everywhere, and what is printed fits a roll of 58 mm."""
+"""Tests that reports, exports and the till agree, and that printouts fit a 58 mm paper roll."""
 
 import csv
 import json
@@ -17,12 +17,13 @@ __all__ = ["evening"]
 
 LONG_WORD = "Rhabarberschorlenkaltschalenspezialität"
 PRINTABLE_PX = 189
-"""50 mm."""
+"""The printable width of 50 mm, in CSS pixels."""
 FITS = "paper => paper.clientWidth > 0 && paper.scrollWidth <= paper.clientWidth"
 
 
 def settle_a_tab(evening: TabScenario) -> str:
-    """Three drinks at 11.50 with one void, 5.00 off, an item of 3.00, and a tip of 2.00."""
+    """Settles a tab of three drinks at 11.50, with one void, 5.00 off, a 3.00 item and a 2.00
+    tip."""
     evening.enable_tabs()
     evening.order("guest-0", Negroni=3)
     (tab,) = evening.request("GET /tabs?consistency=linearizable")["items"]

@@ -1,4 +1,4 @@
-"""The site in a real Chromium, at a real cluster: an evening from both sides of the counter."""
+"""Tests the main guest and merchant journeys in Chromium, against a real cluster."""
 
 import io
 import re
@@ -41,7 +41,7 @@ def screenshots(artifacts_dir: Path) -> Path:
 
 
 class Visit(Protocol):
-    """Opens a page at a node on a device."""
+    """Opens a browser of the given size that is connected to the given node."""
 
     def __call__(self, node: str, *, size: tuple[int, int], scheme: Scheme = "dark") -> Person: ...
 
@@ -77,7 +77,9 @@ def open_board(merchant: Person, bar: Bar) -> None:
     expect(merchant.page.get_by_test_id("board")).to_be_visible()
 
 
-def test_an_order_travels_from_a_phone_to_the_board_and_back(visit: Visit, bar: Bar) -> None:
+def test_guest_order_appears_on_the_board_and_its_status_updates_live(
+    visit: Visit, bar: Bar
+) -> None:
     merchant = visit("node-2", size=DESKTOP)
     open_board(merchant, bar)
     loads = merchant.loads
@@ -88,7 +90,7 @@ def test_an_order_travels_from_a_phone_to_the_board_and_back(visit: Visit, bar: 
     search = page.get_by_role("searchbox", name="Search the menu")
     search.fill("lime")
     expect(page.get_by_test_id("drink").filter(visible=True)).to_have_count(4)
-    search.fill("negorni")  # a typing error, which the node forgives
+    search.fill("negorni")  # Search tolerates this typo.
     expect(page.get_by_test_id("drink").filter(visible=True)).to_have_count(1)
     add_to_order(page, "Negroni")
     search.fill("")
@@ -121,8 +123,8 @@ def test_an_order_travels_from_a_phone_to_the_board_and_back(visit: Visit, bar: 
 
     assert merchant.loads == loads, "the board was reloaded"
     assert guest.loads == guest_loads, "the tracking page was reloaded"
-    assert merchant.complaints == []
-    assert guest.complaints == []
+    assert merchant.console_errors == []
+    assert guest.console_errors == []
     page.goto(f"/orders/{order_id}")
     page.get_by_role("button", name="Order again").click()
     page.wait_for_url(re.compile(r"/cart$"))
@@ -223,7 +225,7 @@ def receive(page: Page, ingredient: str, amount: str) -> None:
 
 
 def open_first_bar(page: Page, email: str, bar_name: str) -> None:
-    """Registers a merchant, who is asked for a first bar, and opens it."""
+    """Registers a merchant and creates their first bar."""
     page.goto("/register")
     page.get_by_role("radio", name=re.compile("Run a bar")).check()
     register(page, email, "Inés")
@@ -233,8 +235,8 @@ def open_first_bar(page: Page, email: str, bar_name: str) -> None:
     page.wait_for_url(re.compile(r"/work/[a-z-]+"))
 
 
-def test_a_new_bar_starts_with_three_ways_to_its_menu(visit: Visit) -> None:
-    """There is nothing to see on the board of a bar that has no menu."""
+def test_new_bar_opens_on_a_page_with_three_ways_to_build_its_menu(visit: Visit) -> None:
+    """A new bar skips the order board, which is useless without a menu."""
     merchant = visit("node-1", size=PHONE)
     open_first_bar(merchant.page, "ada@first-bar.example", "The First Bar")
     expect(merchant.page.get_by_role("checkbox", name="Gin", exact=True)).to_be_visible()
@@ -243,8 +245,7 @@ def test_a_new_bar_starts_with_three_ways_to_its_menu(visit: Visit) -> None:
     expect(merchant.page).to_have_url(re.compile(r"/the-first-bar/classics$"))
 
 
-def test_a_merchant_fills_a_bar_with_a_file_and_a_delivery(visit: Visit) -> None:
-    """From nothing to a menu that a guest can order from, without leaving the site."""
+def test_imported_drink_becomes_available_to_guests_after_stock_is_received(visit: Visit) -> None:
     merchant = visit("node-1", size=PHONE)
     page = merchant.page
     open_first_bar(page, "ines@new-bar.example", "The New Bar")
@@ -270,11 +271,11 @@ def test_a_merchant_fills_a_bar_with_a_file_and_a_delivery(visit: Visit) -> None
     receive(page, "Lime juice", "500")
     expect(sour).to_have_attribute("data-available", "true")
     assert guest.loads == 1, "the menu was reloaded"
-    assert merchant.complaints + guest.complaints == []
+    assert merchant.console_errors + guest.console_errors == []
 
 
-def test_a_merchant_imports_recipes_as_people_write_them(visit: Visit) -> None:
-    """Each amount is shown as it was read; the page asks for the shot, and leaves out the rest."""
+def test_menu_import_previews_free_form_amounts_and_skips_invalid_drinks(visit: Visit) -> None:
+    """The preview shows how each amount was parsed, and asks for the size of a shot."""
     merchant = visit("node-2", size=PHONE)
     page = merchant.page
     open_first_bar(page, "iris@messy-bar.example", "The Messy Bar")
@@ -300,13 +301,13 @@ def test_a_merchant_imports_recipes_as_people_write_them(visit: Visit) -> None:
 
 
 def picture_of(colour: str) -> bytes:
-    """With more pixels than the API takes, so the site has to scale it down."""
+    """Returns a PNG with more pixels than the API accepts, so that the site must scale it down."""
     file = io.BytesIO()
     Image.new("RGB", (6000, 4500), colour).save(file, "PNG")
     return file.getvalue()
 
 
-def test_a_drink_gets_a_picture_and_what_cannot_be_undone_is_asked_first(
+def test_drink_photo_uploads_and_removing_a_photo_or_table_needs_confirmation(
     visit: Visit, bar: Bar
 ) -> None:
     merchant = visit("node-3", size=PHONE)
@@ -336,7 +337,7 @@ def test_a_drink_gets_a_picture_and_what_cannot_be_undone_is_asked_first(
     merchant.screenshot("table-removal")
     page.get_by_role("button", name="Remove table").click()
     expect(page.get_by_test_id("table").filter(has_text="Terrace")).to_have_count(0)
-    assert merchant.complaints == []
+    assert merchant.console_errors == []
 
 
 def public_pages(bar: Bar) -> dict[str, str]:
@@ -380,9 +381,11 @@ PagesOf = Callable[[Bar], dict[str, str]]
     [("nobody", public_pages), ("guest", guest_pages), ("merchant", merchant_pages)],
     ids=["nobody", "guest", "merchant"],
 )
-def test_every_page_is_quiet_and_fits(visit: Visit, bar: Bar, who: str, pages: PagesOf) -> None:
-    """On a large screen: no console error, no CSP violation, a heading, no sideways scrolling. On
-    phones `test_e2e_pages` looks closer."""
+def test_desktop_pages_log_no_errors_and_fit_the_screen(
+    visit: Visit, bar: Bar, who: str, pages: PagesOf
+) -> None:
+    """Each page needs a heading, and no console error, CSP violation or horizontal scrolling.
+    `test_e2e_pages` checks phones in more detail."""
     person = visit("node-2", size=DESKTOP)
     if who == "merchant":
         open_session(person.page, bar.merchant_email)
@@ -398,14 +401,14 @@ def test_every_page_is_quiet_and_fits(visit: Visit, bar: Bar, who: str, pages: P
             person.screenshot(name)
         if person.overflows_sideways():
             faults.append(f"{name} is wider than the screen")
-    assert faults + person.complaints == []
+    assert faults + person.console_errors == []
 
 
 def test_every_route_opens_for_a_merchant(
     visit: Visit, cluster: Cluster, bar: Bar, site_dir: Path
 ) -> None:
-    """A new page is tried as soon as the router knows it: it shows more than its heading, nothing
-    failed to load, and it fits a phone."""
+    """Routes come from the router, so new pages are covered automatically. Each page must show
+    content, load without errors and fit a phone."""
     with Client(cluster.urls["node-3"]) as owner:
         owner.sign_in(email=bar.merchant_email, password=PASSWORD)
         enable_tabs(owner, bar.slug, deposits=[])
@@ -425,7 +428,7 @@ def test_every_route_opens_for_a_merchant(
     faults: list[str] = []
     for path in every_route(site_dir, known):
         if path == "/design":
-            continue  # It shows what pages are made of in every state, the bad ones among them.
+            continue  # The component gallery shows error states on purpose.
         page.goto(path)
         content = page.get_by_role("main")
         expect(content).to_have_text(re.compile(r".{20}", re.DOTALL))
@@ -436,10 +439,10 @@ def test_every_route_opens_for_a_merchant(
         if merchant.overflows_sideways():
             faults.append(f"{path} is wider than the screen")
         faults += [f"{path}: {target}" for target in merchant.small_targets()]
-    assert faults + merchant.complaints == []
+    assert faults + merchant.console_errors == []
 
 
-def test_a_paused_bar_says_so_at_once_and_keeps_the_cart(visit: Visit, bar: Bar) -> None:
+def test_pausing_orders_notifies_guests_live_and_keeps_their_cart(visit: Visit, bar: Bar) -> None:
     merchant = visit("node-2", size=DESKTOP)
     guest = visit("node-1", size=PHONE, scheme="light")
     guest.page.goto(f"/bars/{bar.slug}")

@@ -1,4 +1,5 @@
-"""From an owner's choices and happy hour to the bartender's recipe, all on phones."""
+"""Tests drink modifiers and happy hour prices on phones, from the editor to the bartender's
+recipe."""
 
 from pathlib import Path
 
@@ -18,7 +19,7 @@ pytestmark = pytest.mark.shared_cluster
 SLUG = "as-you-like-it"
 
 
-def look_at(person: Person, name: str) -> None:
+def check_layout(person: Person, name: str) -> None:
     for scheme in ("dark", "light"):
         person.use_scheme(scheme)
         person.screenshot(f"choices-{name}")
@@ -45,7 +46,7 @@ def offer_choices(owner: Person) -> None:
     page.get_by_label("Replace with").select_option("Aged rum")
     page.get_by_role("button", name="Save").click()
     expect(page.get_by_text("Enough for").first).to_be_visible()
-    look_at(owner, "editor")
+    check_layout(owner, "editor")
     page.goto(f"/work/{SLUG}/stock")
     page.get_by_role("button", name="Edit Aged rum").click()
     page.get_by_role("checkbox", name="sulphites").check()
@@ -60,13 +61,13 @@ def begin_happy_hour(owner: Person) -> None:
     page.get_by_label("Percentage", exact=True).fill("25")
     for day in ("Sat", "Sun"):
         page.get_by_role("checkbox", name=day).check()
-    page.get_by_label("End time").fill("17:00")  # All around the clock.
+    page.get_by_label("End time").fill("17:00")  # An end time equal to the start means all day.
     page.get_by_role("button", name="Save").click()
     expect(page.get_by_text("Prices saved.").first).to_be_visible()
     page.get_by_label("Email").fill(f"guest-1@{SLUG}.example")
     page.get_by_role("button", name="Add member").click()
     expect(page.get_by_role("button", name="Remove guest-1@")).to_be_visible()
-    look_at(owner, "prices")
+    check_layout(owner, "prices")
 
 
 def choose(guest: Person) -> None:
@@ -74,22 +75,22 @@ def choose(guest: Person) -> None:
     page.goto(f"/bars/{SLUG}")
     row = page.get_by_test_id("drink").filter(has_text="Options: Size")
     expect(row).to_contain_text("Happy hour, normally €10.50")
-    look_at(guest, "menu")
+    check_layout(guest, "menu")
     row.get_by_role("button").first.click()
     sheet = page.get_by_role("dialog")
     sheet.get_by_label("Double").check()
     expect(sheet.get_by_label("None")).to_be_disabled()
     sheet.get_by_label("Aged").check()
     expect(sheet).to_contain_text("Contains sulphites")
-    look_at(guest, "sheet")
+    check_layout(guest, "sheet")
     sheet.get_by_role("button", name="Add to order · €12.00").click()
     expect(sheet).to_be_hidden()
     page.locator(f"a[href$='{SLUG}/cart']").first.click()
     expect(page.get_by_test_id("cart-line")).to_contain_text("Size: Double · Rum: Aged")
-    look_at(guest, "cart")
+    check_layout(guest, "cart")
 
 
-def test_a_double_is_chosen_never_costs_more_than_was_shown_and_is_mixed_as_chosen(
+def test_order_with_modifiers_confirms_a_price_rise_and_shows_the_adjusted_recipe(
     chromium: Browser, cluster: Cluster, artifacts_dir: Path
 ) -> None:
     devices = Devices(chromium, cluster, artifacts_dir)
@@ -106,18 +107,18 @@ def test_a_double_is_chosen_never_costs_more_than_was_shown_and_is_mixed_as_chos
         open_session(page, f"guest-1@{SLUG}.example")
         choose(guest)
 
-        def end_it_meanwhile(route: Route) -> None:
+        def end_happy_hour_before_the_order(route: Route) -> None:
             less = {"name": "Members", "kind": "amount_off", "price": "1", "audience": "members"}
             api.expect(200, "PUT", f"/bars/{SLUG}/price-rules", json={"rules": [less]})
             route.continue_()
 
-        page.route("**/bars/*/orders", end_it_meanwhile, times=1)
+        page.route("**/bars/*/orders", end_happy_hour_before_the_order, times=1)
         page.get_by_role("button", name="Place order").click()
         expect(page.get_by_text("The price has gone up")).to_be_visible()
         expect(page.get_by_test_id("cart-line")).to_contain_text("€15.00")
         page.get_by_role("button", name="Place order").click()
         expect(page.get_by_label("Order summary")).to_contain_text("Members, normally €16.00")
-        look_at(guest, "order")
+        check_layout(guest, "order")
 
         owner.page.goto(f"/work/{SLUG}")
         card = owner.page.get_by_test_id("board-order")
@@ -134,5 +135,5 @@ def test_a_double_is_chosen_never_costs_more_than_was_shown_and_is_mixed_as_chos
             there.expect(200, "GET", f"/bars/{SLUG}/menu?consistency=linearizable")
         owner.page.goto(f"/work/{SLUG}/reports")
         expect(owner.page.get_by_text("Modifiers added €5.50")).to_be_visible()
-        look_at(owner, "report")
-        assert owner.complaints == []
+        check_layout(owner, "report")
+        assert owner.console_errors == []

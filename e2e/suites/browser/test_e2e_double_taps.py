@@ -23,11 +23,12 @@ WALKS = {
     "guest": ("guest", slice(0, None)),
     **{f"owner-{start + 1}": ("owner", slice(start, None, 3)) for start in range(3)},
 }
-"""Who taps, and on which of their pages. An owner has too many for one test's deadline."""
+"""Maps each test case to a role and a slice of its pages. An owner has too many for one test."""
 OVERLAYS = "[role=dialog], [role=menu]"
 BUTTONS = ":is(button, summary, [role=menuitem]):not([data-repeats=true], [aria-disabled=true])"
 HARMLESS = re.compile(r"/(orders|sales|tabs|alerts|ingredients|stocktakes|quotes)\b")
-"""Other changes are refused, because they could end the session or call an outside service."""
+"""The paths whose writes are allowed. Other writes could end the session or call an outside
+service."""
 
 _MARK_NEXT = """([overlays, buttons, seen]) => {
   document.querySelector("[data-next]")?.removeAttribute("data-next");
@@ -114,7 +115,8 @@ class ButtonWalk:
                 self._settle()
 
     def _next(self) -> tuple[str, Locator] | None:
-        """The next untried button. An overlay's Close comes last, and is tried every time."""
+        """Returns the next untested button. An overlay's Close button comes last, and is always
+        tested."""
         overlays = self._page.locator(OVERLAYS)
         names = overlays.evaluate_all("(all) => all.map((one) => one.ariaLabel ?? one.innerText)")
         seen = self._seen.setdefault(names[-1] if names else "", [])

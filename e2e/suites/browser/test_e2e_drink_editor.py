@@ -1,4 +1,4 @@
-"""An owner with a phone: a drink typed in, ordered, changed, and its bottle followed."""
+"""An owner creates, orders and edits a drink on a phone, and tracks its ingredients."""
 
 import re
 from pathlib import Path
@@ -21,8 +21,7 @@ def bar(cluster: Cluster) -> Bar:
         return open_bar(client, slug="typed-bar")
 
 
-def say(page: Page, number: int, amount: str, ingredient: str) -> None:
-    """One line of the recipe."""
+def fill_recipe_line(page: Page, number: int, amount: str, ingredient: str) -> None:
     page.get_by_label(f"Amount {number}").fill(amount)
     page.get_by_label(f"Ingredient {number}", exact=True).fill(ingredient)
 
@@ -49,7 +48,7 @@ def edit_in_list(owner: Person) -> None:
     page.keyboard.type("7,5\nfree\n")
     expect(prices.first).to_have_value("7.50")
     expect(prices.nth(1)).to_have_attribute("aria-invalid", "true")
-    assert "422" in owner.complaints.pop(), "the browser logs the refusal"
+    assert "422" in owner.console_errors.pop(), "the browser logs the refusal"
     owner.screenshot("drinks-list")
     assert not owner.overflows_sideways()
     assert owner.small_targets() == []
@@ -74,7 +73,7 @@ def edit_in_list(owner: Person) -> None:
     expect(page.get_by_text("Moved to Specials.")).to_be_visible()
 
 
-def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
+def test_owner_creates_and_edits_a_drink_and_manages_its_ingredients(
     cluster: Cluster, bar: Bar, artifacts_dir: Path
 ) -> None:
     with running_chromium() as chromium:
@@ -91,15 +90,15 @@ def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
         page.get_by_role("link", name="New drink").click()
         page.get_by_label("Name").fill("Enzoni")
         page.get_by_label("Price").fill("9.50")
-        say(page, 1, "3 cl", "Campari")
-        say(page, 2, "juice of half a lemon", "Amalfi lemon")
-        # A phone forgets the page while its owner looks something up.
+        fill_recipe_line(page, 1, "3 cl", "Campari")
+        fill_recipe_line(page, 2, "juice of half a lemon", "Amalfi lemon")
+        # The draft must survive a reload, since phones discard background pages.
         page.reload()
         expect(page.get_by_text("You have unsaved changes.")).to_be_visible()
         expect(page.get_by_test_id("recipe-line").nth(1)).to_contain_text("New ingredient")
-        say(page, 3, "3 cl", "Tanqueray")
+        fill_recipe_line(page, 3, "3 cl", "Tanqueray")
         expect(page.get_by_test_id("recipe-line").nth(2)).to_contain_text("Counts as Gin")
-        say(page, 3, "3 cl", "Rhubarb gin")
+        fill_recipe_line(page, 3, "3 cl", "Rhubarb gin")
         use_gin = page.get_by_role("button", name="Use Gin")
         expect(use_gin).to_be_visible()
         expect(page.get_by_test_id("recipe-line").nth(3)).not_to_contain_text("New ingredient")
@@ -116,7 +115,7 @@ def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
         expect(page.get_by_test_id("bar-drink").filter(has_text="Enzoni")).to_be_visible()
         order_from_menu(page, bar, "Enzoni")
 
-        # The lemons are counted from now on.
+        # Start tracking the lemons' stock.
         page.goto(f"/work/{bar.slug}/stock")
         campari = page.get_by_test_id("ingredient").filter(has_text="Campari")
         expect(campari.get_by_test_id("available")).to_have_text("32 cl")
@@ -137,7 +136,9 @@ def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
         edit_in_list(owner)
         page.get_by_label("Find a drink").fill("n")
         link = page.get_by_role("link", name="Edit Enzoni")
-        page.set_viewport_size({"width": PHONE[0], "height": 400})  # So that the list scrolls.
+        page.set_viewport_size(
+            {"width": PHONE[0], "height": 400}
+        )  # A short window makes the list scroll.
         link.hover()
         top = page.evaluate("scrollY")
         assert top > 0
@@ -185,5 +186,5 @@ def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
         page.get_by_role("button", name="Remove ingredient").click()
         expect(page.get_by_text("Quince was removed.")).to_be_visible()
         expect(page.get_by_role("button", name="Edit Quince")).to_have_count(0)
-        assert owner.complaints == []
+        assert owner.console_errors == []
         owner.close()

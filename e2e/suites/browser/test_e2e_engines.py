@@ -1,4 +1,4 @@
-"""The guest's and the board's journeys in the engines of Firefox and Safari."""
+"""Tests the guest and order board journeys in Firefox and WebKit."""
 
 from collections.abc import Iterator
 from contextlib import ExitStack
@@ -31,7 +31,8 @@ def status(name: str) -> str:
 def devices(
     engine: str, cluster: Cluster, tmp_path: Path, artifacts_dir: Path
 ) -> Iterator[list[Device]]:
-    """A phone at one node and a tablet at another. Their last screens are kept."""
+    """Opens a guest's and a bartender's browser at different nodes, and saves a final screenshot
+    of each."""
     with ExitStack() as stack:
         opened = []
         for name, node, size in (("guest", "node-1", PHONE), ("board", "node-2", DESKTOP)):
@@ -74,7 +75,7 @@ def test_a_table_guest_orders_and_the_board_serves(
     guest.see(status("completed"))
 
     photo = tmp_path / "photo.jpg"
-    Image.new("L", (9_248, 6_936), 128).save(photo)  # 64 megapixels: more than the API takes
+    Image.new("L", (9_248, 6_936), 128).save(photo)  # The API rejects 64 megapixels.
     board.open(f"/work/{bar.slug}/drinks")
     board.tap("//a[@aria-label='Edit Negroni']")
     board.see("//main[contains(., 'To see the margin')]")  # It loads last, and moves the button.

@@ -1,4 +1,4 @@
-"""A crowded board that nobody tends, on default settings and a fast clock."""
+"""Tests order expiry on an unattended board, with default settings and a fast clock."""
 
 from contextlib import closing
 from datetime import timedelta
@@ -33,7 +33,7 @@ def sign_in(person: Person, email: str, path: str) -> None:
     page.goto(path)
 
 
-def test_board_and_guest_see_expiry_coming_and_staff_restore_the_order(
+def test_board_and_guest_are_warned_before_expiry_and_staff_restore_the_order(
     chromium: Browser, tmp_path: Path, seed: int, site_dir: Path, artifacts_dir: Path
 ) -> None:
     shots = artifacts_dir.parent / "screenshots"

@@ -1,4 +1,4 @@
-"""What a guest sees before and after ordering, in a real Chromium at a real cluster."""
+"""Tests the guest's menu, translations and order history in Chromium, against a real cluster."""
 
 import re
 from collections.abc import Iterator
@@ -20,12 +20,12 @@ pytestmark = [pytest.mark.part("browser", order=11), pytest.mark.shared_cluster]
 
 SLUG = "many-tongues"
 YELLOW = "#ffe600"
-"""Nobody can read it on paper."""
+"""An accent colour that is unreadable on a light background."""
 
 
 @pytest.fixture(scope="module")
 def bar(cluster: Cluster) -> Bar:
-    """Its menu is in English, in yellow, and knows the Chinese name of a drink and of gin."""
+    """A bar with an English menu, a yellow accent, and Chinese names for one drink and for gin."""
     with Client(cluster.urls["node-1"]) as owner:
         opened = open_bar(owner, slug=SLUG)
         look = {"accent_color": YELLOW, "language": "en"}
@@ -42,7 +42,7 @@ def bar(cluster: Cluster) -> Bar:
 
 
 class Devices:
-    """Phones of guests, closed at the end."""
+    """Opens guests' phones, and closes them when `opened` exits."""
 
     def __init__(self, chromium: Browser, cluster: Cluster, artifacts_dir: Path) -> None:
         self._chromium, self._cluster = chromium, cluster
@@ -68,14 +68,14 @@ def devices(chromium: Browser, cluster: Cluster, artifacts_dir: Path) -> Iterato
         yield made
 
 
-def speak(page: Page, language: str) -> None:
+def set_language(page: Page, language: str) -> None:
     store_for_site(page, "language", language)
 
 
 def test_a_guest_reads_and_finds_the_menu_in_their_language(bar: Bar, devices: Devices) -> None:
     guest = devices.phone("node-2")
     page = guest.page
-    speak(page, "zh-CN")
+    set_language(page, "zh-CN")
     page.goto(f"/bars/{bar.slug}")
     negroni = page.get_by_test_id("drink").filter(has_text="尼格罗尼", visible=True)
     expect(negroni.locator("bdi")).to_have_text("Negroni")
@@ -86,16 +86,16 @@ def test_a_guest_reads_and_finds_the_menu_in_their_language(bar: Bar, devices: D
     negroni.get_by_role("button").first.click()
     expect(page.get_by_role("dialog")).to_contain_text("苦中带甜")
     guest.screenshot("drink-in-chinese")
-    assert guest.complaints == []
+    assert guest.console_errors == []
 
 
-def test_a_drink_keeps_its_readers_name_from_the_cart_to_the_board_and_back(
+def test_translated_drink_name_appears_in_the_cart_board_and_order_history(
     bar: Bar, devices: Devices
 ) -> None:
     guest, bartender = devices.phone("node-2"), devices.phone("node-3")
     page, board = guest.page, bartender.page
     open_session(page, f"guest-2@{bar.slug}.example")
-    speak(page, "zh-CN")
+    set_language(page, "zh-CN")
     page.goto(f"/bars/{bar.slug}")
     page.get_by_role("button", name=re.compile(r"添加.*尼格罗尼")).click()
     page.get_by_role("link", name="去下单").click()
@@ -106,7 +106,7 @@ def test_a_drink_keeps_its_readers_name_from_the_cart_to_the_board_and_back(
     expect(receipt).to_contain_text("尼格罗尼 Negroni")
 
     open_session(board, bar.merchant_email)
-    speak(board, "zh-CN")
+    set_language(board, "zh-CN")
     board.goto(f"/work/{bar.slug}")
     expect(board.get_by_test_id("totals")).to_contain_text("尼格罗尼")
     card = board.get_by_test_id("board-order").filter(has_text="尼格罗尼")
@@ -123,7 +123,7 @@ def test_a_drink_keeps_its_readers_name_from_the_cart_to_the_board_and_back(
     page.get_by_role("link", name="全部订单").click()
     ordered = page.get_by_test_id("history-order").filter(has_text="尼格罗尼")
     expect(ordered).to_be_visible()
-    assert guest.complaints == bartender.complaints == []
+    assert guest.console_errors == bartender.console_errors == []
     is_kept = "navigator.serviceWorker.controller && localStorage['bitebyte.answers.own']"
     wait_until(lambda: page.evaluate(is_kept), what="the site to be kept")
     page.context.set_offline(True)
@@ -134,7 +134,7 @@ def test_a_drink_keeps_its_readers_name_from_the_cart_to_the_board_and_back(
     expect(receipt).to_contain_text("尼格罗尼 Negroni")
 
 
-def test_a_field_says_what_is_wrong_in_the_language_just_chosen(devices: Devices) -> None:
+def test_validation_error_uses_the_newly_selected_language(devices: Devices) -> None:
     guest = devices.phone("node-1")
     page = guest.page
     page.goto("/register")
@@ -148,7 +148,7 @@ def test_a_field_says_what_is_wrong_in_the_language_just_chosen(devices: Devices
     guest.screenshot("fault-in-chinese")
 
 
-def test_the_bars_colour_is_worn_on_its_pages_only(bar: Bar, devices: Devices) -> None:
+def test_accent_colour_applies_only_to_the_pages_of_its_bar(bar: Bar, devices: Devices) -> None:
     guest = devices.phone("node-3")
     page = guest.page
     page.goto(f"/bars/{bar.slug}")
@@ -161,7 +161,7 @@ def test_the_bars_colour_is_worn_on_its_pages_only(bar: Bar, devices: Devices) -
     guest.screenshot("menu-in-yellow")
     page.get_by_role("link", name="Sign in").click()
     wait_until(lambda: page.evaluate(worn) == "", what="the site's own colour")
-    assert guest.complaints == []
+    assert guest.console_errors == []
 
 
 def test_favourites_of_a_guest_move_to_their_account(bar: Bar, devices: Devices) -> None:
@@ -186,10 +186,10 @@ def test_favourites_of_a_guest_move_to_their_account(bar: Bar, devices: Devices)
     tablet.page.goto(f"/bars/{bar.slug}")
     favourites = tablet.page.get_by_role("region", name="Your favourites")
     expect(favourites.get_by_test_id("drink")).to_contain_text("Aviation")
-    assert phone.complaints + tablet.complaints == []
+    assert phone.console_errors + tablet.console_errors == []
 
 
-def test_an_earlier_order_comes_again_without_what_is_gone(
+def test_reorder_leaves_out_unavailable_drinks(
     bar: Bar, devices: Devices, cluster: Cluster
 ) -> None:
     guest = devices.phone("node-2")
@@ -217,10 +217,10 @@ def test_an_earlier_order_comes_again_without_what_is_gone(
     expect(page.get_by_test_id("cart-line")).to_have_count(1)
     expect(page.get_by_test_id("cart-line")).to_contain_text("Martini")
     expect(page.get_by_text("unavailable drinks: Gimlet")).to_be_visible()
-    assert guest.complaints == []
+    assert guest.console_errors == []
 
 
-def test_menu_and_words_travel_while_the_code_is_still_on_its_way(
+def test_menu_and_translations_download_in_parallel_with_the_script(
     bar: Bar, devices: Devices
 ) -> None:
     page = devices.phone("node-2").page
@@ -229,14 +229,14 @@ def test_menu_and_words_travel_while_the_code_is_still_on_its_way(
     with page.expect_response("**/menu") as menu, page.expect_response("**/assets/first-*"):
         page.goto(f"/bars/{bar.slug}", wait_until="commit")
     assert menu.value.headers["content-encoding"] == "gzip"
-    page.route("**/menu", lambda _route: None)  # no other answer comes
+    page.route("**/menu", lambda _route: None)  # Any further menu request hangs.
     with page.expect_response("**/assets/base-*.js") as code:
         held[0].continue_()
     assert code.value.headers["content-encoding"] == "br"
     expect(page.get_by_role("button", name="Add Negroni")).to_be_visible()
 
 
-def test_a_menu_whose_first_answer_is_lost_is_asked_for_again(bar: Bar, devices: Devices) -> None:
+def test_menu_request_is_retried_when_the_first_one_fails(bar: Bar, devices: Devices) -> None:
     page = devices.phone("node-2").page
     page.route("**/menu", lambda route: route.abort(), times=1)
     page.goto(f"/bars/{bar.slug}")
@@ -245,7 +245,7 @@ def test_a_menu_whose_first_answer_is_lost_is_asked_for_again(bar: Bar, devices:
 
 @pytest.fixture
 def long_page(cluster: Cluster, devices: Devices) -> Page:
-    """A phone at a menu of 700 drinks."""
+    """Opens a menu of 700 drinks on a phone."""
     with Client(cluster.urls["node-1"]) as owner:
         long_menu.open_long_bar(owner)
     page = devices.phone("node-1").page
@@ -253,7 +253,7 @@ def long_page(cluster: Cluster, devices: Devices) -> Page:
     return page
 
 
-def test_all_of_a_long_menu_gets_into_the_page_and_only_what_is_near_is_drawn(
+def test_long_menu_lists_all_drinks_but_fully_renders_only_those_near_the_viewport(
     long_page: Page,
 ) -> None:
     drinks = long_page.get_by_test_id("drink")
@@ -264,7 +264,9 @@ def test_all_of_a_long_menu_gets_into_the_page_and_only_what_is_near_is_drawn(
     expect(drinks.last.locator("svg")).to_have_count(2)
 
 
-def test_who_comes_back_from_the_cart_is_where_they_were_in_a_long_menu(long_page: Page) -> None:
+def test_long_menu_restores_its_scroll_position_after_returning_from_the_cart(
+    long_page: Page,
+) -> None:
     long_page.locator("nav button", has_text="Chapter 12").click()
     section = long_page.locator("section", has=long_page.locator("h2", has_text="Chapter 12"))
     expect(section.locator("h2")).to_be_in_viewport()
@@ -279,7 +281,7 @@ def test_who_comes_back_from_the_cart_is_where_they_were_in_a_long_menu(long_pag
     expect(drink.locator("button").last).to_have_text("1")
 
 
-def test_a_search_from_the_middle_of_a_long_menu_shows_the_best_first(long_page: Page) -> None:
+def test_search_in_a_scrolled_long_menu_shows_the_best_match_at_the_top(long_page: Page) -> None:
     long_page.locator("nav button", has_text="Chapter 7").click()
     search = long_page.locator("input[type=search]")
     search.press_sequentially("gin")

@@ -1,5 +1,5 @@
-"""What docs/installing/https.md says of browsers, asked in one; and a site with a certificate made
-by it."""
+"""Tests the browser behaviour that docs/installing/https.md describes, and its certificate
+command."""
 
 import re
 import socket
@@ -31,7 +31,7 @@ pytestmark = pytest.mark.part("browser", order=7)
 
 PAGE = REPOSITORY / "docs" / "installing" / "https.md"
 HOST = "bar.home"
-"""For the browser this is a machine in the network. It is this one."""
+"""The browser treats this name as a remote host, although it resolves to loopback."""
 MAKE_CERTIFICATE = (
     "openssl req -x509 -newkey rsa:2048 -nodes -days 30 -subj /CN=bar -keyout site.key"
     " -out site.crt"
@@ -43,7 +43,7 @@ ASKED = {
     "notifications": "await Notification.requestPermission() === 'granted'",
     "screen": "'wakeLock' in navigator",
 }
-"""By a word of the page's row."""
+"""Maps a word in each row of the page's table to a script that detects the browser feature."""
 
 
 @pytest.fixture(scope="module")
@@ -55,7 +55,7 @@ def chromium() -> Iterator[Browser]:
 
 @pytest.fixture(scope="module")
 def plain_url() -> Iterator[str]:
-    """A page by plain HTTP."""
+    """Serves an empty page over plain HTTP, and yields its URL."""
 
     class Empty(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
@@ -74,7 +74,7 @@ def plain_url() -> Iterator[str]:
 
 @pytest.fixture(scope="module")
 def site_port(tmp_path_factory: pytest.TempPathFactory, site_dir: Path) -> Iterator[int]:
-    """Of a bar that has just opened, with a certificate."""
+    """Starts a new node with a TLS certificate, and yields its port."""
     folder = tmp_path_factory.mktemp("https")
     run_line(command_from_page(PAGE, MAKE_CERTIFICATE), folder=folder)
     files = ("--site-certificate-file", str(folder / "site.crt"))
@@ -84,7 +84,8 @@ def site_port(tmp_path_factory: pytest.TempPathFactory, site_dir: Path) -> Itera
 
 @pytest.fixture(scope="module")
 def pod(tmp_path_factory: pytest.TempPathFactory, site_dir: Path) -> Iterator[tuple[int, Bar, str]]:
-    """A node that expects an ingress with TLS, as in a pod: its port, its bar and a table link."""
+    """Starts a node that expects a TLS ingress, as in a pod. Yields its port, bar and a table
+    link."""
     with single_node(tmp_path_factory.mktemp("pod"), site_dir, "--http-proxies", "1") as port:
         url = f"http://127.0.0.1:{port}"
         wait_until(lambda: readiness_status(url) == 200, what="ready")
@@ -119,7 +120,7 @@ def is_open(port: int) -> bool:
         return asking.connect_ex(("127.0.0.1", port)) == 0
 
 
-def test_browsers_deny_a_page_by_plain_http_what_the_document_says(
+def test_browser_features_over_http_and_https_match_the_documented_table(
     chromium: Browser, plain_url: str, site_port: int
 ) -> None:
     rows = re.findall(r"^\| (.+) \| (yes|no) \| (yes|no) \|$", PAGE.read_text(), re.MULTILINE)
@@ -127,7 +128,7 @@ def test_browsers_deny_a_page_by_plain_http_what_the_document_says(
     for column, url in ((1, plain_url), (2, f"https://{HOST}:{site_port}")):
         with chromium.new_context() as context:
             context.set_default_timeout(DEADLINE_MS)
-            if url.startswith("https:"):  # by plain HTTP nobody can even allow it
+            if url.startswith("https:"):  # Over plain HTTP it cannot be granted.
                 context.grant_permissions(["notifications"], origin=url)
             page = context.new_page()
             page.goto(url)
@@ -137,7 +138,7 @@ def test_browsers_deny_a_page_by_plain_http_what_the_document_says(
                 assert answer == (row[column] == "yes"), (url, row[0])
 
 
-def test_a_guest_who_types_no_https_signs_in_by_it_and_stays(
+def test_http_visitor_is_redirected_to_https_and_stays_signed_in(
     chromium: Browser, site_port: int, artifacts_dir: Path
 ) -> None:
     url = f"http://{HOST}:{site_port}"
@@ -152,11 +153,11 @@ def test_a_guest_who_types_no_https_signs_in_by_it_and_stays(
     page.wait_for_url(lambda now: "/register" not in now)
     page.reload()
     assert page.evaluate("fetch('/api/v1/me').then((answer) => answer.status)") == 200
-    assert not guest.complaints
+    assert not guest.console_errors
     guest.close()
 
 
-def test_every_way_to_open_a_session_over_plain_http_names_https(
+def test_sign_in_registration_and_table_checkout_over_http_explain_that_https_is_needed(
     chromium: Browser, pod: tuple[int, Bar, str], artifacts_dir: Path
 ) -> None:
     port, bar, table = pod
@@ -213,7 +214,7 @@ def test_a_proxy_on_the_same_machine_still_gets_secure_cookies(
     assert [one.endswith("; Secure") for one in opened.headers.get_list("set-cookie")] == [True] * 3
 
 
-def test_a_bar_at_home_speaks_https_as_soon_as_the_files_are_there(tmp_path: Path) -> None:
+def test_serve_switches_to_https_when_certificate_files_appear(tmp_path: Path) -> None:
     (tmp_path / "counter").mkdir()
     bar = ServedBar(REPOSITORY / ".venv" / "bin" / "bitebyte", tmp_path / "counter")
     bar.start()

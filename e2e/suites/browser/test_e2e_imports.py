@@ -1,4 +1,4 @@
-"""An owner brings a till's export, a delivery note and a count, in a real Chromium."""
+"""An owner imports a till export, a delivery note and a stocktake in Chromium."""
 
 from pathlib import Path
 
@@ -93,7 +93,7 @@ def test_files_are_mapped_and_imported_on_a_phone(cluster: Cluster, artifacts_di
         choose_action(page, "Import a stocktake")
         upload("Item,Stock Value,Fridge\nCola,40.00,15\n")
         page.get_by_label("Fridge").select_option("amount")
-        # Ten from the till's export, and six that were delivered.
+        # Ten came from the till export, and six were delivered.
         expect(page.get_by_test_id("stock-lines")).to_contain_text("16")
         see("Stock on hand", "import-stocktake")
         press("Update stock levels")

@@ -82,7 +82,7 @@ class HomeBar:
     table_id: str
 
     def wait_resolved(self, machines: list[Machine]) -> None:
-        """Until the name leads to one of these, and to no other."""
+        """Waits until the bar's mDNS name resolves to exactly one of these machines."""
         addresses = {machine.address for machine in machines}
         wait_until(
             lambda: self.phone.resolve(self.name) in addresses,
@@ -92,7 +92,7 @@ class HomeBar:
 
 @pytest.fixture
 def home(tmp_path: Path, site_dir: Path) -> Iterator[HomeBar]:
-    del site_dir  # `bitebyte serve` finds it
+    del site_dir  # `bitebyte serve` finds the built site by itself.
     with running_home_network(tmp_path) as made:
         counter, *others = (made.machine(name) for name in ("counter", "kitchen", "attic"))
         serving = {"counter": counter.start("bitebyte serve")}
@@ -114,7 +114,7 @@ def home(tmp_path: Path, site_dir: Path) -> Iterator[HomeBar]:
 
 
 class Devices:
-    """In one browser, which finds the bar's name at the counter and asks nobody for it."""
+    """Opens devices in one browser, which maps the bar's name to `counter` without a DNS query."""
 
     def __init__(self, browser: Browser, screenshots: Path, stack: ExitStack) -> None:
         self._browser = browser
@@ -122,7 +122,7 @@ class Devices:
         self._stack = stack
 
     def open(self, url: str, path: str, *, size: tuple[int, int], email: str = "") -> Person:
-        """At that page, and prepared for a failure."""
+        """Opens the page, and waits until the browser has cached the whole site."""
         person = Person(self._browser, url, size=size, scheme="dark", screenshots=self._screenshots)
         self._stack.callback(person.close)
         page = person.page
@@ -143,11 +143,13 @@ def devices(home: HomeBar, artifacts_dir: Path) -> Iterator[Devices]:
 
 def record_requests(page: Page) -> list[Request]:
     requests: list[Request] = []
-    page.on("request", lambda request: requests.append(request))  # it takes no built-in method
+    page.on(
+        "request", lambda request: requests.append(request)
+    )  # Playwright rejects built-in methods.
     return requests
 
 
-def test_multicast_stays_in_the_house(tmp_path: Path) -> None:
+def test_multicast_does_not_leave_the_simulated_network(tmp_path: Path) -> None:
     with (
         running_home_network(tmp_path) as made,
         socket.socket(socket.AF_PACKET, socket.SOCK_RAW) as outside,
@@ -158,7 +160,9 @@ def test_multicast_stays_in_the_house(tmp_path: Path) -> None:
         assert outside.recv(2048).endswith(f"{NETWORK}.1".encode())
 
 
-def test_open_pages_survive_their_machine(home: HomeBar, devices: Devices, site_dir: Path) -> None:
+def test_open_pages_fail_over_without_a_reload_when_their_machine_is_lost(
+    home: HomeBar, devices: Devices, site_dir: Path
+) -> None:
     url, menu = home.counter.url, f"/bars/{SLUG}"
     board = devices.open(url, f"/work/{SLUG}", size=DESKTOP, email=home.bar.merchant_email)
     pickup = devices.open(url, f"{menu}/pickup", size=DESKTOP)
@@ -182,7 +186,7 @@ def test_open_pages_survive_their_machine(home: HomeBar, devices: Devices, site_
     sign_in_and_order(newcomer.page)
     expect(board.page.get_by_test_id("board-order")).to_have_count(2)
 
-    # An id that a route needs and this bar lacks still loads the page's code.
+    # A placeholder id is enough to load a page's code.
     known = defaultdict(lambda: order_id, bar=SLUG, tableId=home.table_id, kind="delivery")
     routes = list(dict.fromkeys(path.rstrip("/") or "/" for path in every_route(site_dir, known)))
     staffs = [path for path in routes if path.startswith(("/work", "/admin"))]
@@ -190,18 +194,20 @@ def test_open_pages_survive_their_machine(home: HomeBar, devices: Devices, site_
     open_pages(guest, [path for path in routes if path not in staffs and path != "/sign-in"])
 
     home.serving["kitchen"].end(signal.SIGKILL)
-    # Until it misses the quorum, the last machine is ready, and pages may still move to it.
+    # The last machine stays ready until it notices the lost quorum, and pages may still move to it.
     last = home.others[-1].url
     wait_until(lambda: readiness_status(last) == 503, what="no quorum")
-    look_at_a_bar_without_quorum(board, pickup, guest)
+    expect_disconnected_notices(board, pickup, guest)
 
     with newcomer.page.expect_response(f"{url}/api/v1/live*"):
         home.house.plug_in(home.counter)
     for person in people:
         expect(person.page.get_by_test_id("stale-notice")).to_have_count(0)
-        assert not [one for one in person.complaints if re.search("Security Policy|uncaught", one)]
+        assert not [
+            one for one in person.console_errors if re.search("Security Policy|uncaught", one)
+        ]
     assert [person.loads for person in people] == loads, "a page was reloaded"
-    newcomer.page.reload()  # its session is in the cookie now
+    newcomer.page.reload()  # The session must now be in the cookie.
     expect_status(newcomer.page, "placed")
 
 
@@ -229,7 +235,7 @@ def order_while_the_leader_goes_silent(home: HomeBar, guest: Page, board: Page) 
 
 
 def sign_in_and_order(page: Page) -> None:
-    """Through pages that this browser has not shown before."""
+    """Signs in and orders, using pages that this browser has not opened before."""
     add_to_order(page, "Gimlet")
     page.get_by_role("link", name="View order").click()
     page.get_by_role("link", name="Sign in and order").click()
@@ -248,8 +254,8 @@ def open_pages(person: Person, paths: list[str]) -> None:
         assert person.loads == loads, f"{path} reloaded the site"
 
 
-def look_at_a_bar_without_quorum(board: Person, pickup: Person, guest: Person) -> None:
-    """One machine still responds, but knows nothing new."""
+def expect_disconnected_notices(board: Person, pickup: Person, guest: Person) -> None:
+    """Checks that each page reports being disconnected, although one machine still responds."""
     for name, person in {"board": board, "pickup": pickup, "order": guest}.items():
         notice = person.page.get_by_test_id("stale-notice")
         expect(notice).to_contain_text("Not connected")

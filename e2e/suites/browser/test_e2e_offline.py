@@ -1,4 +1,4 @@
-"""Guests whose Wi-Fi comes and goes, in a real browser at a real cluster."""
+"""Tests offline use, lost responses and push notifications in a browser, against a real cluster."""
 
 import json
 import re
@@ -32,9 +32,9 @@ NOTIFICATION = """async () => {
 }"""
 
 
-def wait_until_kept(page: Page) -> None:
-    """Until the browser has the site and its own orders. Playwright's own wait takes the promise
-    for an answer."""
+def wait_until_cached(page: Page) -> None:
+    """Waits until the browser has cached the site and the guest's orders. Playwright's
+    `wait_for_function` would treat the pending promise as true."""
     wait_until(lambda: page.evaluate(SITE_IS_KEPT), what="the site in the browser")
 
 
@@ -69,13 +69,13 @@ def order(page: Page, bar: Bar, drink: str) -> str:
     return order_id_of(page)
 
 
-def test_the_menu_and_own_orders_are_read_without_a_network(guest: Person, bar: Bar) -> None:
+def test_menu_and_order_history_are_readable_offline(guest: Person, bar: Bar) -> None:
     page = guest.page
     open_session(page, f"guest-0@{bar.slug}.example")
     order(page, bar, "Negroni")
     page.goto("/orders")
     expect(page.get_by_test_id("history-order")).to_have_count(1)
-    wait_until_kept(page)
+    wait_until_cached(page)
     page.context.set_offline(True)
 
     page.goto(f"/bars/{bar.slug}")
@@ -90,12 +90,14 @@ def test_the_menu_and_own_orders_are_read_without_a_network(guest: Person, bar: 
     expect(page.get_by_test_id("connection-banner")).to_have_count(0)
 
 
-def test_an_order_without_a_network_waits_and_arrives_once(guest: Person, bar: Bar) -> None:
-    """However often the page is closed meanwhile."""
+def test_offline_order_is_queued_and_placed_once_after_reconnecting(
+    guest: Person, bar: Bar
+) -> None:
+    """The queued order also survives a reload and a closed tab."""
     page = guest.page
     open_session(page, f"guest-1@{bar.slug}.example")
     page.goto("/orders")
-    wait_until_kept(page)
+    wait_until_cached(page)
     page.goto(f"/bars/{bar.slug}")
     add_to_order(page, "Daiquiri")
     page.get_by_role("link", name="View order").click()
@@ -120,10 +122,10 @@ def test_an_order_without_a_network_waits_and_arrives_once(guest: Person, bar: B
     expect(another.get_by_test_id("history-order")).to_have_count(1)
 
 
-def test_a_leader_that_dies_before_its_answer_makes_one_order(
+def test_order_is_placed_once_when_the_leader_dies_before_responding(
     chromium: Browser, bar: Bar, cluster: Cluster, artifacts_dir: Path
 ) -> None:
-    """The order is written, the answer is lost, and the page asks the next leader."""
+    """The order commits but its response is lost, so the page retries with the new leader."""
     leader = cluster.wait_leader().name
     follower = next(name for name in cluster.nodes if name != leader)
     with Client(cluster.urls[follower]) as client:
@@ -135,7 +137,7 @@ def test_a_leader_that_dies_before_its_answer_makes_one_order(
     page = guest.page
     lost: list[int] = []
 
-    def lose_the_first_answer(route: Route) -> None:
+    def lose_the_first_response(route: Route) -> None:
         if lost or route.request.method != "POST":
             route.continue_()
             return
@@ -143,7 +145,7 @@ def test_a_leader_that_dies_before_its_answer_makes_one_order(
         cluster.kill(leader)
         route.abort()
 
-    page.context.route(re.compile(r"/bars/[^/]+/orders$"), lose_the_first_answer)
+    page.context.route(re.compile(r"/bars/[^/]+/orders$"), lose_the_first_response)
     open_session(page, "guest-0@crash.example")
     order(page, bar, "Gimlet")
     assert lost == [201]
@@ -154,9 +156,11 @@ def test_a_leader_that_dies_before_its_answer_makes_one_order(
     cluster.wait_ready(leader)
 
 
-def test_a_push_says_that_the_drink_is_ready(guest: Person, bar: Bar, cluster: Cluster) -> None:
-    """What the browser's maker would deliver is handed to the browser here: the message is the
-    same, and `test_push_*` decrypts it."""
+def test_push_message_shows_a_notification_that_links_to_the_order(
+    guest: Person, bar: Bar, cluster: Cluster
+) -> None:
+    """The test delivers the message through DevTools instead of a push service. `test_push_*`
+    covers its encryption."""
     page = guest.page
     page.context.grant_permissions(["notifications"])
     page.goto(f"/bars/{bar.slug}")
@@ -169,7 +173,7 @@ def test_a_push_says_that_the_drink_is_ready(guest: Person, bar: Bar, cluster: C
 
     devtools.on("ServiceWorker.workerRegistrationUpdated", hear)
     devtools.send("ServiceWorker.enable")
-    # Events of the browser arrive while it is asked something.
+    # Playwright dispatches browser events only during a call, such as `page.title()`.
     wait_until(lambda: page.title() and registrations, what="the worker's registration")
     news = {
         "type": "order",

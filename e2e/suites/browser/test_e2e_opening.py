@@ -1,4 +1,5 @@
-"""A host's first evening on phones, from registering to running out of gin, and the next party."""
+"""Tests a new host's first evening on phones, from registering to running out of gin, and a
+party."""
 
 import re
 from contextlib import ExitStack, closing
@@ -42,13 +43,13 @@ GIN_DRINKS = ("Gin and Tonic", "Negroni")
 TABLET = ViewportSize(width=820, height=1180)
 MONEY = re.compile(r"[$€£¥]|\d[.,]\d\d|Total|Pay at|normally|margin")
 SHARE_SHEET = "navigator.share = async (shared) => { window.shared = shared; }"
-"""Stands in for the phone's share sheet, which a headless browser lacks."""
+"""A script that fakes the phone's share sheet, which a headless browser lacks."""
 WITHOUT_HTTPS = "delete navigator.share; delete Navigator.prototype.clipboard"
-"""Removes what a page on loopback has, and one on a home network lacks."""
+"""A script that removes the APIs that need a secure context, which a home network lacks."""
 
 
-def photograph(person: Person, name: str) -> None:
-    """In light and in dark, for a person to look at."""
+def check_layout(person: Person, name: str) -> None:
+    """Saves light and dark screenshots, and checks the page's width and tap targets."""
     for scheme in ("light", "dark"):
         person.use_scheme(scheme)
         person.screenshot(name)
@@ -60,49 +61,49 @@ def expect_no_prices(person: Person) -> None:
     assert MONEY.findall(person.page.locator("body").inner_text()) == []
 
 
-def open_bar(host: Person, thumb: KeystrokeModel) -> None:
+def open_bar(host: Person, keystrokes: KeystrokeModel) -> None:
     """Registers, and opens a bar with the default answers."""
     page = host.page
     page.goto("/register")
     expect(page.get_by_role("radio", name="Run a bar")).to_be_checked()
-    thumb.read()
-    photograph(host, "opening-0-register")
-    thumb.type(page.get_by_label("Your name"), "Ming")
-    thumb.type(page.get_by_label("Email"), "ming@opening.example")
-    thumb.type(page.get_by_label("Password"), PASSWORD)
-    thumb.tap(page.get_by_role("button", name="Create account"))
-    thumb.type(page.get_by_label("Bar name"), "阿明的酒吧")
+    keystrokes.read()
+    check_layout(host, "opening-0-register")
+    keystrokes.type(page.get_by_label("Your name"), "Ming")
+    keystrokes.type(page.get_by_label("Email"), "ming@opening.example")
+    keystrokes.type(page.get_by_label("Password"), PASSWORD)
+    keystrokes.tap(page.get_by_role("button", name="Create account"))
+    keystrokes.type(page.get_by_label("Bar name"), "阿明的酒吧")
     expect(page.get_by_text("/bars/a-ming-de-jiu-ba")).to_be_visible()
-    thumb.read()
-    photograph(host, "opening-1-bar")
-    thumb.tap(page.get_by_role("button", name="Create bar"))
+    keystrokes.read()
+    check_layout(host, "opening-1-bar")
+    keystrokes.tap(page.get_by_role("button", name="Create bar"))
 
 
 def check_allergens(host: Person) -> None:
-    """The host may skip this step, so it has a time limit of its own."""
-    page, thumb = host.page, KeystrokeModel(host.page)
+    """Confirms the allergens. The host may skip this step, so it has its own time limit."""
+    page, keystrokes = host.page, KeystrokeModel(host.page)
     step = page.get_by_role("dialog", name="Check allergens")
     expect(step.get_by_role("button", name="Skip for now")).to_be_visible()
-    thumb.read(step)
-    photograph(host, "opening-2-allergens")
-    thumb.tap(step.get_by_role("button", name="All labels match"))
-    thumb.tap(step.get_by_role("button", name="Confirm and add drinks"))
-    assert thumb.seconds < ALLERGEN_STEP_S_MAX
+    keystrokes.read(step)
+    check_layout(host, "opening-2-allergens")
+    keystrokes.tap(step.get_by_role("button", name="All labels match"))
+    keystrokes.tap(step.get_by_role("button", name="Confirm and add drinks"))
+    assert keystrokes.seconds < ALLERGEN_STEP_S_MAX
 
 
-def fill_shelf_and_share(host: Person, thumb: KeystrokeModel) -> str:
-    """Returns the link that the share sheet was given."""
+def fill_shelf_and_share(host: Person, keystrokes: KeystrokeModel) -> str:
+    """Fills the shelf, shares the bar, and returns the link that the share sheet received."""
     page = host.page
     expect(page.get_by_role("checkbox", name="Gin", exact=True)).to_be_visible()
-    thumb.read()
-    tick_bottles(page, BOTTLES, thumb.tap)
-    photograph(host, "opening-2-shelf")
-    add_classics(page, thumb.tap)
+    keystrokes.read()
+    tick_bottles(page, BOTTLES, keystrokes.tap)
+    check_layout(host, "opening-2-shelf")
+    add_classics(page, keystrokes.tap)
     check_allergens(host)
     expect(page.get_by_role("img", name="QR code for")).to_be_visible()
-    thumb.read()
-    photograph(host, "opening-3-share")
-    thumb.tap(page.get_by_role("button", name="Share link"))
+    keystrokes.read()
+    check_layout(host, "opening-3-share")
+    keystrokes.tap(page.get_by_role("button", name="Share link"))
     tabs = page.get_by_role("navigation", name="Main").locator("> :visible")
     expect(tabs).to_have_text(["Orders", "Menu", "Shelf", "Share", "More"])
     return page.evaluate("window.shared.url")
@@ -115,19 +116,19 @@ def view_as_guest(host: Person) -> None:
     page.get_by_role("link", name="My bar").tap()
 
 
-def order_first(guest: Person, thumb: KeystrokeModel, link: str) -> None:
+def order_first(guest: Person, keystrokes: KeystrokeModel, link: str) -> None:
     page = guest.page
     page.goto(link)
-    thumb.tap(page.get_by_role("button", name="Add Negroni", exact=True))
-    thumb.read()
+    keystrokes.tap(page.get_by_role("button", name="Add Negroni", exact=True))
+    keystrokes.read()
     expect_no_prices(guest)
-    photograph(guest, "opening-4-menu")
-    thumb.tap(page.get_by_role("link", name="View order"))
+    check_layout(guest, "opening-4-menu")
+    keystrokes.tap(page.get_by_role("link", name="View order"))
     expect(page.get_by_text("Contains sulphites")).to_be_visible()
     expect_no_prices(guest)
-    photograph(guest, "opening-4-cart")
-    thumb.type(page.get_by_label("Your name"), "Noor")
-    thumb.tap(page.get_by_role("button", name="Place order"))
+    check_layout(guest, "opening-4-cart")
+    keystrokes.type(page.get_by_label("Your name"), "Noor")
+    keystrokes.tap(page.get_by_role("button", name="Place order"))
     expect_status(page, "placed")
     expect_no_prices(guest)
 
@@ -135,11 +136,11 @@ def order_first(guest: Person, thumb: KeystrokeModel, link: str) -> None:
 def serve_first(host: Person, guest: Person) -> None:
     ticket = host.page.get_by_test_id("board-order")
     expect(ticket).to_contain_text(re.compile("Noor.*Negroni.*30.ml Gin"))
-    photograph(host, "opening-5-ticket")
+    check_layout(host, "opening-5-ticket")
     ticket.get_by_role("button", name="Done").tap()
     expect(ticket).to_have_count(0)
     expect(guest.page.get_by_role("heading", name="Your order is ready")).to_be_visible()
-    photograph(guest, "opening-5-ready")
+    check_layout(guest, "opening-5-ready")
 
 
 def order_round(guest: Person, drink: str, count: int, *, name: str | None = None) -> None:
@@ -165,7 +166,7 @@ def expect_gin_drinks(guest: Person, *, are_available: bool) -> None:
 
 
 def restock(owner: Person) -> None:
-    """Turns prices on, and adds priced drinks by the best purchase, a brand and a barcode."""
+    """Turns prices on, adds bottles by suggestion, brand and barcode, and adds priced drinks."""
     page = owner.page
     page.get_by_role("button", name="More", exact=True).tap()
     page.get_by_role("dialog").get_by_role("link", name="Settings").tap()
@@ -178,7 +179,7 @@ def restock(owner: Person) -> None:
     page.get_by_role("radio", name="One away").tap()
     best = page.get_by_test_id("purchase").first
     expect(best).to_contain_text("Dry vermouth · 5 more drinks")
-    photograph(owner, "opening-8-purchases")
+    check_layout(owner, "opening-8-purchases")
     best.get_by_role("button").tap()
     page.get_by_role("radio", name="Add").tap()
     page.get_by_role("checkbox", name="Lime", exact=True).tap()
@@ -191,20 +192,20 @@ def restock(owner: Person) -> None:
     page.get_by_role("dialog").get_by_role("button", name="Blanco tequila").tap()
     page.get_by_text("Check allergens").tap()
     page.get_by_role("checkbox", name="Coffee liqueur No allergens").tap()
-    photograph(owner, "opening-9-allergens")
+    check_layout(owner, "opening-9-allergens")
     page.get_by_role("radio", name="Can make").tap()
     page.get_by_label("Custom price for Margarita").fill("nine")
     page.get_by_label("Price per drink").fill("8")
     add = page.get_by_role("button", name=re.compile("drinks to menu"))
     add.tap()
     expect(page.get_by_text("The price “nine”")).to_be_visible()
-    assert "422" in owner.complaints.pop(), "the browser logs the refusal"
+    assert "422" in owner.console_errors.pop(), "the browser logs the refusal"
     page.get_by_label("Custom price for Margarita").fill("9.50")
-    photograph(owner, "opening-10-makeable")
+    check_layout(owner, "opening-10-makeable")
     page.set_viewport_size(TABLET)
     for tab in ("In stock", "Add", "One away", "Can make"):
         page.get_by_role("radio", name=tab).tap()
-        photograph(owner, f"opening-11-tablet-{tab.split()[0].lower()}")
+        check_layout(owner, f"opening-11-tablet-{tab.split()[0].lower()}")
     add.tap()
     expect(page.get_by_label("Price of Margarita", exact=True)).to_have_value("9.50")
     expect(page.get_by_label("Price of Black Russian", exact=True)).to_have_value("8.00")
@@ -248,33 +249,33 @@ def grow_menu(url: str) -> None:
         client.expect(200, "POST", f"{bar}/classics", json={"drinks": drinks})
 
 
-def plan_party(host: Person, thumb: KeystrokeModel) -> None:
+def plan_party(host: Person, keystrokes: KeystrokeModel) -> None:
     """Goes from the full menu to the party's shopping list, menu and card."""
     page = host.page
-    thumb.tap(page.get_by_role("link", name="Menu", exact=True))
+    keystrokes.tap(page.get_by_role("link", name="Menu", exact=True))
     expect(page.get_by_test_id("bar-drink")).to_have_count(FULL_MENU_DRINKS)
     host.screenshot("party-0-drinks")
-    thumb.tap(page.get_by_role("button", name="Plan a party"))
+    keystrokes.tap(page.get_by_role("button", name="Plan a party"))
     for drink in PARTY_DRINKS:
         row = page.get_by_test_id("bar-drink").filter(has=page.get_by_text(drink, exact=True))
-        thumb.tap(row.get_by_role("checkbox"))
+        keystrokes.tap(row.get_by_role("checkbox"))
     selected = page.get_by_role("group", name="Selected drinks")
-    thumb.tap(selected.get_by_role("button", name="Plan a party"))
-    thumb.type(page.get_by_label("Number of guests"), "24")
+    keystrokes.tap(selected.get_by_role("button", name="Plan a party"))
+    keystrokes.type(page.get_by_label("Number of guests"), "24")
     expect(page.get_by_test_id("party-size")).to_contain_text("72 drinks")
-    photograph(host, "party-1-list")
-    thumb.tap(page.get_by_role("button", name="Share list"))
+    check_layout(host, "party-1-list")
+    keystrokes.tap(page.get_by_role("button", name="Share list"))
     expect(page.get_by_label("Still to buy")).to_have_value(re.compile(r"- Lime: \d+.pieces"))
-    thumb.tap(page.get_by_role("button", name="Copy list"))
+    keystrokes.tap(page.get_by_role("button", name="Copy list"))
     expect(page.get_by_text("List copied.")).to_be_visible()
-    thumb.tap(page.get_by_role("dialog").get_by_role("button", name="Close"))
-    thumb.tap(page.get_by_role("button", name="Start party menu"))
-    thumb.tap(page.get_by_role("button", name="Menu card"))
+    keystrokes.tap(page.get_by_role("dialog").get_by_role("button", name="Close"))
+    keystrokes.tap(page.get_by_role("button", name="Start party menu"))
+    keystrokes.tap(page.get_by_role("button", name="Menu card"))
     card = page.get_by_role("dialog").get_by_test_id("menu-card")
     expect(card.get_by_role("listitem")).to_have_count(len(PARTY_DRINKS))
     expect(card.get_by_role("img", name="QR code for")).to_have_js_property("complete", value=True)
     host.screenshot("party-2-card")
-    thumb.tap(page.get_by_role("button", name="Print"))
+    keystrokes.tap(page.get_by_role("button", name="Print"))
 
 
 def shop_and_pour(host: Person) -> None:
@@ -288,14 +289,14 @@ def shop_and_pour(host: Person) -> None:
         expect(limes).to_be_checked(checked=is_bought)
 
     page.get_by_role("link", name=re.compile("^Orders")).tap()
-    thumb = KeystrokeModel(page)
-    thumb.tap(page.get_by_role("button", name="Pour a drink"))
+    keystrokes = KeystrokeModel(page)
+    keystrokes.tap(page.get_by_role("button", name="Pour a drink"))
     daiquiri = page.get_by_role("dialog").get_by_role("button", name="Daiquiri")
     expect(daiquiri).to_be_visible()
     host.screenshot("party-3-pour")
-    thumb.tap(daiquiri)
+    keystrokes.tap(daiquiri)
     expect(page.get_by_text("Poured: Daiquiri")).to_be_visible()
-    assert thumb.taps <= POUR_TAPS_MAX
+    assert keystrokes.taps <= POUR_TAPS_MAX
     host.screenshot("party-4-poured")
     page.get_by_role("button", name="Pour a drink").tap()
     page.get_by_role("button", name="Undo last pour: Daiquiri").tap()
@@ -305,13 +306,13 @@ def shop_and_pour(host: Person) -> None:
 def throw_party(host: Person, guest: Person, url: str, artifacts_dir: Path) -> None:
     slug = "a-ming-de-jiu-ba"
     grow_menu(url)
-    page, thumb = host.page, KeystrokeModel(host.page)
+    page, keystrokes = host.page, KeystrokeModel(host.page)
     page.add_init_script(WITHOUT_HTTPS)
     page.set_viewport_size(ViewportSize(width=PHONE[0], height=PHONE[1]))
     page.goto(f"/work/{slug}")
-    plan_party(host, thumb)
-    print(f"{thumb.taps} taps to the party")
-    assert thumb.taps <= PARTY_TAPS_MAX
+    plan_party(host, keystrokes)
+    print(f"{keystrokes.taps} taps to the party")
+    assert keystrokes.taps <= PARTY_TAPS_MAX
     for paper in ("A4", "Letter"):
         pdf = page.pdf(format=paper, path=artifacts_dir / f"menu-card-{paper}.pdf")
         assert len(re.findall(rb"/Type\s*/Page\b", pdf)) == 1
@@ -322,7 +323,7 @@ def throw_party(host: Person, guest: Person, url: str, artifacts_dir: Path) -> N
     page.set_viewport_size(TABLET)
     page.goto(f"/work/{slug}/shopping")
     expect(page.get_by_test_id("party-size")).to_be_visible()
-    photograph(host, "party-5-tablet")
+    check_layout(host, "party-5-tablet")
     choose_action(page, "Change drinks")
     expect(page.get_by_role("group", name="Selected drinks")).to_contain_text("8 selected")
     host.screenshot("party-6-tablet-drinks")
@@ -356,35 +357,35 @@ def test_a_host_opens_a_bar_and_runs_out_of_gin_while_the_leader_fails(
         assert hosts.seconds + guests.seconds < MINUTES_MAX * 60
         serve_first(host, noor)
 
-        # Of 700 ml of gin, a Negroni takes 30 and a Gin and Tonic 50.
+        # The bottle holds 700 ml of gin. A Negroni takes 30 ml, and a Gin and Tonic 50 ml.
         order_round(noor, "Gin and Tonic", 4)
         order_round(noor, "Negroni", 5)
-        assert host.complaints + noor.complaints == []
+        assert host.console_errors + noor.console_errors == []
         cluster.kill(cluster.wait_leader().name)
         sam.page.goto(link)
         order_round(sam, "Negroni", 6, name="Sam")
         strip = low_stock_strip(host.page)
         expect(strip).to_contain_text("Gin is low")
-        photograph(host, "opening-6-low")
+        check_layout(host, "opening-6-low")
 
         noor.page.get_by_role("link", name="Back to menu").tap()
         expect_gin_drinks(noor, are_available=True)
         loads = noor.loads
         order_round(sam, "Negroni", 4)
         expect_gin_drinks(noor, are_available=False)
-        photograph(noor, "opening-6-sold-out")
+        check_layout(noor, "opening-6-sold-out")
         expect(strip).to_contain_text("Gin has run out")
         correction(host.page, "Gin", "Opened a new bottle").tap()
         expect_gin_drinks(noor, are_available=True)
         assert noor.loads == loads
         expect(host.page.get_by_test_id("board-order")).to_have_count(4)
 
-        host.complaints.clear()  # The browser logs requests that were retried during the failover.
+        host.console_errors.clear()  # The browser logs the retries during the failover.
         host.page.get_by_role("link", name="Menu", exact=True).tap()
         expect(host.page.get_by_test_id("bar-drink")).to_have_count(DRINKS)
         expect_no_prices(host)
-        photograph(host, "opening-7-drinks")
+        check_layout(host, "opening-7-drinks")
         restock(host)
         confirm_seltzer(host, here)
         throw_party(host, noor, here, artifacts_dir)
-        assert host.complaints == []
+        assert host.console_errors == []

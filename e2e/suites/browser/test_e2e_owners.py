@@ -1,4 +1,4 @@
-"""What owners count and look at, in a real Chromium at a real cluster."""
+"""Tests the owner's stocktake, reports and settings in Chromium, against a real cluster."""
 
 from collections.abc import Iterator
 from contextlib import ExitStack
@@ -26,15 +26,15 @@ def bar(cluster: Cluster) -> Bar:
         return open_bar(client, slug="counted-bar")
 
 
-class Arrive(Protocol):
-    """An owner with a phone, signed in at a node."""
+class OpenOwnerPhone(Protocol):
+    """Opens a phone that is signed in as the owner at the given node."""
 
     def __call__(self, node: str) -> Person: ...
 
 
 @pytest.fixture
 def chromium(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Browser]:
-    """With the parameter `camera`, a full browser whose camera sees a bottle of gin."""
+    """Runs Chromium. With the parameter `camera`, its fake camera shows a gin bottle's barcode."""
     flags: tuple[str, ...] = ()
     if has_camera := getattr(request, "param", None) == "camera":
         video = write_barcode_video(tmp_path / "gin.y4m", GIN_BARCODE)
@@ -48,10 +48,12 @@ def chromium(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Browser
 
 
 @pytest.fixture
-def arrive(chromium: Browser, cluster: Cluster, bar: Bar, artifacts_dir: Path) -> Iterator[Arrive]:
+def open_owner_phone(
+    chromium: Browser, cluster: Cluster, bar: Bar, artifacts_dir: Path
+) -> Iterator[OpenOwnerPhone]:
     with ExitStack() as stack:
 
-        def arrive(node: str) -> Person:
+        def open_owner_phone(node: str) -> Person:
             person = Person(
                 chromium,
                 cluster.urls[node],
@@ -64,7 +66,7 @@ def arrive(chromium: Browser, cluster: Cluster, bar: Bar, artifacts_dir: Path) -
             open_session(page, bar.merchant_email)
             return person
 
-        yield arrive
+        yield open_owner_phone
 
 
 def expect_text(page: Page, text: str) -> None:
@@ -72,17 +74,17 @@ def expect_text(page: Page, text: str) -> None:
 
 
 @pytest.mark.parametrize("chromium", ["camera"], indirect=True)
-def test_two_people_count_one_shelf_by_camera_and_no_network_loses_a_bottle(
-    arrive: Arrive, bar: Bar
+def test_stocktake_by_barcode_syncs_an_offline_count_to_a_second_phone(
+    open_owner_phone: OpenOwnerPhone, bar: Bar
 ) -> None:
-    first, second = arrive("node-1"), arrive("node-2")
+    first, second = open_owner_phone("node-1"), open_owner_phone("node-2")
     page, other = first.page, second.page
     page.goto(f"/work/{bar.slug}/stocktake")
     page.get_by_role("button", name="Start counting").click()
     expect_text(page, "Aged rum. 0 of 11 counted.")
     other.goto(f"/work/{bar.slug}/stocktake")
 
-    # The camera sees a bottle that nobody has named yet: one choice, and it is the gin.
+    # The scanned barcode is unknown, so the owner assigns it to the gin.
     page.get_by_role("button", name="Scan barcode").click()
     expect_text(page, f"Barcode {GIN_BARCODE} is new.")
     page.get_by_role("button", name="Gin", exact=True).click()
@@ -101,15 +103,15 @@ def test_two_people_count_one_shelf_by_camera_and_no_network_loses_a_bottle(
     page.context.set_offline(False)
     expect_text(other, "1 of 11 counted.")
 
-    # Known now, on the other phone, too.
+    # The other phone now recognises the barcode too.
     other.get_by_role("button", name="Scan barcode").click()
     expect_text(other, "Gin. 1 of 11 counted.")
     expect(other.get_by_test_id("tenths")).to_have_text("1/10")
-    assert second.complaints == []
+    assert second.console_errors == []
 
 
 def sell(cluster: Cluster, bar: Bar, drink: str, quantity: int) -> None:
-    """Somebody orders, and the bar makes it."""
+    """Places an order as a new guest, and completes it as the merchant."""
     with Client(cluster.urls["node-1"]) as merchant, Client(cluster.urls["node-1"]) as guest:
         merchant.sign_in(email=bar.merchant_email, password=PASSWORD)
         email = "guest@counted-bar.example"
@@ -121,11 +123,11 @@ def sell(cluster: Cluster, bar: Bar, drink: str, quantity: int) -> None:
             order = merchant.transition(order, status).body
 
 
-def test_reports_say_what_is_to_be_seen_and_a_spreadsheet_opens_them(
-    arrive: Arrive, cluster: Cluster, bar: Bar
+def test_reports_summarise_sales_and_export_a_csv_that_excel_can_read(
+    open_owner_phone: OpenOwnerPhone, cluster: Cluster, bar: Bar
 ) -> None:
     sell(cluster, bar, "Negroni", 4)
-    owner = arrive("node-2")
+    owner = open_owner_phone("node-2")
     page = owner.page
     page.goto(f"/work/{bar.slug}/reports")
     expect_text(page, "Busiest hour:")
@@ -143,13 +145,13 @@ def test_reports_say_what_is_to_be_seen_and_a_spreadsheet_opens_them(
     owner.screenshot("reports")
     assert not owner.overflows_sideways()
     assert owner.small_targets() == []
-    assert owner.complaints == []
+    assert owner.console_errors == []
 
 
-def test_the_settings_colour_the_menu_and_say_which_machine_is_away(
-    arrive: Arrive, cluster: Cluster, bar: Bar
+def test_settings_save_colour_and_translations_and_alerts_report_an_offline_server(
+    open_owner_phone: OpenOwnerPhone, cluster: Cluster, bar: Bar
 ) -> None:
-    owner = arrive("node-1")
+    owner = open_owner_phone("node-1")
     page = owner.page
     page.goto(f"/work/{bar.slug}/settings")
     expect_text(page, "All 3 servers are online. Any one can fail without stopping orders.")

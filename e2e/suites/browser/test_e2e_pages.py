@@ -1,6 +1,5 @@
-"""Every page of the site, with an evening's data on it, measured in a real Chromium: no barrier
-that axe-core knows, nothing in the console, no forgotten word, no scrolling sideways, and
-on staff pages no clipped or overlapping text."""
+"""Checks every page in Chromium with sample data: no axe-core violations, console errors,
+missing translations or horizontal scrolling, and no clipped or overlapping text on staff pages."""
 
 from collections.abc import Iterator
 from contextlib import ExitStack
@@ -27,9 +26,9 @@ pytestmark = pytest.mark.part("browser", order=5)
 
 
 MEASURED = ("en", "zh-CN")
-"""Languages in which every rule is tried: the shortest words and the most are among them."""
+"""The languages in which every accessibility rule is checked."""
 READ = ("de", "es", "fr", "en-XB")
-"""Languages of which only the words can break a page: longer ones, or from right to left."""
+"""The languages that get only layout checks, because their text is longer or right-to-left."""
 LARGE_TEXT_PERCENT = 200
 
 
@@ -50,7 +49,7 @@ def walk(
     site_dir: Path,
     artifacts_dir: Path,
 ) -> Iterator[SiteWalker]:
-    """Of one of PEOPLE, on a narrow phone; guests have something in their cart."""
+    """Yields a SiteWalker for one of PEOPLE on a narrow phone. A guest has a drink in the cart."""
     who: str = request.param
     with ExitStack() as stack:
         person = Person(
@@ -68,7 +67,7 @@ def walk(
 
 @pytest.mark.part("pages")
 @pytest.mark.parametrize("walk", PEOPLE, indirect=True)
-def test_every_page_is_for_everybody_in_every_language(walk: SiteWalker) -> None:
+def test_every_page_is_accessible_and_fits_in_every_language(walk: SiteWalker) -> None:
     faults: list[str] = []
     for language in (*MEASURED, *READ):
         walk.set_language(language)
@@ -79,7 +78,7 @@ def test_every_page_is_for_everybody_in_every_language(walk: SiteWalker) -> None
                 walk.use_scheme("light")
                 found += [f"in light, {barrier}" for barrier in walk.axe_violations(COLOURS)]
                 walk.use_scheme("dark")
-            faults += [f"{language} {path}: {fault}" for fault in found + walk.complaints()]
+            faults += [f"{language} {path}: {fault}" for fault in found + walk.console_errors()]
     assert faults == [], "\n".join(faults)
 
 
@@ -126,13 +125,13 @@ def test_the_layout_check_finds_each_kind_of_fault(chromium: Browser) -> None:
 
 @pytest.fixture(params=["none", "active"], ids=["our-colours", "forced-colours"])
 def forced_colors(request: pytest.FixtureRequest) -> Literal["none", "active"]:
-    """Whether the device has colours of its own instead of ours, for whoever sees little."""
+    """Runs the test with and without forced colours, the high-contrast mode for low vision."""
     return request.param
 
 
 @pytest.mark.part("browser-variants", cases=["our-colours-guest"])
 @pytest.mark.parametrize("walk", ["guest"], indirect=True)
-def test_a_drink_is_ordered_by_keyboard_with_the_focus_in_sight(
+def test_guest_orders_by_keyboard_with_a_visible_focus(
     walk: SiteWalker, busy: BusyBar, forced_colors: Literal["none", "active"]
 ) -> None:
     page = walk.page
@@ -148,7 +147,7 @@ def test_a_drink_is_ordered_by_keyboard_with_the_focus_in_sight(
 
 @pytest.mark.part("browser-variants", cases=["forced-colours-owner"])
 @pytest.mark.parametrize("walk", ["owner"], indirect=True)
-def test_a_bottle_is_counted_by_keyboard_with_the_focus_in_sight(
+def test_owner_counts_a_bottle_by_keyboard_with_a_visible_focus(
     walk: SiteWalker, busy: BusyBar, forced_colors: Literal["none", "active"]
 ) -> None:
     page = walk.page

@@ -1,4 +1,4 @@
-"""The register in a real browser, at a new bar that has set up neither tabs nor its till."""
+"""Tests the register in a browser, at a new bar that has set up neither tabs nor its till."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -24,7 +24,8 @@ from bitebyte_e2e.nodes.cluster import Cluster
 pytestmark = [pytest.mark.part("browser", order=12), pytest.mark.shared_cluster]
 
 CONTROLS = "button:not([data-total]), nav a"
-"""The board's all-day counts are one row that scrolls, or they would crowd out the orders."""
+"""The controls that must fit the screen. The board's all-day counts are exempt: their row
+scrolls."""
 OFF_SCREEN = """(controls) => controls.filter((one) => {
   const { left, right } = one.getBoundingClientRect();
   return one.tabIndex >= 0 && (left < 0 || right > innerWidth + 1);
@@ -33,7 +34,7 @@ OFF_SCREEN = """(controls) => controls.filter((one) => {
 
 @pytest.fixture
 def evening(chromium: Browser, cluster: Cluster, artifacts_dir: Path) -> Iterator[TabScenario]:
-    """At a node that does not lead. A Gimlet needs a size."""
+    """Yields a scenario at a follower node, in which a Gimlet requires a size."""
     leader = cluster.wait_leader().name
     url = next(url for name, url in cluster.urls.items() if name != leader)
     with tab_scenario(chromium, url, artifacts_dir) as opened:
@@ -54,12 +55,12 @@ def button(page: Page, name: str) -> Locator:
 
 
 def taps_for(page: Page, number: int, *targets: Locator) -> int:
-    """Taps them, and waits until that order is served."""
-    thumb = KeystrokeModel(page)
+    """Taps the targets, waits until order `number` is served, and returns the number of taps."""
+    keystrokes = KeystrokeModel(page)
     for target in targets:
-        thumb.tap(target)
+        keystrokes.tap(target)
     expect_texts(page.get_by_test_id("last-sale"), f"Order {number} served")
-    return thumb.taps
+    return keystrokes.taps
 
 
 def statuses(evening: TabScenario) -> list[str]:
@@ -68,7 +69,7 @@ def statuses(evening: TabScenario) -> list[str]:
     ]
 
 
-def look(person: Person, name: str) -> None:
+def check_layout(person: Person, name: str) -> None:
     person.screenshot(f"register-{name}")
     assert person.page.locator(CONTROLS).evaluate_all(OFF_SCREEN) == []
 
@@ -79,13 +80,13 @@ def sell_by_keyboard(bartender: Person) -> None:
     keys, lines = page.keyboard, page.get_by_test_id("ticket-line")
     search, cash = page.get_by_label("Search drinks"), button(page, "Cash")
     keys.type("ne\nne")
-    look(bartender, "best-match")
+    check_layout(bartender, "best-match")
     keys.press("Enter")
     lines.get_by_role("button").first.press("Enter")
     button(page, "Decrease drinks to change").press("Enter")
     expect(page.get_by_role("dialog")).to_be_focused()
     fill(page, "Note", "No ice")
-    look(bartender, "one-of-two")
+    check_layout(bartender, "one-of-two")
     button(page, "Done").press("Enter")
     expect(lines).to_contain_text(["€11.50", "€11.50 · No ice"])
     expect(search).to_be_focused()
@@ -118,7 +119,7 @@ def test_a_drink_or_another_round_takes_at_most_three_taps(evening: TabScenario)
     expect(page.get_by_role("main").get_by_role("heading", level=2)).to_have_text(
         ["Long", "Current sale"]
     )
-    assert (bartender.complaints, bartender.small_targets()) == ([], [])
+    assert (bartender.console_errors, bartender.small_targets()) == ([], [])
     sell_by_keyboard(bartender)
     assert evening.receipts()[-1] == ("cash", 2300)
 
@@ -126,7 +127,7 @@ def test_a_drink_or_another_round_takes_at_most_three_taps(evening: TabScenario)
     tile(page, "Mojito").tap()
     expect_texts(page.get_by_role("main"), "Selling needs a connection")
     expect(page.get_by_test_id("ticket-total")).to_be_hidden()
-    look(bartender, "offline")
+    check_layout(bartender, "offline")
     page.context.set_offline(False)
     expect(button(page, "Cash")).to_be_enabled()
 
@@ -138,11 +139,11 @@ def test_a_bartender_takes_over_by_pin_and_closes_the_till(evening: TabScenario)
     phone = evening.phone("owner", evening.work, "light")
     page, sheet = phone.page, phone.page.get_by_role("dialog")
     expect(button(page, "More")).to_be_visible()
-    look(phone, "board")
+    check_layout(phone, "board")
     tap(page, "More", "Settings", "Staff")
     with page.expect_response("**/permissions"):
         page.get_by_text("Can close the till").click()
-    look(phone, "staff")
+    check_layout(phone, "staff")
     tap(page, "Register")
     tile(page, "Negroni").tap()
     page.get_by_role("button", name="Switch staff").tap()
@@ -151,10 +152,10 @@ def test_a_bartender_takes_over_by_pin_and_closes_the_till(evening: TabScenario)
     expect(sheet.get_by_label("PIN for Guest 2")).to_be_focused()
     tap(sheet, *"1111", "Switch")
     expect_texts(sheet, "Wrong PIN. Attempts left: 4.")
-    look(phone, "pin")
+    check_layout(phone, "pin")
     tap(sheet, *"2580", "Switch")
     expect(button(page, "Switch staff: Guest 2")).to_be_visible()
-    look(phone, "ticket")
+    check_layout(phone, "ticket")
     with shown_on(page, Screen(PHONE, text_percent=200)):
         expect(page.get_by_role("region", name="Current sale")).not_to_be_in_viewport()
 
@@ -164,11 +165,11 @@ def test_a_bartender_takes_over_by_pin_and_closes_the_till(evening: TabScenario)
     expect_texts(sheet, "looks like a barcode")
     fill(sheet, "Tip", "20")
     tap(sheet, "Take €31.50 in cash")
-    look(phone, "tip")
+    check_layout(phone, "tip")
     assert evening.receipts() == []
     sheet.get_by_label("Yes, 20 is correct").check()
     taps_for(page, 1, button(page, "Take €31.50 in cash"))
-    look(phone, "sold")
+    check_layout(phone, "sold")
     assert evening.request("GET /receipts")["items"][0]["actor_name"] == "Guest 2"
 
     tap(page, "Tabs", "Till")
@@ -176,7 +177,7 @@ def test_a_bartender_takes_over_by_pin_and_closes_the_till(evening: TabScenario)
     fill(sheet, "Cash counted", "96385074")
     tap(sheet, "Close till")
     expect_texts(sheet, "looks like a barcode")
-    look(phone, "count")
+    check_layout(phone, "count")
     fill(sheet, "Cash counted", "31.50")
     with page.expect_response("**/till/reports") as closed:
         tap(sheet, "Close till")
@@ -198,7 +199,7 @@ def test_a_bar_in_party_mode_has_no_money_pages(evening: TabScenario) -> None:
 
 
 @pytest.mark.part("register-rush")
-def test_a_rush_of_thirty_orders_adds_up(evening: TabScenario) -> None:
+def test_thirty_quick_sales_match_the_receipts_and_the_open_tab_total(evening: TabScenario) -> None:
     owner = evening.device("owner", f"{evening.work}/register", TABLET, "light")
     page, sheet = owner.page, owner.page.get_by_role("dialog")
     page.get_by_role("button", name="Switch staff").tap()
@@ -232,16 +233,16 @@ def test_a_rush_of_thirty_orders_adds_up(evening: TabScenario) -> None:
         else:
             end = button(page, way)
             receipts.append(("card" if way == "Card" else "cash", total_minor))
-        look(owner, f"rush-{number:02}-a")
+        check_layout(owner, f"rush-{number:02}-a")
         end.tap()
         expect_texts(page.get_by_test_id("last-sale"), f"Order {number} ")
-        look(owner, f"rush-{number:02}-b")
+        check_layout(owner, f"rush-{number:02}-b")
     assert evening.receipts() == receipts
     assert evening.request("GET /till")["unpaid_minor"] == on_tab_minor
     tap(page, "Orders")
     expect(page.get_by_test_id("board-order")).to_have_count(3)
-    look(owner, "rush-board")
-    assert owner.complaints == []
+    check_layout(owner, "rush-board")
+    assert owner.console_errors == []
 
 
 def test_a_sale_counts_once_when_the_leader_dies_and_the_page_reloads(
@@ -260,7 +261,7 @@ def test_a_sale_counts_once_when_the_leader_dies_and_the_page_reloads(
     tile(page, "Negroni").tap()
     button(page, "€20.00").dblclick()
     expect_texts(page.get_by_role("main"), "ring it up again")
-    look(bartender, "reconnecting")
+    check_layout(bartender, "reconnecting")
     page.reload()
     page.context.unroute("**/sales")
     expect(page.get_by_test_id("last-sale")).to_contain_text("€8.50")
@@ -282,7 +283,7 @@ def test_an_owner_undoes_the_last_sale_and_an_earlier_one(evening: TabScenario) 
         taps_for(page, number, tile(page, "Negroni"), button(page, "Cash"))
     tap(page, "Undo sale")
     expect_texts(sheet, "cash drawer", "Hand back · Cash €11.50")
-    look(owner, "undo")
+    check_layout(owner, "undo")
     tap(sheet, "Undo sale")
     expect_texts(page.get_by_test_id("last-sale"), "Order 2 undone", "Refunded", "€11.50")
     first = evening.request("GET /receipts")["items"][-1]
@@ -296,4 +297,4 @@ def test_an_owner_undoes_the_last_sale_and_an_earlier_one(evening: TabScenario) 
     expect_texts(sheet, "Original receipt 1")
     assert statuses(evening) == ["cancelled"] * 2
     assert evening.receipts() == [("cash", 1150)] * 2 + [("cash", -1150)] * 2
-    assert owner.complaints == []
+    assert owner.console_errors == []

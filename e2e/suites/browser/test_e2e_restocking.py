@@ -1,4 +1,4 @@
-"""From a batch recipe through the shopping list to a stocktake, on a phone over plain HTTP."""
+"""Tests batch recipes, the shopping list, deliveries and a stocktake on a phone over plain HTTP."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -18,7 +18,7 @@ from bitebyte_e2e.nodes.cluster import Cluster
 pytestmark = pytest.mark.shared_cluster
 
 HOST = "bar.test"
-"""Unlike a loopback address, it is no secure context."""
+"""Unlike a loopback address, this host name is not a secure context."""
 TABLET = (820, 1180)
 SHELF = (
     IngredientPlan("Almond milk", "ml", "100", "0"),
@@ -57,7 +57,7 @@ def person(cluster: Cluster, bar: Bar, artifacts_dir: Path) -> Iterator[Person]:
         person.close()
 
 
-def sees(person: Person, text: str) -> None:
+def expect_text(person: Person, text: str) -> None:
     expect(person.page.get_by_text(text).first).to_be_visible()
 
 
@@ -69,7 +69,7 @@ def check_layout(person: Person, name: str) -> None:
     assert layout_faults(person.page, [Screen(NARROW, 200)]) == []
 
 
-def test_a_syrup_is_shopped_for_received_once_made_and_counted(
+def test_owner_buys_ingredients_makes_a_batch_counts_stock_and_reverses_a_delivery(
     person: Person, owner: Client, bar: Bar
 ) -> None:
     page = person.page
@@ -95,7 +95,7 @@ def test_a_syrup_is_shopped_for_received_once_made_and_counted(
     choose_action(page, "Share list")
     expect(page.get_by_label("Still to buy")).to_have_value("Shopping list\n- Almond milk: 350 ml")
     page.get_by_role("button", name="Copy list").click()
-    sees(person, "List copied.")
+    expect_text(person, "List copied.")
     check_layout(person, "share-list")
     page.reload()
     page.get_by_role("checkbox", name="Almond milk").check()
@@ -116,26 +116,26 @@ def test_a_syrup_is_shopped_for_received_once_made_and_counted(
 
     page.route("**/deliveries", lose_the_response)
     page.get_by_role("button", name="Add to stock").click()
-    sees(person, "This delivery isn’t confirmed yet.")
+    expect_text(person, "This delivery isn’t confirmed yet.")
     page.unroute("**/deliveries")
     page.reload()
     page.get_by_role("button", name="Receive delivery (2)").click()
     page.get_by_role("button", name="Try again").click()
-    sees(person, "Delivery received. Total: €24.00")
+    expect_text(person, "Delivery received. Total: €24.00")
     assert len(list(owner.every(f"/bars/{bar.slug}/deliveries"))) == 1
 
     page.get_by_role("button", name="Open recipe for Orgeat").click()
     page.get_by_label("Number of batches").fill("3")
-    sees(person, "Only 1,100 ml available")
+    expect_text(person, "Only 1,100 ml available")
     check_layout(person, "make-batch")
     page.get_by_label("Number of batches").fill("2")
-    sees(person, "Cost: €5.70")
+    expect_text(person, "Cost: €5.70")
     page.get_by_role("button", name="Make batch").click()
-    sees(person, "Orgeat: 1,000 ml added to stock.")
+    expect_text(person, "Orgeat: 1,000 ml added to stock.")
 
     page.goto(f"/work/{bar.slug}/stocktake")
     page.get_by_role("button", name="Start counting").click()
-    sees(person, "Almond milk. 0 of 3 counted.")
+    expect_text(person, "Almond milk. 0 of 3 counted.")
     page.get_by_role("textbox").fill("100")
     page.get_by_role("button", name="Save and next").click()
     page.get_by_role("button", name="Finish", exact=True).click()
@@ -151,9 +151,9 @@ def test_a_syrup_is_shopped_for_received_once_made_and_counted(
     page.goto(f"/work/{bar.slug}/stock/{brandy}")
     page.get_by_role("button", name="Actions for Received").first.click()
     page.get_by_role("menuitem", name="Reverse delivery").click()
-    sees(person, "Reverse the whole delivery?")
+    expect_text(person, "Reverse the whole delivery?")
     check_layout(person, "reverse-delivery")
     page.get_by_role("button", name="Reverse delivery").click()
-    sees(person, "650 ml on hand now.")
+    expect_text(person, "650 ml on hand now.")
     expect(page.get_by_test_id("movement").first).to_contain_text("Delivery reversed")
     check_layout(person, "stock-history")

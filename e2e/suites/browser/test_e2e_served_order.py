@@ -76,7 +76,7 @@ def serve(guest: Page, board: Page, till: Page, venue: Venue, *, name: str = "")
 
 
 def serve_in_browsers(chromium: Browser, url: str, venue: Venue, pictures: Path) -> Counter[str]:
-    """The requests for a guest's second order, when the staff's pages have long been open."""
+    """Counts the requests for a guest's second order, when the staff's pages are already open."""
     with ExitStack() as stack:
         people = [
             Person(chromium, url, size=size, scheme="dark", screenshots=pictures)
@@ -101,10 +101,10 @@ def serve_in_browsers(chromium: Browser, url: str, venue: Venue, pictures: Path)
         return Counter(name_of(one, venue) for one in sent if "/api/v1" in one.url)
 
 
-def test_the_benchmark_sends_what_the_site_sends(
+def test_benchmark_sends_the_same_requests_as_the_site(
     chromium: Browser, cluster: Cluster, tmp_path: Path
 ) -> None:
-    with ThreadPoolExecutor(1) as pool:  # Playwright has this thread's event loop.
+    with ThreadPoolExecutor(1) as pool:  # Playwright owns this thread's event loop.
         tally, menu = pool.submit(asyncio.run, serve_in_the_benchmark(cluster)).result()
     url = cluster.urls["node-1"]
     (venue,) = open_venues(url, [1], menu, STOCK)

@@ -1,4 +1,4 @@
-"""A host's shelf on a phone: levels, alerts and corrections, without a typed quantity."""
+"""Tests a host's shelf on a phone: levels, alerts and corrections, without typing a quantity."""
 
 from contextlib import closing
 from pathlib import Path
@@ -21,7 +21,7 @@ TOP = "element => element.getBoundingClientRect().top"
 TABLET = ViewportSize(width=820, height=1180)
 
 
-def look(host: Person, name: str) -> None:
+def check_layout(host: Person, name: str) -> None:
     host.screenshot(f"shelf-{name}")
     assert not host.overflows_sideways(), name
     assert host.small_targets() == [], name
@@ -38,12 +38,12 @@ def add_own_bottles(host: Person) -> None:
     page = host.page
     page.get_by_role("button", name="Add a list").tap()
     page.get_by_label("One bottle on each line").fill("2 x Aperol 1 l\nZirbel")
-    look(host, "1-list")
+    check_layout(host, "1-list")
     page.get_by_role("button", name="Continue").tap()
     unknown = page.get_by_role("group", name="Zirbel")
     unknown.get_by_label("Counts as").select_option(label="Another liqueur")
     unknown.get_by_label("ABV (%)").fill("32.94")
-    look(host, "1-list-kinds")
+    check_layout(host, "1-list-kinds")
     page.get_by_role("button", name="Add 2 bottles").tap()
     expect(page.get_by_role("checkbox", name="Aperol")).to_be_checked()
 
@@ -52,19 +52,19 @@ def fill_shelf(host: Person) -> None:
     page = host.page
     page.goto(SHELF)
     page.get_by_role("button", name="Start tracking").wait_for()
-    look(host, "1-offer")
+    check_layout(host, "1-offer")
     page.get_by_role("button", name="Start tracking").tap()
     expect(page.get_by_test_id("level").filter(has_text="Campari")).to_contain_text("1 bottle")
     page.get_by_role("radio", name="Add").tap()
     add_own_bottles(host)
     tick_bottles(page, ("Tonic water", "Lime", "Lemon juice", "Red vermouth", "Gin"))
     page.get_by_role("radio", name="½").tap()
-    look(host, "2-ticks")
+    check_layout(host, "2-ticks")
     add_classics(page)
     page.wait_for_url(lambda url: not url.endswith(SHELF))
 
 
-def test_a_host_is_warned_and_corrects_the_estimate_with_single_taps(
+def test_host_gets_low_stock_warnings_and_corrects_levels_with_single_taps(
     chromium: Browser, cluster: Cluster, artifacts_dir: Path
 ) -> None:
     url, shots = cluster.urls["node-1"], artifacts_dir.parent / "screenshots"
@@ -89,7 +89,7 @@ def test_a_host_is_warned_and_corrects_the_estimate_with_single_taps(
         expect(strip).to_contain_text("Gin is low: about 2 more drinks. Affects Negroni, ")
         expect(strip).to_contain_text("Also: Tonic water")
         assert ticket.evaluate(TOP) == top
-        look(host, "3-board")
+        check_layout(host, "3-board")
         order(client, "Negroni", 4)
         expect(strip).to_contain_text("Gin has run out.")
 
@@ -98,15 +98,15 @@ def test_a_host_is_warned_and_corrects_the_estimate_with_single_taps(
         page.get_by_role("link", name="View alerts").first.tap()
         correction(page, "Tonic water", "It’s empty").tap()
         expect(page.get_by_text("for these open orders: #2.")).to_be_visible()
-        look(host, "4-alerts")
+        check_layout(host, "4-alerts")
         page.goto(SHELF)
         correction(page, "Tonic water", "Opened a new bottle").wait_for()
-        look(host, "5-levels")
+        check_layout(host, "5-levels")
         lemons = page.get_by_test_id("level").filter(has_text="6 lemons")
         lemons.get_by_role("button").tap()
         four = page.get_by_role("dialog").get_by_role("button", name="4", exact=True)
         four.wait_for()
-        look(host, "6-dialog")
+        check_layout(host, "6-dialog")
         four.tap()
         expect(page.get_by_text("4 lemons", exact=True)).to_be_visible()
 
@@ -115,7 +115,7 @@ def test_a_host_is_warned_and_corrects_the_estimate_with_single_taps(
         strip.wait_for()
         short = page.get_by_test_id("shortfall")
         expect(short).to_contain_text(["Not enough: Tonic water"])
-        look(host, "7-board-tablet")
+        check_layout(host, "7-board-tablet")
         correction(page, "Gin", "Opened a new bottle").dblclick()
         expect(strip).to_be_hidden()
         expect(page.get_by_role("region", name="Messages").get_by_role("alert")).to_have_count(1)
@@ -124,4 +124,4 @@ def test_a_host_is_warned_and_corrects_the_estimate_with_single_taps(
         expect(short).to_be_hidden()
         page.goto("/notifications")
         expect(page.get_by_text("Gin was low and has been restocked.")).to_be_visible()
-        assert host.complaints == []
+        assert host.console_errors == []

@@ -1,4 +1,4 @@
-"""Evenings with tabs on phones: as owner, bartender, guest and accountant, and when things fail."""
+"""Tests tabs on phones as owner, bartender, guest and accountant, including failures."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -36,19 +36,19 @@ TABS_ARE_KEPT = """async () => {
 
 @pytest.fixture
 def evening(chromium: Browser, cluster: Cluster, artifacts_dir: Path) -> Iterator[TabScenario]:
-    """At a node that does not lead."""
+    """Yields a scenario at a follower node."""
     leader = cluster.wait_leader().name
     url = next(url for name, url in cluster.urls.items() if name != leader)
     with tab_scenario(chromium, url, artifacts_dir) as opened:
         yield opened
 
 
-def look(person: Person, name: str) -> None:
+def check_layout(person: Person, name: str) -> None:
     person.screenshot(f"tabs-{name}")
     assert not person.overflows_sideways()
 
 
-def test_an_owner_switches_tabs_on_with_the_taxes_of_the_country(evening: TabScenario) -> None:
+def test_owner_enables_tabs_with_a_country_tax_preset(evening: TabScenario) -> None:
     owner = evening.phone("owner", evening.work, "light")
     page = owner.page
     tap(page, "More", "Settings", "Tabs and till")
@@ -67,7 +67,7 @@ def test_an_owner_switches_tabs_on_with_the_taxes_of_the_country(evening: TabSce
     fill(page, "IBAN", "DE89 3704 0044 0532 0130 00")
     tap(page, "Save")
     expect_texts(page.get_by_role("main"), "requires a certified till")
-    look(owner, "settings")
+    check_layout(owner, "settings")
     saved = evening.request("GET /tab-settings")
     rates = [(one["taxes"][0]["rate_ppm"], one["sections"]) for one in saved["tax_classes"]]
     assert rates == [(190_000, []), (70_000, ["Long"])]
@@ -78,7 +78,7 @@ def test_an_owner_switches_tabs_on_with_the_taxes_of_the_country(evening: TabSce
     assert evening.request("GET /tab-settings")["tax_classes"] == saved["tax_classes"]
 
 
-def test_a_bartender_merges_treats_splits_and_settles(evening: TabScenario) -> None:
+def test_bartender_merges_comps_splits_and_settles_tabs(evening: TabScenario) -> None:
     evening.enable_tabs()
     evening.order("guest-0", Negroni=3, Gimlet=1)
     evening.order("guest-1", Daiquiri=2)
@@ -91,28 +91,28 @@ def test_a_bartender_merges_treats_splits_and_settles(evening: TabScenario) -> N
     expect_texts(sheet, "No tabs found")
     fill(sheet, "Name, table or number", "guest 0")
     sheet.get_by_role("radio", name="Guest 0 · Tab 1").check()
-    look(bartender, "move")
+    check_layout(bartender, "move")
     tap(page, "Merge tabs")
     expect_texts(bill, "Amount due €65.50")
     choose_action(page, "Comp or void")
     tap(page, "Increase Negroni", "Birthday")
-    look(bartender, "treat")
+    check_layout(bartender, "treat")
     tap(page, "Apply adjustment")
     expect_texts(bill, "Comp: 1 × Negroni Guest 2 · Birthday -€11.50", "Amount due €54.00")
-    look(bartender, "tab")
+    check_layout(bartender, "tab")
     choose_action(page, "Split")
     tap(sheet, "By person", "Split")
     tap(page, "Settle €33.00", "By drink", "Increase Negroni", "€20.00")
-    look(bartender, "cash")
+    check_layout(bartender, "cash")
     tap(page, "€15.00", "Keep as tip", "Take €15.00 in cash", "Done")
     choose_action(page, "Split")
     tap(sheet, "Increase shares", "Split")
     expect_texts(bill, "Amount due €7.17")
     expect_texts(page.get_by_role("heading", level=1), "· 1/3 ·")
-    look(bartender, "split")
+    check_layout(bartender, "split")
     tap(page, "Settle €7.17", "Card", "10%", "Record €7.89 card payment", "Done")
     expect(page.get_by_test_id("tab")).to_have_count(3)
-    look(bartender, "list")
+    check_layout(bartender, "list")
     open_tab(page, 3)
     choose_action(page, "Split")
     tap(sheet, "By drink", "Increase Daiquiri", "Split")
@@ -121,10 +121,10 @@ def test_a_bartender_merges_treats_splits_and_settles(evening: TabScenario) -> N
     expect_texts(sheet, "Receipt 3")
     expect(sheet.get_by_role("button", name="Refund or void")).to_have_count(0)
     assert evening.receipts() == [("cash", 1500), ("card", 789), ("transfer", 1050)]
-    assert bartender.complaints == []
+    assert bartender.console_errors == []
 
 
-def test_the_cart_says_what_is_added_and_whose_tab_it_goes_on(evening: TabScenario) -> None:
+def test_cart_shows_added_tax_the_deposit_and_the_target_tab(evening: TabScenario) -> None:
     evening.enable_tabs(prices_include_tax=False)
     evening.request("POST /tabs", {"name": "Red hat", "takes_my_orders": True}, by=BARTENDER)
     page = evening.phone(BARTENDER, f"/bars/{evening.bar.slug}").page
@@ -133,7 +133,7 @@ def test_the_cart_says_what_is_added_and_whose_tab_it_goes_on(evening: TabScenar
     expect_texts(page.get_by_role("main"), "Tax is added", "Mug €2.00", "Red hat")
 
 
-def test_somebody_at_the_counter_pays_added_tax_and_brings_the_mug_back(
+def test_walk_in_tab_adds_tax_and_refunds_a_returned_deposit(
     evening: TabScenario,
 ) -> None:
     taxes = [{"name": "GST", "rate_ppm": 50_000}, {"name": "QST", "rate_ppm": 99_750}]
@@ -149,7 +149,7 @@ def test_somebody_at_the_counter_pays_added_tax_and_brings_the_mug_back(
     for drink in ("Americano", "Gimlet"):
         page.get_by_test_id("tile").filter(has_text=drink).click()
     expect_texts(page.get_by_role("region", name="Current sale"), "Red hat", "Total €23.28")
-    look(bartender, "register")
+    check_layout(bartender, "register")
     tap(page, "Add to tab", "View tab")
     choose_action(page, "Comp or void")
     tap(page, "Void", "Increase Gimlet")
@@ -158,26 +158,28 @@ def test_somebody_at_the_counter_pays_added_tax_and_brings_the_mug_back(
     expect_texts(page.get_by_test_id("bill"), "-€10.00", "Deposit: 1 × Mug €2.00", "Tax €1.28")
     tap(page, "Settle €11.78", "Take €11.80 in cash", "Receipt")
     expect_texts(sheet, "Cash rounding €0.02", "QST 9.975% on €8.50 net €0.85")
-    look(bartender, "receipt")
+    check_layout(bartender, "receipt")
     mail = sheet.get_by_role("link", name="Send by email").get_attribute("href")
     assert "1 × Americano · AB: €8.50\r\n" in unquote(mail or "")
     page.emulate_media(media="print")
     expect(page.get_by_test_id("paper")).to_be_visible()
     expect(sheet).to_be_hidden()
-    look(bartender, "printed")
+    check_layout(bartender, "printed")
     page.emulate_media(media="screen")
     tap(page, "Close")
     choose_action(page, "Deposit or item")
     tap(page, "Add to tab", "Settle -€2.00", "Pay back €2.00")
     tap(page, "Receipt", "Close", "Add a tip")
     fill(sheet, "Tip", "1")
-    page.keyboard.press("Enter")  # puts the keyboard away, and books nothing
+    page.keyboard.press("Enter")  # Enter hides the keyboard and must not record a payment.
     tap(page, "Take €1.00 in cash")
     expect_texts(sheet, "Payment recorded.")
     assert evening.receipts() == [("cash", 1180), ("cash", -200), ("cash", 100)]
 
 
-def test_an_owner_refunds_closes_without_a_difference_and_exports(evening: TabScenario) -> None:
+def test_owner_refunds_payments_closes_a_balanced_till_and_exports_the_accounts(
+    evening: TabScenario,
+) -> None:
     evening.enable_tabs()
     evening.order("guest-0", Negroni=2, Gimlet=1)
     owner = evening.phone("owner", f"{evening.work}/till", "light")
@@ -194,7 +196,7 @@ def test_an_owner_refunds_closes_without_a_difference_and_exports(evening: TabSc
     tap(page, "Settle €33.00", "Card", "Record €33.00 card payment", "Receipt", "Refund or void")
     fill(sheet, "Reason", "It was cash")
     sheet.get_by_label("Recorded by mistake").check()
-    look(owner, "refund")
+    check_layout(owner, "refund")
     tap(page, "Issue refund")
     expect_texts(sheet, "Refund 2", "Original receipt 1")
     expect_texts(page.get_by_test_id("bill"), "Amount due €33.00")
@@ -204,7 +206,7 @@ def test_an_owner_refunds_closes_without_a_difference_and_exports(evening: TabSc
     expect_texts(sheet, "Refund 4")
     tap(page, "Close", "All tabs", "Till")
     expect_texts(page.get_by_test_id("till"), "Expected in drawer €163.90")
-    look(owner, "till")
+    check_layout(owner, "till")
     tap(page, "Count and close")
     fill(sheet, "Cash counted", "160")
     expect_texts(sheet, "€3.90 short")
@@ -214,7 +216,7 @@ def test_an_owner_refunds_closes_without_a_difference_and_exports(evening: TabSc
     expect_texts(
         sheet, "Daily report 1", "Receipts 1 to 4", "Difference €0.00", "Cash removed €13.90"
     )
-    look(owner, "report")
+    check_layout(owner, "report")
     tap(page, "Close")
     page.get_by_role("radio", name="Daily reports").check()
     tap(page, "Accounting export")
@@ -226,16 +228,18 @@ def test_an_owner_refunds_closes_without_a_difference_and_exports(evening: TabSc
         with page.expect_download() as download:
             tap(page, "Download")
         assert said in download.value.path().read_bytes()
-    look(owner, "export")
+    check_layout(owner, "export")
     tap(page, "Close")
     page.get_by_role("radio", name="Receipts").check()
     expect_texts(page.get_by_role("main"), "Refund 4 · Cash", "Receipt 1 · Card")
     page.set_viewport_size({"width": 1280, "height": 800})
-    look(owner, "receipts-wide")
-    assert owner.complaints == []
+    check_layout(owner, "receipts-wide")
+    assert owner.console_errors == []
 
 
-def test_guests_pay_by_the_code_of_the_bartender_and_on_their_own(evening: TabScenario) -> None:
+def test_guests_pay_online_by_the_bartenders_qr_code_and_from_their_own_tab(
+    evening: TabScenario,
+) -> None:
     evening.enable_tabs()
     evening.order("guest-0", Gimlet=2)
     with (
@@ -254,12 +258,12 @@ def test_guests_pay_by_the_code_of_the_bartender_and_on_their_own(evening: TabSc
 
         page = guest.page
         expect_texts(page.get_by_test_id("bill"), "Amount due €10.00")
-        look(guest, "guest")
+        check_layout(guest, "guest")
         tap(page, "Pay by bank transfer", "10%")
         expect_texts(page.get_by_role("dialog"), "DE89", "€11.00")
         expect(page.get_by_alt_text("Payment QR code")).not_to_have_js_property("naturalWidth", 0)
-        look(guest, "transfer")
-        checkout = "https://checkout.invalid/**"  # Answered here: nothing leaves the browser.
+        check_layout(guest, "transfer")
+        checkout = "https://checkout.invalid/**"  # The test intercepts these requests.
         page.context.route(
             checkout, lambda route: route.fulfill(body="Pay", content_type="text/html")
         )
@@ -271,7 +275,7 @@ def test_guests_pay_by_the_code_of_the_bartender_and_on_their_own(evening: TabSc
     assert evening.receipts() == [("link", 1000), ("link", 1100)]
 
 
-def test_offline_payments_outlive_a_reload_and_a_refused_one_stays_in_sight(
+def test_offline_payments_survive_a_reload_and_a_refused_one_stays_visible(
     evening: TabScenario,
 ) -> None:
     evening.enable_tabs()
@@ -281,7 +285,7 @@ def test_offline_payments_outlive_a_reload_and_a_refused_one_stays_in_sight(
     page = bartender.page
     outbox = page.get_by_test_id("outbox")
     wait_until(lambda: page.evaluate(TABS_ARE_KEPT), what="the tabs in the browser")
-    look(bartender, "board")
+    check_layout(bartender, "board")
     page.context.set_offline(True)
     tap(page, "Tabs")
     open_tab(page, 2)
@@ -291,7 +295,7 @@ def test_offline_payments_outlive_a_reload_and_a_refused_one_stays_in_sight(
     page.reload()
     tap(page, "Settle €17.25", "Card", "Record €17.25 card payment", "Done")
     expect_texts(outbox, "offline payment of €33.00")
-    look(bartender, "offline")
+    check_layout(bartender, "offline")
 
     evening.order("guest-0", Daiquiri=1)
     second = evening.request("GET /tabs?status=open")["items"][0]
@@ -303,13 +307,13 @@ def test_offline_payments_outlive_a_reload_and_a_refused_one_stays_in_sight(
     expect_texts(outbox, "€10.00 was not recorded", "Guest 1 · Tab 2 · Cash")
     open_tab(page, 1)
     expect_texts(page.get_by_test_id("bill"), "2 × Negroni Paid", "Amount due €10.50")
-    look(bartender, "refused")
+    check_layout(bartender, "refused")
     tap(page, "Mark resolved", "Yes, dismiss")
     expect(outbox).to_have_count(0)
     assert evening.receipts() == [("card", 1000), ("cash", 575), ("card", 1725)]
 
 
-def test_a_payment_whose_answer_dies_with_the_leader_counts_once(
+def test_payment_is_recorded_once_when_the_leader_dies_before_responding(
     evening: TabScenario, cluster: Cluster
 ) -> None:
     evening.enable_tabs()
@@ -317,12 +321,12 @@ def test_a_payment_whose_answer_dies_with_the_leader_counts_once(
     page = evening.phone(BARTENDER, f"{evening.work}/tabs").page
     leader, lost = cluster.wait_leader().name, list[bool]()
 
-    def lose_answer(route: Route) -> None:
+    def lose_response(route: Route) -> None:
         lost.append(route.fetch().ok)
         cluster.kill(leader)
         route.abort()
 
-    page.context.route("**/payments", lose_answer, times=1)
+    page.context.route("**/payments", lose_response, times=1)
     open_tab(page, 1)
     tap(page, "Settle €20.00", "Custom amount", "1/2")
     page.get_by_role("button", name="Take €10.00 in cash").dblclick()

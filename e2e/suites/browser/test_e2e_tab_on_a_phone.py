@@ -1,4 +1,4 @@
-"""The shortest evening with a tab, in a real browser. Longer ones are in test_e2e_tab_evenings."""
+"""A short browser test of one tab. The longer scenarios are in test_e2e_tab_evenings."""
 
 from pathlib import Path
 
@@ -11,7 +11,7 @@ from bitebyte_e2e.nodes.cluster import Cluster
 pytestmark = pytest.mark.shared_cluster
 
 
-def test_cash_taken_offline_is_booked_once_and_the_guest_gets_the_receipt(
+def test_cash_taken_offline_is_recorded_once_and_the_guest_gets_the_receipt(
     chromium: Browser, cluster: Cluster, artifacts_dir: Path
 ) -> None:
     with tab_scenario(chromium, cluster.urls["node-1"], artifacts_dir) as evening:

@@ -1,4 +1,4 @@
-"""An owner prints the table codes, a guest uses one twice, and a dismissal replaces them."""
+"""An owner prints table QR codes, a guest uses one twice, and removing staff replaces the codes."""
 
 import re
 from collections.abc import Iterator
@@ -23,7 +23,7 @@ SLUG = "cards"
 
 @pytest.fixture
 def people(chromium: Browser, cluster: Cluster, artifacts_dir: Path) -> Iterator[list[Person]]:
-    """The owner, signed in, at a bar with a second owner; and a guest."""
+    """Yields a signed-in owner and an anonymous guest, at a bar that has a second owner."""
     url, pictures = cluster.urls["node-1"], artifacts_dir.parent / "screenshots"
     with Client(url) as owner, Client(url) as partner:
         bar = open_bar(owner, slug=SLUG)
@@ -97,7 +97,7 @@ def test_printed_codes_work_until_the_owner_replaces_them(
     owner.screenshot("staff-removal")
     page.get_by_role("button", name="Remove from staff").click()
     expect(page.get_by_test_id("colleague")).to_have_count(1)
-    assert owner.complaints + guest.complaints == []
+    assert owner.console_errors + guest.console_errors == []
 
     phone.get_by_role("link", name="Profile").click()
     phone.get_by_role("button", name="Sign out").click()
@@ -109,7 +109,8 @@ def test_printed_codes_work_until_the_owner_replaces_them(
 
 
 def open_from_home_screen(phone: Page) -> None:
-    """An iPhone gives a home-screen app the cookies, but no local storage."""
+    """Simulates an iPhone home-screen app, which gets the browser's cookies but no local
+    storage."""
     phone.evaluate("localStorage.clear()")
     phone.goto("/")
     phone.wait_for_url(f"**/bars/{SLUG}")
@@ -136,7 +137,8 @@ def finish_order_while_at_menu(owner: Page, guest: Person) -> None:
 
 
 def order_again(page: Page, link: str) -> None:
-    """Orders through the link without giving a name. Both buttons are on the screen at once."""
+    """Orders through the link without entering a name, and checks that both buttons need no
+    scrolling."""
     page.goto(link)
     page.get_by_role("button", name=re.compile("^Negroni")).click()
     add = page.get_by_role("button", name="Add to order")

@@ -1,1 +1,1 @@
-"""Runs the test tiers that `e2e/tiers.toml` declares: docs/internals/testing.md."""
+"""Runs the test tiers that `e2e/tiers.toml` declares. See docs/internals/testing.md."""

@@ -42,7 +42,7 @@ def _test_commands(part: Part) -> list[list[str]]:
     if part.command:
         return [["bash", "-euo", "pipefail", "-c", part.command]]
     pytest = [sys.executable, "-m", "pytest", "-p", "bitebyte_tiers.plugin", f"--part={part.name}"]
-    # Without the header, xdist does not print "bringing up nodes...", which reads like ours.
+    # This also hides xdist's "bringing up nodes...", which could be mistaken for BiteByte nodes.
     pytest += ["--quiet", "--no-header", "--tb=short", f"--junitxml={_report(part)}"]
     if part.workers:
         pytest += [f"--numprocesses={part.workers}", f"--dist={part.dist}"]
@@ -51,7 +51,8 @@ def _test_commands(part: Part) -> list[list[str]]:
 
 
 def _rerun_commands(part: Part) -> list[str]:
-    """A command for each failed test, or for the whole part if its report names none."""
+    """Returns a command for each failed test, or one for the whole part if its report names
+    none."""
     variables = "".join(f"{name}={shlex.quote(value)} " for name, value in part.environment.items())
     runner = part.rerun or f"{variables}.venv/bin/pytest {{}}"
     commands = [runner.format(shlex.quote(test)) for test in failed_tests(_report(part))]
@@ -70,7 +71,7 @@ def _environment(part: Part) -> dict[str, str]:
 
 
 def _digests(root: Path) -> set[tuple[str, bytes]]:
-    """Of the tracked files only: an untracked one may be the log of this very run."""
+    """Hashes the tracked files. Untracked files are skipped, since one may be this run's log."""
     if not (root / ".git").exists() or not shutil.which("git"):
         return set()
     listed = subprocess.check_output(
@@ -150,7 +151,7 @@ def _run(parts: list[Part], root: Path) -> int:
     for part in parts:
         if lines := cost_lines(_report(part)):
             print(part.name, *lines, sep="\n    ")
-    # Last, because a CI service may keep only the end of the log.
+    # The summary comes last, because a CI service may keep only the end of the log.
     print("\n== summary: duration, and share of the run")
     for part, passed, duration_s in results:
         name = f"{part.name} (beside {part.beside})" if part.beside in names else part.name
@@ -167,7 +168,7 @@ def _run(parts: list[Part], root: Path) -> int:
 
 
 def main() -> int:
-    """The exit code: 1 if a part failed, 2 if nothing could run."""
+    """Returns the exit code: 1 if a part failed, or 2 if nothing could run."""
     parser = argparse.ArgumentParser(prog="python -m bitebyte_tiers", description=__doc__)
     parser.add_argument("tier", choices=get_args(Tier))
     parser.add_argument("parts", nargs="*", help="default: all parts of the tier")
@@ -175,7 +176,7 @@ def main() -> int:
     options, root = parser.parse_args(), Path.cwd()
     try:
         tiers = load(root)
-        tiers.test_files()  # Fails before any part runs if a test is in none.
+        tiers.test_files()  # Fails early if a test file belongs to no part.
         parts = tiers.select(options.tier, options.parts)
     except TierError as error:
         print(error, file=sys.stderr)

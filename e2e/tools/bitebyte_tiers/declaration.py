@@ -18,11 +18,11 @@ Tier = Literal["quick", "integration", "full"]
 
 
 class TierError(Exception):
-    """The declaration, or a request for parts of it, is invalid."""
+    """`e2e/tiers.toml` is invalid, or a requested part does not exist."""
 
 
 class Part(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """One run of pytest, one shell command or one build. The declaration describes the fields."""
+    """One pytest run, shell command or build. `e2e/tiers.toml` documents the fields."""
 
     name: str
     tier: Tier
@@ -72,7 +72,7 @@ class Tiers:
                 )
 
     def folder_of(self, file: Path) -> str:
-        """The nearest declared folder above a relative path, or an empty string."""
+        """Returns the nearest declared folder above a relative path, or an empty string."""
         folders = (parent.as_posix() for parent in file.parents)
         return next((folder for folder in folders if folder in self.part_by_folder), "")
 
@@ -105,7 +105,7 @@ class Tiers:
         return files
 
     def select(self, tier: Tier, names: Sequence[str] = ()) -> list[Part]:
-        """The named parts of a tier; all of them if none is named."""
+        """Returns the named parts of a tier, or all its parts if `names` is empty."""
         known = [name for name, part in self.parts.items() if part.tier == tier]
         for name in names:
             if name not in known:
@@ -116,7 +116,7 @@ class Tiers:
 
 
 def load(root: Path) -> Tiers:
-    """The declaration of the checkout at `root`."""
+    """Loads `e2e/tiers.toml` from the checkout at `root`."""
     try:
         document = msgspec.toml.decode((root / DECLARATION).read_bytes(), type=_Document)
     except (OSError, msgspec.DecodeError) as error:

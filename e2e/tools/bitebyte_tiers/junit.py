@@ -11,7 +11,7 @@ SLOWEST_FILES_MAX: Final = 5
 
 
 def _cases(report: Path) -> list[tuple[str, ElementTree.Element]]:
-    """Each test case, with the name of its file."""
+    """Returns each test case in the report, with the name of its file."""
     try:
         cases = ElementTree.parse(report).iter("testcase")
     except (OSError, ElementTree.ParseError):
@@ -20,8 +20,8 @@ def _cases(report: Path) -> list[tuple[str, ElementTree.Element]]:
 
 
 def _file_of(case: ElementTree.Element) -> str:
-    """Vitest gives the path. pytest gives the dotted module, followed by any class, and gives it
-    as the name if the file failed to import."""
+    """Returns a test case's file. Vitest reports the path. pytest reports the dotted module and
+    any class, in `name` instead of `classname` if the file failed to import."""
     classname = case.get("classname") or case.get("name", "")
     if "/" in classname:
         return classname
@@ -33,7 +33,7 @@ def _failures_of(case: ElementTree.Element) -> list[ElementTree.Element]:
 
 
 def _selector_of(case: ElementTree.Element) -> str:
-    """The test's pytest node id. For a site test, or a file that failed to import, its file."""
+    """Returns the test's pytest node id, or just its file for a site test or a failed import."""
     file, classname = _file_of(case), case.get("classname", "")
     if not file.endswith(".py") or not classname:
         return file
@@ -42,13 +42,14 @@ def _selector_of(case: ElementTree.Element) -> str:
 
 
 def failed_tests(report: Path) -> list[str]:
-    """Selectors for the first failed tests, as arguments for the program that ran them."""
+    """Returns the first failed tests as arguments for the program that ran them."""
     failed = (_selector_of(case) for _, case in _cases(report) if _failures_of(case))
     return list(dict.fromkeys(failed))[:CAUSES_MAX]
 
 
 def failure_lines(report: Path) -> list[str]:
-    """One line per error message in a JUnit report: a broken fixture fails many tests alike."""
+    """Returns one line per distinct error message, since a broken fixture fails many tests
+    alike."""
     tests_by_message = defaultdict[str, list[str]](list)
     for module, case in _cases(report):
         for failure in _failures_of(case):
@@ -64,8 +65,8 @@ def failure_lines(report: Path) -> list[str]:
 
 
 def cost_lines(report: Path) -> list[str]:
-    """The slowest files, with their fixtures. Times add up over workers, so the share of a file
-    is of the part's test time and not of its duration."""
+    """Lists the slowest files, including their fixtures. Times are summed over workers, so a
+    file's share refers to the part's total test time and not to its wall time."""
     seconds = defaultdict[str, float](float)
     for module, case in _cases(report):
         seconds[module] += float(case.get("time", 0))

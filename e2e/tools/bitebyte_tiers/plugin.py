@@ -31,7 +31,7 @@ class _Selection:
         self._folders = {folder for file in self._files for folder in file.parents}
 
     def pytest_ignore_collect(self, collection_path: Path) -> bool | None:
-        """Files of other parts are not even imported."""
+        """Skips the files of other parts without importing them."""
         return None if collection_path in self._files or collection_path in self._folders else True
 
     @pytest.hookimpl(wrapper=True)
@@ -48,7 +48,7 @@ class _Selection:
         return (yield)
 
     def _position(self, item: pytest.Item) -> tuple[float, float] | None:
-        """The test's sort key, or None if it belongs to another part."""
+        """Returns the test's sort key, or None if it belongs to another part."""
         folder = self._tiers.folder_of(item.path.relative_to(self._root))
         marker = _deciding_marker(item)
         name = marker.args[0] if marker else self._tiers.part_by_folder.get(folder)
@@ -83,12 +83,13 @@ class _Selection:
 
 
 def _case_id(item: pytest.Item) -> str:
-    """The text between the brackets of a parametrized test's name."""
+    """Returns the text between the brackets of a parametrized test's name."""
     return item.name.partition("[")[2].removesuffix("]")
 
 
 def _deciding_marker(item: pytest.Item) -> pytest.Mark | None:
-    """The most specific `part` marker: for the test's case, else its function, else its file."""
+    """Returns the most specific `part` marker: that of the case, else the function, else the
+    file."""
     for node in item.iter_parents():
         markers = [marker for marker in node.own_markers if marker.name == "part"]
         for_case = [one for one in markers if _case_id(item) in one.kwargs.get("cases", ())]
