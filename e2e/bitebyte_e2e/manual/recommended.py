@@ -78,7 +78,7 @@ def in_messages() -> Iterator[Recommended]:
             yield from _quoted(str(file.relative_to(REPOSITORY)), text)
 
 
-def tested_commands() -> frozenset[str]:
+def commands_run_by_tests() -> frozenset[str]:
     """Returns the commands that tests run, from the pages in WALKED, the runbooks, CI and the
     string literals of tests that use `runbook_shell`."""
     pages = [page for pattern in WALKED for page in REPOSITORY.glob(pattern)]

@@ -7,7 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_e2e.manual.recommended import UNTYPED, WALKED, in_messages, in_pages, tested_commands
+from bitebyte_e2e.manual.recommended import (
+    UNTYPED,
+    WALKED,
+    commands_run_by_tests,
+    in_messages,
+    in_pages,
+)
 from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
@@ -125,7 +131,7 @@ def test_an_unknown_kubernetes_part_is_refused_with_the_known_ones() -> None:
 
 def test_nothing_is_recommended_that_no_test_types() -> None:
     assert all((REPOSITORY / test).is_file() for test in WALKED.values())
-    found, known = [*in_pages(), *in_messages()], tested_commands()
+    found, known = [*in_pages(), *in_messages()], commands_run_by_tests()
     assert len(found) > 100
     untyped = {one.text: one.place for one in found if not one.is_typed(known)}
     new = {text: place for text, place in untyped.items() if text not in UNTYPED}
