@@ -1,4 +1,4 @@
-"""Fixtures of the end-to-end suites: where things are, and a cluster that is cleaned up."""
+"""Fixtures for the end-to-end suites: folders, the random seed and running clusters."""
 
 import os
 from collections.abc import Callable, Iterator
@@ -26,13 +26,13 @@ def pytest_configure(config: pytest.Config) -> None:
 
 @pytest.fixture(scope="session")
 def seed() -> int:
-    """Everything random follows from it; printed, so that a failure can be run again."""
+    """The seed for all random choices. Tests print it so that a failure can be reproduced."""
     return int(os.environ.get("BITEBYTE_E2E_SEED") or int.from_bytes(os.urandom(4)))
 
 
 @pytest.fixture(scope="session")
 def artifacts_dir() -> Path:
-    """Where screenshots and reports go; not under version control."""
+    """The folder for screenshots and reports. Git ignores it."""
     folder = REPOSITORY / "build" / "e2e"
     folder.mkdir(parents=True, exist_ok=True)
     return folder
@@ -40,7 +40,7 @@ def artifacts_dir() -> Path:
 
 @pytest.fixture(scope="session")
 def site_dir() -> Path:
-    """The built site. Not building it is an error of the set-up, not a reason to skip."""
+    """The built site. A missing build fails the test instead of skipping it."""
     folder = REPOSITORY / "web" / "dist"
     assert (folder / "index.html").exists(), f"{folder} is not built: run `make setup` first"
     return folder
@@ -59,7 +59,7 @@ def start_cluster(
 
 @pytest.fixture(scope="session")
 def worker_cluster(start_cluster: StartCluster) -> Iterator[Cluster]:
-    """The cluster of all files that are marked `shared_cluster`. Tests use `cluster`."""
+    """The cluster that all files marked `shared_cluster` share. Tests request `cluster` instead."""
     with start_cluster() as running:
         yield running
 

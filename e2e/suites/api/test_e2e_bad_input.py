@@ -1,5 +1,5 @@
-"""Bad input at every endpoint of a real cluster: refused with a clear text, never a 500, and
-nothing is changed by it."""
+"""Every endpoint of a real cluster refuses bad input with a clear error, never a 500, and
+changes no state."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -34,14 +34,14 @@ BAD_KEYS = (b"", b"k" * 129, b"with space", b"tab\there", "Gläser".encode(), b"
 
 @dataclass
 class Evening:
-    """A bar with an order of somebody else's, and who may do what."""
+    """A bar with another customer's order, and one client for each role."""
 
     bar: Bar
     merchant: Client
     customer: Client
     anonymous: Client
     foreign_order: Json
-    """Placed by another customer of the same bar."""
+    """An order that another customer of the same bar placed."""
     import_id: str
 
 
@@ -69,7 +69,7 @@ def evening(cluster: Cluster) -> Iterator[Evening]:
 
 
 def snapshot(evening: Evening) -> dict[str, Any]:
-    """All that a merchant and a customer can see."""
+    """Returns everything that the merchant and the customer can read."""
     bar = evening.bar.id
     found: dict[str, Any] = {
         path: list(evening.merchant.every(f"/bars/{bar}/{path}"))
@@ -84,7 +84,7 @@ def snapshot(evening: Evening) -> dict[str, Any]:
 
 
 def faults_of(answer: ApiResponse, why: str) -> list[str]:
-    """How an answer to bad input falls short; empty if it is a proper refusal."""
+    """Lists what is wrong with a response to bad input. A proper refusal gives an empty list."""
     if not 400 <= answer.status < 500:
         return [f"{why}: {answer.status} {answer.content[:200]!r}"]
     if not answer.headers.get("Content-Type", "").startswith("application/problem+json"):
@@ -97,7 +97,7 @@ def faults_of(answer: ApiResponse, why: str) -> list[str]:
 
 
 def filled(value: Any, evening: Evening) -> Any:
-    """The value with the ids of the running bar."""
+    """Replaces the placeholders in the value with the IDs of the test's bar."""
     if isinstance(value, dict):
         return {name: filled(inner, evening) for name, inner in value.items()}
     if isinstance(value, list):
@@ -189,7 +189,7 @@ def test_a_bad_cluster_index_is_refused(evening: Evening, at: str) -> None:
     assert faults_of(answer, at) == []
 
 
-def test_unknown_paths_and_methods_are_problems_too(evening: Evening) -> None:
+def test_unknown_path_and_wrong_method_return_problem_details(evening: Evening) -> None:
     missing = evening.anonymous.request("GET", "/no/such/thing")
     assert (missing.status, faults_of(missing, "path")) == (404, [])
     wrong = evening.anonymous.request("DELETE", "/bars")
@@ -197,7 +197,9 @@ def test_unknown_paths_and_methods_are_problems_too(evening: Evening) -> None:
     assert "GET" in wrong.headers["Allow"]
 
 
-def test_orders_need_a_good_key_and_their_own_body(evening: Evening) -> None:
+def test_order_with_a_missing_invalid_or_reused_idempotency_key_is_refused(
+    evening: Evening,
+) -> None:
     before = snapshot(evening)
     body = {"lines": [{"product_id": evening.bar.products["Negroni"], "quantity": 1, "note": ""}]}
     path = f"/bars/{evening.bar.id}/orders"
@@ -216,7 +218,7 @@ def test_orders_need_a_good_key_and_their_own_body(evening: Evening) -> None:
     assert (reused.status, reused.code) == (422, "idempotency_key_reused")
 
 
-def test_other_peoples_orders_do_not_exist(evening: Evening) -> None:
+def test_customer_cannot_read_or_cancel_another_customers_order(evening: Evening) -> None:
     order = evening.foreign_order
     assert evening.customer.request("GET", f"/orders/{order['id']}").status == 404
     moved = evening.customer.transition(order, "cancelled", reason="not mine")
@@ -254,7 +256,7 @@ BROKEN_CSV = {
 
 @pytest.mark.parametrize("why", BROKEN_CSV)
 def test_a_broken_menu_file_changes_nothing(evening: Evening, why: str) -> None:
-    """It is refused, or previewed with its errors; and then it cannot be committed."""
+    """The file is either refused, or previewed with errors that prevent its commit."""
     before = snapshot(evening)
     path = f"/bars/{evening.bar.id}/menu-imports"
     answer = evening.merchant.request(
@@ -277,7 +279,9 @@ def test_an_import_with_errors_cannot_be_committed(evening: Evening) -> None:
     assert snapshot(evening) == before
 
 
-def test_all_nodes_agree_afterwards(cluster: Cluster, evening: Evening) -> None:
+def test_all_nodes_have_the_same_state_hash_after_the_bad_input(
+    cluster: Cluster, evening: Evening
+) -> None:
     assert evening.bar.id
     index = cluster.wait_settled()
     hashes = cluster.state_hashes(index)

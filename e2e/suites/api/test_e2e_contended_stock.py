@@ -1,4 +1,4 @@
-"""Ten thousand want one of a hundred servings, through three nodes."""
+"""Ten thousand orders compete for a hundred servings across three nodes."""
 
 import pytest
 
@@ -13,7 +13,7 @@ SERVINGS = 100
 
 
 @pytest.mark.timeout(900)
-def test_a_hundred_of_ten_thousand_get_a_drink(cluster: Cluster) -> None:
+def test_exactly_100_of_10000_orders_for_100_servings_succeed(cluster: Cluster) -> None:
     came = run_contended_orders(
         cluster, slug="rush", attempts=ATTEMPTS, servings=SERVINGS, at_once=48
     )

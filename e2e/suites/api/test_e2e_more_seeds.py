@@ -11,7 +11,7 @@ from bitebyte_e2e.manual.walkthrough import REPOSITORY
 pytestmark = pytest.mark.part("search", order=6)
 
 
-def test_the_command_for_more_seeds_runs_one_of_the_last() -> None:
+def test_documented_fuzzing_command_runs_the_additional_seeds() -> None:
     (command,) = re.findall(
         r"`(BITEBYTE_FUZZ_SEEDS=[^`]+)`",
         (REPOSITORY / "docs/internals/testing.md").read_text("utf-8"),

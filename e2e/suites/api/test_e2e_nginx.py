@@ -1,5 +1,5 @@
-"""A bar behind nginx, which is set up as ingress-nginx does it for the Ingress that the operator
-makes."""
+"""A cluster behind nginx, configured as ingress-nginx would configure it for the operator's
+Ingress."""
 
 import asyncio
 from collections.abc import Iterator
@@ -20,18 +20,18 @@ from bitebyte_operator.resources.ingress import CONTROLLER_ANNOTATIONS
 
 
 @dataclass(frozen=True)
-class Scene:
-    """A bar, and who is there."""
+class ProxiedBar:
+    """A bar behind the proxy, with the session tokens of its owner and a guest."""
 
     url: str
-    """Of the proxy."""
+    """The proxy's URL."""
     bar: Bar
     owner_token: str
     guest_token: str
 
 
 @pytest.fixture(scope="module")
-def scene(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Scene]:
+def scene(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterator[ProxiedBar]:
     folder = tmp_path_factory.mktemp("nginx")
     with (
         nginx(folder, cluster.urls.values(), CONTROLLER_ANNOTATIONS) as url,
@@ -41,10 +41,12 @@ def scene(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterato
         assert client.token is not None
         owner_token = client.token
         (guest_token,) = register_customers(client, slug="nginx", count=1)
-        yield Scene(url, bar, owner_token, guest_token)
+        yield ProxiedBar(url, bar, owner_token, guest_token)
 
 
-def test_no_order_meets_a_connection_that_a_node_has_closed(scene: Scene, cluster: Cluster) -> None:
+def test_nodes_keep_idle_proxy_connections_open_longer_than_the_usual_timeout(
+    scene: ProxiedBar, cluster: Cluster
+) -> None:
     seen = asyncio.run(order_in_rounds(scene.url, scene.bar, scene.guest_token))
     assert set(seen) == {201}, seen
     kept = connections_to(cluster.urls.values())
@@ -53,7 +55,7 @@ def test_no_order_meets_a_connection_that_a_node_has_closed(scene: Scene, cluste
     assert kept <= connections_to(cluster.urls.values()), "it is for nginx to close them"
 
 
-def test_no_order_is_cut_off_while_the_nodes_are_restarted(scene: Scene, cluster: Cluster) -> None:
+def test_no_order_fails_during_a_rolling_restart(scene: ProxiedBar, cluster: Cluster) -> None:
     def restart_all() -> None:
         for name, node in cluster.nodes.items():
             assert node.stop() == 0
@@ -64,12 +66,12 @@ def test_no_order_is_cut_off_while_the_nodes_are_restarted(scene: Scene, cluster
     assert set(seen) == {201}, seen
 
 
-def test_photographs_and_menus_of_any_allowed_size_get_through(scene: Scene) -> None:
+def test_large_photo_and_menu_uploads_pass_through_the_proxy(scene: ProxiedBar) -> None:
     with Client(scene.url, token=scene.owner_token) as owner:
         check_large_uploads(owner, scene.bar)
 
 
-def test_events_arrive_as_they_happen(scene: Scene) -> None:
+def test_proxy_does_not_buffer_the_event_stream(scene: ProxiedBar) -> None:
     path = f"{scene.url}/api/v1/bars/{scene.bar.id}/events"
     with (
         open_events(path, token=scene.owner_token) as events,
@@ -81,10 +83,10 @@ def test_events_arrive_as_they_happen(scene: Scene) -> None:
         wait_event(events, "order.placed")
 
 
-def test_whoever_shares_the_address_locks_nobody_out_at_any_node(
-    scene: Scene, cluster: Cluster
+def test_failed_sign_ins_from_a_shared_address_do_not_lock_out_the_owner(
+    scene: ProxiedBar, cluster: Cluster
 ) -> None:
-    """All nodes see one address, that of the proxy."""
+    """Every node sees the same client address, as it would behind a proxy."""
     email = scene.bar.merchant_email
     right, wrong = ({"email": email, "password": word} for word in (PASSWORD, "a wild guess"))
     with httpx.Client() as owner, httpx.Client() as stranger:

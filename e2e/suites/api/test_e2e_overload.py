@@ -1,4 +1,4 @@
-"""Far more customers at once than may wait at a node, and a disk that cannot keep up."""
+"""Overload tests: more concurrent orders than a node may queue, and a stalled disk."""
 
 import contextlib
 import os
@@ -17,11 +17,11 @@ from bitebyte_e2e.waiting import pause
 pytestmark = pytest.mark.part("load")
 
 
-def test_of_a_crowd_some_are_refused_and_all_who_were_confirmed_are_stored() -> None:
+def test_overload_refuses_some_orders_and_stores_every_confirmed_one() -> None:
     allow_many_connections()
     with filled_cluster() as filled:
         target = Target(cluster_setup.thaw(filled.cluster), filled.load_file)
-        # It fails if the database holds other orders than were confirmed.
+        # This call fails if the stored orders differ from the confirmed ones.
         figures = crowd(filled, target, pause_s=RETRY_AFTER_S, duration_s=4)
         assert 0 < figures["confirmed/s"] < figures["asked/s"]
         hashes = filled.cluster.state_hashes(filled.cluster.wait_settled())
@@ -30,11 +30,11 @@ def test_of_a_crowd_some_are_refused_and_all_who_were_confirmed_are_stored() -> 
 
 def send(pids: list[int], sign: signal.Signals) -> None:
     for pid in pids:
-        with contextlib.suppress(ProcessLookupError):  # a vacuum that has ended
+        with contextlib.suppress(ProcessLookupError):  # An autovacuum worker may have exited.
             os.kill(pid, sign)
 
 
-def test_a_disk_that_hangs_under_all_members_for_a_while_causes_no_election() -> None:
+def test_temporary_disk_stall_on_all_members_causes_no_election() -> None:
     with filled_cluster() as filled, ThreadPoolExecutor(1) as beside:
         cluster = filled.cluster
         cluster_setup.thaw(cluster)
@@ -44,7 +44,7 @@ def test_a_disk_that_hangs_under_all_members_for_a_while_causes_no_election() ->
         databases = [pid for node in cluster.nodes.values() for pid in cpu.descendants(node.pid)]
         try:
             send(databases, signal.SIGSTOP)
-            # It fails if an order does.
+            # The load fails if any order fails.
             ordering = beside.submit(filled.load, leader.name, 1, 4)
             pause(2.5)
         finally:

@@ -1,5 +1,5 @@
-"""Many at once, over all nodes: one key is one order, one bottle is one drink, a sign-out counts
-everywhere, and an event stream goes on at another node."""
+"""Concurrent requests across all nodes: idempotency keys, the last serving, sign-outs and
+resumed event streams."""
 
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -53,7 +53,7 @@ def order_of(bar: Bar, drink: str) -> Json:
 def at_once(
     cluster: Cluster, tokens: list[str], job: Callable[[Client], ApiResponse]
 ) -> list[ApiResponse]:
-    """Lets everybody do the same at the same time, nodes in turn."""
+    """Runs the job concurrently for every token, spreading the clients across the nodes."""
     urls = sorted(cluster.urls.values())
 
     def one(number: int) -> ApiResponse:
@@ -64,8 +64,10 @@ def at_once(
         return list(pool.map(one, range(len(tokens))))
 
 
-def test_one_key_is_one_order_and_no_order_can_be_deleted(cluster: Cluster, place: Place) -> None:
-    """The predecessor ordered twice when a request was repeated, and deleted what had been sold."""
+def test_concurrent_retries_create_one_order_that_cannot_be_deleted(
+    cluster: Cluster, place: Place
+) -> None:
+    """The original BiteByte duplicated retried orders and allowed sold orders to be deleted."""
     token = place.tokens[0]
     body = order_of(place.bar, "Gin neat")
     answers = at_once(
@@ -86,7 +88,7 @@ def test_one_key_is_one_order_and_no_order_can_be_deleted(cluster: Cluster, plac
         assert list(client.every("/me/orders")) == [order]
 
 
-def test_the_last_bottle_is_sold_once(cluster: Cluster, place: Place) -> None:
+def test_last_serving_is_sold_to_only_one_concurrent_order(cluster: Cluster, place: Place) -> None:
     body = order_of(place.bar, "Rarity")
     answers = at_once(
         cluster,
@@ -106,9 +108,9 @@ def test_the_last_bottle_is_sold_once(cluster: Cluster, place: Place) -> None:
         assert len(mine) == 1, "one alert, however many were refused"
 
 
-def test_every_node_computes_the_same_from_a_rush(cluster: Cluster) -> None:
-    """The predecessor's followers applied nothing: there was one database behind all nodes.
-    Here each has its own, and after hundreds of orders for thirty servings all hold the same."""
+def test_all_nodes_have_the_same_state_after_orders_compete_for_stock(cluster: Cluster) -> None:
+    """Each node applies the log to its own database. In the original BiteByte, all nodes shared
+    one database and followers applied nothing."""
     came = run_contended_orders(cluster, slug="rush", attempts=300, servings=30, at_once=12)
     check_contention(came, attempts=300, servings=30)
     hashes = cluster.state_hashes(cluster.wait_settled())
@@ -117,14 +119,14 @@ def test_every_node_computes_the_same_from_a_rush(cluster: Cluster) -> None:
     assert len(set(hashes.values())) == 1, hashes
 
 
-def test_a_sign_out_counts_at_every_node(cluster: Cluster) -> None:
+def test_sign_out_invalidates_the_token_on_every_node(cluster: Cluster) -> None:
     with Client(cluster.urls["node-1"]) as client:
         [token] = register_customers(client, slug="leaving", count=1)
         client.token = token
         for url in cluster.urls.values():
             assert client.request("GET", "/me", base_url=url).status == 200
         client.expect(204, "DELETE", "/session")
-        client.min_index = 0  # a thief of the token carries no index
+        client.min_index = 0  # A client with a stolen token sends no minimum index.
         for name, url in cluster.urls.items():
             wait_until(
                 lambda url=url: client.request("GET", "/me", base_url=url).status == 401,
@@ -132,10 +134,8 @@ def test_a_sign_out_counts_at_every_node(cluster: Cluster) -> None:
             )
 
 
-def test_the_bar_hears_of_orders_and_goes_on_at_another_node(
-    cluster: Cluster, place: Place
-) -> None:
-    """The predecessor told nobody. Here a stream tells each order once, without gap or repeat."""
+def test_order_event_stream_resumes_on_another_node(cluster: Cluster, place: Place) -> None:
+    """The stream delivers each order exactly once. The original BiteByte had no live updates."""
 
     def events_at(
         node: str, last: StreamEvent | None = None
@@ -153,7 +153,7 @@ def test_the_bar_hears_of_orders_and_goes_on_at_another_node(
             first = guest.place_order(place.bar.id, body, key="live").body
             seen = wait_event(events, "order.placed")
             assert seen.data["order_id"] == first["id"]
-            # The last event of a log entry carries its position: what one entry did is told whole.
+            # Only a log entry's last event advances the ID, so a resume never splits an entry.
             while seen.id == hello.id:
                 seen = next(events)
         missed = [guest.place_order(place.bar.id, body, key=f"gap-{n}").body for n in range(3)]

@@ -1,4 +1,4 @@
-"""The API does what its OpenAPI document says, whatever is sent to it: asked by Schemathesis."""
+"""Schemathesis checks that the API's responses match its OpenAPI document for any input."""
 
 import json
 import os
@@ -17,9 +17,9 @@ pytestmark = pytest.mark.part("search", order=7)
 
 SCHEMATHESIS = Path(sys.executable).parent / "schemathesis"
 LEFT_OUT = "/events$|/live$|/sessions?$|/me/deletion$|/me/password$"
-"""Streams, which never end, and what would sign the caller out."""
+"""Excludes streams, which never end, and routes that would sign the caller out."""
 CASES_MAX = 12
-"""A route and kind of data, beside one of each thing that a field forbids."""
+"""The number of cases per route and kind of data, in addition to one per field constraint."""
 DURATION_S_MAX = 60
 CONFIG = """
 headers = { Authorization = "Bearer ${TOKEN}" }
@@ -33,13 +33,13 @@ missing_required_header.expected-statuses = ["4xx"]
 
 
 @pytest.mark.timeout(DURATION_S_MAX + 60)
-def test_nothing_that_is_sent_gets_an_answer_that_is_not_described(
+def test_every_generated_request_gets_a_documented_response(
     cluster: Cluster, tmp_path: Path
 ) -> None:
     document = openapi_document()
     for operations in document["paths"].values():
         for operation in operations.values():
-            # A node waits for an index that does not exist yet, and so would this test.
+            # With this header, the node would block until it reached an index that does not exist.
             operation["parameters"] = [
                 one
                 for one in operation.get("parameters", ())

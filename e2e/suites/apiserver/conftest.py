@@ -40,8 +40,8 @@ KINDS = {
 
 @pytest.fixture(scope="module", autouse=True)
 def small_trust_store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
-    """One unrelated CA instead of the system's: every new client would spend 50 ms loading those,
-    and the crash tests create hundreds of clients."""
+    """Replaces the system's trust store with one unrelated CA. Loading the system's store costs
+    each new client 50 ms, and the crash tests create hundreds of clients."""
     unrelated = CertificateAuthority(tmp_path_factory.mktemp("trust"))
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("SSL_CERT_FILE", str(unrelated.certificate_file))
@@ -50,7 +50,7 @@ def small_trust_store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None
 
 @pytest.fixture(scope="session")
 def programs() -> dict[str, Path]:
-    """etcd, the API server, kubectl and Helm."""
+    """The paths of etcd, the API server, kubectl and Helm."""
     return find_programs(default_paths(), (*LEVELS["apiserver"], *LEVELS["helm"]))
 
 
@@ -58,7 +58,7 @@ def programs() -> dict[str, Path]:
 def api_server(
     tmp_path_factory: pytest.TempPathFactory, programs: dict[str, Path]
 ) -> Iterator[ApiServer]:
-    """A running API server that knows BarClusters and our admission policies."""
+    """A running API server with the CRDs and admission policies installed."""
     with running_api_server(tmp_path_factory.mktemp("apiserver"), programs) as server:
         for file in sorted(DEFINITIONS.glob("*.yaml")):
             for definition in parsed(file.read_text()):
@@ -73,7 +73,8 @@ def api_server(
 
 
 def _wait_for_policies(server: ApiServer) -> None:
-    """Policies take effect after a delay, in order: once a new one does, the earlier ones do."""
+    """Waits for a canary policy. Policies take effect in order after a delay, so the earlier
+    ones are then active too."""
     named = {"metadata": {"name": "canary"}}
     rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"]}
     rule |= {"resources": ["configmaps"], "resourceNames": ["canary"]}
@@ -95,14 +96,14 @@ def _is_served(server: ApiServer) -> bool:
     try:
         return all(server.find(f"{OURS}/{resource}") is not None for resource in RESOURCES)
     except ApiError as error:
-        if error.status != 429:  # what it answers while it begins to serve them
+        if error.status != 429:  # The API server returns 429 while a new CRD is starting.
             raise
         return False
 
 
 @pytest.fixture(scope="module")
 def operator_kubeconfig(api_server: ApiServer, programs: dict[str, Path]) -> Path:
-    """For a process that may do what the chart allows the operator, and nothing else."""
+    """A kubeconfig with exactly the permissions that the chart grants to the operator."""
     api_server.apply(
         "/api/v1/namespaces/operators",
         {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "operators"}},

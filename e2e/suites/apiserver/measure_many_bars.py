@@ -1,7 +1,7 @@
-"""One operator looks after many bars: what that costs, and how soon it answers.
+"""Measures the resource use and reaction time of one operator that manages many clusters.
 
-It takes minutes and compares seconds, so it runs only when it is named.
-docs/reference/benchmarks.md has the command, the method and the figures.
+The benchmark takes minutes and asserts on timings, so pytest runs it only when given its path.
+docs/reference/benchmarks.md has the command, the method and the results.
 """
 
 import asyncio
@@ -39,7 +39,7 @@ MEMBERS = int(os.environ.get("BITEBYTE_E2E_MEMBERS", "3"))
 MEMORY_MIB_MAX, CORES_MAX = (100, 0.15) if BARS <= 100 else (512, 0.5)
 SEEN_S_MAX = 2.0
 REST_S = 120.0
-"""Each bar is looked at in that time, and comparisons of all that it owns fall due."""
+"""Long enough for every cluster to be reconciled, including the periodic drift check."""
 SCRAPE_S = 15.0
 SAMPLES = 20
 BUILDERS = 4
@@ -48,7 +48,8 @@ Town = dict[str, FakeKubelets]
 
 
 async def build_bar(kube: Kube, name: str, cluster_id: str, machines: FakeKubelets) -> None:
-    """As an earlier operator would have left it, with that one's own manifests and keys."""
+    """Creates a running cluster as a previous operator would have left it, using the operator's
+    own manifests and keys."""
     metadata = {"namespace": "default", "name": name}
     wanted = {"apiVersion": "bitebyte.io/v1alpha1", "kind": "BarCluster", "metadata": metadata}
     cluster = read_cluster(await kube.create(wanted | {"spec": SPEC | {"replicas": MEMBERS}}))
@@ -73,9 +74,9 @@ async def build_bar(kube: Kube, name: str, cluster_id: str, machines: FakeKubele
     await kube.apply_status(status_patch(cluster, status))
 
 
-async def build_town(kubeconfig: Path, town: Town) -> None:
+async def build_clusters(kubeconfig: Path, clusters: Town) -> None:
     kube = Kube(Login.always(await ConnectionLoader({"KUBECONFIG": str(kubeconfig)}).find()))
-    left = enumerate(town.items(), 1)
+    left = enumerate(clusters.items(), 1)
 
     async def build() -> None:
         for number, (name, machines) in left:
@@ -88,16 +89,18 @@ async def build_town(kubeconfig: Path, town: Town) -> None:
 
 
 @pytest.fixture
-def town(api_server: ApiServer) -> Iterator[Town]:
+def clusters(api_server: ApiServer) -> Iterator[Town]:
     _, files_max = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))  # a socket for each member
+    resource.setrlimit(
+        resource.RLIMIT_NOFILE, (files_max, files_max)
+    )  # Each member needs a socket.
     made: Town = {}
     with contextlib.ExitStack() as stack:
         for number in range(BARS):
             name = f"bar{number}"
             made[name] = FakeKubelets(api_server, "default", name, network=256 + number)
             stack.callback(made[name].close)
-        asyncio.run(build_town(api_server.kubeconfig("admin", ("system:masters",)), made))
+        asyncio.run(build_clusters(api_server.kubeconfig("admin", ("system:masters",)), made))
         yield made
 
 
@@ -138,7 +141,8 @@ def cores_at_rest(operator: OperatorProcess) -> float:
 
 
 def slowest_s(what: str, names: list[str], happen: Callable[[str], Callable[[], bool]]) -> float:
-    """`happen` does something to a bar, and returns the question whether its status shows it."""
+    """Returns the longest reaction time. `happen` changes a cluster and returns a check of
+    whether its status shows the change."""
     durations_s = []
     for name in names:
         began_s = time.monotonic()
@@ -149,15 +153,15 @@ def slowest_s(what: str, names: list[str], happen: Callable[[str], Callable[[], 
 
 
 @pytest.mark.timeout(3600)
-def test_many_bars_cost_their_operator_little_and_none_waits_for_the_others(
-    api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path, town: Town
+def test_operator_of_many_clusters_stays_within_its_resource_and_latency_limits(
+    api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path, clusters: Town
 ) -> None:
     def edit(name: str) -> Callable[[], bool]:
         change(api_server, name, progressDeadlineSeconds=601)
         return lambda: status_of(api_server, name)["observedGeneration"] == 2
 
     def crash(name: str) -> Callable[[], bool]:
-        town[name].crash(f"{name}-0")
+        clusters[name].crash(f"{name}-0")
         return lambda: condition(api_server, name, "Ready")["status"] != "True"
 
     print(f"\n{BARS} bars of {MEMBERS}")
@@ -168,9 +172,9 @@ def test_many_bars_cost_their_operator_little_and_none_waits_for_the_others(
         cores = cores_at_rest(operator)
         writes = writes_of_operator(audit)
         with ThreadPoolExecutor() as pool:
-            pool.submit(scrape, operator)  # the worst moment for a change
-            edit_s = slowest_s("a changed spec", list(town)[:SAMPLES], edit)
-        crash_s = slowest_s("a crashed leader", list(town)[-SAMPLES:], crash)
+            pool.submit(scrape, operator)  # A concurrent scrape is the worst case for latency.
+            edit_s = slowest_s("a changed spec", list(clusters)[:SAMPLES], edit)
+        crash_s = slowest_s("a crashed leader", list(clusters)[-SAMPLES:], crash)
         memory_mib = peak_mib(operator)
         print(
             f"{len(writes)} writes at rest, {memory_mib:.0f} MiB at most, "

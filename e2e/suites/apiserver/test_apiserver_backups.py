@@ -1,4 +1,4 @@
-"""BarBackups, schedules and the way back: a real API server, the operator, and real nodes."""
+"""BarBackups, backup schedules and restores, with a real API server, operator and nodes."""
 
 import asyncio
 import contextlib
@@ -37,12 +37,12 @@ OURS = "/apis/bitebyte.io/v1alpha1/namespaces/default"
 
 
 class Killed(Exception):
-    """The end of an operator."""
+    """Simulates an operator crash."""
 
 
 @dataclass
-class Kept:
-    """The bar `kept`, which has a store and no operator."""
+class BackedUpCluster:
+    """The cluster `kept`, which has a backup store but no running operator."""
 
     api: ApiServer
     kubeconfig: Path
@@ -53,9 +53,10 @@ class Kept:
         return {"status": {}} | self.api.call("GET", f"{OURS}/barbackups/{name}")
 
     def serve_until(self, is_done: Callable[[], object], ahead: timedelta = timedelta()) -> None:
-        """By operators that die before their second, third, or no write, in turn."""
+        """Reconciles until done, with operators that take turns to crash before their second
+        write, before their third, and not at all."""
 
-        async def live(kind: str, writes_max: int) -> None:
+        async def run_operator(kind: str, writes_max: int) -> None:
             writes = itertools.count()
 
             def die() -> None:
@@ -78,17 +79,17 @@ class Kept:
                 for one in await kube.list(kind, "default", selector=f"!{OUTCOME}"):
                     await serve(one)
 
-        def after_more_lives() -> object:
+        def reconcile_and_check() -> object:
             for life in itertools.product(("BarBackupSchedule", "BarBackup"), (1, 2, -1)):
                 with contextlib.suppress(Killed):
-                    asyncio.run(live(*life))
+                    asyncio.run(run_operator(*life))
             return is_done()
 
-        poll_until(after_more_lives, what="backups are served")
+        poll_until(reconcile_and_check, what="backups are served")
 
 
 def make(api: ApiServer, kind: str, name: str, **spec: object) -> str:
-    """Returns its uid."""
+    """Creates the resource and returns its UID."""
     manifest = {"apiVersion": "bitebyte.io/v1alpha1", "kind": kind, "metadata": {"name": name}}
     made = api.call(
         "POST", f"{OURS}/{kind.lower()}s", manifest | {"spec": {"cluster": "kept"} | spec}
@@ -104,18 +105,20 @@ def place_in(api: ApiServer, storage: FakeS3, name: str) -> Manifest:
 @pytest.fixture(scope="module")
 def kept(
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[Kept]:
+) -> Iterator[BackedUpCluster]:
     folder = tmp_path_factory.mktemp("kept")
     machines = ProcessKubelets(api_server, "kept", folder, network=43)
     with running_fake_s3() as storage, machines.running():
         with running_operator(operator_kubeconfig, folder / "operator.log"):
             create(api_server, "kept", backup=place_in(api_server, storage, "kept"))
             wait_until_ready(api_server, machines, "kept", voters=3)
-        yield Kept(api_server, operator_kubeconfig, machines, storage)
+        yield BackedUpCluster(api_server, operator_kubeconfig, machines, storage)
         delete(api_server, "kept")
 
 
-def test_a_backup_counts_only_when_verified_and_the_next_member_makes_no_second(kept: Kept) -> None:
+def test_backup_completes_only_once_verified_and_a_retry_makes_no_duplicate(
+    kept: BackedUpCluster,
+) -> None:
     kept.storage.refuses = "verified"
     uid = make(kept.api, "BarBackup", "once")
     kept.serve_until(lambda: kept.backup("once")["status"].get("failures"))
@@ -132,10 +135,12 @@ def test_a_backup_counts_only_when_verified_and_the_next_member_makes_no_second(
     assert kept.storage.backups_for(uid) == [made]
 
 
-def test_each_time_of_a_schedule_gets_one_backup_though_operators_die(kept: Kept) -> None:
+def test_each_scheduled_time_gets_one_backup_despite_operator_crashes(
+    kept: BackedUpCluster,
+) -> None:
     hour = (
         datetime.fromtimestamp(time.time(), UTC).hour + 12
-    ) % 24  # none comes while the test runs
+    ) % 24  # No scheduled time falls within the test run.
     make(
         kept.api, "BarBackupSchedule", "daily", schedule=f"0 {hour} * * *", successfulHistoryLimit=2
     )
@@ -151,8 +156,8 @@ def test_each_time_of_a_schedule_gets_one_backup_though_operators_die(kept: Kept
     kept.api.call("DELETE", path)
 
 
-def test_a_bar_of_another_name_begins_as_a_backup_shows_it(
-    kept: Kept, programs: dict[str, Path], tmp_path: Path
+def test_new_cluster_with_another_name_is_restored_from_a_backup(
+    kept: BackedUpCluster, programs: dict[str, Path], tmp_path: Path
 ) -> None:
     api = kept.api
     type_ = typist(programs, api.kubeconfig("admin", ("system:masters",)), tmp_path)
@@ -198,12 +203,12 @@ def test_a_bar_of_another_name_begins_as_a_backup_shows_it(
 
 
 @pytest.mark.parametrize("schedule", ["", "daily", "* * * *", "0 0 0 * * *", "TZ=UTC 0 0 * *"])
-def test_what_is_no_schedule_is_refused(api_server: ApiServer, schedule: str) -> None:
+def test_invalid_cron_schedule_is_refused(api_server: ApiServer, schedule: str) -> None:
     with pytest.raises(ApiError, match="must have five fields"):
         make(api_server, "BarBackupSchedule", "wrong", schedule=schedule)
 
 
-def test_an_operator_without_the_rights_for_backups_serves_bars(
+def test_operator_without_backup_permissions_still_manages_clusters(
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
 ) -> None:
     roles = f"{RBAC}/namespaces/default/roles"

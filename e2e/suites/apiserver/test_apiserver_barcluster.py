@@ -1,4 +1,4 @@
-"""What the API server accepts as a BarCluster, and what it says about the rest."""
+"""The API server's validation and defaulting of BarClusters."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -30,11 +30,11 @@ MAIL = {"host": "smtp.example.com", "sender": "bar@example.com"}
 
 
 def create(api_server: ApiServer, manifest: Manifest) -> Manifest:
-    """Only tried: nothing is stored."""
+    """Creates the BarCluster as a dry run, so nothing is stored."""
     return api_server.call("POST", BARCLUSTERS, manifest, dryRun="All", fieldValidation="Strict")
 
 
-def test_what_is_left_out_is_defaulted(api_server: ApiServer) -> None:
+def test_omitted_fields_get_their_defaults(api_server: ApiServer) -> None:
     spec = create(api_server, bar_cluster())["spec"]
 
     assert spec["replicas"] == 3
@@ -47,7 +47,7 @@ def test_what_is_left_out_is_defaulted(api_server: ApiServer) -> None:
     assert spec["networkPolicy"] == {}
 
 
-def test_everything_that_the_schema_offers_is_accepted(api_server: ApiServer) -> None:
+def test_spec_with_many_optional_fields_is_accepted(api_server: ApiServer) -> None:
     resources = {"requests": {"cpu": 1, "memory": "1Gi"}, "limits": {"memory": "2Gi"}}
     create(
         api_server,
@@ -160,7 +160,7 @@ def test_the_refusal_names_the_field_and_what_is_allowed(
 
 @pytest.fixture
 def stored(api_server: ApiServer) -> Iterator[Manifest]:
-    """A BarCluster of a name of its own, with a status; gone after the test."""
+    """A stored BarCluster that is deleted after the test."""
     made = api_server.call("POST", BARCLUSTERS, bar_cluster("stored"))
     yield made
     api_server.call("DELETE", f"{BARCLUSTERS}/stored")
@@ -200,9 +200,10 @@ def condition(condition_type: str, status: str) -> Manifest:
     }
 
 
-def test_a_cluster_begins_once(api_server: ApiServer, stored: Manifest) -> None:
-    """Its identity, the order that began it and the note that it has begun stay for ever, whoever
-    writes the status."""
+def test_bootstrap_status_cannot_be_changed_once_set(
+    api_server: ApiServer, stored: Manifest
+) -> None:
+    """No writer may change the cluster ID, the bootstrap member or the Initialized condition."""
     begun = {
         "clusterID": "1234567890123456789",
         "bootstrap": {"memberID": "77"},
@@ -231,7 +232,9 @@ def test_a_cluster_begins_once(api_server: ApiServer, stored: Manifest) -> None:
     )
 
 
-def test_kubectl_scale_works_on_it(api_server: ApiServer, stored: Manifest) -> None:
+def test_scale_subresource_reads_validates_and_changes_replicas(
+    api_server: ApiServer, stored: Manifest
+) -> None:
     written_status(api_server, {"replicas": 3, "selector": "app.kubernetes.io/instance=stored"})
 
     scale = api_server.call("GET", f"{BARCLUSTERS}/stored/scale")
@@ -246,9 +249,7 @@ def test_kubectl_scale_works_on_it(api_server: ApiServer, stored: Manifest) -> N
     assert api_server.call("GET", f"{BARCLUSTERS}/stored")["spec"]["replicas"] == 5
 
 
-def test_the_table_of_kubectl_get_shows_what_matters(
-    api_server: ApiServer, stored: Manifest
-) -> None:
+def test_kubectl_get_shows_the_expected_columns(api_server: ApiServer, stored: Manifest) -> None:
     written_status(
         api_server,
         {
@@ -273,8 +274,8 @@ def test_the_table_of_kubectl_get_shows_what_matters(
     assert row["cells"][1:7] == [3, 2, "stored-1", "0.1.0", 1, "Tested"]
 
 
-def test_every_field_is_explained(api_server: ApiServer) -> None:
-    """`kubectl explain barcluster.spec --recursive` is the reference."""
+def test_every_crd_field_has_a_description(api_server: ApiServer) -> None:
+    """Users rely on `kubectl explain barcluster.spec --recursive` as the field reference."""
     definition = api_server.call(
         "GET", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/barclusters.bitebyte.io"
     )

@@ -1,5 +1,7 @@
-"""Pages, expired lists and watches, and 429. Each answer is the real API server's: a relay in front
-of it only chooses the moment, and takes notes."""
+"""The operator's handling of pagination, expired lists and watches, and 429 responses.
+
+Every response comes from the real API server. A relay only controls timing and records requests.
+"""
 
 import asyncio
 import contextlib
@@ -39,8 +41,8 @@ POLL_S = 0.05
 """The pause between two checks of a condition."""
 
 
-class Answer(NamedTuple):
-    """To a request for ConfigMaps."""
+class RecordedResponse(NamedTuple):
+    """The API server's response to one request for ConfigMaps."""
 
     asked_s: float
     status: int
@@ -54,12 +56,14 @@ class Scene:
         self.api_server = api_server
         self.name = f"busy-{next(NUMBERS)}"
         self.path = f"/api/v1/namespaces/{self.name}/configmaps"
-        self.answers: list[Answer] = []
+        self.answers: list[RecordedResponse] = []
         self.woken: set[str] = set()
         self.expires_at = ""
-        """Before the first request with this parameter, `a` and `z` come and the past goes."""
+        """Before the first request with this query parameter, the relay adds the ConfigMaps `a`
+        and `z` and compacts the history."""
         self.is_garbled = False
-        """Whether watches of ConfigMaps are asked for in a way that the API server refuses."""
+        """Whether the relay corrupts ConfigMap watch requests so that the API server refuses
+        them."""
         api_server.call("POST", "/api/v1/namespaces", {"metadata": {"name": self.name}})
         self.make(
             f"{RBAC}/namespaces/{self.name}/rolebindings",
@@ -88,7 +92,7 @@ class Scene:
             self.api_server.forget_before(self.add("z"))
 
     def wake(self, namespace: str, name: str, **_: object) -> None:
-        """In the controller's place."""
+        """Stands in for the controller and records which clusters were woken."""
         self.woken.add(name)
 
 
@@ -101,7 +105,8 @@ def scene(api_server: ApiServer, monkeypatch: pytest.MonkeyPatch) -> Scene:
 
 @contextlib.asynccontextmanager
 async def session_to(found: Connection) -> AsyncGenerator[aiohttp.ClientSession]:
-    """Ends when its sockets are closed: aiohttp does not wait for those of cancelled requests."""
+    """Yields a session and waits on exit until its sockets are closed. aiohttp does not wait for
+    the sockets of cancelled requests."""
     sockets: list[socket.socket] = []
 
     def new_socket(address: Any) -> socket.socket:
@@ -152,7 +157,7 @@ async def relayed(scene: Scene) -> AsyncGenerator[Login]:
             }
             if is_noted:
                 wait_s = int(kept.get("Retry-After", 0))
-                scene.answers.append(Answer(asked_s, real.status, wait_s))
+                scene.answers.append(RecordedResponse(asked_s, real.status, wait_s))
             answer = web.StreamResponse(status=real.status, headers=kept)
             await answer.prepare(request)
             async for data in real.content.iter_any():
@@ -186,7 +191,7 @@ async def written(scene: Scene) -> None:
 
 
 async def watched(scene: Scene, *more: str) -> None:
-    """Returns when the watches have told of the five and of these."""
+    """Runs the watches until they have reported the five initial ConfigMaps and `more`."""
     stop, controller = asyncio.Event(), cast("Controller", scene)
     async with relayed(scene) as login, asyncio.timeout(DEADLINE_S):
         task = asyncio.create_task(watches.watch(login, controller, Metrics(), (scene.name,), stop))
@@ -210,14 +215,14 @@ def test_a_list_of_too_many_pages_is_an_error(
         asyncio.run(listed(scene))
 
 
-def test_a_list_that_expires_between_two_pages_is_begun_again(scene: Scene) -> None:
+def test_list_restarts_when_it_expires_between_two_pages(scene: Scene) -> None:
     scene.expires_at = "continue"
     assert asyncio.run(listed(scene)) == ["a", *NAMES, "z"]
     assert scene.answers[1].status == 410
 
 
 @pytest.mark.parametrize(("moment", "before"), [("continue", 2), ("watch", 4)])
-def test_watches_that_expire_list_anew_and_miss_nothing(
+def test_expired_watch_lists_again_and_misses_no_object(
     scene: Scene, moment: str, before: int
 ) -> None:
     scene.expires_at = moment
@@ -225,9 +230,7 @@ def test_watches_that_expire_list_anew_and_miss_nothing(
     assert len(scene.answers) >= before + 4, "seven objects are four pages"
 
 
-def test_an_operator_that_has_lost_a_watch_ends_rather_than_lead_blind(
-    scene: Scene, tmp_path: Path
-) -> None:
+def test_operator_exits_when_a_watch_fails_permanently(scene: Scene, tmp_path: Path) -> None:
     scene.is_garbled = True
     kubeconfig, log = tmp_path / "kubeconfig", tmp_path / "operator.log"
     content = yaml.safe_load(scene.api_server.kubeconfig(scene.name).read_text())
@@ -248,9 +251,9 @@ def test_an_operator_that_has_lost_a_watch_ends_rather_than_lead_blind(
 
 
 @contextlib.contextmanager
-def crowded(scene: Scene) -> Generator[None]:
-    """Priority and fairness leave the user one seat for ConfigMaps, and an upload sits on it until
-    the relay has seen a request."""
+def throttled(scene: Scene) -> Generator[None]:
+    """Limits the user to one concurrent ConfigMap request through API Priority and Fairness. A
+    slow upload occupies that seat until the relay has seen a request."""
     limited = {
         "nominalConcurrencyShares": 0,
         "borrowingLimitPercent": 0,
@@ -291,10 +294,10 @@ def crowded(scene: Scene) -> Generator[None]:
 
 
 @pytest.mark.parametrize("work", [written, watched])
-def test_what_is_turned_away_comes_again_when_it_was_asked_to(
+def test_request_refused_with_429_is_retried_after_retry_after(
     scene: Scene, work: Callable[[Scene], Any]
 ) -> None:
-    with crowded(scene):
+    with throttled(scene):
         asyncio.run(work(scene))
     first, second, *_ = scene.answers
     assert first.status == 429

@@ -1,4 +1,4 @@
-"""Certificates change under real nodes, while customers order."""
+"""Certificate rotation on real nodes while customers place orders."""
 
 import base64
 import time
@@ -34,11 +34,11 @@ def files_of(api_server: ApiServer, name: str) -> dict[str, str]:
     return api_server.call("GET", f"{CORE}/secrets/{name}")["data"]
 
 
-def said(machines: ProcessKubelets, *events: str) -> int:
+def count_log_events(machines: ProcessKubelets, *events: str) -> int:
     return sum(machines.log(pod).count(event) for pod in machines.urls for event in events)
 
 
-def test_authorities_rotate_without_a_dropped_connection_though_a_kubelet_is_late(
+def test_ca_rotation_drops_no_connection_even_if_one_kubelet_is_late(
     api_server: ApiServer, operator_kubeconfig: Path, programs: dict[str, Path], tmp_path: Path
 ) -> None:
     type_ = typist(programs, api_server.kubeconfig("admin", ("system:masters",)), tmp_path)
@@ -61,13 +61,18 @@ def test_authorities_rotate_without_a_dropped_connection_though_a_kubelet_is_lat
             merchant_token=token,
             seed=1,
         )
-        before, old = said(machines, *troubles), files_of(api_server, "turns-peer-ca")["ca.crt"]
+        before, old = (
+            count_log_events(machines, *troubles),
+            files_of(api_server, "turns-peer-ca")["ca.crt"],
+        )
         began_ns = time.monotonic_ns()
         with load:
             machines.late.add("turns-2")
             type_(order)
             poll_until(
-                lambda: said(machines, "certificate.renewed") >= 4, what="step 1", timeout_s=WAIT_S
+                lambda: count_log_events(machines, "certificate.renewed") >= 4,
+                what="step 1",
+                timeout_s=WAIT_S,
             )
             assert files_of(api_server, "turns-peer-ca")["ca.crt"] == old
             machines.late.clear()
@@ -75,12 +80,12 @@ def test_authorities_rotate_without_a_dropped_connection_though_a_kubelet_is_lat
         print(
             f"rotated in {(time.monotonic_ns() - began_ns) / 1e9:.0f} s: {load.history.summary()}"
         )
-        assert said(machines, *troubles) == before
+        assert count_log_events(machines, *troubles) == before
         assert not load.history.failures_between(began_ns, time.monotonic_ns())
         new = files_of(api_server, "turns-peer-ca")["ca.crt"]
         assert files_of(api_server, "turns-peer-tls")["ca.crt"] == new != old
 
-        # Only a new connection shows that those who ran all the time accept the new authority.
+        # Only a new connection proves that the members that never restarted trust the new CA.
         restart(machines, "turns-1")
         views = (httpx.get(f"{url}/api/v1/cluster").json() for url in machines.urls.values())
         index = max(int(view["state"]["index"]) for view in views)
@@ -97,7 +102,7 @@ def restart(machines: ProcessKubelets, pod: str) -> None:
     poll_until(lambda: machines.is_ready(pod), what=f"{pod} is back", timeout_s=WAIT_S)
 
 
-def test_a_bar_whose_certificates_have_all_ended_comes_back_and_takes_a_companys_authorities(
+def test_cluster_recovers_from_expired_certificates_and_switches_to_custom_cas(
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
 ) -> None:
     machines = ProcessKubelets(api_server, "ended", tmp_path, network=42)
@@ -105,13 +110,17 @@ def test_a_bar_whose_certificates_have_all_ended_comes_back_and_takes_a_companys
         with running_operator(operator_kubeconfig, tmp_path / "operator.log"):
             create(api_server, "ended")
             wait_until_ready(api_server, machines, "ended", voters=3)
-        end_all(api_server, "ended")
+        expire_certificates(api_server, "ended")
         poll_until(
-            lambda: said(machines, "certificate.renewed") >= 6, what="the end", timeout_s=WAIT_S
+            lambda: count_log_events(machines, "certificate.renewed") >= 6,
+            what="the end",
+            timeout_s=WAIT_S,
         )
         for process in list(machines.processes.values()):
             process.kill()
-        poll_until(lambda: said(machines, "has expired"), what="a refusal", timeout_s=WAIT_S)
+        poll_until(
+            lambda: count_log_events(machines, "has expired"), what="a refusal", timeout_s=WAIT_S
+        )
         assert not any(map(machines.is_ready, machines.urls))
         began_s = time.monotonic()
         with running_operator(operator_kubeconfig, tmp_path / "operator.log"):
@@ -128,19 +137,23 @@ def test_a_bar_whose_certificates_have_all_ended_comes_back_and_takes_a_companys
             named = {"peerAuthoritySecretName": "peer", "adminAuthoritySecretName": "admin"}
             change(api_server, "ended", certificates=named)
 
-            def is_alone(role: str) -> bool:
+            def trusts_only_custom_ca(role: str) -> bool:
                 chain = base64.b64decode(files_of(api_server, role)["tls.crt"])
                 trusted = files_of(api_server, f"ended-{role}-tls")["ca.crt"]
                 return chain.startswith(base64.b64decode(trusted))
 
-            poll_until(lambda: all(map(is_alone, named.values())), what="step 3", timeout_s=WAIT_S)
+            poll_until(
+                lambda: all(map(trusts_only_custom_ca, named.values())),
+                what="step 3",
+                timeout_s=WAIT_S,
+            )
             restart(machines, "ended-1")
             wait_until_ready(api_server, machines, "ended", voters=3)
             delete(api_server, "ended")
 
 
-def end_all(api_server: ApiServer, name: str) -> None:
-    """As if eleven years had passed."""
+def expire_certificates(api_server: ApiServer, name: str) -> None:
+    """Replaces all certificates with ones that were issued eleven years ago."""
     then = datetime.fromtimestamp(time.time(), UTC) - timedelta(days=4000)
     authority, pods = make_authority("ended", then), [f"{name}-{one}" for one in range(3)]
     leaf = make_leaf(authority, "leaf", pods, then, is_server=True, is_client=True)

@@ -20,7 +20,7 @@ def host_of(api_server: ApiServer, name: str) -> str:
     return found["spec"]["rules"][0]["host"] if found else ""
 
 
-def test_a_host_and_a_cluster_each_keep_their_owner(
+def test_second_cluster_cannot_take_a_host_and_second_operator_cannot_take_a_cluster(
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
 ) -> None:
     with running_operator(operator_kubeconfig, tmp_path / "first.log"):

@@ -1,4 +1,4 @@
-"""What a platform team adds to a BarCluster, and what a GitOps tool sees of it."""
+"""Platform customizations of a BarCluster, and its behaviour under GitOps tools."""
 
 import base64
 import subprocess
@@ -51,14 +51,16 @@ def dry_run(api_server: ApiServer, spec: Manifest) -> Manifest:
         ({"networkPolicy": {"egress": [{"ports": [{"port": 70000}]}]}}, "65535"),
     ],
 )
-def test_a_wrong_field_is_refused_by_name(
+def test_invalid_customization_is_refused_with_its_field_name(
     api_server: ApiServer, spec: Manifest, error: str
 ) -> None:
     with pytest.raises(ApiError, match=error):
         dry_run(api_server, spec)
 
 
-def test_whatever_the_operator_sets_on_a_pod_is_reserved(api_server: ApiServer) -> None:
+def test_env_labels_and_annotations_that_the_operator_sets_are_reserved(
+    api_server: ApiServer,
+) -> None:
     pod = parsed(GOLDEN.read_text())[0]["spec"]["template"]
     names = {one["name"] for one in pod["spec"]["containers"][0]["env"]}
     for spec in (
@@ -84,7 +86,7 @@ def test_the_documented_command_adds_the_argo_cd_health_checks(
     assert keys == {"url", "BarCluster", "BarBackup", "BarBackupSchedule"}
 
 
-def test_a_release_is_awaited_reapplied_without_change_and_stripped_of_its_extras(
+def test_helm_release_becomes_ready_is_idempotent_and_drops_removed_customizations(
     api_server: ApiServer, operator_kubeconfig: Path, programs: dict[str, Path], tmp_path: Path
 ) -> None:
     kubeconfig = api_server.kubeconfig("helm", ("system:masters",), "default")
@@ -94,7 +96,7 @@ def test_a_release_is_awaited_reapplied_without_change_and_stripped_of_its_extra
     others = [("NetworkPolicy", "owl"), ("StatefulSet", "owl"), ("Secret", "owl-administrator")]
 
     def release(values: Manifest) -> list[Manifest]:
-        """Helm 4 waits with kstatus."""
+        """Installs or upgrades the release. Helm 4 uses kstatus to wait for readiness."""
         words = ("--install", "owl", CHARTS / "bitebyte", "--wait")
         Helm(programs["helm"]).release(kubeconfig, "upgrade", *words, values=values)
         paths = (path_of(kind, "default", name) for kind, name in labelled + others)

@@ -1,4 +1,4 @@
-"""What a member may write into the EndpointSlice of its leader Service."""
+"""The admission policy that limits a member's writes to the leader Service's EndpointSlice."""
 
 import json
 from collections.abc import Iterator
@@ -19,7 +19,7 @@ Manifest = dict[str, Any]
 
 @pytest.fixture
 def member_slice(api_server: ApiServer) -> Iterator[Manifest]:
-    """As the operator makes it, with the Role that its pods have; led by nobody."""
+    """An EndpointSlice without a leader, and the members' Role, as the operator creates them."""
     labels = {
         "app.kubernetes.io/name": "bitebyte",
         "app.kubernetes.io/instance": "led",
@@ -47,7 +47,7 @@ def member_slice(api_server: ApiServer) -> Iterator[Manifest]:
         "ports": [{"name": "http", "port": 8080}],
     }
     api_server.call("POST", SLICES, made)
-    # Permissions and policies reach the API server's own caches a moment later.
+    # The API server's caches need a moment to pick up new permissions and policies.
     wait_until(
         lambda: _refusal(api_server, {"endpoints": _endpoints("10.0.0.1", "10.0.0.2")}),
         what="the policy is in force",
@@ -87,14 +87,16 @@ def _led_in(term: int, address: str) -> Manifest:
 
 
 @pytest.mark.usefixtures("member_slice")
-def test_a_leader_names_itself_and_steps_down(api_server: ApiServer) -> None:
+def test_leader_can_publish_and_clear_its_address(api_server: ApiServer) -> None:
     _write(api_server, _led_in(7, "10.0.0.1"))
     _write(api_server, _led_in(8, "10.0.0.2"))
     _write(api_server, {"endpoints": []})
 
 
 @pytest.mark.usefixtures("member_slice")
-def test_a_member_may_challenge_another_but_not_change_its_address(api_server: ApiServer) -> None:
+def test_member_may_challenge_the_published_leader_but_not_change_its_address(
+    api_server: ApiServer,
+) -> None:
     other = {"endpoints": _endpoints("10.0.0.1", pod="other-0")}
     path, merge = f"{SLICES}/led-leader", "application/merge-patch+json"
     stored = parse_slice(
@@ -109,7 +111,7 @@ def test_a_member_may_challenge_another_but_not_change_its_address(api_server: A
 
 
 @pytest.mark.usefixtures("member_slice")
-def test_the_term_never_goes_back(api_server: ApiServer) -> None:
+def test_leader_term_annotation_cannot_decrease(api_server: ApiServer) -> None:
     _write(api_server, _led_in(8, "10.0.0.2"))
 
     assert "must not decrease" in _refusal(api_server, _led_in(7, "10.0.0.1"))
@@ -127,7 +129,7 @@ def test_the_term_never_goes_back(api_server: ApiServer) -> None:
         ({"ports": [{"name": "http", "port": 22}]}, "labels or ports"),
     ],
 )
-def test_a_member_cannot_send_clients_elsewhere(
+def test_member_cannot_redirect_the_leader_service(
     api_server: ApiServer, change: Manifest, said: str
 ) -> None:
     assert said in _refusal(api_server, change)
@@ -141,7 +143,7 @@ def test_a_member_may_touch_no_other_slice(api_server: ApiServer) -> None:
 
 
 @pytest.mark.usefixtures("member_slice")
-def test_the_policy_does_not_concern_others(api_server: ApiServer) -> None:
+def test_policy_does_not_restrict_users_other_than_members(api_server: ApiServer) -> None:
     change = {"endpoints": _endpoints("10.0.0.1", "10.0.0.2")}
     api_server.call(
         "PATCH",

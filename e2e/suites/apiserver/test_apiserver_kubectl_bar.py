@@ -1,4 +1,4 @@
-"""`kubectl bar`, typed into a shell: real kubectl, API server and operator, played members."""
+"""`kubectl bar` in a shell, with a real kubectl, API server and operator, and fake members."""
 
 import json
 import os
@@ -43,7 +43,7 @@ STORE = {"store": "s3://bucket/owl", "secretName": "keys"}
 
 
 class Shell:
-    """Of somebody who has installed the plugin."""
+    """A shell with kubectl and the plugin on its PATH."""
 
     def __init__(self, kubectl: Path, kubeconfig: Path, folder: Path) -> None:
         (folder / "kubectl").symlink_to(kubectl)
@@ -70,7 +70,7 @@ class Shell:
         return done.stdout
 
     def paste(self, told: str, beginning: str) -> str:
-        """Types the last command that was told and begins so."""
+        """Runs the last kubectl command in the output `told` that starts with `beginning`."""
         return self.type(re.findall(f"kubectl {beginning}.*", told)[-1])
 
 
@@ -88,7 +88,7 @@ def operator(
 
 
 @pytest.fixture(scope="module")
-def played(api_server: ApiServer, operator: OperatorProcess) -> Iterator[FakeKubelets]:
+def shared_kubelets(api_server: ApiServer, operator: OperatorProcess) -> Iterator[FakeKubelets]:
     with FakeKubelets(api_server, "default", NAME, network=71).running() as machines:
         storage_class = {"metadata": {"name": NAME}, "provisioner": "played"}
         api_server.call("POST", "/apis/storage.k8s.io/v1/storageclasses", storage_class)
@@ -98,14 +98,14 @@ def played(api_server: ApiServer, operator: OperatorProcess) -> Iterator[FakeKub
 
 
 @pytest.fixture
-def machines(api_server: ApiServer, played: FakeKubelets) -> FakeKubelets:
-    wait_until_ready(api_server, played, NAME, voters=3)
-    return played
+def machines(api_server: ApiServer, shared_kubelets: FakeKubelets) -> FakeKubelets:
+    wait_until_ready(api_server, shared_kubelets, NAME, voters=3)
+    return shared_kubelets
 
 
 @pytest.fixture
 def alone(api_server: ApiServer) -> Iterator[None]:
-    """The only bar of a namespace that no operator serves."""
+    """Creates a single cluster in a namespace that no operator watches."""
     namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "alone"}}
     api_server.apply("/api/v1/namespaces/alone", namespace)
     spec = SPEC | {"backup": STORE, "ingress": {"host": "owl.example.com"}}
@@ -124,7 +124,9 @@ def wait_for_reason(api_server: ApiServer, condition_type: str, reason: str) -> 
     )
 
 
-def test_a_bar_that_is_well_shows_so(shell: Shell, machines: FakeKubelets) -> None:
+def test_commands_report_a_healthy_cluster_and_refuse_inapplicable_requests(
+    shell: Shell, machines: FakeKubelets
+) -> None:
     told = shell.type("kubectl bar status typed")
     assert "3 of 3, fault tolerance 1" in told
     assert "1 member, 1 machine, zones unknown" in told
@@ -140,7 +142,9 @@ def test_a_bar_that_is_well_shows_so(shell: Shell, machines: FakeKubelets) -> No
     assert "backup.store" in shell.type("kubectl bar backup typed", 1)
 
 
-def test_an_order_is_done_when_its_command_ends(shell: Shell, machines: FakeKubelets) -> None:
+def test_transfer_and_replace_return_only_when_complete(
+    shell: Shell, machines: FakeKubelets
+) -> None:
     old_id = machines.bar.nodes["typed-1"].member_id
     shell.type("kubectl bar transfer typed -n default typed-1")
     assert machines.bar.leader_id == old_id
@@ -148,7 +152,9 @@ def test_an_order_is_done_when_its_command_ends(shell: Shell, machines: FakeKube
     assert old_id in machines.bar.removed
 
 
-def test_one_member_is_fenced_and_a_second_refused(shell: Shell, machines: FakeKubelets) -> None:
+def test_fenced_member_blocks_the_replacement_of_another(
+    shell: Shell, machines: FakeKubelets
+) -> None:
     shell.type("kubectl bar fence typed-2")
     assert not machines.bar.nodes["typed-2"].is_up
     told = shell.type("kubectl bar replace typed-0", 3)
@@ -160,7 +166,9 @@ def test_one_member_is_fenced_and_a_second_refused(shell: Shell, machines: FakeK
     assert machines.bar.nodes["typed-2"].is_up
 
 
-def test_a_bar_that_hibernates_is_woken_as_explained(shell: Shell, machines: FakeKubelets) -> None:
+def test_explain_suggests_a_working_command_to_wake_a_hibernated_cluster(
+    shell: Shell, machines: FakeKubelets
+) -> None:
     shell.type("kubectl bar hibernate typed")
     assert not machines.pods()
     shell.paste(shell.type("kubectl bar explain typed"), "bar wake")
@@ -168,7 +176,7 @@ def test_a_bar_that_hibernates_is_woken_as_explained(shell: Shell, machines: Fak
 
 
 @pytest.mark.usefixtures("machines")
-def test_a_paused_bar_is_given_no_order(shell: Shell, api_server: ApiServer) -> None:
+def test_paused_cluster_refuses_to_hibernate(shell: Shell, api_server: ApiServer) -> None:
     change(api_server, NAME, paused=True)
     assert "is paused" in shell.type("kubectl bar hibernate typed", 1)
     wait_for_reason(api_server, "Paused", "PausedBySpec")
@@ -178,7 +186,7 @@ def test_a_paused_bar_is_given_no_order(shell: Shell, api_server: ApiServer) -> 
     assert not spec.get("hibernated")
 
 
-def test_a_lost_quorum_is_recovered_by_following_what_is_said(
+def test_suggested_commands_recover_from_a_lost_quorum(
     shell: Shell, api_server: ApiServer, machines: FakeKubelets
 ) -> None:
     before = status_of(api_server, NAME)["clusterID"]
@@ -197,7 +205,9 @@ def test_a_lost_quorum_is_recovered_by_following_what_is_said(
 
 
 @pytest.mark.usefixtures("machines")
-def test_a_report_holds_the_facts_and_no_secret(shell: Shell, api_server: ApiServer) -> None:
+def test_report_contains_pods_and_events_but_no_secrets(
+    shell: Shell, api_server: ApiServer
+) -> None:
     shell.type("kubectl annotate barcluster typed example.com/password=hush-hush")
     shell.type("kubectl bar report typed --file it.zip")
     with zipfile.ZipFile(shell.folder / "it.zip") as archive:
@@ -211,7 +221,7 @@ def test_a_report_holds_the_facts_and_no_secret(shell: Shell, api_server: ApiSer
 
 
 @pytest.mark.usefixtures("alone")
-def test_the_only_bar_needs_no_name_and_flags_are_those_of_kubectl(shell: Shell) -> None:
+def test_name_is_optional_for_a_single_cluster_and_kubectl_flags_work(shell: Shell) -> None:
     told = shell.type('kubectl bar -n alone explain --context here --kubeconfig "$KUBECONFIG"')
     assert "No operator has reconciled this cluster yet" in told
     shell.paste(told, "get deployments")
@@ -225,10 +235,10 @@ def test_the_only_bar_needs_no_name_and_flags_are_those_of_kubectl(shell: Shell)
         shell.type(line.replace("--namespace bar", "--namespace alone"))
 
 
-def answered(
+def run_and_set_condition(
     shell: Shell, api_server: ApiServer, line: str, kind: str, holds: str, **status: Any
 ) -> str:
-    """Types the line; in the operator's place, says a condition of the object that it makes."""
+    """Runs the command, then sets a condition on the object it creates, as the operator would."""
 
     def names() -> set[str]:
         return {one["metadata"]["name"] for one in api_server.call("GET", path)["items"]}
@@ -246,17 +256,17 @@ def answered(
 
 
 @pytest.mark.usefixtures("alone")
-def test_a_backup_becomes_a_new_bar_beside_the_old(shell: Shell, api_server: ApiServer) -> None:
+def test_restore_creates_a_new_cluster_from_a_backup(shell: Shell, api_server: ApiServer) -> None:
     back_up = (shell, api_server, "kubectl bar backup", "barbackups")
-    assert "has failed: So it is." in answered(*back_up, "Failed")
+    assert "has failed: So it is." in run_and_set_condition(*back_up, "Failed")
     shell.paste(shell.type("kubectl bar backup -n alone --timeout 0"), "describe")
     made = {"backupID": "20261223T203000Z-7", "store": STORE["store"], "madeAt": MOMENT}
-    name = answered(*back_up, "Complete", **made).split()[1]
+    name = run_and_set_condition(*back_up, "Complete", **made).split()[1]
     assert "another name" in shell.type("kubectl bar restore night-owl -n alone", 1)
     shell.paste(shell.type("kubectl bar restore copy --backup none -n alone", 1), "get")
 
     line = f"kubectl bar restore copy --backup {name}"
-    answered(shell, api_server, line, "barclusters", "Available", observedGeneration=1)
+    run_and_set_condition(shell, api_server, line, "barclusters", "Available", observedGeneration=1)
     spec = api_server.call("GET", f"{ALONE}/barclusters/copy")["spec"]
     assert spec["bootstrap"]["recovery"] == STORE | {"backup": made["backupID"], "until": MOMENT}
     assert not {"ingress", "backup", "certificates"} & spec.keys()
@@ -264,17 +274,19 @@ def test_a_backup_becomes_a_new_bar_beside_the_old(shell: Shell, api_server: Api
 
 
 @pytest.mark.usefixtures("alone")
-def test_no_bar_is_restored_onto_volumes_that_are_left(shell: Shell, api_server: ApiServer) -> None:
+def test_restore_is_refused_if_volumes_of_an_earlier_cluster_remain(
+    shell: Shell, api_server: ApiServer
+) -> None:
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     claim = {"metadata": {"name": "data-old-1"}, "spec": spec}
     api_server.call("POST", "/api/v1/namespaces/alone/persistentvolumeclaims", claim)
     assert "volumes from an earlier cluster" in shell.type("kubectl bar restore old -n alone", 1)
 
 
-def test_the_status_of_a_dead_operator_is_not_believed(
+def test_explain_warns_of_a_stale_status_when_the_operator_is_down(
     shell: Shell, api_server: ApiServer, operator: OperatorProcess, machines: FakeKubelets
 ) -> None:
-    """The last of this file: the others need that operator."""
+    """This test must stay last in the file, because it kills the shared operator."""
     operator.kill()
     machines.crash("typed-1")
     told = wait_until(
@@ -284,7 +296,7 @@ def test_the_status_of_a_dead_operator_is_not_believed(
     assert told.startswith("The status may be out of date")
     assert "Pod typed-1 is no longer ready" in told
     shell.paste(told, "describe deployments")
-    api_server.call("DELETE", LEASE)  # the next file's operator need not wait for it
+    api_server.call("DELETE", LEASE)  # Saves the next operator from waiting for it to expire.
     change(api_server, NAME, replicas=5)
     told = shell.type("kubectl bar explain typed")
     assert "The spec has changed since" in told

@@ -24,7 +24,7 @@ SECRET = "not-for-the-log"
 CERTIFICATE_S = 3
 
 
-class Link(SlowLink):
+class LoadBalancer(SlowLink):
     """A load balancer in front of the API server."""
 
     def break_connections(self) -> None:
@@ -37,10 +37,11 @@ class Link(SlowLink):
         asyncio.run_coroutine_threadsafe(end_all(), self._loop).result(DEADLINE_S)
 
 
-class Cloud:
-    """A kubeconfig whose plugin prints what the test has given it, and fails before that."""
+class CredentialPlugin:
+    """A kubeconfig with an exec plugin that prints the credential that the test has set, and
+    fails if none is set."""
 
-    def __init__(self, folder: Path, like: Path, link: Link) -> None:
+    def __init__(self, folder: Path, like: Path, link: LoadBalancer) -> None:
         self.link = link
         self.kubeconfig = folder / "kubeconfig"
         self.log = folder / "operator.log"
@@ -61,23 +62,26 @@ class Cloud:
 
 
 @pytest.fixture
-def cloud(api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path) -> Iterator[Cloud]:
-    link = Link(httpx.URL(api_server.url).port or 443)
+def cloud(
+    api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
+) -> Iterator[CredentialPlugin]:
+    link = LoadBalancer(httpx.URL(api_server.url).port or 443)
     link.open()
     link.start()
-    made = Cloud(tmp_path, operator_kubeconfig, link)
+    made = CredentialPlugin(tmp_path, operator_kubeconfig, link)
     yield made
     link.stop()
     assert SECRET not in made.log.read_text()
 
 
-def notices_a_new_bar(
+def assert_new_cluster_is_reconciled(
     api_server: ApiServer,
     operator: OperatorProcess,
     name: str,
     meanwhile: Callable[[], object] = lambda: None,
 ) -> None:
-    """Only a watch tells of it, and only a call writes its status."""
+    """Proves that both watches and API calls work: a watch reports the cluster, and a call
+    writes its status."""
 
     def is_noticed() -> bool:
         meanwhile()
@@ -89,14 +93,16 @@ def notices_a_new_bar(
     delete(api_server, name)
 
 
-def test_an_operator_whose_plugin_fails_ends_and_names_it(cloud: Cloud) -> None:
+def test_operator_exits_and_names_the_credential_plugin_if_it_fails(
+    cloud: CredentialPlugin,
+) -> None:
     with running_operator(cloud.kubeconfig, cloud.log) as operator:
         assert operator.process.wait(DEADLINE_S) == 1
     assert "cloud-login exited with code 1" in cloud.log.read_text()
     assert cloud.link.passed_bytes == 0, "nothing is tried anonymously"
 
 
-def test_a_token_that_is_refused_is_asked_for_again(api_server: ApiServer, cloud: Cloud) -> None:
+def test_rejected_token_is_fetched_again(api_server: ApiServer, cloud: CredentialPlugin) -> None:
     api_server.apply(
         SERVICE_ACCOUNT,
         {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "bitebyte-operator"}},
@@ -109,12 +115,12 @@ def test_a_token_that_is_refused_is_asked_for_again(api_server: ApiServer, cloud
             what="the log names the plugin",
         )
         cloud.give(token=token)
-        notices_a_new_bar(api_server, operator, "by-token")
+        assert_new_cluster_is_reconciled(api_server, operator, "by-token")
     assert token not in cloud.log.read_text()
 
 
-def test_calls_and_watches_go_on_when_a_certificate_is_over(
-    api_server: ApiServer, cloud: Cloud
+def test_calls_and_watches_continue_after_the_client_certificate_expires(
+    api_server: ApiServer, cloud: CredentialPlugin
 ) -> None:
     def issue(lasts_s: int = CERTIFICATE_S) -> float:
         now_s = time.time()
@@ -129,10 +135,10 @@ def test_calls_and_watches_go_on_when_a_certificate_is_over(
 
     issue()
     with running_operator(cloud.kubeconfig, cloud.log) as operator:
-        notices_a_new_bar(api_server, operator, "before-renewal", issue)
+        assert_new_cluster_is_reconciled(api_server, operator, "before-renewal", issue)
         over_s = issue() + CERTIFICATE_S
         wait_until(lambda: issue() > over_s, what="the watches' is over")
         issue(3600)
         cloud.link.break_connections()
-        notices_a_new_bar(api_server, operator, "after-renewal")
+        assert_new_cluster_is_reconciled(api_server, operator, "after-renewal")
     assert "PRIVATE KEY" not in cloud.log.read_text()

@@ -1,4 +1,4 @@
-"""The board of the operator, on a real operator and by a real Prometheus."""
+"""The operator's dashboard, checked against a real operator and a real Prometheus."""
 
 import contextlib
 from collections.abc import Generator, Iterator
@@ -31,7 +31,7 @@ by_title = pytest.mark.parametrize("panel", OPERATOR.panels, ids=lambda panel: p
 def record(
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[FaultRecord]:
-    """A bar grows from one member to seven, then the operator dies."""
+    """Records metrics while a cluster grows from one member to seven and the operator is killed."""
     folder = tmp_path_factory.mktemp("monitoring")
     with (
         FakeKubelets(api_server, "default", "watched", network=60).running() as machines,
@@ -50,7 +50,7 @@ def record(
 
         @contextlib.contextmanager
         def grows() -> Generator[None]:
-            # To 3 is over in two seconds, too fast for a Prometheus that looks once a second.
+            # Scaling to 3 takes two seconds, too short for a scrape interval of one second.
             change(api_server, "watched", replicas=7)
             wait_until_ready(api_server, machines, "watched", voters=7)
             yield
@@ -66,11 +66,13 @@ def record(
 
 
 @by_title
-def test_every_query_has_an_answer(record: FaultRecord, panel: Panel) -> None:
+def test_every_dashboard_query_returns_data(record: FaultRecord, panel: Panel) -> None:
     for query in panel.queries:
         assert query_series(record, query, record.whole), query.expr
 
 
 @by_title
-def test_a_panel_moves_when_it_says_and_not_otherwise(record: FaultRecord, panel: Panel) -> None:
+def test_panel_reacts_only_to_the_faults_that_it_declares(
+    record: FaultRecord, panel: Panel
+) -> None:
     assert panel_violations(record, panel) == []

@@ -1,4 +1,4 @@
-"""The real operator process against a real API server, with pods that the test plays."""
+"""The real operator process against a real API server, with fake pods."""
 
 from pathlib import Path
 from typing import Any
@@ -94,7 +94,7 @@ def delete(api_server: ApiServer, name: str) -> None:
     )
 
 
-def test_a_cluster_begins_once_grows_and_shrinks(
+def test_cluster_bootstraps_once_then_scales_up_and_down(
     api_server: ApiServer, operator_kubeconfig: Path, logs: Path
 ) -> None:
     with (
@@ -125,7 +125,7 @@ def test_a_cluster_begins_once_grows_and_shrinks(
         delete(api_server, "grows")
 
 
-def test_a_changed_image_goes_round_and_a_bad_one_stops_at_the_first_pod(
+def test_new_image_rolls_out_and_a_bad_image_stops_at_the_first_pod(
     api_server: ApiServer, operator_kubeconfig: Path, logs: Path
 ) -> None:
     def images() -> list[str]:
@@ -162,10 +162,10 @@ def test_a_changed_image_goes_round_and_a_bad_one_stops_at_the_first_pod(
 
 
 @pytest.mark.part("operator-restarts")
-def test_an_operator_that_is_killed_again_and_again_still_makes_one_cluster(
+def test_cluster_bootstraps_once_although_the_operator_is_killed_repeatedly(
     api_server: ApiServer, operator_kubeconfig: Path, logs: Path
 ) -> None:
-    """Power is cut right after each of its writes in turn, until nothing is left to be done."""
+    """The test kills each operator just after its first writes, until the cluster is ready."""
     with FakeKubelets(api_server, "default", "dies", network=3).running() as machines:
         create(api_server, "dies")
         kills = 0
@@ -182,7 +182,7 @@ def test_an_operator_that_is_killed_again_and_again_still_makes_one_cluster(
             with running_operator(operator_kubeconfig, logs) as operator:
                 wait_until(is_due, what="the operator writes something")
                 operator.kill()
-            # As if its time had run out: the next one need not wait for that.
+            # Deleting the Lease saves the next operator from waiting for it to expire.
             api_server.call("DELETE", LEASE)
             kills += 1
             assert kills < 60, status_of(api_server, "dies")
@@ -194,7 +194,7 @@ def test_an_operator_that_is_killed_again_and_again_still_makes_one_cluster(
             delete(api_server, "dies")
 
 
-def test_of_two_operators_one_acts_and_the_other_takes_over(
+def test_standby_operator_takes_over_when_the_leader_stops(
     api_server: ApiServer, operator_kubeconfig: Path, logs: Path
 ) -> None:
     with (
@@ -218,18 +218,17 @@ def test_of_two_operators_one_acts_and_the_other_takes_over(
 
             with running_operator(operator_kubeconfig, logs, pod_name="third") as third:
                 assert second.stop() == 0
-                # It let go of the Lease, so nobody waits for it to run out.
+                # A graceful stop releases the Lease, so the successor need not wait.
                 holder = api_server.call("GET", LEASE)["spec"]["holderIdentity"]
                 assert not holder.startswith("second_")
                 third.wait_until_leading()
                 delete(api_server, "pair")
 
 
-def test_an_operator_at_rest_writes_nothing_but_its_lease(
+def test_idle_operator_writes_only_its_lease(
     api_server: ApiServer, operator_kubeconfig: Path, logs: Path
 ) -> None:
-    """Also where the API server writes an amount in other words than the owner, or leaves out
-    what is empty."""
+    """This must also hold when the API server normalizes quantities or omits empty fields."""
     odd = {"requests": {"cpu": "0.7", "memory": "100.5M"}, "limits": {"memory": "0.7Gi"}}
     with (
         FakeKubelets(api_server, "default", "rests", network=5).running() as machines,
@@ -259,7 +258,7 @@ def test_an_operator_at_rest_writes_nothing_but_its_lease(
         delete(api_server, "rests")
 
 
-def test_what_somebody_deletes_or_changes_comes_back(
+def test_operator_restores_deleted_and_edited_objects(
     api_server: ApiServer, operator_kubeconfig: Path, logs: Path
 ) -> None:
     with (
@@ -293,7 +292,7 @@ def test_what_somebody_deletes_or_changes_comes_back(
         )
         change(api_server, "mends", ingress=None)
 
-        def is_mended() -> bool:
+        def is_restored() -> bool:
             return (
                 api_server.find(f"{CORE}/services/mends-leader") is not None
                 and api_server.find(
@@ -306,7 +305,7 @@ def test_what_somebody_deletes_or_changes_comes_back(
                 and api_server.find(ingress) is None
             )
 
-        poll_until(is_mended, what="everything is as it was")
+        poll_until(is_restored, what="everything is as it was")
         wait_until_ready(api_server, machines, "mends", voters=1)
 
         def corrections() -> str:
@@ -328,7 +327,7 @@ def test_what_somebody_deletes_or_changes_comes_back(
         delete(api_server, "mends")
 
 
-def test_somebody_elses_object_is_left_alone_and_named(
+def test_operator_reports_a_name_conflict_and_leaves_the_foreign_object_alone(
     api_server: ApiServer, operator_kubeconfig: Path, logs: Path
 ) -> None:
     config = {"metadata": {"name": "taken-config"}, "data": {"mine": "yes"}}
@@ -350,10 +349,10 @@ def test_somebody_elses_object_is_left_alone_and_named(
         delete(api_server, "taken")
 
 
-def test_data_is_kept_unless_its_owner_says_otherwise(
+def test_volumes_are_retained_unless_the_deletion_policy_is_delete(
     api_server: ApiServer, operator_kubeconfig: Path, logs: Path
 ) -> None:
-    """And a BarCluster made again over kept data is the same cluster again."""
+    """A BarCluster that is recreated on retained volumes also keeps its cluster ID."""
 
     def claims() -> list[str]:
         found = api_server.call("GET", f"{CORE}/persistentvolumeclaims")["items"]
@@ -385,13 +384,13 @@ def test_data_is_kept_unless_its_owner_says_otherwise(
 
 
 def writes_of_operator(audit: AuditLog) -> list[str]:
-    """Those since the last call, apart from its Lease."""
+    """Returns the operator's writes since the last call, except those to its Lease."""
     account = "system:serviceaccount:operators:"
     return [str(write) for write in audit.writes() if write.user.startswith(account)]
 
 
 def collect(api_server: ApiServer, machines: FakeKubelets, name: str) -> None:
-    """What Kubernetes' garbage collector does with what a deleted BarCluster owned."""
+    """Deletes the objects of a deleted BarCluster, as Kubernetes' garbage collector would."""
     owned = (
         f"/apis/apps/v1/namespaces/default/statefulsets/{name}",
         f"/apis/policy/v1/namespaces/default/poddisruptionbudgets/{name}",
@@ -413,6 +412,6 @@ def collect(api_server: ApiServer, machines: FakeKubelets, name: str) -> None:
         try:
             api_server.call("DELETE", f"{CORE}/pods/{pod['metadata']['name']}")
         except ApiError as error:
-            if error.status != 404:  # its machine may have been faster
+            if error.status != 404:  # The fake kubelet may have deleted the pod first.
                 raise
     wait_until(lambda: not machines.pods(), what="the pods are gone")

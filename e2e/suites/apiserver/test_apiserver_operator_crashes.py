@@ -1,4 +1,4 @@
-"""The operator may die between any two of its calls, in whatever it does."""
+"""Every operation completes even if the operator crashes between any two API calls."""
 
 import asyncio
 from pathlib import Path
@@ -18,12 +18,12 @@ pytestmark = pytest.mark.part("apiserver-and-tooling", order=6)
 NAME = "mortal"
 IMAGE = "example.com/bitebyte-app:2"
 DEATHS_MIN = 3
-"""In each operation. The shortest has a step and two changes of the status: a fast bar is ready
-before there is anything else to write."""
+"""The minimum number of crashes per operation. The shortest operation writes one step and two
+status updates, because a fast cluster is ready before anything else is due."""
 
 
-class Story:
-    """What happens to one bar whose operators die again and again."""
+class Scenario:
+    """Drives one cluster with operators that crash repeatedly."""
 
     def __init__(
         self, api_server: ApiServer, machines: FakeKubelets, operators: CrashingOperator
@@ -56,13 +56,13 @@ class Story:
 
 
 @pytest.mark.timeout(4 * DEADLINE_S)
-def test_a_bar_lives_through_every_change_though_each_operator_dies_with_its_first_write(
+def test_every_operation_completes_although_each_operator_crashes_after_one_write(
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
 ) -> None:
-    async def told(machines: FakeKubelets) -> None:
+    async def run_scenario(machines: FakeKubelets) -> None:
         async with crashing_operators(api_server, "default", NAME) as operators:
             machines.bar.after_change = operators.crash
-            story = Story(api_server, machines, operators)
+            story = Scenario(api_server, machines, operators)
             create(api_server, NAME)
             await story.until_ready("create", voters=3)
             change(api_server, NAME, replicas=5)
@@ -72,12 +72,12 @@ def test_a_bar_lives_through_every_change_though_each_operator_dies_with_its_fir
             for path in (f"persistentvolumeclaims/data-{NAME}-1", f"pods/{NAME}-1"):
                 api_server.call("DELETE", f"/api/v1/namespaces/default/{path}")
             await story.until_ready("a lost volume", voters=5, removed=1)
-            machines.bar.lead(f"{NAME}-4")  # the first that has to go
+            machines.bar.lead(f"{NAME}-4")  # Scaling down removes this member first.
             change(api_server, NAME, replicas=3)
             await story.until_ready("5 to 3", voters=3)
 
     with FakeKubelets(api_server, "default", NAME, network=8).running() as machines:
-        asyncio.run(told(machines))
+        asyncio.run(run_scenario(machines))
         assert len(machines.bar.bootstraps) == 1
         assert len(machines.bar.removed) == 3
         with running_operator(operator_kubeconfig, tmp_path / "operator.log"):

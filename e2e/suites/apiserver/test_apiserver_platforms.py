@@ -1,4 +1,4 @@
-"""The objects of a bar for IPv6 and OpenShift, made with no more rights than the chart gives."""
+"""A cluster's objects on IPv6 and OpenShift, created with only the chart's permissions."""
 
 from pathlib import Path
 
@@ -19,7 +19,7 @@ def path(kind: str, name: str = "") -> str:
     return f"/{path_of(kind, NAMESPACE, name)}"
 
 
-def test_a_leader_on_openshift_may_name_its_address_of_ipv6(
+def test_leader_on_openshift_may_publish_its_ipv6_address(
     api_server: ApiServer, programs: dict[str, Path], tmp_path: Path
 ) -> None:
     api_server.call("POST", "/api/v1/namespaces", {"metadata": {"name": NAMESPACE}})
@@ -48,7 +48,7 @@ def test_a_leader_on_openshift_may_name_its_address_of_ipv6(
     api_server.call(
         "PATCH", path("EndpointSlice", "six-leader"), leader, user=member, content_type=MERGE
     )
-    # What OpenShift's admission asks at that moment.
+    # OpenShift's admission controller makes this access check on such a write.
     right = {"group": "discovery.k8s.io", "resource": "endpointslices", "subresource": "restricted"}
     for name in ("six-leader", "another"):
         asked = right | {"verb": "create", "namespace": NAMESPACE, "name": name}

@@ -32,7 +32,7 @@ def wait_for_message(api_server: ApiServer, name: str, *texts: str) -> None:
     poll_until(is_reported, what=f"Degraded reports {texts}")
 
 
-def test_typos_and_a_quota_are_named_and_restart_no_pod(
+def test_missing_references_and_quota_errors_are_reported_without_restarting_pods(
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
 ) -> None:
     with (
@@ -43,7 +43,7 @@ def test_typos_and_a_quota_are_named_and_restart_no_pod(
         path = "/apis/apps/v1/namespaces/default/statefulsets/rejected"
         stateful_set = poll_until(lambda: api_server.find(path), what=path)
         involved = {key: stateful_set["metadata"][key] for key in ("name", "namespace", "uid")}
-        # There is no StatefulSet controller here to post this.
+        # No StatefulSet controller runs here, so the test posts its event.
         event = {
             "metadata": {"name": "rejected"},
             "involvedObject": involved | {"kind": "StatefulSet"},
@@ -83,7 +83,7 @@ def test_typos_and_a_quota_are_named_and_restart_no_pod(
         delete(api_server, "rejected")
 
 
-def test_a_real_member_reports_a_store_that_never_worked_and_a_wrong_key(
+def test_status_reports_an_unusable_backup_store_and_a_wrong_encryption_key(
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
 ) -> None:
     keys = {"right": SealingKey(), "wrong": SealingKey()}

@@ -1,6 +1,5 @@
-"""What the status tells a person to type helps, typed as it stands by whoever may administer the
-namespace, in the situation in which it is told. What needs containers that run is typed in
-`e2e/suites/kubernetes`."""
+"""The commands that the status recommends fix their problem when a namespace admin runs them
+verbatim. Commands that need running containers are tested in `e2e/suites/kubernetes`."""
 
 import subprocess
 from collections.abc import Callable, Iterator
@@ -43,13 +42,13 @@ CHART = REPOSITORY / "charts" / "bitebyte-operator"
 GUIDE = REPOSITORY / "docs" / "operating" / "kubernetes-backups.md"
 
 Type = Callable[[str], str]
-"""Runs a line in the shell of the bar's owner, and returns what it prints."""
+"""Runs a command line in the cluster owner's shell and returns its output."""
 
 
 @pytest.fixture(scope="module")
 def type_(api_server: ApiServer, programs: dict[str, Path], tmp_path_factory: Any) -> Type:
-    """She is `admin` of the namespace, and the chart was installed with
-    `rbac.aggregateToUserRoles`. Nobody sums up `admin` here, so she gets its parts."""
+    """The shell of a namespace admin, with the chart's `rbac.aggregateToUserRoles` set. No
+    controller aggregates the `admin` role here, so the user is bound to each of its parts."""
     command = [programs["helm"], "template", "bitebyte-operator", CHART]
     command += ["--set", "rbac.aggregateToUserRoles=true"]
     rendered = subprocess.run(command, check=True, capture_output=True, text=True).stdout
@@ -62,7 +61,7 @@ def type_(api_server: ApiServer, programs: dict[str, Path], tmp_path_factory: An
 
 
 def typist(programs: dict[str, Path], kubeconfig: Path, folder: Path) -> Type:
-    """Somebody at a shell with a kubectl."""
+    """Returns a function that runs a command line in a shell with kubectl and this kubeconfig."""
     (folder / "kubectl").symlink_to(programs["kubectl"])
     environment = {
         "HOME": str(folder),
@@ -85,7 +84,7 @@ def typist(programs: dict[str, Path], kubeconfig: Path, folder: Path) -> Type:
 
 
 def bind_owner(api_server: ApiServer, namespace: str) -> None:
-    """Makes her the admin of a namespace."""
+    """Makes the owner an admin of the namespace."""
     found = api_server.call("GET", f"{RBAC}/clusterroles", labelSelector=f"{TO_ADMIN}=true")
     roles = [one["metadata"]["name"] for one in found["items"]]
     assert len(roles) > 2
@@ -109,7 +108,7 @@ def bind_owner(api_server: ApiServer, namespace: str) -> None:
 def operator(
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path_factory: Any
 ) -> Iterator[None]:
-    """At work for all tests of this file."""
+    """Runs one operator for all tests in this file."""
     del api_server
     with running_operator(operator_kubeconfig, tmp_path_factory.mktemp("operator") / "log"):
         yield
@@ -119,8 +118,10 @@ def bar(api_server: ApiServer, name: str) -> BarCluster:
     return read_cluster(api_server.call("GET", f"{BARCLUSTERS}/{name}"))
 
 
-def wait_until_told(api_server: ApiServer, name: str, condition_type: str, command: str) -> str:
-    """The condition tells to type this very command; the reason that it gives."""
+def wait_for_recommendation(
+    api_server: ApiServer, name: str, condition_type: str, command: str
+) -> str:
+    """Waits until the condition recommends exactly this command, and returns its reason."""
     wait_until(
         lambda: command in condition(api_server, name, condition_type).get("message", ""),
         what=f"{name} tells to type {command}",
@@ -128,10 +129,10 @@ def wait_until_told(api_server: ApiServer, name: str, condition_type: str, comma
     return condition(api_server, name, condition_type)["reason"]
 
 
-def test_after_a_volume_is_deleted_there_is_nothing_to_type(
+def test_member_with_a_deleted_volume_is_replaced_automatically(
     api_server: ApiServer, type_: Type
 ) -> None:
-    """With its pod, or before it: then it goes with the next restart."""
+    """The claim is deleted either with its pod or earlier, taking effect at the next restart."""
     with FakeKubelets(api_server, "default", "heals", network=9).running() as machines:
         create(api_server, "heals")
         wait_until_ready(api_server, machines, "heals", voters=3)
@@ -152,7 +153,7 @@ def test_after_a_volume_is_deleted_there_is_nothing_to_type(
         delete(api_server, "heals")
 
 
-def test_a_member_whose_machine_is_gone_for_good_gets_a_new_volume(
+def test_recommended_command_gives_a_member_on_a_lost_machine_a_new_volume(
     api_server: ApiServer, type_: Type
 ) -> None:
     with FakeKubelets(api_server, "default", "strands", network=10).running() as machines:
@@ -163,14 +164,18 @@ def test_a_member_whose_machine_is_gone_for_good_gets_a_new_volume(
         api_server.call("DELETE", f"{CORE}/pods/strands-2")
 
         command = remedies.recreate_volume(bar(api_server, "strands"), 2)
-        assert wait_until_told(api_server, "strands", "Degraded", command) == "MemberUnhealthy"
+        assert (
+            wait_for_recommendation(api_server, "strands", "Degraded", command) == "MemberUnhealthy"
+        )
         type_(command)
         wait_until_ready(api_server, machines, "strands", voters=3)
         assert len(machines.bar.removed) == 1
         delete(api_server, "strands")
 
 
-def test_a_volume_of_another_cluster_makes_room(api_server: ApiServer, type_: Type) -> None:
+def test_recommended_command_replaces_a_volume_of_another_cluster(
+    api_server: ApiServer, type_: Type
+) -> None:
     with FakeKubelets(api_server, "default", "foreign", network=11).running() as machines:
         create(api_server, "foreign", replicas=1)
         wait_until_ready(api_server, machines, "foreign", voters=1)
@@ -185,35 +190,37 @@ def test_a_volume_of_another_cluster_makes_room(api_server: ApiServer, type_: Ty
         api_server.call("POST", f"{CORE}/persistentvolumeclaims", body)
 
         command = remedies.recreate_volume(bar(api_server, "foreign"), 1)
-        assert wait_until_told(api_server, "foreign", "Degraded", command) == "ForeignClaim"
+        assert wait_for_recommendation(api_server, "foreign", "Degraded", command) == "ForeignClaim"
         type_(command)
         change(api_server, "foreign", replicas=3)
         wait_until_ready(api_server, machines, "foreign", voters=3)
         delete(api_server, "foreign")
 
 
-def test_the_only_volume_is_copied_before_it_goes(api_server: ApiServer, type_: Type) -> None:
+def test_recommended_commands_replicate_the_only_volume_before_its_deletion(
+    api_server: ApiServer, type_: Type
+) -> None:
     with FakeKubelets(api_server, "default", "doomed", network=16).running() as machines:
         create(api_server, "doomed", replicas=1)
         wait_until_ready(api_server, machines, "doomed", voters=1)
         type_("kubectl delete pvc/data-doomed-0 --wait=false")
 
         command = remedies.scale_up(bar(api_server, "doomed"))
-        assert wait_until_told(api_server, "doomed", "Degraded", command) == "VolumeDeleted"
+        assert wait_for_recommendation(api_server, "doomed", "Degraded", command) == "VolumeDeleted"
         type_(command)
         command = remedies.recreate_volume(bar(api_server, "doomed"), 0)
         wait_until(
             lambda: status_of(api_server, "doomed")["voters"] == 3,
             what="two more members have the data",
         )
-        assert wait_until_told(api_server, "doomed", "Degraded", command) == "VolumeDeleted"
+        assert wait_for_recommendation(api_server, "doomed", "Degraded", command) == "VolumeDeleted"
         type_(command)
         wait_until_ready(api_server, machines, "doomed", voters=3)
         assert len(machines.bar.bootstraps) == 1
         delete(api_server, "doomed")
 
 
-def test_whoever_asks_about_a_silent_member_sees_its_pod(
+def test_recommended_command_describes_the_pod_of_an_unresponsive_member(
     api_server: ApiServer, type_: Type
 ) -> None:
     with FakeKubelets(api_server, "default", "silent", network=12).running() as machines:
@@ -221,12 +228,16 @@ def test_whoever_asks_about_a_silent_member_sees_its_pod(
         wait_until_ready(api_server, machines, "silent", voters=3)
         machines.bar.nodes["silent-2"].is_up = False
         command = remedies.describe_pod(bar(api_server, "silent"), "silent-2")
-        assert wait_until_told(api_server, "silent", "Degraded", command) == "MemberUnhealthy"
+        assert (
+            wait_for_recommendation(api_server, "silent", "Degraded", command) == "MemberUnhealthy"
+        )
         assert "Controlled By:  StatefulSet/silent" in type_(command)
         delete(api_server, "silent")
 
 
-def test_a_bar_of_one_that_lost_its_volume_begins_anew(api_server: ApiServer, type_: Type) -> None:
+def test_recommended_command_resets_a_single_member_cluster_that_lost_its_volume(
+    api_server: ApiServer, type_: Type
+) -> None:
     with FakeKubelets(api_server, "default", "alone", network=13).running() as machines:
         create(api_server, "alone", replicas=1)
         wait_until_ready(api_server, machines, "alone", voters=1)
@@ -234,7 +245,7 @@ def test_a_bar_of_one_that_lost_its_volume_begins_anew(api_server: ApiServer, ty
         type_("kubectl delete pvc/data-alone-0 pod/alone-0")
 
         command = remedies.delete_cluster_and_data(bar(api_server, "alone"))
-        assert wait_until_told(api_server, "alone", "Available", command) == "QuorumLost"
+        assert wait_for_recommendation(api_server, "alone", "Available", command) == "QuorumLost"
         first, _, second = command.partition(" && ")
         type_(first)
         collect(api_server, machines, "alone")
@@ -246,7 +257,7 @@ def test_a_bar_of_one_that_lost_its_volume_begins_anew(api_server: ApiServer, ty
         delete(api_server, "alone")
 
 
-def test_the_copy_of_a_pod_for_recovery_has_its_volume_and_runs_no_node(
+def test_documented_rescue_pod_mounts_the_volume_and_runs_no_node(
     api_server: ApiServer, type_: Type
 ) -> None:
     pause, copy, *_ = (command.text for command in commands(REPOSITORY / remedies.RECOVERY))
@@ -287,7 +298,7 @@ def make_namespace(api_server: ApiServer, name: str) -> None:
 
 
 def make_claim(api_server: ApiServer, claims: str) -> None:
-    """That of night-owl-0."""
+    """Creates the PersistentVolumeClaim of night-owl-0."""
     labels = {"app.kubernetes.io/name": "bitebyte", "app.kubernetes.io/instance": "night-owl"}
     resources = {"requests": {"storage": "1Gi"}}
     spec = {"accessModes": ["ReadWriteOnce"], "resources": resources}
@@ -295,10 +306,10 @@ def make_claim(api_server: ApiServer, claims: str) -> None:
     api_server.call("POST", claims, body)
 
 
-def test_a_bar_is_told_where_its_backups_lie_as_the_guide_says(
+def test_documented_commands_configure_the_backup_store(
     api_server: ApiServer, programs: dict[str, Path], type_: Type, tmp_path: Path
 ) -> None:
-    del type_  # it has given her the rights
+    del type_  # This fixture is needed only to grant the owner's permissions.
     make_namespace(api_server, "bar")
     texts = ("\n".join(text for _, text in block.lines) for block in blocks(GUIDE))
     [secrets] = (text for text in texts if text.startswith("password="))
@@ -322,10 +333,10 @@ def test_a_bar_is_told_where_its_backups_lie_as_the_guide_says(
     owner("helm uninstall night-owl --namespace bar")
 
 
-def test_a_bar_without_an_operator_is_cleared_away_as_the_guide_says(
+def test_documented_commands_remove_a_cluster_without_an_operator(
     api_server: ApiServer, programs: dict[str, Path], type_: Type, tmp_path: Path
 ) -> None:
-    """The last command takes the definition of all bars away, so it is typed without effect."""
+    """The last command would delete the CRD, so the test runs it as a dry run."""
     let_go, delete_claims, delete_definition = WITHOUT_AN_OPERATOR
     make_namespace(api_server, "bar")
     path = BARCLUSTERS.replace("default", "bar")

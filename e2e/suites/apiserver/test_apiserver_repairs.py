@@ -1,5 +1,5 @@
-"""Every repair, by operators that die with their first write, for an owner who types what the
-status says. They have the rights that the chart gives."""
+"""Every repair, run with the commands that the status recommends. The operators have only the
+chart's permissions, and each crashes after its first write."""
 
 import asyncio
 from collections.abc import Callable
@@ -33,8 +33,8 @@ NAME = "mended"
 MERGE = {"Content-Type": "application/merge-patch+json"}
 
 
-class Story:
-    """One bar, and all that goes wrong with it."""
+class Scenario:
+    """Puts one cluster through each failure and its repair."""
 
     def __init__(
         self, api: ApiServer, machines: FakeKubelets, operators: CrashingOperator, type_: Type
@@ -71,7 +71,7 @@ class Story:
             ),
         )
 
-    async def type_when_told(self, command: str) -> None:
+    async def run_when_recommended(self, command: str) -> None:
         await self.until(command, lambda: command in condition(self.api, NAME, "Ready")["message"])
         self.type(command)
 
@@ -82,7 +82,7 @@ class Story:
     async def machine_gone(self) -> None:
         old_id = self.ids()[2]
         self.lose_machine(2)
-        await self.type_when_told(remedies.replace_member(self.bar, old_id))
+        await self.run_when_recommended(remedies.replace_member(self.bar, old_id))
         await self.until_ready("a machine is gone", without=[old_id])
 
     async def volume_filling(self) -> None:
@@ -91,7 +91,7 @@ class Story:
             self.machines.bar.nodes[f"{NAME}-0"],
         )
         node.volume = {"size_bytes": GIB, "free_bytes": GIB // 10, "is_full": False}
-        await self.type_when_told(remedies.resize_volumes(self.bar, "2Gi"))
+        await self.run_when_recommended(remedies.resize_volumes(self.bar, "2Gi"))
         await self.until("growth", lambda: self.claim(2)["status"]["capacity"]["storage"] == "2Gi")
         node.volume = None
         await self.until_ready("larger volumes")
@@ -105,11 +105,11 @@ class Story:
         ids = self.ids()
         self.type(f"kubectl annotate barcluster/{NAME} {FENCE}={self.status['leader']['name']}")
         await self.until("a fence", lambda: any(one["fenced"] for one in self.status["members"]))
-        await self.type_when_told(remedies.cancel_request(self.bar, FENCE))
+        await self.run_when_recommended(remedies.cancel_request(self.bar, FENCE))
         await self.until_ready("the fence is lifted")
         change(self.api, NAME, hibernated=True)
         await self.until("hibernation", lambda: self.status["replicas"] == 0)
-        await self.type_when_told(remedies.wake(self.bar))
+        await self.run_when_recommended(remedies.wake(self.bar))
         await self.until_ready("waking")
         assert self.ids() == ids
 
@@ -119,12 +119,12 @@ class Story:
         self.lose_machine(1)
         await self.until("an offer", lambda: "recoveryOffer" in self.status)
         token = self.status["recoveryOffer"]["token"]
-        await self.type_when_told(remedies.acknowledge_recovery(self.bar, token))
+        await self.run_when_recommended(remedies.acknowledge_recovery(self.bar, token))
         await self.until_ready("recovery", without=ids)
         assert self.status["recovery"]["memberID"] == ids[2]
 
 
-def test_every_repair_ends_well_and_no_volume_is_lost(
+def test_every_repair_completes_without_losing_a_volume(
     api_server: ApiServer, programs: dict[str, Path], tmp_path: Path
 ) -> None:
     type_ = typist(programs, api_server.kubeconfig("admin", ("system:masters",)), tmp_path)
@@ -133,10 +133,10 @@ def test_every_repair_ends_well_and_no_volume_is_lost(
         api_server.call("POST", "/apis/storage.k8s.io/v1/storageclasses", made)
     create(api_server, NAME, storage={"size": "1Gi", "storageClassName": "slow"})
 
-    async def told(machines: FakeKubelets) -> None:
+    async def run_scenario(machines: FakeKubelets) -> None:
         async with crashing_operators(api_server, "default", NAME) as operators:
             machines.bar.after_change = operators.crash
-            story = Story(api_server, machines, operators, type_)
+            story = Scenario(api_server, machines, operators, type_)
             await story.until_ready("create")
             await story.machine_gone()
             await story.volume_filling()
@@ -145,7 +145,7 @@ def test_every_repair_ends_well_and_no_volume_is_lost(
             await story.quorum_lost()
 
     with FakeKubelets(api_server, "default", NAME, network=90).running() as machines:
-        asyncio.run(told(machines))
+        asyncio.run(run_scenario(machines))
         assert len(machines.bar.bootstraps) == 1
         delete(api_server, NAME)
     volumes = [one["spec"] for one in api_server.call("GET", VOLUMES)["items"]]
@@ -156,7 +156,7 @@ def test_every_repair_ends_well_and_no_volume_is_lost(
     assert type_(KEPT_VOLUMES.replace("night-owl", NAME)).count("Retain") == 6
 
 
-def test_the_operator_may_keep_a_volume_of_its_bars_and_do_nothing_else(
+def test_operator_may_patch_volumes_only_to_retain_those_of_its_clusters(
     api_server: ApiServer,
 ) -> None:
     for name, namespace in (("ours", "default"), ("theirs", "elsewhere")):

@@ -26,11 +26,11 @@ NAME = "blind"
 OF_BAR = f'resource_name="{NAME}",resource_namespace="default"'
 
 Backlog = asyncio.Queue[tuple[float, bytes]]
-"""Events of one watch, each with the time at which it is due; an empty one ends it."""
+"""The queued events of one watch, each with its delivery time. An empty event ends the watch."""
 
 
 class Proxy:
-    """Serves in a thread of its own."""
+    """A proxy for the API server that runs in its own thread."""
 
     def __init__(self) -> None:
         self.url: Future[str] = Future()
@@ -38,7 +38,7 @@ class Proxy:
         self.is_losing = False
         self.delay_s = 0.0
         self.writes: list[tuple[str, str]] = []
-        """Method and path of those that were made to the bar."""
+        """The method and path of each successful write to the cluster's objects."""
         self.cached_reads: list[str] = []
         self._history: dict[str, list[bytes]] = collections.defaultdict(list)
         self._backlogs: dict[str, Backlog] = {}
@@ -50,8 +50,9 @@ class Proxy:
             self.url.set_result(url)
             await asyncio.wrap_future(self.end)
 
-    def tell_the_past_backwards(self) -> int:
-        """So each watch ends on the oldest that it knows. Returns how many events that are."""
+    def replay_events_in_reverse(self) -> int:
+        """Replays all events newest first, so each watch ends on its oldest. Returns their
+        count."""
         past = [(path, one) for path, told in self._history.items() for one in reversed(told)]
         for path, event in past:
             self._loop.call_soon_threadsafe(self._backlogs[path].put_nowait, (0.0, event))
@@ -107,7 +108,7 @@ class Scene(NamedTuple):
     machines: FakeKubelets
     operator: OperatorProcess
 
-    def reach(self, **spec: object) -> None:
+    def apply_and_wait(self, **spec: object) -> None:
         change(self.api_server, NAME, replicas=3, **spec)
         wait_until_ready(self.api_server, self.machines, NAME, voters=3)
 
@@ -152,11 +153,11 @@ def scene(
         delete(api_server, NAME)
 
 
-def test_a_change_that_no_watch_tells_of_is_made_and_the_blindness_shows(
+def test_change_is_applied_and_watch_lag_reported_when_events_are_lost(
     scene: Scene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(scene.proxy, "is_losing", True)
-    scene.reach(progressDeadlineSeconds=601)
+    scene.apply_and_wait(progressDeadlineSeconds=601)
     wait_until(
         lambda: scene.metric("watch_lag_seconds", OF_BAR),
         what="the watch is known to lag",
@@ -167,31 +168,33 @@ def test_a_change_that_no_watch_tells_of_is_made_and_the_blindness_shows(
 def test_with_late_events_an_upgrade_restarts_each_member_once(
     scene: Scene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    scene.reach()
-    monkeypatch.setattr(scene.proxy, "delay_s", 2.5)  # longer than from one step to the next
+    scene.apply_and_wait()
+    monkeypatch.setattr(scene.proxy, "delay_s", 2.5)  # Longer than one upgrade step.
     scene.proxy.writes.clear()
-    scene.reach(image="example.com/bitebyte-app:2")
+    scene.apply_and_wait(image="example.com/bitebyte-app:2")
     deleted = [path.rpartition("/")[2] for method, path in scene.proxy.writes if method == "DELETE"]
     assert sorted(deleted) == [f"{NAME}-{ordinal}" for ordinal in range(3)]
     assert not scene.machines.bar.removed
 
 
-def test_stale_events_of_older_specs_and_of_pods_that_are_gone_change_nothing(scene: Scene) -> None:
-    def heard() -> float:
+def test_replayed_stale_events_cause_no_writes(scene: Scene) -> None:
+    def events_received() -> float:
         return sum(
             scene.metric("watch_events_total", f'kind="{one}"') for one in ("barcluster", "owned")
         )
 
-    def passes() -> float:
+    def reconciliations() -> float:
         return scene.metric("reconciles_total", f'outcome="success",{OF_BAR}')
 
-    scene.reach(progressDeadlineSeconds=602)
+    scene.apply_and_wait(progressDeadlineSeconds=602)
     before = (list(scene.proxy.writes), list(scene.machines.bar.calls))
-    for _ in range(3):  # a pass that was under way does not count
-        events, passed = heard(), passes()
-        events += scene.proxy.tell_the_past_backwards()
+    for _ in range(3):  # A reconciliation that was already running does not count.
+        events, passed = events_received(), reconciliations()
+        events += scene.proxy.replay_events_in_reverse()
         wait_until(
-            lambda events=events, passed=passed: heard() >= events and passes() > passed,
+            lambda events=events, passed=passed: (
+                events_received() >= events and reconciliations() > passed
+            ),
             what="the operator has heard it all, and looked",
         )
     assert (scene.proxy.writes, scene.machines.bar.calls) == before

@@ -1,4 +1,5 @@
-"""Fixtures of the chart tests: both Helms, the judges, the schemas. No cluster is needed."""
+"""Fixtures for the chart tests: both Helm versions, the linters and the schemas. The tests need
+no cluster."""
 
 from pathlib import Path
 
@@ -13,25 +14,25 @@ from bitebyte_e2e.charts.schemas import write_schemas
 
 @pytest.fixture(scope="session")
 def tools() -> dict[str, Path]:
-    """Helm 3 and 4, kubeconform, kube-score and the API server."""
+    """The paths of Helm 3 and 4, kubeconform, kube-score and the API server."""
     return find_programs(default_paths(), LEVELS["charts"])
 
 
 @pytest.fixture(scope="session", params=["helm", "helm3"])
 def helm(request: pytest.FixtureRequest, tools: dict[str, Path]) -> Helm:
-    """Helm 4, then Helm 3: whoever installs has either."""
+    """Runs the test with Helm 4 and with Helm 3, because users may have either."""
     return Helm(tools[request.param])
 
 
 @pytest.fixture(scope="session")
 def helm4(tools: dict[str, Path]) -> Helm:
-    """For what does not depend on Helm's version."""
+    """Helm 4 only, for tests that do not depend on the Helm version."""
     return Helm(tools["helm"])
 
 
 @pytest.fixture(scope="session")
 def schemas(tmp_path_factory: pytest.TempPathFactory, tools: dict[str, Path]) -> Path:
-    """A folder with the strict schemas of every kind of Kubernetes and of BarCluster."""
+    """A folder with strict schemas for every Kubernetes kind and for BiteByte's CRDs."""
     folder = tmp_path_factory.mktemp("schemas")
     files = sorted((CHARTS / "bitebyte-operator" / "files").glob("*.yaml"))
     ours = [item for file in files for item in parsed(file.read_text())]

@@ -1,4 +1,4 @@
-"""The chart of a bar: its values become the spec of one BarCluster."""
+"""The `bitebyte` chart, which turns its values into the spec of one BarCluster."""
 
 import base64
 from pathlib import Path
@@ -23,16 +23,16 @@ def bar(helm: Helm, values: Json | None = None, **options: Any) -> Json:
     return cluster
 
 
-def test_the_default_is_three_members_called_like_the_release(helm: Helm) -> None:
+def test_default_cluster_has_three_members_and_the_name_of_the_release(helm: Helm) -> None:
     cluster = bar(helm)
     assert cluster["metadata"]["name"] == "night-owl"
     assert cluster["metadata"]["namespace"] == "bar"
     assert "replicas" not in cluster["spec"]
-    assert _definition()["properties"]["replicas"]["default"] == 3
+    assert _crd_spec_schema()["properties"]["replicas"]["default"] == 3
     assert cluster["spec"]["deletionPolicy"] == "Retain"
 
 
-def test_what_is_empty_is_left_to_the_definition(helm: Helm) -> None:
+def test_empty_values_are_omitted_so_that_crd_defaults_apply(helm: Helm) -> None:
     left_out = {"ingress", "networkPolicy", "nodeSelector", "tolerations", "priorityClassName"}
     left_out |= {"topologySpreadConstraints", "imagePullSecrets", "sealingSecretName"}
     left_out |= {"mail", "policies"}
@@ -40,13 +40,13 @@ def test_what_is_empty_is_left_to_the_definition(helm: Helm) -> None:
     assert set(bar(helm)["spec"]["storage"]) == {"size"}
 
 
-def test_no_spread_at_all_is_something_else_than_the_default(helm: Helm) -> None:
+def test_empty_list_of_spread_constraints_is_kept_in_the_spec(helm: Helm) -> None:
     spec = bar(helm, {"topologySpreadConstraints": []})["spec"]
     assert spec["topologySpreadConstraints"] == []
 
 
-def test_every_field_of_the_definition_can_be_set_by_a_value(helm: Helm) -> None:
-    """And is set to what was said, under the name that the API has."""
+def test_every_crd_field_can_be_set_by_a_value(helm: Helm) -> None:
+    """Each value must reach the spec unchanged, under its API field name."""
     spread = {"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule"}
     resources = {"requests": {"cpu": "1", "memory": "1Gi"}, "limits": {"memory": "2Gi"}}
     image = {"repository": "example.com/app", "tag": "2"}
@@ -140,10 +140,12 @@ def test_every_field_of_the_definition_can_be_set_by_a_value(helm: Helm) -> None
         "administratorSecretName": "ada",
         "postgres": {"image": "example.com/pg:3", "resources": resources},
     }
-    assert _fields_of_the_definition() == _fields(spec)
+    assert _crd_fields() == _fields(spec)
 
 
-def test_the_charts_secret_is_one_that_a_node_sets_up_from(helm: Helm, tmp_path: Path) -> None:
+def test_node_accepts_the_administrator_secret_that_the_chart_renders(
+    helm: Helm, tmp_path: Path
+) -> None:
     wanted = {"email": "ada@example.org", "bar": 'Zoë: "1"'}
     objects, again = (helm.objects(CHART, {"administrator": wanted}) for _ in range(2))
     secret, spec = only(objects, "Secret"), only(objects, "BarCluster")["spec"]
@@ -165,7 +167,7 @@ def test_administrator_values_that_would_be_ignored_are_refused(helm: Helm, wron
         helm.objects(CHART, {"administrator": wrong})
 
 
-def _definition() -> Json:
+def _crd_spec_schema() -> Json:
     files = sorted((CHARTS / "bitebyte-operator" / "files").glob("*.yaml"))
     [definition] = [
         item
@@ -177,7 +179,7 @@ def _definition() -> Json:
     return version["schema"]["openAPIV3Schema"]["properties"]["spec"]
 
 
-def _fields_of_the_definition() -> set[str]:
+def _crd_fields() -> set[str]:
     def walk(schema: Json, prefix: str) -> set[str]:
         names: set[str] = set()
         for key, inner in schema.get("properties", {}).items():
@@ -185,12 +187,12 @@ def _fields_of_the_definition() -> set[str]:
             names |= below or {f"{prefix}{key}"}
         return names
 
-    return walk(_definition(), "")
+    return walk(_crd_spec_schema(), "")
 
 
 def _fields(spec: Json) -> set[str]:
-    """Leaves, as far as the definition names them: a map of the user's own is one leaf."""
-    known = _fields_of_the_definition()
+    """Returns the spec's leaf fields as the CRD names them. A free-form map counts as one leaf."""
+    known = _crd_fields()
 
     def walk(value: Any, name: str) -> set[str]:
         if name in known or not isinstance(value, dict):
@@ -200,8 +202,8 @@ def _fields(spec: Json) -> set[str]:
     return {leaf for key, inner in spec.items() for leaf in walk(inner, key)}
 
 
-def test_the_defaults_of_chart_and_definition_agree(helm4: Helm) -> None:
-    """Whoever leaves a field out of a BarCluster gets what the chart would have said."""
+def test_chart_defaults_match_crd_defaults(helm4: Helm) -> None:
+    """A BarCluster written by hand must get the same defaults as one rendered by the chart."""
     spec = bar(helm4)["spec"]
 
     def differing(schema: Json, values: Json, prefix: str) -> list[str]:
@@ -214,15 +216,15 @@ def test_the_defaults_of_chart_and_definition_agree(helm4: Helm) -> None:
                 found.append(f"{prefix}{key}: {value} in the chart, {inner['default']} otherwise")
         return found
 
-    assert not differing(_definition(), spec, "")
+    assert not differing(_crd_spec_schema(), spec, "")
 
 
-def test_a_bar_waits_for_its_operator_only_where_data_is_to_be_deleted(helm: Helm) -> None:
+def test_finalizer_is_set_only_if_the_deletion_policy_is_delete(helm: Helm) -> None:
     assert "finalizers" not in bar(helm)["metadata"]
     assert bar(helm, {"deletionPolicy": "Delete"})["metadata"]["finalizers"] == [FINALIZER]
 
 
-def test_images_are_the_charts_version_a_tag_or_a_digest(helm: Helm) -> None:
+def test_images_default_to_the_chart_version_and_accept_a_digest(helm: Helm) -> None:
     digest = "sha256:" + "0" * 64
     version = bar(helm)["metadata"]["labels"]["app.kubernetes.io/version"]
     assert bar(helm)["spec"]["image"] == f"localhost/bitebyte-app:{version}"
@@ -232,25 +234,25 @@ def test_images_are_the_charts_version_a_tag_or_a_digest(helm: Helm) -> None:
     assert pinned["spec"]["postgres"]["image"] == f"localhost/bitebyte-postgres@{digest}"
 
 
-def test_a_host_makes_an_ingress_to_the_leader(helm: Helm) -> None:
+def test_ingress_backend_defaults_to_the_leader(helm: Helm) -> None:
     ingress = bar(helm, {"ingress": {"host": "bar.example.com"}})["spec"]["ingress"]
     assert ingress == {"host": "bar.example.com", "backend": "Leader"}
 
 
-def test_the_bar_can_have_a_name_of_its_own(helm: Helm) -> None:
+def test_name_value_overrides_the_release_name(helm: Helm) -> None:
     cluster = bar(helm, {"name": "day-owl"})
     assert cluster["metadata"]["name"] == "day-owl"
     assert cluster["metadata"]["labels"]["app.kubernetes.io/instance"] == "day-owl"
 
 
 @pytest.mark.parametrize("release", ["7-seas", "a" * 41, "north.bar"])
-def test_a_release_whose_name_no_bar_can_have_is_refused(helm: Helm, release: str) -> None:
+def test_release_name_that_is_not_a_valid_cluster_name_is_refused(helm: Helm, release: str) -> None:
     with pytest.raises(HelmError, match=r"a cluster name .* at most 40 characters"):
         bar(helm, release=release)
     assert bar(helm, {"name": "fine"}, release=release)["metadata"]["name"] == "fine"
 
 
-def test_a_gateway_gets_a_route_to_the_leader_that_ends_no_stream(helm4: Helm) -> None:
+def test_gateway_gets_a_route_to_the_leader_without_a_request_timeout(helm4: Helm) -> None:
     parent = {"name": "public", "namespace": "gateways", "sectionName": "https"}
     values = {"gateway": {"host": "bar.example.com", **parent}}
     backend = {"name": "night-owl-leader", "port": SERVICE_PORT}
@@ -266,14 +268,14 @@ def test_a_gateway_gets_a_route_to_the_leader_that_ends_no_stream(helm4: Helm) -
         helm4.objects(CHART, {"gateway": {"host": "bar.example.com"}})
 
 
-def test_an_issuer_makes_the_two_authorities_that_the_bar_names(helm: Helm) -> None:
+def test_issuer_name_renders_the_two_cas_that_the_cluster_references(helm: Helm) -> None:
     cluster, *made = helm.objects(CHART, {"certificates": {"issuerName": "company"}})
     secrets = {one["spec"]["secretName"] for one in made if one["spec"]["isCA"]}
     assert len(secrets) == 2
     assert secrets == set(cluster["spec"]["certificates"].values())
 
 
-def test_a_schedule_is_that_of_the_bar(helm: Helm) -> None:
+def test_backup_schedule_value_renders_a_schedule_for_the_cluster(helm: Helm) -> None:
     backup = {"store": "s3://a/b", "secretName": "c", "schedule": "*/30 * * * *"}
     specs = {one["kind"]: one["spec"] for one in helm.objects(CHART, {"backup": backup})}
     wanted = {"cluster": "night-owl", "schedule": "*/30 * * * *", "timeZone": "UTC"}

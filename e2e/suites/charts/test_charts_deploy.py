@@ -31,7 +31,7 @@ def server(tmp_path_factory: pytest.TempPathFactory, tools: dict[str, Path]) -> 
 def shell(
     server: ApiServer, tools: dict[str, Path], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> UserShell:
-    """This process gets the same programs and kubeconfig."""
+    """A user's shell. The test process also gets its PATH and kubeconfig."""
     kubeconfig = server.kubeconfig("admin", ("system:masters",))
     user = UserShell(tmp_path, kubeconfig, helm=tools["helm"], kubectl=tools["kubectl"])
     for name in ("HOME", "KUBECONFIG", "PATH"):
@@ -43,7 +43,7 @@ def shell(
 def test_nothing_changes_without_confirmation(
     server: ApiServer, shell: UserShell, reply: str, message: str
 ) -> None:
-    # A variable in the environment is no confirmation.
+    # CONTEXT as an environment variable does not count as confirmation.
     shown = shell.run(f"CONTEXT=here {DEPLOY} {reply}", fails=True)
     assert f"here ({server.url}" in shown
     assert message in shown
@@ -64,7 +64,7 @@ def test_invalid_values_are_reported_before_the_confirmation(shell: UserShell) -
         ("k3d-k3s-default", "k3d image import {archive} --cluster k3s-default"),
     ],
 )
-def test_the_context_names_the_cluster_to_load(
+def test_image_load_command_is_derived_from_the_context_name(
     shell: UserShell, context: str, command: str
 ) -> None:
     shell.run(f"kubectl config rename-context here {context}")
@@ -107,7 +107,7 @@ def test_a_new_install_fits_a_minikube_with_two_cpus(shell: UserShell, helm4: He
     assert 700 <= requested_m <= 1250
 
 
-def test_images_are_compared_with_the_nodes(
+def test_image_architecture_is_checked_against_the_nodes(
     server: ApiServer, shell: UserShell, capsys: pytest.CaptureFixture[str]
 ) -> None:
     node = {"name": "arm", "labels": {"kubernetes.io/arch": "arm64"}}
@@ -121,7 +121,7 @@ def test_images_are_compared_with_the_nodes(
     assert "{kubernetes.io/arch: amd64}" in capsys.readouterr().out
 
 
-def test_the_host_is_pointed_at_the_address_of_the_ingress(shell: UserShell) -> None:
+def test_dns_advice_names_the_address_of_the_ingress(shell: UserShell) -> None:
     kubectl = find_target(Options(namespace="default")).kubectl
     kubectl.run("create", "ingress", "owl", "--rule=bar.example.com/=owl:80")
     assert "at your ingress controller" in dns_advice(kubectl, "owl", "bar.example.com")

@@ -1,5 +1,5 @@
-"""The charts on a real API server, without machines: installed, upgraded from an older definition,
-uninstalled, and what the operator may do afterwards."""
+"""Installs, upgrades and uninstalls the charts on a real API server without nodes, and checks
+the operator's resulting permissions."""
 
 import base64
 import contextlib
@@ -49,7 +49,7 @@ def server(tmp_path_factory: pytest.TempPathFactory, tools: dict[str, Path]) -> 
 
 
 class Cluster:
-    """Helm at that API server, as its administrator."""
+    """Runs Helm against the API server as a cluster administrator."""
 
     def __init__(self, helm: Helm, server: ApiServer) -> None:
         self.helm = helm
@@ -70,7 +70,7 @@ class Cluster:
 
 @pytest.fixture
 def cluster(helm: Helm, tools: dict[str, Path], tmp_path: Path) -> Iterator[Cluster]:
-    """Without any release of ours."""
+    """A new API server with no releases installed."""
     with new_server(tmp_path, tools) as server:
         yield Cluster(helm, server)
 
@@ -89,7 +89,7 @@ def installed(
 
 @pytest.fixture
 def operator(installed: Cluster) -> Iterator[Cluster]:
-    """The operator's chart is the only release, and BarClusters are served."""
+    """An API server with only the operator's chart installed and its CRDs served."""
     yield installed
     for release in json.loads(installed.run("list", "--all-namespaces", "--output", "json")):
         if release["name"] != "bitebyte-operator":
@@ -106,7 +106,7 @@ def serves_bars(server: ApiServer) -> bool:
 
 
 def older_chart(folder: Path) -> Path:
-    """The operator's chart as it might have been: an earlier version, one field fewer."""
+    """Returns a copy of the operator's chart with an earlier version and one CRD field fewer."""
     chart = folder / "bitebyte-operator"
     shutil.copytree(OPERATOR, chart)
     described = yaml.safe_load((chart / "Chart.yaml").read_text())
@@ -132,7 +132,9 @@ def a_bar(name: str) -> Json:
     }
 
 
-def test_bars_live_through_upgrade_uninstall_and_return(cluster: Cluster, tmp_path: Path) -> None:
+def test_clusters_survive_upgrading_uninstalling_and_reinstalling_the_operator(
+    cluster: Cluster, tmp_path: Path
+) -> None:
     server = cluster.server
     cluster.install("bitebyte-operator", older_chart(tmp_path))
     wait_until(lambda: serves_bars(server), what="BarClusters are served")
@@ -196,7 +198,9 @@ def test_new_alerts_get_standard_severities_and_installed_ones_keep_theirs(
 
     assert upgrade() == upgrade() == (["critical", "warning", "warning"], False)
     [rule] = operator.server.call("GET", rules)["items"]
-    del rule["metadata"]["annotations"]["bitebyte.io/standard-severities"]  # as released
+    del rule["metadata"]["annotations"][
+        "bitebyte.io/standard-severities"
+    ]  # Older releases lack this.
     operator.server.call("PUT", f"{rules}/{rule['metadata']['name']}", rule)
     assert upgrade() == (["page", "ticket", "info"], True)
     assert upgrade(info="warning") == (["page", "ticket", "warning"], False)
@@ -230,7 +234,7 @@ def test_the_notes_offer_the_generated_password_only_if_the_data_is_newer(
     assert not offers_password("copy", bootstrap={"recovery": recovery})
 
 
-def test_a_bar_is_accepted_and_scaled_as_the_notes_say(operator: Cluster) -> None:
+def test_cluster_installs_and_scales_as_the_notes_describe(operator: Cluster) -> None:
     values = {"ingress": {"host": "bar.example.com"}}
     words = ("night-owl", BAR, "--namespace", "bar")
     told = operator.run("install", *words, values=values)
@@ -288,7 +292,7 @@ def test_the_network_policies_allow_the_real_port_of_the_api_server(operator: Cl
 
 
 def scale(server: ApiServer, replicas: int) -> None:
-    """As `kubectl scale` does it."""
+    """Scales the cluster through the scale subresource, as `kubectl scale` does."""
     server.call(
         "PATCH",
         f"{BARS}/night-owl/scale",
@@ -300,7 +304,7 @@ def scale(server: ApiServer, replicas: int) -> None:
 UPGRADE = ("upgrade", "night-owl", BAR, "--namespace", "bar", "--reset-then-reuse-values")
 
 
-def test_a_number_that_the_chart_does_not_name_stays_as_scaled(operator: Cluster) -> None:
+def test_helm_upgrade_keeps_scaled_replicas_if_the_values_omit_them(operator: Cluster) -> None:
     operator.install("night-owl", BAR)
     scale(operator.server, 5)
     for change in ("paused=true", "replicas=null", "paused=false"):
@@ -308,10 +312,10 @@ def test_a_number_that_the_chart_does_not_name_stays_as_scaled(operator: Cluster
         assert operator.spec_of("night-owl")["replicas"] == 5
 
 
-def test_a_number_that_the_chart_has_named_is_handed_over_in_the_order_of_the_guide(
+def test_documented_steps_hand_replicas_over_from_helm_to_kubectl_scale(
     operator: Cluster,
 ) -> None:
-    """First the chart lets go of it, which makes it 3. The other way round that comes last."""
+    """Unsetting the value resets replicas to 3, so that step must come before scaling."""
     operator.install("night-owl", BAR)
     for change in ("replicas=5", "replicas=null,paused=true"):
         operator.run(*UPGRADE, "--set", change)
@@ -323,10 +327,10 @@ def test_a_number_that_the_chart_has_named_is_handed_over_in_the_order_of_the_gu
     assert operator.spec_of("night-owl")["paused"] is False
 
 
-def test_a_bar_that_is_uninstalled_at_once_still_waits_for_its_data_to_be_deleted(
+def test_chart_sets_the_finalizer_so_an_immediate_uninstall_still_deletes_data(
     operator: Cluster,
 ) -> None:
-    """No operator has seen the policy yet. Another policy takes the finalizer back."""
+    """No operator has seen the deletion policy yet. Switching to Retain removes the finalizer."""
 
     def finalizers() -> list[str]:
         found = operator.server.find(f"{BARS}/night-owl")
@@ -348,7 +352,7 @@ def test_a_bar_that_is_uninstalled_at_once_still_waits_for_its_data_to_be_delete
     assert operator.server.find(f"{BARS}/night-owl") is None
 
 
-def test_an_upgrade_that_would_lose_data_is_refused_with_the_reason(operator: Cluster) -> None:
+def test_upgrade_that_shrinks_the_storage_is_refused_with_the_reason(operator: Cluster) -> None:
     operator.install("night-owl", BAR)
     words = ("night-owl", BAR, "--namespace", "bar", "--set", "storage.size=1Gi")
     with pytest.raises(HelmError, match=r"spec\.storage\.size can only be increased"):
@@ -375,7 +379,8 @@ def test_an_upgrade_that_would_lose_data_is_refused_with_the_reason(operator: Cl
 def may(
     server: ApiServer, verb: str, resource: str, *, namespace: str = "bar", **more: str
 ) -> bool:
-    """Whether the operator's account may do that. `resource` is `group/resource[/subresource]`."""
+    """Returns whether the operator's service account may perform the verb. `resource` is
+    `group/resource[/subresource]`."""
     group, _, rest = resource.partition("/")
     kind, _, subresource = rest.partition("/")
     attributes = {
@@ -395,7 +400,7 @@ def may(
     return server.call("POST", path, body)["status"]["allowed"]
 
 
-def test_the_operator_may_do_its_work_in_its_namespace_only(operator: Cluster) -> None:
+def test_operator_has_its_permissions_only_in_its_own_namespace(operator: Cluster) -> None:
     server = operator.server
     for verb, resource in [
         ("watch", "bitebyte.io/barclusters"),
@@ -411,7 +416,7 @@ def test_the_operator_may_do_its_work_in_its_namespace_only(operator: Cluster) -
     assert may(server, "update", "coordination.k8s.io/leases", name="bitebyte-operator")
 
 
-def test_the_operator_may_do_nothing_that_a_thief_would_want(operator: Cluster) -> None:
+def test_operator_lacks_permissions_that_allow_privilege_escalation(operator: Cluster) -> None:
     server = operator.server
     for verb, resource in [
         ("list", "core/secrets"),
@@ -437,7 +442,9 @@ def test_the_operator_may_do_nothing_that_a_thief_would_want(operator: Cluster) 
     assert not may(server, "update", "coordination.k8s.io/leases", name="another")
 
 
-def test_the_operator_hands_out_the_one_endpoint_slice_and_not_more(operator: Cluster) -> None:
+def test_operator_can_grant_access_to_the_leader_endpoint_slice_but_no_more(
+    operator: Cluster,
+) -> None:
     slice_of_the_leader = {
         "apiGroups": ["discovery.k8s.io"],
         "resources": ["endpointslices"],
@@ -461,11 +468,10 @@ def test_the_operator_hands_out_the_one_endpoint_slice_and_not_more(operator: Cl
 
 @pytest.mark.parametrize("is_secure", [True, False])
 @pytest.mark.parametrize("kind", ["Deployment", "StatefulSet"])
-def test_pod_security_warns_of_nothing(
+def test_restricted_pod_security_standard_warns_only_of_insecure_pods(
     helm4: Helm, server: ApiServer, kind: str, is_secure: bool
 ) -> None:
-    """Of the operator and of the members, in a namespace with the restricted standard; and the
-    warning is there where something is wrong."""
+    """Covers the operator and the members. The insecure variant proves that the check works."""
     labels = {"pod-security.kubernetes.io/warn": "restricted"}
     server.apply(
         "/api/v1/namespaces/strict",

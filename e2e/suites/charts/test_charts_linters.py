@@ -1,7 +1,6 @@
-"""What independent judges say of the charts: Helm's linter, kubeconform, kube-score.
+"""Checks the charts with `helm lint`, kubeconform and kube-score.
 
-Waivers are written beside the object, as a comment for each, and one that is not needed any more is
-a failure too.
+Each waiver needs a comment beside its object. A waiver that is no longer needed fails the test.
 """
 
 import re
@@ -59,7 +58,7 @@ def objects_of(helm: Helm, variant: tuple[str, Json]) -> list[Json]:
     return helm.objects(chart, values, release="bitebyte-operator")
 
 
-def test_lint_has_nothing_to_say(helm: Helm, variant: tuple[str, Json]) -> None:
+def test_helm_lint_passes(helm: Helm, variant: tuple[str, Json]) -> None:
     chart, values = variant
     assert "0 chart(s) failed" in helm.lint(chart, values)
 
@@ -75,7 +74,7 @@ def test_every_object_conforms_to_the_api(
 def test_the_schemas_refuse_a_field_that_the_api_does_not_know(
     helm4: Helm, tools: dict[str, Path], schemas: Path
 ) -> None:
-    """Else the test above could not fail."""
+    """Proves that the conformance test above can fail."""
     for chart in ("bitebyte", "bitebyte-operator"):
         for index, item in enumerate(objects_of(helm4, (chart, {}))):
             if "spec" not in item:

@@ -28,7 +28,7 @@ def test_every_example_is_valid_and_in_the_guide(tools: dict[str, Path], schemas
     assert nonconforming(tools["kubeconform"], schemas, objects) == []
 
 
-def test_the_test_pod_runs_where_members_do_without_passing_for_one(
+def test_helm_test_pod_shares_the_members_placement_but_not_their_labels(
     helm: Helm, tools: dict[str, Path], schemas: Path
 ) -> None:
     placement = {

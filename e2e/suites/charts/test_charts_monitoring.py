@@ -1,4 +1,4 @@
-"""What the chart of the operator brings for Prometheus and Grafana, when it is asked to."""
+"""The optional Prometheus and Grafana objects of the operator's chart."""
 
 import json
 from typing import Any
@@ -24,7 +24,7 @@ def rendered(helm: Helm, monitoring: Json, **options: Any) -> list[Json]:
 
 
 def replaced(monitor: Json) -> dict[str, str]:
-    """Labels that every series gets, with the text or the source of their value."""
+    """Maps each label that relabeling adds to its fixed value or source label."""
     [endpoint] = monitor["spec"]["podMetricsEndpoints"]
     return {
         rule["targetLabel"]: rule.get("replacement") or rule["sourceLabels"][0]
@@ -32,7 +32,7 @@ def replaced(monitor: Json) -> dict[str, str]:
     }
 
 
-def test_pods_are_scraped_under_the_names_that_dashboards_ask_for(helm: Helm) -> None:
+def test_pod_monitors_set_the_labels_that_dashboards_query(helm: Helm) -> None:
     asked = {"podMonitor": {"create": True, "labels": {"prometheus": "main"}}}
     objects = rendered(helm, asked, api_versions=API)
     operator = only(objects, "PodMonitor", CHART)
@@ -46,7 +46,7 @@ def test_pods_are_scraped_under_the_names_that_dashboards_ask_for(helm: Helm) ->
     assert bars["spec"]["namespaceSelector"] == {"matchNames": ["bar"]}
 
 
-def test_the_members_of_a_bar_have_the_labels_and_the_port(helm4: Helm) -> None:
+def test_pod_monitor_matches_the_labels_and_port_of_member_pods(helm4: Helm) -> None:
     objects = rendered(helm4, {"podMonitor": {"create": True}}, api_versions=API)
     bars = only(objects, "PodMonitor", f"{CHART}-bars")["spec"]
     bar = operands(only(helm4.objects("bitebyte"), "BarCluster"))
@@ -56,7 +56,7 @@ def test_the_members_of_a_bar_have_the_labels_and_the_port(helm4: Helm) -> None:
     assert bars["podMetricsEndpoints"][0]["port"] in ports
 
 
-def test_members_are_found_wherever_bars_are_served(helm: Helm) -> None:
+def test_cluster_wide_pod_monitor_selects_all_namespaces(helm: Helm) -> None:
     values = {"clusterWide": True, "monitoring": {"podMonitor": {"create": True}}}
     objects = helm.objects(CHART, values, release=CHART, api_versions=API)
     assert only(objects, "PodMonitor", f"{CHART}-bars")["spec"]["namespaceSelector"] == {
@@ -65,12 +65,14 @@ def test_members_are_found_wherever_bars_are_served(helm: Helm) -> None:
 
 
 @pytest.mark.parametrize("asked", ["podMonitor", "alerts"])
-def test_what_needs_the_prometheus_operator_says_so(helm: Helm, asked: str) -> None:
+def test_monitoring_objects_are_refused_without_the_prometheus_operator(
+    helm: Helm, asked: str
+) -> None:
     with pytest.raises(HelmError, match=rf"monitoring\.{asked}\.create needs"):
         rendered(helm, {asked: {"create": True}})
 
 
-def test_alerts_are_those_of_the_definitions_with_your_addresses(helm: Helm) -> None:
+def test_rendered_alerts_match_their_definitions_and_use_the_configured_urls(helm: Helm) -> None:
     addresses = {"grafanaUrl": "https://grafana.example", "repositoryUrl": "https://git.example/"}
     objects = rendered(helm, {"alerts": {"create": True}, **addresses}, api_versions=API)
     groups = only(objects, "PrometheusRule")["spec"]["groups"]
@@ -116,7 +118,7 @@ def test_every_dashboard_is_a_config_map_that_grafana_finds(helm: Helm) -> None:
         assert all(link["url"].startswith("https://git.example/docs/runbooks/") for link in links)
 
 
-def test_rendering_without_a_cluster_keeps_the_released_severities_unless_told(helm: Helm) -> None:
+def test_offline_rendering_keeps_the_released_severities_unless_overridden(helm: Helm) -> None:
     def labels(groups: list[Json]) -> list[Json | None]:
         return [rule.get("labels") for group in groups for rule in group["rules"]]
 

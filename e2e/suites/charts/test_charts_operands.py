@@ -1,5 +1,5 @@
-"""What the judges say of a bar's own objects, which the operator makes: they are no templates, but
-a user's review does not care who has written them."""
+"""Lints the objects that the operator creates for a cluster. They are not chart templates, but a
+user's policy checks apply to them too."""
 
 from pathlib import Path
 from typing import Any
@@ -30,11 +30,11 @@ VARIANTS: dict[str, Json] = {
 }
 
 WAIVED = {
-    # Tags of releases do not move, and `image.digest` is there for those that could. Always would
-    # tie the restart of a member to the registry being there.
+    # Release tags are immutable, and `image.digest` pins any other tag. `Always` would make a
+    # member's restart depend on the registry.
     "container-image-pull-policy",
-    # No limit on the processor: the kernel would stop the leader for the rest of a period, which is
-    # a missed heartbeat and then an election. Memory and disk are limited.
+    # There is no CPU limit, because throttling the leader would cause a missed heartbeat and an
+    # election. Memory and disk are limited.
     "container-resources",
 }
 
@@ -47,7 +47,7 @@ def objects(request: pytest.FixtureRequest, helm4: Helm) -> list[Json]:
 def test_every_object_conforms_to_the_api(
     objects: list[Json], tools: dict[str, Path], schemas: Path
 ) -> None:
-    # The operator applies the slice without its endpoints: that field is the leader's.
+    # The operator applies the slice without endpoints, because the leader owns that field.
     only(objects, "EndpointSlice")["endpoints"] = []
     assert nonconforming(tools["kubeconform"], schemas, objects) == []
 

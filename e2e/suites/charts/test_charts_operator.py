@@ -1,4 +1,4 @@
-"""The chart of the operator: each value does what the table in its README says, and no more."""
+"""Each value of the operator's chart does exactly what the chart's README says."""
 
 from typing import Any
 
@@ -10,7 +10,7 @@ from bitebyte_operator.settings import read_settings
 CHART = "bitebyte-operator"
 NAME = "bitebyte-operator"
 SMALL = {"crds": {"create": False}, "admissionPolicy": {"create": False}}
-"""Without the objects that have tests of their own."""
+"""Values that omit the CRDs and admission policies, which have their own tests."""
 
 Json = dict[str, Any]
 
@@ -31,7 +31,9 @@ def env_of(objects: list[Json]) -> dict[str, Any]:
     return {item["name"]: item.get("value") for item in container_of(objects)["env"]}
 
 
-def test_the_default_is_one_namespace_and_nothing_of_the_whole_cluster(helm: Helm) -> None:
+def test_default_install_watches_one_namespace_and_has_no_cluster_scoped_objects(
+    helm: Helm,
+) -> None:
     objects = rendered(helm)
     assert kinds(objects) == [
         f"Deployment/{NAME}",
@@ -55,13 +57,13 @@ def test_every_object_carries_the_labels_by_which_a_release_is_found(helm: Helm)
         assert labels["app.kubernetes.io/part-of"] == "bitebyte"
 
 
-def test_names_follow_the_release(helm: Helm) -> None:
+def test_object_names_include_the_release_name(helm: Helm) -> None:
     objects = helm.objects(CHART, SMALL, release="second")
     assert only(objects, "Deployment")["metadata"]["name"] == "second-bitebyte-operator"
     assert env_of(objects)["BITEBYTE_OPERATOR_LEASE_NAME"] == "second-bitebyte-operator"
 
 
-def test_a_name_stays_within_what_kubernetes_takes(helm: Helm) -> None:
+def test_object_names_stay_within_63_characters(helm: Helm) -> None:
     objects = helm.objects(CHART, SMALL, release="a-" * 26 + "a")
     assert all(len(item["metadata"]["name"]) <= 63 for item in objects)
 
@@ -81,13 +83,13 @@ def test_namespaces_to_watch_get_a_role_each(helm: Helm) -> None:
         ]
         assert binding["roleRef"]["name"] == role["metadata"]["name"]
         assert binding["subjects"] == [{"kind": "ServiceAccount", "name": NAME, "namespace": "bar"}]
-    # Its own namespace holds the Lease, and no bar that it may touch.
+    # The operator's own namespace grants access only to the Lease, not to clusters.
     own = [i for i in objects if i["kind"] == "Role" and i["metadata"]["namespace"] == "bar"]
     assert [item["metadata"]["name"] for item in own] == [f"{NAME}-lease"]
     assert env_of(objects)["BITEBYTE_OPERATOR_WATCH_NAMESPACES"] == "east,west"
 
 
-def test_cluster_wide_is_the_same_rules_for_all_namespaces(helm: Helm) -> None:
+def test_cluster_wide_grants_the_same_rules_through_a_cluster_role(helm: Helm) -> None:
     objects = rendered(helm, {"clusterWide": True})
     role = only(objects, "ClusterRole", f"bar-{NAME}")
     assert role["rules"] == only(rendered(helm), "Role", NAME)["rules"]
@@ -98,12 +100,12 @@ def test_cluster_wide_is_the_same_rules_for_all_namespaces(helm: Helm) -> None:
     assert [i["metadata"]["name"] for i in objects if i["kind"] == "Role"] == [f"{NAME}-lease"]
 
 
-def test_watching_some_and_all_at_once_is_refused(helm: Helm) -> None:
+def test_watch_namespaces_and_cluster_wide_are_mutually_exclusive(helm: Helm) -> None:
     with pytest.raises(HelmError, match="watchNamespaces and clusterWide are mutually exclusive"):
         rendered(helm, {"clusterWide": True, "watchNamespaces": ["east"]})
 
 
-def test_the_lease_is_the_only_one_that_it_may_take(helm: Helm) -> None:
+def test_operator_may_update_only_its_own_lease(helm: Helm) -> None:
     [named, create] = only(rendered(helm), "Role", f"{NAME}-lease")["rules"]
     assert named["resourceNames"] == [env_of(rendered(helm))["BITEBYTE_OPERATOR_LEASE_NAME"]]
     assert create["verbs"] == ["create"]
@@ -118,19 +120,19 @@ def test_the_lease_is_the_only_one_that_it_may_take(helm: Helm) -> None:
         ({"admissionPolicy": {"create": False}, "rbac": {"keepVolumes": True}}, 4),
     ],
 )
-def test_the_right_to_keep_volumes_comes_with_its_policy_or_not_at_all(
+def test_permission_to_retain_volumes_is_always_rendered_with_its_admission_policy(
     helm: Helm, values, count: int
 ) -> None:
     names = [item["metadata"]["name"] for item in rendered(helm, values)]
     assert names.count(f"bar-{NAME}-volumes") == count
 
 
-def test_rights_can_come_from_elsewhere(helm: Helm) -> None:
+def test_rbac_create_false_renders_no_roles(helm: Helm) -> None:
     objects = rendered(helm, {"rbac": {"create": False}})
     assert not [item for item in objects if "Role" in item["kind"]]
 
 
-def test_roles_of_users_are_widened_only_on_request(helm: Helm) -> None:
+def test_aggregate_to_user_roles_grants_write_access_only_to_admins(helm: Helm) -> None:
     objects = rendered(helm, {"rbac": {"aggregateToUserRoles": True}})
     view = only(objects, "ClusterRole", f"bar-{NAME}-view")
     admin = only(objects, "ClusterRole", f"bar-{NAME}-admin")
@@ -139,7 +141,7 @@ def test_roles_of_users_are_widened_only_on_request(helm: Helm) -> None:
     assert writers == {"rbac.authorization.k8s.io/aggregate-to-admin"}
 
 
-def test_the_service_account_may_be_named_annotated_or_brought_along(helm: Helm) -> None:
+def test_service_account_can_be_named_annotated_or_provided_by_the_user(helm: Helm) -> None:
     named = rendered(helm, {"serviceAccount": {"name": "keeper", "annotations": {"a": "b"}}})
     account = only(named, "ServiceAccount", "keeper")
     assert account["metadata"]["annotations"] == {"a": "b"}
@@ -152,7 +154,7 @@ def test_the_service_account_may_be_named_annotated_or_brought_along(helm: Helm)
         rendered(helm, {"serviceAccount": {"create": False}})
 
 
-def test_the_image_is_the_charts_version_a_tag_or_a_digest(helm: Helm) -> None:
+def test_image_defaults_to_the_chart_version_and_accepts_a_tag_or_digest(helm: Helm) -> None:
     digest = "sha256:" + "0" * 64
     version = only(rendered(helm), "Deployment")["metadata"]["labels"]["app.kubernetes.io/version"]
     assert container_of(rendered(helm))["image"] == f"localhost/bitebyte-operator:{version}"
@@ -165,7 +167,7 @@ def test_the_image_is_the_charts_version_a_tag_or_a_digest(helm: Helm) -> None:
     assert pod_of(pulled)["spec"]["imagePullSecrets"] == [{"name": "s"}]
 
 
-def test_what_is_handed_on_to_the_pods_arrives(helm: Helm) -> None:
+def test_pod_values_reach_the_deployment(helm: Helm) -> None:
     constraint = {"maxSkew": 2, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule"}
     objects = rendered(
         helm,
@@ -209,7 +211,7 @@ def test_selectors_match_the_pods(helm: Helm) -> None:
     assert all(selector["matchLabels"].items() <= labels for selector in selectors)
 
 
-def test_the_pod_keeps_to_the_restricted_standard(helm: Helm) -> None:
+def test_pod_meets_the_restricted_pod_security_standard(helm: Helm) -> None:
     spec = pod_of(rendered(helm))["spec"]
     [container] = spec["containers"]
     assert spec["securityContext"]["runAsNonRoot"] is True
@@ -222,7 +224,7 @@ def test_the_pod_keeps_to_the_restricted_standard(helm: Helm) -> None:
     assert [set(volume) for volume in spec["volumes"]] == [{"name", "emptyDir"}]
 
 
-def test_probes_ask_for_life_and_for_readiness(helm: Helm) -> None:
+def test_probes_use_livez_and_readyz_on_the_operators_port(helm: Helm) -> None:
     container = container_of(rendered(helm))
     assert container["ports"] == [{"name": "http", "containerPort": 8081, "protocol": "TCP"}]
     given = {name: value or "" for name, value in env_of(rendered(helm)).items()}
@@ -237,7 +239,7 @@ def test_the_disruption_budget_can_be_left_out(helm: Helm) -> None:
     assert "PodDisruptionBudget" not in {item["kind"] for item in objects}
 
 
-def test_the_network_is_closed_but_for_what_is_named(helm: Helm) -> None:
+def test_network_policy_allows_only_metrics_admin_dns_and_api_server_traffic(helm: Helm) -> None:
     spec = only(rendered(helm), "NetworkPolicy")["spec"]
     assert spec["policyTypes"] == ["Ingress", "Egress"]
     [metrics] = spec["ingress"]
@@ -250,21 +252,21 @@ def test_the_network_is_closed_but_for_what_is_named(helm: Helm) -> None:
     assert "to" not in api
 
 
-def test_the_network_can_be_closed_further_or_left_to_others(helm: Helm) -> None:
+def test_network_policy_can_be_restricted_further_or_disabled(helm: Helm) -> None:
     server = {"ipBlock": {"cidr": "10.0.0.1/32"}}
     policy = {"metricsFrom": [], "apiServerTo": [server], "apiServerPorts": [16443]}
     spec = only(rendered(helm, {"networkPolicy": policy}), "NetworkPolicy")["spec"]
     assert spec["ingress"] == []
     assert spec["egress"][2] == {"ports": [{"protocol": "TCP", "port": 16443}], "to": [server]}
     assert env_of(rendered(helm))["BITEBYTE_OPERATOR_API_SERVER_PORTS"] == "443,6443,8443"
-    # The members of bars reach it at the same ports.
+    # Members use the same ports to reach the API server.
     told = env_of(rendered(helm, {"networkPolicy": policy}))["BITEBYTE_OPERATOR_API_SERVER_PORTS"]
     assert told == "16443"
     without = rendered(helm, {"networkPolicy": {"create": False}})
     assert "NetworkPolicy" not in {item["kind"] for item in without}
 
 
-def test_definition_and_policy_are_the_files(helm: Helm) -> None:
+def test_rendered_crds_and_policies_match_the_files_in_the_chart(helm: Helm) -> None:
     from bitebyte_e2e.charts.helm import CHARTS
 
     files = sorted((CHARTS / CHART / "files").glob("*.yaml"))
@@ -277,7 +279,7 @@ def test_definition_and_policy_are_the_files(helm: Helm) -> None:
     assert {item["kind"] for item in kept} >= {"CustomResourceDefinition"}
 
 
-def test_the_definitions_outlive_the_release(helm: Helm) -> None:
+def test_crds_are_kept_on_uninstall(helm: Helm) -> None:
     kept = [
         (item["kind"], item["metadata"]["annotations"]["helm.sh/resource-policy"])
         for item in helm.objects(CHART, release=NAME)
@@ -286,7 +288,7 @@ def test_the_definitions_outlive_the_release(helm: Helm) -> None:
     assert kept == [("CustomResourceDefinition", "keep")] * 3
 
 
-def test_definition_and_policy_can_be_left_to_another_release(helm: Helm) -> None:
+def test_crds_and_admission_policies_can_be_omitted(helm: Helm) -> None:
     without = helm.objects(CHART, {"crds": {"create": False}}, release=NAME)
     assert "CustomResourceDefinition" not in {item["kind"] for item in without}
     without = helm.objects(CHART, {"admissionPolicy": {"create": False}}, release=NAME)
@@ -303,7 +305,7 @@ def test_definition_and_policy_can_be_left_to_another_release(helm: Helm) -> Non
         ("http://10.0.0.5", 80),
     ],
 )
-def test_traces_go_where_the_values_say_and_the_network_lets_them(
+def test_otlp_endpoint_is_passed_to_the_operator_and_allowed_by_the_network_policy(
     helm: Helm, endpoint: str, port: int
 ) -> None:
     assert "BITEBYTE_OPERATOR_OTLP_ENDPOINT" not in env_of(rendered(helm))
@@ -313,14 +315,14 @@ def test_traces_go_where_the_values_say_and_the_network_lets_them(
     assert {"ports": [{"protocol": "TCP", "port": port}]} in egress
 
 
-def test_on_openshift_it_names_no_id_and_reaches_dns(helm: Helm) -> None:
+def test_openshift_mode_sets_no_user_id_and_allows_its_dns_port(helm: Helm) -> None:
     objects = rendered(helm, {"openShift": True})
     assert set(pod_of(objects)["spec"]["securityContext"]) == {"runAsNonRoot", "seccompProfile"}
     egress = only(objects, "NetworkPolicy")["spec"]["egress"]
     assert any({"protocol": "UDP", "port": 5353} in rule["ports"] for rule in egress)
 
 
-def test_a_platforms_settings_reach_the_operator(helm4: Helm) -> None:
+def test_env_ca_bundle_and_egress_values_reach_the_operator(helm4: Helm) -> None:
     rule = {"ports": [{"port": 3128}]}
     values = {
         "env": [{"name": "OTEL_SERVICE_NAME", "value": "007"}],

@@ -1,4 +1,4 @@
-"""The charts' whole output at their defaults, to be read in a review, and what a user is told."""
+"""Golden files of the charts' default output, and tests of the notes that Helm prints."""
 
 import os
 import re
@@ -14,7 +14,7 @@ from bitebyte_e2e.charts.helm import CHARTS, Helm
 GOLDEN = Path(__file__).parent / "golden"
 RELEASES = {"bitebyte-operator": "bitebyte-operator", "bitebyte": "night-owl"}
 FILES = {"crds": {"create": False}, "admissionPolicy": {"create": False}}
-"""The definition and the policy are files of the chart, word for word; no second copy of them."""
+"""Omits the CRDs and policies, which the chart includes verbatim, so they are not duplicated."""
 
 Json = dict[str, Any]
 
@@ -23,8 +23,8 @@ def values_of(chart: str) -> Json:
     return FILES if chart == "bitebyte-operator" else {}
 
 
-def is_as_kept(name: str, text: str) -> bool:
-    """Compares with the kept output. `BITEBYTE_GOLDEN=write` keeps what there is now."""
+def matches_golden_file(name: str, text: str) -> bool:
+    """Compares the text with its golden file. `BITEBYTE_GOLDEN=write` updates the file first."""
     path = GOLDEN / name
     if os.environ.get("BITEBYTE_GOLDEN") == "write":
         path.write_text(text)
@@ -32,30 +32,30 @@ def is_as_kept(name: str, text: str) -> bool:
 
 
 @pytest.mark.parametrize("chart", RELEASES)
-def test_the_default_output_is_as_kept(helm: Helm, chart: str) -> None:
+def test_default_output_matches_the_golden_file(helm: Helm, chart: str) -> None:
     text = helm.text(chart, values_of(chart), release=RELEASES[chart])
-    if (built := CHARTS / chart / "image-tag").exists():  # `make images` writes it
+    if (built := CHARTS / chart / "image-tag").exists():  # `make images` writes this file.
         text = text.replace(built.read_text().strip(), UNKNOWN.replace("+", "_"))
     # Empty lines differ between Helm 3 and 4.
     text = "".join(f"{line}\n" for line in text.splitlines() if line)
-    assert is_as_kept(f"{chart}.yaml", text), text
+    assert matches_golden_file(f"{chart}.yaml", text), text
 
 
 @pytest.mark.parametrize("chart", RELEASES)
-def test_the_default_notes_are_as_kept(helm4: Helm, chart: str) -> None:
+def test_default_notes_match_the_golden_file(helm4: Helm, chart: str) -> None:
     text = helm4.notes(chart, values_of(chart), release=RELEASES[chart])
-    assert is_as_kept(f"{chart}-notes.txt", text), text
+    assert matches_golden_file(f"{chart}-notes.txt", text), text
 
 
 @pytest.mark.parametrize("chart", RELEASES)
 def test_rendering_twice_gives_the_same_text(helm: Helm, chart: str) -> None:
-    """Else every `helm upgrade` would restart pods for nothing."""
+    """Otherwise, every `helm upgrade` would restart pods needlessly."""
     values = {"podLabels": {f"label-{i}": "x" for i in range(9)}} if "operator" in chart else {}
     first = helm.text(chart, values, release=RELEASES[chart])
     assert all(helm.text(chart, values, release=RELEASES[chart]) == first for _ in range(3))
 
 
-def test_notes_follow_the_values(helm4: Helm) -> None:
+def test_notes_reflect_the_values(helm4: Helm) -> None:
     reached = helm4.notes("bitebyte", {"ingress": {"host": "bar.example.com"}})
     assert "http://bar.example.com" in reached
     assert "ingress.tlsSecretName" in reached
@@ -79,7 +79,7 @@ def test_notes_follow_the_values(helm4: Helm) -> None:
     assert "paused is true" in helm4.notes("bitebyte", {"paused": True})
 
 
-def test_notes_of_the_operator_say_whom_it_serves(helm4: Helm) -> None:
+def test_operator_notes_list_the_watched_namespaces(helm4: Helm) -> None:
     def notes(values: Json) -> str:
         return helm4.notes("bitebyte-operator", FILES | values, release="bitebyte-operator")
 
@@ -92,7 +92,9 @@ def test_notes_of_the_operator_say_whom_it_serves(helm4: Helm) -> None:
 
 
 @pytest.mark.parametrize("chart", RELEASES)
-def test_commands_in_the_notes_name_what_is_rendered(helm4: Helm, chart: str) -> None:
+def test_commands_in_the_notes_use_existing_charts_and_the_release_namespace(
+    helm4: Helm, chart: str
+) -> None:
     notes = helm4.notes(chart, values_of(chart), release=RELEASES[chart])
     commands = re.findall(r"^  ((?:kubectl|helm) .*)$", notes, re.MULTILINE)
     assert len(commands) >= 3

@@ -1,4 +1,4 @@
-"""A mistake in the values is told at once, by the name of the value, and nothing is installed."""
+"""Helm refuses an invalid value before installing anything, and names it in the error."""
 
 import copy
 from typing import Any
@@ -42,7 +42,7 @@ BAD: list[tuple[str, Json, str]] = [
 
 
 @pytest.mark.parametrize(("chart", "values", "named"), BAD)
-def test_a_bad_value_is_refused_by_its_name(
+def test_helm_refuses_an_invalid_value_and_names_it(
     helm: Helm, chart: str, values: Json, named: str
 ) -> None:
     with pytest.raises(HelmError) as refused:

@@ -1,4 +1,4 @@
-"""What the chart lets the operator do is what the operator does: no less, and nothing to spare."""
+"""The chart grants the operator exactly the permissions that it needs."""
 
 from pathlib import Path
 from typing import Any
@@ -15,11 +15,11 @@ pytestmark = pytest.mark.part("product")
 RULES = Path(__file__).resolve().parents[3] / "charts/bitebyte-operator/templates/_rules.tpl"
 
 KEEPING = {"get", "list", "watch", "create", "patch"}
-"""Compare, be woken by a change, and apply, which creates too."""
+"""The verbs needed to compare, watch and apply an object. Server-side apply also needs `create`."""
 
 MORE = {"Ingress": {"delete"}, "StatefulSet": {"delete"}, "EndpointSlice": {"update"}}
-"""An Ingress may be no longer asked for, pods stop before their claims are deleted, and what the
-members may do the operator has to hold."""
+"""Additional verbs: the operator deletes an Ingress that is no longer wanted, deletes the
+StatefulSet before its claims, and must hold every permission that it grants to members."""
 RESOURCE = {
     "ServiceAccount": ("", "serviceaccounts"),
     "Role": ("rbac.authorization.k8s.io", "roles"),
@@ -37,7 +37,7 @@ Rights = dict[tuple[str, str], set[str]]
 
 
 def rules() -> list[dict[str, Any]]:
-    """The one definition in the file; there is nothing to fill in."""
+    """Parses the file's only template definition, which has no placeholders."""
     body = RULES.read_text().partition('{{- define "bitebyte-operator.rules" -}}')[2]
     return yaml.safe_load(body.replace("{{- end -}}", ""))
 
@@ -70,12 +70,12 @@ def a_cluster() -> BarCluster:
     )
 
 
-def test_every_kind_that_a_bar_consists_of_may_be_kept() -> None:
+def test_operator_has_exactly_the_verbs_needed_for_every_owned_kind() -> None:
     for kind, _ in owned_kinds(a_cluster()):
         assert rights()[RESOURCE[kind]] == KEEPING | MORE.get(kind, set()), kind
 
 
-def test_nothing_is_allowed_by_a_wildcard_and_nobody_is_made_mightier() -> None:
+def test_rules_have_no_wildcards_and_allow_no_privilege_escalation() -> None:
     text = yaml.safe_dump(rules())
     assert "*" not in text
     for verb in ("escalate", "bind", "impersonate", "deletecollection"):
@@ -83,8 +83,8 @@ def test_nothing_is_allowed_by_a_wildcard_and_nobody_is_made_mightier() -> None:
     assert not [resource for _, resource in rights() if resource.startswith("pods/")]
 
 
-def test_what_it_gives_to_pods_it_holds_itself() -> None:
-    """Else the API server refuses the pods' Role: there is no `escalate`."""
+def test_operator_holds_every_permission_that_it_grants_to_members() -> None:
+    """The operator lacks `escalate`, so the API server would otherwise refuse the members' Role."""
     surroundings = OperatorEnvironment(operator_namespace="default")
     objects = owned_objects(a_cluster(), cluster_id="1", replicas=3, environment=surroundings)
     [role] = [item for item in objects if item["kind"] == "Role"]
@@ -95,21 +95,21 @@ def test_what_it_gives_to_pods_it_holds_itself() -> None:
                 assert rights()[group, resource] >= set(rule["verbs"])
 
 
-def test_secrets_are_asked_for_by_name_and_never_listed() -> None:
+def test_operator_cannot_list_or_watch_secrets() -> None:
     assert rights()["", "secrets"] == {"get", "create", "patch"}
 
 
-def test_events_are_neither_watched_nor_changed() -> None:
+def test_operator_can_only_list_and_create_events() -> None:
     assert rights()["events.k8s.io", "events"] == {"list", "create"}
 
 
-def test_pods_are_never_written_and_bars_never_made_or_deleted() -> None:
+def test_operator_cannot_edit_pods_or_create_or_delete_clusters() -> None:
     assert rights()["", "pods"] == {"list", "watch", "delete"}
     assert rights()["", "persistentvolumeclaims"] == {"list", "patch", "delete"}
     assert not rights()["bitebyte.io", "barclusters"] & {"create", "update", "delete"}
 
 
-def test_there_is_no_right_beside_these() -> None:
+def test_operator_has_no_permissions_on_other_resources() -> None:
     kept = {RESOURCE[kind] for kind, _ in owned_kinds(a_cluster())}
     assert set(rights()) - kept == {
         ("bitebyte.io", "barclusters"),

@@ -19,7 +19,7 @@ ROOT = Path(__file__).resolve().parents[3]
 CHARTS = sorted(path.parent for path in (ROOT / "charts").glob("*/Chart.yaml"))
 
 WITHOUT_A_DEFAULT = {"global", "cpu", "ephemeral-storage"}
-"""Properties that a schema may know and values.yaml may leave out: Helm's own, and resources."""
+"""Schema properties that values.yaml may omit: Helm's `global`, and optional resource names."""
 
 OPAQUE = {
     "affinity",
@@ -32,7 +32,7 @@ OPAQUE = {
     "to",
     "ports",
 }
-"""Handed on to Kubernetes, which knows them best, or maps with keys of the user's own."""
+"""Objects without a detailed schema: Kubernetes validates them, or their keys are free-form."""
 
 Json = dict[str, Any]
 
@@ -46,14 +46,14 @@ def schema_of(chart: Path) -> Json:
 
 
 def resolved(schema: Json, root: Json) -> Json:
-    """The schema itself, where it only points to a definition."""
+    """Follows `$ref` links and returns the schema that they point to."""
     while "$ref" in schema:
         schema = root["definitions"][schema["$ref"].removeprefix("#/definitions/")]
     return schema
 
 
 def leaves(chart: Path) -> Iterator[tuple[str, Any, str]]:
-    """Each value with its default and its description."""
+    """Yields each value's name, default and description."""
     root = schema_of(chart)
 
     def walk(schema: Json, values: Json, prefix: str) -> Iterator[tuple[str, Any, str]]:
@@ -73,16 +73,16 @@ def chart(request: pytest.FixtureRequest) -> Path:
     return request.param
 
 
-def test_both_charts_are_here() -> None:
+def test_both_charts_are_found() -> None:
     assert [chart.name for chart in CHARTS] == ["bitebyte", "bitebyte-operator"]
 
 
-def test_the_schema_is_one_and_the_values_keep_to_it(chart: Path) -> None:
+def test_schema_is_valid_and_the_default_values_conform_to_it(chart: Path) -> None:
     Draft7Validator.check_schema(schema_of(chart))
     Draft7Validator(schema_of(chart)).validate(values_of(chart))
 
 
-def test_each_property_is_described_and_every_object_is_closed(chart: Path) -> None:
+def test_schema_describes_each_property_and_forbids_unknown_ones(chart: Path) -> None:
     root = schema_of(chart)
     missing: list[str] = []
 
@@ -144,8 +144,8 @@ def test_each_property_has_a_default_in_the_values(chart: Path) -> None:
     assert not missing, missing
 
 
-def test_a_value_that_nobody_knows_is_refused_at_every_level(chart: Path) -> None:
-    """As Helm does it, with the name in the message."""
+def test_unknown_value_is_refused_at_every_level(chart: Path) -> None:
+    """Validates as Helm does, and requires the error to name the value."""
     root = schema_of(chart)
     validator = Draft7Validator(root)
     accepted: list[str] = []
@@ -166,7 +166,7 @@ def test_a_value_that_nobody_knows_is_refused_at_every_level(chart: Path) -> Non
     assert not accepted, accepted
 
 
-def test_the_table_in_the_readme_is_true(chart: Path) -> None:
+def test_readme_table_matches_the_values_and_their_schema(chart: Path) -> None:
     rows = [
         f"| `{name}` | `{json.dumps(default)}` | {description} |"
         for name, default, description in leaves(chart)
@@ -216,7 +216,9 @@ def test_an_unpackaged_chart_has_the_projects_placeholder_version(chart: Path) -
         ),
     ],
 )
-def test_a_bad_value_is_refused_by_its_name(chart_name: str, changed: Json, named: str) -> None:
+def test_schema_refuses_an_invalid_value_at_its_path(
+    chart_name: str, changed: Json, named: str
+) -> None:
     schema = schema_of(ROOT / "charts" / chart_name)
     errors = list(Draft7Validator(schema).iter_errors(changed))
     assert [".".join(str(part) for part in error.absolute_path) for error in errors] == [named]

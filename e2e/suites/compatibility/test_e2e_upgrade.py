@@ -1,4 +1,5 @@
-"""From each release to today, member by member, while customers order at old and new ones."""
+"""Rolling upgrades from each release to the current version, while customers order on both old
+and new members."""
 
 import random
 from pathlib import Path
@@ -19,11 +20,11 @@ pytestmark = pytest.mark.part("other-upgrades")
 
 
 ORDERS_MIXED_S = 1.0
-"""How long customers order at each mixture of versions, beside the time that starts take."""
+"""How long customers order at each mix of versions, in addition to the time that restarts take."""
 
 
 def upgrade(cluster: Cluster, name: str) -> None:
-    """The node stops as told and comes back with the checked-out program and its own disk."""
+    """Stops the node gracefully and restarts it on the same data with the current version."""
     node = cluster.nodes[name]
     assert node.stop() == 0, node.log_tail()
     node.program = None
@@ -31,9 +32,9 @@ def upgrade(cluster: Cluster, name: str) -> None:
     cluster.wait_ready(name)
 
 
-def go_back(cluster: Cluster, name: str) -> None:
-    """A disk that a newer program has opened stays with it: a member of the old version comes with
-    an empty one. What it gets is a snapshot of the leader, which is a new one."""
+def roll_back(cluster: Cluster, name: str) -> None:
+    """Replaces the member with an empty one of the old version, which cannot open an upgraded
+    database. The new member gets a snapshot from the upgraded leader."""
     joiner = cluster.start_joiner(f"{name}b")
     wait_until(lambda: cluster.is_admin_api_up(joiner), what="it waits to be added")
     member_commands.replace(cluster, name, joiner)
@@ -46,7 +47,7 @@ def test_a_release_is_upgraded_member_by_member_while_customers_order(
 ) -> None:
     program = unpack_release(int(release.name))
 
-    def one_after_the_other(cluster: Cluster, workload: Workload, _: random.Random) -> None:
+    def upgrade_one_by_one(cluster: Cluster, workload: Workload, _: random.Random) -> None:
         leader = cluster.wait_leader().name
         first, second = sorted(cluster.nodes.keys() - {leader})
         level = member_commands.level(cluster)
@@ -54,7 +55,7 @@ def test_a_release_is_upgraded_member_by_member_while_customers_order(
         member_commands.transfer(cluster, first)
         upgrade(cluster, second)
         workload.run_for(ORDERS_MIXED_S)
-        go_back(cluster, second)
+        roll_back(cluster, second)
         workload.run_for(ORDERS_MIXED_S)
         upgrade(cluster, leader)
         assert member_commands.level(cluster) == level, "one member does not know more"
@@ -62,7 +63,7 @@ def test_a_release_is_upgraded_member_by_member_while_customers_order(
 
     with running_cluster(tmp_path, seed=seed, program=program) as cluster:
         run_checked_round(
-            cluster, "upgraded", planned_operation(one_after_the_other), seed, artifacts_dir
+            cluster, "upgraded", planned_operation(upgrade_one_by_one), seed, artifacts_dir
         )
         wait_until(
             lambda: member_commands.level(cluster) == LEVEL_NEWEST,

@@ -1,4 +1,5 @@
-"""The comparison of two releases' interfaces names each kind of break, and allows additions."""
+"""The comparison of two releases' interfaces reports each kind of breaking change and allows
+additions."""
 
 import copy
 from typing import Any
@@ -22,7 +23,7 @@ CRD = "crd|spec|versions|0|schema|openAPIV3Schema|properties"
 
 
 def edited(programs: Programs, *edits: tuple[str, Any]) -> Programs:
-    """A copy in which each place has another value, or is gone."""
+    """Returns a copy in which each given path has a new value or is removed."""
     changed = copy.deepcopy(programs)
     for place, value in edits:
         part, *steps, last = place.split("|")
@@ -181,7 +182,9 @@ def edited(programs: Programs, *edits: tuple[str, Any]) -> Programs:
         ),
     ],
 )
-def test_each_kind_of_break_is_named(release: Programs, place: str, value: Any, named: str) -> None:
+def test_each_kind_of_breaking_change_is_reported(
+    release: Programs, place: str, value: Any, named: str
+) -> None:
     found = breaks(release, edited(release, (place, value)))
     assert named in found
 
@@ -196,12 +199,14 @@ def test_each_kind_of_break_is_named(release: Programs, place: str, value: Any, 
         ("command_line|kubectl bar|exit_codes|3", "kubectl bar: exit code 3 is gone"),
     ],
 )
-def test_a_break_in_the_backup_crds_or_the_kubectl_plugin_is_named(place: str, named: str) -> None:
+def test_breaking_change_in_the_backup_crds_or_the_kubectl_plugin_is_reported(
+    place: str, named: str
+) -> None:
     release = kept(RELEASES / "2")
     assert named in breaks(release, edited(release, (place, GONE)))
 
 
-def test_additions_pass(release: Programs) -> None:
+def test_additions_are_not_reported_as_breaking_changes(release: Programs) -> None:
     operation = release.http_api["paths"]["/api/v1/bars/{bar}/orders"]["get"]
     optional = {"typed": ["--new"], "is_required": False}
     added = edited(

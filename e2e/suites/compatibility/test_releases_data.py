@@ -1,4 +1,4 @@
-"""What a release has stored opens whole in today's program, and means the same."""
+"""The current version opens the data of every release completely and interprets it the same way."""
 
 import asyncio
 import hashlib
@@ -71,7 +71,7 @@ def folder(request: pytest.FixtureRequest) -> Path:
 
 
 @pytest.mark.part("product", cases=["newest"], order=2)
-async def test_the_store_opens_whole_and_answers_the_same(
+async def test_released_database_opens_with_the_same_state_hashes_and_responses(
     server: EmbeddedPostgres, folder: Path, tmp_path: Path
 ) -> None:
     sample = read_sample(folder)
@@ -142,10 +142,10 @@ async def test_retrying_an_order_that_the_rust_path_stored_returns_that_order(
 
 
 @pytest.mark.part("product", cases=["newest"], order=2)
-async def test_each_command_computes_the_state_that_it_computed(
+async def test_replaying_a_released_log_gives_the_recorded_state_hashes(
     server: EmbeddedPostgres, folder: Path, tmp_path: Path
 ) -> None:
-    """During an upgrade members of both versions apply one log."""
+    """During a rolling upgrade, members of both versions apply the same log."""
     sample = read_sample(folder)
     dsn = await restore(server, f"replayed_{folder.name}", read_store(folder))
     connection = await asyncpg.connect(dsn)
@@ -169,8 +169,10 @@ async def test_each_command_computes_the_state_that_it_computed(
     assert not first, f"{commands.get(first)}, entry {first}, makes another state than it made"
 
 
-async def test_a_snapshot_is_taken_in(server: EmbeddedPostgres, folder: Path) -> None:
-    """Of a member that still runs the release."""
+async def test_snapshot_of_a_released_version_is_installed(
+    server: EmbeddedPostgres, folder: Path
+) -> None:
+    """The leader that sends a snapshot may still run the release."""
     snapshot = read_snapshot(folder)
     database = await Database.open(await restore(server, f"taken_{folder.name}", ""))
     await database.bootstrap(Identity(CLUSTER_ID, OWNER_ID, "node-1"), snapshot.meta.conf_state)
@@ -187,10 +189,10 @@ async def test_a_snapshot_is_taken_in(server: EmbeddedPostgres, folder: Path) ->
 
 
 @pytest.mark.parametrize("folder", release_folders(), ids=release_id)
-async def test_a_program_of_that_time_plays_its_evening_again(
+async def test_recorded_requests_of_a_released_client_still_work(
     server: EmbeddedPostgres, folder: Path, tmp_path: Path
 ) -> None:
-    """Each request gets the same status, and an answer in which nothing is missing."""
+    """Each request must get the recorded status and a response with every recorded field."""
     sample = read_sample(folder)
     dsn = await restore(server, f"played_{folder.name}", "")
     found = set[str]()
@@ -214,10 +216,10 @@ async def test_a_program_of_that_time_plays_its_evening_again(
     assert not uncorrected(folder.name, found)
 
 
-def test_a_command_that_the_release_cannot_read_waits_until_its_members_are_gone(
+def test_commands_unknown_to_a_release_require_a_higher_level(
     folder: Path,
 ) -> None:
-    """A handling without a `level` is one of the first release."""
+    """A handler without a `level` counts as part of the first release."""
     sample = read_sample(folder)
     too_early = [
         handling.command.__name__

@@ -83,7 +83,7 @@ def texts_in(tree: ast.AST) -> Iterator[str]:
 
 
 def test_the_first_wording_of_each_released_refusal_is_kept() -> None:
-    """Release 3 is the last one that hashes these texts."""
+    """Release 3 is the last release that includes refusal texts in the state hash."""
     released = {
         text
         for name, source in released_sources(RELEASES / "3").items()

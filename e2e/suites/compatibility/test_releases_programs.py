@@ -13,7 +13,7 @@ current = functools.cache(today)
 
 @pytest.mark.part("product", cases=["newest"], order=3)
 @pytest.mark.parametrize("folder", release_folders(), ids=release_id)
-def test_a_program_written_against_a_release_misses_nothing(folder: Path) -> None:
+def test_current_interfaces_have_no_breaking_change_since_the_release(folder: Path) -> None:
     broken = uncorrected(int(folder.name), breaks(kept(folder), current()))
     assert not broken, (
         "Programs that are in use would fail. Add instead of changing. Where the release was "
@@ -22,5 +22,5 @@ def test_a_program_written_against_a_release_misses_nothing(folder: Path) -> Non
     )
 
 
-def test_every_correction_has_a_reason() -> None:
+def test_every_entry_in_corrections_toml_has_a_reason() -> None:
     assert all(len(correction.reason.split()) > 3 for correction in corrections())

@@ -12,14 +12,14 @@ pytestmark = [
 ]
 
 
-def test_every_public_name_of_the_node_is_still_there(folder):
+def test_released_python_names_of_the_node_still_exist(folder):
     sources = released_sources(folder)
     assert len(sources) > 600
     lost = [line for name, source in sources.items() for line in lost_names(name, source)]
     assert not lost, "Enter what has moved in app/bitebyte/moved.toml:\n" + "\n".join(lost)
 
 
-def test_every_public_name_of_the_operator_and_the_plugin_is_still_there(folder):
+def test_released_python_names_of_the_operator_and_plugin_still_exist(folder):
     sources = released_sources(folder, "operator.tar.xz")
     assert {"bitebyte_operator.decide.rules", "bitebyte_kubectl.main"} <= sources.keys()
     lost = [line for name, source in sources.items() for line in lost_names(name, source)]

@@ -1,4 +1,4 @@
-"""A bar in containers does what its page says, with the images of `make images`."""
+"""The documented Docker Compose setups work with the images from `make images`."""
 
 import re
 import shutil
@@ -25,7 +25,7 @@ EMAIL = "olga@eule.example"
 
 @pytest.fixture
 def backups(tmp_path: Path) -> Path:
-    """A folder that the program's user may write to, as the page has it made."""
+    """A backup folder owned by the container's user, as the documentation instructs."""
     folder = tmp_path / "backups"
     folder.mkdir()
     shutil.chown(folder, USER_ID)
@@ -43,14 +43,16 @@ def wait_open(url: str) -> None:
 
 
 def settings_of_page(backups: Path) -> dict[str, str]:
-    """What the page writes into `.env`, with that folder."""
+    """Returns the documented `.env` settings, with the backup folder replaced."""
     [lines] = [block.lines for block in blocks(PAGE) if block.language == "text"]
     settings = dict(line.split("=") for _, line in lines)
     assert settings["BACKUP_FOLDER"] == "/media/backups/bar"
     return settings | {"BACKUP_FOLDER": str(backups)}
 
 
-def test_a_bar_opens_and_comes_back_from_its_backup(tmp_path: Path, backups: Path) -> None:
+def test_compose_setup_starts_and_is_restored_from_its_backup(
+    tmp_path: Path, backups: Path
+) -> None:
     [port] = free_ports(1)
     url = f"http://127.0.0.1:{port}"
     own = {"BITEBYTE_PORT": str(port), "COMPOSE_PROJECT_NAME": f"bitebyte-{port}"}
@@ -83,7 +85,7 @@ def test_a_bar_opens_and_comes_back_from_its_backup(tmp_path: Path, backups: Pat
             machine.type(delete)
 
 
-def test_two_members_go_on_when_the_third_is_killed(tmp_path: Path) -> None:
+def test_two_members_keep_serving_when_the_third_is_killed(tmp_path: Path) -> None:
     with compose_shell(tmp_path) as machine:
         try:
             machine.type(command_from_page(PAGE, f"{THREE} up --detach"))
@@ -102,6 +104,6 @@ def test_two_members_go_on_when_the_third_is_killed(tmp_path: Path) -> None:
 
 
 def count_voters(machine: ComposeShell) -> int:
-    """Of those that are healthy, as `bitebyte status` shows them."""
+    """Counts the voters that `bitebyte status` shows as healthy."""
     status = command_from_page(PAGE, f"{THREE} exec house bitebyte status")
     return len(re.findall(r"voter +healthy", machine.type(f"{status} || true")))

@@ -1,4 +1,4 @@
-"""The leader dies while it purges a deleted bar."""
+"""Failover while the leader is purging a deleted bar."""
 
 import subprocess
 import sys
@@ -14,7 +14,7 @@ from bitebyte_e2e.waiting import wait_until
 pytestmark = pytest.mark.part("fault-injection")
 
 
-def test_the_next_leader_finishes_a_purge_and_all_members_hold_the_same(cluster: Cluster) -> None:
+def test_new_leader_finishes_the_purge_and_all_members_agree(cluster: Cluster) -> None:
     leader = cluster.wait_leader().name
     other = next(name for name in cluster.urls if name != leader)
     with Client(cluster.urls[other]) as owner:

@@ -1,7 +1,7 @@
-"""kill -9 under load: a confirmed order is never lost, never doubled, and never sells an
-ingredient that isn't there.
+"""Kills nodes under load and checks that no confirmed order is lost or duplicated and no stock
+is oversold.
 
-Rounds of killing the leader: BITEBYTE_E2E_ROUNDS (default 2). Seed: BITEBYTE_E2E_SEED.
+BITEBYTE_E2E_ROUNDS sets the number of leader kills (default 2), and BITEBYTE_E2E_SEED the seed.
 """
 
 import contextlib
@@ -32,12 +32,12 @@ from bitebyte_e2e.servers.webhook_receiver import receiving
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 TOLD_ORDERS = 20
-"""Before the kill, and again after it."""
+"""The number of orders placed before the kill, and again after it."""
 ROUNDS = int(os.environ.get("BITEBYTE_E2E_ROUNDS") or 2)
 
 
 def report(rounds: list[Round], seed: int, artifacts_dir: Path) -> None:
-    """Prints the recovery times and keeps them beside the screenshots."""
+    """Prints the recovery times and saves them in the artifacts folder."""
     recovery = [played.outage.recovery_s for played in rounds]
     summary = {
         "seed": seed,
@@ -54,8 +54,9 @@ def report(rounds: list[Round], seed: int, artifacts_dir: Path) -> None:
     print(json.dumps(summary, indent=2))
 
 
-def judged_round(cluster: Cluster, slug: str, fault: Fault, chance: random.Random) -> Round:
-    """A round that counts and broke nothing; else an error with all that is known."""
+def run_checked_round(cluster: Cluster, slug: str, fault: Fault, chance: random.Random) -> Round:
+    """Runs one round. Fails with the cluster's logs if it was inconclusive or broke an
+    invariant."""
     try:
         played = run_round(cluster, slug, fault, chance)
         assert inconclusive_reasons(played) == [], f"{slug} is void: {played.history.summary()}"
@@ -69,13 +70,13 @@ def judged_round(cluster: Cluster, slug: str, fault: Fault, chance: random.Rando
 
 @pytest.mark.part("product", order=1)
 @pytest.mark.timeout((2 + ROUNDS) * DEADLINE_S)
-def test_killing_the_leader_loses_doubles_and_oversells_nothing(
+def test_leader_failure_causes_no_lost_duplicated_or_oversold_orders(
     cluster: Cluster, seed: int, artifacts_dir: Path
 ) -> None:
     print(f"BITEBYTE_E2E_SEED={seed}")
     chance = random.Random(seed)
     rounds = [
-        judged_round(cluster, f"round-{number}", kill_leader, chance)
+        run_checked_round(cluster, f"round-{number}", kill_leader, chance)
         for number in range(1, ROUNDS + 1)
     ]
     report(rounds, seed, artifacts_dir)
@@ -87,15 +88,15 @@ def test_killing_the_leader_loses_doubles_and_oversells_nothing(
 
 
 def test_killing_all_nodes_at_once_loses_nothing(cluster: Cluster, seed: int) -> None:
-    """What was confirmed was on a quorum's disks before it was confirmed."""
+    """An order is confirmed only once it is durable on a quorum."""
     print(f"BITEBYTE_E2E_SEED={seed}")
-    judged_round(cluster, "blackout", kill_all, random.Random(seed + 1))
+    run_checked_round(cluster, "blackout", kill_all, random.Random(seed + 1))
 
 
-def test_a_webhook_is_told_of_every_order_when_the_leader_is_killed_in_the_middle(
+def test_webhook_receives_every_order_across_a_leader_failure(
     cluster: Cluster,
 ) -> None:
-    """At least once, in order, and a repeated event has the id that it had."""
+    """Delivery is at least once and in order, and a redelivered event keeps its ID."""
     victim = cluster.wait_leader().name
     survivor = next(url for name, url in cluster.urls.items() if name != victim)
     with Client(survivor) as owner, receiving(unanswered=TOLD_ORDERS // 2) as receiver:

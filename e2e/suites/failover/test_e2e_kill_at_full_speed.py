@@ -1,5 +1,5 @@
-"""kill -9 of the leader while orders come as fast as it takes them: in large batches, which
-customers that take their time never bring about."""
+"""Kills the leader at maximum throughput, where orders form large batches that a slower workload
+never produces."""
 
 import asyncio
 import json
@@ -28,8 +28,9 @@ KILL_AFTER = 3000
 REPEAT_AFTER_S = 0.05
 
 
-class Crowd:
-    """Repeats each order with its key, at another node if need be, until the answer is definite."""
+class RetryingLoad:
+    """Retries each order with its idempotency key, on another node if necessary, until it gets a
+    definite response."""
 
     def __init__(self, cluster: Cluster, slug: str, first_node: str) -> None:
         keg = IngredientPlan("Keg", "ml", str(SERVINGS), "1")
@@ -83,12 +84,16 @@ class Crowd:
 
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize("ordering_at", ["leader", "follower"])
-def test_nothing_is_lost_doubled_or_oversold(cluster: Cluster, ordering_at: str) -> None:
+def test_leader_failure_at_full_load_loses_duplicates_and_oversells_nothing(
+    cluster: Cluster, ordering_at: str
+) -> None:
     leader = cluster.wait_leader().name
     follower = next(name for name in cluster.nodes if name != leader)
-    crowd = Crowd(cluster, f"at-{ordering_at}", leader if ordering_at == "leader" else follower)
+    crowd = RetryingLoad(
+        cluster, f"at-{ordering_at}", leader if ordering_at == "leader" else follower
+    )
 
-    async def evening() -> None:
+    async def order_and_kill_leader() -> None:
         async with asyncio.timeout(180), asyncio.TaskGroup() as tasks:
             for customer in range(CONNECTIONS):
                 tasks.create_task(crowd.order_all(customer))
@@ -96,7 +101,7 @@ def test_nothing_is_lost_doubled_or_oversold(cluster: Cluster, ordering_at: str)
             await asyncio.to_thread(cluster.kill, leader)
             assert len(crowd.answers) < SERVINGS, "the kill came in the middle"
 
-    asyncio.run(evening())
+    asyncio.run(order_and_kill_leader())
     cluster.start(leader)
     cluster.wait_ready()
     index = cluster.wait_settled()

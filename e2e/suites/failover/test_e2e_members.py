@@ -1,7 +1,7 @@
-"""Members come, go, die and hand over while customers order: nothing is lost, doubled or oversold,
-and planned work is hardly felt.
+"""Membership changes, crashes and leadership transfers under load. No order is lost, duplicated
+or oversold, and planned operations barely interrupt service.
 
-Rounds of kills: BITEBYTE_E2E_MEMBER_ROUNDS (default 3). Seed: BITEBYTE_E2E_SEED.
+BITEBYTE_E2E_MEMBER_ROUNDS sets the rounds of kills (default 3), and BITEBYTE_E2E_SEED the seed.
 """
 
 import os
@@ -24,21 +24,21 @@ pytestmark = pytest.mark.part("load")
 
 
 GAP_S_MAX = 10.0
-"""Without an answer to an order: half a second where nothing else runs; the report has the figure.
-Nobody knows what else this machine does, so only what is far out of bounds fails."""
+"""The longest allowed time without a response to an order. An idle machine needs half a second
+(see the report). The limit is generous because the test machine may be busy."""
 
 ROUNDS = int(os.environ.get("BITEBYTE_E2E_MEMBER_ROUNDS") or 3)
 
 
 @pytest.fixture
 def own_cluster(tmp_path: Path, seed: int) -> Iterator[Cluster]:
-    """Three nodes for one test alone, since it changes who they are."""
+    """A separate three-node cluster for a test that changes its membership."""
     with running_cluster(tmp_path, seed=seed) as running:
         yield running
 
 
 @pytest.mark.timeout(180)
-def test_leadership_is_handed_over_in_a_loop(
+def test_repeated_leadership_transfers_lose_no_order(
     cluster: Cluster, seed: int, artifacts_dir: Path
 ) -> None:
     fault = planned_operation(transfer_in_a_loop)
@@ -56,13 +56,15 @@ def test_a_rolling_restart_loses_nothing(cluster: Cluster, seed: int, artifacts_
 
 
 @pytest.mark.timeout(60 + 60 * ROUNDS)
-def test_any_members_may_die_at_once(cluster: Cluster, seed: int, artifacts_dir: Path) -> None:
+def test_killing_random_members_at_once_loses_no_order(
+    cluster: Cluster, seed: int, artifacts_dir: Path
+) -> None:
     for number in range(ROUNDS):
         run_checked_round(cluster, f"kill-some-{number}", kill_some, seed, artifacts_dir)
 
 
 @pytest.mark.timeout(240)
-def test_three_become_five_become_three(
+def test_scaling_from_three_to_five_members_and_back_loses_no_order(
     own_cluster: Cluster, seed: int, artifacts_dir: Path
 ) -> None:
     run_checked_round(

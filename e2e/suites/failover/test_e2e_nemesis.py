@@ -1,5 +1,5 @@
-"""`make nemesis`, briefly: it passes BiteByte, fails one with a bug, and leaves nothing behind.
-Needs root."""
+"""Short runs of `make nemesis`: it passes the real code, detects a planted bug and cleans up
+after itself. The tests need root."""
 
 import os
 import subprocess
@@ -24,7 +24,7 @@ pytestmark = [pytest.mark.part("fault-injection"), pytest.mark.timeout(900)]
 
 
 def make(command: str, *more: str) -> subprocess.CompletedProcess[str]:
-    """A command of the page; of two values for a variable, make takes the last."""
+    """Runs a documented make command. Variables in `more` override earlier ones."""
     words = [*command_from_page(PAGE, command).split(), *more]
     return subprocess.run(
         words, cwd=REPOSITORY, env=child_environment(), check=False, capture_output=True, text=True
@@ -36,7 +36,7 @@ def volumes() -> list[str]:
     return [file.parts[3] for file in files if "/volume.ext4" in file.read_text()]
 
 
-def test_the_bar_keeps_its_promises_beside_the_newest_release() -> None:
+def test_invariants_hold_in_a_cluster_mixed_with_the_newest_release() -> None:
     done = make("make nemesis SECONDS=1200", "SEED=1", "EPISODES=3", "MIXED=always")
     assert done.returncode == 0, done.stdout + done.stderr
     assert f"from release {release_folders()[-1].name}\n" in done.stdout
@@ -47,7 +47,7 @@ def test_the_bar_keeps_its_promises_beside_the_newest_release() -> None:
 
 
 def test_power_cuts_find_a_member_that_acknowledges_too_early() -> None:
-    """Now and then a cut comes when all is flushed by chance, so there are several tries."""
+    """The test tries several seeds, because a power cut can come when everything is flushed."""
     command, bug = "make nemesis ONLY=power-cut-all EPISODES=1000", "acknowledges-before-durable"
     for seed in (1, 2, 3, 5, 6):
         done = make(command, f"SEED={seed}", "EPISODES=2", f"PLANT={bug}")
@@ -58,7 +58,7 @@ def test_power_cuts_find_a_member_that_acknowledges_too_early() -> None:
     assert "power cuts passed: 0," in done.stdout
 
 
-def test_a_run_that_is_killed_leaves_no_disk_and_so_no_member() -> None:
+def test_killed_nemesis_run_leaves_no_loop_device_behind() -> None:
     environment = child_environment()
     with subprocess.Popen([*NEMESIS, "--seed", "3"], env=environment) as run:
         try:
@@ -68,7 +68,7 @@ def test_a_run_that_is_killed_leaves_no_disk_and_so_no_member() -> None:
     wait_until(lambda: not volumes(), what="no disk is left", timeout_s=120)
 
 
-def test_bad_hardware_shifts_clocks_and_fails_one_fsync(tmp_path: Path) -> None:
+def test_fault_injection_library_shifts_clocks_and_fails_one_fsync(tmp_path: Path) -> None:
     year_s = 365 * 86400
     dials = tmp_path / "dials"
     dials.write_bytes(bytes(Dials(-year_s * 10**9, year_s * 10**9, 0, 1)))

@@ -1,5 +1,5 @@
-"""The one round of planned work that every change is tried with: a member dies with its disk under
-load, and another one takes its place by one command. The others are in `test_e2e_members`."""
+"""A member loses its disk under load, and one command replaces it. This membership test runs for
+every change; the others are in `test_e2e_members`."""
 
 from pathlib import Path
 

@@ -1,7 +1,8 @@
-"""A week of a bar on a fast clock, with no setting changed. Every night the regulars come, and ten
-new guests scan the one code that was printed on the first day; each night has its own trouble.
+"""Simulates a week at a bar, with an accelerated clock and default settings.
 
-`BITEBYTE_E2E_SEED` chooses the drinks, the nodes that people reach, and the order of the nights.
+Each night has a different problem. The regulars come every night, and ten new guests scan the QR
+code that was printed on the first day. `BITEBYTE_E2E_SEED` determines the drinks, the node that
+each person uses and the order of the nights.
 """
 
 import random
@@ -25,13 +26,13 @@ REGULARS: Final = ("ada", "rolf", "kim")
 NEW_GUESTS: Final = 10
 OPENS_AT_UTC: Final = 21
 LAST_GUESTS_AFTER: Final = timedelta(hours=3, minutes=30)
-"""Past midnight in the bar and in UTC."""
+"""Long enough to pass midnight both in the bar's time zone and in UTC."""
 WAY: Final = ["placed", "accepted", "preparing", "ready", "completed"]
 
 
 @dataclass
 class Confirmed:
-    """An order as its guest was told it."""
+    """An order as it was confirmed to its guest."""
 
     guest: Visitor
     key: dict[str, str]
@@ -41,7 +42,7 @@ class Confirmed:
 
 
 class Week:
-    """The bar, its people, and all that they were told."""
+    """The bar, its staff and guests, and all orders confirmed so far."""
 
     def __init__(self, fast: FastCluster, seed: int) -> None:
         self.fast = fast
@@ -50,20 +51,20 @@ class Week:
         self.bar = fast.open_bar("night-owl", stock, PRODUCTS)
         self.confirmed: list[Confirmed] = []
         self.present: list[Visitor] = []
-        self.owner = self.somebody()
+        self.owner = self.new_visitor()
         self.owner.sign_in(self.bar.merchant_email)
         for name in REGULARS:
-            self.somebody().register(f"{name}@example.org", name.title())
+            self.new_visitor().register(f"{name}@example.org", name.title())
         self.hire("bea")
-        # As the site adds a table.
+        # This is the request that the site sends to add a table.
         table = {"name": "Window", "code_kind": "permanent"}
         self.printed: Json = self.owner.ask(f"POST {BAR}/tables", table)
 
-    def somebody(self) -> Visitor:
+    def new_visitor(self) -> Visitor:
         return self.fast.visitor(self.chance.choice(sorted(self.fast.cluster.nodes)))
 
     def hire(self, name: str) -> None:
-        self.bartender, self.bartender_email = self.somebody(), f"{name}@example.org"
+        self.bartender, self.bartender_email = self.new_visitor(), f"{name}@example.org"
         self.bartender.register(self.bartender_email, name.title())
         self.bartender_id: str = self.bartender.sign_in(self.bartender_email)["id"]
         invitation = self.owner.ask(f"POST {BAR}/invitations", {"role": "bartender"})
@@ -73,7 +74,7 @@ class Week:
         self.fast.skip_to(opens)
         self.owner.sign_in(self.bar.merchant_email)
         self.bartender.sign_in(self.bartender_email)
-        self.present = [self.somebody() for _ in REGULARS]
+        self.present = [self.new_visitor() for _ in REGULARS]
         for regular, name in zip(self.present, REGULARS, strict=True):
             regular.sign_in(f"{name}@example.org")
         self.seat(NEW_GUESTS // 2)
@@ -89,7 +90,7 @@ class Week:
                 self.fast.cluster.wait_ready(name, timeout_s=PATIENCE_S)
 
     def seat(self, count: int) -> list[Visitor]:
-        guests = [self.somebody() for _ in range(count)]
+        guests = [self.new_visitor() for _ in range(count)]
         for number, guest in enumerate(guests, len(self.present)):
             seat = {"code": self.printed["code"], "display_name": f"Guest {number}"}
             guest.token = guest.ask(f"POST {BAR}/tables/{self.printed['id']}/guests", seat)["token"]
@@ -110,8 +111,9 @@ class Week:
     def board(self) -> Json:
         return self.bartender.ask(f"GET {BAR}/queue")
 
-    def take(self, order: Json, to: str) -> None:
-        """Step by step. One that is repeated may find itself done; the histories tell."""
+    def advance(self, order: Json, to: str) -> None:
+        """Advances the order one status at a time. A retried step may already be done, so 412 is
+        accepted; the final check of the histories catches real errors."""
         steps = WAY[WAY.index(order["status"]) + 1 : WAY.index(to) + 1]
         for version, step in enumerate(steps, order["version"]):
             request, tag = f"POST /orders/{order['id']}/transitions", {"If-Match": f'"{version}"'}
@@ -119,10 +121,10 @@ class Week:
 
     def serve_all(self) -> None:
         for order in self.board()["items"]:
-            self.take(order, "completed")
+            self.advance(order, "completed")
 
     def wait(self, minutes: int) -> None:
-        """Nothing leaves the board meanwhile, and nothing threatens to."""
+        """Lets time pass and checks that no order in the queue expires or is scheduled to."""
         before = self.board()
         self.fast.let_pass(minutes)
         assert self.board() == before
@@ -135,23 +137,23 @@ def quiet(week: Week) -> None:
 def rush(week: Week) -> None:
     week.orders(20)
     for order in week.board()["items"][:3]:
-        week.take(order, "preparing")
+        week.advance(order, "preparing")
     week.wait(minutes=15)
 
 
 def slow_bartender(week: Week) -> None:
-    """Takes longer for a drink than an order waits by default, and never taps Accept."""
+    """The bartender takes longer per drink than the default expiry time and never taps Accept."""
     week.orders(4)
     for _ in range(2):
-        week.take(week.board()["items"][0], "completed")
+        week.advance(week.board()["items"][0], "completed")
         week.orders(1)
         week.wait(week.chance.randint(20, 35))
 
 
 def staff_change(week: Week) -> None:
-    """Whoever leaves has entered an order at the counter and begun another."""
+    """A bartender leaves after entering one order at the counter and starting another."""
     week.orders(5)
-    week.take(week.board()["items"][0], "preparing")
+    week.advance(week.board()["items"][0], "preparing")
     week.order(week.bartender)
     leaving = week.bartender
     week.owner.ask(f"DELETE {BAR}/staff/{week.bartender_id}")
@@ -161,10 +163,10 @@ def staff_change(week: Week) -> None:
 
 
 def dead_node(week: Week) -> None:
-    """The leader dies in a rush, and is back after closing time."""
+    """The leader fails under high load and returns after closing time."""
     cluster = week.fast.cluster
     before = week.orders(6)
-    week.take(week.board()["items"][0], "preparing")
+    week.advance(week.board()["items"][0], "preparing")
     leader = cluster.wait_leader(timeout_s=PATIENCE_S).name
     cluster.kill(leader)
     for one in before:
@@ -176,7 +178,8 @@ def dead_node(week: Week) -> None:
 
 
 def nobody_at_the_bar(week: Week) -> None:
-    """The one case in which orders expire: announced, and restored when staff are back."""
+    """With no staff present, orders expire after a warning, and staff restore them later. No
+    other night lets an order expire."""
     waiting = week.orders(3)
     ids = {one.order["id"] for one in waiting}
     week.fast.skip_to(week.fast.now() + timedelta(minutes=6))

@@ -1,4 +1,4 @@
-"""A snapshot that is on its way when one of its ends dies begins anew, and nothing of it stays."""
+"""A snapshot transfer restarts when its sender or receiver crashes, and leaves no staged data."""
 
 from pathlib import Path
 
@@ -18,8 +18,8 @@ pytestmark = pytest.mark.part("fault-injection")
 
 
 PRODUCTS = 75
-"""Their long descriptions make a snapshot of half a minute at the pace of the link. On a busy
-machine it takes eight seconds to see it under way and kill its sender."""
+"""With long descriptions, this many products make a snapshot that takes 30 s on the slow link. A
+busy machine needs 8 s to notice the transfer and kill its sender."""
 UNDER_WAY_BYTES = 8 * 1024
 TIMEOUT_S = 60.0
 
@@ -38,9 +38,10 @@ def times_logged(node: NodeProcess, event: str) -> int:
 
 
 def wait_under_way(joiner: NodeProcess, link: SlowLink, *, begun_before: int) -> int:
-    """Until one more snapshot has begun to arrive, and a part of it is there; how many have begun.
+    """Waits until another snapshot has partly arrived, and returns how many have started.
 
-    The receiver is asked: a leader also says "snapshot" for the moment in which it is refused.
+    This checks the receiver, because a leader also reports "snapshot" briefly when one is
+    refused.
     """
     wait_until(
         lambda: times_logged(joiner, "snapshot.arriving") > begun_before,
@@ -57,10 +58,10 @@ def wait_under_way(joiner: NodeProcess, link: SlowLink, *, begun_before: int) ->
     return times_logged(joiner, "snapshot.arriving")
 
 
-# The slow link is torn down in the middle of its connections; those sockets are the test's own.
+# The test closes the slow link with connections still open, so the leaked sockets are its own.
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")
 @pytest.mark.timeout(240)
-def test_a_snapshot_begins_anew_when_its_receiver_or_its_sender_dies(
+def test_snapshot_transfer_restarts_when_its_receiver_or_sender_crashes(
     tmp_path: Path, seed: int
 ) -> None:
     with running_cluster(tmp_path, seed=seed) as cluster:

@@ -1,4 +1,4 @@
-"""`make soak`, for long enough to judge memory and every other trend except times."""
+"""Runs `make soak` long enough to check memory and every other trend except timings."""
 
 import re
 import subprocess
@@ -15,7 +15,7 @@ MAKE_FAILED = 2
 pytestmark = [pytest.mark.part("soak"), pytest.mark.timeout(3600)]
 
 
-def test_a_busy_bar_grows_only_what_is_expected() -> None:
+def test_only_the_expected_series_grow_during_a_soak_run() -> None:
     done = subprocess.run(
         command_from_page(PAGE, "make soak HOURS=30 SPEED=600 CACHE=500 TIMING=off").split(),
         cwd=REPOSITORY,
@@ -30,14 +30,14 @@ def test_a_busy_bar_grows_only_what_is_expected() -> None:
     assert len(re.findall(r"^flat +memory_bytes:", done.stdout, re.MULTILINE)) == 3, done.stdout
 
 
-def test_the_sizes_of_the_long_forms_are_passed_on() -> None:
+def test_make_soak_passes_on_the_options_of_the_documented_long_runs() -> None:
     command = command_from_page(PAGE, "make soak HOURS=72 SPEED=120")
     assert "--hours 72 --speed 120" in run_line(f"{command} --dry-run")
     command = command_from_page(PAGE, "make soak HOURS=96 SPEED=120 CACHE=500")
     assert "--cache 500" in run_line(f"{command} --dry-run")
 
 
-def test_a_speed_of_nothing_is_refused() -> None:
+def test_speed_of_zero_is_refused() -> None:
     said = run_line(
         f"{command_from_page(PAGE, 'make soak HOURS=24')} SPEED=0", exit_code=MAKE_FAILED
     )

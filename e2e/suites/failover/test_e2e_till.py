@@ -1,4 +1,4 @@
-"""Money on three real nodes, whose leader is killed at "paid"."""
+"""Payments and till reports on three real nodes, with a leader failure during payment."""
 
 import uuid
 from collections import Counter
@@ -28,7 +28,7 @@ DRINKS = tuple(ProductPlan(f"For {n}", "All", n, {"Gin": "10"}) for n in (333, 8
 
 @dataclass
 class Person:
-    """Asks node after node, under one key, until one answers."""
+    """A client that retries each request on the next node, with the same idempotency key."""
 
     cluster: Cluster
     client: Client
@@ -102,17 +102,17 @@ def paying(tab: Json, **fields: object) -> tuple[str, Json]:
     return f"POST /tabs/{tab['id']}/payments", {"method": "cash", **seen, **fields}
 
 
-def come_back(cluster: Cluster, name: str) -> None:
+def restart_and_compare_state(cluster: Cluster, name: str) -> None:
     cluster.start(name)
     cluster.wait_ready()
     (state_hash,) = set(cluster.state_hashes(cluster.wait_settled()).values())
     assert state_hash is not None
 
 
-def test_two_bartenders_settle_each_tab_at_two_nodes_while_the_leader_dies(
+def test_each_tab_is_paid_once_when_two_bartenders_race_during_a_failover(
     cluster: Cluster, place: Place
 ) -> None:
-    """Both go down the same tabs without a pause, so the kill meets payments on their way."""
+    """Both bartenders settle the same tabs without pausing, so the kill hits payments in flight."""
     place.order(0, 2, 7)
     (whole,) = place.owner.every("/tabs")
     place.owner.do(
@@ -134,7 +134,7 @@ def test_two_bartenders_settle_each_tab_at_two_nodes_while_the_leader_dies(
     with ThreadPoolExecutor(2) as pool:
         first, second = pool.map(settle, (0, 1), (False, True))
     cluster.nodes[leader].reap()
-    come_back(cluster, leader)
+    restart_and_compare_state(cluster, leader)
 
     assert [{a.code, b.code} for a, b in zip(first, second, strict=True)] == [
         {None, "tab_paid_meanwhile"}
@@ -148,7 +148,7 @@ def test_two_bartenders_settle_each_tab_at_two_nodes_while_the_leader_dies(
 
 
 def settle_all(place: Place, random: Random, taken: Counter[str]) -> Json:
-    """Splits one tab and has all paid. `taken` is what hands counted, not what the bar answered."""
+    """Splits one tab and pays all tabs. `taken` is computed independently of the responses."""
     bartender, receipt = random.choice(place.bartenders), {}
     tab = random.choice(bartender.every("/tabs"))
     bartender.do(
@@ -163,7 +163,7 @@ def settle_all(place: Place, random: Random, taken: Counter[str]) -> Json:
     return receipt
 
 
-def test_an_evening_of_300_orders_closes_to_a_difference_of_zero(
+def test_till_report_has_no_cash_difference_after_300_orders_and_a_failover(
     cluster: Cluster, place: Place, seed: int
 ) -> None:
     random, owner, taken, net_minor = Random(seed), place.owner, Counter[str](), 0
@@ -182,7 +182,7 @@ def test_an_evening_of_300_orders_closes_to_a_difference_of_zero(
                 owner.do(f"POST /receipts/{last['id']}/refunds", {"reason": "Flat"})
                 taken[last["method"]] -= last["total_minor"]
                 net_minor -= last["taxes"][0]["net_minor"]
-                come_back(cluster, leader)
+                restart_and_compare_state(cluster, leader)
     owner.do("POST /till/movements", {"amount_minor": -1250, "reason": "Ice"})
 
     report = owner.do(

@@ -1,4 +1,4 @@
-"""A bar behind Traefik with its defaults."""
+"""A cluster behind Traefik with its default settings."""
 
 import asyncio
 from collections.abc import Iterator
@@ -19,25 +19,25 @@ pytestmark = pytest.mark.part("kubernetes-addons", order=1)
 
 
 @dataclass(frozen=True)
-class Scene:
-    """A bar, and a guest there."""
+class ProxiedBar:
+    """A bar behind the proxy, with a guest's session token."""
 
     url: str
-    """Of the proxy."""
+    """The proxy's URL."""
     bar: Bar
     guest_token: str
 
 
 @pytest.fixture(scope="module")
-def scene(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Scene]:
+def scene(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterator[ProxiedBar]:
     binary: Path = find_programs(default_paths(), ["traefik"])["traefik"]
     folder = tmp_path_factory.mktemp("traefik")
     with traefik(folder, binary, cluster.urls.values()) as url, Client(url) as client:
         bar = open_bar(client, slug="traefik")
         (guest_token,) = register_customers(client, slug="traefik", count=1)
-        yield Scene(url, bar, guest_token)
+        yield ProxiedBar(url, bar, guest_token)
 
 
-def test_no_order_meets_a_connection_that_a_node_has_closed(scene: Scene) -> None:
+def test_no_order_fails_on_a_reused_proxy_connection(scene: ProxiedBar) -> None:
     seen = asyncio.run(order_in_rounds(scene.url, scene.bar, scene.guest_token))
     assert set(seen) == {201}, seen

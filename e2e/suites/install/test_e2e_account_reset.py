@@ -1,4 +1,4 @@
-"""The manual's reset command works at a bar that `bitebyte serve` runs."""
+"""The documented password reset command works against `bitebyte serve`."""
 
 import shlex
 import subprocess
@@ -14,7 +14,7 @@ from bitebyte_e2e.waiting import DEADLINE_S
 PROGRAM = Path(sys.executable).with_name("bitebyte")
 
 
-def test_an_owner_with_a_shell_gets_back_in_without_a_mail_server(tmp_path: Path) -> None:
+def test_owner_resets_a_password_from_the_shell_without_a_mail_server(tmp_path: Path) -> None:
     (command,) = commands(REPOSITORY / "docs" / "operating" / "account-recovery.md")
     words = [PROGRAM, *shlex.split(command.text)[1:], "--data=bar"]
     email, password = "ada@example.org", "juniper-and-lime-42"

@@ -1,4 +1,4 @@
-"""The demo, as a newcomer meets it: it opens, it sells, it heals, it stops, it remembers."""
+"""The demo starts, takes orders, restarts a killed node, stops and keeps its data."""
 
 import contextlib
 import re
@@ -35,7 +35,7 @@ RULES = REPOSITORY / "dashboards" / "rules.yaml"
 
 @contextmanager
 def demo(folder: Path, line: str, start: int) -> Iterator[DemoProcess]:
-    """A start of the demo for the length of a `with`."""
+    """Runs the demo for the duration of a `with` block."""
     running = DemoProcess(line, data_dir=folder / "data", output=folder / f"demo-{start}.out")
     try:
         yield running
@@ -44,7 +44,7 @@ def demo(folder: Path, line: str, start: int) -> Iterator[DemoProcess]:
 
 
 def refusal(folder: Path, *, taken: int) -> str:
-    """What the demo says instead of starting while another program has one of its nine ports."""
+    """Returns the demo's error output when another program holds one of its nine ports."""
     first = free_port_block(9)
     line = (
         f".venv/bin/bitebyte demo --http-port {first} --peer-port {first + 3}"
@@ -79,8 +79,8 @@ def order_first_available(client: Client, bar: Json, key: str) -> Json:
     return answer.body
 
 
-def see_it_open_when_ready(running: DemoProcess) -> None:
-    """A script that waits for `/readyz` finds the whole bar."""
+def check_sample_data_when_ready(running: DemoProcess) -> None:
+    """Checks that all sample data is loaded once `/readyz` succeeds."""
     wait_until(lambda: is_ready(running.urls[0]), what="it is ready")
     with Client(running.urls[0]) as owner:
         owner.sign_in(email=MERCHANT.email, password=MERCHANT.password)
@@ -88,7 +88,7 @@ def see_it_open_when_ready(running: DemoProcess) -> None:
         assert len(list(owner.every(f"/bars/{BAR_SLUG}/till/reports"))) == 14
 
 
-def kill_node_and_see_it_heal(running: DemoProcess) -> None:
+def check_killed_node_restarts(running: DemoProcess) -> None:
     [first] = running.node_pids("node-2")
     running.expect_kill("node-2")
     run_line(command_from_page(DEMO, "kill -9 5121").replace("5121", str(first)))
@@ -99,8 +99,8 @@ def kill_node_and_see_it_heal(running: DemoProcess) -> None:
     assert "node-2 was killed by signal 9" in running.output
 
 
-def see_it_monitored(running: DemoProcess) -> None:
-    """By a Prometheus at the address that the demo prints."""
+def check_monitoring(running: DemoProcess) -> None:
+    """Checks that the Prometheus at the printed address scrapes the nodes and has the alerts."""
     found = wait_until(
         lambda: re.search(r"Monitoring: (http://\S+)/alerts", running.output),
         what="the demo says where to look",
@@ -130,8 +130,8 @@ def watch_until_a_leader_shows(urls: str, output: Path) -> None:
             watch.send_signal(signal.SIGINT)
 
 
-def type_the_manual(running: DemoProcess) -> None:
-    """Its commands for the demo, at the addresses of this one."""
+def run_documented_commands(running: DemoProcess) -> None:
+    """Runs the manual's demo commands, with the addresses of this demo."""
     urls = " ".join(running.urls)
 
     def here(command: str) -> str:
@@ -148,7 +148,7 @@ def type_the_manual(running: DemoProcess) -> None:
 
 
 def put_back(running: DemoProcess, number: int, order: str) -> None:
-    """By the command that the demo tells when the node's folder is gone."""
+    """Restores a node whose folder was deleted, using the command that the demo prints."""
     told = f".venv/bin/bitebyte member {order}"
     wait_until(lambda: told in running.output, what="the demo says how")
     run_line(command_from_message(running.output, told))
@@ -161,12 +161,12 @@ def remove_node_3(running: DemoProcess) -> None:
     wait_until(lambda: REMOVED in running.output, what="node-3 says so")
 
 
-def test_demo_sells_heals_stops_and_remembers(tmp_path: Path) -> None:
+def test_demo_takes_orders_recovers_from_failures_and_keeps_its_data(tmp_path: Path) -> None:
     advised = command_from_message(refusal(tmp_path, taken=1), ".venv/bin/bitebyte demo")
     with demo(tmp_path, f"{advised} --monitoring {RULES}", 1) as running:
-        see_it_open_when_ready(running)
+        check_sample_data_when_ready(running)
         running.wait_open()
-        see_it_monitored(running)
+        check_monitoring(running)
         assert all(url in running.output for url in running.urls)
         with Client(running.urls[0]) as guest, Client(running.urls[1]) as merchant:
             sign_in(guest, running, "guest")
@@ -178,8 +178,8 @@ def test_demo_sells_heals_stops_and_remembers(tmp_path: Path) -> None:
             closings = list(merchant.every(f"/bars/{order['bar_id']}/till/reports"))
             assert len({closing["closed_at"][:10] for closing in closings}) == 14
             assert order["business_day"] > closings[0]["business_day"]
-            kill_node_and_see_it_heal(running)
-        type_the_manual(running)
+            check_killed_node_restarts(running)
+        run_documented_commands(running)
         assert running.interrupt() == 0, running.output
         assert not any(is_ready(url) for url in running.urls)
 
@@ -208,7 +208,7 @@ def test_demo_sells_heals_stops_and_remembers(tmp_path: Path) -> None:
         assert running.interrupt() == 0, running.output
 
 
-def test_make_demo_is_that_command() -> None:
+def test_make_demo_runs_the_demo_command() -> None:
     told = command_from_page(DEMO, "make demo MONITORING=1")
     runs = run_line(f"{told} --dry-run").splitlines()[-1]
     assert runs == f"exec .venv/bin/bitebyte demo --monitoring {RULES.relative_to(REPOSITORY)}"

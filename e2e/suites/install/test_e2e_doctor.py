@@ -1,4 +1,4 @@
-"""`bitebyte doctor`, typed where something is wrong, and where nothing is."""
+"""`bitebyte doctor` on healthy and on broken nodes."""
 
 import json
 import os
@@ -17,31 +17,31 @@ DOCTOR = command_from_page(PAGE, "~/bitebyte/bin/bitebyte doctor").rpartition("/
 
 
 def examine(cluster: Cluster, name: str, *more: str) -> list[dict[str, Any]]:
-    """What the doctor says, with the options of that node."""
+    """Runs `bitebyte doctor` with the node's options and returns its findings."""
     typed = shlex.join([*cluster.nodes[name].arguments, *more, "--json"])
-    # Databases of tests may be in memory, which is a problem.
+    # Test databases may be in memory, which the doctor reports with a failing exit code.
     return json.loads(run_line(f"{DOCTOR} {typed} || true", PATH=PATH))["findings"]
 
 
-def worries(findings: list[dict[str, Any]]) -> str:
-    """Apart from what this machine really lacks."""
+def problems(findings: list[dict[str, Any]]) -> str:
+    """Returns the problem texts, except those about the test machine's own hardware."""
     of_machine = {"disk", "disk speed", "clock", "memory", "room"}
     return "\n".join(
         one["text"] for one in findings if one["level"] != "ok" and one["about"] not in of_machine
     )
 
 
-def test_a_node_that_runs_is_well_until_another_one_is_gone(cluster: Cluster) -> None:
+def test_doctor_reports_only_the_missing_backup_until_a_peer_goes_down(cluster: Cluster) -> None:
     other = cluster.urls["node-3"]
-    [worry] = worries(examine(cluster, "node-1", "--url", other)).splitlines()
+    [worry] = problems(examine(cluster, "node-1", "--url", other)).splitlines()
     assert "without a backup" in worry
     cluster.kill("node-2")
     peer_port = cluster.nodes["node-2"].spec.peer_port
-    assert f"unreachable at 127.0.0.1:{peer_port}" in worries(examine(cluster, "node-1"))
+    assert f"unreachable at 127.0.0.1:{peer_port}" in problems(examine(cluster, "node-1"))
     cluster.start("node-2")
 
 
-def test_wrong_options_are_named_with_where_the_right_ones_stand() -> None:
+def test_doctor_names_invalid_options_and_points_to_the_help() -> None:
     told = run_line(f"{DOCTOR} --name Node_1 --cluster-id 5 --data-dir .", exit_code=1, PATH=PATH)
     assert "'Node_1' is not a DNS label" in told
     assert "--http-listen" in run_line(

@@ -1,4 +1,4 @@
-"""One package, installed in an empty folder: everything that a bar on one machine needs."""
+"""The package, installed into an empty folder, contains everything for a single-machine bar."""
 
 import os
 import re
@@ -24,7 +24,7 @@ README = REPOSITORY / "README.md"
 
 @pytest.fixture(scope="module")
 def program(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Installed as the README says, in a home of its own, with the packages of the lock file."""
+    """The program, installed as in the README into a new home folder with locked dependencies."""
     home = tmp_path_factory.mktemp("home")
     lock = (REPOSITORY / "requirements.lock").read_text()
     versions = home / "versions.txt"
@@ -53,7 +53,7 @@ def bar(program: Path, tmp_path: Path) -> Iterator[ServedBar]:
     served.end()
 
 
-def test_a_bar_opens_sells_and_remembers_through_a_power_cut(bar: ServedBar) -> None:
+def test_installed_bar_takes_an_order_and_keeps_it_after_sigkill(bar: ServedBar) -> None:
     bar.start("--bar=Zur Eule", "--email=olga@eule.example", password=PASSWORD)
     assert f"{bar.url}/bars/zur-eule" in bar.output
     assert "BiteByte" in httpx.get(f"{bar.url}/bars/zur-eule").text, "the site is in the package"
@@ -76,7 +76,9 @@ def test_a_bar_opens_sells_and_remembers_through_a_power_cut(bar: ServedBar) -> 
     assert bar.end() == 0
 
 
-def test_a_folder_without_its_database_is_no_new_bar(bar: ServedBar, tmp_path: Path) -> None:
+def test_serve_refuses_to_start_if_the_database_folder_is_missing(
+    bar: ServedBar, tmp_path: Path
+) -> None:
     bar.start("--bar=Zur Eule", "--email=olga@eule.example", password=PASSWORD)
     bar.end()
     (tmp_path / "counter" / "bar" / "node-1" / "postgres").rename(tmp_path / "elsewhere")

@@ -1,5 +1,5 @@
-"""A bar grows from one machine to three and shrinks back to one, by what its commands tell people
-to type, while customers order. The machines are network namespaces, so this needs root."""
+"""A home cluster grows from one machine to three and back under load, using the commands that
+the program prints. The machines are network namespaces, so the tests need root."""
 
 import json
 import re
@@ -34,13 +34,13 @@ SCALING = REPOSITORY / "docs" / "operating" / "scaling.md"
 
 CUSTOMERS = 6
 ENOUGH = 30
-"""Confirmed orders after each step, before the next one."""
+"""The number of orders that must be confirmed after each step."""
 OPEN = "The bar is open"
 CLUSTER, MEMBER = 4711, 815
 FORMER_NODE = f"""bitebyte node --name=node-1 --cluster-id={CLUSTER} --bootstrap --insecure-cookie \
 --member=node-1={MEMBER}@127.0.0.1:7080 --data-dir=.local/share/bitebyte/node-1 \
 --peer-listen=127.0.0.1:7080 --admin-listen=127.0.0.1:9080 --http-listen=0.0.0.0:8080"""
-"""What `bitebyte serve` ran before a bar could have several machines."""
+"""The command that `bitebyte serve` ran before it supported several machines."""
 
 
 @pytest.fixture
@@ -50,7 +50,7 @@ def home(tmp_path: Path) -> Iterator[HomeNetwork]:
 
 
 def open_former_folder(machine: Machine) -> tuple[Bar, str, list[str]]:
-    """A bar with everything in it, in a folder as it was made then."""
+    """Creates a stocked bar in a data folder with the old single-machine layout."""
     node = machine.start(FORMER_NODE)
     wait_until(lambda: machine.is_ready, what="the former program serves", timeout_s=60)
     with Client(machine.url) as client:
@@ -68,7 +68,7 @@ def open_former_folder(machine: Machine) -> tuple[Bar, str, list[str]]:
 def invite(
     host: Machine, guest: Machine, promise: str, line: str = "bitebyte invite"
 ) -> RunningCommand:
-    """Types on `host` what invites, and on `guest` what that prints."""
+    """Runs the invite command on `host`, then the join command that it prints on `guest`."""
     begun_ns = time.monotonic_ns()
     inviting = host.start(command_from_page(REPLACE if "--replace" in line else AT_HOME, line))
     joining = guest.start(inviting.wait_for_output(r"\n  (\S*bitebyte join .*)\n"))
@@ -79,14 +79,14 @@ def invite(
     return joining
 
 
-def orders_go_on(workload: Workload) -> None:
+def wait_for_orders(workload: Workload) -> None:
     history = workload.history
     enough = history.confirmed_count() + ENOUGH
     wait_until(lambda: history.confirmed_count() >= enough, what="orders", timeout_s=60)
 
 
 @pytest.mark.timeout(600)
-def test_one_becomes_three_becomes_one(home: HomeNetwork) -> None:
+def test_growing_from_one_machine_to_three_and_back_loses_no_order(home: HomeNetwork) -> None:
     counter, kitchen = home.machine("counter"), home.machine("kitchen")
     bar, merchant, customers = open_former_folder(counter)
     serving = counter.start("bitebyte serve")
@@ -101,26 +101,26 @@ def test_one_becomes_three_becomes_one(home: HomeNetwork) -> None:
     )
 
     with workload:
-        orders_go_on(workload)
+        wait_for_orders(workload)
         second = invite(counter, kitchen, "Two machines: each order is on both; the bar needs both")
         open_at["kitchen"] = kitchen.url
-        orders_go_on(workload)
+        wait_for_orders(workload)
         attic = home.machine("attic")
         invite(kitchen, attic, "Three machines: any one may fail")
         open_at["attic"] = attic.url
-        orders_go_on(workload)
+        wait_for_orders(workload)
         cellar = lose_and_replace(home, counter, attic, open_at, workload)
         open_at.pop("counter")
         assert "Two machines" in kitchen.type("bitebyte machine remove node-1")
         serving.process.wait_exit(5)
         assert "was removed from its bar" in serving.said
-        orders_go_on(workload)
+        wait_for_orders(workload)
         open_at.pop("kitchen")
         second.process.expect_exit(5)
         assert "One machine" in cellar.type(
             command_from_page(SCALING, "bitebyte machine remove kitchen")
         )
-        orders_go_on(workload)
+        wait_for_orders(workload)
     state = node_state("cellar", cellar.url, bar, token=merchant, at_least=0)
     broken = checks.check_orders(state, workload.history)
     broken += checks.check_stock(state, bar)
@@ -137,7 +137,7 @@ def lose_and_replace(
     open_at: dict[str, str],
     workload: Workload,
 ) -> Machine:
-    """The attic's cable is pulled while it leads, and a new machine takes its place."""
+    """Disconnects the attic machine while it is the leader, then replaces it with a new one."""
     attic.type("bitebyte member transfer attic")
     home.pull_cable(attic)
     pulled_ns = time.monotonic_ns()
@@ -147,7 +147,7 @@ def lose_and_replace(
         timeout_s=30,
     )
     print(f"an order is confirmed {(first.ended_ns - pulled_ns) / 1e9:.1f} s after the cable")
-    orders_go_on(workload)
+    wait_for_orders(workload)
     wait_until(
         lambda: "does not answer" in counter.type("bitebyte machine list"),
         what="the others miss it",
@@ -160,7 +160,7 @@ def lose_and_replace(
     cellar = home.machine("cellar")
     invite(counter, cellar, "Three machines: any one may fail", "bitebyte invite --replace attic")
     open_at["cellar"] = cellar.url
-    orders_go_on(workload)
+    wait_for_orders(workload)
     return cellar
 
 
@@ -200,7 +200,7 @@ def test_machines_find_each_other_again_at_new_addresses(home: HomeNetwork) -> N
     assert again.end() == 0
 
 
-def test_a_removed_machine_says_how_it_comes_back(home: HomeNetwork) -> None:
+def test_removed_machine_prints_how_to_rejoin(home: HomeNetwork) -> None:
     counter, kitchen = home.machine("counter"), home.machine("kitchen")
     serving = counter.start("bitebyte serve")
     serving.wait_for_output(OPEN)
@@ -214,7 +214,7 @@ def test_a_removed_machine_says_how_it_comes_back(home: HomeNetwork) -> None:
     assert "no open invitation" in home.machine("attic").type(line, exit_code=1)
 
 
-def test_a_machine_that_nobody_has_let_in_says_so_and_can_try_again(home: HomeNetwork) -> None:
+def test_interrupted_join_is_reported_and_can_be_retried(home: HomeNetwork) -> None:
     counter, kitchen = home.machine("counter"), home.machine("kitchen")
     counter.start("bitebyte serve").wait_for_output(OPEN)
     inviting = counter.start("bitebyte invite")
@@ -229,7 +229,7 @@ def test_a_machine_that_nobody_has_let_in_says_so_and_can_try_again(home: HomeNe
 
 
 @pytest.mark.timeout(300)
-def test_the_last_machine_goes_on_alone_and_the_others_join_again(home: HomeNetwork) -> None:
+def test_last_machine_recovers_alone_and_the_other_rejoins(home: HomeNetwork) -> None:
     counter, kitchen = home.machine("counter"), home.machine("kitchen")
     serving = counter.start(
         "bitebyte serve --bar=Eule --email=olga@eule.example", BITEBYTE_PASSWORD=PASSWORD

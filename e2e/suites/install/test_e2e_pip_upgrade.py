@@ -46,7 +46,7 @@ def dist(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module")
 def released_wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Release 2's code and metadata. Its site is not recorded, so today's stands in."""
+    """A wheel of release 2. Its site was not recorded, so the wheel contains the current one."""
     folder = tmp_path_factory.mktemp("release")
     shutil.copytree(unpack_release(2) / "app", folder / "app")
     shutil.copytree(REPOSITORY / "web" / "dist", folder / "app" / "bitebyte" / "site")
@@ -58,7 +58,8 @@ def released_wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def home(released_wheel: Path, tmp_path: Path) -> Path:
-    """With release 2 in ~/bitebyte. uv installs it, because pip takes ten times as long."""
+    """A home folder with release 2 installed in ~/bitebyte by uv, which is ten times as fast as
+    pip."""
     pins = re.findall(r"^\S+==[^\s\\]+", (REPOSITORY / "requirements.lock").read_text(), re.M)
     (tmp_path / "pins.txt").write_text("\n".join(pins))
     run_line(f"{sys.executable} -m venv bitebyte", folder=tmp_path)
@@ -76,7 +77,8 @@ def bar(home: Path) -> Iterator[ServedBar]:
 
 
 def commit_working_tree(folder: Path) -> Path:
-    """A repository of its own: this tree may have uncommitted changes, or no history."""
+    """Commits a copy of the tree, which may have uncommitted changes or no history, to a new
+    repository."""
     for name in project_files(REPOSITORY):
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(REPOSITORY / name, folder / name)
@@ -135,7 +137,7 @@ def test_release_2_is_upgraded_with_its_orders(
 def test_an_sdist_builds_a_wheel_of_its_version(package: str, dist: Path, tmp_path: Path) -> None:
     name = f"{package}-{version_of(REPOSITORY)}"
     run_line(f"tar --extract --strip-components=1 --file {dist / name}.tar.gz", folder=tmp_path)
-    # With a built site: the upgrade from a git URL covers building it.
+    # Use the prebuilt site. The test of upgrading from a git URL covers building it.
     shutil.copytree(REPOSITORY / "web/dist", tmp_path / "web/dist", copy_function=shutil.copy)
     run_line(BUILD_WHEEL, folder=tmp_path)
     for folder in (dist, tmp_path / "dist"):

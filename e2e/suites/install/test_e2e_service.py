@@ -1,4 +1,4 @@
-"""What systemd itself says of the unit that `bitebyte service install` writes."""
+"""Runs `systemd-analyze` on the unit that `bitebyte service install` writes."""
 
 import re
 from pathlib import Path
@@ -9,10 +9,11 @@ from bitebyte_e2e.manual.walkthrough import REPOSITORY
 AT_HOME = REPOSITORY / "docs" / "installing" / "at-home.md"
 
 EXPOSURE_MAX = 25
-"""In tenths, of 100: what is left is a network, and a home that can be read."""
+"""The highest allowed exposure score, out of 100. The unit still needs network access and a
+readable home folder."""
 
 
-def test_systemd_accepts_the_unit_and_calls_it_safe(tmp_path: Path) -> None:
+def test_systemd_accepts_the_unit_and_rates_its_exposure_as_ok(tmp_path: Path) -> None:
     unit = tmp_path / "bitebyte.service"
     folder = tmp_path / 'a "bar" 100% $mine'
     unit.write_text(
@@ -25,7 +26,7 @@ def test_systemd_accepts_the_unit_and_calls_it_safe(tmp_path: Path) -> None:
     assert re.search(r"Overall exposure level for bitebyte.service: \d\.\d OK", said)
 
 
-def test_settings_that_the_page_names_are_those_of_a_node() -> None:
+def test_documented_service_variable_is_a_node_option() -> None:
     [named] = re.findall(r"`BITEBYTE_(\w+)=\d+`", AT_HOME.read_text())
     options = run_line(f".venv/bin/{command_from_page(AT_HOME, 'bitebyte node --help')}")
     assert f"--{named.lower().replace('_', '-')}" in options

@@ -1,5 +1,5 @@
-"""Phones know one address, and find the bar there whichever machine loses its cable: with Debian's
-keepalived, on machines that are network namespaces. Needs root."""
+"""A shared IP address fails over when its machine is disconnected. The test uses Debian's
+keepalived in network namespaces, so it needs root."""
 
 import time
 from collections.abc import Iterator
@@ -33,7 +33,7 @@ def home(tmp_path: Path) -> Iterator[HomeNetwork]:
 
 
 def holders(home: HomeNetwork) -> list[str]:
-    """Which machines believe that the address is theirs."""
+    """Returns the machines that currently hold the shared address."""
     return [name for name, machine in home.machines.items() if SHARED in machine.type("ip -4 addr")]
 
 
@@ -44,7 +44,7 @@ def is_open() -> bool:
         return False
 
 
-def share(machine: Machine) -> None:
+def start_keepalived(machine: Machine) -> None:
     line = command_from_page(
         AT_HOME,
         "bitebyte machine keepalived 192.168.1.50 | sudo tee /etc/keepalived/keepalived.conf",
@@ -58,7 +58,9 @@ def share(machine: Machine) -> None:
 
 
 @pytest.mark.timeout(300)
-def test_phones_keep_their_address_when_its_machine_is_cut_off(home: HomeNetwork) -> None:
+def test_shared_address_moves_to_another_machine_when_its_holder_is_disconnected(
+    home: HomeNetwork,
+) -> None:
     names = ("counter", "kitchen", "attic")
     counter, *others = machines = [home.machine(name) for name in names]
     serving = counter.start(
@@ -70,7 +72,7 @@ def test_phones_keep_their_address_when_its_machine_is_cut_off(home: HomeNetwork
         other.start(inviting.wait_for_output(r"\n  (\S*bitebyte join .*)\n"))
         inviting.wait_for_output("has caught up")
     for machine in machines:
-        share(machine)
+        start_keepalived(machine)
     wait_until(is_open, what="the bar has the address", timeout_s=TAKEN_OVER_S_MAX)
     wait_until(lambda: len(holders(home)) == 1, what="one has it", timeout_s=TAKEN_OVER_S_MAX)
     [first] = holders(home)

@@ -28,9 +28,9 @@ EACH_END = pytest.mark.parametrize(
     ids=["lowest", "newest"],
 )
 TEST_TOOLS = ("aiosmtpd", "hypothesis", "jsonschema", "pathspec", "pytest", "pytest-timeout")
-"""These get their locked versions."""
+"""Test tools, which are installed at their locked versions."""
 TEST_LIBRARIES = ("anyio", "httpx", "pyyaml")
-"""These may be installed already, as dependencies of the product."""
+"""Test libraries that may already be installed as dependencies of the product."""
 
 NODE_TESTS = {
     "fastapi, starlette, uvicorn, httptools, pydantic": ("api/http", "api/test_api_journey.py"),
@@ -59,9 +59,7 @@ OPERATOR_TESTS = {
 }
 """Tests in operator/tests, by the libraries that they exercise."""
 
-WATCH_TEST = (
-    "e2e/suites/apiserver/test_apiserver_login.py::test_a_token_that_is_refused_is_asked_for_again"
-)
+WATCH_TEST = "e2e/suites/apiserver/test_apiserver_login.py::test_rejected_token_is_fetched_again"
 """Only a real API server exercises kopf's watches."""
 
 
@@ -76,7 +74,7 @@ def install(project: Path, folder: Path, python: str, resolution: str) -> Path:
     building = ("--wheel", "--no-build-isolation", f"--python={sys.executable}")
     uv("build", *building, f"--out-dir={folder}", project)
     uv("venv", f"--python={base}", folder / "venv")
-    # Only direct requirements get their lowest version, and those of a wheel are not direct.
+    # The lowest resolution applies only to direct requirements, and a wheel's are not direct.
     uv(
         *("pip", "install", f"--python={folder / 'venv'}", f"--resolution={resolution}"),
         *("--only-binary=:all:", "--no-binary=http-ece", "--refresh"),

@@ -1,7 +1,7 @@
-"""One cluster of machines for the whole session, the operator on it, and a namespace for each
-test file. BITEBYTE_K8S_KEEP=1 leaves the cluster up for the next run, and uses one that is up.
+"""Provides one Kubernetes cluster and operator per session, and one namespace per test file.
 
-Several workers can share the cluster, if their tests disrupt neither machines nor the operator.
+BITEBYTE_K8S_KEEP=1 reuses a running cluster and leaves it up for the next run. Several workers
+can share the cluster if their tests disrupt neither the machines nor the operator.
 """
 
 import os
@@ -30,7 +30,7 @@ from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 NODES = 3
 TEST_TIMEOUT_S = 6 * DEADLINE_S
-"""A test waits for things one by one, each with a deadline of its own."""
+"""A test may wait for several conditions in turn, each with its own deadline."""
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -41,7 +41,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @pytest.fixture(scope="session")
 def kubernetes(request: pytest.FixtureRequest) -> Iterator[Kubernetes]:
-    """Three machines and a control plane; with an ingress if any of the tests asks for it."""
+    """Three machines and a control plane, plus an ingress controller if any test needs one."""
     paths, keep = default_paths(), os.environ.get("BITEBYTE_K8S_KEEP") == "1"
     if kind.is_usable():
         assert not hasattr(request.config, "workerinput"), "a kind cluster needs a single worker"
@@ -72,7 +72,7 @@ def _by_kind(paths: Paths, *, keep: bool) -> Iterator[Kubernetes]:
 
 @pytest.fixture(scope="session")
 def operator(kubernetes: Kubernetes) -> OperatorInstall:
-    """Installed by its chart, two replicas, on duty for all namespaces."""
+    """The operator, installed from its chart with two replicas that watch all namespaces."""
     with setup_lock(kubernetes.paths), step("the images are loaded into every machine"):
         for image in (APP_IMAGE, POSTGRES_IMAGE, IMAGE):
             if isinstance(kubernetes.machines, kind.KindMachines):
@@ -90,7 +90,7 @@ def operator(kubernetes: Kubernetes) -> OperatorInstall:
 
 @pytest.fixture(scope="session")
 def seed() -> int:
-    """Everything random follows from it; printed, so that a failure can be run again."""
+    """The seed for all random choices. Tests print it so that a failure can be reproduced."""
     return int(os.environ.get("BITEBYTE_E2E_SEED") or int.from_bytes(os.urandom(4)))
 
 
@@ -104,7 +104,7 @@ def figures() -> Figures:
 def namespace(
     request: pytest.FixtureRequest, kubernetes: Kubernetes, operator: OperatorInstall
 ) -> Iterator[str]:
-    """A namespace for one test file, which takes restricted pods only; gone afterwards."""
+    """A namespace for one test file that enforces the restricted Pod Security Standard."""
     name = re.sub("[^a-z0-9]+", "-", Path(request.path).stem.removeprefix("test_").lower())
     ensure_namespace(kubernetes.api, name)
     kubernetes.namespaces.add(name)
@@ -117,7 +117,7 @@ def namespace(
 
 @pytest.fixture(scope="module")
 def new_cluster(kubernetes: Kubernetes, namespace: str) -> Iterator[NewCluster]:
-    """Handles of BarClusters in the file's namespace, by name."""
+    """Returns a function that makes a handle for a named BarCluster in the file's namespace."""
     made: list[BarCluster] = []
 
     def new(name: str) -> BarCluster:
@@ -131,7 +131,8 @@ def new_cluster(kubernetes: Kubernetes, namespace: str) -> Iterator[NewCluster]:
 
 @pytest.fixture(scope="session")
 def owl(kubernetes: Kubernetes, operator: OperatorInstall, worker_id: str) -> Iterator[BarCluster]:
-    """Three members that a worker's tests share and must leave healthy. Use `night_owl`."""
+    """A three-member cluster that a worker's tests share and must leave healthy. Tests request
+    `night_owl` instead."""
     api, cluster = kubernetes.api, BarCluster(kubernetes.api, f"bars-{worker_id}", "night-owl")
     if api.get("Namespace", cluster.namespace) is not None:
         with step("the night-owl of an earlier session goes, with its guests"):
@@ -160,7 +161,7 @@ def night_owl(owl: BarCluster) -> BarCluster:
 
 @pytest.fixture(scope="session")
 def ingress_address(kubernetes: Kubernetes) -> str:
-    """Where the ingress listens, on 80 and 443; requests must be for INGRESS_HOST."""
+    """The address of the ingress controller. It serves INGRESS_HOST on ports 80 and 443."""
     assert not isinstance(kubernetes.machines, kind.KindMachines), "by kind there is no ingress"
     return in_url(kubernetes.paths.network.address_of(CONTROL_PLANE))
 
@@ -173,13 +174,13 @@ def pod_watch(kubernetes: Kubernetes) -> Iterator[PodWatch]:
 
 @pytest.fixture(autouse=True)
 def no_node_exits(pod_watch: PodWatch) -> None:
-    """A test whose nodes exit by themselves sets `pod_watch.expected_exits`."""
+    """Fails the test if a node exits, unless the test sets `pod_watch.expected_exits`."""
     pod_watch.expected_exits = ()
 
 
 @pytest.fixture(autouse=True)
 def whole_machines(kubernetes: Kubernetes, operator: OperatorInstall) -> Iterator[None]:
-    """Whatever a test has done to machines and to the operator is undone before the next."""
+    """Undoes each test's faults on the machines and the operator."""
     yield
     faults.restore(kubernetes.machines, kubernetes.api)
     if operator.deployment()["spec"]["replicas"] != 2:
@@ -190,7 +191,7 @@ def whole_machines(kubernetes: Kubernetes, operator: OperatorInstall) -> Iterato
 def pytest_runtest_makereport(
     item: pytest.Item,
 ) -> Generator[None, pytest.TestReport, pytest.TestReport]:
-    """Keeps the evidence of a failed test, before anything is cleaned up."""
+    """Saves diagnostics for a failed test before its fixtures are torn down."""
     report = yield
     cluster = getattr(item, "funcargs", {}).get("kubernetes")
     if report.failed and isinstance(cluster, Kubernetes):

@@ -1,4 +1,4 @@
-"""All pods at once are deleted: what was confirmed is on the volumes."""
+"""Confirmed orders survive the deletion of all pods at once."""
 
 import time
 from pathlib import Path
@@ -41,7 +41,7 @@ def test_orders_survive_the_deletion_of_every_pod(night_owl: BarCluster, figures
 
 
 def has_lock_file(cluster: BarCluster, pod: str) -> bool:
-    """Whether PostgreSQL's note of who uses the database is there: a server takes it away when it
-    ends, its own or not."""
+    """Returns whether postmaster.pid exists. An exiting server deletes that file even if another
+    server wrote it."""
     pid = container_pids(cluster.container_id(pod, "postgres"))[0]
     return Path(f"/proc/{pid}/root/var/lib/bitebyte/postgres/postmaster.pid").exists()

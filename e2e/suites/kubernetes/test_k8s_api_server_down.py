@@ -1,4 +1,4 @@
-"""The API server is away: the bar is not."""
+"""The cluster keeps taking orders while the Kubernetes API server is down."""
 
 import os
 import time
@@ -15,7 +15,7 @@ from bitebyte_e2e.waiting import wait_until
 AWAY_S = float(os.environ.get("BITEBYTE_K8S_API_AWAY_S") or 60)
 
 
-def test_customers_notice_nothing_while_the_api_server_is_away(
+def test_no_request_fails_while_the_api_server_is_down(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures
 ) -> None:
     guests = GuestLoad(night_owl, "api-server-down")

@@ -1,4 +1,4 @@
-"""Operator and bar run as a user whom no image knows, as on OpenShift."""
+"""The operator and the members run under an arbitrary user ID, as on OpenShift."""
 
 from pathlib import Path
 
@@ -10,7 +10,7 @@ from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 
 
-def test_a_bar_opens_and_restarts_as_the_user_of_its_namespace(
+def test_cluster_starts_and_restarts_under_the_user_id_of_its_namespace(
     kubernetes: Kubernetes, operator: OperatorInstall, new_cluster: NewCluster, tmp_path: Path
 ) -> None:
     cluster = new_cluster("shifted")

@@ -1,5 +1,5 @@
-"""A bar is backed up while customers order, is lost with its namespace, and comes back under
-another name from only the store and its password."""
+"""A cluster is backed up under load, deleted with its namespace, and restored under another name
+from only the backup store and its password."""
 
 import base64
 import time
@@ -25,7 +25,7 @@ from bitebyte_e2e.servers.fake_s3 import running_fake_s3
 pytestmark = pytest.mark.part("kubernetes-storage", order=5)
 
 
-def test_a_lost_bar_comes_back_with_every_order(
+def test_deleted_cluster_is_restored_with_every_order(
     kubernetes: Kubernetes, new_cluster: NewCluster, figures: Figures
 ) -> None:
     lost, found = new_cluster("lost"), new_cluster("found")
@@ -68,8 +68,8 @@ def test_a_lost_bar_comes_back_with_every_order(
             found.apply(bootstrap={"recovery": place | {"backup": last["status"]["backupID"]}})
             found.wait_ready()
             took_s = time.monotonic() - began_s
-    with Client(found.pod_urls()["found-0"]) as owner:  # a restored bar has signed everybody out
-        code = codes.at(int(time.time()) + 30)  # never the code that activated the second factor
+    with Client(found.pod_urls()["found-0"]) as owner:  # A restore ends all sessions.
+        code = codes.at(int(time.time()) + 30)  # The code used for activation cannot be reused.
         body = {"email": "owner@backup.example", "password": PASSWORD, "code": code}
         token = owner.expect(201, "POST", "/session", json=body)["token"]
     assert key_of(found) != lost_key

@@ -14,7 +14,7 @@ pytestmark = pytest.mark.part("kubernetes-operations", order=11)
 BAD_IMAGE = "localhost/bitebyte-app:no-such-tag"
 
 
-def test_a_bad_image_stops_at_one_pod_and_a_revert_heals_it(
+def test_bad_image_affects_only_one_pod_and_reverting_it_recovers(
     night_owl: BarCluster, figures: Figures
 ) -> None:
     guests = GuestLoad(night_owl, "bad-image")

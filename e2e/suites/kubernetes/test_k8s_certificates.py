@@ -1,4 +1,4 @@
-"""Both authorities are rotated under load, at the pace of real kubelets."""
+"""Rotates both CAs under load, with real kubelets delivering the Secrets."""
 
 import time
 
@@ -14,7 +14,7 @@ from bitebyte_operator.rotation.rotator import ROTATE, ROTATED
 pytestmark = pytest.mark.part("kubernetes-operations", order=1)
 
 
-def test_a_rotation_restarts_no_pod_and_fails_no_request(
+def test_ca_rotation_restarts_no_pod_and_fails_no_request(
     night_owl: BarCluster, figures: Figures
 ) -> None:
     api, namespace = night_owl.api, night_owl.namespace

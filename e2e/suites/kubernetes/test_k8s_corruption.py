@@ -1,4 +1,4 @@
-"""A member's volume is damaged while guests order. Its owner does nothing."""
+"""A member's volume is corrupted under load, and the cluster repairs itself."""
 
 import shlex
 import time
@@ -18,26 +18,26 @@ pytestmark = pytest.mark.part("kubernetes-storage", order=1)
 
 
 HEALED_S_MAX = 420.0
-"""Until all pages are read again, and PostgreSQL's first start on a busy machine."""
+"""Allows for the next scan of all pages, and for PostgreSQL's first start on a busy machine."""
 
 FILE = (
     "postgres/$(psql -XAtq -U bitebyte -c CHECKPOINT"
     " -c \"SELECT pg_relation_filepath('member_identity')\")"
 )
-"""Of a table that is never written again, which would repair it."""
+"""The file of a table that is never rewritten, because a rewrite would repair the damage."""
 
 MISHAPS = {
     "checksum": (f"printf rotten | dd of={FILE} bs=1 seek=8000 conv=notrunc",),
     "missing-file": (f"rm {FILE}",),
     "old-volume": (
-        # All writers rest for the copy, as for a snapshot. The server, process 1, writes nothing.
+        # Pause all writers during the copy, like a snapshot. The server, PID 1, writes nothing.
         "trap 'kill -CONT $writers || true' EXIT;"
         " writers=$(psql -XAtq -U bitebyte -c 'SELECT pid FROM pg_stat_activity');"
         " kill -STOP $writers || true; cp -a postgres old",
         "mv postgres newer; mv old postgres",
     ),
 }
-"""Typed on the volume, with orders in between."""
+"""The shell commands that cause each kind of damage. Orders are placed between them."""
 
 
 @pytest.mark.parametrize("mishap", MISHAPS)
@@ -58,7 +58,7 @@ def test_a_damaged_member_is_replaced_its_data_is_kept_and_no_order_is_lost(
     kubectl = f"kubectl --namespace {cluster.namespace}"
     ids = {one["name"]: one["memberID"] for one in before["members"]}
     leader = before["leader"]["name"]
-    # Only a leader that stays knows what an old volume lacks.
+    # Only a leader that stays in office knows which entries an old volume lacks.
     victim = min(ids.keys() - {leader}) if mishap == "old-volume" else leader
 
     def on_volume(line: str) -> str:

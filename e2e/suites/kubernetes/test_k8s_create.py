@@ -1,4 +1,4 @@
-"""A BarCluster is applied, and there is a bar."""
+"""Applying a BarCluster creates a working cluster."""
 
 import io
 import shlex
@@ -28,11 +28,11 @@ FORMATS = ("JPEG", "PNG", "WEBP")
 
 @pytest.mark.part("kubernetes-smoke", cases=["3-members"], order=1)
 @pytest.mark.parametrize("replicas", [1, 3, 5], ids=lambda n: f"{n}-members")
-def test_a_new_cluster_becomes_ready_and_says_so(
+def test_new_cluster_becomes_ready_and_reports_its_status(
     kubernetes: Kubernetes, new_cluster: NewCluster, figures: Figures, replicas: int
 ) -> None:
     cluster = new_cluster(f"bar-of-{replicas}")
-    # The guests below open a bar of their own.
+    # The workload below creates its own bar.
     values = ADMINISTRATOR | {"bar": "First Bar", "bar-opening": "anyone"}
     metadata = {"name": f"{cluster.name}-administrator", "namespace": cluster.namespace}
     kubernetes.api.apply(

@@ -1,4 +1,4 @@
-"""A BarCluster is deleted: its data stays, unless its owner said otherwise."""
+"""Deleting a BarCluster keeps its volumes unless the deletion policy is Delete."""
 
 import pytest
 
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.part("kubernetes-storage", order=7)
 
 
 @pytest.mark.parametrize("policy", ["Retain", "Delete"])
-def test_deleting_a_cluster_treats_the_data_as_told(
+def test_deleting_a_cluster_keeps_or_deletes_volumes_according_to_its_policy(
     new_cluster: NewCluster, figures: Figures, policy: str
 ) -> None:
     cluster = new_cluster(f"ended-{policy.lower()}")
@@ -41,7 +41,7 @@ def test_deleting_a_cluster_treats_the_data_as_told(
 
 
 @pytest.mark.part("kubernetes", order=2)
-def test_a_cluster_deleted_without_an_operator_goes_when_it_is_back(
+def test_deletion_waits_for_the_operator_to_return(
     new_cluster: NewCluster, operator: OperatorInstall, figures: Figures
 ) -> None:
     cluster = new_cluster("ended-alone")

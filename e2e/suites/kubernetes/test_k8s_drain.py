@@ -1,4 +1,4 @@
-"""A machine is emptied for maintenance, first that of the leader."""
+"""Drains the leader's machine for maintenance."""
 
 import time
 

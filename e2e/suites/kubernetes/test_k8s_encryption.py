@@ -1,4 +1,5 @@
-"""An open bar moves from the generated key to its own, as docs/operating/encryption.md tells."""
+"""A running cluster switches from the generated encryption key to the user's own, following
+docs/operating/encryption.md."""
 
 import sys
 from pathlib import Path
@@ -17,7 +18,7 @@ from bitebyte_e2e.k8s.steps import step
 pytestmark = pytest.mark.part("kubernetes-storage", order=3)
 
 
-def test_a_table_keeps_its_code_when_it_is_sealed(
+def test_table_code_still_works_after_reencryption_with_a_new_key(
     kubernetes: Kubernetes, night_owl: BarCluster, tmp_path: Path
 ) -> None:
     owner = NamespaceUser(kubernetes.api, kubernetes.paths, night_owl.namespace, tmp_path)

@@ -1,4 +1,4 @@
-"""The leader is fenced: it hands over, its database stays open, and it comes back as itself."""
+"""A fenced leader transfers leadership, keeps its database running and rejoins with the same ID."""
 
 from pathlib import Path
 
@@ -16,7 +16,7 @@ from bitebyte_e2e.k8s.steps import step
 pytestmark = pytest.mark.part("kubernetes-operations", order=12)
 
 
-def test_a_fenced_member_stands_still_until_the_fence_is_lifted(
+def test_fenced_member_stops_replicating_until_it_is_unfenced(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures, tmp_path: Path
 ) -> None:
     owner = NamespaceUser(kubernetes.api, kubernetes.paths, night_owl.namespace, tmp_path)

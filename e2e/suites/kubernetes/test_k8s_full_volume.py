@@ -1,4 +1,5 @@
-"""Volumes fill up: the bar stops in time, says what to type, and with a policy needs nobody."""
+"""When volumes fill up, the cluster stops writing in time and recommends a command. With
+`storage.growUpTo`, the volumes grow automatically."""
 
 from pathlib import Path
 

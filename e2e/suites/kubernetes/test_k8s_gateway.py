@@ -53,7 +53,7 @@ def documented(page: str) -> list[Json]:
 
 
 def install(kubernetes: Kubernetes, cluster: BarCluster) -> None:
-    """As the docs say, except that the site's certificates are renewed every 40 seconds."""
+    """Installs the documented setup, but renews the site's certificates every 40 seconds."""
     gateway, gateway_values, ingress_values = documented("installing/ingress.md")
     gateway["metadata"]["annotations"] |= EVERY_40_S
     ingress_values["ingress"]["annotations"] |= EVERY_40_S
@@ -90,7 +90,7 @@ def admit_this_host(kubernetes: Kubernetes, namespace: str) -> None:
 def browser_view(
     kubernetes: Kubernetes, ingress_address: str, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[None]:
-    """This process resolves both hosts to Traefik, and trusts only cert-manager's root."""
+    """Makes this process resolve both hosts to Traefik and trust only cert-manager's root CA."""
     with step("the Gateway API and cert-manager are installed"):
         add_gateway_api_and_cert_manager(kubernetes.paths)
         (root,) = poll_until(
@@ -131,7 +131,8 @@ def site(
 
 @contextmanager
 def followed(guests: GuestLoad) -> Generator[list[OrderFollower]]:
-    """Customers order. Afterwards, each route's stream must have shown every order exactly once."""
+    """Runs the workload, then checks that each route's stream delivered every order exactly
+    once."""
     path = f"/api/v1/bars/{guests.bar.id}/events"
     followers = [OrderFollower(url + path, guests.merchant_token) for url in URLS.values()]
     with ExitStack() as stack:
@@ -225,13 +226,14 @@ def test_issuing_and_renewing_certificates_fails_no_request_and_ends_no_stream(
 
 
 @pytest.mark.parametrize("route", URLS)
-def test_large_uploads_get_through(site: BarCluster, route: str) -> None:
+def test_large_uploads_pass_through_traefik(site: BarCluster, route: str) -> None:
     with Client(URLS[route]) as owner:
         check_large_uploads(owner, open_bar(owner, slug=f"uploads-{route}"))
 
 
 def recovery_s(guests: GuestLoad, began_ns: int) -> dict[str, float]:
-    """By route: the time from `began_ns` until an order sent after this call is confirmed."""
+    """Returns, per route, the time from `began_ns` until an order sent after this call is
+    confirmed."""
     failed_ns = time.monotonic_ns()
 
     def on_both_routes() -> dict[str, float] | None:

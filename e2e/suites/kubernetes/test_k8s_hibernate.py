@@ -1,4 +1,4 @@
-"""A bar is hibernated in the middle of its evening, and woken."""
+"""Hibernates a cluster under load and wakes it again."""
 
 from pathlib import Path
 
@@ -16,7 +16,7 @@ from bitebyte_e2e.k8s.steps import step
 pytestmark = pytest.mark.part("kubernetes-operations", order=14)
 
 
-def test_a_bar_wakes_with_every_order(
+def test_hibernated_cluster_wakes_with_every_order(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures, tmp_path: Path
 ) -> None:
     owner = NamespaceUser(kubernetes.api, kubernetes.paths, night_owl.namespace, tmp_path)

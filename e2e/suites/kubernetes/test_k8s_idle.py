@@ -1,4 +1,4 @@
-"""Nothing to do is nothing done: an idle operator writes nothing."""
+"""The operator and the members write nothing to the API server while the cluster is idle."""
 
 import os
 
@@ -16,19 +16,19 @@ pytestmark = pytest.mark.part("kubernetes-failover", order=1)
 
 
 WATCHED_S = float(os.environ.get("BITEBYTE_K8S_IDLE_S") or 45)
-"""Three times the operator's longest pause between two looks."""
+"""Three times the operator's longest interval between reconciliations."""
 WATCHES_MAX = 5
 
 
-def test_an_idle_cluster_costs_no_write(
+def test_idle_cluster_causes_no_api_server_writes(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures
 ) -> None:
-    """A machine that is busy with other things makes members miss heartbeats. What follows an
-    election has to be written, so such a watch shows nothing and another one is kept."""
+    """On a busy machine, missed heartbeats can cause an election, which needs writes. The test
+    then discards that observation and starts another."""
     own = f"system:serviceaccount:{night_owl.namespace}:{night_owl.name}"
     for _ in range(WATCHES_MAX):
         night_owl.wait_ready()
-        happened, before = happenings(night_owl), versions(night_owl)
+        happened, before = pod_versions_and_terms(night_owl), versions(night_owl)
         log = kubernetes.audit()
         with step("the same manifest is applied again"):
             manifest: Json = night_owl.manifest(ingress={"host": INGRESS_HOST})
@@ -36,7 +36,7 @@ def test_an_idle_cluster_costs_no_write(
         with step(f"for {WATCHED_S:g} s nobody touches anything"):
             pause(WATCHED_S)
         writes, after = log.writes(), versions(night_owl)
-        if happenings(night_owl) == happened:
+        if pod_versions_and_terms(night_owl) == happened:
             break
         report_observation("there was an election, or a pod was not ready for a while")
     else:
@@ -54,8 +54,8 @@ def test_an_idle_cluster_costs_no_write(
     assert after == before
 
 
-def happenings(cluster: BarCluster) -> dict[str, tuple[str, int | None]]:
-    """Of each pod its resource version and its term: they change when there is news to write."""
+def pod_versions_and_terms(cluster: BarCluster) -> dict[str, tuple[str, int | None]]:
+    """Returns each pod's resource version and Raft term. A change in either justifies a write."""
     views = {name: cluster.view(url) for name, url in cluster.pod_urls().items()}
     return {
         name: (pod["metadata"]["resourceVersion"], (views.get(name) or {}).get("term"))
@@ -64,7 +64,7 @@ def happenings(cluster: BarCluster) -> dict[str, tuple[str, int | None]]:
 
 
 def versions(cluster: BarCluster) -> dict[str, str]:
-    """The resource version of everything that belongs to it, and of itself."""
+    """Returns the resource versions of the BarCluster and every object that it owns."""
     things = [("BarCluster", cluster.get())]
     things += owned_by(cluster.api, cluster.namespace, cluster.name)
     return {

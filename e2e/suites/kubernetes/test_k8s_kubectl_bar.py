@@ -1,4 +1,4 @@
-"""A namespace's admin looks after her bar with `kubectl bar` alone, while guests order."""
+"""A namespace admin operates a cluster under load using only `kubectl bar`."""
 
 import re
 import sys
@@ -20,7 +20,7 @@ from bitebyte_kubectl.kubectl import Kubectl
 pytestmark = pytest.mark.part("kubernetes-operations", order=3)
 
 
-def test_orders_of_the_plugin_are_carried_out_and_no_guests_order_is_lost(
+def test_plugin_commands_take_effect_and_lose_no_order(
     kubernetes: Kubernetes, night_owl: BarCluster, tmp_path: Path
 ) -> None:
     owner = NamespaceUser(kubernetes.api, kubernetes.paths, night_owl.namespace, tmp_path)

@@ -1,4 +1,4 @@
-"""The leader's machine loses one half of its network: its peers, or the control plane."""
+"""The leader's machine is partitioned from either its peers or the control plane."""
 
 import time
 
@@ -16,10 +16,10 @@ from bitebyte_e2e.waiting import wait_until
 pytestmark = pytest.mark.part("kubernetes-failover", order=6)
 
 
-def test_a_leader_without_peers_gives_the_service_away(
+def test_service_moves_to_a_new_leader_when_the_old_one_loses_its_peers(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures
 ) -> None:
-    """It still reaches the API server, and could hold on to the Service."""
+    """The old leader still reaches the API server, so it could wrongly keep the Service."""
     guests = GuestLoad(night_owl, "cut-from-peers")
     with guests:
         old = night_owl.wait_leader()
@@ -45,7 +45,7 @@ def test_a_leader_without_peers_gives_the_service_away(
     figures.record("leader cut off from its peers", first_order_s=round(recovery_s, 2))
 
 
-def test_a_leader_without_the_api_server_goes_on(
+def test_leader_keeps_serving_when_it_cannot_reach_the_api_server(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures
 ) -> None:
     guests = GuestLoad(night_owl, "cut-from-api")
@@ -54,7 +54,7 @@ def test_a_leader_without_the_api_server_goes_on(
         node = night_owl.node_of(leader)
         began_ns = time.monotonic_ns()
         with step(f"{node}, where {leader} leads, loses the control plane for 10 s"):
-            # Only what it sends there is dropped: the way of customers leads through that machine.
+            # Drop only traffic to the API server, since customers' requests use this machine too.
             rule = ("-s", kubernetes.paths.network.pods, "-p", "tcp", "--dport", "6443")
             kubernetes.machines.iptables(node, "-t", "raw", "-I", "PREROUTING", *rule, "-j", "DROP")
             guests.workload.run_for(10)

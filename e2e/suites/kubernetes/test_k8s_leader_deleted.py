@@ -1,4 +1,4 @@
-"""The leader's pod is deleted politely: it hands over first."""
+"""When the leader's pod is deleted gracefully, it transfers leadership first."""
 
 import time
 
@@ -16,7 +16,7 @@ pytestmark = pytest.mark.part("kubernetes-failover", order=3)
 GAP_S_MAX = 0.3
 
 
-def test_a_polite_deletion_of_the_leader_fails_no_request(
+def test_graceful_deletion_of_the_leader_pod_fails_no_request(
     night_owl: BarCluster, figures: Figures
 ) -> None:
     guests = GuestLoad(night_owl, "leader-deleted")

@@ -1,4 +1,4 @@
-"""The leader stops for a while, and does not know it when it wakes."""
+"""The leader is paused with SIGSTOP and resumes unaware that it has been replaced."""
 
 import signal
 import time
@@ -15,7 +15,7 @@ from bitebyte_e2e.waiting import wait_until
 pytestmark = pytest.mark.part("kubernetes-failover", order=4)
 
 
-def test_a_leader_that_wakes_up_confirms_nothing_by_itself(
+def test_resumed_leader_becomes_a_follower_and_no_order_is_lost(
     night_owl: BarCluster, figures: Figures
 ) -> None:
     guests = GuestLoad(night_owl, "leader-frozen")

@@ -1,6 +1,7 @@
-"""The leader's process is killed, again and again, while there is no operator at all.
+"""Kills the leader's process repeatedly while no operator is running.
 
-Kills: BITEBYTE_K8S_KILLS (default 5) for the timed test, which needs an idle machine.
+BITEBYTE_K8S_KILLS (default 5) sets the number of kills in the timed test, which needs an idle
+machine.
 """
 
 import os
@@ -23,7 +24,7 @@ RECOVERY_P99_S_MAX = 2.0
 
 
 @pytest.mark.part("kubernetes-smoke", order=2)
-def test_customers_order_on_when_the_leader_is_killed_without_an_operator(
+def test_failover_works_without_an_operator(
     night_owl: BarCluster, operator: OperatorInstall
 ) -> None:
     kill_leaders(night_owl, operator, slug="leader-killed", kills=2)
@@ -71,14 +72,14 @@ def kill_leaders(
 
 
 def term_of(cluster: BarCluster) -> int:
-    """The term of the member behind the leader Service."""
+    """Returns the Raft term of the member behind the leader Service."""
     url = cluster.service_url()
     view = poll_until(lambda: cluster.view(url), what=f"{url} responds")
     return int(view["term"])
 
 
 def wait_three_nodes(cluster: BarCluster) -> None:
-    """Every member serves, and the Service leads to the one that leads."""
+    """Waits until every member serves and the leader Service points to the leader."""
 
     def whole() -> bool:
         views = {pod: cluster.view(url) for pod, url in cluster.pod_urls().items()}

@@ -1,4 +1,4 @@
-"""Leadership is handed over on request, typed as an operator would: nobody notices."""
+"""Transfers leadership with the command line while customers order."""
 
 import os
 import time
@@ -19,7 +19,7 @@ HAND_OVERS = int(os.environ.get("BITEBYTE_K8S_HAND_OVERS") or 9)
 GAP_S_MAX = 0.3
 
 
-def test_handing_leadership_round_fails_no_request(
+def test_repeated_leadership_transfers_fail_no_request(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures
 ) -> None:
     kubectl = (kubernetes.paths.bin / "kubectl", f"--kubeconfig={kubernetes.paths.kubeconfig}")

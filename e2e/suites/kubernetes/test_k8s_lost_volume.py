@@ -1,4 +1,4 @@
-"""A member's volume is deleted. Its owner does what the status says, which is nothing."""
+"""A member whose volume is deleted is replaced automatically."""
 
 import time
 from pathlib import Path
@@ -15,7 +15,7 @@ from bitebyte_e2e.k8s.steps import step
 pytestmark = pytest.mark.part("kubernetes-smoke", order=3)
 
 
-def test_a_deleted_volume_heals_and_no_order_is_lost(
+def test_member_with_a_deleted_volume_is_replaced_and_no_order_is_lost(
     kubernetes: Kubernetes, new_cluster: NewCluster, figures: Figures, tmp_path: Path
 ) -> None:
     cluster = new_cluster("lost")

@@ -1,4 +1,4 @@
-"""A machine does not come back, or is drained for good: its member is replaced without hands."""
+"""A member is replaced automatically when its machine is permanently lost or drained."""
 
 from pathlib import Path
 
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.part("kubernetes-machine-loss", order=2)
 PATIENCE = {"machineAwaySeconds": 20}
 
 
-def test_the_leaders_machine_never_returns_and_the_operator_dies_meanwhile(
+def test_member_on_a_lost_machine_is_replaced_despite_an_operator_crash(
     kubernetes: Kubernetes,
     operator: OperatorInstall,
     night_owl: BarCluster,
@@ -65,10 +65,10 @@ def test_the_leaders_machine_never_returns_and_the_operator_dies_meanwhile(
     night_owl.patch(repair=None)
 
 
-def test_a_drained_machine_does_not_block_the_budget_for_ever(
+def test_disruption_budget_does_not_block_draining_a_machine_with_two_members(
     kubernetes: Kubernetes, new_cluster: NewCluster, figures: Figures
 ) -> None:
-    """Five members on three machines: the second eviction waits until the first is healed."""
+    """With five members on three machines, the second eviction waits for the first replacement."""
     cluster = new_cluster("drained")
     cluster.apply(replicas=5, repair=PATIENCE)
     cluster.wait_ready()

@@ -16,7 +16,7 @@ pytestmark = pytest.mark.part("kubernetes-operations", order=6)
 HOST, PASSWORD = "smtp.example.com", "only-the-secret-has-this"
 
 
-def test_the_spec_is_applied_and_the_database_hides_the_password(
+def test_mail_and_policy_settings_are_applied_and_the_password_is_stored_encrypted(
     kubernetes: Kubernetes, new_cluster: NewCluster, tmp_path: Path
 ) -> None:
     cluster = new_cluster("owl")

@@ -54,7 +54,7 @@ def helm(kubernetes: Kubernetes, *arguments: Any, values: Json) -> None:
 
 
 def operator_values() -> Json:
-    """Those of the manual, with tracing and faster scrapes."""
+    """Returns the documented values, plus tracing and a shorter scrape interval."""
     page = blocks(REPOSITORY / "docs" / "operating" / "monitoring.md")
     block = next(one for one in page if one.language == "yaml")
     values = yaml.safe_load("\n".join(line for _, line in block.lines))
@@ -64,7 +64,7 @@ def operator_values() -> Json:
 
 
 def shorten_low_stock_delay(kubernetes: Kubernetes) -> None:
-    """From five minutes, which the rule tests cover in simulated time."""
+    """Shortens the alert's delay. The rule tests cover the real five minutes in simulated time."""
     command = (*kubectl(kubernetes.paths), "--namespace", NAMESPACE)
     rules = json.loads(run(*command, "get", "prometheusrule", RELEASE, "--output=json"))
     for group in rules["spec"]["groups"]:
@@ -134,7 +134,7 @@ def order(cluster: BarCluster) -> Order:
             json={"lines": [{"product_id": bar.products["Green Hour"], "quantity": 1}]},
             headers={
                 "Idempotency-Key": secrets.token_hex(16),
-                # As the site and an ingress send them.
+                # The site and an ingress controller send these headers.
                 "traceparent": f"00-{order.trace_id}-{order.trace_id[16:]}-00",
                 "X-Forwarded-Proto": "https",
             },
@@ -150,7 +150,8 @@ def ask(api: Api, app: str, path: str, **parameters: str) -> Any:
 
 
 def collected_spans(api: Api) -> list[Json]:
-    """From the collector's output, each merged with its own and its sender's text attributes."""
+    """Parses the collector's output into spans, each merged with its own and its resource's
+    string attributes."""
 
     def attributes(holder: Json) -> Json:
         return {one["key"]: one["value"].get("stringValue") for one in holder.get("attributes", [])}
@@ -183,7 +184,7 @@ def test_one_order_is_one_trace_across_all_pods(cluster: BarCluster, order: Orde
     assert root["url.scheme"] == "https"
 
 
-def test_the_operator_sends_its_reconciliations(cluster: BarCluster) -> None:
+def test_operator_exports_spans_of_its_reconciliations(cluster: BarCluster) -> None:
     spans = poll_until(
         lambda: [
             one for one in collected_spans(cluster.api) if one["name"] == "reconcile BarCluster"

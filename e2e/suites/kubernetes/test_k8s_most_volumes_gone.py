@@ -1,5 +1,5 @@
-"""Two of three volumes are gone for good. Whoever does what the status and its page say has a bar
-again, with all that the third one held."""
+"""After two of three volumes are lost, the documented recovery rebuilds the cluster with all the
+data on the third."""
 
 import json
 import re
@@ -28,7 +28,7 @@ INSTALL = (
 )
 
 
-def test_what_is_left_goes_on_as_the_page_says(
+def test_documented_recovery_rebuilds_the_cluster_from_its_last_volume(
     kubernetes: Kubernetes, operator: OperatorInstall, tmp_path: Path
 ) -> None:
     del operator

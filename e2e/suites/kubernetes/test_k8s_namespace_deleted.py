@@ -1,5 +1,5 @@
-"""Operator and bar share a namespace, as the guide installs them, and the namespace is deleted:
-nobody is left to clear anything up, and nothing waits for that."""
+"""Deletes a namespace that holds both a cluster and its operator, as the guide installs them. No
+finalizer may block the deletion, because no operator remains to remove it."""
 
 import time
 
@@ -14,7 +14,7 @@ from bitebyte_e2e.waiting import wait_until
 NAMESPACE = "all-in-one"
 
 
-def test_a_namespace_goes_with_a_bar_and_its_operator_in_it(
+def test_deleting_a_namespace_with_a_cluster_and_its_operator_completes(
     kubernetes: Kubernetes, operator: OperatorInstall, figures: Figures
 ) -> None:
     api = kubernetes.api
@@ -43,7 +43,7 @@ def test_a_namespace_goes_with_a_bar_and_its_operator_in_it(
 
 
 def install_operator(kubernetes: Kubernetes) -> None:
-    """For that namespace alone; what the whole cluster shares is there already."""
+    """Installs an operator for this namespace only. The cluster-scoped objects already exist."""
     repository, tag = IMAGE.rsplit(":", 1)
     values = ["crds.create=false", "admissionPolicy.create=false", "replicas=1"]
     values += [f"image.repository={repository}", f"image.tag={tag}"]

@@ -1,4 +1,4 @@
-"""Strangers reach the bar, and nothing else of it."""
+"""The network policy lets unrelated pods reach only the members' HTTP port."""
 
 import pytest
 
@@ -42,7 +42,7 @@ STRANGER = {
 CONNECT_TIMEOUT_S = "3"
 
 
-def test_a_stranger_reaches_http_only(
+def test_unrelated_pod_can_reach_only_the_http_port(
     kubernetes: Kubernetes, night_owl: BarCluster, namespace: str, figures: Figures
 ) -> None:
     with step("a pod of somebody else's starts"):
@@ -69,7 +69,7 @@ def _is_ready(kubernetes: Kubernetes, namespace: str) -> bool:
 
 
 def can_connect(kubernetes: Kubernetes, namespace: str, address: str, port: int) -> bool:
-    """Whether the stranger can open a TCP connection to there."""
+    """Returns whether the unrelated pod can open a TCP connection to the address."""
     kubectl = (kubernetes.paths.bin / "kubectl", f"--kubeconfig={kubernetes.paths.kubeconfig}")
     knock = ("timeout", CONNECT_TIMEOUT_S, "nc", address, str(port), "-e", "true")
     try:
@@ -80,7 +80,7 @@ def can_connect(kubernetes: Kubernetes, namespace: str, address: str, port: int)
 
 
 def member_connects(cluster: BarCluster, pod: str, address: str) -> bool:
-    """Whether a member could reach an address: tried in its own network namespace."""
+    """Returns whether the address is reachable from the member's network namespace."""
     pid = container_pids(cluster.container_id(pod, "node"))[0]
     script = """
 import socket, sys

@@ -1,4 +1,4 @@
-"""The machine of the leader loses its power while a guest has the site open in a browser."""
+"""The leader's machine loses power after a guest has ordered in a browser."""
 
 import re
 import time
@@ -25,12 +25,12 @@ RECOVERY_TIMEOUT_MS = 60_000
 
 @pytest.fixture
 def chromium(ingress_address: str) -> Iterator[Browser]:
-    """Finds the bar's name at the ingress, as a name server would tell it."""
+    """A browser that resolves the site's host name to the ingress controller."""
     with running_chromium(f"--host-resolver-rules=MAP {INGRESS_HOST} {ingress_address}") as browser:
         yield browser
 
 
-def test_an_order_outlives_the_machine_that_confirmed_it(
+def test_order_survives_a_power_failure_of_the_leaders_machine(
     kubernetes: Kubernetes,
     night_owl: BarCluster,
     figures: Figures,
@@ -38,7 +38,7 @@ def test_an_order_outlives_the_machine_that_confirmed_it(
 ) -> None:
     guests = GuestLoad(night_owl, "node-off")
     with Client(guests.url) as client:
-        open_bar(client, slug="page-bar")  # where only the browser orders
+        open_bar(client, slug="page-bar")  # Only the browser orders at this bar.
     with guests:
         with step("a guest signs in, in a real browser, and orders"):
             person = visit(chromium)
@@ -79,7 +79,7 @@ def test_an_order_outlives_the_machine_that_confirmed_it(
 
 
 def visit(chromium: Browser) -> Person:
-    """A guest on a phone with connections of its own, signed in through the ingress."""
+    """Returns a guest in a new phone-sized browser context, signed in through the ingress."""
     person = Person(
         chromium,
         f"https://{INGRESS_HOST}",

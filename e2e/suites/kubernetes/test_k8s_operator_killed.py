@@ -34,7 +34,7 @@ _POLL_S = 0.01
 
 
 class Killer:
-    """Kills every operator at its k-th write from now on; a thread of its own watches."""
+    """Kills all operator replicas at the k-th write from now. A thread follows the audit log."""
 
     def __init__(self, log: AuditLog, operator: OperatorInstall, at_write: int) -> None:
         self._log, self._operator, self._at_write = log, operator, at_write
@@ -163,11 +163,11 @@ def test_an_upgrade_survives_an_operator_crash(
     figures.record("operator killed while upgrading", crash_points=kills)
 
 
-def test_a_growing_cluster_survives_some_kills(
+def test_cluster_creation_survives_repeated_operator_crashes(
     kubernetes: Kubernetes, operator: OperatorInstall, new_cluster: NewCluster, figures: Figures
 ) -> None:
-    """One cluster grows from nothing to three members, and the operator is killed at its fifth
-    write and at every tenth after it."""
+    """While a three-member cluster is created, the operator is killed at its fifth write and at
+    every tenth write after that."""
     cluster = new_cluster("interrupted")
     log, containers = kubernetes.audit(), operator.container_ids()
     seen = kills = 0
@@ -182,7 +182,7 @@ def test_a_growing_cluster_survives_some_kills(
                 seen += 1
                 is_due |= seen % 10 == 5
             if is_due:
-                # Kubernetes tells late which containers are new: then it is tried again.
+                # Kubernetes reports new container IDs late, so retry if nothing was killed.
                 is_due = operator.kill_containers(containers) == 0
                 kills += not is_due
                 containers = operator.container_ids()

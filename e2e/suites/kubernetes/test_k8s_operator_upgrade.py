@@ -1,4 +1,4 @@
-"""Another version of the operator takes over: the pods of the bar do not notice."""
+"""Upgrading the operator does not restart the members' pods."""
 
 from bitebyte_cluster import images
 from bitebyte_cluster.commands import run

@@ -1,4 +1,4 @@
-"""A pod's number comes back, with the volume that it had: it is another member."""
+"""A pod ordinal that returns after a scale-down joins as a new member, even on its old volume."""
 
 import pytest
 
@@ -10,7 +10,7 @@ from bitebyte_e2e.k8s.steps import step
 pytestmark = pytest.mark.part("kubernetes-operations", order=8)
 
 
-def test_a_returning_ordinal_is_a_new_member(new_cluster: NewCluster, figures: Figures) -> None:
+def test_reused_pod_ordinal_gets_a_new_member_id(new_cluster: NewCluster, figures: Figures) -> None:
     cluster = new_cluster("returning")
     with step("a cluster of three shrinks to one and grows to three again, on the same volumes"):
         cluster.apply(replicas=3)

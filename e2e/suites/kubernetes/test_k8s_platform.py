@@ -24,7 +24,7 @@ HOST = IPV4.address_of("host")
 EMAIL = "ada@example.org"
 
 
-def test_a_cluster_runs_with_a_platforms_settings(
+def test_cluster_uses_a_private_ca_an_egress_rule_and_a_generated_password(
     kubernetes: Kubernetes, new_cluster: NewCluster, tmp_path: Path
 ) -> None:
     cluster, api = new_cluster("owl"), kubernetes.api

@@ -1,4 +1,4 @@
-"""Everything runs restricted, and holds no right that it does not need."""
+"""All pods meet the restricted Pod Security Standard, and members have minimal permissions."""
 
 import json
 from ipaddress import ip_network
@@ -16,7 +16,7 @@ from bitebyte_e2e.k8s.steps import report_observation, step
 pytestmark = pytest.mark.part("kubernetes-smoke", order=5)
 
 
-def test_pods_are_restricted_and_their_rights_are_one_object(
+def test_pods_are_restricted_and_members_may_access_only_their_endpoint_slice(
     kubernetes: Kubernetes, night_owl: BarCluster, operator: OperatorInstall, figures: Figures
 ) -> None:
     with step("both namespaces enforce Pod Security restricted, and the pods run in them"):
@@ -66,7 +66,7 @@ def test_pods_are_restricted_and_their_rights_are_one_object(
 
 
 def may(kubernetes: Kubernetes, user: str, namespace: str, verb: str, what: str) -> bool:
-    """What the API server's authorizer says."""
+    """Returns whether the API server authorizes the user for this action."""
     kubectl = (kubernetes.paths.bin / "kubectl", f"--kubeconfig={kubernetes.paths.kubeconfig}")
     try:
         said = run(*kubectl, "-n", namespace, "auth", "can-i", verb, what, "--as", user)
@@ -76,7 +76,8 @@ def may(kubernetes: Kubernetes, user: str, namespace: str, verb: str, what: str)
 
 
 def refusal_of_foreign_address(kubernetes: Kubernetes, user: str, cluster: BarCluster) -> str:
-    """A pod's account without a pod tries to lead the Service elsewhere."""
+    """Tries to redirect the leader Service as the members' service account, without a pod's
+    identity. Returns the error."""
     kubectl = (kubernetes.paths.bin / "kubectl", f"--kubeconfig={kubernetes.paths.kubeconfig}")
     nobodys = ip_network(kubernetes.paths.network.pods_of("node9"))
     body = json.dumps({"endpoints": [{"addresses": [str(nobodys[one])]} for one in (8, 9)]})

@@ -1,4 +1,4 @@
-"""Two machines of three are lost. The owner types what the status says, and nothing else."""
+"""Two of three members are lost, and the owner runs only the command that the status recommends."""
 
 from pathlib import Path
 
@@ -23,10 +23,10 @@ from bitebyte_e2e.waiting import wait_until
 pytestmark = pytest.mark.part("kubernetes-machine-loss", order=3)
 
 
-def test_the_bar_is_rebuilt_from_its_survivor_and_the_others_stay_out(
+def test_cluster_is_rebuilt_from_its_survivor_and_lost_members_cannot_rejoin(
     kubernetes: Kubernetes, new_cluster: NewCluster, figures: Figures, tmp_path: Path
 ) -> None:
-    """The leader survives, so that no confirmed order may be missing."""
+    """The survivor is the leader, so every confirmed order must still exist."""
     cluster = new_cluster("rebuilt")
     cluster.apply()
     before = cluster.wait_ready()
@@ -60,7 +60,7 @@ def test_the_bar_is_rebuilt_from_its_survivor_and_the_others_stay_out(
 
 
 @pytest.mark.part("kubernetes-storage", order=6)
-def test_a_survivor_whose_peers_came_back_empty_is_enough(
+def test_cluster_recovers_from_one_survivor_when_its_peers_return_with_empty_volumes(
     kubernetes: Kubernetes, new_cluster: NewCluster, figures: Figures, tmp_path: Path
 ) -> None:
     cluster = new_cluster("emptied")

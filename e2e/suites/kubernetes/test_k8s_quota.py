@@ -8,7 +8,7 @@ from bitebyte_e2e.k8s.steps import step
 pytestmark = pytest.mark.part("kubernetes-operations", order=17)
 
 
-def test_a_quota_and_then_a_wrong_image_are_named(
+def test_status_reports_an_exceeded_quota_and_a_missing_image(
     kubernetes: Kubernetes, new_cluster: NewCluster
 ) -> None:
     cluster, api = new_cluster("owl"), kubernetes.api

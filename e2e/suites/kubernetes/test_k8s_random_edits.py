@@ -1,6 +1,6 @@
-"""Random edits of the spec, good and bad, and then the first one again: all is as it was.
+"""After random valid and invalid spec edits, restoring the original spec restores all objects.
 
-BITEBYTE_K8S_EDITS (default 15), BITEBYTE_E2E_SEED.
+BITEBYTE_K8S_EDITS sets the number of edits (default 15), and BITEBYTE_E2E_SEED the seed.
 """
 
 import os
@@ -30,7 +30,7 @@ _CHOICES: dict[str, list[Any]] = {
     "resources": [
         {"requests": {"cpu": "60m"}},
         {"limits": {"memory": "600Mi"}},
-        # The API server writes these in other words.
+        # The API server normalizes these quantities.
         {"requests": {"cpu": "0.7"}},
         {"limits": {"memory": "0.7Gi"}},
         {"requests": {"cpu": "a lot"}},
@@ -39,7 +39,7 @@ _CHOICES: dict[str, list[Any]] = {
     "ingress": [None, {"host": "edited.test"}, {"host": "NOT A HOST"}, {}],
     "networkPolicy": [{}, {"httpFrom": {"team": "bar"}}],
     "update": [{"minReadySeconds": 0}, {"minReadySeconds": 3}, {"minReadySeconds": -1}],
-    "storage": [{"size": "1Gi"}, {"size": "512Mi"}],  # from a larger size there is no way back
+    "storage": [{"size": "1Gi"}, {"size": "512Mi"}],  # A larger size could not be reverted.
     "priorityClassName": [None, "no-such-class"],
     "deletionPolicy": ["Retain", "Delete", "Perhaps"],
     "progressDeadlineSeconds": [30, 600, 0],
@@ -47,7 +47,7 @@ _CHOICES: dict[str, list[Any]] = {
 
 
 @pytest.mark.timeout(3600)
-def test_random_edits_come_back_to_the_seed(
+def test_restoring_the_spec_after_random_edits_restores_all_objects(
     new_cluster: NewCluster, figures: Figures, seed: int
 ) -> None:
     print(f"BITEBYTE_E2E_SEED={seed}")
@@ -85,10 +85,10 @@ def test_random_edits_come_back_to_the_seed(
 
 
 def shape(cluster: BarCluster) -> dict[str, Json]:
-    """What it owns, without what every object's life leaves on it."""
+    """Returns the cluster's objects without their status and their metadata, except labels."""
     found: dict[str, Json] = {}
     for kind, thing in owned_by(cluster.api, cluster.namespace, cluster.name):
-        if kind in {"Secret", "EndpointSlice"}:  # keys, and who leads
+        if kind in {"Secret", "EndpointSlice"}:  # Keys and the leader's address may change.
             continue
         body = {name: value for name, value in thing.items() if name not in {"status", "metadata"}}
         body["labels"] = thing["metadata"].get("labels")

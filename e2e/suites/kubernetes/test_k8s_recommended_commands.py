@@ -1,4 +1,4 @@
-"""Commands that conditions and pages tell to type, where they need containers that run."""
+"""Runs the commands from conditions and the documentation that need running containers."""
 
 from pathlib import Path
 
@@ -33,10 +33,10 @@ request = urllib.request.Request(
 )
 urllib.request.urlopen(request, context=tls)
 """
-"""Nobody's commands add a member that does not exist."""
+"""A script that adds a nonexistent member, which no command can do."""
 
 
-def test_a_stranger_is_removed_as_the_condition_says(
+def test_recommended_command_removes_an_unknown_member(
     kubernetes: Kubernetes, night_owl: BarCluster, tmp_path: Path
 ) -> None:
     owner = NamespaceUser(kubernetes.api, kubernetes.paths, night_owl.namespace, tmp_path)
@@ -57,7 +57,7 @@ def test_a_stranger_is_removed_as_the_condition_says(
         night_owl.wait_ready()
 
 
-def test_what_pages_tell_to_type_works(
+def test_documented_diagnostic_commands_work_on_a_cluster(
     kubernetes: Kubernetes, night_owl: BarCluster, tmp_path: Path
 ) -> None:
     owner = NamespaceUser(kubernetes.api, kubernetes.paths, night_owl.namespace, tmp_path)
@@ -77,7 +77,7 @@ def test_what_pages_tell_to_type_works(
     with step(errors):
         owner.type(errors)
     with step(trace):
-        owner.type(f"{trace} || test $? = 1")  # nobody has that trace here
+        owner.type(f"{trace} || test $? = 1")  # The example's trace ID is in no log.
 
 
 def test_maintenance_commands_work_in_a_pod(

@@ -1,4 +1,4 @@
-"""A new image is rolled out under load, and the leader moves on its way."""
+"""Rolls out a new image under load, replacing the leader's pod last."""
 
 import time
 
@@ -52,7 +52,7 @@ def test_a_rolling_upgrade_fails_no_request(
 
 
 def watch_replacements(cluster: BarCluster, before: dict[str, str]) -> list[str]:
-    """The order in which pods were replaced, once all of them were."""
+    """Waits until all pods are replaced, and returns their names in order of replacement."""
     order: list[str] = []
 
     def all_replaced() -> bool:

@@ -56,7 +56,7 @@ def test_every_diagnostic_command_prints_what_its_runbook_needs(
     wait_until(lambda: on_call.type(stock + OR_NO_MATCH), what="stock is counted")
     failures: list[str] = []
     for command in runbooks.diagnostics():
-        if NEEDS_BACKUPS in command:  # run by the test of failing backups
+        if NEEDS_BACKUPS in command:  # The test of failing backups runs this command.
             continue
         try:
             check_diagnostic(on_call, command, pod)
@@ -65,7 +65,7 @@ def test_every_diagnostic_command_prints_what_its_runbook_needs(
     assert not failures, "\n\n".join(failures)
 
 
-def test_evidence_is_collected_and_the_database_is_maintained(
+def test_runbook_commands_for_reports_and_database_maintenance_work(
     night_owl: BarCluster, on_call: OnCallShell, tmp_path: Path
 ) -> None:
     pod = follower(night_owl)
@@ -80,7 +80,7 @@ def test_evidence_is_collected_and_the_database_is_maintained(
 
 
 @pytest.mark.part("kubernetes", order=1)
-def test_members_and_the_operator_are_repaired(
+def test_runbook_commands_for_repairing_members_and_the_operator_work(
     night_owl: BarCluster, on_call: OnCallShell, operator: OperatorInstall
 ) -> None:
     new_leader = follower(night_owl)

@@ -1,4 +1,4 @@
-"""Members come and go while customers order."""
+"""Scales a cluster up and down under load."""
 
 import time
 

@@ -1,4 +1,4 @@
-"""The member that has to go is the leader."""
+"""A scale-down that removes the leader."""
 
 import time
 
@@ -17,10 +17,10 @@ pytestmark = pytest.mark.part("kubernetes-failover", order=9)
 
 GAP_S_MAX = 1.0
 _KILLS_MAX = 30
-"""Leadership goes to a random one of two after each kill: a chance of one in a billion."""
+"""Each kill elects one of two members at random, so 30 misses have a chance of one in a billion."""
 
 
-def test_a_leader_that_has_to_go_hands_over_first(
+def test_leader_transfers_leadership_before_a_scale_down_removes_it(
     new_cluster: NewCluster, figures: Figures
 ) -> None:
     cluster = new_cluster("shrinking")
@@ -44,7 +44,7 @@ def test_a_leader_that_has_to_go_hands_over_first(
 
 
 def make_lead(cluster: BarCluster, wanted: str) -> None:
-    """Kills leaders until that one leads."""
+    """Kills leaders until the wanted member is elected."""
     for _ in range(_KILLS_MAX):
         leader = cluster.wait_leader()
         if leader == wanted:

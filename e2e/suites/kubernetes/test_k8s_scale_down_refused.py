@@ -1,4 +1,4 @@
-"""Nothing is taken away while something is missing."""
+"""The operator removes no member while a voter is unhealthy."""
 
 import signal
 
@@ -13,7 +13,7 @@ from bitebyte_e2e.k8s.steps import report_observation, step
 pytestmark = pytest.mark.part("kubernetes-operations", order=7)
 
 
-def test_a_sick_voter_holds_a_scale_down_up(new_cluster: NewCluster, figures: Figures) -> None:
+def test_unhealthy_voter_blocks_a_scale_down(new_cluster: NewCluster, figures: Figures) -> None:
     cluster = new_cluster("careful")
     with step("a cluster of three is Ready"):
         cluster.apply(replicas=3)

@@ -1,4 +1,4 @@
-"""A scale-up is taken back before its members vote."""
+"""Reverts a scale-up before the new members become voters."""
 
 import pytest
 
@@ -11,7 +11,7 @@ from bitebyte_e2e.waiting import wait_until
 pytestmark = pytest.mark.part("kubernetes-operations", order=15)
 
 
-def test_a_scale_up_can_be_taken_back(new_cluster: NewCluster, figures: Figures) -> None:
+def test_reverted_scale_up_leaves_no_learner(new_cluster: NewCluster, figures: Figures) -> None:
     cluster = new_cluster("undecided")
     with step("a cluster of one is Ready"):
         cluster.apply(replicas=1)

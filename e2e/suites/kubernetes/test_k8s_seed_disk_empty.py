@@ -1,4 +1,4 @@
-"""The first member's disk is empty when it starts again: it must not begin a second cluster."""
+"""The first member must not bootstrap a second cluster when it restarts with an empty disk."""
 
 import pytest
 
@@ -14,7 +14,9 @@ pytestmark = pytest.mark.part("kubernetes-storage", order=9)
 WATCHED_S = 30
 
 
-def test_an_empty_seed_never_bootstraps_again(new_cluster: NewCluster, figures: Figures) -> None:
+def test_first_member_with_an_empty_disk_does_not_bootstrap_again(
+    new_cluster: NewCluster, figures: Figures
+) -> None:
     cluster = new_cluster("seed")
     with step("a cluster of three is Ready"):
         cluster.apply(replicas=3)

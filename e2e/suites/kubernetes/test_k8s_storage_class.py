@@ -1,4 +1,4 @@
-"""A bar's volumes cannot grow, so it moves to larger ones of another class while it is open."""
+"""A running cluster whose volumes cannot be expanded migrates to larger ones of another class."""
 
 import pytest
 
@@ -16,7 +16,7 @@ from bitebyte_e2e.k8s.steps import step
 pytestmark = pytest.mark.part("kubernetes-storage", order=2)
 
 
-def test_one_member_after_the_other_moves_and_all_old_volumes_are_kept(
+def test_members_migrate_to_a_new_storage_class_and_old_volumes_are_retained(
     kubernetes: Kubernetes, new_cluster: NewCluster, figures: Figures
 ) -> None:
     api, cluster = kubernetes.api, new_cluster("moves")

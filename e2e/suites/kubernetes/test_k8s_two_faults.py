@@ -1,4 +1,5 @@
-"""A machine and another member's volume are lost at once, and operators die at random."""
+"""A machine and another member's volume are lost at once, while the operator is killed at
+random."""
 
 import random
 import threading
@@ -17,10 +18,10 @@ pytestmark = pytest.mark.part("kubernetes-machine-loss", order=4)
 
 
 LIFE_S = (2, 15)
-"""From getting the Lease to being killed."""
+"""The range of seconds between an operator acquiring the Lease and being killed."""
 
 
-def test_a_bar_of_five_heals_from_both(
+def test_five_member_cluster_recovers_from_a_lost_machine_and_a_lost_volume(
     kubernetes: Kubernetes,
     operator: OperatorInstall,
     new_cluster: NewCluster,
@@ -40,7 +41,7 @@ def test_a_bar_of_five_heals_from_both(
         while not is_over.wait(chance.uniform(*LIFE_S)):
             dying = operator.holder()
             kills += bool(operator.kill_containers(operator.container_ids()))
-            for pod in operator.pods():  # or the kubelet would wait longer after each
+            for pod in operator.pods():  # New pods avoid the kubelet's restart backoff.
                 api.delete("Pod", pod, NAMESPACE, grace_s=0)
             operator.wait_holder(other_than=dying)
         return kills

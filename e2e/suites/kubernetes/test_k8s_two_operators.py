@@ -1,4 +1,4 @@
-"""Two operators, one on duty: who loses the Lease stops."""
+"""Leader election between two operator replicas: the one that loses the Lease stops."""
 
 import time
 

@@ -1,4 +1,4 @@
-"""An upgrade begins with the pod that is broken anyhow."""
+"""An upgrade starts with the pod that is already unhealthy."""
 
 import pytest
 
@@ -21,7 +21,8 @@ NEXT_IMAGE = "localhost/bitebyte-app:next"
 def test_a_broken_pod_is_upgraded_first(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures
 ) -> None:
-    """The pod that a bad image has broken is outdated and sick when a good one comes."""
+    """A bad image breaks one pod, which is then both outdated and unhealthy when a good one is
+    set."""
     run("buildah", "tag", APP_IMAGE, NEXT_IMAGE)
     images.load_image(kubernetes.machines, NEXT_IMAGE)
     guests = GuestLoad(night_owl, "sick-first")

@@ -1,6 +1,5 @@
-"""A fresh cluster with an ingress for each test file: what a reader of the installation guides
-starts with. It replaces any test cluster that is up on this machine.
-"""
+"""Gives each test file a fresh Kubernetes cluster with an ingress controller, as the
+installation guides assume. It replaces any test cluster that is running on this machine."""
 
 import contextlib
 import os
@@ -27,7 +26,7 @@ NODES = 3
 
 @pytest.fixture(scope="module")
 def machines() -> Iterator[Machines]:
-    """Gone afterwards, unless BITEBYTE_K8S_KEEP=1."""
+    """The Kubernetes cluster's machines. They are removed afterwards unless BITEBYTE_K8S_KEEP=1."""
     paths = default_paths()
     with step("a fresh cluster of three machines comes up"):
         if Machines(paths).names:
@@ -41,7 +40,7 @@ def machines() -> Iterator[Machines]:
 
 @pytest.fixture(scope="module")
 def loaded_tag(machines: Machines) -> str:
-    """The charts' default image tag. Every machine has those images."""
+    """Loads the images into every machine and returns their tag, which is the charts' default."""
     tag = (REPOSITORY / "charts" / "bitebyte" / "image-tag").read_text().strip()
     for component in COMPONENTS:
         images.load_image(machines, f"{repository(component)}:{tag}")
@@ -56,7 +55,7 @@ def _shell(home: Path, helm: str) -> UserShell:
 
 @pytest.fixture
 def shell(machines: Machines, tmp_path: Path) -> UserShell:
-    """With Helm 4."""
+    """A user's shell with Helm 4."""
     return _shell(tmp_path, "helm")
 
 
@@ -77,5 +76,5 @@ def night_owl(machines: Machines) -> Iterator[BarCluster]:
 
 @pytest.fixture(scope="session")
 def ingress_address() -> str:
-    """Where the cluster's ingress listens."""
+    """The address of the ingress controller."""
     return default_paths().network.address_of(CONTROL_PLANE)

@@ -1,5 +1,5 @@
-"""Whoever types what the Kubernetes pages and the README say, from top to bottom, gets
-what they promise. The README is walked second, with Helm 3, on what the pages have left behind."""
+"""Runs the commands of the Kubernetes guide and the README from top to bottom. The README runs
+second, with Helm 3, on the state that the guide leaves behind."""
 
 from pathlib import Path
 
@@ -29,7 +29,7 @@ EXPECTED = {
     "helm test": ["Succeeded", "ok: night-owl-2 serves linearizable reads"],
     "rollout status": ["successfully rolled out"],
 }
-"""What a command whose output is meant to be read must show, by a part of its text."""
+"""Maps part of a command to the words that its output must contain."""
 
 
 def walk(section_commands: list[Command], shell: UserShell, address: str) -> None:
@@ -46,7 +46,7 @@ def walk(section_commands: list[Command], shell: UserShell, address: str) -> Non
 
 
 def answers(address: str) -> bool:
-    """The site and its API, through the ingress, as a browser asks for them."""
+    """Returns whether the site and its API respond through the ingress."""
     try:
         site = httpx.get(f"http://{address}/", headers={"Host": HOST}, timeout=10)
         api = httpx.get(f"http://{address}/api/v1/cluster", headers={"Host": HOST}, timeout=10)
@@ -62,12 +62,12 @@ def kubernetes_section(page: Path) -> list[Command]:
 
 
 @pytest.mark.timeout(WALK_TIMEOUT_S)
-def test_the_page_works_from_top_to_bottom(shell: UserShell, ingress_address: str) -> None:
+def test_kubernetes_guide_works_from_top_to_bottom(shell: UserShell, ingress_address: str) -> None:
     walk(guide_commands(), shell, ingress_address)
 
 
 @pytest.mark.timeout(WALK_TIMEOUT_S)
-def test_three_commands_of_the_readme_open_a_bar(
+def test_readme_helm_commands_install_a_working_cluster(
     helm3_shell: UserShell, night_owl: BarCluster, ingress_address: str
 ) -> None:
     walk(kubernetes_section(README), helm3_shell, ingress_address)

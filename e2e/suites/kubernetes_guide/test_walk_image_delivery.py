@@ -25,7 +25,7 @@ pytestmark = pytest.mark.parametrize("builder", ["buildah", "podman"])
 
 @pytest.fixture(scope="module", autouse=True)
 def small_images() -> Iterator[None]:
-    """One file under all three names. The two builders share their storage."""
+    """Tags a one-file image with all three names. Buildah and Podman share their image storage."""
     container = run("buildah", "from", "scratch").strip()
     run("buildah", "copy", container, __file__, "/")
     image = run("buildah", "commit", "--quiet", "--rm", container).strip()
@@ -36,7 +36,8 @@ def small_images() -> Iterator[None]:
 
 @pytest.fixture(scope="module")
 def registry(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """Debian's registry, unpacked because installing it would start a system service."""
+    """Runs Debian's registry. The package is only unpacked, because installing it would start a
+    system service."""
     folder, address = tmp_path_factory.mktemp("registry"), f"127.0.0.1:{free_ports(1)[0]}"
     subprocess.run(["apt-get", "download", "-qq", "docker-registry"], cwd=folder, check=True)
     run("dpkg", "--extract", *folder.glob("*.deb"), folder)

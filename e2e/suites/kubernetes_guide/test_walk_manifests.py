@@ -1,4 +1,4 @@
-"""The page on installing without Helm: the operator's manifests and every example."""
+"""Follows the guide to installing without Helm: the operator's manifests and every example."""
 
 import contextlib
 import shutil
@@ -77,7 +77,7 @@ def test_the_manifests_and_every_example_work_without_helm(
 
 
 def prepare_files(shell: UserShell, folder: Path, storage: FakeS3) -> None:
-    """What the page asks its reader for. Only the examples' storage endpoint is edited."""
+    """Creates the files that the guide asks for. Only the examples' storage endpoint is edited."""
     for part in ("charts", "operator/manifests", "operator/examples"):
         shutil.copytree(REPOSITORY / part, folder / part)
     for example in (folder / "operator" / "examples").iterdir():

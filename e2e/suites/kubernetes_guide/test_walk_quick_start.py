@@ -1,4 +1,4 @@
-"""`make deploy` on an empty cluster, the same again, and `helm test` on the result."""
+"""Runs `make deploy` on an empty cluster, repeats it, and runs `helm test` on the result."""
 
 import re
 import ssl
@@ -23,7 +23,7 @@ HELM_TEST = "helm test night-owl --namespace bar --logs"
 
 
 @pytest.mark.timeout(1800)
-def test_one_command_opens_a_stocked_bar_and_is_safe_to_repeat(
+def test_make_deploy_creates_a_stocked_bar_and_is_safe_to_repeat(
     shell: UserShell,
     helm3_shell: UserShell,
     night_owl: BarCluster,
@@ -91,6 +91,6 @@ def serves_https(address: str, trusted_pem: str) -> bool:
 
 
 def ingredients(owner: Client) -> dict[str, tuple[str, Any]]:
-    """Id and stock by name."""
+    """Maps each ingredient's name to its ID and stock."""
     found = owner.every("/bars/night-owl/ingredients", consistency="linearizable")
     return {one["name"]: (one["id"], one["stock"]["on_hand"]) for one in found}

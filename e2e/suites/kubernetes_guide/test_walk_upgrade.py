@@ -37,7 +37,7 @@ class Release(NamedTuple):
     section: str
     """The heading of the Helm commands in its README."""
     administrator: str = ""
-    """The account that those commands create. Nobody else may then open a bar."""
+    """The account that the README's commands create. If set, only that account may create a bar."""
 
 
 RELEASES = {
@@ -47,14 +47,14 @@ RELEASES = {
 
 
 def check_out(release: Release, folder: Path) -> Path:
-    """Takes it from the git history. Its images are built once and stay in buildah."""
+    """Extracts the release from git history and builds its images, unless buildah has them."""
     folder.mkdir()
     run("git", "-C", REPOSITORY, "archive", f"--output={folder}/source.zip", release.commit)
     shutil.unpack_archive(folder / "source.zip", folder)
-    # No browser takes part, so the current site saves building the old one.
+    # The test uses no browser, so the current site saves building the old one.
     shutil.copytree(REPOSITORY / "web" / "dist", folder / "web" / "dist")
     for chart in folder.glob("charts/*/Chart.yaml"):
-        chart.with_name("image-tag").write_text(release.tag)  # as `make images` does
+        chart.with_name("image-tag").write_text(release.tag)  # `make images` writes this file.
     for component in COMPONENTS:
         image = f"{repository(component)}:{release.commit}"
         if not succeeds("buildah", "inspect", image):
@@ -126,7 +126,7 @@ def member_ids(status: dict[str, Any]) -> set[str]:
 
 
 def running_images(cluster: BarCluster) -> dict[str, str]:
-    """Of every pod in the namespace: the requested name, and the id that the node reports."""
+    """Maps each image name in the namespace's pods to the image ID that the node reports."""
     found: dict[str, str] = {}
     for pod in cluster.api.list("Pod", cluster.namespace):
         for kind in ("initContainer", "container"):

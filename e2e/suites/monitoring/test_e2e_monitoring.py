@@ -51,7 +51,7 @@ def monitored(seed: int, tmp_path_factory: pytest.TempPathFactory) -> Iterator[M
 
 
 @by_title
-def test_every_query_of_a_panel_has_an_answer(monitored: MonitoredCluster, panel: Panel) -> None:
+def test_every_query_of_a_panel_returns_data(monitored: MonitoredCluster, panel: Panel) -> None:
     for query in panel.queries:
         assert query_series(monitored, query, monitored.whole), query.expr
 
@@ -83,8 +83,8 @@ def legend(query: Query, labels: Mapping[str, str]) -> str:
     return re.sub(r"{{(\w+)}}", lambda name: labels.get(name[1], ""), query.legend).strip()
 
 
-def test_every_rule_has_an_answer(monitored: MonitoredCluster) -> None:
-    """Of those that keep a ratio for the alerts."""
+def test_every_recording_rule_returns_data(monitored: MonitoredCluster) -> None:
+    """The recording rules compute the ratios that alerts use."""
     for group in GROUPS:
         for rule in group.rules:
             if isinstance(rule, Recording):
@@ -93,5 +93,5 @@ def test_every_rule_has_an_answer(monitored: MonitoredCluster) -> None:
 
 @pytest.mark.parametrize("command", COMMANDS, ids=lambda command: command[:60])
 def test_the_commands_of_the_runbooks_work(command: str, monitored: MonitoredCluster) -> None:
-    """Runs their standalone forms. `test_k8s_runbooks.py` runs them on Kubernetes."""
+    """Runs the commands for standalone nodes. `test_k8s_runbooks.py` covers Kubernetes."""
     RunbookShell(monitored.cluster, "node-2").type(command)

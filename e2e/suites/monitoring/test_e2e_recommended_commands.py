@@ -1,5 +1,5 @@
-"""What errors, logs and runbooks tell an operator to type helps, typed as it stands, in the
-situation in which it is told. `bitebyte_e2e.manual.recommended` lists the other commands."""
+"""The commands that errors, logs and runbooks recommend work verbatim in the situation that they
+address. `bitebyte_e2e.manual.recommended` lists the other commands."""
 
 import asyncio
 import re
@@ -32,13 +32,13 @@ def follower(cluster: Cluster) -> str:
     return next(name for name in sorted(cluster.nodes) if name != leader)
 
 
-def knows_nobody_who_leads(cluster: Cluster, name: str) -> bool:
+def has_no_leader(cluster: Cluster, name: str) -> bool:
     seen = cluster.view(name)
     return seen is not None and seen["leader_id"] is None
 
 
 def of_runbook(alert: str) -> list[str]:
-    """Returns its commands for standalone nodes, in order."""
+    """Returns the runbook's commands for standalone nodes, in order."""
     return standalone_commands(RUNBOOKS / f"{alert}.md")
 
 
@@ -47,7 +47,7 @@ async def open_backup(dsn: str) -> asyncpg.Connection:
 
 
 def start_waiting(cluster: Cluster, node: NodeProcess, *options: str) -> None:
-    """With `--join`, until operators can add it."""
+    """Starts the node with `--join` and waits until it can be added."""
     node.start("--join", *options)
     wait_until(
         lambda: cluster.is_admin_api_up(node),
@@ -55,14 +55,14 @@ def start_waiting(cluster: Cluster, node: NodeProcess, *options: str) -> None:
     )
 
 
-def test_a_member_with_a_better_disk_leads(cluster: Cluster) -> None:
+def test_slow_disk_runbook_transfers_leadership(cluster: Cluster) -> None:
     better = follower(cluster)
     _, transfer = of_runbook("DiskSlow")
     RunbookShell(cluster, better).type(transfer)
     assert cluster.wait_leader().name == better
 
 
-def test_a_member_that_is_down_is_named_and_comes_back(cluster: Cluster) -> None:
+def test_runbooks_identify_a_member_that_is_down_and_confirm_its_recovery(cluster: Cluster) -> None:
     down = follower(cluster)
     reader = RunbookShell(cluster, down)
     look, _, serves = of_runbook("MemberDown")
@@ -81,9 +81,9 @@ def test_a_member_that_is_down_is_named_and_comes_back(cluster: Cluster) -> None
     assert "(1 row)" in reader.type(ask_database)
 
 
-def test_who_burdens_a_database_is_named_and_can_be_ended(cluster: Cluster) -> None:
-    """Backups that take its connections, and one that leaves a transaction open: for seconds, where
-    the page speaks of minutes."""
+def test_runbooks_identify_and_end_sessions_that_burden_the_database(cluster: Cluster) -> None:
+    """Fake backups use up connections, and one leaves a transaction open. The test shortens the
+    runbook's thresholds from minutes to seconds."""
     name = follower(cluster)
     reader, dsn = RunbookShell(cluster, name), dsn_of(cluster.nodes[name].spec.data_dir)
     [who] = of_runbook("PostgresConnectionsShort")
@@ -107,8 +107,8 @@ def test_who_burdens_a_database_is_named_and_can_be_ended(cluster: Cluster) -> N
     assert cluster.is_ready(name)
 
 
-def test_a_member_that_lost_its_disk_gets_its_place_back(cluster: Cluster) -> None:
-    """By what its log says, as by the runbook; its options stay what they were."""
+def test_recommended_command_replaces_a_member_that_lost_its_disk(cluster: Cluster) -> None:
+    """Covers both the log's and the runbook's command. The node's options stay unchanged."""
     lost = follower(cluster)
     reader, node = RunbookShell(cluster, lost), cluster.nodes[lost]
     lose_disk(cluster, lost)
@@ -136,8 +136,8 @@ def test_a_member_that_lost_its_disk_gets_its_place_back(cluster: Cluster) -> No
     cluster.wait_ready()
 
 
-def test_what_is_left_of_a_bar_goes_on(cluster: Cluster) -> None:
-    """The last test of this cluster: another one begins with what one disk holds."""
+def test_runbook_recovers_the_cluster_from_its_last_member(cluster: Cluster) -> None:
+    """This test must stay last, because it creates a new cluster from one member's disk."""
     left, *gone = sorted(cluster.nodes)
     with Client(cluster.urls[left]) as guest:
         guest.register(
@@ -150,7 +150,7 @@ def test_what_is_left_of_a_bar_goes_on(cluster: Cluster) -> None:
     for name in gone:
         lose_disk(cluster, name)
     wait_until(
-        lambda: knows_nobody_who_leads(cluster, left),
+        lambda: has_no_leader(cluster, left),
         what=f"{left} gives up the leader",
     )
     reader, node = RunbookShell(cluster, left), cluster.nodes[left]

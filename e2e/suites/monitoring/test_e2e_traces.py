@@ -1,4 +1,4 @@
-"""One order is one trace, over three real nodes, whatever happens to them meanwhile."""
+"""Each order produces one trace across three real nodes, even during failures."""
 
 import json
 import re
@@ -40,7 +40,7 @@ PRODUCTS = (
     ProductPlan("Martini", "Stirred", 1200, {"Gin": "60"}),
     ProductPlan("Green Hour", "Stirred", 1500, {"Absinthe": "50"}),
 )
-"""One Green Hour is enough for an alert."""
+"""One order of Green Hour triggers a low-stock alert."""
 
 
 @dataclass
@@ -60,7 +60,7 @@ class Scene:
             return self.order_through(client, trace_id, drink)
 
     def order_through(self, client: Client, trace_id: str, drink: str = "Martini") -> ApiResponse:
-        """As the site sends it: it names the trace, and leaves the rest to the node."""
+        """Sends an order as the site does: it sets the trace ID and leaves sampling to the node."""
         return client.request(
             "POST",
             f"/bars/{self.bar.slug}/orders",
@@ -72,7 +72,7 @@ class Scene:
         )
 
     def wait_shape(self, trace_id: str, expected: str, names: dict[str, str]) -> list[ReceivedSpan]:
-        """The spans of the trace when they have that shape."""
+        """Waits until the trace has the expected shape, and returns its spans."""
 
         def is_there() -> bool:
             return shape(self.receiver.trace(trace_id), names) == expected
@@ -84,7 +84,7 @@ class Scene:
         return self.receiver.trace(trace_id)
 
     def names(self, taker: str = "") -> dict[str, str]:
-        """The nodes by their part in an order that `taker` took."""
+        """Maps each node to its role for an order that the node `taker` received."""
         leader = self.cluster.wait_leader().name
         return {
             name: "leader" if name == leader else "taker" if name == taker else "other"
@@ -92,7 +92,7 @@ class Scene:
         }
 
     def log(self, node: str) -> list[dict[str, Any]]:
-        """All that the node wrote so far."""
+        """Returns the node's parsed log lines so far."""
         text = self.cluster.nodes[node].log_path.read_text()
         return [json.loads(line) for line in text.splitlines()]
 
@@ -113,7 +113,7 @@ def scene(tmp_path_factory: pytest.TempPathFactory, seed: int, site_dir: Path) -
             Client(cluster.urls[cluster.wait_leader().name]) as merchant,
         ):
             bar = open_bar(merchant, slug="owl", ingredients=INGREDIENTS, products=PRODUCTS)
-            for node in cluster.urls.values():  # all know the session before the first order
+            for node in cluster.urls.values():  # Every node must know the session first.
                 merchant.expect(200, "GET", f"/bars/{bar.slug}", base_url=node)
             yield Scene(cluster, receiver, merchant, bar)
 
@@ -122,7 +122,7 @@ def lines(text: str) -> str:
     return dedent(text).strip()
 
 
-def test_an_order_at_a_follower_is_one_tree(scene: Scene) -> None:
+def test_order_sent_to_a_follower_produces_one_span_tree(scene: Scene) -> None:
     taker, trace_id = scene.follower(), secrets.token_hex(16)
     assert scene.order(taker, trace_id).status == 201
     expected = """
@@ -153,7 +153,7 @@ def test_an_order_at_a_follower_is_one_tree(scene: Scene) -> None:
     )
 
 
-def test_low_stock_is_seen_from_the_order_to_whoever_was_told(scene: Scene) -> None:
+def test_order_trace_includes_low_stock_detection_and_notification(scene: Scene) -> None:
     leader = scene.cluster.wait_leader().name
     trace_id, token = secrets.token_hex(16), scene.merchant.token or ""
     url = f"{scene.cluster.urls[leader]}/api/v1/bars/{scene.bar.slug}/events"
@@ -188,7 +188,7 @@ def test_low_stock_is_seen_from_the_order_to_whoever_was_told(scene: Scene) -> N
     assert stock == [50_000, 60_000, "ul"]
 
 
-def test_requests_at_the_same_time_do_not_get_into_each_others_traces(scene: Scene) -> None:
+def test_concurrent_requests_have_separate_traces(scene: Scene) -> None:
     trace_ids = [secrets.token_hex(16) for _ in range(24)]
     nodes = list(scene.cluster.urls)
     with ThreadPoolExecutor(8) as threads:
@@ -209,7 +209,7 @@ def test_requests_at_the_same_time_do_not_get_into_each_others_traces(scene: Sce
         (proposed,) = [span for span in spans if span.name == "raft.propose"]
         orders.remove(proposed.attributes["bitebyte.command.id"])
         assert names.count("raft.apply") == 3, timed_tree(spans)
-    # What one write or message did for several is told once, and linked to by the others' ids.
+    # A batched write or message has one span, which links to the other requests' spans.
     contexts = {span.span_id for trace_id in trace_ids for span in scene.receiver.trace(trace_id)}
     assert all(
         set(span.links) <= contexts
@@ -218,7 +218,7 @@ def test_requests_at_the_same_time_do_not_get_into_each_others_traces(scene: Sce
     )
 
 
-def test_a_dot_in_a_graph_leads_to_the_trace_and_the_trace_to_the_log(scene: Scene) -> None:
+def test_trace_id_appears_in_exemplars_and_in_the_log(scene: Scene) -> None:
     taker, trace_id = scene.follower(), secrets.token_hex(16)
     answer = scene.order(taker, trace_id)
     node = scene.cluster.nodes[taker]
@@ -239,7 +239,7 @@ def test_a_dot_in_a_graph_leads_to_the_trace_and_the_trace_to_the_log(scene: Sce
     )
 
 
-def test_the_site_names_the_traces_of_its_requests(scene: Scene) -> None:
+def test_site_sends_a_trace_id_with_its_requests(scene: Scene) -> None:
     with running_chromium() as browser:
         page = browser.new_page()
         page.set_default_timeout(DEADLINE_MS)
@@ -252,7 +252,7 @@ def test_the_site_names_the_traces_of_its_requests(scene: Scene) -> None:
     assert span.attributes["url.path"] == path
 
 
-def test_the_tree_stays_right_when_the_leader_dies_with_the_order_in_its_hands(
+def test_trace_stays_correct_when_the_leader_fails_during_an_order(
     scene: Scene,
 ) -> None:
     cluster = scene.cluster
@@ -260,7 +260,7 @@ def test_the_tree_stays_right_when_the_leader_dies_with_the_order_in_its_hands(
     with scene.client(taker) as client:
         client.expect(200, "GET", "/me")
         cluster.nodes[former].freeze()
-        # The taker hands it on at once, long before anybody misses the leader.
+        # The follower forwards the order at once, long before the election timeout.
         assert scene.order_through(client, trace_id).status == 201
     cluster.kill(former)
     leader = cluster.wait_leader().name
@@ -296,7 +296,7 @@ def test_the_tree_stays_right_when_the_leader_dies_with_the_order_in_its_hands(
     assert [s.attributes["server.address"] for s in spans if s.is_error] == [former]
 
 
-def test_a_node_that_comes_back_does_not_tell_old_stories_again(scene: Scene) -> None:
+def test_restarted_node_does_not_export_spans_for_old_entries(scene: Scene) -> None:
     cluster = scene.cluster
     count = len(scene.receiver.spans)
     name = next(name for name, node in cluster.nodes.items() if not node.is_running)
@@ -311,19 +311,19 @@ def test_a_node_that_comes_back_does_not_tell_old_stories_again(scene: Scene) ->
     )
     told = [span for span in scene.receiver.spans[count:] if span.node == name]
     again = [s for s in told if s.name == "raft.apply" and s.trace_id != trace_id]
-    # It missed the order that was made while it was away, and says when it got that.
+    # The node applies the one order that it missed while down, which may produce a span.
     assert len(again) <= 1, again
 
 
-def test_what_a_node_does_for_everybody_is_in_nobodys_trace(scene: Scene) -> None:
-    """Whichever request happened to wake it: elections and connections belong to none."""
+def test_background_work_is_logged_without_a_trace_id(scene: Scene) -> None:
+    """Elections and connections belong to no trace, even if a request triggered them."""
     lines = [line for name in scene.cluster.nodes for line in scene.log(name)]
     areas = {line["event"].partition(".")[0] for line in lines if "trace_id" in line}
     assert areas <= {"http", "session", "account"}
     assert any(line["event"] == "raft.role" for line in lines)
 
 
-def test_every_log_line_says_whose_it_is_and_when_in_the_clusters_history(scene: Scene) -> None:
+def test_log_lines_carry_the_member_term_and_applied_index(scene: Scene) -> None:
     for name in scene.cluster.nodes:
         lines = scene.log(name)
         assert {line["member"] for line in lines} == {name}

@@ -1,7 +1,7 @@
-"""Each fault fires exactly its alerts, and boards tell it from the others.
+"""Each fault fires exactly its own alerts, and the dashboards distinguish it from other faults.
 
-Whether a change lands does not depend on it: it compares seconds, and a busy machine makes it fail.
-To look at one fault alone: `pytest e2e/suites/monitoring -k LEADER_KILLED`.
+The test depends on timing and fails on a busy machine, so it does not gate changes. To run one
+fault: `pytest e2e/suites/monitoring -k LEADER_KILLED`.
 """
 
 from collections.abc import Callable, Iterator
@@ -20,11 +20,11 @@ from bitebyte_e2e.monitoring.panel_checks import panel_violations_for
 from bitebyte_monitoring.faults import Fault
 
 CALM_S = 2 * database_probe.INTERVAL_S + 1
-"""PostgreSQL's counters are sampled less often than this Prometheus's rate window is long. Their
-rates are therefore a sawtooth, all of which the calm period must see."""
+"""The length of the fault-free period. PostgreSQL's counters are sampled less often than the
+rate window, so their rates form a sawtooth, and the period must cover a whole cycle."""
 
 pytestmark = [pytest.mark.part("monitoring-faults"), pytest.mark.timeout(600)]
-"""The first test also waits for the bar to open, each for the alerts of the one before to end."""
+"""The timeout allows for the cluster's startup and for the previous test's alerts to resolve."""
 
 
 @pytest.fixture(scope="module")
@@ -36,7 +36,7 @@ def monitored(seed: int, tmp_path_factory: pytest.TempPathFactory) -> Iterator[M
 
 @pytest.fixture(scope="module")
 def cause(monitored: MonitoredCluster, seed: int) -> Iterator[Callable[[Fault], None]]:
-    """Guests order meanwhile."""
+    """Yields a function that injects a fault while guests order."""
     with monitored.opened(seed=seed) as cause:
         yield cause
 
@@ -45,7 +45,7 @@ def cause(monitored: MonitoredCluster, seed: int) -> Iterator[Callable[[Fault], 
 def test_a_fault_fires_its_alerts_and_moves_its_panels(
     monitored: MonitoredCluster, cause: Callable[[Fault], None], fault: Fault
 ) -> None:
-    if fault is not Fault.ORDERS:  # they have come since the doors are open
+    if fault is not Fault.ORDERS:  # Orders have been arriving since the start.
         cause(fault)
     fired, promised = monitored.fired(fault), alerts_of(fault)
     wrong = [f"{name} does not fire" for name in promised - fired]

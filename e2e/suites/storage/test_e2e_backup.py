@@ -1,4 +1,4 @@
-"""All machines are lost at once, while customers order. What is left is a disk, and a page."""
+"""All machines are lost under load, and the owner restores the backup by following the manual."""
 
 from pathlib import Path
 
@@ -18,14 +18,14 @@ from bitebyte_e2e.manual.walkthrough import REPOSITORY
 PAGE = REPOSITORY / "docs" / "operating" / "backup.md"
 RESTORE_PAGE = PAGE.with_name("restore.md")
 LOSS_S_MAX = 10.0
-"""What the page promises."""
+"""The longest data loss that the manual allows."""
 PASSWORD = "four horses in a barn"
 CREATE = "bitebyte backup create --data-dir data/demo/node-1"
 RESTORE = "bitebyte backup restore --data-dir data/restored"
 
 
 class Owner:
-    """Has the disk with the backups, the password, and the page."""
+    """An owner who has only the backup disk, its password and the manual."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -34,7 +34,7 @@ class Owner:
         self.password_file.write_text(f"{PASSWORD}\n")
 
     def type(self, command: str, *more: str, folder: str = "data/restored") -> str:
-        """A command of the page, with what the owner adds to it, about another `folder`."""
+        """Runs a documented command with extra arguments and `folder` as its data folder."""
         line = command_from_page(RESTORE_PAGE if command == RESTORE else PAGE, command)
         line = line.replace("data/restored", folder).replace("data/demo/node-1", folder)
         return run_line(
@@ -61,7 +61,7 @@ def lost(owner: Owner, seed: int, tmp_path_factory: pytest.TempPathFactory) -> L
     )
 
 
-def test_what_is_restored_is_right(owner: Owner, lost: LostCluster) -> None:
+def test_restored_backup_satisfies_all_invariants(owner: Owner, lost: LostCluster) -> None:
     assert "verified by a test restore" in owner.type("bitebyte backup list")
     assert "every restored table matches" in owner.type("bitebyte backup verify")
     told = owner.type(RESTORE, "--json")
@@ -72,8 +72,8 @@ def test_what_is_restored_is_right(owner: Owner, lost: LostCluster) -> None:
 
 
 @pytest.mark.part("load")
-def test_ten_seconds_are_lost_at_most(owner: Owner, lost: LostCluster) -> None:
-    """A measurement, for the full tier: it needs an idle machine."""
+def test_restore_loses_at_most_ten_seconds_of_orders(owner: Owner, lost: LostCluster) -> None:
+    """This measurement needs an idle machine, so only the full tier runs it."""
     told = owner.type(RESTORE, "--json", folder="data/measured")
     with restored_member(owner.folder / "data" / "measured", told) as url:
         gone = lost_orders(lost, restored_state(url, lost.bar))
@@ -82,7 +82,7 @@ def test_ten_seconds_are_lost_at_most(owner: Owner, lost: LostCluster) -> None:
     assert loss_s <= LOSS_S_MAX
 
 
-def test_the_bar_goes_back_to_a_moment_that_somebody_remembers(
+def test_point_in_time_recovery_keeps_exactly_the_earlier_orders(
     owner: Owner, lost: LostCluster
 ) -> None:
     until = f'--until "{lost.remembered.text}"'

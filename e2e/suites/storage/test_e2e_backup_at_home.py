@@ -1,4 +1,4 @@
-"""The machine of a bar at home is lost with its disk. Another one and the backups are left."""
+"""A home bar loses its machine and disk, and is restored from backups on another machine."""
 
 import json
 import os
@@ -27,7 +27,7 @@ BACKUP_PASSWORD = "four horses in a barn"
 
 @pytest.fixture
 def bar(tmp_path: Path) -> Iterator[ServedBar]:
-    """Its folder is `bar` in `counter`."""
+    """A `bitebyte serve` process with its data in `counter/bar`."""
     (tmp_path / "counter").mkdir()
     served = ServedBar(PROGRAMS / "bitebyte", tmp_path / "counter")
     yield served
@@ -35,7 +35,7 @@ def bar(tmp_path: Path) -> Iterator[ServedBar]:
 
 
 def _type(folder: Path, line: str, *, exit_code: int = 0) -> str:
-    """In the folder of the machine, about the bar there."""
+    """Runs a command in the machine's folder, against the bar's data there."""
     return run_line(
         f"{line} --data bar",
         exit_code=exit_code,
@@ -45,7 +45,7 @@ def _type(folder: Path, line: str, *, exit_code: int = 0) -> str:
     )
 
 
-def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -> None:
+def test_bar_is_restored_from_its_backup_on_another_machine(bar: ServedBar, tmp_path: Path) -> None:
     disk = tmp_path / "disk"
     bar.start("--bar=Zur Eule", "--email=olga@eule.example", password=PASSWORD)
     create = command_from_page(PAGE, "bitebyte backup create --store /media/backups/bar")
@@ -95,7 +95,9 @@ def _restore_a_damaged_copy(folder: Path, disk: Path, *, before_index: int) -> N
     assert json.loads(_type(folder, f"{partial} --store {copy} --json"))["index"] < before_index
 
 
-def test_a_test_restore_is_not_mistaken_for_the_bar(bar: ServedBar, tmp_path: Path) -> None:
+def test_restore_distinguishes_the_real_bar_from_a_practice_restore(
+    bar: ServedBar, tmp_path: Path
+) -> None:
     disk = tmp_path / "disk"
     _start_at_a_terminal(bar, disk)
     wait_until(lambda: any(disk.glob("*/backups/*/verified")), what="a backup")
@@ -140,7 +142,7 @@ def test_a_test_restore_is_not_mistaken_for_the_bar(bar: ServedBar, tmp_path: Pa
 
 
 def _start_at_a_terminal(bar: ServedBar, disk: Path) -> None:
-    """The owner answers the questions of the first start; the first password is too short."""
+    """Answers the prompts of the first start. The first backup password is too short."""
     answers = (
         ("called?", "Zur Eule"),
         ("e-mail address", "olga@eule.example"),
@@ -156,7 +158,7 @@ def _start_at_a_terminal(bar: ServedBar, disk: Path) -> None:
     bar.output_path.touch()
 
     def answer() -> None:
-        """Each after its prompt: a password prompt discards what was typed ahead."""
+        """Waits for each prompt, because a password prompt discards input that was typed ahead."""
         position = 0
         for prompt, text in answers:
             wait_until(lambda p=prompt, at=position: p in bar.output[at:], what=prompt)
@@ -176,7 +178,8 @@ def _start_at_a_terminal(bar: ServedBar, disk: Path) -> None:
 
 
 def _doctor(folder: Path, bar: ServedBar) -> dict[str, str]:
-    """Its exit code also depends on this machine's disk."""
+    """Returns the doctor's backup finding. The exit code is ignored, because it depends on this
+    machine's disk."""
     line = f"bitebyte doctor --data bar --listen {bar.url.removeprefix('http://')} --json || true"
     path = f"{PROGRAMS}:{os.environ['PATH']}"
     told = json.loads(run_line(line, folder=folder / "counter", PATH=path))

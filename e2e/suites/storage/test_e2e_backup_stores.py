@@ -40,13 +40,14 @@ def no_cloud_account(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def folder(tmp_path: Path) -> Iterator[Path]:
-    """For a database, which is large and of no use afterwards."""
+    """A database folder that is deleted after the test, because it is large."""
     yield tmp_path / "database"
     shutil.rmtree(tmp_path / "database", ignore_errors=True)
 
 
 async def _begin_together(place: str) -> BackupStore:
-    """Members start at once on an empty store. All must get one key, and one each name."""
+    """Initializes an empty store from two members at once. They must agree on one key, and only
+    one may create a given object."""
     opening = (BackupStore.open(place, PASSWORD, may_begin=True) for _ in range(2))
     stores = await asyncio.gather(*opening)
     writing = (store.write("race", b"%d" % n, is_first=True) for n, store in enumerate(stores))
@@ -57,7 +58,7 @@ async def _begin_together(place: str) -> BackupStore:
 
 
 async def _back_up_and_restore(place: str, folder: Path) -> tuple[BackupName, int]:
-    """The released sample becomes a bar, which is backed up, changed and restored."""
+    """Restores the released sample, then backs it up, changes it and restores it again."""
     store = await _begin_together(place)
     sample = await BackupStore.open(str(REPOSITORY / "app/tests/backup/format-1/store"), PASSWORD)
     server = await EmbeddedPostgres.start(folder)
@@ -81,7 +82,7 @@ async def _back_up_and_restore(place: str, folder: Path) -> tuple[BackupName, in
     return name, archived.index
 
 
-def test_an_exfat_stick_keeps_backups(tmp_path: Path, folder: Path) -> None:
+def test_backup_and_restore_work_on_an_exfat_stick(tmp_path: Path, folder: Path) -> None:
     with exfat_stick(tmp_path) as stick:
         (stick / "file").touch()
         with pytest.raises(PermissionError):
@@ -97,7 +98,7 @@ def test_an_exfat_stick_keeps_backups(tmp_path: Path, folder: Path) -> None:
         asyncio.run(read_again(str(stick / "bar")))
 
 
-def test_a_real_s3_server_keeps_backups(
+def test_backup_and_restore_work_on_a_real_s3_server(
     tmp_path: Path, folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with seaweed_s3(tmp_path) as variables:

@@ -1,4 +1,4 @@
-"""A damaged member comes back as a new one, and its data is kept."""
+"""A member with a corrupt database rejoins as a new member, and its old data is kept."""
 
 import contextlib
 import shutil
@@ -20,7 +20,7 @@ from bitebyte_e2e.waiting import wait_until
 pytestmark = pytest.mark.part("fault-injection")
 
 
-def take_back(cluster: Cluster, node: NodeProcess, *, said: str) -> None:
+def replace_damaged_member(cluster: Cluster, node: NodeProcess, *, said: str) -> None:
     began_s = time.monotonic()
     wait_for_outsider(node)
     print(f"{said}: a new member after {time.monotonic() - began_s:.1f} s")
@@ -38,7 +38,7 @@ def take_back(cluster: Cluster, node: NodeProcess, *, said: str) -> None:
 
 
 @pytest.mark.timeout(400)
-def test_an_old_volume_and_a_leader_without_a_file_cost_no_order(tmp_path: Path, seed: int) -> None:
+def test_outdated_volume_and_missing_table_file_lose_no_order(tmp_path: Path, seed: int) -> None:
     with running_cluster(tmp_path, seed=seed) as cluster:
         leader = cluster.wait_leader().name
         node = cluster.nodes[min(cluster.nodes.keys() - {leader})]
@@ -55,21 +55,21 @@ def test_an_old_volume_and_a_leader_without_a_file_cost_no_order(tmp_path: Path,
             shutil.rmtree(pg_data)
             old.rename(pg_data)
             node.start("--join")
-            take_back(cluster, node, said="lacks entries that it had acknowledged")
+            replace_damaged_member(cluster, node, said="lacks entries that it had acknowledged")
 
             member_commands.transfer(cluster, node.spec.name)
             file_of(pg_data, "orders").unlink()
-            take_back(cluster, node, said="base/")
+            replace_damaged_member(cluster, node, said="base/")
 
             assert [one["id"] for one in owner.every(f"/bars/{bar.id}/orders")] == [order["id"]]
         assert len(set(cluster.state_hashes(cluster.wait_settled()).values())) == 1
 
 
 @pytest.mark.timeout(400)
-def test_an_old_volume_gets_no_vote_from_a_witness_that_was_killed_meanwhile(
+def test_member_with_an_outdated_volume_gets_no_vote_from_a_restarted_peer(
     tmp_path: Path, seed: int
 ) -> None:
-    """The order is on one disk only, which comes back last."""
+    """Only one member still has the order, and it restarts last."""
     with running_cluster(tmp_path, seed=seed) as cluster:
         holder = cluster.nodes[cluster.wait_leader().name]
         node, witness = (one for one in cluster.nodes.values() if one is not holder)
@@ -105,16 +105,16 @@ def test_an_old_volume_gets_no_vote_from_a_witness_that_was_killed_meanwhile(
             assert cluster.leader() is None
 
             holder.start()
-            take_back(cluster, node, said="lacks entries that it had acknowledged")
+            replace_damaged_member(cluster, node, said="lacks entries that it had acknowledged")
             assert [one["id"] for one in owner.every(f"/bars/{bar.id}/orders")] == [order["id"]]
         assert len(set(cluster.state_hashes(cluster.wait_settled()).values())) == 1
 
 
 @pytest.mark.timeout(400)
-def test_a_member_that_has_lost_an_orders_key_does_not_confirm_it_again(
+def test_member_that_lost_an_idempotency_record_does_not_duplicate_the_order(
     tmp_path: Path, seed: int
 ) -> None:
-    """The majority needs it, so it stays."""
+    """The damaged member stays in the cluster, because the quorum needs it."""
     with running_cluster(tmp_path, seed=seed) as cluster:
         sound = cluster.nodes[cluster.wait_leader().name]
         damaged, away = (one for one in cluster.nodes.values() if one is not sound)
@@ -151,7 +151,7 @@ def test_a_member_that_has_lost_an_orders_key_does_not_confirm_it_again(
 
 
 @pytest.mark.timeout(400)
-def test_in_a_pod_the_database_image_moves_what_is_damaged(tmp_path: Path, seed: int) -> None:
+def test_database_image_moves_a_damaged_database_aside(tmp_path: Path, seed: int) -> None:
     with contextlib.closing(Cluster(tmp_path, seed=seed)) as cluster, socket_folder() as sockets:
         first = cluster.start_joiner("first")
         cluster.nodes = {"first": first}
@@ -179,13 +179,13 @@ def test_in_a_pod_the_database_image_moves_what_is_damaged(tmp_path: Path, seed:
             node.start()
 
             wait_until(lambda: sidecar.has_ended, what="PostgreSQL is stopped", timeout_s=90)
-            sidecar.start()  # as the kubelet does
+            sidecar.start()  # The kubelet would restart it.
             wait_for_outsider(node)
             assert identity(node)["id"] != said["id"]
             assert "page 0 of orders_pkey" in node.log_path.read_text()
             assert f"{volume}/postgres.damaged-000001" in node.log_path.read_text()
 
-            # No node is started beside a server that does not start: the image decides alone.
+            # The node never starts if PostgreSQL cannot, so the image must detect this itself.
             node.stop()
             sidecar.stop()
             corrupt_file(volume / "postgres/global/pg_control", 8)

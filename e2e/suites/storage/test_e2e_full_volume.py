@@ -1,4 +1,4 @@
-"""Volumes fill up and grow again under running members."""
+"""Volumes fill up and are expanded while the members run."""
 
 import contextlib
 import random
@@ -33,7 +33,7 @@ def more_orders(workload: Workload) -> None:
     )
 
 
-def one_then_all(cluster: Cluster, workload: Workload, _: random.Random) -> None:
+def fill_one_volume_then_all(cluster: Cluster, workload: Workload, _: random.Random) -> None:
     first = cluster.nodes[cluster.wait_leader().name]
     with Client(first.spec.url) as owner:
         bar = open_bar(owner, slug="next-door")
@@ -94,7 +94,7 @@ def one_then_all(cluster: Cluster, workload: Workload, _: random.Random) -> None
 
 
 @pytest.mark.timeout(400)
-def test_a_full_member_sits_out_a_full_bar_is_read_only_and_both_come_back(
+def test_full_member_pauses_full_cluster_is_read_only_and_both_recover(
     tmp_path: Path, seed: int, artifacts_dir: Path
 ) -> None:
     cluster = Cluster(tmp_path, seed=seed)
@@ -105,10 +105,12 @@ def test_a_full_member_sits_out_a_full_bar_is_read_only_and_both_come_back(
             shutil.copytree(tmp_path / "made", spec.data_dir, dirs_exist_ok=True)
         stack.callback(cluster.close)
         cluster.bootstrap()
-        run_checked_round(cluster, "full", planned_operation(one_then_all), seed, artifacts_dir)
+        run_checked_round(
+            cluster, "full", planned_operation(fill_one_volume_then_all), seed, artifacts_dir
+        )
 
 
-def test_the_database_image_starts_without_a_byte_and_never_takes_that_for_damage(
+def test_database_image_handles_a_full_volume_without_treating_it_as_damage(
     tmp_path: Path,
 ) -> None:
     volume = tmp_path / "volume"

@@ -46,7 +46,7 @@ def finish(typed: RunningCommand) -> None:
 
 
 @pytest.mark.timeout(600)
-def test_a_halted_bar_is_reopened_and_its_backup_replays_across_the_entry(
+def test_voiding_an_entry_reopens_a_halted_bar_and_survives_a_restore(
     home: HomeNetwork, tmp_path: Path
 ) -> None:
     buggy = {"PYTHONPATH": str(mutated_copy([PLANT], tmp_path / "buggy") / "app"), **SECRETS}
@@ -111,8 +111,8 @@ def test_a_halted_bar_is_reopened_and_its_backup_replays_across_the_entry(
     for one in serving:
         one.end(signal.SIGKILL)
 
-    # Without the bug, which must not bring the voided order back. The backup is older than the
-    # joins, which a restore drops, so its state hashes differ from those of the old cluster.
+    # Restore with the fixed code, which must not revive the voided order. The backup predates the
+    # joins, which a restore drops, so its state hashes differ from the old cluster's.
     cellar = home.machine("cellar")
     finish(cellar.start(f"bitebyte backup restore --store {store}", **SECRETS))
     cellar.start("bitebyte serve").wait_for_output(OPEN)

@@ -1,4 +1,4 @@
-"""Data that PostgreSQL 17 has written are all there in today's, whatever interrupts the upgrade."""
+"""Upgrading from PostgreSQL 17 preserves all data, even if the upgrade is interrupted."""
 
 import asyncio
 import contextlib
@@ -51,12 +51,11 @@ def launch(tmp_path_factory: pytest.TempPathFactory) -> Launch:
 
 @pytest.fixture(scope="module")
 def written(tmp_path_factory: pytest.TempPathFactory, launch: Launch) -> tuple[Path, str]:
-    """A database folder that PostgreSQL 17 has filled with an evening of release 1, and left in a
-    crash; and its rows."""
+    """A crashed PostgreSQL 17 data folder with the sample data of release 1, and its rows."""
     data = tmp_path_factory.mktemp("written") / "postgres"
     old = Launch(find_earlier("17") / "bin", launch.prefix, launch.owner)
     options = ("--username=bitebyte", "--auth=trust", "--data-checksums")
-    options += (f"--wal-segsize={WAL_SEGMENT_MIB}",)  # `MemberDatabase` has the default
+    options += (f"--wal-segsize={WAL_SEGMENT_MIB}",)  # `MemberDatabase` uses the default.
     run(old, "initdb", f"--pgdata={data}", *options, "--encoding=UTF8", "--locale=C")
     with socket_folder() as sockets:
         server = f"-c listen_addresses='' -c unix_socket_directories='{sockets}'"
@@ -97,12 +96,12 @@ def version_of(folder: Path) -> str:
     return (folder / "PG_VERSION").read_text().strip()
 
 
-def wait_for_the_making(volume: Path) -> None:
+def wait_for_upgrade_to_start(volume: Path) -> None:
     making = volume / "postgres.upgrading" / "to" / "PG_VERSION"
     wait_until(making.exists, what="the new database is being made", timeout_s=UPGRADE_S_MAX)
 
 
-def test_the_image_brings_every_row_along(
+def test_image_upgrade_preserves_every_row(
     database: DatabaseContainer,
     volume: Path,
     sockets: Path,
@@ -119,7 +118,7 @@ def test_the_image_brings_every_row_along(
     assert sorted(path.name for path in volume.iterdir()) == ["postgres", "postgres.lock"]
 
 
-def test_an_upgrade_that_is_killed_begins_again(
+def test_killed_upgrade_restarts_from_the_old_database(
     database: DatabaseContainer,
     volume: Path,
     sockets: Path,
@@ -127,14 +126,14 @@ def test_an_upgrade_that_is_killed_begins_again(
     launch: Launch,
 ) -> None:
     database.begin()
-    wait_for_the_making(volume)
+    wait_for_upgrade_to_start(volume)
     database.kill()
     assert version_of(volume / "postgres") == "17"
     database.start()
     assert rows_at(launch, sockets) == written[1]
 
 
-def test_an_upgrade_that_is_killed_at_its_last_step_goes_on(
+def test_upgrade_killed_at_its_last_step_resumes(
     database: DatabaseContainer,
     volume: Path,
     sockets: Path,
@@ -150,12 +149,12 @@ def test_an_upgrade_that_is_killed_at_its_last_step_goes_on(
     assert rows_at(launch, sockets) == written[1]
 
 
-def test_the_embedded_server_brings_every_row_along_though_its_node_was_killed(
+def test_embedded_server_upgrade_preserves_every_row_after_its_node_is_killed(
     volume: Path, written: tuple[Path, str], launch: Launch
 ) -> None:
     (volume / "postgresql-17").symlink_to(find_earlier("17"))
     owner = subprocess.Popen([sys.executable, str(OWNER), str(volume)], stdout=subprocess.DEVNULL)
-    wait_for_the_making(volume)
+    wait_for_upgrade_to_start(volume)
     owner.send_signal(signal.SIGKILL)
     owner.wait()
     with asyncio.Runner() as runner:
@@ -163,7 +162,7 @@ def test_the_embedded_server_brings_every_row_along_though_its_node_was_killed(
         def start() -> EmbeddedPostgres | None:
             try:
                 return runner.run(EmbeddedPostgres.start(volume))
-            except DataDirInUse:  # the programs of the killed one work on, and end in order
+            except DataDirInUse:  # The killed node's children are still finishing.
                 return None
 
         for earlier_stays in (True, False):

@@ -19,7 +19,7 @@ YEAR_S = 365 * 24 * 3600
 
 
 def ahead_s(served: ServedBar, bar: Bar, key: str) -> float:
-    """How far in the future a new order is dated."""
+    """Places an order and returns how many seconds in the future it is dated."""
     with Client(served.url) as owner:
         credentials = {"email": bar.merchant_email, "password": PASSWORD}
         owner.token = owner.expect(201, "POST", "/session", json=credentials)["token"]
@@ -29,7 +29,7 @@ def ahead_s(served: ServedBar, bar: Bar, key: str) -> float:
     return datetime.fromisoformat(placed.body["placed_at"]).timestamp() - time.time()
 
 
-def test_doctor_names_the_command_that_brings_the_bar_back(tmp_path: Path) -> None:
+def test_doctor_recommends_a_clock_reset_that_corrects_order_times(tmp_path: Path) -> None:
     folder, clock, program = tmp_path / "counter", FastClock(tmp_path), tmp_path / "bitebyte"
     folder.mkdir()
     program.write_text(f'#!/bin/sh\nexec {shlex.join(clock.launcher)} {PROGRAMS}/bitebyte "$@"\n')

@@ -1,6 +1,6 @@
-"""`make audit` finds what advisories say of our packages, and has no verdict without fresh ones.
+"""`make audit` reports vulnerable dependencies, and fails if its advisories are outdated.
 
-The scanner is the real one; the advisories are written here.
+The tests run the real scanner on made-up advisories.
 """
 
 import json
@@ -31,7 +31,7 @@ OURS = {
 
 
 def publish(folder: Path, ecosystem: str, name: str, *, fixed: str, age_days: int = 0) -> None:
-    """A database of one advisory, on all versions before that."""
+    """Writes a database with one advisory that affects all versions before `fixed`."""
     versions = {"type": "ECOSYSTEM", "events": [{"introduced": "0"}, {"fixed": fixed}]}
     advisory = {
         "id": f"TEST-{ecosystem}",
@@ -46,7 +46,7 @@ def publish(folder: Path, ecosystem: str, name: str, *, fixed: str, age_days: in
 
 @pytest.fixture
 def advisories(tmp_path):
-    """On holes that were closed long ago."""
+    """Advisory databases whose vulnerabilities were all fixed long ago."""
     for ecosystem, (name, _) in OURS.items():
         publish(tmp_path, ecosystem, name, fixed="0.0.1")
     return tmp_path
@@ -59,11 +59,11 @@ def audit(folder: Path, exit_code: int) -> str:
     )
 
 
-def test_holes_that_are_closed_pass_and_what_was_left_out_is_said(advisories):
+def test_audit_passes_fixed_vulnerabilities_and_lists_skipped_ecosystems(advisories):
     assert "\n0 known vulnerabilities; NOT LOOKED AT: Debian" in audit(advisories, 0)
 
 
-def test_an_open_hole_fails_with_its_package_and_where_that_is(advisories):
+def test_audit_fails_on_a_vulnerability_and_names_the_package_and_its_location(advisories):
     for ecosystem, (name, _) in OURS.items():
         publish(advisories, ecosystem, name, fixed="999.0.0")
     said = audit(advisories, MAKE_FAILED)
@@ -71,14 +71,14 @@ def test_an_open_hole_fails_with_its_package_and_where_that_is(advisories):
         assert re.search(rf"^TEST-{ecosystem} {name} \S+ \({where}\)", said, re.MULTILINE)
 
 
-def test_old_advisories_give_no_verdict(advisories):
+def test_audit_fails_if_the_advisories_are_outdated(advisories):
     publish(advisories, "npm", "react", fixed="0.0.1", age_days=15)
     said = audit(advisories, MAKE_FAILED)
     assert "get a newer copy" in said
     assert "known vulnerabilities" not in said
 
 
-def test_missing_damaged_or_foreign_advisories_give_no_verdict(advisories):
+def test_missing_damaged_or_mismatched_advisories_are_refused(advisories):
     publish(advisories, "Debian:12", "glibc", fixed="1")
     (advisories / "npm" / "all.zip").write_text("<html>")
     (advisories / "Go" / "all.zip").replace(advisories / "PyPI" / "all.zip")
@@ -92,7 +92,7 @@ def test_missing_damaged_or_foreign_advisories_give_no_verdict(advisories):
             require_advisories(advisories, ecosystem, date.min)
 
 
-def test_a_package_of_debian_is_judged_by_its_release_and_revision(tmp_path):
+def test_debian_package_is_matched_by_its_release_and_revision(tmp_path):
     run_line(f"make {SCANNER.relative_to(REPOSITORY)}")
     publish(tmp_path, "Debian:13", "glibc", fixed="2.41-12+deb13u1")
     open_hole, *others = (

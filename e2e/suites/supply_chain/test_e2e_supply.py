@@ -1,6 +1,7 @@
-"""Every dependency is pinned by a hash, and what is shipped may be, and is written down.
+"""Every dependency is pinned by a hash, and every shipped one has an allowed licence and is
+listed in an SBOM.
 
-Known vulnerabilities need a scanner: `e2e/suites/supply_chain/test_e2e_audit.py`.
+`e2e/suites/supply_chain/test_e2e_audit.py` covers known vulnerabilities, which need a scanner.
 """
 
 import importlib.metadata
@@ -95,7 +96,7 @@ def test_a_dependency_without_its_hash_is_named(tmp_path, file, hash_of_one, nam
     assert unpinned(read_locks(tmp_path)) == [name]
 
 
-def test_what_is_shipped_and_what_builds_it_is_in_the_lock(parts, locks):
+def test_runtime_and_build_dependencies_are_in_the_lock_file(parts, locks):
     locked = {one.package.name: one.package.version for one in locks["requirements.lock"]}
     for one in parts["app"] | parts["operator"]:
         assert one.ecosystem != "PyPI" or locked.get(one.name) == one.version, one
@@ -128,26 +129,26 @@ def test_everything_that_is_shipped_has_a_licence_that_allows_it(parts):
         ("", ["MIT License", "GNU General Public License (GPL)"], False),
     ],
 )
-def test_a_licence_that_is_unknown_or_asks_for_more_is_refused(stated, classifiers, is_allowed):
+def test_unknown_or_restrictive_licence_is_refused(stated, classifiers, is_allowed):
     named = [f"License :: OSI Approved :: {one}" for one in classifiers]
     licence = find_licence("new", "1", stated, named)
     assert may_ship(Package("PyPI", "new", "1", licence)) == is_allowed
 
 
-def test_what_is_not_installed_is_not_taken_for_harmless(tmp_path):
+def test_dependency_that_is_not_installed_is_an_error(tmp_path):
     write(tmp_path / "pyproject.toml", '[project]\ndependencies = ["absent"]')
     with pytest.raises(SupplyError, match="absent is not installed"):
         read_parts(tmp_path)
 
 
-def test_the_site_carries_the_notices_of_what_is_bundled(parts):
+def test_site_includes_licence_notices_for_its_bundled_packages(parts):
     notices = (REPOSITORY / "web" / "dist" / "licenses.txt").read_text()
     bundled = set(re.findall(r"^## (\S+) - (\d\S*)", notices, re.MULTILINE))
     assert "react-dom" in dict(bundled)
     assert bundled <= {(one.name, one.version) for one in parts["site"]}
 
 
-def test_bills_of_materials_are_valid_and_the_same_every_time(parts):
+def test_sboms_are_valid_and_reproducible(parts):
     run_line(command_from_page(PAGE, "make sbom"))
     for part, packages in parts.items():
         text = (REPOSITORY / "build" / "sbom" / f"{part}.cdx.json").read_text()
@@ -158,7 +159,7 @@ def test_bills_of_materials_are_valid_and_the_same_every_time(parts):
         assert len({one["purl"] for one in json.loads(text)["components"]}) == len(packages)
 
 
-def test_the_bill_of_an_image_has_what_its_files_say(tmp_path):
+def test_image_sbom_lists_its_debian_python_and_conda_packages(tmp_path):
     write(tmp_path / "etc/debian_version", "13.2\n")
     write(tmp_path / "var/lib/dpkg/status", DPKG_STATUS)
     copied = "Package: tzdata\nStatus: install ok installed\nVersion: 2026a-1\n"
@@ -203,5 +204,5 @@ def test_files_that_differ_between_two_builds_are_named(tmp_path):
 
 
 @pytest.mark.parametrize("command", ["make images-twice", "make sbom IMAGE_TAG=dev"])
-def test_what_needs_images_begins(command):
+def test_documented_make_targets_that_need_images_pass_a_dry_run(command):
     assert "bitebyte_supply" in run_line(f"{command_from_page(PAGE, command)} --dry-run")

@@ -1,4 +1,5 @@
-"""Both alternatives of the benchmark take orders rightly: a wrong one would be no comparison."""
+"""Both baseline implementations of the benchmark handle orders correctly. Otherwise the
+comparison would be meaningless."""
 
 import asyncio
 import datetime
@@ -21,7 +22,7 @@ SCARCE = tuple(
     scarce if scarce.name == "Violet liqueur" else plenty
     for scarce, plenty in zip(INGREDIENTS, BAR_INGREDIENTS, strict=True)
 )
-"""350 ml of violet liqueur, of which an Aviation takes 7.5: 46 of them. Everything else lasts."""
+"""Only violet liqueur is scarce: 350 ml makes 46 Aviations at 7.5 ml each."""
 
 DIFFERENCES = {
     OBVIOUS: (
@@ -40,13 +41,13 @@ DIFFERENCES = {
         " WHERE (r ->> 'ingredient_id')::uuid = i.id), 0)",
     ),
 }
-"""How many orders' totals differ from their lines, and how many ingredients' reserved stock from
-what the orders have taken."""
+"""Per baseline, queries that count the orders whose total differs from their lines, and the
+ingredients whose reserved stock differs from the orders' reservations."""
 
 
 @dataclass(frozen=True)
-class Open:
-    """An alternative that serves, with one bar and three customers."""
+class RunningBaseline:
+    """A running baseline with one bar and three customers."""
 
     alternative: Alternative
     shop: Shop
@@ -54,7 +55,8 @@ class Open:
     def sent(
         self, *orders: tuple[str, dict[str, int]], token: str | None = None, guest: int = 0
     ) -> list[httpx.Response]:
-        """The answers to these orders (key, and quantity by drink), all sent at once."""
+        """Sends the orders concurrently and returns the responses. Each order is an idempotency
+        key and the quantity of each drink."""
         url = f"{self.alternative.urls[1]}/api/v1/bars/{self.shop.bar_id}/orders"
         bearer = self.shop.tokens[guest] if token is None else token
 
@@ -100,18 +102,18 @@ def postgres(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ReplicatedPos
 @pytest.fixture(scope="module", params=ALTERNATIVES)
 def opened(
     request: pytest.FixtureRequest, postgres: ReplicatedPostgres, tmp_path_factory: Any
-) -> Iterator[Open]:
+) -> Iterator[RunningBaseline]:
     folder: Path = tmp_path_factory.mktemp(request.param)
     alternative = Alternative(request.param, postgres, folder)
     try:
         [shop] = alternative.fill(bars=1, accounts=3, ingredients=SCARCE)
         alternative.serve(workers=(1,))
-        yield Open(alternative, shop)
+        yield RunningBaseline(alternative, shop)
     finally:
         alternative.close()
 
 
-def test_an_order_is_priced_reserved_and_numbered(opened: Open) -> None:
+def test_an_order_is_priced_reserved_and_numbered(opened: RunningBaseline) -> None:
     gin, lime = opened.reserved("Gin"), opened.reserved("Lime juice")
     before = opened.alternative.orders_count()
     answer = opened.one("priced", {"Negroni": 2, "Gimlet": 1})
@@ -129,7 +131,7 @@ def test_an_order_is_priced_reserved_and_numbered(opened: Open) -> None:
     assert opened.alternative.orders_count() == before + 2
 
 
-def test_a_repeat_is_the_same_order(opened: Open) -> None:
+def test_retry_with_the_same_key_returns_the_same_order(opened: RunningBaseline) -> None:
     first = opened.one("again", {"Daiquiri": 1})
     before = opened.alternative.orders_count(), opened.reserved("White rum")
     repeat = opened.one("again", {"Daiquiri": 1})
@@ -146,7 +148,7 @@ def test_a_repeat_is_the_same_order(opened: Open) -> None:
     )
 
 
-def test_repeats_that_arrive_together_are_one_order(opened: Open) -> None:
+def test_concurrent_retries_create_one_order(opened: RunningBaseline) -> None:
     before = opened.alternative.orders_count()
     answers = opened.sent(*[("together", {"Martini": 1})] * 10)
     assert {answer.status_code for answer in answers} == {201}
@@ -154,9 +156,11 @@ def test_repeats_that_arrive_together_are_one_order(opened: Open) -> None:
     assert opened.alternative.orders_count() == before + 1
 
 
-def test_drinks_are_sold_until_an_ingredient_is_gone_and_not_one_more(opened: Open) -> None:
-    # Half of the orders name the drinks the other way round: locks must still be taken in one order
-    # of ingredients, or PostgreSQL ends one of them as a deadlock, which is a 500 here.
+def test_concurrent_orders_sell_out_an_ingredient_without_overselling(
+    opened: RunningBaseline,
+) -> None:
+    # Half of the orders list the drinks in reverse. The server must still lock ingredients in a
+    # fixed order, or PostgreSQL aborts a deadlocked transaction and the response is a 500.
     orders = [
         (f"rush {n}", {"Aviation": 5, "Gimlet": 1} if n % 2 else {"Gimlet": 1, "Aviation": 5})
         for n in range(24)
@@ -185,7 +189,7 @@ def test_drinks_are_sold_until_an_ingredient_is_gone_and_not_one_more(opened: Op
     assert alerts == 1, "however many orders found it low"
 
 
-def test_a_refusal_is_remembered_even_when_there_is_stock_again(opened: Open) -> None:
+def test_retry_of_a_refused_order_is_refused_even_after_restocking(opened: RunningBaseline) -> None:
     refused = opened.one("too many", {"Aviation": 100})
     assert refused.status_code == 409
     opened.alternative.query(
@@ -196,9 +200,11 @@ def test_a_refusal_is_remembered_even_when_there_is_stock_again(opened: Open) ->
     assert opened.one("now", {"Aviation": 100}).status_code == 201
 
 
-def test_an_order_from_before_midnight_counts_in_the_day_that_has_begun(opened: Open) -> None:
-    # Two workers at midnight: one has numbered an order of the new day when the other, which had
-    # built its order in the old day, gets the bar's row.
+def test_an_order_from_before_midnight_counts_in_the_day_that_has_begun(
+    opened: RunningBaseline,
+) -> None:
+    # Simulates two workers at midnight: one has already numbered an order for the new day when the
+    # other, which built its order on the old day, locks the bar's row.
     today = datetime.datetime.now(datetime.UTC).date()  # noqa: TID251 - the server's own clock
     tomorrow = today + datetime.timedelta(days=1)
     opened.alternative.query(
@@ -214,14 +220,16 @@ def test_an_order_from_before_midnight_counts_in_the_day_that_has_begun(opened: 
     assert stored == [8, 9]
 
 
-def test_strangers_and_requests_without_a_key_are_refused(opened: Open) -> None:
+def test_requests_without_a_valid_token_or_an_idempotency_key_are_refused(
+    opened: RunningBaseline,
+) -> None:
     before = opened.alternative.orders_count()
     assert opened.one("stranger", {"Negroni": 1}, token="guessed").status_code == 401
     assert opened.one("", {"Negroni": 1}).status_code == 400
     assert opened.alternative.orders_count() == before
 
 
-def test_reservations_and_totals_of_all_orders_add_up(opened: Open) -> None:
+def test_reservations_and_totals_of_all_orders_add_up(opened: RunningBaseline) -> None:
     totals_differ, reserved_differ = DIFFERENCES[opened.alternative.name]
     assert opened.alternative.orders_count() > 0
     assert opened.alternative.query(totals_differ) == 0
@@ -229,7 +237,7 @@ def test_reservations_and_totals_of_all_orders_add_up(opened: Open) -> None:
 
 
 def _comparable(answer: httpx.Response) -> dict[str, Any]:
-    """Its body with times as instants: one alternative writes them in two ways."""
+    """Returns the body with parsed timestamps, because one baseline formats them in two ways."""
     order = answer.json()
     times = [order.pop("placed_at"), *(step.pop("at") for step in order["history"])]
     return order | {"times": [datetime.datetime.fromisoformat(time) for time in times]}

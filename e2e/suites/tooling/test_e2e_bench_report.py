@@ -1,4 +1,5 @@
-"""The benchmark's arithmetic: medians, the better alternative, ratios of neighbouring turns."""
+"""The benchmark report's calculations: medians, the best worker count and ratios between
+adjacent runs."""
 
 import json
 from pathlib import Path
@@ -45,7 +46,7 @@ RUNS = [
 ]
 
 
-def test_medians_and_ratios_are_against_each_alternative_with_its_better_workers() -> None:
+def test_each_baseline_is_compared_at_its_best_worker_count() -> None:
     obvious, tuned = compare(RUNS)
     assert obvious.better == "obvious-2", "its median is 200, that of one worker 110"
     assert (obvious.ours_orders_per_s, obvious.theirs_orders_per_s, obvious.ratio) == (
@@ -71,7 +72,7 @@ def test_the_table_has_a_row_for_each_system_and_kind_of_order() -> None:
     ]
 
 
-def test_each_number_of_connections_is_compared_by_itself() -> None:
+def test_each_connection_count_is_compared_separately() -> None:
     rates = {OURS: 30.0, "obvious-1": 10.0, "obvious-2": 5.0, "tuned-1": 15.0, "tuned-2": 20.0}
     single = [
         Run(system, 1, Measured(1, 8.0, 10, rate, 1, 1, 1, 1)) for system, rate in rates.items()
@@ -87,7 +88,7 @@ def test_each_number_of_connections_is_compared_by_itself() -> None:
     ]
 
 
-def test_demanded_ratios_are_each_to_their_own_alternative() -> None:
+def test_required_ratio_is_checked_against_its_own_baseline() -> None:
     rows = compare(RUNS)
     assert below(rows, OBVIOUS, [(64, 10)]) == []
     assert below(rows, TUNED, [(64, 4)]) == []
@@ -97,13 +98,13 @@ def test_demanded_ratios_are_each_to_their_own_alternative() -> None:
     assert below(rows, OBVIOUS, [(1, 1)]), "what was not measured was not reached"
 
 
-def test_memory_is_told_with_each_nodes_role() -> None:
+def test_memory_line_shows_each_nodes_role() -> None:
     held = {"node-1": NodeMemory("follower", 90.2, 99), "node-2": NodeMemory("leader", 120, 130.6)}
     expected = "node-1 (follower) 90 MiB (99 resident), node-2 (leader) 120 MiB (131 resident)"
     assert memory_line(held) == expected
 
 
-def test_each_target_is_judged_in_its_own_direction() -> None:
+def test_each_target_is_checked_as_a_minimum_or_a_maximum() -> None:
     single = [
         Run(system, 1, Measured(1, 8.0, 10, rate, 1, 1, p99_ms, 1))
         for system, rate, p99_ms in ((OURS, 11, 16), ("obvious-1", 10, 10), ("tuned-1", 20, 5))
@@ -127,7 +128,7 @@ def test_each_target_is_judged_in_its_own_direction() -> None:
     ]
 
 
-def test_load_goes_round_all_shops_and_customers(tmp_path: Path) -> None:
+def test_load_file_covers_all_bars_customers_and_products(tmp_path: Path) -> None:
     products = {plan.name: f"id of {plan.name}" for plan in BAR_PRODUCTS}
     shops = [Shop("bar-1", products, ["a", "b"]), Shop("bar-2", products, ["c", "d"])]
     path = tmp_path / "load"

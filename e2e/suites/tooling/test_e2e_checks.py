@@ -1,4 +1,4 @@
-"""The checker bites: each kind of damage, planted into a good history, is reported."""
+"""The invariant checker reports each kind of violation that is planted in a valid history."""
 
 import json
 from collections.abc import Callable
@@ -56,7 +56,8 @@ SHORTAGE: Json = {"code": "insufficient_stock", "request_id": "r-1", "shortages"
 
 
 def good_history() -> History:
-    """k1 and k2 confirmed one after the other, k3 refused, k4 unknown."""
+    """Returns a history in which k1 and k2 are confirmed in turn, k3 is refused and k4 is
+    unknown."""
     history = History()
     outcomes = [(201, order(1)), (201, order(2)), (409, SHORTAGE), (None, None)]
     for position, (status, body) in enumerate(outcomes):
@@ -68,7 +69,7 @@ def good_history() -> History:
 
 
 def good_state() -> NodeState:
-    """Both confirmed orders, one of them ready, and the unknown one, which did happen."""
+    """Returns a state with both confirmed orders, one of them ready, and the unknown order."""
     orders = [order(1, status="ready"), order(2, quantity=1), order(4)]
     orders[2]["number"] = 3
     return NodeState("node-1", orders, {GIN: Stock(on_hand=940, reserved=120, available=820)})
@@ -87,7 +88,7 @@ def all_broken(state: NodeState, history: History) -> list[str]:
     )
 
 
-def test_a_good_run_breaks_nothing() -> None:
+def test_valid_run_has_no_violations() -> None:
     assert all_broken(good_state(), good_history()) == []
 
 
@@ -164,21 +165,23 @@ def oversell(state: NodeState) -> None:
     ],
     ids=lambda value: value.__name__ if callable(value) else "",
 )
-def test_damage_is_named(damage: Callable[[NodeState], None], sentence: str) -> None:
+def test_each_planted_violation_is_reported(
+    damage: Callable[[NodeState], None], sentence: str
+) -> None:
     state = good_state()
     damage(state)
     broken = all_broken(state, good_history())
     assert any(sentence in line for line in broken), broken
 
 
-def test_nodes_that_differ_are_named() -> None:
+def test_difference_between_nodes_is_reported() -> None:
     other = replace(good_state(), node="node-2")
     other.orders[0]["status"] = "completed"
     broken = checks.check_same_everywhere([good_state(), other])
     assert broken == ["order order-1 differs between node-1 and node-2"]
 
 
-def test_a_refusal_for_any_other_reason_is_broken() -> None:
+def test_refusal_for_an_unexpected_reason_is_a_violation() -> None:
     history = good_history()
     operation = history.open(key="k5", token="t", body={})
     operation.attempts.append(answered(401, {"code": "unauthenticated"}, from_ns=1, to_ns=2))
@@ -192,7 +195,7 @@ def replay(status: int, content: bytes, *, is_marked: bool = True) -> ApiRespons
     return ApiResponse(status, headers, content, json.loads(content))
 
 
-def test_a_repeat_must_be_the_first_answer() -> None:
+def test_replayed_response_must_match_the_first() -> None:
     confirmed, _, refused, _ = good_history().operations
     first = confirmed.last.content
     assert checks.check_replay(confirmed, replay(201, first)) == []
@@ -205,7 +208,7 @@ def test_a_repeat_must_be_the_first_answer() -> None:
     assert checks.check_replay(refused, replay(409, other)) != []
 
 
-def test_unequal_and_unknown_hashes_are_broken() -> None:
+def test_different_or_missing_state_hashes_are_a_violation() -> None:
     good: dict[int, dict[str, str | None]] = {5: {"node-1": "ab", "node-2": "ab"}}
     assert checks.check_hashes(good) == []
     assert checks.check_hashes({5: {"node-1": "ab", "node-2": "cd"}}) != []
@@ -229,7 +232,7 @@ def good_rows() -> Rows:
 DEFINITE = {"k1", "k2", "k3"}
 
 
-def test_a_database_that_agrees_breaks_nothing() -> None:
+def test_database_that_matches_the_api_has_no_violations() -> None:
     assert check_rows(good_rows(), good_state(), DEFINITE) == []
 
 
@@ -244,6 +247,6 @@ def test_a_database_that_agrees_breaks_nothing() -> None:
     ],
     ids=["orders", "stock", "ledger", "forgotten answer", "two answers"],
 )
-def test_a_database_that_differs_is_named(damaged: Rows, sentence: str) -> None:
+def test_database_that_differs_from_the_api_is_reported(damaged: Rows, sentence: str) -> None:
     broken = check_rows(damaged, good_state(), DEFINITE)
     assert any(sentence in line for line in broken), broken

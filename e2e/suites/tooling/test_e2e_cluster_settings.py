@@ -1,4 +1,5 @@
-"""What the test cluster is laid out from; the cluster itself is tried by the Kubernetes suite."""
+"""The configuration of the Kubernetes test cluster. The Kubernetes suite tests the running
+cluster."""
 
 import re
 from itertools import combinations, pairwise
@@ -38,7 +39,7 @@ def test_no_two_machines_share_an_address(network) -> None:
 
 @pytest.fixture
 def paths(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Paths:
-    """An empty cache, on a machine without any program."""
+    """Paths with an empty cache, and a PATH that contains no programs."""
     monkeypatch.setenv("BITEBYTE_CLUSTER_CACHE", str(tmp_path / "cache"))
     monkeypatch.setenv("PATH", str(tmp_path / "system"))
     monkeypatch.delenv("BITEBYTE_CLUSTER_BIN", raising=False)
@@ -93,12 +94,12 @@ def test_install_explains_why_it_fails(
     assert error in capsys.readouterr().err
 
 
-def test_each_level_holds_the_one_below() -> None:
+def test_each_level_includes_the_programs_of_the_level_below() -> None:
     levels = [set(LEVELS[level]) for level in CLUSTER_LEVELS]
     assert all(lower < higher for lower, higher in pairwise(levels))
 
 
-def test_a_changed_source_is_built_again(
+def test_changed_source_file_changes_the_build_cache_path(
     paths: Paths, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "own").mkdir()
@@ -113,8 +114,8 @@ def test_a_changed_source_is_built_again(
         assert cache_path(paths, "own") != before
 
 
-def test_a_service_finds_the_files_that_it_is_told_of() -> None:
-    """Flags of a node's services that name files of its own folder name files that are written."""
+def test_every_file_named_in_a_service_flag_is_written() -> None:
+    """This covers only files in the node's own folder."""
     written = set(node_files("node1", IPV4))
     commands = " ".join(" ".join(service.command) for service in node_services("node1", IPV4))
     named = set(re.findall(r"/run/machine/own/([\w./-]+)", commands))
@@ -122,7 +123,7 @@ def test_a_service_finds_the_files_that_it_is_told_of() -> None:
     assert named <= written
 
 
-def test_an_api_server_alone_needs_no_nodes() -> None:
+def test_control_plane_without_nodes_runs_only_etcd_and_the_api_server() -> None:
     names = {service.name for service in control_plane_services(IPV4, with_nodes=False)}
     assert names == {"etcd", "kube-apiserver"}
     assert IPV4.address_of("node1") not in repr(control_plane_services(IPV4, with_nodes=False))

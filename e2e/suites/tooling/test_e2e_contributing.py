@@ -1,4 +1,4 @@
-"""What somebody who changes BiteByte is told to type does what is said."""
+"""The commands in the contributor documentation work as described."""
 
 import filecmp
 import shutil
@@ -30,7 +30,7 @@ BENCHMARKS = (
 
 @pytest.fixture
 def checkout(tmp_path: Path) -> Path:
-    """A copy of this folder in which files may be written, with the same packages."""
+    """A writable copy of the repository that shares its installed packages."""
     for name in tracked():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy2(REPOSITORY / name, tmp_path / name)
@@ -41,7 +41,7 @@ def checkout(tmp_path: Path) -> Path:
             if part.name != ".installed":
                 (packages / part.name).symlink_to(part)
         (packages / ".installed").touch()
-    # Else `make` would install the copy, and leave this folder's programs without their code.
+    # Otherwise `make` would install the copy into the shared environment and break this checkout.
     run_line("make --question .venv/.installed web/node_modules/.installed", folder=tmp_path)
     return tmp_path
 
@@ -51,7 +51,7 @@ def tracked() -> list[str]:
     return [name for name in listed.split("\0") if (REPOSITORY / name).is_file()]
 
 
-def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) -> None:
+def test_generators_reproduce_the_committed_files(checkout: Path) -> None:
     for name in (
         *(
             "docs/reference/command-levels.md",
@@ -67,7 +67,7 @@ def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) 
     run_line(
         command_from_page(DOCS / "reference" / "metrics.md", "make reference"), folder=checkout
     )
-    # The generator writes beside its own source, so the copy's must win over the installed one.
+    # The generator writes next to its own source, so the copy must be imported first.
     dashboards = command_from_page(REPOSITORY / "dashboards" / "README.md", "make dashboards")
     run_line(dashboards, folder=checkout, PYTHONPATH="dashboards")
     run_line(command_from_page(CONTRIBUTING, "make client"), folder=checkout)
@@ -119,7 +119,7 @@ def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) 
     ],
     ids=lambda value: str(value).rpartition("/")[2],
 )
-def test_what_takes_long_begins(page: Path, command: str, only: str) -> None:
+def test_slow_documented_command_passes_a_dry_run(page: Path, command: str, only: str) -> None:
     assert run_line(f"{command_from_page(page, command)} {only}")
 
 
@@ -129,7 +129,7 @@ def test_an_unknown_kubernetes_part_is_refused_with_the_known_ones() -> None:
     assert {"drian;", "drain"} <= set(refused.split())
 
 
-def test_nothing_is_recommended_that_no_test_types() -> None:
+def test_every_recommended_command_is_run_by_a_test() -> None:
     assert all((REPOSITORY / test).is_file() for test in WALKED.values())
     found, known = [*in_pages(), *in_messages()], commands_run_by_tests()
     assert len(found) > 100

@@ -1,4 +1,4 @@
-"""Of what was not flushed, a power cut of `make nemesis` leaves some blocks, as its seed says."""
+"""A power cut in `make nemesis` keeps some unflushed blocks, chosen by the seed."""
 
 import random
 from pathlib import Path
@@ -12,7 +12,8 @@ OLD, NEW = b"o" * 20 * PAGE_BYTES, b"n" * 20 * PAGE_BYTES
 
 
 def cut(folder: Path, tear: Tear, seed: int) -> tuple[bytes, int]:
-    """What is left of a table, and how many of its pages are said to be torn."""
+    """Simulates a power cut. Returns the table file's content and the reported count of torn
+    pages."""
     table = folder / "base" / "16384"
     table.parent.mkdir(exist_ok=True)
     table.write_bytes(FLUSHED + NEW + b"appended")
@@ -27,7 +28,7 @@ def kinds_of_bytes(content: bytes, size: int) -> list[set[int]]:
 
 
 @pytest.mark.parametrize("block_bytes", [512, 4096])
-def test_blocks_arrive_whole_pages_do_not_and_what_was_flushed_stays(
+def test_power_cut_tears_pages_but_not_blocks_and_keeps_flushed_data(
     tmp_path: Path, block_bytes: int
 ) -> None:
     left, torn = cut(tmp_path, Tear(block_bytes, 0.5), seed=1)
@@ -37,12 +38,12 @@ def test_blocks_arrive_whole_pages_do_not_and_what_was_flushed_stays(
     assert torn == kinds_of_bytes(left, PAGE_BYTES).count(set(b"on")) > 0
 
 
-def test_the_seed_says_which_blocks_arrive(tmp_path: Path) -> None:
+def test_seed_determines_which_blocks_reach_the_disk(tmp_path: Path) -> None:
     tear = Tear(512, 0.5)
     assert cut(tmp_path, tear, seed=1) == cut(tmp_path, tear, seed=1) != cut(tmp_path, tear, seed=2)
 
 
-def test_a_file_whose_replacement_was_lost_gets_nothing_of_that(tmp_path: Path) -> None:
+def test_file_whose_replacement_was_lost_gets_none_of_the_new_blocks(tmp_path: Path) -> None:
     file, earlier = tmp_path / "file", tmp_path / "earlier"
     earlier.write_bytes(OLD)
     file.write_bytes(NEW)

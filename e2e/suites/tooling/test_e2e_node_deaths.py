@@ -1,4 +1,4 @@
-"""A node that dies unplanned fails its test, whatever the test does to it afterwards."""
+"""A node that exits unexpectedly fails its test, even if the test kills it afterwards."""
 
 import os
 import signal
@@ -55,7 +55,9 @@ def test_a_crash_before_a_planned_kill_fails_that_test_alone(tmp_path: Path) -> 
 
 @pytest.mark.parametrize("number", [signal.SIGKILL, signal.SIGTERM])
 @pytest.mark.parametrize("is_planned", [True, False])
-def test_only_the_harness_may_send_a_signal(tmp_path: Path, number: int, is_planned: bool) -> None:
+def test_exit_by_signal_is_reported_unless_the_harness_sent_it(
+    tmp_path: Path, number: int, is_planned: bool
+) -> None:
     process = started("exec sleep 1000", tmp_path)
     if is_planned:
         process.send_signal(number)
@@ -67,7 +69,9 @@ def test_only_the_harness_may_send_a_signal(tmp_path: Path, number: int, is_plan
 
 
 @pytest.mark.parametrize(("code", "deaths"), [(3, 0), (4, 1), (0, 1)])
-def test_an_expected_exit_excuses_no_other_code(tmp_path: Path, code: int, deaths: int) -> None:
+def test_exit_code_other_than_the_expected_one_is_reported(
+    tmp_path: Path, code: int, deaths: int
+) -> None:
     process = started(f"exit {code}", tmp_path)
     process.expect_exit(3)
     process.wait()

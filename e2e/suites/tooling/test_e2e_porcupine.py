@@ -1,7 +1,7 @@
-"""Our checker against porcupine, an independent one: the same verdict on every history.
+"""Our linearizability checker and Porcupine, an independent one, agree on every history.
 
-Needs Go, so it is no part of `make test`. Both read the same written form, so that form is
-compared too.
+The test needs Go, so `make test` does not run it. Both checkers read the same serialized
+history, which also tests that format.
 """
 
 import subprocess
@@ -25,12 +25,13 @@ pytestmark = pytest.mark.part("search", order=8)
 PROGRAM = Path(__file__).resolve().parents[2] / "tools" / "porcupine"
 
 HISTORIES = 3_000
-"""Per size of history. Two thirds are damaged once or twice, about half of those beyond repair."""
+"""The number of histories per size. Two thirds are mutated once or twice, which makes about half
+of those non-linearizable."""
 
 
 @pytest.fixture(scope="module")
 def porcupine(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The program, built from the pinned module."""
+    """The Porcupine binary, built from the pinned module."""
     binary = tmp_path_factory.mktemp("porcupine") / "porcupine"
     go = find_programs(default_paths(), ["go"])["go"]
     subprocess.run([go, "build", "-o", str(binary), "."], cwd=PROGRAM, check=True, timeout=170)
@@ -39,11 +40,11 @@ def porcupine(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.mark.parametrize(
     ("count", "clients", "unknown_chance"),
-    # An unknown operation is open to the end, which porcupine pays for: few of them where there
-    # are many operations.
+    # An operation with an unknown outcome stays open until the end, which is slow in Porcupine, so
+    # long histories have few of them.
     [(10, 3, 0.2), (30, 4, 0.03)],
 )
-def test_verdicts_are_those_of_porcupine(
+def test_linearizability_verdicts_match_porcupine(
     porcupine: Path, count: int, clients: int, unknown_chance: float
 ) -> None:
     histories = [random_history(seed, count, clients, unknown_chance) for seed in range(HISTORIES)]
@@ -63,7 +64,7 @@ def test_verdicts_are_those_of_porcupine(
         told[history[0].model, theirs] += 1
         assert ours is not Verdict.UNDECIDED
         assert theirs in (ours.value, "undecided"), f"seed {seed}: " + "\n".join(map(str, history))
-    # Porcupine tries the orders of appends that nobody read; ours need not.
+    # Porcupine may time out trying each order of unread appends, which our checker skips.
     assert sum(told[model, "undecided"] for model in MODELS) <= HISTORIES // 100
     # A comparison in which one verdict is rare proves little.
     assert all(told[model, verdict] >= 100 for model in MODELS for verdict in ("ok", "violated")), (
@@ -81,6 +82,6 @@ def random_history(seed: int, count: int, clients: int, unknown_chance: float) -
 
 
 def verdict_on(history: Sequence[Operation]) -> Verdict:
-    """Ours, on what the other one read."""
+    """Returns our checker's verdict on the serialized history that Porcupine read."""
     (judgement,) = check_history(read_history(write_history(history)))
     return judgement.verdict

@@ -1,4 +1,4 @@
-"""Ports that the harness chooses before anything listens on them."""
+"""The harness's allocation of free ports for nodes that have not started yet."""
 
 from bitebyte_e2e.ports import free_ports
 

@@ -21,7 +21,7 @@ PAGE = REPOSITORY / "docs" / "reference" / "scale.md"
         ".venv/bin/python -m bench.served --bars 400 600 800",
     ],
 )
-def test_what_measures_for_minutes_begins(command: str) -> None:
+def test_documented_capacity_benchmark_accepts_its_options(command: str) -> None:
     usage = run_line(f"{command_from_page(PAGE, command)} --help")
     assert all(word in usage for word in command.split()[3:] if not word.isdigit())
 

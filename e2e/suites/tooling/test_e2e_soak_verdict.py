@@ -1,4 +1,4 @@
-"""The verdict of `make soak` on three made-up days: it passes noise, and fails what is planted."""
+"""The verdict of `make soak` on three days of synthetic samples: noise passes and leaks fail."""
 
 import random
 
@@ -35,7 +35,7 @@ def healthy(orders, chance, cached_max):
 
 
 def findings(*, orders=ORDERS, leaks=None, cached_max=145_000):
-    """`leaks`: what each order adds to a series, beyond what is healthy."""
+    """Evaluates a synthetic run. `leaks` maps a series to its extra growth per order."""
     chance, samples = random.Random(1), []
     for served in range(0, orders + 1, 300):
         values = healthy(served, chance, cached_max)
@@ -49,7 +49,7 @@ def named(found, outcome):
     return {name for name, finding in found.items() if finding.outcome == outcome}
 
 
-def test_a_healthy_bar_is_flat_but_for_its_books_and_a_cache():
+def test_healthy_run_is_flat_except_for_orders_and_the_row_cache():
     found = findings()
     assert named(found, Outcome.GROWS) == {"rows:orders", "table_bytes:orders"}
     assert named(found, Outcome.FILLING) == {"cached_rows:node-1", "memory_bytes:node-1"}
@@ -80,20 +80,20 @@ def test_a_leak_fails_its_series_and_no_other(name, each):
 
 
 @pytest.mark.parametrize(("hours", "leak_bytes"), [(30, 600), (96, 150)])
-def test_a_full_row_cache_excuses_no_growth_of_memory(hours, leak_bytes):
+def test_memory_leak_is_detected_once_the_row_cache_is_full(hours, leak_bytes):
     run = {"orders": 300 * hours, "cached_max": 7_000}
     assert findings(**run)["memory_bytes:node-1"].outcome == Outcome.FLAT
     leaking = findings(**run, leaks={"memory_bytes:node-1": leak_bytes})
     assert leaking["memory_bytes:node-1"].outcome == Outcome.FAILS
 
 
-def test_what_has_not_been_trimmed_yet_is_not_called_flat():
+def test_table_that_has_not_been_trimmed_yet_is_reported_as_filling():
     found = findings(orders=ORDERS // 3)
     assert {"rows:applied_entry", "rows:idempotency_records"} <= named(found, Outcome.FILLING)
     assert found["rows:raft_log"].outcome == Outcome.FLAT
 
 
-def test_a_short_run_judges_tables_and_no_trend():
+def test_short_run_checks_tables_but_not_trends():
     found = findings(orders=300, leaks={"descriptors:node-1": 1, "rows:unforeseen": 1})
     assert found["descriptors:node-1"].outcome == Outcome.NOT_JUDGED
     assert named(found, Outcome.FAILS) == {"rows:unforeseen"}

@@ -49,7 +49,7 @@ MAKEFILE = f"""
 pipe: ; mkfifo pipe
 image: ; timeout {DEADLINE_S} sh -c 'echo image-at-$$(nice) > pipe'
 """
-# Written in full, the markers below would count as this file's own.
+# Spelled out below, the markers would be mistaken for this file's own.
 PART = "pytest.mark.part"
 TESTS = f"""
 import pytest
@@ -127,7 +127,7 @@ def test_a_part_does_not_import_the_files_of_other_parts(run):
         ("def test_it(): open('pytest.ini', 'w').write('#')", "these changed: pytest.ini"),
     ],
 )
-def test_a_failure_a_skip_or_a_written_file_fails_the_tier_and_the_rest_runs(run, source, message):
+def test_failure_skip_or_modified_file_fails_the_tier_but_later_parts_run(run, source, message):
     code, ran, output = run("quick", files={"tests/test_two.py": f"import pytest\n{source}"})
     assert (code, ran[-1]) == (1, "lint")
     assert message in output
@@ -246,7 +246,7 @@ def test_the_summary_gives_each_part_its_share_and_its_slowest_files(run):
     assert sum(shares.values()) == pytest.approx(100, abs=1)
 
 
-def test_a_file_costs_the_sum_of_its_tests(tmp_path):
+def test_cost_of_a_file_is_the_sum_of_its_test_times(tmp_path):
     times = [("a", 30), ("b", 20), ("b", 40), *((name, 2.5) for name in "cdef")]
     cases = "".join(f'<testcase classname="tests.test_{name}" time="{s}"/>' for name, s in times)
     (tmp_path / "report.xml").write_text(f"<testsuite>{cases}</testsuite>")

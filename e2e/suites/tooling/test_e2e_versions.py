@@ -22,7 +22,7 @@ NOON = "2030-01-02T12:00:00Z"
 
 @pytest.fixture
 def repository(tmp_path: Path) -> Path:
-    """One commit with the files that determine a version."""
+    """A repository with one commit, containing the files that determine the version."""
     root = tmp_path / "repository"
     (root / "app" / "bitebyte").mkdir(parents=True)
     for name in (SCRIPT, ".gitattributes", "Makefile"):
@@ -55,7 +55,7 @@ def test_versions_increase_within_one_second_and_when_a_clock_is_wrong(repositor
         assert Version(version_of(repository)).release > before.release
 
 
-def test_branches_differ_and_their_merge_is_above_both(repository: Path) -> None:
+def test_branch_versions_differ_and_their_merge_has_a_higher_one(repository: Path) -> None:
     base = git(repository, "rev-parse", "HEAD")
     versions = set()
     for branch in ("left", "right"):
@@ -68,7 +68,9 @@ def test_branches_differ_and_their_merge_is_above_both(repository: Path) -> None
     assert Version(version_of(repository)).release > max(versions).release
 
 
-def test_a_shallow_clone_and_an_archive_know_their_commit(repository: Path, tmp_path: Path) -> None:
+def test_shallow_clone_and_archive_get_their_commits_version(
+    repository: Path, tmp_path: Path
+) -> None:
     commit_all(repository, date="2031-01-01T00:00:00Z")
     git(tmp_path, "clone", "--depth=1", repository.as_uri(), "shallow")
     git(repository, "archive", f"--output={tmp_path}/source.zip", "HEAD")
@@ -83,12 +85,12 @@ def test_a_plain_copy_and_a_machine_without_git_get_the_placeholder(repository: 
     assert version_of(repository, PATH="") == UNKNOWN
 
 
-def test_the_override_wins(repository: Path) -> None:
+def test_override_variable_replaces_the_computed_version(repository: Path) -> None:
     assert version_of(repository, **{OVERRIDE: "1.2.3+gabc"}) == "1.2.3+gabc"
 
 
 @pytest.mark.parametrize("given", ["v1.2.3", "1.2", "1.02.3", "1.2.3-rc1", "1.2.3+" + "a" * 26])
-def test_an_override_that_some_artifact_cannot_carry_is_rejected(given: str) -> None:
+def test_version_override_in_an_unsupported_format_is_rejected(given: str) -> None:
     output = run_line("make -s version", exit_code=2, **{OVERRIDE: given})
     assert f"{OVERRIDE} is '{given}': expected MAJOR.MINOR.PATCH" in output
 

@@ -18,7 +18,7 @@ RELEASING = REPOSITORY / "docs" / "internals" / "releasing.md"
 
 
 def commands_of(workflow: Path) -> Iterator[str]:
-    """Shell commands, including those that a job hands to make.yml."""
+    """Yields the workflow's shell commands, including those that a job passes to make.yml."""
     for job in yaml.safe_load(workflow.read_text())["jobs"].values():
         if "with" in job:
             yield f"make {job['with']['arguments']}"
