@@ -10,7 +10,7 @@ export type PictureRole = "logo" | "photograph";
 export type TranslatedText = TranslatedTextAnswer;
 
 /** Loads the bar's menu as guests see it. */
-export function useMenuInShort(bar: string) {
+export function useGuestMenu(bar: string) {
   return useQuery({ queryKey: ["settings", bar, "menu"], queryFn: () => unwrap(getMenu({ path: { bar } })) });
 }
 

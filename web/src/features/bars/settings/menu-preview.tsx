@@ -3,14 +3,14 @@ import { Glass } from "~/components/glass";
 import { Hint } from "~/components/staff/section";
 import { accentProperties } from "~/lib/accent";
 import { formatPrice } from "~/lib/money";
-import { useMenuInShort, type Bar } from "./api";
+import { useGuestMenu, type Bar } from "./api";
 import styles from "./look.module.css";
 
 const DRINKS_SHOWN = 3;
 
 /** Previews the top of the guests' menu in the colour that is being chosen. */
 export function MenuPreview({ bar, color }: { bar: Bar; color: string | null }) {
-  const menu = useMenuInShort(bar.slug);
+  const menu = useGuestMenu(bar.slug);
   const section = menu.data?.sections[0];
   const { logo, photograph } = bar.look;
   return (

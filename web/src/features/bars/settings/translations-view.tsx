@@ -9,7 +9,7 @@ import { EmptyState, ErrorState, Skeleton } from "~/components/states";
 import { showToast } from "~/components/toasts";
 import { useBar } from "~/lib/bar";
 import { LANGUAGE_NAMES, useLanguage } from "~/lib/language";
-import { useMenuInShort, useSaveTranslations, useTranslations, type TranslatedText } from "./api";
+import { useGuestMenu, useSaveTranslations, useTranslations, type TranslatedText } from "./api";
 import { missingFirst, nameIn, type Names } from "./translations";
 import styles from "./look.module.css";
 
@@ -17,7 +17,7 @@ const NAME_LENGTH_MAX = 100; // This matches the API's limit.
 
 /** Edits the translations of section and ingredient names. */
 export function TranslationsView({ bar }: { bar: string }) {
-  const menu = useMenuInShort(bar);
+  const menu = useGuestMenu(bar);
   const translations = useTranslations(bar);
   const reader = useLanguage();
   const own = useBar(bar).data?.look.language ?? reader; // The default is the user's own language.

@@ -43,7 +43,7 @@ export function useOpenBar() {
 }
 
 /** Refetches the queries that depend on ingredients or drinks. */
-export function refreshGoods(queryClient: QueryClient): Promise<unknown> {
+export function refreshMenuAndStock(queryClient: QueryClient): Promise<unknown> {
   return Promise.all(
     ["menu", "stock", "drinks", "bar"].map((queryKey) => queryClient.invalidateQueries({ queryKey: [queryKey] })),
   );

@@ -16,7 +16,7 @@ import { unwrap } from "~/lib/api";
 import { matchLanguage, useLanguage } from "~/lib/language";
 import { ApiProblem, describeError } from "~/lib/problem";
 import { useProfile } from "~/lib/session";
-import { refreshGoods } from "./api";
+import { refreshMenuAndStock } from "./api";
 import { deviceTimezone, guessRegion } from "./currencies";
 import { idsOf, NO_DRAFT, type Draft } from "./shelf-draft";
 
@@ -72,7 +72,7 @@ export function useDeclareStrength(ingredientId: string) {
       const body = { abv_permille: permille, allergens } as DeclarationRequest;
       await unwrap(declareContents({ path, headers: { "If-Match": `"${now.version}"` }, body }));
     },
-    onSettled: () => refreshGoods(queryClient),
+    onSettled: () => refreshMenuAndStock(queryClient),
   });
 }
 
@@ -104,7 +104,7 @@ export function useSaveShelf(bar: string) {
       if (startsParty) await unwrap(updateBar({ path, body: { party_mode: true } }));
       if (drinks !== undefined) await unwrap(addClassics({ path, body: { drinks, ...habits } }));
     },
-    onSettled: () => refreshGoods(queryClient),
+    onSettled: () => refreshMenuAndStock(queryClient),
   });
 }
 

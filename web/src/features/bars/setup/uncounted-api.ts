@@ -2,7 +2,7 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { listIngredients, updateIngredient } from "~/client/sdk.gen";
 import type { IngredientAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
-import { refreshGoods } from "./api";
+import { refreshMenuAndStock } from "./api";
 
 const PAGE_SIZE = 200;
 const PAGES_MAX = 10; // 2,000 ingredients.
@@ -26,13 +26,13 @@ export function findUncounted(ingredients: readonly IngredientAnswer[]): Ingredi
 }
 
 /** Treats the ingredients as available until staff mark them as out. Safe to repeat after a partial failure. */
-export function useHaveAll() {
+export function useMarkAllAvailable() {
   const queryClient = useQueryClient();
   return useMutation({
     mutationFn: async (ingredients: readonly IngredientAnswer[]) => {
       for (const { id } of ingredients)
         await unwrap(updateIngredient({ path: { ingredient_id: id }, body: { tracking: "ample" } }));
     },
-    onSettled: () => refreshGoods(queryClient),
+    onSettled: () => refreshMenuAndStock(queryClient),
   });
 }

@@ -5,7 +5,7 @@ import { Button, ButtonLink } from "~/components/button";
 import { Notice } from "~/components/states";
 import { describeError } from "~/lib/problem";
 import { TrackingOffer } from "./tracking-offer";
-import { findUncounted, useHaveAll, useKept } from "./uncounted-api";
+import { findUncounted, useMarkAllAvailable, useKept } from "./uncounted-api";
 import styles from "./uncounted-stock.module.css";
 
 const NAMED_MAX = 6;
@@ -13,7 +13,7 @@ const NAMED_MAX = 6;
 /** Prompts a bar that has never counted its stock, because its menu is sold out until it does. */
 export function UncountedStock({ bar }: { bar: string }) {
   const kept = useKept(bar);
-  const haveAll = useHaveAll();
+  const haveAll = useMarkAllAvailable();
   const uncounted = findUncounted(kept.data ?? []);
   if (uncounted.length === 0) return haveAll.isSuccess && <TrackingOffer bar={bar} />;
   const names = joinNames(

@@ -32,7 +32,7 @@ export async function book<T>(bar: string, call: Call<T>): Promise<T> {
 }
 
 /** Refetches all tab and till queries. */
-export function refreshBooks(queryClient: QueryClient, bar: string): void {
+export function refreshBilling(queryClient: QueryClient, bar: string): void {
   void refreshQueries(queryClient, ["tabs", bar]);
 }
 
@@ -72,7 +72,7 @@ export function useBooking<T>(bar: string, call: (headers: KeyHeader) => Call<T>
     mutationFn: (_: void, headers) => book(bar, call(headers)),
     keepsKeyOnRefusal: true,
     onSuccess: (answer) => void onBooked?.(answer),
-    onSettled: () => refreshBooks(queryClient, bar),
+    onSettled: () => refreshBilling(queryClient, bar),
   });
 }
 

@@ -4,19 +4,19 @@ import { Pill } from "~/components/states";
 import { formatMoney } from "~/lib/money";
 import { formatRelative, useNow } from "~/lib/time";
 import type { Tab } from "./api";
-import { afterWaiting, useTaken, waitingFor } from "./paying/outbox";
+import { withPendingPayments, useOutboxPayments, waitingFor } from "./paying/outbox";
 import { joinParts, numberTab, whoseTab } from "./words";
 
 /** Links to tabs, each with its balance, or its total once it is settled. */
 export function TabList({ bar, tabs, currentId }: { bar: string; tabs: Tab[]; currentId?: string | undefined }) {
-  const taken = useTaken(bar);
+  const taken = useOutboxPayments(bar);
   const now = useNow(60_000);
   return (
     <List>
       {tabs.map((tab) => {
         const waiting = waitingFor(tab, taken);
         const whose = whoseTab(tab);
-        const minor = tab.status === "open" ? afterWaiting(tab, waiting).balance_minor : tab.total_minor;
+        const minor = tab.status === "open" ? withPendingPayments(tab, waiting).balance_minor : tab.total_minor;
         return (
           <ListRow
             key={tab.id}

@@ -17,7 +17,7 @@ import { BillRequest } from "./bill-requests";
 import { MoveForm, NameForm, SplitForm } from "./changing/arranging-forms";
 import { ChargeForm, CorrectionForm } from "./changing/charging-forms";
 import { Figures, Paper, textRows } from "./parts/figures";
-import { afterWaiting, useTaken, waitingFor } from "./paying/outbox";
+import { withPendingPayments, useOutboxPayments, waitingFor } from "./paying/outbox";
 import { PayForm } from "./paying/pay-form";
 import { Payments, ReceiptDialog } from "./paying/receipt-dialog";
 import { changeTicket } from "./register/ticket";
@@ -42,8 +42,8 @@ export function useGoToTab(bar: string): (tab: Tab) => void {
 
 /** The staff's view of one tab, with its lines and all its actions. */
 export function TabView({ bar, tab, terms }: TabViewProps) {
-  const waiting = waitingFor(tab, useTaken(bar));
-  const shown = afterWaiting(tab, waiting);
+  const waiting = waitingFor(tab, useOutboxPayments(bar));
+  const shown = withPendingPayments(tab, waiting);
   const [isPaying, setIsPaying] = useState(false);
   const [receiptId, setReceiptId] = useState<string | null>(null);
   const navigate = useNavigate();

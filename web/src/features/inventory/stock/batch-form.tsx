@@ -22,7 +22,7 @@ interface BatchFormProps {
 }
 
 /** Describes a component's shortage, or returns an empty string if there is enough. */
-function describeLack(component: Ingredient | undefined, neededBase: number): string {
+function describeShortage(component: Ingredient | undefined, neededBase: number): string {
   if (component?.tracking !== "exact") return component?.is_out === true ? t`Out` : "";
   const available = formatQuantity(component.stock.available);
   return component.stock.available.base < neededBase ? t`Only ${available} available` : "";
@@ -79,7 +79,7 @@ export function BatchForm({ bar, ingredient, recipe, onDone }: BatchFormProps) {
       </FieldRow>
       <List>
         {recipe.lines.map(({ ingredient_id: id, name, quantity }) => {
-          const lack = describeLack(
+          const lack = describeShortage(
             all?.find((one) => one.id === id),
             Math.round(quantity.base * times),
           );

@@ -8,7 +8,7 @@ import { describeError } from "~/lib/problem";
 import { formatQuantity } from "~/lib/quantity";
 import type { Ingredient } from "./api";
 import { BottleLevel } from "./bottle-level";
-import { booksOf, PACKS_MAX, type Seen } from "./kept-counts";
+import { expectedCount, PACKS_MAX, type Seen } from "./kept-counts";
 import { isUnsizedLiquid, PackChoice } from "./pack-choice";
 import { ordersInTheWay } from "./stocktake-api";
 import styles from "./stock.module.css";
@@ -28,7 +28,7 @@ interface CountCardProps {
 /** Counts one ingredient: the number of full packs and the level of the open bottle. */
 export function CountCard({ bar, ingredient, typed, trouble, onType, onReject }: CountCardProps) {
   const { name, pack, unit } = ingredient;
-  const seen = typed ?? booksOf(ingredient);
+  const seen = typed ?? expectedCount(ingredient);
   const isOpened = pack !== null && pack.unit !== unit; // Items such as limes have no open pack.
   return (
     <>

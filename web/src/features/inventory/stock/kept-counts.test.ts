@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Ingredient } from "./api";
-import { booksOf, judgeLateCount, nextUncounted, type KeptCount, type Line } from "./kept-counts";
+import { expectedCount, judgeLateCount, nextUncounted, type KeptCount, type Line } from "./kept-counts";
 
 const COUNT: KeptCount = { seen: { full: 2, tenths: 4 }, books: 1_000, countedAt: "21:00", state: "sent" };
 const line = (at: string, full: number, tenths: number) => ({ at, full, tenths }) as Line;
@@ -31,5 +31,5 @@ it.each([
   [0, 0],
 ])("suggests %i ml of 700 as %i tenths, so that only an empty bottle shows as empty", (base, tenths) => {
   const gin = { pack: { holds: { base: 700 } }, stock: { on_hand: { base } } } as Ingredient;
-  expect(booksOf(gin)).toEqual({ full: 0, tenths });
+  expect(expectedCount(gin)).toEqual({ full: 0, tenths });
 });

@@ -26,7 +26,7 @@ export function readKeptCounts(bar: string, stocktakeId: string): KeptCounts {
 }
 
 /** Returns the number of this user's counts that were still unsent when a colleague finished the stocktake. */
-export function countLeftBehind(bar: string): number {
+export function countUnsent(bar: string): number {
   const kept = readStored(storedAs(bar), (value) => value as { counts?: KeptCounts } | null);
   return Object.values(kept?.counts ?? {}).filter(({ state }) => state !== "typed").length;
 }
@@ -58,7 +58,7 @@ export function judgeLateCount(
 }
 
 /** Converts the recorded stock to the form of a count: full packs and tenths, or an amount. */
-export function booksOf({ pack, unit, stock }: Ingredient): Seen {
+export function expectedCount({ pack, unit, stock }: Ingredient): Seen {
   if (pack === null) return { amount: stock.on_hand.amount, unit };
   const least = stock.on_hand.base > 0 ? 1 : 0; // Rounding down to zero would write off the remainder.
   const tenths = Math.max(least, Math.floor((stock.on_hand.base * 10) / pack.holds.base));

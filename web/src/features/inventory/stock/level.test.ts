@@ -16,9 +16,12 @@ it.each([
   ["exact", false, true, 0, "out"],
   ["ample", true, false, 0, "out"],
   ["binary", false, false, 0, "uncounted"],
-] as const)("calls %s, out %s, low %s, %i ml: %s", (tracking, is_out, is_low, available, level) => {
-  expect(levelOf({ tracking, is_out, is_low, stock: stock(available) })).toBe(level);
-});
+] as const)(
+  "with tracking=%s, out=%s, low=%s and %i ml, the stock level is %s",
+  (tracking, is_out, is_low, available, level) => {
+    expect(levelOf({ tracking, is_out, is_low, stock: stock(available) })).toBe(level);
+  },
+);
 
 it("fills the gauge at four times the threshold", () => {
   expect(levelRatio({ low_stock_threshold: ml(100), stock: stock(200) })).toBe(0.5);
@@ -30,7 +33,7 @@ it.each([
   [700, "1 bottle"],
   [20, "0.03 bottles"],
   [0, "0 bottles"],
-])("shows %i ml as %s", (available, text) => {
+])("formats %i ml in bottles as %s", (available, text) => {
   const pack = { unit: "bottle", holds: ml(700), price_minor: null };
   expect(formatPacks({ pack, unit: "ml", stock: stock(available) })).toBe(text);
 });

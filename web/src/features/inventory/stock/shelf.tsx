@@ -10,7 +10,7 @@ import { formatQuantity } from "~/lib/quantity";
 import type { Ingredient } from "./api";
 import { BarcodeDialog } from "./barcode-dialog";
 import { CountCard } from "./count-card";
-import { booksOf, nextUncounted, type Seen } from "./kept-counts";
+import { expectedCount, nextUncounted, type Seen } from "./kept-counts";
 import { useStockCheck } from "./stock-check";
 import { useFinishStocktake, type Stocktake } from "./stocktake-api";
 import styles from "./stock.module.css";
@@ -53,7 +53,7 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
   const next = nextUncounted(shelf, current.id, isDone);
   const isSettled = isDone(current.id) && kept?.state !== "typed";
   const goOn = () => {
-    if (!isSettled) record(current, clean(typed ?? booksOf(current)), "said");
+    if (!isSettled) record(current, clean(typed ?? expectedCount(current)), "said");
     if (next !== undefined) setChosenId(next.id);
   };
   const choose = (id: string) => {

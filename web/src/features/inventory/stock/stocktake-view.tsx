@@ -4,7 +4,7 @@ import { Button, ButtonLink } from "~/components/button";
 import { EmptyState, ErrorState, Notice, Skeleton } from "~/components/states";
 import { describeError } from "~/lib/problem";
 import { useIngredients } from "./api";
-import { countLeftBehind } from "./kept-counts";
+import { countUnsent } from "./kept-counts";
 import { Shelf } from "./shelf";
 import { useOpenStocktake, useStartStocktake } from "./stocktake-api";
 import { VarianceView } from "./variance-view";
@@ -42,7 +42,7 @@ export function StocktakeView({ bar }: { bar: string }) {
     );
   }
   if (stocktake.data === null) {
-    const leftBehind = countLeftBehind(bar);
+    const leftBehind = countUnsent(bar);
     return (
       <>
         {wasCounting && <VarianceView bar={bar} />}

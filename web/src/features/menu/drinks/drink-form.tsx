@@ -14,7 +14,7 @@ import type { Product } from "./api";
 import { useDraft } from "./draft";
 import { Earnings, errorBelow, SaveFailure } from "./drink-news";
 import { useReading, useSaveDrink, type Kept } from "./editor-api";
-import { goOnWithEnter } from "./enter-key";
+import { focusNextOnEnter } from "./enter-key";
 import { MovedDrinks } from "./moved-drinks";
 import { newDrink } from "./new-drink";
 import { RecipeHistory } from "./recipe-history";
@@ -90,7 +90,7 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
       failure={<SaveFailure error={save.error} names={names} />}
       isDisabled={opened !== undefined && !isTouched}
       onSubmit={submit}
-      onKeyDown={goOnWithEnter}
+      onKeyDown={focusNextOnEnter}
     >
       {isOld && (
         <Notice tone="accent">

@@ -1,7 +1,7 @@
 import { memo, type CSSProperties, type ReactNode } from "react";
 import type { Drink } from "./api";
 import { useNear } from "./use-near";
-import { useTurn } from "./use-turn";
+import { useRenderQueue } from "./use-turn";
 import styles from "./menu.module.css";
 
 /** Renders a row. `isNear` means that the row is close to the viewport, so its illustration is worth rendering. */
@@ -45,7 +45,7 @@ export function DrinkList({ drinks, row, isFirst, label, edition = "" }: DrinkLi
 
 const Group = memo(function Group({ drinks, start, row, isFirst }: DrinkListProps & { start: number }) {
   const { ref, isNear } = useNear<HTMLDivElement>(isFirst);
-  const isDrawn = useTurn(isNear);
+  const isDrawn = useRenderQueue(isNear);
   const own = drinks.slice(start, start + GROUP_SIZE);
   return (
     <div ref={ref} className={styles.group} style={sized(own)}>

@@ -5,7 +5,7 @@ import { ALL_TASTES, isTaste, nameTag } from "~/lib/tastes";
 import type { Menu } from "./api";
 import type { Search } from "./search";
 import { useMenuSearch } from "./search-api";
-import { searchHere } from "./search-here";
+import { searchLocally } from "./search-here";
 import { otherNamesOf } from "./search-texts";
 import styles from "./filters.module.css";
 
@@ -22,7 +22,7 @@ interface FiltersProps {
 export default function Filters({ bar, menu, search, onChange }: FiltersProps) {
   const answer = useMenuSearch(bar, search, true);
   const isAnswered = answer.data !== undefined && !answer.isError && !answer.isPaused;
-  const facets = isAnswered ? answer.data.facets : facetsHere(menu, search);
+  const facets = isAnswered ? answer.data.facets : localFacets(menu, search);
   // Selected filters stay visible, even if no result has them.
   const offered = valuesOf(search.tags, facets.tag);
   const tags = [
@@ -63,8 +63,8 @@ export default function Filters({ bar, menu, search, onChange }: FiltersProps) {
 const asFacet = (values: readonly string[]) => values.map((value) => ({ value }));
 
 /** Computes the filter values from the cached menu, for use while the server is unreachable. */
-function facetsHere(menu: Menu, search: Search) {
-  const drinks = searchHere(menu.sections, search, otherNamesOf(menu));
+function localFacets(menu: Menu, search: Search) {
+  const drinks = searchLocally(menu.sections, search, otherNamesOf(menu));
   return {
     tag: asFacet(drinks.flatMap(({ tags }) => tags)),
     allergen: asFacet(drinks.flatMap(({ allergens }) => allergens)),

@@ -25,7 +25,7 @@ export function fits(drink: Drink, search: Search): boolean {
  * Searches the loaded menu for literal matches, best first. It is instant and works offline. The server's search
  * tolerates typos, and its results are appended.
  */
-export function searchHere(sections: Sections, search: Search, otherNames: OtherNames): Drink[] {
+export function searchLocally(sections: Sections, search: Search, otherNames: OtherNames): Drink[] {
   const words = foldedWords(search.words);
   const all = sections.flatMap(({ products }) => products);
   const drinks = all.filter((drink) => fits(drink, search));
@@ -44,13 +44,13 @@ export function searchHere(sections: Sections, search: Search, otherNames: Other
 export function countUndeclared(sections: Sections, search: Search, otherNames: OtherNames): number {
   const { without } = search;
   if (without.length === 0) return 0;
-  return searchHere(sections, { ...search, without: [] }, otherNames).filter(
+  return searchLocally(sections, { ...search, without: [] }, otherNames).filter(
     (drink) => drink.allergens_incomplete && !without.some((one) => drink.allergens.includes(one)),
   ).length;
 }
 
 /** Appends the drinks that only the server found to the local results, so that no row moves when they arrive. */
-export function withAnswer(here: readonly Drink[], answer: readonly Drink[]): readonly Drink[] {
+export function withServerResults(here: readonly Drink[], answer: readonly Drink[]): readonly Drink[] {
   const known = new Set(here.map(({ id }) => id));
   const more = answer.filter(({ id }) => !known.has(id));
   return more.length === 0 ? here : [...here, ...more];

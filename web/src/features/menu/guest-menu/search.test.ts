@@ -8,7 +8,7 @@ import {
   WHOLE_MENU,
   type Search,
 } from "./search";
-import { countUndeclared, searchHere, withAnswer } from "./search-here";
+import { countUndeclared, searchLocally, withServerResults } from "./search-here";
 
 const drink = (name: string, ingredients: string[], more: Partial<Drink> = {}): Drink => ({
   id: name,
@@ -54,7 +54,7 @@ const sections = [
 ];
 const NO_NAMES = new Map<string, string[]>();
 const names = (search: Partial<Search>) =>
-  searchHere(sections, { ...WHOLE_MENU, ...search }, NO_NAMES).map(({ name }) => name);
+  searchLocally(sections, { ...WHOLE_MENU, ...search }, NO_NAMES).map(({ name }) => name);
 
 describe("the local menu search", () => {
   it("counts the drinks that are hidden only because their allergens are undeclared", () => {
@@ -88,14 +88,14 @@ describe("the local menu search", () => {
         products: [drink("Sour", ["Gin"]), drink("Ginger tea", []), drink("Gin fizz", []), drink("Engine", [])],
       },
     ];
-    const found = searchHere(menu, { ...WHOLE_MENU, words: "gin" }, NO_NAMES).map(({ name }) => name);
+    const found = searchLocally(menu, { ...WHOLE_MENU, words: "gin" }, NO_NAMES).map(({ name }) => name);
     expect(found).toEqual(["Gin fizz", "Sour"]);
   });
 
   it("puts whole words before parts of words, and completes a short word that is not on the menu", () => {
     const products = [drink("Lemonade", []), drink("Sour", ["Lemon juice"]), drink("Mule", ["Ginger beer"])];
     const find = (words: string) =>
-      searchHere([{ name: "", translations: [], products }], { ...WHOLE_MENU, words }, NO_NAMES).map(
+      searchLocally([{ name: "", translations: [], products }], { ...WHOLE_MENU, words }, NO_NAMES).map(
         ({ name }) => name,
       );
     expect(find("lemon")).toEqual(["Sour", "Lemonade"]);
@@ -116,7 +116,7 @@ describe("the local menu search", () => {
       },
     ];
     const otherNames = new Map([["金巴利", ["Campari"]]]);
-    const find = (words: string) => searchHere(menu, { ...WHOLE_MENU, words }, otherNames).map(({ name }) => name);
+    const find = (words: string) => searchLocally(menu, { ...WHOLE_MENU, words }, otherNames).map(({ name }) => name);
     expect(find("金汤力")).toEqual(["Gin & Tonic", "Bitter"]);
     expect(find("爽")).toEqual(["Gin & Tonic"]);
     expect(find("campari")).toEqual(["Bitter"]);
@@ -149,19 +149,23 @@ it.each([
 
 it("appends the server's extra results without reordering the local ones", () => {
   const [daiquiri, pisco] = [drink("Daiquiri", []), drink("Pisco sour", [])];
-  expect(withAnswer([daiquiri], [pisco, daiquiri])).toEqual([daiquiri, pisco]);
+  expect(withServerResults([daiquiri], [pisco, daiquiri])).toEqual([daiquiri, pisco]);
 });
 
 it("never offers an undeclared drink as free of an allergen", () => {
   const products = [drink("Known", []), drink("Unknown", [], { allergens_incomplete: true })];
-  const found = searchHere([{ name: "", translations: [], products }], { ...WHOLE_MENU, without: ["eggs"] }, NO_NAMES);
+  const found = searchLocally(
+    [{ name: "", translations: [], products }],
+    { ...WHOLE_MENU, without: ["eggs"] },
+    NO_NAMES,
+  );
   expect(found.map(({ name }) => name)).toEqual(["Known"]);
 });
 
 it.each(["no egg", "Ohne Ei", "egg-free", "gin"])("returns no misleading literal match for “%s”", (words) => {
   const description = "No egg-free original, ohne Ei";
   const products = [drink("Flip", ["Egg"], { description })];
-  expect(searchHere([{ name: "", translations: [], products }], { ...WHOLE_MENU, words }, NO_NAMES)).toEqual([]);
+  expect(searchLocally([{ name: "", translations: [], products }], { ...WHOLE_MENU, words }, NO_NAMES)).toEqual([]);
 });
 
 it.each([
@@ -185,6 +189,6 @@ it.each(["sweet", "süß", "dulce", "sucré", "甜"])("finds a taste offline, ah
     drink("Colada", ["Rum"], { tags: ["sweet"] }),
     drink("Gimlet", ["Gin"], { tags: ["sour"] }),
   ];
-  const found = searchHere([{ name: "All", translations: [], products }], { ...WHOLE_MENU, words }, new Map());
+  const found = searchLocally([{ name: "All", translations: [], products }], { ...WHOLE_MENU, words }, new Map());
   expect(found.map(({ name }) => name)).toEqual(["Colada", "Negroni"]);
 });

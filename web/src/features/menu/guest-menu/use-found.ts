@@ -2,7 +2,7 @@ import { useMemo } from "react";
 import type { Drink, Menu } from "./api";
 import type { Search } from "./search";
 import { useMenuSearch } from "./search-api";
-import { countUndeclared, fits, isNegated, searchHere, withAnswer } from "./search-here";
+import { countUndeclared, fits, isNegated, searchLocally, withServerResults } from "./search-here";
 import { otherNamesOf } from "./search-texts";
 
 const NOTHING: readonly Drink[] = [];
@@ -12,7 +12,7 @@ export function useFound(bar: string, menu: Menu, search: Search) {
   const { sections } = menu;
   const otherNames = otherNamesOf(menu);
   const answer = useMenuSearch(bar, search, false);
-  const here = useMemo(() => searchHere(sections, search, otherNames), [sections, search, otherNames]);
+  const here = useMemo(() => searchLocally(sections, search, otherNames), [sections, search, otherNames]);
   // Until the server responds, show the local matches, or its previous results if there are none.
   const takesLast = here.length === 0 && !isNegated(search);
   const isAnswered = answer.data !== undefined && !answer.isError && (!answer.isPlaceholderData || takesLast);
@@ -20,7 +20,7 @@ export function useFound(bar: string, menu: Menu, search: Search) {
   const drinks = useMemo(() => {
     // Prefer the menu's copy of each drink, because its availability is more current.
     const byId = new Map(sections.flatMap(({ products }) => products.map((drink) => [drink.id, drink])));
-    return withAnswer(
+    return withServerResults(
       here,
       answered.map((drink) => byId.get(drink.id) ?? drink).filter((drink) => fits(drink, search)),
     );

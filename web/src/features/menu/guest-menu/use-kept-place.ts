@@ -10,7 +10,7 @@ const groups = () => [...document.querySelectorAll(GROUP)];
  * Restores the scroll position by drink. The router's position in pixels is wrong on return, because the real heights
  * above it have been replaced by estimates again.
  */
-export function useKeptPlace(): void {
+export function useRestoredScroll(): void {
   useLayoutEffect(() => {
     const menu = location.pathname;
     const left = kept;

@@ -13,7 +13,7 @@ function callNext(delayMs: number): void {
 }
 
 /** Whether a part of the page may render: at once if `isUrgent`, otherwise after all earlier parts in the queue. */
-export function useTurn(isUrgent: boolean): boolean {
+export function useRenderQueue(isUrgent: boolean): boolean {
   const [isCalled, setIsCalled] = useState(false);
   const isDue = isUrgent || isCalled;
   useEffect(() => {

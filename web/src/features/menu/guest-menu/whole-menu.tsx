@@ -2,7 +2,7 @@ import { memo } from "react";
 import type { MenuTranslator, ShownName } from "~/lib/translations";
 import { DrinkList, type DrawRow } from "./drink-list";
 import { sectionId, type Sections } from "./search";
-import { useKeptPlace } from "./use-kept-place";
+import { useRestoredScroll } from "./use-kept-place";
 import styles from "./menu.module.css";
 
 interface WholeMenuProps {
@@ -13,7 +13,7 @@ interface WholeMenuProps {
 
 /** All sections, as the bar has arranged them. */
 export const WholeMenu = memo(function WholeMenu({ sections, words, row }: WholeMenuProps) {
-  useKeptPlace();
+  useRestoredScroll();
   return sections.map((section, index) => (
     <section
       key={section.name}

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { describeUnfit, sizesParameter } from "./api";
+import { describeInvalidFile, sizesParameter } from "./api";
 
 it("rejects an empty or oversized file before uploading it", () => {
-  expect(describeUnfit({ size: 3_000_000 })).toContain("2 MB");
-  expect(describeUnfit({ size: 0 })).toContain("empty");
-  expect(describeUnfit({ size: 10 })).toBeNull();
+  expect(describeInvalidFile({ size: 3_000_000 })).toContain("2 MB");
+  expect(describeInvalidFile({ size: 0 })).toContain("empty");
+  expect(describeInvalidFile({ size: 10 })).toBeNull();
 });
 
 it("sends only the measure sizes that were entered", () => {

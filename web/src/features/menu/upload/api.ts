@@ -20,7 +20,7 @@ export interface ReadingOptions {
   confirmed: string[];
 }
 
-export const AS_IT_IS: ReadingOptions = {
+export const DEFAULT_OPTIONS: ReadingOptions = {
   sizes: {},
   leavesOutFaulty: false,
   codePage: null,
@@ -41,7 +41,7 @@ export const FILE_KINDS =
   ".csv,.tsv,.txt,.xlsx,.xls,.ods,.json,.html,.htm,.zip,text/csv,text/html,application/json,application/zip,application/vnd.openxmlformats-officedocument.spreadsheetml.sheet,application/vnd.oasis.opendocument.spreadsheet,application/vnd.ms-excel";
 
 /** Returns the reason to reject a file before uploading it, or null if its size is acceptable. */
-export function describeUnfit(file: Pick<File, "size">): string | null {
+export function describeInvalidFile(file: Pick<File, "size">): string | null {
   if (file.size > FILE_BYTES_MAX) return t`That file is over the 2 MB limit. Remove any images or split it up.`;
   return file.size === 0 ? t`That file is empty.` : null;
 }

@@ -46,7 +46,7 @@ export function otherNotes({ notes }: Pick<ImportAnswer, "notes">): string[] {
 }
 
 /** Returns the file's non-ASCII names, which show the user whether it was decoded correctly. */
-export function lettersOf({
+export function nonAsciiSamples({
   changes,
   new_ingredients: ingredients,
   notes,
@@ -62,9 +62,9 @@ export function lettersOf({
 }
 
 // Encoding errors have no code of their own, so they are recognized by their detail text.
-const ABOUT_LETTERS = /`encoding`|is not text in/;
+const ENCODING_ERROR = /`encoding`|is not text in/;
 
 /** Whether a file was refused because its encoding is unknown or is not the chosen one. */
-export function isInDoubt(error: unknown): boolean {
-  return error instanceof ApiProblem && typeof error.body.detail === "string" && ABOUT_LETTERS.test(error.body.detail);
+export function isEncodingError(error: unknown): boolean {
+  return error instanceof ApiProblem && typeof error.body.detail === "string" && ENCODING_ERROR.test(error.body.detail);
 }

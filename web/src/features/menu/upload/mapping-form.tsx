@@ -5,7 +5,7 @@ import { Button } from "~/components/button";
 import { Select } from "~/components/field";
 import { Hint } from "~/components/staff/section";
 import { joinNames } from "~/lib/lists";
-import { fieldName, IGNORE, unitsOf, withAnswer, withField, type Mapping, type Stated } from "./mapping";
+import { fieldName, IGNORE, unitsOf, withServerResults, withField, type Mapping, type Stated } from "./mapping";
 import styles from "./upload.module.css";
 
 const IGNORED_SHOWN_MAX = 4; // An export from a till can have dozens of irrelevant columns.
@@ -123,7 +123,7 @@ function Question({
           <Button
             key={`${option.field} ${option.numbers.join()}`}
             disabled={isBusy}
-            onClick={() => onChange(withAnswer(stated, option))}
+            onClick={() => onChange(withServerResults(stated, option))}
           >
             {label(option)}
           </Button>

@@ -32,7 +32,7 @@ export function withField(stated: Stated, mapping: Mapping, number: number, targ
   return { ...stated, columns: { ...Object.fromEntries([...kept, ...others]), [number]: target } };
 }
 
-export function withAnswer(stated: Stated, { field, numbers, decimal }: MappingOptionAnswer): Stated {
+export function withServerResults(stated: Stated, { field, numbers, decimal }: MappingOptionAnswer): Stated {
   return {
     columns: { ...stated.columns, ...Object.fromEntries(numbers.map((number) => [number, field])) },
     decimal: decimal ?? stated.decimal,

@@ -3,7 +3,7 @@ import { fireEvent } from "@testing-library/react";
 import { act } from "react";
 import { createRoot } from "react-dom/client";
 import { afterEach, expect, it, vi } from "vitest";
-import { AS_IT_IS, type MenuImport } from "./api";
+import { DEFAULT_OPTIONS, type MenuImport } from "./api";
 import { Preview } from "./preview";
 
 const IMPORT: MenuImport = {
@@ -70,7 +70,7 @@ const IMPORT: MenuImport = {
 
 const onReadAgain = vi.fn();
 
-function show(preview: MenuImport, options = AS_IT_IS): HTMLElement {
+function show(preview: MenuImport, options = DEFAULT_OPTIONS): HTMLElement {
   const place = document.body.appendChild(document.createElement("div"));
   void act(() => {
     createRoot(place).render(
@@ -112,20 +112,20 @@ it("shows the parsed amounts, the warnings and the changes to the menu", () => {
 });
 
 it("asks for the size of a shot, and parses the file again with it", () => {
-  const place = show(IMPORT, { ...AS_IT_IS, sizes: { part: "3 cl" } });
+  const place = show(IMPORT, { ...DEFAULT_OPTIONS, sizes: { part: "3 cl" } });
   const field = place.querySelector<HTMLInputElement>("[data-testid=import-sizes] input");
   expect(field?.placeholder).toBe("45 ml");
   expect(button(place, "Update preview")?.disabled).toBe(true);
   if (field !== null) fireEvent.input(field, { target: { value: "4 cl" } });
   void act(() => button(place, "Update preview")?.click());
-  expect(onReadAgain).toHaveBeenCalledWith({ ...AS_IT_IS, sizes: { part: "3 cl", shot: "4 cl" } });
+  expect(onReadAgain).toHaveBeenCalledWith({ ...DEFAULT_OPTIONS, sizes: { part: "3 cl", shot: "4 cl" } });
 });
 
 it("offers to publish a file with errors only after the user skips the invalid drinks", () => {
   const place = show(IMPORT);
   expect(button(place, "Publish menu")).toBeUndefined();
   void act(() => button(place, "Skip drinks with errors")?.click());
-  expect(onReadAgain).toHaveBeenCalledWith({ ...AS_IT_IS, leavesOutFaulty: true });
+  expect(onReadAgain).toHaveBeenCalledWith({ ...DEFAULT_OPTIONS, leavesOutFaulty: true });
   const sound = {
     ...IMPORT,
     summary: { ...IMPORT.summary, errors: 0 },
@@ -133,7 +133,7 @@ it("offers to publish a file with errors only after the user skips the invalid d
     left_out: IMPORT.errors,
     products_left_out: ["Sour"],
   };
-  const then = show(sound, { ...AS_IT_IS, leavesOutFaulty: true });
+  const then = show(sound, { ...DEFAULT_OPTIONS, leavesOutFaulty: true });
   expect(then.textContent).toContain("Skipped because of errors (1)Sour");
   expect(button(then, "Publish menu")).toBeDefined();
 });
@@ -151,7 +151,7 @@ it("shows possibly misdecoded names, and parses the file again with the chosen e
   const languages = place.querySelector<HTMLSelectElement>("[data-testid=import-letters] select");
   expect(languages?.selectedOptions[0]?.textContent).toContain("Czech");
   if (languages !== null) fireEvent.change(languages, { target: { value: "windows-1254" } });
-  expect(onReadAgain).toHaveBeenCalledWith({ ...AS_IT_IS, codePage: "windows-1254" });
+  expect(onReadAgain).toHaveBeenCalledWith({ ...DEFAULT_OPTIONS, codePage: "windows-1254" });
 });
 
 it("does not ask for the language of a file whose encoding is known", () => {

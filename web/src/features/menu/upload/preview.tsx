@@ -9,7 +9,7 @@ import { describeError, quoteLiterals } from "~/lib/problem";
 import type { MenuImport, ReadingOptions } from "./api";
 import { Changes } from "./changes";
 import { FaultsTable } from "./faults-table";
-import { codePageOf, lettersOf, otherNotes } from "./letters";
+import { codePageOf, nonAsciiSamples, otherNotes } from "./letters";
 import { LettersForm } from "./letters-form";
 import { IncompleteForm } from "./incomplete-form";
 import { MappingForm } from "./mapping-form";
@@ -52,7 +52,7 @@ export function Preview({
   const isSound = summary.errors === 0;
   const isHeldBack = summary.products === 0 && summary.errors === 1 && incomplete.length > 0;
   const codePage = codePageOf(preview);
-  const names = lettersOf(preview);
+  const names = nonAsciiSamples(preview);
   const notes = otherNotes(preview);
   const { new_ingredients: newIngredients, without_price: withoutPrice } = preview;
   const unread = isSound && leftOut.length === 0 ? lines.filter(({ quantity }) => quantity === null) : [];

@@ -6,9 +6,9 @@ import { Section } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { isFinalRefusal } from "~/lib/failure";
 import { describeError } from "~/lib/problem";
-import { describeUnfit } from "./api";
+import { describeInvalidFile } from "./api";
 import { FileDrop } from "./file-drop";
-import { isInDoubt } from "./letters";
+import { isEncodingError } from "./letters";
 import { LettersForm } from "./letters-form";
 import { isBlocked, NOTHING_STATED } from "./mapping";
 import { MappingForm } from "./mapping-form";
@@ -33,7 +33,7 @@ export function StockUploadView({ bar, kind, ingredients }: StockUploadViewProps
   const apply = useApplyStockFile(bar, kind);
   const isDelivery = kind === "delivery";
   const choices = ingredients?.filter(({ tracking }) => isDelivery || tracking === "exact");
-  const unfit = reading === null ? null : describeUnfit(reading.file);
+  const unfit = reading === null ? null : describeInvalidFile(reading.file);
   // The delivery may have been recorded. Only an identical retry is safe, so the file cannot be changed.
   const isOpen = isDelivery && apply.isError && !isFinalRefusal(apply.error);
 
@@ -41,7 +41,7 @@ export function StockUploadView({ bar, kind, ingredients }: StockUploadViewProps
     setReading(changed);
     apply.startOver();
     read.reset();
-    if (describeUnfit(changed.file) !== null) return;
+    if (describeInvalidFile(changed.file) !== null) return;
     read.mutate(changed, { onSuccess: setShown });
   };
   const discard = () => {
@@ -118,7 +118,7 @@ export function StockUploadView({ bar, kind, ingredients }: StockUploadViewProps
         </Section>
       )}
       {unfit !== null && <Notice tone="bad">{unfit}</Notice>}
-      {reading !== null && isInDoubt(read.error) ? (
+      {reading !== null && isEncodingError(read.error) ? (
         <LettersForm codePage={reading.codePage} names={[]} onChoose={(codePage) => readAs({ ...reading, codePage })} />
       ) : (
         read.isError && (

@@ -5,8 +5,8 @@ import { Section } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { describeError } from "~/lib/problem";
 import {
-  AS_IT_IS,
-  describeUnfit,
+  DEFAULT_OPTIONS,
+  describeInvalidFile,
   exportAddress,
   useCommit,
   usePreview,
@@ -14,7 +14,7 @@ import {
   type ReadingOptions,
 } from "./api";
 import { FileDrop } from "./file-drop";
-import { isInDoubt } from "./letters";
+import { isEncodingError } from "./letters";
 import { LettersForm } from "./letters-form";
 import { isBlocked, mappingOf, type Mapping } from "./mapping";
 import { MappingForm } from "./mapping-form";
@@ -30,13 +30,13 @@ const TEMPLATE_ADDRESS = `data:text/csv;charset=utf-8,${encodeURIComponent(TEMPL
 /** Imports the menu from a file, with a preview before publishing, and exports it. */
 export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
   const [file, setFile] = useState<File | null>(null);
-  const [options, setOptions] = useState<ReadingOptions>(AS_IT_IS);
+  const [options, setOptions] = useState<ReadingOptions>(DEFAULT_OPTIONS);
   const [shown, setShown] = useState<MenuImport | null>(null); // Stays visible while the file is parsed again.
   const [unmapped, setUnmapped] = useState<Mapping | null>(null); // The mapping of a table without a preview.
   const preview = usePreview(bar);
   const stock = useOpeningStock(bar);
   const commit = useCommit(bar);
-  const unfit = file === null ? null : describeUnfit(file);
+  const unfit = file === null ? null : describeInvalidFile(file);
 
   const read = (chosen: File, changed: ReadingOptions) =>
     preview.mutate(
@@ -48,8 +48,8 @@ export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
         },
         onError: (error) => {
           // Discard a preview made with another encoding, mapping or set of drinks, so that it cannot be published.
-          if (changed.sizes !== options.sizes && chosen === file && changed !== AS_IT_IS) return;
-          setUnmapped(mappingOf(error) ?? (changed === AS_IT_IS ? null : (shown?.mapping ?? unmapped)));
+          if (changed.sizes !== options.sizes && chosen === file && changed !== DEFAULT_OPTIONS) return;
+          setUnmapped(mappingOf(error) ?? (changed === DEFAULT_OPTIONS ? null : (shown?.mapping ?? unmapped)));
           setShown(null);
         },
       },
@@ -58,11 +58,11 @@ export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
     setFile(chosen);
     commit.reset();
     preview.reset();
-    setOptions(AS_IT_IS);
+    setOptions(DEFAULT_OPTIONS);
     stock.reset();
     setShown(null);
     setUnmapped(null);
-    if (describeUnfit(chosen) === null) read(chosen, AS_IT_IS);
+    if (describeInvalidFile(chosen) === null) read(chosen, DEFAULT_OPTIONS);
   };
   const readAgain = (changed: ReadingOptions) => {
     setOptions(changed);
@@ -78,7 +78,7 @@ export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
   const recordStock = () => {
     if (shown?.stock?.length) stock.mutate(shown.stock);
   };
-  const isDoubtful = isInDoubt(preview.error);
+  const isDoubtful = isEncodingError(preview.error);
   const isAsking = isBlocked(mappingOf(preview.error));
   const isPreviewing = shown !== null && !commit.isSuccess;
 

@@ -2,13 +2,13 @@ import { t } from "@lingui/core/macro";
 import { guardTaps } from "~/lib/tap-guard";
 import type { Order } from "./api";
 import { emptyTextOf, isIn, titleOf, type Column } from "./columns";
-import { OrderCard, type OnBoard } from "./order-card";
+import { OrderCard, type BoardContext } from "./order-card";
 import styles from "./board.module.css";
 
 interface BoardColumnProps {
   column: Column;
   orders: readonly Order[];
-  board: OnBoard;
+  board: BoardContext;
   /** The data may be out of date, so the number of orders is unknown. */
   isStale: boolean;
 }

@@ -18,7 +18,7 @@ import { useDeviceSettings } from "./device-settings";
 import { ExpiredOrders, ExpiryWarning } from "./expiry";
 import { KeysDialog } from "./keys-dialog";
 import { LeftOverOrders } from "./left-over";
-import type { OnBoard } from "./order-card";
+import type { BoardContext } from "./order-card";
 import { PausedNotice, useOrderingSwitch } from "./ordering-switch";
 import { OptionsDialog } from "./options-dialog";
 import { pedalMove } from "./pedal";
@@ -51,7 +51,7 @@ export function BoardView({ bar, notices }: { bar: string; notices: ReactNode })
   const { move, undo, news, movingIds } = useMoves(bar, isHome);
   const { printTicket, printer } = useTickets(bar, orders.data ?? NOTHING);
   const newCount = orders.data?.filter(isNew).length ?? 0;
-  const { density, isWide } = useRoom(orders.data?.length ?? 0, newCount);
+  const { density, isWide } = useBoardLayout(orders.data?.length ?? 0, newCount);
   const names = useBoardNames(bar);
   const recipes = useRecipes(bar).data;
   const batch = useBatch(bar, orders.data ?? NOTHING);
@@ -69,7 +69,7 @@ export function BoardView({ bar, notices }: { bar: string; notices: ReactNode })
     if (next !== null && !movingIds.has(next.order.id)) move(next);
   });
 
-  const board: OnBoard = {
+  const board: BoardContext = {
     arrivals,
     movingIds,
     marked: batch.marked,
@@ -170,7 +170,7 @@ export function BoardView({ bar, notices }: { bar: string; notices: ReactNode })
 }
 
 /** Chooses the ticket size and column widths from the number of orders, unless this device has a fixed size. */
-function useRoom(count: number, waiting: number) {
+function useBoardLayout(count: number, waiting: number) {
   const { density: chosen } = useDeviceSettings();
   const [before, setBefore] = useState<{ density: Density; isWide: boolean }>({ density: "roomy", isWide: true });
   const density = densityFor(count, before.density);

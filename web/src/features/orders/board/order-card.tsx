@@ -14,7 +14,7 @@ import { TicketDrinks } from "./ticket-drinks";
 import styles from "./card.module.css";
 
 /** The state and callbacks that all cards on the board share. */
-export interface OnBoard {
+export interface BoardContext {
   arrivals: ReadonlySet<string>;
   movingIds: ReadonlySet<string>;
   /** The orders of the selected batch. */
@@ -35,7 +35,7 @@ export interface OnBoard {
 interface OrderCardProps {
   order: Order;
   column: Column;
-  board: OnBoard;
+  board: BoardContext;
 }
 
 /** An order's ticket, readable from two metres. Tapping its number opens the details. */
@@ -144,7 +144,7 @@ function Expiry({ at, now }: { at: string; now: number }) {
 }
 
 /** Names a held-back order on the earlier ticket too, because its own may be far down the column. */
-function Round({ order, heldBack }: { order: Order } & Pick<OnBoard, "heldBack">) {
+function Round({ order, heldBack }: { order: Order } & Pick<BoardContext, "heldBack">) {
   const earlier = heldBack.get(order)?.number;
   const later = [...heldBack].find(([, followed]) => followed === order)?.[0].number;
   if (earlier !== undefined) return <p className={styles.round}>{t`Next round: moves up when ${earlier} is ready`}</p>;

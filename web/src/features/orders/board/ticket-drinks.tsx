@@ -6,7 +6,7 @@ import { describeLabel, type Label } from "~/lib/label";
 import { describeSubstitutions } from "~/lib/substitutions";
 import type { Order } from "./api";
 import { isNew } from "./columns";
-import type { OnBoard } from "./order-card";
+import type { BoardContext } from "./order-card";
 import { describeServing } from "./serving";
 import { TicketRecipe } from "./ticket-recipe";
 import styles from "./card.module.css";
@@ -15,7 +15,7 @@ import styles from "./card.module.css";
  * A ticket's drinks as one large button, which opens the recipe of the tapped drink. There is room only for the
  * translated names; the recipe also shows the bar's original ones.
  */
-export function TicketDrinks({ order, board }: { order: Order; board: OnBoard }) {
+export function TicketDrinks({ order, board }: { order: Order; board: BoardContext }) {
   const { names, recipes, isHome, isTight, onRecipe } = board;
   const open = ({ target }: MouseEvent) => {
     const line = target instanceof Element ? target.closest<HTMLElement>("[data-line]")?.dataset.line : undefined;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { MenuAnswer } from "~/client/types.gen";
 import type { Order } from "./orders-api";
-import { sortByOffer } from "./again";
+import { splitByAvailability } from "./again";
 
 const lines = ["Negroni", "Martini", "Zombie", "Martini"].map((name) => ({ product_id: name, name, quantity: 1 }));
 const products = [
@@ -11,7 +11,7 @@ const products = [
 
 it("reorders the available drinks, and lists each unavailable one once by its translated name", () => {
   const menu = { sections: [{ name: "", products }] } as unknown as MenuAnswer;
-  const { offered, missing } = sortByOffer({ lines } as unknown as Order, menu);
+  const { offered, missing } = splitByAvailability({ lines } as unknown as Order, menu);
   expect(offered.map(({ name }) => name)).toEqual(["Negroni"]);
   expect(missing).toEqual(["Dry Martini", "Zombie"]);
 });

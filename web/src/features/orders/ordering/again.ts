@@ -17,7 +17,7 @@ const wantedIn = ({ choices }: Order["lines"][number]) =>
   choices?.map(({ group, options }) => ({ group, options: options.map(({ name }) => name) }));
 
 /** Splits an order into the lines that are available now and the names of the unavailable drinks. */
-export function sortByOffer({ lines }: Pick<Order, "lines">, menu: MenuAnswer) {
+export function splitByAvailability({ lines }: Pick<Order, "lines">, menu: MenuAnswer) {
   const names = namesOnMenu(menu);
   const drinks = new Map(menu.sections.flatMap(({ products }) => products).map((drink) => [drink.id, drink]));
   const offered = lines.filter((line) => {
@@ -40,7 +40,7 @@ export function useOrderAgain() {
   return useMutation({
     mutationFn: async (order: Order) => {
       const menu = await queryClient.fetchQuery(menuOfBar(order.bar_id));
-      return { order, slug: menu.bar.slug, ...sortByOffer(order, menu) };
+      return { order, slug: menu.bar.slug, ...splitByAvailability(order, menu) };
     },
     onSuccess: ({ order, slug, offered, missing }) => {
       const names = list().format(missing);

@@ -9,7 +9,7 @@ import {
   endSubmission,
   setQuantity,
   toRequest,
-  wayToResend,
+  resendPolicy,
 } from "./cart";
 
 const line = (name: string, quantity = 1, note = "") => ({ productId: `id-${name}`, name, quantity, note });
@@ -114,7 +114,7 @@ describe("a submission", () => {
     );
     const { submission } = cartOf(bar).get();
     expect(submission).not.toBeNull();
-    expect(submission && wayToResend(submission, "", Date.now())).toBe("never");
+    expect(submission && resendPolicy(submission, "", Date.now())).toBe("never");
   });
 });
 
@@ -128,5 +128,5 @@ it.each([
   ["a minute, as somebody else", MINUTE_MS, "bob", "never"],
   ["a clock that was set back by an hour", -60 * MINUTE_MS, "ada", "by_tap"],
 ] as const)("chooses how to resend an unconfirmed order after %s (case %#)", (_, ageMs, askerId, way) => {
-  expect(wayToResend({ key: "k", lines: [], sentAtMs: 1e12, accountId: "ada" }, askerId, 1e12 + ageMs)).toBe(way);
+  expect(resendPolicy({ key: "k", lines: [], sentAtMs: 1e12, accountId: "ada" }, askerId, 1e12 + ageMs)).toBe(way);
 });

@@ -41,7 +41,7 @@ export interface Cart {
 
 export const LINE_QUANTITY_MAX = 100; // These limits match the API's.
 export const LINES_MAX = 50;
-const RESEND_ALONE_MS_MAX = 2 * 60_000; // Covers a failover or reload. Later, the guest may have ordered in person.
+const AUTO_RESEND_MS_MAX = 2 * 60_000; // Covers a failover or reload. Later, the guest may have ordered in person.
 const RESEND_MS_MAX = 23 * 3_600_000; // The server keeps a key for 24 hours; this allows for clock skew.
 const EMPTY: Cart = { lines: [], submission: null };
 
@@ -195,14 +195,14 @@ export function releaseSubmission(barId: string, key: string, agreedMinor?: numb
  * Decides how an unconfirmed submission may be resent: automatically, after a tap, or never, because the server would
  * treat it as a new order. A signed-out guest may still sign in again and resend it.
  */
-export function wayToResend(
+export function resendPolicy(
   { sentAtMs, accountId }: Submission,
   askerId: string | undefined,
   nowMs: number,
 ): "alone" | "by_tap" | "never" {
   const ageMs = Math.abs(nowMs - sentAtMs); // A clock set back must not make an old order look recent.
   if (ageMs > RESEND_MS_MAX || (askerId !== undefined && askerId !== accountId)) return "never";
-  return askerId !== undefined && ageMs <= RESEND_ALONE_MS_MAX ? "alone" : "by_tap";
+  return askerId !== undefined && ageMs <= AUTO_RESEND_MS_MAX ? "alone" : "by_tap";
 }
 
 /**

@@ -9,9 +9,9 @@ import {
   formatWait,
   isLate,
   isOver,
-  readTold,
+  readEstimates,
   readyTimeOf,
-  rememberTold,
+  rememberEstimates,
   tell,
   type Told,
 } from "./ready-time";
@@ -23,15 +23,15 @@ function describePosition(position: number): string {
 }
 
 /** Returns the first and latest ready-time estimates shown to the guest, including those from before a reload. */
-function useTold(orderId: string, place: ReturnType<typeof usePlace>): Told | null {
+function useEstimates(orderId: string, place: ReturnType<typeof usePlace>): Told | null {
   const wait = place.data?.wait ?? null;
   const { dataUpdatedAt } = place;
   const told = useMemo(
-    () => tell(readTold(orderId), wait === null ? null : readyTimeOf(wait, dataUpdatedAt)),
+    () => tell(readEstimates(orderId), wait === null ? null : readyTimeOf(wait, dataUpdatedAt)),
     [orderId, wait, dataUpdatedAt],
   );
   useEffect(() => {
-    if (told !== null) rememberTold(orderId, told);
+    if (told !== null) rememberEstimates(orderId, told);
   }, [orderId, told]);
   return told;
 }
@@ -39,7 +39,7 @@ function useTold(orderId: string, place: ReturnType<typeof usePlace>): Told | nu
 /** Shows an open order's position in the queue and its estimated ready time. */
 export function PlaceAndTime({ order }: { order: Order }) {
   const place = usePlace(order);
-  const told = useTold(order.id, place);
+  const told = useEstimates(order.id, place);
   const now = useNow(10_000);
   if (hasEnded(order.status) || order.status === "ready" || order.is_left_over) return null;
 

@@ -6,7 +6,7 @@ import { accountStore } from "~/lib/account-store";
 import { unwrap } from "~/lib/api";
 import { classifyFailure } from "~/lib/failure";
 import { ApiProblem, ConnectionLost } from "~/lib/problem";
-import { beginSubmission, cartOf, endSubmission, toRequest, useCart, wayToResend, type Submission } from "./cart";
+import { beginSubmission, cartOf, endSubmission, toRequest, useCart, resendPolicy, type Submission } from "./cart";
 
 const ATTEMPTS_MAX = 20; // With the delays below, this lasts about a minute, longer than any failover.
 const SENDING_MS_MAX = 2 * 60_000; // A phone that wakes from sleep must not send an old order.
@@ -69,7 +69,7 @@ function send(barId: string, { key, lines, totalMinor }: Submission): Promise<Or
 const pause = (ms: number) => new Promise<void>((resolve) => void setTimeout(resolve, ms));
 
 /** The requests in flight, by idempotency key. A reopened cart page waits for the same response. */
-const underWay = new Map<string, Promise<OrderAnswer>>();
+const inFlight = new Map<string, Promise<OrderAnswer>>();
 
 interface Attempt extends Pick<Sending, "isRepeat"> {
   submission: Submission;
@@ -86,13 +86,13 @@ export function usePlaceOrder(barId: string) {
     mutationFn: ({ submission, isRepeat }: Attempt) => {
       const { key } = submission;
       const sending =
-        underWay.get(key) ??
+        inFlight.get(key) ??
         sendUntilDefinite(() => send(barId, submission), {
           isRepeat,
           onUncertain: () => setIsUncertain(true),
           wait: pause,
-        }).finally(() => underWay.delete(key));
-      underWay.set(key, sending);
+        }).finally(() => inFlight.delete(key));
+      inFlight.set(key, sending);
       return sending;
     },
     onSuccess: (order, { submission }) => {
@@ -111,8 +111,8 @@ export function usePlaceOrder(barId: string) {
   useEffect(() => {
     const { submission } = cartOf(barId).get();
     if (submission === null || isWaiting) return;
-    const isAlone = wayToResend(submission, accountStore.get()?.id, Date.now()) === "alone";
-    if (isAlone || underWay.has(submission.key)) mutate({ submission, isRepeat: true });
+    const isAlone = resendPolicy(submission, accountStore.get()?.id, Date.now()) === "alone";
+    if (isAlone || inFlight.has(submission.key)) mutate({ submission, isRepeat: true });
   }, [barId, mutate, isWaiting]);
 
   const place = (totalMinor: number) => {
@@ -122,7 +122,7 @@ export function usePlaceOrder(barId: string) {
       return;
     }
     const isRepeat = submission !== null;
-    if (isRepeat && wayToResend(submission, accountStore.get()?.id, Date.now()) === "never") return;
+    if (isRepeat && resendPolicy(submission, accountStore.get()?.id, Date.now()) === "never") return;
     mutate({ submission: beginSubmission(barId, { totalMinor }), isRepeat });
   };
   return { place, sending: isPending ? variables.submission : null, placed: data, isUncertain, error, reset };

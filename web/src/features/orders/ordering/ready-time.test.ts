@@ -1,7 +1,7 @@
 import { renderHook } from "@testing-library/react";
 import { beforeEach, expect, it } from "vitest";
 import { useBarTimezone } from "~/lib/bar-timezone";
-import { formatReadyTime, formatWait, isLate, readTold, readyTimeOf, rememberTold, tell } from "./ready-time";
+import { formatReadyTime, formatWait, isLate, readEstimates, readyTimeOf, rememberEstimates, tell } from "./ready-time";
 
 const NOW = new Date(2026, 0, 2, 21, 31).getTime();
 const MINUTE = 60_000;
@@ -44,15 +44,15 @@ it("reports a delay when the first estimate has passed or a new estimate is much
 });
 
 it("keeps the first estimate after a reload and when the server sends no new one", () => {
-  rememberTold("7", tell(null, wait(4, 9))!);
-  expect(tell(readTold("7"), wait(8, 20))).toEqual({ first: wait(4, 9), latest: wait(8, 20) });
-  expect(tell(readTold("7"), null)?.latest).toEqual(wait(4, 9));
-  expect(readTold("8")).toBeNull();
+  rememberEstimates("7", tell(null, wait(4, 9))!);
+  expect(tell(readEstimates("7"), wait(8, 20))).toEqual({ first: wait(4, 9), latest: wait(8, 20) });
+  expect(tell(readEstimates("7"), null)?.latest).toEqual(wait(4, 9));
+  expect(readEstimates("8")).toBeNull();
 });
 
 it("stores estimates for only the last ten orders, and ignores invalid stored data", () => {
-  for (let id = 0; id < 12; id += 1) rememberTold(String(id), tell(null, wait(1, 2))!);
-  expect([readTold("1"), readTold("2")]).toEqual([null, tell(null, wait(1, 2))]);
+  for (let id = 0; id < 12; id += 1) rememberEstimates(String(id), tell(null, wait(1, 2))!);
+  expect([readEstimates("1"), readEstimates("2")]).toEqual([null, tell(null, wait(1, 2))]);
   localStorage.setItem("bitebyte.told", '[["2", {"first": 3}], null, 7]');
-  expect(readTold("2")).toBeNull();
+  expect(readEstimates("2")).toBeNull();
 });

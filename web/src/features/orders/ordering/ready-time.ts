@@ -83,11 +83,11 @@ function parseAll(value: unknown): [string, Told][] | null {
 }
 
 /** Reads the estimates that this device has stored for the order. */
-export function readTold(orderId: string): Told | null {
+export function readEstimates(orderId: string): Told | null {
   return readStored(STORED_AS, parseAll)?.find(([id]) => id === orderId)?.[1] ?? null;
 }
 
-export function rememberTold(orderId: string, told: Told): void {
+export function rememberEstimates(orderId: string, told: Told): void {
   const others = (readStored(STORED_AS, parseAll) ?? []).filter(([id]) => id !== orderId);
   writeStored(STORED_AS, [[orderId, told], ...others].slice(0, ORDERS_REMEMBERED_MAX));
 }

@@ -6,7 +6,7 @@ import { ConfirmButton } from "~/components/confirm-button";
 import { Notice } from "~/components/states";
 import { useAccount } from "~/lib/session";
 import { useNow } from "~/lib/time";
-import { endSubmission, wayToResend, type Submission } from "./cart";
+import { endSubmission, resendPolicy, type Submission } from "./cart";
 import styles from "./cart.module.css";
 
 interface UnresolvedOrderProps {
@@ -20,7 +20,7 @@ interface UnresolvedOrderProps {
 export function UnresolvedOrder({ barId, bar, submission, onTryAgain }: UnresolvedOrderProps) {
   const account = useAccount();
   const now = useNow(30_000);
-  const isOver = wayToResend(submission, account?.id, now) === "never";
+  const isOver = resendPolicy(submission, account?.id, now) === "never";
   return (
     <div className={styles.submit}>
       <Notice tone="warn">

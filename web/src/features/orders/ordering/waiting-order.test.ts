@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { QuoteAnswer } from "~/client/types.gen";
-import { findDoubt } from "./waiting-order";
+import { findHoldReason } from "./waiting-order";
 
 const MINUTE_MS = 60_000;
 const made = { key: "k", lines: [], sentAtMs: 1e12, accountId: "ada", totalMinor: 1150, isWaiting: true };
@@ -24,6 +24,6 @@ it.each([
   "decides whether to ask about a queued order that %s (case %#)",
   (_, change, askerId, ageMinutes, doubt) => {
     const now = made.sentAtMs + ageMinutes * MINUTE_MS;
-    expect(findDoubt(made, { ...quote, ...change } as QuoteAnswer, askerId, now)).toBe(doubt);
+    expect(findHoldReason(made, { ...quote, ...change } as QuoteAnswer, askerId, now)).toBe(doubt);
   },
 );

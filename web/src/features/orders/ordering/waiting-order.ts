@@ -17,7 +17,7 @@ const REFRESH_MS = 15_000; // The bar may resume ordering or restock.
 export type Doubt = "old" | "signed_out" | "paused" | "short" | "replaced" | "price";
 
 /** Returns the reason to ask the guest before sending a queued order, or null if nothing has changed. */
-export function findDoubt(
+export function findHoldReason(
   { sentAtMs, accountId, totalMinor }: Submission,
   quote: QuoteAnswer,
   askerId: string | undefined,
@@ -50,7 +50,7 @@ export function useWaitingOrder(barId: string) {
     refetchInterval: REFRESH_MS,
   });
   const quote = isOnline && !asked.isFetching ? asked.data : undefined;
-  const doubt = waiting === null || quote === undefined ? null : findDoubt(waiting, quote, askerId, now);
+  const doubt = waiting === null || quote === undefined ? null : findHoldReason(waiting, quote, askerId, now);
   const isReady = waiting !== null && quote !== undefined && doubt === null;
   const key = waiting?.key;
   useEffect(() => {

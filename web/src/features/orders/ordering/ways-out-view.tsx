@@ -5,7 +5,7 @@ import type { OrderNames } from "~/lib/order-names";
 import { useAllergies } from "~/lib/session";
 import { useCart } from "./cart";
 import styles from "./cart.module.css";
-import { findLess, findSimilar, type OfferedDrink, type Trouble } from "./ways-out";
+import { findSmallerQuantity, findSimilar, type OfferedDrink, type Trouble } from "./ways-out";
 
 interface WaysOutProps extends Trouble {
   barId: string;
@@ -20,7 +20,7 @@ export function WaysOut({ barId, offered, names, onChange, onReplace, ...trouble
   const { lines } = useCart(barId);
   const avoided = useAllergies();
   const name = names.drink(trouble.line.productId, trouble.line.name).text;
-  const less = findLess(trouble);
+  const less = findSmallerQuantity(trouble);
   const similar = findSimilar(trouble, offered.values(), lines, avoided);
   return (
     <div role="group" aria-label={t`Instead of ${name}`} className={styles.waysOut} data-testid="ways-out">

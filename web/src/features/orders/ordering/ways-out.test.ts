@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findLess, findSimilar, type OfferedDrink } from "./ways-out";
+import { findSmallerQuantity, findSimilar, type OfferedDrink } from "./ways-out";
 
 const drink = (name: string, ingredients: string[], change: Partial<OfferedDrink> = {}): OfferedDrink => ({
   id: `id-${name}`,
@@ -19,10 +19,10 @@ const line = { productId: negroni.id, name: negroni.name, quantity: 3, note: "" 
 const noBitter = { line, drink: negroni, short: ["Bitter"], servingsLeft: 2 };
 
 it("suggests the servings left, or one fewer if other drinks in the order share the ingredient", () => {
-  expect(findLess(noBitter)).toBe(2);
-  expect(findLess({ ...noBitter, servingsLeft: 9 })).toBe(2);
-  expect(findLess({ ...noBitter, servingsLeft: 0 })).toBe(0);
-  expect(findLess({ ...noBitter, drink: { ...negroni, available: false } })).toBe(0);
+  expect(findSmallerQuantity(noBitter)).toBe(2);
+  expect(findSmallerQuantity({ ...noBitter, servingsLeft: 9 })).toBe(2);
+  expect(findSmallerQuantity({ ...noBitter, servingsLeft: 0 })).toBe(0);
+  expect(findSmallerQuantity({ ...noBitter, drink: { ...negroni, available: false } })).toBe(0);
 });
 
 const martini = drink("Martini", ["Gin", "Vermouth"]);

@@ -28,7 +28,7 @@ export interface Trouble {
 }
 
 /** Returns a smaller quantity that may be available, or 0. The cart gets a new quote after each change. */
-export function findLess({ line, drink, servingsLeft }: Trouble): number {
+export function findSmallerQuantity({ line, drink, servingsLeft }: Trouble): number {
   if (drink === undefined || !drink.available || !isOffered(drink, line.choices)) return 0;
   return Math.max(0, Math.min(line.quantity - 1, servingsLeft ?? line.quantity));
 }

@@ -7,7 +7,7 @@ it.each([
   ["this-week", "2027-01-03", "2026-12-28", "2027-01-03"],
   ["this-week", "2027-01-04", "2027-01-04", "2027-01-04"],
   ["last-7-days", "2027-01-04", "2026-12-29", "2027-01-04"],
-] as const)("takes %s on the business day %s as %s to %s", (preset, today, from, to) => {
+] as const)("resolves the preset %s on the business day %s to the period %s to %s", (preset, today, from, to) => {
   expect(periodOf(preset, today)).toEqual({ from, to });
 });
 

@@ -13,18 +13,18 @@ import { book, readTab, showTab } from "../api";
 import styles from "../tabs.module.css";
 import { joinParts, nameMethod } from "../words";
 import {
-  ANSWER_MS_MAX,
+  RESPONSE_MS_MAX,
   RETRY_MS,
   forgetPayment,
   isDurable,
   isWaiting,
   sendWaiting,
-  useTaken,
+  useOutboxPayments,
   type Taken,
 } from "./outbox";
 
 async function send(queryClient: QueryClient, { bar, tabId, key, body }: Taken): Promise<void> {
-  const signal = AbortSignal.timeout(ANSWER_MS_MAX);
+  const signal = AbortSignal.timeout(RESPONSE_MS_MAX);
   await book(bar, payTab({ path: { bar, tab_id: tabId }, headers: { "Idempotency-Key": key }, body, signal }));
   // The payment stays pending until the cached tab includes it. Otherwise the tab would show the money as due again.
   showTab(queryClient, bar, await readTab(bar, tabId).catch(() => Promise.reject(new ConnectionLost())));
@@ -32,7 +32,7 @@ async function send(queryClient: QueryClient, { bar, tabId, key, body }: Taken):
 
 /** A banner on all staff pages that sends this device's pending payments and lists those not yet recorded. */
 export function OutboxStrip({ bar }: { bar: string }) {
-  const payments = useTaken(bar);
+  const payments = useOutboxPayments(bar);
   if (payments.length === 0) return null;
   return (
     <div className={styles.strip} data-testid="outbox">

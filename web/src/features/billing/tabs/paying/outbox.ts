@@ -29,7 +29,7 @@ export interface Taken {
 
 /** The outbox's limit: more than one person takes in an evening, and well within the browser's storage quota. */
 export const TAKEN_MAX = 500;
-export const ANSWER_MS_MAX = 15_000; // Bad Wi-Fi can drop a request without an error.
+export const RESPONSE_MS_MAX = 15_000; // Bad Wi-Fi can drop a request without an error.
 export const RETRY_MS = 2_000; // About one election. Retries never stop: only this device has the payment.
 const STORED_AS = "payments";
 
@@ -59,7 +59,7 @@ export function forgetPayment(payment: Taken): void {
   write(current().filter(({ key }) => key !== payment.key));
 }
 
-export function useTaken(bar: string): Taken[] {
+export function useOutboxPayments(bar: string): Taken[] {
   return useStore(outbox).filter((payment) => payment.bar === bar);
 }
 
@@ -92,7 +92,7 @@ export function waitingFor(tab: Tab, payments: readonly Taken[]): Taken[] {
 }
 
 /** Predicts the tab after its pending payments. Only the server knows how a custom amount is spread over the lines. */
-export function afterWaiting(tab: Tab, payments: readonly Taken[]): Tab {
+export function withPendingPayments(tab: Tab, payments: readonly Taken[]): Tab {
   const waiting = waitingFor(tab, payments).map(({ body }) => body);
   const dueOf = (numbers: number[]) => sumOf(numbers, (number) => tab.lines[number - 1]?.due_minor ?? 0);
   const paid = new Set(

@@ -14,7 +14,15 @@ import { nameMethod, nameTab } from "../words";
 import { LinkCode, TransferCode, usePaymentLink } from "./codes";
 import { createDraft, requestOf, sumsOf, type Draft, type Sums } from "./draft";
 import { CashFields, PartFields, TipFields } from "./draft-fields";
-import { afterWaiting, isWaiting, keepPayment, TAKEN_MAX, useTaken, waitingFor, type Taken } from "./outbox";
+import {
+  withPendingPayments,
+  isWaiting,
+  keepPayment,
+  TAKEN_MAX,
+  useOutboxPayments,
+  waitingFor,
+  type Taken,
+} from "./outbox";
 import { RefusalText } from "./outbox-strip";
 
 const NO_CARD_NUMBER = "(?!.*([0-9][ \\-]?){13}).*"; // Rejects card numbers before this device stores them.
@@ -29,7 +37,10 @@ interface PayFormProps {
 }
 
 function look(tab: Tab, payments: Taken[]) {
-  return { tab: afterWaiting(tab, payments), paymentCount: tab.payments.length + waitingFor(tab, payments).length };
+  return {
+    tab: withPendingPayments(tab, payments),
+    paymentCount: tab.payments.length + waitingFor(tab, payments).length,
+  };
 }
 
 export function describeAction(method: PaymentMethod, totalMinor: number, currency: string): string {
@@ -45,7 +56,7 @@ export function describeAction(method: PaymentMethod, totalMinor: number, curren
 
 /** Takes one payment. The amounts stay as they were quoted to the guest until the bartender refreshes them. */
 export function PayForm({ bar, tab: live, terms, onReceipt, onDone }: PayFormProps) {
-  const payments = useTaken(bar);
+  const payments = useOutboxPayments(bar);
   const now = look(live, payments);
   const [{ tab, paymentCount }, setSeen] = useState(now);
   const [draft, setDraft] = useState(createDraft("cash"));

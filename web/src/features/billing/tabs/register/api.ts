@@ -5,8 +5,8 @@ import { unwrap } from "~/lib/api";
 import { fetchFromMember } from "~/lib/member";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { useStore } from "~/lib/store";
-import { book, read, refreshBooks } from "../api";
-import { ANSWER_MS_MAX, RETRY_MS } from "../paying/outbox";
+import { book, read, refreshBilling } from "../api";
+import { RESPONSE_MS_MAX, RETRY_MS } from "../paying/outbox";
 import { sendTicket } from "./sending";
 import { ticketAt, type Line, type Ticket } from "./ticket";
 
@@ -45,10 +45,10 @@ export function useSending(bar: string, onSold?: (sale: SaleAnswer) => void): bo
     queryKey: ["sale", key, sent],
     queryFn: async () => {
       await sendTicket(store, async (body, sameKey) => {
-        const signal = AbortSignal.timeout(ANSWER_MS_MAX);
+        const signal = AbortSignal.timeout(RESPONSE_MS_MAX);
         const sale = await book(bar, ringUp({ path: { bar }, headers: { "Idempotency-Key": sameKey }, body, signal }));
         onSold?.(sale);
-        if (sale.receipt === null) refreshBooks(queryClient, bar);
+        if (sale.receipt === null) refreshBilling(queryClient, bar);
       });
       return store.get().sent !== undefined;
     },

@@ -9,7 +9,7 @@ import { useStore } from "~/lib/store";
 import { parseMoney } from "../amounts";
 import { useBooking } from "../api";
 import { BookingForm, Chips, MoneyField, TextField } from "../parts/fields";
-import { useTaken } from "../paying/outbox";
+import { useOutboxPayments } from "../paying/outbox";
 import { ticketAt } from "../register/ticket";
 import { describeDifference } from "./report";
 
@@ -77,7 +77,7 @@ export function ClosingForm({ bar, till, onBooked }: DrawerProps<TillReportAnswe
   const [left, setLeft] = useState("");
   const [note, setNote] = useState("");
   const { sent } = useStore(ticketAt(bar));
-  const hasUnbooked = useTaken(bar).length > 0 || sent !== undefined;
+  const hasUnbooked = useOutboxPayments(bar).length > 0 || sent !== undefined;
   const countedMinor = parseMoney(counted, currency);
   const body = {
     number,
