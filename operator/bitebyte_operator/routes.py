@@ -4,6 +4,7 @@ All reconcile loops share one listing, because a listing for each would grow qua
 """
 
 import asyncio
+import contextlib
 import math
 from collections.abc import Callable
 from typing import Final
@@ -11,6 +12,7 @@ from typing import Final
 import msgspec
 import structlog
 
+from bitebyte_operator import http_routes
 from bitebyte_operator.decide.collisions import find_collision
 from bitebyte_operator.kube import Kube, KubeError, KubeForbidden, KubeNotFound, KubeUnavailable
 from bitebyte_operator.model import BarCluster
@@ -26,6 +28,8 @@ LISTING_AGE_S_MAX: Final = 30.0
 """The age limit for a listing that only confirms a cluster's previous result."""
 RETRY_S: Final = 10.0
 """The pause after a failed listing, so that the clusters do not each wait for a timeout."""
+PATCH_RETRY_S: Final = 30.0
+"""The pause after a failed patch of an HTTPRoute, since each attempt needs a fresh listing."""
 SHARED_HOST: Final = "spec.ingress.host"
 """The entry in bitebyte.io/skip-reference-checks with which a cluster accepts a collision."""
 
@@ -45,6 +49,8 @@ class RouteRegistry:
         self._namespaces = namespaces or ("",)
         self._monotonic = monotonic
         self._listed: list[Route] = []
+        self._http_routes: dict[Key, list[Manifest]] = {}
+        self._patch_failed_s: dict[Key, float] = {}
         self._listed_s = -math.inf
         self._failed_s = -math.inf
         self._listings_started = 0
@@ -56,13 +62,16 @@ class RouteRegistry:
         self._results: dict[Key, tuple[Route | None, Collision | None]] = {}
 
     async def check(self, cluster: BarCluster) -> Collision | None:
-        """Returns the cluster's collision, or else reserves its names. Raises KubeError."""
+        """Returns the cluster's collision, or else reserves its names. Detaches or reattaches its
+        HTTPRoute accordingly. Raises KubeError."""
         key, wanted = (cluster.namespace, cluster.name), _wanted_ingress(cluster)
         if SHARED_HOST in cluster.orders.unchecked_fields:
-            self.forget(key)
+            self._granted.pop(key, None)
+            self._results.pop(key, None)
+            with contextlib.suppress(KubeError):  # A shared Ingress does not depend on a listing.
+                await self._update_http_routes(cluster)
             return None
-        if self._monotonic() >= self._listed_s + LISTING_AGE_S_MAX:
-            await self._list(newer_than=self._newest_listing)
+        await self._update_http_routes(cluster)
         # An Ingress is created or deleted only on the basis of a fresh listing.
         has_changed = self._results.get(key) != (wanted, self._collision(key, wanted))
         is_settled = key not in self._results and self._holds(key, wanted)
@@ -80,6 +89,36 @@ class RouteRegistry:
         """Releases the reservation of a cluster that this operator no longer manages."""
         self._granted.pop(key, None)
         self._results.pop(key, None)
+        self._patch_failed_s.pop(key, None)
+
+    async def _update_http_routes(self, cluster: BarCluster) -> None:
+        """Refreshes an old listing, and patches the cluster's HTTPRoutes if they need it."""
+        key = (cluster.namespace, cluster.name)
+        if self._monotonic() >= self._listed_s + LISTING_AGE_S_MAX:
+            await self._list(newer_than=self._newest_listing)
+        is_backing_off = (
+            self._monotonic() < self._patch_failed_s.get(key, -math.inf) + PATCH_RETRY_S
+        )
+        if cluster.spec.paused or is_backing_off or not self._needed_patches(cluster):
+            return
+        await self._list(newer_than=self._listings_started)
+        try:
+            for route, patch in self._needed_patches(cluster):
+                await http_routes.send_patch(self._kube, route, patch)
+        except KubeError as error:
+            log.warning("routes.not_patched", reason=str(error))
+            self._patch_failed_s[key] = self._monotonic()
+        else:
+            await self._list(newer_than=self._listings_started)
+
+    def _needed_patches(self, cluster: BarCluster) -> list[tuple[Manifest, Manifest]]:
+        is_shared = SHARED_HOST in cluster.orders.unchecked_fields
+        found: list[tuple[Manifest, Manifest]] = []
+        for route in self._http_routes.get((cluster.namespace, cluster.name), ()):
+            may_serve = is_shared or self._collision_of(_read_route("HTTPRoute", route)) is None
+            if patch := http_routes.needed_patch(route, may_serve=may_serve):
+                found.append((route, patch))
+        return found
 
     def _holds(self, key: Key, wanted: Route | None) -> bool:
         """Returns whether the Ingress exists unchallenged, as most do when an operator starts."""
@@ -91,13 +130,12 @@ class RouteRegistry:
 
     def _collision(self, key: Key, ingress: Route | None) -> Collision | None:
         own = [one for one in self._listed if one.cluster == key and one.kind == "HTTPRoute"]
-        for wanted in filter(None, (ingress, *own)):
-            names = set(wanted.names)
-            rivals = (*self._listed, *self._granted.values())
-            found = find_collision(wanted, (one for one in rivals if names & set(one.names)))
-            if found is not None:
-                return found
-        return None
+        return next(filter(None, map(self._collision_of, filter(None, (ingress, *own)))), None)
+
+    def _collision_of(self, wanted: Route) -> Collision | None:
+        names = set(wanted.names)
+        rivals = (*self._listed, *self._granted.values())
+        return find_collision(wanted, (one for one in rivals if names & set(one.names)))
 
     async def _list(self, *, newer_than: int) -> None:
         """Lists the routes, unless a concurrent caller's listing is new enough."""
@@ -109,24 +147,28 @@ class RouteRegistry:
                 raise KubeUnavailable("the routes could not be listed")
             self._listings_started += 1
             try:
-                self._listed = [
-                    route
+                found = [
+                    (_read_route(kind, manifest), manifest)
                     for namespace in self._namespaces
                     for kind in ("Ingress", "HTTPRoute")
-                    for route in await self._routes_in(namespace, kind)
+                    for manifest in await self._routes_in(namespace, kind)
                 ]
             except KubeError as error:
                 log.warning("routes.not_listed", reason=str(error))
                 self._failed_s = self._monotonic()
                 raise
+            self._listed, self._http_routes = [route for route, _ in found], {}
+            for route, manifest in found:
+                if route.kind == "HTTPRoute":
+                    self._http_routes.setdefault(route.cluster, []).append(manifest)
             self._listed_s, self._newest_listing = began_s, self._listings_started
 
-    async def _routes_in(self, namespace: str, kind: str) -> list[Route]:
+    async def _routes_in(self, namespace: str, kind: str) -> list[Manifest]:
         try:
             found = await self._kube.list(kind, namespace, selector=f"app.kubernetes.io/name={APP}")
         except (KubeNotFound, KubeForbidden):  # The Gateway API and its permission are optional.
             return []
-        return [_read_route(kind, one) for one in found if _INSTANCE in one["metadata"]["labels"]]
+        return [one for one in found if _INSTANCE in one["metadata"]["labels"]]
 
 
 def _wanted_ingress(cluster: BarCluster) -> Route | None:
@@ -147,6 +189,9 @@ def _read_route(kind: str, manifest: Manifest) -> Route:
         kind=kind,
         cluster=(metadata["namespace"], metadata["labels"][_INSTANCE]),
         names=tuple(names),
+        is_attached=kind == "Ingress" or http_routes.is_attached(manifest),
     )
+    if kind == "HTTPRoute" and http_routes.has_new_claim(manifest):
+        return route
     created = metadata.get("creationTimestamp")
     return msgspec.structs.replace(route, created_s=to_seconds(created)) if created else route

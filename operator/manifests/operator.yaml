@@ -219,10 +219,10 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [ingresses]
     verbs: [get, list, watch, create, patch, delete]
-  # The operator lists HTTPRoutes to report two clusters with the same host name.
+  # The operator detaches an HTTPRoute whose host name belongs to another cluster.
   - apiGroups: [gateway.networking.k8s.io]
     resources: [httproutes]
-    verbs: [list]
+    verbs: [list, patch]
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [roles, rolebindings]
     verbs: [get, list, watch, create, patch]

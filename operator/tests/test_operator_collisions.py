@@ -45,7 +45,8 @@ def put_ingress(scene: Scene, cluster: BarCluster, year: int = 2025) -> None:
         (route("own"), [route("own", 1, host="old.example.com"), route("other", 2)], True),
         (route("own"), [route("own", 2), route("other", 1)], True),
         (route("own"), [route("own", 1), route("other", 2)], None),
-        (route("own"), [route("own", 2), route("other", 1, "HTTPRoute")], False),
+        (route("own"), [route("own", 2), route("other", 1, "HTTPRoute")], True),
+        (route("own"), [route("own", 2), route("other", NEVER, "HTTPRoute")], None),
         (route("own"), [route("own", 1, "HTTPRoute")], None),
         (
             route("own", 2, "HTTPRoute"),
@@ -59,6 +60,7 @@ def put_ingress(scene: Scene, cluster: BarCluster, year: int = 2025) -> None:
         "older cluster edited",
         "newer duplicate",
         "older duplicate",
+        "older gateway route",
         "gateway route edited to take the host",
         "own gateway route",
         "two gateway routes",
@@ -153,5 +155,77 @@ def test_no_pod_is_started_on_the_volume_of_another_application() -> None:
         [reported] = found.objects_in_the_way
         assert "PVC data-night-owl-0" in reported
         assert "belongs to the application wiki" in reported
+
+    run_scene(scene)
+
+
+PARENTS = [{"name": "public"}]
+
+
+def put_http_route(scene: Scene, namespace: str, host: str, year: int) -> None:
+    labels = {"app.kubernetes.io/name": "bitebyte", "app.kubernetes.io/instance": "night-owl"}
+    metadata = {"namespace": namespace, "name": "night-owl", "labels": labels}
+    metadata["creationTimestamp"] = f"{year}-01-01T00:00:00Z"
+    spec = {"hostnames": [host], "parentRefs": PARENTS}
+    scene.server.put({"kind": "HTTPRoute", "metadata": metadata, "spec": spec})
+
+
+def route_spec(scene: Scene, namespace: str) -> dict[str, Any]:
+    return scene.server.objects[path_of("HTTPRoute", namespace, "night-owl")]["spec"]
+
+
+def test_the_newer_http_route_is_detached_until_the_host_is_free_unless_paused() -> None:
+    async def scene(scene: Scene) -> None:
+        put_http_route(scene, "production", HOST, 2024)
+        put_http_route(scene, "bars", HOST, 2025)
+        scene.set_spec(paused=True)
+        await scene.observe()
+        assert route_spec(scene, "bars")["parentRefs"] == PARENTS
+
+        scene.set_spec(paused=False)
+        collision = (await scene.observe()).observed.collision
+        assert "parentRefs" not in route_spec(scene, "bars")
+        reported = message(settled(observed=replace(observation(), collision=collision)), "Ready")
+        assert "belongs to BarCluster production/night-owl" in reported
+        assert "detached" in reported
+
+        del scene.server.objects[path_of("HTTPRoute", "production", "night-owl")]
+        scene.clock_s += LISTING_AGE_S_MAX
+        assert (await scene.observe()).observed.collision is None
+        assert route_spec(scene, "bars")["parentRefs"] == PARENTS
+
+    run_scene(scene)
+
+
+def test_an_older_http_route_edited_to_a_taken_host_loses_even_after_an_operator_restart() -> None:
+    async def scene(scene: Scene) -> None:
+        async def check(namespace: str) -> Any:
+            restarted = RouteRegistry(scene.kube, (), lambda: 0.0)
+            return await restarted.check(replace(barcluster(), namespace=namespace))
+
+        put_http_route(scene, "older", "old.example.com", 2024)
+        put_http_route(scene, "newer", HOST, 2025)
+        assert (await check("older"), await check("newer")) == (None, None)
+        route_spec(scene, "older")["hostnames"] = [HOST]
+        assert await check("newer") is None
+        assert (await check("older")).other.cluster == ("newer", "night-owl")
+        assert "parentRefs" not in route_spec(scene, "older")
+        assert route_spec(scene, "newer")["parentRefs"] == PARENTS
+
+    run_scene(scene)
+
+
+def test_an_http_route_that_cannot_be_detached_is_reported_as_still_serving() -> None:
+    def forbid(method: str, path: str) -> None:
+        if method == "PATCH" and "/httproutes/" in path:
+            raise Refused(403, "Forbidden")
+
+    async def scene(scene: Scene) -> None:
+        put_http_route(scene, "production", HOST, 2024)
+        put_http_route(scene, "bars", HOST, 2025)
+        scene.server.before = forbid
+        collision = (await scene.observe()).observed.collision
+        found = settled(observed=replace(observation(), collision=collision))
+        assert "guests may reach the wrong cluster" in message(found, "Ready")
 
     run_scene(scene)

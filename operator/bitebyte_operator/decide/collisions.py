@@ -15,24 +15,20 @@ def find_collision(wanted: Route, existing: Iterable[Route]) -> Collision | None
     """Returns the collision that the route's cluster must report. `wanted` is an Ingress as the
     spec describes it, or an existing HTTPRoute."""
     routes = sorted(existing, key=_seniority)
-    own = [one for one in routes if (one.cluster, one.kind) == (wanted.cluster, wanted.kind)]
     found: list[Collision] = []
     for name in wanted.names:
-        held = next((one for one in own if name in one.names), None)
-        for other in routes:
-            if other.cluster == wanted.cluster or name not in other.names:
-                continue
-            is_same_kind = other.kind == wanted.kind
-            if held is not None and is_same_kind and _seniority(held) < _seniority(other):
-                continue
-            # An HTTPRoute is not the operator's to remove, and its age survives a change of host.
-            is_withheld = wanted.kind == "Ingress" and (held is None or is_same_kind)
-            found.append(
-                Collision(
-                    name=name, other=other, is_withheld=is_withheld, is_in_use=held is not None
-                )
-            )
-    return max(found, key=lambda one: (one.is_withheld, one.is_in_use), default=None)
+        claims = [one for one in routes if name in one.names]
+        if not claims or claims[0].cluster == wanted.cluster:
+            continue
+        is_in_use = any(
+            (one.cluster, one.kind) == (wanted.cluster, wanted.kind) and one.is_attached
+            for one in claims
+        )
+        is_ingress = wanted.kind == "Ingress"
+        found.append(
+            Collision(name=name, other=claims[0], is_withheld=is_ingress, is_in_use=is_in_use)
+        )
+    return max(found, key=lambda one: one.is_in_use, default=None)
 
 
 def _seniority(route: Route) -> tuple[float, tuple[str, str]]:
@@ -52,9 +48,15 @@ def collision_degradations(situation: Situation) -> Iterator[Degradation]:
             f"The {found.name} belongs to {owner}, so this cluster gets no Ingress for it. Change "
             f"spec.ingress.{field}, or remove it from the other cluster."
         )
+    elif found.is_in_use:
+        message = (
+            f"The {found.name} belongs to {owner}, and guests may reach the wrong cluster. The "
+            "operator detaches this cluster's HTTPRoute, unless the cluster is paused or the "
+            "operator may not patch HTTPRoutes. Change gateway.host in the Helm values."
+        )
     else:
         message = (
-            f"The {found.name} is also used by {owner}, so guests may reach the wrong cluster. The "
-            "operator does not manage HTTPRoutes: change gateway.host in the Helm values."
+            f"The {found.name} belongs to {owner}, so this cluster's HTTPRoute is detached from "
+            "its Gateway. Change gateway.host in the Helm values of one of the clusters."
         )
     yield Degradation(reason="RouteConflict", message=message, is_obstacle=False)

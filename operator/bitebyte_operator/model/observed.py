@@ -32,7 +32,9 @@ class Route(msgspec.Struct, frozen=True, kw_only=True):
     names: tuple[str, ...]
     """The names that only one cluster can use, such as `host bar.example.com`."""
     created_s: float = math.inf
-    """Infinite for a route that does not exist yet."""
+    """Infinite for a route that does not exist yet, or has yet to be granted a new host."""
+    is_attached: bool = True
+    """False for an HTTPRoute without a Gateway."""
 
 
 class Collision(msgspec.Struct, frozen=True, kw_only=True):
@@ -43,7 +45,7 @@ class Collision(msgspec.Struct, frozen=True, kw_only=True):
     is_withheld: bool
     """Whether this cluster's Ingress must not have the name."""
     is_in_use: bool
-    """Whether this cluster's route already has the name."""
+    """Whether this cluster's route already serves the name."""
 
 
 HeldKind = Literal["StatefulSet", "Ingress"]
