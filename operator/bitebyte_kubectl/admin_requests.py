@@ -129,10 +129,14 @@ def hibernate(cluster_state: ClusterState) -> AdminRequest:
 
 
 def wake(cluster_state: ClusterState) -> AdminRequest:
+    release = cluster_state.cluster.helm_release
     return AdminRequest(
         spec={"hibernated": False},
         is_done=lambda current: current.is_true(AVAILABLE),
         outcome=f"{cluster_state.name} is awake and accepting orders.",
+        warning=release
+        and f"if the values of Helm release {release} set hibernated, change it to false. "
+        "Otherwise the next upgrade can stop the cluster again.",
     )
 
 

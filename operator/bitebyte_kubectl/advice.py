@@ -3,6 +3,7 @@
 The condition's own message has the details. A test fails if a reason is missing here.
 """
 
+import re
 from typing import Final, Literal, NamedTuple
 
 
@@ -15,6 +16,11 @@ class Advice(NamedTuple):
     command: Literal[
         "", "wake", "recover", "report", "void", "unfence", "describe", "logs", "resume"
     ] = ""
+
+    @property
+    def changes_spec(self) -> bool:
+        """Whether the remedy mentions the spec."""
+        return re.search(r"\bspec\b", self.remedy) is not None
 
 
 HEALTHY_REASONS: Final = frozenset(

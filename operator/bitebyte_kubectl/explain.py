@@ -146,9 +146,10 @@ def _condition_points(cluster_state: ClusterState) -> Iterator[_Point]:
         why = f"{one.reason}: " + "\n".join(lines) if lines else ""
         # The other predictions all assume that there is a leader.
         outlook = "" if is_quorum_lost and one.reason != "QuorumLost" else advice.outlook
-        yield _Point(
-            why, outlook, "\n  ".join([advice.remedy, *commands_of(advice, cluster_state)])
-        )
+        remedy = "\n  ".join([advice.remedy, *commands_of(advice, cluster_state)])
+        if advice.changes_spec and (release := cluster_state.cluster.helm_release):
+            remedy = f"Change the spec only through the values of Helm release {release}. {remedy}"
+        yield _Point(why, outlook, remedy)
 
 
 def commands_of(advice: Advice, cluster_state: ClusterState) -> list[str]:
@@ -168,6 +169,12 @@ def commands_of(advice: Advice, cluster_state: ClusterState) -> list[str]:
             return [line("describe", "pods", *pods)]
         case "logs":
             return [line("logs", *pods, "--container=node", "--prefix", "--tail=20")]
+        case "resume" if release := cluster_state.cluster.helm_release:
+            # The chart always sets this field, so Helm 4 would refuse to upgrade after a patch.
+            return [
+                f"Set paused=false in the values of Helm release {release}, and upgrade it.",
+                "If it was paused with kubectl, Helm 4 needs --force-conflicts once.",
+            ]
         case "resume":
             change = '{"spec":{"paused":false}}'
             return [

@@ -12,6 +12,8 @@ from bitebyte_operator.resources.naming import Manifest
 CALL_S_MAX: Final = 60.0
 """Long enough to sign in if a credential plugin opens a browser."""
 
+FIELD_MANAGER: Final = "kubectl-bar"
+
 
 class Failure(Exception):
     """The command failed. The message is shown to the user."""
@@ -75,7 +77,22 @@ class Kubectl(msgspec.Struct, frozen=True):
 
     def merge(self, resource: str, name: str, change: Manifest) -> None:
         """Sends a JSON merge patch."""
-        self.run("patch", f"{resource}/{name}", "--type=merge", f"--patch={json.dumps(change)}")
+        self._patch(f"{resource}/{name}", "merge", change)
+
+    def disown(self, resource: str, name: str) -> None:
+        """Gives up ownership of the fields that `merge` wrote, and keeps their values. Helm 4
+        refuses to change a field that another manager owns."""
+        text = self.run("get", f"{resource}/{name}", "--show-managed-fields", "--output=json")
+        for index, entry in enumerate(json.loads(text)["metadata"].get("managedFields", ())):
+            if entry["manager"] == FIELD_MANAGER:
+                path = f"/metadata/managedFields/{index}"
+                test = {"op": "test", "path": f"{path}/manager", "value": FIELD_MANAGER}
+                self._patch(f"{resource}/{name}", "json", [test, {"op": "remove", "path": path}])
+                return
+
+    def _patch(self, target: str, patch_type: str, patch: object) -> None:
+        flags = (f"--type={patch_type}", f"--field-manager={FIELD_MANAGER}")
+        self.run("patch", target, *flags, f"--patch={json.dumps(patch)}")
 
     def _command(self, words: tuple[str, ...]) -> tuple[str, ...]:
         # Flags go last, because kubectl accepts none before a plugin's name.

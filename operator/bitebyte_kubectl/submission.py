@@ -56,10 +56,8 @@ def _write(
 ) -> AdminRequest:
     for _ in range(ATTEMPTS_MAX):
         if cluster_state.cluster.spec.paused:
-            raise Failure(
-                f"{cluster_state.name} is paused. "
-                "Set spec.paused to false before running this command."
-            )
+            explain = cluster_state.kubectl.line("bar", "explain", cluster_state.name)
+            raise Failure(f"{cluster_state.name} is paused. To see how to resume it: {explain}")
         request = make(cluster_state)
         version = cluster_state.cluster.resource_version
         metadata = {"annotations": request.annotations, "resourceVersion": version}
@@ -72,11 +70,24 @@ def _write(
                 raise
             cluster_state = refresh(cluster_state)
         else:
+            if request.spec and cluster_state.cluster.helm_release:
+                _leave_spec_to_helm(cluster_state)
             return request
     raise Failure(
         "the request was not submitted because of repeated update conflicts on "
         f"{cluster_state.name}. Try again."
     )
+
+
+def _leave_spec_to_helm(cluster_state: ClusterState) -> None:
+    """Only warns of a failure, because the request has already been submitted."""
+    for attempts_left in reversed(range(ATTEMPTS_MAX)):
+        try:
+            return cluster_state.kubectl.disown(BARCLUSTERS, cluster_state.name)
+        except CallFailed as error:  # A status update can reorder the managers.
+            if not attempts_left:
+                print(f"Warning: Helm 4 may need --force-conflicts: {error}", file=sys.stderr)
+    return None
 
 
 def progress_of(cluster_state: ClusterState, refused_by: tuple[str, ...] = ()) -> Progress:

@@ -244,3 +244,22 @@ def test_risky_commands_repeat_the_warning_of_the_manual(
     # The recovery preview prints its warning to stdout. Other commands keep stdout for their
     # result.
     assert re.search(warning, output.out if typed.startswith("recover") else output.err)
+
+
+def test_explain_resumes_a_helm_release_through_helm() -> None:
+    paused = cluster_state_with("PausedBySpec", given={"meta.helm.sh/release-name": "night"})
+    text = " ".join(explanation(paused, ALIVE, None).split())
+    assert "paused=false in the values of Helm release night" in text
+    assert "kubectl patch" not in text
+
+
+def test_wake_warns_that_helm_values_can_hibernate_the_cluster_again() -> None:
+    from_helm = cluster_state_with(given={"meta.helm.sh/release-name": "night"})
+    assert "Helm release night" in admin_requests.wake(from_helm).warning
+    assert not admin_requests.wake(cluster_state_with()).warning
+
+
+def test_explain_names_the_helm_release_when_the_remedy_is_a_spec_change() -> None:
+    failed = cluster_state_with("RolloutFailed", given={"meta.helm.sh/release-name": "night"})
+    assert "values of Helm release night" in " ".join(explanation(failed, ALIVE, None).split())
+    assert "Helm" not in explanation(cluster_state_with("RolloutFailed"), ALIVE, None)

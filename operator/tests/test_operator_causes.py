@@ -157,3 +157,10 @@ def test_a_cluster_from_helm_is_not_told_to_patch_its_size() -> None:
     assert remedies.resize_volumes(from_helm, "2Gi") == (
         "set storage.size=2Gi in the values of Helm release owl, and upgrade it."
     )
+
+
+def test_advice_to_wake_or_scale_a_cluster_from_helm_leads_with_helm() -> None:
+    from_helm = replace(barcluster(), helm_release="owl")
+    for advice in (remedies.wake(from_helm), remedies.scale_up(from_helm)):
+        assert advice.startswith("if the values of Helm release owl set ")
+        assert "patch" not in advice

@@ -1,14 +1,17 @@
 """Installs, upgrades and uninstalls the charts on a real API server without nodes, and checks
 the operator's resulting permissions."""
 
+import asyncio
 import base64
 import contextlib
 import json
 import shlex
 import shutil
+import sys
 import time
 from collections.abc import Generator, Iterator
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -22,7 +25,10 @@ from bitebyte_e2e.k8s.recommended import REPLACE_TRIAL_CERTIFICATE
 from bitebyte_e2e.k8s.runbooks import EXPAND_WITH_HELM
 from bitebyte_e2e.k8s.user_shell import UserShell
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_operator.parsing import FINALIZER
+from bitebyte_operator import http_routes
+from bitebyte_operator.decide import remedies
+from bitebyte_operator.parsing import FINALIZER, read_cluster
+from bitebyte_operator.resources.naming import FIELD_MANAGER
 
 OPERATOR = CHARTS / "bitebyte-operator"
 BAR = CHARTS / "bitebyte"
@@ -374,6 +380,68 @@ def test_upgrade_that_shrinks_the_storage_is_refused_with_the_reason(operator: C
     assert operator.spec_of("night-owl")["storage"]["size"] == size
     with pytest.raises(HelmError, match=r"status\.volumeSize"):
         operator.run("upgrade", *words)
+
+
+def test_helm_can_upgrade_and_roll_back_after_the_advice_to_wake_scale_or_resume(
+    operator: Cluster, tools: dict[str, Path], tmp_path: Path
+) -> None:
+    user = UserShell(
+        tmp_path, operator.kubeconfig, helm=operator.helm.binary, kubectl=tools["kubectl"]
+    )
+    (user.programs / "kubectl-bar").symlink_to(Path(sys.executable).with_name("kubectl-bar"))
+    operator.install("night-owl", BAR, hibernated=True)
+    cluster = read_cluster(operator.server.call("GET", f"{BARS}/night-owl"))
+    user.run(remedies.wake(cluster).partition("Otherwise: ")[2] + " --timeout 0")
+    assert operator.spec_of("night-owl")["hibernated"] is False
+    user.run("kubectl --namespace bar scale barcluster/night-owl --replicas=1")
+    user.run(remedies.scale_up(cluster).partition("Otherwise: ")[2])
+    operator.run(*UPGRADE, "--set", "update.minReadySeconds=6")
+    user.run("kubectl bar hibernate night-owl --namespace bar --timeout 0")
+    operator.run(*UPGRADE, "--set", "hibernated=true,replicas=3")
+    operator.run(*UPGRADE, "--set", "hibernated=false,paused=true")
+    assert operator.spec_of("night-owl")["hibernated"] is False
+    operator.run(*UPGRADE, "--set", "paused=false,replicas=5")
+    operator.run("rollback", "night-owl", "1", "--namespace", "bar")
+    assert operator.spec_of("night-owl")["hibernated"] is True
+
+
+def test_helm_can_change_the_gateway_of_a_route_that_the_operator_reattached(
+    operator: Cluster,
+) -> None:
+    server = operator.server
+    routes = "/apis/gateway.networking.k8s.io/v1/namespaces/bar/httproutes"
+    schema = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
+    version = {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": schema}}
+    definition = {
+        "metadata": {
+            "name": "httproutes.gateway.networking.k8s.io",
+            "annotations": {"api-approved.kubernetes.io": "unapproved, for tests"},
+        },
+        "spec": {
+            "group": "gateway.networking.k8s.io",
+            "scope": "Namespaced",
+            "names": {"kind": "HTTPRoute", "plural": "httproutes"},
+            "versions": [version],
+        },
+    }
+    server.call("POST", DEFINITION.rpartition("/")[0], definition)
+    wait_until(lambda: server.find(routes), what="HTTPRoutes are served")
+    operator.install("night-owl", BAR, gateway={"host": "bar.example.com", "name": "public"})
+
+    async def merge(kind: str, namespace: str, name: str, change: Json) -> Json:
+        options: Json = {"user": ACCOUNT, "fieldManager": FIELD_MANAGER}
+        options["content_type"] = "application/merge-patch+json"
+        return server.call("PATCH", f"{routes}/{name}", change, **options)
+
+    kube: Any = SimpleNamespace(merge=merge)
+    for may_serve in (False, True):
+        route = server.call("GET", f"{routes}/night-owl")
+        patch = http_routes.needed_patch(route, may_serve=may_serve)
+        assert patch is not None
+        patched = asyncio.run(http_routes.send_patch(kube, route, patch))
+        assert http_routes.is_attached(patched) is may_serve
+    operator.run(*UPGRADE, "--set", "gateway.name=private")
+    assert server.call("GET", f"{routes}/night-owl")["spec"]["parentRefs"][0]["name"] == "private"
 
 
 def may(

@@ -38,7 +38,8 @@ def recreate_volume(cluster: BarCluster, ordinal: int) -> str:
 
 def scale_up(cluster: BarCluster) -> str:
     """Scales up a cluster whose only volume would not survive the next restart."""
-    return f"{_kubectl(cluster)} scale barcluster/{cluster.name} --replicas=3"
+    command = f"{_kubectl(cluster)} scale barcluster/{cluster.name} --replicas=3"
+    return _helm_first(cluster, "replicas", "3", otherwise=command)
 
 
 def delete_cluster_and_data(cluster: BarCluster) -> str:
@@ -74,7 +75,21 @@ def resize_volumes(cluster: BarCluster, size: str) -> str:
 
 
 def wake(cluster: BarCluster) -> str:
+    """Ends hibernation. Unlike a patch, the plugin leaves Helm free to set the field later."""
+    if cluster.helm_release:
+        command = f"kubectl bar wake {cluster.name} --namespace {cluster.namespace}"
+        return _helm_first(cluster, "hibernated", "false", otherwise=command)
     return _patch_spec(cluster, '{"hibernated":false}')
+
+
+def _helm_first(cluster: BarCluster, field: str, value: str, *, otherwise: str) -> str:
+    """Returns the advice for a field that Helm manages only if the release's values set it."""
+    if not cluster.helm_release:
+        return otherwise
+    return (
+        f"if the values of Helm release {cluster.helm_release} set {field}, change it to {value} "
+        f"and upgrade the release. Otherwise: {otherwise}"
+    )
 
 
 def _annotate(cluster: BarCluster, arguments: str) -> str:
