@@ -20,14 +20,14 @@ spec:
       app.kubernetes.io/instance: bitebyte-operator
   policyTypes: [Ingress, Egress]
   ingress:
-    # Metrics. The kubelet's probes come from the node, which network policies let through.
+    # Metrics scraping. The kubelet's probes need no rule, because traffic from the node is allowed.
     - from:
         - namespaceSelector: {}
       ports:
         - protocol: TCP
           port: http
   egress:
-    # The admin API of the bars' members.
+    # The members' admin API.
     - to:
         - namespaceSelector: {}
           podSelector:
@@ -36,7 +36,7 @@ spec:
       ports:
         - protocol: TCP
           port: 9080
-    # Names.
+    # DNS.
     - to:
         - namespaceSelector:
             matchLabels:
@@ -46,7 +46,8 @@ spec:
           port: 53
         - protocol: TCP
           port: 53
-    # The API server, whose address a chart cannot know: everywhere, unless apiServerTo says where.
+    # The API server. The chart cannot know its address, so any is allowed unless apiServerTo is
+    # set.
     - ports:
         - protocol: TCP
           port: 443
@@ -90,11 +91,11 @@ metadata:
     app.kubernetes.io/part-of: bitebyte
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: bitebyte-operator-0.2.0_unknown
-# The operator's pods ask for the token themselves; nobody else who uses this account gets one.
+# The operator's pods mount the token explicitly. Other pods with this account get none by default.
 automountServiceAccountToken: false
 ---
 # Source: bitebyte-operator/templates/rbac.yaml
-# The operator's own Lease: of two replicas, the one that holds it acts.
+# Permissions for leader election: only the replica that holds the Lease acts.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -113,7 +114,7 @@ rules:
     resources: [leases]
     resourceNames: ["bitebyte-operator"]
     verbs: [get, update]
-  # The name of what is created is not known to the authoriser, so this one cannot be narrowed.
+  # RBAC cannot restrict create to a resource name.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [create]
@@ -133,18 +134,19 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: bitebyte-operator-0.2.0_unknown
 rules:
-  # The bars themselves. Writing is for the finalizer; what they should be is the user's.
+  # The operator writes only a BarCluster's finalizer and annotations. The spec belongs to the user.
   - apiGroups: [bitebyte.io]
     resources: [barclusters]
     verbs: [get, list, watch, patch]
   - apiGroups: [bitebyte.io]
     resources: [barclusters/status]
     verbs: [patch]
-  # So that what a bar owns can name it as its owner where the cluster enforces this permission.
+  # Owner references to a BarCluster need this where the API server enforces owner permissions.
   - apiGroups: [bitebyte.io]
     resources: [barclusters/finalizers]
     verbs: [update]
-  # Made and cleared away for schedules, and labelled when they are over. No data goes with one.
+  # The operator creates and prunes BarBackups for schedules, and labels finished ones. Deleting one
+  # deletes no data.
   - apiGroups: [bitebyte.io]
     resources: [barbackups]
     verbs: [list, create, patch, delete]
@@ -154,28 +156,30 @@ rules:
   - apiGroups: [bitebyte.io]
     resources: [barbackups/status, barbackupschedules/status]
     verbs: [patch]
-  # Deleted for a new template of claims, for a recovery, and where deletionPolicy says Delete.
+  # A StatefulSet is deleted to change its PVC template, in a recovery, and under deletionPolicy
+  # Delete.
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get, list, watch, create, patch, delete]
-  # A member is restarted by the deletion of its pod. Pods are never written.
+  # The operator restarts a member by deleting its pod. It never modifies pods.
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, watch, delete]
-  # Claims come from the StatefulSet. They grow, and are stamped when their member has left. They are
-  # deleted only after their volume is retained, or where deletionPolicy says Delete.
+  # The StatefulSet creates the PVCs. The operator expands them and annotates those of removed
+  # members. It deletes one only after retaining its volume, or under deletionPolicy Delete.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [list, patch, delete]
-  # What goes with the bar is deleted by Kubernetes' own garbage collection, here and below.
+  # These objects and those below need no delete verb: the garbage collector removes them.
   - apiGroups: [""]
     resources: [services, configmaps, serviceaccounts]
     verbs: [get, list, watch, create, patch]
-  # Certificates and their keys. Without list and watch: only its own and those in a spec are read.
+  # Secrets hold certificates and keys. The operator cannot list or watch them: it reads only its own
+  # and those that a spec names.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch]
-  # update is for the members: the operator can hand out only what it holds.
+  # The members need update, and the operator can grant only permissions that it has.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [get, list, watch, create, update, patch]
@@ -185,10 +189,14 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [get, list, watch, create, patch]
-  # The one object that a spec may ask for and then no longer.
+  # The Ingress is the only optional object, so it is deleted when the spec no longer has one.
   - apiGroups: [networking.k8s.io]
     resources: [ingresses]
     verbs: [get, list, watch, create, patch, delete]
+  # The operator detaches an HTTPRoute whose host name belongs to another cluster.
+  - apiGroups: [gateway.networking.k8s.io]
+    resources: [httproutes]
+    verbs: [list, patch]
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [roles, rolebindings]
     verbs: [get, list, watch, create, patch]
@@ -258,10 +266,10 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: bitebyte-operator-0.2.0_unknown
   annotations:
-    # container-image-pull-policy: tags of releases do not move, and where one could, a digest is the
-    #   answer (image.digest). Always would tie every start to the registry being there.
-    # deployment-has-host-podantiaffinity: the spread over hosts below says the same; two rules for
-    #   one wish can only disagree.
+    # container-image-pull-policy: release tags are immutable, and image.digest pins any other tag.
+    # With Always, every pod start would depend on the registry.
+    # deployment-has-host-podantiaffinity: the topology spread constraint below already does this,
+    # and a second rule could conflict with it.
     kube-score/ignore: container-image-pull-policy,deployment-has-host-podantiaffinity
 spec:
   replicas: 2
@@ -273,7 +281,7 @@ spec:
   strategy:
     type: RollingUpdate
     rollingUpdate:
-      # The one who holds the Lease acts and the other waits, so old and new may run side by side.
+      # Only the Lease holder acts, so old and new pods can run side by side.
       maxSurge: 1
       maxUnavailable: 0
   template:
@@ -314,15 +322,16 @@ spec:
                   fieldPath: metadata.name
             - name: BITEBYTE_OPERATOR_LEASE_NAME
               value: "bitebyte-operator"
-            # Empty: the BarClusters of all namespaces.
+            # An empty value means all namespaces.
             - name: BITEBYTE_OPERATOR_WATCH_NAMESPACES
               value: "bar"
-            # IPv4 or IPv6: where the operator listens, and the members of its bars.
+            # The pod's IP family decides whether the operator and the members listen on IPv4 or
+            # IPv6.
             - name: BITEBYTE_OPERATOR_POD_IP
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            # For the network policies of the bars.
+            # The clusters' NetworkPolicies allow egress to these ports.
             - name: BITEBYTE_OPERATOR_API_SERVER_PORTS
               value: "443,6443,8443"
             - name: BITEBYTE_OPERATOR_LOG_FORMAT
@@ -370,13 +379,14 @@ spec:
             - name: tmp
               mountPath: /tmp
       volumes:
-        # In memory: the client certificates pass through it, since TLS libraries take files.
+        # This volume is in memory, because client keys are briefly written to it for the TLS
+        # library.
         - name: tmp
           emptyDir:
             medium: Memory
             sizeLimit: 16Mi
       topologySpreadConstraints:
-        # Two machines where there are two, one where there is one.
+        # The replicas run on different nodes if there are enough.
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
