@@ -22,6 +22,7 @@ from bitebyte.repository.postgres.embedded import server_of
 from bitebyte.repository.types import Identity
 from bitebyte.service.cluster.health_summary import backups_of
 from bitebyte.telemetry.metrics import Metrics
+from bitebyte_e2e.manual.runbook_shell import command_from_message
 
 pytestmark = pytest.mark.anyio
 
@@ -66,9 +67,9 @@ async def test_new_cluster_reports_store_taken_and_writes_nothing_until_the_stor
     before, metrics = set(store.rglob("*")), Metrics().backups
     plan = BackupPlan(str(store), password_file, hour=5, kept_days=30)
 
-    async def create(*flags: str) -> str:
+    async def run(command: str) -> str:
         process = await asyncio.create_subprocess_exec(
-            *(sys.executable, "-m", "bitebyte", "backup", "create", "--no-verify", *flags),
+            *(sys.executable, "-m", *command.split(), "--no-verify"),
             *("--store", store, "--data-dir", tmp_path / "node-1"),
             env=os.environ | {"BITEBYTE_BACKUP_PASSWORD": PASSWORD},
             stderr=asyncio.subprocess.PIPE,
@@ -89,7 +90,8 @@ async def test_new_cluster_reports_store_taken_and_writes_nothing_until_the_stor
             assert requests is not None
             await until(lambda: problem() == "store_taken", "the refusal")
             await until(lambda: requests.ask("key", 1).state == "failed", "a refused request")
-            assert "--share-store" in await create()
+            refusal = await run("bitebyte backup create")
+            remedy = command_from_message(refusal, "bitebyte backup create --share-store")
             cluster_id = cluster.leader.identity.cluster_id
             read = backup_store.read_backup_store
             found = await asyncio.to_thread(read, plan.place, password_file, cluster_id, 1)
@@ -97,7 +99,7 @@ async def test_new_cluster_reports_store_taken_and_writes_nothing_until_the_stor
             assert set(store.rglob("*")) == before
             assert metrics.store_taken.get() == 1
 
-            assert await create("--share-store") == ""
+            assert await run(remedy) == ""
             await until(lambda: problem() is None and any(store.glob("*/head")), "archiving")
     finally:
         await cluster.stop_all()
