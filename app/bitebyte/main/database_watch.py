@@ -8,6 +8,7 @@ from typing import Final
 
 import structlog
 
+from bitebyte.domain.orders.order import QUEUED_MS_MIN
 from bitebyte.main.member import OpenMember
 from bitebyte.repository.reads.metrics import (
     DatabaseStatistics,
@@ -15,7 +16,7 @@ from bitebyte.repository.reads.metrics import (
     OrderStatistics,
     Statistics,
 )
-from bitebyte.service.orders.left_over import QUEUED_MS_MIN, queue_start_ms
+from bitebyte.service.orders.left_over import queue_start_ms
 from bitebyte.telemetry.catalogue.orders import OPEN_STATUSES
 from bitebyte.telemetry.catalogue.stock import INGREDIENTS_MAX
 from bitebyte.telemetry.metrics import Metrics

@@ -74,6 +74,6 @@ COMMAND_LEVELS: Final = (
         None,
         "Bulk product edits, garnishes, party plans, marking an order as made, sales on the house,"
         " numbered parts of a split tab, drink names in the audit log and alert destinations that"
-        " the node generates.",
+        " the node generates. Left-over orders do not count towards a customer's limits.",
     ),
 )

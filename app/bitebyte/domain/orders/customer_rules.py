@@ -26,6 +26,9 @@ BLOCKED_CUSTOMERS_MAX: Final = 500
 UNSERVED_ONLY_LEVEL: Final = 11
 """The command level from which the served drinks of an open order no longer count."""
 
+QUEUED_ONLY_LEVEL: Final = 12
+"""The command level from which orders left over from an earlier business day no longer count."""
+
 _ACTIVE: Final = ReservationState.ACTIVE.value
 
 
@@ -46,7 +49,7 @@ class OrderingRules(Entity, frozen=True, array_like=True, gc=False):
 
 
 class CustomerOrders(Entity, frozen=True, array_like=True, gc=False):
-    """A customer's orders that count towards the cap: those still open when they last ordered."""
+    """A customer's orders that count towards their limits: those open when they last ordered."""
 
     KIND: ClassVar[str] = "customer_orders"
     bar_id: str
@@ -65,9 +68,15 @@ def rules_binding(view: View, bar_id: str, account_id: str) -> OrderingRules | N
 
 
 def refuse_customer(
-    view: View, rules: OrderingRules | None, account: Account, lines: tuple[OrderLineInput, ...]
+    view: View,
+    rules: OrderingRules | None,
+    account: Account,
+    lines: tuple[OrderLineInput, ...],
+    day: str = "",
+    at_ms: int = 0,
 ) -> Applied[Any] | None:
-    """Returns a refusal if the rules forbid the customer to order these lines now."""
+    """Returns a refusal if the rules forbid the customer to order these lines at this time of
+    this business day."""
     if rules is None:
         return None
     if account.id in rules.blocked_ids:
@@ -83,7 +92,7 @@ def refuse_customer(
         )
     if not rules.open_drinks_max:
         return None
-    orders = _open_orders(view, rules.bar_id, account.id)
+    orders = counted_orders(view, rules.bar_id, account.id, day, at_ms)
     waiting = sum(line.quantity for order in orders for line in order.lines)
     if has_level(view, UNSERVED_ONLY_LEVEL):
         waiting -= sum(sum(order.served) for order in orders)
@@ -97,10 +106,17 @@ def refuse_customer(
 
 
 def note_order(changes: Changeset, rules: OrderingRules | None, order: Order) -> None:
-    """Counts a new order towards the customer's cap on open drinks."""
-    if rules is not None and rules.open_drinks_max:
-        earlier = [one.id for one in _open_orders(changes, order.bar_id, order.customer_id)]
-        changes.put(CustomerOrders(order.bar_id, order.customer_id, (*earlier, order.id)))
+    """Counts a new order towards the customer's limits on open drinks and open orders."""
+    bar_id, customer_id = order.bar_id, order.customer_id
+    if (rules is not None and rules.open_drinks_max) or (
+        order.is_counted
+        and has_level(changes, QUEUED_ONLY_LEVEL)
+        and not is_member(changes, bar_id, customer_id)  # No limit would bound their list.
+    ):
+        orders = counted_orders(
+            changes, bar_id, customer_id, order.business_day, order.placed_at_ms
+        )
+        changes.put(CustomerOrders(bar_id, customer_id, (*[one.id for one in orders], order.id)))
 
 
 def customer_keys(rules: OrderingRules, account_id: str) -> list[Key]:
@@ -119,6 +135,10 @@ def counted_order_keys(view: View, bar_id: str, account_id: str) -> list[Key]:
     return [] if listed is None else [*map(Order.at, listed.order_ids)]
 
 
-def _open_orders(view: View, bar_id: str, account_id: str) -> list[Order]:
+def counted_orders(view: View, bar_id: str, account_id: str, day: str, at_ms: int) -> list[Order]:
+    """Returns the orders that count towards the customer's limits at this time of this day."""
     rows = map(view.get, counted_order_keys(view, bar_id, account_id))
-    return [row for row in rows if isinstance(row, Order) and row.reservation_state == _ACTIVE]
+    orders = [row for row in rows if isinstance(row, Order) and row.reservation_state == _ACTIVE]
+    if has_level(view, QUEUED_ONLY_LEVEL):
+        return [one for one in orders if not one.predates_queue(day, at_ms)]
+    return orders

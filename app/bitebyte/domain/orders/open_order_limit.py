@@ -16,17 +16,24 @@ from bitebyte.domain.bars.membership import is_member
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find_or
+from bitebyte.domain.orders.customer_rules import QUEUED_ONLY_LEVEL, counted_orders
 from bitebyte.domain.orders.order import OpenOrders, Order
 
 
-def refuse_order_beyond_limit(view: View, bar: Bar, account: Account) -> Applied[Any] | None:
-    """Returns a refusal if the customer has reached the bar's limit on open orders."""
+def refuse_order_beyond_limit(
+    view: View, bar: Bar, account: Account, day: str = "", at_ms: int = 0
+) -> Applied[Any] | None:
+    """Returns a refusal if the customer has reached the bar's limit on open orders at this time of
+    this business day."""
     if not bar.open_orders_max or account.role == Role.GUEST:
         return None
-    if find_or(view, OpenOrders(bar.id, account.id, 0)).order_count < bar.open_orders_max:
-        return None
-    if is_member(view, bar.id, account.id):
+    if has_level(view, QUEUED_ONLY_LEVEL):
+        count = sum(one.is_counted for one in counted_orders(view, bar.id, account.id, day, at_ms))
+    else:
+        count = find_or(view, OpenOrders(bar.id, account.id, 0)).order_count
+    if count < bar.open_orders_max or is_member(view, bar.id, account.id):
         return None
     orders = "1 order" if bar.open_orders_max == 1 else f"{bar.open_orders_max} orders"
     return refuse(

@@ -14,6 +14,10 @@ from bitebyte.domain.orders.status import MADE, RECALLS, OrderStatus
 OPTIONAL_USES_LEVEL: Final = 11
 """The command level from which new orders use up their optional ingredients."""
 
+QUEUED_MS_MIN: Final = 2 * 60 * 60 * 1000
+"""An order stays in the queue at least this long, so that a bar which is open when its business day
+turns loses no ticket. No guest waits longer for a drink."""
+
 
 class OrderLineInput(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """An order line as the customer requests it. Prices always come from the menu."""
@@ -239,6 +243,10 @@ class Order(Entity, frozen=True, array_like=True, gc=False):
     def was_made(self) -> bool:
         """Whether the order has ever been ready, even if that step was recalled."""
         return any(OrderStatus(step.status).phase in MADE for step in self.history)
+
+    def predates_queue(self, business_day: str, at_ms: int) -> bool:
+        """Checks whether the order, if still open, is left over at this time on this day."""
+        return self.business_day < business_day and self.placed_at_ms < at_ms - QUEUED_MS_MIN
 
     def _last_serving(self) -> OrderEdit | None:
         for step in self.history:

@@ -47,6 +47,7 @@ from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import ANY_MINUTE, is_served_at
 from bitebyte.domain.menu.substitutes import allocate_ingredients, sum_up, wants_of
 from bitebyte.domain.orders.customer_rules import (
+    CustomerOrders,
     OrderingRules,
     counted_order_keys,
     customer_keys,
@@ -130,8 +131,8 @@ def _place_order(view: View, command: PlaceOrder) -> Applied[Order]:
     refusal = (
         refuse_lines(command.lines)
         or refuse_guest_order(view, command.bar_id, command.lines, account)
-        or refuse_order_beyond_limit(view, bar, account)
-        or refuse_customer(view, rules, account, command.lines)
+        or refuse_order_beyond_limit(view, bar, account, command.business_day, command.at_ms)
+        or refuse_customer(view, rules, account, command.lines, command.business_day, command.at_ms)
     )
     return refusal or _reserve(view, command, bar, account, rules)
 
@@ -512,9 +513,11 @@ def reads_place_order(view: View, command: PlaceOrder) -> ReadSet:
     if isinstance(account, Account) and account.role == Role.GUEST:
         keys += [Guest.at(account.id), PartyMember.at(account.id), FloorPlan.at(command.bar_id)]
     bar = view.get(bar_key)
-    if isinstance(bar, Bar) and bar.open_orders_max:
-        keys.append(OpenOrders.at(bar.id, command.actor_id))
-        keys.append(BarMember.at(bar.id, command.actor_id))
+    has_order_limit = isinstance(bar, Bar) and bar.open_orders_max > 0
+    if has_order_limit:
+        keys.append(CustomerOrders.at(command.bar_id, command.actor_id))
+        keys.append(OpenOrders.at(command.bar_id, command.actor_id))
+        keys.append(BarMember.at(command.bar_id, command.actor_id))
     rules = view.get(rules_key)
     if isinstance(rules, OrderingRules):
         keys += customer_keys(rules, command.actor_id)
@@ -523,7 +526,7 @@ def reads_place_order(view: View, command: PlaceOrder) -> ReadSet:
     hops: ReadSet = (
         reads_to_put_on(view, command.bar_id, command.actor_id) if has_tabs else iter(())
     )
-    if isinstance(rules, OrderingRules) and rules.open_drinks_max:
+    if has_order_limit or (isinstance(rules, OrderingRules) and rules.open_drinks_max):
         # Load the orders with the tabs, because a command gets few rounds of reads.
         yield [*counted_order_keys(view, command.bar_id, command.actor_id), *next(hops, ())]
     yield from hops

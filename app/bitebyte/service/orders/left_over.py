@@ -5,18 +5,13 @@ whether it was made.
 """
 
 from collections.abc import Iterable
-from typing import Final
 
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.business_days import BusinessDays
-from bitebyte.domain.orders.order import Order
+from bitebyte.domain.orders.order import QUEUED_MS_MIN, Order
 from bitebyte.domain.orders.status import OPEN, OrderStatus
 from bitebyte.service.bars.business_days import business_day, day_begins_at_ms
 from bitebyte.service.kernel.backend import Backend
-
-QUEUED_MS_MIN: Final = 2 * 60 * 60 * 1000
-"""An order stays in the queue at least this long, so that a bar which is open when its business day
-turns loses no ticket. No guest waits longer for a drink."""
 
 
 def queue_start_ms(now_ms: int, timezone: str, days: BusinessDays) -> int:

@@ -1,9 +1,10 @@
 """Tests the cap on open drinks, bars restricted to guests and members, and blocked customers."""
 
 import pytest
-from bar_scene import BarScene, numbered_id, takes
+from bar_scene import DAY, BarScene, numbered_id, takes
 from tab_scene import TabScene
 
+from bitebyte.domain.bars.bar_commands import SetOrdering
 from bitebyte.domain.kernel.view import require
 from bitebyte.domain.menu.price_commands import AddToClub, RemoveFromClub
 from bitebyte.domain.orders.customer_rule_commands import (
@@ -75,6 +76,36 @@ def test_open_drink_count_follows_staff_edits(action: str, quantity: int, left: 
     changes = (LineEdit(0, action, quantity),)
     bar.submit(EditOrder, order_id=order.id, expected_version=None, changes=changes, reason="Asked")
     assert f"You can order {left} more" in bar.refused(bar.place_command((neat, 5))).detail
+
+
+@pytest.mark.parametrize("limit", ["open_drinks", "open_orders"])
+@pytest.mark.parametrize(
+    ("level", "day", "minutes_later", "still_counts"),
+    [
+        (12, "2099-01-01", 121, False),
+        (12, "2099-01-01", 119, True),
+        (12, DAY, 600, True),
+        (11, "2099-01-01", 121, True),
+    ],
+)
+def test_a_left_over_order_does_not_count_towards_a_customers_limits(
+    limit: str, level: int, day: str, minutes_later: int, still_counts: bool
+) -> None:
+    bar = RuledBar()
+    bar.upgrade(level)
+    bar.owner_does(
+        SetOrderingRules if limit == "open_drinks" else SetOrdering, **{f"{limit}_max": 1}
+    )
+    first = bar.order((bar.neat, 1))
+    bar.at_ms += minutes_later * 60_000
+    if not still_counts:
+        second = bar.accepted(bar.place_command((bar.neat, 1), business_day=day)).answer
+        listed = require(bar.state, CustomerOrders, bar.bar_id, bar.guest_id)
+        assert second is not None
+        assert listed.order_ids == (second.id,)
+        bar.move(first.id, "rejected")
+    refused = bar.refused(bar.place_command((bar.neat, 1), business_day=day))
+    assert refused.code == f"{limit}_limit_reached"
 
 
 def test_retry_at_the_cap_returns_the_original_order() -> None:
