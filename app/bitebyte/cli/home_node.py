@@ -2,12 +2,12 @@
 
 import contextlib
 import datetime
-import os
 import signal
 import sys
 import threading
 import time
 from collections.abc import Callable
+from concurrent.futures import Future, InvalidStateError
 from importlib.resources import files
 from pathlib import Path
 from typing import Final
@@ -20,7 +20,7 @@ from bitebyte.cli.errors import FAILED, USAGE, fail
 from bitebyte.cli.home_names import answer_while_leading, link_origin, name_of, site_origins
 from bitebyte.cli.home_options import ListenOptions
 from bitebyte.cli.roster_view import MEMBERS_PATH, parse_roster
-from bitebyte.cli.server_import import import_server
+from bitebyte.cli.server_import import RunNode, import_server
 from bitebyte.config import Address, ConfigProblems, NodeConfig, load_node_config
 from bitebyte.demo.api_client import Unreachable, call
 from bitebyte.home import systemd
@@ -85,6 +85,9 @@ class HomeNode:
         self._address = place.address()
         self._is_serving = False
         self._begins_anew = False
+        self._must_exit = False
+        """Whether SIGTERM or SIGINT has arrived. It overrides a restart and is never cleared."""
+        self._stop_request = Future[None]()
         self._found: dict[int, DiscoveryMessage] = {}
         """Discovered members whose address differs from the one in the roster."""
         self._backups: BackupPlace | None = None
@@ -98,22 +101,39 @@ class HomeNode:
         """Runs the node until it is stopped, fails or is removed. Returns the exit code of
         `bitebyte node`. After HomeNodeEnds, exits with that message instead. Raises FolderError."""
         run = import_server()
+        # These handlers outlive each start of the node, so a signal during a restart is not lost.
+        signals = (signal.SIGTERM, signal.SIGINT)
+        previous = [signal.signal(one, self._exit_on_signal) for one in signals]
+        try:
+            return self._run_and_restart(run)
+        finally:
+            for one, handler in zip(signals, previous, strict=True):
+                signal.signal(one, handler)
+
+    def _exit_on_signal(self, *_: object) -> None:
+        self._must_exit = True
+        self._stop()
+
+    def _run_and_restart(self, run: RunNode) -> int:
         while True:
             self._address = self._place.address()
             config = self._configure()
             self._is_serving = self._begins_anew = False
+            self._stop_request = Future[None]()
+            if self._must_exit:  # A later signal completes the new request.
+                return 0
             stopping = threading.Event()
             works = (self._look_after, self._find_others, self._keep_name, self._tell_systemd)
             threads = [threading.Thread(target=one, args=(stopping,), daemon=True) for one in works]
             for thread in threads:
                 thread.start()
             try:
-                exit_code = run(config, self._show_outage)
+                exit_code = run(config, self._show_outage, stop_request=self._stop_request)
             finally:
                 stopping.set()
             if self._problem is not None:
                 fail(self._problem, exit_code=exit_code or FAILED)
-            if exit_code or not self._begins_anew:
+            if exit_code or self._must_exit or not self._begins_anew:
                 return exit_code
             # Wait for the old threads to release their UDP ports, which the new ones must bind.
             for thread in threads:
@@ -327,7 +347,8 @@ class HomeNode:
         self._stop()
 
     def _stop(self) -> None:
-        os.kill(os.getpid(), signal.SIGTERM)
+        with contextlib.suppress(InvalidStateError):  # The node is already stopping.
+            self._stop_request.set_result(None)
 
 
 class HomeNodeEnds(Exception):

@@ -2,6 +2,7 @@
 
 import gc
 from collections.abc import Callable
+from concurrent.futures import Future
 from typing import Protocol
 
 from bitebyte.config import NodeConfig
@@ -12,7 +13,11 @@ class RunNode(Protocol):
     """The signature of `bitebyte.main.run`."""
 
     def __call__(
-        self, config: NodeConfig, notify: Callable[[str], None] = ..., clock: Clock | None = ...
+        self,
+        config: NodeConfig,
+        notify: Callable[[str], None] = ...,
+        clock: Clock | None = ...,
+        stop_request: Future[None] | None = ...,
     ) -> int: ...
 
 

@@ -14,6 +14,7 @@ import signal
 import socket
 import sys
 from collections.abc import Callable
+from concurrent.futures import Future
 from typing import Any, Final
 
 import structlog
@@ -489,12 +490,25 @@ async def serve(
     tracing: Tracing | None,
     notify: Notify = _notify_nobody,
     clock: Clock | None = None,
+    stop_request: Future[None] | None = None,
 ) -> int:
-    """Runs the member until SIGTERM, SIGINT or a failure; returns the exit code."""
+    """Runs the member until SIGTERM, SIGINT or a failure; returns the exit code.
+
+    A caller that passes `stop_request` handles the signals itself, and completes that future from
+    any thread to stop the member.
+    """
     stop = asyncio.Event()
     loop = asyncio.get_running_loop()
-    for sign in (signal.SIGTERM, signal.SIGINT):
-        loop.add_signal_handler(sign, stop.set)
+
+    def stop_from_any_thread(_: object) -> None:
+        with contextlib.suppress(RuntimeError):  # The loop is closed, so the member has stopped.
+            loop.call_soon_threadsafe(stop.set)
+
+    if stop_request is None:
+        for sign in (signal.SIGTERM, signal.SIGINT):
+            loop.add_signal_handler(sign, stop.set)
+    else:
+        stop_request.add_done_callback(stop_from_any_thread)
     try:
         process = NodeProcess(
             config, stop, lines=lines, tracing=tracing, notify=notify, clock=clock
@@ -522,11 +536,16 @@ async def serve(
         return EXIT_BAD_CONFIG
 
 
-def run(config: NodeConfig, notify: Notify = _notify_nobody, clock: Clock | None = None) -> int:
+def run(
+    config: NodeConfig,
+    notify: Notify = _notify_nobody,
+    clock: Clock | None = None,
+    stop_request: Future[None] | None = None,
+) -> int:
     """Runs the member in this process; returns the exit code."""
     lines = configure_logging(log_format=config.log_format, member=config.name)
     with (
         open_tracing(config) as tracing,
         asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner,
     ):
-        return runner.run(serve(config, lines, tracing, notify, clock))
+        return runner.run(serve(config, lines, tracing, notify, clock, stop_request))

@@ -2,9 +2,11 @@
 tests the rest of their behaviour on separate machines."""
 
 import json
+import signal
 import sys
 import threading
 from collections.abc import Iterator
+from concurrent.futures import Future
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
@@ -15,6 +17,7 @@ from bitebyte.cli import app
 from bitebyte.cli.home_node import HomeNode, identity_at
 from bitebyte.cli.home_options import parse_listen_options
 from bitebyte.config import NodeConfig
+from bitebyte.home.backups import BackupPlace
 from bitebyte.home.folder import (
     Identity,
     Running,
@@ -115,7 +118,7 @@ def test_the_log_is_brief_only_in_a_terminal(
 ) -> None:
     formats: list[str] = []
 
-    def run(config: NodeConfig, _notify: object) -> int:
+    def run(config: NodeConfig, _notify: object, **_: object) -> int:
         formats.append(config.log_format)
         return 0
 
@@ -128,3 +131,43 @@ def test_the_log_is_brief_only_in_a_terminal(
     identity = read_or_create_identity(tmp_path, "counter")
     assert HomeNode(tmp_path, identity, place, greet=lambda _: None).run() == 0
     assert formats == [log_format]
+
+
+@pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT])
+@pytest.mark.parametrize(
+    ("moment", "start_count"),
+    [("before the restart", 1), ("while stopping", 1), ("between starts", 1), ("afterwards", 2)],
+)
+def test_a_stop_signal_ends_serve_even_during_a_restart(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, number: int, moment: str, start_count: int
+) -> None:
+    starts: list[NodeConfig] = []
+
+    def signal_at(now: str) -> None:
+        if now == moment:
+            signal.raise_signal(number)
+
+    def read_backups(_folder: Path) -> BackupPlace | None:
+        if starts and threading.current_thread() is threading.main_thread():
+            signal_at("between starts")
+        return None
+
+    def run(config: NodeConfig, _notify: object, stop_request: Future[None]) -> int:
+        starts.append(config)
+        assert not stop_request.done()
+        if len(starts) == 1:
+            signal_at("before the restart")
+            node._begin_anew()  # pyright: ignore[reportPrivateUsage]  every restart goes through it
+            signal_at("while stopping")
+        else:
+            signal_at("afterwards")
+        assert stop_request.done()
+        return 0
+
+    monkeypatch.setattr("bitebyte.cli.home_node.import_server", lambda: run)
+    monkeypatch.setattr("bitebyte.cli.home_node.read_backups", read_backups)
+    http, peer, admin = free_ports(3)
+    place = parse_listen_options(f"127.0.0.1:{http}", peer, admin, None)
+    identity = read_or_create_identity(tmp_path, "counter")
+    node = HomeNode(tmp_path, identity, place, greet=lambda _: None)
+    assert (node.run(), len(starts)) == (0, start_count)
