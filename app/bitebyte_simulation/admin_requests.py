@@ -144,7 +144,6 @@ def _change(kind: ChangeKind, member_id: int) -> ConfChange:
 
 
 def _name_and_address(member_id: int) -> tuple[str, str]:
-    """Returns the name and address that the member reports for itself."""
     return f"member-{member_id}", f"member-{member_id}:7080"
 
 

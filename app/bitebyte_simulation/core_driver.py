@@ -40,8 +40,6 @@ DELAYS_S_MAX = (0.002, 0.002, 0.03, 0.15, 0.5)
 
 
 class DriverEnvironment(Protocol):
-    """The driver's interface to the simulated world."""
-
     def send(self, messages: Sequence[PeerMessage], /) -> None:
         """Sends messages to peers, with no guarantee of delivery."""
         ...

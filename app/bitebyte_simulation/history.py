@@ -22,8 +22,6 @@ Value = int | str | Sequence[int | str | None] | Mapping[str, int] | None
 
 
 class Outcome(enum.Enum):
-    """The outcome of an operation, as its client observed it."""
-
     OK = "ok"
     """The operation took effect exactly once, between its invocation and its return."""
     REFUSED = "refused"

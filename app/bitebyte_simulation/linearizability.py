@@ -224,7 +224,6 @@ class _Search:
         """Each linearized operation (a node, or an index if unknown) and its prior state."""
 
     def order(self) -> tuple[Operation, ...]:
-        """Returns the linearization found so far."""
         return tuple(
             self._unknown[what] if isinstance(what, int) else _operation_of(what)
             for what, _ in self._path

@@ -82,7 +82,6 @@ class Oracle:
         )
 
     def apply(self, entry: Entry) -> None:
-        """Applies the next committed entry."""
         applied = NO_EFFECT
         if entry.data and entry.kind == EntryKind.NORMAL:
             command = decode_envelope(entry.data)[1]

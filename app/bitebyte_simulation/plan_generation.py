@@ -1,5 +1,3 @@
-"""Generates a plan from a seed."""
-
 from random import Random
 
 import msgspec

@@ -1,5 +1,3 @@
-"""Runs a plan and returns its outcome."""
-
 import contextlib
 from collections.abc import Generator
 from functools import partial

@@ -61,7 +61,6 @@ def write_scenario(plan: Plan, notes: Sequence[str] = ()) -> str:
 
 
 def _non_default_fields(options: msgspec.Struct) -> dict[str, Any]:
-    """Returns the fields that differ from their defaults."""
     values = {field.name: getattr(options, field.name) for field in msgspec.structs.fields(options)}
     defaults = {field.name: field.default for field in msgspec.structs.fields(options)}
     return {name: value for name, value in values.items() if value != defaults[name]}

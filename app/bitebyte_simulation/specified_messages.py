@@ -44,7 +44,6 @@ class Evidence(Protocol):
 
 
 def send(spec: Evidence, member: SpecifiedMember, message: PeerMessage) -> None:
-    """Checks a message that `member` sends."""
     spec.require(message.sender == member.id, "members speak for themselves", "it does not")
     if not (isinstance(message, MsgVote | MsgVoteResp) and message.is_pre):
         # Pre-votes are exempt because they carry a term that has not begun yet.

@@ -28,7 +28,6 @@ def labels_of(query: str, known: Mapping[str, Known]) -> frozenset[str]:
 
 
 def series_of(query: str) -> set[str]:
-    """Returns the names of the series that the query selects."""
     found: set[str] = set()
 
     def visit(expr: promql.Expr) -> None:

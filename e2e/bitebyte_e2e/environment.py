@@ -1,5 +1,3 @@
-"""Builds the environment variables for the subprocesses that tests start."""
-
 import os
 from pathlib import Path
 

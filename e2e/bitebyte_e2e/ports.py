@@ -33,7 +33,6 @@ def free_ports(count: int, *, besides: Collection[int] = ()) -> list[int]:
 
 
 def free_port_block(count: int) -> int:
-    """Returns the first of `count` consecutive free ports."""
     port_min, port_max = _own_range()
     for _ in range(1000):
         first = random.randint(port_min, port_max - count)

@@ -19,8 +19,6 @@ Manifest = dict[str, Any]
 
 
 class Refused(Exception):
-    """An error response from the API server."""
-
     def __init__(
         self, status: int, reason: str, message: str = "", headers: dict[str, str] | None = None
     ) -> None:
@@ -64,11 +62,9 @@ class FakeApiServer:
         return self._store(path, copy.deepcopy({**manifest, "metadata": {**metadata, **kept}}))
 
     def login(self) -> Login:
-        """Returns a `Login` for this server."""
         return Login.always(Connection(server=self.url))
 
     async def answer(self, request: web.Request) -> web.Response:
-        """Handles one request."""
         path = request.raw_path.partition("?")[0].strip("/")
         self.calls.append((request.method, path))
         content = await request.read()
@@ -176,7 +172,6 @@ async def fake_api_server() -> AsyncGenerator[FakeApiServer]:
 
 @contextlib.asynccontextmanager
 async def kube_of(server: FakeApiServer) -> AsyncGenerator[Kube]:
-    """Yields a client for the server."""
     kube = Kube(server.login())
     try:
         yield kube

@@ -1,5 +1,3 @@
-"""Tests the state machines of BarBackup and BarBackupSchedule."""
-
 import asyncio
 from datetime import UTC, datetime, timedelta
 from typing import Any

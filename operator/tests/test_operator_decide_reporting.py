@@ -1,5 +1,3 @@
-"""Tests the conditions, status fields and events that `decide` reports."""
-
 from decide_builders import (
     NO_LEADER,
     NOW_S,

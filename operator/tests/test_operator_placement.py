@@ -1,5 +1,3 @@
-"""Tests fault tolerance by machine and zone."""
-
 import pytest
 from decide_builders import NO_LEADER, barcluster, decided, observation, pod, reasons, voter
 from msgspec.structs import replace

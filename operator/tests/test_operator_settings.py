@@ -1,5 +1,3 @@
-"""Tests the parsing of the operator's environment variables."""
-
 import pytest
 
 from bitebyte_operator.settings import SettingsProblems, read_settings

@@ -1,5 +1,3 @@
-"""Tests the serialisation and parsing of a BarCluster's status."""
-
 import pytest
 from decide_builders import (
     NOW_S,

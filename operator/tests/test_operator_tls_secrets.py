@@ -1,5 +1,3 @@
-"""Tests the creation, validation and renewal of a BarCluster's TLS Secrets."""
-
 import asyncio
 import base64
 import datetime

@@ -54,7 +54,6 @@ class Access:
     refusals: dict[Who, int] = field(default_factory=dict[Who, int])
 
     def status_for(self, who: Who, success: int) -> int:
-        """Returns the status that `who` must get."""
         if who is Who.WAS_STAFF:
             who = Who.OTHER_MERCHANT
         if who in self.may:

@@ -38,7 +38,6 @@ class Operation:
 
     @property
     def parameters(self) -> set[str]:
-        """Names of the path parameters."""
         return set(re.findall(r"{(\w+)}", self.path))
 
 
@@ -147,7 +146,6 @@ async def call(http: Http, operation: Operation, access: Access, ids: dict[str, 
 
 
 def filled(template: Any, values: dict[str, str]) -> Any:
-    """The template with its placeholders filled in."""
     if isinstance(template, str):
         for name, value in values.items():
             template = template.replace(f"{{{name}}}", value)

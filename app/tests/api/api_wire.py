@@ -15,8 +15,6 @@ Response = tuple[int, dict[str, str], bytes]
 
 
 class Wire:
-    """A raw connection."""
-
     def __init__(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         self.reader = reader
         self.writer = writer

@@ -31,14 +31,12 @@ async def member(
 
 @pytest.fixture(scope="module")
 async def base_url(member: OpenMember) -> AsyncIterator[str]:
-    """The URL of the member's HTTP server."""
     async with serving(member) as url:
         yield url
 
 
 @pytest.fixture
 async def http(base_url: str) -> AsyncIterator[Http]:
-    """An anonymous HTTP client."""
     async with device(base_url) as client:
         yield Http(client)
 

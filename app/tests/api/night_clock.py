@@ -42,7 +42,6 @@ class NightClock(SystemClock):
 
 @pytest.fixture(scope="module")
 def clock() -> NightClock:
-    """The member's clock."""
     return NightClock()
 
 

@@ -14,16 +14,12 @@ from bitebyte_e2e.waiting import DEADLINE_S
 
 @dataclass
 class StreamEvent:
-    """One server-sent event."""
-
     id: str | None
     kind: str
     data: dict[str, Any]
 
 
 class Stream:
-    """An open server-sent event stream."""
-
     def __init__(self, lines: AsyncIterator[str]) -> None:
         self._lines = lines
 

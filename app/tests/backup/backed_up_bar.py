@@ -135,7 +135,6 @@ async def restored_bar(
 
 
 async def order_ids(api: httpx.AsyncClient, token: str) -> set[str]:
-    """Returns the ids of all the bar's orders."""
     answer = await api.get("/bars/owl/orders", headers={"Authorization": f"Bearer {token}"})
     assert answer.status_code == 200, answer.text
     found: list[dict[str, Any]] = answer.json()["items"]

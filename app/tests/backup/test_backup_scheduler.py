@@ -25,8 +25,6 @@ PASSWORD = "four horses in a barn"
 
 
 class _Scheduler:
-    """Runs the backup scheduler of one member."""
-
     def __init__(self, cluster: Cluster, number: int, plan: BackupPlan) -> None:
         self._cluster = cluster
         self._number = number
@@ -48,7 +46,6 @@ class _Scheduler:
 
     @property
     def made(self) -> float:
-        """The number of backups that this member has completed."""
         return self.metrics.attempts.at("done").value
 
 

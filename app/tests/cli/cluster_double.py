@@ -33,8 +33,6 @@ def cluster_body(*, leader: str | None, term: int = 3, healthy: str = "123") -> 
 
 
 class ReceivedRequest(NamedTuple):
-    """A request that the stub server received."""
-
     method: str
     path: str
     headers: dict[str, str]

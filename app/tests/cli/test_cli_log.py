@@ -1,5 +1,3 @@
-"""The log can be read from the command line."""
-
 from collections.abc import AsyncIterator
 
 import pytest
@@ -21,7 +19,6 @@ async def cluster(
     postgres_server: EmbeddedPostgres,
     tmp_path_factory: pytest.TempPathFactory,
 ) -> AsyncIterator[AdminCluster]:
-    """A cluster with a single voter."""
     folder = tmp_path_factory.mktemp("log")
     async with running_admin_cluster(folder, postgres_server, 1) as running:
         yield running

@@ -18,7 +18,6 @@ async def cluster(
     postgres_server: EmbeddedPostgres,
     tmp_path_factory: pytest.TempPathFactory,
 ) -> AsyncIterator[AdminCluster]:
-    """A cluster of three voters."""
     folder = tmp_path_factory.mktemp("member")
     async with running_admin_cluster(folder, postgres_server, 3) as running:
         yield running

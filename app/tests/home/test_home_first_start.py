@@ -12,8 +12,6 @@ OPENING = FirstBarSetup("Zur Eule", "EUR", "olga@eule.example", "shaken", "Europ
 
 
 class FakeResponse:
-    """A response with the interface of those that `PublicApi` returns."""
-
     def __init__(self, status: int, **fields: Any) -> None:
         self.status, self._fields = status, fields
         self.text = f"{status} {fields.get('code')}"

@@ -29,7 +29,6 @@ async def found(node: ServedNode) -> str:
 
 
 async def add_voter(leader: ServedNode, node: ServedNode) -> None:
-    """Adds the node to the cluster and waits until it is a voter."""
     said = await node.identity()
     new = {key: said[key] for key in ("id", "name", "peer_address")}
     assert (await leader.answer("POST", "/members", new)).status_code == 200

@@ -81,7 +81,6 @@ def many_elections(plan: Plan) -> Plan:
 
 
 def many_elections_of_three(plan: Plan) -> Plan:
-    """Returns `many_elections` with three members."""
     return many_elections(msgspec.structs.replace(plan, voter_count=3))
 
 
@@ -155,7 +154,6 @@ def operated(plan: Plan) -> Plan:
 
 
 def changes_among_three(plan: Plan) -> Plan:
-    """Returns `changes_of_members` starting with three members."""
     return changes_of_members(msgspec.structs.replace(plan, voter_count=3))
 
 

@@ -94,8 +94,6 @@ class SentLinks:
 
 
 class LoneNode:
-    """A node together with its fake storage and links."""
-
     def __init__(self, voters: tuple[int, ...], **parts: Any) -> None:
         self.storage = MemoryStorage(Disk(ConfState(voters=voters)))
         self.links = SentLinks()
@@ -128,7 +126,6 @@ class LoneNode:
         self.node = Node(loop)
 
     async def failure(self) -> BaseException:
-        """Waits until the node fails, and returns the error."""
         await until(self.node.failed.done, "the member to fail")
         return await expected_failure(self.node)
 

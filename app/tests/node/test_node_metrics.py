@@ -1,5 +1,3 @@
-"""Tests the node's metrics for proposals, elections and state divergence."""
-
 from bitebyte.domain.accounts.sessions import EndSession
 from bitebyte.domain.commands import HANDLERS
 from bitebyte.node.apply.divergence import DivergenceDetector

@@ -1,5 +1,3 @@
-"""Tests the order queue, wait estimates and the limit on a customer's open orders."""
-
 import random
 
 import pytest

@@ -228,7 +228,6 @@ def build_alert(
     opened_at_ms: int = 1_700_000_000_700,
     bar_id: str = BAR_ID,
 ) -> Alert:
-    """A low-stock alert for gin."""
     return Alert(
         id=id,
         bar_id=bar_id,

@@ -44,7 +44,6 @@ async def fill(database: Database, rows: Sequence[Entity]) -> None:
 
 
 async def export(database: Database) -> tuple[SnapshotMeta, list[bytes]]:
-    """Reads a whole snapshot into memory."""
     reader = await database.snapshots.open_snapshot()
     pieces = [piece async for piece in reader.chunks()]
     await reader.close()

@@ -1,5 +1,3 @@
-"""The cache of the statements that flush the state."""
-
 from itertools import combinations
 
 from bitebyte.repository.state.store import FLUSH_STATEMENTS_CACHED_MAX, flush_statement

@@ -29,8 +29,6 @@ class Unwatched:
 
 
 class Scene:
-    """A simulated disk with one process that uses it."""
-
     def __init__(self, seed: int = 1, archive: SnapshotArchive | None = None) -> None:
         self.scheduler = Scheduler()
         self.world = SimulatedLoop(self.scheduler, "world")

@@ -1,5 +1,3 @@
-"""Tests the history recorder and its JSONL format."""
-
 import io
 from random import Random
 

@@ -11,8 +11,6 @@ from bitebyte_simulation.plan import NetworkOptions
 
 
 class Scene:
-    """A simulated network that records its deliveries."""
-
     def __init__(self) -> None:
         self.scheduler = Scheduler()
         self.got: list[tuple[int, int, int]] = []

@@ -1,5 +1,3 @@
-"""Helpers that follow the links in account emails."""
-
 import asyncio
 
 from api_scene import Http

@@ -1,5 +1,3 @@
-"""Helpers for tests that need an administrator."""
-
 from typing import Any
 
 from api_scene import Http, sign_up

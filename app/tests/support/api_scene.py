@@ -86,8 +86,6 @@ class Bar:
 
 @dataclass
 class BarScene:
-    """The bars and signed-in users that API tests share."""
-
     bar: Bar
     other_bar: Bar
     merchant: Http
@@ -101,7 +99,6 @@ class BarScene:
 
 
 async def sign_up(http: Http, role: str) -> Http:
-    """Creates an account and returns a client that is signed in to it."""
     email = f"{role}-{new_number()}@example.org"
     account = await http.post(
         "/accounts",
@@ -113,7 +110,6 @@ async def sign_up(http: Http, role: str) -> Http:
 
 
 async def sign_in(http: Http, email: str, password: str = PASSWORD, **fields: str) -> Http:
-    """Returns a client with a new session for an existing account."""
     session = await http.post("/session", {"email": email, "password": password, **fields})
     signed_in = Http(http.client, session["token"])
     signed_in.account = session["account"]

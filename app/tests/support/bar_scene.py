@@ -333,7 +333,6 @@ def takes(
 
 
 def kinds(applied: Applied) -> list[str]:
-    """Returns the kinds of the events that a command emitted."""
     return [event.kind for event in applied.events]
 
 

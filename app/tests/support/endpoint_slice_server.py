@@ -101,7 +101,6 @@ class SliceServer:
 
     @contextlib.asynccontextmanager
     async def serving(self) -> AsyncGenerator[None]:
-        """Serves on `port` until the context exits."""
         context = self.tls.server_context()
         context.verify_mode = 0  # pyright: ignore - clients show a token, no certificate
         config = uvicorn.Config(

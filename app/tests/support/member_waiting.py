@@ -1,5 +1,3 @@
-"""Waits for in-process members to reach a state."""
-
 import asyncio
 import time
 from collections.abc import Callable

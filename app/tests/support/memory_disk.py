@@ -124,7 +124,6 @@ class MemoryDisk:
     # Reading.
 
     def snapshot(self) -> Snapshot:
-        """Returns a snapshot of the applied state."""
         index = self.applied_index
         return Snapshot(index, self.term(index), self.conf_state)
 

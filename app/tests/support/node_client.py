@@ -1,5 +1,3 @@
-"""An HTTP client for every member of an in-process cluster."""
-
 import asyncio
 import time
 from typing import Any

@@ -83,7 +83,6 @@ class Cluster:
         await until(lambda: all(node.is_caught_up for node in self.nodes), "all caught up")
 
     def address(self, number: int) -> str:
-        """Returns the peer address of member `number`."""
         return f"127.0.0.1:{self.ports[number - 1]}"
 
     @property

@@ -6,7 +6,6 @@ from bitebyte.domain.accounts.account import RegisterAccount
 
 
 def register(email: str) -> RegisterAccount:
-    """Builds a command that registers a customer."""
     return RegisterAccount(
         id=str(uuid.uuid4()),
         at_ms=1_800_000_000_000,

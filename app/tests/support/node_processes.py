@@ -21,8 +21,6 @@ CLUSTER_ID = 4242
 
 
 class ServedNode:
-    """A running node, with clients for its public and admin APIs."""
-
     def __init__(self, config: NodeConfig) -> None:
         assert config.admin_listen is not None
         self.config = config
@@ -111,5 +109,4 @@ def command_line(options: dict[str, Any]) -> list[str]:
 def start_process(
     arguments: Sequence[str], log_file: Path, program: Sequence[str] = ("-m", "bitebyte")
 ) -> WatchedProcess:
-    """Starts the node as a subprocess that logs to `log_file`."""
     return WatchedProcess([sys.executable, *program, *arguments], name="the node", output=log_file)

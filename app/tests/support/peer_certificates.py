@@ -1,5 +1,3 @@
-"""Generates a CA and leaf certificates for mutual TLS tests."""
-
 import datetime
 from pathlib import Path
 

@@ -275,7 +275,6 @@ class Group:
 
 
 def three(**options: int) -> Group:
-    """Creates a group of three new members."""
     return Group(*(PromptMember(member_id, seed=member_id, **options) for member_id in (1, 2, 3)))
 
 

@@ -83,7 +83,6 @@ class StripeDouble:
 
 @asynccontextmanager
 async def stripe_double() -> AsyncIterator[StripeDouble]:
-    """Serves a `StripeDouble` on a free port."""
     double = StripeDouble()
     async with await asyncio.start_server(double.answer, "127.0.0.1", 0) as server:
         double.url = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"

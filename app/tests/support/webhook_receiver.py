@@ -37,7 +37,6 @@ class Receiver:
         return [json.loads(body) for _, body in self.received]
 
     async def until_count(self, count: int) -> None:
-        """Waits until `count` requests have arrived."""
         await until(lambda: len(self.received) >= count, f"{count} deliveries")
 
     def is_signed(self, number: int, secret: str) -> bool:
@@ -69,7 +68,6 @@ class Receiver:
 
 @asynccontextmanager
 async def receiving(tls: ssl.SSLContext | None = None) -> AsyncIterator[Receiver]:
-    """Serves a `Receiver` on a free port."""
     receiver = Receiver()
     server = await asyncio.start_server(receiver.answer, "127.0.0.1", 0, ssl=tls)
     async with server:

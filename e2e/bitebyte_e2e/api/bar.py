@@ -18,8 +18,6 @@ _BASE_PER_UNIT = {"ml": 1000, "piece": 1000, "dash": 900}
 
 @dataclass(frozen=True)
 class IngredientPlan:
-    """An ingredient to create, with its initial stock."""
-
     name: str
     unit: str
     initial: str

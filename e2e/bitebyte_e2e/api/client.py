@@ -177,7 +177,6 @@ class Client:
         )
 
     def every(self, path: str, **params: str) -> Iterator[Json]:
-        """Yields all items of a paginated list."""
         cursor: str | None = None
         while True:
             page_params = {"limit": str(PAGE_LIMIT)} | params

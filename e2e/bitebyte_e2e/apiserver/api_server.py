@@ -40,8 +40,6 @@ rules:
 
 
 class ApiError(Exception):
-    """An error response from the API server."""
-
     def __init__(self, status: int, reason: str, message: str) -> None:
         self.status = status
         self.reason = reason

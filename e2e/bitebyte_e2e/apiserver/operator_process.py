@@ -1,5 +1,3 @@
-"""Runs the operator as a subprocess."""
-
 import contextlib
 import signal
 import subprocess

@@ -1,5 +1,3 @@
-"""Browser steps for the shelf and its low-stock alerts."""
-
 import re
 from collections.abc import Callable, Iterable
 

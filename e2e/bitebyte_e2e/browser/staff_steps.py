@@ -1,5 +1,3 @@
-"""Steps that all staff pages share."""
-
 from playwright.sync_api import Page
 
 

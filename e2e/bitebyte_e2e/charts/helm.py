@@ -1,5 +1,3 @@
-"""Renders a chart with Helm and parses the resulting objects."""
-
 import json
 import subprocess
 import tempfile

@@ -65,8 +65,6 @@ OWNED_KINDS = (
 
 
 class ApiError(Exception):
-    """An error response from the API server, with its HTTP status code."""
-
     def __init__(self, status: int, message: str) -> None:
         super().__init__(f"{status}: {message}")
         self.status = status

@@ -108,8 +108,6 @@ class BarCluster:
         return self._wait(as_wanted, what=what, timeout_s=timeout_s)
 
     def wait_ready(self, *, timeout_s: float = CHANGE_TIMEOUT_S) -> Json:
-        """Waits until the cluster is ready, and returns its status."""
-
         self._wait(self.is_ready, what=f"{self.name} is Ready", timeout_s=timeout_s)
         return self.status
 
@@ -167,7 +165,6 @@ class BarCluster:
         }
 
     def node_of(self, pod: str) -> str:
-        """Returns the name of the Kubernetes node that runs the pod."""
         return self.pods()[pod]["spec"]["nodeName"]
 
     def service_url(self, which: str = "leader") -> str:
@@ -209,7 +206,6 @@ class BarCluster:
         return endpoints[0]["addresses"][0] if endpoints else None
 
     def container_id(self, pod: str, container: str) -> str:
-        """Returns the id that the container runtime uses for this container."""
         status = self.pods()[pod]["status"]
         for each in status.get("initContainerStatuses", []) + status.get("containerStatuses", []):
             if each["name"] == container and each.get("containerID"):

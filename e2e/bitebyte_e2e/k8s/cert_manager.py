@@ -1,5 +1,3 @@
-"""Reads and renews the certificates that cert-manager has issued."""
-
 import base64
 import json
 import socket

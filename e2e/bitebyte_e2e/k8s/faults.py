@@ -47,7 +47,6 @@ def is_node_ready(api: Api, node: str) -> bool:
 
 
 def wait_node(api: Api, node: str, *, ready: bool) -> None:
-    """Waits until Kubernetes reports the node as ready, or as not ready."""
     wait_until(
         lambda: is_node_ready(api, node) == ready,
         what=f"{node} is {'ready' if ready else 'missed'}",

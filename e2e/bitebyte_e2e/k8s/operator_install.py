@@ -1,5 +1,3 @@
-"""Installs the operator from its chart, and stops or kills it."""
-
 from pathlib import Path
 
 from bitebyte_cluster.commands import run

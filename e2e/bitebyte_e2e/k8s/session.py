@@ -23,8 +23,6 @@ NewCluster = Callable[[str], BarCluster]
 
 @dataclass
 class Kubernetes:
-    """The Kubernetes cluster that the tests run on."""
-
     paths: Paths
     machines: Machines
     api: Api

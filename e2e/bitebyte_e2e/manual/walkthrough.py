@@ -28,15 +28,12 @@ class Command:
 
 @dataclass(frozen=True)
 class Block:
-    """A fenced code block of a Markdown page."""
-
     section: str
     language: str
     lines: tuple[tuple[int, str], ...]
 
 
 def blocks(page: Path) -> list[Block]:
-    """Returns the fenced code blocks of a Markdown file, in order."""
     found: list[Block] = []
     section, language = "", None
     inside: list[tuple[int, str]] = []

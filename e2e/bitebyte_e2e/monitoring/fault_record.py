@@ -80,7 +80,6 @@ class FaultRecord:
         )
 
     def fired(self, fault: Fault) -> set[str]:
-        """Returns the names of the alerts that fired during the fault."""
         return {name for name, state, _ in self._alerts(fault) if state == "firing"}
 
     def alert_timeline(self, fault: Fault) -> str:

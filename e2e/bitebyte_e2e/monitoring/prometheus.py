@@ -45,8 +45,6 @@ class Target:
 
 @dataclass(frozen=True)
 class Series:
-    """One time series of a query result."""
-
     labels: Labels
     values: tuple[float, ...]
     """The samples in time order, at most one per second."""
@@ -94,7 +92,6 @@ class Prometheus:
         return self._ask("alerts", {})["alerts"]
 
     def rule_names(self) -> set[str]:
-        """Returns the names of all alerting and recording rules."""
         groups = self._ask("rules", {})["groups"]
         return {rule["name"] for group in groups for rule in group["rules"]}
 

@@ -16,8 +16,6 @@ from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 @dataclass(frozen=True)
 class DemoAccount:
-    """The credentials of an account, as the demo prints them."""
-
     email: str
     password: str
 

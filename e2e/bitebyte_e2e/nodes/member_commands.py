@@ -1,5 +1,3 @@
-"""Runs `bitebyte member` commands as subprocesses."""
-
 import json
 import subprocess
 import sys

@@ -42,8 +42,6 @@ POLL_S = 0.05
 
 
 class RecordedResponse(NamedTuple):
-    """The API server's response to one request for ConfigMaps."""
-
     asked_s: float
     status: int
     retry_after_s: int

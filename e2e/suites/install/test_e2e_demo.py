@@ -35,7 +35,6 @@ RULES = REPOSITORY / "dashboards" / "rules.yaml"
 
 @contextmanager
 def demo(folder: Path, line: str, start: int) -> Iterator[DemoProcess]:
-    """Runs the demo for the duration of a `with` block."""
     running = DemoProcess(line, data_dir=folder / "data", output=folder / f"demo-{start}.out")
     try:
         yield running

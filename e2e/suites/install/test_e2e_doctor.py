@@ -1,5 +1,3 @@
-"""`bitebyte doctor` on healthy and on broken nodes."""
-
 import json
 import os
 import shlex

@@ -1,5 +1,3 @@
-"""Applying a BarCluster creates a working cluster."""
-
 import io
 import shlex
 import time

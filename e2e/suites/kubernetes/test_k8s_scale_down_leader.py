@@ -1,5 +1,3 @@
-"""A scale-down that removes the leader."""
-
 import time
 
 import pytest

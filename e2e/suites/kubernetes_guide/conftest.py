@@ -76,5 +76,4 @@ def night_owl(machines: Machines) -> Iterator[BarCluster]:
 
 @pytest.fixture(scope="session")
 def ingress_address() -> str:
-    """The address of the ingress controller."""
     return default_paths().network.address_of(CONTROL_PLANE)

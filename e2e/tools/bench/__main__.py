@@ -29,8 +29,6 @@ IDLE_PERCENT_MIN = 90.0
 
 @dataclass(frozen=True)
 class Plan:
-    """The size and duration of a benchmark run."""
-
     repeats: int
     duration_s: int
     warm_up_s: int
@@ -172,7 +170,6 @@ class Bench:
 
 
 def machine() -> dict[str, Any]:
-    """Describes the hardware and software, for the report."""
     cpu = "unknown CPU"
     for line in Path("/proc/cpuinfo").read_text().splitlines():
         if line.startswith("model name"):

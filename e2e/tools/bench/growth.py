@@ -28,8 +28,6 @@ _ORDERS_PER_S_MAX: Final = 5_000
 
 @dataclass(frozen=True)
 class Cost:
-    """The load and CPU figures of one cluster in one measurement."""
-
     measured: Measured
     order_us: dict[str, float]
     """CPU microseconds per order, keyed by `cpu.ROLES`."""
@@ -131,7 +129,6 @@ def _measure_together(
 
 
 def table(turns: list[Compared]) -> str:
-    """Formats the measurements as a Markdown table."""
     lines = [
         "| accounts that order | their orders before | connections | µs an order, empty | grown |"
         f" times empty | {' | '.join(cpu.ROLES)} |",

@@ -43,8 +43,6 @@ EMPTY = Size(BARS, len(BAR_PRODUCTS), growth.REGULARS, orders=0)
 
 @dataclass(frozen=True)
 class Figures:
-    """The results of one run."""
-
     size: Size
     idle_percent_before: float
     turns: list[growth.Compared]
@@ -69,8 +67,6 @@ class Pause:
 
 @dataclass(frozen=True)
 class Join:
-    """The figures for adding a member to the large cluster."""
-
     took_s: float
     """The time from `bitebyte member add` until the new member is a voter."""
     calm_pause: Pause
@@ -195,7 +191,6 @@ def run(size: Size, *, duration_s: int, joins: bool, backs_up: bool) -> Figures:
 
 
 def document(figures: Figures) -> str:
-    """Formats the figures as Markdown."""
     size = figures.size
     lines = [
         f"{size.orders:,} past orders, {size.bars * size.products_per_bar:,} products and"

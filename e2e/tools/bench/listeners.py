@@ -101,7 +101,6 @@ class Listeners:
         return list(heard.values())
 
     def close(self) -> None:
-        """Closes all connections."""
         self._poll.close()
         for connected in self._sockets.values():
             connected.close()

@@ -130,7 +130,6 @@ def _median(runs: Sequence[Run], system: str, figure: str) -> float:
 
 
 def table(comparisons: Sequence[Comparison]) -> str:
-    """Formats the comparisons as a Markdown table."""
     lines = [
         "| Connections | System | Orders/s | p50 ms | p99 ms | Against obvious | Against tuned |",
         "|---:|---|---:|---:|---:|---:|---:|",
@@ -209,7 +208,6 @@ def as_json(
     comparisons: Sequence[Comparison],
     **more: Any,
 ) -> dict[str, Any]:
-    """Returns all runs and comparisons as JSON data, for further analysis."""
     return {
         "comparisons": [asdict(comparison) for comparison in comparisons],
         "runs": [

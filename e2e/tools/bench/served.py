@@ -49,8 +49,6 @@ HEAD: Final = (
 
 @dataclass(frozen=True)
 class Served:
-    """One measurement of one version of BiteByte."""
-
     program: str
     bars: int
     duration_s: float
@@ -151,7 +149,6 @@ def measure(
 
 
 def measure_release(counts: Sequence[int], duration_s: int) -> list[Served]:
-    """Runs `measure` on the program of RELEASE."""
     return measure(f"release {RELEASE}", unpack_release(RELEASE), counts, duration_s)
 
 

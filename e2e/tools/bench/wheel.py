@@ -1,5 +1,3 @@
-"""Builds and installs this checkout's wheel."""
-
 import subprocess
 import sys
 from pathlib import Path

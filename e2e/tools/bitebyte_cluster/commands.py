@@ -1,5 +1,3 @@
-"""Helpers that run external commands and poll for conditions."""
-
 import os
 import subprocess
 import threading

@@ -138,7 +138,6 @@ def _wait_for_addons(paths: Paths, level: str) -> None:
 
 
 def wait_for_deployment(paths: Paths, namespace: str, name: str) -> None:
-    """Waits until the Deployment's rollout is complete."""
     status = ("rollout", "status", "deployment", name, "--timeout=300s")
     run(*kubectl(paths), "-n", namespace, *status)
 

@@ -1,5 +1,3 @@
-"""The locations of the cluster's cached programs and runtime state."""
-
 import os
 from dataclasses import dataclass
 from pathlib import Path
@@ -35,7 +33,6 @@ class Paths:
 
     @property
     def kubeconfig(self) -> Path:
-        """The path of the admin kubeconfig."""
         return self.state / "kubeconfig"
 
     def machine(self, name: str) -> Path:

@@ -49,8 +49,6 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Result(msgspec.Struct, kw_only=True):
-    """The statistics and violations of one round."""
-
     is_mixed: bool
     has_tls: bool
     episodes: int = 0

@@ -32,8 +32,6 @@ guests old at high speed."""
 
 @dataclass(frozen=True)
 class Run:
-    """The measurements and violations of one soak run."""
-
     samples: list[Sample]
     broken: list[str]
     """The violations found by the final check of the totals."""

@@ -60,8 +60,6 @@ Expectation = Flat | Bounded | Grows
 
 
 class Outcome(StrEnum):
-    """The verdict on one series."""
-
     FAILS = "FAILS"
     GROWS = "grows"
     FILLING = "filling"

@@ -1,5 +1,3 @@
-"""Lists every package in the lock files of the product and its tools."""
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,5 +1,3 @@
-"""The declared tiers and their parts, and which part a test belongs to."""
-
 import re
 from collections.abc import Sequence
 from pathlib import Path

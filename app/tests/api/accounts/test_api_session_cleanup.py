@@ -1,5 +1,3 @@
-"""Tests that expired sessions are deleted from the database."""
-
 import asyncio
 
 import pytest

@@ -1,5 +1,3 @@
-"""Tests site policies, invitations, quotas and moderation."""
-
 import asyncio
 import io
 import json

@@ -1,5 +1,3 @@
-"""Tests a bar's settings and ordering rules."""
-
 import pytest
 from api_scene import (
     Bar,

@@ -1,5 +1,3 @@
-"""Tests pausing a bar, quotes, the order queue, order limits and substitutions."""
-
 from typing import Any
 
 import pytest

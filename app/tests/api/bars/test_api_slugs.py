@@ -1,5 +1,3 @@
-"""Tests how a new bar gets its slug."""
-
 import anyio
 import pytest
 from api_scene import BarScene, Http, new_number

@@ -1,5 +1,3 @@
-"""Tests staff invitations, roles and removal."""
-
 import pytest
 from api_scene import BarScene, Http, hire, open_bar, sign_up
 

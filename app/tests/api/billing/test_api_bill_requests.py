@@ -1,5 +1,3 @@
-"""Tests how a bill request is made and cleared."""
-
 import pytest
 from api_scene import BarScene
 from tab_counter import open_counter

@@ -1,5 +1,3 @@
-"""Tests tabs from the side of guests and of bartenders."""
-
 import asyncio
 import email
 import email.policy

@@ -1,5 +1,3 @@
-"""Tests till reports and accounting exports."""
-
 import csv
 import io
 from collections import defaultdict

@@ -12,7 +12,6 @@ pytestmark = pytest.mark.anyio
 
 @pytest.fixture
 async def wire(base_url: str) -> AsyncGenerator[Wire]:
-    """A connection to the node."""
     async with Wire.open(base_url) as opened:
         yield opened
 

@@ -1,5 +1,3 @@
-"""Tests that clients get the current wording of a refusal."""
-
 from api_scene import BarScene
 from tab_counter import open_counter
 

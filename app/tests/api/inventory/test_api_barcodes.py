@@ -1,5 +1,3 @@
-"""Tests ingredient barcodes."""
-
 from typing import Any
 
 import pytest

@@ -1,5 +1,3 @@
-"""Tests importing menus, stocktakes and deliveries from spreadsheet files."""
-
 import json
 from typing import Any
 

@@ -1,5 +1,3 @@
-"""Tests marking and listing favourite drinks."""
-
 import pytest
 from api_scene import BarScene, Http
 

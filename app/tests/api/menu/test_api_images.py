@@ -1,5 +1,3 @@
-"""Tests uploading and serving pictures of drinks."""
-
 import io
 
 import pytest

@@ -1,5 +1,3 @@
-"""Tests the guest menu, menu search, and menu import and export."""
-
 import json
 from typing import Any
 

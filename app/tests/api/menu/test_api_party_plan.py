@@ -1,5 +1,3 @@
-"""Tests a party's shopping list and menu, and drinks on the house."""
-
 from typing import Any
 
 import pytest

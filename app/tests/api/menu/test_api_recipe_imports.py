@@ -1,5 +1,3 @@
-"""Tests importing recipes from other programs' formats."""
-
 import json
 
 import pytest

@@ -1,5 +1,3 @@
-"""Tests building a menu from the bottles on the shelf, and party mode."""
-
 from typing import Any
 
 import pytest

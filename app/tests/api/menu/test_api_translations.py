@@ -1,5 +1,3 @@
-"""Tests translations of section and ingredient names."""
-
 import pytest
 from api_scene import BarScene, Http, open_bar, sign_up
 

@@ -1,5 +1,3 @@
-"""Tests the notification inbox and its read state."""
-
 from typing import Any
 
 import pytest

@@ -1,5 +1,3 @@
-"""Order edits and cash refunds over HTTP."""
-
 from typing import Any
 
 import httpx

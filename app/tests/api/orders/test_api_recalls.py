@@ -1,5 +1,3 @@
-"""Tests recalling an order to its previous status, and the resulting notifications."""
-
 from typing import Any
 
 import httpx

@@ -1,5 +1,3 @@
-"""Sales at the register."""
-
 import asyncio
 from typing import Any
 

@@ -77,7 +77,6 @@ async def bar(merchant: Http) -> Bar:
 
 
 def summed(rows: Iterable[dict[str, Any]]) -> dict[str, int]:
-    """Sums each of COLUMNS over all rows."""
     rows = list(rows)
     return {column: sum(row[column] for row in rows) for column in COLUMNS}
 

@@ -1,5 +1,3 @@
-"""Tests pausing a bar, automatic order acceptance and the expiry of unaccepted orders."""
-
 import pytest
 from bar_scene import BarScene, kinds, takes
 

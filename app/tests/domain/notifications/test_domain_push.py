@@ -1,5 +1,3 @@
-"""Tests push subscriptions and the leader's record of sent pushes."""
-
 from typing import Any
 
 import pytest

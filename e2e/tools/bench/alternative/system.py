@@ -83,7 +83,6 @@ class Alternative:
         return f"http://127.0.0.1:{port}"
 
     def orders_count(self) -> int:
-        """Counts the committed orders."""
         return self.query("SELECT count(*) FROM customer_order")
 
     def query(self, sql: str, *arguments: Any) -> Any:

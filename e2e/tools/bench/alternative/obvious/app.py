@@ -105,7 +105,6 @@ def create_app() -> FastAPI:
 
 
 async def _authenticate(connection: Any, authorization: str) -> uuid.UUID:
-    """Returns the id of the account that owns the bearer token."""
     token_hash = hashlib.sha256(authorization.removeprefix("Bearer ").encode()).digest()
     account = await connection.fetchrow(statements.SESSION, token_hash)
     if account is None:
@@ -254,7 +253,6 @@ async def _store(
 
 
 async def _replay(connection: Any, attempt: Attempt) -> Outcome:
-    """Returns the outcome that is stored under the idempotency key."""
     found = await connection.fetchrow(statements.REMEMBERED, attempt.account_id, attempt.key)
     if found["request_hash"] != attempt.request_hash:
         raise Refusal(422, "idempotency_key_reused")

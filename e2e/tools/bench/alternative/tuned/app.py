@@ -48,8 +48,6 @@ def create_app() -> FastAPI:
 
 
 class _OrderPlacement:
-    """Handles one order request."""
-
     def __init__(
         self,
         connection: Any,
