@@ -2,6 +2,7 @@
 
 import asyncio
 import itertools
+import socket
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -58,3 +59,11 @@ def _database(server: EmbeddedPostgres, *, migrated: bool) -> Iterator[str]:
     name = f"test_{next(_numbers)}"
     yield asyncio.run(create_database(server, name, migrated=migrated))
     asyncio.run(drop_database(server, name))
+
+
+@pytest.fixture
+def closed_url() -> Iterator[str]:
+    """A loopback URL that refuses connections, like a node that is down."""
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", 0))
+        yield f"http://127.0.0.1:{reserved.getsockname()[1]}"

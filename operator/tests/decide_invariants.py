@@ -2,7 +2,7 @@
 state, not against what `decide` has observed."""
 
 from decide_repair_invariants import broken_by_repair, is_repaired
-from decide_world import NAME, Scenario, World, is_old
+from decide_world import NAME, Scenario, World, is_old, ordinal_of
 
 from bitebyte_operator.model import (
     AddFinalizer,
@@ -118,7 +118,7 @@ def _broken_without_leader(decision: Decision, world: World) -> str:
     if isinstance(step, SetReplicas) and world.set is not None:
         return "" if step.replicas > world.set.replicas else "2: a pod less without a leader"
     if isinstance(step, DeletePod):
-        node = world.nodes[_ordinal(step.name)]
+        node = world.nodes[ordinal_of(step.name)]
         return "" if node is not None and node.phase == "boot" else "2: a vote is taken blindly"
     return "2: members are changed without a leader"
 
@@ -134,10 +134,6 @@ def _broken_by_deletion(decision: Decision, world: World, scenario: Scenario) ->
         if any(node is not None for node in world.nodes):
             return "a claim goes while pods run"
     return ""
-
-
-def _ordinal(name: str) -> int:
-    return int(name.rpartition("-")[2])
 
 
 def _broken_by_replicas(step: SetReplicas, world: World) -> str:
@@ -161,7 +157,7 @@ def _broken_by_growth(world: World) -> str:
 
 
 def _broken_by_restart(step: DeletePod, world: World, scenario: Scenario) -> str:
-    ordinal = _ordinal(step.name)
+    ordinal = ordinal_of(step.name)
     node, disk = world.nodes[ordinal], world.disks[ordinal]
     is_as_wanted = node is not None and node.template == scenario.specs[world.spec_index].template
     is_to_go = disk is None or disk.is_released or disk.member in world.retired

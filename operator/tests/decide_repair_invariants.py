@@ -1,6 +1,6 @@
 """The invariants of volume replacement, fencing and recovery from a lost quorum."""
 
-from decide_world import FRESH_ID, Scenario, World
+from decide_world import FRESH_ID, Scenario, World, ordinal_of
 
 from bitebyte_operator.model import (
     AdoptClaim,
@@ -29,23 +29,19 @@ def broken_by_repair(decision: Decision, world: World, scenario: Scenario) -> st
         case LatchRecovery():
             return _broken_by_recovery(step, world)
         case ReleaseClaim():
-            return _broken_by_release(_ordinal(step.name), world, scenario)
+            return _broken_by_release(ordinal_of(step.name), world, scenario)
         case LatchFences() if len(step.fences) > len(world.status.fences):
-            return _broken_by_stopping(_ordinal(step.fences[-1].name), world)
+            return _broken_by_stopping(ordinal_of(step.fences[-1].name), world)
         case SetReplicas(replicas=0) if spec.hibernated:
             is_doomed = any(disk is not None and disk.is_released for disk in world.disks)
             return "a claim goes by a hibernation" if is_doomed else ""
         case DeletePod(is_forced=True):
-            disk = world.disks[_ordinal(step.name)]
+            disk = world.disks[ordinal_of(step.name)]
             if disk is not None and not disk.is_released:
                 return "a pod is forced out whose volume will be used again"
-            return _broken_by_stopping(_ordinal(step.name), world)
+            return _broken_by_stopping(ordinal_of(step.name), world)
         case _:
             return "" if isinstance(step, LatchFences | GrowClaim | OrphanPods) else None
-
-
-def _ordinal(name: str) -> int:
-    return int(name.rpartition("-")[2])
 
 
 def _broken_by_stopping(ordinal: int, world: World) -> str:
@@ -54,7 +50,7 @@ def _broken_by_stopping(ordinal: int, world: World) -> str:
         return "2: a member is stopped without a leader"
     if not any(voter.ordinal == ordinal and world.is_up(voter) for voter in world.voters):
         return ""
-    going = {ordinal, *(_ordinal(fence.name) for fence in world.status.fences)}
+    going = {ordinal, *(ordinal_of(fence.name) for fence in world.status.fences)}
     going |= {n for n, disk in enumerate(world.disks) if disk is not None and disk.is_released}
     staying = [one for one in world.voters if world.is_up(one) and one.ordinal not in going]
     if 2 * len(staying) <= len(world.voters):
@@ -85,12 +81,12 @@ def _broken_by_recovery(step: LatchRecovery, world: World) -> str:
     best = max(
         n for n in up if not world.disks[n].is_released
     )  # the model gives higher ordinals longer logs
-    return "" if _ordinal(step.recovery.survivor) == best else "14: a better survivor is ignored"
+    return "" if ordinal_of(step.recovery.survivor) == best else "14: a better survivor is ignored"
 
 
 def _broken_by_fencing_off(step: Step, world: World) -> str:
     survivor = world.status.recovery.survivor
-    if isinstance(step, ReleaseClaim) and _ordinal(step.name) == _ordinal(survivor):
+    if isinstance(step, ReleaseClaim) and ordinal_of(step.name) == ordinal_of(survivor):
         return "14: the survivor loses its volume"
     is_old_one_left = any(node is not None and node.cluster == FRESH_ID for node in world.nodes)
     if isinstance(step, LatchRecovery | AdoptClaim) and is_old_one_left:

@@ -2,7 +2,7 @@
 
 import msgspec
 from decide_observations import claim_version, pod_version
-from decide_world import Member, Scenario, Set, World, settled
+from decide_world import Member, Scenario, Set, World, ordinal_of, settled
 
 from bitebyte_operator.model import (
     AddFinalizer,
@@ -156,12 +156,8 @@ def _act_on_stateful_set(
     return world._replace(set=found._replace(replicas=step.replicas, is_seen=False))
 
 
-def _ordinal(name: str) -> int:
-    return int(name.rpartition("-")[2])
-
-
 def _delete_pod(step: DeletePod, world: World) -> World:
-    n = _ordinal(step.name)
+    n = ordinal_of(step.name)
     node = world.nodes[n]
     if node is None or (str(node.serial), pod_version(node)) != (step.uid, step.resource_version):
         return world
@@ -175,7 +171,7 @@ def _delete_pod(step: DeletePod, world: World) -> World:
 def _act_on_claim(
     step: StampClaim | DeleteClaim | ReleaseClaim | GrowClaim | AdoptClaim, world: World
 ) -> World:
-    n = _ordinal(step.name)
+    n = ordinal_of(step.name)
     disk = world.disks[n]
     if disk is None or claim_version(disk) != step.resource_version:
         return world
@@ -192,7 +188,7 @@ def _act_on_claim(
 
 
 def _bootstrap(step: OrderBootstrap, world: World) -> World:
-    n = _ordinal(step.pod)
+    n = ordinal_of(step.pod)
     node, disk, member_id = world.nodes[n], world.disks[n], int(step.member_id)
     if node is None or node.phase != "up" or disk is None or disk.member != member_id:
         return world
@@ -217,7 +213,7 @@ def _act_on_membership(
     member_id = int(step.member_id)
     member = world.member(member_id)
     if isinstance(step, AddLearner):
-        return _add_learner(member_id, member, _ordinal(step.name), world)
+        return _add_learner(member_id, member, ordinal_of(step.name), world)
     is_changing = any(one.state == "leaving" for one in world.members)
     if member is None or is_changing:
         return world
@@ -237,7 +233,7 @@ def _act_on_membership(
 def _replace(step: ReplaceMember, world: World) -> World:
     """Applies a replacement as the leader would. Repeating it changes nothing."""
     old, member_id = world.member(int(step.old_id)), int(step.member_id)
-    ordinal, member = _ordinal(step.name), world.member(member_id)
+    ordinal, member = ordinal_of(step.name), world.member(member_id)
     if world.leader == 0 or old is None or any(one.state == "leaving" for one in world.members):
         return world
     if member is not None:

@@ -242,3 +242,7 @@ def empty(places: int) -> World:
 def is_old(operation: Operation) -> bool:
     """Returns whether the operation's deadline has passed."""
     return operation.deadline_s <= NOW_S
+
+
+def ordinal_of(name: str) -> int:
+    return int(name.rpartition("-")[2])

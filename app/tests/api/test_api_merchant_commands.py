@@ -3,9 +3,7 @@
 import asyncio
 import os
 import pty
-import socket
 import sys
-from collections.abc import Generator
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -26,14 +24,6 @@ section,product,description,price,ingredient,amount,unit,optional
 Sours,Gimlet,,{price},Gin,50,ml,
 ,,,,Lime cordial,{amount},ml,
 """
-
-
-@pytest.fixture
-def closed_url() -> Generator[str]:
-    """A loopback URL that refuses connections, like a node that is down."""
-    with socket.socket() as reserved:
-        reserved.bind(("127.0.0.1", 0))
-        yield f"http://127.0.0.1:{reserved.getsockname()[1]}"
 
 
 @dataclass

@@ -1,7 +1,6 @@
 """Help texts, output and exit codes of the CLI, mainly of `status` and `demo`."""
 
 import socket
-from collections.abc import Generator
 from pathlib import Path
 
 import pytest
@@ -36,14 +35,6 @@ COMPLETE_COMMANDS = [
     *([command] for command in COMMANDS if command not in PARTS),
     *([command, part] for command, parts in PARTS.items() for part in parts),
 ]
-
-
-@pytest.fixture
-def closed_url() -> Generator[str]:
-    """A URL whose port is reserved for the test but has no listener."""
-    with socket.socket() as reserved:
-        reserved.bind(("127.0.0.1", 0))
-        yield f"http://127.0.0.1:{reserved.getsockname()[1]}"
 
 
 def test_cli_without_arguments_lists_its_commands() -> None:

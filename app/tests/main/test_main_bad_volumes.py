@@ -5,9 +5,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from node_processes import joining, serving
+from node_processes import found, joining, serving
 from structlog.testing import capture_logs
-from test_main_rejoin import found
 from test_main_site_tls import ANN
 
 from bitebyte.backup.store import BackupStore

@@ -10,7 +10,7 @@ from pathlib import Path
 import httpx
 import pytest
 from endpoint_slice_server import SliceServer
-from node_processes import CLUSTER_ID, ServedNode, joining, serving
+from node_processes import ServedNode, found, joining, serving
 
 from bitebyte_e2e.waiting import DEADLINE_S
 
@@ -18,14 +18,6 @@ pytestmark = pytest.mark.anyio
 
 DELAY_S = 1.5
 SLICE = "bar/night-owl-leader"
-
-
-async def found(node: ServedNode) -> str:
-    """Bootstraps a cluster on the node and returns its member id."""
-    own_id = (await node.identity())["id"]
-    assert (await node.order(CLUSTER_ID, own_id)).status_code == 200
-    await node.until_ready()
-    return own_id
 
 
 async def add_voter(leader: ServedNode, node: ServedNode) -> None:

@@ -5,8 +5,8 @@ from typing import Any
 
 import asyncpg
 import pytest
-from node_processes import CLUSTER_ID, joining, serving
-from test_main_rejoin import add_learner, found, schemas_kept, until_state
+from node_processes import CLUSTER_ID, found, joining, serving
+from test_main_rejoin import add_learner, schemas_kept, until_state
 
 from bitebyte.config import ConfigProblems, load_node_config
 from bitebyte.main import bootstrap_from_survivor

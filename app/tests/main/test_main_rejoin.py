@@ -6,7 +6,7 @@ from pathlib import Path
 
 import asyncpg
 import pytest
-from node_processes import CLUSTER_ID, ServedNode, joining, serving
+from node_processes import ServedNode, found, joining, serving
 from structlog.testing import capture_logs
 
 from bitebyte.main.process import EXIT_REMOVED
@@ -15,13 +15,6 @@ from bitebyte_e2e.faults.slow_link import slow_link
 from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
-
-
-async def found(node: ServedNode) -> str:
-    own_id = (await node.identity())["id"]
-    assert (await node.order(CLUSTER_ID, own_id)).status_code == 200
-    await node.until_ready()
-    return own_id
 
 
 async def add_learner(leader: ServedNode, node: ServedNode) -> str:

@@ -2,6 +2,7 @@
 
 from prompt_member import (
     PromptMember,
+    accept,
     elected_leader,
     only,
 )
@@ -11,10 +12,6 @@ from bitebyte.raft.messages import (
     MsgAppResp,
     MsgProp,
 )
-
-
-def accept(sender: int, index: int) -> MsgAppResp:
-    return MsgAppResp(to=1, sender=sender, term=1, index=index)
 
 
 def test_commit_notice_is_deferred_until_the_driver_asks_if_no_follower_waits() -> None:

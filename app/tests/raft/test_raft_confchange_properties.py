@@ -27,6 +27,7 @@ from bitebyte.raft.confchange import (
 )
 from bitebyte.raft.errors import ConfChangeUnreadable
 from bitebyte.raft.quorum import Quorum
+from bitebyte_simulation.configurations import changed_by
 
 pytestmark = pytest.mark.part("components")
 
@@ -53,16 +54,8 @@ def configurations(draw: st.DrawFn) -> ConfState:
     member."""
     conf_state = draw(st.one_of(founders, st.just(ConfState(()))))
     for change in draw(st.lists(changes, max_size=5)):
-        conf_state = after(conf_state, change)
+        conf_state = changed_by(conf_state, change)
     return conf_state
-
-
-def after(conf_state: ConfState, change: ConfChange) -> ConfState:
-    """Applies a change as a member does: an invalid change has no effect."""
-    try:
-        return apply_change(conf_state, change)
-    except ConfChangeRefused:
-        return conf_state
 
 
 def expected(conf_state: ConfState, change: ConfChange) -> ConfState | None:
@@ -141,7 +134,7 @@ def test_any_quorum_before_a_change_overlaps_any_quorum_after_it(
 ) -> None:
     """Otherwise consecutive configurations could elect leaders or commit entries independently."""
     for change in way:
-        changed = after(conf_state, change)
+        changed = changed_by(conf_state, change)
         everyone = {
             *conf_state.voters,
             *conf_state.voters_outgoing,
@@ -159,7 +152,7 @@ def test_any_quorum_before_a_change_overlaps_any_quorum_after_it(
 def test_simple_change_adds_or_removes_at_most_one_voter(
     conf_state: ConfState, change: ConfChange
 ) -> None:
-    changed = after(conf_state, change)
+    changed = changed_by(conf_state, change)
     assume(not changed.voters_outgoing)
     assert len(set(conf_state.voters) ^ set(changed.voters)) <= 1
 
@@ -169,7 +162,7 @@ def test_simple_change_adds_or_removes_at_most_one_voter(
 def test_quorums_of_a_reachable_configuration_match_the_reference_model(
     conf_state: ConfState, change: ConfChange
 ) -> None:
-    conf_state = after(conf_state, change)
+    conf_state = changed_by(conf_state, change)
     assume(conf_state.voters)
     quorum = Quorum(conf_state)
     for members in subsets({*conf_state.voters, *conf_state.voters_outgoing}):
@@ -179,10 +172,10 @@ def test_quorums_of_a_reachable_configuration_match_the_reference_model(
 @repeatably
 @given(founders, parts)
 def test_repeating_a_single_change_is_idempotent(conf_state: ConfState, part: SingleChange) -> None:
-    once = after(conf_state, ConfChange((part,)))
-    assert after(once, ConfChange((part,))) == once
+    once = changed_by(conf_state, ConfChange((part,)))
+    assert changed_by(once, ConfChange((part,))) == once
     twice = ConfChange((part, part), Transition.JOINT_EXPLICIT)
-    assert after(conf_state, twice) == after(
+    assert changed_by(conf_state, twice) == changed_by(
         conf_state, ConfChange((part,), Transition.JOINT_EXPLICIT)
     )
 

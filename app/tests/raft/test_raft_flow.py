@@ -2,7 +2,7 @@
 
 import pytest
 from memory_disk import MemoryDisk
-from prompt_member import HEARTBEAT_TICKS, PromptMember, elected_leader, only
+from prompt_member import HEARTBEAT_TICKS, PromptMember, accept, elected_leader, only
 
 from bitebyte.raft import ConfigError, Entry, ProgressState, RaftConfig
 from bitebyte.raft.messages import (
@@ -14,10 +14,6 @@ from bitebyte.raft.messages import (
     StorageFetchResp,
 )
 from bitebyte.raft.progress import Inflights
-
-
-def accept(sender: int, index: int) -> MsgAppResp:
-    return MsgAppResp(to=1, sender=sender, term=1, index=index)
 
 
 def sizes(member: PromptMember, payloads: list[bytes], to: int = 2) -> list[int]:

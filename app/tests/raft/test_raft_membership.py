@@ -11,6 +11,7 @@ from prompt_member import (
     HEARTBEAT_TICKS,
     Group,
     PromptMember,
+    accept,
     elected_leader,
     only,
     request_append,
@@ -62,10 +63,6 @@ def remove(member_id: int) -> ConfChange:
 
 def replace(old: int, new: int, transition: Transition = Transition.AUTO) -> ConfChange:
     return ConfChange((*remove(old).changes, *promote(new).changes), transition)
-
-
-def accept(sender: int, index: int) -> MsgAppResp:
-    return MsgAppResp(to=1, sender=sender, term=1, index=index)
 
 
 def change_entry(change: ConfChange, *, term: int, index: int) -> Entry:

@@ -8,6 +8,7 @@ from prompt_member import (
     ELECTION_TICKS,
     HEARTBEAT_TICKS,
     PromptMember,
+    accept,
     elected_leader,
     only,
     three,
@@ -39,10 +40,6 @@ from bitebyte.raft.messages import (
     StorageFetch,
     StorageFetchResp,
 )
-
-
-def accept(sender: int, index: int) -> MsgAppResp:
-    return MsgAppResp(to=1, sender=sender, term=1, index=index)
 
 
 def entries(*terms: int, first: int = 1) -> tuple[Entry, ...]:

@@ -4,6 +4,7 @@ from prompt_member import (
     ELECTION_TICKS,
     HEARTBEAT_TICKS,
     PromptMember,
+    accept,
     elected_leader,
     only,
     request_append,
@@ -35,10 +36,6 @@ from bitebyte.raft.messages import (
 
 CONF = ConfState((1, 2, 3))
 CONF_WITHOUT_2 = ConfState((1, 3))
-
-
-def accept(sender: int, index: int) -> MsgAppResp:
-    return MsgAppResp(to=1, sender=sender, term=1, index=index)
 
 
 def reject(sender: int, index: int, hint: int) -> MsgAppResp:

@@ -1,12 +1,11 @@
 """A leader sends entries at once only to a quorum, and later in batches to the spare members."""
 
 import pytest
-from prompt_member import PromptMember, elected_leader, only
+from prompt_member import PromptMember, accept, elected_leader, only
 
 from bitebyte.raft import Role
 from bitebyte.raft.messages import (
     MsgApp,
-    MsgAppResp,
     MsgHeartbeat,
     MsgHeartbeatResp,
     MsgProp,
@@ -16,10 +15,6 @@ from bitebyte.raft.messages import (
     PeerMessage,
 )
 from bitebyte.raft.replication import SPARE_ENTRIES_MAX
-
-
-def accept(sender: int, index: int) -> MsgAppResp:
-    return MsgAppResp(to=1, sender=sender, term=1, index=index)
 
 
 def leader_with_spare() -> PromptMember:

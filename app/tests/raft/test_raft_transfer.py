@@ -9,6 +9,7 @@ from prompt_member import (
     HEARTBEAT_TICKS,
     Group,
     PromptMember,
+    accept,
     elected_leader,
     only,
     three,
@@ -29,7 +30,6 @@ from bitebyte.raft import (
 from bitebyte.raft.confchange import encode_change
 from bitebyte.raft.messages import (
     MsgApp,
-    MsgAppResp,
     MsgHeartbeat,
     MsgProp,
     MsgTimeoutNow,
@@ -41,10 +41,6 @@ from bitebyte.raft.messages import (
 from bitebyte.raft.transfer import SHARED_STALL_FACTOR
 
 DISK_STALL_TICKS = 12
-
-
-def accept(sender: int, index: int) -> MsgAppResp:
-    return MsgAppResp(to=1, sender=sender, term=1, index=index)
 
 
 def led_by_1() -> Group:

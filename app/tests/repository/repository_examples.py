@@ -88,6 +88,7 @@ from bitebyte.domain.orders.serving_charges import OrderCharges
 from bitebyte.domain.sales.ledger import SalesEntry
 from bitebyte.domain.sales.register import Cashier, Register
 from bitebyte.domain.sales.register_lock import DeviceUse, RegisterLock
+from bitebyte.raft import Entry
 from bitebyte.raft.types import ConfState
 from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import Identity
@@ -502,3 +503,7 @@ _EXAMPLES: tuple[Entity, ...] = (
 )
 ONE_OF_EACH = tuple(sorted(_EXAMPLES, key=lambda row: list(TABLES).index(row.KIND)))
 """One example entity of each kind, in the order of `TABLES`."""
+
+
+def entries(first: int, last: int, term: int = 1) -> tuple[Entry, ...]:
+    return tuple(Entry(term, i, f"{term}/{i}".encode()) for i in range(first, last + 1))

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import asyncpg
 import pytest
+from databases import execute
 from repository_examples import BAR_ID, CONF_STATE, IDENTITY
 
 from bitebyte.domain.kernel.entity import Key
@@ -45,13 +46,6 @@ async def unsafe_server(tmp_path: Path, stopped_data_dir: Path) -> AsyncIterator
     server = await EmbeddedPostgres.start(tmp_path)
     yield server
     await server.stop()
-
-
-async def execute(dsn: str, *statements: str) -> None:
-    connection = await asyncpg.connect(dsn)
-    for statement in statements:
-        await connection.execute(statement)
-    await connection.close()
 
 
 @pytest.mark.parametrize("setting", ["fsync", "full_page_writes"])

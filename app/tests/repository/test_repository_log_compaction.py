@@ -4,6 +4,8 @@ import asyncio
 
 import asyncpg
 import pytest
+from databases import reopen
+from repository_examples import entries
 
 from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import Entry, HardState, TermRun
@@ -14,10 +16,6 @@ from bitebyte.repository.types import AppliedEntry, FlushBatch
 from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
-
-
-def entries(first: int, last: int, term: int = 1) -> tuple[Entry, ...]:
-    return tuple(Entry(term, i, f"{term}/{i}".encode()) for i in range(first, last + 1))
 
 
 async def append(database: Database, written: tuple[Entry, ...]) -> None:
@@ -39,11 +37,6 @@ async def stored_indexes(dsn: str) -> tuple[int, int, int]:
     await connection.close()
     assert row is not None
     return tuple(row)
-
-
-async def reopen(database: Database, dsn: str) -> Database:
-    await database.close()
-    return await Database.open(dsn)
 
 
 async def test_log_starts_after_the_compacted_index_even_after_a_restart(

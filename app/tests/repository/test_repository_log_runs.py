@@ -6,7 +6,9 @@ from pathlib import Path
 
 import asyncpg
 import pytest
-from test_repository_log_compaction import append, entries, flush, reopen, stored_indexes
+from databases import reopen
+from repository_examples import entries
+from test_repository_log_compaction import append, flush, stored_indexes
 
 from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import Entry, EntryKind

@@ -8,7 +8,8 @@ from pathlib import Path
 
 import asyncpg
 import pytest
-from repository_examples import CONF_STATE
+from databases import execute, reopen
+from repository_examples import CONF_STATE, entries
 
 from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import Entry, EntryKind, HardState, TermRun
@@ -24,22 +25,6 @@ WRITER = Path(__file__).with_name("log_writer_process.py")
 
 def append_of(*entries: Entry, hard_state: HardState | None = None) -> StorageAppend:
     return StorageAppend(entries=entries, hard_state=hard_state, responses=())
-
-
-def entries(first: int, last: int, term: int = 1) -> tuple[Entry, ...]:
-    return tuple(Entry(term, i, f"{term}/{i}".encode()) for i in range(first, last + 1))
-
-
-async def execute(dsn: str, *statements: str) -> None:
-    connection = await asyncpg.connect(dsn)
-    for statement in statements:
-        await connection.execute(statement)
-    await connection.close()
-
-
-async def reopen(database: Database, dsn: str) -> Database:
-    await database.close()
-    return await Database.open(dsn)
 
 
 async def test_an_empty_log_starts_at_index_1(database: Database) -> None:

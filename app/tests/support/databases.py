@@ -1,4 +1,4 @@
-"""Creates and drops databases on the PostgreSQL server that a test run shares."""
+"""Creates, changes and drops databases on the PostgreSQL server that a test run shares."""
 
 import asyncpg
 
@@ -32,3 +32,15 @@ async def _query(server: EmbeddedPostgres, statement: str) -> object:
         return await connection.fetchval(statement, timeout=DEADLINE_S)
     finally:
         await connection.close()
+
+
+async def execute(dsn: str, *statements: str) -> None:
+    connection = await asyncpg.connect(dsn)
+    for statement in statements:
+        await connection.execute(statement)
+    await connection.close()
+
+
+async def reopen(database: Database, dsn: str) -> Database:
+    await database.close()
+    return await Database.open(dsn)

@@ -58,6 +58,14 @@ class ServedNode:
                 await asyncio.sleep(0.01)
 
 
+async def found(node: ServedNode) -> str:
+    """Bootstraps a cluster on the node and returns its member id."""
+    own_id = (await node.identity())["id"]
+    assert (await node.order(CLUSTER_ID, own_id)).status_code == 200
+    await node.until_ready()
+    return own_id
+
+
 def joining(folder: Path, name: str, dsn: str, **changes: object) -> dict[str, Any]:
     """Returns the options for a node that waits to join a cluster, with free ports."""
     folder.mkdir(parents=True, exist_ok=True)

@@ -307,6 +307,10 @@ def request_append(
     )
 
 
+def accept(sender: int, index: int) -> MsgAppResp:
+    return MsgAppResp(to=1, sender=sender, term=1, index=index)
+
+
 def elected_leader(**options: int) -> PromptMember:
     """Returns member 1 as the leader of term 1, elected with member 2's vote. Both followers
     have acknowledged its no-op entry."""

@@ -19,12 +19,6 @@ def kill_node_process(cluster: BarCluster, pod: str) -> int:
     return killed_ns
 
 
-def kill_pod_processes(cluster: BarCluster, pod: str) -> None:
-    """Kills all of the pod's processes, including the database."""
-    for container in ("node", "postgres"):
-        assert kill_marked(cluster.container_id(pod, container)) > 0, f"{pod}: nothing to kill"
-
-
 def signal_node_process(cluster: BarCluster, pod: str, what: signal.Signals) -> None:
     """Signals the pod's BiteByte process. SIGSTOP and SIGCONT simulate CPU starvation."""
     pids = container_pids(cluster.container_id(pod, "node"))

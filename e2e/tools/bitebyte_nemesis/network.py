@@ -69,7 +69,6 @@ class Network:
         self._delayed: list[tuple[float, str, bytes]] = []
         self._stopping = threading.Event()
         self._thread = threading.Thread(target=self._run, daemon=True)
-        self.packets_disturbed = 0
 
     def __enter__(self) -> "Network":
         self._plug_in(None)
@@ -138,7 +137,6 @@ class Network:
         if not rules:
             self._deliver(target[0], packet)
             return
-        self.packets_disturbed += 1
         if any(chance.random() < rule.loss for rule in rules):
             return
         for _ in range(1 + any(chance.random() < rule.doubling for rule in rules)):
