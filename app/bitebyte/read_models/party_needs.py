@@ -28,6 +28,17 @@ def spread_evenly(drink_count: int, product_count: int) -> list[int]:
     return [len(range(number, drink_count, product_count)) for number in range(product_count)]
 
 
+def servings_left(planned: Sequence[int], ordered: Sequence[int]) -> list[int]:
+    """Returns the servings of each product that are still to come. Guests who order more of one
+    drink than planned drink less of the others, beginning with those that have the most left."""
+    left = [max(one - taken, 0) for one, taken in zip(planned, ordered, strict=True)]
+    remaining = max(sum(planned) - sum(ordered), 0)
+    for done, at in enumerate(sorted(range(len(left)), key=left.__getitem__)):
+        left[at] = min(left[at], remaining // (len(left) - done))
+        remaining -= left[at]
+    return left
+
+
 def as_usually_ordered(product: Product, groups: Groups) -> Product:
     """Applies the default options, and the first options of a required group that has none."""
     selection = set(defaults_of(groups))

@@ -18,7 +18,7 @@ export const isPlanned = (plan: PartyPlan | undefined) => plan !== undefined && 
 /** The bar's party and its shopping list, kept current by the live stream. */
 export function usePartyPlan(bar: string) {
   const queryKey = partyPlanKey(bar);
-  useRefreshOn(bar, /^(menu|stock)\./, queryKey);
+  useRefreshOn(bar, /^(menu|stock|order)\./, queryKey);
   return useQuery({
     queryKey,
     queryFn: () => readWithMinIndex(bar, (headers) => unwrap(getPartyPlan({ path: { bar }, headers }))),

@@ -17,7 +17,7 @@ from bitebyte.domain.inventory.cost_history import FormerCost
 from bitebyte.domain.inventory.delivery import PurchasePrice
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails
 from bitebyte.domain.kernel.entity import Entity
-from bitebyte.domain.orders.status import SOLD, OrderStatus, statuses_in
+from bitebyte.domain.orders.status import HOLDING, MADE, SOLD, OrderStatus, statuses_in
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.errors import ReportTooLarge
 from bitebyte.repository.reads.open_tab_sales import OPEN_TAB_SALES, OpenTabRow
@@ -69,6 +69,11 @@ SELECT coalesce(business_day, '') AS business_day, coalesce(product_id, '') AS p
        figures.status, orders, drinks, total_minor, outside_till_minor
 FROM figures LEFT JOIN products ON products.id = product_id::uuid
 ORDER BY business_day, section, name, product_id, figures.status
+"""
+_DRINKS_ORDERED: Final = """
+SELECT line ->> 0 AS product_id, sum((line ->> 2)::bigint)::bigint AS drinks
+FROM orders, json_array_elements(lines) AS line
+WHERE bar_id = $1 AND status = ANY ($2::text[]) AND placed_at_ms >= $3 GROUP BY 1
 """
 _SALES_BY_HOUR: Final = """
 SELECT business_day, greatest(width_bucket(placed_at_ms, $7::bigint[]) - 1, 0) AS hour_number,
@@ -201,6 +206,11 @@ class DaySpan(msgspec.Struct, frozen=True, gc=False):
     last_day: str
     from_ms: int
     to_ms: int
+
+
+class DrinksOrderedRow(msgspec.Struct, frozen=True, gc=False):
+    product_id: str
+    drinks: int
 
 
 class SalesRow(msgspec.Struct, frozen=True, gc=False):
@@ -341,6 +351,11 @@ class ReportQueries:
         return await self._read(
             SoldRecipeRow, _SOLD_RECIPES, bar_id, _SOLD, span.first_day, span.last_day, *times_ms
         )
+
+    async def drinks_ordered(self, bar_id: str, from_ms: int) -> tuple[int, list[DrinksOrderedRow]]:
+        """Returns the drinks ordered from that time on, by product, unless they were called off."""
+        statuses = statuses_in(HOLDING | MADE)
+        return await self._read(DrinksOrderedRow, _DRINKS_ORDERED, bar_id, statuses, from_ms)
 
     async def shifts(self, bar_id: str, first: int, last: int) -> tuple[int, list[LedgerRow]]:
         """Returns the sales ledger for daily reports `first` to `last`, by report and day."""

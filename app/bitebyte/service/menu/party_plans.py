@@ -15,9 +15,17 @@ from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX
 from bitebyte.domain.kernel.units import UNITS
 from bitebyte.domain.menu.party_plan import PartyPlan, PlanParty
 from bitebyte.domain.menu.product import Product
-from bitebyte.read_models.party_needs import Need, as_usually_ordered, needs_of, spread_evenly
+from bitebyte.domain.orders.order import QUEUED_MS_MIN
+from bitebyte.read_models.party_needs import (
+    Need,
+    as_usually_ordered,
+    needs_of,
+    servings_left,
+    spread_evenly,
+)
 from bitebyte.read_models.stock_forecast import as_bought
 from bitebyte.service.bars.bars import Bars
+from bitebyte.service.bars.business_days import business_day, day_begins_at_ms
 from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
 from bitebyte.service.inventory.stock_defaults import pack_of
 from bitebyte.service.kernel.backend import Backend
@@ -44,6 +52,8 @@ class PartyOutlook(msgspec.Struct, frozen=True):
     plan: PartyPlan
     drinks: tuple[tuple[Product, int], ...] = ()
     """The plan's drinks that are not hidden, in menu order, with their expected servings."""
+    ordered: tuple[int, ...] = ()
+    """The servings of each of `drinks` that were ordered at the party, and so need no shopping."""
     to_buy: tuple[tuple[PartyItem, str], ...] = ()
     """Each item has the idempotency key for its delivery, which is the same on every device."""
     bought: tuple[tuple[PartyItem, str], ...] = ()
@@ -89,15 +99,18 @@ class PartyPlans:
         ]
         servings = spread_evenly(plan.guest_count * plan.drinks_per_guest, len(planned))
         drinks = tuple(zip(planned, servings, strict=True))
+        ordered = await self._ordered(bar, plan, planned)
+        to_come = tuple(zip(planned, servings_left(servings, ordered), strict=True))
         stock = {key: one.ingredient for key, one in kept.items()}
         recipes = {key: one.house_made.recipe for key, one in kept.items() if one.house_made}
         lines = len(drinks) * RECIPE_LINES_MAX
-        needs = await computed(lambda: needs_of(drinks, stock, recipes), lines=lines)
+        needs = await computed(lambda: needs_of(to_come, stock, recipes), lines=lines)
         needed = [(one, needs[key]) for key, one in kept.items() if key in needs]
         latest_ids = {one.lines[0].ingredient_id: one.id for one in deliveries}
         outlook = PartyOutlook(
             plan,
             drinks,
+            ordered,
             to_buy=tuple(
                 (_purchase(bar, one, need), _delivery_key(plan, one.ingredient, latest_ids))
                 for one, need in needed
@@ -112,6 +125,21 @@ class PartyPlans:
             ),
         )
         return At(outlook, index)
+
+    async def _ordered(
+        self, bar: Bar, plan: PartyPlan, products: Sequence[Product]
+    ) -> tuple[int, ...]:
+        """Returns the servings of each product that were ordered at this party.
+
+        Only the current business day counts, so neither a drink in the week before the party nor
+        the previous party shortens the list. A party may run a little past the end of its day.
+        """
+        days = (await self._bars.business_days_of((bar.id,)))[bar.id]
+        day = business_day(self._backend.now_ms() - QUEUED_MS_MIN, bar.timezone, days)
+        from_ms = max(plan.list_started_at_ms, day_begins_at_ms(day, bar.timezone, days))
+        _, rows = await self._backend.queries.reports.drinks_ordered(bar.id, from_ms)
+        counts = {row.product_id: row.drinks for row in rows}
+        return tuple(counts.get(one.id, 0) for one in products)
 
     async def _purchases(self, plan: PartyPlan) -> list[Delivery]:
         """Returns the deliveries of a single item since the list was started, oldest first."""

@@ -76,8 +76,28 @@ async def test_party_shopping_list_rounds_up_to_bottles_and_subtracts_the_stock(
     assert listed(party["to_check"]) == ["Tonic: 4500 ml"]
     assert (await host.plan(drinks_per_guest=1))["to_buy"] == []
 
-    await host.do("POST", "orders", order_of(host.bar.martini, 2))
+    await host.do("POST", "orders", order_of(host.bar.gin_and_tonic, 3))  # Not a party drink.
     assert listed((await host.do("GET", "party-plan"))["to_buy"]) == ["Gin: 1 bottle"]
+
+
+async def test_drinks_ordered_at_the_party_count_against_its_plan(host: Host) -> None:
+    martini = host.bar.martini
+    await host.do("POST", "sales", order_of(martini) | {"is_on_the_house": True})
+    party = await host.plan(product_ids=[martini], guest_count=22, drinks_per_guest=1)
+    assert party["drinks"][0]["ordered"] == 0, "an earlier drink is not part of this party"
+    await host.tick(party["to_buy"][0])  # 1,340 ml is 20 ml more than the party needs.
+    await host.plan(is_menu_on=True)
+
+    await host.do("POST", "orders", order_of(martini, 2))
+    await host.do("POST", "sales", order_of(martini) | {"is_on_the_house": True})
+    rejected = await host.do("POST", "orders", order_of(martini, 5))
+    await host.do("POST", f"/orders/{rejected['id']}/transitions", {"to": "rejected"})
+    party = await host.do("GET", "party-plan")
+    assert (party["to_buy"], party["drinks"][0]["ordered"]) == ([], 3)
+    assert listed(party["to_check"]) == ["Tonic: 2850 ml"]
+
+    next_party = await host.plan(is_menu_on=False)
+    assert listed(next_party["to_buy"]) == ["Gin: 1 bottle"]
 
 
 async def test_bought_item_is_added_to_stock_once_and_can_be_reversed(host: Host) -> None:

@@ -79,3 +79,18 @@ async def test_last_nights_orders_leave_every_view_of_the_queue_and_a_fresh_one_
     clock.set_to(1, "07:00")
     owner = await sign_in_again(owner)
     assert await ids(owner, f"{path}/queue") == [fresh["id"]]
+
+
+async def test_a_party_plan_counts_only_the_current_nights_orders(
+    http: Http, clock: NightClock
+) -> None:
+    clock.set_to(7, "23:00")
+    owner = await sign_up(http, "merchant")
+    bar = await open_bar(owner)
+    path = f"/bars/{bar.slug}/party-plan"
+    await owner.send("PATCH", path, {"product_ids": [bar.martini], "is_menu_on": True})
+    await order(owner, bar.slug, bar.martini, 2)
+    for time, ordered in (("06:59", 2), ("07:01", 0)):
+        clock.set_to(8, time)
+        owner = await sign_in_again(owner)
+        assert (await owner.get(path))["drinks"][0]["ordered"] == ordered

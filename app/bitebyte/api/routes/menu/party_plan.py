@@ -35,11 +35,13 @@ class PartyPlanPatch(RequestModel):
 
 
 class PartyDrinkAnswer(TypedDict):
-    """A drink of the party. The guests' drinks are spread evenly over these."""
+    """A drink of the party. The guests' drinks are spread evenly over these. `ordered`
+    counts the servings ordered or poured on this business day, since the list was started."""
 
     product_id: str
     name: str
     servings: int
+    ordered: int
 
 
 class PartyItemAnswer(TypedDict):
@@ -69,8 +71,8 @@ class PartyBoughtAnswer(PartyItemAnswer):
 
 class PartyPlanAnswer(TypedDict):
     """A party, which is planned if it has `product_ids`. `drinks` omits the hidden ones. `to_buy`
-    is what the unreserved stock lacks for them and for the batches in `to_make`. `to_check` has the
-    needed quantity of each untracked ingredient that is in stock."""
+    is what the unreserved stock lacks for the servings still to come and for the batches in
+    `to_make`. `to_check` has the needed quantity of each untracked ingredient that is in stock."""
 
     product_ids: list[str]
     guest_count: int
@@ -114,8 +116,8 @@ def _plan_answer(outlook: PartyOutlook) -> PartyPlanAnswer:
         "drinks_per_guest": plan.drinks_per_guest,
         "is_menu_on": plan.is_menu_on,
         "drinks": [
-            {"product_id": one.id, "name": one.name, "servings": servings}
-            for one, servings in outlook.drinks
+            {"product_id": one.id, "name": one.name, "servings": servings, "ordered": ordered}
+            for (one, servings), ordered in zip(outlook.drinks, outlook.ordered, strict=True)
         ],
         "to_buy": [{**_item_answer(one), "idempotency_key": key} for one, key in outlook.to_buy],
         "bought": [{**_item_answer(one), "delivery_id": key} for one, key in outlook.bought],

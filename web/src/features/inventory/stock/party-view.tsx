@@ -31,6 +31,7 @@ export function PartyPage({ bar, plan, card, onShowRestocking }: PartyPageProps)
   const change = useChangePartyPlan(bar, showFailure);
   const drinks = { to: "/work/$bar/drinks", params: { bar } } as const;
   const hiddenCount = plan.product_ids.length - plan.drinks.length;
+  const orderedCount = plan.drinks.reduce((sum, { ordered }) => sum + ordered, 0);
   return (
     <StaffPage
       title={t`Party`}
@@ -93,6 +94,7 @@ export function PartyPage({ bar, plan, card, onShowRestocking }: PartyPageProps)
             other: "The list assumes # drinks in total, spread evenly over the party menu.",
           })}
         </Hint>
+        {orderedCount > 0 && <Hint>{t`Already ordered today: ${orderedCount}. The list covers the rest.`}</Hint>}
       </Section>
       <PartyList bar={bar} plan={plan} />
     </StaffPage>
