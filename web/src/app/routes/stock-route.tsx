@@ -47,9 +47,10 @@ export function ShoppingRoute() {
   const query = usePartyPlan(bar);
   const [isRestocking, setIsRestocking] = useState(false);
   const plan = query.data;
+  // The plan decides which page this is, so the title must not name one before the plan has loaded.
   if (plan === undefined)
     return (
-      <StaffPage title={t`Shopping list`} back={toStock(bar)}>
+      <StaffPage title={query.isError ? t`Shopping list` : t`Loading`} back={toStock(bar)}>
         <Loaded query={query} label={t`Loading shopping list`}>
           {() => null}
         </Loaded>
