@@ -73,6 +73,14 @@ class Member(BaseModel):
         return cls(name=match["name"], id=int(match["id"]), address=Address.parse(match["address"]))
 
 
+def is_local_host(host: str) -> bool:
+    """Checks whether the host is outside the public Internet, as far as is clear without DNS."""
+    try:
+        return not ipaddress.ip_address(host).is_global
+    except ValueError:
+        return f".{host}".endswith((".localhost", ".local", ".home.arpa", ".internal"))
+
+
 def parse_outbound_host(text: str) -> str:
     """Returns lower-case `host:port`, with port 443 by default. Raises ValueError if invalid."""
     match = _OUTBOUND.fullmatch(text.strip().lower())

@@ -6,6 +6,7 @@ Each setting is both a flag of `bitebyte node` and an environment variable (`--h
 
 import re
 from collections.abc import Iterable, Iterator
+from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Annotated, Literal, Self
 from urllib.parse import urlsplit
@@ -23,10 +24,19 @@ from pydantic import (
 from pydantic_core import PydanticUseDefault
 from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
-from bitebyte.config.addresses import NAME, Address, Member, parse_origin, parse_outbound_host
+from bitebyte.config.addresses import (
+    NAME,
+    Address,
+    Member,
+    is_local_host,
+    parse_origin,
+    parse_outbound_host,
+)
 
 _SLICE = re.compile(rf"{NAME.pattern}/[a-z0-9]([a-z0-9.-]{{0,251}}[a-z0-9])?")
 _SURVIVOR = re.compile(r"([1-9][0-9]{0,18}):([1-9][0-9]{0,18})")
+
+NTFY_SERVER_DEFAULT = "https://ntfy.sh"
 
 SITE_ORIGINS_MAX = 16
 """The limit per member, kept low because every status report includes the origins."""
@@ -340,9 +350,10 @@ class NodeConfig(BaseSettings):
     [connections](../operating/security.md#connections).
     """
 
-    ntfy_server: str = "https://ntfy.sh"
+    ntfy_server: str = NTFY_SERVER_DEFAULT
     """The ntfy server behind "Alert my phone", or "off" to disable that feature.
 
+    Must be `https://HOST[:PORT]` on the public Internet, and allowed by `--outbound-host`.
     Nothing is sent until a staff member [sets it up](../running-a-bar/alerts.md#alert-my-phone).
     Phones that are already set up keep their server.
     """
@@ -483,6 +494,7 @@ class NodeConfig(BaseSettings):
             )
         problems.extend(self._recovery_problems())
         problems.extend(self._site_problems())
+        problems.extend(self._ntfy_problems())
         problems.extend(self._admin_problems())
         problems.extend(self._kubernetes_problems())
         if problems:
@@ -512,6 +524,25 @@ class NodeConfig(BaseSettings):
             yield "site_origin must begin with http:// with insecure_cookie, and https:// without"
         if self.site_dir is not None and not (self.site_dir / "index.html").is_file():
             yield f"site_dir {self.site_dir} holds no index.html; build the site first"
+
+    def _ntfy_problems(self) -> Iterator[str]:
+        """Reports a server that the outbound client would refuse to call. The default passes, so
+        that an allowlist need not name it."""
+        if self.ntfy_server in ("off", NTFY_SERVER_DEFAULT):
+            return
+        url = urlsplit(self.ntfy_server)
+        is_plain = url.scheme == "http"
+        address = Address(host=url.hostname or "", port=url.port or (80 if is_plain else 443))
+        is_for_development = is_plain and self.webhooks_to_loopback and address.is_loopback
+        if (is_plain or is_local_host(address.host)) and not is_for_development:
+            yield (
+                f"ntfy_server {self.ntfy_server!r} cannot deliver alerts: it must be "
+                'https://HOST[:PORT] on the public Internet, or "off"'
+            )
+        elif self.outbound_host and not any(
+            fnmatchcase(str(address), one) for one in self.outbound_host
+        ):
+            yield f"ntfy_server {self.ntfy_server!r} cannot deliver alerts: add it to outbound_host"
 
     def _admin_problems(self) -> Iterator[str]:
         files = (self.admin_ca_file, self.admin_certificate_file, self.admin_key_file)

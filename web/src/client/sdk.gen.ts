@@ -3082,7 +3082,7 @@ export const addEmailDestination = <ThrowOnError extends boolean = false>(option
  *
  * Staff and administrators only. Sends new orders, without guests' names, to a random topic on
  * the node's ntfy server. Calling it again replaces the topic. It ends when your password changes.
- * 409 `phone_alerts_off`.
+ * 409 `phone_alerts_off`, `phone_alerts_undeliverable`.
  */
 export const addPhoneDestination = <ThrowOnError extends boolean = false>(options: Options<AddPhoneDestinationData, ThrowOnError>): RequestResult<AddPhoneDestinationResponses, AddPhoneDestinationErrors, ThrowOnError> => (options.client ?? client).post<AddPhoneDestinationResponses, AddPhoneDestinationErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {

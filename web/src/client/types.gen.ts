@@ -4918,13 +4918,18 @@ export type PartyBoughtAnswer = {
 /**
  * PartyDrinkAnswer
  *
- * A drink of the party. The guests' drinks are spread evenly over these.
+ * A drink of the party. The guests' drinks are spread evenly over these. `ordered`
+ * counts the servings ordered or poured on this business day, since the list was started.
  */
 export type PartyDrinkAnswer = {
     /**
      * Name
      */
     name: string;
+    /**
+     * Ordered
+     */
+    ordered: number;
     /**
      * Product Id
      */
@@ -4969,8 +4974,8 @@ export type PartyItemAnswer = {
  * PartyPlanAnswer
  *
  * A party, which is planned if it has `product_ids`. `drinks` omits the hidden ones. `to_buy`
- * is what the unreserved stock lacks for them and for the batches in `to_make`. `to_check` has the
- * needed quantity of each untracked ingredient that is in stock.
+ * is what the unreserved stock lacks for the servings still to come and for the batches in
+ * `to_make`. `to_check` has the needed quantity of each untracked ingredient that is in stock.
  */
 export type PartyPlanAnswer = {
     /**

@@ -153,6 +153,7 @@ PROBLEMS: Final[dict[str, tuple[int, str]]] = {
     "destination_limit_reached": (409, "Too many destinations"),
     "mail_not_configured": (409, "No mail server"),
     "phone_alerts_off": (409, "Phone alerts are off"),
+    "phone_alerts_undeliverable": (409, "Phone alerts cannot be delivered"),
     "webhook_limit_reached": (409, "Too many webhooks"),
     "stock_limit_exceeded": (409, "Maximum quantity exceeded"),
     "wrong_member": (409, "Wrong member or cluster"),

@@ -51,6 +51,10 @@ class Courier:
         async with self._slots["service"]:
             return await run_job(Job(*self._client.rules, url))
 
+    async def check_address(self, url: str) -> None:
+        """Checks that this node may call the URL. Sends nothing. Raises AddressForbidden."""
+        await self._client.check(url)
+
     async def send(self, account: Account, to: Destination, message: Message) -> AttemptResult:
         """Raises NodeError or RepositoryError."""
         async with self._slots[to.kind]:

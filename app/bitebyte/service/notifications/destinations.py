@@ -40,7 +40,7 @@ from bitebyte.service.notifications.phone_alerts import (
 from bitebyte.service.notifications.push_subscriptions import PushSubscribing
 from bitebyte.service.outbound.call_limit import OutboundCallLimiter
 from bitebyte.service.outbound.mailer import Mailer
-from bitebyte.service.outbound.public_client import AttemptResult
+from bitebyte.service.outbound.public_client import AddressForbidden, AttemptResult
 
 FIRST_TOPICS: Final = tuple(topic for topic in TOPICS if topic not in ("digest", "order_placed"))
 """A new destination's topics. Each is sent only while the account has the required role."""
@@ -147,10 +147,15 @@ class Destinations:
         self, caller: Caller, intent: ReadIntent, *, name: str, server: str | None
     ) -> At[NtfyTopic]:
         """Points the caller's phone destination at a new topic on the ntfy `server`. Sends nothing.
-        Raises Denied `staff_required` or `phone_alerts_off`."""
+        Raises Denied `staff_required`, `phone_alerts_off` or `phone_alerts_undeliverable`."""
         account = await self._as_staff(caller, intent)
         if server is None:
             raise Denied("phone_alerts_off", "An administrator has turned phone alerts off.")
+        try:
+            with self._calls_out.of(caller):
+                await self._courier.check_address(server)
+        except AddressForbidden as error:
+            raise Denied("phone_alerts_undeliverable", f"The ntfy server {error}.") from error
         topic, own_id = NtfyTopic.generate(server), phone_destination_id(account.id)
         stored = self._backend.keyring.seal(
             topic.apprise_url, destination_place(account.id, own_id)

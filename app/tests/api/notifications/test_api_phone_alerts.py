@@ -2,12 +2,16 @@
 
 import re
 from collections.abc import AsyncIterator
+from pathlib import Path
+from typing import Any
 
 import pytest
 from api_member import only_member
 from api_scene import BarScene, order
+from msgspec.structs import replace
 from webhook_receiver import FAST, Receiver, receiving
 
+from bitebyte.config import ConfigProblems, NodeConfig, load_node_config
 from bitebyte.main import OpenMember
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 
@@ -59,3 +63,56 @@ async def test_an_owner_sets_up_tests_and_turns_off_phone_alerts(
 
     assert (await owner.send("DELETE", path)).is_success
     assert (await owner.get("/me/destinations"))["items"] == []
+
+
+async def test_phone_alerts_are_not_set_up_for_a_server_that_the_node_may_not_call(
+    scene: BarScene, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    # The refusal comes from the address that the name resolves to, which the start cannot check.
+    monkeypatch.setattr(
+        "bitebyte.service.outbound.public_client.refuse_address", lambda *_, **__: "is private"
+    )
+    owner = scene.merchant
+    refused = await owner.post("/me/destinations/phone", {"name": "P"}, status=409)
+    assert refused["code"] == "phone_alerts_undeliverable"
+    assert (await owner.get("/me/destinations"))["items"] == []
+
+
+async def test_phone_alerts_get_503_until_the_cluster_is_upgraded(
+    scene: BarScene, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    older = replace(member.node.cluster, cluster_version=11)
+    monkeypatch.setattr(type(member.node), "cluster", older)
+    monkeypatch.setattr("bitebyte.node.node.LEVEL_WAIT_S_MAX", 0)  # The level will never rise.
+    refused = await scene.merchant.post("/me/destinations/phone", {"name": "P"}, status=503)
+    assert refused["code"] == "not_yet_supported"
+    assert (await scene.merchant.get("/me/destinations"))["items"] == []
+
+
+def config_with(folder: Path, **settings: Any) -> NodeConfig:
+    return load_node_config(name="a", cluster_id=1, join=True, data_dir=folder, **settings)
+
+
+@pytest.mark.parametrize(
+    ("server", "settings", "message"),
+    [
+        ("http://127.0.0.1:8090", {}, "must be https://HOST"),
+        ("http://ntfy.example.org", {"webhooks_to_loopback": True}, "must be https://HOST"),
+        ("https://localhost", {}, "on the public Internet"),
+        ("https://192.168.1.9", {}, "on the public Internet"),
+        ("https://ntfy.example.org", {"outbound_host": "*.example.com"}, "outbound_host"),
+    ],
+)
+def test_an_ntfy_server_that_the_node_may_not_call_is_refused_at_start(
+    tmp_path: Path, server: str, settings: dict[str, Any], message: str
+) -> None:
+    with pytest.raises(ConfigProblems, match=f"ntfy_server .*{message}"):
+        config_with(tmp_path, ntfy_server=server, **settings)
+
+
+def test_an_allowlist_needs_to_name_only_a_chosen_ntfy_server(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.delenv("BITEBYTE_NTFY_SERVER")
+    config_with(tmp_path, outbound_host="*.example.org")
+    config_with(tmp_path, outbound_host="*.example.org", ntfy_server="https://ntfy.example.org")

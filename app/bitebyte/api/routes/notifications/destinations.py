@@ -163,7 +163,7 @@ async def add_phone_destination(
 ) -> At[PhoneTopicAnswer]:
     """Staff and administrators only. Sends new orders, without guests' names, to a random topic on
     the node's ntfy server. Calling it again replaces the topic. It ends when your password changes.
-    409 `phone_alerts_off`."""
+    409 `phone_alerts_off`, `phone_alerts_undeliverable`."""
     added = await state.services.destinations.add_phone(
         caller, intent, name=body.name, server=state.settings.ntfy_server
     )
