@@ -22,6 +22,7 @@ from bitebyte.domain.menu.branding_commands import ChangeBarLook, SetBarPicture
 from bitebyte.domain.menu.bulk_commands import FillInDetails, UpdateProducts
 from bitebyte.domain.menu.choice_commands import SetChoices
 from bitebyte.domain.menu.image_commands import SetProductImage
+from bitebyte.domain.menu.party_plan import PlanParty
 from bitebyte.domain.menu.price_commands import AddToClub, RemoveFromClub, SetPriceRules
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_commands import UpdateProduct
@@ -51,6 +52,7 @@ _EDITS: Final = (
     FillInDetails,
     LayOutMenu,
     MergeIngredient,
+    PlanParty,
     RemoveBatchRecipe,
     RemoveFromClub,
     RemoveIngredient,
