@@ -39,8 +39,12 @@ YEAR_MS = 365 * 24 * HOUR_MS
 
 @pytest.fixture
 def set_clock(monkeypatch: pytest.MonkeyPatch) -> Callable[[int], None]:
+    """Starts at noon, because order numbers would start again if the business day turned."""
+    to_noon_ms = 12 * HOUR_MS - int(time.time() * 1000) % (24 * HOUR_MS)
     ahead_ms = [0]
-    monkeypatch.setattr(SystemClock, "now_ms", lambda _: int(time.time() * 1000) + ahead_ms[0])
+    monkeypatch.setattr(
+        SystemClock, "now_ms", lambda _: int(time.time() * 1000) + to_noon_ms + ahead_ms[0]
+    )
     return lambda ms: ahead_ms.__setitem__(0, ms)
 
 
@@ -112,7 +116,7 @@ def test_clock_reset_corrects_future_dates_and_keeps_orders_and_idempotency_keys
         await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
         rows = [row async for row in member.database.state.all_rows()]
         now_ms = SystemClock().now_ms()
-        tomorrow = time.strftime("%F", time.gmtime(time.time() + 86_400))
+        tomorrow = time.strftime("%F", time.gmtime(now_ms / 1000 + 86_400))
         assert [r for r in rows if redated(r, Redating(r.key, now_ms, tomorrow), now_ms) != r] == []
         # Orders keep the numbers that guests were given, and a retry gets the first response.
         day = newest["business_day"]
