@@ -10,6 +10,7 @@ import { hasEnded } from "~/lib/order-status";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { useStore } from "~/lib/store";
 import { useNow } from "~/lib/time";
+import { awaitedOrders, ownAwaitedIds, setAwaitedIds } from "./awaited-orders";
 import type { Order } from "./orders-api";
 import styles from "./ready-banner.module.css";
 import { awaitsPickup, createOrderIds, useReadySignal } from "./ready-signal";
@@ -20,25 +21,30 @@ const NO_ORDERS: readonly Order[] = [];
 
 const dismissed = createOrderIds("ready.dismissed");
 
-/** The account's latest orders, except the one whose page is open. They are read only once one may be ready. */
+async function readLatestOrders(): Promise<readonly Order[]> {
+  const { items } = await unwrap(listMyOrders({ query: { limit: ORDERS_READ_MAX } }));
+  setAwaitedIds(items.filter((one) => !hasEnded(one.status) || awaitsPickup(one, Date.now())).map(({ id }) => id));
+  return items;
+}
+
+/** The account's latest orders, unless an order's page is open. They are read only while one may be ready. */
 function useOtherOrders(shownId: string | undefined): readonly Order[] {
-  const [news, setNews] = useState({ unread: 0, ready: 0 });
+  const [news, setNews] = useState<{ unread: number; firstReady: number; ready: number } | null>(null);
   const [isPolling, setIsPolling] = useState(false);
   useTopic<{ unread: number; "order.ready"?: number }>("me", {
-    onState: ({ items }) => setNews({ unread: items.unread, ready: items["order.ready"] ?? 0 }),
+    onState: ({ items: { unread, "order.ready": ready = 0 } }) =>
+      setNews((old) => ({ unread, firstReady: old?.firstReady ?? ready, ready })),
     onPoll: () => setIsPolling(true),
   });
-  // A ready order leaves an unread notification, which outlasts a reload.
-  const enabled = shownId === undefined && (isPolling || news.unread > 0 || news.ready > 0);
-  const { data = NO_ORDERS } = useQuery({
-    queryKey: QUERY_KEY,
-    queryFn: async () => (await unwrap(listMyOrders({ query: { limit: ORDERS_READ_MAX } }))).items,
-    staleTime: 0,
-    enabled,
-  });
+  const awaitedIds = ownAwaitedIds(useStore(awaitedOrders));
+  // On a new device, an unread notification is the only sign of a ready order.
+  const isAwaiting = (awaitedIds?.length ?? news?.unread ?? 0) > 0;
+  const hasBecomeReady = news !== null && news.ready > news.firstReady;
+  const enabled = shownId === undefined && (isPolling || isAwaiting || hasBecomeReady);
+  const { data = NO_ORDERS } = useQuery({ queryKey: QUERY_KEY, queryFn: readLatestOrders, staleTime: 0, enabled });
   const staysInBackground = data.some(({ status }) => !hasEnded(status));
   useRefreshOn("", /^order\./, QUERY_KEY, { topic: enabled ? "me" : null, staysInBackground });
-  return shownId === undefined ? data : NO_ORDERS;
+  return enabled ? data : NO_ORDERS;
 }
 
 /** Tells a guest that an order is ready, until it is picked up or dismissed. An order's page has its own status. */
@@ -48,14 +54,31 @@ export function ReadyBanner() {
   const hidden = useStore(dismissed);
   useReadySignal(orders, now);
   const order = orders.findLast((one) => awaitsPickup(one, now) && !hidden.includes(one.id));
-  return <div aria-live="assertive">{order !== undefined && <Banner order={order} />}</div>;
+  return <div aria-live="assertive">{order !== undefined && <Banner key={order.id} order={order} />}</div>;
+}
+
+/** Moves the banner into the page's flow once it would cover the control that has the keyboard focus. */
+function dockWhenCoveringFocus(banner: HTMLDivElement): () => void {
+  const check = () => {
+    const focused = document.querySelector<HTMLElement>(":focus-visible");
+    if (focused === null || focused.tabIndex < 0 || banner.contains(focused)) return;
+    const [own, other] = [banner.getBoundingClientRect(), focused.getBoundingClientRect()];
+    const isCovered =
+      other.top < own.bottom && other.bottom > own.top && other.left < own.right && other.right > own.left;
+    if (isCovered) banner.dataset.docked = "";
+  };
+  // The browser scrolls to a control only after the event.
+  const checkAfterScroll = () => requestAnimationFrame(check);
+  check();
+  document.addEventListener("focusin", checkAfterScroll);
+  return () => document.removeEventListener("focusin", checkAfterScroll);
 }
 
 function Banner({ order: { id, number, lines } }: { order: Order }) {
   const dismiss = () => dismissed.add(id);
   const isOneDrink = lines.length === 1 && lines[0]?.quantity === 1;
   return (
-    <div className={styles.banner} data-testid="ready-banner">
+    <div ref={dockWhenCoveringFocus} className={styles.banner} data-testid="ready-banner">
       <Link to="/orders/$orderId" params={{ orderId: id }} onClick={dismiss}>
         <strong>{isOneDrink ? t`Your drink is ready` : t`Your drinks are ready`}</strong>
         <span>{t`Order ${number}`}</span>

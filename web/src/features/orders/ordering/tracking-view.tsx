@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 import { Trans } from "@lingui/react/macro";
-import type { ComponentType } from "react";
+import { useEffect, type ComponentType } from "react";
 import { Button, ButtonLink } from "~/components/button";
 import { ConfirmButton } from "~/components/confirm-button";
 import { useDocumentTitle } from "~/components/page";
@@ -14,6 +14,7 @@ import { GUEST_HEARTBEAT_MS, useIsStale } from "~/lib/use-is-stale";
 import { useOrderAgain } from "./again";
 import { OrderLines } from "./order-lines";
 import { hasEnded, isCancellable, orderStatusTexts } from "~/lib/order-status";
+import { markAwaited } from "./awaited-orders";
 import { OrderSteps } from "./order-steps";
 import { useCancelOrder, useOrder, type Order } from "./orders-api";
 import { PlaceAndTime } from "./place-and-time";
@@ -69,6 +70,7 @@ function Tracking({
   useBarTimezone(useSeenMenu(order.bar_id)?.bar);
   const now = useNow(15_000);
   useReadySignal([order], now);
+  useEffect(() => markAwaited(order.id, !hasEnded(order.status)), [order.id, order.status]);
   const cancel = useCancelOrder();
   const again = useOrderAgain();
   const text = {

@@ -3,6 +3,7 @@ import { Link, useMatchRoute, useNavigate } from "@tanstack/react-router";
 import { useEffect } from "react";
 import { Icon } from "~/components/icon";
 import { showToast } from "~/components/toasts";
+import { markAwaited } from "./awaited-orders";
 import { useCart } from "./cart";
 import { usePlaceOrder } from "./place-order";
 import { waitingBar, type WaitingBar } from "./waiting-bar";
@@ -24,6 +25,7 @@ function Strip({ barId, bar }: WaitingBar) {
   useEffect(() => {
     if (placed === undefined) return;
     const { id: orderId, number } = placed;
+    markAwaited(orderId, true);
     showToast(t`Order ${number} placed.`, {
       action: { label: t`Track order`, onPress: () => void navigate({ to: "/orders/$orderId", params: { orderId } }) },
     });
