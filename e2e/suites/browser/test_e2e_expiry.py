@@ -38,6 +38,8 @@ def test_board_and_guest_are_warned_before_expiry_and_staff_restore_the_order(
 ) -> None:
     shots = artifacts_dir.parent / "screenshots"
     with fast_cluster(tmp_path, seed=seed, site_dir=site_dir) as fast:
+        # The test starts at noon, because order numbers restart when the business day turns.
+        fast.skip_to(fast.now().replace(hour=12, minute=0) + timedelta(days=1))
         bar = fast.open_bar("night-owl", (GIN,), (MARTINI,))
         owner, ada, seated = (fast.visitor("node-1") for _ in range(3))
         owner.sign_in(bar.merchant_email)
