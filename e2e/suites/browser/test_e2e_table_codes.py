@@ -86,6 +86,9 @@ def test_printed_codes_work_until_the_owner_replaces_them(
     phone.wait_for_url(f"**/bars/{SLUG}")
     open_from_home_screen(phone)
     finish_order_while_at_menu(page, guest)
+    # The server never reveals a table's code, so a recovered session has none until a new scan.
+    phone.goto(link)
+    expect(phone.get_by_test_id("table-name")).to_contain_text("Window")
 
     order_again(page, link)  # The owner tries their own link, and stays signed in.
     page.goto(f"/work/{SLUG}/tables")
@@ -106,6 +109,8 @@ def test_printed_codes_work_until_the_owner_replaces_them(
     add_to_order(phone, "Negroni")
     check_out_as(phone, "Kim")
     expect(phone.get_by_text("This code is invalid or has expired.")).to_be_visible()
+    phone.goto(link)
+    expect(phone.get_by_role("heading", name="This link doesn\u2019t work")).to_be_visible()
 
 
 def open_from_home_screen(phone: Page) -> None:
@@ -132,6 +137,7 @@ def finish_order_while_at_menu(owner: Page, guest: Person) -> None:
     expect(banner).to_be_in_viewport(ratio=1)
     phone.wait_for_function("() => window.buzzes === 1")
     guest.screenshot("ready-at-menu")
+    phone.reload()  # The new stream has missed the event, so the device must remember the order.
     banner.get_by_role("button", name="Dismiss").click()
     expect(banner).to_have_count(0)
 
