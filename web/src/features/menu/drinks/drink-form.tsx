@@ -1,5 +1,6 @@
 import { t } from "@lingui/core/macro";
-import type { ReactNode } from "react";
+import { useState, type ReactNode } from "react";
+import { barcodeDoubt, priceDoubt } from "~/components/amount-check";
 import { Button } from "~/components/button";
 import { Choice, Field, TextArea } from "~/components/field";
 import { FieldRow, Form } from "~/components/staff/form";
@@ -50,8 +51,12 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
   const currency = reading?.currency ?? opened?.currency;
   const problem = save.error instanceof ApiProblem ? save.error : undefined;
   const sections = [...new Set(products.map(({ section }) => section))];
+  // The question waits until typing ends, because the first digit of a price is often a tenth of it.
+  const [isTypingPrice, setIsTypingPrice] = useState(false);
+  const doubt = priceDoubt(typed.price, opened);
 
   const submit = () => {
+    if (isTypingPrice && doubt !== "" && barcodeDoubt(typed.price) === "") return setIsTypingPrice(false);
     const price = hidesPrice ? typed.price || "0" : typed.price;
     const asked = { ...typed, price, section: knownSection(typed.section, sections) };
     const change =
@@ -139,6 +144,9 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
                 ? undefined
                 : reading?.errors.find(({ pointer }) => pointer === "/price")?.message)
             }
+            doubt={barcodeDoubt(typed.price) || (isTypingPrice ? "" : doubt)}
+            onInput={() => setIsTypingPrice(true)}
+            onBlur={() => setIsTypingPrice(false)}
             onChange={(event) => edit({ price: event.currentTarget.value })}
           />
         )}

@@ -1,4 +1,4 @@
-import { fireEvent, waitFor } from "@testing-library/react";
+import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { act } from "react";
 import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { createRoot, type Root } from "react-dom/client";
@@ -194,4 +194,17 @@ it("stores the draft synchronously on each keystroke", async () => {
   const name = form.field("Name");
   if (name !== null) fireEvent.input(name, { target: { value: "Enzoni" } });
   expect(localStorage.getItem("bitebyte.drink.bar.new") ?? "").toContain("Enzoni");
+});
+
+it("asks before it saves a tenfold price, but not while the price is being typed", async () => {
+  answerSave = () => Response.json(stored);
+  const form = await open(NEGRONI.id);
+  const element = form.place.querySelector("form") as HTMLFormElement;
+  form.type("Price", "950");
+  expect(form.place.textContent).not.toContain("Yes, 950 is correct");
+  fireEvent.submit(element);
+  expect(form.place.textContent).toContain("Yes, 950 is correct");
+  fireEvent.click(screen.getByLabelText("Yes, 950 is correct"));
+  await form.save();
+  expect(saves.map(({ body }) => body)).toEqual([{ price: "950" }]);
 });

@@ -1,6 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { useId, useRef, useState, type KeyboardEvent } from "react";
-import { barcodeDoubt } from "~/components/amount-check";
+import { barcodeDoubt, priceDoubt } from "~/components/amount-check";
+import { Button } from "~/components/button";
 import { showToast } from "~/components/toasts";
 import { moneyForField } from "~/lib/money";
 import { ChangedMeanwhile, describeError } from "~/lib/problem";
@@ -53,34 +54,49 @@ function describePriceError(error: Error): string {
   return [describeError(error), ...describeDrink(error.current as Product, error.fields, new Map())].join(" ");
 }
 
+interface PriceDraft {
+  text: string;
+  /** The drink when typing began, so that a colleague's new price is noticed and not overwritten. */
+  seen: Product;
+  /** The state of the question about an unlikely price. Typing resets it. */
+  check?: "asked" | "confirmed";
+}
+
 /** A price that is saved when the field loses the focus. Enter and the arrow keys move on, and Escape reverts. */
 export function PriceInput({ bar, product }: ControlProps) {
   const change = useChangePrice(bar);
-  // `seen` is the drink when typing began, so that a colleague's new price is noticed and not overwritten.
-  const [draft, setDraft] = useState<{ text: string; seen: Product } | null>(null);
+  const [draft, setDraft] = useState<PriceDraft | null>(null);
   const sent = useRef<typeof draft>(null);
   const input = useRef<HTMLInputElement>(null);
   const errorId = useId();
   const { name } = product;
   const saved = product.needs_price ? "" : moneyForField(product.price_minor, product.currency);
-  const error = barcodeDoubt(draft?.text ?? "") || (change.error ? describePriceError(change.error) : "");
+  const typed = draft?.text ?? "";
+  const doubt = draft?.check === "asked" ? priceDoubt(typed, draft.seen) : "";
+  const error = barcodeDoubt(typed) || doubt || (change.error ? describePriceError(change.error) : "");
 
   const revert = () => {
     setDraft(null);
     change.reset();
   };
-  const save = () => {
-    if (draft === null || barcodeDoubt(draft.text) !== "") return;
-    if (draft === sent.current && change.isPending) return;
-    const price = draft.text.trim();
+  const save = (edit = draft) => {
+    if (edit === null || barcodeDoubt(edit.text) !== "") return;
+    if (edit === sent.current && change.isPending) return;
+    const price = edit.text.trim();
     if (price === "" || price === saved) return revert();
-    sent.current = draft;
-    const known = change.error instanceof ChangedMeanwhile ? (change.error.current as Product) : draft.seen;
+    if (edit.check !== "confirmed" && priceDoubt(price, edit.seen) !== "") return setDraft({ ...edit, check: "asked" });
+    sent.current = edit;
+    const known = change.error instanceof ChangedMeanwhile ? (change.error.current as Product) : edit.seen;
     // The promise also settles if a search has removed this row in the meantime.
     change.mutateAsync({ product: known, price }).then(
-      (seen) => setDraft((now) => (now === null || now === draft ? null : { ...now, seen })),
+      (seen) => setDraft((now) => (now === null || now === edit ? null : { ...now, seen })),
       () => input.current === null && showToast(t`The price of ${name} was not saved.`, { isBad: true }),
     );
+  };
+  const confirm = () => {
+    const confirmed = draft && { ...draft, check: "confirmed" as const };
+    setDraft(confirmed);
+    save(confirmed);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.key === "Escape") return revert();
@@ -108,13 +124,18 @@ export function PriceInput({ bar, product }: ControlProps) {
         value={draft?.text ?? saved}
         onChange={(event) => setDraft({ text: event.currentTarget.value, seen: draft?.seen ?? product })}
         onFocus={(event) => event.currentTarget.select()}
-        onBlur={save}
+        onBlur={() => save()}
         onKeyDown={onKeyDown}
       />
       {error !== "" && (
         <p id={errorId} role="alert" className={styles.error}>
           {error}
         </p>
+      )}
+      {doubt !== "" && (
+        <div className={styles.answer}>
+          <Button onClick={confirm}>{t`Yes, ${typed} is correct`}</Button>
+        </div>
       )}
     </>
   );
