@@ -1327,7 +1327,8 @@ export type CountsRequest = {
 /**
  * DaySalesAnswer
  *
- * Totals for the orders placed on one day.
+ * Totals for the orders placed on one day. `orders` counts them all, whatever their outcome,
+ * and `orders_sold` only those whose drinks are in `sold`.
  */
 export type DaySalesAnswer = {
     /**
@@ -1386,6 +1387,10 @@ export type DaySalesAnswer = {
      * Orders
      */
     orders: number;
+    /**
+     * Orders Sold
+     */
+    orders_sold: number;
     /**
      * Outside Till Minor
      */
@@ -9783,7 +9788,7 @@ export type TopicsRequest = {
 /**
  * TotalSalesAnswer
  *
- * Totals for the period.
+ * Totals for the period. `orders` and `orders_sold` are as in `DaySalesAnswer`.
  */
 export type TotalSalesAnswer = {
     /**
@@ -9838,6 +9843,10 @@ export type TotalSalesAnswer = {
      * Orders
      */
     orders: number;
+    /**
+     * Orders Sold
+     */
+    orders_sold: number;
     /**
      * Outside Till Minor
      */

@@ -101,6 +101,8 @@ class DaySales(msgspec.Struct, frozen=True):
     business_day: str
     orders: int
     drinks: Drinks
+    orders_sold: int = 0
+    """The orders whose drinks count as sold."""
 
 
 class ProductSales(msgspec.Struct, frozen=True):
@@ -127,6 +129,10 @@ class SalesReport(msgspec.Struct, frozen=True):
     @property
     def orders(self) -> int:
         return sum(day.orders for day in self.days)
+
+    @property
+    def orders_sold(self) -> int:
+        return sum(day.orders_sold for day in self.days)
 
     @property
     def total(self) -> Drinks:
@@ -439,8 +445,12 @@ def _days(rows: Iterable[SalesRow | LedgerRow | OpenTabRow]) -> tuple[DaySales, 
         if row.business_day:
             orders = row.orders if isinstance(row, SalesRow) else 0
             day = days.get(row.business_day) or DaySales(row.business_day, 0, Drinks())
+            drinks = _drinks(row)
             days[row.business_day] = DaySales(
-                row.business_day, day.orders + orders, day.drinks + _drinks(row)
+                row.business_day,
+                day.orders + orders,
+                day.drinks + drinks,
+                day.orders_sold + (orders if drinks.sold else 0),
             )
     return tuple(days[day] for day in sorted(days))
 

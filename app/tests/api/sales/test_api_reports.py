@@ -118,6 +118,7 @@ async def test_sales_by_hour_add_up_to_the_sales_report(merchant: Http, bar: Bar
     for column in ("sold", "revenue_minor"):
         assert sum(hour[column] for hour in hourly["hours"]) == sales["total"][column]
     assert sum(hour["orders"] for hour in hourly["hours"]) == 4
+    assert sales["total"]["orders_sold"] == sum(day["orders_sold"] for day in sales["days"]) == 4
     answer = await merchant.send("GET", f"{path}/sales-by-hour?first_day=2026-01-01")
     assert answer.json()["errors"][0]["pointer"] == "/last_day"
 

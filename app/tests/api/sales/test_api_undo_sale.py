@@ -38,6 +38,7 @@ async def test_an_undone_sale_leaves_no_trace_in_stock_or_sales(scene: BarScene)
     assert (undone["receipt"]["total_minor"], await gin_ml(at)) == (-2300, 10_000)
     total = (await at.do("GET /reports/sales"))["total"]
     assert {name: one for name, one in total.items() if one} == {"orders": 1, "cancelled": 2}
+    assert total["orders_sold"] == 0
     assert (await at.do("GET /till"))["expected_minor"] == 0
     assert "undo_sale" in [one["action"] for one in (await at.do("GET /audit"))["items"]]
 

@@ -54,10 +54,12 @@ class DrinksAnswer(SalesFiguresAnswer):
 
 
 class DaySalesAnswer(DrinksAnswer):
-    """Totals for the orders placed on one day."""
+    """Totals for the orders placed on one day. `orders` counts them all, whatever their outcome,
+    and `orders_sold` only those whose drinks are in `sold`."""
 
     business_day: str
     orders: int
+    orders_sold: int
 
 
 class SectionSalesAnswer(DrinksAnswer):
@@ -75,9 +77,10 @@ class ProductSalesAnswer(DrinksAnswer):
 
 
 class TotalSalesAnswer(DrinksAnswer):
-    """Totals for the period."""
+    """Totals for the period. `orders` and `orders_sold` are as in `DaySalesAnswer`."""
 
     orders: int
+    orders_sold: int
 
 
 class SalesReportAnswer(PeriodAnswer):
@@ -249,11 +252,16 @@ def choices_report_answer(report: ChoicesReport) -> ChoicesReportAnswer:
 def sales_answer(report: SalesReport) -> SalesReportAnswer:
     return {
         **_period_answer(report.bar, report.period),
-        "total": {"orders": report.orders, **_drinks_answer(report.total)},
+        "total": {
+            "orders": report.orders,
+            "orders_sold": report.orders_sold,
+            **_drinks_answer(report.total),
+        },
         "days": [
             {
                 "business_day": day.business_day,
                 "orders": day.orders,
+                "orders_sold": day.orders_sold,
                 **_drinks_answer(day.drinks),
             }
             for day in report.days

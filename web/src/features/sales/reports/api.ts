@@ -21,7 +21,7 @@ import { queueReport } from "~/lib/report-queue";
 
 export type Sales = SalesReportAnswer;
 export type Costs = CostReportAnswer;
-export type Drinks = Omit<DaySalesAnswer, "business_day" | "orders">;
+export type Drinks = Omit<DaySalesAnswer, "business_day" | "orders" | "orders_sold">;
 export type HourSales = HourSalesAnswer;
 export type StockUse = StockUseReportAnswer["items"][number];
 export type Waste = WasteReportAnswer["items"][number];

@@ -86,7 +86,7 @@ function ByDay(sales: Shown) {
             value: ({ business_day }) => business_day,
             show: ({ business_day }) => formatBusinessDay(business_day),
           },
-          { label: t`Orders`, value: ({ orders }) => orders },
+          { label: t`Orders`, value: ({ orders_sold }) => orders_sold },
           ...drinkColumns<(typeof days)[number]>(sales),
         ]}
       />

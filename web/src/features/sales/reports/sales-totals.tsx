@@ -33,7 +33,7 @@ export function SalesTotals({ sales, before, isFree, words }: SalesTotalsProps) 
         figures={[
           [words.sold, figure("sold")],
           !isFree && [hasTill || words.isHome ? t`Order value` : t`Net sales`, figure("revenue_minor")],
-          [t`Orders`, figure("orders")],
+          [t`Orders`, figure("orders_sold")],
         ]}
       />
       {unsold !== "" && <Hint>{words.listUnsold(unsold)}</Hint>}
