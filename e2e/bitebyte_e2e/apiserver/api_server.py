@@ -10,6 +10,7 @@ import ipaddress
 import os
 import ssl
 import subprocess
+import threading
 from collections.abc import Generator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -66,12 +67,14 @@ class ApiServer:
         self.folder = folder
         self.audit_log = folder / "audit.log"
         self.authority = authority
-        self._clients: dict[str, httpx.Client] = {}
+        self._clients: dict[tuple[str, int], httpx.Client] = {}
 
     def client(
         self, user: str = "admin", groups: tuple[str, ...] = ("system:masters",)
     ) -> httpx.Client:
-        known = self._clients.get(user)
+        # One client per thread, because a shared pool can close a connection that is in use.
+        key = (user, threading.get_ident())
+        known = self._clients.get(key)
         if known is None:
             credentials = self.credentials(user, groups)
             context = ssl.create_default_context(cafile=str(self.authority.certificate_file))
@@ -79,7 +82,7 @@ class ApiServer:
             context.verify_flags &= ~ssl.VERIFY_X509_STRICT
             context.load_cert_chain(credentials.certificate_file, credentials.key_file)
             known = httpx.Client(base_url=self.url, verify=context, timeout=DEADLINE_S)
-            self._clients[user] = known
+            self._clients[key] = known
         return known
 
     def credentials(self, user: str, groups: tuple[str, ...] = ()) -> Credentials:
