@@ -54,7 +54,7 @@ MESSAGES: Final[dict[str, tuple[str, ...]]] = {
         "is in {}: write what it costs in {currency}, such as `{example}`",
     ),
     "number_ambiguous": (
-        "`{}` could be {}: write `{one}` or `{other}`",
+        "`{}` could be {}: write `{one}` or `{other}` ({currency} has {max} decimal places)",
         "`{}`: {} could be {one} or {other}: write one of them",
     ),
     "number_invalid": ("must be a decimal number such as {}, with at most {max} decimals",),

@@ -77,6 +77,7 @@ def read_price(text: str, currency: str, *, decimal_sign: str = "") -> int:
             raise PriceError(
                 f"`{number}` could be {either.whole} or {either.decimal} {currency}: write"
                 f" `{either.whole}` or `{whole}.{decimals[:digits]}`"
+                f" ({currency} has {digits} decimal places)"
             ) from None
     except NotANumber:
         raise PriceError(f"must be a price such as `{example}`") from None

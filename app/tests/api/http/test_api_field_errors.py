@@ -55,6 +55,7 @@ async def test_registration_errors_have_a_code_and_the_allowed_values(
         ("9 USD", "3 cl", "price_in_other_currency", {"currency": "EUR"}),
         ("9.1234", "3 cl", "price_too_fine", {"max": "2"}),
         ("1.500", "3 cl", "number_ambiguous", {"one": "1500", "other": "1.50"}),
+        ("12.555", "3 cl", "number_ambiguous", {"currency": "EUR", "max": "2"}),
         ("9", "1,500 ml", "number_ambiguous", {"one": "1.5", "other": "1500"}),
         ("9", "2 g", "unit_mismatch", {"unit": "ml"}),
         ("9", "1 bottle", "unit_without_size", {}),
