@@ -29,7 +29,15 @@ const WORDS: { [Code in FaultCode]: (values: Record<FaultValues[Code], string>) 
   price_too_fine: ({ currency, example }) =>
     t`Too many decimal places for ${currency}. Enter a price such as ${example}.`,
   price_in_other_currency: ({ currency, example }) => t`Enter the price in ${currency}, such as ${example}.`,
-  number_ambiguous: ({ one, other }) => t`This number is ambiguous. Enter ${one} or ${other}.`,
+  number_ambiguous: ({
+    one,
+    other,
+    currency,
+    max,
+  }: Record<"one" | "other", string> & { currency?: string; max?: string }) =>
+    currency === undefined || max === undefined
+      ? t`This number is ambiguous. Enter ${one} or ${other}.`
+      : t`This number is ambiguous, and ${currency} has ${max} decimal places. Enter ${one} or ${other}.`,
   number_invalid: ({ max }) => t`Enter a number such as 45 or 22.5, with up to ${max} decimal places.`,
   unit_mismatch: ({ unit }) => t`This ingredient is stocked in “${unit}”. Use a compatible unit.`,
   not_one_of: ({ choices }) => t`Use one of these: ${choices}.`,

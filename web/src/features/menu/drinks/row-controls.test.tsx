@@ -5,7 +5,15 @@ import { client } from "~/client/client.gen";
 import type { Product } from "./api";
 import { PriceInput } from "./row-controls";
 
-const MARTINEZ = { id: "martinez", version: 1, name: "Martinez", price_minor: 1250, currency: "EUR" } as Product;
+const MARTINEZ = {
+  id: "martinez",
+  version: 1,
+  name: "Martinez",
+  price_minor: 1250,
+  currency: "EUR",
+  recipe: [],
+  tags: [],
+} as unknown as Product;
 
 let stored = MARTINEZ;
 let saves: unknown[] = [];
@@ -52,4 +60,19 @@ it("saves a tenfold price only after it is confirmed", async () => {
   expect(saves).toEqual([]);
   fireEvent.click(screen.getByText("Yes, 1350 is correct"));
   await waitFor(() => expect(saves).toEqual([{ price: "1350" }]));
+});
+
+it("offers to keep a colleague's price after a conflict", async () => {
+  stored = { ...MARTINEZ, version: 2, price_minor: 1400 };
+  const input = typePrice("13");
+  fireEvent.keyDown(input, { key: "Enter" });
+  const message = (await screen.findByRole("alert")).textContent;
+  expect(message).toContain("€14.00");
+  expect(message).not.toContain("close");
+  const keep = screen.getByText("Keep their price");
+  fireEvent.blur(input, { relatedTarget: keep });
+  fireEvent.click(keep);
+  await waitFor(() => expect(screen.queryByRole("alert")).toBeNull());
+  expect(input.value).not.toBe("13");
+  expect(saves).toEqual([]);
 });

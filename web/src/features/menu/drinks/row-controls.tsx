@@ -51,7 +51,8 @@ function focusNextPrice(input: HTMLInputElement, step: number): boolean {
 
 function describePriceError(error: Error): string {
   if (!(error instanceof ChangedMeanwhile)) return describeFailure(error);
-  return [describeError(error), ...describeDrink(error.current as Product, error.fields, new Map())].join(" ");
+  const conflict = t`Someone else has just changed this. Save again to overwrite their price.`;
+  return [conflict, ...describeDrink(error.current as Product, error.fields, new Map())].join(" ");
 }
 
 interface PriceDraft {
@@ -69,6 +70,7 @@ export function PriceInput({ bar, product }: ControlProps) {
   const sent = useRef<typeof draft>(null);
   const input = useRef<HTMLInputElement>(null);
   const errorId = useId();
+  const keepId = useId();
   const { name } = product;
   const saved = product.needs_price ? "" : moneyForField(product.price_minor, product.currency);
   const typed = draft?.text ?? "";
@@ -124,7 +126,7 @@ export function PriceInput({ bar, product }: ControlProps) {
         value={draft?.text ?? saved}
         onChange={(event) => setDraft({ text: event.currentTarget.value, seen: draft?.seen ?? product })}
         onFocus={(event) => event.currentTarget.select()}
-        onBlur={() => save()}
+        onBlur={({ relatedTarget }) => relatedTarget?.id !== keepId && save()}
         onKeyDown={onKeyDown}
       />
       {error !== "" && (
@@ -135,6 +137,16 @@ export function PriceInput({ bar, product }: ControlProps) {
       {doubt !== "" && (
         <div className={styles.answer}>
           <Button onClick={confirm}>{t`Yes, ${typed} is correct`}</Button>
+        </div>
+      )}
+      {change.error instanceof ChangedMeanwhile && (
+        <div className={styles.answer}>
+          {/* Safari does not focus a pressed button, so the field would blur without `keepId` and save. */}
+          <Button
+            id={keepId}
+            onMouseDown={(event) => event.preventDefault()}
+            onClick={revert}
+          >{t`Keep their price`}</Button>
         </div>
       )}
     </>
