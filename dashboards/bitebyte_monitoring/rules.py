@@ -91,7 +91,7 @@ _LABEL_OF_VARIABLE: Final = {
 def rules_document(
     groups: Sequence[Group], *, hastened_by: float = 1, is_standard: bool = False
 ) -> Json:
-    """What Prometheus reads. With `hastened_by`, windows and waits are so many times shorter.
+    """Returns a Prometheus rule file. `hastened_by` divides all windows and waits.
     `is_standard` selects STANDARD_SEVERITIES."""
     return {"groups": [_group(group, hastened_by, is_standard) for group in groups]}
 

@@ -79,7 +79,7 @@ class Drinks(msgspec.Struct, frozen=True, gc=False):
     figures: SalesFigures = NO_SALES
     """The money that was settled in the same period, whenever the drinks were ordered."""
     open_tabs_minor: int = 0
-    """What is still unpaid of the period's charges. Paying it adds this much to net sales."""
+    """The unpaid part of the period's charges. Paying it adds this much to net sales."""
 
     def __add__(self, other: "Drinks") -> "Drinks":
         return Drinks(

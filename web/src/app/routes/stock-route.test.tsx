@@ -36,9 +36,10 @@ it("never gives a reloaded party page the title of the regular shopping list", a
       if (request.url.endsWith("/party-plan")) respond = () => resolve(Response.json(PLAN));
     });
   });
+  const slug = "den";
   const root = createRootRoute();
   const page = createRoute({ getParentRoute: () => root, path: "/work/$bar", component: ShoppingRoute });
-  const history = createMemoryHistory({ initialEntries: ["/work/den"] });
+  const history = createMemoryHistory({ initialEntries: [`/work/${slug}`] });
   render(
     <QueryClientProvider client={new QueryClient()}>
       <RouterProvider router={createRouter({ routeTree: root.addChildren([page]), history })} />
