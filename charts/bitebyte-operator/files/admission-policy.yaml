@@ -1,11 +1,13 @@
 # Restricts what a member may write to the EndpointSlice of its leader Service. Its Role allows
 # writing that one object, but an EndpointSlice can send a Service's clients anywhere
 # (CVE-2021-25740), so the API server also checks the content. The policy does not apply to the
-# operator or to users.
+# operator or to users. Like the CRDs it stays after `helm uninstall`, because members keep running.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: leader-endpointslice.bitebyte.io
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/name: bitebyte-operator
     app.kubernetes.io/component: admission
@@ -90,6 +92,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: leader-endpointslice.bitebyte.io
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/name: bitebyte-operator
     app.kubernetes.io/component: admission

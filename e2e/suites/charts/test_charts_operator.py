@@ -279,13 +279,14 @@ def test_rendered_crds_and_policies_match_the_files_in_the_chart(helm: Helm) -> 
     assert {item["kind"] for item in kept} >= {"CustomResourceDefinition"}
 
 
-def test_crds_are_kept_on_uninstall(helm: Helm) -> None:
+def test_crds_and_the_shared_admission_policy_are_kept_on_uninstall(helm: Helm) -> None:
     kept = [
         (item["kind"], item["metadata"]["annotations"]["helm.sh/resource-policy"])
         for item in helm.objects(CHART, release=NAME)
         if "helm.sh/resource-policy" in item["metadata"].get("annotations", {})
     ]
-    assert kept == [("CustomResourceDefinition", "keep")] * 3
+    policy = [("ValidatingAdmissionPolicy", "keep"), ("ValidatingAdmissionPolicyBinding", "keep")]
+    assert sorted(kept) == [("CustomResourceDefinition", "keep")] * 3 + policy
 
 
 def test_crds_and_admission_policies_can_be_omitted(helm: Helm) -> None:
