@@ -129,6 +129,15 @@ def read_pod(manifest: Manifest, cluster: BarCluster) -> Pod | None:
         image=next(
             (container["image"] for container in containers if container["name"] == "node"), ""
         ),
+        backup_store=next(
+            (
+                variable.get("value", "")
+                for container in containers
+                for variable in container.get("env", ())
+                if variable["name"] == "BITEBYTE_BACKUP_STORE"
+            ),
+            "",
+        ),
     )
 
 

@@ -62,6 +62,20 @@ def with_backups(before: Decision | None = None, *, new: bool = True, **health: 
     return decided(BACKED_UP, observation(seen), before and before.status)
 
 
+@pytest.mark.parametrize("health", [{"made_at_ms": MADE_AT_MS}, {"problem": "store_taken"}])
+def test_backup_verdict_names_the_store_in_use_until_a_new_store_is_rolled_out(
+    health: dict[str, Any],
+) -> None:
+    seen = [
+        replace(reporting(one, backups=BackupHealth(**health)), backup_store="s3://in-use")
+        for one in pods(3)
+    ]
+    condition = decided(BACKED_UP, observation(seen), None).status.condition("BackedUp")
+    assert condition is not None
+    assert "s3://in-use " in condition.message
+    assert f"The leader does not use {BACKED_UP.spec.backup.store} yet." in condition.message
+
+
 def test_a_cluster_is_ready_only_after_its_first_verified_backup() -> None:
     waiting = with_backups()
     assert reasons(waiting)["Ready"] == ("False", "AwaitingBackup")

@@ -28,10 +28,14 @@ def backed_up(situation: Situation) -> ConditionState | None:
     if backup is None:
         return None
     health = _reported(situation)
-    if health is not None and (failure := _failure(health, backup.store, backup.secret_name)):
-        return failure
+    leader = situation.pod_of(situation.leader) if situation.leader is not None else None
+    # The leader reports on the store that its pod was started with.
+    store = (leader.backup_store if leader is not None else "") or backup.store
+    pending = "" if store == backup.store else f" The leader does not use {backup.store} yet."
+    if health is not None and (failure := _failure(health, store, backup.secret_name)):
+        return ConditionState("False", failure.reason, failure.message + pending)
     if health is not None and health.made_at_ms:
-        text = f"{backup.store} has a verified backup, and the log archive is up to date."
+        text = f"{store} has a verified backup, and the log archive is up to date.{pending}"
         return ConditionState("True", "BackupVerified", text)
     known = situation.status.condition(BACKED_UP)
     # Restarted members have not tried the store yet, so only a verified backup ends a failure.

@@ -195,6 +195,8 @@ class Pod(msgspec.Struct, frozen=True, kw_only=True):
     """The end of a deleted pod's grace period. A pod outlasts it only if its machine is down."""
     image: str = ""
     """The image of the `node` container."""
+    backup_store: str = ""
+    """The store that this pod backs up to. It differs from the spec's until a rollout is done."""
     identity: Identity | None = None
     """None if the node is not running or did not respond."""
 
