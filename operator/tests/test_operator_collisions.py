@@ -1,4 +1,4 @@
-"""Of two clusters that want the same name, one keeps it and the other reports the owner."""
+"""If two clusters claim the same name, one keeps it and the other reports the owner."""
 
 from typing import Any
 
