@@ -69,7 +69,8 @@ async def check_sales(at: Counter, played: Evenings, day: str) -> None:
     check_figures(total, played, day)
     for by in ("day", "section", "product"):
         rows = await rows_of(at, f"{sales}&format=csv&by={by}")
-        for name in total.keys() - {"orders"}:
+        # An order can span sections and products, so only the rows of days count orders.
+        for name in total.keys() - (set() if by == "day" else {"orders", "orders_sold"}):
             assert sum(int(row[name]) for row in rows) == total[name], (by, name)
     export = f"/till/export?first_day={day}&last_day={day}&format="
     journal, items = await rows_of(at, f"{export}journal"), await rows_of(at, f"{export}receipts")

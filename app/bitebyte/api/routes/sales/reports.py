@@ -91,6 +91,8 @@ async def get_sales_report(
     }
     # New columns go after the currency, so that released columns keep their positions.
     columns = (*SALES_COLUMNS[by], "currency", *SalesFigures.__struct_fields__, "open_tabs_minor")
+    if by == "day":
+        columns += ("orders_sold",)
     return _file(found.value.bar, f"sales-by-{by}", rows[by], columns, found.index)
 
 
