@@ -51,12 +51,13 @@ def sales_entries(view: View, command: Any, applied: Applied[Any]) -> Iterator[S
     for tab in tabs:
         before = find_tab(view, tab.id) if tab.number <= till.tab_number_last else None
         for number, kind, amount, charge in _postings(after, before, tab):
+            if not amount.total_minor:
+                continue  # A receipt also lists comped drinks, whose orders need not be loaded.
             product_id = ""
             if charge is not None and charge.kind == TabLineKind.DRINK:
                 product_id = products_of(charge.order_id).get(charge.name, "")
             is_included = charge is None or charge.is_tax_included
-            if amount.total_minor:
-                amounts[number, kind.value, product_id, is_included].append(amount)
+            amounts[number, kind.value, product_id, is_included].append(amount)
     for n, ((number, kind, product_id, is_included), parts) in enumerate(amounts.items()):
         amount = sum_of(parts)
         yield SalesEntry(

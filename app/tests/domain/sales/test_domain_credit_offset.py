@@ -72,6 +72,15 @@ def test_discounting_the_price_difference_settles_the_tab() -> None:
     assert (tab, bar.books()) == (bar.tabs[0], ("settled", 33, {bar.shake: 500}))
 
 
+def test_credit_is_offset_on_a_tab_with_a_comped_drink() -> None:
+    bar = PaidBeer()
+    bar.move(bar.beer.id, "cancelled")
+    bar.drink(700)
+    bar.on(1, CorrectTab, kind="treat", reason="Birthday", lines=(len(bar.tabs[0].lines),))
+    bar.order((bar.shake, 1))
+    assert bar.books() == ("settled", 33, {bar.shake: 500})
+
+
 def test_credit_is_not_offset_at_level_8() -> None:
     bar = PaidBeer(level=8)
     bar.swap()
