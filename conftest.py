@@ -14,6 +14,7 @@ import httpx._config
 import httpx._transports.default
 import pytest
 from hypothesis import HealthCheck, settings
+from hypothesis.internal.conjecture import providers
 
 from bitebyte_e2e.nodes.node_deaths import assert_no_deaths
 from bitebyte_e2e.waiting import DEADLINE_S
@@ -34,6 +35,10 @@ def pytest_configure(config: pytest.Config) -> None:
     os.environ["BITEBYTE_NTFY_SERVER"] = "off"
     httpx._transports.default.create_ssl_context = _client_ssl_context
     _replace_default_timeouts(config)
+    if config.getoption("hypothesis_seed") == "0":
+        # Hypothesis also draws the literals of all imported modules, so the default seed would
+        # give other examples in each worker and after each edit. Other seeds keep the literals.
+        providers._get_local_constants = providers.Constants
     # Use the node's GC threshold. With the default, garbage collection takes a fifth of the time.
     gc.set_threshold(50_000, 20, 100)
 
