@@ -7,6 +7,9 @@ WINDOW_S: Final = 0.5
 RUSH_ENTRIES_MIN = 50
 """This many entries in one window count as high load. Below 100 a second, batching gains little."""
 
+QUIET_ENTRIES_MAX: Final = 10
+"""Up to this many entries in one window, deferring messages saves too little to delay an event."""
+
 RUSH_FACTOR: Final = 10
 """With this factor, a follower applies entries about every 40 ms."""
 
@@ -17,7 +20,7 @@ class LoadDetector:
 
     def __init__(self, now_s: Callable[[], float]) -> None:
         self._now_s = now_s
-        self._window_ends_s = self._rush_ends_s = now_s()
+        self._window_ends_s = self._rush_ends_s = self._quiet_from_s = now_s()
         self._entry_count = 0
         """The number of entries applied in the current window."""
 
@@ -26,8 +29,15 @@ class LoadDetector:
         if now_s >= self._window_ends_s:
             self._window_ends_s, self._entry_count = now_s + WINDOW_S, 0
         self._entry_count += entry_count
+        if self._entry_count > QUIET_ENTRIES_MAX:
+            self._quiet_from_s = self._window_ends_s + WINDOW_S
         if self._entry_count >= RUSH_ENTRIES_MIN:
             self._rush_ends_s = self._window_ends_s + WINDOW_S
+
+    @property
+    def is_quiet(self) -> bool:
+        """Whether few entries were applied in this window and the previous one."""
+        return self._now_s() >= self._quiet_from_s
 
     @property
     def is_rush(self) -> bool:

@@ -44,6 +44,18 @@ def test_any_member_takes_commands_and_all_agree_on_the_state(tmp_path: Path) ->
     run_cluster(tmp_path, 3, scenario)
 
 
+def test_quiet_leader_tells_every_follower_of_a_commit_without_a_heartbeat(tmp_path: Path) -> None:
+    async def scenario(cluster: Cluster) -> None:
+        for node in cluster.nodes:
+            node._loop._ticker.cancel()
+        done = await cluster.leader.propose(register("a@example.org"), timeout_s=DEADLINE_S)
+        await until(
+            lambda: all(node.applied_index >= done.index for node in cluster.nodes), "all applied"
+        )
+
+    run_cluster(tmp_path, 3, scenario)
+
+
 def test_linearizable_read_at_a_follower_sees_earlier_confirmed_writes(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         leader = cluster.members[cluster.number_of_leader()].node

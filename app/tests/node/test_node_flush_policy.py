@@ -94,6 +94,18 @@ def test_under_high_load_voters_take_turns_to_flush() -> None:
     assert turns == [{0}, {53}, {106}]
 
 
+def test_load_is_quiet_again_one_whole_window_after_a_burst() -> None:
+    now_s = 0.0
+    load = LoadDetector(lambda: now_s)
+    load.note_applied(load_detector.QUIET_ENTRIES_MAX)
+    assert load.is_quiet
+    load.note_applied(1)
+    now_s = 1.9 * load_detector.WINDOW_S
+    assert not load.is_quiet
+    now_s = 2 * load_detector.WINDOW_S
+    assert load.is_quiet
+
+
 class Follower:
     """The apply queue of a follower with no waiting clients, under high load on a fake clock."""
 

@@ -67,7 +67,7 @@ log = structlog.get_logger()
 HEDGE_DELAY_S = 0.01
 """How long an entry may stay uncommitted before the leader sends it to the members outside the
 fastest quorum. Otherwise their entries, and commit notices that no client waits for, go with the
-next heartbeat, which wakes them anyway."""
+next heartbeat, which wakes them anyway. A quiet leader defers nothing."""
 
 HELD_PROPOSAL_MESSAGES_MAX = 1024
 """The maximum number of forwarded batches held back during the leader's log write. Further ones go
@@ -335,6 +335,8 @@ class NodeLoop:
             self._hand_on_proposals()
         if self.barriers.has_gathering:
             self.barriers.ask(self._loop.time())
+        if raw.role == Role.LEADER and self.applier.pace.is_quiet:
+            raw.tell_followers()  # An event stream may be waiting on any member.
 
     def _take_forwarded(self, message: MsgProp) -> None:
         if message.kind != EntryKind.NORMAL:
