@@ -31,6 +31,7 @@ from bitebyte.domain.accounts.installation import Policy
 from bitebyte.domain.bars.bar import BarKind
 from bitebyte.domain.kernel.currencies import is_currency
 from bitebyte.domain.kernel.limits import FIRST_BAR_OPEN_DRINKS_MAX
+from bitebyte.home import systemd
 from bitebyte.home.backups import read_backups
 from bitebyte.home.first_start import FirstBarSetup, machine_timezone
 from bitebyte.home.folder import FolderError, HasLeft, lock_folder, read_or_create_identity
@@ -38,6 +39,7 @@ from bitebyte.home.messages import qr_text, welcome
 from bitebyte.home.names import machine_name
 from bitebyte.home.service_unit import EXIT_REMOVED
 from bitebyte.home.site_certificate import site_files, site_names
+from bitebyte.home.time_sync import wait_for_time_sync
 
 OPENING_DEADLINE_S: Final = 60.0
 """The deadline for each request that creates the bar. Hashing a password can take seconds."""
@@ -102,6 +104,8 @@ def serve(
     """
     folder = data_folder(data)
     place = parse_listen_options(listen, peer_port, admin_port, address)
+    if systemd.is_asked():
+        wait_for_time_sync(typer.echo)
     try:
         with lock_folder(folder):
             identity = read_or_create_identity(folder, machine_name(socket.gethostname()))
