@@ -1,14 +1,17 @@
 """Help texts, output and exit codes of the CLI, mainly of `status` and `demo`."""
 
 import socket
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
+import typer
 from cluster_double import cluster_body, serve
 from typer.testing import CliRunner
 
 from bitebyte import __version__
-from bitebyte.cli import app
+from bitebyte.cli import SUMMARIES, app
 
 RUNNER = CliRunner(env={"COLUMNS": "120", "TERM": "dumb", "NO_COLOR": "1"})
 COMMANDS = (
@@ -48,6 +51,20 @@ def test_every_command_has_help_that_names_its_exit_codes(command: list[str]) ->
     result = RUNNER.invoke(app, [*command, "--help"])
     assert result.exit_code == 0
     assert "Exit code" in result.output
+
+
+def test_listed_summaries_match_each_commands_own_help() -> None:
+    commands = typer.main.get_group(app).commands
+    first = {name: " ".join(one.help.split("\n\n")[0].split()) for name, one in commands.items()}
+    assert first == SUMMARIES
+
+
+def test_listing_the_commands_imports_none_but_version() -> None:
+    command = [sys.executable, "-X", "importtime", "-m", "bitebyte", "--help"]
+    done = subprocess.run(command, check=True, capture_output=True, text=True)
+    assert all(name in done.stdout for name in SUMMARIES)
+    assert "typer" in done.stderr
+    assert "pydantic" not in done.stderr
 
 
 def test_version_names_the_program_and_its_version() -> None:
