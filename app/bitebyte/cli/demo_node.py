@@ -1,9 +1,10 @@
-"""The node that the demo runs on its first start, which follows the demo's history clock.
+"""The node that the demo runs on its first start, with a history clock and a loading gate.
 
 It is not a subcommand, so that no option or variable of `bitebyte node` can change a node's clock.
 """
 
 import inspect
+from functools import partial
 
 import typer
 
@@ -17,7 +18,12 @@ def demo_node(**options: object) -> None:
     config = config_or_exit(options)
     assert config.data_dir is not None, "the demo gives each node a folder inside its own"
     run = import_server()
-    raise typer.Exit(run(config, clock=HistoryClock(config.data_dir.parent)))
+    from bitebyte.demo.loading_gate import LoadingGate  # It imports parts of the server.
+
+    folder = config.data_dir.parent
+    raise typer.Exit(
+        run(config, clock=HistoryClock(folder), middleware=partial(LoadingGate, folder))
+    )
 
 
 demo_node.__signature__ = inspect.Signature(node_parameters())  # pyright: ignore[reportFunctionMemberAccess]  typer reads it

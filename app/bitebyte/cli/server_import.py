@@ -5,6 +5,8 @@ from collections.abc import Callable
 from concurrent.futures import Future
 from typing import Protocol
 
+from starlette.types import ASGIApp
+
 from bitebyte.config import NodeConfig
 from bitebyte.service.kernel.clock import Clock
 
@@ -18,6 +20,8 @@ class RunNode(Protocol):
         notify: Callable[[str], None] = ...,
         clock: Clock | None = ...,
         stop_request: Future[None] | None = ...,
+        *,
+        middleware: Callable[[ASGIApp], ASGIApp] | None = ...,
     ) -> int: ...
 
 

@@ -113,10 +113,12 @@ class PublicApi:
         deadline_s: float,
         stopping: threading.Event,
         waits_for_start: bool = True,
+        headers: Mapping[str, str] | None = None,
     ) -> None:
         """With `waits_for_start`, refused connections are retried until the deadline. Otherwise a
         request fails once every node in turn has refused the connection."""
         assert urls
+        self._headers = dict(headers or {})
         self._waits_for_start = waits_for_start
         self._urls = tuple(urls)
         self._deadline_s = deadline_s
@@ -140,7 +142,7 @@ class PublicApi:
 
         Raises Unreachable after the deadline or when the demo is being stopped.
         """
-        headers: dict[str, str] = {}
+        headers = dict(self._headers)
         body: bytes | None = None
         if csv is not None:
             headers["Content-Type"], body = "text/csv; charset=utf-8", csv

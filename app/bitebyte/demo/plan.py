@@ -12,6 +12,8 @@ from bitebyte.repository.postgres.own_binaries import BIN_DIR_VARIABLE
 
 HOST = "127.0.0.1"
 """The demo listens only on loopback, so other machines cannot reach it."""
+LOADER_HEADER = "bitebyte-demo-loader"
+"""Marks the requests that a node serves while the bar is being loaded."""
 HTTP_PORT_DEFAULT = 8080
 PEER_PORT_DEFAULT = 7080
 ADMIN_PORT_DEFAULT = 9080

@@ -1,7 +1,5 @@
-"""Checks that the demo's ports are free, and finds private ones for loading the bar."""
+"""Checks that the demo's ports are free before anything is started."""
 
-import contextlib
-import dataclasses
 import errno
 import socket
 from collections.abc import Sequence
@@ -49,22 +47,6 @@ def check_ports(plans: Sequence[NodePlan], *, prometheus_port: int | None = None
             f"{'; '.join(problems)}. Stop whatever uses it, or choose other ports: "
             f"`.venv/bin/bitebyte demo {ports}`"
         )
-
-
-def on_private_ports(plans: Sequence[NodePlan]) -> tuple[NodePlan, ...]:
-    """Returns the plans with free HTTP ports that the user has not been told, and no metrics."""
-    own = {port for plan in plans for port in (plan.http_port, plan.peer_port, plan.admin_port)}
-    ports = list[int]()
-    # The probes stay open until the end, so that the kernel offers no port twice.
-    with contextlib.ExitStack() as probes:
-        while len(ports) < len(plans):
-            port = probes.enter_context(socket.create_server((HOST, 0))).getsockname()[1]
-            if port not in own:
-                ports.append(port)
-    return tuple(
-        dataclasses.replace(plan, http_port=port, metrics_port=None)
-        for plan, port in zip(plans, ports, strict=True)
-    )
 
 
 def _is_free_by(shift: int) -> bool:

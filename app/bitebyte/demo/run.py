@@ -4,7 +4,7 @@ import asyncio
 import signal
 import sys
 import threading
-from collections.abc import Awaitable, Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
 from bitebyte.demo import stock_file
@@ -31,13 +31,14 @@ from bitebyte.demo.messages import (
 )
 from bitebyte.demo.monitoring import find_prometheus, run_prometheus
 from bitebyte.demo.plan import (
+    LOADER_HEADER,
     DemoOptions,
     NodePlan,
     decide_entry,
     node_command,
     plan_nodes,
 )
-from bitebyte.demo.ports import check_ports, on_private_ports
+from bitebyte.demo.ports import check_ports
 from bitebyte.demo.sample_data import load_sample_data, table_path
 from bitebyte.demo.screen import Screen
 from bitebyte.demo.supervisor import NodeSupervisor
@@ -50,6 +51,7 @@ LOAD_DEADLINE_S = 30.0
 LOOK_INTERVAL_S = 1.0
 LOOK_TIMEOUT_S = 1.5
 """The timeout for polling one node's status."""
+_AS_LOADER = {LOADER_HEADER: "1"}
 WAITS = "waiting to be added to the cluster"
 OUTSIDE = ("removed from the cluster", WAITS)
 """The `/readyz` reasons that persist until an administrator intervenes."""
@@ -82,20 +84,11 @@ def run_demo(options: DemoOptions, screen: Screen) -> None:
         # Only a new cluster can start in the past, because log time never goes back.
         if not _databases(plans) and not cluster.is_bar_loaded:
             clock.set(opening_time_ms(SystemClock().now_ms()))
-        screen.say(f"Starting three nodes, each with its own PostgreSQL under {options.data_dir}.")
-        is_wanted = True
-        if not cluster.is_bar_loaded:
-            # Nobody may find a ready node while the bar is half loaded and lives in the past.
-            loader = _Demo(options, screen, cluster, on_private_ports(plans), None)
-            is_wanted = asyncio.run(loader.run(loader.load))
-        if is_wanted:
-            demo = _Demo(options, screen, read_or_draw_cluster(options.data_dir), plans, prometheus)
-            asyncio.run(demo.run(demo.serve))
-        screen.say("All nodes have stopped.")
+        asyncio.run(_Demo(options, screen, cluster, plans, prometheus).run())
 
 
 class _Demo:
-    """One run of the nodes. It uses a single event loop, and makes HTTP calls in threads."""
+    """One run of the demo. It uses a single event loop, and makes HTTP calls in threads."""
 
     def __init__(
         self,
@@ -110,7 +103,6 @@ class _Demo:
         self._cluster = cluster
         self._plans = tuple(plans)
         self._prometheus = prometheus
-        self._is_interrupted = False
         self._stopping = asyncio.Event()
         self._threads_stopping = threading.Event()
         self._waiting = set[str]()
@@ -120,11 +112,13 @@ class _Demo:
             for plan in plans
         )
 
-    async def run(self, work: Callable[[], Awaitable[None]]) -> bool:
-        """Runs the nodes until `work` returns. Returns False if the user has stopped the demo."""
+    async def run(self) -> None:
         loop = asyncio.get_running_loop()
         for number in (signal.SIGINT, signal.SIGTERM):
             loop.add_signal_handler(number, self._stop)
+        self._screen.say(
+            f"Starting three nodes, each with its own PostgreSQL under {self._options.data_dir}."
+        )
         try:
             async with asyncio.TaskGroup() as tasks:
                 for keeper in self._keepers:
@@ -138,7 +132,7 @@ class _Demo:
                         stopping=self._stopping,
                     )
                     tasks.create_task(looking)
-                tasks.create_task(self._stop_after(work))
+                tasks.create_task(self._serve())
         except ExceptionGroup as group:
             problems, others = group.split(DemoError)
             if problems is None or others is not None:
@@ -146,23 +140,14 @@ class _Demo:
             raise _first(problems) from None
         finally:
             self._threads_stopping.set()
-        return not self._is_interrupted
-
-    async def _stop_after(self, work: Callable[[], Awaitable[None]]) -> None:
-        try:
-            await work()
-        except DemoError:
-            if not self._stopping.is_set():  # Otherwise the shutdown caused the error.
-                raise
-        self._stopping.set()
+        self._screen.say("All nodes have stopped.")
 
     def _stop(self) -> None:
-        if self._is_interrupted:
+        if self._stopping.is_set():
             for keeper in self._keepers:
                 keeper.kill()
             return
         self._screen.say("Stopping the nodes (Ctrl-C again to kill them).")
-        self._is_interrupted = True
         self._stopping.set()
         self._threads_stopping.set()
 
@@ -174,21 +159,19 @@ class _Demo:
             cluster_id=self._cluster.cluster_id,
             site_dir=self._options.site_dir,
             entry=decide_entry(plan, self._cluster, databases=_databases(self._plans)),
-            follows_history_clock=HistoryClock(self._options.data_dir).is_set,
+            follows_history_clock=not self._cluster.is_bar_loaded,
         )
 
-    async def load(self) -> None:
-        """Loads the bar, without showing the nodes' addresses."""
-        members = await self._until_ready(self._poll)
-        if not self._stopping.is_set():
-            await asyncio.to_thread(self._load_bar, members)
-
-    async def serve(self) -> None:
-        """Opens the bar, and shows the nodes' status until the demo is stopped."""
-        members = await self._until_ready(self._look)
-        if self._stopping.is_set():
-            return
-        table = await asyncio.to_thread(self._load_bar, members)
+    async def _serve(self) -> None:
+        try:
+            members = await self._until_ready()
+            if self._stopping.is_set():
+                return
+            table = await asyncio.to_thread(self._load_bar, members)
+        except DemoError:
+            if self._stopping.is_set():
+                return  # The shutdown caused the error.
+            raise
         self._screen.say(welcome(self._options, members, table))
         if self._options.rules_path is not None:
             self._screen.say(where_to_look(self._options, has_prometheus=bool(self._prometheus)))
@@ -198,15 +181,13 @@ class _Demo:
                 await asyncio.to_thread(rotate_log, plan.log_path)
             await self._pause(LOOK_INTERVAL_S)
 
-    async def _until_ready(
-        self, look: Callable[[], Awaitable[Sequence[_Answers]]]
-    ) -> Sequence[NodePlan]:
+    async def _until_ready(self) -> Sequence[NodePlan]:
         """Waits until every member is ready or the demo stops, and returns the members. Nodes that
         report that they are not members are skipped."""
         loop = asyncio.get_running_loop()
         give_up_at = loop.time() + READY_DEADLINE_S
         while True:
-            looked = zip(self._plans, await look(), strict=True)
+            looked = zip(self._plans, await self._look(), strict=True)
             members = {plan: answers for plan, answers in looked if not answers.outside}
             is_ready = all(answers.is_ready for answers in members.values())
             has_served = all(keeper.has_served for keeper in self._keepers)
@@ -227,6 +208,7 @@ class _Demo:
             [plan.url for plan in members],
             deadline_s=LOAD_DEADLINE_S,
             stopping=self._threads_stopping,
+            headers=_AS_LOADER,
         )
         if self._cluster.is_bar_loaded and is_bar_there(api):
             return table_path(api)
@@ -242,19 +224,14 @@ class _Demo:
         self._remember(self._cluster.with_bar_loaded())
         return table_path(api)
 
-    async def _poll(self) -> Sequence[_Answers]:
-        """Polls every node, and records which ones have served."""
+    async def _look(self) -> Sequence[_Answers]:
+        """Polls every node and updates the status lines."""
         looked = await asyncio.gather(*(asyncio.to_thread(_ask, plan) for plan in self._plans))
         for keeper, answers in zip(self._keepers, looked, strict=True):
             if answers.report is not None and keeper.pid is not None:
                 keeper.state = ProcessState.RUNNING
                 keeper.has_served = True
                 self._remember(self._cluster.with_bootstrapped(keeper.plan.name))
-        return looked
-
-    async def _look(self) -> Sequence[_Answers]:
-        """Polls every node and updates the status lines."""
-        looked = await self._poll()
         known = [answers.report for answers in looked if answers.report is not None]
         members = {member.name: member for member in merge(known).members} if known else {}
         self._screen.show(
@@ -303,7 +280,7 @@ def _databases(plans: Sequence[NodePlan]) -> set[str]:
 
 def _ask(plan: NodePlan) -> _Answers:
     try:
-        answer = call(plan.url, "GET", "/readyz", timeout_s=LOOK_TIMEOUT_S)
+        answer = call(plan.url, "GET", "/readyz", timeout_s=LOOK_TIMEOUT_S, headers=_AS_LOADER)
     except Unreachable as error:
         return _Answers(why_not_ready=str(error))
     reasons = answer.field("reasons")
@@ -318,7 +295,9 @@ def _ask(plan: NodePlan) -> _Answers:
 
 def _report(plan: NodePlan) -> ClusterReport | None:
     try:
-        answer = call(plan.url, "GET", "/api/v1/cluster", timeout_s=LOOK_TIMEOUT_S)
+        answer = call(
+            plan.url, "GET", "/api/v1/cluster", timeout_s=LOOK_TIMEOUT_S, headers=_AS_LOADER
+        )
         return parse_report(answer.body) if answer.status == 200 else None
     except (Unreachable, NotAClusterReport):
         return None

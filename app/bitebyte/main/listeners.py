@@ -5,7 +5,7 @@ import contextlib
 import resource
 import socket
 import ssl
-from collections.abc import AsyncGenerator
+from collections.abc import AsyncGenerator, Callable
 from typing import Any, Final, cast
 
 import uvicorn
@@ -45,6 +45,8 @@ been idle for four minutes or more."""
 MEMBER_PATIENCE_S: Final = 5.0
 """How long an admin request waits for a member to start, which normally takes a tenth of this."""
 
+Middleware = Callable[[ASGIApp], ASGIApp]
+
 
 class CurrentApp:
     """Forwards requests to the current app. While there is none, requests wait for the next one."""
@@ -81,12 +83,15 @@ class HttpServer(Server):
     `https://`, and QR codes printed before there was a certificate.
     """
 
-    def __init__(self, app: App, tls: ReloadingTls | None = None) -> None:
+    def __init__(
+        self, app: App, tls: ReloadingTls | None = None, middleware: Middleware | None = None
+    ) -> None:
+        served = app if middleware is None else middleware(app)
         self._tls = None if tls is None else tls.server_context
         self._door: HttpAcceptor | None = None
         super().__init__(
             uvicorn.Config(
-                app if tls is None else HttpsRedirect(app),
+                served if tls is None else HttpsRedirect(served),
                 loop="none",
                 **app.server_options(connections_max=_connections_max()),
                 ws="none",

@@ -46,6 +46,7 @@ from bitebyte.main.leader_endpoint import Keeping, NotOnKubernetes, leader_endpo
 from bitebyte.main.listeners import (
     CurrentApp,
     HttpServer,
+    Middleware,
     admin_listener,
     listen,
     metrics_listener,
@@ -143,7 +144,9 @@ class NodeProcess:
         certificates_every_s: float = LOOK_EVERY_S,
         notify: Notify = _notify_nobody,
         clock: Clock | None = None,
+        middleware: Middleware | None = None,
     ) -> None:
+        self._middleware = middleware
         self._clock = clock
         self._config = config
         self._stop = stop
@@ -341,7 +344,7 @@ class NodeProcess:
         """Serves HTTP until the member has to stop, drains its connections and returns why."""
         _settle_memory()
         sys.setswitchinterval(SWITCH_INTERVAL_S)
-        server = HttpServer(member.app, tls)
+        server = HttpServer(member.app, tls, self._middleware)
         # Pass a duplicate: uvicorn closes its sockets, and the next member needs this one.
         serving = asyncio.create_task(server.serve(sockets=[http.dup()]))
         log.info("node.started", http=self._config.site_url, version=__version__)
@@ -491,6 +494,8 @@ async def serve(
     notify: Notify = _notify_nobody,
     clock: Clock | None = None,
     stop_request: Future[None] | None = None,
+    *,
+    middleware: Middleware | None = None,
 ) -> int:
     """Runs the member until SIGTERM, SIGINT or a failure; returns the exit code.
 
@@ -511,7 +516,13 @@ async def serve(
         stop_request.add_done_callback(stop_from_any_thread)
     try:
         process = NodeProcess(
-            config, stop, lines=lines, tracing=tracing, notify=notify, clock=clock
+            config,
+            stop,
+            lines=lines,
+            tracing=tracing,
+            notify=notify,
+            clock=clock,
+            middleware=middleware,
         )
         return await process.run()
     except NotOnKubernetes as error:
@@ -541,6 +552,8 @@ def run(
     notify: Notify = _notify_nobody,
     clock: Clock | None = None,
     stop_request: Future[None] | None = None,
+    *,
+    middleware: Middleware | None = None,
 ) -> int:
     """Runs the member in this process; returns the exit code."""
     lines = configure_logging(log_format=config.log_format, member=config.name)
@@ -548,4 +561,6 @@ def run(
         open_tracing(config) as tracing,
         asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner,
     ):
-        return runner.run(serve(config, lines, tracing, notify, clock, stop_request))
+        return runner.run(
+            serve(config, lines, tracing, notify, clock, stop_request, middleware=middleware)
+        )
