@@ -3,19 +3,16 @@ with fake nodes behind real mutual TLS."""
 
 import asyncio
 import base64
-import contextlib
 import datetime
 import errno
 import socket
-import tempfile
 import time
-from collections.abc import AsyncGenerator, Awaitable, Callable
 from pathlib import Path
 from typing import Any
 
 import msgspec
 from decide_builders import CLUSTER_ID, barcluster
-from fake_api_server import FakeApiServer, Manifest, fake_api_server, kube_of
+from fake_api_server import FakeApiServer, Manifest
 
 from bitebyte_e2e.apiserver.fake_nodes import AdminServer, FakeCluster, FakeNode
 from bitebyte_operator import tls_secrets
@@ -30,7 +27,7 @@ ENVIRONMENT = OperatorEnvironment(operator_namespace="operators")
 POD_NETWORK = "127.100.0."
 
 
-class _PodNetworkLoop(asyncio.SelectorEventLoop):
+class PodNetworkLoop(asyncio.SelectorEventLoop):
     """Routes each pod's address to a port of 127.0.0.1, the only loopback address of macOS."""
 
     def __init__(self) -> None:
@@ -69,7 +66,7 @@ class Scene:
         self._folder = folder
         self._listening: dict[str, AdminServer] = {}
         loop = asyncio.get_running_loop()
-        assert isinstance(loop, _PodNetworkLoop)
+        assert isinstance(loop, PodNetworkLoop)
         self._routes = loop.routes
         self.observer = Observer(kube, ENVIRONMENT, monotonic=lambda: self.clock_s, utc_now=utc_now)
         self.executor = StepExecutor(kube, self.observer, ENVIRONMENT, utc_now=utc_now)
@@ -139,29 +136,6 @@ class Scene:
         for file, text in secret["data"].items():
             (self._folder / file).write_bytes(base64.b64decode(text))
         return self._folder
-
-
-def run_scene(test: Callable[[Scene], Awaitable[None]]) -> None:
-    """Runs an async test body with a new `Scene`."""
-
-    async def once() -> None:
-        async with _scene() as scene:
-            await test(scene)
-
-    with asyncio.Runner(loop_factory=_PodNetworkLoop) as runner:
-        runner.run(once())
-
-
-@contextlib.asynccontextmanager
-async def _scene() -> AsyncGenerator[Scene]:
-    with tempfile.TemporaryDirectory() as folder:
-        async with fake_api_server() as server, kube_of(server) as kube:
-            scene = Scene(server, kube, Path(folder))
-            try:
-                yield scene
-            finally:
-                await scene.observer.close()
-                scene.close()
 
 
 def utc_now() -> datetime.datetime:

@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable
 
 import msgspec
 import pytest
-from cluster_scene import Scene, run_scene
+from cluster_scene import Scene
 from decide_builders import CLUSTER_ID, FRESH_ID, previous_status, reasons
 from fake_api_server import Refused
 from test_operator_observe import settle
@@ -49,56 +49,45 @@ def stored(scene: Scene, kind: str, name: str = "night-owl") -> Manifest:
     return found
 
 
-def test_objects_are_applied_in_dependency_order() -> None:
-    async def scene(scene: Scene) -> None:
-        observation = await scene.observe()
-        await scene.execute(ApplyObjects(observation.observed.objects_that_differ, 1), observation)
-        made = [path.split("/")[-2] for method, path in scene.server.writes if method == "PATCH"]
-        assert made.index("secrets") < made.index("roles") < made.index("statefulsets")
-        assert (await scene.observe()).observed.objects_that_differ == ()
-        assert stored(scene, "StatefulSet")["spec"]["replicas"] == 1
-
-    run_scene(scene)
+async def test_objects_are_applied_in_dependency_order(scene: Scene) -> None:
+    observation = await scene.observe()
+    await scene.execute(ApplyObjects(observation.observed.objects_that_differ, 1), observation)
+    made = [path.split("/")[-2] for method, path in scene.server.writes if method == "PATCH"]
+    assert made.index("secrets") < made.index("roles") < made.index("statefulsets")
+    assert (await scene.observe()).observed.objects_that_differ == ()
+    assert stored(scene, "StatefulSet")["spec"]["replicas"] == 1
 
 
-def test_ingress_is_deleted_when_removed_from_the_spec() -> None:
-    async def scene(scene: Scene) -> None:
-        scene.set_spec(ingress={"host": "bar.example.com"})
-        await settle(scene, pods=0)
-        stored(scene, "Ingress")
-        scene.set_spec()
-        observation = await scene.observe()
-        assert observation.observed.objects_that_differ == (ObjectRef("Ingress", "night-owl"),)
+async def test_ingress_is_deleted_when_removed_from_the_spec(scene: Scene) -> None:
+    scene.set_spec(ingress={"host": "bar.example.com"})
+    await settle(scene, pods=0)
+    stored(scene, "Ingress")
+    scene.set_spec()
+    observation = await scene.observe()
+    assert observation.observed.objects_that_differ == (ObjectRef("Ingress", "night-owl"),)
+    await scene.execute(ApplyObjects(observation.observed.objects_that_differ, 0), observation)
+    assert scene.server.get("Ingress", "bars", "night-owl") is None
+
+
+async def test_rejected_object_is_reported_and_not_retried_at_once(scene: Scene) -> None:
+    await settle(scene, pods=0)
+
+    def refuse(method: str, path: str) -> None:
+        if method == "PATCH" and path.endswith("statefulsets/night-owl"):
+            raise Refused(422, "Invalid", "spec: Forbidden: updates to fields")
+
+    scene.server.before = refuse
+    scene.set_spec(storage={"size": "9Gi"})
+    observation = await scene.observe()
+    with pytest.raises(KubeRefused):
         await scene.execute(ApplyObjects(observation.observed.objects_that_differ, 0), observation)
-        assert scene.server.get("Ingress", "bars", "night-owl") is None
-
-    run_scene(scene)
-
-
-def test_rejected_object_is_reported_and_not_retried_at_once() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene, pods=0)
-
-        def refuse(method: str, path: str) -> None:
-            if method == "PATCH" and path.endswith("statefulsets/night-owl"):
-                raise Refused(422, "Invalid", "spec: Forbidden: updates to fields")
-
-        scene.server.before = refuse
-        scene.set_spec(storage={"size": "9Gi"})
-        observation = await scene.observe()
-        with pytest.raises(KubeRefused):
-            await scene.execute(
-                ApplyObjects(observation.observed.objects_that_differ, 0), observation
-            )
-        found = (await scene.observe()).observed
-        assert found.objects_that_differ == ()
-        assert found.objects_in_the_way == (
-            "The API server rejected StatefulSet night-owl: spec: Forbidden: updates to fields",
-        )
-        scene.set_spec()
-        assert (await scene.observe()).observed.objects_in_the_way == ()
-
-    run_scene(scene)
+    found = (await scene.observe()).observed
+    assert found.objects_that_differ == ()
+    assert found.objects_in_the_way == (
+        "The API server rejected StatefulSet night-owl: spec: Forbidden: updates to fields",
+    )
+    scene.set_spec()
+    assert (await scene.observe()).observed.objects_in_the_way == ()
 
 
 REFUSABLE = (
@@ -109,24 +98,21 @@ REFUSABLE = (
 
 
 @pytest.mark.parametrize(("kind", "path", "name"), REFUSABLE, ids=[one[0] for one in REFUSABLE])
-def test_rejected_object_is_retried_periodically_until_accepted(
-    kind: str, path: str, name: str
+async def test_rejected_object_is_retried_periodically_until_accepted(
+    scene: Scene, kind: str, path: str, name: str
 ) -> None:
     """A quota, permission or admission policy can be fixed without a spec change."""
 
-    async def scene(scene: Scene) -> None:
-        scene.server.before = refusing(path)
-        await apply_objects_for(scene, 3 * DRIFT_CHECK_S)
-        (reported, *_) = (await scene.observe()).observed.objects_in_the_way
-        assert reported.startswith(f"The API server rejected {kind} {name}: ")
-        tries = [asked for _, asked in scene.server.writes if asked.endswith(path)]
-        assert len(tries) <= 3 * (5 if kind == "Secret" else 1), "there are five Secrets"
-        scene.server.before = lambda method, path: None
-        await apply_objects_for(scene, DRIFT_CHECK_S + 15)
-        stored(scene, kind, name)
-        assert (await scene.observe()).observed.objects_in_the_way == ()
-
-    run_scene(scene)
+    scene.server.before = refusing(path)
+    await apply_objects_for(scene, 3 * DRIFT_CHECK_S)
+    (reported, *_) = (await scene.observe()).observed.objects_in_the_way
+    assert reported.startswith(f"The API server rejected {kind} {name}: ")
+    tries = [asked for _, asked in scene.server.writes if asked.endswith(path)]
+    assert len(tries) <= 3 * (5 if kind == "Secret" else 1), "there are five Secrets"
+    scene.server.before = lambda method, path: None
+    await apply_objects_for(scene, DRIFT_CHECK_S + 15)
+    stored(scene, kind, name)
+    assert (await scene.observe()).observed.objects_in_the_way == ()
 
 
 def refusing(path: str) -> Callable[[str, str], None]:
@@ -150,202 +136,169 @@ async def apply_objects_for(scene: Scene, for_s: float) -> None:
         scene.clock_s += 5
 
 
-def test_rejection_stays_reported_during_a_retry() -> None:
+async def test_rejection_stays_reported_during_a_retry(scene: Scene) -> None:
     """Otherwise the status would flap."""
 
-    async def scene(scene: Scene) -> None:
-        scene.server.before = refusing("services/night-owl-read")
-        await apply_objects_for(scene, 10)
-        reported = (await scene.observe()).observed.objects_in_the_way
-        assert len(reported) == 1
-        scene.clock_s += DRIFT_CHECK_S
-        again = (await scene.observe()).observed
-        assert again.objects_that_differ == (ObjectRef("Service", "night-owl-read"),)
-        assert again.objects_in_the_way == reported
-
-    run_scene(scene)
+    scene.server.before = refusing("services/night-owl-read")
+    await apply_objects_for(scene, 10)
+    reported = (await scene.observe()).observed.objects_in_the_way
+    assert len(reported) == 1
+    scene.clock_s += DRIFT_CHECK_S
+    again = (await scene.observe()).observed
+    assert again.objects_that_differ == (ObjectRef("Service", "night-owl-read"),)
+    assert again.objects_in_the_way == reported
 
 
-def test_rejected_stateful_set_does_not_make_the_status_flap() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene)
-        found = stored(scene, "StatefulSet")
-        found["status"] = {"observedGeneration": found["metadata"]["generation"]}
-        scene.server.before = refusing("statefulsets/night-owl")
-        scene.set_spec(image="bar:refused")
-        status, phases = previous_status(), list[str]()
-        while scene.clock_s < 3 * DRIFT_CHECK_S:
-            observation = await scene.observe()
-            decision = decide(scene.cluster, observation.observed, status, scene.clock_s, FRESH_ID)
-            if decision.status != status:
-                phases.append(reasons(decision)["Progressing"][1])
-            status = decision.status
-            with contextlib.suppress(KubeRefused):
-                await scene.execute(decision.step, observation)
-            scene.clock_s += 15
-        assert phases == ["Applying", "Settled"]
-        tries = [path for _, path in scene.server.writes if path.endswith("statefulsets/night-owl")]
-        assert len(tries) == 1 + 3, "one that was taken"
-
-    run_scene(scene)
+async def test_rejected_stateful_set_does_not_make_the_status_flap(scene: Scene) -> None:
+    await settle(scene)
+    found = stored(scene, "StatefulSet")
+    found["status"] = {"observedGeneration": found["metadata"]["generation"]}
+    scene.server.before = refusing("statefulsets/night-owl")
+    scene.set_spec(image="bar:refused")
+    status, phases = previous_status(), list[str]()
+    while scene.clock_s < 3 * DRIFT_CHECK_S:
+        observation = await scene.observe()
+        decision = decide(scene.cluster, observation.observed, status, scene.clock_s, FRESH_ID)
+        if decision.status != status:
+            phases.append(reasons(decision)["Progressing"][1])
+        status = decision.status
+        with contextlib.suppress(KubeRefused):
+            await scene.execute(decision.step, observation)
+        scene.clock_s += 15
+    assert phases == ["Applying", "Settled"]
+    tries = [path for _, path in scene.server.writes if path.endswith("statefulsets/night-owl")]
+    assert len(tries) == 1 + 3, "one that was taken"
 
 
-def test_recreated_barcluster_does_not_inherit_rejections() -> None:
-    async def scene(scene: Scene) -> None:
-        scene.server.before = refusing("services/night-owl-read")
-        await apply_objects_for(scene, 10)
-        assert (await scene.observe()).observed.objects_in_the_way
-        scene.server.objects.clear()
-        scene.cluster = msgspec.structs.replace(scene.cluster, uid="another")
-        found = (await scene.observe()).observed
-        assert found.objects_in_the_way == ()
-        assert ObjectRef("Service", "night-owl-read") in found.objects_that_differ
-
-    run_scene(scene)
+async def test_recreated_barcluster_does_not_inherit_rejections(scene: Scene) -> None:
+    scene.server.before = refusing("services/night-owl-read")
+    await apply_objects_for(scene, 10)
+    assert (await scene.observe()).observed.objects_in_the_way
+    scene.server.objects.clear()
+    scene.cluster = msgspec.structs.replace(scene.cluster, uid="another")
+    found = (await scene.observe()).observed
+    assert found.objects_in_the_way == ()
+    assert ObjectRef("Service", "night-owl-read") in found.objects_that_differ
 
 
-def test_set_replicas_changes_only_replicas_and_fails_on_a_stale_version() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene, pods=1)
-        before = stored(scene, "StatefulSet")
-        uid, version = before["metadata"]["uid"], before["metadata"]["resourceVersion"]
-        await scene.execute(SetReplicas(3, uid, version))
-        after = stored(scene, "StatefulSet")
-        assert after["spec"] == before["spec"] | {"replicas": 3}
-        assert (await scene.observe()).observed.objects_that_differ == ()
-        await expect_race(scene.execute(SetReplicas(1, uid, version)))
-        assert stored(scene, "StatefulSet")["spec"]["replicas"] == 3
+async def test_set_replicas_changes_only_replicas_and_fails_on_a_stale_version(
+    scene: Scene,
+) -> None:
+    await settle(scene, pods=1)
+    before = stored(scene, "StatefulSet")
+    uid, version = before["metadata"]["uid"], before["metadata"]["resourceVersion"]
+    await scene.execute(SetReplicas(3, uid, version))
+    after = stored(scene, "StatefulSet")
+    assert after["spec"] == before["spec"] | {"replicas": 3}
+    assert (await scene.observe()).observed.objects_that_differ == ()
+    await expect_race(scene.execute(SetReplicas(1, uid, version)))
+    assert stored(scene, "StatefulSet")["spec"]["replicas"] == 3
 
-    run_scene(scene)
+
+async def test_pod_is_deleted_only_if_uid_and_version_match(scene: Scene) -> None:
+    await settle(scene, pods=1)
+    metadata = stored(scene, "Pod", "night-owl-0")["metadata"]
+    uid, version = metadata["uid"], metadata["resourceVersion"]
+    await expect_race(scene.execute(DeletePod("night-owl-0", "another", version, "old")))
+    await expect_race(scene.execute(DeletePod("night-owl-0", uid, "1", "old")))
+    observation = await scene.observe()
+    await scene.execute(DeletePod("night-owl-0", uid, version, "old"), observation)
+    assert scene.server.get("Pod", "bars", "night-owl-0") is None
+    await scene.execute(
+        DeletePod("night-owl-0", uid, version, "old"), observation
+    )  # deleting again is harmless
 
 
-def test_pod_is_deleted_only_if_uid_and_version_match() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene, pods=1)
-        metadata = stored(scene, "Pod", "night-owl-0")["metadata"]
+async def test_pod_is_not_deleted_if_it_has_become_the_leader(scene: Scene) -> None:
+    await settle(scene)
+    metadata = stored(scene, "Pod", "night-owl-1")["metadata"]
+    observation = await scene.observe()
+    step = DeletePod(
+        "night-owl-1", metadata["uid"], metadata["resourceVersion"], "old", unless_leader="101"
+    )
+    scene.members.leader_id = "101"
+    await expect_race(scene.execute(step, observation))
+    stored(scene, "Pod", "night-owl-1")
+    scene.members.leader_id = "100"
+    await scene.execute(step, observation)
+    assert scene.server.get("Pod", "bars", "night-owl-1") is None
+
+
+async def test_finalizer_steps_preserve_other_finalizers(scene: Scene) -> None:
+    scene.put_barcluster("example.com/theirs")
+    observation = await scene.observe()
+    await scene.execute(AddFinalizer(""), observation)
+    found = stored(scene, "BarCluster")["metadata"]
+    assert found["finalizers"] == ["example.com/theirs", "bitebyte.io/operator"]
+    await expect_race(
+        scene.execute(RemoveFinalizer(""), observation)
+    )  # the resourceVersion is stale
+    scene.put_barcluster(*found["finalizers"])
+    await scene.execute(RemoveFinalizer(""), observation)
+    assert stored(scene, "BarCluster")["metadata"]["finalizers"] == ["example.com/theirs"]
+
+
+async def test_retired_member_annotation_is_set_and_cleared_on_a_pvc(scene: Scene) -> None:
+    name = "data-night-owl-2"
+    claim = {"kind": "PersistentVolumeClaim", "metadata": {"namespace": "bars", "name": name}}
+    observation = await scene.observe()
+    metadata = scene.server.put(claim)["metadata"]
+    for member in ("102", None):
         uid, version = metadata["uid"], metadata["resourceVersion"]
-        await expect_race(scene.execute(DeletePod("night-owl-0", "another", version, "old")))
-        await expect_race(scene.execute(DeletePod("night-owl-0", uid, "1", "old")))
-        observation = await scene.observe()
-        await scene.execute(DeletePod("night-owl-0", uid, version, "old"), observation)
-        assert scene.server.get("Pod", "bars", "night-owl-0") is None
-        await scene.execute(
-            DeletePod("night-owl-0", uid, version, "old"), observation
-        )  # deleting again is harmless
-
-    run_scene(scene)
+        await scene.execute(StampClaim(name, uid, version, member), observation)
+        metadata = stored(scene, "PersistentVolumeClaim", name)["metadata"]
+        assert metadata["annotations"].get("bitebyte.io/retired-member") == member
 
 
-def test_pod_is_not_deleted_if_it_has_become_the_leader() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene)
-        metadata = stored(scene, "Pod", "night-owl-1")["metadata"]
-        observation = await scene.observe()
-        step = DeletePod(
-            "night-owl-1", metadata["uid"], metadata["resourceVersion"], "old", unless_leader="101"
-        )
-        scene.members.leader_id = "101"
-        await expect_race(scene.execute(step, observation))
-        stored(scene, "Pod", "night-owl-1")
-        scene.members.leader_id = "100"
-        await scene.execute(step, observation)
-        assert scene.server.get("Pod", "bars", "night-owl-1") is None
-
-    run_scene(scene)
+async def test_membership_changes_are_sent_to_the_leader(scene: Scene) -> None:
+    await settle(scene)
+    observation = await scene.observe()
+    await scene.execute(TransferLeader("100", "101", "night-owl-1"), observation)
+    assert scene.members.leader_id == "101"
+    await scene.execute(RemoveMember("102", "night-owl-2"))
+    assert scene.members.removed == {"102"}
+    assert scene.members.calls[-1] == "DELETE /admin/v1/members/102 night-owl-1"
 
 
-def test_finalizer_steps_preserve_other_finalizers() -> None:
-    async def scene(scene: Scene) -> None:
-        scene.put_barcluster("example.com/theirs")
-        observation = await scene.observe()
-        await scene.execute(AddFinalizer(""), observation)
-        found = stored(scene, "BarCluster")["metadata"]
-        assert found["finalizers"] == ["example.com/theirs", "bitebyte.io/operator"]
-        await expect_race(
-            scene.execute(RemoveFinalizer(""), observation)
-        )  # the resourceVersion is stale
-        scene.put_barcluster(*found["finalizers"])
-        await scene.execute(RemoveFinalizer(""), observation)
-        assert stored(scene, "BarCluster")["metadata"]["finalizers"] == ["example.com/theirs"]
-
-    run_scene(scene)
+async def test_learner_is_not_withdrawn_after_its_promotion(scene: Scene) -> None:
+    await settle(scene)
+    scene.members.is_promoting = False
+    scene.members.states["102"] = "learner"
+    observation = await scene.observe()
+    scene.members.states["102"] = "voter"
+    reported = await expect_race(scene.execute(WithdrawLearner("102", "night-owl-2"), observation))
+    assert reported == "night-owl-2 is already a voter"
+    scene.members.states["102"] = "learner"
+    await scene.execute(WithdrawLearner("102", "night-owl-2"), observation)
+    assert scene.members.removed == {"102"}
 
 
-def test_retired_member_annotation_is_set_and_cleared_on_a_pvc() -> None:
-    async def scene(scene: Scene) -> None:
-        name = "data-night-owl-2"
-        claim = {"kind": "PersistentVolumeClaim", "metadata": {"namespace": "bars", "name": name}}
-        observation = await scene.observe()
-        metadata = scene.server.put(claim)["metadata"]
-        for member in ("102", None):
-            uid, version = metadata["uid"], metadata["resourceVersion"]
-            await scene.execute(StampClaim(name, uid, version, member), observation)
-            metadata = stored(scene, "PersistentVolumeClaim", name)["metadata"]
-            assert metadata["annotations"].get("bitebyte.io/retired-member") == member
-
-    run_scene(scene)
-
-
-def test_membership_changes_are_sent_to_the_leader() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene)
-        observation = await scene.observe()
-        await scene.execute(TransferLeader("100", "101", "night-owl-1"), observation)
-        assert scene.members.leader_id == "101"
-        await scene.execute(RemoveMember("102", "night-owl-2"))
-        assert scene.members.removed == {"102"}
-        assert scene.members.calls[-1] == "DELETE /admin/v1/members/102 night-owl-1"
-
-    run_scene(scene)
+async def test_replace_member_is_idempotent_and_removes_the_lost_member(scene: Scene) -> None:
+    await scene.make_secrets()
+    for ordinal in range(3):
+        scene.run_pod(ordinal)
+    scene.members.lead("night-owl-0")
+    scene.members.is_promoting = False
+    scene.members.lose_disk("night-owl-2")
+    new = FakeNode("night-owl-2", CLUSTER_ID, "night-owl-2.peers:7080", "999", is_up=True)
+    scene.members.nodes[new.name] = new
+    step = ReplaceMember("102", new.member_id, new.name, new.peer_address)
+    for _ in range(2):
+        await scene.execute(step)
+        members = (await scene.observe()).observed.members
+        assert isinstance(members, ConfirmedMembers)
+        assert {member.id: member.replaces for member in members.members} == {
+            "100": "",
+            "101": "",
+            "102": "",
+            new.member_id: "102",
+        }
+    scene.members.is_promoting = True
+    scene.members.settle()
+    assert scene.members.removed == {"102"}
 
 
-def test_learner_is_not_withdrawn_after_its_promotion() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene)
-        scene.members.is_promoting = False
-        scene.members.states["102"] = "learner"
-        observation = await scene.observe()
-        scene.members.states["102"] = "voter"
-        reported = await expect_race(
-            scene.execute(WithdrawLearner("102", "night-owl-2"), observation)
-        )
-        assert reported == "night-owl-2 is already a voter"
-        scene.members.states["102"] = "learner"
-        await scene.execute(WithdrawLearner("102", "night-owl-2"), observation)
-        assert scene.members.removed == {"102"}
-
-    run_scene(scene)
-
-
-def test_replace_member_is_idempotent_and_removes_the_lost_member() -> None:
-    async def scene(scene: Scene) -> None:
-        await scene.make_secrets()
-        for ordinal in range(3):
-            scene.run_pod(ordinal)
-        scene.members.lead("night-owl-0")
-        scene.members.is_promoting = False
-        scene.members.lose_disk("night-owl-2")
-        new = FakeNode("night-owl-2", CLUSTER_ID, "night-owl-2.peers:7080", "999", is_up=True)
-        scene.members.nodes[new.name] = new
-        step = ReplaceMember("102", new.member_id, new.name, new.peer_address)
-        for _ in range(2):
-            await scene.execute(step)
-            members = (await scene.observe()).observed.members
-            assert isinstance(members, ConfirmedMembers)
-            assert {member.id: member.replaces for member in members.members} == {
-                "100": "",
-                "101": "",
-                "102": "",
-                new.member_id: "102",
-            }
-        scene.members.is_promoting = True
-        scene.members.settle()
-        assert scene.members.removed == {"102"}
-
-    run_scene(scene)
-
-
-def test_membership_is_not_changed_after_the_lease_is_lost() -> None:
+async def test_membership_is_not_changed_after_the_lease_is_lost(scene: Scene) -> None:
     """The Lease can be lost while the step rechecks the member with the leader."""
 
     class LeaseLost(Exception):
@@ -354,43 +307,33 @@ def test_membership_is_not_changed_after_the_lease_is_lost() -> None:
     def refuse() -> None:
         raise LeaseLost
 
-    async def scene(scene: Scene) -> None:
-        scene.kube.before_write = lambda: refuse() if is_lost else None
-        await settle(scene)
-        scene.members.is_promoting = False
-        scene.members.states["102"] = "learner"
-        observation = await scene.observe()
-        nonlocal is_lost
-        is_lost = True
-        with pytest.raises(LeaseLost):
-            await scene.execute(WithdrawLearner("102", "night-owl-2"), observation)
-        assert scene.members.removed == set()
-
     is_lost = False
-    run_scene(scene)
+    scene.kube.before_write = lambda: refuse() if is_lost else None
+    await settle(scene)
+    scene.members.is_promoting = False
+    scene.members.states["102"] = "learner"
+    observation = await scene.observe()
+    is_lost = True
+    with pytest.raises(LeaseLost):
+        await scene.execute(WithdrawLearner("102", "night-owl-2"), observation)
+    assert scene.members.removed == set()
 
 
-def test_bootstrap_step_is_idempotent() -> None:
-    async def scene(scene: Scene) -> None:
-        await scene.make_secrets()
-        scene.run_pod(0, state="outsider")
-        step = OrderBootstrap("night-owl-0", "4242", "100")
-        observation = await scene.observe()
-        await scene.execute(step, observation)
-        await scene.execute(step, observation)
-        scene.members.states["101"] = "voter"
-        await scene.execute(step, observation)  # the cluster has grown since
-        assert scene.members.bootstraps == ["100"]
-
-    run_scene(scene)
+async def test_bootstrap_step_is_idempotent(scene: Scene) -> None:
+    await scene.make_secrets()
+    scene.run_pod(0, state="outsider")
+    step = OrderBootstrap("night-owl-0", "4242", "100")
+    observation = await scene.observe()
+    await scene.execute(step, observation)
+    await scene.execute(step, observation)
+    scene.members.states["101"] = "voter"
+    await scene.execute(step, observation)  # the cluster has grown since
+    assert scene.members.bootstraps == ["100"]
 
 
-def test_membership_step_is_dropped_without_a_leader() -> None:
-    async def scene(scene: Scene) -> None:
-        observation = await scene.observe()
-        reported = await expect_race(scene.execute(RemoveMember("102", "night-owl-2"), observation))
-        assert reported == "no leader is reachable"
-        await scene.execute(Wait("nothing"), observation)
-        assert scene.server.writes == []
-
-    run_scene(scene)
+async def test_membership_step_is_dropped_without_a_leader(scene: Scene) -> None:
+    observation = await scene.observe()
+    reported = await expect_race(scene.execute(RemoveMember("102", "night-owl-2"), observation))
+    assert reported == "no leader is reachable"
+    await scene.execute(Wait("nothing"), observation)
+    assert scene.server.writes == []

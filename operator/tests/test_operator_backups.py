@@ -165,23 +165,20 @@ def test_backup_crds_match_the_operators_types(kind: type[msgspec.Struct]) -> No
     assert all(offered[path].get("default", one) == one for path, one in ours.items())
 
 
-def test_missing_backup_crds_are_logged_and_do_not_stop_the_runner() -> None:
+async def test_missing_backup_crds_are_logged_and_do_not_stop_the_runner() -> None:
     def refuse(method: str, path: str) -> None:
         raise Refused(404, "NotFound", f"{method} {path}")
 
-    async def scene() -> None:
-        async with (
-            fake_api_server() as server,
-            kube_of(server) as kube,
-            asyncio.timeout(DEADLINE_S),
-        ):
-            server.before = refuse
-            runner = BackupRunner(kube, EventPoster(kube, instance="", now_s=float), lambda: NOW)
-            with capture_logs() as lines:
-                running = asyncio.create_task(runner.run(()))
-                while [line["event"] for line in lines] != ["backups.not_served"] * 2:
-                    await asyncio.wait([running], timeout=POLL_S)
-            assert running.cancel()
-            assert ("GET", "apis/bitebyte.io/v1alpha1/barbackups") in server.calls
-
-    asyncio.run(scene())
+    async with (
+        fake_api_server() as server,
+        kube_of(server) as kube,
+        asyncio.timeout(DEADLINE_S),
+    ):
+        server.before = refuse
+        runner = BackupRunner(kube, EventPoster(kube, instance="", now_s=float), lambda: NOW)
+        with capture_logs() as lines:
+            running = asyncio.create_task(runner.run(()))
+            while [line["event"] for line in lines] != ["backups.not_served"] * 2:
+                await asyncio.wait([running], timeout=POLL_S)
+        assert running.cancel()
+        assert ("GET", "apis/bitebyte.io/v1alpha1/barbackups") in server.calls

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 import yaml
-from cluster_scene import Scene, run_scene
+from cluster_scene import Scene
 from decide_builders import (
     NOW_S,
     UNREACHABLE,
@@ -97,26 +97,25 @@ def test_failed_restore_message_is_quoted_in_the_ready_condition(text: str) -> N
     assert f"its node container exited: {' '.join(REFUSAL.split())}." in message(found, "Ready")
 
 
-def test_deleted_and_edited_objects_are_drift_but_the_operators_own_changes_are_not() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene)
-        del scene.server.objects[path_of("Secret", "bars", "night-owl-admin-ca")]
-        scene.server.objects[path_of("Secret", "bars", "night-owl-peer-tls")]["data"] = {}
-        scene.server.objects[path_of("ConfigMap", "bars", "night-owl-config")]["data"] = {}
-        found = (await scene.observe()).observed.stateful_set
-        assert found is not None
-        await scene.execute(OrphanPods(found.uid, found.resource_version))
-        scene.set_spec(ingress={"host": "bar.example.com"}, networkPolicy={"egressPorts": [25]})
-        scene.clock_s += DRIFT_CHECK_S
+async def test_deleted_and_edited_objects_are_drift_but_the_operators_own_changes_are_not(
+    scene: Scene,
+) -> None:
+    await settle(scene)
+    del scene.server.objects[path_of("Secret", "bars", "night-owl-admin-ca")]
+    scene.server.objects[path_of("Secret", "bars", "night-owl-peer-tls")]["data"] = {}
+    scene.server.objects[path_of("ConfigMap", "bars", "night-owl-config")]["data"] = {}
+    found = (await scene.observe()).observed.stateful_set
+    assert found is not None
+    await scene.execute(OrphanPods(found.uid, found.resource_version))
+    scene.set_spec(ingress={"host": "bar.example.com"}, networkPolicy={"egressPorts": [25]})
+    scene.clock_s += DRIFT_CHECK_S
 
-        drift = decided(observed=(await scene.observe()).observed).drift
-        assert correction_event(drift).message == (
-            "Recreated what was deleted: Secret night-owl-admin-ca. The CA is new. Members load "
-            "its certificates within a few minutes. Reverted changes to Secret night-owl-peer-tls, "
-            "ConfigMap night-owl-config. Make changes in the BarCluster instead."
-        )
-
-    run_scene(scene)
+    drift = decided(observed=(await scene.observe()).observed).drift
+    assert correction_event(drift).message == (
+        "Recreated what was deleted: Secret night-owl-admin-ca. The CA is new. Members load "
+        "its certificates within a few minutes. Reverted changes to Secret night-owl-peer-tls, "
+        "ConfigMap night-owl-config. Make changes in the BarCluster instead."
+    )
 
 
 @pytest.mark.parametrize("replicas", [0, 1, 5])

@@ -3,7 +3,7 @@
 from typing import Any
 
 import pytest
-from cluster_scene import Scene, run_scene
+from cluster_scene import Scene
 from decide_builders import barcluster, message, observation, pods, reasons, settled, voters
 from fake_api_server import Refused
 from msgspec.structs import replace
@@ -82,81 +82,70 @@ def test_a_collision_names_the_owner_and_does_not_block_scaling() -> None:
     assert isinstance(settled(observed=small).step, SetReplicas)
 
 
-def test_a_host_is_reserved_before_its_ingress_exists_and_until_its_cluster_is_gone() -> None:
-    async def scene(scene: Scene) -> None:
+async def test_a_host_is_reserved_before_its_ingress_exists_and_until_its_cluster_is_gone(
+    scene: Scene,
+) -> None:
+    routes = RouteRegistry(scene.kube, (), lambda: 0.0)
+    assert await routes.check(cluster_in("first")) is None
+    assert await routes.check(cluster_in("second", host="BAR.example.com"))
+    routes.forget(("first", "night-owl"))
+    assert await routes.check(cluster_in("second")) is None
+
+
+async def test_shared_tls_secret_collides_only_if_cert_manager_issues_it(scene: Scene) -> None:
+    for annotations, is_taken in (({}, False), ({"cert-manager.io/issuer": "ca"}, True)):
         routes = RouteRegistry(scene.kube, (), lambda: 0.0)
-        assert await routes.check(cluster_in("first")) is None
-        assert await routes.check(cluster_in("second", host="BAR.example.com"))
-        routes.forget(("first", "night-owl"))
-        assert await routes.check(cluster_in("second")) is None
-
-    run_scene(scene)
+        tls = {"tlsSecretName": "tls", "annotations": annotations}
+        await routes.check(cluster_in("bars", **tls))
+        second = replace(cluster_in("bars", host="other.example.com", **tls), name="second")
+        assert bool(await routes.check(second)) is is_taken
 
 
-def test_shared_tls_secret_collides_only_if_cert_manager_issues_it() -> None:
-    async def scene(scene: Scene) -> None:
-        for annotations, is_taken in (({}, False), ({"cert-manager.io/issuer": "ca"}, True)):
-            routes = RouteRegistry(scene.kube, (), lambda: 0.0)
-            tls = {"tlsSecretName": "tls", "annotations": annotations}
-            await routes.check(cluster_in("bars", **tls))
-            second = replace(cluster_in("bars", host="other.example.com", **tls), name="second")
-            assert bool(await routes.check(second)) is is_taken
+async def test_the_newer_of_two_existing_ingresses_is_deleted_until_the_host_is_free(
+    scene: Scene,
+) -> None:
+    put_ingress(scene, cluster_in("production"))
+    scene.set_spec(ingress={"host": HOST})
+    shared = AdminRequests(skip_reference_checks="spec.ingress.host")
+    scene.cluster = replace(scene.cluster, orders=shared)
+    await settle(scene)
 
-    run_scene(scene)
+    scene.cluster = replace(scene.cluster, orders=AdminRequests())
+    found = await scene.observe()
+    await scene.execute(ApplyObjects(found.observed.objects_that_differ, 3), found)
+    assert scene.server.get("Ingress", "bars", "night-owl") is None
+    assert (await scene.observe()).observed.objects_that_differ == ()
 
-
-def test_the_newer_of_two_existing_ingresses_is_deleted_until_the_host_is_free() -> None:
-    async def scene(scene: Scene) -> None:
-        put_ingress(scene, cluster_in("production"))
-        scene.set_spec(ingress={"host": HOST})
-        shared = AdminRequests(skip_reference_checks="spec.ingress.host")
-        scene.cluster = replace(scene.cluster, orders=shared)
-        await settle(scene)
-
-        scene.cluster = replace(scene.cluster, orders=AdminRequests())
-        found = await scene.observe()
-        await scene.execute(ApplyObjects(found.observed.objects_that_differ, 3), found)
-        assert scene.server.get("Ingress", "bars", "night-owl") is None
-        assert (await scene.observe()).observed.objects_that_differ == ()
-
-        del scene.server.objects[path_of("Ingress", "production", "night-owl")]
-        scene.clock_s += LISTING_AGE_S_MAX
-        freed = (await scene.observe()).observed
-        assert (names(freed.objects_that_differ), freed.drift) == ({"Ingress night-owl"}, ())
-
-    run_scene(scene)
+    del scene.server.objects[path_of("Ingress", "production", "night-owl")]
+    scene.clock_s += LISTING_AGE_S_MAX
+    freed = (await scene.observe()).observed
+    assert (names(freed.objects_that_differ), freed.drift) == ({"Ingress night-owl"}, ())
 
 
-def test_a_failed_listing_postpones_only_the_ingress() -> None:
+async def test_a_failed_listing_postpones_only_the_ingress(scene: Scene) -> None:
     def fail(_: str, path: str) -> None:
         if path.endswith("/ingresses"):
             raise Refused(503, "ServiceUnavailable")
 
-    async def scene(scene: Scene) -> None:
-        scene.set_spec(ingress={"host": HOST})
-        scene.server.before = fail
-        missing = names((await scene.observe()).observed.objects_that_differ)
-        assert "StatefulSet night-owl" in missing
-        assert "Ingress night-owl" not in missing
-        scene.server.before = lambda method, path: None
-        scene.clock_s += LISTING_AGE_S_MAX
-        assert "Ingress night-owl" in names((await scene.observe()).observed.objects_that_differ)
-
-    run_scene(scene)
+    scene.set_spec(ingress={"host": HOST})
+    scene.server.before = fail
+    missing = names((await scene.observe()).observed.objects_that_differ)
+    assert "StatefulSet night-owl" in missing
+    assert "Ingress night-owl" not in missing
+    scene.server.before = lambda method, path: None
+    scene.clock_s += LISTING_AGE_S_MAX
+    assert "Ingress night-owl" in names((await scene.observe()).observed.objects_that_differ)
 
 
-def test_no_pod_is_started_on_the_volume_of_another_application() -> None:
-    async def scene(scene: Scene) -> None:
-        labels = {"app.kubernetes.io/name": "wiki"}
-        metadata = {"namespace": "bars", "name": "data-night-owl-0", "labels": labels}
-        scene.server.put({"kind": "PersistentVolumeClaim", "metadata": metadata})
-        found = (await scene.observe()).observed
-        assert "StatefulSet night-owl" not in names(found.objects_that_differ)
-        [reported] = found.objects_in_the_way
-        assert "PVC data-night-owl-0" in reported
-        assert "belongs to the application wiki" in reported
-
-    run_scene(scene)
+async def test_no_pod_is_started_on_the_volume_of_another_application(scene: Scene) -> None:
+    labels = {"app.kubernetes.io/name": "wiki"}
+    metadata = {"namespace": "bars", "name": "data-night-owl-0", "labels": labels}
+    scene.server.put({"kind": "PersistentVolumeClaim", "metadata": metadata})
+    found = (await scene.observe()).observed
+    assert "StatefulSet night-owl" not in names(found.objects_that_differ)
+    [reported] = found.objects_in_the_way
+    assert "PVC data-night-owl-0" in reported
+    assert "belongs to the application wiki" in reported
 
 
 PARENTS = [{"name": "public"}]
@@ -174,58 +163,55 @@ def route_spec(scene: Scene, namespace: str) -> dict[str, Any]:
     return scene.server.objects[path_of("HTTPRoute", namespace, "night-owl")]["spec"]
 
 
-def test_the_newer_http_route_is_detached_until_the_host_is_free_unless_paused() -> None:
-    async def scene(scene: Scene) -> None:
-        put_http_route(scene, "production", HOST, 2024)
-        put_http_route(scene, "bars", HOST, 2025)
-        scene.set_spec(paused=True)
-        await scene.observe()
-        assert route_spec(scene, "bars")["parentRefs"] == PARENTS
+async def test_the_newer_http_route_is_detached_until_the_host_is_free_unless_paused(
+    scene: Scene,
+) -> None:
+    put_http_route(scene, "production", HOST, 2024)
+    put_http_route(scene, "bars", HOST, 2025)
+    scene.set_spec(paused=True)
+    await scene.observe()
+    assert route_spec(scene, "bars")["parentRefs"] == PARENTS
 
-        scene.set_spec(paused=False)
-        collision = (await scene.observe()).observed.collision
-        assert "parentRefs" not in route_spec(scene, "bars")
-        reported = message(settled(observed=replace(observation(), collision=collision)), "Ready")
-        assert "belongs to BarCluster production/night-owl" in reported
-        assert "detached" in reported
+    scene.set_spec(paused=False)
+    collision = (await scene.observe()).observed.collision
+    assert "parentRefs" not in route_spec(scene, "bars")
+    reported = message(settled(observed=replace(observation(), collision=collision)), "Ready")
+    assert "belongs to BarCluster production/night-owl" in reported
+    assert "detached" in reported
 
-        del scene.server.objects[path_of("HTTPRoute", "production", "night-owl")]
-        scene.clock_s += LISTING_AGE_S_MAX
-        assert (await scene.observe()).observed.collision is None
-        assert route_spec(scene, "bars")["parentRefs"] == PARENTS
-
-    run_scene(scene)
-
-
-def test_an_older_http_route_edited_to_a_taken_host_loses_even_after_an_operator_restart() -> None:
-    async def scene(scene: Scene) -> None:
-        async def check(namespace: str) -> Any:
-            restarted = RouteRegistry(scene.kube, (), lambda: 0.0)
-            return await restarted.check(replace(barcluster(), namespace=namespace))
-
-        put_http_route(scene, "older", "old.example.com", 2024)
-        put_http_route(scene, "newer", HOST, 2025)
-        assert (await check("older"), await check("newer")) == (None, None)
-        route_spec(scene, "older")["hostnames"] = [HOST]
-        assert await check("newer") is None
-        assert (await check("older")).other.cluster == ("newer", "night-owl")
-        assert "parentRefs" not in route_spec(scene, "older")
-        assert route_spec(scene, "newer")["parentRefs"] == PARENTS
-
-    run_scene(scene)
+    del scene.server.objects[path_of("HTTPRoute", "production", "night-owl")]
+    scene.clock_s += LISTING_AGE_S_MAX
+    assert (await scene.observe()).observed.collision is None
+    assert route_spec(scene, "bars")["parentRefs"] == PARENTS
 
 
-def test_an_http_route_that_cannot_be_detached_is_reported_as_still_serving() -> None:
+async def test_an_older_http_route_edited_to_a_taken_host_loses_even_after_an_operator_restart(
+    scene: Scene,
+) -> None:
+    async def check(namespace: str) -> Any:
+        restarted = RouteRegistry(scene.kube, (), lambda: 0.0)
+        return await restarted.check(replace(barcluster(), namespace=namespace))
+
+    put_http_route(scene, "older", "old.example.com", 2024)
+    put_http_route(scene, "newer", HOST, 2025)
+    assert (await check("older"), await check("newer")) == (None, None)
+    route_spec(scene, "older")["hostnames"] = [HOST]
+    assert await check("newer") is None
+    assert (await check("older")).other.cluster == ("newer", "night-owl")
+    assert "parentRefs" not in route_spec(scene, "older")
+    assert route_spec(scene, "newer")["parentRefs"] == PARENTS
+
+
+async def test_an_http_route_that_cannot_be_detached_is_reported_as_still_serving(
+    scene: Scene,
+) -> None:
     def forbid(method: str, path: str) -> None:
         if method == "PATCH" and "/httproutes/" in path:
             raise Refused(403, "Forbidden")
 
-    async def scene(scene: Scene) -> None:
-        put_http_route(scene, "production", HOST, 2024)
-        put_http_route(scene, "bars", HOST, 2025)
-        scene.server.before = forbid
-        collision = (await scene.observe()).observed.collision
-        found = settled(observed=replace(observation(), collision=collision))
-        assert "guests may reach the wrong cluster" in message(found, "Ready")
-
-    run_scene(scene)
+    put_http_route(scene, "production", HOST, 2024)
+    put_http_route(scene, "bars", HOST, 2025)
+    scene.server.before = forbid
+    collision = (await scene.observe()).observed.collision
+    found = settled(observed=replace(observation(), collision=collision))
+    assert "guests may reach the wrong cluster" in message(found, "Ready")

@@ -172,47 +172,40 @@ class FakeTokenSource:
 
 
 @pytest.mark.parametrize(("lasts_s", "due_s"), [(900, 900 - RENEW_BEFORE_S), (None, FILES_S_MAX)])
-def test_credential_is_renewed_early_without_blocking_callers(
+async def test_credential_is_renewed_early_without_blocking_callers(
     lasts_s: int | None, due_s: float
 ) -> None:
-    async def scene() -> None:
-        cloud = FakeTokenSource(lasts_s, is_plugin=lasts_s is not None)
-        assert await asyncio.gather(cloud.token(), cloud.token()) == ["1", "1"]
-        cloud.now_s += due_s
+    cloud = FakeTokenSource(lasts_s, is_plugin=lasts_s is not None)
+    assert await asyncio.gather(cloud.token(), cloud.token()) == ["1", "1"]
+    cloud.now_s += due_s
+    assert await cloud.token() == "1"
+    await cloud.until_asked(2)
+    assert await cloud.token() == "2"
+
+
+async def test_failed_renewal_raises_only_after_the_credential_expires() -> None:
+    cloud = FakeTokenSource(900)
+    await cloud.token()
+    cloud.is_down = True
+    cloud.now_s += 899
+    for times in (2, 3):
         assert await cloud.token() == "1"
-        await cloud.until_asked(2)
-        assert await cloud.token() == "2"
-
-    asyncio.run(scene())
-
-
-def test_failed_renewal_raises_only_after_the_credential_expires() -> None:
-    async def scene() -> None:
-        cloud = FakeTokenSource(900)
+        await cloud.until_asked(times)
+    cloud.now_s += 1
+    with pytest.raises(NoConnection, match="down"):
         await cloud.token()
-        cloud.is_down = True
-        cloud.now_s += 899
-        for times in (2, 3):
-            assert await cloud.token() == "1"
-            await cloud.until_asked(times)
-        cloud.now_s += 1
-        with pytest.raises(NoConnection, match="down"):
-            await cloud.token()
-        cloud.is_down = False
-        assert await cloud.token() == "5"
-
-    asyncio.run(scene())
+    cloud.is_down = False
+    assert await cloud.token() == "5"
 
 
 @pytest.mark.parametrize("lasts_s", [None, -5])
-def test_credential_without_a_future_expiry_is_used_until_rejected(lasts_s: int | None) -> None:
-    async def scene() -> None:
-        cloud = FakeTokenSource(lasts_s)
-        first = await cloud.login.current()
-        cloud.now_s += 86_400
-        assert await cloud.token() == "1"
-        for _ in range(2):  # two concurrent requests both get a 401
-            cloud.login.note_refusal(first)
-            assert await cloud.token() == "2"
-
-    asyncio.run(scene())
+async def test_credential_without_a_future_expiry_is_used_until_rejected(
+    lasts_s: int | None,
+) -> None:
+    cloud = FakeTokenSource(lasts_s)
+    first = await cloud.login.current()
+    cloud.now_s += 86_400
+    assert await cloud.token() == "1"
+    for _ in range(2):  # two concurrent requests both get a 401
+        cloud.login.note_refusal(first)
+        assert await cloud.token() == "2"

@@ -30,32 +30,28 @@ def serving() -> contextlib.AbstractAsyncContextManager[int]:
         ("GET /healthz", "text/plain", 404, "/livez"),
     ],
 )
-def test_each_path_responds(request_line: str, media_type: str, status: int, text: str) -> None:
-    async def ask() -> None:
-        method, path = request_line.split()
-        headers = {"Accept": f"{media_type};version=1.0.0"}
-        async with (
-            serving() as port,
-            aiohttp.request(method, f"http://127.0.0.1:{port}{path}", headers=headers) as response,
-        ):
-            assert (response.status, response.content_type) == (status, media_type)
-            assert response.headers["Connection"] == "close"
-            assert text in await response.text()
-
-    asyncio.run(ask())
+async def test_each_path_responds(
+    request_line: str, media_type: str, status: int, text: str
+) -> None:
+    method, path = request_line.split()
+    headers = {"Accept": f"{media_type};version=1.0.0"}
+    async with (
+        serving() as port,
+        aiohttp.request(method, f"http://127.0.0.1:{port}{path}", headers=headers) as response,
+    ):
+        assert (response.status, response.content_type) == (status, media_type)
+        assert response.headers["Connection"] == "close"
+        assert text in await response.text()
 
 
 @pytest.mark.parametrize(("lifetime_s", "count"), [(0.01, 1), (3600, health.CONNECTIONS_MAX + 1)])
-def test_idle_and_excess_connections_are_closed(
+async def test_idle_and_excess_connections_are_closed(
     monkeypatch: pytest.MonkeyPatch, lifetime_s: float, count: int
 ) -> None:
     monkeypatch.setattr(health, "REQUEST_S_MAX", lifetime_s)
 
-    async def connect() -> None:
-        async with asyncio.timeout(DEADLINE_S), serving() as port:
-            streams = [await asyncio.open_connection("127.0.0.1", port) for _ in range(count)]
-            assert await streams[-1][0].read() == b""
-            for _, writer in streams:
-                writer.close()
-
-    asyncio.run(connect())
+    async with asyncio.timeout(DEADLINE_S), serving() as port:
+        streams = [await asyncio.open_connection("127.0.0.1", port) for _ in range(count)]
+        assert await streams[-1][0].read() == b""
+        for _, writer in streams:
+            writer.close()

@@ -3,7 +3,7 @@
 from typing import Any
 
 import pytest
-from cluster_scene import Scene, run_scene
+from cluster_scene import Scene
 from decide_builders import (
     NO_LEADER,
     NOW_S,
@@ -217,13 +217,12 @@ def test_an_operator_cut_off_with_one_member_does_not_report_an_outage() -> None
         assert [line.split()[-1] for line in lines if part in line] == [value]
 
 
-def test_a_leader_that_only_the_operator_cannot_reach_is_not_an_election() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene)
-        scene.stop_node(0)
-        scene.members.nodes[name(0)].is_up = True  # for the other members
-        members = (await scene.observe()).observed.members
-        assert isinstance(members, MembershipUnknown)
-        assert members.reason == "Unreachable"
-
-    run_scene(scene)
+async def test_a_leader_that_only_the_operator_cannot_reach_is_not_an_election(
+    scene: Scene,
+) -> None:
+    await settle(scene)
+    scene.stop_node(0)
+    scene.members.nodes[name(0)].is_up = True  # for the other members
+    members = (await scene.observe()).observed.members
+    assert isinstance(members, MembershipUnknown)
+    assert members.reason == "Unreachable"

@@ -1,6 +1,5 @@
 """Tests which API server requests are retried."""
 
-import asyncio
 import contextlib
 from collections.abc import AsyncGenerator
 
@@ -41,41 +40,32 @@ async def refusing(refusal: Refused) -> AsyncGenerator[tuple[FakeApiServer, Kube
         (Refused(307, "", headers={"Location": "/elsewhere"}), "redirect", 1),
     ],
 )
-def test_write_is_retried_only_if_it_was_rejected_before_processing(
+async def test_write_is_retried_only_if_it_was_rejected_before_processing(
     refusal: Refused, expected: str, requests: int
 ) -> None:
-    async def scene() -> None:
-        async with refusing(refusal) as (server, kube):
-            with pytest.raises(KubeUnavailable, match=expected):
-                await kube.create(SECRET)
-            assert len(server.calls) == requests
-
-    asyncio.run(scene())
+    async with refusing(refusal) as (server, kube):
+        with pytest.raises(KubeUnavailable, match=expected):
+            await kube.create(SECRET)
+        assert len(server.calls) == requests
 
 
 @pytest.mark.parametrize("refusal", [UNKNOWN, BUSY])
-def test_write_is_not_retried_after_the_lease_is_lost(refusal: Refused) -> None:
-    async def scene() -> None:
-        async with refusing(refusal) as (server, kube):
+async def test_write_is_not_retried_after_the_lease_is_lost(refusal: Refused) -> None:
+    async with refusing(refusal) as (server, kube):
 
-            def demand_lease() -> None:
-                if server.calls:
-                    raise NotLeading
+        def demand_lease() -> None:
+            if server.calls:
+                raise NotLeading
 
-            kube.before_write = demand_lease
-            with pytest.raises(NotLeading):
-                await kube.apply(SECRET)
-            assert len(server.calls) == 1
-
-    asyncio.run(scene())
+        kube.before_write = demand_lease
+        with pytest.raises(NotLeading):
+            await kube.apply(SECRET)
+        assert len(server.calls) == 1
 
 
-def test_long_retry_after_also_throttles_later_requests_for_that_resource() -> None:
-    async def scene() -> None:
-        async with refusing(Refused(429, "", headers={"Retry-After": "3600"})) as (server, kube):
-            for kind in ("Secret", "Secret", "Pod"):
-                with pytest.raises(KubeUnavailable, match=r"throttled .* for another \d\d s"):
-                    await kube.get(kind, "bar", "one")
-            assert [path.split("/")[-2] for _, path in server.calls] == ["secrets", "pods"]
-
-    asyncio.run(scene())
+async def test_long_retry_after_also_throttles_later_requests_for_that_resource() -> None:
+    async with refusing(Refused(429, "", headers={"Retry-After": "3600"})) as (server, kube):
+        for kind in ("Secret", "Secret", "Pod"):
+            with pytest.raises(KubeUnavailable, match=r"throttled .* for another \d\d s"):
+                await kube.get(kind, "bar", "one")
+        assert [path.split("/")[-2] for _, path in server.calls] == ["secrets", "pods"]

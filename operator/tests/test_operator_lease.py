@@ -1,10 +1,9 @@
 """Tests leader election between operators, with fake clocks."""
 
 import asyncio
-from collections.abc import Awaitable, Callable
 
 import pytest
-from fake_api_server import FakeApiServer, Refused, fake_api_server, kube_of
+from fake_api_server import FakeApiServer, Refused
 
 from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.kube import Kube
@@ -55,146 +54,121 @@ class Scene:
                 await asyncio.sleep(SOON_S)
 
 
-def run_scene(scene_of: Callable[[Scene], Awaitable[None]]) -> None:
-    async def once() -> None:
-        async with fake_api_server() as server, kube_of(server) as kube:
-            await scene_of(Scene(server, kube))
-
-    asyncio.run(once())
+@pytest.fixture
+def scene(server: FakeApiServer, kube: Kube) -> Scene:
+    return Scene(server, kube)
 
 
-def test_standby_takes_over_after_a_full_lease_duration_without_renewal() -> None:
-    async def scene(scene: Scene) -> None:
-        clock, other_clock = Clock(), Clock(5_000)
-        first, second = scene.candidate("first", clock), scene.candidate("second", other_clock)
-        await first.acquire()
-        waiting = asyncio.create_task(second.acquire())
-        await scene.wait_for_requests(2)
-        other_clock.now_s += DURATION_S - 0.1
-        await scene.wait_for_requests(2)
-        assert not waiting.done()
-        assert scene.holder == "first"
-        other_clock.now_s += 0.2
-        await waiting
-        assert (scene.holder, second.is_held) == ("second", True)
-
-    run_scene(scene)
+async def test_standby_takes_over_after_a_full_lease_duration_without_renewal(scene: Scene) -> None:
+    clock, other_clock = Clock(), Clock(5_000)
+    first, second = scene.candidate("first", clock), scene.candidate("second", other_clock)
+    await first.acquire()
+    waiting = asyncio.create_task(second.acquire())
+    await scene.wait_for_requests(2)
+    other_clock.now_s += DURATION_S - 0.1
+    await scene.wait_for_requests(2)
+    assert not waiting.done()
+    assert scene.holder == "first"
+    other_clock.now_s += 0.2
+    await waiting
+    assert (scene.holder, second.is_held) == ("second", True)
 
 
-def test_standby_never_takes_over_from_a_renewing_holder() -> None:
-    async def scene(scene: Scene) -> None:
-        clock = Clock()
-        first, second = scene.candidate("first", clock), scene.candidate("second", clock)
-        await first.acquire()
-        keeping = asyncio.create_task(first.keep())
-        waiting = asyncio.create_task(second.acquire())
-        for _ in range(10):
-            clock.now_s += RENEW_DEADLINE_S - 1
-            await scene.wait_for_requests(6)
-        assert (first.is_held, second.is_held, waiting.done()) == (True, False, False)
-        for task in (keeping, waiting):
-            task.cancel()
-        await asyncio.gather(keeping, waiting, return_exceptions=True)
-
-    run_scene(scene)
+async def test_standby_never_takes_over_from_a_renewing_holder(scene: Scene) -> None:
+    clock = Clock()
+    first, second = scene.candidate("first", clock), scene.candidate("second", clock)
+    await first.acquire()
+    keeping = asyncio.create_task(first.keep())
+    waiting = asyncio.create_task(second.acquire())
+    for _ in range(10):
+        clock.now_s += RENEW_DEADLINE_S - 1
+        await scene.wait_for_requests(6)
+    assert (first.is_held, second.is_held, waiting.done()) == (True, False, False)
+    for task in (keeping, waiting):
+        task.cancel()
+    await asyncio.gather(keeping, waiting, return_exceptions=True)
 
 
-def test_holder_that_cannot_renew_stops_before_the_lease_expires() -> None:
-    async def scene(scene: Scene) -> None:
-        clock = Clock()
-        lease = scene.candidate("first", clock)
-        await lease.acquire()
-        scene.server.before = fail
-        clock.now_s += RENEW_DEADLINE_S - 0.1
-        assert lease.is_held
-        clock.now_s += 0.2
-        assert not lease.is_held
-        with pytest.raises(LeaseLost, match="could not be renewed"):
-            await lease.keep()
-
+async def test_holder_that_cannot_renew_stops_before_the_lease_expires(scene: Scene) -> None:
     assert RENEW_DEADLINE_S < DURATION_S
-    run_scene(scene)
+    clock = Clock()
+    lease = scene.candidate("first", clock)
+    await lease.acquire()
+    scene.server.before = fail
+    clock.now_s += RENEW_DEADLINE_S - 0.1
+    assert lease.is_held
+    clock.now_s += 0.2
+    assert not lease.is_held
+    with pytest.raises(LeaseLost, match="could not be renewed"):
+        await lease.keep()
 
 
-def test_frozen_process_has_lost_the_lease_when_it_resumes() -> None:
-    async def scene(scene: Scene) -> None:
-        clock, other_clock = Clock(), Clock()
-        frozen, other = scene.candidate("frozen", clock), scene.candidate("other", other_clock)
-        await frozen.acquire()
-        waiting = asyncio.create_task(other.acquire())
-        await scene.wait_for_requests(2)  # the standby has now seen the holder, at the current time
-        other_clock.now_s += DURATION_S
-        await waiting
-        clock.now_s += DURATION_S
-        assert not frozen.is_held
-        clock.now_s = 1  # even if its own clock had stopped
-        with pytest.raises(LeaseLost, match="another operator"):
-            await frozen.keep()
-
-    run_scene(scene)
+async def test_frozen_process_has_lost_the_lease_when_it_resumes(scene: Scene) -> None:
+    clock, other_clock = Clock(), Clock()
+    frozen, other = scene.candidate("frozen", clock), scene.candidate("other", other_clock)
+    await frozen.acquire()
+    waiting = asyncio.create_task(other.acquire())
+    await scene.wait_for_requests(2)  # the standby has now seen the holder, at the current time
+    other_clock.now_s += DURATION_S
+    await waiting
+    clock.now_s += DURATION_S
+    assert not frozen.is_held
+    clock.now_s = 1  # even if its own clock had stopped
+    with pytest.raises(LeaseLost, match="another operator"):
+        await frozen.keep()
 
 
-def test_only_one_of_two_racing_candidates_acquires_the_lease() -> None:
-    async def scene(scene: Scene) -> None:
-        clock = Clock()
-        both = [scene.candidate(name, clock) for name in ("first", "second")]
-        tasks = [asyncio.create_task(one.acquire()) for one in both]
-        done, pending = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-        await scene.wait_for_requests(3)
-        assert (len(done), len(pending)) == (1, 1)
-        assert sum(one.is_held for one in both) == 1
-        for task in pending:
-            task.cancel()
-        await asyncio.gather(*pending, return_exceptions=True)
-
-    run_scene(scene)
+async def test_only_one_of_two_racing_candidates_acquires_the_lease(scene: Scene) -> None:
+    clock = Clock()
+    both = [scene.candidate(name, clock) for name in ("first", "second")]
+    tasks = [asyncio.create_task(one.acquire()) for one in both]
+    done, pending = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+    await scene.wait_for_requests(3)
+    assert (len(done), len(pending)) == (1, 1)
+    assert sum(one.is_held for one in both) == 1
+    for task in pending:
+        task.cancel()
+    await asyncio.gather(*pending, return_exceptions=True)
 
 
-def test_released_lease_can_be_acquired_at_once() -> None:
-    async def scene(scene: Scene) -> None:
-        clock = Clock()
-        first, second = scene.candidate("first", clock), scene.candidate("second", clock)
-        await first.acquire()
-        await first.release()
-        assert not first.is_held
-        await second.acquire()
-        assert scene.holder == "second"
-        await first.release()
-        assert scene.holder == "second"
-
-    run_scene(scene)
+async def test_released_lease_can_be_acquired_at_once(scene: Scene) -> None:
+    clock = Clock()
+    first, second = scene.candidate("first", clock), scene.candidate("second", clock)
+    await first.acquire()
+    await first.release()
+    assert not first.is_held
+    await second.acquire()
+    assert scene.holder == "second"
+    await first.release()
+    assert scene.holder == "second"
 
 
-def test_acquire_retries_through_an_api_server_outage() -> None:
-    async def scene(scene: Scene) -> None:
-        lease = scene.candidate("first", Clock())
-        scene.server.before = fail
-        acquiring = asyncio.create_task(lease.acquire())
-        await scene.wait_for_requests(3)
-        assert not acquiring.done()
-        scene.server.before = lambda method, path: None
-        await acquiring
-        assert lease.is_held
-
-    run_scene(scene)
+async def test_acquire_retries_through_an_api_server_outage(scene: Scene) -> None:
+    lease = scene.candidate("first", Clock())
+    scene.server.before = fail
+    acquiring = asyncio.create_task(lease.acquire())
+    await scene.wait_for_requests(3)
+    assert not acquiring.done()
+    scene.server.before = lambda method, path: None
+    await acquiring
+    assert lease.is_held
 
 
 def fail(method: str, path: str) -> None:
     raise Refused(500, "InternalError", f"{method} {path}")
 
 
-def test_the_lease_is_released_although_a_cancelled_renewal_arrives_late() -> None:
-    async def scene(scene: Scene) -> None:
-        def renew_first(method: str, path: str) -> None:
-            if method == "PUT":
-                scene.server.before = lambda method, path: None
-                found = scene.server.objects[path]
-                scene.server.put(found | {"spec": found["spec"] | {"renewTime": "later"}})
+async def test_the_lease_is_released_although_a_cancelled_renewal_arrives_late(
+    scene: Scene,
+) -> None:
+    def renew_first(method: str, path: str) -> None:
+        if method == "PUT":
+            scene.server.before = lambda method, path: None
+            found = scene.server.objects[path]
+            scene.server.put(found | {"spec": found["spec"] | {"renewTime": "later"}})
 
-        lease = scene.candidate("first", Clock())
-        await lease.acquire()
-        scene.server.before = renew_first
-        await lease.release()
-        assert scene.holder == ""
-
-    run_scene(scene)
+    lease = scene.candidate("first", Clock())
+    await lease.acquire()
+    scene.server.before = renew_first
+    await lease.release()
+    assert scene.holder == ""

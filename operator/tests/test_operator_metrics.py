@@ -4,6 +4,7 @@ import re
 import time
 from pathlib import Path
 
+from controller_scene import series_of
 from decide_builders import NOW_S, barcluster, decided, observation, pod, previous_status, settled
 from test_operator_documentation import condition_table_rows
 
@@ -16,17 +17,6 @@ from bitebyte_operator.model import BarCluster, Observed
 PAGE = Path(__file__).parents[2] / "docs" / "reference" / "metrics-operator.md"
 KEY = ("bars", "night-owl")
 ADDED_BY_PROMETHEUS = {"job", "instance", "pod", "namespace"}
-
-
-def series_of(metrics: Metrics, name: str) -> dict[str, float]:
-    """Parses a metric from the exposition, keyed by the label that does not name the BarCluster."""
-    text = metrics.exposition()[0].decode()
-    lines = re.findall(rf"^{name}(?:\{{(.*)\}})? (\S+)$", text, re.MULTILINE)
-    found: dict[str, float] = {}
-    for labels, value in lines:
-        own = [one for one in re.findall(r'(\w+)="(.*?)"', labels) if one[0][:9] != "resource_"]
-        found[own[0][1] if own else ""] = float(value)
-    return found
 
 
 def metrics_after(cluster: BarCluster, seen: Observed) -> Metrics:

@@ -1,6 +1,6 @@
 """Tests what an observation finds, and how few requests it makes when nothing has changed."""
 
-from cluster_scene import CLUSTER_ID, ENVIRONMENT, Scene, run_scene
+from cluster_scene import CLUSTER_ID, ENVIRONMENT, Scene
 
 from bitebyte_operator.drift import with_digest
 from bitebyte_operator.model import ApplyObjects, ConfirmedMembers, MembershipUnknown, ObjectRef
@@ -26,188 +26,155 @@ def names(refs: tuple[ObjectRef, ...]) -> set[str]:
     return {f"{ref.kind} {ref.name}" for ref in refs}
 
 
-def test_new_cluster_has_all_objects_missing_and_no_membership() -> None:
-    async def scene(scene: Scene) -> None:
-        found = (await scene.observe()).observed
-        assert found.members == MembershipUnknown(reason="NoPods")
-        assert found.stateful_set is None
-        missing = names(found.objects_that_differ)
-        assert {"StatefulSet night-owl", "Secret night-owl-peer-ca"} < missing
-        assert "Ingress night-owl" not in missing
-
-    run_scene(scene)
+async def test_new_cluster_has_all_objects_missing_and_no_membership(scene: Scene) -> None:
+    found = (await scene.observe()).observed
+    assert found.members == MembershipUnknown(reason="NoPods")
+    assert found.stateful_set is None
+    missing = names(found.objects_that_differ)
+    assert {"StatefulSet night-owl", "Secret night-owl-peer-ca"} < missing
+    assert "Ingress night-owl" not in missing
 
 
-def test_observation_has_the_membership_confirmed_by_the_leader() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene)
-        observation = await scene.observe()
-        members = observation.observed.members
-        assert isinstance(members, ConfirmedMembers)
-        assert (members.leader_id, len(members.members)) == ("100", 3)
-        assert observation.leader == observation.addresses["night-owl-0"]
-        assert [pod.identity and pod.identity.member_id for pod in observation.observed.pods] == [
-            "100",
-            "101",
-            "102",
-        ]
-
-    run_scene(scene)
+async def test_observation_has_the_membership_confirmed_by_the_leader(scene: Scene) -> None:
+    await settle(scene)
+    observation = await scene.observe()
+    members = observation.observed.members
+    assert isinstance(members, ConfirmedMembers)
+    assert (members.leader_id, len(members.members)) == ("100", 3)
+    assert observation.leader == observation.addresses["night-owl-0"]
+    assert [pod.identity and pod.identity.member_id for pod in observation.observed.pods] == [
+        "100",
+        "101",
+        "102",
+    ]
 
 
-def test_observing_an_idle_cluster_makes_only_the_minimal_requests() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene)
-        await scene.observe()
-        scene.server.calls.clear()
-        scene.members.asked.clear()
-        await scene.observe()
-        kinds = [path.rpartition("/")[2].partition("?")[0] for _, path in scene.server.calls]
-        assert sorted(kinds) == ["night-owl", "persistentvolumeclaims", "pods"]
-        assert sorted(scene.members.asked) == [
-            "GET /identity night-owl-0",
-            "GET /identity night-owl-1",
-            "GET /identity night-owl-2",
-            "GET /members night-owl-0",
-        ]
-
-    run_scene(scene)
+async def test_observing_an_idle_cluster_makes_only_the_minimal_requests(scene: Scene) -> None:
+    await settle(scene)
+    await scene.observe()
+    scene.server.calls.clear()
+    scene.members.asked.clear()
+    await scene.observe()
+    kinds = [path.rpartition("/")[2].partition("?")[0] for _, path in scene.server.calls]
+    assert sorted(kinds) == ["night-owl", "persistentvolumeclaims", "pods"]
+    assert sorted(scene.members.asked) == [
+        "GET /identity night-owl-0",
+        "GET /identity night-owl-1",
+        "GET /identity night-owl-2",
+        "GET /members night-owl-0",
+    ]
 
 
-def test_a_new_leader_is_found() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene)
-        for ordinal in (0, 1):
-            scene.members.leader_id = str(101 - ordinal)
-            found = (await scene.observe()).observed.members
-            assert isinstance(found, ConfirmedMembers)
-            assert found.leader_id == str(101 - ordinal)
-        scene.stop_node(0)
+async def test_a_new_leader_is_found(scene: Scene) -> None:
+    await settle(scene)
+    for ordinal in (0, 1):
+        scene.members.leader_id = str(101 - ordinal)
         found = (await scene.observe()).observed.members
         assert isinstance(found, ConfirmedMembers)
-        assert found.leader_id == "101"
-
-    run_scene(scene)
-
-
-def test_membership_is_unknown_without_a_majority() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene)
-        scene.stop_node(0)
-        scene.stop_node(1)
-        observation = await scene.observe()
-        assert observation.leader is None
-        assert observation.observed.members == MembershipUnknown(reason="NoLeader")
-        scene.stop_node(2)
-        assert (await scene.observe()).observed.members == MembershipUnknown(reason="Unreachable")
-
-    run_scene(scene)
+        assert found.leader_id == str(101 - ordinal)
+    scene.stop_node(0)
+    found = (await scene.observe()).observed.members
+    assert isinstance(found, ConfirmedMembers)
+    assert found.leader_id == "101"
 
 
-def test_stateful_set_drift_is_seen_at_once_and_other_drift_after_a_watch_event() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene)
-        for kind, name in (("ConfigMap", "night-owl-config"), ("StatefulSet", "night-owl")):
-            found = scene.server.get(kind, "bars", name)
-            assert found is not None
-            changed = {"data": {"database-dsn": "elsewhere"}}
-            if kind == "StatefulSet":
-                changed = {"spec": {**found["spec"], "podManagementPolicy": "OrderedReady"}}
-            else:
-                assert (await scene.observe()).observed.objects_that_differ == ()
-            scene.server.put(found | changed)
-        assert "StatefulSet night-owl" in names(
-            (await scene.observe()).observed.objects_that_differ
-        )
-        await scene.execute(ApplyObjects((ObjectRef("StatefulSet", "night-owl"),), 3))
-        scene.observer.expect_changes()
-        found = (await scene.observe()).observed.objects_that_differ
-        assert names(found) == {"ConfigMap night-owl-config"}
-
-    run_scene(scene)
+async def test_membership_is_unknown_without_a_majority(scene: Scene) -> None:
+    await settle(scene)
+    scene.stop_node(0)
+    scene.stop_node(1)
+    observation = await scene.observe()
+    assert observation.leader is None
+    assert observation.observed.members == MembershipUnknown(reason="NoLeader")
+    scene.stop_node(2)
+    assert (await scene.observe()).observed.members == MembershipUnknown(reason="Unreachable")
 
 
-def test_drift_without_a_watch_event_is_found_by_the_periodic_check() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene)
-        del scene.server.objects["api/v1/namespaces/bars/secrets/night-owl-peer-tls"]
-        assert (await scene.observe()).observed.objects_that_differ == ()
-        scene.clock_s += DRIFT_CHECK_S
-        found = (await scene.observe()).observed.objects_that_differ
-        assert names(found) == {"Secret night-owl-peer-tls"}
-
-    run_scene(scene)
-
-
-def test_watch_event_during_a_drift_check_triggers_another_check() -> None:
-    async def scene(scene: Scene) -> None:
-        def delete_what_was_read(method: str, path: str) -> None:
-            config = "api/v1/namespaces/bars/configmaps/night-owl-config"
-            if path.endswith("peer-tls") and scene.server.objects.pop(config, None):
-                scene.observer.expect_changes()
-
-        await settle(scene)
-        scene.server.before = delete_what_was_read
-        scene.observer.expect_changes()
-        await scene.observe()
-        found = (await scene.observe()).observed.objects_that_differ
-        assert names(found) == {"ConfigMap night-owl-config"}
-
-    run_scene(scene)
+async def test_stateful_set_drift_is_seen_at_once_and_other_drift_after_a_watch_event(
+    scene: Scene,
+) -> None:
+    await settle(scene)
+    for kind, name in (("ConfigMap", "night-owl-config"), ("StatefulSet", "night-owl")):
+        found = scene.server.get(kind, "bars", name)
+        assert found is not None
+        changed = {"data": {"database-dsn": "elsewhere"}}
+        if kind == "StatefulSet":
+            changed = {"spec": {**found["spec"], "podManagementPolicy": "OrderedReady"}}
+        else:
+            assert (await scene.observe()).observed.objects_that_differ == ()
+        scene.server.put(found | changed)
+    assert "StatefulSet night-owl" in names((await scene.observe()).observed.objects_that_differ)
+    await scene.execute(ApplyObjects((ObjectRef("StatefulSet", "night-owl"),), 3))
+    scene.observer.expect_changes()
+    found = (await scene.observe()).observed.objects_that_differ
+    assert names(found) == {"ConfigMap night-owl-config"}
 
 
-def test_observer_reloads_a_replaced_operator_certificate() -> None:
+async def test_drift_without_a_watch_event_is_found_by_the_periodic_check(scene: Scene) -> None:
+    await settle(scene)
+    del scene.server.objects["api/v1/namespaces/bars/secrets/night-owl-peer-tls"]
+    assert (await scene.observe()).observed.objects_that_differ == ()
+    scene.clock_s += DRIFT_CHECK_S
+    found = (await scene.observe()).observed.objects_that_differ
+    assert names(found) == {"Secret night-owl-peer-tls"}
+
+
+async def test_watch_event_during_a_drift_check_triggers_another_check(scene: Scene) -> None:
+    def delete_what_was_read(method: str, path: str) -> None:
+        config = "api/v1/namespaces/bars/configmaps/night-owl-config"
+        if path.endswith("peer-tls") and scene.server.objects.pop(config, None):
+            scene.observer.expect_changes()
+
+    await settle(scene)
+    scene.server.before = delete_what_was_read
+    scene.observer.expect_changes()
+    await scene.observe()
+    found = (await scene.observe()).observed.objects_that_differ
+    assert names(found) == {"ConfigMap night-owl-config"}
+
+
+async def test_observer_reloads_a_replaced_operator_certificate(scene: Scene) -> None:
     """This works even with a new CA, because an unreachable node triggers the reload."""
 
-    async def scene(scene: Scene) -> None:
-        await settle(scene, pods=1)
-        for name in ("admin-ca", "admin-tls", "operator-tls"):
-            del scene.server.objects[f"api/v1/namespaces/bars/secrets/night-owl-{name}"]
-        await scene.make_secrets()
-        scene.stop_node(0)
-        scene.run_pod(0)
-        assert (await scene.observe()).observed.members == MembershipUnknown(reason="Unreachable")
-        assert isinstance((await scene.observe()).observed.members, ConfirmedMembers)
-
-    run_scene(scene)
+    await settle(scene, pods=1)
+    for name in ("admin-ca", "admin-tls", "operator-tls"):
+        del scene.server.objects[f"api/v1/namespaces/bars/secrets/night-owl-{name}"]
+    await scene.make_secrets()
+    scene.stop_node(0)
+    scene.run_pod(0)
+    assert (await scene.observe()).observed.members == MembershipUnknown(reason="Unreachable")
+    assert isinstance((await scene.observe()).observed.members, ConfirmedMembers)
 
 
-def test_conflicting_secret_is_reported_and_its_removal_is_noticed_soon() -> None:
+async def test_conflicting_secret_is_reported_and_its_removal_is_noticed_soon(scene: Scene) -> None:
     """Secrets are not watched. The operator also must not use a certificate that it does not
     own."""
 
-    async def scene(scene: Scene) -> None:
-        await settle(scene, pods=1)
-        scene.clock_s += DRIFT_CHECK_S
-        for name in ("night-owl-operator-tls", "night-owl-admin-tls"):
-            found = scene.server.get("Secret", "bars", name)
-            assert found is not None
-            del found["metadata"]["ownerReferences"]
-            found["metadata"]["resourceVersion"] += "0"
-        observation = await scene.observe()
-        (reported,) = observation.observed.objects_in_the_way
-        assert reported.startswith("Secret night-owl-admin-tls already exists and is not owned")
-        assert observation.observed.members == MembershipUnknown(reason="Unreachable")
-        for name in ("operator-tls", "admin-tls"):
-            del scene.server.objects[f"api/v1/namespaces/bars/secrets/night-owl-{name}"]
-        scene.clock_s += 15
-        found = (await scene.observe()).observed
-        assert found.objects_in_the_way == ()
-        assert names(found.objects_that_differ) == {
-            "Secret night-owl-operator-tls",
-            "Secret night-owl-admin-tls",
-        }
-
-    run_scene(scene)
+    await settle(scene, pods=1)
+    scene.clock_s += DRIFT_CHECK_S
+    for name in ("night-owl-operator-tls", "night-owl-admin-tls"):
+        found = scene.server.get("Secret", "bars", name)
+        assert found is not None
+        del found["metadata"]["ownerReferences"]
+        found["metadata"]["resourceVersion"] += "0"
+    observation = await scene.observe()
+    (reported,) = observation.observed.objects_in_the_way
+    assert reported.startswith("Secret night-owl-admin-tls already exists and is not owned")
+    assert observation.observed.members == MembershipUnknown(reason="Unreachable")
+    for name in ("operator-tls", "admin-tls"):
+        del scene.server.objects[f"api/v1/namespaces/bars/secrets/night-owl-{name}"]
+    scene.clock_s += 15
+    found = (await scene.observe()).observed
+    assert found.objects_in_the_way == ()
+    assert names(found.objects_that_differ) == {
+        "Secret night-owl-operator-tls",
+        "Secret night-owl-admin-tls",
+    }
 
 
-def test_object_with_another_owner_is_a_conflict_and_not_drift() -> None:
-    async def scene(scene: Scene) -> None:
-        theirs = {"namespace": "bars", "name": "night-owl-config"}
-        scene.server.put({"kind": "ConfigMap", "metadata": theirs, "data": {"mine": "yes"}})
-        found = (await scene.observe()).observed
-        assert "ConfigMap night-owl-config" not in names(found.objects_that_differ)
-        (reported,) = found.objects_in_the_way
-        assert reported.startswith("ConfigMap night-owl-config already exists and is not owned")
-
-    run_scene(scene)
+async def test_object_with_another_owner_is_a_conflict_and_not_drift(scene: Scene) -> None:
+    theirs = {"namespace": "bars", "name": "night-owl-config"}
+    scene.server.put({"kind": "ConfigMap", "metadata": theirs, "data": {"mine": "yes"}})
+    found = (await scene.observe()).observed
+    assert "ConfigMap night-owl-config" not in names(found.objects_that_differ)
+    (reported,) = found.objects_in_the_way
+    assert reported.startswith("ConfigMap night-owl-config already exists and is not owned")

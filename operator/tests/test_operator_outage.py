@@ -1,7 +1,7 @@
 """Messages during an outage or a replacement are accurate and recommend nothing destructive."""
 
 import pytest
-from cluster_scene import Scene, run_scene
+from cluster_scene import Scene
 from decide_builders import (
     NO_LEADER,
     barcluster,
@@ -28,35 +28,34 @@ from bitebyte_operator.resources.naming import KEPT_FOR
 
 
 @pytest.mark.parametrize("is_released", [False, True])
-def test_a_replacement_sees_the_volume_of_a_member_without_a_pod(is_released: bool) -> None:
+async def test_a_replacement_sees_the_volume_of_a_member_without_a_pod(
+    scene: Scene, is_released: bool
+) -> None:
     """A released PVC briefly outlives its pod."""
 
-    async def scene(scene: Scene) -> None:
-        labels = {KEPT_FOR: "night-owl"} if is_released else {}
-        scene.server.put(
-            {
-                "apiVersion": "v1",
-                "kind": "PersistentVolume",
-                "metadata": {"name": "pv-2", "namespace": "", "labels": labels},
-                "spec": {
-                    "claimRef": {"uid": "claim-uid-2"},
-                    "persistentVolumeReclaimPolicy": "Retain",
-                },
-            }
-        )
-        ordered = replace(barcluster(), orders=AdminRequests(replace="102"))
-        claims = [claim(0), claim(1), claim(2, volume_name="pv-2", is_deleting=is_released)]
-        seen = observation(
-            pods(2), [voter(0), voter(1), voter(2, healthy=False)], claims=claims, replicas=3
-        )
-        found = decided(ordered, await scene.observer.volumes.inspect(ordered, seen))
-        reported = " ".join(one.message for one in found.status.conditions)
-        assert "permission" not in reported
-        assert "--force" not in reported
-        assert "inspected" not in reported
-        assert isinstance(found.step, ReleaseClaim) is not is_released
-
-    run_scene(scene)
+    labels = {KEPT_FOR: "night-owl"} if is_released else {}
+    scene.server.put(
+        {
+            "apiVersion": "v1",
+            "kind": "PersistentVolume",
+            "metadata": {"name": "pv-2", "namespace": "", "labels": labels},
+            "spec": {
+                "claimRef": {"uid": "claim-uid-2"},
+                "persistentVolumeReclaimPolicy": "Retain",
+            },
+        }
+    )
+    ordered = replace(barcluster(), orders=AdminRequests(replace="102"))
+    claims = [claim(0), claim(1), claim(2, volume_name="pv-2", is_deleting=is_released)]
+    seen = observation(
+        pods(2), [voter(0), voter(1), voter(2, healthy=False)], claims=claims, replicas=3
+    )
+    found = decided(ordered, await scene.observer.volumes.inspect(ordered, seen))
+    reported = " ".join(one.message for one in found.status.conditions)
+    assert "permission" not in reported
+    assert "--force" not in reported
+    assert "inspected" not in reported
+    assert isinstance(found.step, ReleaseClaim) is not is_released
 
 
 def test_with_two_empty_volumes_no_repair_is_promised() -> None:

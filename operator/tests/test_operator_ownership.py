@@ -1,9 +1,9 @@
 """When two operators watch a cluster, one owns it until it stops responding."""
 
-from cluster_scene import Scene, run_scene, utc_now
+from cluster_scene import Scene, utc_now
+from controller_scene import BAR, KEY
 from decide_builders import NOW_S, barcluster, decided, previous_status, reasons
 from msgspec.structs import replace
-from test_operator_controller import BAR, KEY
 
 from bitebyte_operator.backups.runner import BackupRunner
 from bitebyte_operator.decide.operator_conflict import EXPIRES_AFTER_S, challenge_condition
@@ -47,45 +47,41 @@ def test_owner_answers_a_challenge_and_clears_the_conflict_once_challenges_stop(
     assert "OperatorConflict" not in reasons(later)
 
 
-def test_a_second_operator_takes_over_only_from_a_silent_owner() -> None:
-    async def scene(scene: Scene) -> None:
-        scene.server.put(BAR)
-        first, second = Operator(scene, "a"), Operator(scene, "b")
-        assert await first.owns()
-        assert not await second.owns()
-        assert not await second.owns()
-        answered = decided(status=read_status(stored(scene))).status
-        await scene.kube.apply_status(status_patch(read_cluster(stored(scene)), answered))
+async def test_a_second_operator_takes_over_only_from_a_silent_owner(scene: Scene) -> None:
+    scene.server.put(BAR)
+    first, second = Operator(scene, "a"), Operator(scene, "b")
+    assert await first.owns()
+    assert not await second.owns()
+    assert not await second.owns()
+    answered = decided(status=read_status(stored(scene))).status
+    await scene.kube.apply_status(status_patch(read_cluster(stored(scene)), answered))
 
-        scene.clock_s += CHALLENGE_EVERY_S
-        assert not await second.owns()
-        assert not await second.owns()
-        scene.clock_s += TAKE_OVER_S
-        assert await second.owns()
-        assert read_status(stored(scene)).condition("OperatorConflict") is None
-        assert not await first.owns()
-
-    run_scene(scene)
+    scene.clock_s += CHALLENGE_EVERY_S
+    assert not await second.owns()
+    assert not await second.owns()
+    scene.clock_s += TAKE_OVER_S
+    assert await second.owns()
+    assert read_status(stored(scene)).condition("OperatorConflict") is None
+    assert not await first.owns()
 
 
-def test_the_operator_of_an_older_release_keeps_its_cluster_and_its_backups() -> None:
-    async def scene(scene: Scene) -> None:
-        cluster = read_cluster(scene.server.put(BAR))
-        upgraded, other = Operator(scene, "a"), Operator(scene, "b")
-        for one in owned_objects(
-            cluster, cluster_id="1", replicas=1, environment=upgraded.operator_environment
-        ):
-            scene.server.put(one)
-        assert not await other.owns()
+async def test_the_operator_of_an_older_release_keeps_its_cluster_and_its_backups(
+    scene: Scene,
+) -> None:
+    cluster = read_cluster(scene.server.put(BAR))
+    upgraded, other = Operator(scene, "a"), Operator(scene, "b")
+    for one in owned_objects(
+        cluster, cluster_id="1", replicas=1, environment=upgraded.operator_environment
+    ):
+        scene.server.put(one)
+    assert not await other.owns()
 
-        scene.server.calls.clear()
-        backups = BackupRunner(scene.kube, other.events, utc_now, other.operator_environment)
-        metadata = {"namespace": "bars", "name": "now", "creationTimestamp": "2026-01-01T00:00:00Z"}
-        backup = {"kind": "BarBackup", "metadata": metadata, "spec": {"cluster": "night-owl"}}
-        await backups.reconcile_backup(scene.server.put(backup))
-        assert scene.server.writes == []
+    scene.server.calls.clear()
+    backups = BackupRunner(scene.kube, other.events, utc_now, other.operator_environment)
+    metadata = {"namespace": "bars", "name": "now", "creationTimestamp": "2026-01-01T00:00:00Z"}
+    backup = {"kind": "BarBackup", "metadata": metadata, "spec": {"cluster": "night-owl"}}
+    await backups.reconcile_backup(scene.server.put(backup))
+    assert scene.server.writes == []
 
-        assert await upgraded.owns()
-        assert stored(scene)["metadata"]["annotations"] == {OWNER: "a/bitebyte-operator"}
-
-    run_scene(scene)
+    assert await upgraded.owns()
+    assert stored(scene)["metadata"]["annotations"] == {OWNER: "a/bitebyte-operator"}

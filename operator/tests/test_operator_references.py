@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 import yaml
-from cluster_scene import Scene, run_scene
+from cluster_scene import Scene
 from decide_builders import (
     barcluster,
     claim,
@@ -82,54 +82,46 @@ def test_the_table_lists_exactly_the_references_in_the_crd() -> None:
 
 
 @pytest.mark.parametrize("path", REFERENCE_PATHS)
-def test_a_missing_object_is_named_until_it_exists(path: str) -> None:
-    async def scene(scene: Scene) -> None:
-        cluster = scene.set_spec(**example(SPEC, path.split(".")))
-        checker = ReferenceChecker(scene.kube, lambda: scene.clock_s)
-        missing = (await checker.check(cluster, ())).missing
-        decision = decided(cluster, replace(observation(), missing_references=missing))
-        assert reasons(decision)["Ready"] == ("False", "ReferenceMissing")
-        assert f" typo (spec.{path}) does not exist. Create it" in message(decision, "Degraded")
-        assert ("Warning", "ReferenceMissing") in [(e.type, e.reason) for e in decision.events]
+async def test_a_missing_object_is_named_until_it_exists(scene: Scene, path: str) -> None:
+    cluster = scene.set_spec(**example(SPEC, path.split(".")))
+    checker = ReferenceChecker(scene.kube, lambda: scene.clock_s)
+    missing = (await checker.check(cluster, ())).missing
+    decision = decided(cluster, replace(observation(), missing_references=missing))
+    assert reasons(decision)["Ready"] == ("False", "ReferenceMissing")
+    assert f" typo (spec.{path}) does not exist. Create it" in message(decision, "Degraded")
+    assert ("Warning", "ReferenceMissing") in [(e.type, e.reason) for e in decision.events]
 
-        keys = {key for one in missing for key in one.reference.keys}
-        for one in missing:
-            put(scene, one.reference.kind, "typo", *keys)
-        scene.clock_s += RECHECK_MISSING_S
-        assert (await checker.check(cluster, ())).missing == ()
-
-    run_scene(scene)
+    keys = {key for one in missing for key in one.reference.keys}
+    for one in missing:
+        put(scene, one.reference.kind, "typo", *keys)
+    scene.clock_s += RECHECK_MISSING_S
+    assert (await checker.check(cluster, ())).missing == ()
 
 
-def test_a_typo_does_not_reach_the_pod_template_even_when_scaling() -> None:
-    async def scene(scene: Scene) -> None:
-        await settle(scene, pods=1)
-        cluster = scene.set_spec(sealingSecretName="keys")
-        seen = await scene.observe()
-        assert seen.observed.objects_that_differ == ()
-        found = seen.observed.stateful_set
-        assert found is not None
-        await scene.execute(SetReplicas(3, found.uid, found.resource_version), seen)
-        stored = scene.server.get("StatefulSet", "bars", "night-owl")
-        assert stored is not None
-        assert stored["spec"]["replicas"] == 3
-        assert "'keys'" not in str(stored)
+async def test_a_typo_does_not_reach_the_pod_template_even_when_scaling(scene: Scene) -> None:
+    await settle(scene, pods=1)
+    cluster = scene.set_spec(sealingSecretName="keys")
+    seen = await scene.observe()
+    assert seen.observed.objects_that_differ == ()
+    found = seen.observed.stateful_set
+    assert found is not None
+    await scene.execute(SetReplicas(3, found.uid, found.resource_version), seen)
+    stored = scene.server.get("StatefulSet", "bars", "night-owl")
+    assert stored is not None
+    assert stored["spec"]["replicas"] == 3
+    assert "'keys'" not in str(stored)
 
-        put(scene, "Secret", "keys", "sealing_keys")
-        scene.clock_s += RECHECK_MISSING_S
-        observed = (await scene.observe()).observed
-        assert observed.objects_that_differ == ()
-        assert "Secret keys (spec.sealingSecretName) has no key sealing-keys." in message(
-            decided(cluster, observed), "Degraded"
-        )
+    put(scene, "Secret", "keys", "sealing_keys")
+    scene.clock_s += RECHECK_MISSING_S
+    observed = (await scene.observe()).observed
+    assert observed.objects_that_differ == ()
+    assert "Secret keys (spec.sealingSecretName) has no key sealing-keys." in message(
+        decided(cluster, observed), "Degraded"
+    )
 
-        put(scene, "Secret", "keys", "sealing-keys")
-        scene.clock_s += RECHECK_MISSING_S
-        assert names((await scene.observe()).observed.objects_that_differ) == {
-            "StatefulSet night-owl"
-        }
-
-    run_scene(scene)
+    put(scene, "Secret", "keys", "sealing-keys")
+    scene.clock_s += RECHECK_MISSING_S
+    assert names((await scene.observe()).observed.objects_that_differ) == {"StatefulSet night-owl"}
 
 
 @pytest.mark.parametrize(
@@ -140,91 +132,82 @@ def test_a_typo_does_not_reach_the_pod_template_even_when_scaling() -> None:
         ({"tlsSecretName": "new", "annotations": {"cert-manager.io/issuer": "acme"}}, True),
     ],
 )
-def test_a_working_ingress_is_kept(change: dict[str, Any], is_applied: bool) -> None:
-    async def scene(scene: Scene) -> None:
-        scene.set_spec(ingress={"host": "bar.example.com"})
-        await settle(scene, pods=1)
-        scene.set_spec(ingress={"host": "bar.example.com"} | change)
-        differ = names((await scene.observe()).observed.objects_that_differ)
-        assert ("Ingress night-owl" in differ) is is_applied
-
-    run_scene(scene)
-
-
-def test_an_ingress_whose_controller_supplies_the_secret_can_be_exempted() -> None:
-    async def scene(scene: Scene) -> None:
-        scene.set_spec(ingress={"host": "old.example.com"})
-        await settle(scene, pods=1)
-        ingress = {"host": "bar.example.com", "tlsSecretName": "elsewhere"}
-        cluster = scene.set_spec(ingress=ingress, sealingSecretName="typo")
-        assert (await scene.observe()).observed.objects_that_differ == ()
-
-        annotations = {"bitebyte.io/skip-reference-checks": "spec.ingress.tlsSecretName"}
-        scene.cluster = replace(cluster, orders=convert(annotations, AdminRequests))
-        observed = (await scene.observe()).observed
-        assert [one.reference.name for one in observed.missing_references] == ["typo"]
-        assert names(observed.objects_that_differ) == {"Ingress night-owl"}
-
-    run_scene(scene)
+async def test_a_working_ingress_is_kept(
+    scene: Scene, change: dict[str, Any], is_applied: bool
+) -> None:
+    scene.set_spec(ingress={"host": "bar.example.com"})
+    await settle(scene, pods=1)
+    scene.set_spec(ingress={"host": "bar.example.com"} | change)
+    differ = names((await scene.observe()).observed.objects_that_differ)
+    assert ("Ingress night-owl" in differ) is is_applied
 
 
-def test_an_unreadable_reference_is_listed_as_unchecked_and_blocks_nothing() -> None:
+async def test_an_ingress_whose_controller_supplies_the_secret_can_be_exempted(
+    scene: Scene,
+) -> None:
+    scene.set_spec(ingress={"host": "old.example.com"})
+    await settle(scene, pods=1)
+    ingress = {"host": "bar.example.com", "tlsSecretName": "elsewhere"}
+    cluster = scene.set_spec(ingress=ingress, sealingSecretName="typo")
+    assert (await scene.observe()).observed.objects_that_differ == ()
+
+    annotations = {"bitebyte.io/skip-reference-checks": "spec.ingress.tlsSecretName"}
+    scene.cluster = replace(cluster, orders=convert(annotations, AdminRequests))
+    observed = (await scene.observe()).observed
+    assert [one.reference.name for one in observed.missing_references] == ["typo"]
+    assert names(observed.objects_that_differ) == {"Ingress night-owl"}
+
+
+async def test_an_unreadable_reference_is_listed_as_unchecked_and_blocks_nothing(
+    scene: Scene,
+) -> None:
     def forbid(method: str, path: str) -> None:
         if path.endswith(("priorityclasses/high", "secrets/ada")):
             raise Refused(403, "Forbidden")
 
-    async def scene(scene: Scene) -> None:
-        await settle(scene, pods=1)
-        scene.server.before = forbid
-        cluster = scene.set_spec(priorityClassName="high", administratorSecretName="ada")
-        observed = (await scene.observe()).observed
-        assert observed.missing_references == ()
-        assert names(observed.objects_that_differ) == {"StatefulSet night-owl"}
-        seen = replace(observation(), unchecked_references=observed.unchecked_references)
-        decision = decided(cluster, seen)
-        assert reasons(decision)["Ready"] == ("True", "AllReady")
-        screen = format_status(replace(cluster_state_with(), status=decision.status), ALIVE)
-        assert "may not read them: PriorityClass high (spec.priorityClassName)" in screen
-
-    run_scene(scene)
+    await settle(scene, pods=1)
+    scene.server.before = forbid
+    cluster = scene.set_spec(priorityClassName="high", administratorSecretName="ada")
+    observed = (await scene.observe()).observed
+    assert observed.missing_references == ()
+    assert names(observed.objects_that_differ) == {"StatefulSet night-owl"}
+    seen = replace(observation(), unchecked_references=observed.unchecked_references)
+    decision = decided(cluster, seen)
+    assert reasons(decision)["Ready"] == ("True", "AllReady")
+    screen = format_status(replace(cluster_state_with(), status=decision.status), ALIVE)
+    assert "may not read them: PriorityClass high (spec.priorityClassName)" in screen
 
 
-def test_reference_checks_are_cached_and_survive_an_api_server_error() -> None:
+async def test_reference_checks_are_cached_and_survive_an_api_server_error(scene: Scene) -> None:
     def fail(method: str, path: str) -> None:
         raise Refused(500, "InternalError")
 
-    async def scene(scene: Scene) -> None:
-        put(scene, "Secret", "keys", "sealing-keys")
-        cluster = scene.set_spec(sealingSecretName="keys")
-        checker = ReferenceChecker(scene.kube, lambda: scene.clock_s)
-        for scene.clock_s in (0, RECHECK_S - 1):
-            await checker.check(cluster, ())
-        assert len(scene.server.calls) == 1
-        scene.server.objects.clear()
-        scene.clock_s = RECHECK_S
-        report = await checker.check(cluster, ())
-        assert report.missing
-        scene.server.before = fail
-        scene.clock_s += RECHECK_S
-        assert await checker.check(cluster, ()) == report
-
-    run_scene(scene)
+    put(scene, "Secret", "keys", "sealing-keys")
+    cluster = scene.set_spec(sealingSecretName="keys")
+    checker = ReferenceChecker(scene.kube, lambda: scene.clock_s)
+    for scene.clock_s in (0, RECHECK_S - 1):
+        await checker.check(cluster, ())
+    assert len(scene.server.calls) == 1
+    scene.server.objects.clear()
+    scene.clock_s = RECHECK_S
+    report = await checker.check(cluster, ())
+    assert report.missing
+    scene.server.before = fail
+    scene.clock_s += RECHECK_S
+    assert await checker.check(cluster, ()) == report
 
 
-def test_unneeded_objects_are_not_reported_missing() -> None:
-    async def scene(scene: Scene) -> None:
-        optional = {"secretKeyRef": {"name": "extra", "key": "a", "optional": True}}
-        cluster = scene.set_spec(
-            administratorSecretName="used",
-            bootstrap={"recovery": {"store": "s3://a", "secretName": "used"}},
-            env=[{"name": "A", "valueFrom": optional}],
-            storage={"size": "1Gi", "storageClassName": "static"},
-        )
-        bound = [claim(0, storage_class="static", volume_name="pv-0")]
-        checker = ReferenceChecker(scene.kube, lambda: scene.clock_s)
-        assert (await checker.check(replace(cluster, is_initialized=True), bound)).missing == ()
-
-    run_scene(scene)
+async def test_unneeded_objects_are_not_reported_missing(scene: Scene) -> None:
+    optional = {"secretKeyRef": {"name": "extra", "key": "a", "optional": True}}
+    cluster = scene.set_spec(
+        administratorSecretName="used",
+        bootstrap={"recovery": {"store": "s3://a", "secretName": "used"}},
+        env=[{"name": "A", "valueFrom": optional}],
+        storage={"size": "1Gi", "storageClassName": "static"},
+    )
+    bound = [claim(0, storage_class="static", volume_name="pv-0")]
+    checker = ReferenceChecker(scene.kube, lambda: scene.clock_s)
+    assert (await checker.check(replace(cluster, is_initialized=True), bound)).missing == ()
 
 
 def test_no_healthy_pod_is_restarted_into_a_missing_secret() -> None:
@@ -260,29 +243,26 @@ def test_repairs_and_scaling_continue_with_the_old_templates() -> None:
 
 
 @pytest.mark.parametrize("is_outdated", [False, True])
-def test_a_quota_that_rejects_a_pod_is_named(is_outdated: bool) -> None:
+async def test_a_quota_that_rejects_a_pod_is_named(scene: Scene, is_outdated: bool) -> None:
     quota = "exceeded quota: small, requested: pods=1, used: pods=0, limited: pods=0"
     head = "create Pod night-owl-0 in StatefulSet night-owl"
     notes = [f'{head} failed error: pods "night-owl-0" is forbidden: {quota}', f"{head} successful"]
 
-    async def scene(scene: Scene) -> None:
-        await settle(scene, pods=0)
-        found = scene.server.get("StatefulSet", "bars", "night-owl")
-        assert found is not None
-        found["spec"]["replicas"] = 1
-        for second, note in enumerate(notes if is_outdated else reversed(notes)):
-            scene.server.put(
-                {
-                    "kind": "Event",
-                    "metadata": {"namespace": "bars", "name": f"event-{second}"},
-                    "regarding": {"uid": found["metadata"]["uid"]},
-                    "deprecatedLastTimestamp": f"2026-01-01T00:00:0{second}Z",
-                    "note": note,
-                }
-            )
-        assert (await scene.observe()).observed.pod_rejections == ()
-        scene.clock_s += ABSENT_S_MIN
-        text = message(decided(barcluster(), (await scene.observe()).observed), "Degraded")
-        assert (f"{quota}. Raise that ResourceQuota" in text) is not is_outdated
-
-    run_scene(scene)
+    await settle(scene, pods=0)
+    found = scene.server.get("StatefulSet", "bars", "night-owl")
+    assert found is not None
+    found["spec"]["replicas"] = 1
+    for second, note in enumerate(notes if is_outdated else reversed(notes)):
+        scene.server.put(
+            {
+                "kind": "Event",
+                "metadata": {"namespace": "bars", "name": f"event-{second}"},
+                "regarding": {"uid": found["metadata"]["uid"]},
+                "deprecatedLastTimestamp": f"2026-01-01T00:00:0{second}Z",
+                "note": note,
+            }
+        )
+    assert (await scene.observe()).observed.pod_rejections == ()
+    scene.clock_s += ABSENT_S_MIN
+    text = message(decided(barcluster(), (await scene.observe()).observed), "Degraded")
+    assert (f"{quota}. Raise that ResourceQuota" in text) is not is_outdated

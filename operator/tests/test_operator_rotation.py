@@ -16,7 +16,7 @@ import pytest
 from decide_builders import barcluster
 from fake_api_server import FakeApiServer
 from msgspec.structs import replace
-from test_operator_tls_secrets import NAMING, ensure_secrets, run_scene, secret
+from test_operator_tls_secrets import NAMING, ensure_secrets, secret
 
 from bitebyte.transport import PeerTls
 from bitebyte_e2e.apiserver.intermediate_ca import intermediate_ca_secret
@@ -115,93 +115,82 @@ def handshake(client: ssl.SSLContext, server: PeerTls) -> None:
 
 
 @pytest.mark.parametrize("cause", ["order", "age", "given"])
-def test_members_trust_each_other_throughout_a_rotation_despite_operator_crashes(
-    cause: str, tmp_path: Path
+async def test_members_trust_each_other_throughout_a_rotation_despite_operator_crashes(
+    server: FakeApiServer, kube: Kube, cause: str, tmp_path: Path
 ) -> None:
-    async def scene(server: FakeApiServer, kube: Kube) -> None:
-        await ensure_secrets(kube, now() - (9.5 if cause == "age" else 1) * YEAR)
-        await ensure_secrets(kube, now())
-        pods, rng = Pods(server, kube, tmp_path), random.Random(cause)
-        old_client = pods.files(PODS[0], "peer-tls").client_context()
-        old_client.check_hostname, old_client.verify_mode = False, ssl.CERT_NONE
-        if cause == "order":
-            pods.annotate({ROTATE: "1"})
-        if cause == "given":
-            for name in ("peer", "admin"):
-                server.put(intermediate_ca_secret(name, "bars"))
-            pods.cluster = replace(
-                barcluster(), spec=replace(barcluster().spec, certificates=NAMED)
-            )
-        for turn in range(30):
-            await pods.reconcile_once(rng.randint(1, 3))
-            for purpose in MOUNTED:
-                pods.sync_files(PODS[2] if turn % 6 == 5 else PODS[turn % 2], purpose)
-            operator = tls_secrets.operator_context(secret(server, "operator-tls"))
-            for one, other in itertools.combinations(PODS, 2):
-                handshake(
-                    pods.files(one, "peer-tls").client_context(), pods.files(other, "peer-tls")
-                )
-                handshake(operator, pods.files(other, "admin-tls"))
-        with pytest.raises(ssl.SSLCertVerificationError):
-            handshake(old_client, pods.files(PODS[2], "peer-tls"))
-        notes, writes = pods.manifest["metadata"]["annotations"], len(server.writes)
-        assert notes.get(ROTATED) == notes.get(ROTATE)
-        await pods.reconcile_once()
-        assert len(server.writes) == writes
-
-    run_scene(scene)
-
-
-def test_unusable_supplied_ca_is_reported_and_changes_nothing(tmp_path: Path) -> None:
-    async def scene(server: FakeApiServer, kube: Kube) -> None:
-        await ensure_secrets(kube, now())
-        pods, writes = Pods(server, kube, tmp_path), len(server.writes)
-        server.put(intermediate_ca_secret("peer", "bars", is_ca=False))
-        pods.cluster = replace(barcluster(), spec=replace(barcluster().spec, certificates=NAMED))
-        await pods.reconcile_once()
-        peer, admin = (one["note"] for one in server.objects.values() if one["kind"] == "Event")
-        assert (
-            "Secret peer in spec.certificates cannot be used: certificates that it signs fail"
-            in peer
-        )
-        assert "it does not exist" in admin
-        assert len(server.writes) == writes + 2
-
-    run_scene(scene)
-
-
-def test_a_renewed_ca_is_noticed_within_a_minute(tmp_path: Path) -> None:
-    async def scene(server: FakeApiServer, kube: Kube) -> None:
-        await ensure_secrets(kube, now())
-        pods, ahead = Pods(server, kube, tmp_path), timedelta()
-        cluster = replace(barcluster(), spec=replace(barcluster().spec, certificates=NAMED))
+    await ensure_secrets(kube, now() - (9.5 if cause == "age" else 1) * YEAR)
+    await ensure_secrets(kube, now())
+    pods, rng = Pods(server, kube, tmp_path), random.Random(cause)
+    old_client = pods.files(PODS[0], "peer-tls").client_context()
+    old_client.check_hostname, old_client.verify_mode = False, ssl.CERT_NONE
+    if cause == "order":
+        pods.annotate({ROTATE: "1"})
+    if cause == "given":
         for name in ("peer", "admin"):
-            own = secret(server, f"{name}-ca")["data"]
-            in_use = {"tls.crt": own["ca.crt"], "tls.key": own["ca.key"]}
-            server.put(intermediate_ca_secret(name, "bars") | {"data": in_use})
-        events = EventPoster(kube, instance="test", now_s=time.time)
-        rotator = Rotator(kube, events, cast("Any", pods), lambda: now() + ahead)
-        observation: Any = SimpleNamespace(observed=SimpleNamespace(pods=[], stateful_set=True))
-        await rotator.reconcile(cluster, pods.manifest, observation)
-        assert "next.crt" not in secret(server, "peer-ca")["data"]
+            server.put(intermediate_ca_secret(name, "bars"))
+        pods.cluster = replace(barcluster(), spec=replace(barcluster().spec, certificates=NAMED))
+    for turn in range(30):
+        await pods.reconcile_once(rng.randint(1, 3))
+        for purpose in MOUNTED:
+            pods.sync_files(PODS[2] if turn % 6 == 5 else PODS[turn % 2], purpose)
+        operator = tls_secrets.operator_context(secret(server, "operator-tls"))
+        for one, other in itertools.combinations(PODS, 2):
+            handshake(pods.files(one, "peer-tls").client_context(), pods.files(other, "peer-tls"))
+            handshake(operator, pods.files(other, "admin-tls"))
+    with pytest.raises(ssl.SSLCertVerificationError):
+        handshake(old_client, pods.files(PODS[2], "peer-tls"))
+    notes, writes = pods.manifest["metadata"]["annotations"], len(server.writes)
+    assert notes.get(ROTATED) == notes.get(ROTATE)
+    await pods.reconcile_once()
+    assert len(server.writes) == writes
 
-        server.put(intermediate_ca_secret("peer", "bars"))
-        ahead = timedelta(minutes=1)
-        await rotator.reconcile(cluster, pods.manifest, observation)
-        assert "next.crt" in secret(server, "peer-ca")["data"]
 
-    run_scene(scene)
+async def test_unusable_supplied_ca_is_reported_and_changes_nothing(
+    server: FakeApiServer, kube: Kube, tmp_path: Path
+) -> None:
+    await ensure_secrets(kube, now())
+    pods, writes = Pods(server, kube, tmp_path), len(server.writes)
+    server.put(intermediate_ca_secret("peer", "bars", is_ca=False))
+    pods.cluster = replace(barcluster(), spec=replace(barcluster().spec, certificates=NAMED))
+    await pods.reconcile_once()
+    peer, admin = (one["note"] for one in server.objects.values() if one["kind"] == "Event")
+    assert (
+        "Secret peer in spec.certificates cannot be used: certificates that it signs fail" in peer
+    )
+    assert "it does not exist" in admin
+    assert len(server.writes) == writes + 2
 
 
-def test_expired_ca_is_replaced_at_once(tmp_path: Path) -> None:
-    async def scene(server: FakeApiServer, kube: Kube) -> None:
-        await ensure_secrets(kube, now() - 11 * YEAR)
-        await ensure_secrets(kube, now())
-        files = Pods(server, kube, tmp_path).files(PODS[0], "admin-tls")
-        handshake(tls_secrets.operator_context(secret(server, "operator-tls")), files)
-        assert await tls_secrets.find_missing(kube, NAMING, now()) == ()
+async def test_a_renewed_ca_is_noticed_within_a_minute(
+    server: FakeApiServer, kube: Kube, tmp_path: Path
+) -> None:
+    await ensure_secrets(kube, now())
+    pods, ahead = Pods(server, kube, tmp_path), timedelta()
+    cluster = replace(barcluster(), spec=replace(barcluster().spec, certificates=NAMED))
+    for name in ("peer", "admin"):
+        own = secret(server, f"{name}-ca")["data"]
+        in_use = {"tls.crt": own["ca.crt"], "tls.key": own["ca.key"]}
+        server.put(intermediate_ca_secret(name, "bars") | {"data": in_use})
+    events = EventPoster(kube, instance="test", now_s=time.time)
+    rotator = Rotator(kube, events, cast("Any", pods), lambda: now() + ahead)
+    observation: Any = SimpleNamespace(observed=SimpleNamespace(pods=[], stateful_set=True))
+    await rotator.reconcile(cluster, pods.manifest, observation)
+    assert "next.crt" not in secret(server, "peer-ca")["data"]
 
-    run_scene(scene)
+    server.put(intermediate_ca_secret("peer", "bars"))
+    ahead = timedelta(minutes=1)
+    await rotator.reconcile(cluster, pods.manifest, observation)
+    assert "next.crt" in secret(server, "peer-ca")["data"]
+
+
+async def test_expired_ca_is_replaced_at_once(
+    server: FakeApiServer, kube: Kube, tmp_path: Path
+) -> None:
+    await ensure_secrets(kube, now() - 11 * YEAR)
+    await ensure_secrets(kube, now())
+    files = Pods(server, kube, tmp_path).files(PODS[0], "admin-tls")
+    handshake(tls_secrets.operator_context(secret(server, "operator-tls")), files)
+    assert await tls_secrets.find_missing(kube, NAMING, now()) == ()
 
 
 def test_rotation_waits_briefly_for_absent_pods_and_indefinitely_for_outdated_ones() -> None:
