@@ -21,10 +21,9 @@ SHARED_CONNECTIONS_MAX = 80
 """Members from several test files share one server, and each uses up to 14 connections."""
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="session", autouse=True)
 def anyio_backend() -> str:
-    """Runs `anyio` tests on asyncio's own loop. On uvloop, a failing test can hang the whole
-    run."""
+    """Runs async tests on asyncio's own loop. On uvloop, a failing test can hang the run."""
     return "asyncio"
 
 

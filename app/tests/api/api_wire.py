@@ -22,14 +22,8 @@ class Wire:
     @classmethod
     @contextlib.asynccontextmanager
     async def open(cls, base_url: str) -> AsyncGenerator["Wire"]:
-        url = urlsplit(base_url)
-        wire = cls(*await asyncio.open_connection(url.hostname, url.port))
-        try:
-            yield wire
-        finally:
-            wire.writer.close()
-            with contextlib.suppress(ConnectionError):
-                await wire.writer.wait_closed()
+        async with connected(base_url) as streams:
+            yield cls(*streams)
 
     async def response(self) -> Response:
         async with asyncio.timeout(DEADLINE_S):
@@ -58,3 +52,17 @@ def order(scene: BarScene, *, body: bytes | None = None, **extra: str) -> bytes:
     lines = [f"POST /api/v1/bars/{scene.bar.slug}/orders HTTP/1.1"]
     lines += [f"{name}: {value}" for name, value in headers.items()]
     return "\r\n".join(lines).encode() + b"\r\n\r\n" + body
+
+
+@contextlib.asynccontextmanager
+async def connected(
+    base_url: str,
+) -> AsyncGenerator[tuple[asyncio.StreamReader, asyncio.StreamWriter]]:
+    url = urlsplit(base_url)
+    reader, writer = await asyncio.open_connection(url.hostname, url.port)
+    try:
+        yield reader, writer
+    finally:
+        writer.close()
+        with contextlib.suppress(ConnectionError):
+            await writer.wait_closed()

@@ -9,7 +9,7 @@ from collections.abc import AsyncIterator
 
 import pytest
 from api_member import only_member, serving
-from api_scene import BarScene, Http, device, stocked
+from api_scene import Bar, BarScene, Http, device, open_bar, sign_up, stocked
 
 from bitebyte.main import OpenMember
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
@@ -17,7 +17,6 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 
 @pytest.fixture(scope="module")
 async def member(
-    anyio_backend: object,
     postgres_server: EmbeddedPostgres,
     tmp_path_factory: pytest.TempPathFactory,
     request: pytest.FixtureRequest,
@@ -46,3 +45,19 @@ async def scene(base_url: str) -> AsyncIterator[BarScene]:
     """Bars and accounts that all tests of a file share. A test must not break them for others."""
     async with stocked(base_url) as people:
         yield people
+
+
+@pytest.fixture
+async def owner(http: Http) -> Http:
+    """A new merchant account."""
+    return await sign_up(http, "merchant")
+
+
+@pytest.fixture
+async def customer(http: Http) -> Http:
+    return await sign_up(http, "customer")
+
+
+@pytest.fixture
+async def bar(owner: Http) -> Bar:
+    return await open_bar(owner)

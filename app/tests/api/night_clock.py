@@ -1,6 +1,5 @@
 """Fixtures for a member whose clock the tests can move forward."""
 
-import asyncio
 import datetime
 from collections.abc import AsyncIterator
 from zoneinfo import ZoneInfo
@@ -8,12 +7,12 @@ from zoneinfo import ZoneInfo
 import pytest
 from api_member import only_member
 from api_scene import Http, sign_in
+from member_waiting import until
 
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.main import OpenMember
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.clock import SystemClock
-from bitebyte_e2e.waiting import DEADLINE_S
 
 PARIS = ZoneInfo("Europe/Paris")
 
@@ -54,9 +53,7 @@ async def member_at_night(
     """A member that uses `clock` and has reached the newest command level."""
     folder = tmp_path_factory.mktemp("member")
     async with only_member(postgres_server, folder, clock=clock) as opened:
-        async with asyncio.timeout(DEADLINE_S):
-            while opened.node.cluster.cluster_version < LEVEL_NEWEST:
-                await asyncio.sleep(0.05)
+        await until(lambda: opened.node.cluster.cluster_version >= LEVEL_NEWEST)
         yield opened
 
 

@@ -96,8 +96,10 @@ async def follow(who: Http, topic: str) -> AsyncGenerator[Page]:
         yield page
 
 
-async def move(by: Http, placed: Any, to: str) -> Any:
-    path, body = ("recall", {}) if to == "back" else ("transitions", {"to": to})
-    return await by.post(
-        f"/orders/{placed['id']}/{path}", body, status=200, headers={"If-Match": "*"}
-    )
+async def move(by: Http, placed: Any, *steps: str) -> Any:
+    """Moves an order, whatever its version, and returns it. The step "back" recalls it."""
+    for to in steps:
+        action, body = ("recall", {}) if to == "back" else ("transitions", {"to": to})
+        path = f"/orders/{placed['id']}/{action}"
+        placed = await by.post(path, body, status=200, headers={"If-Match": "*"})
+    return placed

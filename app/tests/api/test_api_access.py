@@ -22,7 +22,7 @@ from api_scene import (
 from bitebyte.service.accounts.sessions import SESSION_LIFETIME_MS
 from bitebyte.service.kernel.clock import SystemClock
 
-pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
+pytestmark = pytest.mark.part("components")
 
 BARTENDER = {"role": "bartender"}
 

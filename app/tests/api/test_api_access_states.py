@@ -30,7 +30,7 @@ from bitebyte.service.accounts.administrators import OPERATOR
 from bitebyte.service.bars import quotas
 from bitebyte.service.kernel.clock import SystemClock
 
-pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
+pytestmark = pytest.mark.part("components")
 
 # DELETE routes run after the others, and sign-out runs last.
 ROUTES = sorted(

@@ -11,8 +11,6 @@ from member_waiting import until
 
 from bitebyte.main import OpenMember
 
-pytestmark = pytest.mark.anyio
-
 
 def _fields(body: Any, path: tuple[str | int, ...] = ()) -> Iterator[tuple[str | int, ...]]:
     """Yields the path of every leaf value in a body."""

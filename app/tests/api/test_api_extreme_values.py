@@ -17,7 +17,7 @@ from parsers import SEEDS
 from bitebyte.main import OpenMember
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
+pytestmark = pytest.mark.part("components")
 
 LEFT_OUT = {
     *("add_webhook", "change_webhook", "deliver_test_event", "add_push_subscription"),

@@ -2,11 +2,8 @@
 
 from typing import Any
 
-import pytest
 from api_operations import DOCUMENT
 from api_scene import PASSWORD, Http, new_number, sign_up
-
-pytestmark = pytest.mark.anyio
 
 CSV = """\
 section,product,description,price,ingredient,amount,unit,optional
@@ -20,12 +17,11 @@ Classics,Americano,,8.00,Campari,1,oz,
 
 
 async def test_full_journey_from_sign_up_through_menu_import_to_a_completed_order(
-    http: Http,
+    http: Http, owner: Http, customer: Http
 ) -> None:
-    merchant, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
-    bar = await _open_bar(merchant)
-    await _upload_menu(merchant, bar["slug"])
-    ingredients = await _stock_up(merchant, bar["slug"])
+    bar = await _open_bar(owner)
+    await _upload_menu(owner, bar["slug"])
+    ingredients = await _stock_up(owner, bar["slug"])
 
     menu = await http.get(f"/bars/{bar['slug']}/menu")
     classics = menu["sections"][0]
@@ -40,17 +36,17 @@ async def test_full_journey_from_sign_up_through_menu_import_to_a_completed_orde
         headers={"Idempotency-Key": "first-round"},
     )
     assert (placed["status"], placed["number"], placed["total_minor"]) == ("placed", 1, 1900)
-    stock = (await merchant.get(f"/ingredients/{ingredients['Gin']}"))["stock"]
+    stock = (await owner.get(f"/ingredients/{ingredients['Gin']}"))["stock"]
     assert stock["reserved"] == {"amount": "60", "unit": "ml", "base": 60_000, "base_unit": "ul"}
 
-    await _serve(merchant, customer, placed)
+    await _serve(owner, customer, placed)
 
     history = await customer.get("/me/orders")
     assert [order["id"] for order in history["items"]] == [placed["id"]]
-    gin = await merchant.get(f"/ingredients/{ingredients['Gin']}")
+    gin = await owner.get(f"/ingredients/{ingredients['Gin']}")
     assert gin["stock"]["on_hand"]["base"] == 700_000 - 60_000
     assert gin["stock"]["reserved"]["base"] == 0
-    ledger = await merchant.get(f"/bars/{bar['id']}/stock-movements")
+    ledger = await owner.get(f"/bars/{bar['id']}/stock-movements")
     assert {m["kind"] for m in ledger["items"]} == {"receive", "consume"}
 
     signed_out = await customer.send("DELETE", "/session")
@@ -112,8 +108,7 @@ async def test_low_and_insufficient_stock_raise_alerts_that_a_delivery_resolves(
     assert [a["ingredient_id"] for a in resolved["items"]] == [ingredients["Gin"]]
 
 
-async def test_a_profile_can_be_read_and_changed(http: Http) -> None:
-    customer = await sign_up(http, "customer")
+async def test_a_profile_can_be_read_and_changed(customer: Http) -> None:
     answer = await customer.send("PATCH", "/me", {"display_name": "  Ada  L. ", "units": "oz"})
     assert answer.status_code == 200, answer.text
     profile = await customer.get("/me")
@@ -122,8 +117,7 @@ async def test_a_profile_can_be_read_and_changed(http: Http) -> None:
     assert "password" not in str(profile)
 
 
-async def test_profile_accepts_every_site_language_and_no_other(http: Http) -> None:
-    customer = await sign_up(http, "customer")
+async def test_profile_accepts_every_site_language_and_no_other(customer: Http) -> None:
     for language in DOCUMENT["x-languages"]:
         answer = await customer.send("PATCH", "/me", {"locale": language})
         assert answer.json()["locale"] == language

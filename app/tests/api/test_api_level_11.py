@@ -8,8 +8,6 @@ from msgspec.structs import replace
 
 from bitebyte.main import OpenMember
 
-pytestmark = pytest.mark.anyio
-
 
 @pytest.fixture(autouse=True)
 def older_cluster(scene: BarScene, member: OpenMember, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -15,7 +15,7 @@ from bitebyte.cli.merchant_session import MerchantSession, keep_session
 from bitebyte_e2e.manual.runbook_shell import command_from_message
 from bitebyte_e2e.manual.walkthrough import REPOSITORY, blocks
 
-pytestmark = [pytest.mark.part("components", order=2), pytest.mark.anyio]
+pytestmark = pytest.mark.part("components", order=2)
 
 PAGE = REPOSITORY / "docs" / "reference" / "merchant-commands.md"
 SESSION = ".config/bitebyte/session.json"

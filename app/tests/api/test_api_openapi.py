@@ -20,8 +20,6 @@ from bitebyte.api.http.routing import LazyRoute
 from bitebyte.api.openapi import build_api, openapi_document
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 REPOSITORY = Path(__file__).parents[3]
 
 

@@ -20,8 +20,6 @@ from bitebyte.telemetry.catalogue.stock import StockMetrics
 from bitebyte.telemetry.exposition import expose
 from bitebyte.telemetry.registry import Registry
 
-pytestmark = pytest.mark.anyio
-
 MARK = "zq"
 NAME = f'={MARK}();@{MARK},"\\ <script>{MARK}'
 LINES = f"{NAME}\nBcc: {MARK}@example.org\n\t+{MARK}"

@@ -16,8 +16,6 @@ from bitebyte.service.bars.bars import Bars
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.preconditions import ATTEMPTS_MAX
 
-pytestmark = pytest.mark.anyio
-
 Step = Callable[[], Awaitable[Any]]
 Overtake = Callable[..., None]
 

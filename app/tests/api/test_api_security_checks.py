@@ -21,8 +21,6 @@ from bitebyte.api.http.settings import ApiSettings
 from bitebyte.telemetry.catalogue.orders import OrderMetrics
 from bitebyte.telemetry.registry import Registry
 
-pytestmark = pytest.mark.anyio
-
 NOT_TESTED: Final = {
     16: "Does not apply: sessions are opaque; no JWT is taken anywhere.",
     17: "Does not apply: there are no refresh tokens.",
@@ -151,8 +149,7 @@ async def test_cookies_are_secure_behind_a_proxy_except_on_a_direct_port_forward
 
 
 @pytest.mark.security_check(37)
-async def test_markup_in_a_name_stays_text(http: Http) -> None:
-    customer = await sign_up(http, "customer")
+async def test_markup_in_a_name_stays_text(customer: Http) -> None:
     name = "<img src=x onerror=alert(1)>"
     answer = await customer.send("PATCH", "/me", {"display_name": name})
     assert answer.json()["display_name"] == name

@@ -4,10 +4,9 @@ Log time never goes back, so these tests have their own member, and each must us
 than the tests before it.
 """
 
-import asyncio
-
 import pytest
-from api_scene import Http, open_bar, order, sign_up
+from api_scene import Bar, Http, order
+from member_waiting import until
 
 from bitebyte.domain.accounts.sessions import Session
 from bitebyte.domain.kernel.entity import Key
@@ -22,9 +21,6 @@ from bitebyte.service.orders.order_expiry import OrderExpiry
 from bitebyte.service.outbound.public_client import PublicClient
 from bitebyte.service.services import Services, build_services
 from bitebyte.telemetry.metrics import Metrics
-from bitebyte_e2e.waiting import DEADLINE_S
-
-pytestmark = pytest.mark.anyio
 
 
 class LaterClock(SystemClock):
@@ -57,9 +53,8 @@ def _later(member: OpenMember, hours: int) -> Services:
 
 @pytest.mark.security_check(12)
 async def test_session_expires_when_idle_and_is_extended_by_use(
-    http: Http, member: OpenMember
+    member: OpenMember, customer: Http
 ) -> None:
-    customer = await sign_up(http, "customer")
     assert customer.token is not None
     key = Key(Session.KIND, (token_hash(customer.token),))
     with pytest.raises(Denied, match="Sign in first"):
@@ -67,9 +62,7 @@ async def test_session_expires_when_idle_and_is_extended_by_use(
     soon = _later(member, 3).sessions
     assert soon.authenticate_at_once(customer.token) is None, "this check writes nothing down"
     await soon.authenticate(customer.token)
-    async with asyncio.timeout(DEADLINE_S):
-        while soon.authenticate_at_once(customer.token) is None:
-            await asyncio.sleep(0.005)
+    await until(lambda: soon.authenticate_at_once(customer.token) is not None)
     seen = member.node.row_in_memory(key)
     assert isinstance(seen, Session)
     assert seen.seen_at_ms > seen.created_at_ms
@@ -77,10 +70,8 @@ async def test_session_expires_when_idle_and_is_extended_by_use(
 
 
 async def test_leader_expires_an_unaccepted_order_and_releases_its_stock(
-    http: Http, member: OpenMember
+    member: OpenMember, owner: Http, customer: Http, bar: Bar
 ) -> None:
-    owner, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
-    bar = await open_bar(owner)
     await owner.send("PATCH", f"/bars/{bar.slug}", {"accept_within_s": 60})
     placed = await order(customer, bar.slug, bar.martini)
     # Reading a list waits for the flush.
@@ -94,10 +85,8 @@ async def test_leader_expires_an_unaccepted_order_and_releases_its_stock(
 
 
 async def test_uncollected_order_leaves_the_pickup_screen_after_an_hour(
-    http: Http, member: OpenMember
+    member: OpenMember, owner: Http, bar: Bar
 ) -> None:
-    owner = await sign_up(http, "merchant")
-    bar = await open_bar(owner)
     placed = await order(owner, bar.slug, bar.martini)
     for to in ("accepted", "preparing", "ready"):
         path = f"/orders/{placed['id']}/transitions"

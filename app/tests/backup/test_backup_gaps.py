@@ -39,8 +39,6 @@ from bitebyte.repository.database import Database
 from bitebyte.repository.errors import RepositoryError
 from bitebyte.repository.maintenance.backup_source import BackupSource
 
-pytestmark = pytest.mark.anyio
-
 
 @pytest.fixture(scope="module")
 def evening(tmp_path_factory: pytest.TempPathFactory) -> BackedUpBar:

@@ -41,8 +41,6 @@ from bitebyte_e2e.manual.runbook_shell import command_from_page
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 GENERATED, ROTATED, NEW = (SealingKey(letter * 32) for letter in (b"g", b"r", b"n"))
 RECOVER = "bitebyte sealing recover-keys sealing-keys --store s3://bucket/night-owl"
 

@@ -22,8 +22,6 @@ from bitebyte.backup.restoration import choose_backups
 from bitebyte.backup.retention import apply_retention
 from bitebyte.backup.store import BackupStore
 
-pytestmark = pytest.mark.anyio
-
 BAR, COPY = 0xBA5, 0xC0
 DAY_S = 24 * 3600
 

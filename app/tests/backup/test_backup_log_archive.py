@@ -16,8 +16,6 @@ from bitebyte.repository.database import Database
 from bitebyte.repository.maintenance.backup_source import BackupSource, CommittedEntries
 from bitebyte.repository.types import Identity
 
-pytestmark = pytest.mark.anyio
-
 CLUSTER_ID = 7
 
 

@@ -14,8 +14,6 @@ from bitebyte.backup.errors import BackupDamaged
 from bitebyte.backup.objects import CLAIM_AGE_MAX, Objects
 from bitebyte.backup.store import BackupStore
 
-pytestmark = pytest.mark.anyio
-
 
 @pytest.fixture
 def objects(tmp_path: Path) -> Objects:

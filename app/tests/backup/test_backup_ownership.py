@@ -24,8 +24,6 @@ from bitebyte.service.cluster.health_summary import backups_of
 from bitebyte.telemetry.metrics import Metrics
 from bitebyte_e2e.manual.runbook_shell import command_from_message
 
-pytestmark = pytest.mark.anyio
-
 RELEASED_STORE = Path(__file__).with_name("format-1") / "store"
 RELEASED_CLUSTER_ID = 0x1267
 

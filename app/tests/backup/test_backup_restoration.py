@@ -52,8 +52,6 @@ from bitebyte.repository.maintenance.restoring import install_snapshot
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 
 @pytest.fixture(scope="module")
 def evening(tmp_path_factory: pytest.TempPathFactory) -> BackedUpBar:

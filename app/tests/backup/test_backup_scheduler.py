@@ -93,7 +93,6 @@ async def _scenario(cluster: Cluster, plan: BackupPlan) -> None:
         await until(lambda: _copied_index(plan.place) >= applied.index, "another one to copy")
 
 
-@pytest.mark.anyio
 async def test_missing_backup_disk_and_log_damage_are_reported_even_after_a_restart(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

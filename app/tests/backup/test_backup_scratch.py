@@ -9,8 +9,6 @@ from bitebyte.repository.errors import RepositoryError
 from bitebyte.repository.maintenance.scratch import scratch_database
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 ASKED_FOR_THE_LOCK = """
 SELECT count(*) FROM pg_stat_activity
 WHERE application_name = 'bitebyte scratch' AND state = 'idle' AND query LIKE '%advisory_lock%'

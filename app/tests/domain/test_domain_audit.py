@@ -1,7 +1,6 @@
 import re
 from pathlib import Path
 
-import pytest
 from bar_scene import BarScene, import_menu, takes
 
 from bitebyte.domain.bars.tables import CreateTable, RemoveTable
@@ -13,11 +12,6 @@ from bitebyte.files.menus.table_menu import parse_csv
 from bitebyte.read_models.audit_topics import TARGET_KINDS
 
 SITE_WORDS = Path(__file__).parents[3] / "web/src/features/bars/staff/audit-words.ts"
-
-
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
 
 
 def log(scene: BarScene) -> list[AuditEvent]:

@@ -25,7 +25,6 @@ from bitebyte.node.apply.idempotency_filter import SeenKeys
 from bitebyte.node.apply.identity_map import IdentityMap
 
 
-@pytest.mark.anyio
 async def test_a_new_idempotency_key_does_not_make_a_sale_load_row_by_row() -> None:
     bar, rows = TabScene(), IdentityMap(seen_keys=SeenKeys())
     drink = bar.product(*(takes(bar.ingredient(f"Rum {n}", "100"), "5") for n in range(10)))

@@ -120,8 +120,7 @@ def test_encoding_of_changed_rows_never_changes() -> None:
     )
 
 
-def test_apply_reports_all_known_missing_rows_at_once() -> None:
-    scene = BarScene()
+def test_apply_reports_all_known_missing_rows_at_once(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     product = scene.product(takes(gin, "60"))
     command = scene.place_command((product, 1))

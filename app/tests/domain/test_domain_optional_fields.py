@@ -87,8 +87,7 @@ def test_a_command_needs_the_level_of_the_fields_that_it_sets(
         envelope.decode_envelope(envelope.encode_envelope(1, 1, home))
 
 
-def test_a_handler_cannot_set_a_field_below_its_level() -> None:
-    scene = BarScene()
+def test_a_handler_cannot_set_a_field_below_its_level(scene: BarScene) -> None:
     scene.upgrade(9)
     with pytest.raises(FieldTooNew):
         scene.do(scene.command(EditBar, bar_id=scene.bar_id, kind="home"))

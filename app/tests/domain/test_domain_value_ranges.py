@@ -39,8 +39,6 @@ from bitebyte_releases.programs import release_folders
 from bitebyte_releases.sample import read_store
 from bitebyte_releases.store import restore
 
-pytestmark = pytest.mark.anyio
-
 SEED = 41
 TRIALS_PER_KIND = 60
 

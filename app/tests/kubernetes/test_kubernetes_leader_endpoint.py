@@ -2,11 +2,12 @@
 
 import asyncio
 import contextlib
-from collections.abc import AsyncGenerator, AsyncIterator, Callable
+from collections.abc import AsyncGenerator, AsyncIterator
 from pathlib import Path
 
 import pytest
 from endpoint_slice_server import SliceServer
+from member_waiting import until
 from structlog.testing import capture_logs
 
 from bitebyte.kubernetes.api_server import ApiServer, NotInCluster
@@ -18,7 +19,7 @@ from bitebyte.kubernetes.endpoint_slice import (
 from bitebyte.kubernetes.leader_endpoint import LeaderEndpoint, keeping
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
+pytestmark = pytest.mark.part("components")
 
 NAME = SliceName("bar", "night-owl-leader")
 LOOK_S = 0.05
@@ -69,12 +70,6 @@ async def running_endpoint(
             yield member
     finally:
         await kept_endpoint._api.close()  # pyright: ignore - the composition root does it
-
-
-async def until(condition: Callable[[], object]) -> None:
-    async with asyncio.timeout(DEADLINE_S):
-        while not condition():
-            await asyncio.sleep(0.005)
 
 
 async def looks(server: SliceServer, count: int) -> None:

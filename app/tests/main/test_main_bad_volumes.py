@@ -55,7 +55,6 @@ def test_damaged_members_are_replaced_one_at_a_time_and_only_under_a_healthy_lea
     assert not can_be_spared(1, 1, ConfState(voters=(1,)), {})
 
 
-@pytest.mark.anyio
 async def test_damaged_sole_member_serves_while_it_can_and_never_sets_its_data_aside(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -89,7 +88,6 @@ async def test_damaged_sole_member_serves_while_it_can_and_never_sets_its_data_a
     await is_refused("pg_control is gone")
 
 
-@pytest.mark.anyio
 async def test_member_that_has_lost_rows_sends_no_snapshot_and_makes_no_backup(
     tmp_path: Path, joiner_dsn: str
 ) -> None:

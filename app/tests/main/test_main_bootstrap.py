@@ -14,8 +14,6 @@ from bitebyte.cli import app
 from bitebyte.main import listeners, process
 from bitebyte_e2e.waiting import DEADLINE_S, NEVER_S
 
-pytestmark = pytest.mark.anyio
-
 
 async def test_a_waiting_node_becomes_the_only_voter_in_the_same_process(
     postgres_dsn: str, tmp_path: Path

@@ -27,8 +27,6 @@ from bitebyte.service.outbound.public_client import PublicClient
 from bitebyte.service.outbound.smtp import Mail, submit
 from bitebyte.telemetry.span_export import SpanExport
 
-pytestmark = pytest.mark.anyio
-
 CREDENTIALS = b"""<AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
 <AccessKeyId>temporary</AccessKeyId><SecretAccessKey>s</SecretAccessKey>
 <SessionToken>t</SessionToken><Expiration>2999-01-01T00:00:00Z</Expiration>

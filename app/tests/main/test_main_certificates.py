@@ -5,7 +5,6 @@ import contextlib
 import ssl
 from pathlib import Path
 
-import pytest
 from cryptography import x509
 from node_processes import joining, serving
 from peer_certificates import Authority
@@ -16,8 +15,6 @@ from bitebyte.transport import PeerTls
 from bitebyte.transport.tls import expiry_of
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import DEADLINE_S
-
-pytestmark = pytest.mark.anyio
 
 EXPIRY = "bitebyte_tls_certificate_expiry_timestamp_seconds"
 

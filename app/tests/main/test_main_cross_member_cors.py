@@ -13,8 +13,6 @@ from bitebyte.api.http.qr_codes import qr_svg
 from bitebyte.config import ConfigProblems, load_node_config
 from bitebyte.node.members.site_origins import MEMBERS_MAX, TRUSTED_MAX, SiteOrigins
 
-pytestmark = pytest.mark.anyio
-
 NAME = "http://bar.local:8080"
 FIRST, SECOND, THIRD = (f"http://10.0.0.{number}:8080" for number in (1, 2, 3))
 OWN_DNS = "http://bar.home.arpa:8080"

@@ -22,7 +22,6 @@ from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import DEADLINE_S
 
 
-@pytest.mark.anyio
 async def test_serve_survives_a_kill_during_a_log_write_and_never_confirms_that_write(
     tmp_path: Path,
 ) -> None:

@@ -7,15 +7,13 @@ from pathlib import Path
 from urllib.parse import parse_qs, quote, urlsplit
 
 import pytest
+from member_waiting import until
 from node_processes import joining, serving
 from structlog.testing import capture_logs
 
 from bitebyte.config import load_node_config
 from bitebyte.main import process
 from bitebyte.repository.errors import DatabaseUnavailable
-from bitebyte_e2e.waiting import DEADLINE_S
-
-pytestmark = pytest.mark.anyio
 
 
 class LateServer:
@@ -38,9 +36,7 @@ def late(postgres_dsn: str) -> Iterator[LateServer]:
 
 
 async def until_it_waits(lines: list[dict[str, object]]) -> None:
-    async with asyncio.timeout(DEADLINE_S):
-        while not any(line["event"] == "node.waits_for_database" for line in lines):
-            await asyncio.sleep(0.01)
+    await until(lambda: any(line["event"] == "node.waits_for_database" for line in lines))
 
 
 async def test_node_waits_for_its_database_and_then_starts(

@@ -19,8 +19,6 @@ from test_main_database_late import LateServer
 from bitebyte.main import database_probe
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 REFUSES = ["its database refuses connections"]
 
 

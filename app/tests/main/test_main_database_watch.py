@@ -23,8 +23,6 @@ from bitebyte.repository.reads.metrics import (
 )
 from bitebyte.telemetry.metrics import Metrics
 
-pytestmark = pytest.mark.anyio
-
 
 async def test_metrics_collection_continues_after_a_query_error(
     postgres_dsn: str, monkeypatch: pytest.MonkeyPatch

@@ -10,8 +10,6 @@ from node_processes import ServedNode, joining, serving
 
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 
 async def why_not_ready(node: ServedNode) -> str:
     async with asyncio.timeout(DEADLINE_S):

@@ -10,11 +10,10 @@ from pathlib import Path
 import httpx
 import pytest
 from endpoint_slice_server import SliceServer
-from node_processes import ServedNode, found, joining, serving
+from member_waiting import until
+from node_processes import ServedNode, found, joining, serving, until_state
 
 from bitebyte_e2e.waiting import DEADLINE_S
-
-pytestmark = pytest.mark.anyio
 
 DELAY_S = 1.5
 SLICE = "bar/night-owl-leader"
@@ -24,9 +23,7 @@ async def add_voter(leader: ServedNode, node: ServedNode) -> None:
     said = await node.identity()
     new = {key: said[key] for key in ("id", "name", "peer_address")}
     assert (await leader.answer("POST", "/members", new)).status_code == 200
-    async with asyncio.timeout(DEADLINE_S):
-        while (await node.identity())["state"] != "voter":
-            await asyncio.sleep(0.02)
+    await until_state(node, "voter")
     await node.until_ready()
 
 
@@ -105,9 +102,7 @@ async def test_endpoint_slice_lists_the_sole_member_and_is_emptied_when_it_stops
             await asyncio.sleep(0)
             assert server.addresses == [], "who waits to be added leads nobody"
             member_id = await found(node)
-            async with asyncio.timeout(DEADLINE_S):
-                while server.addresses != ["10.0.0.1"]:
-                    await asyncio.sleep(0.01)
+            await until(lambda: server.addresses == ["10.0.0.1"])
             assert server.annotations["bitebyte.io/leader-member-id"] == member_id
         assert server.addresses == []
 
@@ -135,13 +130,9 @@ async def test_leadership_transfer_updates_the_endpoint_slice_without_emptying_i
             async with serving(**options("node-1", postgres_dsn, "10.0.0.1")) as first:
                 await found(first)
                 await add_voter(first, second)
-                async with asyncio.timeout(DEADLINE_S):
-                    while server.addresses != ["10.0.0.1"]:
-                        await asyncio.sleep(0.01)
+                await until(lambda: server.addresses == ["10.0.0.1"])
                 server.writes.clear()
-            async with asyncio.timeout(DEADLINE_S):
-                while server.addresses != ["10.0.0.2"]:
-                    await asyncio.sleep(0.01)
+            await until(lambda: server.addresses == ["10.0.0.2"])
             assert all(len(write["endpoints"]) == 1 for write in server.writes)
 
             # One of two members is no quorum, so the survivor steps down and then publishes its

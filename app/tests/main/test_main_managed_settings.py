@@ -17,8 +17,6 @@ from structlog.testing import capture_logs
 from bitebyte.main import OpenMember
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 
-pytestmark = pytest.mark.anyio
-
 
 @dataclass
 class Site:

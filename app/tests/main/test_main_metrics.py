@@ -18,8 +18,6 @@ from bitebyte.telemetry.definitions import OTHER
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 
 async def samples(port: int) -> list[Sample]:
     async with httpx.AsyncClient() as client:

@@ -12,8 +12,6 @@ from bitebyte.config import ConfigProblems, load_node_config
 from bitebyte.main import bootstrap_from_survivor
 from bitebyte.repository.maintenance.recovery import TERMS_SKIPPED
 
-pytestmark = pytest.mark.anyio
-
 NEW_ID = 777
 
 

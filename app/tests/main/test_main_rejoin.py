@@ -5,16 +5,14 @@ import asyncio
 from pathlib import Path
 
 import asyncpg
-import pytest
-from node_processes import ServedNode, found, joining, serving
+from member_waiting import until
+from node_processes import ServedNode, found, joining, serving, until_state
 from structlog.testing import capture_logs
 
 from bitebyte.main.process import EXIT_REMOVED
 from bitebyte.repository.database import Database
 from bitebyte_e2e.faults.slow_link import slow_link
 from bitebyte_e2e.waiting import DEADLINE_S
-
-pytestmark = pytest.mark.anyio
 
 
 async def add_learner(leader: ServedNode, node: ServedNode) -> str:
@@ -28,15 +26,6 @@ async def add_learner(leader: ServedNode, node: ServedNode) -> str:
 
 async def remove(leader: ServedNode, member_id: str) -> None:
     assert (await leader.answer("DELETE", f"/members/{member_id}")).status_code == 200
-
-
-async def until_state(node: ServedNode, state: str, *, not_id: str = "") -> dict[str, str]:
-    async with asyncio.timeout(DEADLINE_S):
-        while True:
-            said = await node.identity()
-            if said["state"] == state and said["id"] != not_id:
-                return said
-            await asyncio.sleep(0.02)
 
 
 async def schemas_kept(dsn: str) -> list[str]:
@@ -107,9 +96,7 @@ async def test_member_keeps_its_data_while_no_peer_can_confirm_its_removal(
         await remove(first, old_id)
     with capture_logs() as lines:
         async with serving(**options) as second:
-            async with asyncio.timeout(DEADLINE_S):
-                while not any(line["event"] == "peer.unreachable" for line in lines):
-                    await asyncio.sleep(0.02)
+            await until(lambda: any(line["event"] == "peer.unreachable" for line in lines))
             said = await second.identity()
             assert (said["id"], said["state"]) == (old_id, "learner")
     assert await schemas_kept(joiner_dsn) == []

@@ -1,23 +1,11 @@
 """The process of a removed member exits with a distinct code."""
 
-import asyncio
 from pathlib import Path
 
-import pytest
-from node_processes import CLUSTER_ID, ServedNode, joining, serving
+from node_processes import CLUSTER_ID, joining, serving, until_state
 
 from bitebyte.main.process import EXIT_REMOVED
 from bitebyte_e2e.nodes.database_template import make_data_dir
-from bitebyte_e2e.waiting import DEADLINE_S
-
-pytestmark = pytest.mark.anyio
-
-
-async def until_state(node: ServedNode, state: str) -> None:
-    """Waits until the node itself reports this membership state."""
-    async with asyncio.timeout(DEADLINE_S):
-        while (await node.identity())["state"] != state:
-            await asyncio.sleep(0.01)
 
 
 async def test_removed_member_exits_with_the_removed_code_when_stopped(

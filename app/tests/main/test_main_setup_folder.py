@@ -16,8 +16,6 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.accounts.administrators import OPERATOR
 from bitebyte.service.admin.first_administrator import Setup
 
-pytestmark = pytest.mark.anyio
-
 ADA = {"email": "Ada@example.org", "password": PASSWORD}
 
 

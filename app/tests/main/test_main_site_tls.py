@@ -19,8 +19,6 @@ from bitebyte.transport.tls import expiry_of
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 HOST = "localhost"
 ANN = {
     "email": "ann@example.org",

@@ -133,9 +133,7 @@ async def serving(member: OpenMember) -> AsyncGenerator[str]:
     )
     server.capture_signals = contextlib.nullcontext  # pyright: ignore - pytest keeps its signals
     serving = asyncio.create_task(server.serve())
-    async with asyncio.timeout(DEADLINE_S):
-        while not server.started:
-            await asyncio.sleep(0.005)
+    await until(lambda: server.started)
     port = server.servers[0].sockets[0].getsockname()[1]
     try:
         yield f"http://127.0.0.1:{port}"

@@ -230,3 +230,12 @@ async def stocked(base_url: str) -> AsyncGenerator[BarScene]:
             bartender=bartender,
             guest=await sit_down(http, bar.slug, await set_up_table(merchant, bar.slug)),
         )
+
+
+async def advance(who: Http, placed: Any, *statuses: str, **fields: Any) -> Any:
+    """Moves an order through `statuses`, and returns it. `fields` go with the last transition."""
+    for to in statuses:
+        body = {"to": to, **(fields if to == statuses[-1] else {})}
+        path, version = f"/orders/{placed['id']}/transitions", f'"{placed["version"]}"'
+        placed = await who.post(path, body, status=200, headers={"If-Match": version})
+    return placed

@@ -9,12 +9,12 @@ from pathlib import Path
 from typing import Any
 
 import uvicorn
+from member_waiting import until
 from peer_certificates import Authority
 from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 
 from bitebyte_e2e.ports import free_ports
-from bitebyte_e2e.waiting import DEADLINE_S
 
 PATH = "/apis/discovery.k8s.io/v1/namespaces/bar/endpointslices/night-owl-leader"
 
@@ -115,9 +115,7 @@ class SliceServer:
         server = uvicorn.Server(config)
         server.capture_signals = contextlib.nullcontext  # pyright: ignore - pytest keeps its signals
         task = asyncio.create_task(server.serve())
-        async with asyncio.timeout(DEADLINE_S):
-            while not server.started:
-                await asyncio.sleep(0.005)
+        await until(lambda: server.started)
         try:
             yield
         finally:

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from bitebyte_e2e.waiting import DEADLINE_S
 
 
-async def until(condition: Callable[[], bool], what: str) -> None:
+async def until(condition: Callable[[], object], what: str = "the condition") -> None:
     """Waits for the condition. On timeout, the failure message includes `what`."""
     deadline = time.monotonic() + DEADLINE_S
     while not condition():

@@ -118,3 +118,12 @@ def start_process(
     arguments: Sequence[str], log_file: Path, program: Sequence[str] = ("-m", "bitebyte")
 ) -> WatchedProcess:
     return WatchedProcess([sys.executable, *program, *arguments], name="the node", output=log_file)
+
+
+async def until_state(node: ServedNode, state: str, *, not_id: str = "") -> dict[str, str]:
+    async with asyncio.timeout(DEADLINE_S):
+        while True:
+            identity = await node.identity()
+            if identity["state"] == state and identity["id"] != not_id:
+                return identity
+            await asyncio.sleep(0.02)

@@ -11,8 +11,6 @@ from starlette.responses import PlainTextResponse
 from bitebyte.api.admin.listener import serving_admin
 from bitebyte.transport import ReloadingTls
 
-pytestmark = pytest.mark.anyio
-
 
 async def test_admin_api_refuses_clients_without_a_certificate_from_its_ca(tmp_path: Path) -> None:
     authority, foreign = Authority(tmp_path / "ours"), Authority(tmp_path / "foreign")

@@ -5,15 +5,12 @@ import socket
 from types import SimpleNamespace
 from typing import cast
 
-import pytest
 from member_waiting import until
 from structlog.testing import capture_logs
 
 from bitebyte.transport import Hello, PeerAddress, PeerLinks
 from bitebyte.transport.connections import KEEPALIVE, tune
 from bitebyte_e2e.ports import free_ports
-
-pytestmark = pytest.mark.anyio
 
 
 def links_of(own: PeerAddress, peer: PeerAddress, *, cluster_id: int) -> PeerLinks:

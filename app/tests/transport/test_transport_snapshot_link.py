@@ -9,8 +9,6 @@ import pytest
 from bitebyte.transport import snapshot_link
 from bitebyte.transport.snapshot_link import SnapshotLink
 
-pytestmark = pytest.mark.anyio
-
 INDEXES_S = 0.05
 
 

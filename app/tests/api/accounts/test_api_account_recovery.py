@@ -19,8 +19,6 @@ from bitebyte.service.accounts.administrators import OPERATOR
 from bitebyte.service.accounts.throttle import FAILURES_PER_NAME_MAX
 from bitebyte.service.kernel.errors import Denied
 
-pytestmark = pytest.mark.anyio
-
 NEW_PASSWORD = "juniper-and-lime-42"
 
 

@@ -24,8 +24,6 @@ from bitebyte.domain.bars.bar import Bar
 from bitebyte.main import OpenMember
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 NEW_PASSWORD = "another long pass phrase"
 
 
@@ -122,8 +120,7 @@ async def test_deleted_account_cannot_sign_in_and_leaves_no_personal_data(
     assert not any(email in row or "Lovelace" in row for row in stored)
 
 
-async def test_last_owner_of_a_bar_cannot_delete_their_account(http: Http) -> None:
-    owner = await sign_up(http, "merchant")
+async def test_last_owner_of_a_bar_cannot_delete_their_account(owner: Http) -> None:
     await open_bar(owner)
     refused = await owner.send("POST", "/me/deletion", {"current_password": PASSWORD})
     assert (refused.status_code, refused.json()["code"]) == (409, "last_owner")

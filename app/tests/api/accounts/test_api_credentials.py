@@ -11,8 +11,6 @@ from tab_counter import Counter, open_counter
 from bitebyte.main import OpenMember
 from bitebyte.service.accounts.passwords import Passwords
 
-pytestmark = pytest.mark.anyio
-
 NEW_PASSWORD = "juniper-and-lime-42"
 
 

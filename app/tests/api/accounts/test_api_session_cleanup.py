@@ -10,8 +10,6 @@ from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.kernel.tokens import token_hash
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 DAY_MS = 24 * 3600 * 1000
 
 

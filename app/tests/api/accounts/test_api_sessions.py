@@ -24,8 +24,6 @@ from bitebyte.domain.kernel.entity import Key
 from bitebyte.main import OpenMember
 from bitebyte.service.kernel.tokens import token_hash
 
-pytestmark = pytest.mark.anyio
-
 OWN = {"Sec-Fetch-Site": "same-origin"}
 
 
@@ -56,8 +54,7 @@ async def test_session_and_device_cookies_are_http_only_and_same_site(http: Http
     assert {"HttpOnly", "SameSite=Lax"} <= {part.strip() for part in known.split(";")[1:]}
 
 
-async def test_session_cookie_authenticates_until_sign_out(base_url: str, http: Http) -> None:
-    customer = await sign_up(http, "customer")
+async def test_session_cookie_authenticates_until_sign_out(base_url: str, customer: Http) -> None:
     async with _browser(base_url, customer.account["email"]) as browser:
         token = browser.cookies["bitebyte_session"]
         assert (await browser.get("/api/v1/me")).json()["id"] == customer.account["id"]
@@ -84,9 +81,8 @@ async def test_session_cookie_authenticates_until_sign_out(base_url: str, http: 
 )
 @pytest.mark.security_check(32)
 async def test_cookie_authenticated_write_is_refused_from_another_origin(
-    headers: dict[str, str], status: int, base_url: str, http: Http
+    headers: dict[str, str], status: int, base_url: str, customer: Http
 ) -> None:
-    customer = await sign_up(http, "customer")
     host = base_url.removeprefix("http://")
     sent = {name: value.replace("HOST", host) for name, value in headers.items()}
     async with _browser(base_url, customer.account["email"]) as browser:
@@ -244,9 +240,8 @@ async def test_stolen_device_cookie_does_not_authenticate_and_allows_only_ten_gu
 
 
 async def test_one_time_code_guesses_are_throttled_on_a_known_device_too(
-    base_url: str, http: Http
+    base_url: str, owner: Http
 ) -> None:
-    owner = await sign_up(http, "merchant")
     email = owner.account["email"]
     async with _browser(base_url, email) as browser:
         offer = await owner.post("/me/second-factor", {"current_password": PASSWORD})
@@ -304,9 +299,8 @@ async def test_long_and_unusual_passwords_must_match_exactly(password: str, http
 
 @pytest.mark.security_check(4, 9)
 async def test_replicated_state_holds_no_plaintext_token_or_password(
-    http: Http, member: OpenMember
+    member: OpenMember, customer: Http
 ) -> None:
-    customer = await sign_up(http, "customer")
     assert customer.token is not None
     session_key = Key(Session.KIND, (token_hash(customer.token),))
     account_key = Key(Account.KIND, (customer.account["id"],))

@@ -33,7 +33,7 @@ from bitebyte.service.admin import bar_export, bar_purge, policies
 from bitebyte.service.bars import quotas
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = [pytest.mark.part("components", order=2), pytest.mark.anyio]
+pytestmark = pytest.mark.part("components", order=2)
 
 BAR = {"name": "Night Owl", "currency": "EUR", "timezone": "UTC"}
 AS_RELEASED = {

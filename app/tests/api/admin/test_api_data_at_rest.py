@@ -19,7 +19,7 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
+pytestmark = pytest.mark.part("components")
 
 KEY = SealingKey(bytes(range(100, 132)))
 KEYS = SealingKeys((KEY,), KEY)
@@ -32,7 +32,6 @@ def is_sealed(request: pytest.FixtureRequest) -> bool:
 
 @pytest.fixture(scope="module")
 async def member(
-    anyio_backend: object,
     postgres_server: EmbeddedPostgres,
     tmp_path_factory: pytest.TempPathFactory,
     is_sealed: bool,

@@ -27,7 +27,7 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.admin import key_rotation
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys
 
-pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
+pytestmark = pytest.mark.part("components")
 
 OLD, NEW, OTHER = (SealingKey(letter * 32) for letter in (b"a", b"b", b"c"))
 MISSING = (503, "sealing_key_missing")
@@ -41,9 +41,7 @@ def file(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="module")
-async def member(
-    anyio_backend: object, postgres_server: EmbeddedPostgres, file: Path
-) -> AsyncIterator[OpenMember]:
+async def member(postgres_server: EmbeddedPostgres, file: Path) -> AsyncIterator[OpenMember]:
     async with only_member(
         postgres_server, file.parent, webhook_pace=FAST, sealing_keys_file=file
     ) as opened:

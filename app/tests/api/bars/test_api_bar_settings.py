@@ -14,8 +14,6 @@ from msgspec.structs import replace
 
 from bitebyte.main import OpenMember
 
-pytestmark = pytest.mark.anyio
-
 
 async def refusal(customer: Http, bar: Bar) -> tuple[int, str]:
     lines = [{"product_id": bar.martini, "quantity": 1}]
@@ -25,10 +23,8 @@ async def refusal(customer: Http, bar: Bar) -> tuple[int, str]:
 
 
 async def test_ordering_rules_and_customer_blocks_are_enforced_and_audited(
-    http: Http, scene: BarScene
+    http: Http, scene: BarScene, owner: Http, bar: Bar
 ) -> None:
-    owner = await sign_up(http, "merchant")
-    bar = await open_bar(owner)
     await order(scene.customer, bar.slug, bar.martini)
     rules = {"open_drinks_max": 2, "guests_and_members_only": True}
     await owner.send("PATCH", f"/bars/{bar.slug}/ordering-rules", rules)
@@ -48,16 +44,13 @@ async def test_ordering_rules_and_customer_blocks_are_enforced_and_audited(
 
 @pytest.mark.parametrize(("asked", "cap"), [({}, 0), ({"open_drinks_max": 20}, 20)])
 async def test_new_bar_has_an_open_drinks_limit_only_if_requested(
-    http: Http, asked: dict[str, int], cap: int
+    asked: dict[str, int], cap: int, owner: Http
 ) -> None:
-    owner = await sign_up(http, "merchant")
     bar = await owner.post("/bars", {"name": "Owl", "currency": "EUR", "timezone": "UTC", **asked})
     assert (await owner.get(f"/bars/{bar['id']}/ordering-rules"))["open_drinks_max"] == cap
 
 
-async def test_renamed_bar_keeps_its_slug(http: Http) -> None:
-    owner = await sign_up(http, "merchant")
-    bar = await open_bar(owner)
+async def test_renamed_bar_keeps_its_slug(http: Http, owner: Http, bar: Bar) -> None:
     assert (await http.get(f"/bars/{bar.slug}/menu"))["bar"]["name"] == "Night Owl"
     await owner.send("PATCH", f"/bars/{bar.slug}", {"name": "Early Bird"})
     assert (await http.get(f"/bars/{bar.slug}/menu"))["bar"]["name"] == "Early Bird"
@@ -100,9 +93,8 @@ async def test_bar_kind_defaults_to_venue_and_only_owners_can_change_it(
 
 
 async def test_home_bar_starts_in_party_mode_and_is_unlisted_until_its_owner_lists_it(
-    http: Http,
+    http: Http, owner: Http
 ) -> None:
-    owner = await sign_up(http, "merchant")
     bar = await owner.post("/bars", HOME_BAR)
     assert (bar["party_mode"], bar["is_listed"]) == (True, False)
     for change, is_listed in (
@@ -120,9 +112,8 @@ async def test_home_bar_starts_in_party_mode_and_is_unlisted_until_its_owner_lis
 
 
 async def test_setting_the_bar_kind_gets_503_until_the_cluster_is_upgraded(
-    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch, owner: Http
 ) -> None:
-    owner = await sign_up(http, "merchant")
     older = replace(member.node.cluster, cluster_version=9)
     monkeypatch.setattr(type(member.node), "cluster", older)
     monkeypatch.setattr("bitebyte.node.node.LEVEL_WAIT_S_MAX", 0)  # The level will never rise.

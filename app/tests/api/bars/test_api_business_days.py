@@ -3,14 +3,11 @@ The tests set the member's clock, and only move it forward."""
 
 from typing import Any
 
-import pytest
 from api_scene import Bar, Http, open_bar, order, sign_up
 from menu_steps import RULES, on_menu, put, send_order
 from night_clock import NightClock, clock, member_at_night, sign_in_again
 
 __all__ = ["clock", "member_at_night"]
-
-pytestmark = pytest.mark.anyio
 
 
 async def ordered(owner: Http, bar: Bar) -> tuple[str, int]:

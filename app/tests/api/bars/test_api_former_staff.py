@@ -13,8 +13,6 @@ from bitebyte.domain.notifications.webhook import Webhooks
 from bitebyte.main import OpenMember
 from bitebyte.service.admin import housekeeping
 
-pytestmark = pytest.mark.anyio
-
 ENDINGS = ("dismissed", "left", "deleted", "demoted")
 
 

@@ -3,7 +3,6 @@
 import asyncio
 from unittest.mock import patch
 
-import pytest
 from api_scene import BarScene, Http, hire, open_bar, order, sign_up
 from member_waiting import until
 from stream_steps import watch
@@ -11,8 +10,6 @@ from stream_steps import watch
 from bitebyte.main import OpenMember
 from bitebyte.service.menu import menu_search
 from bitebyte_e2e.waiting import DEADLINE_S
-
-pytestmark = pytest.mark.anyio
 
 
 async def test_bartenders_event_stream_causes_no_database_read_for_another_bars_order(

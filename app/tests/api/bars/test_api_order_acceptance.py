@@ -1,18 +1,11 @@
-from typing import Any
-
-import pytest
-from api_scene import BarScene, Http, open_bar, order, receive, sign_up
+from api_scene import Bar, BarScene, Http, advance, open_bar, order, receive
 
 from bitebyte.read_models.order_queue import ORDERS_MADE_MIN
 
-pytestmark = pytest.mark.anyio
-
 
 async def test_paused_bar_shows_its_state_on_the_menu_and_refuses_orders(
-    http: Http, scene: BarScene
+    http: Http, scene: BarScene, owner: Http, bar: Bar
 ) -> None:
-    owner = await sign_up(http, "merchant")
-    bar = await open_bar(owner)
     before = await http.send("GET", f"/bars/{bar.slug}/menu")
     paused = await owner.send("PATCH", f"/bars/{bar.slug}", {"ordering_state": "paused"})
     assert (paused.status_code, paused.json()["ordering_state"]) == (200, "paused")
@@ -37,9 +30,8 @@ async def test_bartender_cannot_turn_on_auto_accept(scene: BarScene) -> None:
 
 
 async def test_anonymous_quote_prices_the_cart_and_reserves_no_stock(
-    http: Http, scene: BarScene
+    http: Http, scene: BarScene, owner: Http
 ) -> None:
-    owner = await sign_up(http, "merchant")
     bar = await open_bar(owner, gin_ml=100)
     cart = {"lines": [{"product_id": bar.martini, "quantity": 9}]}
     quoted = await http.post(f"/bars/{bar.slug}/quotes", cart, status=200)
@@ -55,10 +47,8 @@ async def test_anonymous_quote_prices_the_cart_and_reserves_no_stock(
 
 
 async def test_queue_alternates_between_customers_and_shows_each_their_position(
-    http: Http, scene: BarScene
+    scene: BarScene, owner: Http, bar: Bar
 ) -> None:
-    owner = await sign_up(http, "merchant")
-    bar = await open_bar(owner)
     first = await order(scene.customer, bar.slug, bar.martini)
     second = await order(scene.customer, bar.slug, bar.martini)
     other = await order(scene.other_customer, bar.slug, bar.martini)
@@ -68,28 +58,18 @@ async def test_queue_alternates_between_customers_and_shows_each_their_position(
     place = await scene.customer.get(f"/orders/{second['id']}/place")
     assert place == {"position": 3, "wait": None}
     for _ in range(ORDERS_MADE_MIN):
-        await _serve(owner, await order(owner, bar.slug, bar.martini))
+        await advance(
+            owner, await order(owner, bar.slug, bar.martini), "accepted", "preparing", "ready"
+        )
     place = await scene.customer.get(f"/orders/{second['id']}/place")
     assert place == {"position": 3, "wait": {"minutes_min": 0, "minutes_max": 1}}
-    await _serve(owner, second)
+    await advance(owner, second, "accepted", "preparing", "ready")
     assert (await scene.customer.get(f"/orders/{second['id']}/place"))["position"] is None
 
 
-async def _serve(owner: Http, placed: dict[str, Any]) -> None:
-    for version, to in enumerate(("accepted", "preparing", "ready"), placed["version"]):
-        await owner.post(
-            f"/orders/{placed['id']}/transitions",
-            {"to": to},
-            status=200,
-            headers={"If-Match": f'"{version}"'},
-        )
-
-
 async def test_order_beyond_the_customers_open_order_limit_is_refused(
-    http: Http, scene: BarScene
+    scene: BarScene, owner: Http, bar: Bar
 ) -> None:
-    owner = await sign_up(http, "merchant")
-    bar = await open_bar(owner)
     changed = await owner.send("PATCH", f"/bars/{bar.slug}", {"open_orders_max": 1})
     assert changed.json()["open_orders_max"] == 1
     await order(scene.customer, bar.slug, bar.martini)
@@ -104,9 +84,8 @@ async def test_order_beyond_the_customers_open_order_limit_is_refused(
 
 
 async def test_quote_and_order_list_substitutions_and_the_customer_can_decline_them(
-    http: Http, scene: BarScene
+    http: Http, scene: BarScene, owner: Http
 ) -> None:
-    owner = await sign_up(http, "merchant")
     bar = await open_bar(owner, gin_ml=50)
     vodka = await owner.post(f"/bars/{bar.slug}/ingredients", {"name": "Vodka", "unit": "ml"})
     await receive(owner, bar.slug, vodka["id"], 500)
@@ -132,10 +111,8 @@ async def test_quote_and_order_list_substitutions_and_the_customer_can_decline_t
 
 
 async def test_quote_lists_allergens_and_the_profile_stores_only_known_allergens(
-    http: Http, scene: BarScene
+    http: Http, scene: BarScene, owner: Http, bar: Bar
 ) -> None:
-    owner = await sign_up(http, "merchant")
-    bar = await open_bar(owner)
     await owner.send("PATCH", f"/products/{bar.martini}", {"allergens": ["sulphites", "eggs"]})
     cart = {"lines": [{"product_id": bar.martini, "quantity": 1}]}
     quoted = await http.post(f"/bars/{bar.slug}/quotes", cart, status=200)

@@ -1,8 +1,5 @@
 import anyio
-import pytest
 from api_scene import BarScene, Http, new_number
-
-pytestmark = pytest.mark.anyio
 
 
 async def free_slug(http: Http, name: str) -> str:

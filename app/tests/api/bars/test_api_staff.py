@@ -1,8 +1,6 @@
 import pytest
 from api_scene import BarScene, Http, hire, open_bar, sign_up
 
-pytestmark = pytest.mark.anyio
-
 
 async def test_staff_invitation_makes_a_customer_a_bartender(http: Http) -> None:
     owner, friend = await sign_up(http, "merchant"), await sign_up(http, "customer")

@@ -13,8 +13,6 @@ from bitebyte.domain.billing import seating_commands
 from bitebyte.main import OpenMember
 from bitebyte.service.kernel.clock import SystemClock
 
-pytestmark = pytest.mark.anyio
-
 DAY_MS = 24 * 3600 * 1000
 SetTime = Callable[[int], None]
 
@@ -159,9 +157,8 @@ async def test_table_code_from_before_the_upgrade_works_until_it_is_revoked(
 
 
 async def test_daily_table_code_expires_at_the_end_of_the_business_day(
-    http: Http, set_time: SetTime
+    http: Http, set_time: SetTime, owner: Http
 ) -> None:
-    owner = await sign_up(http, "merchant")
     fields = {"name": "B", "slug": "west", "currency": "USD", "timezone": "America/Bogota"}
     await owner.post("/bars", fields)
     table = await owner.post("/bars/west/tables", {"name": "Patio"})

@@ -1,11 +1,8 @@
 """Tests table guests: joining with a code, ordering without an account, and blocking."""
 
-import pytest
 from api_scene import BarScene, Http, open_bar, order, set_up_table, sign_up, sit_down
 
 from bitebyte.api.http.qr_codes import qr_svg
-
-pytestmark = pytest.mark.anyio
 
 
 async def test_a_guest_orders_and_follows_the_order_without_an_account(

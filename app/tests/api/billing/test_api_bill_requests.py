@@ -1,8 +1,5 @@
-import pytest
 from api_scene import BarScene
 from tab_counter import open_counter
-
-pytestmark = pytest.mark.anyio
 
 
 async def test_bill_request_lasts_until_it_is_dismissed_or_a_payment_is_made(

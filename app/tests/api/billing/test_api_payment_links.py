@@ -23,11 +23,11 @@ from bitebyte.service.kernel.ids import Uuid7Source
 from bitebyte.service.kernel.reads import ReadIntent
 from bitebyte.service.outbound.public_client import PublicClient
 
-pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
+pytestmark = pytest.mark.part("components")
 
 
 @pytest.fixture(scope="module")
-async def stripe(anyio_backend: object) -> AsyncIterator[StripeDouble]:
+async def stripe() -> AsyncIterator[StripeDouble]:
     async with stripe_double() as double:
         yield double
 

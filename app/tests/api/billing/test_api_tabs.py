@@ -2,15 +2,12 @@ import asyncio
 import email
 import email.policy
 
-import pytest
 from api_scene import PASSWORD, BarScene, Http, order, set_up_table, sign_up, sit_down
 from stream_steps import watch
 from tab_counter import QUEBEC, open_counter, paying
 
 from bitebyte.domain.billing.settings import Terms
 from bitebyte.service.billing.payment_codes import transfer_payload
-
-pytestmark = pytest.mark.anyio
 
 
 async def test_shared_table_tab_hides_names_and_staff_notes_from_guests(

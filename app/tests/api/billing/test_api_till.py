@@ -8,8 +8,6 @@ import pytest
 from api_scene import BarScene
 from tab_counter import QUEBEC, Counter, open_counter
 
-pytestmark = pytest.mark.anyio
-
 DATEV = "GET /till/export?format=datev&adviser_number=1001&client_number=7"
 
 

@@ -11,8 +11,6 @@ from bitebyte.api.admin.listener import serving_admin
 from bitebyte.main import OpenMember
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 STRANGER = {"id": "99", "name": "node-9", "peer_address": "127.0.0.1:1"}
 
 

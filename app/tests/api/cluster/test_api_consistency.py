@@ -3,12 +3,10 @@
 import asyncpg
 import pytest
 from api_member import DATABASE
-from api_scene import PASSWORD, BarScene, Http, device, sign_up
+from api_scene import PASSWORD, BarScene, Http, device
 
 from bitebyte.api.http.cookies import index_cookie, index_of_cookie
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
-
-pytestmark = pytest.mark.anyio
 
 
 @pytest.mark.parametrize("consistency", ["linearizable", "session", "stale"])
@@ -24,19 +22,18 @@ async def test_every_list_can_be_read_at_every_consistency(
         assert int(answer.headers["BiteByte-Index"]) > 0
 
 
-async def test_list_includes_the_callers_own_write_by_default(http: Http) -> None:
-    merchant = await sign_up(http, "merchant")
+async def test_list_includes_the_callers_own_write_by_default(owner: Http) -> None:
     for number in range(10):
-        bar = await merchant.post(
+        bar = await owner.post(
             "/bars",
             {
                 "name": f"Bar {number}",
-                "slug": f"own-{merchant.account['id'][-12:]}-{number}",
+                "slug": f"own-{owner.account['id'][-12:]}-{number}",
                 "currency": "EUR",
                 "timezone": "UTC",
             },
         )
-        assert bar["id"] in [own["id"] for own in (await merchant.get("/me"))["bars"]]
+        assert bar["id"] in [own["id"] for own in (await owner.get("/me"))["bars"]]
 
 
 async def test_min_index_header_is_honoured_and_an_unreachable_index_gets_503(
@@ -53,8 +50,7 @@ async def test_min_index_header_is_honoured_and_an_unreachable_index_gets_503(
     assert far.headers["Retry-After"] == "1"
 
 
-async def test_index_cookie_gives_a_browser_read_your_writes(base_url: str, http: Http) -> None:
-    customer = await sign_up(http, "customer")
+async def test_index_cookie_gives_a_browser_read_your_writes(base_url: str, customer: Http) -> None:
     async with device(base_url) as browser:
         await browser.post(
             "/api/v1/session", json={"email": customer.account["email"], "password": PASSWORD}

@@ -2,13 +2,10 @@
 
 import time
 
-import pytest
 from api_scene import BarScene, Http, sign_up
 
 from bitebyte.main import OpenMember
 from bitebyte.transport.frames import BackupReport
-
-pytestmark = pytest.mark.anyio
 
 
 async def test_health_summary_is_shown_only_to_merchants(

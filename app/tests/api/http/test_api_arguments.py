@@ -17,8 +17,6 @@ from bitebyte.api.http.middleware import EdgeMiddleware
 from bitebyte.api.http.routing import LazyRoute
 from bitebyte.api.http.strict_route import StrictRoute
 
-pytestmark = pytest.mark.anyio
-
 
 class Glass(BaseModel):
     size: int

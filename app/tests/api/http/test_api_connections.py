@@ -7,11 +7,11 @@ import resource
 import socket
 import time
 from collections.abc import AsyncGenerator
-from urllib.parse import urlsplit
 
 import pytest
 import uvloop
 from api_scene import BarScene, order
+from api_wire import connected
 from member_waiting import until
 from upload_steps import picture
 
@@ -22,24 +22,10 @@ from bitebyte.config import Address
 from bitebyte.main import OpenMember, listeners
 from bitebyte_e2e.waiting import DEADLINE_S, NEVER_S
 
-pytestmark = pytest.mark.anyio
-
 Connection = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 GET = b"GET /api/v1/bars HTTP/1.1\r\nHost: bar\r\n"
 LIVEZ = b"GET /livez HTTP/1.1\r\nHost: bar\r\n\r\n"
-
-
-@contextlib.asynccontextmanager
-async def connected(base_url: str) -> AsyncGenerator[Connection]:
-    url = urlsplit(base_url)
-    reader, writer = await asyncio.open_connection(url.hostname, url.port)
-    try:
-        yield reader, writer
-    finally:
-        writer.close()
-        with contextlib.suppress(ConnectionError):
-            await writer.wait_closed()
 
 
 @pytest.fixture(autouse=True)
@@ -152,9 +138,7 @@ async def test_event_stream_ends_on_disconnect_even_with_a_pipelined_request_beh
         writer.write(watch(scene) + LIVEZ)
         await reader.readuntil(b"event: hello")
         assert member.app.stream_count
-    async with asyncio.timeout(DEADLINE_S):
-        while member.app.stream_count:
-            await asyncio.sleep(0.005)
+    await until(lambda: not member.app.stream_count)
 
 
 @contextlib.asynccontextmanager
@@ -250,9 +234,7 @@ async def own_server(member: OpenMember):
     server = listeners.HttpServer(member.app)
     listening = listeners.listen(Address(host="127.0.0.1", port=0))
     serving = asyncio.create_task(server.serve(sockets=[listening.dup()]))
-    async with asyncio.timeout(DEADLINE_S):
-        while not server.started:
-            await asyncio.sleep(0.005)
+    await until(lambda: server.started)
     try:
         yield server, listening
     finally:

@@ -17,8 +17,6 @@ from bitebyte.service.kernel.fair_queue import FairQueue
 from bitebyte.service.menu import images, menu_imports
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 
 def report(owner: Http, bar: Bar) -> Awaitable[httpx.Response]:
     return owner.send("GET", f"/bars/{bar.slug}/reports/sales")

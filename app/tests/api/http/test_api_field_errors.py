@@ -11,8 +11,6 @@ from api_scene import PASSWORD, BarScene, Http
 import bitebyte
 from bitebyte.api.schemas.field_errors import MESSAGES, field_fault
 
-pytestmark = pytest.mark.anyio
-
 OF_PYDANTIC = ("field required", "string should", "list should", "input should")
 
 

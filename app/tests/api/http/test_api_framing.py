@@ -8,8 +8,6 @@ import pytest
 
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 SMUGGLED = b"GET /api/v1/cluster HTTP/1.1\r\nHost: smuggled\r\n\r\n"
 POST = b"POST /api/v1/session HTTP/1.1\r\nHost: bar\r\nContent-Type: application/json\r\n"
 GET = b"GET /api/v1/bars HTTP/1.1\r\nHost: bar\r\n"

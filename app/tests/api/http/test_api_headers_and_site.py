@@ -12,8 +12,6 @@ from bitebyte.api.http.middleware import EdgeMiddleware
 from bitebyte.main import OpenMember
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 SECURITY = {
     "x-content-type-options": "nosniff",
     "referrer-policy": "no-referrer",

@@ -10,8 +10,6 @@ from api_scene import PASSWORD, BarScene, Http, order
 
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 JSON = "Content-Type: application/json\r\n"
 
 

@@ -7,8 +7,6 @@ import pytest
 from api_scene import BarScene
 from api_wire import Wire, order
 
-pytestmark = pytest.mark.anyio
-
 
 @pytest.fixture
 async def wire(base_url: str) -> AsyncGenerator[Wire]:

@@ -16,8 +16,6 @@ from bitebyte.config import Address
 from bitebyte.main import OpenMember, listeners
 from bitebyte.transport import ReloadingTls, SiteTls
 
-pytestmark = pytest.mark.anyio
-
 
 @dataclass
 class HttpsServer:

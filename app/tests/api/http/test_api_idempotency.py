@@ -5,8 +5,6 @@ from api_scene import PASSWORD, BarScene, Http, sign_in
 from counter_steps import assert_replayed, change, martinis, send
 from tab_counter import Counter, open_counter
 
-pytestmark = pytest.mark.anyio
-
 
 async def hand_over(at: Counter, tablet: Http) -> Http:
     """Switches the device to the bartender by PIN."""

@@ -29,12 +29,10 @@ from bitebyte.telemetry.catalogue.orders import OrderMetrics
 from bitebyte.telemetry.registry import Registry
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 
 @pytest.fixture(scope="module")
 async def member(
-    anyio_backend: object, postgres_server: Any, tmp_path_factory: pytest.TempPathFactory
+    postgres_server: Any, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[OpenMember]:
     """A member behind a proxy. It allows 10 accounts, 1 bar and 10 uploads an hour, and 15
     streams per IP address."""

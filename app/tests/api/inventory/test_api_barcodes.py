@@ -3,8 +3,6 @@ from typing import Any
 import pytest
 from api_scene import Bar, Http, open_bar, sign_up
 
-pytestmark = pytest.mark.anyio
-
 GIN = "5000299225004"
 UPC = "036000291452"
 

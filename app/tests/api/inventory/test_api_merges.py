@@ -3,10 +3,7 @@
 import asyncio
 from typing import Any
 
-import pytest
 from api_scene import BarScene, new_number, open_bar, order
-
-pytestmark = pytest.mark.anyio
 
 BARCODE = "4006381333931"
 LISTS = ("ingredients", "shopping-list", "stock-levels", "menu-export")

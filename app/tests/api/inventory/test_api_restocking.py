@@ -10,8 +10,6 @@ from msgspec.structs import replace
 
 from bitebyte.main import OpenMember
 
-pytestmark = pytest.mark.anyio
-
 
 def new_key() -> dict[str, str]:
     return {"Idempotency-Key": f"key-{new_number()}"}

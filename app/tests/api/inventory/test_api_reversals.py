@@ -12,8 +12,6 @@ from bitebyte.main import OpenMember
 from bitebyte.repository.reads.reversal_queries import ReversalQueries
 from bitebyte.service.kernel.backend import Backend
 
-pytestmark = pytest.mark.anyio
-
 
 @dataclass
 class Cellar:

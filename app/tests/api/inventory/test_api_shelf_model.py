@@ -28,7 +28,6 @@ from bitebyte.service.kernel.errors import Denied
 
 __all__ = ["clock", "member_at_night"]
 
-pytestmark = pytest.mark.anyio
 
 GIN: Final = Goods("Gin", "ml", pack=700, bought=1, pour=100)
 LIMES: Final = Goods("Lime", "piece", pack=1, bought=6, pour=1)

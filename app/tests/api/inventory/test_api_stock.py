@@ -1,9 +1,6 @@
 """Tests unit conversions, stocktakes in packs, stock history and the shopping list."""
 
-import pytest
 from api_scene import Bar, BarScene, Http, open_bar, order, sign_up
-
-pytestmark = pytest.mark.anyio
 
 BOTTLE = {"unit": "bottle", "equals": {"amount": "700", "unit": "ml"}}
 LIME = [
@@ -12,10 +9,9 @@ LIME = [
 ]
 
 
-async def test_recipes_and_movements_accept_an_ingredients_custom_units(http: Http) -> None:
-    merchant = await sign_up(http, "merchant")
-    bar = await open_bar(merchant, gin_ml=0)
-    told = await merchant.send(
+async def test_recipes_and_movements_accept_an_ingredients_custom_units(owner: Http) -> None:
+    bar = await open_bar(owner, gin_ml=0)
+    told = await owner.send(
         "PATCH",
         f"/ingredients/{bar.gin}",
         {"conversions": [BOTTLE], "pack": {"unit": "bottle", "price_minor": 1890}},
@@ -25,7 +21,7 @@ async def test_recipes_and_movements_accept_an_ingredients_custom_units(http: Ht
         "holds": {"amount": "700", "unit": "ml", "base": 700_000, "base_unit": "ul"},
         "price_minor": 1890,
     }
-    received = await merchant.post(
+    received = await owner.post(
         f"/bars/{bar.slug}/stock-movements",
         {"ingredient_id": bar.gin, "kind": "receive", "amount": "3", "unit": "bottles"},
     )
@@ -34,10 +30,10 @@ async def test_recipes_and_movements_accept_an_ingredients_custom_units(http: Ht
         "3",
         "bottle",
     )
-    lime = await merchant.post(
+    lime = await owner.post(
         f"/bars/{bar.slug}/ingredients", {"name": "Lime", "unit": "piece", "conversions": LIME}
     )
-    gimlet = await merchant.post(
+    gimlet = await owner.post(
         f"/bars/{bar.slug}/products",
         {
             "name": "Gimlet",
@@ -53,7 +49,7 @@ async def test_recipes_and_movements_accept_an_ingredients_custom_units(http: Ht
         (500, "mpc"),
         (125, "mpc"),
     ]
-    listed = await merchant.get(f"/bars/{bar.slug}/ingredients")
+    listed = await owner.get(f"/bars/{bar.slug}/ingredients")
     assert {item["name"]: len(item["conversions"]) for item in listed["items"]} == {
         "Gin": 1,
         "Lime": 2,
@@ -87,40 +83,39 @@ async def _sell(merchant: Http, customer: Http, bar: Bar, quantity: int) -> None
 
 
 async def test_stocktake_in_bottles_reports_the_variance_and_respects_reserved_stock(
-    http: Http,
+    owner: Http, customer: Http
 ) -> None:
-    merchant, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
-    bar = await open_bar(merchant, gin_ml=2_400)
-    stocktake = await merchant.post(f"/bars/{bar.slug}/stocktakes")
+    bar = await open_bar(owner, gin_ml=2_400)
+    stocktake = await owner.post(f"/bars/{bar.slug}/stocktakes")
     counts = f"/stocktakes/{stocktake['id']}/counts"
     tapped = {"counts": [{"ingredient_id": bar.gin, "full": 3, "tenths": 2}]}
-    refused = await merchant.post(counts, tapped, status=422)
+    refused = await owner.post(counts, tapped, status=422)
     assert refused["errors"][0]["pointer"] == "/counts/0/full"
     told = {"conversions": [BOTTLE], "pack": {"unit": "bottle", "price_minor": 1890}}
-    await merchant.send("PATCH", f"/ingredients/{bar.gin}", told)
-    (line,) = (await merchant.post(counts, tapped, status=200))["lines"]
+    await owner.send("PATCH", f"/ingredients/{bar.gin}", told)
+    (line,) = (await owner.post(counts, tapped, status=200))["lines"]
     assert (line["counted"]["amount"], line["variance"]["amount"]) == ("2240", "-160")
     assert (line["full"], line["tenths"], line["name"]) == (3, 2, "Gin")
 
     placed = await order(customer, bar.slug, bar.martini, 20)
     tapped = {"counts": [{"ingredient_id": bar.gin, "full": 1, "tenths": 0}]}
-    refused = await merchant.post(counts, tapped, status=409)
+    refused = await owner.post(counts, tapped, status=409)
     assert refused["code"] == "stock_below_reserved"
     assert refused["orders"] == [
         {"id": placed["id"], "number": placed["number"], "status": "placed"}
     ]
     assert refused["shortages"][0]["needed"]["amount"] == "1200"
-    by_hand = await merchant.post(
+    by_hand = await owner.post(
         f"/bars/{bar.slug}/stock-movements",
         {"ingredient_id": bar.gin, "kind": "count", "amount": "1", "unit": "bottle"},
         status=409,
     )
     assert by_hand["orders"] == refused["orders"]
-    await merchant.post(counts, {**tapped, "reject_order_ids": [placed["id"]]}, status=200)
+    await owner.post(counts, {**tapped, "reject_order_ids": [placed["id"]]}, status=200)
     assert (await customer.get(f"/orders/{placed['id']}"))["status"] == "rejected"
-    finished = await merchant.post(f"/stocktakes/{stocktake['id']}/finish", status=200)
+    finished = await owner.post(f"/stocktakes/{stocktake['id']}/finish", status=200)
     assert finished["finished_at"] is not None
-    listed = await merchant.get(f"/bars/{bar.slug}/stocktakes")
+    listed = await owner.get(f"/bars/{bar.slug}/stocktakes")
     assert [item["id"] for item in listed["items"]] == [stocktake["id"]]
 
 

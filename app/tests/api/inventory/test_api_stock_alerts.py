@@ -1,6 +1,5 @@
 """Tests that stock alerts reflect menu changes that have not been flushed yet."""
 
-import pytest
 from api_scene import BarScene, open_bar
 
 from bitebyte.domain.bars.bar import Bar
@@ -10,8 +9,6 @@ from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.kernel.ids import Uuid7Source
 from bitebyte.service.kernel.reads import ReadIntent
 from bitebyte.service.notifications.bar_notices import BarWatch
-
-pytestmark = pytest.mark.anyio
 
 
 async def test_ingredient_is_out_of_stock_if_too_low_for_a_newly_added_drink(

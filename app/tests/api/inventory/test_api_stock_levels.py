@@ -11,8 +11,6 @@ from bitebyte.classics.library import library
 from bitebyte.classics.packs import JUICES, usual_pack
 from bitebyte.main.member import OpenMember
 
-pytestmark = pytest.mark.anyio
-
 
 class Shelf:
     def __init__(self, owner: Http, slug: str) -> None:

@@ -1,11 +1,7 @@
 """Tests how orders reserve and release stock. Each test covers a bug of an earlier system."""
 
-from typing import Any
-
 import pytest
-from api_scene import Bar, Http, new_number, open_bar, order, sign_up
-
-pytestmark = pytest.mark.anyio
+from api_scene import Bar, Http, advance, new_number, open_bar, order, sign_up
 
 
 async def stock_of(
@@ -15,12 +11,6 @@ async def stock_of(
     headers = {"BiteByte-Min-Index": str(at_least)}
     stock = (await merchant.get(f"/ingredients/{ingredient_id}", headers=headers))["stock"]
     return tuple(stock[name]["base"] // 1000 for name in ("on_hand", "reserved", "available"))
-
-
-async def move(who: Http, placed: dict[str, Any], to: str, **fields: Any) -> dict[str, Any]:
-    headers = {"If-Match": f'"{placed["version"]}"'}
-    body = {"to": to, **fields}
-    return await who.post(f"/orders/{placed['id']}/transitions", body, status=200, headers=headers)
 
 
 @pytest.fixture
@@ -58,7 +48,7 @@ async def test_cancellation_releases_the_reserved_amount_even_if_the_recipe_chan
     recipe = [{"ingredient_id": bar.gin, "amount": "10", "unit": "ml"}]
     await merchant.send("PATCH", f"/products/{bar.martini}", {"recipe": recipe})
     assert await stock_of(merchant, bar.gin) == (1_000, 300, 700)
-    await move(customer, placed, "cancelled")
+    await advance(customer, placed, "cancelled")
     assert await stock_of(merchant, bar.gin) == (1_000, 0, 1_000)
 
 
@@ -66,13 +56,13 @@ async def test_every_way_to_end_an_order_releases_its_stock_exactly_once(
     staffed: tuple[Http, Http, Bar],
 ) -> None:
     merchant, customer, bar = staffed
-    await move(customer, await order(customer, bar.slug, bar.martini), "cancelled")
-    await move(merchant, await order(customer, bar.slug, bar.martini), "rejected")
-    accepted = await move(merchant, await order(customer, bar.slug, bar.martini), "accepted")
-    await move(merchant, accepted, "cancelled")
+    await advance(customer, await order(customer, bar.slug, bar.martini), "cancelled")
+    await advance(merchant, await order(customer, bar.slug, bar.martini), "rejected")
+    accepted = await advance(merchant, await order(customer, bar.slug, bar.martini), "accepted")
+    await advance(merchant, accepted, "cancelled")
     placed = await order(customer, bar.slug, bar.martini)
-    made = await move(merchant, await move(merchant, placed, "accepted"), "preparing")
-    ended = await move(merchant, made, "cancelled", disposition="release")
+    made = await advance(merchant, await advance(merchant, placed, "accepted"), "preparing")
+    ended = await advance(merchant, made, "cancelled", disposition="release")
     stocktake = await merchant.post(f"/bars/{bar.slug}/stocktakes")
     counted = await order(customer, bar.slug, bar.martini)
     await merchant.post(
@@ -102,11 +92,11 @@ async def test_order_reserves_stock_when_placed_and_consumes_it_when_ready(
     placed = await order(customer, bar.slug, bar.martini, 2)
     assert await stock_of(merchant, bar.gin) == (1_000, 120, 880)
     for to in ("accepted", "preparing"):
-        placed = await move(merchant, placed, to)
+        placed = await advance(merchant, placed, to)
         assert await stock_of(merchant, bar.gin) == (1_000, 120, 880)
-    placed = await move(merchant, placed, "ready")
+    placed = await advance(merchant, placed, "ready")
     assert await stock_of(merchant, bar.gin) == (880, 0, 880)
-    await move(merchant, placed, "completed")
+    await advance(merchant, placed, "completed")
     assert await stock_of(merchant, bar.gin) == (880, 0, 880)
 
 

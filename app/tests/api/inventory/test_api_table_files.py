@@ -1,10 +1,7 @@
 import json
 from typing import Any
 
-import pytest
-from api_scene import Bar, Http, open_bar, sign_up
-
-pytestmark = pytest.mark.anyio
+from api_scene import Bar, Http
 
 FASS = {
     "name": "Helles",
@@ -12,11 +9,6 @@ FASS = {
     "conversions": [{"amount": "1", "unit": "Fass", "equals": {"amount": "30", "unit": "l"}}],
     "pack": {"unit": "Fass", "price_minor": 9000},
 }
-
-
-async def owner_and_bar(http: Http) -> tuple[Http, Bar]:
-    owner = await sign_up(http, "merchant")
-    return owner, await open_bar(owner)
 
 
 async def publish(owner: Http, bar: Bar, content: str, query: str = "") -> dict[str, Any]:
@@ -32,9 +24,8 @@ async def product(owner: Http, bar: Bar, name: str) -> dict[str, Any]:
 
 
 async def test_ambiguous_columns_get_a_mapping_question_whose_answer_imports_the_file(
-    http: Http,
+    owner: Http, bar: Bar
 ) -> None:
-    owner, bar = await owner_and_bar(http)
     table = "Name,Size,Price bar,Price terrace,Stock\nPils,0.3,3,3.5,24\nPils,0.5,4.5,5,12\n"
     refused = await owner.post(f"/bars/{bar.slug}/menu-imports", content=table.encode(), status=422)
     assert "“Price bar” and “Price terrace”" in refused["detail"]
@@ -48,8 +39,7 @@ async def test_ambiguous_columns_get_a_mapping_question_whose_answer_imports_the
     assert [one["change"] for one in again["changes"] if one["product"] == "Pils"] == ["unchanged"]
 
 
-async def test_sizes_with_their_own_recipes_can_be_published(http: Http) -> None:
-    owner, bar = await owner_and_bar(http)
+async def test_sizes_with_their_own_recipes_can_be_published(owner: Http, bar: Bar) -> None:
     table = "Name,Size,Price,Ingredient,Amount\nRye,S,7,Rye,4 cl\n,,,Soda,9 cl\n"
     await publish(owner, bar, table + ",L,10,Rye,8 cl\n,,,Soda,9 cl\n")
     exported = await owner.get(f"/bars/{bar.slug}/menu-export")
@@ -57,8 +47,9 @@ async def test_sizes_with_their_own_recipes_can_be_published(http: Http) -> None
     assert rye["choices"][0]["options"][1]["changes"][0]["amount"] == "8"
 
 
-async def test_incomplete_recipe_replaces_a_complete_one_only_when_confirmed(http: Http) -> None:
-    owner, bar = await owner_and_bar(http)
+async def test_incomplete_recipe_replaces_a_complete_one_only_when_confirmed(
+    owner: Http, bar: Bar
+) -> None:
     await publish(owner, bar, "Name,Price,Ingredient,Amount\nManhattan,9,Rye,5 cl\n,,Vermouth,2 cl")
     recipes = [
         {"name": "Manhattan", "ingredients": ["some rye", "30 ml vermouth"]},
@@ -73,8 +64,9 @@ async def test_incomplete_recipe_replaces_a_complete_one_only_when_confirmed(htt
     assert len((await product(owner, bar, "Manhattan"))["recipe"]) == 1
 
 
-async def test_ingredient_with_a_custom_pack_unit_can_be_renamed_and_exported(http: Http) -> None:
-    owner, bar = await owner_and_bar(http)
+async def test_ingredient_with_a_custom_pack_unit_can_be_renamed_and_exported(
+    owner: Http, bar: Bar
+) -> None:
     made = await owner.post(f"/bars/{bar.slug}/ingredients", FASS)
     renamed = await owner.send("PATCH", f"/ingredients/{made['id']}", {"name": "Lager"})
     assert renamed.status_code == 200, renamed.text
@@ -90,8 +82,9 @@ async def test_ingredient_with_a_custom_pack_unit_can_be_renamed_and_exported(ht
     assert line["base"] == 30_000_000
 
 
-async def test_lines_parsed_from_a_stock_file_can_be_posted_as_a_delivery(http: Http) -> None:
-    owner, bar = await owner_and_bar(http)
+async def test_lines_parsed_from_a_stock_file_can_be_posted_as_a_delivery(
+    owner: Http, bar: Bar
+) -> None:
     made = await owner.post(f"/bars/{bar.slug}/ingredients", FASS)
     path = f"/bars/{bar.slug}/stock-files?kind=delivery"
     note = "Artikel;Fässer;Preis\nHelles;2;95,00\nPfand;2;30,00\n".encode()
@@ -130,9 +123,8 @@ async def stocked_vermouth(owner: Http, bar: Bar) -> dict[str, Any]:
 
 
 async def test_custom_units_work_in_every_field_and_a_free_delivery_keeps_the_pack_price(
-    http: Http,
+    owner: Http, bar: Bar
 ) -> None:
-    owner, bar = await owner_and_bar(http)
     made = await stocked_vermouth(owner, bar)
     assert made["low_stock_threshold"]["base"] == 750_000
     assert (made["conversions"][1]["equals"]["base"], made["pack"]["price_minor"]) == (
@@ -147,8 +139,9 @@ async def test_custom_units_work_in_every_field_and_a_free_delivery_keeps_the_pa
     assert made["low_stock_threshold"]["base"] == 453_592
 
 
-async def test_ingredient_alias_applies_to_both_menu_files_and_stock_files(http: Http) -> None:
-    owner, bar = await owner_and_bar(http)
+async def test_ingredient_alias_applies_to_both_menu_files_and_stock_files(
+    owner: Http, bar: Bar
+) -> None:
     made = await stocked_vermouth(owner, bar)
     menu = b"Name,Price,Ingredient,Amount\nAmericano,9,sweet vermouth,3 cl"
     offered = await owner.post(f"/bars/{bar.slug}/menu-imports", content=menu)
@@ -167,8 +160,7 @@ async def test_ingredient_alias_applies_to_both_menu_files_and_stock_files(http:
     assert (forgotten["lines"], forgotten["matches"][0]["ingredient_id"]) == ([], made["id"])
 
 
-async def test_unusual_delivery_cost_is_flagged_in_files_and_forms(http: Http) -> None:
-    owner, bar = await owner_and_bar(http)
+async def test_unusual_delivery_cost_is_flagged_in_files_and_forms(owner: Http, bar: Bar) -> None:
     made = await stocked_vermouth(owner, bar)
     path, note = f"/bars/{bar.slug}/stock-files?kind=delivery", b"Item,Qty,Total\nRed vermouth,1,60"
     asked = await owner.post(path, content=note, status=200)
@@ -181,8 +173,9 @@ async def test_unusual_delivery_cost_is_flagged_in_files_and_forms(http: Http) -
     assert (asked["lines"], confirmed["lines"][0]["cost_minor"]) == ([], 6000)
 
 
-async def test_first_delivery_is_not_flagged_for_exceeding_the_alert_level(http: Http) -> None:
-    owner, bar = await owner_and_bar(http)
+async def test_first_delivery_is_not_flagged_for_exceeding_the_alert_level(
+    owner: Http, bar: Bar
+) -> None:
     juice = {"name": "Lemon juice", "unit": "ml"}
     level = {"low_stock_threshold": {"amount": "45", "unit": "ml"}}
     await owner.post(f"/bars/{bar.slug}/ingredients", juice | level)

@@ -2,11 +2,8 @@
 
 from typing import Any
 
-import pytest
 from api_scene import BarScene, Http, open_bar
 from menu_steps import declare
-
-pytestmark = pytest.mark.anyio
 
 FRESH = "consistency=linearizable"
 

@@ -6,8 +6,6 @@ import pytest
 from api_scene import Bar, BarScene, Http, new_number, open_bar, order, receive
 from menu_steps import declare
 
-pytestmark = pytest.mark.anyio
-
 
 async def stocked(owner: Http, bar: Bar, name: str, ml: int = 1000) -> str:
     made = await owner.post(f"/bars/{bar.slug}/ingredients", {"name": name, "unit": "ml"})

@@ -2,12 +2,9 @@
 
 import io
 
-import pytest
 from api_scene import BarScene, Http, open_bar, sign_up
 from PIL import Image
 from stream_steps import watch
-
-pytestmark = pytest.mark.anyio
 
 NOTHING = {"accent_color": None, "language": None, "logo": None, "photograph": None}
 PNG = {"Content-Type": "image/png"}

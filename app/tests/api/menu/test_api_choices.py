@@ -12,7 +12,6 @@ from tab_counter import open_counter
 from bitebyte.demo.menu import menu_document, menu_words
 from bitebyte.main import OpenMember
 
-pytestmark = pytest.mark.anyio
 VODKA = {"group": "Spirit", "options": ["Vodka"]}
 DOUBLE = {"group": "Size", "options": ["Double"]}
 

@@ -1,8 +1,6 @@
 import pytest
 from api_scene import BarScene, Http
 
-pytestmark = pytest.mark.anyio
-
 
 async def mark(who: Http, product_id: str, method: str = "PUT") -> int:
     return (await who.send(method, f"/me/favourites/{product_id}")).status_code

@@ -1,11 +1,8 @@
 import io
 
-import pytest
 from api_scene import BarScene, Http, open_bar, sign_up
 from PIL import Image
 from upload_steps import picture
-
-pytestmark = pytest.mark.anyio
 
 
 async def test_product_image_is_resized_and_served_until_it_is_replaced(http: Http) -> None:

@@ -3,9 +3,7 @@ from typing import Any
 
 import httpx
 import pytest
-from api_scene import BarScene, Http, new_number, open_bar, order, receive, sign_up
-
-pytestmark = pytest.mark.anyio
+from api_scene import Bar, BarScene, Http, new_number, open_bar, order, receive, sign_up
 
 HEADER = "section,product,description,price,ingredient,amount,unit,optional\n"
 CSV_TYPE = {"Content-Type": "text/csv"}
@@ -81,27 +79,23 @@ async def test_search_ignores_case_and_accents_and_looks_at_ingredients(http: Ht
         assert found == names, query
 
 
-async def test_unchanged_menu_gets_304_until_its_stock_changes(http: Http) -> None:
-    merchant = await sign_up(http, "merchant")
-    bar = await open_bar(merchant)
+async def test_unchanged_menu_gets_304_until_its_stock_changes(owner: Http, bar: Bar) -> None:
     path = f"/bars/{bar.slug}/menu"
-    first = await merchant.send("GET", path)
+    first = await owner.send("GET", path)
     assert first.headers["Cache-Control"] == "no-cache"
     for tag in (first.headers["ETag"], f'"other", W/{first.headers["ETag"]}', "*"):
-        same = await merchant.send("GET", path, headers={"If-None-Match": tag})
+        same = await owner.send("GET", path, headers={"If-None-Match": tag})
         assert (same.status_code, same.content) == (304, b"")
         assert same.headers["ETag"] == first.headers["ETag"]
-    await receive(merchant, bar.slug, bar.gin, 500)
-    changed = await merchant.send("GET", path, headers={"If-None-Match": first.headers["ETag"]})
+    await receive(owner, bar.slug, bar.gin, 500)
+    changed = await owner.send("GET", path, headers={"If-None-Match": first.headers["ETag"]})
     assert changed.status_code == 200
     assert changed.headers["ETag"] != first.headers["ETag"]
 
 
-async def test_an_upload_lists_every_bad_row_and_changes_nothing(http: Http) -> None:
-    merchant = await sign_up(http, "merchant")
-    bar = await open_bar(merchant)
+async def test_an_upload_lists_every_bad_row_and_changes_nothing(owner: Http, bar: Bar) -> None:
     rows = "A,Good,,5.00,Gin,30,ml,\nA,Bad price,,$5,Gin,30,ml,\nA,Bad unit,,5,Gin,1,shot,\n"
-    uploaded = await _upload(merchant, bar.slug, (HEADER + rows).encode())
+    uploaded = await _upload(owner, bar.slug, (HEADER + rows).encode())
     assert uploaded.status_code == 201
     body = uploaded.json()
     assert [(error["row"], error["column"]) for error in body["errors"]] == [
@@ -109,10 +103,10 @@ async def test_an_upload_lists_every_bad_row_and_changes_nothing(http: Http) -> 
         (4, "unit"),
     ]
     assert body["summary"]["errors"] == 2
-    before = await _menu(merchant, bar.slug)
-    refused = await merchant.post(f"/bars/{bar.slug}/menu-imports/{body['id']}/commit", status=409)
+    before = await _menu(owner, bar.slug)
+    refused = await owner.post(f"/bars/{bar.slug}/menu-imports/{body['id']}/commit", status=409)
     assert refused["code"] == "import_has_errors"
-    assert await _menu(merchant, bar.slug) == before
+    assert await _menu(owner, bar.slug) == before
 
 
 MESSY = (
@@ -125,10 +119,8 @@ MESSY = (
 )
 
 
-async def test_import_preview_shows_how_each_recipe_line_was_parsed(http: Http) -> None:
-    merchant = await sign_up(http, "merchant")
-    bar = await open_bar(merchant)
-    body = (await _upload(merchant, bar.slug, MESSY.encode())).json()
+async def test_import_preview_shows_how_each_recipe_line_was_parsed(owner: Http, bar: Bar) -> None:
+    body = (await _upload(owner, bar.slug, MESSY.encode())).json()
     assert [
         (line["row"], line["typed"], line["quantity"] and line["quantity"]["base"])
         for line in body["lines"]
@@ -189,31 +181,27 @@ async def test_import_can_define_the_shot_size_and_skip_faulty_drinks(http: Http
 
 
 async def test_import_preview_reports_a_unit_that_conflicts_with_the_bars_ingredient(
-    http: Http,
+    owner: Http, bar: Bar
 ) -> None:
-    merchant = await sign_up(http, "merchant")
-    bar = await open_bar(merchant)
     rows = "A,New,,5.00,Gin,30,g,\n"
-    body = (await _upload(merchant, bar.slug, (HEADER + rows).encode())).json()
+    body = (await _upload(owner, bar.slug, (HEADER + rows).encode())).json()
     assert "at this bar" in body["errors"][0]["message"]
 
 
 async def test_import_preview_lists_new_ingredients_and_reports_the_commits_error(
-    http: Http,
+    owner: Http, bar: Bar
 ) -> None:
-    merchant = await sign_up(http, "merchant")
-    bar = await open_bar(merchant)
     header = "section,product,price,ingredient,amount,unit,substitutes\n"
     rows = "A,Daiquiri,9,White rum,60,ml,Cachaça; gin\n"
-    uploaded = (await _upload(merchant, bar.slug, (header + rows).encode())).json()
+    uploaded = (await _upload(owner, bar.slug, (header + rows).encode())).json()
     assert uploaded["new_ingredients"] == ["White rum", "Cachaça"]
     assert uploaded["summary"]["ingredients_created"] == 2
     body = {"name": "White rum", "unit": "g"}
-    await merchant.post(f"/bars/{bar.slug}/ingredients", body)
+    await owner.post(f"/bars/{bar.slug}/ingredients", body)
     path = f"/bars/{bar.slug}/menu-imports/{uploaded['id']}"
-    refused = await merchant.post(f"{path}/commit", status=422)
+    refused = await owner.post(f"{path}/commit", status=422)
     assert refused["code"] == "unit_mismatch"
-    (error,) = (await merchant.get(path))["errors"]
+    (error,) = (await owner.get(path))["errors"]
     assert error["message"] == refused["detail"]
 
 
@@ -347,11 +335,10 @@ async def test_menu_file_format_is_detected_from_its_content_not_its_media_type(
 
 @pytest.mark.parametrize("file_format", ["json", "csv"])
 async def test_exported_menu_imports_into_another_bar_unchanged(
-    file_format: str, http: Http
+    file_format: str, owner: Http
 ) -> None:
-    merchant = await sign_up(http, "merchant")
-    source, target = await open_bar(merchant), await open_bar(merchant, gin_ml=0)
-    await merchant.post(
+    source, target = await open_bar(owner), await open_bar(owner, gin_ml=0)
+    await owner.post(
         f"/bars/{source.slug}/products",
         {
             "name": '=cmd("x"), "quoted"',
@@ -361,9 +348,9 @@ async def test_exported_menu_imports_into_another_bar_unchanged(
             "recipe": [{"ingredient_id": source.gin, "amount": "2.5", "unit": "oz"}],
         },
     )
-    exported = await merchant.send("GET", f"/bars/{source.slug}/menu-export?format={file_format}")
+    exported = await owner.send("GET", f"/bars/{source.slug}/menu-export?format={file_format}")
     assert f"{source.slug}-menu.{file_format}" in exported.headers["Content-Disposition"]
-    uploaded = await merchant.post(
+    uploaded = await owner.post(
         f"/bars/{target.slug}/menu-imports",
         content=exported.content,
         headers={"Content-Type": exported.headers["Content-Type"]},
@@ -371,10 +358,10 @@ async def test_exported_menu_imports_into_another_bar_unchanged(
     assert uploaded["errors"] == []
     path = f"/bars/{target.slug}/menu-imports/{uploaded['id']}"
     for _ in range(2):
-        committed = await merchant.post(f"{path}/commit", status=200)
+        committed = await owner.post(f"{path}/commit", status=200)
         assert committed["state"] == "committed"
-    assert (await merchant.get(path))["state"] == "committed"
-    again = await merchant.send("GET", f"/bars/{target.slug}/menu-export?format={file_format}")
+    assert (await owner.get(path))["state"] == "committed"
+    again = await owner.send("GET", f"/bars/{target.slug}/menu-export?format={file_format}")
     assert again.content == exported.content
     if file_format == "json":
         assert json.loads(again.content)["sections"][-1]["name"] == "Odd"
@@ -451,28 +438,27 @@ async def test_menu_search_handles_typos_facets_filters_and_pagination(http: Htt
 
 
 async def test_menu_can_be_reordered_and_its_report_shows_unlocks_costs_and_margins(
-    http: Http,
+    owner: Http,
 ) -> None:
-    merchant = await sign_up(http, "merchant")
-    bar = await open_bar(merchant, gin_ml=0)
+    bar = await open_bar(owner, gin_ml=0)
     order = {"sections": [{"name": "Short"}]}
-    arranged = await merchant.send("PUT", f"/bars/{bar.slug}/menu-order", order)
+    arranged = await owner.send("PUT", f"/bars/{bar.slug}/menu-order", order)
     assert [item["name"] for item in arranged.json()["items"]] == ["Martini", "Gin & Tonic"]
     unknown = {"sections": [{"name": "Hot"}]}
-    refused = await merchant.send("PUT", f"/bars/{bar.slug}/menu-order", unknown)
+    refused = await owner.send("PUT", f"/bars/{bar.slug}/menu-order", unknown)
     assert refused.json()["errors"][0]["pointer"] == "/sections/0"
-    report = await merchant.get(f"/bars/{bar.slug}/reports/menu")
+    report = await owner.get(f"/bars/{bar.slug}/reports/menu")
     assert report["makeable_count"] == 0
     assert [(one["name"], one["products"]) for one in report["unlocks"]] == [
         ("Gin", ["Martini", "Gin & Tonic"])
     ]
     told = {"pack": {"unit": "l", "price_minor": 3000}}
     for ingredient in (bar.gin, bar.tonic):
-        await merchant.send("PATCH", f"/ingredients/{ingredient}", told)
-    report = await merchant.get(f"/bars/{bar.slug}/reports/menu")
+        await owner.send("PATCH", f"/ingredients/{ingredient}", told)
+    report = await owner.get(f"/bars/{bar.slug}/reports/menu")
     assert [(p["cost_minor"], p["margin_minor"]) for p in report["products"]] == [
         (630, 470),
         (600, 300),
     ]
-    recipes = await merchant.get(f"/products/{bar.martini}/recipes")
+    recipes = await owner.get(f"/products/{bar.martini}/recipes")
     assert [item["recipe_version"] for item in recipes["items"]] == [1]

@@ -11,8 +11,6 @@ from bitebyte.api.http.compression import ResponseBodyCache
 from bitebyte.main import OpenMember
 from bitebyte.repository.errors import DatabaseUnavailable
 
-pytestmark = pytest.mark.anyio
-
 
 async def test_linearizable_menu_read_reflects_the_preceding_order(
     scene: BarScene, http: Http

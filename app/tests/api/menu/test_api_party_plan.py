@@ -3,8 +3,6 @@ from typing import Any
 import pytest
 from api_scene import Bar, Http, hire, new_number, open_bar, sign_up
 
-pytestmark = pytest.mark.anyio
-
 
 class Host:
     """The owner of a new bar that has one 700 ml bottle of gin."""

@@ -1,9 +1,6 @@
 import json
 
-import pytest
-from api_scene import Http, open_bar, sign_up
-
-pytestmark = pytest.mark.anyio
+from api_scene import Bar, Http, open_bar, sign_up
 
 RECIPE = {
     "@context": "https://schema.org",
@@ -38,10 +35,8 @@ async def test_recipe_imported_from_a_web_page_is_hidden_until_it_has_a_price(ht
     assert "Gimlet" in json.dumps(menu)
 
 
-async def test_photo_uploaded_as_a_menu_is_refused_with_advice(http: Http) -> None:
-    merchant = await sign_up(http, "merchant")
-    bar = await open_bar(merchant)
-    refused = await merchant.send(
+async def test_photo_uploaded_as_a_menu_is_refused_with_advice(owner: Http, bar: Bar) -> None:
+    refused = await owner.send(
         "POST",
         f"/bars/{bar.slug}/menu-imports",
         content=b"\xff\xd8\xff\xe0\x00\x10JFIF\x00",

@@ -11,8 +11,6 @@ from bitebyte.domain.commands import HANDLERS
 from bitebyte.domain.menu.product_with_ingredients import SaveProduct
 from bitebyte.main import OpenMember
 
-pytestmark = pytest.mark.anyio
-
 
 @pytest.fixture
 async def merchant(http: Http, member: OpenMember) -> Http:

@@ -5,8 +5,6 @@ from api_scene import Http, new_number, open_bar, sign_up
 
 from bitebyte.classics.library import library
 
-pytestmark = pytest.mark.anyio
-
 
 async def empty_bar(http: Http) -> tuple[Http, str]:
     owner = await sign_up(http, "merchant")

@@ -1,7 +1,4 @@
-import pytest
 from api_scene import BarScene, Http, open_bar, sign_up
-
-pytestmark = pytest.mark.anyio
 
 GIN = {"text": "Gin", "translations": [{"locale": "zh-CN", "name": "金酒"}]}
 LONG = {

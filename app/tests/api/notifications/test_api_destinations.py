@@ -13,8 +13,9 @@ import pytest
 from account_mail import verify_address
 from administrator_steps import new_administrator
 from api_member import only_member
-from api_scene import PASSWORD, BarScene, Http, hire, open_bar, order, receive, sign_up
+from api_scene import PASSWORD, Bar, BarScene, Http, hire, open_bar, order, receive, sign_up
 from member_waiting import until
+from menu_steps import put
 from push_browser import Browser
 from smtp_server import SmtpServer, smtp_server
 from tab_counter import open_counter
@@ -32,7 +33,7 @@ from bitebyte.service.notifications.mail_quota import ATTEMPTS_PER_MAIL, OWN_MAI
 from bitebyte.transport.frames import BackupReport
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = [pytest.mark.part("components", order=2), pytest.mark.anyio]
+pytestmark = pytest.mark.part("components", order=2)
 
 KEY = SealingKey(bytes(range(100, 132)))
 KEYS = SealingKeys((KEY,), KEY)
@@ -40,7 +41,6 @@ KEYS = SealingKeys((KEY,), KEY)
 
 @pytest.fixture(scope="module")
 async def member(
-    anyio_backend: object,
     postgres_server: EmbeddedPostgres,
     tmp_path_factory: pytest.TempPathFactory,
 ) -> AsyncIterator[OpenMember]:
@@ -63,12 +63,6 @@ async def smtp(admin: Http, tmp_path: Path) -> AsyncIterator[SmtpServer]:
         await put(admin, "/admin/mail", server.settings())
         yield server
         await admin.send("DELETE", "/admin/mail")
-
-
-async def put(who: Http, path: str, body: Any) -> Any:
-    answer = await who.send("PUT", path, body)
-    assert answer.status_code == 200, answer.text
-    return answer.json()
 
 
 async def mailed_owner(http: Http, smtp: SmtpServer) -> tuple[Http, Any]:
@@ -172,8 +166,7 @@ async def test_unresponsive_mail_server_blocks_neither_orders_nor_push(
     await mail(smtp, owner, "Out of stock")
 
 
-async def test_unverified_email_address_gets_no_alerts(http: Http, smtp: SmtpServer) -> None:
-    owner = await sign_up(http, "merchant")
+async def test_unverified_email_address_gets_no_alerts(smtp: SmtpServer, owner: Http) -> None:
     await open_bar(owner, gin_ml=0)
     await owner.post("/me/destinations/email")
     await until_errors(owner, [True])
@@ -217,9 +210,8 @@ async def test_a_receipt_is_mailed_within_a_quota_and_its_address_is_not_kept(
 
 
 async def test_push_alert_is_sent_after_sign_out_reuses_its_token_and_honours_retry_after(
-    http: Http, scene: BarScene
+    scene: BarScene, owner: Http
 ) -> None:
-    owner = await sign_up(http, "merchant")
     bar = await open_bar(owner, gin_ml=150)
     async with receiving() as receiver:
         receiver.statuses, receiver.more_headers = [429], "Retry-After: 1\r\n"
@@ -293,10 +285,8 @@ class _Later(SystemClock):
 
 @pytest.mark.parametrize("accepts_at_once", [False, True])
 async def test_orders_count_as_waiting_after_a_minute_unless_staff_are_at_work(
-    member: OpenMember, http: Http, scene: BarScene, accepts_at_once: bool
+    member: OpenMember, scene: BarScene, accepts_at_once: bool, owner: Http, bar: Bar
 ) -> None:
-    owner = await sign_up(http, "merchant")
-    bar = await open_bar(owner)
     changed = await owner.send("PATCH", f"/bars/{bar.slug}", {"auto_accept": accepts_at_once})
     assert changed.is_success, changed.text
 

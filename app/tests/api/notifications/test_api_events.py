@@ -4,7 +4,7 @@ import asyncio
 from typing import Any
 
 import pytest
-from api_scene import BarScene, Http, device, open_bar, order, receive, sign_up
+from api_scene import BarScene, Http, device, open_bar, order, receive
 from stream_steps import watch
 
 from bitebyte.api.http.event_stream import PERMISSION_CHECK_S, OpenStreams
@@ -13,8 +13,6 @@ from bitebyte.service.kernel.tokens import new_token
 from bitebyte.telemetry.catalogue.orders import OrderMetrics
 from bitebyte.telemetry.registry import Registry
 from bitebyte_e2e.waiting import DEADLINE_S
-
-pytestmark = pytest.mark.anyio
 
 
 async def test_the_merchant_sees_an_order_arrive_and_the_stock_change(scene: BarScene) -> None:
@@ -77,11 +75,10 @@ async def test_customers_follow_their_own_orders_and_nobody_elses(scene: BarScen
     assert {event.data["order_id"] for event in seen} == {own["id"]}
 
 
-async def test_merchants_are_notified_of_all_their_bars(scene: BarScene, http: Http) -> None:
-    merchant = await sign_up(http, "merchant")
-    async with watch(merchant, "/me/events") as stream:
+async def test_merchants_are_notified_of_all_their_bars(scene: BarScene, owner: Http) -> None:
+    async with watch(owner, "/me/events") as stream:
         await stream.next()
-        bar = await open_bar(merchant)
+        bar = await open_bar(owner)
         await order(scene.customer, scene.bar.slug, scene.bar.martini)
         placed = await order(scene.customer, bar.slug, bar.martini)
         notified = (await stream.until("notification.created"))[-1]
@@ -155,8 +152,7 @@ async def test_availability_events_for_guests_are_limited_to_one_a_second(
 
 
 @pytest.mark.security_check(39)
-async def test_a_stream_ends_with_its_session(http: Http) -> None:
-    customer = await sign_up(http, "customer")
+async def test_a_stream_ends_with_its_session(customer: Http) -> None:
     async with watch(customer, "/me/events") as stream:
         await stream.next()
         await customer.send("DELETE", "/session")

@@ -1,20 +1,5 @@
-from typing import Any
-
-import pytest
-from api_scene import PASSWORD, BarScene, Http, hire, open_bar, order, sign_in, sign_up
+from api_scene import PASSWORD, BarScene, Http, advance, hire, open_bar, order, sign_in, sign_up
 from stream_steps import watch
-
-pytestmark = pytest.mark.anyio
-
-
-async def move(who: Http, placed: Any, *steps: str, reason: str = "") -> None:
-    for version, to in enumerate(steps, placed["version"]):
-        await who.post(
-            f"/orders/{placed['id']}/transitions",
-            {"to": to, "reason": reason},
-            headers={"If-Match": f'"{version}"'},
-            status=200,
-        )
 
 
 async def notifications_of(who: Http, query: str = "") -> list[tuple[str, str]]:
@@ -27,15 +12,14 @@ async def read(who: Http, path: str) -> None:
 
 
 async def test_customer_is_notified_when_the_bar_changes_their_order(
-    scene: BarScene, http: Http
+    scene: BarScene, http: Http, customer: Http
 ) -> None:
-    customer = await sign_up(http, "customer")
     served = await order(customer, scene.bar.slug, scene.bar.martini)
-    await move(scene.merchant, served, "accepted", "preparing", "ready", "completed")
+    await advance(scene.merchant, served, "accepted", "preparing", "ready", "completed")
     refused = await order(customer, scene.bar.slug, scene.bar.martini)
-    await move(scene.merchant, refused, "rejected", reason="out of olives")
+    await advance(scene.merchant, refused, "rejected", reason="out of olives")
     own = await order(customer, scene.bar.slug, scene.bar.martini)
-    await move(customer, own, "cancelled")
+    await advance(customer, own, "cancelled")
     inbox = await customer.get("/notifications")
     assert [(one["kind"], one["subject_id"]) for one in inbox["items"]] == [
         ("order.rejected", refused["id"]),
@@ -55,7 +39,7 @@ async def test_staff_are_notified_of_events_that_others_caused(scene: BarScene, 
         joined = (await stream.until("notification.created"))[-1]
     assert (joined.data["about"], joined.data["bar_id"]) == ("staff.joined", bar.id)
     placed = await order(scene.customer, bar.slug, bar.martini, 2)
-    await move(scene.customer, placed, "cancelled")
+    await advance(scene.customer, placed, "cancelled")
     name = friend.account["display_name"]
     seen = [("order.cancelled", str(placed["number"])), ("stock.low", "Gin")]
     assert await notifications_of(owner) == [*seen, ("staff.joined", name)]
@@ -69,12 +53,11 @@ async def test_staff_are_notified_of_events_that_others_caused(scene: BarScene, 
 
 
 async def test_notification_read_state_is_shared_by_all_devices(
-    scene: BarScene, http: Http
+    scene: BarScene, http: Http, customer: Http
 ) -> None:
-    customer = await sign_up(http, "customer")
     for _ in range(2):
         placed = await order(customer, scene.bar.slug, scene.bar.martini)
-        await move(scene.merchant, placed, "accepted", "preparing", "ready")
+        await advance(scene.merchant, placed, "accepted", "preparing", "ready")
     phone = await sign_in(http, customer.account["email"])
     first = await phone.get("/notifications?limit=3")
     assert first["unread_count"] == 4

@@ -13,8 +13,6 @@ from bitebyte.api.routes.notifications import live_views
 from bitebyte.service.notifications.events import Events
 from bitebyte.service.orders import active_orders, deadlines
 
-pytestmark = pytest.mark.anyio
-
 
 @pytest.fixture(autouse=True)
 def without_batching_delays(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -18,8 +18,6 @@ from bitebyte.api.http.event_stream import SEND_AT_ONCE, WRITE_BYTES_MAX
 from bitebyte.main import OpenMember
 from bitebyte.service.notifications.events import Events, Notified
 
-pytestmark = pytest.mark.anyio
-
 
 @pytest.fixture(autouse=True, params=["at once", "by ASGI alone"])
 def fast_stream_settings(monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> None:

@@ -17,8 +17,6 @@ from bitebyte.service.billing.payment_provider import Charge, ProviderError
 from bitebyte.service.billing.stripe import API_URL, Stripe
 from bitebyte.service.outbound.public_client import AddressForbidden, AttemptResult, PublicClient
 
-pytestmark = pytest.mark.anyio
-
 
 def configured(hosts: str) -> NodeConfig:
     return load_node_config(name="node-1", cluster_id=1, data_dir="data", outbound_host=hosts)

@@ -15,11 +15,11 @@ from bitebyte.config import ConfigProblems, NodeConfig, load_node_config
 from bitebyte.main import OpenMember
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 
-pytestmark = [pytest.mark.part("components", order=2), pytest.mark.anyio]
+pytestmark = pytest.mark.part("components", order=2)
 
 
 @pytest.fixture(scope="module")
-async def ntfy(anyio_backend: object) -> AsyncIterator[Receiver]:
+async def ntfy() -> AsyncIterator[Receiver]:
     async with receiving() as receiver:
         yield receiver
 

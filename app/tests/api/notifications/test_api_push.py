@@ -3,26 +3,24 @@
 from typing import Any
 
 import pytest
-from api_scene import BarScene, Http, device, order, set_up_table, sign_in, sign_up, sit_down
+from api_scene import (
+    BarScene,
+    Http,
+    advance,
+    device,
+    order,
+    set_up_table,
+    sign_in,
+    sign_up,
+    sit_down,
+)
 from member_waiting import until
 from push_browser import Browser
 from webhook_receiver import FAST, Receiver, receiving
 
-pytestmark = pytest.mark.anyio
 WEBHOOK_PACE = FAST
 
 SUBSCRIPTIONS = "/me/push-subscriptions"
-
-
-async def move(scene: BarScene, placed: Any, *path: str) -> None:
-    """Moves the order through the statuses in `path`, as the merchant."""
-    for step in path:
-        placed = await scene.merchant.post(
-            f"/orders/{placed['id']}/transitions",
-            {"to": step},
-            headers={"If-Match": f'"{placed["version"]}"'},
-            status=200,
-        )
 
 
 async def subscribed(customer: Http, receiver: Receiver) -> Browser:
@@ -43,12 +41,12 @@ async def test_table_guest_gets_a_push_when_their_order_is_accepted_and_ready(
     guest = await sit_down(http, scene.bar.slug, table)
     async with receiving() as receiver:
         browser = await subscribed(guest, receiver)
-        await move(scene, await ordered(scene, scene.customer), "accepted")
+        await advance(scene.merchant, await ordered(scene, scene.customer), "accepted")
         placed = await ordered(scene, guest)
-        await move(scene, placed, "accepted")
+        await advance(scene.merchant, placed, "accepted")
         await receiver.until_count(1)
         placed["version"] += 1
-        await move(scene, placed, "preparing", "ready")
+        await advance(scene.merchant, placed, "preparing", "ready")
         await receiver.until_count(2)
         assert browser.statuses == ["accepted", "ready"]
         assert browser.messages[1] == {
@@ -75,15 +73,15 @@ async def test_newer_order_status_replaces_an_undelivered_push(scene: BarScene, 
         browser = await subscribed(customer, receiver)
         receiver.status = 503
         placed = await ordered(scene, customer)
-        await move(scene, placed, "accepted")
+        await advance(scene.merchant, placed, "accepted")
         await receiver.until_count(2)
         placed["version"] += 1
-        await move(scene, placed, "preparing", "ready")
+        await advance(scene.merchant, placed, "preparing", "ready")
         await until(lambda: "ready" in browser.statuses, "the newer state")
         receiver.status, seen = 201, len(receiver.received)
         await receiver.until_count(seen + 1)
         assert set(browser.statuses[browser.statuses.index("ready") :]) == {"ready"}
-        await move(scene, await ordered(scene, customer), "accepted")
+        await advance(scene.merchant, await ordered(scene, customer), "accepted")
         await until(lambda: browser.statuses[-1] == "accepted", "the next order")
         assert len(receiver.received) <= seen + 3, "what was accepted does not come again"
 
@@ -100,9 +98,9 @@ async def test_shared_browser_gets_pushes_only_for_the_account_that_subscribed_l
         ]
         assert len(set(ids)) == 1
         await subscribed(first, own)
-        await move(scene, await ordered(scene, first), "accepted")
+        await advance(scene.merchant, await ordered(scene, first), "accepted")
         await own.until_count(1)
-        await move(scene, await ordered(scene, second), "rejected")
+        await advance(scene.merchant, await ordered(scene, second), "rejected")
         await shared.until_count(1)
         assert browser.statuses == ["rejected"]
         assert (await second.send("DELETE", f"{SUBSCRIPTIONS}/{ids[0]}")).status_code == 204
@@ -110,17 +108,16 @@ async def test_shared_browser_gets_pushes_only_for_the_account_that_subscribed_l
 
 @pytest.mark.parametrize("end", ["gone", "removed", "signed out", "signed out everywhere"])
 async def test_pushes_stop_after_a_410_an_unsubscribe_or_a_sign_out(
-    scene: BarScene, http: Http, end: str
+    scene: BarScene, http: Http, end: str, customer: Http
 ) -> None:
     """A push to the second browser shows when delivery has finished."""
-    customer = await sign_up(http, "customer")
     leaving = await sign_in(http, customer.account["email"])
     async with receiving() as left, receiving() as stayed:
         added = await leaving.post(SUBSCRIPTIONS, Browser(left).subscription)
         match end:
             case "gone":
                 left.status = 410
-                await move(scene, await ordered(scene, customer), "accepted")
+                await advance(scene.merchant, await ordered(scene, customer), "accepted")
                 await left.until_count(1)
             case "removed":
                 await leaving.send("DELETE", f"{SUBSCRIPTIONS}/{added['id']}")
@@ -131,7 +128,7 @@ async def test_pushes_stop_after_a_410_an_unsubscribe_or_a_sign_out(
                 customer = await sign_in(http, customer.account["email"])
         await subscribed(customer, stayed)
         for number in (1, 2):
-            await move(scene, await ordered(scene, customer), "accepted")
+            await advance(scene.merchant, await ordered(scene, customer), "accepted")
             await stayed.until_count(number)
         assert len(left.received) == (end == "gone")
 
@@ -144,14 +141,13 @@ async def test_blocked_guest_gets_no_push(scene: BarScene, base_url: str) -> Non
         await subscribed(scene.customer, other)
         placed = await ordered(scene, guest)
         await scene.merchant.post(f"/guests/{guest.account['id']}/block", status=200)
-        await move(scene, placed, "accepted")
-        await move(scene, await ordered(scene, scene.customer), "accepted")
+        await advance(scene.merchant, placed, "accepted")
+        await advance(scene.merchant, await ordered(scene, scene.customer), "accepted")
         await other.until_count(1)
         assert away.received == []
 
 
-async def test_invalid_push_subscription_gets_422_with_a_pointer(http: Http) -> None:
-    customer = await sign_up(http, "customer")
+async def test_invalid_push_subscription_gets_422_with_a_pointer(customer: Http) -> None:
     async with receiving() as receiver:
         good = Browser(receiver).subscription
         keys = good["keys"]

@@ -20,8 +20,6 @@ from bitebyte.service.notifications.events import Events, Notified
 from bitebyte.telemetry.catalogue.orders import OrderMetrics
 from bitebyte.telemetry.registry import Registry
 
-pytestmark = pytest.mark.anyio
-
 
 class Work:
     """Counts units of work per event loop iteration."""

@@ -37,7 +37,7 @@ from bitebyte.service.menu.menu import Menus
 from bitebyte.service.menu.menu_cache import MenuCache
 from bitebyte.service.menu.menu_search import MenuSearch
 
-pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
+pytestmark = pytest.mark.part("components")
 
 SEED = 1
 STEPS = 80
@@ -253,10 +253,8 @@ async def test_view_is_closed_shortly_after_its_last_subscriber_leaves(
 
 
 async def test_reconnecting_corrects_the_unread_count_after_a_change_without_an_event(
-    member: OpenMember, scene: BarScene, http: Http
+    member: OpenMember, scene: BarScene, owner: Http, bar: Bar
 ) -> None:
-    owner = await sign_up(http, "merchant")
-    bar = await open_bar(owner)
     await move(scene.customer, await order(scene.customer, bar.slug, bar.martini), "cancelled")
     async with follow(owner, "me") as bell:
         await bell.shows("unread", 1)

@@ -17,7 +17,6 @@ from bitebyte.service.outbound.call_limit import CALLS_OUT_EACH_MAX
 from bitebyte.service.outbound.public_client import RESOLVER_THREADS
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
 WEBHOOK_PACE = FAST
 
 ORDERS = ["order.placed", "order.rejected"]
@@ -37,10 +36,8 @@ async def until_state(owner: Http, bar: Bar, state: str) -> Any:
 
 
 async def test_webhook_gets_only_its_subscribed_events_signed_and_in_order(
-    scene: BarScene, http: Http
+    scene: BarScene, owner: Http, bar: Bar
 ) -> None:
-    owner = await sign_up(http, "merchant")
-    bar = await open_bar(owner)
     async with receiving() as receiver:
         added = await add(owner, bar, receiver.url, ORDERS)
         assert added["secret"].startswith("whsec_")
@@ -75,10 +72,8 @@ async def test_webhook_gets_only_its_subscribed_events_signed_and_in_order(
 
 
 async def test_failed_webhook_delivery_is_retried_with_the_same_event_id(
-    scene: BarScene, http: Http
+    scene: BarScene, owner: Http, bar: Bar
 ) -> None:
-    owner = await sign_up(http, "merchant")
-    bar = await open_bar(owner)
     async with receiving() as receiver:
         receiver.statuses, receiver.more_headers = [500, 302], "Location: http://127.0.0.1:1/\r\n"
         await add(owner, bar, receiver.url, ORDERS)
@@ -121,10 +116,8 @@ def order_ids(receiver: Receiver) -> list[str]:
 
 
 async def test_webhook_is_disabled_by_a_410_and_gets_missed_events_when_enabled_again(
-    scene: BarScene, http: Http
+    scene: BarScene, owner: Http, bar: Bar
 ) -> None:
-    owner = await sign_up(http, "merchant")
-    bar = await open_bar(owner)
     async with receiving() as receiver:
         receiver.status = 410
         added = await add(owner, bar, receiver.url.replace("/hook", "?token=private"), ORDERS)
@@ -164,8 +157,7 @@ async def test_webhook_delivery_continues_after_an_unexpected_exception(
         assert "node.work_failed" in map(event_of, lines)
 
 
-async def test_webhook_test_event_reports_the_receivers_response(http: Http) -> None:
-    owner = await sign_up(http, "merchant")
+async def test_webhook_test_event_reports_the_receivers_response(owner: Http) -> None:
     bar = await open_bar(owner, gin_ml=0)
     async with receiving() as receiver:
         added = await add(owner, bar, receiver.url, ORDERS)
@@ -180,11 +172,9 @@ async def test_webhook_test_event_reports_the_receivers_response(http: Http) -> 
 
 
 async def test_hanging_dns_lookups_do_not_delay_other_webhooks(
-    scene: BarScene, http: Http, monkeypatch: pytest.MonkeyPatch
+    scene: BarScene, monkeypatch: pytest.MonkeyPatch, owner: Http, bar: Bar
 ) -> None:
     """A user may control the DNS server of their webhook's host, and make it never respond."""
-    owner = await sign_up(http, "merchant")
-    bar = await open_bar(owner)
     asked, answers = list[str](), threading.Event()
     resolve = socket.getaddrinfo
 
@@ -259,8 +249,7 @@ async def test_webhook_limit_per_owner_applies_across_their_bars(
     assert (refused.status_code, refused.json()["code"]) == (409, "webhook_limit_reached")
 
 
-async def test_webhook_beyond_the_bars_limit_or_with_invalid_events_is_refused(http: Http) -> None:
-    owner = await sign_up(http, "merchant")
+async def test_webhook_beyond_the_bars_limit_or_with_invalid_events_is_refused(owner: Http) -> None:
     bar = await open_bar(owner, gin_ml=0)
     url = "http://127.0.0.1:9/"
     added = [await add(owner, bar, url, ORDERS) for _ in range(WEBHOOKS_MAX)]

@@ -12,8 +12,6 @@ from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.kernel.ids import Uuid7Source
 from bitebyte.service.orders.order_expiry import ORDERS_AT_ONCE_MAX, OrderExpiry
 
-pytestmark = pytest.mark.anyio
-
 ANY_VERSION = {"If-Match": "*"}
 
 

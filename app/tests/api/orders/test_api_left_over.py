@@ -3,7 +3,6 @@
 from contextlib import closing
 from typing import Any
 
-import pytest
 from api_member import DATABASE
 from api_scene import Http, open_bar, order, sign_up
 from night_clock import NightClock, clock, member_at_night, sign_in_again
@@ -16,7 +15,6 @@ from bitebyte.telemetry.catalogue.orders import OPEN_STATUSES
 
 __all__ = ["clock", "member_at_night"]
 
-pytestmark = pytest.mark.anyio
 
 ANY_VERSION = {"If-Match": "*"}
 

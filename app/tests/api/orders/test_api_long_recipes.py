@@ -9,8 +9,6 @@ from api_scene import BarScene, new_number, open_bar
 from bitebyte.domain.kernel.limits import ORDER_LINES_MAX
 from bitebyte.read_models import order_line_labels
 
-pytestmark = pytest.mark.anyio
-
 
 @pytest.mark.parametrize(("lines", "is_on_loop"), [(1, True), (ORDER_LINES_MAX, False)])
 async def test_labels_for_long_recipes_are_computed_in_a_worker_thread(

@@ -1,11 +1,8 @@
 from typing import Any
 
 import httpx
-import pytest
 from api_scene import BarScene, Http, new_number, set_up_table, sit_down
 from tab_counter import Counter, open_counter
-
-pytestmark = pytest.mark.anyio
 
 
 def drinks(at: Counter, quantity: int) -> dict[str, Any]:

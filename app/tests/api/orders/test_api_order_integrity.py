@@ -4,14 +4,11 @@ import asyncio
 from typing import Any, get_args
 
 import msgspec
-import pytest
-from api_scene import BarScene, Http, new_number, open_bar, sign_up
+from api_scene import Bar, BarScene, Http, new_number
 
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.kernel.entity import Entity
 from bitebyte_e2e.waiting import DEADLINE_S
-
-pytestmark = pytest.mark.anyio
 
 
 async def test_client_cannot_set_an_orders_customer_or_price(http: Http, scene: BarScene) -> None:
@@ -31,10 +28,9 @@ async def test_client_cannot_set_an_orders_customer_or_price(http: Http, scene: 
     assert theirs.status_code == 404
 
 
-async def test_concurrent_orders_with_lines_in_opposite_order_do_not_deadlock(http: Http) -> None:
-    merchant = await sign_up(http, "merchant")
-    customer = await sign_up(http, "customer")
-    bar = await open_bar(merchant)
+async def test_concurrent_orders_with_lines_in_opposite_order_do_not_deadlock(
+    owner: Http, customer: Http, bar: Bar
+) -> None:
     drinks = [bar.martini, bar.gin_and_tonic]
 
     async def place(n: int) -> int:
@@ -49,7 +45,7 @@ async def test_concurrent_orders_with_lines_in_opposite_order_do_not_deadlock(ht
 
     async with asyncio.timeout(DEADLINE_S):
         assert await asyncio.gather(*(place(n) for n in range(40))) == [201] * 40
-    gin = await merchant.get(f"/ingredients/{bar.gin}")
+    gin = await owner.get(f"/ingredients/{bar.gin}")
     assert gin["stock"]["reserved"]["base"] == 40 * (50 + 60) * 1_000
 
 

@@ -11,9 +11,6 @@ from bitebyte.main import OpenMember
 from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.service.kernel.tokens import new_token
 
-pytestmark = pytest.mark.anyio
-
-
 UNKNOWN_ID = "01890000-0000-7000-8000-000000000000"
 
 
@@ -94,17 +91,16 @@ async def test_retry_of_a_refused_order_returns_the_same_refusal(http: Http) -> 
 
 
 async def test_lines_that_share_an_ingredient_are_summed_before_they_are_checked(
-    http: Http,
+    owner: Http, customer: Http
 ) -> None:
-    merchant, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
-    bar = await open_bar(merchant, gin_ml=100)
+    bar = await open_bar(owner, gin_ml=100)
     lines = [{"product_id": drink, "quantity": 1} for drink in (bar.gin_and_tonic, bar.martini)]
     answer = await customer.send(
         "POST", f"/bars/{bar.id}/orders", {"lines": lines}, headers={"Idempotency-Key": "sum"}
     )
     assert answer.status_code == 409
     assert answer.json()["shortages"][0]["needed"]["base"] == 110_000
-    gin = await merchant.get(f"/ingredients/{bar.gin}")
+    gin = await owner.get(f"/ingredients/{bar.gin}")
     assert gin["stock"]["reserved"]["base"] == 0
 
 

@@ -16,8 +16,6 @@ from bitebyte.main import OpenMember
 from bitebyte.service.orders import admission
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 
 async def send_order(scene: BarScene, key: str, *, quantity: int = 1) -> httpx.Response:
     return await scene.customer.send(

@@ -3,17 +3,10 @@ from typing import Any
 import httpx
 import pytest
 from api_scene import Bar, Http, open_bar, order, receive, sign_up
+from stream_steps import move
 from webhook_receiver import FAST, receiving
 
-pytestmark = pytest.mark.anyio
 WEBHOOK_PACE = FAST
-
-
-async def move(owner: Http, placed: Any, *steps: str) -> None:
-    for to in steps:
-        await owner.post(
-            f"/orders/{placed['id']}/transitions", {"to": to}, status=200, headers={"If-Match": "*"}
-        )
 
 
 async def recall(
@@ -39,9 +32,8 @@ async def on_hand_and_reserved(owner: Http, bar: Bar) -> tuple[int, int]:
 
 
 async def test_recalling_a_ready_order_restores_its_stock_and_notifies_the_customer(
-    http: Http, owner: Http, bar: Bar
+    owner: Http, bar: Bar, customer: Http
 ) -> None:
-    customer = await sign_up(http, "customer")
     placed = await order(customer, bar.slug, bar.martini)
     await move(owner, placed, "accepted", "preparing", "ready")
     assert await on_hand_and_reserved(owner, bar) == (9_940, 0)
@@ -61,9 +53,8 @@ async def test_recalling_a_ready_order_restores_its_stock_and_notifies_the_custo
 
 
 async def test_recall_from_preparing_does_not_notify_the_customer(
-    http: Http, owner: Http, bar: Bar
+    owner: Http, bar: Bar, customer: Http
 ) -> None:
-    customer = await sign_up(http, "customer")
     placed = await order(customer, bar.slug, bar.martini)
     await move(owner, placed, "accepted", "preparing")
     assert (await recall(owner, placed)).json()["status"] == "accepted"

@@ -17,8 +17,6 @@ from bitebyte.service.bars.bars import Bars
 from bitebyte.service.orders import admission
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
-
 Together = Callable[..., Awaitable[list[Response]]]
 
 

@@ -10,8 +10,6 @@ from tab_counter import QUEBEC, VAT, Counter, open_counter
 
 from bitebyte.domain.sales import accounting
 
-pytestmark = pytest.mark.anyio
-
 
 async def three_at_ten(scene: BarScene, **correction: Any) -> tuple[Counter, Any]:
     """Sells three drinks at 10.00 with the correction. Returns the counter and the receipt."""

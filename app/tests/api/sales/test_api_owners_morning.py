@@ -11,8 +11,6 @@ from tab_counter import Counter, open_counter
 
 from bitebyte.repository.reads import audit_search
 
-pytestmark = pytest.mark.anyio
-
 
 async def serve(at: Counter, product_id: str, quantity: int, name: str) -> Any:
     lines = [{"product_id": product_id, "quantity": quantity}]

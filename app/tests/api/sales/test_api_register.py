@@ -3,12 +3,9 @@
 import asyncio
 from collections import Counter as Tally
 
-import pytest
 from api_scene import PASSWORD, BarScene, Http, hire, sign_in
 from counter_steps import SWITCH, with_pin
 from tab_counter import open_counter
-
-pytestmark = pytest.mark.anyio
 
 
 async def test_pin_switch_replaces_the_session_and_limits_it_to_this_bar(

@@ -7,9 +7,7 @@ from collections.abc import AsyncIterator, Iterable
 from typing import Any
 
 import pytest
-from api_scene import Bar, BarScene, Http, device, open_bar, order, sign_up
-
-pytestmark = pytest.mark.anyio
+from api_scene import Bar, BarScene, Http, advance, device, open_bar, order, sign_up
 
 COLUMN_OF = {
     "placed": "open",
@@ -27,16 +25,6 @@ PACK = {
     "conversions": [{"unit": "bottle", "equals": {"amount": "700", "unit": "ml"}}],
     "pack": {"unit": "bottle", "price_minor": 2_100},
 }
-
-
-async def move(merchant: Http, placed: Any, *steps: str, **more: str) -> None:
-    """Moves an order through `steps`. `more` is added to the body of the last transition."""
-    for number, to in enumerate(steps):
-        body = {"to": to, **(more if number == len(steps) - 1 else {})}
-        version = {"If-Match": f'"{placed["version"] + number}"'}
-        await merchant.post(
-            f"/orders/{placed['id']}/transitions", body, status=200, headers=version
-        )
 
 
 @pytest.fixture(scope="module")
@@ -64,7 +52,7 @@ async def bar(merchant: Http) -> Bar:
     ):
         for product_id, quantity in ((bar.martini, 2), (bar.gin_and_tonic, 1)):
             placed = await order(merchant, bar.slug, product_id, quantity)
-            await move(merchant, placed, *steps, **more)
+            await advance(merchant, placed, *steps, **more)
     spilt = {"ingredient_id": bar.gin, "kind": "waste", "amount": "200", "unit": "ml"}
     await merchant.post(f"/bars/{bar.slug}/stock-movements", {**spilt, "reason": "=spilt"})
     gin = await merchant.get(f"/ingredients/{bar.gin}")

@@ -2,13 +2,10 @@
 
 from typing import Any
 
-import pytest
 from api_scene import BarScene
 from counter_steps import assert_replayed, martinis, send
 from tab_counter import Counter, open_counter
 from test_api_reconciliation import rows_of
-
-pytestmark = pytest.mark.anyio
 
 MISTAKE = {"reason": "Wrong button"}
 

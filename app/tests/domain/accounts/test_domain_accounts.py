@@ -9,11 +9,6 @@ from bitebyte.domain.legacy.commands import CreateBar
 TOKEN_HASH = "a" * 64
 
 
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
-
-
 def test_registering_a_taken_email_is_refused(scene: BarScene) -> None:
     command = scene.command(
         RegisterAccount, email="guest@example.org", display_name="Imposter", role="customer",

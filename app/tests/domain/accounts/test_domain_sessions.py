@@ -28,11 +28,6 @@ from bitebyte.domain.kernel.view import find_or
 SECRET = "JBSWY3DPEHPK3PXP"
 
 
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
-
-
 def sign_in_command(scene: BarScene, name: str, **fields: object) -> OpenSession:
     told = {
         "actor_id": scene.guest_id,

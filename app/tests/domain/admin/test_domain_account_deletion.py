@@ -38,8 +38,7 @@ def _is_forgotten(row: object) -> bool:
     return isinstance(row, NameClaim) and row.is_forgotten
 
 
-def test_account_deletion_erases_personal_data_and_keeps_orders() -> None:
-    scene = BarScene()
+def test_account_deletion_erases_personal_data_and_keeps_orders(scene: BarScene) -> None:
     ada = scene.register("ada@example.org")
     for name, agent in (("a", "Old Browser"), ("b", "Ada's Browser")):
         scene.accepted(
@@ -78,8 +77,7 @@ def test_deleted_account_cannot_sign_in_and_its_email_can_be_registered_again() 
     assert scene.register("ada@example.org") != ada
 
 
-def test_last_owner_of_a_bar_cannot_delete_their_account() -> None:
-    scene = BarScene()
+def test_last_owner_of_a_bar_cannot_delete_their_account(scene: BarScene) -> None:
     refused = scene.refused(delete_command(scene, scene.merchant_id, scene.bar_id))
     assert refused.code == "last_owner"
     assert "Night Owl" in refused.detail
@@ -96,8 +94,7 @@ def test_last_owner_of_a_bar_cannot_delete_their_account() -> None:
     assert get_account(scene, scene.merchant_id).is_deleted
 
 
-def test_order_in_flight_during_account_deletion_is_refused() -> None:
-    scene = BarScene()
+def test_order_in_flight_during_account_deletion_is_refused(scene: BarScene) -> None:
     ada = scene.register("ada@example.org")
     gin = scene.ingredient("Gin", "100")
     drink = scene.product(takes(gin, "50"))

@@ -8,8 +8,7 @@ from bitebyte.domain.kernel.view import find_or
 from bitebyte.domain.legacy.commands import RotateTableCode
 
 
-def test_reencryption_skips_a_secret_that_changed_after_the_leader_read_it() -> None:
-    scene = BarScene()
+def test_reencryption_skips_a_secret_that_changed_after_the_leader_read_it(scene: BarScene) -> None:
     owner = {"actor_id": scene.merchant_id, "bar_id": scene.bar_id}
     made = [scene.command(CreateTable, name=name, code_key="old", **owner) for name in "AB"]
     for command in made:

@@ -12,11 +12,6 @@ from bitebyte.domain.kernel.view import find_or
 SATURDAY, SUNDAY, MONDAY = "2026-12-19", "2026-12-20", "2026-12-21"
 
 
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
-
-
 def open_bar_command(scene: BarScene, **fields: str) -> OpenBar:
     told = {"name": "Day", "slug": "day", "currency": "EUR", "timezone": "UTC"}
     command: OpenBar = scene.command(OpenBar, **{**told, "day_begins_at": "05:00", **fields})

@@ -21,11 +21,6 @@ from bitebyte.repository.tables import TABLES
 SEATED = "e" * 64
 
 
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
-
-
 def set_up_table(scene: BarScene, name: str = "Table 1") -> ServiceTable:
     command = scene.command(CreateTable, bar_id=scene.bar_id, name=name, code_key="secret")
     plan = scene.accepted(command).answer

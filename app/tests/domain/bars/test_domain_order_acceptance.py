@@ -100,8 +100,7 @@ def test_acceptance_timeout_must_be_between_a_minute_and_a_day(within_s: int, co
     assert scene.refused(command).code == code
 
 
-def test_non_staff_cannot_pause_a_bar() -> None:
-    scene = BarScene()
+def test_non_staff_cannot_pause_a_bar(scene: BarScene) -> None:
     command = scene.command(
         SetOrdering, actor_id=scene.guest_id, bar_id=scene.bar_id, is_paused=True
     )

@@ -1,4 +1,3 @@
-import pytest
 from bar_scene import BarScene
 
 from bitebyte.domain.accounts.account import Account
@@ -10,11 +9,6 @@ from bitebyte.domain.legacy.commands import ChangeStaff
 
 CODE_HASH = "c" * 64
 LIFETIME_MS = 60_000
-
-
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
 
 
 def invite(scene: BarScene, role: str = "bartender", code_hash: str = CODE_HASH) -> InviteStaff:

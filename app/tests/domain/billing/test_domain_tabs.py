@@ -20,8 +20,7 @@ from bitebyte.domain.orders.tab_charges import TABLE_IDLE_MS
 GLASS = (Deposit("Glass", 200, "All", ("A",)),)
 
 
-def test_bar_with_tabs_turned_off_writes_no_tab_rows() -> None:
-    scene = BarScene()
+def test_bar_with_tabs_turned_off_writes_no_tab_rows(scene: BarScene) -> None:
     command = scene.place_command((scene.product(), 1))
     rows = [
         *scene.do(command).changes,

@@ -68,8 +68,7 @@ def codes(scene: BarScene, ingredient_id: str) -> tuple[str, ...]:
     return find_or(scene.state, IngredientBarcodes(ingredient_id)).barcodes
 
 
-def test_barcode_belongs_to_one_ingredient_until_it_is_removed_from_it() -> None:
-    scene = BarScene()
+def test_barcode_belongs_to_one_ingredient_until_it_is_removed_from_it(scene: BarScene) -> None:
     gin, tonic = scene.ingredient("Gin"), scene.ingredient("Tonic")
     scene.accepted(set_barcodes_command(scene, gin, GIN, CRATE))
     refused = scene.refused(set_barcodes_command(scene, tonic, TONIC, GIN, name="Tonic water"))
@@ -83,8 +82,7 @@ def test_barcode_belongs_to_one_ingredient_until_it_is_removed_from_it() -> None
     assert (codes(scene, tonic), scene.get_ingredient(tonic).name) == ((TONIC, GIN), "Tonic water")
 
 
-def test_new_barcodes_bump_the_ingredient_version_and_the_same_ones_do_not() -> None:
-    scene = BarScene()
+def test_new_barcodes_bump_the_ingredient_version_and_the_same_ones_do_not(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
     before = scene.get_ingredient(gin).version
     scene.accepted(set_barcodes_command(scene, gin, GIN))
@@ -92,8 +90,7 @@ def test_new_barcodes_bump_the_ingredient_version_and_the_same_ones_do_not() -> 
     assert scene.get_ingredient(gin).version == before + 1
 
 
-def test_ingredient_with_invalid_or_taken_barcodes_is_not_created() -> None:
-    scene = BarScene()
+def test_ingredient_with_invalid_or_taken_barcodes_is_not_created(scene: BarScene) -> None:
     scene.accepted(set_barcodes_command(scene, scene.ingredient("Gin"), GIN))
     rum = CreateIngredient(
         bar_id=scene.bar_id, name="Rum", unit="ml", base_unit="ul", tracking="exact"
@@ -110,8 +107,7 @@ def test_ingredient_with_invalid_or_taken_barcodes_is_not_created() -> None:
     assert codes(scene, made.id) == (TONIC,)
 
 
-def test_only_staff_can_set_barcodes() -> None:
-    scene = BarScene()
+def test_only_staff_can_set_barcodes(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
     command = scene.command(
         SaveIngredient,

@@ -105,8 +105,7 @@ def test_conversion_is_exact_and_rounded_once_half_up(
         assert got.base == expected
 
 
-def test_pack_size_follows_changes_to_its_units_conversion() -> None:
-    scene = BarScene()
+def test_pack_size_follows_changes_to_its_units_conversion(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
 
     def update_command(**fields: object) -> UpdateIngredient:
@@ -129,8 +128,7 @@ def test_pack_size_follows_changes_to_its_units_conversion() -> None:
     assert find_or(scene.state, IngredientDetails(gin)).pack_base is None
 
 
-def test_saving_the_same_conversions_again_changes_nothing() -> None:
-    scene = BarScene()
+def test_saving_the_same_conversions_again_changes_nothing(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
     command = scene.command(UpdateIngredient, ingredient_id=gin, conversions=GIN)
     assert scene.accepted(command).answer.version == 2  # type: ignore[union-attr]

@@ -9,12 +9,6 @@ from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.domain.kernel.results import Accepted
 from bitebyte.domain.legacy.commands import CreateBar
 
-
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
-
-
 # Stock movements
 
 

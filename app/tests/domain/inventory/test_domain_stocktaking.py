@@ -16,11 +16,6 @@ from bitebyte.domain.orders.stocktake_commands import (
 )
 
 
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
-
-
 def start(scene: BarScene) -> str:
     stocktake = scene.accepted(scene.command(StartStocktake, bar_id=scene.bar_id)).answer
     assert stocktake is not None

@@ -22,11 +22,6 @@ from bitebyte.domain.menu.product_image import (
 RED, BLUE = ImageRef("ab" * 16, 300, 200), ImageRef("cd" * 16, 300, 200)
 
 
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
-
-
 def change_look_command(scene: BarScene, **fields: Any) -> ChangeBarLook:
     command: ChangeBarLook = scene.command(ChangeBarLook, bar_id=scene.bar_id, **fields)
     return command

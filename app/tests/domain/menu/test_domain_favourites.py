@@ -19,8 +19,7 @@ def favourite_ids(scene: BarScene, account_id: str = "") -> list[str]:
     return [drink.product_id for drink in row.drinks]
 
 
-def test_favourites_are_newest_first_and_marking_again_changes_nothing() -> None:
-    scene = BarScene()
+def test_favourites_are_newest_first_and_marking_again_changes_nothing(scene: BarScene) -> None:
     martini, gimlet = scene.product(), scene.product()
     scene.accepted(mark_command(scene, martini))
     scene.accepted(mark_command(scene, gimlet))
@@ -29,8 +28,7 @@ def test_favourites_are_newest_first_and_marking_again_changes_nothing() -> None
     assert favourite_ids(scene, scene.other_guest_id) == []
 
 
-def test_hidden_drink_stays_a_favourite_and_can_be_unmarked_but_not_marked() -> None:
-    scene = BarScene()
+def test_hidden_drink_stays_a_favourite_and_can_be_unmarked_but_not_marked(scene: BarScene) -> None:
     martini = scene.product()
     scene.accepted(mark_command(scene, martini))
     scene.accepted(scene.command(UpdateProduct, product_id=martini, status="hidden"))
@@ -42,8 +40,7 @@ def test_hidden_drink_stays_a_favourite_and_can_be_unmarked_but_not_marked() -> 
         assert scene.refused(mark_command(scene, product_id)).code == "product_not_found"
 
 
-def test_favourite_beyond_the_limit_is_refused_and_names_the_limit() -> None:
-    scene = BarScene()
+def test_favourite_beyond_the_limit_is_refused_and_names_the_limit(scene: BarScene) -> None:
     drinks = [scene.product() for _ in range(FAVOURITES_MAX + 1)]
     for drink in drinks[:-1]:
         scene.accepted(mark_command(scene, drink))
@@ -55,8 +52,7 @@ def test_favourite_beyond_the_limit_is_refused_and_names_the_limit() -> None:
     assert len(favourite_ids(scene)) == FAVOURITES_MAX
 
 
-def test_account_deletion_erases_favourites_and_refuses_new_ones() -> None:
-    scene = BarScene()
+def test_account_deletion_erases_favourites_and_refuses_new_ones(scene: BarScene) -> None:
     martini, gimlet = scene.product(), scene.product()
     scene.accepted(mark_command(scene, martini))
     late = mark_command(scene, gimlet)

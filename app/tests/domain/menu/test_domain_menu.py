@@ -20,11 +20,6 @@ from bitebyte.domain.menu.product_commands import CreateProduct, UpdateProduct
 from bitebyte.read_models.menu_sections import menu_sections
 
 
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
-
-
 def menu_version(scene: BarScene) -> int:
     bar = scene.state.rows[Bar.at(scene.bar_id)]
     assert isinstance(bar, Bar)

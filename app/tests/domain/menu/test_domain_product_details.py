@@ -42,11 +42,6 @@ FULL = DetailsChange(
 FRIDAY, SATURDAY, SUNDAY = (day * 24 * 60 for day in (4, 5, 6))
 
 
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
-
-
 @pytest.mark.parametrize(
     ("minute", "is_served"),
     [

@@ -2,18 +2,12 @@
 
 from typing import Any
 
-import pytest
 from bar_scene import BarScene, takes
 
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_commands import CreateProduct
 from bitebyte.domain.menu.product_with_ingredients import RecipeIngredient, SaveProduct
-
-
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
 
 
 def save(scene: BarScene, name: str, *wanted: RecipeIngredient, **fields: Any) -> SaveProduct:

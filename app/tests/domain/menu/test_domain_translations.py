@@ -22,11 +22,6 @@ TOO_MANY = tuple(NameTranslation(f"a{letter}", "Rum") for letter in "abcdefgh"[:
 TOO_MANY += (NameTranslation("zh", "Rum"),)
 
 
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
-
-
 def translate_command(scene: BarScene, *items: TranslatedText, actor_id: str = "") -> TranslateMenu:
     command: TranslateMenu = scene.command(
         TranslateMenu, bar_id=scene.bar_id, items=items, actor_id=actor_id

@@ -11,8 +11,7 @@ def read(scene: BarScene, *numbers: int) -> ReadNotifications:
     return command
 
 
-def test_only_the_newest_read_marks_are_kept_regardless_of_reading_order() -> None:
-    scene = BarScene()
+def test_only_the_newest_read_marks_are_kept_regardless_of_reading_order(scene: BarScene) -> None:
     numbers = range(NOTIFICATIONS_MAX + 20)
     for n in reversed(numbers):
         scene.accepted(read(scene, n))
@@ -20,8 +19,7 @@ def test_only_the_newest_read_marks_are_kept_regardless_of_reading_order() -> No
     assert kept == list(numbers)[20:]
 
 
-def test_marking_a_notification_read_again_changes_nothing() -> None:
-    scene = BarScene()
+def test_marking_a_notification_read_again_changes_nothing(scene: BarScene) -> None:
     scene.accepted(read(scene, 1, 2))
     again = scene.do(read(scene, 2))
     assert (again.changes, again.events) == ((), ())

@@ -15,11 +15,6 @@ from bitebyte.domain.notifications.webhook_commands import (
 )
 
 
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
-
-
 def add(scene: BarScene, **fields: Any) -> AddWebhook:
     given = {
         "url": "https://example.org/?token=private",

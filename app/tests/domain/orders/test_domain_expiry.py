@@ -41,8 +41,7 @@ def test_bar_counts_as_staffed_for_an_hour_after_staff_act_with_orders_waiting()
     assert tended_until(scene) == done.updated_at_ms + TENDED_MS, "a guest changes nothing of it"
 
 
-def test_bar_does_not_count_as_staffed_after_staff_cleared_the_queue() -> None:
-    scene = BarScene()
+def test_bar_does_not_count_as_staffed_after_staff_cleared_the_queue(scene: BarScene) -> None:
     drink = scene.product()
     scene.move(scene.order((drink, 1)).id, "accepted", "preparing", "ready")
     scene.at_ms += 1
@@ -50,8 +49,7 @@ def test_bar_does_not_count_as_staffed_after_staff_cleared_the_queue() -> None:
     assert tended_until(scene) == 0
 
 
-def test_order_at_a_home_bar_expires_only_after_the_longer_home_timeout() -> None:
-    scene = BarScene()
+def test_order_at_a_home_bar_expires_only_after_the_longer_home_timeout(scene: BarScene) -> None:
     scene.upgrade()
     scene.accepted(scene.command(EditBar, bar_id=scene.bar_id, kind="home"))
     order = scene.order((scene.product(), 1))
@@ -60,8 +58,7 @@ def test_order_at_a_home_bar_expires_only_after_the_longer_home_timeout() -> Non
     assert scene.accepted(expire_command(scene, order)).answer.status == "expired"
 
 
-def test_an_order_that_staff_entered_never_expires() -> None:
-    scene = BarScene()
+def test_an_order_that_staff_entered_never_expires(scene: BarScene) -> None:
     order = scene.order((scene.product(), 1), actor_id=scene.merchant_id)
     assert scene.refused(expire_command(scene, order)).code == "invalid_transition"
 
@@ -87,8 +84,7 @@ def test_unpaid_order_expires_although_another_order_on_its_tab_is_paid() -> Non
     assert scene.balances == [0]
 
 
-def test_a_restored_order_is_accepted_and_holds_its_stock_once() -> None:
-    scene = BarScene()
+def test_a_restored_order_is_accepted_and_holds_its_stock_once(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "100")
     order = scene.order((scene.product(takes(gin, "50")), 1))
     scene.accepted(expire_command(scene, order))
@@ -101,8 +97,7 @@ def test_a_restored_order_is_accepted_and_holds_its_stock_once() -> None:
     assert (made.number, made.lines, scene.stock(gin)) == (order.number, order.lines, (50, 0))
 
 
-def test_restore_is_refused_if_the_stock_is_no_longer_available() -> None:
-    scene = BarScene()
+def test_restore_is_refused_if_the_stock_is_no_longer_available(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "60")
     neat = scene.product(takes(gin, "50"))
     order = scene.order((neat, 1))
@@ -113,8 +108,7 @@ def test_restore_is_refused_if_the_stock_is_no_longer_available() -> None:
     assert (scene.get_order(order.id).status, scene.stock(gin)) == ("expired", (60, 50))
 
 
-def test_only_staff_can_restore_an_order_and_only_within_an_hour() -> None:
-    scene = BarScene()
+def test_only_staff_can_restore_an_order_and_only_within_an_hour(scene: BarScene) -> None:
     order = scene.order((scene.product(), 1))
     scene.accepted(expire_command(scene, order))
     stranger_id = scene.register("stranger@example.org")

@@ -15,9 +15,8 @@ def mark_made_command(scene: BarScene, order: Order) -> MarkOrderMade:
     ("counted", "left"), [("", (900, 80)), ("before", (800, 60)), ("after", (900, 80))]
 )
 def test_marking_made_deducts_stock_unless_it_was_counted_after_the_order(
-    counted: str, left: tuple[int, int]
+    counted: str, left: tuple[int, int], scene: BarScene
 ) -> None:
-    scene = BarScene()
     scene.upgrade()
     gin, syrup = scene.ingredient("Gin", "1000"), scene.ingredient("Syrup", "100")
     drink = scene.product(takes(gin, "50"), takes(syrup, "10", is_optional=True))
@@ -37,8 +36,7 @@ def test_marking_made_deducts_stock_unless_it_was_counted_after_the_order(
     assert first_poured_at_ms(scene.get_order(order.id)) == order.placed_at_ms
 
 
-def test_ready_order_cannot_be_marked_made_again() -> None:
-    scene = BarScene()
+def test_ready_order_cannot_be_marked_made_again(scene: BarScene) -> None:
     scene.upgrade()
     order = scene.order((scene.product(), 1))
     scene.move(order.id, "accepted", "preparing", "ready")

@@ -12,11 +12,6 @@ from bitebyte.domain.menu.product_commands import UpdateProduct
 from bitebyte.domain.orders.placement import PlaceOrder
 
 
-@pytest.fixture
-def scene() -> BarScene:
-    return BarScene()
-
-
 def test_order_reserves_its_ingredients_without_consuming_them(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     martini = scene.product(takes(gin, "60"))

@@ -23,8 +23,6 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Busy, Denied
 from bitebyte.service.kernel.ids import Uuid7Source
 
-pytestmark = pytest.mark.anyio
-
 
 class InMemoryNode:
     """A fake node that applies commands immediately to an in-memory state."""

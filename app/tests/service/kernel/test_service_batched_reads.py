@@ -12,8 +12,6 @@ from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.service.kernel.batched_reads import BatchedRowReader
 
-pytestmark = pytest.mark.anyio
-
 ONE, OTHER = Staff("one", ("ada",)), Staff("other", ("bob",))
 
 

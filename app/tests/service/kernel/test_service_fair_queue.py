@@ -6,8 +6,6 @@ from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Busy
 from bitebyte.service.kernel.fair_queue import FairQueue
 
-pytestmark = pytest.mark.anyio
-
 
 async def work(turns: FairQueue, account: str, done: list[str]) -> None:
     try:

@@ -30,8 +30,6 @@ from bitebyte.service.kernel.tokens import new_token, token_hash
 from bitebyte.telemetry.catalogue.requests import RequestMetrics
 from bitebyte.telemetry.registry import Registry
 
-pytestmark = pytest.mark.anyio
-
 BAR = Bar("01890000-0000-7000-8000-000000000001", "night-owl", "N", "EUR", "UTC", "owner", 0)
 CLAIM = NameClaim("slug", "night-owl", BAR.id)
 MEMBER = BarMember(BAR.id, "owner", "owner")

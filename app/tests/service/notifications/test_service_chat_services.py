@@ -19,7 +19,7 @@ from bitebyte.service.notifications.apprise_job import SCHEMES, Job
 from bitebyte.service.outbound.public_client import AttemptResult, PublicClient
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
+pytestmark = pytest.mark.part("components")
 
 DISCORD = f"discord://{'1' * 18}/{'a' * 68}"
 WECOM = "wecombot://693a91f6-7xxx-4bc4-97a0-0ec2sifa5aaa"

@@ -24,8 +24,6 @@ from bitebyte.service.notifications.notices import Line, Notice, owed_to
 from bitebyte.service.outbound.public_client import PublicClient, parse_retry_after
 from bitebyte.service.outbound.smtp import Mail, mailbox, submit
 
-pytestmark = pytest.mark.anyio
-
 MAIL = Mail(to="ada@example.org", subject="Gin", text="Low")
 BAR = Bar("bar", "owl", "Owl", "JPY", "Asia/Tokyo", "owner", 0)
 HOUR_MS = 3_600_000

@@ -14,8 +14,6 @@ from bitebyte.service.notifications.webhook_signature import make_secret, signed
 from bitebyte.service.outbound import public_client
 from bitebyte.service.outbound.public_client import AddressForbidden, PublicClient
 
-pytestmark = pytest.mark.anyio
-
 NAME = "receiver.example"
 
 
