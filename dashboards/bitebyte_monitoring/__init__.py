@@ -1,4 +1,1 @@
-"""Dashboards and alerts of BiteByte, as typed definitions from which the files are written.
-
-`make dashboards` writes them; a test fails where they differ from what is committed.
-"""
+"""Typed definitions of the dashboards and alerts. `make dashboards` generates their files."""

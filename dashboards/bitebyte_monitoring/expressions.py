@@ -1,17 +1,17 @@
-"""PromQL that all boards and alerts write in the same way."""
+"""PromQL fragments that dashboards and alerts share."""
 
 import re
 from typing import Final
 
 NODES: Final = "bitebyte"
-"""`job` of the members."""
+"""The members' `job` label."""
 OPERATORS: Final = "bitebyte-operator"
-"""`job` of the operators."""
+"""The operators' `job` label."""
 
 CLUSTER: Final = "namespace, barcluster"
-"""What tells one bar from another. Outside Kubernetes both may be missing: then all is one bar."""
+"""The labels that identify a cluster. Outside Kubernetes both may be missing: then there is one."""
 MEMBER: Final = f"{CLUSTER}, instance"
-"""What tells one member from another: two bars may have members of the same name."""
+"""The labels that identify a member. Two clusters may have members with the same name."""
 
 HOLD: Final = "12m"
 """How long an alert remembers a value whose series has vanished. This outlasts Kubernetes' longest
@@ -25,29 +25,27 @@ _SECONDS: Final = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 
 
 def of_members(metric: str, **labels: str) -> str:
-    """The series of the members that the board's reader has chosen. A value that begins with `~` is
-    a pattern."""
+    """Selects the members chosen in the dashboard. A value that begins with `~` is a regex."""
     return of_bar(metric, instance="~$instance", **labels)
 
 
 def of_bar(metric: str, **labels: str) -> str:
-    """The same of whole bars: for what only makes sense with all members."""
+    """Selects all members of the clusters chosen in the dashboard."""
     chosen = {"namespace": "~$namespace", "barcluster": "~$barcluster"}
     return selected(metric, job=NODES, **chosen, **labels)
 
 
 def of_recorded(series: str) -> str:
-    """The same of what a rule keeps for whole bars."""
+    """Selects a recording rule's series for the clusters chosen in the dashboard."""
     return selected(series, namespace="~$namespace", barcluster="~$barcluster")
 
 
 def of_operators(metric: str, **labels: str) -> str:
-    """The series of the operators."""
     return selected(metric, job=OPERATORS, **labels)
 
 
 def of_barcluster(metric: str, **labels: str) -> str:
-    """What the operator says of each bar, under the names that the members' own series have."""
+    """Selects an operator metric, with its cluster labels renamed to match the members'."""
     series = selected(metric, job=OPERATORS, **labels)
     told = f"max by (resource_namespace, resource_name) ({series})"
     named = f'label_replace({told}, "namespace", "$1", "resource_namespace", "(.*)")'
@@ -55,7 +53,7 @@ def of_barcluster(metric: str, **labels: str) -> str:
 
 
 def selected(metric: str, **labels: str) -> str:
-    """Series by their labels; a value that begins with `~` is a pattern."""
+    """Builds a series selector. A value that begins with `~` is a regex."""
     matchers = (
         f'{name}=~"{value[1:]}"' if value.startswith("~") else f'{name}="{value}"'
         for name, value in labels.items()
@@ -64,8 +62,7 @@ def selected(metric: str, **labels: str) -> str:
 
 
 def per_bar(series: str, *by: str) -> str:
-    """The highest number in each bar, by these labels: of the replicated state all members show the
-    same, so it counts once. Of several bars, numbers can be added up."""
+    """Takes each cluster's maximum, so that a replicated value counts once and can be summed."""
     return f"max by ({', '.join((CLUSTER, *by))}) ({series})"
 
 
@@ -82,19 +79,18 @@ def held(value: str) -> str:
 
 
 def rate(series: str) -> str:
-    """Per second, over as long as the zoom allows."""
+    """Returns the rate per second, over a window that follows the dashboard's time range."""
     return f"rate({series}[$__rate_interval])"
 
 
 def quantile(share: float, buckets: str, *by: str) -> str:
-    """Of a histogram's `_bucket` series, added up by these labels; nothing, and no NaN, where it
-    counted nothing."""
+    """Returns a quantile of `_bucket` series. Without observations, it gives no data, not NaN."""
     added_up = f"sum by ({', '.join(('le', *by))}) ({rate(buckets)})"
     return f"histogram_quantile({share}, {added_up}) > 0"
 
 
 def mean(histogram: str, *by: str) -> str:
-    """Average of what a histogram counted; nothing where it counted nothing."""
+    """Returns a histogram's mean. Without observations, it gives no data."""
     name, matchers = histogram.split("{", 1)
     group = f"sum by ({', '.join(by)}) " if by else "sum"
     total = f"{group}({rate(f'{name}_sum{{{matchers}')})"
@@ -102,13 +98,12 @@ def mean(histogram: str, *by: str) -> str:
 
 
 def seconds(duration: str) -> float:
-    """Of a duration as Prometheus writes it, in one unit: `5m`."""
+    """Parses a Prometheus duration with a single unit, such as `5m`."""
     return int(duration[:-1]) * _SECONDS[duration[-1]]
 
 
 def hastened(expr: str, factor: float) -> str:
-    """The same with every window this many times shorter, but at least five seconds: for a test
-    whose faults last seconds where real ones last minutes."""
+    """Divides every window by `factor`, down to five seconds, for tests with short faults."""
 
     def shorter(window: re.Match[str]) -> str:
         return f"[{max(5, round(seconds(window[1] + window[2]) / factor))}s"

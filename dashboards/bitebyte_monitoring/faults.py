@@ -1,10 +1,9 @@
-"""What can go wrong, as far as a panel or an alert promises to tell it."""
-
 import enum
 
 
 class Fault(enum.Enum):
-    """The value is how a description speaks of it. `e2e` causes each of them on a real cluster."""
+    """A fault that panels and alerts must reveal. The value is its wording in descriptions. The
+    end-to-end tests inject each one into a real cluster."""
 
     ORDERS = "orders come in"
     LEADER_KILLED = "the leader fails"

@@ -1,5 +1,3 @@
-"""Which files are generated, and what is in them."""
-
 import json
 from collections.abc import Mapping
 from pathlib import Path
@@ -17,7 +15,7 @@ CHART: Final = "charts/bitebyte-operator/files/monitoring"
 
 
 def generated_files() -> Mapping[str, str]:
-    """Text by path, from the top of the repository."""
+    """Returns each file's text by its path in the repository."""
     plain = as_yaml(rules_document(GROUPS), heading=HEADING)
     files = {f"dashboards/{board.uid}.json": board_json(board) for board in BOARDS}
     files["dashboards/rules.yaml"] = plain
@@ -28,13 +26,12 @@ def generated_files() -> Mapping[str, str]:
     files[f"{CHART}/rules.yaml"] = plain
     for board in BOARDS:
         document = json.loads(board_json(board, has_runbook_links=True))
-        # A ConfigMap holds a megabyte, and nobody reads it there.
+        # The copy is compact, because a ConfigMap holds only a megabyte.
         files[f"{CHART}/{board.uid}.json"] = json.dumps(document, separators=(",", ":")) + "\n"
     return files
 
 
 def write_files() -> None:
-    """Replaces what is there."""
     for name, text in generated_files().items():
         path = REPOSITORY / name
         path.parent.mkdir(parents=True, exist_ok=True)

@@ -1,4 +1,4 @@
-"""Boards as Grafana's JSON."""
+"""Converts dashboard definitions to Grafana's JSON."""
 
 import itertools
 import json
@@ -29,23 +29,23 @@ from bitebyte_monitoring.panels import COLUMNS, Board, Drawing, Panel, Query
 from bitebyte_monitoring.runbooks import first_command, runbook_path
 
 TAG: Final = "bitebyte"
-"""What the boards find one another by."""
+"""The dashboards link to each other by this tag."""
 
 SOURCE: Final = common.DataSourceRef(type_val="prometheus", uid="${datasource}")
 AXIS_MIN: Final = 0.0
-"""Nothing here is ever negative, and a line that starts at its lowest value exaggerates."""
+"""No value is negative, and an axis that starts at the lowest value exaggerates changes."""
 STEP_MIN: Final = "30s"
-"""`$__rate_interval` is at least four of them: room for two numbers that are a minute apart, as
-Prometheus takes them by default. Without it Grafana believes that they come every 15 s."""
+"""`$__rate_interval` is at least four steps, which holds two samples at Prometheus's default scrape
+interval of a minute. Grafana would otherwise assume 15 s."""
 OF_NOW: Final = frozenset({Drawing.NUMBER, Drawing.TILES, Drawing.NAME, Drawing.BARS})
-"""They show one moment. Of a time range they would show the last number that there was, and a dead
-leader would go on leading."""
+"""These panels use instant queries. A range query would show the last known value, so a dead leader
+would still appear to lead."""
 TELLS_OF_BARS: Final = {
     NODES: ("up", "namespace", "barcluster"),
     OPERATORS: ("bitebyte_barcluster_members", "resource_namespace", "resource_name"),
 }
-"""By `job`: a series that each bar has, and its labels for the namespace and the name of the bar.
-What an operator tells has the operator's own namespace in `namespace`."""
+"""For each `job`, a series that every cluster has, and its labels for the cluster's namespace and
+name. In the operator's metrics, `namespace` is the operator's own."""
 
 _Visual = timeseries.Panel | stat.Panel | statetimeline.Panel | heatmap.Panel | bargauge.Panel
 
@@ -73,7 +73,7 @@ def board_json(board: Board, *, has_runbook_links: bool = False) -> str:
 
 
 def _other_boards() -> builders.DashboardLink:
-    """Keeps time range and variables on the way."""
+    """The links keep the time range and the variables."""
     link = builders.DashboardLink("BiteByte").type(models.DashboardLinkType.DASHBOARDS)
     return link.tags([TAG]).as_dropdown(False).include_vars(True).keep_time(True)
 
@@ -84,7 +84,7 @@ def _variables(board: Board) -> list[Any]:
     def choice(name: str, label: str, query: str) -> builders.QueryVariable:
         variable = builders.QueryVariable(name).label(label).datasource(SOURCE)
         variable.query({"query": query, "refId": name}).definition(query).current(anything)
-        # `.*` also lets series through that lack the label: a bar outside Kubernetes has none.
+        # `.*` also matches series without the label, as outside Kubernetes.
         variable.include_all(True).all_value(".*").multi(True)
         variable.refresh(models.VariableRefresh.ON_TIME_RANGE_CHANGED)
         return variable.sort(models.VariableSort.ALPHABETICAL_ASC)
@@ -104,7 +104,7 @@ def _variables(board: Board) -> list[Any]:
 
 
 def _leader_changes() -> builders.AnnotationQuery:
-    """A line through all panels wherever leadership moved."""
+    """Marks each leader change with a line on all panels."""
     query = builders.AnnotationQuery().name("Leader changes").datasource(SOURCE).enable(True)
     return query.icon_color("purple").target(
         prometheus.Dataquery().expr(LEADER_CHANGES).ref_id("leader").range()
@@ -174,7 +174,7 @@ def _target(panel: Panel, query: Query, ref_id: str) -> prometheus.Dataquery:
 
 def _lines(panel: Panel) -> timeseries.Panel:
     legend = common_builders.VizLegendOptions().show_legend(True)
-    # Below the picture: beside it nothing would be left of the picture on a telephone.
+    # On a phone, a legend beside the chart would leave no room for the chart.
     legend.placement(common.LegendPlacement.BOTTOM).display_mode(common.LegendDisplayMode.LIST)
     tooltip = common_builders.VizTooltipOptions().mode(common.TooltipDisplayMode.MULTI)
     visual = timeseries.Panel().legend(legend).tooltip(tooltip).min(AXIS_MIN).line_width(1)

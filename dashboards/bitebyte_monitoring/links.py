@@ -4,7 +4,7 @@ user's own manual and Grafana."""
 from typing import Final
 
 RUNBOOKS_URL: Final = "docs/runbooks"
-"""In this repository; a page for each alert, by its name."""
+"""This folder has one page per alert, named after it."""
 
 DASHBOARDS_URL: Final = "/d"
-"""In Grafana; then comes the uid of a board."""
+"""Grafana's path prefix, which a dashboard's uid follows."""

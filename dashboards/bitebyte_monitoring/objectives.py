@@ -1,4 +1,4 @@
-"""What the bar promises over thirty days, and the queries that tell how much of that is used up."""
+"""The service level objectives, and the queries for their error budgets."""
 
 from dataclasses import dataclass
 from typing import Final
@@ -6,22 +6,21 @@ from typing import Final
 from bitebyte_monitoring.expressions import CLUSTER, NODES, of_recorded
 
 WINDOWS: Final = ("5m", "30m", "1h", "2h", "6h", "1d", "3d")
-"""Of the burn rates: a long one that matters, and a short one that says that it still goes on."""
+"""Each burn rate pairs a long window with a short one, which shows that the burn continues."""
 
 MONTH: Final = "30d"
-"""What an objective is about."""
+"""The period that an objective covers."""
 
 COUNTED_EVERY: Final = "5m"
-"""Window of the rates that are kept for the month: thirty days of every counter would be too many
-numbers to add up whenever somebody looks."""
+"""The window of the recorded rates. Summing thirty days of raw counters would be too slow."""
 
 ORDER_TIME_BOUND_S: Final = "0.5"
-"""An edge of the buckets of bitebyte_order_duration_seconds, as Prometheus writes it."""
+"""A bucket boundary of bitebyte_order_duration_seconds, as Prometheus formats it."""
 
 
 @dataclass(frozen=True)
 class Objective:
-    """`bad` of `all` may be at most `allowed`. Both are series without a window."""
+    """The ratio of `bad` to `all` may be at most `allowed`. Both are series without a window."""
 
     name: str
     """Part of the names of its recorded ratios."""
@@ -31,14 +30,14 @@ class Objective:
     all: str
 
     def ratio(self, window: str) -> str:
-        """Share of bad ones; nothing while nobody came, since nothing is known then."""
+        """Returns the error ratio, which has no data while there are no requests."""
         return (
             f"{self.bad_count('rate', window)} / (sum by ({CLUSTER}) (rate({self.all}[{window}]))"
             " > 0)"
         )
 
     def bad_count(self, function: str, window: str) -> str:
-        """`increase` for how many, `rate` for how many a second."""
+        """`function` is `increase` for a count, or `rate` for a rate per second."""
         parts = [f"sum by ({CLUSTER}) ({function}({part}[{window}]))" for part in self._parts]
         return parts[0] if len(parts) == 1 else f"({' - '.join(parts)})"
 
@@ -48,16 +47,16 @@ class Objective:
 
     @property
     def bad_rate(self) -> str:
-        """The series that holds how many are bad a second."""
+        """The name of the recorded series of bad requests per second."""
         return f"barcluster:bitebyte_{self.name}:rate{COUNTED_EVERY}"
 
     @property
     def all_rate(self) -> str:
-        """The series that holds how many there are a second."""
+        """The name of the recorded series of all requests per second."""
         return f"barcluster:bitebyte_{self.name}_of:rate{COUNTED_EVERY}"
 
     def counting(self) -> tuple[tuple[str, str], ...]:
-        """Both, with their queries."""
+        """Returns the names and queries of `bad_rate` and `all_rate`."""
         whole = f"sum by ({CLUSTER}) (rate({self.all}[{COUNTED_EVERY}]))"
         return (
             (self.bad_rate, self.bad_count("rate", COUNTED_EVERY)),
@@ -65,8 +64,8 @@ class Objective:
         )
 
     def budget_left(self) -> str:
-        """Share of what may fail in a month that has not failed yet, in the bars that the board's
-        reader has chosen; below 0 the objective is missed, without orders there is none."""
+        """Returns the unused share of the month's error budget for the chosen clusters. It is
+        negative if the objective is missed, and has no data without orders."""
         bad, whole = (
             f"sum(sum_over_time({of_recorded(series)}[{MONTH}]))"
             for series in (self.bad_rate, self.all_rate)
@@ -74,7 +73,7 @@ class Objective:
         return f"1 - {bad} / ({whole} > 0) / {self.allowed:g}"
 
     def recorded(self, window: str) -> str:
-        """The series that holds `ratio`."""
+        """Returns the name of the series that records `ratio`."""
         return f"barcluster:bitebyte_{self.name}:ratio_rate{window}"
 
 

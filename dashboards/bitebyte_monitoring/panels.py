@@ -1,4 +1,4 @@
-"""What a board consists of, in the words of its readers; `grafana` turns it into Grafana's JSON."""
+"""The types that define a dashboard. `grafana` converts them to JSON."""
 
 import enum
 from dataclasses import dataclass
@@ -7,17 +7,17 @@ from typing import Final
 from bitebyte_monitoring.faults import Fault
 
 COLUMNS: Final = 24
-"""Of Grafana's grid. Below 769 px it puts all panels into one column, in reading order."""
+"""The width of Grafana's grid. Below 769 px, Grafana stacks all panels in reading order."""
 
 
 MEMBER_NAME: Final = "{{instance}} {{namespace}}"
-"""Legend of a member, and below of a peer. On Kubernetes `instance` is the pod's name, which begins
-with the bar's; elsewhere there is no namespace."""
+"""On Kubernetes, `instance` is the pod's name, which begins with the cluster's. Elsewhere there is
+no namespace."""
 PEER_NAME: Final = "{{peer}} {{namespace}}"
 
 
 class Unit(enum.StrEnum):
-    """Grafana's names of the units that are in use."""
+    """Grafana's unit ids."""
 
     COUNT = "short"
     SECONDS = "s"
@@ -32,20 +32,20 @@ class Unit(enum.StrEnum):
 
 
 class Drawing(enum.Enum):
-    """How a panel shows its numbers."""
+    """A panel's visualisation."""
 
     LINES = enum.auto()
     STACKED = enum.auto()
     NUMBER = enum.auto()
-    """As of now, large."""
+    """The current value, in large type."""
     TILES = enum.auto()
-    """A number for each series as of now, large, with its legend."""
+    """Each series' current value, in large type with its legend."""
     NAME = enum.auto()
-    """The legend of whatever series there is now, with the word that `states` gives its value."""
+    """The current series' legend, with the word that `states` maps its value to."""
     STATES = enum.auto()
     HEATMAP = enum.auto()
     BARS = enum.auto()
-    """One for each series, as of now, the legend before it."""
+    """A labelled bar for each series' current value."""
 
 
 @dataclass(frozen=True)
@@ -55,12 +55,12 @@ class Query:
     expr: str
     legend: str = ""
     has_exemplars: bool = False
-    """Dots that lead to traces; for histograms that carry them."""
+    """Shows dots that link to traces, if the histogram has exemplars."""
 
 
 @dataclass(frozen=True)
 class Threshold:
-    """From this value on the panel has another color."""
+    """The panel has this color from this value upwards."""
 
     value: float
     color: str
@@ -71,7 +71,7 @@ def orange(value: float) -> Threshold:
 
 
 def green(value: float) -> Threshold:
-    """For numbers of which more is better."""
+    """Use this where a higher value is better."""
     return Threshold(value, "green")
 
 
@@ -81,32 +81,30 @@ def red(value: float) -> Threshold:
 
 @dataclass(frozen=True)
 class Panel:
-    """A question and its answer."""
-
     title: str
-    """What is measured; short enough for a phone."""
+    """It must be short enough for a phone."""
     question: str
-    """What the panel answers. It opens the description."""
+    """The question that the panel answers, which opens its description."""
     bad: str
-    """What the picture looks like when something is wrong, and what that means."""
+    """Describes how a problem looks on the panel, and what it means."""
     queries: tuple[Query, ...]
     moved_by: tuple[Fault, ...]
-    """Each of these changes the picture. A test causes them."""
+    """The faults that must change the panel. A test injects them."""
     unmoved_by: tuple[Fault, ...] = ()
-    """None of these does: what tells the faults apart."""
+    """The faults that must not change it, so that a reader can tell faults apart."""
     unit: Unit = Unit.COUNT
     drawing: Drawing = Drawing.LINES
     thresholds: tuple[Threshold, ...] = ()
     lowest_color: str = "green"
-    """Below the first threshold."""
+    """The color below the first threshold."""
     scale: float = 0
-    """The axis reaches at least so far: what is much less is noise, and has to look like it."""
+    """The axis reaches at least this value, so that noise looks small."""
     runbook: str = ""
     """The alert whose runbook helps."""
     states: tuple[tuple[float, str, str], ...] = ()
-    """For values that are names: number, word, color."""
+    """Value mappings, as (value, text, color)."""
     nothing: str = "none"
-    """Written where there is no series: often that is good news."""
+    """The text shown when there is no data, which is often healthy."""
     nothing_color: str = "text"
     """The colour of `nothing` in a stat or bar gauge. It is neutral unless no data is a fault."""
     width: int = 8
@@ -114,7 +112,7 @@ class Panel:
 
     @property
     def description(self) -> str:
-        """What the `i` in the corner of the panel says."""
+        """The text of the panel's info tooltip."""
         if not self.moved_by:
             return f"{self.question} {self.bad}"
         causes = " or when ".join(fault.value for fault in self.moved_by)
@@ -131,15 +129,15 @@ class Row:
 
 @dataclass(frozen=True)
 class Board:
-    """One dashboard. `uid` is its address for ever: alerts and bookmarks hold it."""
+    """A dashboard. Never change its `uid`, because alerts and bookmarks link to it."""
 
     uid: str
     title: str
     question: str
-    """What its reader wants to know."""
+    """The question that the dashboard answers."""
     rows: tuple[Row, ...]
     job: str = "bitebyte"
-    """Whose metrics it shows: `job` of the scrape configuration."""
+    """The scrape job whose metrics it shows."""
 
     @property
     def panels(self) -> tuple[Panel, ...]:

@@ -1,4 +1,4 @@
-"""Alerts and the rules that they stand on, as one definition for every way to ship them."""
+"""The types for alerting and recording rules, and their output formats."""
 
 import enum
 from collections.abc import Sequence
@@ -16,14 +16,12 @@ Json = dict[str, Any]
 
 
 class Severity(enum.StrEnum):
-    """What is expected of whoever gets it."""
-
     PAGE = "page"
-    """Guests cannot order, or the promise is broken: somebody gets up."""
+    """Guests cannot order, or data is at risk: act now."""
     TICKET = "ticket"
-    """Somebody looks at it on the next working day."""
+    """This can wait until the next working day."""
     INFO = "info"
-    """For the bar's own people."""
+    """This is for the bar's staff."""
 
 
 STANDARD_SEVERITIES: Final = {
@@ -37,7 +35,7 @@ mutes. Existing routes may match the values of `Severity`, so those are still sh
 
 @dataclass(frozen=True)
 class Recording:
-    """A query whose answer is kept, because alerts ask it again and again."""
+    """A recording rule, for a query that alerts evaluate repeatedly."""
 
     record: str
     expr: str
@@ -45,22 +43,22 @@ class Recording:
 
 @dataclass(frozen=True)
 class Alert:
-    """Something that a person has to know. Several may share a name and its runbook."""
+    """An alerting rule. Several may share a name and its runbook."""
 
     name: str
     severity: Severity
     expr: str
     wait: str
-    """How long it must hold before anybody is told; `0s` for what must never be."""
+    """Prometheus's `for` duration. It is `0s` for conditions that must never occur."""
     summary: str
-    """One line for a telephone."""
+    """One line that fits a phone notification."""
     description: str
-    """With `{{ $value }}` and what it means."""
+    """Includes `{{ $value }}` and explains it."""
     board: str
-    """Uid of the board that shows it."""
+    """The uid of the dashboard that shows the problem."""
     fires_on: tuple[Fault, ...] = ()
-    """Each of these is enough, whoever is at the bar. A test causes them, and sees that it fires on
-    no other one. Empty where only a rehearsal can tell."""
+    """The faults that fire the alert under any load. A test injects them, and checks that no other
+    fault fires it. This is empty if only synthetic series can test the alert."""
     window: str = ""
     """A label that tells alerts of one name apart."""
 
@@ -79,7 +77,7 @@ _CHOSEN: Final = "".join(
     f"{{{{ with $labels.{label} }}}}&var-{label}={{{{ . }}}}{{{{ end }}}}"
     for label in ("namespace", "barcluster")
 )
-"""An empty variable would choose nothing; one that is left out chooses all."""
+"""An empty dashboard variable would select nothing, whereas an omitted one selects everything."""
 
 _LABEL_OF_VARIABLE: Final = {
     "$NAMESPACE": "namespace",
@@ -97,7 +95,7 @@ def rules_document(
 
 
 def prometheus_rule(groups: Sequence[Group], *, is_standard: bool = False) -> Json:
-    """The same for the Prometheus operator."""
+    """Returns the rules as a PrometheusRule for the Prometheus Operator."""
     return {
         "apiVersion": "monitoring.coreos.com/v1",
         "kind": "PrometheusRule",
@@ -107,7 +105,7 @@ def prometheus_rule(groups: Sequence[Group], *, is_standard: bool = False) -> Js
 
 
 def as_yaml(document: Json, *, heading: str) -> str:
-    """With a comment on top that says where it comes from."""
+    """Returns YAML with a header comment that names its source."""
     return f"# {heading}\n" + yaml.safe_dump(
         document, sort_keys=False, width=100, allow_unicode=True
     )
@@ -160,7 +158,7 @@ def _first_step(alert: Alert) -> str:
 
 
 def team(alert: Alert) -> str:
-    """Who can do something about it: those who run the machines, or those who run the bar."""
+    """Returns the team that can act on the alert: operations or the bar's staff."""
     return "bar" if alert.severity is Severity.INFO else "operations"
 
 

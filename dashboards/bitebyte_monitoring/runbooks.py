@@ -10,7 +10,6 @@ _REPOSITORY: Final = Path(__file__).resolve().parents[2]
 
 
 def runbook_path(alert_name: str) -> str:
-    """Returns the runbook's path in the repository."""
     return f"{RUNBOOKS_URL}/{alert_name}.md"
 
 

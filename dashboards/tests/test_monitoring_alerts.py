@@ -106,7 +106,7 @@ def test_a_notification_gives_the_first_step(
 
 @pytest.mark.parametrize("alert", ALERTS, ids=lambda alert: f"{alert.name}{alert.window}")
 def test_alert_has_a_short_summary_a_description_and_a_delay_unless_it_pages(alert: Alert) -> None:
-    assert len(alert.summary) <= 80, "a telephone shows no more"
+    assert len(alert.summary) <= 80, "the summary is too long for a phone"
     assert not alert.summary.endswith(".")
     assert alert.description.endswith(".")
     assert alert.severity is Severity.PAGE or alert.wait != "0s" or "Flapping" in alert.name

@@ -38,7 +38,7 @@ def file_of(board: Board) -> dict[str, Any]:
 def test_dashboard_is_read_only_and_links_to_the_other_dashboards(board: Board) -> None:
     file = file_of(board)
     assert file["editable"] is False
-    assert file["graphTooltip"] == 1, "the cross is on all panels at once"
+    assert file["graphTooltip"] == 1, "the panels must share a crosshair"
     [link] = file["links"]
     assert link["includeVars"]
     assert link["keepTime"]
@@ -59,7 +59,7 @@ def test_dashboard_has_multi_select_filter_variables(board: Board) -> None:
     for name in choices:
         assert variables[name]["multi"]
         assert variables[name]["allValue"] == ".*"
-        assert variables[name]["refresh"] == 2, "when the time range changes"
+        assert variables[name]["refresh"] == 2, "it must refresh with the time range"
 
 
 @by_board
@@ -128,7 +128,7 @@ def test_panel_has_a_short_title_a_description_a_unit_and_expectations(panel: Pa
     assert panel.description.startswith(panel.question)
     assert panel.bad.endswith((".", "?"))
     assert panel.unit.value in UNITS
-    assert panel.moved_by or panel.unmoved_by, "it promises nothing that a test could look at"
+    assert panel.moved_by or panel.unmoved_by, "the panel must name a fault to test"
     assert not set(panel.moved_by) & set(panel.unmoved_by)
     assert not panel.runbook or panel.runbook in {alert.name for alert in ALERTS}
     assert 1 <= len(panel.queries) <= QUERIES_MAX

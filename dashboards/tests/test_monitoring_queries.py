@@ -36,7 +36,7 @@ def test_panel_uses_only_catalogued_metrics_and_labels(
     for query in panel.queries:
         labels = labels_of(query.expr, known)
         assert set(re.findall(r"{{(\w+)}}", query.legend)) <= labels, query
-        assert query.legend or not labels, f"nothing tells the lines apart: {query.expr}"
+        assert query.legend or not labels, f"the query needs a legend: {query.expr}"
 
 
 @pytest.mark.parametrize("alert", ALERTS, ids=lambda alert: f"{alert.name}{alert.window}")

@@ -1,4 +1,4 @@
-"""All rules. Few alerts, each with something to do for whoever gets it."""
+"""All rule groups. Every alert must give its recipient something to do."""
 
 from typing import Final
 

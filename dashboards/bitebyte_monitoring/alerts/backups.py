@@ -1,5 +1,3 @@
-"""Copies that outlive all machines: missed when it is too late, unless somebody is told."""
-
 from typing import Final
 
 from bitebyte_monitoring.expressions import CLUSTER, NODES, held

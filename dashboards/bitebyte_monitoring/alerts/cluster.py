@@ -1,4 +1,4 @@
-"""The members: who is there, who leads, and who holds the others up."""
+"""Alerts on the members' availability, leadership and speed."""
 
 from typing import Final
 
@@ -25,8 +25,8 @@ _AVAILABLE: Final = per_bar(of_barcluster("bitebyte_barcluster_condition", condi
 _SILENT: Final = (
     f"max by ({CLUSTER}) ({_UP}) == 0 or {held(_AVAILABLE)} == 0 unless on ({CLUSTER}) {_UP}"
 )
-"""Prometheus does not look at a pod without an address, which waits for a machine or a volume. When
-a bar has no other pods, only the operator can tell."""
+"""Prometheus does not scrape a pod that has no address because it waits for a machine or a volume.
+If all pods are waiting, only the operator can report the outage."""
 _COMING_OR_GOING: Final = (
     f"{held(of_barcluster('bitebyte_barcluster_condition', condition='Initialized'))} < 1"
     f" or {held(of_barcluster('bitebyte_barcluster_deletion_timestamp_seconds'))}"
@@ -83,7 +83,7 @@ CLUSTER_GROUP: Final = Group(
         Alert(
             name="MemberDown",
             severity=Severity.TICKET,
-            # A look at the others that fails once must not begin the wait anew.
+            # One failed scrape of the other members must not restart the wait.
             expr=f"(max by (job, {MEMBER}) ({_UP}) == 0"
             f" or {held(_HEARD_BY_PEERS)} == 0 unless on ({MEMBER}) {_UP})"
             f" and on ({CLUSTER}) max by ({CLUSTER}) (max_over_time({_UP}[2m])) == 1",

@@ -1,5 +1,3 @@
-"""PostgreSQL of each member: what will stop it if nobody does anything."""
-
 from typing import Final
 
 from bitebyte_monitoring.expressions import CLUSTER, NODES, held
@@ -11,7 +9,7 @@ _SHARE_LEFT: Final = f"{_AVAILABLE} / " + held(f"bitebyte_pg_volume_size_bytes{{
 _UP: Final = held(f"bitebyte_pg_up{{{_OWN}}}")
 _COLLECTION_AGE: Final = held(f"time() - bitebyte_pg_last_collection_timestamp_seconds{{{_OWN}}}")
 _PLENTY_BYTES: Final = "1e10"
-"""On a large disk a small share is still room for years of orders."""
+"""On a large disk, a small percentage of free space still holds years of orders."""
 
 DATABASE_GROUP: Final = Group(
     "bitebyte-postgresql",
@@ -29,7 +27,7 @@ DATABASE_GROUP: Final = Group(
         Alert(
             name="VolumeFull",
             severity=Severity.PAGE,
-            # PostgreSQL writes up to 256 MiB of its log before it uses that room again.
+            # PostgreSQL writes up to 256 MiB of WAL before it reuses that space.
             expr=f"({_SHARE_LEFT} < 0.05 or {_AVAILABLE} < 2.5e8)"
             f" and {_AVAILABLE} < {_PLENTY_BYTES}",
             wait="1m",

@@ -1,5 +1,4 @@
-"""What the bar's own people have to know. The site tells them first; this is for when nobody looks
-at it."""
+"""Alerts for bar staff. The site shows them first, so these help when nobody has it open."""
 
 from typing import Final
 
@@ -17,15 +16,15 @@ ingredient was restocked or removed, and its alert must end."""
 _THRESHOLD: Final = held(f"max by ({_INGREDIENT}) (bitebyte_stock_threshold{{{_OWN}}})")
 
 AVAILABLE: Final = "ingredient:bitebyte_stock_available:max"
-"""Of the replicated state: all members say the same, or will in a moment."""
+"""Stock is replicated, so all members report the same value after a moment."""
 
 CHANGES_MIN: Final = 5
-"""One large order is no trend."""
+"""One large order must not count as a trend."""
 
 _DELIVERIES: Final = (
     f"sum by ({CLUSTER}) (increase(bitebyte_webhook_attempts_total{{{_OWN},outcome%s}}[30m]))"
 )
-"""A failing webhook is tried every ten minutes at least, so that half an hour always has some."""
+"""A failing webhook is retried at least every ten minutes, so half an hour always has attempts."""
 
 INVENTORY_GROUP: Final = Group(
     "bitebyte-inventory",
@@ -77,7 +76,7 @@ INVENTORY_GROUP: Final = Group(
         Alert(
             name="OrdersWaiting",
             severity=Severity.INFO,
-            # One that nobody accepts expires after ten minutes, unless the bar wants otherwise.
+            # By default, an order that nobody accepts expires after ten minutes.
             expr=held(
                 f"max by ({CLUSTER})"
                 f' (bitebyte_oldest_open_order_age_seconds{{{_OWN},status="placed"}})'
@@ -92,7 +91,7 @@ INVENTORY_GROUP: Final = Group(
         Alert(
             name="WebhooksUndelivered",
             severity=Severity.TICKET,
-            # One receiver of many that is away is its owner's to mend, who is told on the site.
+            # If only one of many receivers is down, the site tells its owner instead.
             expr=f"""{_DELIVERIES % '!="accepted"'} > 0 and {_DELIVERIES % '="accepted"'} == 0""",
             wait="1h",
             summary="No webhook has been delivered for an hour",

@@ -1,4 +1,4 @@
-"""The operator. Bars serve without it, but nobody repairs them."""
+"""Alerts on the operator. Clusters keep serving without it, but are not repaired."""
 
 from typing import Final
 
@@ -9,7 +9,7 @@ from bitebyte_monitoring.rules import Alert, Group, Severity
 _OWN: Final = f'job="{OPERATORS}"'
 _HIBERNATED: Final = of_barcluster("bitebyte_barcluster_phase", phase="Hibernated")
 _LAST_SUCCESS: Final = of_barcluster("bitebyte_operator_last_success_timestamp_seconds")
-"""There from when an operator begins to look after a bar."""
+"""This series exists as soon as an operator starts managing the cluster."""
 _SUCCESSES: Final = of_barcluster("bitebyte_operator_reconciles_total", outcome="success")
 """Counts from the operator's start, which also resets the time of the last success."""
 
@@ -19,8 +19,8 @@ OPERATOR_GROUP: Final = Group(
         Alert(
             name="OperatorDown",
             severity=Severity.TICKET,
-            # Each namespace may have its own, and one that acts elsewhere is of no help. Outside
-            # Kubernetes nobody misses any. The second part is for whoever has no bar yet.
+            # Each namespace may have its own operator, and none is expected outside Kubernetes.
+            # The second clause covers installations that have no cluster yet.
             expr="group by (namespace)"
             f' (up{{job="{NODES}",namespace!="",barcluster!=""}}'
             f" unless on ({CLUSTER}) {_LAST_SUCCESS})"

@@ -1,4 +1,4 @@
-"""What must never happen. Each pages at once, and none may ever be silenced."""
+"""Alerts on data integrity. Each pages at once, and must never be silenced."""
 
 from typing import Final
 

@@ -1,7 +1,4 @@
-"""Objectives that are being missed: four speeds at which a month's share of failures is used up.
-
-The pairs of windows are those of Google's Site Reliability Workbook, chapter 5.
-"""
+"""Error budget burn alerts, with the windows of Google's Site Reliability Workbook, chapter 5."""
 
 from dataclasses import dataclass
 from typing import Final
@@ -17,13 +14,13 @@ from bitebyte_monitoring.objectives import (
 from bitebyte_monitoring.rules import Alert, Group, Recording, Severity
 
 BAD_MIN: Final = 5
-"""So many have to fail in the long window. A home bar sees sixty orders an hour: one that fails is
-already twice what the objective allows, and nobody should get up for it."""
+"""The minimum number of failures in the long window. At a home bar's sixty orders an hour, a single
+failure is already twice the budget, but should not page anyone."""
 
 
 @dataclass(frozen=True)
 class Burn:
-    """So many times faster than the objective allows, over a long and a short window."""
+    """A burn rate, as a multiple of the allowed rate, with its long and short window."""
 
     factor: float
     long: str
@@ -31,7 +28,7 @@ class Burn:
     severity: Severity
     wait: str
     days: int
-    """Until everything that may fail in a month has failed."""
+    """The time until the month's error budget is used up."""
 
 
 BURNS: Final = (

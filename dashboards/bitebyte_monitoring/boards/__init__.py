@@ -1,4 +1,4 @@
-"""The boards, in the order in which somebody who was woken reads them."""
+"""The dashboards, in the order in which an on-call engineer reads them."""
 
 from typing import Final
 

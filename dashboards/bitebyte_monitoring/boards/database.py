@@ -1,5 +1,3 @@
-"""Does PostgreSQL keep up, and what will trouble it next?"""
-
 from typing import Final
 
 from bitebyte_monitoring.expressions import CLUSTER, MEMBER, of_members, quantile, rate

@@ -1,5 +1,3 @@
-"""Is every bar as it was asked for, and what is the operator doing about it?"""
-
 from typing import Final
 
 from bitebyte_monitoring.expressions import OPERATORS, of_operators, quantile, rate

@@ -1,5 +1,3 @@
-"""What does the bar earn, what waits, and what runs out?"""
-
 from typing import Final
 
 from bitebyte.domain.kernel.currencies import EXPONENTS
@@ -9,7 +7,7 @@ from bitebyte_monitoring.panels import Board, Drawing, Panel, Query, Row, Unit, 
 
 _INGREDIENT: Final = ("bar", "ingredient", "unit")
 _NAME: Final = "{{ingredient}} {{bar}} {{barcluster}} {{namespace}}"
-"""What matters comes first: there is not room for all of it everywhere."""
+"""The most important label comes first, because narrow panels truncate the legend."""
 
 AVAILABLE: Final = per_bar(of_bar("bitebyte_stock_available"), *_INGREDIENT)
 

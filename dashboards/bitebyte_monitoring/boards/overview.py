@@ -1,5 +1,3 @@
-"""Can guests order, and if not, where to look next?"""
-
 from typing import Final
 
 from bitebyte_monitoring.expressions import of_bar, of_members, per_bar, quantile, rate
@@ -41,7 +39,7 @@ SERVING: Final = Panel(
     title="Ready members",
     question="How many members are serving?",
     bad="If any are missing, the next failure may stop orders. At 0, no order can be confirmed.",
-    # When all are down there is no `ready`, and 0 to tell. Where Prometheus looks at none: nothing.
+    # With all members down there is no `ready` series, so show 0. Without targets, show no data.
     queries=(Query(f"sum({of_bar('bitebyte_ready')}) or 0 * sum({of_bar('up')})"),),
     moved_by=(Fault.LEADER_KILLED, Fault.MEMBER_STOPPED, Fault.QUORUM_LOST),
     drawing=Drawing.NUMBER,

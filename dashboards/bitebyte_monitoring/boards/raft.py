@@ -1,5 +1,3 @@
-"""Do the members agree, how fast, and who holds them up?"""
-
 from typing import Final
 
 from bitebyte_monitoring.expressions import (
