@@ -222,7 +222,7 @@ class CoreDriver:
         self._later(0.02, self.step, status)
 
     async def _install(self, snapshot: Snapshot, hard_state: HardState) -> None:
-        assert not self._unapplied, "a snapshot is installed while nothing is applied"
+        assert not self._unapplied, "entries are being applied during a snapshot install"
         meta = SnapshotMeta(snapshot.index, snapshot.term, snapshot.conf_state, EMPTY_STATE_HASH, 0)
         async with self._state_lock:
             stage = await self._session.stage(meta)

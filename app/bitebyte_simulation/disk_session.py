@@ -170,9 +170,9 @@ class DiskSession:
     async def install(self, meta: SnapshotMeta, hard_state: HardState) -> None:
         stage = self._stage
         assert stage is not None, "a snapshot is staged before it is installed"
-        assert stage.meta == meta, "what is installed is what was staged"
+        assert stage.meta == meta, "the installed snapshot is not the staged one"
         number = stage.number
-        assert number is not None, "what is installed was staged completely"
+        assert number is not None, "the snapshot was not staged completely"
         rows = self._archive.rows(number)
 
         def commit() -> None:

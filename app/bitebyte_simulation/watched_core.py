@@ -41,7 +41,9 @@ class WatchedRawNode(RawNode):
             self._check_saved(ready.append)
         for read in ready.read_states:
             self.invariants.check_read(self.process, read)
-        assert self.has_appliable or not self.has_ready(), "work waits for the next input"
+        assert self.has_appliable or not self.has_ready(), (
+            "pending work was left until the next input"
+        )
         return ready
 
     def _check_saved(self, append: StorageAppend) -> None:

@@ -415,7 +415,7 @@ class World:
 
     def _send_rivals(self, sender: Member, peer: Incarnation, term: int) -> None:
         def arrive() -> None:
-            assert peer.node is not None, "it has been sent a snapshot"
+            assert peer.node is not None, "a peer that was sent a snapshot has a node"
             rival = RivalSnapshot(sender.disk, self._archive, term)
             peer.node.traffic.receiver.start(sender.id, rival)
 

@@ -1,5 +1,3 @@
-"""The Helm releases of the operator and of one cluster."""
-
 import json
 import time
 from collections.abc import Mapping

@@ -32,7 +32,6 @@ class AdminRequest(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def transfer(cluster_state: ClusterState, name_or_id: str) -> AdminRequest:
-    """Requests a leadership transfer to the member."""
     name, before = cluster_state.member(name_or_id).name, cluster_state.status.leader
     if before is None:
         raise Failure(

@@ -17,7 +17,6 @@ def table(rows: Iterable[Sequence[object]]) -> str:
 
 
 def format_status(cluster_state: ClusterState, operator: OperatorLiveness) -> str:
-    """Returns the output of `kubectl bar status`."""
     status, leader = cluster_state.status, cluster_state.status.leader
     is_unknown = status.are_members_unreachable
     no_leader = "unknown" if is_unknown else "none"

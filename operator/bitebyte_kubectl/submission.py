@@ -24,8 +24,6 @@ class Pending(Failure):
 
 
 class Progress(NamedTuple):
-    """The result of one poll."""
-
     text: str
     is_done: bool = False
     is_refused: bool = False

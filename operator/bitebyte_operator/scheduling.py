@@ -57,7 +57,6 @@ class LaneLimiter:
             await self._slots[lane].acquire()
 
     def release(self, lane: Lane) -> None:
-        """Releases a slot."""
         self._slots[lane].release()
 
 

@@ -53,7 +53,6 @@ class ReconcileTrace:
         self.attributes["bitebyte.step"] = type(step).__name__
 
     def fail(self, error_type: str) -> None:
-        """Marks the reconciliation as failed."""
         self.should_export = True
         self.error_type = error_type
 

@@ -72,7 +72,7 @@ def _boot(n: int, node: Node, world: World) -> World:
     """Starts a node. It picks a new member id if its database is empty or its member was
     removed."""
     disk = world.disks[n]
-    assert disk is not None, "a pod is made with its disk"
+    assert disk is not None, "a pod is created with its disk"
     if disk.cluster != node.cluster:
         is_survivor = str(disk.member) == world.status.recovery.member_id
         disk = disk._replace(cluster=node.cluster, member=disk.member + 100 if is_survivor else 0)

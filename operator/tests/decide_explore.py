@@ -112,7 +112,7 @@ def successors(
     specs = list(owner(world, scenario))
     label = f"operator: {decision.rule}: {decision.step}"
     written = write_status(decision, world, world)
-    assert written is not None, "nothing has come between"
+    assert written is not None, "no concurrent write can conflict here"
     done = act(decision, world, world, scenario)
     if done != world:
         yield label, done, True

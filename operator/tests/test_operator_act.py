@@ -167,7 +167,7 @@ async def test_rejected_stateful_set_does_not_make_the_status_flap(scene: Scene)
         scene.clock_s += 15
     assert phases == ["Applying", "Settled"]
     tries = [path for _, path in scene.server.writes if path.endswith("statefulsets/night-owl")]
-    assert len(tries) == 1 + 3, "one that was taken"
+    assert len(tries) == 1 + 3, "one write succeeds"
 
 
 async def test_recreated_barcluster_does_not_inherit_rejections(scene: Scene) -> None:

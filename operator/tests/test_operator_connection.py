@@ -1,5 +1,3 @@
-"""Tests kubeconfig loading, credential plugins and credential renewal."""
-
 import asyncio
 import datetime
 import json

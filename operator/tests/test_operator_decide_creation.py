@@ -1,5 +1,3 @@
-"""Tests cluster creation: the cluster id, the first pod, and exactly one bootstrap."""
-
 import pytest
 from decide_builders import (
     CLUSTER_ID,

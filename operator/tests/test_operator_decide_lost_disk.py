@@ -1,5 +1,3 @@
-"""Tests when a member that has lost its disk is replaced, and when it is not."""
-
 import msgspec
 import pytest
 from decide_builders import (

@@ -37,7 +37,7 @@ def test_fault_free_creation_of_three_members_takes_the_expected_steps() -> None
         if after.status != world.status or after != world:
             steps.append(type(decision.step).__name__)
         moved = next(progress(after, scenario), None)
-        assert after != world or moved is not None, "it is stuck"
+        assert after != world or moved is not None, "the operator makes no progress"
         world = after if after != world or moved is None else moved[1]
     assert [step for step in steps if step != "Wait"] == [
         "LatchClusterId",

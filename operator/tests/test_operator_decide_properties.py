@@ -408,14 +408,16 @@ def test_every_observation_yields_a_decision_that_obeys_the_safety_rules(
     assert all(one.reason and one.observed_generation == 7 for one in after.conditions)
     assert status.cluster_id in (None, after.cluster_id), "latched"
     assert status.bootstrap in (None, after.bootstrap), "latched"
-    assert after.is_initialized or not status.is_initialized, "for ever"
+    assert after.is_initialized or not status.is_initialized, "Initialized must never revert"
     assert decision.requeue_after_s > 0
     progressing = after.condition(PROGRESSING)
     if after.operation is not None and progressing is not None and status.conditions:
         is_late = after.operation.deadline_s <= NOW_S and after.operation.generation == 7
         if is_late and not desired.spec.paused:
             assert progressing.reason == "ProgressDeadlineExceeded", "rule 9"
-    assert decide(desired, seen, status, NOW_S, FRESH_ID) == decision, "it is a function"
+    assert decide(desired, seen, status, NOW_S, FRESH_ID) == decision, (
+        "decide must be deterministic"
+    )
 
 
 @settings(max_examples=300, deadline=None, suppress_health_check=list(HealthCheck))

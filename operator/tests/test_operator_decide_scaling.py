@@ -117,7 +117,7 @@ def test_pod_of_a_removed_member_is_restarted_once_to_rejoin() -> None:
     assert isinstance(decision.step, DeletePod)
     assert decision.step.name == name(2)
     assert decided(barcluster(3), seen, decision.status).step == decision.step, (
-        "it was not done yet"
+        "the step must repeat"
     )
     again = msgspec.structs.replace(pod(2, state="removed"), uid="another")
     seen = observation([pod(0), pod(1), again], voters(2))

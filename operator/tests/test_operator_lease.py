@@ -13,8 +13,6 @@ SOON_S = 0.005
 
 
 class Clock:
-    """One machine's fake clock."""
-
     def __init__(self, now_s: float = 0.0) -> None:
         self.now_s = now_s
 

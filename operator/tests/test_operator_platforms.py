@@ -41,7 +41,7 @@ def test_encryption_key_secret_is_mounted_as_an_optional_directory() -> None:
     )
     assert options(objects)["BITEBYTE_SEALING_KEYS_FILE"] == f"{mount['mountPath']}/sealing-keys"
     assert volume["secret"]["optional"]
-    assert "subPath" not in mount, "such a file is never renewed"
+    assert "subPath" not in mount, "the kubelet never updates a subPath mount"
     assert "keys" not in [one["metadata"]["name"] for one in objects.values()]
 
 

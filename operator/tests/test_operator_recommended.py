@@ -35,9 +35,9 @@ def test_every_documented_command_is_run_by_a_test() -> None:
     found = list(in_pages())
     assert len(found) > 50
     untyped = [one for one in found if one.text not in typed]
-    assert not untyped, "type it in a test, and name it in e2e/bitebyte_e2e/k8s/recommended.py"
+    assert not untyped, "run it in a test, and list it in e2e/bitebyte_e2e/k8s/recommended.py"
     stale = single - {one.text for one in found}
-    assert not stale, "nobody recommends that any more"
+    assert not stale, "these commands are no longer recommended"
 
 
 def test_every_remedy_in_a_condition_is_run_by_a_test() -> None:

@@ -319,10 +319,10 @@ def test_backup_password_is_a_file_and_other_secret_keys_are_variables() -> None
     [file] = volume["secret"]["items"]
 
     assert node["envFrom"] == [{"secretRef": {"name": "backups"}}]
-    assert variables["password"] == "", "a variable of its own wins over one of the Secret"
+    assert variables["password"] == "", "`env` must mask the Secret's password"
     assert variables["BITEBYTE_BACKUP_PASSWORD_FILE"] == f"{mount['mountPath']}/{file['path']}"
     assert (volume["secret"]["secretName"], file["key"]) == ("backups", "password")
-    assert "envFrom" not in pod["initContainers"][0], "PostgreSQL needs none of it"
+    assert "envFrom" not in pod["initContainers"][0], "PostgreSQL must not get the credentials"
 
 
 def test_backup_variables_are_documented_node_settings() -> None:

@@ -120,7 +120,7 @@ async def test_manually_restored_ca_is_adopted_unchanged(server: FakeApiServer, 
     assert await find_missing(kube, NAMING, NOW) == ("night-owl-peer-ca",)
     await ensure_secrets(kube)
     assert await find_missing(kube, NAMING, NOW) == ()
-    assert NAMING.owns(secret(server, "peer-ca")), "it goes when the BarCluster goes"
+    assert NAMING.owns(secret(server, "peer-ca")), "the BarCluster must own the Secret"
     assert {purpose: secret(server, purpose)["data"] for purpose in data} == data
 
 

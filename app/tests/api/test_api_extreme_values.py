@@ -69,4 +69,4 @@ async def test_boundary_values_never_cause_a_500_or_crash_the_member(
             taken += answer.is_success and body is not None
         # A busy machine may return 503 above, so the flush is what proves that the member is alive.
         await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
-    assert taken >= 20, "so few bodies are taken that little is tried"
+    assert taken >= 20, "too few bodies were accepted for a useful test"

@@ -70,7 +70,7 @@ async def test_log_holds_no_password_token_or_email_address(http: Http) -> None:
     assert PASSWORD not in told
     assert customer.token is not None
     assert customer.token not in told
-    assert forged not in told, "addresses of strangers are personal data"
+    assert forged not in told, "unknown addresses are personal data"
 
 
 @pytest.mark.parametrize("name", ["admin", "root", "merchant", "demo"])
@@ -165,5 +165,5 @@ def test_every_check_has_a_test_or_a_reason() -> None:
         ):
             tested |= set(map(int, numbers.split(",")))
     assert tested | NOT_TESTED.keys() == set(range(1, 51))
-    assert not tested & NOT_TESTED.keys(), "has a test by now: take it out of NOT_TESTED"
+    assert not tested & NOT_TESTED.keys(), "remove tested checks from NOT_TESTED"
     assert PARTLY.keys() <= tested

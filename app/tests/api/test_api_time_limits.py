@@ -60,7 +60,7 @@ async def test_session_expires_when_idle_and_is_extended_by_use(
     with pytest.raises(Denied, match="Sign in first"):
         await _later(member, 4).sessions.authenticate(customer.token)
     soon = _later(member, 3).sessions
-    assert soon.authenticate_at_once(customer.token) is None, "this check writes nothing down"
+    assert soon.authenticate_at_once(customer.token) is None, "this path records no activity"
     await soon.authenticate(customer.token)
     await until(lambda: soon.authenticate_at_once(customer.token) is not None)
     seen = member.node.row_in_memory(key)

@@ -60,7 +60,7 @@ async def test_opening_the_store_does_not_block_the_event_loop(store: BackupStor
         await asyncio.sleep(0.001)
         turns += 1
     assert (await opening).place == store.place
-    assert turns > 50, "the loop stood still"
+    assert turns > 50, "the event loop was blocked"
 
 
 async def test_entries_compacted_before_archiving_are_reported_as_a_gap(store: BackupStore) -> None:

@@ -1,5 +1,3 @@
-"""Backup requests are idempotent."""
-
 import asyncio
 
 from member_waiting import until

@@ -124,7 +124,7 @@ async def _assert_only_new_orders_send_webhooks(
     [product] = (await api.get("/bars/owl/products", headers=headers)).json()["items"]
     body = {"lines": [{"product_id": product["id"], "quantity": 1}]}
     again = await api.post("/bars/owl/orders", json=body, headers=headers)
-    assert again.headers["Idempotent-Replayed"] == "true", "no order is doubled by a restored bar"
+    assert again.headers["Idempotent-Replayed"] == "true", "a retry duplicated the order"
     headers["Idempotency-Key"] = "new"
     placed = await api.post("/bars/owl/orders", json=body, headers=headers)
     assert placed.status_code == 201
@@ -322,7 +322,7 @@ async def test_node_restores_a_backup_at_bootstrap_even_after_an_interrupted_att
             while (founded := await node.order(CLUSTER_ID, waiting["id"])).status_code == 503:
                 pass
         assert founded.json()["state"] == "voter"
-        assert (await node.identity())["name"] == "night-owl-0", "not its name who made the backup"
+        assert (await node.identity())["name"] == "night-owl-0", "it must keep its own name"
         await node.until_ready()
         async with httpx.AsyncClient(base_url=f"{node.http.base_url}/api/v1") as api:
             assert evening.last in await order_ids(api, await _sign_in(api))

@@ -20,7 +20,7 @@ def log(scene: BarScene) -> list[AuditEvent]:
 
 def test_every_command_is_audited_or_states_why_not() -> None:
     unsaid = [kind.__name__ for kind, handling in HANDLERS.items() if not handling.audit]
-    assert not unsaid, f"Shall an owner read later who did {unsaid}? Say it beside their handlers."
+    assert not unsaid, f"declare in `handles` whether these commands are audited: {unsaid}"
 
 
 def test_site_has_a_label_for_every_audited_action() -> None:

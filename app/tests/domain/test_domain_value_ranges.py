@@ -212,8 +212,8 @@ async def test_result_of_any_command_with_extreme_values_can_be_stored(
             if code == "out_of_range":
                 assert (applied.changes, applied.events) == ((), ())
     assert not faults, f"seed {SEED}:\n" + "\n".join(f"{a}\n    {b}" for a, b in faults.items())
-    assert outcomes["accepted"] > 10 * len(HANDLERS), "the trials get past the handlers' checks"
-    assert outcomes["out_of_range"] > 3 * len(HANDLERS), "and reach the limits"
+    assert outcomes["accepted"] > 10 * len(HANDLERS), "too few commands were accepted"
+    assert outcomes["out_of_range"] > 3 * len(HANDLERS), "too few commands reached a limit"
 
 
 async def test_id_fields_and_minimums_match_the_database_schema(schema: asyncpg.Connection) -> None:

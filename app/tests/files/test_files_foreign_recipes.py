@@ -1,5 +1,3 @@
-"""Tests importing other programs' recipe files as drinks without a price."""
-
 import io
 import json
 import zipfile

@@ -1,5 +1,3 @@
-"""Tests that each recipe measure is read as one base quantity or refused with a reason."""
-
 from fractions import Fraction
 from pathlib import Path
 

@@ -1,5 +1,3 @@
-"""Tests that every line of a messy recipe collection is read or refused with advice."""
-
 from recipe_lines import LINES
 
 from bitebyte.files.measures.known_measures import UNSIZED_NAMES

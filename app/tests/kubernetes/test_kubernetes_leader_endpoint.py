@@ -115,7 +115,7 @@ async def test_follower_does_not_poll_the_api_server(server: SliceServer) -> Non
         follower.change(has_leader=True)
         await asyncio.sleep(4 * LOOK_S)
         assert server.looks <= seen + 1
-        assert server.addresses == ["10.0.0.2"], "the next leader writes itself"
+        assert server.addresses == ["10.0.0.2"], "the next leader must publish itself"
 
 
 async def test_leader_reverts_external_changes_to_the_slice(server: SliceServer) -> None:
@@ -140,7 +140,7 @@ async def test_paused_former_leader_does_not_overwrite_its_successor(server: Sli
         assert server.annotations[TERM_ANNOTATION] == "8"
         assert len(server.writes) == 2
         told = [line for line in lines if line["event"] == "leader_endpoint.superseded"]
-        assert len(told) <= 1, "once a term, not at every look"
+        assert len(told) <= 1, "it must be logged at most once per term"
 
 
 async def test_former_leaders_stale_write_loses_to_the_new_leader(server: SliceServer) -> None:
@@ -182,7 +182,7 @@ async def test_deposed_leader_without_a_successor_removes_its_address(server: Sl
         await until(lambda: server.addresses == ["10.0.0.1"])
         member.change(has_leader=False)
         await until(lambda: server.addresses == [])
-        assert server.annotations[TERM_ANNOTATION] == "7", "the guard stays"
+        assert server.annotations[TERM_ANNOTATION] == "7", "the term annotation must remain"
         member.change(leads_term=9)
         await until(lambda: server.addresses == ["10.0.0.1"])
 

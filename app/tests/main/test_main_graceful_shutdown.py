@@ -100,7 +100,7 @@ async def test_endpoint_slice_lists_the_sole_member_and_is_emptied_when_it_stops
         }
         async with serving(**options) as node:
             await asyncio.sleep(0)
-            assert server.addresses == [], "who waits to be added leads nobody"
+            assert server.addresses == [], "a node that has not joined must not publish itself"
             member_id = await found(node)
             await until(lambda: server.addresses == ["10.0.0.1"])
             assert server.annotations["bitebyte.io/leader-member-id"] == member_id

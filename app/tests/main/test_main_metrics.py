@@ -58,7 +58,7 @@ async def test_node_serves_metrics_before_and_after_it_becomes_leader(
         await until_reads(port, bitebyte_ready=1, bitebyte_raft_is_leader=1, bitebyte_pg_up=1)
         assert (await readings(port))["bitebyte_event_loop_delay_seconds_count"] > 0
         unnamed = {one.name for one in await samples(port) if OTHER in one.labels.values()}
-        assert not unnamed, "the catalogue has too little room for the values of a label"
+        assert not unnamed, "a label has more values than the catalogue allows"
         async with httpx.AsyncClient(base_url=f"http://127.0.0.1:{port}") as client:
             assert (await client.get("/")).status_code == 404
             assert (await client.post("/metrics")).status_code == 405

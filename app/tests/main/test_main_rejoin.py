@@ -72,7 +72,7 @@ async def test_member_removed_while_running_gets_a_new_id_on_restart_even_withou
             old_id = await add_learner(first, second)
             await remove(first, old_id)
             said = await until_state(second, "removed")
-            assert said["id"] == old_id, "as long as it runs it says who it was"
+            assert said["id"] == old_id, "a removed member keeps its id until it restarts"
             unready = await second.http.get("/readyz")
             assert unready.json()["reasons"] == ["removed from the cluster"]
             # Wait until the removal is stored before stopping the node.

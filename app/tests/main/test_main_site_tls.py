@@ -114,7 +114,7 @@ async def test_plain_http_request_is_redirected_to_https(site: SecureSite) -> No
         answer = await plain.get(path, headers={"Host": f"bar.home:{site.port}"})
         assert answer.status_code == 307
         assert answer.headers["location"] == f"https://bar.home:{site.port}{path}"
-    assert (await plain.get("/livez")).status_code == 200, "this machine asks itself"
+    assert (await plain.get("/livez")).status_code == 200, "loopback may use HTTP"
 
 
 async def test_renewed_certificate_is_served_and_connections_stay_open(site: SecureSite) -> None:
@@ -152,7 +152,7 @@ async def test_idle_connections_do_not_block_new_clients(
 ) -> None:
     monkeypatch.setattr(acceptor, "GREETED_MAX", 2)
     silent = [await asyncio.open_connection(HOST, site.port) for _ in range(3)]
-    assert await silent[0][0].read() == b"", "the first of them has to go"
+    assert await silent[0][0].read() == b"", "the oldest connection must be closed"
     assert await site.shown(site.trusting())
     for _, writer in silent:
         writer.close()

@@ -9,7 +9,7 @@ from bitebyte_simulation.mutation import Edit
 
 MUTANTS = (
     mutant(
-        "the state machine asks its own clock",
+        "the state machine reads the local clock",
         "reliability: now() in apply",
         Edit(
             ordering._accept,
@@ -53,12 +53,12 @@ MUTANTS = (
     ),
     # After a restart, a member applies the same entries with different results.
     mutant(
-        "log time starts anew with the process",
+        "log time resets on restart",
         "reliability: expiry by log time",
         Edit(Applier.__init__, "self.log_time_ms = log_time_ms", "self.log_time_ms = 0"),
     ),
     mutant(
-        "a remembered answer expires before its client gives up",
+        "an idempotency record expires while its client still retries",
         "raft-dev on thesis §6.3; dragonboat sessions",
         Edit(idempotency.live_record, "<= IDEMPOTENCY_WINDOW_MS", "<= 1000"),
     ),

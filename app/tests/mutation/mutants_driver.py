@@ -11,7 +11,7 @@ from bitebyte_simulation.mutation import Edit
 
 MUTANTS = (
     mutant(
-        "answers leave before the log is written",
+        "responses are sent before the log is written",
         "jepsen NATS 2.12.1; etcd #14370",
         Edit(LogWriter._write_all, "self._on_durable(batch)", "pass"),
         Edit(
@@ -22,7 +22,7 @@ MUTANTS = (
     ),
     # After a failed commit the disk's contents are unknown, but the member assumes success.
     mutant(
-        "a failed write of the log is taken for a success",
+        "a failed log write counts as a success",
         "cockroach PR #37102; raft-engine PR #131",
         Edit(
             LogWriter._write,
@@ -38,7 +38,7 @@ MUTANTS = (
         Edit(LogWriter.submit, "not _must_write(append)", "not append.entries"),
     ),
     mutant(
-        "writes of one transaction change places",
+        "writes within a transaction are reordered",
         "openraft docs/protocol/io_ordering.md",
         Edit(
             LogWriter._write,
@@ -79,7 +79,7 @@ MUTANTS = (
         ),
     ),
     mutant(
-        "used idempotency keys are taken for new ones",
+        "used idempotency keys are treated as new",
         "curvine #676; ra #145",
         Edit(IdentityMap.put_changes, "self._seen_keys.add(key.parts)", "pass"),
     ),
@@ -90,7 +90,7 @@ MUTANTS = (
     ),
     # A caller receives the result of another caller's command.
     mutant(
-        "answers are matched by position and not by sequence",
+        "results are matched by position instead of sequence number",
         "old-raft-rs #115; openraft PR #2096",
         Edit(
             Proposals.resolve,
@@ -99,7 +99,7 @@ MUTANTS = (
         ),
     ),
     mutant(
-        "an unknown outcome is told as nothing written",
+        "an unknown outcome is reported as not written",
         "openraft PR #2096; thesis §6.3",
         Edit(Proposals.expire, "if proposal.term is not None:", "if False:"),
     ),
@@ -112,7 +112,7 @@ MUTANTS = (
         ),
     ),
     mutant(
-        "what a snapshot may hold is proposed again",
+        "a command that a snapshot may hold is proposed again",
         "old-raft-rs #115; openraft #1761",
         Edit(Proposals.lose_sight, "if proposal.term is not None]", "if False]"),
         focus=many_snapshots,

@@ -25,7 +25,7 @@ MUTANTS = (
     ),
     # The candidate requests votes before its own is durable, crashes, and reuses the term.
     mutant(
-        "votes are asked for before the own one is durable",
+        "a candidate requests votes before its own vote is durable",
         "paper §5.2; etcd-io/raft PR #8",
         Edit(candidate._stand_for_election, "core.respond(request)", "core.send(request)"),
         Edit(
@@ -120,7 +120,7 @@ MUTANTS = (
         focus=many_elections,
     ),
     mutant(
-        "a refused vote is taken for a given one",
+        "a rejected vote counts as granted",
         "paper §5.2",
         Edit(
             candidate._handle_vote_response,
@@ -145,12 +145,12 @@ MUTANTS = (
         focus=many_elections,
     ),
     mutant(
-        "votes are given while a leader is heard",
+        "votes are granted despite recent contact with a leader",
         "thesis §4.2.3; hashicorp/raft #524",
         Edit(dispatch._enter_higher_term, "core.is_in_leader_lease and", "False and"),
     ),
     mutant(
-        "a leader without a quorum stays",
+        "a leader without a quorum does not step down",
         "thesis §6.2; etcd testdata checkquorum",
         Edit(
             leader.tick_leader,
@@ -159,7 +159,7 @@ MUTANTS = (
         ),
     ),
     mutant(
-        "a pre-vote goes to any log",
+        "a pre-vote is granted without comparing logs",
         "thesis §9.6; etcd testdata prevote",
         Edit(
             candidate.answer_vote_request,

@@ -45,7 +45,7 @@ MUTANTS = (
         first_seed=1,
     ),
     mutant(
-        "who lacks only the last compacted entry gets no snapshot",
+        "a follower that lacks only the last compacted entry gets no snapshot",
         "paper §7",
         Edit(
             replication.replicate,
@@ -81,7 +81,7 @@ MUTANTS = (
         focus=snapshots_for_deposed_leaders,
     ),
     mutant(
-        "a snapshot of what the log holds discards the entries after it",
+        "a snapshot that matches the log discards the entries after it",
         "paper figure 13, rule 6",
         Edit(snapshots.handle_snapshot, " and not log.has(snapshot.index, snapshot.term)", ""),
         world="core",
@@ -123,14 +123,14 @@ MUTANTS = (
         world="core",
     ),
     mutant(
-        "a start overlooks the changes that the log holds",
+        "a restart ignores membership changes in the log",
         "thesis §4.1",
         Edit(RaftLog.__init__, "self._note_conf_changes(entries)", "pass"),
         world="core",
         first_seed=4,
     ),
     mutant(
-        "a campaign goes on when an answer tells of a committed change",
+        "a campaign continues after a response reports a committed change",
         "etcd #7280",
         Edit(candidate.learn_commit, "core.become_follower(core.term, NONE_ID)", "pass"),
         world="core",
@@ -160,7 +160,7 @@ MUTANTS = (
         focus=there_and_back,
     ),
     mutant(
-        "the roster is not read anew after a snapshot",
+        "the roster is not reloaded after a snapshot",
         "thesis §5.1: a snapshot holds the configuration",
         Edit(NodeLoop._on_installed, "self.keeper.reload()", "pass"),
         world="small",

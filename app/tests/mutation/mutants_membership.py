@@ -114,13 +114,13 @@ MUTANTS = (
     ),
     # With this bug, the member crashes at every start.
     mutant(
-        "a heartbeat is believed by a log that was cut off",
+        "a member with a truncated log trusts a heartbeat's commit index",
         "etcd-io/raft PR #25; etcd #10166",
         Edit(follower.handle_heartbeat, "notice_loss(core, message)", "pass"),
         focus=cut_off_logs,
     ),
     mutant(
-        "what a member has lost is never sent again",
+        "entries that a member has lost are never resent",
         "etcd-io/raft PR #25; etcd #20269",
         Edit(
             lost_log.note_loss,
@@ -137,7 +137,7 @@ MUTANTS = (
     ),
     # After a crash, the member campaigns under an outdated configuration.
     mutant(
-        "that a change is committed is not saved",
+        "the commit of a membership change is not saved",
         "etcd #7280, #11284",
         Edit(
             RawNode._must_write_hard_state,

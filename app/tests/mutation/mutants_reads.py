@@ -75,7 +75,7 @@ MUTANTS = (
         focus=deposed_leaders,
     ),
     mutant(
-        "any answer to a heartbeat confirms the newest round",
+        "any heartbeat response confirms the newest read round",
         "etcd #20418",
         Edit(
             leader._handle_heartbeat_response,

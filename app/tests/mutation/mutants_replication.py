@@ -24,7 +24,7 @@ MUTANTS = (
     ),
     # The follower drops its entries after the last one in the message.
     mutant(
-        "what follows an append is dropped",
+        "entries after an append are dropped",
         "paper figure 2, AppendEntries rule 3",
         Edit(
             follower.handle_append,
@@ -45,7 +45,7 @@ MUTANTS = (
         focus=many_elections,
     ),
     mutant(
-        "a heartbeat tells a commit index that was not acknowledged",
+        "a heartbeat carries a commit index that was not acknowledged",
         "etcd raft.go sendHeartbeat",
         Edit(
             replication.send_heartbeat,
@@ -82,7 +82,7 @@ MUTANTS = (
         ),
     ),
     mutant(
-        "appends of an earlier term are taken",
+        "appends of an earlier term are accepted",
         "paper figure 2, AppendEntries rule 1",
         Edit(
             dispatch._step_peer,
@@ -111,7 +111,7 @@ MUTANTS = (
         Edit(leader._handle_heartbeat_response, "peer.is_paused = False", "pass"),
     ),
     mutant(
-        "the state machine is given what is not committed",
+        "uncommitted entries are applied",
         "paper §5.3; dqlite canonical-raft #250",
         Edit(
             RaftLog.has_appliable,

@@ -35,13 +35,13 @@ MUTANTS = (
         focus=many_snapshots,
     ),
     mutant(
-        "the state hash does not go on from a snapshot",
+        "the state hash is not restored from a snapshot",
         "etcd corruption check",
         Edit(Applier.restart, "self.state_hash = meta.state_hash", "pass"),
         focus=many_snapshots,
     ),
     mutant(
-        "idempotency keys of a snapshot are taken for new ones",
+        "a snapshot's idempotency keys are treated as new",
         "redisraft #659; raft-dev on thesis §6.3",
         Edit(
             SnapshotCoordinator.install,
@@ -93,7 +93,7 @@ MUTANTS = (
         focus=many_snapshots,
     ),
     mutant(
-        "the flush under way is not awaited before a snapshot is installed",
+        "a snapshot is installed without waiting for the running flush",
         "openraft #1761; raft.md trap 19",
         Edit(
             Applier.quiesce,
@@ -103,7 +103,7 @@ MUTANTS = (
         focus=many_slow_snapshots,
     ),
     mutant(
-        "half a snapshot is taken for a whole one",
+        "a partial snapshot is treated as complete",
         "redisraft #43",
         Edit(
             SnapshotReceiver._write_all,
@@ -152,7 +152,7 @@ MUTANTS = (
         ),
     ),
     mutant(
-        "the cap on appends under way is ignored",
+        "the limit on in-flight appends is ignored",
         "etcd testdata replicate_pause",
         Edit(
             Inflights.is_full,
@@ -161,7 +161,7 @@ MUTANTS = (
         ),
     ),
     mutant(
-        "places of appends under way are never given back",
+        "slots of in-flight appends are never released",
         "etcd raft Inflights; hashicorp/raft #611",
         Edit(Progress.note_accepted, "self.inflights.free_through(index)", "pass"),
     ),

@@ -319,7 +319,6 @@ def takes(
     is_optional: bool = False,
     or_else: tuple[str, ...] = (),
 ) -> RecipeLineInput:
-    """Builds a recipe line."""
     quantity = parse_quantity(amount, unit)
     return RecipeLineInput(
         ingredient_id=ingredient_id,

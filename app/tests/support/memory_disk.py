@@ -74,13 +74,13 @@ class MemoryDisk:
 
     def _write_hard_state(self, new: HardState) -> None:
         old = self.hard_state
-        assert new.term >= old.term, "the stored term falls"
+        assert new.term >= old.term, "the stored term decreased"
         assert new.term > old.term or old.vote in (0, new.vote), "a second vote is stored"
         assert new.has_lost_log >= old.has_lost_log, "a lost log is forgotten"
         self.hard_state = new
 
     def _install(self, snapshot: Snapshot) -> None:
-        assert snapshot.index > self.applied_index, "a snapshot turns the state back"
+        assert snapshot.index > self.applied_index, "the snapshot is older than the applied state"
         self.first_index = snapshot.index + 1
         self.base_term = snapshot.term
         self.entries = []
@@ -90,7 +90,7 @@ class MemoryDisk:
     def apply(self, entries: Sequence[Entry]) -> None:
         """Applies entries as a state machine would, tracking only the index and configuration."""
         for entry in entries:
-            assert entry.index == self.applied_index + 1, "a gap in what is applied"
+            assert entry.index == self.applied_index + 1, "applied entries are not contiguous"
             if entry.kind == EntryKind.CONF_CHANGE:
                 self._apply_change(decode_change(entry.data))
             self.applied_index = entry.index
@@ -104,7 +104,7 @@ class MemoryDisk:
 
     def compact(self, through_index: int) -> None:
         """Discards the log entries up to `through_index`, which must already be applied."""
-        assert through_index <= self.applied_index, "what is not applied is compacted"
+        assert through_index <= self.applied_index, "unapplied entries were compacted"
         if through_index >= self.first_index:
             self.base_term = self.term(through_index)
             del self.entries[: through_index - self.first_index + 1]
@@ -118,7 +118,7 @@ class MemoryDisk:
 
     def lose_from(self, index: int) -> None:
         """Simulates a disk that loses durable entries, from `index` onwards."""
-        assert self.applied_index < index, "the state is younger than the log"
+        assert self.applied_index < index, "the applied state is ahead of the log"
         del self.entries[max(index - self.first_index, 0) :]
 
     # Reading.

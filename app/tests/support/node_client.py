@@ -58,7 +58,7 @@ class Client:
         """Waits until every member responds with `status`."""
         deadline_s = time.monotonic() + DEADLINE_S
         while (seen := await self.statuses(path, token)) != [status] * self.door_count:
-            assert time.monotonic() < deadline_s, f"some member goes on believing: {seen}"
+            assert time.monotonic() < deadline_s, f"a member's view is still stale: {seen}"
             # These requests never block on I/O, so yield to let the members run.
             await asyncio.sleep(0.01)
 

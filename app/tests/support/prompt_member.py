@@ -184,7 +184,6 @@ class PromptMember:
 
     @property
     def payloads(self) -> list[bytes]:
-        """The payloads of the applied commands."""
         return [
             entry.data for entry in self.applied if entry.data and entry.kind == EntryKind.NORMAL
         ]

@@ -152,7 +152,7 @@ class SafetyChecker:
             assert stored.term >= message.term, "acknowledged in a term that is not durable"
         if isinstance(message, MsgVote) and not message.is_pre:
             assert stored.term >= message.term, "asks for votes in a term that is not durable"
-            assert member.disk.last_index >= message.last_index, "boasts of entries not durable"
+            assert member.disk.last_index >= message.last_index, "reported entries are not durable"
 
     def check_read(self, asked_at: int, index: int) -> None:
         """Checks that a read sees every entry that was committed before the read began."""

@@ -64,7 +64,7 @@ def run_program(log_format: str) -> tuple[list[str], str]:
 
 def test_json_format_writes_one_line_per_event_with_the_members_context() -> None:
     texts, counts = run_program("json")
-    assert "hunter2" not in "".join(texts), "what a library quotes may be anything"
+    assert "hunter2" not in "".join(texts), "library messages may quote secrets"
     lines: list[dict[str, Any]] = [json.loads(text) for text in texts]
     first, other, drink, lonely, warning, thread, crash = lines
     assert list(first) == ["timestamp", "level", "event", "member", "port"]

@@ -1,5 +1,3 @@
-"""Which requests are sampled, and how a caller's `traceparent` header is continued."""
-
 import pytest
 
 from bitebyte.telemetry.tracing import TRACES_BURST_MAX, Sampler, Span, Tracer

@@ -20,6 +20,6 @@ def operands(bar: Json) -> list[Json]:
         generation=1,
         spec=msgspec.convert(bar["spec"], BarClusterSpec),
     )
-    surroundings = OperatorEnvironment(operator_namespace=bar["metadata"]["namespace"])
+    environment = OperatorEnvironment(operator_namespace=bar["metadata"]["namespace"])
     replicas = cluster.spec.replicas
-    return list(owned_objects(cluster, cluster_id="1", replicas=replicas, environment=surroundings))
+    return list(owned_objects(cluster, cluster_id="1", replicas=replicas, environment=environment))

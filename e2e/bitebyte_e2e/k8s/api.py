@@ -170,7 +170,6 @@ class Api:
         return answer.text
 
     def is_alive(self) -> bool:
-        """Returns whether the API server is ready."""
         try:
             return self._http.get("/readyz", timeout=PROBE_TIMEOUT_S).status_code == 200
         except httpx.TransportError:

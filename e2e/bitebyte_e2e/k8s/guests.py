@@ -147,7 +147,7 @@ class GuestLoad:
             broken += checks.check_same_everywhere(states)
             broken += checks.check_refusals(self.history)
             broken += checks.check_hashes({index: self._hashes(urls, index)})
-            assert broken == [], f"{len(broken)} broken promises: {broken[:20]}"
+            assert broken == [], f"{len(broken)} violations: {broken[:20]}"
 
     def _wait_settled(self, pods: int) -> dict[str, str]:
         def settled() -> dict[str, str] | None:

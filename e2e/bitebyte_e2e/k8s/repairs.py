@@ -69,7 +69,7 @@ def expecting_repair(
     guests.wait_more()
     for name in before - set(volume_names(cluster).values()):
         volume = cluster.api.get("PersistentVolume", name)
-        assert volume is not None, f"volume {name} is gone without an order"
+        assert volume is not None, f"volume {name} was deleted unasked"
         assert volume["spec"]["persistentVolumeReclaimPolicy"] == "Retain"
         assert volume["metadata"]["labels"]["bitebyte.io/kept-for"] == cluster.name
     felt = guests.since(began_ns)

@@ -27,11 +27,11 @@ class Pauses:
 
     def longest_ms(self) -> float:
         """Returns the longest latency. Raises AssertionError if there are no samples."""
-        assert self._latencies_ms, "nobody was asked"
+        assert self._latencies_ms, "no request was measured"
         return max(self._latencies_ms)
 
     def p999_ms(self) -> float:
-        assert self._latencies_ms, "nobody was asked"
+        assert self._latencies_ms, "no request was measured"
         ordered = sorted(self._latencies_ms)
         return ordered[min(len(ordered) - 1, int(len(ordered) * 0.999))]
 

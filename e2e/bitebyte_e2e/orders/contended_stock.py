@@ -67,7 +67,7 @@ def run_contended_orders(
             merchant.min_index = max(answer.index or 0 for answer in answers)
             (ingredient,) = merchant.every(f"/bars/{bar.id}/ingredients")
             seen.append((tuple(merchant.every(f"/bars/{bar.id}/orders")), ingredient["stock"]))
-    assert seen == [seen[0]] * len(urls), "the nodes tell different things"
+    assert seen == [seen[0]] * len(urls), "the nodes' responses differ"
     return ContentionResult(
         winners=tuple(answer.body for answer in answers if answer.status == 201),
         refusals=Counter(

@@ -22,8 +22,6 @@ _SOCKET_NAME = ".s.PGSQL.5432"
 
 @dataclass(frozen=True)
 class Rows:
-    """One bar's rows in one node's database."""
-
     node: str
     orders: dict[str, tuple[int, str, int, int]]
     """Maps each order id to its number, status, total in minor units and version."""

@@ -50,9 +50,9 @@ def test_nodes_keep_idle_proxy_connections_open_longer_than_the_usual_timeout(
     seen = asyncio.run(order_in_rounds(scene.url, scene.bar, scene.guest_token))
     assert set(seen) == {201}, seen
     kept = connections_to(cluster.urls.values())
-    assert kept, "nginx keeps what it has used"
+    assert kept, "nginx must keep its upstream connections"
     pause(USUAL_IDLE_S + 1)
-    assert kept <= connections_to(cluster.urls.values()), "it is for nginx to close them"
+    assert kept <= connections_to(cluster.urls.values()), "a node closed one first"
 
 
 def test_no_order_fails_during_a_rolling_restart(scene: ProxiedBar, cluster: Cluster) -> None:

@@ -352,7 +352,7 @@ def test_documented_commands_remove_a_cluster_without_an_operator(
         },
     )
     api_server.call("DELETE", f"{path}/night-owl")
-    assert api_server.find(f"{path}/night-owl") is not None, "it hangs"
+    assert api_server.find(f"{path}/night-owl") is not None, "deletion must be blocked"
     type_(let_go)
     assert api_server.find(f"{path}/night-owl") is None
 

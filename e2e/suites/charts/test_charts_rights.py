@@ -1,5 +1,3 @@
-"""The chart grants the operator exactly the permissions that it needs."""
-
 from pathlib import Path
 from typing import Any
 

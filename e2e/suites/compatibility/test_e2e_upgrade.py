@@ -58,7 +58,7 @@ def test_a_release_is_upgraded_member_by_member_while_customers_order(
         roll_back(cluster, second)
         workload.run_for(ORDERS_MIXED_S)
         upgrade(cluster, leader)
-        assert member_commands.level(cluster) == level, "one member does not know more"
+        assert member_commands.level(cluster) == level, "one member is still older"
         upgrade(cluster, f"{second}b")
 
     with running_cluster(tmp_path, seed=seed, program=program) as cluster:

@@ -59,9 +59,11 @@ def run_checked_round(cluster: Cluster, slug: str, fault: Fault, chance: random.
     invariant."""
     try:
         played = run_round(cluster, slug, fault, chance)
-        assert inconclusive_reasons(played) == [], f"{slug} is void: {played.history.summary()}"
+        assert inconclusive_reasons(played) == [], (
+            f"{slug} is inconclusive: {played.history.summary()}"
+        )
         broken = invariant_violations(cluster, played, chance)
-        assert broken == [], f"{slug}: {len(broken)} broken promises"
+        assert broken == [], f"{slug}: {len(broken)} violations"
     except AssertionError as problem:
         problem.add_note(f"{slug}\n{cluster.logs()}")
         raise
@@ -116,7 +118,7 @@ def test_webhook_receives_every_order_across_a_leader_failure(
             return wait_until(lambda: confirmed(key), what="a confirmed order")
 
         placed = [order(number) for number in range(TOLD_ORDERS)]
-        assert receiver.holds.wait(DEADLINE_S), "an event that the leader waits for an answer to"
+        assert receiver.holds.wait(DEADLINE_S), "no delivery is in flight"
         cluster.kill(victim)
         receiver.lets_go.set()
         placed += [order(number) for number in range(TOLD_ORDERS, 2 * TOLD_ORDERS)]
@@ -128,5 +130,5 @@ def test_webhook_receives_every_order_across_a_leader_failure(
         assert receiver.order_ids == placed
         cluster.wait_ready()
     ids = [event["id"] for event in receiver.events]
-    assert len(set(ids)) == len(placed), "a repeated event has the id that it had"
-    assert ids.count(ids[TOLD_ORDERS // 2 - 1]) > 1, "what nobody confirmed comes again"
+    assert len(set(ids)) == len(placed), "a redelivered event must keep its id"
+    assert ids.count(ids[TOLD_ORDERS // 2 - 1]) > 1, "an unconfirmed event must be resent"

@@ -99,7 +99,7 @@ def test_leader_failure_at_full_load_loses_duplicates_and_oversells_nothing(
                 tasks.create_task(crowd.order_all(customer))
             await crowd.is_half_done.wait()
             await asyncio.to_thread(cluster.kill, leader)
-            assert len(crowd.answers) < SERVINGS, "the kill came in the middle"
+            assert len(crowd.answers) < SERVINGS, "the kill came after the last order"
 
     asyncio.run(order_and_kill_leader())
     cluster.start(leader)

@@ -54,7 +54,7 @@ def wait_under_way(joiner: NodeProcess, link: SlowLink, *, begun_before: int) ->
         what="a part of it to arrive",
         timeout_s=TIMEOUT_S,
     )
-    assert not times_logged(joiner, "snapshot.installed"), "it had arrived before anybody could die"
+    assert not times_logged(joiner, "snapshot.installed"), "the snapshot arrived before the kill"
     return times_logged(joiner, "snapshot.arriving")
 
 

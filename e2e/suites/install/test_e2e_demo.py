@@ -1,5 +1,3 @@
-"""The demo starts, takes orders, restarts a killed node, stops and keeps its data."""
-
 import contextlib
 import re
 import shutil
@@ -216,4 +214,4 @@ def test_make_demo_runs_the_demo_command() -> None:
 @pytest.mark.parametrize("taken", [1, 5], ids=["http", "peer"])
 def test_a_taken_port_is_named_before_anything_starts(tmp_path: Path, taken: int) -> None:
     assert "Traceback" not in refusal(tmp_path, taken=taken)
-    assert not list(tmp_path.glob("data/node-*/postgres")), "a database was made all the same"
+    assert not list(tmp_path.glob("data/node-*/postgres")), "no database may be created"

@@ -51,7 +51,7 @@ def test_app_image_has_a_ca_bundle_for_the_backup_store() -> None:
     named = Path("site-packages", *authorities.parts[-2:])
     assert re.search(rf" SSL_CERT_FILE=/opt/venv/lib/python3\.\d+/{re.escape(str(named))}\n", stage)
     installed = importlib.metadata.requires("httpx") or []
-    assert "certifi" in installed, "the node's own client brings it into the image"
+    assert "certifi" in installed, "the node's HTTP client depends on certifi"
 
 
 def test_the_dockerfile_needs_no_buildkit() -> None:

@@ -54,7 +54,7 @@ def start_keepalived(machine: Machine) -> None:
     (machine.home / "bar.conf").write_text(settings)
     running = machine.start(KEEPALIVED)
     running.wait_for_output("Startup complete")
-    assert "Line " not in running.said, f"it does not like its settings:\n{running.said}"
+    assert "Line " not in running.said, f"keepalived rejected its settings:\n{running.said}"
 
 
 @pytest.mark.timeout(300)

@@ -162,7 +162,7 @@ def night_owl(owl: BarCluster) -> BarCluster:
 @pytest.fixture(scope="session")
 def ingress_address(kubernetes: Kubernetes) -> str:
     """The address of the ingress controller. It serves INGRESS_HOST on ports 80 and 443."""
-    assert not isinstance(kubernetes.machines, kind.KindMachines), "by kind there is no ingress"
+    assert not isinstance(kubernetes.machines, kind.KindMachines), "a kind cluster has no ingress"
     return in_url(kubernetes.paths.network.address_of(CONTROL_PLANE))
 
 

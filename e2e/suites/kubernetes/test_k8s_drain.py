@@ -1,5 +1,3 @@
-"""Drains the leader's machine for maintenance."""
-
 import time
 
 import pytest

@@ -73,11 +73,11 @@ def test_bar_is_restored_from_its_backup_on_another_machine(bar: ServedBar, tmp_
     assert command_from_message(told, "bitebyte serve") == "bitebyte serve"
     bar.start()
     assert name is not None
-    assert backed_up_name(tmp_path / "counter" / "bar") == name, "printed codes have the name"
+    assert backed_up_name(tmp_path / "counter" / "bar") == name, "printed codes need the name"
     with Client(bar.url) as guest:
         guest.sign_in(email=stocked.merchant_email, password=PASSWORD)
         again = guest.place_order(stocked.id, body, key="once")
-        assert again.is_replay, "a phone that never got the answer asks again"
+        assert again.is_replay, "a retry must replay the original response"
         assert again.body["id"] == placed.body["id"]
     assert "verified by a test restore" in _type(
         tmp_path, command_from_page(PAGE, "bitebyte backup list")

@@ -111,7 +111,7 @@ def test_image_upgrade_preserves_every_row(
     database.start()
     assert "from PostgreSQL 17 to 18" in database.said
     assert rows_at(launch, sockets) == written[1]
-    assert version_of(volume / "postgres.earlier") == "17", "it stays for now"
+    assert version_of(volume / "postgres.earlier") == "17", "the old database must be kept"
     database.stop()
     database.start()
     assert rows_at(launch, sockets) == written[1]
@@ -145,7 +145,7 @@ def test_upgrade_killed_at_its_last_step_resumes(
     (volume / "postgres.upgrading").mkdir()
     (volume / "postgres").rename(volume / "postgres.upgrading" / "to")
     database.start()
-    assert "from PostgreSQL 17" not in database.said, "it is done already"
+    assert "from PostgreSQL 17" not in database.said, "the upgrade ran twice"
     assert rows_at(launch, sockets) == written[1]
 
 

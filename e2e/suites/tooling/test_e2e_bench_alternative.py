@@ -186,7 +186,7 @@ def test_concurrent_orders_sell_out_an_ingredient_without_overselling(
         "SELECT count(*) FROM alert a JOIN ingredient i ON i.id = a.ingredient_id"
         " WHERE i.name = 'Violet liqueur'"
     )
-    assert alerts == 1, "however many orders found it low"
+    assert alerts == 1, "all orders must share one low-stock alert"
 
 
 def test_retry_of_a_refused_order_is_refused_even_after_restocking(opened: RunningBaseline) -> None:

@@ -95,7 +95,7 @@ def test_required_ratio_is_checked_against_its_own_baseline() -> None:
     assert below(rows, TUNED, [(64, 10)]) == [
         "4.00× of the tuned alternative at 64 connections, must be 10×"
     ]
-    assert below(rows, OBVIOUS, [(1, 1)]), "what was not measured was not reached"
+    assert below(rows, OBVIOUS, [(1, 1)]), "an unmeasured target counts as missed"
 
 
 def test_memory_line_shows_each_nodes_role() -> None:

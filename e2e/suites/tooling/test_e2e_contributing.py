@@ -136,6 +136,6 @@ def test_every_recommended_command_is_run_by_a_test() -> None:
     untyped = {one.text: one.place for one in found if not one.is_typed(known)}
     new = {text: place for text, place in untyped.items() if text not in UNTYPED}
     assert not new, (
-        "type it in a test that gets it from `command_from_page` or `command_from_message`"
+        "run it in a test that gets it from `command_from_page` or `command_from_message`"
     )
-    assert set(UNTYPED) == set(untyped), "a test types it, or nobody recommends it any more"
+    assert set(UNTYPED) == set(untyped), "UNTYPED has stale entries"

@@ -1,5 +1,3 @@
-"""The register steps of the recorded scenario."""
-
 from collections.abc import Awaitable, Callable
 from typing import Any
 

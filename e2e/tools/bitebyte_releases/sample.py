@@ -206,7 +206,7 @@ async def keep_sample(folder: Path) -> None:
             dsn = await restore(server, "afterwards", text)
             known = known_kinds()
             missing = lacking(known, await stored_kinds(dsn), folder)
-            assert not missing, f"the evening lacks {missing}"
+            assert not missing, f"the recorded scenario lacks {missing}"
             with clock_at(end_ms):
                 async with opened(dsn, Path(scratch), sealing_keys=_KEY_IN_USE) as (member, client):
                     hashes = await state_hashes(member)
@@ -265,7 +265,6 @@ async def _back_up_under_load(
 
 
 def read_sample(folder: Path) -> Sample:
-    """Reads a release's `sample.json`."""
     return msgspec.json.decode((folder / "sample.json").read_bytes(), type=Sample)
 
 
@@ -275,7 +274,6 @@ def read_store(folder: Path) -> str:
 
 
 def read_snapshot(folder: Path) -> Snapshot:
-    """Reads a release's recorded snapshot."""
     return msgspec.msgpack.decode(
         lzma.decompress((folder / "snapshot.xz").read_bytes()), type=Snapshot
     )

@@ -31,8 +31,6 @@ Long,Highball,,8.00,Whisky,40,ml
 
 
 class Scenario:
-    """The scenario's accounts and steps."""
-
     def __init__(self, caller: Caller, receiver_url: str, providers_url: str) -> None:
         """`receiver_url` receives webhooks. `providers_url` receives payments and pushes."""
         self._providers_url = providers_url

@@ -95,5 +95,4 @@ class Device:
 
 
 def new_key() -> dict[str, str]:
-    """Returns a header with a new idempotency key."""
     return {"Idempotency-Key": str(uuid.uuid4())}

@@ -72,7 +72,6 @@ class Visitor:
         return answer.body
 
     def sign_in(self, email: str) -> Json:
-        """Signs in and returns the account."""
         self.token = None
         session = self.ask("POST /session", {"email": email, "password": PASSWORD})
         self.token = session["token"]

@@ -12,8 +12,6 @@ from bitebyte_operator.model.backups import (
 
 
 class ConditionText(NamedTuple):
-    """The reason and message of a condition."""
-
     reason: str
     message: str
 

@@ -44,7 +44,7 @@ def next_status(
         return backup.status
     if (text := obstacle(backup.spec.cluster, source)) is not None:
         return _waiting(backup, text, now, OBSTACLE_MAX)
-    assert source is not None, "that would be an obstacle"
+    assert source is not None, "a missing source is refused earlier"
     if response is not None:
         return _after_response(backup, source, response, now)
     if not source.members:

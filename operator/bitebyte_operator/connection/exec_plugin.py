@@ -98,7 +98,7 @@ async def _output_of(plugin: Plugin, environment: dict[str, str]) -> bytes:
         stderr=DEVNULL,
         start_new_session=True,  # Lets us kill the plugin's child processes too.
     )
-    assert process.stdout is not None, "it is a pipe"
+    assert process.stdout is not None, "stdout was opened as a pipe"
     output, code = b"", None
     try:
         async with asyncio.timeout(PLUGIN_S_MAX):

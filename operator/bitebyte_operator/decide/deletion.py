@@ -48,7 +48,7 @@ def _delete_claims(situation: Situation) -> Verdict | None:
         evidence = " ".join(claim.uid for claim in own)
         step: Step = Wait("rechecking the PVCs before deleting them")
         return _deleting(situation, step, message, member="claims", evidence=evidence)
-    assert recorded is not None, "whoever has seen them has written it down"
+    assert recorded is not None, "the PVCs were seen in a recorded operation"
     if left and situation.now_s >= recorded.started_s + RECHECK_DELAY_S:
         step = DeleteClaim(left[0].name, left[0].uid, left[0].resource_version)
     else:

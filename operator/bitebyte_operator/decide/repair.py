@@ -81,7 +81,7 @@ def _replace(member: Member, situation: Situation) -> Verdict | None:
         return None
     pod = situation.pods[member.name]
     identity = pod.identity
-    assert identity is not None, "a lost member is known by who came instead"
+    assert identity is not None, "a member is lost only if its pod reports another id"
     new_member = situation.member_of(pod)
     has_vote = new_member is not None and new_member.state != "learner"
     is_foreign = identity.cluster_id != situation.status.cluster_id

@@ -44,8 +44,6 @@ class ConditionState(msgspec.Struct, frozen=True):
 
 
 class Degradation(msgspec.Struct, frozen=True, kw_only=True):
-    """One problem with the cluster."""
-
     reason: str
     message: str
     member: str = ""

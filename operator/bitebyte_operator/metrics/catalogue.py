@@ -47,8 +47,6 @@ PHASES: Final = (
 
 
 class Outcome(enum.StrEnum):
-    """The result of one reconciliation."""
-
     SUCCESS = "success"
     CONFLICT = "conflict"
     ERROR = "error"

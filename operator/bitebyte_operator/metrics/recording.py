@@ -49,7 +49,6 @@ class Metrics:
     # Operator-wide metrics ------------------------------------------------------------------------
 
     def record_leadership(self, *, is_leader: bool) -> None:
-        """Records whether this operator holds the Lease."""
         self._gauge(catalogue.IS_LEADER).set(is_leader)
 
     def count_call(self, verb: str, outcome: str, duration_s: float) -> None:
@@ -58,7 +57,6 @@ class Metrics:
         self._histogram(catalogue.API_REQUEST_DURATION, verb).observe(duration_s)
 
     def count_event(self, kind: str, now_s: float) -> None:
-        """Records one watch event."""
         self._counter(catalogue.WATCH_EVENTS, kind).inc()
         self._gauge(catalogue.WATCH_LAST_EVENT).set(now_s)
 
@@ -79,7 +77,6 @@ class Metrics:
         self._gauge(catalogue.RECONCILE_START, *key).set(now_s)
 
     def end_reconcile(self, key: Key, outcome: Outcome, duration_s: float) -> None:
-        """Records the outcome and duration of a reconciliation."""
         self._collectors[catalogue.RECONCILE_START.name].remove(*key)
         self._counter(catalogue.RECONCILES, *key, outcome).inc()
         self._histogram(catalogue.RECONCILE_DURATION).observe(duration_s)

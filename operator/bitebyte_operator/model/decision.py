@@ -1,5 +1,3 @@
-"""The result of `decide`."""
-
 from typing import Literal
 
 import msgspec

@@ -18,8 +18,6 @@ class LatchClusterId(msgspec.Struct, frozen=True, tag=True):
 
 
 class AddFinalizer(msgspec.Struct, frozen=True, tag=True):
-    """Adds the operator's finalizer to the BarCluster."""
-
     resource_version: str
 
 

@@ -65,7 +65,6 @@ class Naming:
 
     @property
     def config(self) -> str:
-        """The name of the pods' ConfigMap."""
         return f"{self.name}-config"
 
     def pod_dns(self, pod_name: str) -> str:

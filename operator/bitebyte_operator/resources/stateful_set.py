@@ -1,5 +1,3 @@
-"""The StatefulSet and its PVC template."""
-
 from bitebyte_operator.model import BarCluster
 from bitebyte_operator.resources.metadata import build_pod_metadata
 from bitebyte_operator.resources.naming import (

@@ -1,5 +1,3 @@
-"""Tests an account's sessions, password changes, one-time codes and deletion."""
-
 import time
 from unittest.mock import patch
 

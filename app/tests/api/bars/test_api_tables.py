@@ -1,5 +1,3 @@
-"""Tests table guests: joining with a code, ordering without an account, and blocking."""
-
 from api_scene import BarScene, Http, open_bar, order, set_up_table, sign_up, sit_down
 
 from bitebyte.api.http.qr_codes import qr_svg

@@ -1,5 +1,3 @@
-"""Tests that log entry summaries leak no secrets, and how member checkpoints are compared."""
-
 from typing import get_args
 
 import msgspec

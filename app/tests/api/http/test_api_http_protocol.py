@@ -49,7 +49,7 @@ async def test_connection_stays_open_after_json_escapes_and_a_422(
     assert headers["content-type"] == "application/problem+json"
     wire.writer.write(order(scene, Connection="close"))
     assert (await wire.response())[0] == 201
-    assert await wire.reader.read() == b"", "closed as asked"
+    assert await wire.reader.read() == b"", "the server must close the connection"
 
 
 async def test_client_that_disconnects_before_its_response_does_not_affect_others(

@@ -1,5 +1,3 @@
-"""Tests deliveries, batches and stocktakes, and their effect on stock, costs and allergens."""
-
 import asyncio
 from dataclasses import dataclass
 from typing import Any

@@ -1,5 +1,3 @@
-"""Tests unit conversions, stocktakes in packs, stock history and the shopping list."""
-
 from api_scene import Bar, BarScene, Http, open_bar, order, sign_up
 
 BOTTLE = {"unit": "bottle", "equals": {"amount": "700", "unit": "ml"}}

@@ -38,7 +38,7 @@ async def test_concurrent_menu_requests_share_one_read_and_a_failure_is_not_cach
     monkeypatch.setattr(member.database.queries, "ingredients_all", failing_once)
     assert (await scene.merchant.send("GET", path)).status_code == 503
     await asyncio.gather(*(scene.merchant.get(path) for _ in range(10)))
-    assert len(reads) <= 3, "one more where a minute ends in between"
+    assert len(reads) <= 3, "a minute boundary may add one read"
 
 
 async def test_body_cache_evicts_the_least_recently_used_body_at_its_size_limit() -> None:

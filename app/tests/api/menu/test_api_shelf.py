@@ -75,7 +75,7 @@ async def test_typical_allergens_show_at_once_but_stay_incomplete_until_checked(
     assert await labels() == [(["sulphites"], True), (["sulphites"], True), ([], True)]
     await patch(owner, f"{bar}/shelf", allergens_checked=kinds)
     checked = [(["sulphites"], False), (["sulphites"], True), ([], False)]
-    assert await labels() == checked, "amaro varies"
+    assert await labels() == checked, "amaro has no typical allergens"
 
 
 async def test_recipes_use_the_bars_own_brands_and_their_stock_and_declarations(http: Http) -> None:

@@ -29,7 +29,7 @@ async def test_owners_translations_appear_in_the_menu_and_are_searchable(http: H
     long, short = after.json()["sections"]
     assert (long["translations"], short["translations"]) == (LONG["translations"], [])
     assert long["products"][0]["ingredients"] == ["Gin", "Tonic"]
-    assert after.json()["ingredient_translations"] == [GIN], "once, and it is in two drinks"
+    assert after.json()["ingredient_translations"] == [GIN], "listed once for two drinks"
 
     found = await http.get(f"{path}/menu/search", params={"q": "金酒"})
     assert [one["name"] for one in found["items"]] == ["Gin & Tonic", "Martini"]

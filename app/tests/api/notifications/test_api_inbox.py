@@ -43,13 +43,11 @@ async def test_staff_are_notified_of_events_that_others_caused(scene: BarScene, 
     name = friend.account["display_name"]
     seen = [("order.cancelled", str(placed["number"])), ("stock.low", "Gin")]
     assert await notifications_of(owner) == [*seen, ("staff.joined", name)]
-    assert await notifications_of(friend) == seen, "nobody is told of their own doing"
+    assert await notifications_of(friend) == seen, "one's own actions must not notify"
     await owner.send("DELETE", f"/bars/{bar.slug}/staff/{friend.account['id']}")
-    assert await notifications_of(friend) == [], "whoever has left is told nothing more"
+    assert await notifications_of(friend) == [], "former staff must get no notifications"
     await friend.send("POST", "/me/deletion", {"current_password": PASSWORD})
-    assert await notifications_of(owner) == seen, (
-        "who deleted their account is not told of without a name"
-    )
+    assert await notifications_of(owner) == seen, "a deleted account must not notify"
 
 
 async def test_notification_read_state_is_shared_by_all_devices(

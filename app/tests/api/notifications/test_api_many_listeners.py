@@ -212,7 +212,7 @@ async def test_stream_opened_during_the_recipient_lookup_misses_no_event(
             await until(lambda: first.orders == late.orders == placed, "both are told")
             await until(lambda: new.orders == placed[1:], "the new one is told")
         assert [(await own.next()).data["order_id"] for _ in placed] == placed
-    assert len(asked) == len(placed), "once for all streams"
+    assert len(asked) == len(placed), "all streams must share one read"
 
 
 async def test_all_streams_get_a_reset_after_a_snapshot_and_then_continue(

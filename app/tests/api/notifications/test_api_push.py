@@ -83,7 +83,7 @@ async def test_newer_order_status_replaces_an_undelivered_push(scene: BarScene, 
         assert set(browser.statuses[browser.statuses.index("ready") :]) == {"ready"}
         await advance(scene.merchant, await ordered(scene, customer), "accepted")
         await until(lambda: browser.statuses[-1] == "accepted", "the next order")
-        assert len(receiver.received) <= seen + 3, "what was accepted does not come again"
+        assert len(receiver.received) <= seen + 3, "accepted events were sent again"
 
 
 async def test_shared_browser_gets_pushes_only_for_the_account_that_subscribed_last(

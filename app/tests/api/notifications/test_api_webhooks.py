@@ -194,7 +194,7 @@ async def test_hanging_dns_lookups_do_not_delay_other_webhooks(
         try:
             await until(lambda: len(asked) == RESOLVER_THREADS, "all of them asked")
             one_more = await owner.send("POST", f"/bars/{bar.slug}/webhooks", slow)
-            assert one_more.status_code == 503, "nobody takes all the places"
+            assert one_more.status_code == 503, "one account must not take every slot"
             await order(scene.customer, bar.slug, bar.martini)
             await receiver.until_count(1)
         finally:

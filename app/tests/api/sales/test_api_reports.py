@@ -29,7 +29,6 @@ PACK = {
 
 @pytest.fixture(scope="module")
 async def merchant(base_url: str) -> AsyncIterator[Http]:
-    """The owner of `bar`."""
     async with device(base_url) as client:
         yield await sign_up(Http(client), "merchant")
 

@@ -150,4 +150,4 @@ def test_idle_session_expires_and_activity_writes_are_rate_limited(scene: BarSce
     used = record_activity(SESSION_NOTED_EVERY_MS)
     ends_at_ms = opening.at_ms + SESSION_NOTED_EVERY_MS + SESSION_IDLE_MS
     assert (used.is_live(ends_at_ms - 1), used.is_live(ends_at_ms)) == (True, False)
-    assert record_activity(ends_at_ms - opening.at_ms) == used, "what is over stays so"
+    assert record_activity(ends_at_ms - opening.at_ms) == used, "an expired session stays expired"

@@ -1,5 +1,3 @@
-"""Tests that deleting an account erases its personal data and keeps its orders anonymously."""
-
 import msgspec
 import pytest
 from bar_scene import BarScene, takes

@@ -1,5 +1,3 @@
-"""Tests that drink options change an order's price, recipe and reserved stock."""
-
 from typing import Any
 
 import msgspec

@@ -1,5 +1,3 @@
-"""Tests that a product and its new ingredients are saved atomically."""
-
 from typing import Any
 
 from bar_scene import BarScene, takes

@@ -96,7 +96,7 @@ def test_reusing_an_expired_subscription_writes_no_row_of_its_old_owner(scene: B
     assert {row.key.parts[0] for row in applied.changes} == {
         applied.result.answer.id,  # pyright: ignore - accepted
         scene.other_guest_id,
-    }, "nothing of the guest's is written"
+    }, "no row of the guest may change"
 
 
 def test_subscribing_with_an_ended_or_foreign_session_is_refused(scene: BarScene) -> None:

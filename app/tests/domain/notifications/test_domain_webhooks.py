@@ -123,4 +123,4 @@ def test_webhook_disabled_after_failures_stays_off_until_it_is_enabled(scene: Ba
     )
     webhook = only_webhook(scene)
     assert (webhook.off_since_ms, webhook.is_given_up, webhook.failing_since_ms) == (0, False, 0)
-    assert webhook.delivered_index == 9, "it goes on where it stopped"
+    assert webhook.delivered_index == 9, "delivery must resume where it stopped"

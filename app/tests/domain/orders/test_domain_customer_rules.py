@@ -1,5 +1,3 @@
-"""Tests the cap on open drinks, bars restricted to guests and members, and blocked customers."""
-
 import pytest
 from bar_scene import DAY, BarScene, numbered_id, takes
 from tab_scene import TabScene

@@ -38,7 +38,7 @@ def test_bar_counts_as_staffed_for_an_hour_after_staff_act_with_orders_waiting()
     done = scene.move(first.id, "accepted", "preparing", "ready", "completed")
     assert tended_until(scene) == done.updated_at_ms + TENDED_MS
     scene.accepted(scene.transition_command(second.id, "cancelled", actor_id=scene.guest_id))
-    assert tended_until(scene) == done.updated_at_ms + TENDED_MS, "a guest changes nothing of it"
+    assert tended_until(scene) == done.updated_at_ms + TENDED_MS, "guests must not extend it"
 
 
 def test_bar_does_not_count_as_staffed_after_staff_cleared_the_queue(scene: BarScene) -> None:

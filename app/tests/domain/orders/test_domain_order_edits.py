@@ -1,5 +1,3 @@
-"""Tests that editing an order changes its lines, the stock and the tabs together."""
-
 from random import Random
 from typing import Any
 

@@ -66,7 +66,7 @@ async def test_name_that_also_resolves_to_a_private_address_is_refused(
     answer = await client.post(f"https://{NAME}/", b"", {})
     assert answer.outcome == "forbidden_address"
     assert "not an address of the public Internet" in answer.detail
-    assert "127.0.0.1" not in answer.detail, "nobody learns what names mean in there"
+    assert "127.0.0.1" not in answer.detail, "the resolved address must not leak"
     await client.close()
 
 
