@@ -287,7 +287,7 @@ class Workload:
                 continue
             assert isinstance(result, Accepted), result
             return result.answer, index
-        raise AssertionError("the cluster takes no commands though nothing is wrong")
+        raise AssertionError("the cluster accepts no commands although no fault is active")
 
     # Clients ---------------------------------------------------------------------------------
 

@@ -313,3 +313,10 @@ def message(decision: Decision, of_type: str) -> str:
     found = decision.status.condition(of_type)
     assert found is not None
     return found.message
+
+
+def stopped(*claims: Claim, differ: tuple[ObjectRef, ...] = ()) -> Observed:
+    """Returns the observation of a cluster that has PVCs but no StatefulSet."""
+    return Observed(
+        stateful_set=None, pods=(), claims=claims, members=UNREACHABLE, objects_that_differ=differ
+    )

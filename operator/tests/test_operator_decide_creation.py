@@ -18,6 +18,7 @@ from decide_builders import (
     previous_status,
     reasons,
     stateful_set,
+    stopped,
     voter,
 )
 
@@ -27,7 +28,6 @@ from bitebyte_operator.model import (
     DeletePod,
     LatchBootstrap,
     LatchClusterId,
-    Observed,
     OrderBootstrap,
     SetReplicas,
     StatusRecord,
@@ -59,13 +59,7 @@ def test_finalizer_is_added_before_any_object_is_created() -> None:
 
 def test_new_stateful_set_has_one_replica_regardless_of_the_spec() -> None:
     seen = observation([], UNREACHABLE, differ=[("Service", name(0)), ("StatefulSet", "night-owl")])
-    seen = Observed(
-        stateful_set=None,
-        pods=(),
-        claims=(),
-        members=UNREACHABLE,
-        objects_that_differ=seen.objects_that_differ,
-    )
+    seen = stopped(differ=seen.objects_that_differ)
     step = decided(barcluster(5), seen, NOT_BOOTSTRAPPED).step
     assert step == ApplyObjects(seen.objects_that_differ, replicas=1)
 
@@ -149,16 +143,10 @@ def test_erased_status_recovers_the_cluster_id_from_the_objects() -> None:
 
 def test_retained_pvcs_of_an_earlier_barcluster_are_adopted() -> None:
     kept = [claim(n, owner_uid="earlier") for n in range(3)]
-    seen = Observed(stateful_set=None, pods=(), claims=tuple(kept), members=UNREACHABLE)
+    seen = stopped(*kept)
     assert decided(barcluster(), seen, StatusRecord()).step == LatchClusterId(CLUSTER_ID)
     seen = observation([], UNREACHABLE, claims=kept, differ=[("StatefulSet", "night-owl")])
-    seen = Observed(
-        stateful_set=None,
-        pods=(),
-        claims=tuple(kept),
-        members=UNREACHABLE,
-        objects_that_differ=seen.objects_that_differ,
-    )
+    seen = stopped(*kept, differ=seen.objects_that_differ)
     step = decided(barcluster(), seen, NOT_BOOTSTRAPPED).step
     assert isinstance(step, ApplyObjects)
     assert step.replicas == 3
@@ -171,12 +159,7 @@ def test_retained_pvc_prevents_a_bootstrap() -> None:
 
 
 def test_pvcs_of_several_clusters_block_creation_and_are_reported() -> None:
-    seen = Observed(
-        stateful_set=None,
-        pods=(),
-        claims=(claim(0), claim(1, cluster_id="13")),
-        members=UNREACHABLE,
-    )
+    seen = stopped(claim(0), claim(1, cluster_id="13"))
     decision = decided(
         barcluster(), seen, previous_status(initialized=False, bootstrap=None, cluster_id=None)
     )
@@ -185,9 +168,7 @@ def test_pvcs_of_several_clusters_block_creation_and_are_reported() -> None:
 
 
 def test_creation_waits_for_terminating_pvcs() -> None:
-    seen = Observed(
-        stateful_set=None, pods=(), claims=(claim(0, is_deleting=True),), members=UNREACHABLE
-    )
+    seen = stopped(claim(0, is_deleting=True))
     assert isinstance(decided(barcluster(), seen, StatusRecord()).step, Wait)
 
 

@@ -18,6 +18,7 @@ from decide_builders import (
     previous_status,
     reasons,
     stateful_set,
+    stopped,
     voter,
     voters,
 )
@@ -28,7 +29,6 @@ from bitebyte_operator.model import (
     DeleteClaim,
     DeletePod,
     DeleteStatefulSet,
-    Observed,
     RemoveFinalizer,
     Wait,
 )
@@ -80,13 +80,7 @@ def test_drifted_service_is_restored_without_a_quorum() -> None:
 
 def test_a_deleted_stateful_set_comes_back_with_a_pod_for_every_member() -> None:
     full = observation(differ=[("StatefulSet", "night-owl")])
-    seen = Observed(
-        stateful_set=None,
-        pods=(),
-        claims=full.claims,
-        members=UNREACHABLE,
-        objects_that_differ=full.objects_that_differ,
-    )
+    seen = stopped(*full.claims, differ=full.objects_that_differ)
     step = decided(barcluster(1), seen).step
     assert isinstance(step, ApplyObjects)
     assert step.replicas == 3
@@ -141,15 +135,6 @@ def test_delete_policy_stops_the_pods_before_deleting_data() -> None:
     assert decision.step == DeleteStatefulSet("set-uid", "70")
     stopping = observation(found=stateful_set(3, is_deleting=True))
     assert isinstance(decided(wanted, stopping, decision.status).step, Wait)
-
-
-def stopped(*claims: object) -> Observed:
-    return Observed(
-        stateful_set=None,
-        pods=(),
-        claims=tuple(claims),  # type: ignore[arg-type]
-        members=UNREACHABLE,
-    )
 
 
 def test_pvcs_are_observed_twice_ten_seconds_apart_before_deletion() -> None:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from api_scene import BarScene, Http, order
+from api_scene import BarScene, Http, order, try_order
 from bad_input_examples import BAD_VALUES, ENDPOINTS, KEY, RAW_BODIES, UNKNOWN_ID, Endpoint
 from member_waiting import until
 
@@ -249,11 +249,8 @@ async def test_an_order_of_another_bars_drink_is_refused(
     scene: BarScene, member: OpenMember
 ) -> None:
     for product_id in (scene.other_bar.martini, UNKNOWN_ID):
-        answer = await scene.customer.send(
-            "POST",
-            f"/bars/{scene.bar.slug}/orders",
-            {"lines": [{"product_id": product_id, "quantity": 1}]},
-            headers={"Idempotency-Key": f"foreign-{product_id}"},
+        answer = await try_order(
+            scene.customer, scene.bar.slug, product_id, key=f"foreign-{product_id}"
         )
         assert (answer.status_code, answer.json()["code"]) == (409, "product_not_available")
         assert answer.json()["errors"][0]["pointer"] == "/lines/0/product_id"

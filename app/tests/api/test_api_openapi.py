@@ -9,7 +9,7 @@ from typing import Any
 import httpx
 import pytest
 from api_operations import DOCUMENT
-from api_scene import BarScene, Http, new_number, order
+from api_scene import BarScene, Http, order, try_order
 from member_waiting import until
 from pydantic import TypeAdapter
 
@@ -152,12 +152,7 @@ async def test_responses_match_their_openapi_schemas(scene: BarScene) -> None:
         adapter: TypeAdapter[Any] = TypeAdapter(models[operation])
         body = answer.json()
         assert adapter.dump_python(adapter.validate_python(body, strict=True)) == body, operation
-    created = await scene.customer.send(
-        "POST",
-        f"/bars/{bar}/orders",
-        {"lines": [{"product_id": scene.bar.martini, "quantity": 1}]},
-        headers={"Idempotency-Key": f"obey-{new_number()}"},
-    )
+    created = await try_order(scene.customer, bar, scene.bar.martini)
     adapter = TypeAdapter(models["place_order"])
     body = created.json()
     assert adapter.dump_python(adapter.validate_python(body, strict=True)) == body

@@ -76,7 +76,6 @@ def busy_bar() -> tuple[BarScene, list[str]]:
     scene.move(made.id, "accepted", "preparing")
     upload = scene.command(
         CreateMenuImport,
-        bar_id=scene.bar_id,
         products=(ImportProduct("A", "Gimlet", "", 1, (_line("gin"), _line("lime"))),),
         ingredients=(ImportIngredient("Lime", "ml", "ul", "exact", None, None, None),),
         errors=(),

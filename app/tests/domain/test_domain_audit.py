@@ -64,7 +64,7 @@ def test_refused_and_no_op_commands_are_not_audited(scene: BarScene) -> None:
     drink = scene.product(takes(scene.ingredient("Gin"), "1"))
     before = len(log(scene))
     scene.refused(scene.command(UpdateProduct, product_id=drink, price_minor=-1))
-    scene.accepted(scene.command(UpdateProduct, product_id=drink, price_minor=900))
+    scene.accept(UpdateProduct, product_id=drink, price_minor=900)
     assert len(log(scene)) == before
 
 
@@ -82,11 +82,9 @@ def test_staff_rejection_is_audited_but_normal_order_steps_are_not(scene: BarSce
 
 
 def test_audit_log_contains_no_table_code_keys(scene: BarScene) -> None:
-    create = scene.command(CreateTable, bar_id=scene.bar_id, name="Table 1", code_key="seekrit")
+    create = scene.command(CreateTable, name="Table 1", code_key="seekrit")
     scene.accepted(create)
-    rotate = scene.command(
-        RotateTableCode, bar_id=scene.bar_id, table_id=create.id, code_key="hidden"
-    )
+    rotate = scene.command(RotateTableCode, table_id=create.id, code_key="hidden")
     scene.accepted(rotate)
     told = log(scene)[-2:]
     assert [one.target_name for one in told] == ["Table 1", "Table 1"]
@@ -100,9 +98,9 @@ def test_entries_name_their_drinks_and_a_removed_table_from_level_12_on(scene: B
     def logged() -> tuple[list[str], str]:
         scene.move(scene.order((drink, 2)).id, "rejected")
         drinks = [one.after for one in log(scene)[-1].changes if one.field == "lines"]
-        create = scene.command(CreateTable, bar_id=scene.bar_id, name="Window", code_key="key")
+        create = scene.command(CreateTable, name="Window", code_key="key")
         scene.accepted(create)
-        scene.accepted(scene.command(RemoveTable, bar_id=scene.bar_id, table_id=create.id))
+        scene.accept(RemoveTable, table_id=create.id)
         return drinks, log(scene)[-1].target_name
 
     scene.upgrade(11)

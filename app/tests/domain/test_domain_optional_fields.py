@@ -90,12 +90,9 @@ def test_a_command_needs_the_level_of_the_fields_that_it_sets(
 def test_a_handler_cannot_set_a_field_below_its_level(scene: BarScene) -> None:
     scene.upgrade(9)
     with pytest.raises(FieldTooNew):
-        scene.do(scene.command(EditBar, bar_id=scene.bar_id, kind="home"))
+        scene.do(scene.command(EditBar, kind="home"))
     scene.upgrade(10)
-    assert (
-        scene.accepted(scene.command(EditBar, bar_id=scene.bar_id, kind="home")).answer.kind
-        == "home"
-    )
+    assert scene.accept(EditBar, kind="home").answer.kind == "home"
 
 
 def refused_twice(refusal: Refused, level: int) -> tuple[list[bytes], Any]:

@@ -117,13 +117,8 @@ class BarModel(RuleBasedStateMachine):
 
     @rule(product=products, recipe=recipes, status=st.sampled_from(["active", "hidden"]))
     def change_a_drink(self, product: str, recipe: list[RecipeDraw], status: str) -> None:
-        self.scene.accepted(
-            self.scene.command(
-                UpdateProduct,
-                product_id=product,
-                recipe=tuple(self._lines(recipe)),
-                status=status,
-            )
+        self.scene.accept(
+            UpdateProduct, product_id=product, recipe=tuple(self._lines(recipe)), status=status
         )
 
     @rule(
@@ -299,7 +294,7 @@ class BarModel(RuleBasedStateMachine):
         scene = self.scene
         holding = [one for one in self.needed if scene.get_order(one).status in HOLDING]
         rejected = data.draw(st.sets(st.sampled_from(holding))) if holding else set[str]()
-        start = scene.command(StartStocktake, bar_id=scene.bar_id)
+        start = scene.command(StartStocktake)
         scene.accepted(start)
         held = self.reserved()
         for order_id in rejected:
@@ -352,15 +347,13 @@ class BarModel(RuleBasedStateMachine):
 
     @rule(name=st.sampled_from(INGREDIENTS[:-1]), threshold=st.sampled_from(["0", "60", "200", ""]))
     def move_a_threshold(self, name: str, threshold: str) -> None:
-        self.scene.accepted(
-            self.scene.command(
-                UpdateIngredient,
-                ingredient_id=self.ids[name],
-                threshold_base=base(threshold, "ml") if threshold else None,
-                threshold_amount=threshold or None,
-                threshold_unit="ml" if threshold else None,
-                clears_threshold=not threshold,
-            )
+        self.scene.accept(
+            UpdateIngredient,
+            ingredient_id=self.ids[name],
+            threshold_base=base(threshold, "ml") if threshold else None,
+            threshold_amount=threshold or None,
+            threshold_unit="ml" if threshold else None,
+            clears_threshold=not threshold,
         )
 
     @rule(names=st.lists(st.sampled_from(["Sour", "Fizz", "Drink 1"]), max_size=3, unique=True))
@@ -368,15 +361,12 @@ class BarModel(RuleBasedStateMachine):
         line = ImportRecipeLine("lime JUICE", "1", "oz", "ul", 30_000, False)
         upload = self.scene.command(
             CreateMenuImport,
-            bar_id=self.scene.bar_id,
             products=tuple(ImportProduct("New", name, "", 700, (line,)) for name in names),
             ingredients=(),
             errors=(),
         )
         self.scene.accepted(upload)
-        self.scene.accepted(
-            self.scene.command(CommitMenuImport, bar_id=self.scene.bar_id, import_id=upload.id)
-        )
+        self.scene.accept(CommitMenuImport, import_id=upload.id)
 
     @rule(name=st.sampled_from(INGREDIENTS), actor=who)
     def acknowledge_an_alert(self, name: str, actor: str) -> None:

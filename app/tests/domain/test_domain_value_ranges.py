@@ -236,7 +236,7 @@ async def test_id_fields_and_minimums_match_the_database_schema(schema: asyncpg.
 def test_a_count_that_would_overflow_the_variance_is_refused_and_changes_nothing() -> None:
     scene = BarScene()
     gin = scene.ingredient("Gin", "100")
-    started = scene.accepted(scene.command(StartStocktake, bar_id=scene.bar_id)).answer
+    started = scene.accept(StartStocktake).answer
 
     def count(quantity_base: int) -> CountStock:
         counts = (StockCount(ingredient_id=gin, quantity_base=quantity_base, amount="1", unit="l"),)

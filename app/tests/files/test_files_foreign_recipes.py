@@ -252,14 +252,13 @@ def upload_and_commit_command(scene: BarScene, content: Any) -> AnyCommand:
     parsed = read(content)
     upload = scene.command(
         CreateMenuImport,
-        bar_id=scene.bar_id,
         products=parsed.products,
         ingredients=parsed.ingredients,
         errors=parsed.errors,
     )
     menu_import = scene.accepted(upload).answer
     assert isinstance(menu_import, MenuImport)
-    return scene.command(commit_kind(menu_import), bar_id=scene.bar_id, import_id=upload.id)
+    return scene.command(commit_kind(menu_import), import_id=upload.id)
 
 
 def test_a_drink_without_a_price_is_not_sold_until_it_has_one() -> None:
@@ -270,7 +269,7 @@ def test_a_drink_without_a_price_is_not_sold_until_it_has_one() -> None:
     shown = scene.command(UpdateProduct, product_id=negroni.id, status="active")
     assert scene.refused(shown).errors[0].pointer == "/price_minor"
     for change in ({"status": "hidden"}, {"description": "Bitter."}):
-        kept = scene.accepted(scene.command(UpdateProduct, product_id=negroni.id, **change)).answer
+        kept = scene.accept(UpdateProduct, product_id=negroni.id, **change).answer
         assert kept is not None
         assert kept.status == "unpriced"
     priced = scene.command(UpdateProduct, product_id=negroni.id, price_minor=900)

@@ -48,11 +48,7 @@ class Upload:
         parsed = parse_csv(text.encode(), currency="EUR")
         assert parsed.errors == ()
         upload = self.scene.command(
-            CreateMenuImport,
-            bar_id=self.scene.bar_id,
-            products=parsed.products,
-            ingredients=parsed.ingredients,
-            errors=(),
+            CreateMenuImport, products=parsed.products, ingredients=parsed.ingredients, errors=()
         )
         menu_import = self.scene.accepted(upload).answer
         assert isinstance(menu_import, MenuImport)
@@ -68,9 +64,7 @@ class Upload:
         )
 
     def commit(self, import_id: str) -> None:
-        self.scene.accepted(
-            self.scene.command(CommitMenuImport, bar_id=self.scene.bar_id, import_id=import_id)
-        )
+        self.scene.accept(CommitMenuImport, import_id=import_id)
 
 
 def kinds(changes: tuple[ProductChange, ...]) -> list[tuple[str, str]]:
@@ -108,7 +102,7 @@ def test_preview_shows_status_and_position_changes() -> None:
     import_id, _ = upload.preview(FIRST)
     upload.commit(import_id)
     water = upload.products()["Water"]
-    upload.scene.accepted(upload.scene.command(UpdateProduct, product_id=water.id, status="hidden"))
+    upload.scene.accept(UpdateProduct, product_id=water.id, status="hidden")
     rows = FIRST.splitlines(keepends=True)
     _, changes = upload.preview(rows[1] + rows[0] + rows[2])
     fields = {change.product: [field.field for field in change.fields] for change in changes}
@@ -132,21 +126,10 @@ def test_preview_shows_the_refusal_that_the_commit_would_get() -> None:
     upload = Upload()
     import_id, preview = upload.upload(HEADER + "Sours,Daiquiri,,9,Rum,60,ml,\n")
     assert preview.refusal == ""
-    upload.scene.accepted(
-        upload.scene.command(
-            CreateIngredient,
-            bar_id=upload.scene.bar_id,
-            name="Rum",
-            unit="g",
-            base_unit="mg",
-            tracking="exact",
-        )
-    )
+    upload.scene.accept(CreateIngredient, name="Rum", unit="g", base_unit="mg", tracking="exact")
     menu_import = upload.scene.state.rows[MenuImport.at(import_id)]
     assert isinstance(menu_import, MenuImport)
-    refused = upload.scene.refused(
-        upload.scene.command(CommitMenuImport, bar_id=upload.scene.bar_id, import_id=import_id)
-    )
+    refused = upload.scene.refused(upload.scene.command(CommitMenuImport, import_id=import_id))
     assert upload.preview_of(menu_import).refusal == refused.detail
     assert "Rum (g, not ml)" in refused.detail
 

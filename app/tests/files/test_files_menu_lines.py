@@ -271,11 +271,7 @@ def test_corpus_menu_is_imported_and_round_trips_through_exports() -> None:
         assert write(*contents(other)) == exported
         bar, products, ingredients = contents(scene)
         upload = scene.command(
-            CreateMenuImport,
-            bar_id=scene.bar_id,
-            products=again.products,
-            ingredients=again.ingredients,
-            errors=(),
+            CreateMenuImport, products=again.products, ingredients=again.ingredients, errors=()
         )
         scene.accepted(upload)
         menu_import = scene.state.rows[MenuImport.at(upload.id)]

@@ -426,16 +426,13 @@ def test_exported_menu_imports_as_the_same_menu(menu: Any) -> None:
     scene = BarScene()
     ids = [scene.ingredient(name) for name in ingredient_names]
     for section, name, description, price_minor, recipe in drinks:
-        scene.accepted(
-            scene.command(
-                CreateProduct,
-                bar_id=scene.bar_id,
-                name=name,
-                section=sections[section],
-                description=description.strip(),
-                price_minor=price_minor,
-                recipe=tuple(takes(ids[i], a, u, is_optional=o) for i, a, u, o in recipe),
-            )
+        scene.accept(
+            CreateProduct,
+            name=name,
+            section=sections[section],
+            description=description.strip(),
+            price_minor=price_minor,
+            recipe=tuple(takes(ids[i], a, u, is_optional=o) for i, a, u, o in recipe),
         )
     exports = (
         parse_csv(to_csv(*contents(scene)).encode(), currency="EUR"),
@@ -468,7 +465,7 @@ def test_export_omits_hidden_products_and_stock_levels() -> None:
     scene.ingredient("Gin", "700", threshold="100")
     hidden = scene.product(name="Secret")
     scene.product(name="Gimlet")
-    scene.accepted(scene.command(UpdateProduct, product_id=hidden, status="hidden"))
+    scene.accept(UpdateProduct, product_id=hidden, status="hidden")
     text = to_json(*contents(scene))
     assert "Secret" not in text
     assert "700" not in text

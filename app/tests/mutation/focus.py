@@ -10,6 +10,28 @@ READERS_OPERATIONS = 240
 SPAN_S = 12.0
 
 
+def _operations(
+    random: Random, plan: Plan, kinds: list[str], members: int, *, has_targets: bool = True
+) -> tuple[Operation, ...]:
+    """Returns random operations in time order. Without targets, all use the same product."""
+    operations = [
+        Operation(
+            at_s=round(random.random() * SPAN_S, 3),
+            client=random.randrange(plan.client_count),
+            kind=random.choice(kinds),
+            target=random.randrange(6) if has_targets else 0,
+            member=random.randrange(1, members + 1),
+        )
+        for _ in range(READERS_OPERATIONS)
+    ]
+    return tuple(sorted(operations, key=lambda operation: operation.at_s))
+
+
+def _with_fast_elections(plan: Plan, **changes: object) -> Plan:
+    raft = {**plan.raft, "election_ticks": 6, "heartbeat_ticks": 1}
+    return msgspec.structs.replace(plan, raft=raft, **changes)
+
+
 def deposed_leaders(plan: Plan) -> Plan:
     """Returns a three-member plan with many reads and writes of one product, in which leaders
     are partitioned or paused just long enough to be replaced without noticing."""
@@ -23,21 +45,10 @@ def deposed_leaders(plan: Plan) -> Plan:
             Fault(at_s=round(at_s, 3), kind=kind, members=(LEADER,), duration_s=duration_s)
         )
         at_s += duration_s + random.choice([0.05, 0.3, 0.8])
-    operations = [
-        Operation(
-            at_s=round(random.random() * SPAN_S, 3),
-            client=random.randrange(plan.client_count),
-            kind=random.choice(["order", "restock", "read_stock", "read_stock", "read_own"]),
-            member=random.randrange(1, 4),
-        )
-        for _ in range(READERS_OPERATIONS)
-    ]
+    kinds = ["order", "restock", "read_stock", "read_stock", "read_own"]
+    operations = _operations(random, plan, kinds, 3, has_targets=False)
     return msgspec.structs.replace(
-        plan,
-        voter_count=3,
-        mode="safety",
-        faults=tuple(faults),
-        operations=tuple(sorted(operations, key=lambda operation: operation.at_s)),
+        plan, voter_count=3, mode="safety", faults=tuple(faults), operations=operations
     )
 
 
@@ -72,12 +83,7 @@ def many_elections(plan: Plan) -> Plan:
         reordering=0.3,
         reordering_s_max=1.0,
     )
-    return msgspec.structs.replace(
-        plan,
-        faults=tuple(faults),
-        raft={**plan.raft, "election_ticks": 6, "heartbeat_ticks": 1},
-        network=network,
-    )
+    return _with_fast_elections(plan, faults=tuple(faults), network=network)
 
 
 def many_elections_of_three(plan: Plan) -> Plan:
@@ -92,23 +98,11 @@ def to_and_fro(plan: Plan) -> Plan:
         Fault(at_s=round(0.3 + 0.25 * turn, 3), kind="transfer", members=(LEADER,), amount=amount)
         for turn, amount in enumerate([1.0, 2.0] * 22)
     )
-    operations = [
-        Operation(
-            at_s=round(random.random() * SPAN_S, 3),
-            client=random.randrange(plan.client_count),
-            kind=random.choice(["order", "restock"]),
-            target=random.randrange(6),
-            member=random.randrange(1, 4),
-        )
-        for _ in range(READERS_OPERATIONS)
-    ]
+    kinds = ["order", "restock"]
+    operations = _operations(random, plan, kinds, 3)
     network = msgspec.structs.replace(plan.network, reordering=0.4, reordering_s_max=1.0)
     return msgspec.structs.replace(
-        plan,
-        voter_count=3,
-        faults=faults,
-        operations=tuple(sorted(operations, key=lambda operation: operation.at_s)),
-        network=network,
+        plan, voter_count=3, faults=faults, operations=operations, network=network
     )
 
 
@@ -136,12 +130,7 @@ def changes_of_members(plan: Plan) -> Plan:
         )
         at_s += random.choice([0.05, 0.2, 0.5])
     network = msgspec.structs.replace(plan.network, delay_s_max=0.03, loss=0.05, reordering=0.2)
-    return msgspec.structs.replace(
-        plan,
-        faults=tuple(faults),
-        raft={**plan.raft, "election_ticks": 6, "heartbeat_ticks": 1},
-        network=network,
-    )
+    return _with_fast_elections(plan, faults=tuple(faults), network=network)
 
 
 def operated(plan: Plan) -> Plan:
@@ -176,20 +165,12 @@ def many_snapshots(plan: Plan) -> Plan:
             )
         )
         at_s += random.choice([0.3, 0.6, 1.0])
-    operations = [
-        Operation(
-            at_s=round(random.random() * SPAN_S, 3),
-            client=random.randrange(plan.client_count),
-            kind=random.choice(["order", "order", "restock", "advance", "read_stock"]),
-            target=random.randrange(6),
-            member=random.randrange(1, plan.voter_count + 1),
-        )
-        for _ in range(READERS_OPERATIONS)
-    ]
+    kinds = ["order", "order", "restock", "advance", "read_stock"]
+    operations = _operations(random, plan, kinds, plan.voter_count)
     return msgspec.structs.replace(
         plan,
         faults=tuple(faults),
-        operations=tuple(sorted(operations, key=lambda operation: operation.at_s)),
+        operations=operations,
         bounds={**plan.bounds, "KEPT_ENTRIES_MAX": 1},
     )
 
@@ -249,13 +230,8 @@ def joint_halves_apart(plan: Plan) -> Plan:
             Fault(at_s=apart_s, kind="partition", members=(LEADER, newcomer), duration_s=1.6),
         ]
     network = msgspec.structs.replace(plan.network, delay_s_max=0.03, loss=0.0)
-    return msgspec.structs.replace(
-        plan,
-        voter_count=3,
-        mode="safety",
-        faults=tuple(faults),
-        raft={**plan.raft, "election_ticks": 6, "heartbeat_ticks": 1},
-        network=network,
+    return _with_fast_elections(
+        plan, voter_count=3, mode="safety", faults=tuple(faults), network=network
     )
 
 

@@ -162,7 +162,7 @@ class Limited:
         self.limit(2)
 
     def limit(self, orders: int) -> None:
-        command = self.scene.command(SetOrdering, bar_id=self.scene.bar_id, open_orders_max=orders)
+        command = self.scene.command(SetOrdering, open_orders_max=orders)
         self.scene.accepted(command)
 
 
@@ -200,5 +200,5 @@ def test_orders_placed_before_the_limit_was_set_do_not_count() -> None:
 def test_open_order_limit_out_of_range_is_refused() -> None:
     scene = BarScene()
     for wrong in (-1, 1_001):
-        command = scene.command(SetOrdering, bar_id=scene.bar_id, open_orders_max=wrong)
+        command = scene.command(SetOrdering, open_orders_max=wrong)
         assert scene.refused(command).errors[0].pointer == "/open_orders_max"

@@ -209,6 +209,23 @@ async def order(
     )
 
 
+async def try_order(
+    customer: Http, bar: str, product_id: str, quantity: int = 1, *, key: str | None = None
+) -> httpx.Response:
+    body = {"lines": [{"product_id": product_id, "quantity": quantity}]}
+    headers = {"Idempotency-Key": key or f"key-{new_number()}"}
+    return await customer.send("POST", f"/bars/{bar}/orders", body, headers=headers)
+
+
+async def advance(who: Http, placed: Any, *statuses: str, **fields: Any) -> Any:
+    """Moves an order through `statuses`, and returns it. `fields` go with the last transition."""
+    for to in statuses:
+        body = {"to": to, **(fields if to == statuses[-1] else {})}
+        path, version = f"/orders/{placed['id']}/transitions", f'"{placed["version"]}"'
+        placed = await who.post(path, body, status=200, headers={"If-Match": version})
+    return placed
+
+
 @contextlib.asynccontextmanager
 async def stocked(base_url: str) -> AsyncGenerator[BarScene]:
     """Creates a stocked bar with a merchant, a bartender and a seated guest, a second merchant
@@ -230,12 +247,3 @@ async def stocked(base_url: str) -> AsyncGenerator[BarScene]:
             bartender=bartender,
             guest=await sit_down(http, bar.slug, await set_up_table(merchant, bar.slug)),
         )
-
-
-async def advance(who: Http, placed: Any, *statuses: str, **fields: Any) -> Any:
-    """Moves an order through `statuses`, and returns it. `fields` go with the last transition."""
-    for to in statuses:
-        body = {"to": to, **(fields if to == statuses[-1] else {})}
-        path, version = f"/orders/{placed['id']}/transitions", f'"{placed["version"]}"'
-        placed = await who.post(path, body, status=200, headers={"If-Match": version})
-    return placed

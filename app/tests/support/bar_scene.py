@@ -135,12 +135,16 @@ class BarScene:
 
     def upgrade(self, level: int = LEVEL_NEWEST) -> None:
         """Raises the cluster's command level. A new scene starts at the first level."""
-        self.accepted(self.command(SetClusterVersion, level=level))
+        self.accept(SetClusterVersion, level=level)
 
     def accepted(self, command: AnyCommand) -> Accepted:
         result = self.do(command).result
         assert isinstance(result, Accepted), result
         return result
+
+    def accept(self, command_type: Any, /, **fields: Any) -> Accepted:
+        """Builds a command, applies it, and asserts that it is accepted."""
+        return self.accepted(self.command(command_type, **fields))
 
     def refused(self, command: AnyCommand) -> Refused:
         result = self.do(command).result
@@ -148,7 +152,9 @@ class BarScene:
         return result
 
     def command(self, command_type: Any, /, *, actor_id: str = "", **fields: Any) -> Any:
-        """Builds a command without applying it. The actor defaults to the merchant."""
+        """Builds a command without applying it. The merchant and their bar are the defaults."""
+        if "bar_id" in command_type.__struct_fields__:
+            fields.setdefault("bar_id", self.bar_id)
         self.at_ms += 1_000
         return command_type(
             id=self.new_id(),
@@ -183,7 +189,6 @@ class BarScene:
         """Creates an ingredient, receives its stock, returns its id."""
         command = self.command(
             CreateIngredient,
-            bar_id=self.bar_id,
             name=name,
             unit=unit,
             base_unit=parse_quantity("1", unit).base_unit,
@@ -202,8 +207,7 @@ class BarScene:
         self, ingredient_id: str, kind: str, amount: str, *, unit: str = "ml", **fields: Any
     ) -> RecordStockMovement:
         quantity = parse_quantity(amount, unit, allows_zero=True, allows_negative=True)
-        fields.setdefault("bar_id", self.bar_id)
-        command: RecordStockMovement = self.command(
+        return self.command(
             RecordStockMovement,
             ingredient_id=ingredient_id,
             kind=kind,
@@ -212,7 +216,6 @@ class BarScene:
             unit=unit,
             **fields,
         )
-        return command
 
     def product(
         self, *recipe: RecipeLineInput, name: str = "", price_minor: int = 900, section: str = "A"
@@ -220,7 +223,6 @@ class BarScene:
         self._product_names += 1
         command = self.command(
             CreateProduct,
-            bar_id=self.bar_id,
             name=name or f"Drink {self._product_names}",
             section=section,
             description="",
@@ -235,14 +237,13 @@ class BarScene:
         self, *lines: tuple[Any, ...], key: str = "", actor_id: str = "", **fields: Any
     ) -> PlaceOrder:
         fields = {"bar_id": self.bar_id, "business_day": DAY, "request_hash": repr(lines)} | fields
-        command: PlaceOrder = self.command(
+        return self.command(
             PlaceOrder,
             actor_id=actor_id or self.guest_id,
             lines=tuple(OrderLineInput(*line) for line in lines),
             idempotency_key=key or f"key-{self._n}",
             **fields,
         )
-        return command
 
     def order(self, *lines: tuple[str, int], key: str = "", actor_id: str = "") -> Order:
         order = self.accepted(self.place_command(*lines, key=key, actor_id=actor_id)).answer
@@ -258,7 +259,7 @@ class BarScene:
         version: int | None = None,
         **fields: Any,
     ) -> TransitionOrder:
-        command: TransitionOrder = self.command(
+        return self.command(
             TransitionOrder,
             actor_id=actor_id,
             order_id=order_id,
@@ -266,7 +267,6 @@ class BarScene:
             expected_version=self.get_order(order_id).version if version is None else version,
             **fields,
         )
-        return command
 
     def move(self, order_id: str, *path: str) -> Order:
         """Moves the order through the given statuses as the merchant."""
@@ -339,14 +339,13 @@ def import_menu(scene: BarScene, parsed: ParsedMenu) -> None:
     """Uploads a parsed menu file as the merchant and commits the import."""
     upload = scene.command(
         CreateMenuImport,
-        bar_id=scene.bar_id,
         products=parsed.products,
         ingredients=parsed.ingredients,
         errors=parsed.errors,
         error_count=parsed.error_count,
     )
     scene.accepted(upload)
-    scene.accepted(scene.command(CommitMenuImport, bar_id=scene.bar_id, import_id=upload.id))
+    scene.accept(CommitMenuImport, import_id=upload.id)
 
 
 def contents(scene: BarScene) -> tuple[Bar, list[Product], list[Ingredient]]:

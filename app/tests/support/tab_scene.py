@@ -27,7 +27,7 @@ class TabScene(BarScene):
 
     def __init__(self, *rates_ppm: int, level: int = LEVEL_NEWEST, **terms: Any) -> None:
         super().__init__()
-        self.accepted(self.command(SetClusterVersion, level=level))
+        self.accept(SetClusterVersion, level=level)
         taxes = tuple(Tax(f"Tax {n}", rate) for n, rate in enumerate(rates_ppm))
         classes = (TaxClass("All", taxes), TaxClass("Food", (Tax("Low", 70_000),), ("Food",)))
         self.submit(SetTabTerms, terms=Terms(is_on=True, tax_classes=classes, **terms))

@@ -82,11 +82,20 @@ def test_schema_is_valid_and_the_default_values_conform_to_it(chart: Path) -> No
     Draft7Validator(schema_of(chart)).validate(values_of(chart))
 
 
-def test_schema_describes_each_property_and_forbids_unknown_ones(chart: Path) -> None:
+def subschemas(chart: Path) -> Iterator[tuple[str, Json]]:
     root = schema_of(chart)
-    missing: list[str] = []
+    pending = [(chart.name, root), *root["definitions"].items()]
+    while pending:
+        name, schema = pending.pop()
+        yield name, schema
+        pending += [(f"{name}.{key}", inner) for key, inner in schema.get("properties", {}).items()]
+        if isinstance(schema.get("items"), dict):
+            pending.append((f"{name}[]", schema["items"]))
 
-    def walk(name: str, schema: Json) -> None:
+
+def test_schema_describes_each_property_and_forbids_unknown_ones(chart: Path) -> None:
+    missing: list[str] = []
+    for name, schema in subschemas(chart):
         if "properties" in schema and schema.get("additionalProperties") is not False:
             missing.append(f"{name} takes properties that nobody has described")
         for key, inner in schema.get("properties", {}).items():
@@ -94,21 +103,12 @@ def test_schema_describes_each_property_and_forbids_unknown_ones(chart: Path) ->
                 missing.append(f"{name}.{key} has no description")
             if not {"type", "enum", "$ref", "allOf"} & set(inner):
                 missing.append(f"{name}.{key} takes anything")
-            walk(f"{name}.{key}", inner)
-        if isinstance(schema.get("items"), dict):
-            walk(f"{name}[]", schema["items"])
-
-    walk(chart.name, root)
-    for name, definition in root["definitions"].items():
-        walk(name, definition)
     assert not missing, "\n".join(missing)
 
 
 def test_numbers_and_lists_have_bounds(chart: Path) -> None:
-    root = schema_of(chart)
     unbounded: list[str] = []
-
-    def walk(name: str, schema: Json) -> None:
+    for name, schema in subschemas(chart):
         if schema.get("type") == "integer" and "minimum" not in schema:
             unbounded.append(f"{name} has no minimum")
         if "array" in schema.get("type", ()) and "maxItems" not in schema:
@@ -117,14 +117,6 @@ def test_numbers_and_lists_have_bounds(chart: Path) -> None:
             last = name.rpartition(".")[2].removesuffix("[]")
             if last not in OPAQUE:
                 unbounded.append(f"{name} is an object without properties")
-        for key, inner in schema.get("properties", {}).items():
-            walk(f"{name}.{key}", inner)
-        if isinstance(schema.get("items"), dict):
-            walk(f"{name}[]", schema["items"])
-
-    walk(chart.name, root)
-    for name, definition in root["definitions"].items():
-        walk(name, definition)
     assert not unbounded, "\n".join(unbounded)
 
 

@@ -1,4 +1,4 @@
-from api_scene import Bar, BarScene, Http, advance, open_bar, order, receive
+from api_scene import Bar, BarScene, Http, advance, open_bar, order, receive, try_order
 
 from bitebyte.read_models.order_queue import ORDERS_MADE_MIN
 
@@ -13,12 +13,7 @@ async def test_paused_bar_shows_its_state_on_the_menu_and_refuses_orders(
         "GET", f"/bars/{bar.slug}/menu", headers={"If-None-Match": before.headers["ETag"]}
     )
     assert menu.json()["bar"]["ordering_state"] == "paused"
-    refused = await scene.customer.send(
-        "POST",
-        f"/bars/{bar.slug}/orders",
-        {"lines": [{"product_id": bar.martini, "quantity": 1}]},
-        headers={"Idempotency-Key": "paused"},
-    )
+    refused = await try_order(scene.customer, bar.slug, bar.martini, key="paused")
     assert (refused.status_code, refused.json()["code"]) == (409, "bar_paused")
     await owner.send("PATCH", f"/bars/{bar.slug}", {"ordering_state": "open"})
     assert (await order(scene.customer, bar.slug, bar.martini))["status"] == "placed"
@@ -73,12 +68,7 @@ async def test_order_beyond_the_customers_open_order_limit_is_refused(
     changed = await owner.send("PATCH", f"/bars/{bar.slug}", {"open_orders_max": 1})
     assert changed.json()["open_orders_max"] == 1
     await order(scene.customer, bar.slug, bar.martini)
-    refused = await scene.customer.send(
-        "POST",
-        f"/bars/{bar.slug}/orders",
-        {"lines": [{"product_id": bar.martini, "quantity": 1}]},
-        headers={"Idempotency-Key": "one-too-many"},
-    )
+    refused = await try_order(scene.customer, bar.slug, bar.martini, key="one-too-many")
     assert (refused.status_code, refused.json()["code"]) == (409, "open_orders_limit_reached")
     assert "1 order open" in refused.json()["detail"]
 

@@ -1,7 +1,7 @@
 """Tests how orders reserve and release stock. Each test covers a bug of an earlier system."""
 
 import pytest
-from api_scene import Bar, Http, advance, new_number, open_bar, order, sign_up
+from api_scene import Bar, Http, advance, new_number, open_bar, order, sign_up, try_order
 
 
 async def stock_of(
@@ -29,12 +29,7 @@ async def test_order_and_its_stock_reservation_are_atomic(staffed: tuple[Http, H
     assert await stock_of(merchant, bar.gin, at_least=index) == (1_000, 300, 700)
     entries = (await merchant.get(f"/bars/{bar.slug}/orders"))["items"]
     assert [entry["id"] for entry in entries] == [placed.json()["id"]]
-    refused = await customer.send(
-        "POST",
-        f"/bars/{bar.slug}/orders",
-        {"lines": [{"product_id": bar.martini, "quantity": 20}]},
-        headers={"Idempotency-Key": f"s3-{new_number()}"},
-    )
+    refused = await try_order(customer, bar.slug, bar.martini, 20)
     assert refused.status_code == 409
     assert await stock_of(merchant, bar.gin) == (1_000, 300, 700)
 
@@ -117,12 +112,7 @@ async def test_insufficient_stock_response_lists_every_short_ingredient_with_amo
             ],
         },
     )
-    refused = await customer.send(
-        "POST",
-        f"/bars/{bar.slug}/orders",
-        {"lines": [{"product_id": gimlet["id"], "quantity": 20}]},
-        headers={"Idempotency-Key": f"s9-{new_number()}"},
-    )
+    refused = await try_order(customer, bar.slug, gimlet["id"], 20)
     assert refused.status_code == 409
     assert refused.headers["Content-Type"] == "application/problem+json"
     problem = refused.json()

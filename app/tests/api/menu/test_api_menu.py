@@ -3,7 +3,7 @@ from typing import Any
 
 import httpx
 import pytest
-from api_scene import Bar, BarScene, Http, new_number, open_bar, order, receive, sign_up
+from api_scene import Bar, BarScene, Http, new_number, open_bar, order, receive, sign_up, try_order
 
 HEADER = "section,product,description,price,ingredient,amount,unit,optional\n"
 CSV_TYPE = {"Content-Type": "text/csv"}
@@ -50,12 +50,7 @@ async def test_hidden_products_are_not_on_the_menu_and_cannot_be_ordered(scene: 
     )
     await scene.merchant.send("PATCH", f"/products/{product['id']}", {"status": "hidden"})
     assert product["id"] not in {p["id"] for p in await _menu(scene.merchant, scene.bar.slug)}
-    refused = await scene.customer.send(
-        "POST",
-        f"/bars/{scene.bar.slug}/orders",
-        {"lines": [{"product_id": product["id"], "quantity": 1}]},
-        headers={"Idempotency-Key": f"hidden-{new_number()}"},
-    )
+    refused = await try_order(scene.customer, scene.bar.slug, product["id"])
     assert (refused.status_code, refused.json()["code"]) == (409, "product_not_available")
 
 

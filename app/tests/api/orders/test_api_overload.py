@@ -8,7 +8,7 @@ from typing import Any
 import api_wire
 import httpx
 import pytest
-from api_scene import BarScene, new_number, open_bar, order
+from api_scene import BarScene, new_number, open_bar, order, try_order
 
 from bitebyte.api.http import admission_control, load_shedding
 from bitebyte.api.http.load_shedding import DELAY_S_MAX, REFUSALS_PER_S_MAX, RefusalThrottle
@@ -18,12 +18,7 @@ from bitebyte_e2e.waiting import DEADLINE_S
 
 
 async def send_order(scene: BarScene, key: str, *, quantity: int = 1) -> httpx.Response:
-    return await scene.customer.send(
-        "POST",
-        f"/bars/{scene.bar.slug}/orders",
-        {"lines": [{"product_id": scene.bar.martini, "quantity": quantity}]},
-        headers={"Idempotency-Key": key},
-    )
+    return await try_order(scene.customer, scene.bar.slug, scene.bar.martini, quantity, key=key)
 
 
 async def test_order_shed_during_a_disk_stall_can_be_retried_with_the_same_key(

@@ -64,9 +64,7 @@ def test_password_change_revokes_every_link() -> None:
     holder = LinkScene()
     holder.accepted(holder.issue_link_command("moving", new_email="new@example.org"))
     hashes = {"verified_password_hash": holder.account.password_hash, "password_hash": "other"}
-    holder.accepted(
-        holder.command(ChangePassword, actor_id=holder.guest_id, kept_token_hash="", **hashes)
-    )
+    holder.accept(ChangePassword, actor_id=holder.guest_id, kept_token_hash="", **hashes)
     assert holder.refused(holder.reset_command("mailed")).code == "link_invalid"
     assert holder.refused(holder.confirm_command("moving")).code == "link_invalid"
 
@@ -104,9 +102,7 @@ def test_limit_on_emailed_links_does_not_block_an_administrator_reset() -> None:
 def test_deleting_an_account_erases_its_addresses_and_links() -> None:
     holder = LinkScene()
     known = holder.account.password_hash
-    holder.accepted(
-        holder.command(DeleteAccount, actor_id=holder.guest_id, verified_password_hash=known)
-    )
+    holder.accept(DeleteAccount, actor_id=holder.guest_id, verified_password_hash=known)
     assert require(holder.state, AccountLinks, holder.guest_id) == AccountLinks(holder.guest_id)
     assert holder.refused(holder.reset_command("mailed")).code == "link_invalid"
 

@@ -38,17 +38,16 @@ def test_profile_update_changes_only_the_given_fields(scene: BarScene) -> None:
 
 def sign_in(scene: BarScene, **fields: str) -> OpenSession:
     wanted = {"actor_id": scene.guest_id, "verified_password_hash": "$argon2id$"} | fields
-    command: OpenSession = scene.command(
+    return scene.command(
         OpenSession, token_hash=TOKEN_HASH, expires_at_ms=scene.at_ms + 1, **wanted
     )
-    return command
 
 
 def test_sign_in_opens_a_session_and_sign_out_ends_it_idempotently(scene: BarScene) -> None:
     session = scene.accepted(sign_in(scene)).answer
     assert session is not None
     assert (session.account_id, session.ended_at_ms) == (scene.guest_id, None)
-    ended = scene.accepted(scene.command(EndSession, token_hash=TOKEN_HASH)).answer
+    ended = scene.accept(EndSession, token_hash=TOKEN_HASH).answer
     assert ended is not None
     assert ended.ended_at_ms == scene.at_ms
     again = scene.do(scene.command(EndSession, token_hash=TOKEN_HASH))
@@ -91,10 +90,7 @@ def test_create_bar_refuses_a_customer_a_taken_slug_or_a_bad_currency(
 
 def test_profile_allergens_are_validated_sorted_and_deduplicated(scene: BarScene) -> None:
     def set_allergens(*allergens: str) -> UpdateProfile:
-        command: UpdateProfile = scene.command(
-            UpdateProfile, actor_id=scene.guest_id, allergens=allergens
-        )
-        return command
+        return scene.command(UpdateProfile, actor_id=scene.guest_id, allergens=allergens)
 
     account = scene.accepted(set_allergens("nuts", "eggs", "nuts")).answer
     assert account is not None

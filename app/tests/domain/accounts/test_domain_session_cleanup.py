@@ -23,17 +23,15 @@ def test_only_expired_sessions_are_forgotten_and_deleting_them_keeps_the_state_h
     own = {"actor_id": scene.guest_id}
     proof = own | {"verified_password_hash": "$argon2id$"}
     ends = {"expires_at_ms": scene.at_ms + HOUR_MS}
-    plan = scene.accepted(scene.command(CreateTable, bar_id=scene.bar_id, name="T", code_key="k"))
+    plan = scene.accept(CreateTable, name="T", code_key="k")
     (table,) = plan.answer.tables
     seat = {"bar_id": scene.bar_id, "table_id": table.id, "code": code_at(table, scene.at_ms)}
-    guest = scene.accepted(
-        scene.command(SeatGuest, display_name="Ada", token_hash=SEATED, **seat, **ends)
-    ).answer
-    scene.accepted(scene.command(OpenSession, token_hash=OWN, **proof, **ends))
+    guest = scene.accept(SeatGuest, display_name="Ada", token_hash=SEATED, **seat, **ends).answer
+    scene.accept(OpenSession, token_hash=OWN, **proof, **ends)
     scene.at_ms += HOUR_MS // 2
-    scene.accepted(scene.command(OpenSession, token_hash=LIVE, expires_at_ms=2**50, **proof))
+    scene.accept(OpenSession, token_hash=LIVE, expires_at_ms=2**50, **proof)
     scene.at_ms += HOUR_MS
-    scene.accepted(scene.command(ForgetSessions, token_hashes=(OWN, SEATED, LIVE)))
+    scene.accept(ForgetSessions, token_hashes=(OWN, SEATED, LIVE))
     sessions = [row for row in scene.state.rows.values() if isinstance(row, Session)]
     assert {row.token_hash for row in sessions if row.is_forgotten} == {OWN, SEATED}
     browser = dict.fromkeys(("endpoint_url", "p256dh", "auth_secret", "site_url"), "x")

@@ -34,8 +34,7 @@ def sign_in_command(scene: BarScene, name: str, **fields: object) -> OpenSession
         "verified_password_hash": "$argon2id$",
         "expires_at_ms": scene.at_ms + 1_000_000,
     } | fields
-    command: OpenSession = scene.command(OpenSession, token_hash=name * 64, **told)
-    return command
+    return scene.command(OpenSession, token_hash=name * 64, **told)
 
 
 def is_live(scene: BarScene, name: str) -> bool:
@@ -61,7 +60,7 @@ def test_a_new_password_ends_all_other_sessions(scene: BarScene) -> None:
 def test_end_sessions_signs_out_every_session_of_the_account(scene: BarScene) -> None:
     for name in "ab":
         scene.accepted(sign_in_command(scene, name))
-    scene.accepted(scene.command(EndSessions, actor_id=scene.guest_id))
+    scene.accept(EndSessions, actor_id=scene.guest_id)
     assert not any(is_live(scene, name) for name in "ab")
 
 
@@ -78,7 +77,7 @@ def test_user_agent_is_erased_when_a_session_leaves_the_accounts_session_list(
         fields = {
             "verified_password_hash": "$argon2id$", "password_hash": "new", "kept_token_hash": "",
         }  # fmt: skip
-    scene.accepted(scene.command(command, actor_id=scene.guest_id, **fields))
+    scene.accept(command, actor_id=scene.guest_id, **fields)
     assert find_or(scene.state, AccountSessions(scene.guest_id)).token_hashes == ()
     assert [scene.state.rows[Session.at(name * 64)].user_agent for name in "ab"] == ["", ""]
 
@@ -93,7 +92,7 @@ def test_exceeding_the_session_limit_ends_the_oldest_session(scene: BarScene) ->
 
 
 def test_used_or_older_one_time_codes_and_used_recovery_codes_are_refused(scene: BarScene) -> None:
-    scene.accepted(scene.command(OfferSecondFactor, actor_id=scene.guest_id, secret=SECRET))
+    scene.accept(OfferSecondFactor, actor_id=scene.guest_id, secret=SECRET)
     scene.accepted(sign_in_command(scene, "a"))
     activate = scene.command(
         ActivateSecondFactor, actor_id=scene.guest_id, verified_secret=SECRET, step=100,
@@ -129,7 +128,7 @@ def test_second_factor_needs_the_offered_secret_and_can_be_turned_off(scene: Bar
     scene.accepted(activate_command(SECRET))
     again = scene.command(OfferSecondFactor, actor_id=scene.guest_id, secret="NEW")
     assert scene.refused(again).code == "second_factor_active"
-    scene.accepted(scene.command(EndSecondFactor, actor_id=scene.guest_id))
+    scene.accept(EndSecondFactor, actor_id=scene.guest_id)
     scene.accepted(sign_in_command(scene, "a"))
 
 

@@ -39,14 +39,16 @@ def _is_forgotten(row: object) -> bool:
 def test_account_deletion_erases_personal_data_and_keeps_orders(scene: BarScene) -> None:
     ada = scene.register("ada@example.org")
     for name, agent in (("a", "Old Browser"), ("b", "Ada's Browser")):
-        scene.accepted(
-            scene.command(
-                OpenSession, actor_id=ada, token_hash=name * 64, verified_password_hash=HASH,
-                expires_at_ms=scene.at_ms + 2_000, user_agent=agent,
-            )
-        )  # fmt: skip
-    scene.accepted(scene.command(OfferSecondFactor, actor_id=ada, secret="JBSWY3DPEHPK3PXP"))
-    scene.accepted(scene.command(UpdateProfile, actor_id=ada, allergens=("lupin",)))
+        scene.accept(
+            OpenSession,
+            actor_id=ada,
+            token_hash=name * 64,
+            verified_password_hash=HASH,
+            expires_at_ms=scene.at_ms + 2_000,
+            user_agent=agent,
+        )
+    scene.accept(OfferSecondFactor, actor_id=ada, secret="JBSWY3DPEHPK3PXP")
+    scene.accept(UpdateProfile, actor_id=ada, allergens=("lupin",))
     gin = scene.ingredient("Gin", "100")
     order = scene.order((scene.product(takes(gin, "50")), 1), actor_id=ada)
     personal = (b"ada@example.org", b"Ada", b"Browser", b"JBSWY3DPEHPK3PXP", b"lupin")
@@ -79,14 +81,9 @@ def test_last_owner_of_a_bar_cannot_delete_their_account(scene: BarScene) -> Non
     refused = scene.refused(delete_command(scene, scene.merchant_id, scene.bar_id))
     assert refused.code == "last_owner"
     assert "Night Owl" in refused.detail
-    invite = scene.command(
-        InviteStaff, bar_id=scene.bar_id, role="owner", code_hash="h",
-        expires_at_ms=scene.at_ms * 2,
-    )  # fmt: skip
+    invite = scene.command(InviteStaff, role="owner", code_hash="h", expires_at_ms=scene.at_ms * 2)
     scene.accepted(invite)
-    scene.accepted(
-        scene.command(JoinStaff, actor_id=scene.guest_id, bar_id=scene.bar_id, code_hash="h")
-    )
+    scene.accept(JoinStaff, actor_id=scene.guest_id, code_hash="h")
     scene.accepted(delete_command(scene, scene.merchant_id, scene.bar_id))
     assert staff_role(scene.state, scene.bar_id, scene.merchant_id) == ""
     assert get_account(scene, scene.merchant_id).is_deleted
@@ -123,7 +120,7 @@ def test_account_deletion_is_stale_if_the_user_joined_a_bar_meanwhile(joins: str
             expires_at_ms=scene.at_ms * 2,
         )  # fmt: skip
         scene.accepted(invite)
-        scene.accepted(scene.command(JoinStaff, actor_id=ada, bar_id=bar_id, code_hash="h"))
+        scene.accept(JoinStaff, actor_id=ada, bar_id=bar_id, code_hash="h")
     refused = scene.refused(late)
     assert (refused.code, refused.current_version) == (
         "stale_version",

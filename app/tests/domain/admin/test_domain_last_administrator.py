@@ -12,7 +12,7 @@ from bitebyte.domain.cluster.membership import SetClusterVersion
 
 def site(level: int, *, administrators: int) -> tuple[BarScene, list[str]]:
     scene = BarScene()
-    scene.accepted(scene.command(SetClusterVersion, level=level))
+    scene.accept(SetClusterVersion, level=level)
     ids = [scene.guest_id, scene.other_guest_id][:administrators]
     for one in ids:
         from_command_line(scene, one, is_administrator=True)
@@ -34,7 +34,7 @@ def test_the_last_administrator_who_can_sign_in_cannot_delete_their_account() ->
     assert scene.refused(close_account_command(scene, ada)).code == "last_administrator"
     from_command_line(scene, bea, is_disabled=False)
     terms = {"code_hash": "0" * 64, "may_open_bar": True, "note": "", "expires_at_ms": 2**50}
-    scene.accepted(scene.command(InviteToSite, actor_id=ada, **terms))
+    scene.accept(InviteToSite, actor_id=ada, **terms)
     scene.accepted(close_account_command(scene, ada))
     left = installation_of(scene.state)
     assert (left.administrator_ids, left.invitations) == ((bea,), ())
@@ -43,7 +43,7 @@ def test_the_last_administrator_who_can_sign_in_cannot_delete_their_account() ->
 
 def test_two_administrators_cannot_disable_each_other_at_once() -> None:
     scene, (ada, bea) = site(9, administrators=2)
-    scene.accepted(scene.command(ModerateAccount, actor_id=ada, account_id=bea, is_disabled=True))
+    scene.accept(ModerateAccount, actor_id=ada, account_id=bea, is_disabled=True)
     for loss in ({"is_disabled": True}, {"is_administrator": False}):
         late = scene.command(ModerateAccount, actor_id=bea, account_id=ada, **loss)
         assert scene.refused(late).code == "last_administrator"

@@ -13,10 +13,8 @@ def test_reencryption_skips_a_secret_that_changed_after_the_leader_read_it(scene
     made = [scene.command(CreateTable, name=name, code_key="old", **owner) for name in "AB"]
     for command in made:
         scene.accepted(command)
-    scene.accepted(scene.command(RotateTableCode, table_id=made[1].id, code_key="new", **owner))
+    scene.accept(RotateTableCode, table_id=made[1].id, code_key="new", **owner)
     resealed = tuple(Resealed(secret_hash(table_place(one.id), "old"), "sealed") for one in made)
-    scene.accepted(
-        scene.command(ResealSecrets, kind=FloorPlan.KIND, row_id=scene.bar_id, resealed=resealed)
-    )
+    scene.accept(ResealSecrets, kind=FloorPlan.KIND, row_id=scene.bar_id, resealed=resealed)
     tables = find_or(scene.state, FloorPlan(scene.bar_id)).tables
     assert [table.code_key for table in tables] == ["sealed", "new"]

@@ -14,17 +14,13 @@ SATURDAY, SUNDAY, MONDAY = "2026-12-19", "2026-12-20", "2026-12-21"
 
 def open_bar_command(scene: BarScene, **fields: str) -> OpenBar:
     told = {"name": "Day", "slug": "day", "currency": "EUR", "timezone": "UTC"}
-    command: OpenBar = scene.command(OpenBar, **{**told, "day_begins_at": "05:00", **fields})
-    return command
+    return scene.command(OpenBar, **{**told, "day_begins_at": "05:00", **fields})
 
 
 def set_day_start_command(
     scene: BarScene, begins_at: str, from_day: str, **fields: Any
 ) -> SetDayBegin:
-    command: SetDayBegin = scene.command(
-        SetDayBegin, bar_id=scene.bar_id, day_begins_at=begins_at, from_day=from_day, **fields
-    )
-    return command
+    return scene.command(SetDayBegin, day_begins_at=begins_at, from_day=from_day, **fields)
 
 
 def last_audited(scene: BarScene) -> AuditEvent:

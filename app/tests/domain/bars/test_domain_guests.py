@@ -22,7 +22,7 @@ SEATED = "e" * 64
 
 
 def set_up_table(scene: BarScene, name: str = "Table 1") -> ServiceTable:
-    command = scene.command(CreateTable, bar_id=scene.bar_id, name=name, code_key="secret")
+    command = scene.command(CreateTable, name=name, code_key="secret")
     plan = scene.accepted(command).answer
     assert plan is not None
     return plan.tables[-1]
@@ -36,9 +36,13 @@ def plan_of(scene: BarScene) -> FloorPlan:
 
 def seat_command(scene: BarScene, table: ServiceTable, code: str, **fields: str) -> SeatGuest:
     command: SeatGuest = scene.command(
-        SeatGuest, bar_id=scene.bar_id, table_id=table.id, code=code, display_name="Ada",
-        expires_at_ms=scene.at_ms + CODE_PERIOD_MS, **{"token_hash": SEATED, **fields},
-    )  # fmt: skip
+        SeatGuest,
+        table_id=table.id,
+        code=code,
+        display_name="Ada",
+        expires_at_ms=scene.at_ms + CODE_PERIOD_MS,
+        **{"token_hash": SEATED, **fields},
+    )
     return command
 
 
@@ -74,9 +78,7 @@ def test_rotating_a_table_code_invalidates_it_but_keeps_seated_guests(scene: Bar
     table = set_up_table(scene)
     seat(scene, table)
     old = code_at(table, scene.at_ms)
-    scene.accepted(
-        scene.command(RotateTableCode, bar_id=scene.bar_id, table_id=table.id, code_key="new")
-    )
+    scene.accept(RotateTableCode, table_id=table.id, code_key="new")
     assert scene.refused(seat_command(scene, table, old)).code == "table_code_invalid"
     assert scene.state.rows[Session.at(SEATED)].ended_at_ms is None
 
@@ -86,9 +88,7 @@ def test_guest_order_limits_are_enforced_and_exclude_cancelled_orders(scene: Bar
     guest = seat(scene, set_up_table(scene))
     gin = scene.ingredient("Gin", "1000")
     drink = scene.product(takes(gin, "1"))
-    scene.accepted(
-        scene.command(LimitGuests, bar_id=scene.bar_id, line_quantity_max=3, guest_quantity_max=5)
-    )
+    scene.accept(LimitGuests, line_quantity_max=3, guest_quantity_max=5)
     too_many = scene.refused(scene.place_command((drink, 4), actor_id=guest.id))
     assert (too_many.code, too_many.errors[0].pointer) == (
         "guest_limit_reached", "/lines/0/quantity",
@@ -119,7 +119,7 @@ def test_blocked_guest_is_signed_out_and_the_table_code_stops_working(scene: Bar
         BlockGuest, actor_id=scene.other_guest_id, guest_id=guest.id, code_key="x"
     )
     assert scene.refused(stranger).code == "guest_not_found"
-    scene.accepted(scene.command(BlockGuest, guest_id=guest.id, code_key="new"))
+    scene.accept(BlockGuest, guest_id=guest.id, code_key="new")
     assert scene.state.rows[Session.at(SEATED)].ended_at_ms == scene.at_ms
     assert scene.refused(scene.place_command((drink, 1), actor_id=guest.id)).code == "guest_blocked"
     assert scene.refused(seat_command(scene, table, code)).code == "table_code_invalid"
@@ -129,9 +129,7 @@ def test_blocked_guest_is_signed_out_and_the_table_code_stops_working(scene: Bar
 def test_deleting_an_expired_session_locally_would_change_the_state_hash(scene: BarScene) -> None:
     guest, own = seat(scene, set_up_table(scene)), "a" * 64
     proof = {"actor_id": scene.guest_id, "verified_password_hash": "$argon2id$"}
-    scene.accepted(
-        scene.command(OpenSession, token_hash=own, expires_at_ms=scene.at_ms + 9, **proof)
-    )
+    scene.accept(OpenSession, token_hash=own, expires_at_ms=scene.at_ms + 9, **proof)
     scene.at_ms += 1000 * 24 * 3600 * 1000
     for token_hash, command in (
         (SEATED, scene.command(BlockGuest, guest_id=guest.id, code_key="new")),
@@ -151,28 +149,22 @@ def test_one_table_code_admits_a_limited_number_of_guests(scene: BarScene) -> No
     for n in range(GUESTS_PER_CODE_MAX):
         scene.state.execute(seat_command(scene, table, code, token_hash=f"{n:064x}"))
     assert scene.refused(seat_command(scene, table, code)).code == "table_full"
-    scene.accepted(
-        scene.command(RotateTableCode, bar_id=scene.bar_id, table_id=table.id, code_key="new")
-    )
+    scene.accept(RotateTableCode, table_id=table.id, code_key="new")
     seat(scene, plan_of(scene).tables[0])
 
 
 def test_tables_need_an_owner_and_a_unique_name_and_are_limited_in_number(scene: BarScene) -> None:
     table = set_up_table(scene)
-    twice = scene.command(CreateTable, bar_id=scene.bar_id, name="TABLE  1", code_key="k")
+    twice = scene.command(CreateTable, name="TABLE  1", code_key="k")
     assert scene.refused(twice).code == "name_taken"
-    stranger = scene.command(
-        CreateTable, actor_id=scene.guest_id, bar_id=scene.bar_id, name="Mine", code_key="k"
-    )
+    stranger = scene.command(CreateTable, actor_id=scene.guest_id, name="Mine", code_key="k")
     assert scene.refused(stranger).code == "bar_not_found"
-    scene.accepted(scene.command(RemoveTable, bar_id=scene.bar_id, table_id=table.id))
-    again = scene.command(RemoveTable, bar_id=scene.bar_id, table_id=table.id)
+    scene.accept(RemoveTable, table_id=table.id)
+    again = scene.command(RemoveTable, table_id=table.id)
     assert scene.refused(again).code == "table_not_found"
     for n in range(TABLES_MAX):
-        scene.state.execute(
-            scene.command(CreateTable, bar_id=scene.bar_id, name=f"{n}", code_key="k")
-        )
-    one_more = scene.command(CreateTable, bar_id=scene.bar_id, name="More", code_key="k")
+        scene.state.execute(scene.command(CreateTable, name=f"{n}", code_key="k"))
+    one_more = scene.command(CreateTable, name="More", code_key="k")
     assert scene.refused(one_more).code == "table_limit_reached"
 
 
@@ -183,11 +175,8 @@ def test_guest_cannot_join_the_staff_or_order_at_another_bar(scene: BarScene) ->
     drink = scene.product(takes(scene.ingredient("Gin", "100"), "1"))
     elsewhere = scene.place_command((drink, 1), actor_id=guest.id, bar_id=other.id)
     assert scene.refused(elsewhere).code == "guest_elsewhere"
-    scene.accepted(
-        scene.command(
-            InviteStaff, bar_id=scene.bar_id, role="bartender", code_hash="c" * 64,
-            expires_at_ms=scene.at_ms + 10_000,
-        )
-    )  # fmt: skip
-    joining = scene.command(JoinStaff, actor_id=guest.id, bar_id=scene.bar_id, code_hash="c" * 64)
+    scene.accept(
+        InviteStaff, role="bartender", code_hash="c" * 64, expires_at_ms=scene.at_ms + 10_000
+    )
+    joining = scene.command(JoinStaff, actor_id=guest.id, code_hash="c" * 64)
     assert scene.refused(joining).code == "account_required"

@@ -23,7 +23,7 @@ class PlacedOrder:
 
     def set_up(self, **fields: object) -> Bar:
         scene = self.scene
-        bar = scene.accepted(scene.command(SetOrdering, bar_id=scene.bar_id, **fields)).answer
+        bar = scene.accept(SetOrdering, **fields).answer
         assert bar is not None
         return bar
 
@@ -96,12 +96,10 @@ def test_paused_bar_refuses_new_orders_but_continues_existing_ones() -> None:
 @pytest.mark.parametrize(("within_s", "code"), [(59, "invalid_bar"), (86_401, "invalid_bar")])
 def test_acceptance_timeout_must_be_between_a_minute_and_a_day(within_s: int, code: str) -> None:
     scene = BarScene()
-    command = scene.command(SetOrdering, bar_id=scene.bar_id, accept_within_s=within_s)
+    command = scene.command(SetOrdering, accept_within_s=within_s)
     assert scene.refused(command).code == code
 
 
 def test_non_staff_cannot_pause_a_bar(scene: BarScene) -> None:
-    command = scene.command(
-        SetOrdering, actor_id=scene.guest_id, bar_id=scene.bar_id, is_paused=True
-    )
+    command = scene.command(SetOrdering, actor_id=scene.guest_id, is_paused=True)
     assert scene.refused(command).code == "bar_not_found"

@@ -12,28 +12,17 @@ LIFETIME_MS = 60_000
 
 
 def invite(scene: BarScene, role: str = "bartender", code_hash: str = CODE_HASH) -> InviteStaff:
-    command: InviteStaff = scene.command(
-        InviteStaff,
-        bar_id=scene.bar_id,
-        role=role,
-        code_hash=code_hash,
-        expires_at_ms=scene.at_ms + LIFETIME_MS,
+    return scene.command(
+        InviteStaff, role=role, code_hash=code_hash, expires_at_ms=scene.at_ms + LIFETIME_MS
     )
-    return command
 
 
 def join(scene: BarScene, actor_id: str) -> JoinStaff:
-    command: JoinStaff = scene.command(
-        JoinStaff, actor_id=actor_id, bar_id=scene.bar_id, code_hash=CODE_HASH
-    )
-    return command
+    return scene.command(JoinStaff, actor_id=actor_id, code_hash=CODE_HASH)
 
 
 def change(scene: BarScene, account_id: str, role: str, *, actor_id: str = "") -> ChangeStaff:
-    command: ChangeStaff = scene.command(
-        ChangeStaff, actor_id=actor_id, bar_id=scene.bar_id, account_id=account_id, role=role
-    )
-    return command
+    return scene.command(ChangeStaff, actor_id=actor_id, account_id=account_id, role=role)
 
 
 def role_of(scene: BarScene, account_id: str) -> str:
@@ -65,7 +54,7 @@ def test_expired_or_withdrawn_invitation_is_refused(scene: BarScene) -> None:
     assert [invitation.id for invitation in staff.invitations] == [second.id], (
         "the expired one is gone"
     )
-    scene.accepted(scene.command(WithdrawInvitation, bar_id=scene.bar_id, invitation_id=second.id))
+    scene.accept(WithdrawInvitation, invitation_id=second.id)
     assert scene.refused(join(scene, scene.guest_id)).code == "invitation_not_found"
 
 
@@ -76,13 +65,8 @@ def test_only_owners_invite_and_change_others(scene: BarScene) -> None:
         (scene.other_guest_id, "bar_not_found"),
     ):
         asked = [
-            scene.command(
-                InviteStaff, actor_id=actor_id, bar_id=scene.bar_id, role="owner",
-                code_hash=CODE_HASH, expires_at_ms=scene.at_ms + 10_000,
-            ),
-            scene.command(
-                WithdrawInvitation, actor_id=actor_id, bar_id=scene.bar_id, invitation_id="x"
-            ),
+            scene.command(InviteStaff, actor_id=actor_id, role="owner", code_hash=CODE_HASH, expires_at_ms=scene.at_ms + 10_000),
+            scene.command(WithdrawInvitation, actor_id=actor_id, invitation_id="x"),
             change(scene, scene.merchant_id, "", actor_id=actor_id),
             change(scene, actor_id, "owner", actor_id=actor_id),
         ]  # fmt: skip

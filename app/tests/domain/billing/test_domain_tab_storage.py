@@ -37,7 +37,7 @@ def test_an_order_reads_and_writes_as_much_on_a_long_tab_as_on_a_short_one() -> 
 def _tabs_after_scenario(upgrade_at: int) -> list[Tab]:
     scene = TabScene(88_750, level=7, prices_include_tax=False)
     for step in range(4):
-        scene.accepted(scene.command(SetClusterVersion, level=8 if step >= upgrade_at else 7))
+        scene.accept(SetClusterVersion, level=8 if step >= upgrade_at else 7)
         scene.drink(333, 2)
         nuts = scene.on(1, ChargeTab, key="nuts", kind="extra", name="Nuts", price_minor=199)
         assert nuts == scene.tabs[0], "a retry answers with the whole tab"

@@ -115,7 +115,7 @@ def test_recall_leaves_the_tab_unchanged_and_abandoning_an_order_keeps_its_paid_
     order = scene.move(scene.drink(900, 2).id, "accepted", "preparing", "ready")
     scene.pay(lines=(1,), amount_minor=900)
     before = scene.tabs
-    scene.accepted(scene.command(RecallOrder, order_id=order.id, expected_version=order.version))
+    scene.accept(RecallOrder, order_id=order.id, expected_version=order.version)
     assert scene.tabs == before
     scene.move(order.id, "ready", "abandoned")
     assert scene.balances == [0]
@@ -182,11 +182,7 @@ def test_dismissed_bartenders_orders_no_longer_go_on_a_guests_tab(rung_up: int) 
     scene.on(1, ChangeTab, takes_my_orders=True, actor_id=ben)
     for _ in range(rung_up):
         scene.drink(100, by=ben)
-    scene.do(
-        scene.command(
-            ChangeStaff, actor_id=scene.merchant_id, bar_id=scene.bar_id, account_id=ben, role=""
-        )
-    )
+    scene.do(scene.command(ChangeStaff, actor_id=scene.merchant_id, account_id=ben, role=""))
     scene.drink(500, by=ben)
     assert scene.balances == [900 + 100 * rung_up, 500]
 
@@ -215,7 +211,7 @@ def test_free_drink_opens_no_tab_and_a_full_tab_overflows_to_a_new_one() -> None
 
 def test_guest_at_a_long_idle_table_does_not_inherit_its_unpaid_tab() -> None:
     scene = TabScene(shares_by_table=True)
-    made = scene.command(CreateTable, bar_id=scene.bar_id, name="Window", code_key="key")
+    made = scene.command(CreateTable, name="Window", code_key="key")
     (table,) = scene.accepted(made).answer.tables
     for pause_ms in (0, 0, TABLE_IDLE_MS):
         scene.at_ms += pause_ms
@@ -223,7 +219,6 @@ def test_guest_at_a_long_idle_table_does_not_inherit_its_unpaid_tab() -> None:
             scene.on(1, CorrectTab, kind="discount", amount_minor=100, reason="Looked at next day")
         seating = scene.command(
             SeatGuest,
-            bar_id=scene.bar_id,
             table_id=table.id,
             code=code_at(table, scene.at_ms),
             display_name="Ada",

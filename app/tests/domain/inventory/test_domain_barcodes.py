@@ -56,12 +56,11 @@ def test_invalid_barcode_is_refused_with_the_reason(typed: str, reason: str) -> 
 def set_barcodes_command(
     scene: BarScene, ingredient_id: str, *barcodes: str, **fields: str
 ) -> SaveIngredient:
-    command: SaveIngredient = scene.command(
+    return scene.command(
         SaveIngredient,
         ingredient=UpdateIngredient(ingredient_id=ingredient_id, **fields),  # pyright: ignore[reportArgumentType]  only texts are given
         barcodes=barcodes,
     )
-    return command
 
 
 def codes(scene: BarScene, ingredient_id: str) -> tuple[str, ...]:
@@ -103,7 +102,7 @@ def test_ingredient_with_invalid_or_taken_barcodes_is_not_created(scene: BarScen
     ):
         saving = scene.command(SaveIngredient, ingredient=rum, barcodes=wrong)
         assert scene.refused(saving).code == code
-    made = scene.accepted(scene.command(SaveIngredient, ingredient=rum, barcodes=(TONIC,))).answer
+    made = scene.accept(SaveIngredient, ingredient=rum, barcodes=(TONIC,)).answer
     assert codes(scene, made.id) == (TONIC,)
 
 

@@ -70,9 +70,7 @@ class BatchScene(BarScene):
         )
 
     def declare(self, one: str, abv: int | None, *allergens: str) -> str:
-        self.accepted(
-            self.command(DeclareContents, ingredient_id=one, abv_permille=abv, allergens=allergens)
-        )
+        self.accept(DeclareContents, ingredient_id=one, abv_permille=abv, allergens=allergens)
         return one
 
     def bought(self, name: str, abv: int | None, *allergens: str, unit: str = "ml") -> str:
@@ -108,7 +106,7 @@ def test_batch_cannot_use_reserved_or_missing_stock(bar: BatchScene) -> None:
     water = bar.ingredient("Water", tracking="binary")
     martini = bar.house_made("Martini", 700, {vermouth: 100, gin: 500, water: 100})
     bar.order((bar.product(takes(gin, "1")), 1))
-    bar.accepted(bar.command(UpdateIngredient, ingredient_id=water, is_out=True))
+    bar.accept(UpdateIngredient, ingredient_id=water, is_out=True)
     refused = bar.refused(bar.make_batch_command(martini))
     assert refused.code == "insufficient_stock"
     assert [(x.name, x.available) for x in refused.shortages] == [("Gin", 499_000), ("Water", 0)]
@@ -117,7 +115,7 @@ def test_batch_cannot_use_reserved_or_missing_stock(bar: BatchScene) -> None:
 
 def test_an_untracked_syrup_is_back_in_stock_after_a_batch(bar: BatchScene) -> None:
     sugar, syrup = bar.bought("Sugar", 0), bar.ingredient("Syrup", tracking="binary")
-    bar.accepted(bar.command(UpdateIngredient, ingredient_id=syrup, is_out=True))
+    bar.accept(UpdateIngredient, ingredient_id=syrup, is_out=True)
     bar.accepted(bar.save_recipe_command(syrup, 800, {sugar: 500}))
     bar.accepted(bar.make_batch_command(syrup))
     assert (bar.get_ingredient(syrup).is_out, bar.on_hand(sugar, syrup)) == (False, [500, 0])
@@ -324,7 +322,7 @@ def test_stock_is_undeclared_before_its_first_recipe_and_after_its_removal(bar: 
     bar.declare(syrup, 0)
     bar.accepted(bar.save_recipe_command(syrup, 100, {almonds: 50}))
     assert bar.contents(syrup).allergens == ("nuts",)
-    bar.accepted(bar.command(RemoveBatchRecipe, ingredient_id=syrup))
+    bar.accept(RemoveBatchRecipe, ingredient_id=syrup)
     assert bar.contents(syrup).allergens is None
 
 
@@ -346,7 +344,7 @@ class NutSyrup(BatchScene):
 
     def at_till(self, kind: Any, **fields: Any) -> None:
         request = TillRequest(self.bar_id, DAY, "", "")
-        self.accepted(self.command(kind, request=request, order_id=self.order_id, **fields))
+        self.accept(kind, request=request, order_id=self.order_id, **fields)
 
     def stock_label(self) -> tuple[Any, ...]:
         return self.contents(self.syrup).allergens, self.contents(self.syrup).abv_permille
@@ -374,11 +372,9 @@ def test_recounted_sold_out_stock_has_the_label_of_its_batch(level: int, label: 
 def test_an_untracked_syrup_that_is_back_in_stock_has_the_label_of_its_batch() -> None:
     bar = NutSyrup()
     bar.move(bar.order_id, "ready")
-    bar.accepted(
-        bar.command(UpdateIngredient, ingredient_id=bar.syrup, tracking="ample", is_out=True)
-    )
+    bar.accept(UpdateIngredient, ingredient_id=bar.syrup, tracking="ample", is_out=True)
     bar.switch_to_oats()
-    bar.accepted(bar.command(UpdateIngredient, ingredient_id=bar.syrup, is_out=False))
+    bar.accept(UpdateIngredient, ingredient_id=bar.syrup, is_out=False)
     assert bar.stock_label() == BOTH
 
 
@@ -386,7 +382,7 @@ def test_sold_out_stock_is_undeclared_after_its_recipe_is_removed_or_then_replac
     bar = NutSyrup()
     bar.declare(bar.syrup, 0)
     bar.move(bar.order_id, "ready")
-    bar.accepted(bar.command(RemoveBatchRecipe, ingredient_id=bar.syrup))
+    bar.accept(RemoveBatchRecipe, ingredient_id=bar.syrup)
     assert (bar.stock_label(), bar.drink_label()) == ((None, None), NUTS)
     bar.switch_to_oats()
     assert bar.stock_label() == (None, None)
@@ -400,7 +396,7 @@ def test_stock_returned_after_a_new_batch_adds_its_allergens(*, is_recall: bool)
     bar.accepted(bar.make_batch_command(bar.syrup))
     assert (bar.stock_label(), bar.drink_label()) == (OATS, NUTS)
     if is_recall:
-        bar.accepted(bar.command(RecallOrder, order_id=order.id, expected_version=order.version))
+        bar.accept(RecallOrder, order_id=order.id, expected_version=order.version)
     else:
         bar.at_till(UndoSale, reason="Mistake")
     assert bar.stock_label() == BOTH
@@ -415,7 +411,7 @@ def test_reversing_waste_restores_the_label_of_the_wasted_batch() -> None:
     bar.accepted(bar.make_batch_command(bar.syrup))
     assert bar.stock_label() == OATS
     entry = {"delivery_id": None, "movement_ids": (waste.id,), "later": (LaterEntries(bar.syrup),)}
-    bar.accepted(bar.command(ReverseStockEntry, bar_id=bar.bar_id, **entry))
+    bar.accept(ReverseStockEntry, **entry)
     assert bar.stock_label() == BOTH
 
 
@@ -444,9 +440,7 @@ def test_made_drink_keeps_the_allergens_and_abv_its_product_had_when_it_was_made
     bar = NutSyrup()
 
     def describe(**details: Any) -> None:
-        bar.accepted(
-            bar.command(UpdateProduct, product_id=bar.drink, details=DetailsChange(**details))
-        )
+        bar.accept(UpdateProduct, product_id=bar.drink, details=DetailsChange(**details))
 
     describe(allergens=("eggs",), abv_permille=150)
     bar.move(bar.order_id, "ready")

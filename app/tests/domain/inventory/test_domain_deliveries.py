@@ -20,7 +20,6 @@ from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX
 def delivery(bar: BarScene, *lines: tuple[str, int, int | None], key: str = "key") -> Any:
     return bar.command(
         ReceiveDelivery,
-        bar_id=bar.bar_id,
         lines=tuple(DeliveryLine(one, ml * 1000, str(ml), "ml", cost) for one, ml, cost in lines),
         note="",
         idempotency_key=key,
@@ -32,10 +31,8 @@ def test_a_delivery_restocks_and_reprices_once() -> None:
     bar = BarScene()
     gin, milk = bar.ingredient("Gin", "50", threshold="100"), bar.ingredient("Milk")
     ice = bar.ingredient("Ice", tracking="binary")
-    bar.accepted(bar.command(UpdateIngredient, ingredient_id=ice, is_out=True))
-    bar.accepted(
-        bar.command(UpdateIngredient, ingredient_id=gin, pack_unit="l", pack_price_minor=9)
-    )
+    bar.accept(UpdateIngredient, ingredient_id=ice, is_out=True)
+    bar.accept(UpdateIngredient, ingredient_id=gin, pack_unit="l", pack_price_minor=9)
     lines = [(gin, 700, 1400), (gin, 700, 2100), (gin, 100, None), (milk, 500, 80), (ice, 0, 300)]
     bar.accepted(delivery(bar, *lines))
     assert bar.accepted(delivery(bar, *lines)).is_replay
@@ -55,7 +52,7 @@ def test_a_delivery_restocks_and_reprices_once() -> None:
 def test_one_invalid_line_refuses_the_delivery(ml: int, cost: int | None, pointer: str) -> None:
     bar = BarScene()
     gin, rum = bar.ingredient("Gin"), bar.ingredient("Rum")
-    bar.accepted(bar.command(UpdateIngredient, ingredient_id=rum, pack_unit="l"))
+    bar.accept(UpdateIngredient, ingredient_id=rum, pack_unit="l")
     refused = bar.refused(delivery(bar, (gin, 700, 1400), (rum, ml, cost)))
     assert refused.errors[0].pointer == pointer
     assert bar.get_ingredient(gin).on_hand == 0
@@ -67,9 +64,7 @@ def test_a_delivery_uses_the_pack_size_at_the_time_it_is_applied() -> None:
     bar.upgrade()
     gin = bar.ingredient("Gin")
     litre = (parse_conversion("1", "bottle", "1", "l", base_unit="ul"),)
-    bar.accepted(
-        bar.command(UpdateIngredient, ingredient_id=gin, conversions=litre, pack_unit="bottle")
-    )
+    bar.accept(UpdateIngredient, ingredient_id=gin, conversions=litre, pack_unit="bottle")
     read_at_700_ml = (DeliveryLine(gin, 1_400_000, "2", "bottle", 5600),)
     bar.accepted(replace(delivery(bar), lines=read_at_700_ml, converts_amounts=True))
     assert bar.stock(gin) == (2000, 0)
@@ -85,7 +80,6 @@ def test_a_delivery_from_before_an_upgrade_can_be_reversed() -> None:
     bar.upgrade()
     reversal = bar.command(
         ReverseStockEntry,
-        bar_id=bar.bar_id,
         delivery_id=mistake.id,
         movement_ids=(derive_id(mistake.id, 0),),
         later=(LaterEntries(gin),),
@@ -104,7 +98,7 @@ def test_concurrent_aliases_cannot_exceed_the_alias_limit(monkeypatch: pytest.Mo
 
     def alias(name: str, holder_id: str = gin) -> Any:
         fields = {"name": name, "ingredient_id": holder_id, "aliases_read": 0}
-        return bar.command(SetIngredientAlias, bar_id=bar.bar_id, **fields)
+        return bar.command(SetIngredientAlias, **fields)
 
     bar.accepted(alias("Dry"))
     assert bar.refused(alias("London")).errors[0].pointer == "/name"

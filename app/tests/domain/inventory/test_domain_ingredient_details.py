@@ -109,8 +109,7 @@ def test_pack_size_follows_changes_to_its_units_conversion(scene: BarScene) -> N
     gin = scene.ingredient("Gin")
 
     def update_command(**fields: object) -> UpdateIngredient:
-        command: UpdateIngredient = scene.command(UpdateIngredient, ingredient_id=gin, **fields)
-        return command
+        return scene.command(UpdateIngredient, ingredient_id=gin, **fields)
 
     scene.accepted(update_command(conversions=GIN, pack_unit="bottle", pack_price_minor=1_890))
     details = find_or(scene.state, IngredientDetails(gin))

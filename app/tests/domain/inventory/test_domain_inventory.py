@@ -170,14 +170,12 @@ def test_setting_a_threshold_below_the_stock_keeps_the_shortage_alert_open(scene
     gin = scene.ingredient("Gin", "50")
     scene.refused(scene.place_command((scene.product(takes(gin, "60")), 1)))
     alert = scene.get_alert(gin)
-    scene.accepted(
-        scene.command(
-            UpdateIngredient,
-            ingredient_id=gin,
-            threshold_base=base("10", "ml"),
-            threshold_amount="10",
-            threshold_unit="ml",
-        )
+    scene.accept(
+        UpdateIngredient,
+        ingredient_id=gin,
+        threshold_base=base("10", "ml"),
+        threshold_amount="10",
+        threshold_unit="ml",
     )
     assert scene.get_alert(gin) == alert
 
@@ -205,14 +203,12 @@ def test_changing_the_threshold_opens_and_resolves_alerts(scene: BarScene) -> No
     gin = scene.ingredient("Gin", "100")
 
     def set_threshold(amount: str) -> None:
-        scene.accepted(
-            scene.command(
-                UpdateIngredient,
-                ingredient_id=gin,
-                threshold_base=base(amount, "ml"),
-                threshold_amount=amount,
-                threshold_unit="ml",
-            )
+        scene.accept(
+            UpdateIngredient,
+            ingredient_id=gin,
+            threshold_base=base(amount, "ml"),
+            threshold_amount=amount,
+            threshold_unit="ml",
         )
 
     set_threshold("100")
@@ -220,7 +216,7 @@ def test_changing_the_threshold_opens_and_resolves_alerts(scene: BarScene) -> No
     set_threshold("99")
     assert scene.get_alert(gin) is None
     set_threshold("200")
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, clears_threshold=True))
+    scene.accept(UpdateIngredient, ingredient_id=gin, clears_threshold=True)
     assert scene.get_alert(gin) is None
     assert scene.get_ingredient(gin).threshold_amount is None
 
@@ -228,19 +224,19 @@ def test_changing_the_threshold_opens_and_resolves_alerts(scene: BarScene) -> No
 def test_turning_tracking_off_resolves_the_low_stock_alert(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "50", threshold="100")
     assert scene.get_alert(gin) is not None
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, tracking="ample"))
+    scene.accept(UpdateIngredient, ingredient_id=gin, tracking="ample")
     assert scene.get_alert(gin) is None
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, tracking="exact"))
+    scene.accept(UpdateIngredient, ingredient_id=gin, tracking="exact")
     assert scene.get_alert(gin) is not None
 
 
 def test_out_of_stock_alert_survives_a_change_of_tracking_mode(scene: BarScene) -> None:
     ice = scene.ingredient("Ice", unit="cube", tracking="ample")
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=ice, is_out=True))
+    scene.accept(UpdateIngredient, ingredient_id=ice, is_out=True)
     scene.refused(scene.place_command((scene.product(takes(ice, "3", "cube")), 1)))
     alert = scene.get_alert(ice)
     assert alert is not None
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=ice, tracking="binary"))
+    scene.accept(UpdateIngredient, ingredient_id=ice, tracking="binary")
     assert scene.get_alert(ice) == alert
 
 
@@ -251,14 +247,14 @@ def test_acknowledging_an_alert_is_staff_only_and_idempotent(scene: BarScene) ->
     for actor_id in (scene.guest_id, scene.register("m@example.org", role="merchant")):
         stranger = scene.command(AcknowledgeAlert, alert_id=alert.id, actor_id=actor_id)
         assert scene.refused(stranger).code == "alert_not_found"
-    seen = scene.accepted(scene.command(AcknowledgeAlert, alert_id=alert.id)).answer
+    seen = scene.accept(AcknowledgeAlert, alert_id=alert.id).answer
     assert seen is not None
     assert (seen.state, seen.acknowledged_at_ms) == ("acknowledged", scene.at_ms)
     again = scene.do(scene.command(AcknowledgeAlert, alert_id=alert.id))
     assert again.result == Accepted(seen)
     assert again.changes == ()
     scene.accepted(scene.movement(gin, "receive", "700"))
-    over = scene.accepted(scene.command(AcknowledgeAlert, alert_id=alert.id)).answer
+    over = scene.accept(AcknowledgeAlert, alert_id=alert.id).answer
     assert over is not None
     assert over.state == "resolved"
 
@@ -269,9 +265,8 @@ def test_acknowledging_an_alert_is_staff_only_and_idempotent(scene: BarScene) ->
 def test_ingredient_names_are_unique_ignoring_case_and_whitespace(scene: BarScene) -> None:
     scene.ingredient("Lime  Juice")
     command = scene.command(
-        CreateIngredient, bar_id=scene.bar_id, name="LIME juice", unit="ml", base_unit="ul",
-        tracking="exact",
-    )  # fmt: skip
+        CreateIngredient, name="LIME juice", unit="ml", base_unit="ul", tracking="exact"
+    )
     refused = scene.refused(command)
     assert (refused.code, refused.errors[0].pointer) == ("name_taken", "/name")
 
@@ -281,19 +276,19 @@ def test_a_renamed_ingredient_frees_its_name(scene: BarScene) -> None:
     rum = scene.ingredient("Rum")
     taken = scene.command(UpdateIngredient, ingredient_id=gin, name="rum")
     assert scene.refused(taken).code == "name_taken"
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, name="Dry gin"))
+    scene.accept(UpdateIngredient, ingredient_id=gin, name="Dry gin")
     released = scene.state.rows[NameClaim.at(f"ingredient:{scene.bar_id}", "gin")]
     assert released.holder_id == ""
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=rum, name="Gin"))
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=rum, name="GIN"))
+    scene.accept(UpdateIngredient, ingredient_id=rum, name="Gin")
+    scene.accept(UpdateIngredient, ingredient_id=rum, name="GIN")
     assert scene.get_ingredient(rum).name == "GIN"
 
 
 def test_ingredient_unit_can_change_only_within_the_same_dimension(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, unit="oz", base_unit="ul"))
+    scene.accept(UpdateIngredient, ingredient_id=gin, unit="oz", base_unit="ul")
     assert scene.get_ingredient(gin).unit == "oz"
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, unit="Millilitres"))
+    scene.accept(UpdateIngredient, ingredient_id=gin, unit="Millilitres")
     assert scene.get_ingredient(gin).unit == "ml"
     grams = scene.command(UpdateIngredient, ingredient_id=gin, unit="g", base_unit="mg")
     assert scene.refused(grams).code == "unit_mismatch"
@@ -320,9 +315,13 @@ def test_non_staff_get_not_found_when_editing_or_creating_an_ingredient(scene: B
         update = scene.command(UpdateIngredient, ingredient_id=gin, name="X", actor_id=actor_id)
         assert scene.refused(update).code == "ingredient_not_found"
         create = scene.command(
-            CreateIngredient, bar_id=scene.bar_id, name="X", unit="ml", base_unit="ul",
-            tracking="exact", actor_id=actor_id,
-        )  # fmt: skip
+            CreateIngredient,
+            name="X",
+            unit="ml",
+            base_unit="ul",
+            tracking="exact",
+            actor_id=actor_id,
+        )
         assert scene.refused(create).code == "bar_not_found"
 
 
@@ -354,7 +353,7 @@ def test_marking_empty_keeps_open_orders_and_never_resells_their_stock(scene: Ba
     poured, rejected = scene.order((drink, 1)), scene.order((drink, 2))
     scene.accepted(scene.movement(gin, "count", "0", marks_empty=True))
     assert scene.stock(gin) == (150, 150)
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, name="Dry gin"))
+    scene.accept(UpdateIngredient, ingredient_id=gin, name="Dry gin")
     scene.move(rejected.id, "rejected")
     assert scene.stock(gin) == (50, 50)
     scene.accepted(scene.movement(gin, "receive", "700"))

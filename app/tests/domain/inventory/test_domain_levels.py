@@ -53,7 +53,7 @@ class Bottle(BarScene):
 
     def recall(self) -> tuple[int, int, int]:
         version = self.get_order(self.open).version
-        self.accepted(self.command(RecallOrder, order_id=self.open, expected_version=version))
+        self.accept(RecallOrder, order_id=self.open, expected_version=version)
         return self.level()
 
     def edit_command(self, edit: LineEdit) -> EditOrder:
@@ -125,7 +125,7 @@ def test_level_below_the_reserved_amount_is_kept_when_the_order_ends(end: str) -
     assert bar.refused(bar.place_command((bar.drink, 1))).code == "insufficient_stock"
     if end == "expired":
         bar.at_ms += 24 * 3_600_000
-        bar.accepted(bar.command(ExpireUnclaimedOrder, order_id=bar.open))
+        bar.accept(ExpireUnclaimedOrder, order_id=bar.open)
     else:
         bar.step(end)
     assert bar.level() == (175, 175, 0)
@@ -170,7 +170,7 @@ def test_an_empty_mark_from_level_10_becomes_a_shortfall(way: str) -> None:
     assert bar.level() == (300, 0, 300)
     if way == "tracking":
         for fields in ({"tracking": "ample"}, {"is_out": False}, {"tracking": "exact"}):
-            bar.accepted(bar.command(UpdateIngredient, ingredient_id=bar.gin, **fields))
+            bar.accept(UpdateIngredient, ingredient_id=bar.gin, **fields)
     elif way == "made":
         bar.step(*MADE)
         bar.recall()

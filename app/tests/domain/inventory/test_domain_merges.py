@@ -54,7 +54,7 @@ class MergeScene(BarScene):
 
     def declare(self, one: str, abv: int | None, allergens: tuple[str, ...] | None) -> None:
         said = {"abv_permille": abv, "allergens": allergens}
-        self.accepted(self.command(DeclareContents, ingredient_id=one, **said))
+        self.accept(DeclareContents, ingredient_id=one, **said)
 
     def label(self, one: str) -> tuple[int | None, tuple[str, ...] | None]:
         contents = contents_in(self.state, self.bar_id, [one]).get(one)
@@ -63,13 +63,11 @@ class MergeScene(BarScene):
     def batch(self, made: str, *parts: str) -> None:
         makes = BatchLine(made, 100_000 * len(parts), str(100 * len(parts)), "ml")
         lines = tuple(BatchLine(one, 100_000, "100", "ml") for one in parts)
-        self.accepted(
-            self.command(SaveBatchRecipe, makes=makes, lines=lines, applies_to_stock=True)
-        )
+        self.accept(SaveBatchRecipe, makes=makes, lines=lines, applies_to_stock=True)
 
     def offer(self, product_id: str, change: RecipeChange) -> None:
         groups = (ChoiceGroup("Extra", 0, 1, (Option("Yes", 200, False, (change,)),)),)
-        self.accepted(self.command(SetChoices, product_id=product_id, groups=groups))
+        self.accept(SetChoices, product_id=product_id, groups=groups)
 
 
 @pytest.fixture
@@ -118,7 +116,7 @@ def test_merge_updates_drink_options_and_is_refused_if_one_swaps_the_two(bar: Me
     bar.offer(premium, RecipeChange("replace", "Gin", "Tanqueray"))
     refused = bar.refused(bar.merge_command())
     assert (refused.code, "Drink 2" in refused.detail) == ("merge_conflict", True)
-    bar.accepted(bar.command(SetChoices, product_id=premium, groups=()))
+    bar.accept(SetChoices, product_id=premium, groups=())
     bar.accepted(bar.merge_command())
     (group,) = require(bar.state, ProductChoices, plain).groups
     assert group.options[0].changes[0].ingredient == bar.gin
@@ -159,7 +157,7 @@ def test_merge_keeps_the_stricter_label(bar: MergeScene, one: Any, other: Any, r
 
 def test_merge_copies_counts_as_to_a_target_without_one(bar: MergeScene) -> None:
     said = {"abv_permille": None, "allergens": None, "counts_as": "Gin"}
-    bar.accepted(bar.command(DeclareContents, ingredient_id=bar.twin, **said))
+    bar.accept(DeclareContents, ingredient_id=bar.twin, **said)
     bar.accepted(bar.merge_command())
     assert require(bar.state, IngredientContents, bar.gin).counts_as == "Gin"
 
@@ -199,7 +197,7 @@ def test_merge_converts_another_bottle_size_to_ml_and_copies_a_missing_cost(
     for one, size, price in ((bar.gin, "700", None), (bar.twin, "1000", 2_000)):
         bottle = parse_conversion("1", "bottle", size, "ml", base_unit="ul")
         pack = {"conversions": (bottle,), "pack_unit": "bottle", "pack_price_minor": price}
-        bar.accepted(bar.command(UpdateIngredient, ingredient_id=one, **pack))
+        bar.accept(UpdateIngredient, ingredient_id=one, **pack)
     whole = RecipeLineInput(
         ingredient_id=bar.twin, amount="1", unit="bottle", base_unit="ul", quantity_base=1_000_000
     )
@@ -211,7 +209,7 @@ def test_merge_converts_another_bottle_size_to_ml_and_copies_a_missing_cost(
 
 def test_merged_name_and_aliases_resolve_to_the_kept_ingredient(bar: MergeScene) -> None:
     alias = {"bar_id": bar.bar_id, "name": "tanq", "aliases_read": 0}
-    bar.accepted(bar.command(SetIngredientAlias, ingredient_id=bar.twin, **alias))
+    bar.accept(SetIngredientAlias, ingredient_id=bar.twin, **alias)
     bar.accepted(bar.merge_command(aliases=("tanq",)))
     for name in ("tanq", "tanqueray"):
         assert name_holder_id(bar.state, alias_scope(bar.bar_id), name) == bar.gin
@@ -242,14 +240,14 @@ def test_removing_an_ingredient_in_use_is_refused_and_names_its_uses(bar: MergeS
     bar.batch(bar.ingredient("Punch"), bar.twin)
     assert "used in Gimlet, Punch" in bar.refused(bar.remove_command(bar.twin)).detail
     bar.order((drink, 1))
-    bar.accepted(bar.command(UpdateProduct, product_id=drink, recipe=()))
+    bar.accept(UpdateProduct, product_id=drink, recipe=())
     assert "Open orders need Gin" in bar.refused(bar.remove_command(bar.gin)).detail
 
 
 def test_commands_that_refer_to_a_removed_ingredient_are_refused(bar: MergeScene) -> None:
     drink = bar.product(takes(bar.twin, "50"))
     made = bar.move(bar.order((drink, 1)).id, *MADE)
-    bar.accepted(bar.command(UpdateProduct, product_id=drink, recipe=()))
+    bar.accept(UpdateProduct, product_id=drink, recipe=())
     bar.accepted(bar.remove_command(bar.twin))
     assert bar.do(bar.remove_command(bar.twin)).changes == ()
     for late in (

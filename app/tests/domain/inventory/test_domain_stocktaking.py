@@ -17,7 +17,7 @@ from bitebyte.domain.orders.stocktake_commands import (
 
 
 def start(scene: BarScene) -> str:
-    stocktake = scene.accepted(scene.command(StartStocktake, bar_id=scene.bar_id)).answer
+    stocktake = scene.accept(StartStocktake).answer
     assert stocktake is not None
     return stocktake.id
 
@@ -25,7 +25,7 @@ def start(scene: BarScene) -> str:
 def count_command(
     scene: BarScene, stocktake_id: str, *counts: tuple[str, int], **fields: object
 ) -> CountStock:
-    command: CountStock = scene.command(
+    return scene.command(
         CountStock,
         stocktake_id=stocktake_id,
         counts=tuple(
@@ -34,7 +34,6 @@ def count_command(
         ),
         **fields,
     )
-    return command
 
 
 def count(scene: BarScene, stocktake_id: str, *counts: tuple[str, int]) -> Stocktake:
@@ -137,7 +136,7 @@ def in_bottles(scene: BarScene, gin: str, bottles: str) -> CountStock:
 
 def size_bottle(scene: BarScene, gin: str, *ml: str) -> None:
     sizes = tuple(parse_conversion("1", "bottle", one, "ml", base_unit="ul") for one in ml)
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, conversions=sizes))
+    scene.accept(UpdateIngredient, ingredient_id=gin, conversions=sizes)
 
 
 @pytest.mark.parametrize(

@@ -23,18 +23,14 @@ RED, BLUE = ImageRef("ab" * 16, 300, 200), ImageRef("cd" * 16, 300, 200)
 
 
 def change_look_command(scene: BarScene, **fields: Any) -> ChangeBarLook:
-    command: ChangeBarLook = scene.command(ChangeBarLook, bar_id=scene.bar_id, **fields)
-    return command
+    return scene.command(ChangeBarLook, **fields)
 
 
 def set_picture_command(
     scene: BarScene, role: str, image: ImageRef | None, size: bytes = b"1", **fields: Any
 ) -> SetBarPicture:
     sizes = dict.fromkeys(("small", "medium", "large"), b"" if image is None else size)
-    command: SetBarPicture = scene.command(
-        SetBarPicture, bar_id=scene.bar_id, role=role, image=image, **(sizes | fields)
-    )
-    return command
+    return scene.command(SetBarPicture, role=role, image=image, **(sizes | fields))
 
 
 def menu_version(scene: BarScene) -> int:
@@ -90,7 +86,7 @@ def test_bar_stores_one_picture_per_role_and_tracks_its_size(scene: BarScene) ->
 def test_bar_and_product_pictures_share_one_quota(scene: BarScene) -> None:
     drink = scene.product(takes(scene.ingredient("Gin"), "1"))
     drawn = {"small": b"12", "medium": b"12", "large": b"12"}
-    scene.accepted(scene.command(SetProductImage, product_id=drink, image=RED, **drawn))
+    scene.accept(SetProductImage, product_id=drink, image=RED, **drawn)
     scene.accepted(set_picture_command(scene, "logo", RED))
     assert used_bytes(scene) == 3 * (2 + 1)
     scene.state.store([ImageUsage(scene.bar_id, BAR_IMAGE_BYTES_MAX)])

@@ -18,14 +18,14 @@ def scene() -> BarScene:
 
 
 def update(scene: BarScene, *ids: str, **fields: Any) -> UpdateProducts:
-    return scene.command(UpdateProducts, bar_id=scene.bar_id, product_ids=ids, **fields)
+    return scene.command(UpdateProducts, product_ids=ids, **fields)
 
 
 def test_hiding_keeps_other_edits_and_writes_one_audit_line(scene: BarScene) -> None:
     ids = [scene.product(name=name) for name in "ABC"]
     hide = update(scene, *ids, status="hidden")
-    scene.accepted(scene.command(UpdateProduct, product_id=ids[0], price_minor=123))
-    scene.accepted(scene.command(UpdateProduct, product_id=ids[2], status="hidden"))
+    scene.accept(UpdateProduct, product_id=ids[0], price_minor=123)
+    scene.accept(UpdateProduct, product_id=ids[2], status="hidden")
     applied = scene.do(hide)
     products = list(map(scene.get_product, ids))
     assert [(one.status, one.version) for one in products] == [("hidden", n) for n in (3, 2, 2)]
@@ -42,7 +42,7 @@ def test_hiding_keeps_other_edits_and_writes_one_audit_line(scene: BarScene) -> 
 
 def test_moved_products_keep_their_order_at_the_end_of_the_section(scene: BarScene) -> None:
     a, b, c = (scene.product(name=name) for name in "ABC")
-    scene.accepted(scene.command(UpdateProduct, product_id=c, section="Party"))
+    scene.accept(UpdateProduct, product_id=c, section="Party")
     scene.accepted(update(scene, c, b, a, section="Party"))
     ids = (a, b, c, scene.product(name="D"))
     products = sorted(map(scene.get_product, ids), key=lambda one: one.position)
@@ -75,11 +75,11 @@ def test_a_bad_id_status_or_actor_changes_nothing(scene: BarScene) -> None:
 def test_suggested_details_do_not_overwrite_details_that_the_bar_entered(scene: BarScene) -> None:
     own, blank = scene.product(name="A"), scene.product(name="B")
     entered = DetailsChange(glass="Jar", garnish="Pickle", tags=("house",))
-    scene.accepted(scene.command(UpdateProduct, product_id=own, details=entered))
+    scene.accept(UpdateProduct, product_id=own, details=entered)
     products = tuple(
         SuggestedDetails(one, "Highball", "Celery", ("celery",), ("spicy",)) for one in (own, blank)
     )
-    scene.accepted(scene.command(FillInDetails, bar_id=scene.bar_id, products=products))
+    scene.accept(FillInDetails, products=products)
     details = [scene.get_product(one).details for one in (own, blank)]
     assert [(one.glass, one.garnish, one.allergens, one.tags) for one in details] == [
         ("Jar", "Pickle", (), ("house", "spicy")),

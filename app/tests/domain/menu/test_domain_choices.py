@@ -65,7 +65,7 @@ class Fizz(BarScene):
         return self.accepted(self.order_command(*lines, **fields)).answer
 
     def set_price_rules(self, *rules: PriceRule) -> None:
-        self.accepted(self.command(SetPriceRules, bar_id=self.bar_id, rules=rules))
+        self.accept(SetPriceRules, rules=rules)
 
     def reserved(self) -> list[int]:
         return [self.stock(one)[1] for one in (self.gin, self.rum, self.soda)]
@@ -127,7 +127,7 @@ def test_invalid_choice_error_lists_what_is_allowed(wanted: Any, pointer: str, s
 
 def test_option_that_removes_an_ingredient_no_longer_in_the_recipe_is_refused() -> None:
     bar = Fizz()
-    bar.accepted(bar.command(UpdateProduct, product_id=bar.fizz, recipe=(takes(bar.rum, "50"),)))
+    bar.accept(UpdateProduct, product_id=bar.fizz, recipe=(takes(bar.rum, "50"),))
     assert bar.refused(bar.order_command({"Spirit": ["Virgin"]})).code == "choice_not_available"
 
 
@@ -181,11 +181,9 @@ def test_menu_import_creates_drinks_choices_and_ingredients_in_one_commit() -> N
     file = {"ingredients": [ingredient], "sections": [{"name": "A", "products": drinks}]}
     parsed = parse_json(msgspec.json.encode(file), currency="EUR")
     said = ("products", "ingredients", "errors", "choices", "contents")
-    upload = bar.command(
-        CreateMenuImport, bar_id=bar.bar_id, **{one: getattr(parsed, one) for one in said}
-    )
+    upload = bar.command(CreateMenuImport, **{one: getattr(parsed, one) for one in said})
     bar.accepted(upload)
-    bar.accepted(bar.command(CommitMenuImport, bar_id=bar.bar_id, import_id=upload.id))
+    bar.accept(CommitMenuImport, import_id=upload.id)
     assert bar.refused(bar.order_command({})).shortages[0].name == "Cola"
 
 
@@ -217,10 +215,10 @@ def test_member_and_staff_prices_apply_only_to_current_members_and_staff() -> No
         PriceRule("Crew", "fixed_price", 300, "staff", product_ids=(bar.fizz,)),
         PriceRule("Beer", "percent_off", 90, sections=("Beer",)),
     )
-    bar.accepted(bar.command(AddToClub, bar_id=bar.bar_id, account_id=bar.guest_id))
+    bar.accept(AddToClub, account_id=bar.guest_id)
     people = (bar.guest_id, bar.merchant_id, bar.other_guest_id)
     assert [bar.order_with({}, actor_id=one).total_minor for one in people] == [850, 350, 950]
-    bar.accepted(bar.command(RemoveFromClub, bar_id=bar.bar_id, account_id=bar.guest_id))
+    bar.accept(RemoveFromClub, account_id=bar.guest_id)
     assert bar.order_with({}).total_minor == 950
 
 

@@ -8,10 +8,9 @@ from bitebyte.domain.menu.product_commands import UpdateProduct
 
 
 def mark_command(scene: BarScene, product_id: str, *, is_favourite: bool = True) -> MarkFavourite:
-    command: MarkFavourite = scene.command(
+    return scene.command(
         MarkFavourite, actor_id=scene.guest_id, product_id=product_id, is_favourite=is_favourite
     )
-    return command
 
 
 def favourite_ids(scene: BarScene, account_id: str = "") -> list[str]:
@@ -31,7 +30,7 @@ def test_favourites_are_newest_first_and_marking_again_changes_nothing(scene: Ba
 def test_hidden_drink_stays_a_favourite_and_can_be_unmarked_but_not_marked(scene: BarScene) -> None:
     martini = scene.product()
     scene.accepted(mark_command(scene, martini))
-    scene.accepted(scene.command(UpdateProduct, product_id=martini, status="hidden"))
+    scene.accept(UpdateProduct, product_id=martini, status="hidden")
     assert favourite_ids(scene) == [martini]
     scene.accepted(mark_command(scene, martini, is_favourite=False))
     assert scene.do(mark_command(scene, martini, is_favourite=False)).changes == ()
@@ -56,8 +55,6 @@ def test_account_deletion_erases_favourites_and_refuses_new_ones(scene: BarScene
     martini, gimlet = scene.product(), scene.product()
     scene.accepted(mark_command(scene, martini))
     late = mark_command(scene, gimlet)
-    scene.accepted(
-        scene.command(DeleteAccount, actor_id=scene.guest_id, verified_password_hash="$argon2id$")
-    )
+    scene.accept(DeleteAccount, actor_id=scene.guest_id, verified_password_hash="$argon2id$")
     assert scene.refused(late).code == "account_not_found"
     assert favourite_ids(scene) == []

@@ -46,9 +46,8 @@ def test_new_products_and_sections_are_appended_to_the_menu(scene: BarScene) -> 
 def test_creating_a_product_emits_a_public_menu_published_event(scene: BarScene) -> None:
     before = menu_version(scene)
     command = scene.command(
-        CreateProduct, bar_id=scene.bar_id, name="Gimlet", section="Sours", description="",
-        price_minor=900, recipe=(),
-    )  # fmt: skip
+        CreateProduct, name="Gimlet", section="Sours", description="", price_minor=900, recipe=()
+    )
     (event,) = scene.do(command).events
     assert (event.kind, event.is_public) == ("menu.published", True)
     assert event.payload == {"menu_version": before + 1}
@@ -73,7 +72,7 @@ def test_menu_layout_moves_drinks_between_sections_and_sets_their_order(scene: B
     daiquiri, sidecar = scene.product(name="Daiquiri"), scene.product(name="Sidecar")
     highball = scene.product(name="Highball", section="Long")
     plan = (SectionPlan("Tall", (highball, daiquiri)), SectionPlan("Sours", (sidecar,)))
-    scene.accepted(scene.command(LayOutMenu, bar_id=scene.bar_id, sections=plan))
+    scene.accept(LayOutMenu, sections=plan)
     assert menu(scene) == [("Tall", ["Highball", "Daiquiri"]), ("Sours", ["Sidecar"])]
     scene.product(name="Mojito", section="Tall")
     assert menu(scene)[0] == ("Tall", ["Highball", "Daiquiri", "Mojito"])
@@ -84,18 +83,16 @@ def test_product_names_are_unique_in_a_bar(scene: BarScene) -> None:
     mojito = scene.product(name="Mojito")
     taken = scene.command(UpdateProduct, product_id=mojito, name="DAIQUIRI")
     assert scene.refused(taken).code == "name_taken"
-    scene.accepted(scene.command(UpdateProduct, product_id=daiquiri, name="Hemingway"))
-    scene.accepted(scene.command(UpdateProduct, product_id=mojito, name="Daiquiri"))
+    scene.accept(UpdateProduct, product_id=daiquiri, name="Hemingway")
+    scene.accept(UpdateProduct, product_id=mojito, name="Daiquiri")
 
 
 def test_edits_bump_the_version_and_recipe_edits_also_the_recipe_version(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
     product = scene.product(takes(gin, "60"))
-    scene.accepted(
-        scene.command(UpdateProduct, product_id=product, expected_version=1, price_minor=1)
-    )
+    scene.accept(UpdateProduct, product_id=product, expected_version=1, price_minor=1)
     assert (scene.get_product(product).version, scene.get_product(product).recipe_version) == (2, 1)
-    scene.accepted(scene.command(UpdateProduct, product_id=product, recipe=(takes(gin, "50"),)))
+    scene.accept(UpdateProduct, product_id=product, recipe=(takes(gin, "50"),))
     assert (scene.get_product(product).version, scene.get_product(product).recipe_version) == (3, 2)
     stale = scene.command(UpdateProduct, product_id=product, expected_version=1, price_minor=2)
     refused = scene.refused(stale)
@@ -130,7 +127,7 @@ def test_non_staff_get_not_found_when_editing_a_product(scene: BarScene) -> None
 def test_a_product_that_moves_to_another_section_comes_last_there(scene: BarScene) -> None:
     first = scene.product(name="First", section="A")
     scene.product(name="Second", section="B")
-    scene.accepted(scene.command(UpdateProduct, product_id=first, section="B"))
+    scene.accept(UpdateProduct, product_id=first, section="B")
     assert menu(scene) == [("B", ["Second", "First"])]
 
 
@@ -151,22 +148,13 @@ def drink(
 def upload(
     scene: BarScene, *products: ImportProduct, ingredients: tuple[ImportIngredient, ...] = ()
 ) -> str:
-    command = scene.command(
-        CreateMenuImport,
-        bar_id=scene.bar_id,
-        products=products,
-        ingredients=ingredients,
-        errors=(),
-    )
+    command = scene.command(CreateMenuImport, products=products, ingredients=ingredients, errors=())
     scene.accepted(command)
     return command.id
 
 
 def commit(scene: BarScene, import_id: str) -> CommitMenuImport:
-    command: CommitMenuImport = scene.command(
-        CommitMenuImport, bar_id=scene.bar_id, import_id=import_id
-    )
-    return command
+    return scene.command(CommitMenuImport, import_id=import_id)
 
 
 def ingredients(scene: BarScene) -> dict[str, Ingredient]:
@@ -194,9 +182,12 @@ def test_committing_an_import_twice_changes_nothing(scene: BarScene) -> None:
 
 def test_an_upload_with_errors_cannot_be_committed(scene: BarScene) -> None:
     command = scene.command(
-        CreateMenuImport, bar_id=scene.bar_id, products=(drink("A", "B"),), ingredients=(),
-        errors=(ImportRowError(2, "price", "is bad"),), error_count=120,
-    )  # fmt: skip
+        CreateMenuImport,
+        products=(drink("A", "B"),),
+        ingredients=(),
+        errors=(ImportRowError(2, "price", "is bad"),),
+        error_count=120,
+    )
     scene.accepted(command)
     refused = scene.refused(commit(scene, command.id))
     assert refused.code == "import_has_errors"
@@ -231,7 +222,7 @@ def test_import_orders_the_menu_like_the_file(scene: BarScene) -> None:
 
 def test_import_reactivates_an_archived_product(scene: BarScene) -> None:
     product = scene.product(name="Gimlet")
-    scene.accepted(scene.command(UpdateProduct, product_id=product, status="archived"))
+    scene.accept(UpdateProduct, product_id=product, status="archived")
     scene.accepted(commit(scene, upload(scene, drink("A", "Gimlet"))))
     assert scene.get_product(product).status == "active"
 
@@ -304,7 +295,6 @@ def test_another_merchant_cannot_create_or_commit_an_import(scene: BarScene) -> 
         )
         assert scene.refused(command).code == code
     command = scene.command(
-        CreateMenuImport, bar_id=scene.bar_id, products=(), ingredients=(), errors=(),
-        actor_id=merchant_id,
-    )  # fmt: skip
+        CreateMenuImport, products=(), ingredients=(), errors=(), actor_id=merchant_id
+    )
     assert scene.refused(command).code == "bar_not_found"

@@ -58,7 +58,7 @@ def test_serving_hours_span_midnight_and_orders_outside_them_are_refused(
     scene: BarScene, minute: int, is_served: bool
 ) -> None:
     drink = scene.product(takes(scene.ingredient("Gin", "700"), "60"))
-    scene.accepted(scene.command(UpdateProduct, product_id=drink, details=FULL))
+    scene.accept(UpdateProduct, product_id=drink, details=FULL)
     result = scene.do(scene.place_command((drink, 1), minute_of_week=minute)).result
     assert getattr(result, "code", None) == (None if is_served else "product_not_available")
 
@@ -71,16 +71,16 @@ def test_serving_hours_starting_on_sunday_night_end_on_monday() -> None:
 
 def test_sold_out_product_cannot_be_ordered_until_the_mark_is_cleared(scene: BarScene) -> None:
     drink = scene.product(takes(scene.ingredient("Gin", "700"), "60"))
-    scene.accepted(scene.command(UpdateProduct, product_id=drink, is_eighty_sixed=True))
+    scene.accept(UpdateProduct, product_id=drink, is_eighty_sixed=True)
     assert scene.refused(scene.place_command((drink, 1))).code == "product_not_available"
-    scene.accepted(scene.command(UpdateProduct, product_id=drink, is_eighty_sixed=False))
+    scene.accept(UpdateProduct, product_id=drink, is_eighty_sixed=False)
     scene.order((drink, 1))
 
 
 def test_details_update_keeps_omitted_fields_and_refuses_invalid_values(scene: BarScene) -> None:
     drink = scene.product()
-    scene.accepted(scene.command(UpdateProduct, product_id=drink, details=FULL))
-    scene.accepted(scene.command(UpdateProduct, product_id=drink, details=DetailsChange(tags=())))
+    scene.accept(UpdateProduct, product_id=drink, details=FULL)
+    scene.accept(UpdateProduct, product_id=drink, details=DetailsChange(tags=()))
     details = scene.get_product(drink).details
     assert (details.tags, details.glass) == ((), "coupe")
     for change, pointer in (
@@ -94,13 +94,13 @@ def test_details_update_keeps_omitted_fields_and_refuses_invalid_values(scene: B
 
 def test_arranging_products_leaves_the_others_in_place(scene: BarScene) -> None:
     ids = [scene.product(name=name) for name in "ABCD"]
-    command = scene.command(ArrangeMenu, bar_id=scene.bar_id, product_ids=(ids[3], ids[1], ids[0]))
+    command = scene.command(ArrangeMenu, product_ids=(ids[3], ids[1], ids[0]))
     scene.accepted(command)
     by_place = sorted(map(scene.get_product, ids), key=lambda product: product.position)
     assert [product.name for product in by_place] == ["D", "B", "C", "A"]
-    again = scene.do(scene.command(ArrangeMenu, bar_id=scene.bar_id, product_ids=(ids[3], ids[0])))
+    again = scene.do(scene.command(ArrangeMenu, product_ids=(ids[3], ids[0])))
     assert again.changes == ()
-    twice = scene.command(ArrangeMenu, bar_id=scene.bar_id, product_ids=(ids[0], ids[0]))
+    twice = scene.command(ArrangeMenu, product_ids=(ids[0], ids[0]))
     assert scene.refused(twice).code == "product_not_found"
 
 
@@ -109,7 +109,7 @@ def test_every_recipe_version_is_kept_as_a_revision(scene: BarScene) -> None:
     drink = scene.product(takes(gin, "60"))
     change = scene.command(UpdateProduct, product_id=drink, recipe=(takes(gin, "50"),))
     scene.accepted(change)
-    scene.accepted(scene.command(UpdateProduct, product_id=drink, price_minor=1))
+    scene.accept(UpdateProduct, product_id=drink, price_minor=1)
     kept = [row for row in scene.state.rows.values() if isinstance(row, RecipeRevision)]
     assert [(row.recipe_version, row.recipe[0].amount) for row in kept] == [(1, "60"), (2, "50")]
 
@@ -123,7 +123,7 @@ def test_details_round_trip_through_files_and_survive_a_file_without_them(scene:
     drink = scene.product(line, name="Daisy")
     scene.product(takes(rum, "60"), name="Plain")
     old_csv, old_json = to_csv(*contents(scene)), to_json(*contents(scene))
-    scene.accepted(scene.command(UpdateProduct, product_id=drink, details=FULL))
+    scene.accept(UpdateProduct, product_id=drink, details=FULL)
     as_csv, as_json = to_csv(*contents(scene)), to_json(*contents(scene))
     assert len(as_csv) > len(old_csv)
     for parsed in (
@@ -145,7 +145,7 @@ def test_a_garnish_text_survives_export_and_import(scene: BarScene, garnish: str
     scene.upgrade()
     drink = scene.product(takes(scene.ingredient("Gin", "700"), "60"))
     change = DetailsChange(garnish=garnish)
-    scene.accepted(scene.command(UpdateProduct, product_id=drink, details=change))
+    scene.accept(UpdateProduct, product_id=drink, details=change)
     for parsed in (
         parse_csv(to_csv(*contents(scene)).encode(), currency="EUR"),
         parse_json(to_json(*contents(scene)).encode(), currency="EUR"),

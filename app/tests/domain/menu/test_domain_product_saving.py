@@ -19,9 +19,7 @@ def save(scene: BarScene, name: str, *wanted: RecipeIngredient, **fields: Any) -
         price_minor=900,
         recipe=tuple(takes(one.id, "30") for one in wanted),
     )
-    return scene.command(
-        SaveProduct, bar_id=scene.bar_id, product=product, ingredients=wanted, **fields
-    )
+    return scene.command(SaveProduct, product=product, ingredients=wanted, **fields)
 
 
 def new_ingredient(scene: BarScene, name: str, unit: str = "ml") -> RecipeIngredient:

@@ -26,9 +26,13 @@ class Shelf:
         """Builds an order for martinis that does not allow substitutes."""
         line = OrderLineInput(self.martini, quantity, "", allows_substitutes=False)
         order: PlaceOrder = self.scene.command(
-            PlaceOrder, actor_id=self.scene.guest_id, bar_id=self.scene.bar_id, lines=(line,),
-            idempotency_key="strict", request_hash="", business_day="2025-11-24",
-        )  # fmt: skip
+            PlaceOrder,
+            actor_id=self.scene.guest_id,
+            lines=(line,),
+            idempotency_key="strict",
+            request_hash="",
+            business_day="2025-11-24",
+        )
         return order
 
 
@@ -65,7 +69,7 @@ def test_order_that_forbids_substitutes_is_refused_on_a_shortage() -> None:
 def test_customer_with_allergies_gets_substitutes_only_by_opting_in() -> None:
     shelf = Shelf()
     scene = shelf.scene
-    scene.accepted(scene.command(UpdateProfile, actor_id=scene.guest_id, allergens=("milk",)))
+    scene.accept(UpdateProfile, actor_id=scene.guest_id, allergens=("milk",))
     unsaid = scene.refused(scene.place_command((shelf.martini, 3)))
     assert [short.name for short in unsaid.shortages] == ["Gin"]
     said = scene.accepted(scene.place_command((shelf.martini, 3, "", True))).answer

@@ -23,10 +23,7 @@ TOO_MANY += (NameTranslation("zh", "Rum"),)
 
 
 def translate_command(scene: BarScene, *items: TranslatedText, actor_id: str = "") -> TranslateMenu:
-    command: TranslateMenu = scene.command(
-        TranslateMenu, bar_id=scene.bar_id, items=items, actor_id=actor_id
-    )
-    return command
+    return scene.command(TranslateMenu, items=items, actor_id=actor_id)
 
 
 def test_owners_replace_all_translations_and_publish_the_menu(scene: BarScene) -> None:

@@ -87,7 +87,7 @@ def test_variant_recipe_is_cached_per_product_version(monkeypatch: pytest.Monkey
     drink = scene.product(takes(gin, "30"), name="Martini")
     double = Option("Double", is_default=True, changes=(RecipeChange("scale", "", percent=200),))
     groups = (ChoiceGroup("Size", 0, 1, (double,)),)
-    scene.accepted(scene.command(SetChoices, product_id=drink, groups=groups))
+    scene.accept(SetChoices, product_id=drink, groups=groups)
     worked_out = list[Recipe]()
 
     def counted(recipe: Recipe, chosen: Sequence[Option]) -> Recipe | None:
@@ -101,7 +101,7 @@ def test_variant_recipe_is_cached_per_product_version(monkeypatch: pytest.Monkey
         assert {line.quantity_base for line in order.reservation} == {60_000}
     assert len(worked_out) == 1
 
-    scene.accepted(scene.command(UpdateProduct, product_id=drink, recipe=(takes(gin, "40"),)))
+    scene.accept(UpdateProduct, product_id=drink, recipe=(takes(gin, "40"),))
     assert scene.order((drink, 1)).reservation[0].quantity_base == 80_000
     assert len(worked_out) == 2
 

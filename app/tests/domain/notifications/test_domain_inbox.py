@@ -7,8 +7,7 @@ from bitebyte.domain.notifications.inbox import InboxMarks, ReadMark, ReadNotifi
 
 def read(scene: BarScene, *numbers: int) -> ReadNotifications:
     marks = tuple(ReadMark(numbered_id(n), n) for n in numbers)
-    command: ReadNotifications = scene.command(ReadNotifications, read=marks)
-    return command
+    return scene.command(ReadNotifications, read=marks)
 
 
 def test_only_the_newest_read_marks_are_kept_regardless_of_reading_order(scene: BarScene) -> None:

@@ -34,12 +34,13 @@ def scene() -> BarScene:
     """Signs in the two customers with the token hashes `aa...` and `bb...`."""
     scene = BarScene()
     for account_id, name in ((scene.guest_id, "a"), (scene.other_guest_id, "b")):
-        scene.accepted(
-            scene.command(
-                OpenSession, actor_id=account_id, token_hash=name * 64,
-                verified_password_hash=HASH, expires_at_ms=scene.at_ms + 3_600_000,
-            )
-        )  # fmt: skip
+        scene.accept(
+            OpenSession,
+            actor_id=account_id,
+            token_hash=name * 64,
+            verified_password_hash=HASH,
+            expires_at_ms=scene.at_ms + 3_600_000,
+        )
     return scene
 
 
@@ -52,8 +53,7 @@ def subscribe_command(scene: BarScene, endpoint: str = "1", **fields: Any) -> Ad
         "site_url": "https://owl.example",
         "token_hash": "a" * 64,
     }
-    command: AddPushSubscription = scene.command(AddPushSubscription, **given | fields)
-    return command
+    return scene.command(AddPushSubscription, **given | fields)
 
 
 def browsers(scene: BarScene, account_id: str) -> tuple[PushSubscription, ...]:
@@ -80,7 +80,7 @@ def test_oldest_subscription_is_evicted_and_removal_is_idempotent(scene: BarScen
     assert browsers(scene, scene.guest_id) == tuple(added[1:])
     removing = {"account_id": scene.guest_id, "subscription_ids": (added[1].id, added[2].id)}
     for _ in range(2):
-        scene.accepted(scene.command(RemovePushSubscriptions, **removing))
+        scene.accept(RemovePushSubscriptions, **removing)
     assert browsers(scene, scene.guest_id) == tuple(added[3:])
 
 
@@ -90,7 +90,7 @@ def test_reusing_an_expired_subscription_writes_no_row_of_its_old_owner(scene: B
     assert browsers(scene, scene.guest_id) == ()
     ends = scene.at_ms + 3_600_000
     signing_in = {"token_hash": "c" * 64, "verified_password_hash": HASH, "expires_at_ms": ends}
-    scene.accepted(scene.command(OpenSession, actor_id=scene.other_guest_id, **signing_in))
+    scene.accept(OpenSession, actor_id=scene.other_guest_id, **signing_in)
     other = {"actor_id": scene.other_guest_id, "token_hash": "c" * 64}
     applied = scene.do(subscribe_command(scene, **other))
     assert {row.key.parts[0] for row in applied.changes} == {
@@ -101,7 +101,7 @@ def test_reusing_an_expired_subscription_writes_no_row_of_its_old_owner(scene: B
 
 def test_subscribing_with_an_ended_or_foreign_session_is_refused(scene: BarScene) -> None:
     assert scene.refused(subscribe_command(scene, token_hash="b" * 64)).code == "not_authenticated"
-    scene.accepted(scene.command(EndSession, token_hash="a" * 64))
+    scene.accept(EndSession, token_hash="a" * 64)
     assert scene.refused(subscribe_command(scene)).code == "not_authenticated"
 
 
@@ -114,21 +114,19 @@ def test_empty_or_oversized_subscription_fields_are_refused(scene: BarScene, fie
 
 def test_account_deletion_removes_push_subscriptions(scene: BarScene) -> None:
     scene.accepted(subscribe_command(scene))
-    scene.accepted(
-        scene.command(DeleteAccount, actor_id=scene.guest_id, verified_password_hash=HASH)
-    )
+    scene.accept(DeleteAccount, actor_id=scene.guest_id, verified_password_hash=HASH)
     assert browsers(scene, scene.guest_id) == ()
 
 
 def test_push_key_is_created_once_and_stale_progress_is_ignored(scene: BarScene) -> None:
-    scene.accepted(scene.command(RecordPushes, sent_index=3, waiting=()))
+    scene.accept(RecordPushes, sent_index=3, waiting=())
     assert find(scene.state, PushSender, PUSH_SENDER_ID) is None
     for name in ("first", "second"):
         making = scene.command(MakePushSender, public_key=name, secret_key=name, after_index=5)
         assert scene.accepted(making).answer.public_key == "first"
     many = tuple(WaitingPush(n, numbered_id(n)) for n in range(PUSHES_RECORDED_MAX + 1))
-    scene.accepted(scene.command(RecordPushes, sent_index=9, waiting=many))
-    scene.accepted(scene.command(RecordPushes, sent_index=8, waiting=()))
+    scene.accept(RecordPushes, sent_index=9, waiting=many)
+    scene.accept(RecordPushes, sent_index=8, waiting=())
     sender = find(scene.state, PushSender, PUSH_SENDER_ID)
     assert sender is not None
     assert (sender.sent_index, sender.waiting) == (9, many[1:])

@@ -22,8 +22,7 @@ def add(scene: BarScene, **fields: Any) -> AddWebhook:
         "secret": "whsec_private",
         "after_index": 5,
     }
-    command: AddWebhook = scene.command(AddWebhook, bar_id=scene.bar_id, **given | fields)
-    return command
+    return scene.command(AddWebhook, **given | fields)
 
 
 def record(scene: BarScene, webhook_id: str, **fields: Any) -> RecordDeliveries:
@@ -34,8 +33,7 @@ def record(scene: BarScene, webhook_id: str, **fields: Any) -> RecordDeliveries:
         "deliveries": (),
     }
     progress = WebhookProgress(bar_id=scene.bar_id, webhook_id=webhook_id, **given | fields)
-    command: RecordDeliveries = scene.command(RecordDeliveries, progress=(progress,))
-    return command
+    return scene.command(RecordDeliveries, progress=(progress,))
 
 
 def only_webhook(scene: BarScene) -> Webhook:
@@ -48,13 +46,8 @@ def test_non_staff_cannot_add_change_or_remove_webhooks(scene: BarScene) -> None
     scene.accepted(command)
     for asked in (
         add(scene, actor_id=scene.guest_id),
-        scene.command(
-            ChangeWebhook, bar_id=scene.bar_id, webhook_id=command.id, is_on=False,
-            actor_id=scene.guest_id,
-        ),
-        scene.command(
-            RemoveWebhook, bar_id=scene.bar_id, webhook_id=command.id, actor_id=scene.guest_id
-        ),
+        scene.command(ChangeWebhook, webhook_id=command.id, is_on=False, actor_id=scene.guest_id),
+        scene.command(RemoveWebhook, webhook_id=command.id, actor_id=scene.guest_id),
     ):  # fmt: skip
         assert scene.refused(asked).code == "bar_not_found"
 
@@ -103,7 +96,7 @@ def test_one_command_records_the_progress_of_two_webhooks(scene: BarScene) -> No
         scene.accepted(command)
     progress = [record(scene, command.id, delivered_index=9 + n) for n, command in enumerate(added)]
     both = tuple(one for command in progress for one in command.progress)
-    scene.accepted(scene.command(RecordDeliveries, progress=both))
+    scene.accept(RecordDeliveries, progress=both)
     told = [
         webhook.delivered_index for webhook in find_or(scene.state, Webhooks(scene.bar_id)).webhooks
     ]
@@ -118,9 +111,7 @@ def test_webhook_disabled_after_failures_stays_off_until_it_is_enabled(scene: Ba
     scene.accepted(record(scene, command.id, delivered_index=50))
     assert only_webhook(scene).is_given_up
     assert only_webhook(scene).delivered_index == 9
-    scene.accepted(
-        scene.command(ChangeWebhook, bar_id=scene.bar_id, webhook_id=command.id, is_on=True)
-    )
+    scene.accept(ChangeWebhook, webhook_id=command.id, is_on=True)
     webhook = only_webhook(scene)
     assert (webhook.off_since_ms, webhook.is_given_up, webhook.failing_since_ms) == (0, False, 0)
     assert webhook.delivered_index == 9, "delivery must resume where it stopped"

@@ -27,7 +27,7 @@ class RuledBar(BarScene):
         self.owner_does(SetOrderingRules, **rules)
 
     def owner_does(self, kind: type, **fields: object) -> None:
-        self.accepted(self.command(kind, bar_id=self.bar_id, **fields))
+        self.accept(kind, **fields)
 
     def refusal_of(self, quantity: int) -> str:
         return self.refused(self.place_command((self.neat, quantity))).code
@@ -68,7 +68,7 @@ def test_open_drinks_count_across_orders_until_made_or_cancelled(path: tuple[str
 )
 def test_open_drink_count_follows_staff_edits(action: str, quantity: int, left: int) -> None:
     bar = TabScene()
-    bar.accepted(bar.command(SetOrderingRules, bar_id=bar.bar_id, open_drinks_max=5))
+    bar.accept(SetOrderingRules, open_drinks_max=5)
     neat = bar.product(takes(bar.ingredient("Mezcal", "1000"), "1"))
     order = bar.move(bar.order((neat, 4)).id, "accepted", "preparing")
     changes = (LineEdit(0, action, quantity),)
@@ -114,7 +114,7 @@ def test_retry_at_the_cap_returns_the_original_order() -> None:
 def test_staff_are_exempt_from_ordering_rules_and_cannot_be_blocked() -> None:
     bar = RuledBar(open_drinks_max=1, guests_and_members_only=True)
     bar.order((bar.neat, 50), actor_id=bar.merchant_id)
-    blocking = bar.command(BlockCustomer, bar_id=bar.bar_id, account_id=bar.merchant_id)
+    blocking = bar.command(BlockCustomer, account_id=bar.merchant_id)
     assert bar.refused(blocking).code == "customer_is_staff"
 
 
@@ -138,9 +138,9 @@ def test_a_block_stops_one_customer_until_it_is_lifted() -> None:
 def test_the_cap_and_the_block_list_are_bounded() -> None:
     bar = RuledBar()
     for cap in (-1, OPEN_DRINKS_MAX_MAX + 1):
-        capping = bar.command(SetOrderingRules, bar_id=bar.bar_id, open_drinks_max=cap)
+        capping = bar.command(SetOrderingRules, open_drinks_max=cap)
         assert bar.refused(capping).errors[0].pointer == "/open_drinks_max"
     others = tuple(numbered_id(10_000 + n) for n in range(BLOCKED_CUSTOMERS_MAX))
     bar.state.store([OrderingRules(bar.bar_id, blocked_ids=others)])
-    blocking = bar.command(BlockCustomer, bar_id=bar.bar_id, account_id=bar.guest_id)
+    blocking = bar.command(BlockCustomer, account_id=bar.guest_id)
     assert bar.refused(blocking).code == "block_limit_reached"

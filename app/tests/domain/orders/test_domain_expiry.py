@@ -51,7 +51,7 @@ def test_bar_does_not_count_as_staffed_after_staff_cleared_the_queue(scene: BarS
 
 def test_order_at_a_home_bar_expires_only_after_the_longer_home_timeout(scene: BarScene) -> None:
     scene.upgrade()
-    scene.accepted(scene.command(EditBar, bar_id=scene.bar_id, kind="home"))
+    scene.accept(EditBar, kind="home")
     order = scene.order((scene.product(), 1))
     assert scene.refused(expire_command(scene, order)).code == "invalid_transition"
     scene.at_ms += HOME_ORDER_WAIT_S * 1000
@@ -129,6 +129,6 @@ def test_restore_returns_the_discounted_split_charges_to_the_tabs_every_time() -
         scene.accepted(restore_command(scene, order))
         assert scene.balances == [300, 300, 300]
         version = scene.get_order(order.id).version
-        scene.accepted(scene.command(RecallOrder, order_id=order.id, expected_version=version))
+        scene.accept(RecallOrder, order_id=order.id, expected_version=version)
     assert [scene.pay(number).total_minor for number in (1, 2, 3)] == [300, 300, 300]
     assert scene.shift.unpaid_minor == 0

@@ -39,7 +39,7 @@ class GarnishScene(TabScene):
 
     def recall(self, order_id: str) -> None:
         version = self.get_order(order_id).version
-        self.accepted(self.command(RecallOrder, order_id=order_id, expected_version=version))
+        self.accept(RecallOrder, order_id=order_id, expected_version=version)
 
     def cherry_totals(self) -> tuple[int, int, int]:
         """Returns the numbers of cherries on hand, consumed and wasted."""
@@ -56,7 +56,7 @@ def test_a_made_drink_uses_its_garnish_and_a_recall_returns_it(rye: str) -> None
     bar = GarnishScene(rye=rye)
     order_id = bar.started(9)
     assert bar.stock(bar.cherry) == (10, 0)
-    bar.accepted(bar.command(UpdateProduct, product_id=bar.manhattan, recipe=(bar.whiskey,)))
+    bar.accept(UpdateProduct, product_id=bar.manhattan, recipe=(bar.whiskey,))
     bar.move(order_id, "ready")
     assert bar.cherry_totals() == (1, 9, 0)
     assert bar.get_alert(bar.cherry) is not None
@@ -87,7 +87,7 @@ def test_recall_does_not_return_a_garnish_that_was_counted_since() -> None:
 
 def test_an_untracked_garnish_moves_no_stock() -> None:
     bar = GarnishScene()
-    bar.accepted(bar.command(UpdateIngredient, ingredient_id=bar.cherry, tracking="ample"))
+    bar.accept(UpdateIngredient, ingredient_id=bar.cherry, tracking="ample")
     bar.started(2, "ready")
     assert bar.cherry_totals() == (10, 0, 0)
 

@@ -158,7 +158,7 @@ def test_served_drinks_are_consumed_once_and_the_last_completes_the_order() -> N
     order = bar.edit(bar.four_gins(), LineEdit(0, "serve", 1))
     assert (order.status, order.served, bar.stock(bar.gin)) == ("preparing", (1,), (950, 150))
     ready = bar.move(order.id, "ready")
-    bar.accepted(bar.command(RecallOrder, order_id=order.id, expected_version=ready.version))
+    bar.accept(RecallOrder, order_id=order.id, expected_version=ready.version)
     bar.refused(bar.command(RecallOrder, order_id=order.id, expected_version=ready.version + 1))
     assert bar.stock(bar.gin) == (950, 150)
     assert bar.edit(order, LineEdit(0, "serve")).status == "completed"

@@ -43,14 +43,8 @@ def test_menu_edits_do_not_affect_an_order_that_is_already_placed(scene: BarScen
     gin = scene.ingredient("Gin", "700")
     martini = scene.product(takes(gin, "60"), name="Martini", price_minor=1150)
     order = scene.order((martini, 1))
-    scene.accepted(
-        scene.command(
-            UpdateProduct,
-            product_id=martini,
-            name="Vesper",
-            price_minor=1,
-            recipe=(takes(gin, "10"),),
-        )
+    scene.accept(
+        UpdateProduct, product_id=martini, name="Vesper", price_minor=1, recipe=(takes(gin, "10"),)
     )
     scene.move(order.id, "accepted", "preparing", "ready")
     assert scene.get_order(order.id).lines == order.lines
@@ -141,11 +135,11 @@ def test_untracked_stock_is_available_unless_marked_out(scene: BarScene, trackin
     drink = scene.product(takes(ice, "3", "cube"))
     order = scene.order((drink, 1))
     assert order.reservation == ()
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=ice, is_out=True))
+    scene.accept(UpdateIngredient, ingredient_id=ice, is_out=True)
     refused = scene.refused(scene.place_command((drink, 1)))
     assert refused.shortages == (Shortage(ice, "Ice", 3_000, 0, "mpc"),)
     assert scene.get_alert(ice) is not None
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=ice, is_out=False))
+    scene.accept(UpdateIngredient, ingredient_id=ice, is_out=False)
     assert scene.get_alert(ice) is None
     scene.order((drink, 1))
 
@@ -153,9 +147,9 @@ def test_untracked_stock_is_available_unless_marked_out(scene: BarScene, trackin
 def test_hidden_archived_or_unknown_products_are_refused_with_pointers(scene: BarScene) -> None:
     here = scene.product()
     hidden = scene.product()
-    scene.accepted(scene.command(UpdateProduct, product_id=hidden, status="hidden"))
+    scene.accept(UpdateProduct, product_id=hidden, status="hidden")
     archived = scene.product()
-    scene.accepted(scene.command(UpdateProduct, product_id=archived, status="archived"))
+    scene.accept(UpdateProduct, product_id=archived, status="archived")
     unknown = scene.new_id()
     refused = scene.refused(
         scene.place_command((here, 1), (hidden, 1), (archived, 1), (unknown, 1))
@@ -206,9 +200,8 @@ def test_order_needs_a_bar_an_account_and_an_idempotency_key(scene: BarScene) ->
         == "account_not_found"
     )
     keyless = scene.command(
-        PlaceOrder, bar_id=scene.bar_id, lines=(), idempotency_key="", request_hash="",
-        business_day="",
-    )  # fmt: skip
+        PlaceOrder, lines=(), idempotency_key="", request_hash="", business_day=""
+    )
     assert scene.refused(keyless).code == "idempotency_key_required"
 
 

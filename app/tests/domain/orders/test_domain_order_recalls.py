@@ -76,7 +76,7 @@ def test_placed_or_expired_order_cannot_be_recalled() -> None:
     slip = OrderScene()
     assert slip.scene.refused(slip.recall_command()).code == "invalid_transition"
     slip.scene.at_ms += 3_600_000
-    slip.scene.accepted(slip.scene.command(ExpireOrder, order_id=slip.order_id))
+    slip.scene.accept(ExpireOrder, order_id=slip.order_id)
     assert slip.scene.refused(slip.recall_command()).code == "invalid_transition"
 
 
@@ -162,7 +162,7 @@ def test_recalling_an_acceptance_restarts_the_expiry_timeout() -> None:
     expiring = slip.scene.command(ExpireOrder, order_id=slip.order_id)
     assert slip.scene.refused(expiring).code == "invalid_transition"
     slip.scene.at_ms += 10 * 60_000
-    slip.scene.accepted(slip.scene.command(ExpireOrder, order_id=slip.order_id))
+    slip.scene.accept(ExpireOrder, order_id=slip.order_id)
 
 
 def test_recall_is_refused_when_the_order_history_is_full() -> None:

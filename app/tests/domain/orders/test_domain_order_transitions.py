@@ -215,6 +215,6 @@ def test_releasing_reserved_stock_resolves_the_low_stock_alert(round_: PlacedOrd
 
 def test_reserved_stock_is_consumed_even_after_tracking_is_turned_off(round_: PlacedOrder) -> None:
     scene = round_.scene
-    scene.accepted(scene.command(UpdateIngredient, ingredient_id=round_.gin, tracking="ample"))
+    scene.accept(UpdateIngredient, ingredient_id=round_.gin, tracking="ample")
     scene.move(round_.order_id, "accepted", "preparing", "ready")
     assert scene.stock(round_.gin) == (580, 0)

@@ -45,10 +45,8 @@ class RegisterScene(TabScene):
         self.shot = OrderLineInput(self.product(takes(self.gin, "50")), 2)
         self.bartender_id = self.register("bartender@example.org")
         code = {"bar_id": self.bar_id, "code_hash": "c" * 64}
-        self.accepted(
-            self.command(InviteStaff, role="bartender", expires_at_ms=2 * self.at_ms, **code)
-        )
-        self.accepted(self.command(JoinStaff, actor_id=self.bartender_id, **code))
+        self.accept(InviteStaff, role="bartender", expires_at_ms=2 * self.at_ms, **code)
+        self.accept(JoinStaff, actor_id=self.bartender_id, **code)
 
     def sell(self, **more: Any) -> Order:
         sale: dict[str, Any] = {"lines": (self.shot,), "tender": Tender("cash", 1800, 100)} | more
@@ -61,7 +59,7 @@ class RegisterScene(TabScene):
     def recall(self, order: Order, steps: int) -> None:
         for _ in range(steps):
             seen = {"order_id": order.id, "expected_version": self.get_order(order.id).version}
-            self.accepted(self.command(RecallOrder, actor_id=self.bartender_id, **seen))
+            self.accept(RecallOrder, actor_id=self.bartender_id, **seen)
 
     def undo(self, order: Order, **more: Any) -> Any:
         return self.submit(UndoSale, key="undo", order_id=order.id, reason="Mistake", **more)
@@ -79,7 +77,7 @@ class RegisterScene(TabScene):
             new = OrderLineInput(self.shot.product_id, 1) if way == "swap" else None
             self.edit(order, LineEdit(0, way, 1, replacement=new), actor_id)
         elif way == "stocktake":
-            begun = self.accepted(self.command(StartStocktake, bar_id=self.bar_id)).answer
+            begun = self.accept(StartStocktake).answer
             none = StockCount(ingredient_id=self.gin, quantity_base=0, amount="0", unit="ml")
             count = {"counts": (none,), "rejected_order_ids": (order.id,)}
             self.do(self.command(CountStock, actor_id=actor_id, stocktake_id=begun.id, **count))
@@ -165,9 +163,9 @@ def test_undoing_a_sale_puts_nothing_back_into_an_empty_bottle(is_served: bool) 
     bar.accepted(bar.movement(bar.gin, "count", "0", marks_empty=True))
     assert bar.undo(order).status == "cancelled"
     assert (bar.stock(bar.gin), bar.sell()) == ((0, 0), "insufficient_stock")
-    begun = bar.accepted(bar.command(StartStocktake, bar_id=bar.bar_id)).answer
+    begun = bar.accept(StartStocktake).answer
     found = StockCount(ingredient_id=bar.gin, quantity_base=700_000, amount="700", unit="ml")
-    bar.accepted(bar.command(CountStock, stocktake_id=begun.id, counts=(found,)))
+    bar.accept(CountStock, stocktake_id=begun.id, counts=(found,))
     assert bar.stock(bar.gin) == (700, 0)
 
 
@@ -176,9 +174,7 @@ def test_undoing_an_old_sale_returns_stock_to_the_ingredient_that_a_merge_kept()
     bar.upgrade()
     before, order, kept = bar.stock(bar.gin), bar.sell(is_served=True), bar.ingredient("Dry gin")
     drinks = tuple(row.id for row in bar.state.rows.values() if isinstance(row, Product))
-    bar.accepted(
-        bar.command(MergeIngredient, ingredient_id=bar.gin, into_id=kept, product_ids=drinks)
-    )
+    bar.accept(MergeIngredient, ingredient_id=bar.gin, into_id=kept, product_ids=drinks)
     bar.undo(order)
     assert (bar.stock(kept), bar.stock(bar.gin)) == (before, (0, 0))
 
