@@ -21,7 +21,14 @@ SHARED_CONNECTIONS_MAX = 80
 """Members from several test files share one server, and each uses up to 14 connections."""
 
 
-@pytest.fixture(scope="session", autouse=True)
+def pytest_pycollect_makeitem(name: str, obj: object) -> None:
+    """Lets any test function be async or use async fixtures, without a marker. An autouse fixture
+    would also reach Hypothesis's state machines, on which anyio's plugin fails."""
+    if name.startswith("test_") and callable(obj):
+        pytest.mark.usefixtures("anyio_backend")(obj)
+
+
+@pytest.fixture(scope="session")
 def anyio_backend() -> str:
     """Runs async tests on asyncio's own loop. On uvloop, a failing test can hang the run."""
     return "asyncio"
