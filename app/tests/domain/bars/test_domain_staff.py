@@ -65,11 +65,17 @@ def test_only_owners_invite_and_change_others(scene: BarScene) -> None:
         (scene.other_guest_id, "bar_not_found"),
     ):
         asked = [
-            scene.command(InviteStaff, actor_id=actor_id, role="owner", code_hash=CODE_HASH, expires_at_ms=scene.at_ms + 10_000),
+            scene.command(
+                InviteStaff,
+                actor_id=actor_id,
+                role="owner",
+                code_hash=CODE_HASH,
+                expires_at_ms=scene.at_ms + 10_000,
+            ),
             scene.command(WithdrawInvitation, actor_id=actor_id, invitation_id="x"),
             change(scene, scene.merchant_id, "", actor_id=actor_id),
             change(scene, actor_id, "owner", actor_id=actor_id),
-        ]  # fmt: skip
+        ]
         assert [scene.refused(command).code for command in asked] == [code] * 4
 
 
