@@ -1,10 +1,12 @@
-"""Measures how fast a menu of 700 drinks responds on a slow phone: `python -m bench.phone`.
+"""Measures the site on a slow phone: `python -m bench.phone`.
 
 Chromium is throttled to a quarter of its speed (`Emulation.setCPUThrottlingRate`) while a guest
-searches, adds drinks and opens them. The browser's Event Timing API gives the time from each
-touch or key to the next paint. The worst value of a visit is known as INP.
+searches a menu of 700 drinks, adds drinks and opens them. The browser's Event Timing API gives the
+time from each touch or key to the next paint. The worst value of a visit is known as INP.
 
-Exit codes: 0 measured, 1 an interaction took longer than --max-ms.
+With --pages, it instead compares how long the demo's pages take to draw with release 4.
+
+Exit codes: 0 measured, 1 an interaction took longer than --max-ms or a page exceeded --max-ratio.
 """
 
 import argparse
@@ -20,12 +22,14 @@ from typing import Final
 from playwright.sync_api import Page
 
 from bench.long_menu import DRINKS, SLUG, open_long_bar
+from bench.page_loads import PAGES, compare_pages
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.browser.chromium import PHONE, running_chromium
 from bitebyte_e2e.nodes.cluster import running_cluster
 
 SLOWER: Final = 4
 TARGET_MS: Final = 100
+TARGET_RATIO: Final = 0.6
 TYPED: Final = ("lime gin", "velvet")
 REPEATS: Final = 8
 """The number of drinks to add, and to open."""
@@ -142,12 +146,27 @@ def measure(url: str, slower: int) -> dict[str, dict[str, float]]:
     return figures
 
 
+def report_pages(options: argparse.Namespace) -> int:
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = Path(options.data or scratch).resolve()
+        names = options.pages or list(PAGES)
+        figures = compare_pages(names, folder, slower=options.slower, visits=options.visits)
+    print(json.dumps(figures, indent=2))
+    return int(any(page["load"]["ratio"] > options.max_ratio for page in figures.values()))
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--url", help="a running bar's node; without it, one is started")
     parser.add_argument("--slower", type=int, default=SLOWER)
     parser.add_argument("--max-ms", type=float, default=TARGET_MS)
+    parser.add_argument("--pages", nargs="*", choices=list(PAGES), help="all if none is named")
+    parser.add_argument("--visits", type=int, default=5, help="per page and version")
+    parser.add_argument("--max-ratio", type=float, default=TARGET_RATIO)
+    parser.add_argument("--data", type=Path, help="keeps both demos' data for the next run")
     options = parser.parse_args()
+    if options.pages is not None:
+        return report_pages(options)
     with ExitStack() as stack:
         url = options.url
         if url is None:
