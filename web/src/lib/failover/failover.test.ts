@@ -48,6 +48,7 @@ const last = (path: string) => seen.findLast((one) => one.path === path);
 const origin = () => currentMember.get().origin;
 
 beforeEach(async () => {
+  localStorage.clear(); // This is the first visit.
   vi.useFakeTimers();
   vi.spyOn(AbortSignal, "timeout").mockImplementation((ms) => {
     const timeout = new AbortController();
@@ -149,6 +150,7 @@ it("caches every page, since a guest may sign in as staff after a failover", () 
 });
 
 it("retries caching the site's files after a 503 from an overloaded member", async () => {
+  localStorage.clear(); // This is the first visit.
   const cacheSiteFiles = createSiteCacher();
   states = { [HOME]: "overloaded" };
   await cacheSiteFiles();
