@@ -7,35 +7,41 @@ const TARGETS = "li, tr, a, button, label";
 const EXPECTED_MOVES = ["scroll", "resize", "toggle", "animationend"];
 const EDGES = ["top", "right", "bottom", "left"] as const;
 
-/**
- * A `ref` for a list that changes by itself. Rows and controls that have just moved or appeared ignore taps for a moment,
- * so that a colleague's change cannot put the wrong one under a finger. Double taps need no `ref`: see `double-tap.ts`.
- */
-export function guardTaps(list: HTMLElement | null): (() => void) | undefined {
-  if (list === null) return undefined;
-  const places = new WeakMap<HTMLElement, DOMRect>();
-  const timers = new WeakMap<HTMLElement, number>();
+const lists = new Set<HTMLElement>();
+const places = new WeakMap<HTMLElement, DOMRect>();
+/** The timer of each target's latest movement. */
+const timers = new WeakMap<HTMLElement, number>();
+let stopWatching: (() => void) | undefined;
 
-  /** Records where the targets are, and returns those that were elsewhere before. */
-  const measure = () =>
-    [...list.querySelectorAll<HTMLElement>(TARGETS)].filter((target) => {
+/** No finger is about to tap what is more than a screen away, and restyling all of a long list is slow. */
+const isWithinReach = ({ width, top, bottom }: DOMRect) => width > 0 && bottom > -innerHeight && top < 2 * innerHeight;
+
+/** Records where the targets are, and returns those within reach that were elsewhere before. */
+function measure(): HTMLElement[] {
+  return [...lists]
+    .flatMap((list) => Array.from(list.querySelectorAll<HTMLElement>(TARGETS)))
+    .filter((target) => {
       const [before, now] = [places.get(target), target.getBoundingClientRect()];
       places.set(target, now);
-      return now.width > 0 && EDGES.some((edge) => !before || Math.abs(now[edge] - before[edge]) >= MOVE_PX_MIN);
+      return isWithinReach(now) && EDGES.some((edge) => !before || Math.abs(now[edge] - before[edge]) >= MOVE_PX_MIN);
     });
+}
 
-  const guard = () => {
-    for (const target of measure()) {
-      target.style.pointerEvents = "none";
-      clearTimeout(timers.get(target));
-      timers.set(
-        target,
-        window.setTimeout(() => (target.style.pointerEvents = ""), SETTLE_MS),
-      );
-    }
-  };
+/** Measures all lists before it changes any style, so that the browser lays out the page only once. */
+function guard(): void {
+  const moved = measure();
+  if (moved.length === 0) return;
+  const timer = window.setTimeout(() => {
+    for (const target of moved) if (timers.get(target) === timer) target.style.pointerEvents = "";
+  }, SETTLE_MS);
+  for (const target of moved) {
+    target.style.pointerEvents = "none";
+    timers.set(target, timer);
+  }
+}
 
-  guard();
+function watchPage(): () => void {
+  queueMicrotask(guard); // The observer has missed the change that added the first list.
   // The whole page is observed, because a notice above the list moves its rows too.
   const observer = new MutationObserver(guard);
   observer.observe(document.body, { subtree: true, childList: true, characterData: true });
@@ -44,5 +50,19 @@ export function guardTaps(list: HTMLElement | null): (() => void) | undefined {
   return () => {
     observer.disconnect();
     stop.abort();
+  };
+}
+
+/**
+ * A `ref` for a list that changes by itself. Rows and controls that have just moved or appeared ignore taps for a moment,
+ * so that a colleague's change cannot put the wrong one under a finger. Double taps need no `ref`: see `double-tap.ts`.
+ */
+export function guardTaps(list: HTMLElement | null): (() => void) | undefined {
+  if (list === null) return undefined;
+  if (lists.size === 0) stopWatching = watchPage();
+  lists.add(list);
+  return () => {
+    lists.delete(list);
+    if (lists.size === 0) stopWatching?.();
   };
 }
