@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { queueReport } from "./report-queue";
 
-it("sends one report at a time, skips abandoned ones, and continues after a failure", async () => {
+it("sends two reports at a time, skips abandoned ones, and continues after a failure", async () => {
   const log: string[] = [];
   const [abandoned, wanted] = [new AbortController(), new AbortController()];
   const request = (name: string) => async () => {
@@ -15,7 +15,8 @@ it("sends one report at a time, skips abandoned ones, and continues after a fail
     queueReport(abandoned.signal, request("sales")),
     queueReport(abandoned.signal, request("waste")),
     queueReport(wanted.signal, request("hours")),
+    queueReport(wanted.signal, request("costs")),
   ]);
-  expect(log).toEqual(["sales sent", "sales done", "hours sent", "hours done"]);
-  expect(results.map(({ status }) => status)).toEqual(["rejected", "rejected", "fulfilled"]);
+  expect(log).toEqual(["sales sent", "costs sent", "sales done", "hours sent", "costs done", "hours done"]);
+  expect(results.map(({ status }) => status)).toEqual(["rejected", "rejected", "fulfilled", "fulfilled"]);
 });

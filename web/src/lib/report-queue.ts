@@ -1,15 +1,15 @@
-let last: Promise<unknown> = Promise.resolve();
+/** A node rejects an account's fifth pending report with 503. Two keep it busy, and leave room for a second device. */
+const lanes: Promise<unknown>[] = [Promise.resolve(), Promise.resolve()];
 
 /**
- * Requests reports one at a time, because a node computes them one at a time and rejects an account's fifth with 503.
- * A report whose `signal` is aborted while it waits is skipped. One that has been sent is awaited, since it keeps its
- * place in the node's queue either way.
+ * Requests at most two reports at a time. A report whose `signal` is aborted while it waits is skipped. One that has
+ * been sent is awaited, since it keeps its place in the node's queue either way.
  */
 export function queueReport<T>(signal: AbortSignal, request: () => Promise<T>): Promise<T> {
-  const result = last.then(() => {
+  const result = Promise.resolve(lanes.shift()).then(() => {
     signal.throwIfAborted();
     return request();
   });
-  last = result.catch(() => undefined);
+  lanes.push(result.catch(() => undefined));
   return result;
 }

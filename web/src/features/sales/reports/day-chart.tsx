@@ -2,6 +2,7 @@ import { AxisBottom, AxisLeft } from "@visx/axis";
 import { scaleBand, scaleLinear } from "@visx/scale";
 import { Bar } from "@visx/shape";
 import { formatTick, formatShortDay } from "./words";
+import { TickLabel } from "./tick-label";
 import { useWidth } from "./use-width";
 import styles from "./reports.module.css";
 
@@ -33,7 +34,8 @@ export function DayChart({ label, days }: DayChartProps) {
           hideAxisLine
           tickFormat={(value) => (Number.isInteger(value.valueOf()) ? formatTick(value.valueOf()) : "")}
           tickLineProps={{ className: styles.grid ?? "", x2: width - ROOM.left }}
-          tickLabelProps={{ className: styles.tick ?? "", textAnchor: "end", dx: -6, dy: 4 }}
+          tickComponent={TickLabel}
+          tickLabelProps={{ textAnchor: "end", dx: -6, dy: 4 }}
         />
         {days.map(({ day, count }) => (
           <Bar
@@ -51,7 +53,8 @@ export function DayChart({ label, days }: DayChartProps) {
           hideTicks
           tickValues={days.filter((_, index) => index % every === 0).map(({ day }) => day)}
           tickFormat={formatShortDay}
-          tickLabelProps={{ className: styles.tick ?? "", textAnchor: "middle", dy: 4 }}
+          tickComponent={TickLabel}
+          tickLabelProps={{ textAnchor: "middle", dy: 4 }}
         />
       </svg>
     </div>

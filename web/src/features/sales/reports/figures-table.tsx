@@ -20,6 +20,7 @@ interface FiguresTableProps<Row> {
 /** A chart's data as a table, which can be exported in its current sort order. */
 export function FiguresTable<Row>({ caption, fileName, columns, rows, keyOf }: FiguresTableProps<Row>) {
   const [sorting, setSorting] = useState<Sorting | null>(null);
+  const [wasOpened, setWasOpened] = useState(false); // The folded tables would be most of the page.
   const align = (column: Column<Row>) => ({
     ...column,
     isNumeric: rows.some((row) => typeof column.value(row) === "number"),
@@ -30,8 +31,10 @@ export function FiguresTable<Row>({ caption, fileName, columns, rows, keyOf }: F
       ...sortRows(rows, columns, sorting).map((row) => columns.map(({ value }) => value(row))),
     ]);
   return (
-    <Disclosure title={t`View data`}>
-      <Table caption={caption} columns={columns.map(align)} rows={rows} keyOf={keyOf} onSort={setSorting} />
+    <Disclosure title={t`View data`} onToggle={() => setWasOpened(true)}>
+      {wasOpened && (
+        <Table caption={caption} columns={columns.map(align)} rows={rows} keyOf={keyOf} onSort={setSorting} />
+      )}
       <div>
         <Button aria-label={t`Export CSV: ${caption}`} onClick={save}>
           {t`Export CSV`}

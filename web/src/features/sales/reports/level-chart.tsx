@@ -2,6 +2,7 @@ import { AxisBottom, AxisLeft } from "@visx/axis";
 import { scaleLinear, scaleUtc } from "@visx/scale";
 import { LinePath } from "@visx/shape";
 import { formatTick, formatShortDay } from "./words";
+import { TickLabel } from "./tick-label";
 import { useWidth } from "./use-width";
 import styles from "./reports.module.css";
 
@@ -38,7 +39,8 @@ export function LevelChart({ label, points }: { label: string; points: readonly 
           hideAxisLine
           tickFormat={(value) => formatTick(value.valueOf())}
           tickLineProps={{ className: styles.grid ?? "", x2: Math.max(0, width - ROOM.left - ROOM.right) }}
-          tickLabelProps={{ className: styles.tick ?? "", textAnchor: "end", dx: -6, dy: 4 }}
+          tickComponent={TickLabel}
+          tickLabelProps={{ textAnchor: "end", dx: -6, dy: 4 }}
         />
         <LinePath data={steps} x={({ at }) => x(at)} y={({ amount }) => y(amount)} className={styles.line} />
         <AxisBottom
@@ -47,7 +49,8 @@ export function LevelChart({ label, points }: { label: string; points: readonly 
           numTicks={Math.max(1, Math.min(days, Math.floor(width / LABEL_PX)))}
           hideTicks
           tickFormat={(value) => formatShortDay(new Date(value.valueOf()).toISOString().slice(0, 10))}
-          tickLabelProps={{ className: styles.tick ?? "", textAnchor: "middle", dy: 4 }}
+          tickComponent={TickLabel}
+          tickLabelProps={{ textAnchor: "middle", dy: 4 }}
         />
       </svg>
     </div>
