@@ -1,6 +1,5 @@
 import { t } from "@lingui/core/macro";
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { useState } from "react";
 import {
   addClassics,
   declareContents,
@@ -28,7 +27,8 @@ export function useShelf(bar: string, draft: Draft, find = "") {
     queryKey: ["stock", bar, "shelf", query],
     queryFn: ({ signal }) => unwrap(getShelf({ path: { bar }, query, signal })),
     placeholderData: keepPreviousData,
-    gcTime: 0, // Every tick and keystroke would add a cache entry.
+    // Only the saved shelf is cached, because every tick and keystroke would add an entry.
+    ...([query.add, query.remove, find].some(Boolean) && { gcTime: 0 }),
   });
 }
 
@@ -95,11 +95,11 @@ export function useSaveShelf(bar: string) {
   const queryClient = useQueryClient();
   const { data: owner } = useProfile();
   const language = matchLanguage([useLanguage()]);
-  const [isInAmerica] = useState(() => guessRegion(deviceTimezone()) === "US");
-  const habits = { language, volume_unit: owner?.units === "oz" || isInAmerica ? "oz" : "ml" } as const;
   const path = { bar };
   return useMutation({
     mutationFn: async ({ change, drinks, startsParty = false }: Saving) => {
+      const usesOunces = owner?.units === "oz" || guessRegion(deviceTimezone()) === "US";
+      const habits = { language, volume_unit: usesOunces ? "oz" : "ml" } as const;
       if (change !== null) await unwrap(updateShelf({ path, body: { ...change, ...habits } }));
       if (startsParty) await unwrap(updateBar({ path, body: { party_mode: true } }));
       if (drinks !== undefined) await unwrap(addClassics({ path, body: { drinks, ...habits } }));

@@ -1,5 +1,5 @@
 import { t } from "@lingui/core/macro";
-import { useState, type ComponentType } from "react";
+import { memo, useState, type ComponentType } from "react";
 import { Button, ButtonLink } from "~/components/button";
 import { Dialog } from "~/components/dialog";
 import { List, ListRow } from "~/components/staff/list";
@@ -27,7 +27,7 @@ interface Props {
 }
 
 /** The bar's stock in bottles and drinks: shortages first, then what is tracked, then the rest. */
-export function ShelfLevels({ bar, Corrections }: Props) {
+export const ShelfLevels = memo(function ShelfLevels({ bar, Corrections }: Props) {
   const levels = useStockLevels(bar);
   const [openId, setOpenId] = useState<string | null>(null);
   const open = levels.data?.find(({ ingredient_id: id }) => id === openId);
@@ -66,7 +66,7 @@ export function ShelfLevels({ bar, Corrections }: Props) {
       )}
     </>
   );
-}
+});
 
 const isShort = ({ state, tracked, drink_count: count }: Level) => state !== "ok" && (tracked || count > 0);
 

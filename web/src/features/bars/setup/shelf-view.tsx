@@ -43,7 +43,8 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
   const [startsParty, setStartsParty] = useState(false);
   const [isCheckingAllergens, setIsCheckingAllergens] = useState(false);
   const own = useBar(bar);
-  const { data: shelf, error, isPlaceholderData: isBehind, refetch } = useShelf(bar, draft);
+  const { data: shelf, error, isPlaceholderData, isFetching, isFetchedAfterMount, refetch } = useShelf(bar, draft);
+  const isBehind = isPlaceholderData || (isFetching && !isFetchedAfterMount);
   const stock = useStockLevels(bar);
   const save = useSaveShelf(bar);
   if (shelf === undefined || own.data === undefined || stock.data === undefined) {
