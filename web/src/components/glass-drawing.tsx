@@ -1,4 +1,4 @@
-import { useId } from "react";
+import { memo, useId } from "react";
 import { drawGlass, LIQUIDS, type Citrus, type Garnish, type GlassShape } from "~/lib/glass";
 
 interface Outline {
@@ -140,7 +140,7 @@ interface GlassDrawingProps {
 }
 
 /** The contents of a `Glass`'s 64 × 64 picture. */
-export function GlassDrawing({ name, ingredients, level, isEmpty }: GlassDrawingProps) {
+export const GlassDrawing = memo(function GlassDrawing({ name, ingredients, level, isEmpty }: GlassDrawingProps) {
   const id = useId();
   const { shape, liquid, garnish, hasIce, hasFoam } = drawGlass({ name, ingredients });
   const [upper, lower] = LIQUIDS[liquid];
@@ -179,4 +179,4 @@ export function GlassDrawing({ name, ingredients, level, isEmpty }: GlassDrawing
       {isFull && <GarnishMark garnish={garnish} x={rimX} y={rimY} />}
     </>
   );
-}
+});

@@ -147,9 +147,10 @@ const ICED: ReadonlySet<GlassShape> = new Set(["rocks", "highball", "hurricane"]
 
 /** Returns the citrus garnish that an ingredient such as "Lemon twist" names, if any. */
 function asGarnish(ingredient: string): Garnish | undefined {
-  const kind = classifyIngredient(ingredient);
   const cut = TWIST.test(ingredient) ? "twist" : WHEEL.test(ingredient) ? "wheel" : undefined;
-  return cut !== undefined && CITRUS.includes(kind) ? `${kind as Citrus} ${cut}` : undefined;
+  if (cut === undefined) return undefined;
+  const kind = classifyIngredient(ingredient);
+  return CITRUS.includes(kind) ? `${kind as Citrus} ${cut}` : undefined;
 }
 
 export function drawGlass(drink: { name: string; ingredients: readonly string[] }): GlassDrawing {
@@ -159,8 +160,10 @@ export function drawGlass(drink: { name: string; ingredients: readonly string[] 
   kinds.delete("neutral");
   if (kinds.size === 0) kinds.add(classifyIngredient(name)); // A bottled drink has no recipe.
 
-  const meets = (condition: RegExp | IngredientKind | readonly IngredientKind[]) =>
-    condition instanceof RegExp ? condition.test(name) : [condition].flat().some((kind) => kinds.has(kind));
+  const meets = (condition: RegExp | IngredientKind | readonly IngredientKind[]) => {
+    if (typeof condition === "string") return kinds.has(condition);
+    return condition instanceof RegExp ? condition.test(name) : condition.some((kind) => kinds.has(kind));
+  };
   const choose = <Result>(rules: readonly Rule<Result>[]) =>
     rules.find(([, ...conditions]) => conditions.every(meets))?.[0];
 

@@ -8,6 +8,7 @@ import styles from "./menu.module.css";
 export type DrawRow = (drink: Drink, isNear: boolean) => ReactNode;
 
 const GROUP_SIZE = 6; // About one phone screen, and it fills whole rows in one or two columns.
+const TYPING_PAUSE_MS = 300; // A typist's next key replaces the search results by then.
 
 const sized = (drinks: readonly Drink[]) => ({ "--drinks": drinks.length }) as CSSProperties;
 
@@ -27,7 +28,7 @@ interface DrinkListProps {
  * All drinks end up in the DOM, for screen readers and the browser's search. Each group renders when it nears the
  * viewport, or else later from a queue. The list uses ARIA roles because a `ul` cannot contain groups.
  */
-export function DrinkList({ drinks, row, isFirst, label, edition = "" }: DrinkListProps) {
+export function DrinkList({ drinks, row, isFirst, label, edition }: DrinkListProps) {
   return (
     <div role="list" aria-label={label} className={styles.drinks} style={sized(drinks)}>
       {Array.from({ length: Math.ceil(drinks.length / GROUP_SIZE) }, (_, index) => (
@@ -36,6 +37,7 @@ export function DrinkList({ drinks, row, isFirst, label, edition = "" }: DrinkLi
           drinks={drinks}
           start={index * GROUP_SIZE}
           row={row}
+          delayMs={edition === undefined ? undefined : TYPING_PAUSE_MS}
           isFirst={isFirst && index === 0}
         />
       ))}
@@ -43,9 +45,11 @@ export function DrinkList({ drinks, row, isFirst, label, edition = "" }: DrinkLi
   );
 }
 
-const Group = memo(function Group({ drinks, start, row, isFirst }: DrinkListProps & { start: number }) {
+type GroupProps = DrinkListProps & { start: number; delayMs: number | undefined };
+
+const Group = memo(function Group({ drinks, start, row, isFirst, delayMs }: GroupProps) {
   const { ref, isNear } = useNear<HTMLDivElement>(isFirst);
-  const isDrawn = useRenderQueue(isNear);
+  const isDrawn = useRenderQueue(isNear, delayMs);
   const own = drinks.slice(start, start + GROUP_SIZE);
   return (
     <div ref={ref} className={styles.group} style={sized(own)}>

@@ -107,7 +107,12 @@ export function MenuView({ bar, menu, tableName, InCart, onAdd }: MenuViewProps)
   const addOne = useCallback((drink: Drink) => onAdd(drink, 1, ""), [onAdd]);
   const openSheet = useCallback((drink: Drink) => startTransition(() => setOpenId(drink.id)), []);
   const barId = menu.data?.bar.id ?? "";
-  const words = useMemo(() => menuTranslator(menu.data), [menu.data]);
+  // A change of stock keeps the translator, so that it redraws only the rows that it affects.
+  const [about, texts] = [menu.data?.bar, menu.data?.ingredient_translations];
+  const words = useMemo(
+    () => menuTranslator(about && { bar: about, ingredient_translations: texts ?? [] }),
+    [about, texts],
+  );
   const avoided = useAllergies();
   // A string, so that an unchanged result redraws no rows.
   const alcoholicIds = useMemo(() => unexpectedlyAlcoholic(sections).join(), [sections]);

@@ -1,6 +1,6 @@
 import { startTransition, useEffect, useState } from "react";
 
-const FIRST_DELAY_MS = 300; // Visible content renders first, and a typist's next key arrives by then.
+const PARTS_PER_TURN = 12; // React can interrupt their rendering, but not their insertion.
 const DELAY_MS = 8; // Leaves time to handle a touch between two renders.
 
 /** The queue of pending renders, in page order. */
@@ -9,23 +9,25 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 
 function callNext(delayMs: number): void {
   clearTimeout(timer);
-  timer = setTimeout(() => waiting.values().next().value?.(), delayMs);
+  timer = setTimeout(() => {
+    for (const call of [...waiting].slice(0, PARTS_PER_TURN)) call();
+  }, delayMs);
 }
 
 /** Whether a part of the page may render: at once if `isUrgent`, otherwise after all earlier parts in the queue. */
-export function useRenderQueue(isUrgent: boolean): boolean {
+export function useRenderQueue(isUrgent: boolean, firstDelayMs = DELAY_MS): boolean {
   const [isCalled, setIsCalled] = useState(false);
   const isDue = isUrgent || isCalled;
   useEffect(() => {
     if (isDue) return undefined;
     const call = () => startTransition(() => setIsCalled(true));
-    if (waiting.size === 0) callNext(FIRST_DELAY_MS);
+    if (waiting.size === 0) callNext(firstDelayMs);
     waiting.add(call);
     return () => {
       const wasNext = waiting.values().next().value === call;
       waiting.delete(call);
       if (wasNext) callNext(DELAY_MS);
     };
-  }, [isDue]);
+  }, [isDue, firstDelayMs]);
   return isDue;
 }
