@@ -1,6 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { lingui } from "@lingui/vite-plugin";
 import { defineConfig } from "vitest/config";
+import { staffShellGroups } from "./src/early/chunks.ts";
 import { writePreloads } from "./src/early/preloads.ts";
 import { WORKER_FILE, writeFileList } from "./src/worker/file-list.ts";
 
@@ -40,8 +41,10 @@ export default defineConfig({
           groups: [
             { name: "early", tags: ["$initial"], test: (id) => !id.includes("/src/worker/"), priority: 1 },
             { name: "base", test: /src.app.start\.tsx/ },
+            { name: "live", test: /src.lib.(live-stream|offline|failover.failover)\.ts/ },
             { name: "dialog", test: /src.components.dialog-sheet/ },
             { name: "drink", test: /src.features.menu.guest-menu.(drink-sheet|found)\.tsx/ },
+            ...staffShellGroups(),
           ],
         },
       },

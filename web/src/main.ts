@@ -5,6 +5,12 @@ import { prefetchMenu } from "~/early/menu";
 const language = startingLanguage();
 prefetchMenu(location.pathname);
 void fetchCatalogue(language, "first");
+if (location.pathname.startsWith("/work/"))
+  void Promise.allSettled([
+    import("~/app/staff-chunks").then(({ staffChunks }) => staffChunks.work()),
+    fetchCatalogue(language, "order"),
+    fetchCatalogue(language, "rest"),
+  ]); // The router reports a failure.
 // The browser loads its locale data on first use. Triggering that now hides it behind the network wait.
 setTimeout(() => new Intl.NumberFormat(language));
 setTimeout(() => new Intl.Locale(language).maximize());

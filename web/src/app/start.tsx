@@ -3,6 +3,7 @@ import { startTransition } from "react";
 import { createRoot } from "react-dom/client";
 import { App, createQueryClient } from "~/app/app";
 import { router } from "~/app/router";
+import { prefetchStaffShell } from "~/app/staff/prefetch";
 import { prepareDialogs } from "~/components/dialog";
 import { awaitEarlyMenu } from "~/features/menu/guest-menu/api";
 import { hasUnknownSession } from "~/lib/account-store";
@@ -12,6 +13,7 @@ import { ignoreSecondTaps } from "~/lib/double-tap";
 import { loadCatalogue, onLanguageChosen, startLanguage, withCatalogues } from "~/lib/language";
 import { followers } from "~/lib/live";
 import { findMembersTag } from "~/lib/member";
+import { batchQueryUpdates } from "~/lib/query-batching";
 import { readStored } from "~/lib/storage";
 import "~/styles/tokens.css";
 import "~/styles/base.css";
@@ -29,8 +31,10 @@ export async function startSite(): Promise<void> {
       .then(({ recoverSession }) => recoverSession())
       .catch(() => undefined); // The next page load tries again.
   const queryClient = createQueryClient();
-  // The page's code, its messages and the menu load in parallel.
-  await Promise.all([startLanguage(), router.load(), awaitEarlyMenu(queryClient)]);
+  batchQueryUpdates(queryClient);
+  // The page's code, its messages and its first data load in parallel.
+  const code = router.load();
+  await Promise.all([startLanguage(), code, awaitEarlyMenu(queryClient), prefetchStaffShell(queryClient, code)]);
   // A transition lets React render in slices, so that a slow phone stays responsive.
   startTransition(() => createRoot(root).render(<App queryClient={queryClient} />));
   setTimeout(goLive);

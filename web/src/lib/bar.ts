@@ -2,15 +2,14 @@ import { skipToken, useMutation, useQuery, useQueryClient } from "@tanstack/reac
 import { getBar, updateBar } from "~/client/sdk.gen";
 import type { OrderingRequest } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
-import { readWithMinIndex } from "~/lib/bar-news";
+import { barOptions } from "~/lib/bar-query";
 import { useRefreshOn } from "~/lib/refresh-on";
 
 /** Loads a bar's details and settings, and keeps them current. */
 export function useBar(bar: string) {
   useRefreshOn(bar, /^(settings|menu\.published)$/, ["bar", bar]);
   return useQuery({
-    queryKey: ["bar", bar],
-    queryFn: () => readWithMinIndex(bar, (headers) => unwrap(getBar({ path: { bar }, headers }))),
+    ...barOptions(bar),
     refetchOnMount: ({ state }) => state.isInvalidated,
   });
 }

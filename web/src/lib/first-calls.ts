@@ -1,5 +1,8 @@
 import { client } from "~/client/client.gen";
 import type {
+  GetBarData,
+  GetBarErrors,
+  GetBarResponses,
   GetMenuData,
   GetMenuErrors,
   GetMenuResponses,
@@ -18,7 +21,7 @@ import type {
 } from "~/client/types.gen";
 
 /**
- * Hand-written versions of the API calls that the first view of a menu needs.
+ * Hand-written versions of the API calls that the first view of a page needs.
  *
  * The generated calls are in one module, so importing one would load them all. The URLs and responses here are checked
  * against the generated types.
@@ -27,6 +30,7 @@ function createGet<Data extends { url: string }, Responses, Errors>(url: Data["u
   return (options: Omit<Data, "url" | "body">) => client.get<Responses, Errors>({ url, ...options });
 }
 
+export const getBar = createGet<GetBarData, GetBarResponses, GetBarErrors>("/api/v1/bars/{bar}");
 export const getMenu = createGet<GetMenuData, GetMenuResponses, GetMenuErrors>("/api/v1/bars/{bar}/menu");
 export const getTableName = createGet<GetTableNameData, GetTableNameResponses, GetTableNameErrors>(
   "/api/v1/bars/{bar}/tables/{table_id}",

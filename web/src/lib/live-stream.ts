@@ -40,6 +40,7 @@ function wantedTopics(): string[] {
 }
 
 function notifyFollowers(): void {
+  if (stream?.accountId !== accountStore.get()?.id) return; // The stream is about to reopen for another account.
   for (const follower of followers.get()) {
     const state = states.get(follower.topic);
     if (state === undefined || delivered.get(follower) === state) continue;
@@ -131,6 +132,7 @@ function reconcileSoon(): void {
 export function startLive(): () => void {
   if (stopLive !== undefined) return stopLive;
   const stops = [followers, accountStore, heartbeatS].map((store) => store.subscribe(reconcileSoon));
+  stops.push(followers.subscribe(notifyFollowers));
   document.addEventListener("visibilitychange", reconcileSoon);
   mayPoll = true;
   let previous = stream;

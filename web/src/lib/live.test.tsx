@@ -1,3 +1,4 @@
+import { QueryClient, QueryClientProvider, useQuery } from "@tanstack/react-query";
 import { cleanup, render } from "@testing-library/react";
 import { act, useState } from "react";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
@@ -5,6 +6,7 @@ import { accountStore } from "~/lib/account-store";
 import { useIsConnectionLost } from "~/lib/connection";
 import { followers, useTopic } from "~/lib/live";
 import { startLive } from "~/lib/live-stream";
+import { useRefreshOn } from "~/lib/refresh-on";
 
 let streams: { topics: string | null; body: ReadableStreamDefaultController; signal: AbortSignal }[];
 let stopLive: () => void;
@@ -68,6 +70,33 @@ it("applies updates, and gives a later subscriber the current state without a re
   await pass(21_000);
   expect(streams).toHaveLength(1);
   expect(onPoll).not.toHaveBeenCalled();
+});
+
+it("reads a page's data once if its topic is open already, and again after an event", async () => {
+  await show("menu:a");
+  await send("snapshot", { since: 1 });
+  const queryFn = vi.fn(async () => "gin");
+  function Stock() {
+    const { data } = useQuery({ queryKey: ["read-once"], queryFn });
+    useRefreshOn("a", /^stock/, ["read-once"], { topic: "menu:a" });
+    return data;
+  }
+  render(
+    <QueryClientProvider client={new QueryClient()}>
+      <Stock />
+    </QueryClientProvider>,
+  );
+  await pass(100);
+  expect(queryFn).toHaveBeenCalledOnce();
+  await send("update", { "stock.changed": 2 });
+  expect(queryFn).toHaveBeenCalledTimes(2);
+});
+
+it("does not give one account's state to the next", async () => {
+  await show("menu:a");
+  await send("snapshot", { gin: 1 });
+  accountStore.set({ id: "ada", email: "ada@example.com", display_name: "Ada", role: "merchant" });
+  expect((await show("menu:a")).container.textContent).toBe("");
 });
 
 it("drops items that were removed while the stream was disconnected", async () => {

@@ -1,4 +1,4 @@
-import { useEffect, useRef } from "react";
+import { useLayoutEffect, useRef } from "react";
 import { createStore } from "~/lib/store";
 
 /** Topic subscriptions. `live-stream.ts`, which loads after the first view, serves them all over one stream. */
@@ -31,16 +31,18 @@ export const isLeaderless = createStore(false);
 
 export const followers = createStore<readonly Follower[]>([]);
 
+/** Adds a follower. Returns a function that removes it. */
+export function follow(follower: Follower): () => void {
+  followers.set([...followers.get(), follower]);
+  return () => followers.set(followers.get().filter((other) => other !== follower));
+}
+
 /** Subscribes to a topic of `GET /live` while the component is mounted. A null topic subscribes to nothing. */
 export function useTopic<Items = Record<string, unknown>>(topic: string | null, latest: TopicHandlers<Items>): void {
   const handlers = useRef(latest);
-  useEffect(() => {
+  useLayoutEffect(() => {
     handlers.current = latest;
   });
-  useEffect(() => {
-    if (topic === null) return undefined;
-    const follower = { topic, handlers } as Follower;
-    followers.set([...followers.get(), follower]);
-    return () => followers.set(followers.get().filter((other) => other !== follower));
-  }, [topic]);
+  // A layout effect runs before the page's queries start, so that they need no refetch for a state that is known already.
+  useLayoutEffect(() => (topic === null ? undefined : follow({ topic, handlers } as Follower)), [topic]);
 }

@@ -29,21 +29,25 @@ export function forgetOnSignOut(queryClient: QueryClient): void {
   });
 }
 
+export const profileOptions = (known: Account | null) => ({
+  queryKey: ["me", known?.id],
+  queryFn: async () => {
+    const me = await unwrap(getProfile({}));
+    rememberAccount(me);
+    return me;
+  },
+  meta: { isKept: known?.role === "merchant" }, // Cached so that staff can settle tabs offline.
+});
+
 /** Loads the signed-in account and the bars that it works at. The request also detects a session that expired while the
  * site was closed. Guests make no request. */
 export function useProfile() {
   const known = useAccount();
   return useQuery({
-    queryKey: ["me", known?.id],
-    queryFn: async () => {
-      const me = await unwrap(getProfile({}));
-      rememberAccount(me);
-      return me;
-    },
+    ...profileOptions(known),
     enabled: known !== null,
     staleTime: 60_000,
     refetchOnMount: ({ state }) => state.isInvalidated, // The stream reports role changes and ended sessions.
-    meta: { isKept: known?.role === "merchant" }, // Cached so that staff can settle tabs offline.
   });
 }
 

@@ -10,6 +10,7 @@ import { NeedsConnection } from "~/features/billing/tabs/register/needs-connecti
 import { RegisterView } from "~/features/billing/tabs/register/register-view";
 import { useCharges } from "~/lib/charging";
 import { useIsOnline } from "~/lib/connection";
+import { useRegisterSetup } from "~/lib/register-setup";
 
 const route = getRouteApi("/work/$bar");
 
@@ -17,6 +18,7 @@ export function RegisterRoute() {
   const { bar } = route.useParams();
   const title = t({ message: "Register", context: "point of sale" });
   const query = useCounterMenu(bar);
+  useRegisterSetup(bar); // The favourites load together with the menu, so that they do not move the grid later.
   const isOnline = useIsOnline();
   useDocumentTitle(title);
   if (useCharges(bar) === false) return <NoCharges bar={bar} title={title} />;
