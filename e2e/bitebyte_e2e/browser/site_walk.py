@@ -70,7 +70,10 @@ _WIDER = """(percent) => {
   return isWider ? outside.slice(0, 3).map((element) => element.outerHTML.slice(0, 120)) : null;
 }"""
 
-_UNFOLD = """() => document.querySelectorAll("main details").forEach((one) => one.open = true)"""
+_UNFOLD = """() => document.querySelectorAll("main details:not([open])").forEach((one) => {
+  one.open = true;
+  one.dispatchEvent(new Event("toggle")); // Tables render on it, and the browser's comes late.
+})"""
 
 PEOPLE: Final = ("nobody", "guest", "bartender", "owner")
 ACCOUNT: Final = ("/sign-in", "/register")
