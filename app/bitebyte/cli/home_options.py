@@ -28,7 +28,8 @@ OwnAddress = Annotated[
     str | None,
     typer.Option(
         "--address",
-        help="Address that other machines use to reach this one, if the wrong one is detected.",
+        help="Address that other machines use to reach this one, if the wrong one is detected."
+        " The peer port then listens on all interfaces.",
     ),
 ]
 

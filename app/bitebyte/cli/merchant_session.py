@@ -191,6 +191,10 @@ def accepted(answer: Answer, intent: str) -> Answer:
     return answer
 
 
+def _repeats_row_error(detail: str, message: str) -> bool:
+    return message.startswith("row ") and message.removeprefix("row 1: ") in detail
+
+
 def describe_refusal(answer: Answer) -> str:
     """Formats the server's error message with any invalid fields."""
     text = str(answer.field("detail") or answer.text)
@@ -199,5 +203,6 @@ def describe_refusal(answer: Answer) -> str:
         f"{fault.get('pointer')}: {fault.get('message')}"
         for fault in (faults if isinstance(faults, list) else ())
         if fault.get("pointer") not in {"", "/"}
+        if not _repeats_row_error(text, str(fault.get("message")))
     ]
     return f"{text} ({'; '.join(listed)})" if listed else text

@@ -41,7 +41,26 @@ _GARNISH_BEHIND: Final = re.compile(
 _TOP_BEHIND: Final = re.compile(
     r"[\s,;(–-]*\b(?:to|for) (?:top|topping|fill)(?: up| off)?\b[\s).]*$", re.IGNORECASE
 )
-_OPTIONAL: Final = re.compile(r"[\s,;]*\(?\boptional(?:ly)?\b\)?:?\s*", re.IGNORECASE)
+_OPTIONAL: Final = re.compile(r"[\s,;]*(\()?\boptional(?:ly)?\b(?(1)\)?):?\s*", re.IGNORECASE)
+_OTHER_OPTIONAL: Final = re.compile(
+    r"\((?:\w+ )+(?<!ly )(?<!but )(?<!garnish )optional\)|\bnot optional\b", re.IGNORECASE
+)
+"""Matches a remark that does not make its own line optional: `tonic (lime optional)`."""
+_CONTAINER_SIZE: Final = re.compile(
+    r"^(\d{1,2}) (\d[\d.,]* (?:ml|cl|l|oz|ounce|g))\.?"
+    r"(?= (?:bottle|can|tin|jar|package|flasche|dose|bouteille|canette|botella|lata)[sn]?\b)",
+    re.IGNORECASE,
+)
+"""Matches the count and size in `2 330 ml cans`, which are not 2,330 ml."""
+_VARIETY: Final = re.compile(
+    r"\d ?%|\b0[.,]0\b|proof|strength|alcohol|alkohol|alcool|frei\b|nuts?\b|nuss"
+    r"|\b(?:almond|cashew|pistachio|pecan|macadamia|soy|soj|sesam|gluten|mandel|hafer|amande"
+    r"|noisette|avoine|almendra|avellana|avena|vegan|dairy)"
+    r"|\b(?:free|virgin|zero|na|hard|spiked|oat|wheat|plant|milk)\b",
+    re.IGNORECASE,
+)
+"""Matches the words by which a remark changes an ingredient's allergens or strength."""
+_ALTERNATIVE: Final = re.compile(r"\W*(?:or|oder|ou|o|not)\b", re.IGNORECASE)
 _REMARK: Final = re.compile(r"\s*[(\[][^()\[\]]*[)\]]|\s*[,;](?!\d).*$|\s+[–—-]\s.*$")
 _JOINING: Final = RANGES | SUMS | {"/", "–", "—", "=", "x", "×"}
 _OF: Final = re.compile(
@@ -65,7 +84,7 @@ def split_ingredient(line: str) -> IngredientText:
     is taken as just an ingredient."""
     text = _MARKS.sub("", " ".join(line[:LENGTH_MAX].split()))
     text = _MORE_FOR_GARNISH.sub("", text)
-    text, optional = _OPTIONAL.subn(" ", text)
+    text, optional = _OPTIONAL.subn(" ", _OTHER_OPTIONAL.sub("", text))
     text, before = _GARNISH_BEFORE.subn("", text.strip(), count=1) if _begins(text) else (text, 0)
     text, behind = _GARNISH_BEHIND.subn("", text.strip())
     text, tops = _TOP_BEHIND.subn("", text.strip())
@@ -95,7 +114,7 @@ def _split(text: str) -> tuple[str, str]:
     chinese = split_chinese(text)
     if chinese is not None:
         return chinese
-    words = _SLASH.sub(" / ", _GLUED.sub(" ", text)).split()
+    words = _SLASH.sub(" / ", _CONTAINER_SIZE.sub(r"\1 (\2)", _GLUED.sub(" ", text))).split()
     end, numbers_end = 0, 0
     has_number = has_unit = False
     while end < len(words):
@@ -149,10 +168,15 @@ def _unit_length(words: list[str], start: int) -> int:
 
 
 def _named(text: str) -> str:
-    """Strips a leading "of" and any remarks from an ingredient name."""
+    """Strips a leading "of" and remarks from a name, except a variety: `milk (almond)`."""
     name = _OF.sub("", text, count=1) if _OF.match(text) else text
     name = _FRESH.sub("", name)
-    return _REMARK.sub("", name).strip(" .,;:*") or name.strip()
+    return _REMARK.sub(_variety, name).strip(" .,;:*") or name.strip()
+
+
+def _variety(remark: re.Match[str]) -> str:
+    is_variety = _VARIETY.search(remark[0]) and not _ALTERNATIVE.match(remark[0])
+    return remark[0].replace(" )", ")") if is_variety else ""
 
 
 def _capital(name: str) -> str:

@@ -178,6 +178,11 @@ def _fraction_at(tokens: list[Token], start: int) -> Number | None:
     if not 1 <= denominator <= DENOMINATOR_MAX or max(len(over.text), len(under.text)) > 3:
         # 45/50 probably means "45 or 50", not nine tenths.
         raise NumberError(f"{over.text[:20]}/{under.text[:20]} is no fraction: write one number")
+    whole, numerator = divmod(int(over.text), 10)
+    is_mixed = whole and 0 < numerator < denominator < 10
+    if is_mixed:  # Copying `1½` from a web page often gives `11/2`.
+        mixed = f"{whole} {numerator}/{denominator}"
+        raise NumberError(f"{over.text}/{under.text} could be {mixed}: write that, or a decimal")
     return Number(Fraction(int(over.text), denominator), start + 3)
 
 

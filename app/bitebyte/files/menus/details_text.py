@@ -39,6 +39,9 @@ DETAIL_FIELDS: Final = (
 )  # fmt: skip
 DETAIL_COLUMNS: Final = ("glass", "method", "abv", "tags", "allergens", "hours", "garnish_text")
 
+EITHER: Final = " or "
+"""Joins the two readings of an ambiguous ABV."""
+_SHARE: Final = re.compile(r"0[.,][0-9]+")
 _PERCENT: Final = re.compile(
     r"([0-9]{1,3}(?:[.,][0-9]{0,20})?|[.,][0-9]{1,20}) ?%?(?: ?(?:vol\.?|abv))?", re.IGNORECASE
 )
@@ -251,9 +254,31 @@ def _text(field: str, text: str | None, length_max: int) -> str | None:
         raise DetailsError(field, str(error)) from None
 
 
+def abv_percentages(cells: list[str], *, is_workbook: bool = False) -> list[str]:
+    """Converts a column of ABV fractions to percent, since a workbook stores 24% as 0.24.
+
+    This applies only if every value is below 1. A workbook's 0.4 and a text file's 0.24 could be
+    either, so they keep both readings, which `parse_abv` rejects. A text file's 0.4 means 0.4%.
+    """
+    shares = {cell for cell in cells if cell.strip(" 0.,")}
+    is_precise = any(len(cell.rstrip("0")) > len("0.4") for cell in shares)
+    if not all(map(_SHARE.fullmatch, shares)) or not (is_workbook or is_precise):
+        return cells
+
+    def convert(cell: str) -> str:
+        decimals = cell[2:].ljust(3, "0")
+        percent = f"{int(decimals[:2])}.{decimals[2:]}".rstrip("0").rstrip(".")
+        is_certain = is_workbook and is_precise and "." in cell
+        return percent if is_certain else f"{cell}{EITHER}{percent}"
+
+    return [convert(cell) if cell in shares else cell for cell in cells]
+
+
 def parse_abv(text: str) -> int:
     """Parses a percentage and rounds it to permille, but never to 0, which would mean alcohol-free.
     Raises DetailsError."""
+    if EITHER in text and all(map(_PERCENT.fullmatch, text.split(EITHER, 1))):
+        raise DetailsError("abv", f"could be {text} percent: write it as text, with a % sign")
     match = _PERCENT.fullmatch(plain_characters(without_exponent(text)).strip())
     if match is None:
         raise DetailsError("abv", "must be a percentage such as `24.5`")

@@ -78,6 +78,7 @@ class ForeignRecipe(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     """All the texts that state the recipe's yield."""
     price: str = ""
     is_on_sale: bool = True
+    allergen_keys: tuple[str, ...] = ()
 
 
 def _line_of(text: str) -> ForeignLine:
@@ -137,6 +138,7 @@ def _take(reader: MenuBuilder, recipe: ForeignRecipe, options: ReadOptions, curr
         reader.loss("a line names no ingredient")
     if not said and today.lines:
         reader.loss("it lists no ingredients, but the drink on the menu has a recipe")
+    report_unread_allergens(reader, recipe.allergen_keys)
     price_minor = today.price_minor
     try:
         price_minor = parse_price(recipe.price, currency) if recipe.price else price_minor
@@ -166,6 +168,12 @@ def _take(reader: MenuBuilder, recipe: ForeignRecipe, options: ReadOptions, curr
         reader.keep("description")
     if name is not None and section is not None:
         reader.product(reader.row, section, name, description, price_minor, lines, _details(recipe))
+
+
+def report_unread_allergens(reader: MenuBuilder, keys: Iterable[str]) -> None:
+    """Holds the drink back until the user confirms it without the allergens in these fields."""
+    if named := plain_text(", ".join(keys), NAME_LENGTH_MAX):
+        reader.loss(f"`{named}` is not imported; add these allergens to the drink afterwards")
 
 
 def _bare_names(lines: list[ForeignLine]) -> list[str]:

@@ -55,13 +55,19 @@ from bitebyte.files.menus.choices_text import write_choices, write_contents
 from bitebyte.files.menus.details_text import (
     DETAIL_FIELDS,
     DetailsError,
+    abv_percentages,
     parse_abv,
     read_details,
     write_details,
 )
-from bitebyte.files.menus.external_recipes import take_recipes, with_ingredient_names
-from bitebyte.files.menus.json_normalisation import FORMAT, VERSION, normalise_menu
+from bitebyte.files.menus.external_recipes import (
+    report_unread_allergens,
+    take_recipes,
+    with_ingredient_names,
+)
+from bitebyte.files.menus.json_normalisation import FORMAT, KEEPS_SECTION, VERSION, normalise_menu
 from bitebyte.files.menus.json_recipes import (
+    allergen_keys_in,
     find_recipes,
     has_nameless_recipe,
     sale_flags_in,
@@ -78,6 +84,7 @@ from bitebyte.read_models.menu_sections import menu_sections
 _TRACKINGS: Final = tuple(tracking.value for tracking in Tracking)
 _OF_A_PRODUCT: Final = (
     "price", "price_minor", "description", "recipe", "choices", "abv", *DETAIL_FIELDS,
+    KEEPS_SECTION,
 )  # fmt: skip
 _QUANTITY: Final = ("amount", "unit")
 _NAMED_MAX: Final = 5
@@ -309,12 +316,20 @@ def _read_product(reader: MenuBuilder, section: str | None, item: Any, currency:
         reader.fault(field, "must be true or false")
     name = reader.product_name("name", fields["name"])
     description = reader.description("description", fields.get("description", ""))
+    if (today := reader.today(fields["name"])) is not None:
+        if KEEPS_SECTION in fields:
+            section = reader.section("section", today.section)
+            reader.keep("section")
+        if "description" not in fields and not names:
+            description = today.description
+            reader.keep("description")
     if names and description is not None:
         description = with_ingredient_names(reader, description, names)
     price_minor = _read_price(reader, fields, currency)
     details = None
     try:
-        abv = {"abv_permille": parse_abv(fields["abv"])} if fields.get("abv") else {}
+        (percent,) = abv_percentages([fields.get("abv") or ""])
+        abv = {"abv_permille": parse_abv(percent)} if percent else {}
         details = read_details(abv | fields)
     except DetailsError as error:
         reader.fault(error.field, str(error))
@@ -329,8 +344,9 @@ def _read_product(reader: MenuBuilder, section: str | None, item: Any, currency:
             reader.fault(field, f"must be one number of drinks, from 1 to {SERVINGS_MAX}")
     if "ingredients" in fields and not names:
         reader.loss("`ingredients` is not read; the format has a list `recipe`")
+    report_unread_allergens(reader, (key for key in allergen_keys_in(fields) if key != "allergens"))
     says_what_is_poured = "recipe" in fields or "choices" in fields
-    if not says_what_is_poured and (today := reader.today(fields["name"])) is not None:
+    if not says_what_is_poured and today is not None:
         lines = reader.lines_of(today)
     for index, recipe_item in enumerate(recipe):
         with _inside(reader, f"recipe/{index}/"):

@@ -14,6 +14,8 @@ from bitebyte.files.text.lenient_json import Number, Object
 FORMAT: Final = "bitebyte-menu"
 VERSION: Final = 1
 SECTION_WITHOUT_A_NAME: Final = "Cocktails"
+KEEPS_SECTION: Final = "keeps section"
+"""The key that marks a product for which the file names no section."""
 
 _INTEGER: Final = re.compile(r"(-?[0-9]{1,18})(?:\.0+)?")
 _FLAGS: Final = {
@@ -60,6 +62,8 @@ def _sections_of(products: list[Any]) -> list[Object]:
     sections: dict[str, Object] = {}
     for product in products:
         fields = dict(cast("Object", product))
+        if not fields.get("section"):
+            fields[KEEPS_SECTION] = True
         name = str(fields.pop("section", "") or SECTION_WITHOUT_A_NAME)
         sections.setdefault(name, {"name": name, "products": []})["products"].append(fields)
     return list(sections.values())

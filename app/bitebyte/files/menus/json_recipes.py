@@ -15,6 +15,7 @@ from typing import Any, Final, cast
 
 from bitebyte.domain.menu.product_details import WORDS_LENGTH_MAX
 from bitebyte.files.menus.external_recipes import ForeignLine, ForeignRecipe
+from bitebyte.files.menus.table_fields import suggests_allergens
 from bitebyte.files.tables.columns import means_on_sale
 from bitebyte.files.tables.headers import read_heading
 
@@ -22,6 +23,11 @@ COCKTAILDB_LINES: Final = 15
 _UNITS: Final = {"topup": "top up"}
 _AMOUNTS: Final = ("amount", "quantity", "qty", "measure", "measurement", "value", "volume")
 _UNIT_KEYS: Final = ("units", "unit", "unitText", "uom")
+_UNIT_CODES: Final = {
+    "MLT": "ml", "CLT": "cl", "DLT": "dl", "LTR": "l", "GRM": "g", "KGM": "kg", "OZA": "fl oz",
+    "G21": "cup", "G24": "tbsp", "G25": "tsp", "C62": "piece", "H87": "piece",
+}  # fmt: skip
+"""The UN/CEFACT codes in schema.org's `unitCode`."""
 _AMOUNTS_IN: Final = ("ml", "cl", "oz", "g")
 _SERVINGS: Final = frozenset(
     {"recipeyield", "yield", "yields", "servings", "recipeservings", "serves", "makes", "portions",
@@ -100,6 +106,11 @@ def sale_flags_in(fields: Object) -> dict[str, bool | None]:
     }
 
 
+def allergen_keys_in(fields: Object) -> tuple[str, ...]:
+    """Returns the keys of the filled fields that may hold allergens."""
+    return tuple(key for key, value in fields.items() if value and suggests_allergens(key))
+
+
 def _yields(value: Any) -> list[str]:
     """Returns yields as text. A schema.org `QuantitativeValue` gives its number and unit."""
     return [
@@ -155,6 +166,7 @@ def _schema_org(fields: Object) -> ForeignRecipe:
         description=_text(fields.get("description")),
         method=_first(fields.get("cookingMethod")),
         tags=_words(fields.get("keywords")),
+        allergen_keys=allergen_keys_in(fields),
         servings=_servings(fields),
     )
 
@@ -190,6 +202,7 @@ def _mixed(fields: Object, names: dict[str, str]) -> ForeignRecipe:
         method=_text(fields.get("method")) or _short(fields.get("instructions")),
         tags=_words(fields.get("tags")),
         abv=_text(fields.get("abv")),
+        allergen_keys=allergen_keys_in(fields),
         is_on_sale=False not in sale_flags_in(fields).values(),
     )
 
@@ -199,7 +212,8 @@ def _mixed_line(fields: Object, names: dict[str, str]) -> ForeignLine | str:
     if special:
         return special
     amount, most = _any_of(fields, _AMOUNTS), _text(fields.get("amount_max"))
-    unit = _any_of(fields, _UNIT_KEYS)
+    code = _text(fields.get("unitCode"))
+    unit = _any_of(fields, _UNIT_KEYS) or _UNIT_CODES.get(code, code)
     for key in _AMOUNTS_IN:
         if not amount and (amount := _any_of(fields, (key, f"amount_{key}", f"quantity_{key}"))):
             unit = key

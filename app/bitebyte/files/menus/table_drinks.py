@@ -25,8 +25,6 @@ from bitebyte.files.text.lenient_json import Unreadable, load_json
 
 SECTION: Final = "Drinks"
 """The section for new products when the file has no sections."""
-EITHER: Final = " or "
-"""Separates the two possible values of an ambiguous percentage from a workbook."""
 
 _SPLIT: Final = re.compile(r"(?<!\\);")
 _OPEN_PRICES: Final = phrases("variable, variabel, open, 可变, 变量, 时价")
@@ -160,11 +158,6 @@ class DrinkReader:
 
     def _details(self, row: MenuRow) -> DetailsChange | None:
         cells = {name: row.cells[name] for name in DETAIL_COLUMNS if name in row.cells}
-        if EITHER in cells.get("abv", ""):
-            self._reader.fault(
-                "abv", f"could be {cells['abv']} percent: format the column as text and write it"
-            )
-            cells["abv"] = ""
         try:
             return read_cells(cells)
         except DetailsError as error:

@@ -3,9 +3,10 @@
 import re
 from typing import Final
 
+from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.files.tables.column_mapping import Column, Field, Layout, TableMapping
 from bitebyte.files.tables.columns import FLAGS, ON_SALE
-from bitebyte.files.tables.headers import SIZE_WORDS, UNIT_WORDS, Words, words_of
+from bitebyte.files.tables.headers import SIZE_WORDS, UNIT_WORDS, Words, read_heading, words_of
 
 _PLAIN: Final = ("glass", "method", "tags", "allergens", "choices")
 _OF_RECIPES: Final = ("optional", "garnish", "substitutes", "servings")
@@ -58,6 +59,12 @@ _NEVER_FLAGS: Final = frozenset(
     {"other", "code", "tax", "cost", "discount", "surcharge", "abv", "amount", "quantity", "count",
      *LINE_FLAGS}
 )  # fmt: skip
+_ALLERGEN_HINTS: Final = frozenset(
+    words_of(
+        "contain contains traces enthält enthalten spuren"
+        " contient contenir contiene contener trazas"
+    )
+)
 _ROW_KINDS: Final = frozenset({"simple", "variable", "variation", "product", "variant", "grouped"})
 
 
@@ -113,8 +120,30 @@ def _settle(mapping: TableMapping) -> None:
             mapping.ask_which("price", sizes)
         mapping.require("price")
     mapping.require("product")
+    _choose_more_allergens(mapping)
     if not mapping.is_export:
         _ask_about_ignored(mapping)
+
+
+def suggests_allergens(header: str) -> bool:
+    """Detects a header or JSON key such as `Allergen list` or `may_contain`."""
+    meaning = read_heading(header).meaning
+    has_hint = not _ALLERGEN_HINTS.isdisjoint(words_of(header))
+    return meaning == "allergens" or (has_hint and not meaning)
+
+
+def _choose_more_allergens(mapping: TableMapping) -> None:
+    """Asks about columns such as `May contain`, which add to the column of allergens."""
+    if mapping.is_asked("allergens"):
+        return
+    is_added_to = any(one.heading.meaning != "allergens" for one in mapping.of("allergens"))
+    for column in mapping.free("", "allergens"):
+        words = {word for cell in column.filled for word in words_of(cell)}
+        if column.heading.meaning and not column.heading.qualifier:
+            if is_added_to:
+                mapping.assign(column, "allergens")
+        elif words and (words <= set(ALLERGENS) or suggests_allergens(column.header)):
+            mapping.ask_whether("allergens", column)
 
 
 def _ask_about_ignored(mapping: TableMapping) -> None:

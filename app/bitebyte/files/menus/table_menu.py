@@ -12,7 +12,6 @@ ingredient. `amount` and `unit`, alone or together, may hold anything that `meas
 import csv
 import io
 import json
-import re
 from collections.abc import Iterable
 from typing import Final
 
@@ -24,10 +23,10 @@ from bitebyte.domain.kernel.limits import MENU_FILE_BYTES_MAX
 from bitebyte.domain.menu.choices import NO_CHOICES, BarChoices, Groups, with_ingredients
 from bitebyte.domain.menu.product import Product
 from bitebyte.files.menus.choices_text import write_choices
-from bitebyte.files.menus.details_text import write_cells
+from bitebyte.files.menus.details_text import abv_percentages, write_cells
 from bitebyte.files.menus.menu_builder import MIB, MenuBuilder, ParsedMenu
 from bitebyte.files.menus.recipe_lines import ReadOptions
-from bitebyte.files.menus.table_drinks import EITHER, DrinkReader
+from bitebyte.files.menus.table_drinks import DrinkReader
 from bitebyte.files.menus.table_fields import MENU, is_stocktake
 from bitebyte.files.menus.table_rows import read_drinks
 from bitebyte.files.tables.column_mapping import MappingError
@@ -38,8 +37,6 @@ from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.tables.workbook_cells import holds_cells
 from bitebyte.files.text.file_kinds import STOCKTAKE
 from bitebyte.read_models.menu_sections import menu_sections
-
-_SHARE: Final = re.compile(r"0\.[0-9]+")
 
 Row = dict[str, str]
 
@@ -61,8 +58,10 @@ def parse_csv(data: bytes, *, currency: str, options: ReadOptions = NO_OPTIONS) 
     except SheetError as error:
         reader.fault("", str(error), row=error.row)
         return reader.finish()
-    if table.sheet.name:
-        _read_shares([row.cells for rows in drinks for row in rows if row.get("abv").strip(" 0")])
+    with_abv = [row.cells for rows in drinks for row in rows if row.get("abv")]
+    strengths = abv_percentages([one["abv"] for one in with_abv], is_workbook=holds_cells(data))
+    for cells, abv in zip(with_abv, strengths, strict=True):
+        cells["abv"] = abv
     drink_reader = DrinkReader(reader, table, currency, options)
     for rows in drinks:
         drink_reader.read(rows)
@@ -108,21 +107,6 @@ def _find_table(reader: MenuBuilder, data: bytes, options: ReadOptions) -> Mappe
         return None
     reader.notes.extend(table.notes)
     return table
-
-
-def _read_shares(rows: list[Row]) -> None:
-    """Converts ABV fractions to percent, since a workbook stores 24% as 0.24.
-
-    This applies only if every value is below 1. If all have just one decimal (0.4), they could be
-    percentages already, so both readings are kept and later reported as an error.
-    """
-    if not all(_SHARE.fullmatch(row["abv"]) for row in rows):
-        return
-    is_certain = any(len(row["abv"].rstrip("0")) > len("0.4") for row in rows)
-    for row in rows:
-        decimals = row["abv"].removeprefix("0.").ljust(3, "0")
-        percent = f"{int(decimals[:2])}.{decimals[2:]}".rstrip("0").rstrip(".")
-        row["abv"] = percent if is_certain else f"{row['abv']}{EITHER}{percent}"
 
 
 def to_csv(

@@ -39,6 +39,7 @@ from bitebyte.files.stock.plausibility import StockBaseline
 from bitebyte.files.tables.headers import UNIT_WORDS, kind_of, words_of
 
 _TYPED: Final = re.compile(r"(?P<amount>[0-9.,][0-9.,' ]*+(?:/ ?[0-9]+)?)(?P<unit>[^0-9]*)")
+_TRAILING_MINUS: Final = re.compile(r"[0-9] ?-(?: [^0-9 ]+)?$")
 _TIMES: Final = re.compile(r"([1-9][0-9]{0,3}) ?[x×*] ?(?=[0-9])", re.IGNORECASE)
 _SIZE: Final = re.compile(  # 70cl, 1/2 l, 4x6x330ml, 24/12 oz, and 20x0,5 in litres
     r"(?<![0-9.,])(?P<times>(?:[1-9][0-9]{0,2} ?[x×*/] ?){0,2}?)"
@@ -129,8 +130,15 @@ def _text(size: Quantity | None) -> str:
     return "" if size is None else f"{size.amount} {size.unit}"
 
 
+def has_trailing_minus(text: str) -> bool:
+    """Detects `15,00-`, which is how accounting programs write a return. `15,-` is positive."""
+    return _TRAILING_MINUS.search(plain_characters(text)) is not None
+
+
 def split_amount(text: str, decimal_sign: str = "") -> tuple[Fraction, str]:
     """Splits text into a number and the unit after it. Raises QuantityError or AmbiguousNumber."""
+    if has_trailing_minus(text):
+        raise QuantityError("amount", "must not be negative")
     typed = _TYPED.fullmatch(plain_characters(without_exponent(text)).replace("½", " 1/2").strip())
     number = text if typed is None else typed["amount"].strip()
     with suppress(NotANumber, NumberError):  # `parse_millionths` below gives the error message.

@@ -19,7 +19,7 @@ from bitebyte.domain.kernel.names import TextError, clean_text
 from bitebyte.domain.kernel.units import QuantityError
 from bitebyte.domain.menu.menu_import import ImportRowError
 from bitebyte.files.measures.words import AFTER_A_NAME
-from bitebyte.files.menus.details_text import DetailsError, parse_abv
+from bitebyte.files.menus.details_text import DetailsError, abv_percentages, parse_abv
 from bitebyte.files.menus.format_detection import TABLE, choose_format
 from bitebyte.files.menus.table_fields import choose_names, holds_numbers
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber, plain_characters
@@ -161,6 +161,8 @@ def _rows(table: MappedTable) -> Iterator[_Cells]:
             f"the meaning of {' and '.join(unclear) or 'the columns'} is unclear: name the columns"
             " Name, Count, Size and ABV",
         )
+    for column in mapping.of("abv"):
+        column.values = abv_percentages(column.values, is_workbook=bool(table.sheet.name))
     amounts, sizes = mapping.of("amount"), mapping.of("size")
     for at, row in enumerate(table.rows):
         cell = {field.name: table.cell(field.name, at) for field in _LAYOUT.fields}

@@ -14,6 +14,7 @@ from bitebyte.files.stock.amounts import (
     Packing,
     QuantityBreakdown,
     StockItem,
+    has_trailing_minus,
     is_fixed,
     split_amount,
     work_out,
@@ -104,6 +105,8 @@ class RowCosts(msgspec.Struct, frozen=True):
 
     def _money(self, field: str) -> int | None:
         for column in self.table.mapping.of(field):
+            if has_trailing_minus(column.values[self.at]):
+                raise PriceError("must not be negative")
             if column.values[self.at].strip("-–"):
                 unit = column.unit or self.table.cell("currency", self.at)
                 sign = self.table.decimal_sign(column)
@@ -116,7 +119,7 @@ class RowCosts(msgspec.Struct, frozen=True):
         if not cell.strip("0.,%- "):
             return Fraction(), True
         is_marked = "%" in cell + column.header
-        number = split_amount(cell.lstrip("-"), "," if "," in cell else ".")[0]
+        number = split_amount(cell.replace("-", " "), "," if "," in cell else ".")[0]
         is_share = self.table.sheet.name and number < 1  # A workbook stores 19% as 0.19.
         return number if is_share else number / 100, is_marked
 

@@ -49,7 +49,14 @@ from bitebyte.files.stock.amounts import (
 )
 from bitebyte.files.stock.costs import RowCosts
 from bitebyte.files.stock.plausibility import Doubt
-from bitebyte.files.stock.table_fields import DELIVERY, STOCKTAKE, ask_about_tax, is_menu
+from bitebyte.files.stock.table_fields import (
+    DELIVERY,
+    STOCKTAKE,
+    ask_about_tax,
+    is_menu,
+    place_of,
+    undelivered_mark,
+)
 from bitebyte.files.tables.column_mapping import (
     Column,
     MappingError,
@@ -287,6 +294,9 @@ class _Reader:
         quantity = _sum([part.quantity for part in parts])
         if self._is_delivery and not quantity.base:
             return ""
+        if self._is_delivery and (mark := undelivered_mark(table.mapping, at)):
+            fix = "skip the row, or clear that cell if it arrived"
+            raise QuantityError("amount", f"is marked `{mark[:40]}`: {fix}")
         cost = msgspec.structs.replace(self._costs, at=at).read(item, parts, packing)
         typed = " + ".join(f"{one.values[at]} {one.unit or row_unit}".strip() for one in columns)
         size = table.cell("size", at)
@@ -364,8 +374,7 @@ class _Reader:
 
     def _repeated(self, at: int, line: StockLine) -> Doubt | None:
         """Flags a second count of an ingredient, unless its heading, location or size differs."""
-        ignored = (one.values[at] for one in self._table.mapping.of(""))
-        place = tuple(value for value in ignored if any(map(str.isalpha, value)))
+        place = place_of(self._table.mapping, at)
         sizes = tuple((part.unit, part.size) for part in line.parts)
         first = self._counted.setdefault((line.item.id, self._heading, place, sizes), line.row)
         return None if self._is_delivery or first == line.row else Doubt("repeated", first)

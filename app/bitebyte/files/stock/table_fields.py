@@ -32,6 +32,19 @@ _PER_UNIT: Final = phrases(
     " prix unitaire, precio unitario, 单价, 單價"
 )
 _FULL: Final = phrases("full, sealed, unopened, voll, volle, pleines, llenas, cerradas, 整")
+_PLACES: Final = phrases(
+    "room, location, area, place, where, zone, store, storage, storeroom, shelf, bin, station, bar,"
+    " cellar, fridge, warehouse, ort, raum, lager, lagerort, lagerplatz, standort, bereich, regal,"
+    " keller, theke, emplacement, lieu, salle, cave, réserve, ubicación, lugar, zona, almacén,"
+    " bodega, barra, 位置, 区域, 仓库, 库位, 吧台"
+)
+_UNDELIVERED: Final = phrases(
+    "cancelled, canceled, out of stock, sold out, unavailable, not available, not delivered,"
+    " not shipped, backorder, backordered, back order, back ordered, to follow, return, returned,"
+    " refunded, storniert, storno, nicht lieferbar, nicht geliefert, ausverkauft, retoure,"
+    " rückstand, gutschrift, annulé, rupture, rupture de stock, non livré, retour, cancelado,"
+    " anulado, agotado, sin stock, no entregado, devolución, 缺货, 已取消, 退货"
+)
 _PER_CASE: Final = CASE_SIZES | {"1"}
 _EACH: Final = ("each", "unit", "einheit", "unité", "unidad")
 
@@ -212,6 +225,27 @@ def is_unit_price(column: Column) -> bool:
 def header_says(column: Column, wording: frozenset[Words]) -> bool:
     """Returns whether the column's header contains one of these phrases."""
     return without(words_of(column.header), wording) != words_of(column.header)
+
+
+def place_of(mapping: TableMapping, at: int) -> tuple[str, ...]:
+    """Returns the cells that say where row `at` was counted, as opposed to when or by whom."""
+    return tuple(
+        one.values[at]
+        for one in mapping.of("")
+        if any(map(str.isalpha, one.values[at]))
+        if one.heading.meaning == "section"
+        or header_says(one, _PLACES)
+        or words_of(one.values[at])[-1:] in _PLACES
+    )
+
+
+def undelivered_mark(mapping: TableMapping, at: int) -> str:
+    """Returns a cell such as `Out of stock` in row `at`, or "". Next to a column of delivered
+    amounts, such a cell is about the rest of the order."""
+    if any(one.heading.meaning == "received" for one in mapping.of("amount")):
+        return ""
+    cells = (one.values[at] for one in mapping.of("") if not one.is_stated)
+    return next((cell for cell in cells if words_of(cell) in _UNDELIVERED), "")
 
 
 def ask_about_tax(mapping: TableMapping) -> None:

@@ -1,0 +1,135 @@
+"""Tests files whose most literal reading gives the wrong stock, allergens or strength."""
+
+import json
+from typing import Any
+
+import pytest
+
+from bitebyte.domain.menu.menu_import import ImportProduct
+from bitebyte.files.measures.ingredient_text import split_ingredient
+from bitebyte.files.menus.format_detection import choose_format
+from bitebyte.files.menus.menu_builder import ParsedMenu
+from bitebyte.files.menus.recipe_lines import ReadOptions
+from bitebyte.files.stock.amounts import StockItem
+from bitebyte.files.stock.bottle_list import read_bottle_list
+from bitebyte.files.stock.stock_table import StockFile, StockFileKind, read_stock_file
+from bitebyte.files.tables.column_mapping import MappingOverrides
+from bitebyte.files.tables.workbook_cells import MARK
+
+
+def menu(content: Any, *columns: str) -> ParsedMenu:
+    data = (content if isinstance(content, str) else json.dumps(content)).encode()
+    options = ReadOptions(stated=MappingOverrides(columns))
+    return choose_format(data).parse(data, currency="EUR", options=options)
+
+
+def poured(line: Any) -> int | None:
+    (read,) = menu({"@type": "Recipe", "name": "Sour", "recipeIngredient": [line]}).lines
+    return read.quantity and read.quantity.base
+
+
+def stock(text: str, kind: StockFileKind = "delivery") -> StockFile:
+    shelf = [StockItem("gin", "Gin", "ml", "ul")]
+    return read_stock_file(text.encode(), kind, shelf, MappingOverrides(), currency="EUR")
+
+
+@pytest.mark.parametrize(
+    ("text", "name", "is_optional"),
+    [
+        ("milk (almond), chilled", "Milk (almond)", False),
+        ("milk (almond, optional)", "Milk (almond)", True),
+        ("gin, non-alcoholic", "Gin, non-alcoholic", False),
+        ("Bier (alkoholfrei)", "Bier (alkoholfrei)", False),
+        ("rum (63%)", "Rum (63%)", False),
+        ("milk (or oat milk)", "Milk", False),
+        ("tonic (lime optional)", "Tonic", False),
+        ("tonic (not optional)", "Tonic", False),
+        ("tonic (totally optional)", "Tonic", True),
+    ],
+)
+def test_remark_is_kept_if_it_changes_the_ingredient(
+    text: str, name: str, is_optional: bool
+) -> None:
+    found = split_ingredient(f"50 ml {text}")
+    assert (found.ingredient, found.is_optional) == (name, is_optional)
+
+
+def test_mixed_number_without_its_space_is_refused() -> None:
+    assert poured("11/2 oz gin") is None
+    assert poured("3/2 oz gin") == 45_000
+    assert stock("Item,Qty,Size\nGin,11/2,70cl").errors
+
+
+def test_count_before_a_container_size_is_not_a_thousands_digit() -> None:
+    assert poured("2 330 ml cans cola") == 660_000
+    assert poured("2 12-ounce cans cola") == 720_000
+    assert poured("1 500 ml cola") == 1_500_000
+
+
+@pytest.mark.parametrize(("code", "base"), [("CLT", 20_000), ("XYZ", None), ("G26", None)])
+def test_schema_org_unit_code_is_read_or_refused(code: str, base: int | None) -> None:
+    assert poured({"name": "Orgeat", "value": 2, "unitCode": code}) == base
+
+
+@pytest.mark.parametrize("header", ["May contain", "Spuren", "Warning"])
+@pytest.mark.parametrize("of_a_till", ["", ",SKU,Barcode"])
+def test_second_column_of_allergens_is_asked_about_and_added(header: str, of_a_till: str) -> None:
+    table = f"name,price,allergens,{header}{of_a_till}\nPils,4,gluten,nuts"
+    assert [error.column for error in menu(table).errors] == ["allergens"]
+    details = menu(table, "#4=allergens").products[0].details
+    assert details is not None
+    assert details.allergens == ("gluten", "nuts")
+
+
+def test_abv_that_may_be_a_fraction_is_refused() -> None:
+    for content in (
+        "name;price;abv\nPils;4;0,049",
+        [{"name": "Pils", "price": "4", "abv": "0.049"}],
+    ):
+        assert "or 4.9 percent" in menu(content).errors[0].message
+    assert read_bottle_list(b"Name,ABV\nGin,0.43").errors
+    for rows in ("Free,4,0.5", "Free,4,0.05%", "Free,4,0.05\nPils,4,4.9"):
+        assert not menu(f"name,price,abv\n{rows}").errors
+
+
+def test_bottle_list_reads_a_workbooks_percent_cells() -> None:
+    rows = [["Name", "ABV"], ["Gin", "0.43"], ["Rum", "0.4"], ["Tonic", "0"]]
+    data = MARK + json.dumps([{"name": "Shelf", "rows": rows, "dates": []}]).encode()
+    assert [one.abv_permille for one in read_bottle_list(data).bottles] == [430, 400, 0]
+
+
+@pytest.mark.parametrize("cells", ["1-;15,00", "1,00 -;15,00", "1;15,00-", "1;15,00- €"])
+def test_trailing_minus_is_not_received_as_a_delivery(cells: str) -> None:
+    file = stock(f"Item;Size;Qty;Total\nGin;70cl;{cells}\nGin;70cl;2;30,-")
+    assert "negative" in file.errors[0].message
+    assert [line.cost_minor for line in file.lines] == [3_000]
+
+
+@pytest.mark.parametrize("status", ["Out of stock", "Cancelled", "nicht lieferbar"])
+def test_row_marked_as_undelivered_is_not_received(status: str) -> None:
+    file = stock(f"Item,Qty,Size,Status\nGin,6,70cl,{status}\nGin,1,70cl,Delivered")
+    assert [error.row for error in file.errors] == [2]
+    assert [line.quantity.base for line in file.lines] == [700_000]
+    assert not stock(f"Item,Delivered,Size,Status\nGin,4,70cl,{status}").errors
+
+
+@pytest.mark.parametrize(("header", "doubts"), [("Counted by", 1), ("Month", 1), ("Room", 0)])
+def test_only_a_location_makes_repeated_counts_add_up(header: str, doubts: int) -> None:
+    file = stock(f"Item,Count,{header}\nGin,2 l,May\nGin,1 l,June", "stocktake")
+    assert len(file.doubts) == doubts
+
+
+def test_json_drink_is_held_back_if_its_allergens_would_be_lost() -> None:
+    drink = {"name": "Sour", "price": "4"}
+    recipe = drink | {"ingredients": ["50 ml gin"]}
+    assert not menu(recipe | {"allergens": ["nuts"]}).products
+    assert not menu([drink | {"may_contain": "nuts"}]).products
+    assert menu(recipe | {"allergens": [], "contains_alcohol": "yes"}).products
+    assert menu([drink | {"allergens": ["nuts"]}]).products
+
+
+def test_json_price_list_keeps_a_drinks_section_and_description() -> None:
+    data = b'[{"name": "Pils", "price": "5"}]'
+    options = ReadOptions(products={"pils": ImportProduct("Beer", "Pils", "Cold", 400, ())})
+    (drink,) = choose_format(data).parse(data, currency="EUR", options=options).products
+    assert (drink.section, drink.description, drink.price_minor) == ("Beer", "Cold", 500)
