@@ -6,6 +6,7 @@ before decoding. Re-encoding drops all metadata, such as the location, and any a
 
 import io
 from hashlib import sha256
+from math import ceil
 from typing import Final
 
 import msgspec
@@ -30,6 +31,8 @@ SIDE_MAX: Final = 12_000
 
 _SIZES: Final = ((160, SMALL_BYTES_MAX), (480, MEDIUM_BYTES_MAX), (1_024, LARGE_BYTES_MAX))
 """The longest side in pixels, and the byte limit, of each output size."""
+_DRAFT_MARGIN: Final = 1.5
+"""A JPEG is decoded at no less than this times the output size, so that the result stays sharp."""
 _QUALITIES: Final = (80, 65, 50, 35, 20)
 _SIGNATURES: Final = {b"\xff\xd8\xff": "JPEG", b"\x89PNG\r\n\x1a\n": "PNG"}
 
@@ -65,11 +68,7 @@ def make_picture(content: bytes) -> Picture:
         # Enable only this format's decoder, so that the others never see untrusted input.
         with Image.open(io.BytesIO(content), formats=(name,)) as opened:
             _refuse_size(opened.size, name)
-            if name == "JPEG":
-                opened.draft("RGB", (2 * _SIZES[-1][0], 2 * _SIZES[-1][0]))
-            upright = ImageOps.exif_transpose(opened)
-            has_alpha = upright.has_transparency_data
-            drawn = upright.convert("RGBA" if has_alpha else "RGB")
+            drawn = _decode(opened)
     except PictureRefused:
         raise
     except (Image.DecompressionBombError, Image.DecompressionBombWarning):
@@ -98,6 +97,19 @@ def make_picture(content: bytes) -> Picture:
     digest = sha256(b"".join(encoded for encoded, _ in sizes)).hexdigest()[:32]
     width, height = sizes[-1][1]
     return Picture(ImageRef(digest, width, height), *(encoded for encoded, _ in sizes))
+
+
+def _decode(opened: Image.Image) -> Image.Image:
+    """Returns the image upright, at the largest output size. It works in place where it can,
+    because each copy of a 12-megapixel photo takes 48 MB."""
+    side = _SIZES[-1][0]
+    scale = _DRAFT_MARGIN * side / max(opened.size)
+    opened.draft("RGB", (ceil(scale * opened.width), ceil(scale * opened.height)))
+    ImageOps.exif_transpose(opened, in_place=True)
+    mode = "RGBA" if opened.has_transparency_data else "RGB"
+    drawn = opened if opened.mode == mode else opened.convert(mode)
+    drawn.thumbnail((side, side), Image.Resampling.LANCZOS)
+    return drawn.copy()  # `opened` is about to be closed
 
 
 def _refuse_size(size: tuple[int, int], name: str) -> None:

@@ -54,6 +54,17 @@ def test_a_photo_of_a_50_megapixel_phone_is_accepted() -> None:
     assert make_picture(file.getvalue()).ref.width == 1_024
 
 
+def test_a_phones_photo_is_never_held_at_full_size(monkeypatch: pytest.MonkeyPatch) -> None:
+    file = io.BytesIO()
+    Image.new("RGB", (4_032, 3_024)).save(file, "JPEG")
+    sizes, allocate = [], Image.core.new
+    monkeypatch.setattr(
+        Image.core, "new", lambda mode, size: sizes.append(size) or allocate(mode, size)
+    )
+    assert make_picture(file.getvalue()).ref.width == 1_024
+    assert max(sizes) == (2_016, 1_512)
+
+
 def bomb(side: int) -> bytes:
     """Returns a tiny PNG whose header claims `side` by `side` pixels."""
     header = struct.pack(">IIBBBBB", side, side, 8, 2, 0, 0, 0)
