@@ -83,16 +83,21 @@ class DiskSession:
         self.once_staged: Callable[[], object] | None = None
         """Called once, when the next snapshot is fully staged and before the node acts on it."""
         self._under_way: dict[int, Callable[[], None]] = {}
+        self._unsynced: list[Callable[[], None]] = []
+        """Reverts each flush that no other kind of write has followed yet."""
         self._transaction_count = 0
         self._is_closed = False
 
     def crash(self) -> None:
-        """Closes the session, committing or dropping each in-flight transaction at random."""
+        """Closes the session, committing or dropping each in-flight transaction at random. A slow
+        disk may also lose its latest flushes, which commit asynchronously."""
         self._is_closed = True
         for commit in self._under_way.values():
             if self._random.random() < 0.5:
                 commit()
         self._under_way.clear()
+        while self._options.slow_chance and self._unsynced and self._random.random() < 0.75:
+            self._unsynced.pop()()
 
     # The log ---------------------------------------------------------------------------------
 
@@ -103,6 +108,7 @@ class DiskSession:
             for append in appends:
                 self._watch.before_log_write(self.disk, append)
                 self.disk.write_log(append)
+            self._unsynced.clear()
 
         await self._transact(commit)
 
@@ -121,7 +127,11 @@ class DiskSession:
         return await self._read(read)
 
     async def compact(self, through_index: int) -> None:
-        await self._transact(lambda: self.disk.compact(through_index))
+        def commit() -> None:
+            self.disk.compact(through_index)
+            self._unsynced.clear()
+
+        await self._transact(commit)
 
     # The state -------------------------------------------------------------------------------
 
@@ -132,6 +142,7 @@ class DiskSession:
     async def flush(self, batch: FlushBatch) -> None:
         def commit() -> None:
             self._watch.before_flush(batch)
+            self._unsynced.append(self.disk.undo_of(batch))
             self.disk.write_state(batch)
 
         await self._transact(commit)
@@ -178,6 +189,7 @@ class DiskSession:
         def commit() -> None:
             self._watch.before_install(self.disk, meta, hard_state)
             put_snapshot(self.disk, meta, rows, hard_state)
+            self._unsynced.clear()
 
         await self._transact(commit)
 

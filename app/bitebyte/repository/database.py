@@ -72,8 +72,14 @@ _WRITER_SETTINGS: Final = {
     # Otherwise a small write is replanned every time, which costs more than executing it.
     "plan_cache_mode": "force_generic_plan",
 }
-_FLUSHER_SETTINGS: Final = {**_WRITER_SETTINGS, "enable_seqscan": "off"}
-"""A deletion planned while its table was empty would otherwise go on scanning it."""
+_FLUSHER_SETTINGS: Final = {
+    **_WRITER_SETTINGS,
+    # Lists wait for a flush, which must not wait for the disk. Its entries are durable in the log,
+    # and their compaction comes later in the same WAL, so a flush lost in a crash is replayed.
+    "synchronous_commit": "off",
+    # A deletion planned while its table was empty would otherwise go on scanning it.
+    "enable_seqscan": "off",
+}
 _WRITE_TIMEOUT_S: Final = 65.0
 """Backs up `statement_timeout`, which covers neither a commit nor a server that hangs."""
 _READER_SETTINGS: Final = {

@@ -126,6 +126,11 @@ async def test_a_database_has_one_owner_process(postgres_dsn: str) -> None:
     await (await Database.open(postgres_dsn)).close()
 
 
+async def test_a_log_write_waits_for_the_disk_and_a_flush_does_not(database: Database) -> None:
+    assert await database.log_writer.fetchval("SHOW synchronous_commit") == "on"
+    assert await database._flusher.fetchval("SHOW synchronous_commit") == "off"
+
+
 async def test_the_lock_of_a_killed_process_is_free_at_once(
     database: Database, postgres_dsn: str
 ) -> None:

@@ -25,7 +25,7 @@ class Unwatched:
 
     def before_log_write(self, disk: Disk, append: StorageAppend, /) -> None: ...
     def before_install(self, disk: Disk, meta: SnapshotMeta, hard: HardState, /) -> None: ...
-    def on_flushed(self, batch: FlushBatch, /) -> None: ...
+    def before_flush(self, batch: FlushBatch, /) -> None: ...
 
 
 class Scene:
@@ -98,6 +98,25 @@ def test_crash_commits_or_drops_an_in_flight_transaction_atomically() -> None:
         assert not scene.tasks[0].done()
         scene.tasks[0].get_coro().close()
     assert outcomes == {0, 2}
+
+
+def test_crash_of_a_slow_disk_may_lose_the_flushes_after_the_last_log_write() -> None:
+    outcomes: set[int] = set()
+    for seed in range(20):
+        scene = Scene(seed)
+        scene.session._options = DiskOptions(slow_chance=0.05)
+
+        async def write(session: DiskSession = scene.session) -> None:
+            for index in (2, 3):
+                await session.append((_append(Entry(1, index)),))
+                await session.flush(FlushBatch((), (), index, b"hash", 0))
+
+        scene.begin(write)
+        scene.run(2)
+        scene.session.crash()
+        assert scene.disk.last_index == 3
+        outcomes.add(scene.disk.applied_index)
+    assert outcomes == {2, 3}
 
 
 def test_write_to_a_stalled_disk_completes_when_the_stall_ends() -> None:
