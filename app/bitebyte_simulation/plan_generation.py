@@ -72,6 +72,7 @@ def _raft(random: Random) -> dict[str, int]:
     heartbeat_ticks = random.choice([1, 1, 2])
     return {
         "election_ticks": random.choice([6, 8, 12]),
+        "disk_stall_ticks": 12,  # shorter than many stalls, unlike the default
         "heartbeat_ticks": heartbeat_ticks,
         "size_per_message_bytes_max": random.choice([1, 1000, 1024 * 1024]),
         "inflight_messages_max": random.choice([1, 2, 8]),

@@ -87,6 +87,7 @@ def small_plan(seed: int, world: str, mode: str) -> Plan:
 def _raft(random: Random, *, has_nodes: bool) -> dict[str, int]:
     raft = {
         "election_ticks": random.choice([6, 8]),
+        "disk_stall_ticks": 12,  # shorter than many stalls, unlike the default
         "heartbeat_ticks": random.choice([1, 2, 2]),
         "size_per_message_bytes_max": random.choice([1, 1024 * 1024]),
         "inflight_messages_max": random.choice([1, 2, 8]),

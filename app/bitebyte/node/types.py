@@ -176,6 +176,9 @@ class NodeOptions(msgspec.Struct, frozen=True, kw_only=True):
     ticks are out of phase anyway."""
     election_ticks: int = 6
     heartbeat_ticks: int = 1
+    disk_stall_timeouts: int = 4
+    """A leader hands over after its disk has stalled for this many election timeouts, or 2.4 s. An
+    SD card pauses for a second or two in normal use, and a command times out after five."""
     housekeeping_ticks: int = 5
     """The interval between status reports to peers, and between checks for expired proposals."""
     level_known: int = LEVEL_NEWEST
@@ -197,7 +200,7 @@ class NodeOptions(msgspec.Struct, frozen=True, kw_only=True):
             id=member_id,
             election_ticks=self.election_ticks,
             heartbeat_ticks=self.heartbeat_ticks,
-            disk_stall_ticks=self.election_ticks,
+            disk_stall_ticks=self.disk_stall_timeouts * self.election_ticks,
             defers_commit_notices=True,
             defers_spare_appends=True,
         )

@@ -21,7 +21,7 @@ from bitebyte.raft.messages import MsgTimeoutNow
 from bitebyte.raft.progress import Progress
 from bitebyte.raft.types import NONE_ID
 
-SHARED_STALL_FACTOR: Final = 10
+SHARED_STALL_FACTOR: Final = 5
 """After this multiple of `disk_stall_ticks`, a stalled leader steps down even if no peer is ahead
 of its disk. The peers may only be missing entries that it can no longer read."""
 

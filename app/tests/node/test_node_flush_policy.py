@@ -1,6 +1,7 @@
 """Flushes and applies that no client waits for are deferred, and for longer under load."""
 
 import asyncio
+from collections.abc import Sequence
 from itertools import pairwise
 from pathlib import Path
 from types import SimpleNamespace
@@ -14,7 +15,7 @@ from bitebyte.node import load_detector
 from bitebyte.node.apply import applier
 from bitebyte.node.apply.queue import ApplyQueue
 from bitebyte.node.load_detector import LoadDetector
-from bitebyte.raft.messages import MsgApp
+from bitebyte.raft.messages import MsgApp, StorageAppend
 from bitebyte.raft.types import ConfState, Entry
 from bitebyte.service.kernel.reads import Consistency, Reader, ReadIntent
 from bitebyte_e2e.waiting import DEADLINE_S
@@ -199,6 +200,34 @@ def test_command_commits_without_a_heartbeat_when_the_faster_follower_stalls(
                     )
                 assert member.node.applied_index < written.index
                 member.links.drop()
+
+    run_cluster(tmp_path, 3, scenario)
+
+
+def test_followers_take_commands_while_the_leaders_disk_stalls_for_two_seconds(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def scenario(cluster: Cluster) -> None:
+        leader, follower = cluster.leader, cluster.members[cluster.numbers_of_followers()[0]].node
+        await leader.propose(register("ada@a.org"), timeout_s=DEADLINE_S)
+        stop_ticking(cluster)
+        loop, recovered = leader._loop, asyncio.Event()
+        term, append = loop.raw.term, loop._log_writer._storage.append
+
+        async def stall(appends: Sequence[StorageAppend]) -> None:
+            await recovered.wait()
+            await append(appends)
+
+        monkeypatch.setattr(loop._log_writer._storage, "append", stall)
+        try:
+            async with asyncio.timeout(DEADLINE_S):
+                for tick in range(round(2 / loop.options.tick_s)):
+                    await follower.propose(register(f"{tick}@a.org"), timeout_s=DEADLINE_S)
+                    loop.raw.tick()
+                    assert (loop.raw.term, loop.raw.core.is_transferring) == (term, False)
+            assert leader.applied_index < follower.applied_index
+        finally:
+            recovered.set()
 
     run_cluster(tmp_path, 3, scenario)
 

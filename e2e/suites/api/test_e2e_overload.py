@@ -46,7 +46,7 @@ def test_temporary_disk_stall_on_all_members_causes_no_election() -> None:
             send(databases, signal.SIGSTOP)
             # The load fails if any order fails.
             ordering = beside.submit(filled.load, leader.name, 1, 4)
-            pause(2.5)
+            pause(3.2)  # longer than a leader tolerates a stall of its own disk alone
         finally:
             send(databases, signal.SIGCONT)
         assert ordering.result().max_ms > 1_500

@@ -327,16 +327,21 @@ class NodeLoop:
                 raw.step(message)
                 if self.traces is not None:
                     self.traces.note_step(message)
-        # While the leader writes its log, new commands accumulate into the next batch. Each gets
-        # its own entry, but they share one write, one message and one round of acknowledgements.
-        if raw.role != Role.LEADER or not (
-            self._log_writer.is_busy or (not self._held and self._gathering.holds_back())
-        ):
+        if raw.role != Role.LEADER or not self._is_batching():
             self._hand_on_proposals()
         if self.barriers.has_gathering:
             self.barriers.ask(self._loop.time())
         if raw.role == Role.LEADER and self.applier.pace.is_quiet:
             raw.tell_followers()  # An event stream may be waiting on any member.
+
+    def _is_batching(self) -> bool:
+        """Returns whether the leader holds new commands for the next batch, as it does while it
+        writes its log. They then share one write, one message and one round of acknowledgements."""
+        if self._held:
+            # If the followers have committed without the leader's disk, their clients need not
+            # wait for it either.
+            return self._log_writer.is_busy and self.raw.commit_index < self.raw.last_index
+        return self._log_writer.is_busy or self._gathering.holds_back()
 
     def _take_forwarded(self, message: MsgProp) -> None:
         if message.kind != EntryKind.NORMAL:
