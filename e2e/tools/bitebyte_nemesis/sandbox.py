@@ -15,10 +15,11 @@ from bitebyte_cluster.commands import ClusterError, run
 from bitebyte_e2e.environment import child_environment
 from bitebyte_nemesis.fault_round import Plan, Result, play
 
-_UNSHARE: Final = (
+UNSHARE: Final = (
     *("setpriv", "--pdeathsig", "KILL"),
     *("unshare", "--pid", "--mount", "--net", "--ipc", "--mount-proc", "--fork", "--kill-child"),
 )
+"""The command prefix that runs a program in a sandbox."""
 _ROUND_S_MAX: Final = 3600.0
 """The timeout for a hung round: ten times the duration of the longest round (fifty power cuts)."""
 _SWITCH_INTERVAL_S: Final = 0.0005
@@ -30,7 +31,7 @@ _SCRATCH: Final = Path("/run")
 def play_in_sandbox(plan: Plan) -> Result:
     """Runs a round in a sandbox. Raises ClusterError if it ends without a verdict."""
     environment = child_environment()
-    command = [*_UNSHARE, sys.executable, "-m", "bitebyte_nemesis.sandbox"]
+    command = [*UNSHARE, sys.executable, "-m", "bitebyte_nemesis.sandbox"]
     try:
         subprocess.run(
             command,
@@ -48,14 +49,19 @@ def _result_file(plan: Plan) -> Path:
     return Path(plan.folder) / "result.json"
 
 
-def _inside() -> None:
-    assert os.getpid() == 1, "only `play_in_sandbox` starts this"
-    plan = msgspec.json.decode(sys.stdin.buffer.read(), type=Plan)
-    sys.setswitchinterval(_SWITCH_INTERVAL_S)
+def mount_scratch() -> Path:
+    """Gives the sandbox its own temporary folders, in memory, and returns one of them."""
+    assert os.getpid() == 1, "outside a sandbox, this would hide the host's folders"
     for folder in (_SCRATCH, "/dev/shm"):
         run("mount", "--no-mtab", "-t", "tmpfs", "tmpfs", folder)
     os.environ["TMPDIR"] = str(_SCRATCH)
-    _result_file(plan).write_bytes(msgspec.json.encode(play(plan, _SCRATCH)))
+    return _SCRATCH
+
+
+def _inside() -> None:
+    plan = msgspec.json.decode(sys.stdin.buffer.read(), type=Plan)
+    sys.setswitchinterval(_SWITCH_INTERVAL_S)
+    _result_file(plan).write_bytes(msgspec.json.encode(play(plan, mount_scratch())))
 
 
 if __name__ == "__main__":

@@ -38,6 +38,12 @@ class Volume:
         creates."""
         run("sync", "--file-system", self.folder)
 
+    def written_bytes(self) -> int:
+        """Returns the bytes that have reached the device, including the file system's journal."""
+        device = self.folder.stat().st_dev
+        counters = Path(f"/sys/dev/block/{os.major(device)}:{os.minor(device)}/stat").read_text()
+        return int(counters.split()[6]) * 512
+
     def fail(self) -> None:
         """Shuts the file system down, so that all I/O fails and unflushed data is lost.
         `remount` shows what survived."""

@@ -1,0 +1,1 @@
+"""A party on an imitation of a Raspberry Pi: `python -m bench.party`."""
