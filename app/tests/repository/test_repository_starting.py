@@ -43,6 +43,7 @@ async def test_server_uses_no_posix_shared_memory_that_logind_would_delete(data_
     finally:
         await server.stop()
     assert re.findall(r"/dev/shm/PostgreSQL\.\d+", "".join(maps)) == []
+    assert "pg_dynshmem" not in "".join(maps), "a mapped file wears out an idle machine's disk"
 
 
 async def test_server_at_its_connection_limit_is_not_reported_as_refusing(data_dir: Path) -> None:

@@ -26,9 +26,9 @@ _SETTINGS: Final[Mapping[str, str]] = {
     "listen_addresses": "",
     "unix_socket_permissions": "0700",
     # Avoid /dev/shm: systemd-logind deletes a user's segments at their last logout (RemoveIPC in
-    # logind.conf), after which new connections fail. The preallocated 16MB is used first, so the
-    # files in pg_dynshmem are rarely written.
-    "dynamic_shared_memory_type": "mmap",
+    # logind.conf), after which new connections fail. It spares System V segments that are in use.
+    # With "mmap", every new connection dirties a file, so an idle server never stops writing.
+    "dynamic_shared_memory_type": "sysv",
     "min_dynamic_shared_memory": "16MB",
     # Small enough for three nodes on one laptop. The buffers hold the index of a million
     # idempotency keys plus the working set; with 64MB, every order read an index page from disk.
@@ -88,6 +88,7 @@ def build_postgresql_conf(
     if platform == "darwin":
         # Every other method leaves commits in the drive's cache, where a power cut loses them.
         settings["wal_sync_method"] = "fsync_writethrough"
+        settings["dynamic_shared_memory_type"] = "mmap"  # macOS allows little System V memory
     lines = [f"{name} = '{_escape(value)}'" for name, value in settings.items()]
     return _HEADER + "\n".join(lines) + "\n"
 
