@@ -13,8 +13,9 @@ _ORDERS_PER_INTERVAL: Final = 3
 """150 orders in a little over four hours, in checkpoint intervals of five minutes."""
 _STEP_S: Final = 0.5
 """Long enough for each step to get its own flush, as it does at a real party's pace."""
-_AUTOVACUUM_S: Final = 65
-"""Two rounds of autovacuum, which would otherwise count the party's work as idle writes."""
+_AUTOVACUUM_S: Final = 30
+_SETTLING_ROUNDS: Final = 5
+"""Autovacuum takes several rounds to finish earlier work, which must not be extrapolated."""
 _DAY_S: Final = 24 * 3600
 
 
@@ -37,7 +38,9 @@ async def backup_mb(machines: Sequence[SmallMachine]) -> float:
 
 async def idle_day_mb(machines: Sequence[SmallMachine], duration_s: int) -> float:
     """Extrapolates from `duration_s` without requests or a full backup."""
-    await asyncio.sleep(_AUTOVACUUM_S)
+    for _ in range(_SETTLING_ROUNDS):
+        await _checkpoint(machines)
+        await asyncio.sleep(_AUTOVACUUM_S)
     return _DAY_S / duration_s * await _written_mb(machines, lambda: asyncio.sleep(duration_s))
 
 
