@@ -215,6 +215,9 @@ def restock(owner: Person) -> None:
     page.keyboard.press("Escape")
     page.get_by_role("button", name="Filter").tap()
     page.get_by_role("button", name="No sulphites").tap()
+    expect(page.get_by_role("list", name="Search results")).to_be_visible()
+    page.reload()  # An allergen filter outlasts the page.
+    page.get_by_role("button", name="Filter (1)").tap()
     expect(page.get_by_text("allergens are not declared. Ask your host.")).to_be_visible()
     expect(page.get_by_role("list", name="Search results")).to_contain_text("Gin and Tonic")
     owner.screenshot("opening-12-filter")

@@ -1,7 +1,8 @@
+import type { Allergen } from "~/lib/allergens";
 import { readStored, writeStored } from "~/lib/storage";
 import { createStore } from "~/lib/store";
 
-/** Remembers the menu and the table link that this browser opened last. Neither one creates a session. */
+/** Remembers the menu, table link and dietary filters that this browser used last. None of them creates a session. */
 
 const VISIT_MS = 12 * 3_600_000; // The lifetime of a guest's session.
 
@@ -14,6 +15,13 @@ export interface Scan {
   code: string;
 }
 
+/** The menu filters that a guest relies on all evening. */
+export interface Diet {
+  /** Allergens to avoid. */
+  without: readonly Allergen[];
+  isAlcoholFree: boolean;
+}
+
 function readRecent<T>(name: string): T | null {
   return readStored(name, (kept) => {
     const [atMs, value] = kept as [number, T];
@@ -24,6 +32,7 @@ function readRecent<T>(name: string): T | null {
 /** The slug of the bar that the Menu tab leads to. */
 export const lastMenu = createStore(readRecent<string>("menu"));
 export const lastScan = createStore(readRecent<Scan>("scan"));
+export const lastDiet = createStore(readRecent<Diet>("diet") ?? { without: [], isAlcoholFree: false });
 
 export function rememberMenu(bar: string): void {
   writeStored("menu", [Date.now(), bar]);
@@ -33,4 +42,10 @@ export function rememberMenu(bar: string): void {
 export function rememberScan(scan: Scan): void {
   writeStored("scan", [Date.now(), scan]);
   lastScan.set(scan);
+}
+
+export function rememberDiet({ without, isAlcoholFree }: Diet): void {
+  const diet = { without, isAlcoholFree };
+  writeStored("diet", [Date.now(), diet]);
+  lastDiet.set(diet);
 }

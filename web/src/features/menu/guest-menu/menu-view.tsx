@@ -17,6 +17,7 @@ import { Button } from "~/components/button";
 import type { RequestedChoices } from "~/lib/choices";
 import { useAllergies } from "~/lib/session";
 import { menuTranslator } from "~/lib/translations";
+import { lastDiet, rememberDiet } from "~/lib/visit";
 import type { Drink, Menu, useMenu } from "./api";
 import { DrinkRow, type InCartProps } from "./drink-row";
 import {
@@ -91,7 +92,7 @@ function useTopOnSearch(search: Search) {
 
 /** The menu of a bar: sections, search, and a sheet for each drink. */
 export function MenuView({ bar, menu, tableName, InCart, onAdd }: MenuViewProps) {
-  const [typed, setSearch] = useState(WHOLE_MENU);
+  const [typed, setSearch] = useState<Search>({ ...WHOLE_MENU, ...lastDiet.get() });
   const search = useDeferredValue(typed); // Update the filter controls before the list.
   const top = useTopOnSearch(search);
   const field = useRef<HTMLInputElement>(null);
@@ -154,9 +155,13 @@ export function MenuView({ bar, menu, tableName, InCart, onAdd }: MenuViewProps)
   }
   const isWhole = isWholeMenu(search);
   const filterCount = countFilters(typed);
+  const filter = (next: Search) => {
+    rememberDiet(next);
+    setSearch(next);
+  };
   const showAll = () => {
     if (field.current !== null) field.current.value = "";
-    setSearch(WHOLE_MENU);
+    filter(WHOLE_MENU);
   };
 
   return (
@@ -175,7 +180,7 @@ export function MenuView({ bar, menu, tableName, InCart, onAdd }: MenuViewProps)
           </div>
           {isChoosing && (
             <Suspense>
-              <Filters bar={bar} menu={menu.data} search={typed} onChange={setSearch} />
+              <Filters bar={bar} menu={menu.data} search={typed} onChange={filter} />
             </Suspense>
           )}
           {isWhole && <SectionNav sections={shown} words={words} />}

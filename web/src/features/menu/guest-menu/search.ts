@@ -1,16 +1,13 @@
 import { t } from "@lingui/core/macro";
 import type { MenuAnswer, MenuProductAnswer as Drink } from "~/client/types.gen";
-import type { Allergen } from "~/lib/allergens";
+import type { Diet } from "~/lib/visit";
 
 export type Sections = MenuAnswer["sections"];
 
 /** A guest's search. A drink must meet every criterion. */
-export interface Search {
+export interface Search extends Diet {
   words: string;
   tags: readonly string[];
-  /** Allergens to avoid. */
-  without: readonly Allergen[];
-  isAlcoholFree: boolean;
   isAvailable: boolean;
 }
 

@@ -1,8 +1,9 @@
 import { waitFor } from "@testing-library/react";
 import { act } from "react";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { client } from "~/client/client.gen";
 import type { MenuAnswer } from "~/client/types.gen";
+import { lastDiet, type Diet } from "~/lib/visit";
 import { addToCart, cartOf } from "./cart";
 import { visitCart, visitedMenu } from "./cart-visit";
 import { namesOnMenu } from "./menu-names";
@@ -87,4 +88,17 @@ it.each([
     const { lines } = cartOf(bar).get();
     expect(lines.map(({ name, quantity: count }) => [name, count])).toEqual(left);
   });
+});
+
+it.each<Diet>([
+  { without: ["nuts"], isAlcoholFree: false },
+  { without: [], isAlcoholFree: true },
+])("does not suggest a drink that the guest has filtered out: %j", async (diet) => {
+  const before = lastDiet.get();
+  onTestFinished(() => lastDiet.set(before));
+  lastDiet.set(diet);
+  await page.has("Add more drinks");
+  runShort();
+  await page.has("Remove from order");
+  expect(page.place.textContent).not.toContain("Martini instead");
 });

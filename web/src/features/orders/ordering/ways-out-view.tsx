@@ -3,6 +3,8 @@ import { Button } from "~/components/button";
 import { formatMoney } from "~/lib/money";
 import type { OrderNames } from "~/lib/order-names";
 import { useAllergies } from "~/lib/session";
+import { useStore } from "~/lib/store";
+import { lastDiet } from "~/lib/visit";
 import { useCart } from "./cart";
 import styles from "./cart.module.css";
 import { findSmallerQuantity, findSimilar, type OfferedDrink, type Trouble } from "./ways-out";
@@ -18,10 +20,12 @@ interface WaysOutProps extends Trouble {
 /** Offers one-tap fixes for a drink that the bar cannot make: order fewer, switch to a similar drink, or remove it. */
 export function WaysOut({ barId, offered, names, onChange, onReplace, ...trouble }: WaysOutProps) {
   const { lines } = useCart(barId);
-  const avoided = useAllergies();
+  const diet = useStore(lastDiet);
+  const avoided = [...useAllergies(), ...diet.without];
+  const candidates = [...offered.values()].filter((drink) => !diet.isAlcoholFree || drink.abv_permille === 0);
   const name = names.drink(trouble.line.productId, trouble.line.name).text;
   const less = findSmallerQuantity(trouble);
-  const similar = findSimilar(trouble, offered.values(), lines, avoided);
+  const similar = findSimilar(trouble, candidates, lines, avoided);
   return (
     <div role="group" aria-label={t`Instead of ${name}`} className={styles.waysOut} data-testid="ways-out">
       {less > 0 && <Button onClick={() => onChange(less)}>{t`Reduce to ${less}`}</Button>}

@@ -15,6 +15,7 @@ export interface OfferedDrink extends Priced {
   ingredients: readonly string[];
   allergens: readonly string[];
   allergens_incomplete?: boolean;
+  abv_permille?: number | null;
 }
 
 export interface Trouble {
