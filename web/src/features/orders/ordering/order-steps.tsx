@@ -7,11 +7,13 @@ import styles from "./tracking.module.css";
 
 /** Shows an order's progress, with the time of each completed step. */
 export function OrderSteps({ order }: { order: Order }) {
-  const reached = STEPS.findLastIndex((status) => order.history.some((entry) => entry.status === status));
+  // The latest step counts, not the furthest, because staff can undo a step.
+  const latest = order.history.findLast((entry) => STEPS.some((status) => status === entry.status));
+  const reached = STEPS.findIndex((status) => status === latest?.status);
   return (
     <ol className={styles.steps} aria-label={t`Progress`}>
       {STEPS.map((status, index) => {
-        const at = order.history.find((entry) => entry.status === status)?.at;
+        const at = index > reached ? undefined : order.history.findLast((entry) => entry.status === status)?.at;
         const isCurrent = index === reached && !hasEnded(order.status);
         return (
           <li
