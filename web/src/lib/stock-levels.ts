@@ -6,7 +6,7 @@ import { unwrap } from "~/lib/api";
 import { readWithMinIndex } from "~/lib/bar-news";
 import { useIdempotentMutation } from "~/lib/idempotent-mutation";
 import { joinNames } from "~/lib/lists";
-import { formatQuantity } from "~/lib/quantity";
+import { formatQuantity, type Quantity } from "~/lib/quantity";
 import { useRefreshOn } from "~/lib/refresh-on";
 
 export type Level = StockLevelAnswer;
@@ -64,9 +64,12 @@ export function describePacks(packs: number, { unit, count }: Pack): string {
   return unit === "bottle" && fraction ? t`${fraction} bottle` : formatQuantity({ amount: String(rounded), unit });
 }
 
+function formatRounded({ amount, unit }: Quantity): string {
+  return formatQuantity({ amount: Number(amount).toFixed(2), unit });
+}
+
 export function describeAmount({ available, pack }: Level): string {
-  const amount = String(Number(Number(available.amount).toFixed(2)));
-  return (pack && describePacks(available.base / pack.size_base, pack)) || formatQuantity({ ...available, amount });
+  return (pack && describePacks(available.base / pack.size_base, pack)) || formatRounded(available);
 }
 
 export function describeDrinksLeft(count: number): string {
@@ -90,7 +93,7 @@ export function describeAffected({ drinks, drink_count: count }: Level): string 
 
 /** Describes a shortfall, as in "300 ml short for open orders". Empty if the stock covers all open orders. */
 export function describeShortfall({ shortfall }: Pick<Level, "shortfall">): string {
-  const quantity = formatQuantity(shortfall);
+  const quantity = formatRounded(shortfall);
   return shortfall.base > 0 ? t`${quantity} short for open orders` : "";
 }
 
