@@ -17,11 +17,13 @@ import { allowSubstitutes, countInCart, keyOfLine, replaceDrink, setQuantity, us
 import { Checkout } from "./checkout";
 import { usePlaceOrder } from "./place-order";
 import { useQuote } from "./quote";
+import { useIsJoining } from "./seat";
 import { readShortages, shortagesOf, shortIngredients } from "./shortage";
 import { ShortageNotice } from "./shortage-notice";
 import { describeSubstitutions } from "~/lib/substitutions";
 import styles from "./cart.module.css";
 import { UnresolvedOrder } from "./unresolved-order";
+import { queueOrder } from "./waiting-order";
 import { WaitingOrder } from "./waiting-order-view";
 import type { OfferedDrink } from "./ways-out";
 import { WaysOut } from "./ways-out-view";
@@ -42,7 +44,7 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
   const navigate = useNavigate();
   const { place, sending, placed, isUncertain, error, reset } = usePlaceOrder(barId);
   const sent = sending ?? cart.submission;
-  const isLocked = sent !== null;
+  const isLocked = useIsJoining() || sent !== null;
   const { lines } = sent ?? cart;
   const addedCount = countInCart(cart) - countInCart({ lines });
   const { data: quote, isPlaceholderData: isOfOtherCart } = useQuote(
@@ -196,6 +198,7 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
       isFree={totalMinor === 0}
       needsTable={isProblem(error, "table_or_membership_required")}
       onPlace={() => place(totalMinor)}
+      onQueue={(sentAtMs) => queueOrder({ barId, bar }, { totalMinor, lines, sentAtMs })}
     >
       {drinks}
     </Checkout>

@@ -163,7 +163,7 @@ export function toRequest({ productId, quantity, note, noSubstitutes, choices }:
   };
 }
 
-type Terms = Pick<Submission, "totalMinor" | "isWaiting">;
+type Terms = Partial<Pick<Submission, "totalMinor" | "isWaiting" | "lines" | "sentAtMs">>;
 
 /** Snapshots the cart as a submission with a new idempotency key, or returns the submission in flight. */
 export function beginSubmission(barId: string, terms: Terms = {}): Submission {

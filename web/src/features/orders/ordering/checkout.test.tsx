@@ -1,12 +1,14 @@
 import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { client } from "~/client/client.gen";
+import { toasts } from "~/components/toast-region";
 import { accountStore, type Account } from "~/lib/account-store";
 import { chooseLanguage, loadCatalogue } from "~/lib/language";
 import { writeStored } from "~/lib/storage";
 import { lastScan } from "~/lib/visit";
-import { addToCart } from "./cart";
+import { addToCart, cartOf } from "./cart";
 import { visitCart, visitedMenu } from "./cart-visit";
+import { waitingBar } from "./waiting-bar";
 
 const NOOR: Account = { id: "noor", email: "", display_name: "Noor", role: "guest" };
 const ADA: Account = { id: "ada", email: "ada@example.org", display_name: "Ada", role: "customer" };
@@ -56,6 +58,8 @@ afterEach(() => {
   vi.unstubAllGlobals();
   accountStore.set(null);
   lastScan.set(null);
+  waitingBar.set(null);
+  toasts.queue.clear();
   localStorage.clear();
   document.body.replaceChildren();
 });
@@ -123,4 +127,54 @@ it.each([
   visitedMenu.set(new Map([["sour", { ...drink, price_minor: price }]]));
   await open(ADA).tap(label);
   await expectPlaced();
+});
+
+/** Places the order and leaves the cart before the server responds. Returns a function that lets it respond. */
+async function placeAndLeave(cart: ReturnType<typeof visitCart>, server = respond) {
+  let release: (() => void) | undefined;
+  const held = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  vi.stubGlobal("fetch", (request: Request) => held.then(() => server(request)));
+  await cart.tap("Place order");
+  await cart.has("Placing your order…");
+  cart.go("/bars/bar");
+  await waitFor(() => expect(cart.place.textContent).toBe(""));
+  return () => release?.();
+}
+
+it("queues only the confirmed drinks of a guest who leaves the cart while joining", async () => {
+  const cart = open(null);
+  await type("Your name", "Noor");
+  const release = await placeAndLeave(cart);
+  addToCart(bar, { productId: "flip", name: "Flip", quantity: 1, note: "" });
+  release();
+  await waitFor(() => expect(waitingBar.get()?.barId).toBe(bar));
+  expect(cartOf(bar).get().submission).toMatchObject({
+    isWaiting: true,
+    accountId: NOOR.id,
+    lines: [{ productId: "sour" }],
+  });
+});
+
+it("does not offer to order again to a guest who returns while joining", async () => {
+  const cart = open(null);
+  await type("Your name", "Noor");
+  await placeAndLeave(cart);
+  cart.go("/bars/bar/cart");
+  await cart.has("Placing your order…");
+  expect(screen.queryByText("Place order")).toBeNull();
+});
+
+it.each([
+  ["joining", null],
+  ["the order", ADA],
+])("tells a guest who has left the cart that %s was refused", async (_, account) => {
+  const cart = open(account);
+  if (account === null) await type("Your name", "Noor");
+  const release = await placeAndLeave(cart, async () =>
+    Response.json({ code: "forbidden", detail: "No." }, { status: 403 }),
+  );
+  release();
+  await waitFor(() => expect(toasts.queue.visibleToasts[0]?.content.text).toContain("hasn’t been confirmed"));
 });

@@ -1,7 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { Trans } from "@lingui/react/macro";
 import { Link } from "@tanstack/react-router";
-import { useState, type FormEvent, type ReactNode } from "react";
+import { useRef, useState, type FormEvent, type ReactNode } from "react";
 import { Button, ButtonLink } from "~/components/button";
 import { Choice, Field } from "~/components/field";
 import { Notice } from "~/components/states";
@@ -12,6 +12,7 @@ import { useStore } from "~/lib/store";
 import { lastScan } from "~/lib/visit";
 import { AllergyQuestion, type AllergyWarning } from "./allergy-question";
 import styles from "./cart.module.css";
+import { useFailureToast } from "./failure-toast";
 import { findSeat, needToJoin, useJoinTable } from "./seat";
 
 interface CheckoutProps {
@@ -26,6 +27,8 @@ interface CheckoutProps {
   /** The bar has refused the order because it takes orders only from table guests and members. */
   needsTable: boolean;
   onPlace(): void;
+  /** Called instead of `onPlace` if the guest has left the page while joining the table. */
+  onQueue(tappedAtMs: number): void;
   /** The cart's lines. They come after the name field, so that a long order does not hide it. */
   children: ReactNode;
 }
@@ -40,6 +43,7 @@ export function Checkout({
   isFree,
   needsTable,
   onPlace,
+  onQueue,
   children,
 }: CheckoutProps) {
   const account = useAccount();
@@ -60,10 +64,20 @@ export function Checkout({
   const label = isFree ? t({ message: "Place order", context: "free of charge" }) : t`Place order`;
   const signIn = { to: "/sign-in", search: { next: `/bars/${bar}/cart` } } as const;
 
+  const showFailure = useFailureToast();
+  const form = useRef<HTMLFormElement>(null);
+
   const order = () => {
     setIsAsking(false);
-    if (joining === null) onPlace();
-    else join.mutate({ ...joining, code: typedCode ?? joining.code, name: name.trim() }, { onSuccess: onPlace });
+    if (joining === null) {
+      onPlace();
+      return;
+    }
+    const tappedAtMs = Date.now();
+    // The callbacks of `mutate` would be dropped when the page closes, and the order with them.
+    join
+      .mutateAsync({ ...joining, code: typedCode ?? joining.code, name: name.trim() })
+      .then(() => (form.current === null ? onQueue(tappedAtMs) : onPlace()), showFailure);
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -72,7 +86,7 @@ export function Checkout({
   };
 
   return (
-    <form className={styles.checkout} onSubmit={submit}>
+    <form ref={form} className={styles.checkout} onSubmit={submit}>
       <fieldset className={styles.identity} disabled={isBusy}>
         {need === "optional" && account !== null && (
           <IdentityChoice barId={barId} needsTable={needsTable} account={account} value={choice} onChange={setChoice} />

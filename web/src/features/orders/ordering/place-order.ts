@@ -7,6 +7,7 @@ import { unwrap } from "~/lib/api";
 import { classifyFailure } from "~/lib/failure";
 import { ApiProblem, ConnectionLost } from "~/lib/problem";
 import { beginSubmission, cartOf, endSubmission, toRequest, useCart, resendPolicy, type Submission } from "./cart";
+import { useFailureToast } from "./failure-toast";
 
 const ATTEMPTS_MAX = 20; // With the delays below, this lasts about a minute, longer than any failover.
 const SENDING_MS_MAX = 2 * 60_000; // A phone that wakes from sleep must not send an old order.
@@ -81,6 +82,7 @@ interface Attempt extends Pick<Sending, "isRepeat"> {
  */
 export function usePlaceOrder(barId: string) {
   const queryClient = useQueryClient();
+  const showFailure = useFailureToast();
   const [isUncertain, setIsUncertain] = useState(false);
   const { mutate, variables, isPending, data, error, reset } = useMutation({
     mutationFn: ({ submission, isRepeat }: Attempt) => {
@@ -102,6 +104,7 @@ export function usePlaceOrder(barId: string) {
     },
     onError: (failure, { submission }) => {
       if (classifyFailure(failure) !== "unknown") endSubmission(barId, submission, true);
+      showFailure(failure);
       void queryClient.invalidateQueries({ queryKey: ["menu"] });
     },
     onSettled: () => setIsUncertain(false),

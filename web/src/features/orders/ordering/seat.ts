@@ -1,4 +1,4 @@
-import { useMutation } from "@tanstack/react-query";
+import { useIsMutating, useMutation } from "@tanstack/react-query";
 import { sitDown, updateProfile } from "~/client/sdk.gen";
 import { accountStore, rememberAccount, type Account } from "~/lib/account-store";
 import { ALLERGENS } from "~/lib/allergens";
@@ -11,6 +11,7 @@ import type { Scan } from "~/lib/visit";
 /** Joining a table. A guest continues only through this browser's session; a name is just what the bar calls out. */
 
 const STORED_AS = "seat";
+const JOINING = { mutationKey: ["join-table"] };
 const RETRIES_MAX = 8; // With one retry per second, this outlasts a failover.
 const RETRY_DELAY_MS = 1_000;
 
@@ -40,6 +41,7 @@ export function needToJoin(scan: Scan, account: Account | null, seat: Seat | nul
 /** Signs a new guest in for the evening. They keep the allergies of the session that this replaces. */
 export function useJoinTable() {
   return useMutation({
+    ...JOINING,
     mutationFn: async ({ barId, tableId, code, name }: Scan & { name: string }) => {
       const allergens = ALLERGENS.filter((one) => accountStore.get()?.allergens?.includes(one));
       const path = { bar: barId, table_id: tableId };
@@ -54,4 +56,9 @@ export function useJoinTable() {
       (error instanceof ConnectionLost || (error instanceof ApiProblem && error.isIndefinite)),
     retryDelay: RETRY_DELAY_MS,
   });
+}
+
+/** Whether a table is being joined, even if the page that began it has since closed. */
+export function useIsJoining(): boolean {
+  return useIsMutating(JOINING) > 0;
 }

@@ -6,12 +6,20 @@ import { unwrap } from "~/lib/api";
 import { useIsOnline } from "~/lib/connection";
 import { useAccount } from "~/lib/session";
 import { useNow } from "~/lib/time";
-import { releaseSubmission, toRequest, useCart, type Submission } from "./cart";
+import { beginSubmission, cartOf, releaseSubmission, toRequest, useCart, type Submission } from "./cart";
+import { waitingBar, type WaitingBar } from "./waiting-bar";
 
 /** An order queued offline is sent without confirmation until it is this old. */
 export const WAITING_MS_MAX = 10 * 60_000;
 
 const REFRESH_MS = 15_000; // The bar may resume ordering or restock.
+
+/** Queues an order, so that whichever page the guest is on sends it. */
+export function queueOrder(at: WaitingBar, terms: Pick<Submission, "totalMinor" | "lines" | "sentAtMs">): void {
+  if (cartOf(at.barId).get().lines.length === 0) return; // Another tab has placed it in the meantime.
+  beginSubmission(at.barId, { ...terms, isWaiting: true });
+  waitingBar.set(at);
+}
 
 /** The reason why a queued order is not sent automatically. */
 export type Doubt = "old" | "signed_out" | "paused" | "short" | "replaced" | "price";
