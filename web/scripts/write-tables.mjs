@@ -22,7 +22,7 @@ ${rowsOf(document["x-minor-unit-digits"])}};
 const states = document["x-order-states"].map(({ status, ...state }) => [status, state]);
 writeFileSync(
   join(folder, "order-states.gen.ts"),
-  `${HEAD}/** What each status of an order means for the drinks, where it may go from there, where the bar can take it back to, and whether its guest is told. */
+  `${HEAD}/** The phase of each order status, its transitions and recalls, and whether it notifies the guest. */
 export const ORDER_STATES = {
 ${rowsOf(Object.fromEntries(states))}} as const;
 `,
@@ -35,7 +35,7 @@ export const LANGUAGES = [${document["x-languages"].map((language) => JSON.strin
 );
 writeFileSync(
   join(folder, "fault-codes.gen.ts"),
-  `${HEAD}/** What can be wrong with a field, and the values that are said with it. */
+  `${HEAD}/** The validation error codes of a field, each with the values that its message needs. */
 interface Faults {
 ${rowsOf(document["x-fault-codes"])}}
 export type FaultCode = keyof Faults;

@@ -34,7 +34,7 @@ export class CarriedSession {
     this.#isCookieBehind = false;
   }
 
-  /** Gets the token while the cookie's member still responds. After a failure the next call tries again. */
+  /** Exchanges the cookie for a token before the node that set it can fail. If that fails, the next call retries. */
   async takeFromCookie(): Promise<void> {
     if (!this.#needsToken || accountStore.get() === null) return;
     this.#needsToken = false;

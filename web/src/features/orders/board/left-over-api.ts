@@ -9,7 +9,7 @@ import { isProblem } from "~/lib/problem";
 import { useRefreshOn } from "~/lib/refresh-on";
 
 const PAGE_SIZE = 200;
-/** A younger order cannot leave the queue by becoming left over, because the server waits two hours. */
+/** Only older orders can be left over. The server requires two hours; this allows for a wrong clock. */
 const AGE_MS_MIN = 60 * 60 * 1000;
 const NO_EVENT = /^$/;
 

@@ -5,7 +5,7 @@ import { rememberMenu, rememberScan } from "~/lib/visit";
 import { rememberSeat } from "./seat";
 
 const PROFILE_URL: GetProfileData["url"] = "/api/v1/me";
-/** The first page waits for the response. After a failure it opens signed out, and the next start asks again. */
+/** How long the first render waits for the profile. After that, the site opens signed out until it is reloaded. */
 const TIMEOUT_MS = 5_000;
 
 /** Restores the account and its table from the session cookie by asking the server. */
