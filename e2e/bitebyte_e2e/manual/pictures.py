@@ -36,6 +36,7 @@ class Picture(NamedTuple):
     text: str
     """Sample data that the page shows once it has loaded."""
     prepare: Callable[[Page], None] | None = None
+    bar_kind: str = "venue"
 
 
 def _ring_up_a_round(page: Page) -> None:
@@ -71,8 +72,9 @@ PICTURES: Final = {
     "comp": Picture("merchant", PHONE, f"{_WORK}/tabs/{{tab}}", "Negroni", _comp_a_drink),
     "till": Picture("merchant", PHONE, f"{_WORK}/till", "€150.00"),
     "reports": Picture("merchant", DESKTOP, f"{_WORK}/reports", "Negroni", _scroll_to_the_charts),
+    "shelf": Picture("merchant", PHONE, f"{_WORK}/classics", "Green Chartreuse", bar_kind="home"),
 }
-"""The pictures by file name, without `.webp`."""
+"""The pictures by file name, without `.webp`. Those of a home bar come last: it stays one."""
 
 
 def _order_as_guest(demo: DemoProcess) -> dict[str, str]:
@@ -112,6 +114,12 @@ def _take(browser: Browser, demo: DemoProcess, picture: Picture, ids: dict[str, 
         credentials = {"email": account.email, "password": account.password}
         session = page.request.post("/api/v1/session", data=credentials)
         store_for_site(page, "account", session.json()["account"])
+        if picture.bar_kind != "venue":
+            owner = {"Authorization": f"Bearer {session.json()['token']}"}
+            change = {"kind": picture.bar_kind}
+            expect(
+                page.request.patch(f"/api/v1/bars/{BAR_SLUG}", data=change, headers=owner)
+            ).to_be_ok()
         settle = _watch_requests(page)
         page.goto(picture.path.format(**ids))
         text = page.get_by_role("main").get_by_text(picture.text).filter(visible=True)
