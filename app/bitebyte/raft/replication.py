@@ -34,7 +34,7 @@ def replicate(core: Core, peer: Progress) -> None:
             _fetch(core, peer)
             return
         send_append(core, peer, log.slice(peer.next_index, bytes_max))
-    if is_commit_untold(core, peer) and (
+    if needs_commit_update(core, peer) and (
         core.is_notice_due or not core.config.defers_commit_notices or _is_awaited(peer)
     ):
         send_append(core, peer, (), is_notice=True)
@@ -68,12 +68,14 @@ def has_untold(core: Core) -> bool:
     """Returns whether any follower has deferred entries or a deferred commit index to receive."""
     return any(
         peer.state is ProgressState.REPLICATE
-        and (is_commit_untold(core, peer) or (is_spare(core, peer) and _lacks_entries(core, peer)))
+        and (
+            needs_commit_update(core, peer) or (is_spare(core, peer) and _lacks_entries(core, peer))
+        )
         for peer in core.peers
     )
 
 
-def is_commit_untold(core: Core, peer: Progress) -> bool:
+def needs_commit_update(core: Core, peer: Progress) -> bool:
     """Returns whether the peer needs a newer commit index and flow control allows sending it."""
     return (
         peer.commit_sent < min(core.log.committed, peer.next_index - 1)
