@@ -16,6 +16,7 @@ from typing import Final
 
 from playwright.sync_api import Browser, Page
 
+from bitebyte.demo.bar_loader import BAR_SLUG
 from bitebyte_e2e.browser.chromium import PHONE, running_chromium
 from bitebyte_e2e.nodes.demo_process import DemoProcess
 from bitebyte_e2e.nodes.released_program import REPOSITORY, build_released_site, unpack_release
@@ -23,11 +24,11 @@ from bitebyte_e2e.ports import free_port_block
 
 RELEASE: Final = 4
 PAGES: Final = {
-    "guest menu": "/bars/night-owl",
-    "board": "/work/night-owl",
-    "register": "/work/night-owl/register",
-    "reports": "/work/night-owl/reports",
-    "shelf": "/work/night-owl/classics",
+    "guest menu": f"/bars/{BAR_SLUG}",
+    "board": f"/work/{BAR_SLUG}",
+    "register": f"/work/{BAR_SLUG}/register",
+    "reports": f"/work/{BAR_SLUG}/reports",
+    "shelf": f"/work/{BAR_SLUG}/classics",
 }
 QUIET_MS: Final = 1_000
 """A page that has neither changed nor waited for the API for this long is complete."""
@@ -134,7 +135,7 @@ def time_load(page: Page, path: str) -> float:
 
 def time_return(page: Page, path: str) -> float:
     """Opens a neighbouring page without a reload, and times the browser's Back button."""
-    page.evaluate(_LEAVE, "/work/night-owl/alerts" if is_for_staff(path) else f"{path}/cart")
+    page.evaluate(_LEAVE, f"/work/{BAR_SLUG}/alerts" if is_for_staff(path) else f"{path}/cart")
     return page.evaluate(_GO_BACK, QUIET_MS)
 
 
