@@ -36,6 +36,9 @@ from bitebyte.service.kernel.reads import At, ReadIntent
 _DELIVERIES_READ: Final = 200
 """More than the items of a list. An older purchase is still in stock, but no longer listed."""
 
+_TICKED_MS_MAX: Final = 12 * 3600 * 1000
+"""How long a purchase stays listed. Unticking last week's, to clear the list, would lose stock."""
+
 
 class PartyItem(msgspec.Struct, frozen=True):
     """A quantity of an ingredient on the shopping list."""
@@ -153,8 +156,10 @@ class PartyPlans:
     async def _bought(
         self, bar: Bar, deliveries: Sequence[Delivery], kept: dict[str, IngredientView]
     ) -> tuple[tuple[PartyItem, str], ...]:
-        reversals = await self._backend.rows(list(map(first_reversal_key, deliveries)))
-        standing = [one for one in deliveries if first_reversal_key(one) not in reversals]
+        since_ms = self._backend.now_ms() - _TICKED_MS_MAX
+        recent = [one for one in deliveries if one.received_at_ms >= since_ms]
+        reversals = await self._backend.rows(list(map(first_reversal_key, recent)))
+        standing = [one for one in recent if first_reversal_key(one) not in reversals]
         return tuple(
             (_item(bar, one, delivery.lines[0].quantity_base), delivery.id)
             for key, one in kept.items()

@@ -2,6 +2,9 @@ from typing import Any
 
 import pytest
 from api_scene import Bar, Http, hire, new_number, open_bar, sign_up
+from night_clock import NightClock, clock, member_at_night, sign_in_again
+
+__all__ = ["clock", "member_at_night"]
 
 
 class Host:
@@ -209,3 +212,13 @@ async def test_an_owner_pours_a_priced_drink_on_the_house(host: Host, http: Http
         (bartender, pour, "owner_required"),
     ):
         assert (await who.send("POST", "sales", body)).json()["code"] == code
+
+
+async def test_yesterdays_purchase_cannot_be_unticked(host: Host, clock: NightClock) -> None:
+    clock.set_to(0, "16:00")
+    host.http = await sign_in_again(host.http)
+    await host.tick((await host.plan(product_ids=[host.bar.martini]))["to_buy"][0])
+    clock.set_to(1, "10:00")
+    host.http = await sign_in_again(host.http)
+    party = await host.do("GET", "party-plan")
+    assert (party["bought"], party["to_buy"], await host.gin_ml()) == ([], [], "2100")
