@@ -254,6 +254,19 @@ def test_every_staff_page_announces_new_orders_and_requested_bills(
         tap(page, "3 new orders")
         expect(cards(page)).to_have_count(3)
         expect(body).to_have_attribute("data-chimes", "4")
+
+        # A sale is silent only on the register that sends it, even if another shares its account.
+        tap(tasks, "Register")
+        page.get_by_role("button", name=re.compile("^Negroni")).tap()
+        page.get_by_label("Send to board").check()
+        with page.expect_request("**/sales") as sale:
+            tap(page, "Card")
+        expect(page).to_have_title("(5) Register · BiteByte")
+        expect(page.get_by_role("button", name="Undo sale")).to_be_visible()
+        expect(body).to_have_attribute("data-chimes", "4")
+        evening.request("POST /sales", sale.value.post_data_json)
+        expect(page).to_have_title("(6) Register · BiteByte")
+        expect(body).to_have_attribute("data-chimes", "5")
         assert owner.console_errors == []
 
 

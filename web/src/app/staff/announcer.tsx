@@ -3,6 +3,7 @@ import { useMatchRoute } from "@tanstack/react-router";
 import { useEffect } from "react";
 import { createPortal } from "react-dom";
 import { decorateTitle } from "~/components/page";
+import { mayBeSoldHere } from "~/features/billing/tabs/register/ticket";
 import { useLiveOrders, useWorkingOrders } from "~/features/orders/board/api";
 import { useIsConnectionLost } from "~/lib/connection";
 import { useAccount } from "~/lib/session";
@@ -28,8 +29,12 @@ export function Announcer({ bar }: { bar: string }) {
       [`orders ${bar}`]: orders?.map(({ id }) => id),
       [`bills ${bar}`]: bills?.map(({ id, bill_requested_at: at }) => `${id} ${at}`),
     },
-    // A cashier needs no chime for the sale that they have just sent to the board.
-    isAtRegister ? orders?.filter(({ history }) => history[0]?.actor_id === ownId).map(({ id }) => id) : [],
+    // A cashier needs no chime for the sale that they have just sent to the board. Registers can share an account.
+    isAtRegister
+      ? orders
+          ?.filter(({ id, history }) => history[0]?.actor_id === ownId && mayBeSoldHere(bar, id))
+          .map(({ id }) => id)
+      : [],
   );
   const count = isWatching ? (orders?.length ?? 0) + (bills?.length ?? 0) : 0;
   useEffect(() => {

@@ -8,7 +8,7 @@ import { useStore } from "~/lib/store";
 import { book, read, refreshBilling } from "../api";
 import { RESPONSE_MS_MAX, RETRY_MS } from "../paying/outbox";
 import { sendTicket } from "./sending";
-import { ticketAt, type Line, type Ticket } from "./ticket";
+import { noteSoldHere, ticketAt, type Line, type Ticket } from "./ticket";
 
 const REQUOTE_MS = 10_000; // Prices and stock can change while a ticket is open.
 
@@ -47,6 +47,7 @@ export function useSending(bar: string, onSold?: (sale: SaleAnswer) => void): bo
       await sendTicket(store, async (body, sameKey) => {
         const signal = AbortSignal.timeout(RESPONSE_MS_MAX);
         const sale = await book(bar, ringUp({ path: { bar }, headers: { "Idempotency-Key": sameKey }, body, signal }));
+        noteSoldHere(sale.order_id);
         onSold?.(sale);
         if (sale.receipt === null) refreshBilling(queryClient, bar);
       });

@@ -82,3 +82,14 @@ export function withChoices(
   const changed = { ...line, ...chosen, quantity: count };
   return merged(lines.flatMap((one) => (one === line ? [{ ...one, quantity: one.quantity - count }, changed] : [one])));
 }
+
+let lastSoldId: string | undefined;
+
+export function noteSoldHere(orderId: string): void {
+  lastSoldId = orderId;
+}
+
+/** Returns whether an order may be this register's last sale, which can reach the board before its response arrives. */
+export function mayBeSoldHere(bar: string, orderId: string): boolean {
+  return orderId === lastSoldId || ticketAt(bar).get().sent?.is_served === false;
+}
