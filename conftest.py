@@ -35,7 +35,7 @@ def pytest_configure(config: pytest.Config) -> None:
     os.environ["BITEBYTE_NTFY_SERVER"] = "off"
     httpx._transports.default.create_ssl_context = _client_ssl_context
     _replace_default_timeouts(config)
-    if config.getoption("hypothesis_seed") == "0":
+    if config.getoption("hypothesis_seed", None) == "0":
         # Hypothesis also draws the literals of all imported modules, so the default seed would
         # give other examples in each worker and after each edit. Other seeds keep the literals.
         providers._get_local_constants = providers.Constants
