@@ -24,7 +24,9 @@ BENCHMARKS = (
     ".venv/bin/python -m bench.served",
     ".venv/bin/python -m bench.listeners --events 10",
     ".venv/bin/python -m bench.overload",
-    ".venv/bin/python -m bench.phone",
+    ".venv/bin/python -m bench.phone --pages --visits 3",
+    ".venv/bin/python -m bench.startup",
+    ".venv/bin/python -m bench.stream_lag",
 )
 
 
@@ -109,6 +111,7 @@ def test_generators_reproduce_the_committed_files(checkout: Path) -> None:
             "--collect-only",
         ),
         *((DOCS / "reference" / "benchmarks.md", command, "--help") for command in BENCHMARKS),
+        (DOCS / "reference" / "scale.md", ".venv/bin/python -m bench.party", "--help"),
         (
             *(
                 DOCS / "reference" / "benchmarks.md",
@@ -121,6 +124,12 @@ def test_generators_reproduce_the_committed_files(checkout: Path) -> None:
 )
 def test_slow_documented_command_passes_a_dry_run(page: Path, command: str, only: str) -> None:
     assert run_line(f"{command_from_page(page, command)} {only}")
+
+
+@pytest.mark.parametrize("command", ["bitebyte version", "bitebyte --help"])
+def test_command_with_a_documented_start_time_runs(command: str) -> None:
+    line = command_from_page(DOCS / "reference" / "benchmarks.md", command)
+    assert "bitebyte" in run_line(f".venv/bin/{line}")
 
 
 def test_an_unknown_kubernetes_part_is_refused_with_the_known_ones() -> None:

@@ -1,6 +1,7 @@
 """Times an order's way to the staff's stream on each node of an idle cluster:
 `python -m bench.stream_lag`."""
 
+import argparse
 import statistics
 import tempfile
 import time
@@ -28,6 +29,7 @@ def _arrival_s(events: Iterator[StreamEvent]) -> float:
 
 
 def main() -> None:
+    argparse.ArgumentParser(prog="python -m bench.stream_lag", description=__doc__).parse_args()
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="bitebyte-bench-")))
         folder.chmod(0o755)
