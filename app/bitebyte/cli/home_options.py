@@ -29,7 +29,7 @@ OwnAddress = Annotated[
     typer.Option(
         "--address",
         help="Address that other machines use to reach this one, if the wrong one is detected."
-        " The peer port then listens on all interfaces.",
+        " Unless it is a loopback address, the peer port then listens on all interfaces.",
     ),
 ]
 
@@ -55,8 +55,12 @@ class ListenOptions:
 
     @property
     def peer_host(self) -> str:
-        """The host to bind for peer traffic: the site's host, or 0.0.0.0 with `--address`."""
-        return self.listen.host if self.given_address is None else "0.0.0.0"
+        """The host to bind for peer traffic."""
+        if self.given_address is None:
+            return self.listen.host
+        # Any other address may be a name, or belong to a router, so it cannot be bound.
+        is_loopback = Address(host=self.given_address, port=0).is_loopback
+        return self.given_address if is_loopback else "0.0.0.0"
 
     @property
     def is_alone(self) -> bool:
