@@ -1,7 +1,8 @@
 """Liveness and readiness probes. They are not part of the versioned API."""
 
+from starlette.datastructures import Headers
 from starlette.requests import Request
-from starlette.responses import JSONResponse, Response
+from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route, Router
 from starlette.types import ASGIApp, Receive, Scope, Send
 
@@ -39,7 +40,11 @@ def health_without_member(reason: str) -> ASGIApp:
         return JSONResponse({"status": "live"})
 
     async def not_ready(scope: Scope, receive: Receive, send: Send) -> None:
-        answer = JSONResponse({"status": "not_ready", "reasons": [reason]}, 503)
+        if "text/html" in Headers(scope=scope).get("accept", "") and scope["path"] != "/readyz":
+            text = f"BiteByte is not ready: {reason}. This page reloads by itself."
+            answer = PlainTextResponse(text, 503, {"Refresh": "3"})
+        else:
+            answer = JSONResponse({"status": "not_ready", "reasons": [reason]}, 503)
         await answer(scope, receive, send)
 
     return Router([Route("/livez", live, methods=["GET"])], default=not_ready)

@@ -78,6 +78,9 @@ async def test_node_is_live_but_not_ready_while_it_restores_a_backup(
             with contextlib.suppress(httpx.TransportError):
                 reasons = (await node.http.get("/readyz")).json()["reasons"]
         assert (await node.http.get("/livez")).status_code == 200
+        page = await node.http.get("/", headers={"Accept": "text/html"})
+        assert (page.status_code, page.headers["Refresh"]) == (503, "3")
+        assert page.text.startswith("BiteByte is not ready: a backup is being restored.")
         done.set()
         assert (await ordered).status_code == 200
         await node.until_ready()
