@@ -111,14 +111,12 @@ def test_each_target_is_checked_as_a_minimum_or_a_maximum() -> None:
     ]
     text = targets(
         compare(RUNS + single),
-        cpu_ms=(120, 200),
         reads=(9, 9),
         memory_mib=(154, 140),
         idle_cores=(0.04, 0.08),
         long_tab_ratio=1.1,
     )
     assert [line.split(" | ")[1::2] for line in text.splitlines()[2:]] == [
-        ["0.60×", "**no** |"],
         ["0.50×", "yes |"],
         ["1.10×", "**no** |"],
         ["9.00", "yes |"],

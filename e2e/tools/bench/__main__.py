@@ -224,7 +224,6 @@ def run(plan: Plan, out: Path, seed: int) -> list[report.Comparison]:
     comparisons = report.compare(bench.runs)
     method = _method(plan, seed) | {"orders_ours": orders, "idle_percent_before": round(idle, 1)}
     figures: dict[str, Any] = {
-        "cpu_ms": (now.cpu_ms_per_order, released.cpu_ms_per_order),
         "reads": (now.reads_per_order, released.reads_per_order),
         "memory_mib": (now.memory_mib, released.memory_mib),
         "idle_cores": (now.idle_cores, released.idle_cores),
@@ -242,7 +241,7 @@ def run(plan: Plan, out: Path, seed: int) -> list[report.Comparison]:
         comparisons,
         machine=machine(),
         method=method,
-        figures=figures,
+        figures=figures | {"cpu_ms": (now.cpu_ms_per_order, released.cpu_ms_per_order)},
         requests={one.program: one.tally.requests for one in (now, released)},
         memory={name: asdict(held) for name, held in memory.items()},
     )

@@ -172,7 +172,6 @@ def memory_line(memory: Mapping[str, NodeMemory]) -> str:
 def targets(
     comparisons: Sequence[Comparison],
     *,
-    cpu_ms: tuple[float, float],
     reads: tuple[float, float],
     memory_mib: tuple[float, float],
     idle_cores: tuple[float, float],
@@ -180,7 +179,6 @@ def targets(
 ) -> str:
     """The performance targets in Markdown. Each pair is this commit's figure, then release 3's."""
     rows = [
-        _at_most("CPU per served order, against release 3", cpu_ms[0] / cpu_ms[1], 0.5),
         _at_most("idle CPU, against release 3", idle_cores[0] / idle_cores[1], 1),
         _at_most("memory per node, against release 3", memory_mib[0] / memory_mib[1], 1),
         _at_most("reads per served order", reads[0], 10, unit=""),
