@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Final
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page, expect
+from playwright.sync_api import Browser, Locator, Page, Route, expect
 
 from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar, register_customers
 from bitebyte_e2e.api.client import Client, Json
@@ -267,6 +267,18 @@ def test_every_staff_page_announces_new_orders_and_requested_bills(
         evening.request("POST /sales", sale.value.post_data_json)
         expect(page).to_have_title("(6) Register · BiteByte")
         expect(body).to_have_attribute("data-chimes", "5")
+
+        # The same drinks from elsewhere chime once this register knows its own sale's id.
+        held: list[Route] = []
+        page.route("**/sales", lambda route: held.append(route), times=1)
+        page.get_by_role("button", name=re.compile("^Negroni")).tap()
+        with page.expect_request("**/sales"):
+            tap(page, "Card")
+        evening.request("POST /sales", sale.value.post_data_json)
+        expect(page).to_have_title("(7) Register · BiteByte")
+        held[0].continue_()
+        expect(page).to_have_title("(8) Register · BiteByte")
+        expect(body).to_have_attribute("data-chimes", "6")
         assert owner.console_errors == []
 
 

@@ -3,10 +3,11 @@ import { useMatchRoute } from "@tanstack/react-router";
 import { useEffect } from "react";
 import { createPortal } from "react-dom";
 import { decorateTitle } from "~/components/page";
-import { mayBeSoldHere } from "~/features/billing/tabs/register/ticket";
+import { isSoldHere, matchesUnconfirmedSale, ticketAt } from "~/features/billing/tabs/register/ticket";
 import { useLiveOrders, useWorkingOrders } from "~/features/orders/board/api";
 import { useIsConnectionLost } from "~/lib/connection";
 import { useAccount } from "~/lib/session";
+import { useStore } from "~/lib/store";
 import styles from "./announcer.module.css";
 import { useChime } from "./use-chime";
 import { useHeaderSlot } from "./use-header-slot";
@@ -24,17 +25,20 @@ export function Announcer({ bar }: { bar: string }) {
   const ownId = useAccount()?.id;
   const { isRefetchError, isLoadingError } = useWorkingOrders(bar);
   const isStale = useIsConnectionLost() || isRefetchError || isLoadingError;
+  const ticket = useStore(ticketAt(bar));
+  // Registers can share an account, so an order that looks like this one's sale waits until the sale's id is known.
+  const orderIds = orders
+    ?.filter(
+      (order) => !(isAtRegister && order.history[0]?.actor_id === ownId && matchesUnconfirmedSale(ticket, order)),
+    )
+    .map(({ id }) => id);
   const isMuted = useChime(
     {
-      [`orders ${bar}`]: orders?.map(({ id }) => id),
+      [`orders ${bar}`]: orderIds,
       [`bills ${bar}`]: bills?.map(({ id, bill_requested_at: at }) => `${id} ${at}`),
     },
-    // A cashier needs no chime for the sale that they have just sent to the board. Registers can share an account.
-    isAtRegister
-      ? orders
-          ?.filter(({ id, history }) => history[0]?.actor_id === ownId && mayBeSoldHere(bar, id))
-          .map(({ id }) => id)
-      : [],
+    // A cashier needs no chime for the sale that they have just sent to the board.
+    isAtRegister ? orderIds?.filter(isSoldHere) : [],
   );
   const count = isWatching ? (orders?.length ?? 0) + (bills?.length ?? 0) : 0;
   useEffect(() => {

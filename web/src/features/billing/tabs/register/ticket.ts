@@ -89,7 +89,20 @@ export function noteSoldHere(orderId: string): void {
   lastSoldId = orderId;
 }
 
-/** Returns whether an order may be this register's last sale, which can reach the board before its response arrives. */
-export function mayBeSoldHere(bar: string, orderId: string): boolean {
-  return orderId === lastSoldId || ticketAt(bar).get().sent?.is_served === false;
+export function isSoldHere(orderId: string): boolean {
+  return orderId === lastSoldId;
+}
+
+type Drinks = readonly { product_id: string; quantity?: number }[];
+
+function keyOfDrinks(lines: Drinks): string {
+  return lines
+    .flatMap(({ product_id, quantity = 1 }) => Array<string>(quantity).fill(product_id))
+    .toSorted()
+    .join();
+}
+
+/** Returns whether an order may be the ticket's sale, which can reach the board before its response arrives. */
+export function matchesUnconfirmedSale({ sent }: Ticket, order: { lines: Drinks }): boolean {
+  return sent?.is_served === false && keyOfDrinks(sent.lines) === keyOfDrinks(order.lines);
 }
