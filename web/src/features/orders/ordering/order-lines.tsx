@@ -34,7 +34,7 @@ export function OrderLines({ order }: { order: Order }) {
                   {describeSubstitutions(line.substitutions, line.quantity, names)}
                 </em>
               )}
-              <span className={styles.receiptNote}>{describeContents(line.label)}</span>
+              <span className={styles.receiptNote}>{order.lacksLabels ? "…" : describeContents(line.label)}</span>
               {line.note !== undefined && line.note !== "" && <em className={styles.receiptNote}>{line.note}</em>}
             </span>
             <span className="number">{formatPrice(line.total_minor, order.currency)}</span>

@@ -7,7 +7,8 @@ import { useRefreshOnOwn } from "~/lib/refresh-on";
 import { refreshQueries, showPushed } from "~/lib/refresh-queries";
 import { isCancellable } from "~/lib/order-status";
 
-export type Order = OrderAnswer;
+/** The API omits allergen labels when placing or listing orders. `lacksLabels` marks such a copy on the order's page. */
+export type Order = OrderAnswer & { lacksLabels?: boolean };
 
 const placeOptions = (orderId: string) => ({
   queryKey: ["order", orderId, "place"],
@@ -18,14 +19,16 @@ const placeOptions = (orderId: string) => ({
 export function useOrder(orderId: string) {
   const queryClient = useQueryClient();
   const queryKey = ["order", orderId];
-  const query = useQuery({
+  const query = useQuery<Order>({
     queryKey,
     queryFn: () => unwrap(getOrder({ path: { order_id: orderId } })),
-    placeholderData: () =>
-      queryClient
+    placeholderData: () => {
+      const listed = queryClient
         .getQueryData<InfiniteData<{ items: Order[] }>>(["orders"])
         ?.pages.flatMap(({ items }) => items)
-        .find(({ id }) => id === orderId),
+        .find(({ id }) => id === orderId);
+      return listed && { ...listed, lacksLabels: true };
+    },
     meta: { isKept: true },
   });
   useTopic<{ order: Order; place?: PlaceAnswer }>(query.isLoadingError ? null : `order:${orderId}`, {

@@ -99,7 +99,7 @@ export function usePlaceOrder(barId: string) {
     },
     onSuccess: (order, { submission }) => {
       endSubmission(barId, submission, false);
-      queryClient.setQueryData(["order", order.id], order);
+      queryClient.setQueryData(["order", order.id], { ...order, lacksLabels: true });
       void queryClient.invalidateQueries({ queryKey: ["orders"] });
     },
     onError: (failure, { submission }) => {
