@@ -32,6 +32,15 @@ export function checkableIds(kinds: readonly Kind[], draft: Draft): string[] {
   return undeclaredOf(kinds, draft).flatMap(({ id, typical_allergens: typical }) => (typical === null ? [] : id));
 }
 
+/** Whether to ask before adding classics. A host is asked until the bar has both a classic and a declared bottle. */
+export function needsAllergenStep(
+  { kinds, classics }: { kinds: readonly Kind[]; classics: readonly { listed: boolean }[] },
+  draft: Draft,
+): boolean {
+  const isSetUp = classics.some(({ listed }) => listed) && kinds.some((kind) => kind.allergens_declared);
+  return !isSetUp && checkableIds(kinds, draft).some((id) => !draft.checked.includes(id));
+}
+
 export function ShelfAllergens(props: ShelfAllergensProps) {
   if (undeclaredOf(props.kinds, props.draft).length === 0) return null;
   return (

@@ -10,7 +10,7 @@ import { useBar } from "~/lib/bar";
 import { isFinalRefusal } from "~/lib/failure";
 import { useStockLevels } from "~/lib/stock-levels";
 import { OpeningLevel } from "./opening-level";
-import { AllergenStep, checkableIds, ShelfAllergens } from "./shelf-allergens";
+import { AllergenStep, needsAllergenStep, ShelfAllergens } from "./shelf-allergens";
 import { describeFailure, useSaveShelf, useShelf } from "./shelf-api";
 import { changeOf, nameBottle, NO_DRAFT, tick, type Kind } from "./shelf-draft";
 import { Makeable, Purchases } from "./shelf-drinks";
@@ -92,8 +92,7 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
     );
   const adding = { bar, kinds, draft, onAdd: () => setTab(tab) };
   const allergens = { kinds, draft, onChange: (checked: readonly string[]) => setDraft({ ...draft, checked }) };
-  const hasAllergenStep =
-    isEmpty && own.data.kind === "home" && checkableIds(kinds, draft).some((id) => !draft.checked.includes(id));
+  const hasAllergenStep = own.data.kind === "home" && needsAllergenStep(shelf, draft);
   const saveDrinks = () => {
     setIsCheckingAllergens(false);
     save.mutate({ change, drinks, startsParty }, { onSuccess: onDone });
