@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { formatQuantity } from "~/lib/quantity";
+import { formatQuantity, formatRounded } from "~/lib/quantity";
 
 it.each([
   ["899970", "ml", "899,970 ml"],
@@ -10,4 +10,9 @@ it.each([
   ["2", "dash", "2 dashes"],
 ])("formats the amount %s with the unit %s as %s", (amount, unit, text) => {
   expect(formatQuantity({ amount, unit })).toBe(text);
+});
+
+it("rounds a total, but never to zero", () => {
+  const texts = ["10.666667", "-1500", "-0.003333", "0"].map((amount) => formatRounded({ amount, unit: "oz" }));
+  expect(texts).toEqual(["10.67 oz", "-1,500 oz", "-0.00333 oz", "0 oz"]);
 });

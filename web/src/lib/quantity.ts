@@ -62,6 +62,12 @@ export function formatQuantity({ amount, unit }: Quantity): string {
   return `${number().format(value)} ${nameUnit(unit, value)}`;
 }
 
+/** Formats a total to two decimals, such as `10.67 oz`. An amount below 1 keeps three digits, so it never shows as 0. */
+export function formatRounded({ amount, unit }: Quantity): string {
+  const value = Number(amount);
+  return formatQuantity({ amount: Math.abs(value) < 1 ? value.toPrecision(3) : value.toFixed(2), unit });
+}
+
 /** Formats a quantity as the initial value of a field, in a form that the server can parse, such as `1500 ml`. */
 export function quantityForField({ amount, unit }: Quantity): string {
   return `${amount} ${Number(amount) === 1 ? unit : (PLURALS[unit] ?? unit)}`;

@@ -1,4 +1,5 @@
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { keepPreviousData, useQuery, useQueryClient, type Query } from "@tanstack/react-query";
+import { useEffect } from "react";
 import {
   getChoicesReport,
   getCostOfGoods,
@@ -34,6 +35,21 @@ export interface Period {
 
 const queryOf = (period: Period | null) => period ?? {};
 const daysOf = (period: Period | null) => (period === null ? {} : { first_day: period.from, last_day: period.to });
+
+const REFRESH_MS = 60_000; // Reports are too expensive to reload after every order.
+
+/** While the page is visible, reloads the reports that include `today`. Every report's key ends with its period. */
+export function useReportRefresh(bar: string, today: string): void {
+  const queryClient = useQueryClient();
+  useEffect(() => {
+    const predicate = ({ queryKey }: Query) => ((queryKey.at(-1) as Period | null)?.to ?? today) >= today;
+    const timer = setInterval(() => {
+      if (!document.hidden)
+        void queryClient.invalidateQueries({ queryKey: ["reports", bar], predicate }, { cancelRefetch: false });
+    }, REFRESH_MS);
+    return () => clearInterval(timer);
+  }, [bar, today, queryClient]);
+}
 
 export function useSales(bar: string, period: Period | null) {
   return useQuery({

@@ -10,9 +10,12 @@ export interface Ranked {
 
 const SHOWN_MAX = 8; // The table below the ranking lists the rest.
 
-/** Shows the largest items as horizontal bars, in descending order. */
+/** Shows the largest items as horizontal bars, in descending order. Items of size 0 are left out. */
 export function Ranking({ items }: { items: readonly Ranked[] }) {
-  const shown = items.toSorted((left, right) => right.size - left.size).slice(0, SHOWN_MAX);
+  const shown = items
+    .filter(({ size }) => size !== 0)
+    .toSorted((left, right) => right.size - left.size)
+    .slice(0, SHOWN_MAX);
   const most = Math.max(1, shown[0]?.size ?? 0);
   return (
     <ol className={styles.ranking}>

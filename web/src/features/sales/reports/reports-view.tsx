@@ -5,7 +5,7 @@ import { FilterBar, Segments } from "~/components/staff/filter-bar";
 import { FieldRow } from "~/components/staff/form";
 import { Hint, Loaded } from "~/components/staff/section";
 import { HoursReport } from "./hours-report";
-import { useSales, type Period } from "./api";
+import { useReportRefresh, useSales, type Period } from "./api";
 import { periodBefore, periodOf, type Preset } from "./periods";
 import { SalesReport } from "./sales-report";
 import { StockUseReport } from "./stock-use-report";
@@ -23,6 +23,7 @@ export function ReportsView({ bar }: { bar: string }) {
 }
 
 function Reports({ bar, today }: { bar: string; today: string }) {
+  useReportRefresh(bar, today);
   const [chosen, setChosen] = useState<Preset | Period>("last-7-days");
   const shown = typeof chosen === "string" ? periodOf(chosen, today) : chosen;
   const period = chosen === "last-7-days" ? null : shown;

@@ -4,7 +4,7 @@ import { Select } from "~/components/field";
 import { Hint } from "~/components/staff/section";
 import { ErrorState, Skeleton } from "~/components/states";
 import { formatMoney, moneyForField } from "~/lib/money";
-import { formatQuantity, type Quantity } from "~/lib/quantity";
+import { formatRounded, type Quantity } from "~/lib/quantity";
 import { formatDayAndClock, wallClockMs } from "~/lib/time";
 import { useStockLevels, useStockUse, type Period, type StockUse } from "./api";
 import { FiguresTable, type Column } from "./figures-table";
@@ -66,7 +66,7 @@ function amountColumn(label: string, pick: (item: StockUse) => Quantity | null):
     },
     show: (item) => {
       const quantity = pick(item);
-      return quantity === null ? t`not counted` : formatQuantity(quantity);
+      return quantity === null ? t`not counted` : formatRounded(quantity);
     },
   };
 }
@@ -91,7 +91,7 @@ function listColumns(currency: string, words: KindWords): Column<StockUse>[] {
 }
 
 function describeLevel(name: string, from: Quantity & { base: number }, to: Quantity & { base: number }): string {
-  const [before, after] = [formatQuantity(from), formatQuantity(to)];
+  const [before, after] = [formatRounded(from), formatRounded(to)];
   if (to.base < from.base) return t`${name} went down from ${before} to ${after}`;
   if (to.base > from.base) return t`${name} went up from ${before} to ${after}`;
   return t`${name} is unchanged at ${after}`;
@@ -140,7 +140,7 @@ function LevelReport({ bar, period, moved }: ReportProps & { moved: readonly Sto
               {
                 label: t`On hand (${item.unit})`,
                 value: ({ on_hand }) => Number(on_hand.amount),
-                show: ({ on_hand }) => formatQuantity(on_hand),
+                show: ({ on_hand }) => formatRounded(on_hand),
               },
             ]}
           />

@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { Hint } from "~/components/staff/section";
 import { ErrorState, Skeleton } from "~/components/states";
 import { formatMoney, moneyForField } from "~/lib/money";
-import { formatQuantity } from "~/lib/quantity";
+import { formatRounded } from "~/lib/quantity";
 import { useWaste, type Period, type Waste } from "./api";
 import { FiguresTable } from "./figures-table";
 import { Finding } from "./finding";
@@ -64,7 +64,7 @@ export function WasteReport({ bar, period }: { bar: string; period: Period | nul
           {
             label: t`Amount`,
             value: ({ quantity }) => Number(quantity.amount),
-            show: ({ quantity }) => formatQuantity(quantity),
+            show: ({ quantity }) => formatRounded(quantity),
           },
           { label: t`Unit`, value: ({ unit }) => unit },
           {
