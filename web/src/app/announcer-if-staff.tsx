@@ -1,15 +1,11 @@
-import { lazy, Suspense } from "react";
+import { Suspense } from "react";
 import { withCatalogues } from "~/lib/language";
+import { lazyOptional } from "~/lib/lazy-optional";
 import { useAccount } from "~/lib/session";
 
 const load = withCatalogues(async () => (await import("~/app/staff-chunks")).staffChunks.work());
 // If it cannot load, the connection banner already says that the page is out of date.
-const Announcer = lazy(() =>
-  load().then(
-    ({ OwnBarAnnouncer }) => ({ default: OwnBarAnnouncer }),
-    () => ({ default: () => null }),
-  ),
-);
+const Announcer = lazyOptional(async () => (await load()).OwnBarAnnouncer);
 
 /** Tells staff about new orders on a page that guests use too. Guests load none of it. */
 export function AnnouncerIfStaff() {

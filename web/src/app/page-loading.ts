@@ -1,13 +1,23 @@
 import { lazyRouteComponent, type RouteComponent } from "@tanstack/react-router";
 import type { staffChunks } from "~/app/staff-chunks";
 import { withCatalogues } from "~/lib/language";
+import { ConnectionLost } from "~/lib/problem";
+
+const PROBE_TIMEOUT_MS = 2_000;
+
+/** The router reloads the site when an import fails, which fetches an updated site. If the page's own node is down,
+ * that would lose a working page, so the router gets a different error. */
+async function rethrowImportError(error: unknown): Promise<never> {
+  const probe = await fetch("/livez", { signal: AbortSignal.timeout(PROBE_TIMEOUT_MS) }).catch(() => null);
+  throw probe?.ok ? error : new ConnectionLost();
+}
 
 /** Lazy-loads a page together with all message catalogues. */
 export function page<Module extends Record<string, unknown>, Name extends keyof Module & string>(
   load: () => Promise<Module>,
   name: Name,
 ) {
-  return lazyRouteComponent(withCatalogues(load), name);
+  return lazyRouteComponent(() => withCatalogues(load)().catch(rethrowImportError), name);
 }
 
 /** Lazy-loads a guest page together with only the `order` catalogue. */
@@ -15,7 +25,7 @@ export function guestPage<Module extends Record<string, unknown>, Name extends k
   load: () => Promise<Module>,
   name: Name,
 ) {
-  return lazyRouteComponent(withCatalogues(load, ["order"]), name);
+  return lazyRouteComponent(() => withCatalogues(load, ["order"])().catch(rethrowImportError), name);
 }
 
 type Chunks = typeof staffChunks;

@@ -1,28 +1,24 @@
 import { t } from "@lingui/core/macro";
 import { useQueryClient } from "@tanstack/react-query";
 import { Outlet, useLocation, useMatchRoute, useRouter } from "@tanstack/react-router";
-import { lazy, Suspense, useEffect, type ComponentType } from "react";
+import { Suspense, useEffect } from "react";
 import { Toasts } from "~/components/toasts";
 import { SiteHeader } from "~/app/site-header";
 import { Tabs } from "~/app/tabs";
 import { waitingBar } from "~/features/orders/ordering/waiting-bar";
+import { lazyOptional } from "~/lib/lazy-optional";
 import { useAccount, useProfile } from "~/lib/session";
 import { withCatalogues } from "~/lib/language";
 import { useStore } from "~/lib/store";
 
 // Offline, this chunk loads only from the service worker. Without it, the cart page shows the same information.
-const WaitingStrip = lazy(() =>
-  withCatalogues(() => import("~/features/orders/ordering/waiting-strip"), ["order"])().then(
-    ({ WaitingStrip }) => ({ default: WaitingStrip }),
-    () => ({ default: () => null }),
-  ),
+const WaitingStrip = lazyOptional(
+  async () =>
+    (await withCatalogues(() => import("~/features/orders/ordering/waiting-strip"), ["order"])()).WaitingStrip,
 );
 
-const ReadyBanner = lazy<ComponentType>(() =>
-  withCatalogues(() => import("~/features/orders/ordering/ready-banner"), ["order"])().then(
-    (module) => ({ default: module.ReadyBanner }),
-    () => ({ default: () => null }),
-  ),
+const ReadyBanner = lazyOptional(
+  async () => (await withCatalogues(() => import("~/features/orders/ordering/ready-banner"), ["order"])()).ReadyBanner,
 );
 
 /** Focuses the main content after navigation, so that screen readers and the Tab key start there. */

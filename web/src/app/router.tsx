@@ -12,7 +12,7 @@ import { createOwnTabRoute, createTabRoutes } from "~/app/tab-routes";
 import { createTableRoutes } from "~/app/table-routes";
 
 // The menu is in the main bundle and every other page is lazy-loaded, so that guests download no staff code.
-const rootRoute = createRootRoute({ component: RootLayout, notFoundComponent: NotFound, errorComponent: RouteError });
+const rootRoute = createRootRoute({ component: RootLayout, notFoundComponent: NotFound });
 
 const homeRoute = createRoute({
   getParentRoute: () => rootRoute,
@@ -225,4 +225,10 @@ const routeTree = rootRoute.addChildren([
   ]),
 ]);
 
-export const router = createRouter({ routeTree, scrollRestoration: true, defaultPreload: "intent" });
+export const router = createRouter({
+  routeTree,
+  scrollRestoration: true,
+  defaultPreload: "intent",
+  // Each route catches its own errors, so that the staff shell outlives a failing page.
+  defaultErrorComponent: RouteError,
+});

@@ -1,9 +1,10 @@
 import { t } from "@lingui/core/macro";
 import { Link } from "@tanstack/react-router";
-import { lazy, Suspense } from "react";
+import { Suspense } from "react";
 import { ConnectionBanner } from "~/components/connection-banner";
 import { Icon } from "~/components/icon";
 import { toggleTheme, useTheme } from "~/lib/theme";
+import { lazyOptional } from "~/lib/lazy-optional";
 import { useAccount } from "~/lib/session";
 import { Brand } from "~/app/brand";
 import { LanguageChoice } from "~/app/language-choice";
@@ -11,7 +12,7 @@ import { useDestinations } from "~/app/use-destinations";
 import styles from "./site-header.module.css";
 
 // The bell is lazy-loaded, because guests who only view the menu do not need it.
-const Bell = lazy(async () => ({ default: (await import("~/features/notifications/inbox/bell")).Bell }));
+const Bell = lazyOptional(async () => (await import("~/features/notifications/inbox/bell")).Bell);
 
 export function SiteHeader() {
   const destinations = useDestinations();

@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 import { getRouteApi, Outlet, useMatchRoute } from "@tanstack/react-router";
-import { lazy, Suspense, useEffect, useState } from "react";
+import { Suspense, useEffect, useState } from "react";
 import { RequireSession } from "~/app/require-session";
 import { Announcer } from "~/app/staff/announcer";
 import { rememberWorkBar } from "~/app/staff/last-bar";
@@ -25,6 +25,7 @@ import { PourButton } from "~/features/billing/tabs/register/pour";
 import { UnsentStrip } from "~/features/billing/tabs/register/unsent-strip";
 import { useBar } from "~/lib/bar";
 import { useBarTimezone } from "~/lib/bar-timezone";
+import { lazyOptional } from "~/lib/lazy-optional";
 import { useIsOwner, useProfile } from "~/lib/session";
 import { tellProblemsInOwnWords } from "~/features/kernel/problems/words";
 
@@ -33,7 +34,8 @@ export { OwnBarAnnouncer };
 tellProblemsInOwnWords();
 
 const route = getRouteApi("/work/$bar");
-const BarSwitch = lazy(() => import("~/features/bars/own-bars/bar-switch")); // Few people have two bars.
+// Few people have two bars.
+const BarSwitch = lazyOptional(async () => (await import("~/features/bars/own-bars/bar-switch")).default);
 
 /** Lists a merchant's bars. With one bar it redirects there, and with none it shows the form to open one. */
 export function WorkRoute() {
