@@ -11,14 +11,16 @@ import { useAccount } from "~/lib/session";
 interface RequireSessionProps {
   /** Restricts the page to accounts with this role. */
   only?: Account["role"];
+  /** Replaces the redirect to sign-in. */
+  signedOut?: ReactNode;
   children(account: Account): ReactNode;
 }
 
 /** Shows `children` to a signed-in user. Anyone else is redirected to sign-in, and returns here afterwards. */
-export function RequireSession({ only, children }: RequireSessionProps) {
+export function RequireSession({ only, signedOut, children }: RequireSessionProps) {
   const account = useAccount();
   const { pathname } = useLocation();
-  if (account === null) return <Redirect to="/sign-in" search={{ next: pathname }} />;
+  if (account === null) return signedOut ?? <Redirect to="/sign-in" search={{ next: pathname }} />;
   if (only !== undefined && account.role !== only) {
     return (
       <Page title={t`Staff only`}>

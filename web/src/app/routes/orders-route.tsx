@@ -1,29 +1,28 @@
 import { t } from "@lingui/core/macro";
 import { getRouteApi } from "@tanstack/react-router";
-import { lazy, Suspense } from "react";
+import { Suspense } from "react";
 import { RequireSession } from "~/app/require-session";
 import { Glass } from "~/components/glass";
 import { Main, Page } from "~/components/page";
 import { HistoryView } from "~/features/orders/ordering/history-view";
 import { TrackingView } from "~/features/orders/ordering/tracking-view";
+import { VisitEnded } from "~/features/orders/ordering/visit-ended";
 import { OwnTabLink } from "~/features/billing/tabs/ordering-hints";
 import { withCatalogues } from "~/lib/language";
+import { lazyOptional } from "~/lib/lazy-optional";
 import { useSeenMenu } from "~/lib/seen-menu";
 
 const route = getRouteApi("/orders/$orderId");
 const NOTHING: readonly string[] = [];
 
 // The push offer needs another catalogue. It is optional, so it renders nothing if loading fails.
-const PushOffer = lazy(() =>
-  withCatalogues(() => import("~/features/notifications/push/push-offer"))().then(
-    ({ PushOffer }) => ({ default: PushOffer }),
-    () => ({ default: () => null }),
-  ),
+const PushOffer = lazyOptional(
+  async () => (await withCatalogues(() => import("~/features/notifications/push/push-offer"))()).PushOffer,
 );
 
 export function OrdersRoute() {
   return (
-    <RequireSession>
+    <RequireSession signedOut={<VisitEnded />}>
       {() => (
         <Page title={t`Your orders`} width="narrow">
           <HistoryView TabLink={OwnTabLink} />
@@ -51,7 +50,7 @@ function OrderedGlass({ barId, productId, name, level }: OrderedGlassProps) {
 export function OrderRoute() {
   const { orderId } = route.useParams();
   return (
-    <RequireSession>
+    <RequireSession signedOut={<VisitEnded />}>
       {() => (
         <Main width="narrow">
           <TrackingView orderId={orderId} Drawing={OrderedGlass} TabLink={OwnTabLink} />

@@ -3,6 +3,7 @@ import { getRouteApi, Link } from "@tanstack/react-router";
 import { RequireSession } from "~/app/require-session";
 import { Page } from "~/components/page";
 import { GuestView } from "~/features/billing/tabs/guest-view";
+import { VisitEnded } from "~/features/orders/ordering/visit-ended";
 import { useBar } from "~/lib/bar";
 import { useBarLook } from "~/lib/bar-look";
 
@@ -13,7 +14,7 @@ export function OwnTabRoute() {
   const place = useBar(bar).data;
   useBarLook(place);
   return (
-    <RequireSession>
+    <RequireSession signedOut={<VisitEnded />}>
       {() => (
         <Page
           title={t`Your tab`}

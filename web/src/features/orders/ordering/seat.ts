@@ -28,6 +28,10 @@ export function findSeat(account: Account | null): Seat | null {
   return account !== null && seat?.accountId === account.id ? seat : null;
 }
 
+export function hasJoinedTable(): boolean {
+  return readStored(STORED_AS, Boolean) === true;
+}
+
 export function rememberSeat(seat: Seat): void {
   writeStored(STORED_AS, seat);
 }
