@@ -61,13 +61,27 @@ class _Entry(NamedTuple):
     recognition: Recognition
 
 
+def stored_aliases(aliases: Iterable[str]) -> dict[str, str]:
+    """Maps the `name_key` of each alias to its stored spelling. A merge stores a name that is only
+    folded, and so may have curly quotes. If both spellings exist, the normalised one applies."""
+    stored = dict[str, str]()
+    for alias in aliases:
+        if (key := name_key(alias)) == alias or key not in stored:
+            stored[key] = alias
+    return stored
+
+
 class NameMatcher:
-    """`aliases` maps each alias's `name_key` to an ingredient id."""
+    """`aliases` maps each stored alias to an ingredient id."""
 
     def __init__(self, kept: Iterable[IngredientView], aliases: dict[str, str]) -> None:
         self._kept = {one.ingredient.id: one for one in kept}
         self._own = {name_key(one.ingredient.name): one for one in self._kept.values()}
-        self._aliases = {key: self._kept[to] for key, to in aliases.items() if to in self._kept}
+        self._aliases = {
+            key: self._kept[aliases[alias]]
+            for key, alias in stored_aliases(aliases).items()
+            if aliases[alias] in self._kept
+        }
 
     def names(self) -> dict[str, str]:
         """Maps the `name_key` of every ingredient and alias to the ingredient's name."""

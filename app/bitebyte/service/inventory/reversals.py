@@ -31,6 +31,8 @@ class LedgerLinks(msgspec.Struct, frozen=True):
 
     delivery_ids: dict[str, str]
     reversals: dict[str, StockReversal]
+    irreversible_delivery_ids: frozenset[str] = frozenset()
+    """The deliveries with an ingredient that has since been merged or removed."""
 
 
 @dataclass(frozen=True)
@@ -67,8 +69,8 @@ class StockReversals:
         if movement is None or movement.bar_id != bar.id:
             raise Denied("movement_not_found", "This stock movement does not exist.")
         await self._backend.settle_flushed(ReadIntent())
-        if delivery_id := (await self._delivery_ids([movement])).get(movement.id):
-            detail = f"This is a line of the delivery {delivery_id}. Reverse the delivery instead."
+        if delivery := (await self._deliveries([movement])).get(movement.id):
+            detail = f"This is a line of the delivery {delivery.id}. Reverse the delivery instead."
             raise Denied("not_reversible", detail)
         return await self._reverse(caller, [movement], None)
 
@@ -79,14 +81,24 @@ class StockReversals:
         ids = [one.id for one in movements]
         found = await self._backend.queries.reversals.of_movements(movements[0].bar_id, ids)
         reversals = {key: one for one in found for key in (one.movement_id, one.reversing_id)}
-        return LedgerLinks(await self._delivery_ids(movements), reversals)
+        deliveries = await self._deliveries(movements)
+        lines = {one.id: one.lines for one in deliveries.values()}
+        delivered = {key: {line.ingredient_id for line in each} for key, each in lines.items()}
+        keys = list(map(Ingredient.at, set[str]().union(*delivered.values())))
+        rows = (await self._backend.rows(keys)).values()
+        removed = {row.id for row in rows if isinstance(row, Ingredient) and row.removed_at_ms}
+        return LedgerLinks(
+            {movement_id: one.id for movement_id, one in deliveries.items()},
+            reversals,
+            frozenset(key for key, each in delivered.items() if each & removed),
+        )
 
-    async def _delivery_ids(self, movements: Sequence[StockMovement]) -> dict[str, str]:
+    async def _deliveries(self, movements: Sequence[StockMovement]) -> dict[str, Delivery]:
         received = {one.id for one in movements if one.kind == MovementKind.RECEIVE}
         near = await self._backend.queries.reversals.deliveries_near(movements[0].bar_id, received)
         return await computed(
             lambda: {
-                movement_id: one.id
+                movement_id: one
                 for one in near
                 for movement_id in received.intersection(possible_movement_ids(one))
             },

@@ -25,7 +25,7 @@ from bitebyte.service.inventory.ingredient_views import (
     named_at,
     with_details,
 )
-from bitebyte.service.inventory.name_matches import NameMatch, NameMatcher
+from bitebyte.service.inventory.name_matches import NameMatch, NameMatcher, stored_aliases
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.inventory.typed_quantities import convert_for
 from bitebyte.service.inventory.usual_stock import usual_stock
@@ -147,6 +147,7 @@ class StockFiles:
         is_counted = self._backend.node.cluster.cluster_version >= ALIAS_COUNT_LEVEL
         await self._backend.settle_flushed(ReadIntent())
         key, known = name_key(name), await self._backend.queries.aliases(bar.id)
+        key = stored_aliases(known).get(key, key)
         if not key or (ingredient_id and len(known.keys() | {key}) > ALIASES_MAX):
             error = FieldError("/name", f"must be a name, and a bar can have {ALIASES_MAX} aliases")
             raise Denied("validation_failed", "The alias cannot be saved.", errors=(error,))

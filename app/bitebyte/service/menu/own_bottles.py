@@ -13,12 +13,13 @@ from bitebyte.classics.menu_file import VolumeUnit
 from bitebyte.classics.packs import BOTTLE, usual_pack
 from bitebyte.classics.shelf import identify_ingredient, is_counted
 from bitebyte.domain.bars.bar import Bar
-from bitebyte.domain.inventory.ingredient import Tracking
+from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import format_amount
 from bitebyte.domain.menu.menu_import import ImportRowError
 from bitebyte.files.stock.bottle_list import BottleList, ListedBottle, read_bottle_list
+from bitebyte.files.tables.headers import name_key
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.file_io.file_thread import FileThread
@@ -30,6 +31,7 @@ from bitebyte.service.inventory.ingredients import (
     TypedConversion,
     TypedPack,
 )
+from bitebyte.service.inventory.name_matches import stored_aliases
 from bitebyte.service.inventory.stock_defaults import own_pack
 from bitebyte.service.inventory.stock_levels import StockLevels
 from bitebyte.service.inventory.typed_quantities import TypedQuantity
@@ -74,7 +76,7 @@ class Listed(msgspec.Struct, frozen=True):
     abv_permille: int | None
     """This and `kind` are None if the host has to be asked."""
     is_tracked: bool
-    """Whether the bar tracks an ingredient of this name, whose level adding it does not change."""
+    """Whether the bar tracks an ingredient of this name or alias. Adding it changes no level."""
 
 
 class ListPreview(msgspec.Struct, frozen=True):
@@ -100,10 +102,11 @@ class OwnBottles:
         index = await self._backend.settle_flushed(intent)
         kept = await self._backend.queries.ingredients_all(bar.id)
         tracked = {fold(one.name) for one in kept if is_counted(one)}
+        aliases = await self.tracked_aliases(bar.id, kept)
 
         def read() -> ListPreview:
             try:
-                return _preview(read_bottle_list(plain_cells(content)), tracked, bar)
+                return _preview(read_bottle_list(plain_cells(content)), tracked, aliases, bar)
             except (SheetError, WorkbookRefused) as error:
                 raise Denied(
                     "validation_failed",
@@ -112,6 +115,14 @@ class OwnBottles:
                 ) from None
 
         return At(await self._thread.run(caller, read), index)
+
+    async def tracked_aliases(self, bar_id: str, kept: Sequence[Ingredient]) -> set[str]:
+        """Returns the `name_key` of each alias of a tracked ingredient, such as the name of a
+        merged bottle. Adding a bottle under such a name would count its stock twice."""
+        aliases = await self._backend.queries.aliases(bar_id)
+        ids = {one.id for one in kept if is_counted(one)}
+        keys = {key for key, alias in stored_aliases(aliases).items() if aliases[alias] in ids}
+        return keys - {name_key(one.name) for one in kept}
 
     async def add(
         self,
@@ -270,7 +281,7 @@ def _pack_of(
     return (TypedConversion("1", unit, holds),), TypedPack(unit, None)
 
 
-def _preview(listed: BottleList, tracked: set[str], bar: Bar) -> ListPreview:
+def _preview(listed: BottleList, tracked: set[str], aliases: set[str], bar: Bar) -> ListPreview:
     bottles, errors = dict[str, Listed](), list(listed.errors)
     for bottle in map(_without_count, listed.bottles):
         found, key = identify(bottle.name, bottle.abv_permille), fold(bottle.name)
@@ -280,7 +291,8 @@ def _preview(listed: BottleList, tracked: set[str], bar: Bar) -> ListPreview:
             continue
         named = _named_kind(bottle.name, bottle.abv_permille)
         abv = abv_by_name(bottle.name) if bottle.abv_permille is None else bottle.abv_permille
-        bottles[key] = Listed(_in_usual_packs(bottle, kind, bar), named, abv, key in tracked)
+        is_tracked = key in tracked or name_key(bottle.name) in aliases
+        bottles[key] = Listed(_in_usual_packs(bottle, kind, bar), named, abv, is_tracked)
     errors.sort(key=lambda error: error.row)
     return ListPreview(tuple(bottles.values()), tuple(errors), listed.notes)
 

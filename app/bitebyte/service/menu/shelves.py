@@ -38,6 +38,7 @@ from bitebyte.domain.kernel.units import UNITS
 from bitebyte.domain.menu.product import ProductStatus
 from bitebyte.domain.menu.product_details import GARNISH_LEVEL
 from bitebyte.domain.menu.translations import NameTranslation, TranslatedText
+from bitebyte.files.tables.headers import name_key
 from bitebyte.read_models.drink_labels import Label
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
@@ -235,6 +236,9 @@ class Shelves:
         made from them, such as syrup from sugar."""
         stocked = found.value
         bottles = await asyncio.to_thread(settle_bottles, change.bottles, stocked.folded_names)
+        kept = [one.ingredient for one in stocked.folded_names.values()]
+        aliases = await self._bottles.tracked_aliases(stocked.bar.id, kept)
+        bottles = [one for one in bottles if name_key(one.bottle.name) not in aliases]
         self._levels.require_tracking_support()
         index = found.index
         for start in range(0, len(bottles), _BOTTLES_AT_ONCE):

@@ -3,6 +3,7 @@
 import asyncio
 from typing import Any
 
+import pytest
 from api_scene import BarScene, new_number, open_bar, order
 
 BARCODE = "4006381333931"
@@ -71,3 +72,43 @@ async def test_removed_ingredient_appears_only_in_history(scene: BarScene) -> No
     await owner.post(f"{at}/deliveries", lines, headers=key(), status=404)
     await owner.post(f"{at}/deliveries/{delivery['id']}/reversal", status=404)
     await owner.post(f"{at}/ingredients", new)
+
+
+@pytest.mark.parametrize("name", ["Roku", "Gordon\u2019s"])
+async def test_repeated_bottle_list_does_not_add_a_merged_bottle_again(
+    scene: BarScene, name: str
+) -> None:
+    owner = scene.merchant
+    bar = await open_bar(owner)
+    at = f"/bars/{bar.slug}"
+
+    async def add_bottle() -> list[Any]:
+        bottle = {"name": name, "kind": "Gin", "abv_permille": 430}
+        assert (await owner.send("PATCH", f"{at}/shelf", {"bottles": [bottle]})).status_code == 200
+        return (await owner.get(f"{at}/ingredients"))["items"]
+
+    (added,) = (one for one in await add_bottle() if one["name"] == name)
+    await owner.post(f"/ingredients/{added['id']}/merge", {"into_id": bar.gin}, status=200)
+    merged = (await owner.get(f"{at}/ingredients"))["items"]
+
+    assert await add_bottle() == merged
+    preview = await owner.send("POST", f"{at}/shelf/lists", content=name.encode())
+    assert [one["tracked"] for one in preview.json()["bottles"]] == [True]
+    await owner.send("PUT", f"{at}/ingredient-aliases", {"name": name, "ingredient_id": None})
+    assert len(await add_bottle()) == len(merged) + 1
+
+
+async def test_delivery_with_a_merged_ingredient_is_not_listed_as_reversible(
+    scene: BarScene,
+) -> None:
+    owner = scene.merchant
+    bar = await open_bar(owner)
+    at = f"/bars/{bar.slug}"
+    other = (await owner.post(f"{at}/ingredients", {"name": "Dry gin", "unit": "ml"}))["id"]
+    lines = [{"ingredient_id": one, "amount": "1", "unit": "l"} for one in (bar.gin, other)]
+    delivery = (await owner.post(f"{at}/deliveries", {"lines": lines}, headers=key()))["id"]
+
+    await owner.post(f"/ingredients/{other}/merge", {"into_id": bar.gin}, status=200)
+
+    ledger = (await owner.get(f"{at}/stock-movements?ingredient_id={bar.gin}"))["items"]
+    assert [one["is_reversible"] for one in ledger if one["delivery_id"] == delivery] == [False]

@@ -150,6 +150,7 @@ def _ledger_line(movement: StockMovement, ledger: Ledger, links: LedgerLinks) ->
         "delivery_id": delivery_id,
         "is_reversible": link is None
         and not ledger.ingredients[movement.ingredient_id].removed_at_ms
+        and delivery_id not in links.irreversible_delivery_ids
         and (delivery_id is not None or is_manual_entry(movement)),
         "is_reversed": link is not None and reverses is None,
         "reverses_id": None if reverses is None else reverses.movement_id,
