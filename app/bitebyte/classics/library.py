@@ -6,6 +6,7 @@ In `names.csv` an empty cell means that menus in that language print the English
 import csv
 import functools
 import io
+import threading
 import tomllib
 from collections.abc import Mapping
 from importlib import resources
@@ -19,6 +20,7 @@ from bitebyte.domain.kernel.units import Quantity, find_unit, parse_quantity
 Group = Literal["spirits", "liqueurs", "wine", "mixers", "syrups", "kitchen", "garnishes"]
 
 _OPTIONAL: Final = " (optional)"
+_LOADING: Final = threading.Lock()
 
 
 class Kind(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -95,6 +97,13 @@ class Library(msgspec.Struct, frozen=True):
 @functools.cache
 def library() -> Library:
     """Returns the cached library. The first call reads the files, in some tens of milliseconds."""
+    # Kinds are compared by identity, so threads that miss the cache together must share one copy.
+    with _LOADING:
+        return _load()
+
+
+@functools.cache
+def _load() -> Library:
     kinds = {
         name: msgspec.convert({"name": name, **fields}, Kind)
         for name, fields in tomllib.loads(_read("ingredients.toml")).items()
