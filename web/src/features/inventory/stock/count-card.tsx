@@ -10,6 +10,7 @@ import type { Ingredient } from "./api";
 import { BottleLevel } from "./bottle-level";
 import { expectedCount, PACKS_MAX, type Seen } from "./kept-counts";
 import { isUnsizedLiquid, PackChoice } from "./pack-choice";
+import { RecountNotice } from "./stock-check";
 import { ordersInTheWay } from "./stocktake-api";
 import styles from "./stock.module.css";
 import { amountInput } from "./typed-amount";
@@ -65,8 +66,7 @@ export function CountCard({ bar, ingredient, typed, trouble, onType, onReject }:
 }
 
 function TroubleNotice({ trouble, onReject }: Pick<CountCardProps, "onReject"> & { trouble: Trouble }) {
-  if (trouble === "look")
-    return <Notice tone="warn">{t`Stock has changed since you counted this offline. Recount and save again.`}</Notice>;
+  if (trouble === "look") return <RecountNotice />;
   const inTheWay = ordersInTheWay(trouble);
   const numbers = inTheWay.map(({ number }) => `#${number}`).join(", ");
   return (

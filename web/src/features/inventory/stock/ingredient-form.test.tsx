@@ -18,11 +18,14 @@ const GIN = {
 } as Ingredient;
 
 function openForm(onDone = vi.fn()) {
-  render(
-    <QueryClientProvider client={new QueryClient()}>
-      <IngredientForm bar="bar" ingredient={GIN} currency="EUR" isOwner onDone={onDone} />
-    </QueryClientProvider>,
+  const queryClient = new QueryClient();
+  const form = (ingredient: Ingredient) => (
+    <QueryClientProvider client={queryClient}>
+      <IngredientForm bar="bar" ingredient={ingredient} currency="EUR" isOwner onDone={onDone} />
+    </QueryClientProvider>
   );
+  const { rerender } = render(form(GIN));
+  return { update: (ingredient: Ingredient) => rerender(form(ingredient)) };
 }
 
 afterEach(() => {
@@ -72,6 +75,23 @@ it("asks before it saves an unusual amount", async () => {
   await submit("Gin: is 70 l right? You usually have about 1.4 l.");
   expect(saved).not.toHaveBeenCalled();
   fireEvent.click(screen.getByText("Save anyway"));
+  await waitFor(() => expect(saved).toHaveBeenCalledOnce());
+});
+
+it("asks for a recount if the stock changed after the count was entered", async () => {
+  const saved = vi.fn();
+  client.setConfig({ baseUrl: "http://bar.test" });
+  vi.stubGlobal("fetch", async (request: Request) => {
+    if (!request.url.endsWith("/stock-checks")) saved();
+    return Response.json({ doubts: [] });
+  });
+  const { update } = openForm();
+  fireEvent.click(screen.getByLabelText("Counted"));
+  fireEvent.input(screen.getByLabelText("Quantity on hand"), { target: { value: "450" } });
+  update({ ...GIN, stock: { ...GIN.stock, on_hand: { ...GIN.stock.on_hand, base: 440_000 } } });
+  await submit("Stock has changed since");
+  expect(saved).not.toHaveBeenCalled();
+  fireEvent.click(screen.getByText("Save"));
   await waitFor(() => expect(saved).toHaveBeenCalledOnce());
 });
 

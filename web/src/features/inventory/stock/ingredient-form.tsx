@@ -5,6 +5,7 @@ import { Field } from "~/components/field";
 import { Segments } from "~/components/staff/filter-bar";
 import { Check, FieldGroup, Form } from "~/components/staff/form";
 import { showToast } from "~/components/toasts";
+import { useCountGuard } from "~/lib/count-guard";
 import { ChangedMeanwhile, describeError } from "~/lib/problem";
 import { lastSeen } from "~/lib/save-change";
 import {
@@ -26,7 +27,7 @@ import {
 import { AboutFields, AlertFields, ContentsFields, PackFields } from "./ingredient-fields";
 import { AmountFields } from "./ingredient-lines";
 import { describeIngredient } from "./level";
-import { useStockCheck } from "./stock-check";
+import { RecountNotice, useStockCheck } from "./stock-check";
 import { readAmount } from "./typed-amount";
 
 interface IngredientFormProps {
@@ -93,6 +94,12 @@ export function IngredientForm({ bar, ingredient, currency, isOwner, onDone }: I
       onDone();
     },
   });
+  const guard = useCountGuard(ingredient.stock.on_hand.base);
+  const editMovement = (typed: TypedMovement) => {
+    if (typed.amount !== movement.amount || typed.kind !== kind) guard.onEdit();
+    setMovement(typed);
+  };
+  const checkAndSave = () => void check.before(() => save.mutate());
   const errorOf = ({ error }: { error: unknown }) => (error === save.error ? error : null);
   const theirs = errorOf(declare);
   const typedContents = contents.typed ?? contentsOf(contents.opened);
@@ -103,16 +110,16 @@ export function IngredientForm({ bar, ingredient, currency, isOwner, onDone }: I
       isPinned
       submit={check.question ? t`Save anyway` : t`Save`}
       status={save}
-      notice={check.question}
+      notice={guard.isOutdated ? <RecountNotice /> : check.question}
       failure={
         theirs instanceof ChangedMeanwhile &&
         `${describeError(theirs)} ${describeIngredient(theirs.current as Ingredient)}`
       }
-      onSubmit={() => void check.before(() => save.mutate())}
+      onSubmit={() => (isMoving && kind === "count" ? guard.before(checkAndSave) : checkAndSave())}
     >
       {isTracked ? (
         <>
-          <MovementFields ingredient={ingredient} typed={movement} error={errorOf(record)} onChange={setMovement} />
+          <MovementFields ingredient={ingredient} typed={movement} error={errorOf(record)} onChange={editMovement} />
           <AlertFields {...fields} />
         </>
       ) : (

@@ -44,7 +44,7 @@ function says(line: Line, seen: Seen): boolean {
 }
 
 /**
- * Decides what to do with a count that got no response, once the server is reachable again.
+ * Decides what to do with a count that had to wait or got no response, once the server is reachable again.
  *
  * `look` asks for a recount, because drinks were made or someone else has counted since.
  */

@@ -53,8 +53,8 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
   const next = nextUncounted(shelf, current.id, isDone);
   const isSettled = isDone(current.id) && kept?.state !== "typed";
   const goOn = () => {
-    if (!isSettled) record(current, clean(typed ?? expectedCount(current)), "said");
-    if (next !== undefined) setChosenId(next.id);
+    const isSaved = isSettled || record(current, clean(typed ?? expectedCount(current)), "said");
+    if (isSaved && next !== undefined) setChosenId(next.id);
   };
   const choose = (id: string) => {
     setChosenId(id);

@@ -1,3 +1,4 @@
+import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { checkStockLines } from "~/client/sdk.gen";
 import type { StockCheckAnswer, StockCheckRequest } from "~/client/types.gen";
@@ -37,4 +38,8 @@ export function useStockCheck(bar: string, body: StockCheckRequest | null) {
     </Notice>
   );
   return { before, question, isPending };
+}
+
+export function RecountNotice() {
+  return <Notice tone="warn">{t`Stock has changed since you counted this. Recount and save again.`}</Notice>;
 }

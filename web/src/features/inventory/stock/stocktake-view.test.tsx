@@ -4,6 +4,7 @@ import { act } from "react";
 import { createRoot } from "react-dom/client";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { client } from "~/client/client.gen";
+import { writeKeptCounts } from "./kept-counts";
 import { StocktakeView } from "./stocktake-view";
 
 let onHand = "500";
@@ -131,6 +132,30 @@ it("asks for a recount if drinks were sold before an offline count was sent", as
   after.press("Save");
   await waitFor(() => expect(counted).toHaveBeenCalledTimes(1));
   after.close();
+});
+
+it("asks for a recount if drinks were sold while a count was queued behind another", async () => {
+  const seen = { amount: "450", unit: "ml" };
+  writeKeptCounts("bar", "1", { 2: { seen, books: 500_000, countedAt: null, state: "said" } });
+  onHand = "440";
+  const { place, close } = openPage();
+  await waitFor(() => expect(place.textContent).toContain("Stock has changed since"));
+  expect(counted).not.toHaveBeenCalled();
+  close();
+});
+
+it("asks for a recount if drinks were sold between entering a count and saving it", async () => {
+  const { place, queryClient, type, press, close } = openPage();
+  await type("450");
+  onHand = "440";
+  await queryClient.invalidateQueries();
+  await waitFor(() => expect(place.textContent).toContain("Expected: 440 ml"));
+  press("Save");
+  await waitFor(() => expect(place.textContent).toContain("Stock has changed since"));
+  expect(counted).not.toHaveBeenCalled();
+  press("Save");
+  await waitFor(() => expect(counted).toHaveBeenCalledTimes(1));
+  close();
 });
 
 it("warns if a colleague finished the stocktake before an offline count was sent", async () => {

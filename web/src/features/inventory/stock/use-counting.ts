@@ -37,12 +37,13 @@ export function useCounting(bar: string, stocktake: Stocktake) {
   );
 
   const send = useCallback(
-    async (id: string, count: KeptCount, rejectOrderIds: string[] = []) => {
+    async (id: string, count: KeptCount, isLate: boolean, rejectOrderIds: string[] = []) => {
       const path = { stocktake_id: stocktake.id };
-      if (count.state === "sent") {
+      if (isLate) {
         const query = { consistency: "linearizable" } as const;
         const now = await unwrap(getStocktake({ path, query }));
         const { stock } = await unwrap(getIngredient({ path: { ingredient_id: id }, query }));
+        if (latest.current.counts[id] !== count) return; // The user has edited it during the check.
         const line = now.lines.find(({ ingredient_id }) => ingredient_id === id);
         const verdict = judgeLateCount(count, line, stock.on_hand.base);
         if (verdict !== "send") return keep(id, verdict === "look" ? count : null, verdict === "look" ? "look" : null);
@@ -57,27 +58,35 @@ export function useCounting(bar: string, stocktake: Stocktake) {
     [bar, keep, queryClient, stocktake.id],
   );
 
-  /** Sends the queued counts one at a time. A refused count is kept with its reason. */
-  const sendAll = useCallback(async () => {
-    if (isSending.current) return;
-    isSending.current = true;
-    try {
-      for (;;) {
-        const next = Object.entries(latest.current.counts).find(
-          ([id, { state }]) => state !== "typed" && !(id in latest.current.troubles),
-        );
-        if (next === undefined) return;
-        try {
-          await send(...next);
-        } catch (error) {
-          if (!isFinalRefusal(error)) return; // It will be retried shortly.
-          keep(next[0], { ...next[1], state: "typed" }, error);
+  /**
+   * Sends the queued counts one at a time. A refused count is kept with its reason.
+   *
+   * A count that had to wait is first checked against the current stock. Only `justSavedId` can go without waiting.
+   */
+  const sendAll = useCallback(
+    async (justSavedId?: string) => {
+      if (isSending.current) return;
+      isSending.current = true;
+      try {
+        for (let isFirst = true; ; isFirst = false) {
+          const next = Object.entries(latest.current.counts).find(
+            ([id, { state }]) => state !== "typed" && !(id in latest.current.troubles),
+          );
+          if (next === undefined) return;
+          try {
+            const isLate = !isFirst || next[0] !== justSavedId;
+            await send(...next, isLate);
+          } catch (error) {
+            if (!isFinalRefusal(error)) return; // It will be retried shortly.
+            keep(next[0], { ...next[1], state: "typed" }, error);
+          }
         }
+      } finally {
+        isSending.current = false;
       }
-    } finally {
-      isSending.current = false;
-    }
-  }, [keep, send]);
+    },
+    [keep, send],
+  );
 
   useEffect(() => {
     void sendAll();
@@ -89,17 +98,25 @@ export function useCounting(bar: string, stocktake: Stocktake) {
     };
   }, [sendAll]);
 
+  /** Returns false, and asks for a recount, if the stock changed between typing a count and saving it. */
   const record = (ingredient: Ingredient, seen: Seen, state: "typed" | "said") => {
     const line = stocktake.lines.find(({ ingredient_id }) => ingredient_id === ingredient.id);
     const books = ingredient.stock.on_hand.base;
-    keep(ingredient.id, { seen, books, countedAt: line?.at ?? null, state });
-    if (state === "said") void sendAll();
+    const count = { seen, books, countedAt: line?.at ?? null, state };
+    const draft = latest.current.counts[ingredient.id];
+    if (state === "said" && draft?.state === "typed" && draft.books !== books) {
+      keep(ingredient.id, { ...count, state: "typed" }, "look");
+      return false;
+    }
+    keep(ingredient.id, count);
+    if (state === "said") void sendAll(ingredient.id);
+    return true;
   };
   const reject = async (id: string, orderIds: string[]) => {
     const count = latest.current.counts[id];
     if (count === undefined) return;
     try {
-      await send(id, { ...count, state: "said" }, orderIds);
+      await send(id, count, true, orderIds);
     } catch (error) {
       if (isFinalRefusal(error)) keep(id, { ...count, state: "typed" }, error);
     }

@@ -2,8 +2,10 @@ import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { closeTill, moveCash, openTill } from "~/client/sdk.gen";
 import type { TillAnswer, TillReportAnswer } from "~/client/types.gen";
+import { Form } from "~/components/staff/form";
 import { Hint } from "~/components/staff/section";
 import { Notice } from "~/components/states";
+import { useCountGuard } from "~/lib/count-guard";
 import { formatMoney, moneyForField } from "~/lib/money";
 import { useStore } from "~/lib/store";
 import { parseMoney } from "../amounts";
@@ -87,10 +89,22 @@ export function ClosingForm({ bar, till, onBooked }: DrawerProps<TillReportAnswe
     left_minor: parseMoney(left, currency),
   };
   const booking = useBooking(bar, (headers) => closeTill({ path: { bar }, headers, body }), onBooked);
+  const guard = useCountGuard(expected_minor);
   const isTooMuch = (body.left_minor ?? 0) > body.counted_minor;
   const amount = formatMoney(till.unpaid_minor, currency);
   return (
-    <BookingForm booking={booking} action={t`Close till`} isReady={!hasUnbooked && !isTooMuch}>
+    <Form
+      isPinned
+      submit={t`Close till`}
+      status={booking}
+      isDisabled={hasUnbooked || isTooMuch}
+      notice={
+        guard.isOutdated && (
+          <Notice tone="warn">{t`A cash transaction was recorded while you were counting. Check your count.`}</Notice>
+        )
+      }
+      onSubmit={() => guard.before(() => booking.mutate())}
+    >
       {hasUnbooked && <Notice tone="bad">{t`Resolve this device’s unrecorded payments first.`}</Notice>}
       {till.unpaid_minor !== 0 && (
         <Notice tone="warn">{t`${amount} is still on open tabs and will be reported on the day it’s paid.`}</Notice>
@@ -102,7 +116,10 @@ export function ClosingForm({ bar, till, onBooked }: DrawerProps<TillReportAnswe
         required
         currency={currency}
         value={counted}
-        onChange={setCounted}
+        onChange={(value) => {
+          setCounted(value);
+          guard.onEdit();
+        }}
       />
       {countedMinor !== null && (
         <Notice tone={countedMinor === expected_minor ? "good" : "warn"}>
@@ -119,6 +136,6 @@ export function ClosingForm({ bar, till, onBooked }: DrawerProps<TillReportAnswe
       />
       <TextField label={t`Note`} value={note} onChange={setNote} />
       <Hint>{t`You can’t edit the report after closing. First reconnect any device that took payments offline.`}</Hint>
-    </BookingForm>
+    </Form>
   );
 }
