@@ -31,7 +31,11 @@ export function MappingForm(props: MappingFormProps) {
   return (
     <section className="stack" aria-label={t`Columns`} aria-busy={isBusy} data-testid="import-mapping">
       {mapping.questions.map((question) => (
-        <Question key={`${question.kind} ${question.field}`} {...props} question={question} />
+        <Question
+          key={`${question.kind} ${question.field} ${question.numbers.join()}`}
+          {...props}
+          question={question}
+        />
       ))}
       <h3>{t`Columns`}</h3>
       <ul className={styles.columns}>
@@ -121,7 +125,7 @@ function Question({
       <div className="cluster">
         {question.options.map((option) => (
           <Button
-            key={`${option.field} ${option.numbers.join()}`}
+            key={`${option.field} ${option.numbers.join()} ${option.decimal}`}
             disabled={isBusy}
             onClick={() => onChange(withServerResults(stated, option))}
           >
