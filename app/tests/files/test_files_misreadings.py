@@ -133,3 +133,34 @@ def test_json_price_list_keeps_a_drinks_section_and_description() -> None:
     options = ReadOptions(products={"pils": ImportProduct("Beer", "Pils", "Cold", 400, ())})
     (drink,) = choose_format(data).parse(data, currency="EUR", options=options).products
     assert (drink.section, drink.description, drink.price_minor) == ("Beer", "Cold", 500)
+
+
+@pytest.mark.parametrize(
+    ("key", "value"),
+    [("optional", {"Egg white": "1"}), ("foam", ["1 egg"]), ("garnish", ["Nuts"]), ("unit", "oz")],
+)
+def test_recipe_with_an_unread_part_needs_confirming(key: str, value: Any) -> None:
+    sour = {"name": "Sour", "ingredients": {"Gin": "50 ml"}, "steps": ["Shake"], "foam": []}
+    assert not menu([sour]).incomplete
+    assert f"`{key}`" in str(menu([{**sour, key: value}]).incomplete)
+
+
+@pytest.mark.parametrize(
+    ("note", "name"), [("almond", "Milk (almond)"), ("cold", "Milk"), ("or oat milk", "Milk")]
+)
+def test_note_field_is_read_like_a_remark(note: str, name: str) -> None:
+    line = {"quantity": 50, "unit": {"name": "ml"}, "food": {"name": "Milk"}, "note": note}
+    (read,) = menu({"name": "Flip", "recipeIngredient": [line]}).lines
+    assert read.ingredient == name
+
+
+@pytest.mark.parametrize(
+    "rest",
+    ["Optional: 1 olive", "(optional: 1 olive)", "Garnish: olive", "Optional garnish: olive"],
+)
+def test_label_inside_a_line_starts_another_ingredient(rest: str) -> None:
+    table = f"name,price,ingredients\nMartini,9,50 ml gin {rest}"
+    recipe = {"@type": "Recipe", "name": "Martini", "recipeIngredient": [f"50 ml gin {rest}"]}
+    for content in (table, recipe):
+        lines = [(line.ingredient, line.is_optional) for line in menu(content).lines]
+        assert lines == [("Gin", False), ("Olive", True)]

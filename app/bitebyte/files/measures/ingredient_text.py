@@ -46,6 +46,7 @@ _OTHER_OPTIONAL: Final = re.compile(
     r"\((?:\w+ )+(?<!ly )(?<!but )(?<!garnish )optional\)|\bnot optional\b", re.IGNORECASE
 )
 """Matches a remark that does not make its own line optional: `tonic (lime optional)`."""
+_LABEL: Final = re.compile(r"(?<=\S) (\()?(?=(?:optional|garnish)[\w ]{0,12}:.)", re.IGNORECASE)
 _CONTAINER_SIZE: Final = re.compile(
     r"^(\d{1,2}) (\d[\d.,]* (?:ml|cl|l|oz|ounce|g))\.?"
     r"(?= (?:bottle|can|tin|jar|package|flasche|dose|bouteille|canette|botella|lata)[sn]?\b)",
@@ -104,6 +105,20 @@ def split_ingredient(line: str) -> IngredientText:
     return IngredientText(
         amount, _capital(_named(ingredient)), bool(optional) or is_garnish, is_garnish
     )
+
+
+def split_at_label(line: str) -> list[str]:
+    """Separates two ingredients that share a line: `50 ml gin Optional: 1 olive`."""
+    label = _LABEL.search(line, endpos=LENGTH_MAX)
+    if label is None or not split_ingredient(line[: label.start()]).amount:
+        return [line]
+    rest = line[label.end() :]
+    return [line[: label.start()], rest.removesuffix(")") if label[1] else rest]
+
+
+def with_remark(name: str, remark: str) -> str:
+    """Appends a remark to the name if it changes the ingredient's allergens or strength."""
+    return f"{name} ({remark})" if _is_variety(remark[:LENGTH_MAX]) else name
 
 
 def _begins(text: str) -> bool:
@@ -175,8 +190,11 @@ def _named(text: str) -> str:
 
 
 def _variety(remark: re.Match[str]) -> str:
-    is_variety = _VARIETY.search(remark[0]) and not _ALTERNATIVE.match(remark[0])
-    return remark[0].replace(" )", ")") if is_variety else ""
+    return remark[0].replace(" )", ")") if _is_variety(remark[0]) else ""
+
+
+def _is_variety(remark: str) -> bool:
+    return _VARIETY.search(remark) is not None and not _ALTERNATIVE.match(remark)
 
 
 def _capital(name: str) -> str:

@@ -31,7 +31,7 @@ from bitebyte.domain.menu.product_details import (
     WORDS_LENGTH_MAX,
     DetailsChange,
 )
-from bitebyte.files.measures.ingredient_text import split_ingredient
+from bitebyte.files.measures.ingredient_text import split_at_label, split_ingredient
 from bitebyte.files.menus.details_text import DetailsError, read_cells
 from bitebyte.files.menus.json_normalisation import SECTION_WITHOUT_A_NAME
 from bitebyte.files.menus.menu_builder import MenuBuilder
@@ -79,6 +79,8 @@ class ForeignRecipe(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     price: str = ""
     is_on_sale: bool = True
     allergen_keys: tuple[str, ...] = ()
+    unread_keys: tuple[str, ...] = ()
+    """The keys of fields that were not read and may be part of the recipe."""
 
 
 def _line_of(text: str) -> ForeignLine:
@@ -123,22 +125,29 @@ def _take(reader: MenuBuilder, recipe: ForeignRecipe, options: ReadOptions, curr
     name = reader.product_name("name", title)
     today = options.products.get(fold(title), _NEW)
     servings = _servings(reader, recipe)
+    listed = [
+        part
+        for one in recipe.lines[: RECIPE_LINES_MAX + 1]
+        for part in (split_at_label(one) if isinstance(one, str) else [one])
+    ]
     said = [
         _line_of(one) if isinstance(one, str) else _plain_line(one)
-        for one in recipe.lines[:RECIPE_LINES_MAX]
+        for one in listed[:RECIPE_LINES_MAX]
     ]
     names = _bare_names(said)
     if names:
         lines = reader.lines_of(today)
     else:
         lines = [_line(reader, line, servings) for line in said if line.ingredient]
-    if len(recipe.lines) > RECIPE_LINES_MAX:
+    if len(listed) > RECIPE_LINES_MAX:
         reader.loss(f"only its first {RECIPE_LINES_MAX} lines can be kept")
     if any(one.amount and not one.ingredient for one in said) or (said and not (lines or names)):
         reader.loss("a line names no ingredient")
     if not said and today.lines:
         reader.loss("it lists no ingredients, but the drink on the menu has a recipe")
     report_unread_allergens(reader, recipe.allergen_keys)
+    if unread := plain_text(", ".join(recipe.unread_keys), NAME_LENGTH_MAX):
+        reader.loss(f"`{unread}` is not imported, and may be part of the recipe")
     price_minor = today.price_minor
     try:
         price_minor = parse_price(recipe.price, currency) if recipe.price else price_minor

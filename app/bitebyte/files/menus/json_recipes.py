@@ -14,6 +14,7 @@ from collections.abc import Iterator
 from typing import Any, Final, cast
 
 from bitebyte.domain.menu.product_details import WORDS_LENGTH_MAX
+from bitebyte.files.measures.ingredient_text import with_remark
 from bitebyte.files.menus.external_recipes import ForeignLine, ForeignRecipe
 from bitebyte.files.menus.table_fields import suggests_allergens
 from bitebyte.files.tables.columns import means_on_sale
@@ -34,6 +35,12 @@ _SERVINGS: Final = frozenset(
      "portionen", "numberofservings", "numservings", "servingcount", "servingscount", "batchsize",
      "recipeyieldquantity", "persons", "people"}
 )  # fmt: skip
+_METADATA: Final = frozenset(
+    {"name", "title", "description", "category", "categories", "tags", "keywords", "glass",
+     "method", "instructions", "directions", "steps", "notes", "comments", "image", "images",
+     "assets", "utensils", "tools", "nutrition", "settings", "author", "source", "colors"}
+)  # fmt: skip
+"""The keys under which a list or object is known to hold no recipe lines."""
 
 Object = dict[str, Any]
 
@@ -109,6 +116,21 @@ def sale_flags_in(fields: Object) -> dict[str, bool | None]:
 def allergen_keys_in(fields: Object) -> tuple[str, ...]:
     """Returns the keys of the filled fields that may hold allergens."""
     return tuple(key for key, value in fields.items() if value and suggests_allergens(key))
+
+
+def _unread_keys(fields: Object) -> tuple[str, ...]:
+    """Returns the keys of unknown lists and objects, and of a unit for the whole recipe."""
+    read = {_lines_key(fields), *servings_in(fields), *allergen_keys_in(fields)}
+    return tuple(
+        key
+        for key, value in fields.items()
+        if value and (isinstance(value, list | dict) or key in _UNIT_KEYS)
+        if key not in read and key.casefold().removeprefix("recipe").strip("_") not in _METADATA
+    )
+
+
+def _lines_key(fields: Object) -> str:
+    return "ingredients" if fields.get("ingredients") else "recipeIngredient"
 
 
 def _yields(value: Any) -> list[str]:
@@ -192,7 +214,7 @@ def _mixed(fields: Object, names: dict[str, str]) -> ForeignRecipe:
     """Parses a generic recipe, whose ingredients are objects or free text."""
     return ForeignRecipe(
         name=_title(fields),
-        lines=tuple(_lines(fields.get("ingredients") or fields.get("recipeIngredient"), names)),
+        lines=tuple(_lines(fields.get(_lines_key(fields)), names)),
         servings=_servings(fields),
         price=_text(fields.get("price")),
         section=_first(fields.get("category")),
@@ -203,6 +225,7 @@ def _mixed(fields: Object, names: dict[str, str]) -> ForeignRecipe:
         tags=_words(fields.get("tags")),
         abv=_text(fields.get("abv")),
         allergen_keys=allergen_keys_in(fields),
+        unread_keys=_unread_keys(fields),
         is_on_sale=False not in sale_flags_in(fields).values(),
     )
 
@@ -220,6 +243,7 @@ def _mixed_line(fields: Object, names: dict[str, str]) -> ForeignLine | str:
     name = _name(fields, names)
     if not name:
         return _any_of(fields, ("text", "display", "note", "original")) or ForeignLine("", "?")
+    name = with_remark(name, _any_of(fields, ("note", "notes", "comment")))
     if not amount and not unit and name[0].isdecimal():
         return name
     if most not in {"", "0", amount}:

@@ -19,7 +19,7 @@ from bitebyte.domain.kernel.limits import (
 )
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.product_details import TAG_LENGTH_MAX, TAGS_MAX
-from bitebyte.files.measures.ingredient_text import split_ingredient
+from bitebyte.files.measures.ingredient_text import split_at_label, split_ingredient
 from bitebyte.files.menus.external_recipes import plain_text
 from bitebyte.files.menus.recipe_lines import is_never_stocked
 from bitebyte.files.menus.table_fields import LINE_FLAGS, LISTS, ingredient_in_header
@@ -306,7 +306,8 @@ def _line_columns(*fields: list[Column]) -> list[tuple[Column | None, ...]]:
 
 def _listed_lines(cell: str) -> Iterator[Line]:
     """Splits a cell that lists several lines: `50 ml gin, 20 ml lime juice`."""
-    for text in list(filter(str.strip, _LISTED.split(cell)))[: RECIPE_LINES_MAX + 1]:
+    listed = list(filter(str.strip, _LISTED.split(cell)))[: RECIPE_LINES_MAX + 1]
+    for text in (part for one in listed for part in split_at_label(one)):
         found = split_ingredient(text)
         if found.amount or not is_never_stocked(found.ingredient):
             yield Line(found.ingredient, found.amount, "", found.is_optional)
