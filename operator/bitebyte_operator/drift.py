@@ -1,7 +1,8 @@
 """Detects drift between a Kubernetes object and its desired manifest. Pure.
 
 The operator writes only objects that have drifted. An object has drifted if:
-- a desired field is missing or different. Other fields, such as defaults, are ignored; or
+- a desired field is missing or different. Other fields, such as defaults, are ignored;
+- a selector or a NetworkPolicy rule has been narrowed by an added field; or
 - it was last applied from a different manifest, so server-side apply may have fields to remove.
 """
 
@@ -65,7 +66,7 @@ def _contains(found: Any, wanted: Any, *, is_quantity: bool = False) -> bool:
         if not isinstance(found, dict):
             # The API server omits empty objects.
             return not wanted and found is None
-        return all(
+        return not _is_narrowed(found, wanted) and all(
             _contains(found.get(key), value, is_quantity=is_quantity or key in _QUANTITY_KEYS)
             for key, value in wanted.items()
         )
@@ -78,6 +79,17 @@ def _contains(found: Any, wanted: Any, *, is_quantity: bool = False) -> bool:
 
 
 _QUANTITY_KEYS: Final = frozenset({"requests", "limits", "sizeLimit"})
+_SELECTOR_KEYS: Final = frozenset({"selector", "podSelector", "from", "to"})
+"""These have no defaults, and server-side apply replaces them whole, which removes any addition."""
+
+
+def _is_narrowed(found: Manifest, wanted: Manifest) -> bool:
+    # An apply that omits a selector cannot remove one. It does replace a NetworkPolicy's rules.
+    applied = _SELECTOR_KEYS & {*wanted, "from", "to"}
+    return any(
+        isinstance(found.get(key), dict | list) and not _contains(wanted.get(key), found[key])
+        for key in applied
+    )
 
 
 def _contains_list(found: Any, wanted: list[Any]) -> bool:

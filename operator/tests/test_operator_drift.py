@@ -106,3 +106,17 @@ def test_fractional_quantity_equals_its_canonical_milli_form() -> None:
 )
 def test_equivalent_quantity_notation_is_not_drift(wanted: str | int, stored: str) -> None:
     assert is_same_amount(wanted, stored)
+
+
+@pytest.mark.parametrize(
+    ("wanted", "stored"),
+    [
+        ({"selector": {"a": "b"}}, {"selector": {"a": "b", "app": "typo"}}),
+        ({"podSelector": {}}, {"podSelector": {"matchLabels": {"app": "typo"}}}),
+        ({"ingress": [{}]}, {"ingress": [{"from": [{"podSelector": {}}]}]}),
+        ({"egress": [{}]}, {"egress": [{"to": [{"podSelector": {}}]}]}),
+    ],
+)
+def test_narrowed_selector_is_drift(wanted: dict[str, Any], stored: dict[str, Any]) -> None:
+    desired = with_digest({"kind": "Any", "metadata": {}, "spec": wanted})
+    assert not matches_desired(desired, desired | {"spec": stored})
