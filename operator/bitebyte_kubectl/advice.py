@@ -214,7 +214,7 @@ ADVICE: Final[dict[str, Advice]] = {
     ),
     "PodRejected": Advice(
         "Kubernetes keeps trying to create the pod, at intervals that grow to about 17 minutes.",
-        "Raise the quota or change the spec, as described above.",
+        "Follow the message above.",
     ),
     "PodCannotStart": Advice(
         "The operator recreates the pod as soon as the spec changes.",

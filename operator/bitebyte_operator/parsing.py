@@ -77,7 +77,30 @@ def read_stateful_set(manifest: Manifest) -> StatefulSet:
         claim_template=next((_requested_storage(one) for one in templates), None),
         has_generated_key=any(KEY_SECRET in _annotations(one) for one in templates),
         is_scaled_by_others=_has_lost_replicas(metadata.get("managedFields", ())),
+        added_pod_fields=_added_pod_fields(metadata.get("managedFields", ())),
     )
+
+
+def _added_pod_fields(managers: list[Manifest]) -> tuple[str, ...]:
+    paths: set[str] = set()
+    for one in managers:
+        if one.get("manager") != FIELD_MANAGER:
+            template = one.get("fieldsV1", {}).get("f:spec", {}).get("f:template", {})
+            paths.update(_field_paths(template.get("f:spec", {})))
+    return tuple(sorted(paths))
+
+
+def _field_paths(fields: Manifest) -> list[str]:
+    """Flattens a FieldsV1 set, in which `k:` starts a list item's keys and `.` marks an object that
+    the manager has created."""
+    paths: list[str] = []
+    for key, inner in fields.items():
+        kind, _, name = key.partition(":")
+        if kind == "k":
+            name = "/".join(map(str, msgspec.json.decode(name).values()))
+        is_leaf = not inner or "." in inner
+        paths += [name] if is_leaf else [f"{name}.{rest}" for rest in _field_paths(inner)]
+    return paths
 
 
 def _has_lost_replicas(managers: list[Manifest]) -> bool:

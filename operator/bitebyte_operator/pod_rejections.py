@@ -1,7 +1,8 @@
 """Finds out why the StatefulSet controller cannot create a pod.
 
 A ResourceQuota, a LimitRange or an admission policy rejects the pod or its PVC, which leaves no
-trace except for an event on the StatefulSet.
+trace except for an event on the StatefulSet. A pod that has lost its labels blocks its own
+replacement without any event.
 """
 
 import re
@@ -10,7 +11,8 @@ from typing import Final
 
 from bitebyte_operator.kube import Kube, KubeError
 from bitebyte_operator.model import BarCluster, Pod, StatefulSet
-from bitebyte_operator.resources.naming import Manifest
+from bitebyte_operator.model.observed import UNLABELLED_POD
+from bitebyte_operator.resources.naming import Manifest, Naming
 
 ABSENT_S_MIN: Final = 5.0
 """A deleted pod is normally back sooner, so an ordinary restart causes no request."""
@@ -34,7 +36,7 @@ class PodRejections:
     async def find(
         self, cluster: BarCluster, stateful_set: StatefulSet | None, pods: Sequence[Pod]
     ) -> tuple[tuple[str, str], ...]:
-        """Returns the name of each rejected pod, and the API server's reason."""
+        """Returns the name of each rejected pod, and the reason."""
         wanted = range(stateful_set.replicas if stateful_set is not None else 0)
         present = {pod.ordinal for pod in pods}
         absent = [cluster.pod_name(ordinal) for ordinal in wanted if ordinal not in present]
@@ -43,17 +45,27 @@ class PodRejections:
             self._reasons = {name: why for name, why in self._reasons.items() if name in absent}
         if stateful_set is not None and absent and self._monotonic() >= self._refresh_at_s:
             self._refresh_at_s = self._monotonic() + REFRESH_S
-            await self._refresh(cluster.namespace, stateful_set.uid)
+            await self._refresh(cluster, stateful_set.uid)
         return tuple(self._reasons.items())
 
-    async def _refresh(self, namespace: str, uid: str) -> None:
+    async def _refresh(self, cluster: BarCluster, uid: str) -> None:
         try:
             events = await self._kube.list(
-                "Event", namespace, selector="", fields=f"regarding.uid={uid}"
+                "Event", cluster.namespace, selector="", fields=f"regarding.uid={uid}"
             )
+            unlabelled = [name for name in self._absent if await self._is_unlabelled(cluster, name)]
         except KubeError:  # A failed lookup must not block repairs.
             return
         self._reasons = {name: why for name in self._absent if (why := _rejection_of(name, events))}
+        self._reasons |= dict.fromkeys(unlabelled, UNLABELLED_POD)
+
+    async def _is_unlabelled(self, cluster: BarCluster, pod_name: str) -> bool:
+        # The operator may list pods, but not get them.
+        found = await self._kube.list(
+            "Pod", cluster.namespace, selector="", fields=f"metadata.name={pod_name}"
+        )
+        wanted = Naming(cluster).selector.items()
+        return any(wanted - one["metadata"].get("labels", {}).items() for one in found)
 
 
 def _rejection_of(pod_name: str, events: Sequence[Manifest]) -> str:

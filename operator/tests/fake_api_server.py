@@ -87,6 +87,8 @@ class FakeApiServer:
         if uid := request.query.get("fieldSelector", "").partition("regarding.uid=")[2]:
             events = (one for one in self.objects.values() if one["kind"] == "Event")
             return {"items": [one for one in events if one["regarding"]["uid"] == uid]}
+        if name := request.query.get("fieldSelector", "").partition("metadata.name=")[2]:
+            return {"items": [one for at, one in self.objects.items() if at == f"{path}/{name}"]}
         if request.method == "GET" and path not in self.objects:
             return self._list(path, request.query.get("labelSelector", ""))
         found = self.objects.get(path)

@@ -35,6 +35,8 @@ from bitebyte_operator.kube import path_of
 from bitebyte_operator.model import OrphanPods, Pod
 from bitebyte_operator.model.quantities import GIB
 from bitebyte_operator.observe import DRIFT_CHECK_S
+from bitebyte_operator.parsing import read_stateful_set
+from bitebyte_operator.pod_rejections import ABSENT_S_MIN
 from bitebyte_operator.resources.pod import NODE_RESOURCES, POSTGRES_RESOURCES
 from bitebyte_operator.timestamps import to_text
 
@@ -163,3 +165,37 @@ def test_advice_to_wake_or_scale_a_cluster_from_helm_leads_with_helm() -> None:
     for advice in (remedies.wake(from_helm), remedies.scale_up(from_helm)):
         assert advice.startswith("if the values of Helm release owl set ")
         assert "patch" not in advice
+
+
+async def test_a_pod_that_has_lost_its_label_is_named(scene: Scene) -> None:
+    await settle(scene)
+    scene.server.objects[path_of("StatefulSet", "bars", "night-owl")]["spec"]["replicas"] = 3
+    labels = scene.server.objects[path_of("Pod", "bars", "night-owl-2")]["metadata"]["labels"]
+    del labels["app.kubernetes.io/instance"]
+    await scene.observe()
+    scene.clock_s += ABSENT_S_MIN
+    reported = message(decided(barcluster(), (await scene.observe()).observed), "Degraded")
+    assert "night-owl-2 exists without the labels app.kubernetes.io/" in reported
+
+
+@pytest.mark.parametrize("waiting", ["CrashLoopBackOff", "Unschedulable"])
+def test_fields_added_to_the_pod_template_are_named_once_a_pod_fails(waiting: str) -> None:
+    variable = {"f:env": {'k:{"name":"TYPO"}': {".": {}, "f:name": {}, "f:value": {}}}}
+    owned = {
+        "bitebyte-operator": {"f:volumes": {}},
+        "kubectl-edit": {"f:containers": {'k:{"name":"node"}': variable}, "f:nodeSelector": {}},
+    }
+    managers = [
+        {"manager": name, "fieldsV1": {"f:spec": {"f:template": {"f:spec": fields}}}}
+        for name, fields in owned.items()
+    ]
+    metadata = {"uid": "1", "resourceVersion": "1", "generation": 1, "managedFields": managers}
+    added = read_stateful_set({"metadata": metadata, "spec": {"replicas": 3}}).added_pod_fields
+    edited = replace(stateful_set(3), added_pod_fields=added)
+    healthy = settled(observed=replace(observation(), stateful_set=edited))
+    assert reasons(healthy)["Ready"] == ("True", "AllReady")
+
+    failing = [*pods(2, new=False), pod(2, ready=False, waiting=waiting)]
+    seen = observation(failing, [voter(0), voter(1), voter(2, healthy=False)])
+    reported = message(settled(observed=replace(seen, stateful_set=edited)), "Degraded")
+    assert "outside the BarCluster: containers.node.env.TYPO, nodeSelector." in reported

@@ -15,6 +15,7 @@ from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Degradation
 from bitebyte_operator.model import ConfirmedMembers, Member, Operation, Pod
 from bitebyte_operator.model.admin_requests import FENCE
+from bitebyte_operator.model.observed import UNLABELLED_POD
 from bitebyte_operator.model.status import DEGRADED
 
 FAILING_REASONS: Final = frozenset(
@@ -74,6 +75,7 @@ def degradations(
         *collision_degradations(situation),
         *_reference_degradations(situation),
         *_new_pod_degradations(situation),
+        *_edited_template_degradations(situation),
         *encryption_degradations(situation),
         *_setup_degradations(situation),
         *settings_degradations(situation),
@@ -154,12 +156,35 @@ def _rejected_pod_degradations(situation: Situation) -> Iterator[Degradation]:
             if "quota: " in why
             else "Change the spec or the policy that rejects it."
         )
-        yield Degradation(
-            reason="PodRejected",
-            message=f"Kubernetes cannot create {name} or its PVC: {why.rstrip('.')}. {fix}",
-            member=name,
-            is_obstacle=False,
-        )
+        message = f"Kubernetes cannot create {name} or its PVC: {why.rstrip('.')}. {fix}"
+        if why == UNLABELLED_POD:
+            message = (
+                f"Pod {name} exists without the labels app.kubernetes.io/name=bitebyte and "
+                f"app.kubernetes.io/instance={situation.desired.name}, so the cluster can neither "
+                "use nor recreate it. Restore the labels, or delete the pod."
+            )
+        yield Degradation(reason="PodRejected", message=message, member=name, is_obstacle=False)
+
+
+def _edited_template_degradations(situation: Situation) -> Iterator[Degradation]:
+    """Names other writers' additions to a failing pod, because no change to the spec undoes
+    them."""
+    found = situation.stateful_set
+    if found is None or not found.added_pod_fields:
+        return
+    for pod in situation.observed.pods:
+        is_failing = pod.crash is not None or pod.waiting_reason in NOT_RUNNING_REASONS
+        if is_failing and not situation.is_outdated(pod):
+            fields = ", ".join(found.added_pod_fields)[:WAITING_TEXT_MAX]
+            yield Degradation(
+                reason="PodCannotStart",
+                message=f"{pod.name} cannot start, and has fields that were added outside the "
+                f"BarCluster: {fields}. If they are the cause, remove them from the pod template "
+                f"of StatefulSet {situation.desired.name}.",
+                member=pod.name,
+                is_obstacle=False,
+            )
+            return
 
 
 def _new_pod_degradations(situation: Situation) -> Iterator[Degradation]:

@@ -37,6 +37,10 @@ class Route(msgspec.Struct, frozen=True, kw_only=True):
     """False for an HTTPRoute without a Gateway."""
 
 
+UNLABELLED_POD: Final = "a pod with that name lacks the cluster's labels"
+"""The one reason in `Observed.pod_rejections` that does not come from the API server."""
+
+
 class Collision(msgspec.Struct, frozen=True, kw_only=True):
     """A name that this cluster wants and another cluster's route uses."""
 
@@ -92,6 +96,8 @@ class StatefulSet(msgspec.Struct, frozen=True, kw_only=True):
     """Whether the PVC template has the `bitebyte.io/key-secret` annotation."""
     is_scaled_by_others: bool = False
     """Whether another writer, such as `kubectl scale`, set the replica count."""
+    added_pod_fields: tuple[str, ...] = ()
+    """The paths in the template's pod spec that other writers have set."""
 
 
 class VolumeUsage(msgspec.Struct, frozen=True, kw_only=True):
@@ -336,7 +342,7 @@ class Observed(msgspec.Struct, frozen=True, kw_only=True):
     missing_references: tuple[MissingReference, ...] = ()
     unchecked_references: tuple[Reference, ...] = ()
     pod_rejections: tuple[tuple[str, str], ...] = ()
-    """The name of each pod that the API server does not admit, and its reason."""
+    """The name of each pod that Kubernetes cannot create, and the reason."""
 
     @property
     def is_stateful_set_held(self) -> bool:
