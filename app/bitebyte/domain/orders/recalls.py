@@ -128,6 +128,8 @@ def _refuse_recall(command: RecallOrder, order: Order) -> Applied[Any] | None:
             errors=(FieldError("/to", f"must be `{to}`, or left out"),),
             current_version=order.version,
         )
+    elif order.status == OrderStatus.READY and order.reached_at_ms(order.status) is None:
+        detail = "The order was marked as made, so it cannot go back into preparation."
     elif command.at_ms - (order.reached_at_ms(order.status) or 0) > RECALL_WITHIN_MS:
         minutes = RECALL_WITHIN_MS // 60_000
         detail = f"The order has been {order.status} for more than {minutes} minutes: it stays so."

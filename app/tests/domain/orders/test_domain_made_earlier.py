@@ -4,6 +4,7 @@ from bar_scene import BarScene, kinds, takes
 from bitebyte.domain.orders.made_earlier import MarkOrderMade
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.order_stock import first_poured_at_ms
+from bitebyte.domain.orders.recalls import RecallOrder
 
 
 def mark_made_command(scene: BarScene, order: Order) -> MarkOrderMade:
@@ -41,3 +42,12 @@ def test_ready_order_cannot_be_marked_made_again(scene: BarScene) -> None:
     order = scene.order((scene.product(), 1))
     scene.move(order.id, "accepted", "preparing", "ready")
     assert scene.refused(mark_made_command(scene, order)).code == "invalid_transition"
+
+
+def test_second_recall_says_that_the_order_was_marked_as_made(scene: BarScene) -> None:
+    scene.upgrade()
+    order = scene.order((scene.product(), 1))
+    made = scene.accepted(mark_made_command(scene, order)).answer
+    ready = scene.accept(RecallOrder, order_id=order.id, expected_version=made.version).answer
+    again = scene.command(RecallOrder, order_id=order.id, expected_version=ready.version)
+    assert "marked as made" in scene.refused(again).detail
