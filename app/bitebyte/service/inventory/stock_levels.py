@@ -34,7 +34,7 @@ from bitebyte.service.inventory.older_levels import correct_with_older_commands
 from bitebyte.service.inventory.stock_defaults import default_threshold, own_pack, pack_of
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
-from bitebyte.service.kernel.errors import AffectedOrder
+from bitebyte.service.kernel.errors import AffectedOrder, Denied
 from bitebyte.service.kernel.reads import At, Consistency, ReadIntent
 from bitebyte.service.kernel.request_hashes import request_hash
 from bitebyte.service.kernel.staff_idempotency import StaffRequest, already_done, staff_request
@@ -99,7 +99,12 @@ class StockLevels:
             )
             command = _command(kept, bar, statement, packs, request)
             command = msgspec.structs.replace(command, pour_base=level.use.usual_pour_base)
-            after = (await self._propose(caller, command, kept)).value
+            try:
+                after = (await self._propose(caller, command, kept)).value
+            except Denied as denied:
+                if kept.house_made is None or denied.code != "validation_failed":
+                    raise
+                raise _house_made_has_no_packs(denied) from denied
         index = await self._backend.settle_flushed(ReadIntent())
         (level,) = await self._levels(bar, [after])
         orders = await orders_holding(self._backend, bar.id, {after.id}) if after.missing else ()
@@ -183,6 +188,16 @@ def _pack_of(kept: IngredientView, bar: Bar) -> Pack | None:
     if kept.house_made is not None:
         return None  # Only a batch adds to it, because a batch uses up other stock.
     return pack_of(kept.ingredient.name, kept.ingredient.base_unit, kept.details, bar.timezone)
+
+
+def _house_made_has_no_packs(unsized: Denied) -> Denied:
+    """Replaces the advice to enter a pack size, which `_pack_of` would ignore."""
+    message = "does not apply to a house-made ingredient: make a batch, or record a quantity"
+    errors = tuple(msgspec.structs.replace(one, message=message) for one in unsized.errors)
+    detail = "This ingredient is house-made. Make a batch, or record a quantity instead."
+    return Denied(
+        unsized.code, detail, errors=errors, is_replay=unsized.is_replay, index=unsized.index
+    )
 
 
 def _command(

@@ -290,3 +290,15 @@ async def test_shelf_tracks_every_selected_kind_that_has_a_default_pack(
         for kind in known.kinds.values()
         if usual_pack(kind, "Europe/Berlin") and kind.name not in JUICES.values()
     }
+
+
+async def test_new_bottle_of_a_house_made_ingredient_advises_a_batch(http: Http) -> None:
+    shelf = await new_shelf(http)
+    await shelf.select("Gin", "Dry vermouth")
+    made, part = (one["ingredient_id"] for one in (await shelf.levels()).values())
+    line = {"ingredient_id": part, "amount": "50", "unit": "ml"}
+    recipe = {"makes": {"amount": "1", "unit": "l"}, "lines": [line]}
+    await shelf.owner.send("PUT", f"/ingredients/{made}/batch-recipe", recipe)
+    body, key = {"correction": "new_bottle"}, {"Idempotency-Key": "bottle"}
+    refused = await shelf.owner.post(f"/ingredients/{made}/level", body, status=422, headers=key)
+    assert "Make a batch" in refused["detail"]
