@@ -51,6 +51,7 @@ def set_stock(
     may_refill: bool = False,
     is_count: bool = False,
     poured_at_ms: int | None = None,
+    counted_at_ms: int | None = None,
 ) -> Ingredient:
     """Stores the new stock level, opens or resolves its alert, and returns the ingredient. The
     caller emits `stock.changed`, once for all the ingredients that its command changed.
@@ -61,7 +62,8 @@ def set_stock(
 
     Pass `may_refill` for stock that staff have received, made or counted; only that ends an empty
     mark. Pass `is_count` if staff have stated `on_hand` itself, and `poured_at_ms` if the increase
-    undoes a pour of that time.
+    undoes a pour of that time. If the pour was of an ingredient that has been merged into this one,
+    also pass its `counted_at_ms`.
     """
     if not has_level(changes, SHORTFALL_LEVEL):
         after = _keeping_reservations(
@@ -71,10 +73,12 @@ def set_stock(
         is_empty = ingredient.is_out and (
             ingredient.tracking == EXACT or ingredient.removed_at_ms > 0
         )
+        if counted_at_ms is None:
+            counted_at_ms = ingredient.counted_at_ms
         found = on_hand
         if is_empty and not is_count:
             found = on_hand - ingredient.on_hand if may_refill else 0
-        elif poured_at_ms is not None and poured_at_ms <= ingredient.counted_at_ms:
+        elif poured_at_ms is not None and poured_at_ms <= counted_at_ms:
             found = min(on_hand, ingredient.on_hand)  # The count has seen whatever was not poured.
         found = max(found, 0)
         if found != on_hand:

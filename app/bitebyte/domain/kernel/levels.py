@@ -76,4 +76,7 @@ COMMAND_LEVELS: Final = (
         " numbered parts of a split tab, drink names in the audit log and alert destinations that"
         " the node generates. Left-over orders do not count towards a customer's limits.",
     ),
+    CommandLevel(
+        13, None, "A count from before a merge applies only to the ingredient that was counted."
+    ),
 )

@@ -15,7 +15,7 @@ from bitebyte.domain.kernel.view import View, find, require
 from bitebyte.domain.orders.open_order_limit import uncount_order
 from bitebyte.domain.orders.optional_stock import OptionalStock
 from bitebyte.domain.orders.order import Order, OrderHistory, ReservationState
-from bitebyte.domain.orders.order_stock import by_ingredient, record_movement
+from bitebyte.domain.orders.order_stock import by_ingredient, record_movement, status_changed_at_ms
 from bitebyte.domain.orders.placement import emit_order
 from bitebyte.domain.orders.status import HOLDING, OrderStatus
 from bitebyte.domain.orders.transitions import order_for_staff, reads_step
@@ -45,7 +45,7 @@ def mark_order_made(view: View, command: MarkOrderMade) -> Applied[Order]:
             current_version=order.version,
         )
     changes = Changeset(view, command.id)
-    poured_at_ms = max(step.at_ms for step in order.history if step.edit is None)
+    poured_at_ms = status_changed_at_ms(order)
     counted_ids = {
         one.ingredient_id
         for one in (*order.unserved, *order.optional_uses)

@@ -70,6 +70,11 @@ def first_poured_at_ms(order: Order) -> int:
     return min([*served_ms, made_at_ms(order) or order.updated_at_ms])
 
 
+def status_changed_at_ms(order: Order) -> int:
+    """Returns when the order was placed or last changed its status. An edit does not count."""
+    return max(step.at_ms for step in order.history if step.edit is None)
+
+
 def made_at_ms(order: Order) -> int | None:
     """Returns when the order last became ready, or None if it never did. `MarkOrderMade` skips that
     status, and dates the drinks at the status change before it."""

@@ -27,8 +27,10 @@ from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, with_extra_reads
 from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX
 from bitebyte.domain.kernel.results import Refusal, Refused
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.orders.guest_orders import give_back_to_guest
+from bitebyte.domain.orders.merging.counts import SEPARATE_COUNTS_LEVEL, last_counted_at_ms
 from bitebyte.domain.orders.open_order_limit import uncount_order
 from bitebyte.domain.orders.optional_stock import OptionalStock
 from bitebyte.domain.orders.order import Order, OrderEdit, OrderHistory, ReservationState
@@ -66,10 +68,10 @@ class UndoSale(Command[Order], frozen=True, gc=False, tag="undo_sale", kw_only=T
 
 def undo_sale(books: TabWriter, command: UndoSale) -> Order:
     """The sales ledger records this as a negative sale, not as a refund."""
-    changes, order = books.changes, _undoable_order(books, command)
+    changes, sold = books.changes, _undoable_order(books, command)
     _refund(books, command)
-    order = with_stock_ids(order, lambda one: _kept_id(changes, one))
-    _return_stock(books, command, order)
+    order = with_stock_ids(sold, lambda one: _kept_id(changes, one))
+    _return_stock(books, command, sold if has_level(changes, SEPARATE_COUNTS_LEVEL) else order)
     undone = _cancelled(command, uncount_order(changes, order) if order.is_counted else order)
     changes.put(undone)
     if order.table_name and not command.is_wasted:
@@ -198,12 +200,14 @@ def _kept_id(view: View, ingredient_id: str) -> str:
 def _return_stock(books: TabWriter, command: UndoSale, order: Order) -> None:
     changes, changed = books.changes, list[Ingredient]()
     consumed, reserved = consumed_by(order), reserved_by(order)
-    for key, quantity in (consumed + reserved).items():
-        one, moved = require(changes, Ingredient, key), {MovementKind.CONSUME: consumed[key]}
+    poured_at_ms = first_poured_at_ms(order)
+    for sold_id, quantity in (consumed + reserved).items():
+        key = _kept_id(changes, sold_id)
+        one, moved = require(changes, Ingredient, key), {MovementKind.CONSUME: consumed[sold_id]}
         if command.is_wasted:
             moved[MovementKind.WASTE] = -quantity
         elif key in command.counted_ids:
-            moved[MovementKind.ADJUST] = -consumed[key]
+            moved[MovementKind.ADJUST] = -consumed[sold_id]
         for kind, delta in moved.items():
             if delta:
                 record_movement(
@@ -218,18 +222,20 @@ def _return_stock(books: TabWriter, command: UndoSale, order: Order) -> None:
                 changes,
                 one,
                 on_hand,
-                one.reserved - reserved[key],
+                one.reserved - reserved[sold_id],
                 command.at_ms,
-                poured_at_ms=first_poured_at_ms(order),
+                poured_at_ms=poured_at_ms,
+                counted_at_ms=last_counted_at_ms(changes, sold_id),
             )
         )
     optional = OptionalStock(changes)
     if command.is_wasted and order.reservation_state == ReservationState.ACTIVE:
         for use in order.optional_uses:
-            optional.waste(use, order.unserved_count(use.line_index))
+            kept = replace(use, ingredient_id=_kept_id(changes, use.ingredient_id))
+            optional.waste(kept, order.unserved_count(use.line_index))
     changed = optional.store(command, order, command.reason, changed)
     emit_stock_changed(changes, order.bar_id, changed)
-    returned = () if command.is_wasted else consumed
+    returned = () if command.is_wasted else dict.fromkeys(_kept_id(changes, x) for x in consumed)
     if refusal := restore_earlier_batches(
         changes, order.bar_id, returned, left_at_ms=order.placed_at_ms, at_ms=command.at_ms
     ):

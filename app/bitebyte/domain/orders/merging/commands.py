@@ -30,6 +30,7 @@ from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.menu.choices import ProductChoices
 from bitebyte.domain.menu.product import Product
+from bitebyte.domain.orders.merging.counts import refuse_order_between_counts
 from bitebyte.domain.orders.merging.drinks import drinks_with, move_drink, tells_apart
 from bitebyte.domain.orders.merging.labels import merge_labels, remove_labels
 from bitebyte.domain.orders.merging.names import move_names
@@ -105,6 +106,7 @@ def merge_ingredient(view: View, command: MergeIngredient) -> Applied[Ingredient
         or _refuse_users(view, pair, drinks, orders)
         or move_names(changes, source, target.id, command.aliases)
         or merge_labels(changes, pair, command.at_ms)
+        or refuse_order_between_counts(view, pair, orders)
     )
     if refusal is not None:
         return refusal

@@ -24,8 +24,10 @@ from bitebyte.domain.inventory.stock import (
 )
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.units import QuantityError, format_amount
 from bitebyte.domain.kernel.view import View, find_or
+from bitebyte.domain.orders.merging.counts import SEPARATE_COUNTS_LEVEL
 from bitebyte.domain.orders.merging.pair import Pair
 
 
@@ -47,7 +49,12 @@ def retire(
         removed_at_ms=command.at_ms,
         merged_into_id="" if into is None else into.id,
     )
-    return set_stock(changes, removed, 0, -before.shortfall, command.at_ms, is_count=True)
+    removed = set_stock(changes, removed, 0, -before.shortfall, command.at_ms, is_count=True)
+    if into is not None and has_level(changes, SEPARATE_COUNTS_LEVEL):
+        # Older sales still name this ingredient, and can be undone at any time.
+        removed = replace(removed, counted_at_ms=before.counted_at_ms)
+        changes.put(removed)
+    return removed
 
 
 def merge_stock(changes: Changeset, command: Command[Any], pair: Pair) -> Ingredient:
@@ -59,11 +66,16 @@ def merge_stock(changes: Changeset, command: Command[Any], pair: Pair) -> Ingred
     on_hand = _counted(source) + (_counted(target) if is_tracked else target.on_hand)
     _record(changes, command, target, on_hand - target.on_hand, f"Merged from {source.name}")
     has_some = on_hand > 0 if is_tracked else source.tracking != EXACT and not source.is_out
+    if has_level(changes, SEPARATE_COUNTS_LEVEL):
+        starts_tracking = is_tracked and target.tracking != EXACT
+        counted_at_ms = (source if starts_tracking else target).counted_at_ms
+    else:
+        counted_at_ms = max(source.counted_at_ms, target.counted_at_ms)
     merged = replace(
         target,
         tracking=EXACT if is_tracked else target.tracking,
         is_out=target.is_out and not has_some,
-        counted_at_ms=max(source.counted_at_ms, target.counted_at_ms),
+        counted_at_ms=counted_at_ms,
         version=target.version + 1,
     )
     if target.threshold_base is None and source.threshold_base is not None:

@@ -39,7 +39,7 @@ const WORDS: Readonly<Record<string, () => string>> = {
   block_limit_reached: () => t`Too many customers are blocked. Unblock someone first.`,
   ingredient_in_use: () => t`A drink or an open order still needs this ingredient.`,
   merge_conflict: () =>
-    t`These can’t be merged yet. Declare the allergens of both, and check their barcodes and the options that use them.`,
+    t`These can’t be merged yet. Declare the allergens of both, and check their barcodes and the options that use them. If one was counted recently, count both.`,
   merge_too_large: () => t`Too many drinks or orders use this ingredient. Merge the other way round, or later.`,
   customer_blocked: () => t`You can’t order at this bar. Please ask the staff.`,
   customer_is_staff: () => t`Staff can’t be blocked.`,
