@@ -9,6 +9,8 @@ services:
       # afterwards.
       BITEBYTE_RESTORE_BACKUP:
       BITEBYTE_RESTORE_UNTIL:
+      BITEBYTE_RESTORE_LINEAGE:
+      BITEBYTE_RESTORE_ALLOW_PARTIAL:
     volumes: ["${BACKUP_FOLDER:?set it in .env to the backup directory, such as /media/backups/bar}:/backups"]
 
   # Prompts for the backup password and stores it in the bar's volume.
@@ -30,7 +32,7 @@ services:
       - |
         cd /var/tmp
         umask 077
-        python -c 'import getpass; print(getpass.getpass("Password of the backups: "))' \
+        python -c 'import getpass; print(getpass.getpass("Backup password: "))' \
             > new-password
         mv new-password backup-password
     volumes: ["bar:/var/tmp"]

@@ -60,6 +60,7 @@ services:
       BITEBYTE_NAME: node-1
       BITEBYTE_JOIN: "true" # wait for the bootstrap command above
       BITEBYTE_DATABASE_DSN_FILE: /var/tmp/database-dsn
+      BITEBYTE_DATABASE_VOLUME: /var/tmp
       BITEBYTE_HTTP_LISTEN: 0.0.0.0:8080
       BITEBYTE_INSECURE_COOKIE: "true" # phones connect over plain HTTP
       BITEBYTE_ADMIN_LISTEN: 127.0.0.1:9080

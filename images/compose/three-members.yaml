@@ -53,6 +53,7 @@ x-node: &node
 x-settings: &settings
   BITEBYTE_JOIN: "true" # the `house` service bootstraps one node and adds the others
   BITEBYTE_DATABASE_DSN_FILE: /var/tmp/database-dsn
+  BITEBYTE_DATABASE_VOLUME: /var/tmp
   BITEBYTE_INSECURE_COOKIE: "true" # there is no HTTPS
   BITEBYTE_LOG_FORMAT: console
 

@@ -68,6 +68,15 @@ def test_compose_builds_each_image_once(name: str) -> None:
     assert sorted(built) == sorted({service["image"] for service in services})
 
 
+@pytest.mark.parametrize("name", ["compose.yaml", "three-members.yaml"])
+def test_compose_nodes_watch_the_free_space_of_their_volume(name):
+    services = yaml.safe_load((IMAGE.parent / "compose" / name).read_text())["services"]
+    nodes = [service for title, service in services.items() if title.startswith("node")]
+    assert nodes
+    for node in nodes:
+        assert node["volumes"][0].split(":")[1] == node["environment"]["BITEBYTE_DATABASE_VOLUME"]
+
+
 @pytest.fixture
 def programs(tmp_path: Path) -> dict[str, str]:
     """An environment with a fake `postgres`. It prints its version or "started", and also prints
