@@ -43,8 +43,8 @@ class RunbookShell:
         backup_options(spec.data_dir.parent)
         examples = {
             "/media/backups": str(spec.data_dir.parent / "backups"),
-            "http://10.0.0.1:9080 http://10.0.0.2:9080 http://10.0.0.3:9080": admin_urls,
-            "http://10.0.0.2:9080": spec.admin_url,
+            "https://10.0.0.1:9080 https://10.0.0.2:9080 https://10.0.0.3:9080": admin_urls,
+            "https://10.0.0.2:9080": spec.admin_url,
             "http://10.0.0.2:8080": spec.url,
             "http://10.0.0.2:9180": spec.metrics_url.removesuffix("/metrics"),
             "$PWD/data/node-2": str(spec.data_dir),
