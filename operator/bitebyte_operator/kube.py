@@ -48,6 +48,7 @@ _KINDS: Final[dict[str, tuple[str, str, str]]] = {
     "Ingress": ("networking.k8s.io", "v1", "ingresses"),
     "IngressClass": ("networking.k8s.io", "v1", "ingressclasses"),
     "Lease": ("coordination.k8s.io", "v1", "leases"),
+    "Namespace": ("", "v1", "namespaces"),
     "NetworkPolicy": ("networking.k8s.io", "v1", "networkpolicies"),
     "Node": ("", "v1", "nodes"),
     "PersistentVolume": ("", "v1", "persistentvolumes"),
@@ -67,7 +68,7 @@ _KINDS: Final[dict[str, tuple[str, str, str]]] = {
 discovery, which would fetch them at every start and cache them in a file."""
 
 _CLUSTER_SCOPED_KINDS: Final = frozenset(
-    {"IngressClass", "Node", "PersistentVolume", "PriorityClass", "StorageClass"}
+    {"IngressClass", "Namespace", "Node", "PersistentVolume", "PriorityClass", "StorageClass"}
 )
 
 _RESOURCES: Final = {

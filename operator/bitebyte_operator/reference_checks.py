@@ -1,4 +1,4 @@
-"""Checks that the objects named in a BarCluster's spec exist, by reading each one by name."""
+"""Checks that the objects named in a BarCluster's spec exist."""
 
 import asyncio
 from collections.abc import Callable, Sequence
@@ -9,6 +9,7 @@ import msgspec
 from bitebyte_operator.kube import Kube, KubeForbidden, KubeRefused, KubeUnavailable
 from bitebyte_operator.model import BarCluster, Claim
 from bitebyte_operator.model.observed import MissingReference, Reference
+from bitebyte_operator.resources.naming import Manifest
 from bitebyte_operator.resources.references import references_of
 
 RECHECK_S: Final = 300.0
@@ -68,7 +69,7 @@ class ReferenceChecker:
         if known is not None and now_s < known.expires_s and not is_due:
             return known
         try:
-            found = await self._kube.get(reference.kind, namespace, reference.name)
+            found = await self._find(reference, namespace)
         except KubeForbidden:
             return _Lookup("forbidden", (), now_s + RECHECK_S)
         except KubeRefused:  # No object can have this name, such as one with a slash.
@@ -83,6 +84,12 @@ class ReferenceChecker:
         absent_keys = tuple(key for key in reference.keys if key not in present)
         interval_s = RECHECK_MISSING_S if absent_keys else RECHECK_S
         return _Lookup("found", absent_keys, now_s + interval_s)
+
+    async def _find(self, reference: Reference, namespace: str) -> Manifest | None:
+        if not reference.is_selector:
+            return await self._kube.get(reference.kind, namespace, reference.name)
+        matches = await self._kube.list(reference.kind, namespace, selector=reference.name)
+        return next(iter(matches), None)
 
 
 def _is_class_in_use(reference: Reference, claims: Sequence[Claim]) -> bool:

@@ -98,6 +98,19 @@ async def test_a_missing_object_is_named_until_it_exists(scene: Scene, path: str
     assert (await checker.check(cluster, ())).missing == ()
 
 
+async def test_http_from_that_matches_no_namespace_is_named(scene):
+    metadata = {"namespace": "bars", "name": "edge", "labels": {"team": "web"}}
+    scene.server.put({"kind": "Namespace", "metadata": metadata})
+    checker = ReferenceChecker(scene.kube, lambda: scene.clock_s)
+    cluster = scene.set_spec(networkPolicy={"httpFrom": {"team": "wbe"}})
+    missing = (await checker.check(cluster, ())).missing
+    decision = decided(cluster, replace(observation(), missing_references=missing))
+    assert reasons(decision)["Ready"] == ("False", "ReferenceMissing")
+    assert "Namespace labelled team=wbe (spec.networkPolicy" in message(decision, "Degraded")
+    cluster = scene.set_spec(networkPolicy={"httpFrom": {"team": "web"}})
+    assert (await checker.check(cluster, ())).missing == ()
+
+
 async def test_a_typo_does_not_reach_the_pod_template_even_when_scaling(scene: Scene) -> None:
     await settle(scene, pods=1)
     cluster = scene.set_spec(sealingSecretName="keys")

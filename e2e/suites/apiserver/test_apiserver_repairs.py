@@ -131,13 +131,19 @@ def test_every_repair_completes_without_losing_a_volume(
     for name in ("slow", "fast"):
         made = {"metadata": {"name": name}, "provisioner": "played", "allowVolumeExpansion": True}
         api_server.call("POST", "/apis/storage.k8s.io/v1/storageclasses", made)
-    create(api_server, NAME, storage={"size": "1Gi", "storageClassName": "slow"})
+    create(
+        api_server,
+        NAME,
+        storage={"size": "1Gi", "storageClassName": "slow"},
+        networkPolicy={"httpFrom": {"kubernetes.io/metadata.name": "default"}},
+    )
 
     async def run_scenario(machines: FakeKubelets) -> None:
         async with crashing_operators(api_server, "default", NAME) as operators:
             machines.bar.after_change = operators.crash
             story = Scenario(api_server, machines, operators, type_)
             await story.until_ready("create")
+            assert not story.status.get("uncheckedReferences")
             await story.machine_gone()
             await story.volume_filling()
             await story.another_class()

@@ -37,7 +37,7 @@ _CHOICES: dict[str, list[Any]] = {
     ],
     "nodeSelector": [{}, {"kubernetes.io/os": "linux"}, {"no-such-label": "x"}],
     "ingress": [None, {"host": "edited.test"}, {"host": "NOT A HOST"}, {}],
-    "networkPolicy": [{}, {"httpFrom": {"team": "bar"}}],
+    "networkPolicy": [{}, {"httpFrom": {"kubernetes.io/metadata.name": "default"}}],
     "update": [{"minReadySeconds": 0}, {"minReadySeconds": 3}, {"minReadySeconds": -1}],
     "storage": [{"size": "1Gi"}, {"size": "512Mi"}],  # A larger size could not be reverted.
     "priorityClassName": [None, "no-such-class"],

@@ -65,9 +65,11 @@ class Reference(msgspec.Struct, frozen=True, kw_only=True):
     """The keys that the Secret or ConfigMap must have."""
     holds: HeldKind | None = None
     """The owned object that is not updated while this one is missing."""
+    is_selector: bool = False
+    """Whether `name` is a label selector, which at least one object must match."""
 
     def __str__(self) -> str:
-        return f"{self.kind} {self.name} ({self.field})"
+        return f"{self.kind} {'labelled ' if self.is_selector else ''}{self.name} ({self.field})"
 
 
 class MissingReference(msgspec.Struct, frozen=True):

@@ -14,6 +14,8 @@ from bitebyte_operator.model.observed import HeldKind, Reference
 from bitebyte_operator.resources.pod import BACKUP_PASSWORD, ENCRYPTION_KEYS_FILE
 
 _TLS_KEYS: Final = ("tls.crt", "tls.key")
+_HTTP_FROM: Final = "spec.networkPolicy.httpFrom"
+"""If these labels match no namespace, nobody can reach the site."""
 ISSUER_ANNOTATIONS: Final = ("cert-manager.io/", "kubernetes.io/tls-acme")
 
 
@@ -76,6 +78,10 @@ def references_of(cluster: BarCluster) -> Iterator[Reference]:
                     keys=(parent["key"],) if parent.get("key") else field.keys,
                     holds=None if _is_issued_on_demand(field, cluster) else field.holds,
                 )
+    labels = cluster.spec.network_policy.http_from
+    if labels and _HTTP_FROM not in cluster.orders.unchecked_fields:
+        selector = ",".join(f"{key}={value}" for key, value in labels.items())
+        yield Reference(field=_HTTP_FROM, kind="Namespace", name=selector, is_selector=True)
 
 
 def _values_at(value: Any, path: list[str]) -> Iterator[dict[str, Any]]:
