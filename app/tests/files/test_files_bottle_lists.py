@@ -1,6 +1,8 @@
 import pytest
 
 from bitebyte.files.stock.bottle_list import read_bottle_list
+from bitebyte.files.stock.stock_table import read_stock_file
+from bitebyte.files.tables.column_mapping import MappingOverrides
 
 
 @pytest.mark.parametrize(
@@ -29,3 +31,28 @@ def test_an_unclear_amount_is_a_row_error(cells: str) -> None:
     listed = read_bottle_list(f"Name,Count,Unit\nGin,{cells}\nRum,1,".encode())
     assert [error.row for error in listed.errors] == [2]
     assert [one.name for one in listed.bottles] == ["Rum"]
+
+
+@pytest.mark.parametrize(
+    ("line", "names"),
+    [
+        ("Eggs", ["Eggs"]),
+        ("Eggs, Garnish", ["Eggs", "Garnish"]),
+        ("Buffalo Trace, ½", ["Buffalo Trace"]),
+        ("Vodka, ½, bottle", ["Vodka"]),
+        ("Bottles", []),
+        ("Ingredients:", []),
+    ],
+)
+@pytest.mark.parametrize("above", [[], ["Gin"]])
+def test_a_line_that_resembles_a_header_drops_no_bottle(
+    above: list[str], line: str, names: list[str]
+) -> None:
+    listed = read_bottle_list("\n".join([*above, line, "Campari"]).encode())
+    assert [one.name for one in listed.bottles] == [*above, *names, "Campari"]
+
+
+def test_half_a_bottle_is_not_the_header_of_a_stocktake_either() -> None:
+    text = "Gin,2,bottle\nVodka,½,bottle\nRum,1,bottle"
+    read = read_stock_file(text.encode(), "stocktake", [], MappingOverrides())
+    assert read.mapping.columns[0].values == ["Gin", "Vodka", "Rum"]

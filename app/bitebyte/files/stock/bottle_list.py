@@ -101,8 +101,13 @@ def read_bottle_list(data: bytes, *, usual: str = "cp1252") -> BottleList:
     table = read_table(data, _LAYOUT, MappingOverrides(), encoding=None, usual=usual)
     if table is not None and not (table.header_row and _has_header(table.mapping)):
         table = None
+    heading_row = 0
+    if table is not None and _is_heading(table):
+        table, heading_row = None, table.header_row
     bottles, errors = list[ListedBottle](), list[ImportRowError]()
     for cells in _lines(data, usual) if table is None else _rows(table):
+        if cells.row == heading_row:
+            continue
         if len(bottles) + len(errors) == BOTTLES_MAX:
             raise SheetError(cells.row, f"a list can have at most {BOTTLES_MAX} bottles")
         found = _bottle(cells)
@@ -142,12 +147,22 @@ _LAYOUT: Final = Layout(
 
 
 def _has_header(mapping: TableMapping) -> bool:
-    """Rules out a bottle whose name has a header's word in it, such as `Cocktail cherries`."""
-    return any(
-        one.heading.meaning in {"ingredient", "product", "brand", "description"}
-        and not one.heading.qualifier
-        for one in mapping.columns
-    ) or any(one.heading.meaning == "measure" for one in mapping.of("ingredient"))
+    """Rules out a bottle whose name has a header's word or a unit in it, such as `Cocktail
+    cherries`, `Eggs` or `Buffalo Trace`."""
+    exact = {one.heading.meaning for one in mapping.columns if not one.heading.qualifier} - {""}
+    return bool(exact & {"ingredient", "product", "brand", "description"}) or any(
+        one.heading.meaning == "measure"
+        and kind_of(one.heading.qualifier[-1]) in _BOTTLES
+        and (exact or (one.number == 1 and len(one.heading.qualifier) == 1))
+        for one in mapping.of("ingredient")
+    )
+
+
+def _is_heading(table: MappedTable) -> bool:
+    """Returns whether the header is only a heading within a list, with bottles above it too."""
+    first = next(row for row in table.sheet.read() if not row.is_blank)
+    titles = [one for one in table.mapping.columns if one.header]
+    return len(titles) == 1 and first.number < table.header_row
 
 
 def _rows(table: MappedTable) -> Iterator[_Cells]:

@@ -43,7 +43,9 @@ HEADER_WITHIN_ROWS: Final = 50
 _NAMED_MAX: Final = 10
 """The most columns to list in a note."""
 
-_NUMBER: Final = re.compile(r"(?:[^\w\s#] ?|[A-Z]{3} )?\d[\d.,/ ]*+(?:[^\w\s]{1,2}|[A-Z]{3})?")
+_NUMBER: Final = re.compile(
+    r"(?:[^\w\s#] ?|[A-Z]{3} )?[\d¼½¾][\d¼½¾.,/ ]*+(?:[^\w\s]{1,2}|[A-Z]{3})?"
+)
 """Matches a number or a price."""
 _MEASURE: Final = re.compile(r"\d[\d.,/x× ]*+[^\W\d]{1,10}\.?")
 _TOTALS: Final = frozenset(map(words_of, TOTALS))
