@@ -2,6 +2,7 @@
 
 import os
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from typing import Final
 
@@ -19,10 +20,16 @@ def read_password(
     is_new: bool = False,
     what: str = "Password",
     variable: str = PASSWORD_VARIABLE,
+    fault_of: Callable[[str], str | None] = lambda _: None,
 ) -> str:
-    """Returns the password, or exits if there is none. With `is_new`, a prompt asks twice."""
+    """Returns the password, or exits if there is none. With `is_new`, a prompt asks twice.
+    The prompt is repeated for as long as `fault_of` returns a reason to reject the answer."""
     if file is None:
-        return os.environ.get(variable) or ask_hidden(what, variable, is_new=is_new)
+        if password := os.environ.get(variable):
+            return password
+        while fault := fault_of(password := ask_hidden(what, variable, is_new=is_new)):
+            typer.echo(f"Error: the {what.lower()} {fault}", err=True)
+        return password
     try:
         text = sys.stdin.read() if file == STDIN else file.read_text(encoding="utf-8")
     except OSError as error:

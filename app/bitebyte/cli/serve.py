@@ -3,6 +3,8 @@
 import socket
 import sys
 import threading
+from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -30,7 +32,8 @@ from bitebyte.demo.api_client import PublicApi, Unreachable
 from bitebyte.domain.accounts.installation import Policy
 from bitebyte.domain.bars.bar import BarKind
 from bitebyte.domain.kernel.currencies import is_currency
-from bitebyte.domain.kernel.limits import FIRST_BAR_OPEN_DRINKS_MAX
+from bitebyte.domain.kernel.limits import FIRST_BAR_OPEN_DRINKS_MAX, NAME_LENGTH_MAX
+from bitebyte.domain.kernel.names import TextError, clean_email, clean_text
 from bitebyte.home import systemd
 from bitebyte.home.backups import read_backups
 from bitebyte.home.first_start import FirstBarSetup, machine_timezone
@@ -40,6 +43,8 @@ from bitebyte.home.names import machine_name
 from bitebyte.home.service_unit import EXIT_REMOVED
 from bitebyte.home.site_certificate import site_files, site_names
 from bitebyte.home.time_sync import wait_for_time_sync
+from bitebyte.service.accounts.passwords import check_password
+from bitebyte.service.kernel.errors import Denied
 
 OPENING_DEADLINE_S: Final = 60.0
 """The deadline for each request that creates the bar. Hashing a password can take seconds."""
@@ -144,19 +149,40 @@ def _ask(
     if bar is None and email is None and not can_ask:
         return None
     is_script = bool(bar and email)
-    bar = bar or (typer.prompt("What is the bar called?") if can_ask else None)
-    email = email or (typer.prompt("Your e-mail address") if can_ask else None)
+    clean_name = partial(clean_text, length_max=NAME_LENGTH_MAX)
+    bar = bar or (_prompt("What is the bar called?", clean_name) if can_ask else None)
+    email = email or (_prompt("Your e-mail address", clean_email) if can_ask else None)
     if bar is None or email is None:
         fail("--bar and --email must be set together", exit_code=USAGE)
     if not is_script:
         question = "Currency (it cannot be changed later)"
         currency = typer.prompt(question, default=currency, value_proc=_parse_currency)
-    password = read_password(password_file, is_new=True)
+    password = read_password(password_file, is_new=True, fault_of=partial(_password_fault, email))
     if kind is None:
         is_home = not is_script and typer.confirm(IS_HOME_BAR, default=True)
         kind = "home" if is_home else "venue"
     cap = 0 if is_script else FIRST_BAR_OPEN_DRINKS_MAX
     return FirstBarSetup(bar, currency, email, password, machine_timezone(), cap, kind)
+
+
+def _prompt(question: str, clean: Callable[[str], str]) -> str:
+    """Prompts until `clean` accepts the answer, because a later start does not ask again."""
+    while True:
+        answer: str = typer.prompt(question)
+        try:
+            clean(answer)
+        except TextError as error:
+            typer.echo(f"Error: the answer {error}", err=True)
+        else:
+            return answer.strip()
+
+
+def _password_fault(email: str, password: str) -> str | None:
+    try:
+        check_password(password, email=email)
+    except Denied as refusal:
+        return refusal.errors[0].message
+    return None
 
 
 class Greeter:

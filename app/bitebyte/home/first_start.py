@@ -39,7 +39,7 @@ class FirstBarSetup(msgspec.Struct, frozen=True):
         profile = {"display_name": self.email.partition("@")[0] or "Owner", "role": "merchant"}
         registered = api.request("POST", "/accounts", json=person | profile)
         if registered.status != 201 and registered.field("code") != "email_taken":
-            raise ValueError(f"could not create the account: {registered.text}")
+            raise ValueError(f"could not create the account: {_reason(registered)}")
         signed_in = api.request("POST", "/session", json=person)
         if signed_in.status != 201:
             raise ValueError(f"the owner cannot sign in: {signed_in.text}")
@@ -59,12 +59,19 @@ class FirstBarSetup(msgspec.Struct, frozen=True):
             },
         )
         if opened.status != 201:
-            raise ValueError(f"could not create the bar: {opened.text}")
+            raise ValueError(f"could not create the bar: {_reason(opened)}")
         return self._first_page(opened.field("slug"))
 
     def _first_page(self, slug: str) -> str:
         """A host starts with the shelf. Guests get their link once there are drinks."""
         return f"/work/{slug}/classics" if self.kind == "home" else f"/bars/{slug}"
+
+
+def _reason(response: Any) -> str:
+    """Describes a rejected request, naming its invalid fields if it has any."""
+    errors: list[dict[str, str]] = response.field("errors") or []
+    faults = (f"{one.get('pointer', '').lstrip('/')} {one['message']}" for one in errors)
+    return "; ".join(faults) or response.text.rstrip(".")
 
 
 def machine_timezone(

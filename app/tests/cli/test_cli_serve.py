@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from concurrent.futures import Future
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from typer.testing import CliRunner
@@ -103,6 +104,23 @@ def test_an_unknown_currency_is_refused_before_anything_starts(tmp_path: Path) -
         True,
     )
     assert not (tmp_path / "new").exists()
+
+
+def test_the_first_start_asks_again_for_an_invalid_answer(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    terminal = Mock(**{"stdin.isatty.return_value": True})
+    greeter = Mock(side_effect=SystemExit(0))
+    monkeypatch.setattr("bitebyte.cli.serve.sys", terminal)
+    monkeypatch.setattr("bitebyte.cli.passwords.sys", terminal)
+    monkeypatch.setattr("bitebyte.cli.serve.Greeter", greeter)
+    monkeypatch.delenv("BITEBYTE_PASSWORD", raising=False)
+    answers = [" ", "Attic", "ada", "ada@example.org", "chf", "gin", "gin", "cocktail1"]
+    answers += ["cocktail1", "quince jelly", "quince jelly", "y", "", ""]
+    told = CliRunner().invoke(app, ["serve", f"--data={tmp_path}"], input="\n".join(answers))
+    assert (told.exit_code, "most common passwords" in told.output) == (0, True)
+    setup = greeter.call_args.args[2]
+    assert (setup.bar, setup.email, setup.password) == ("Attic", "ada@example.org", "quince jelly")
 
 
 @pytest.mark.parametrize(
