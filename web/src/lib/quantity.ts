@@ -58,14 +58,19 @@ const PLURALS: Readonly<Record<string, string>> = {
 
 /** Formats a quantity for display, such as `899,970 ml` or `0 pieces`. */
 export function formatQuantity({ amount, unit }: Quantity): string {
-  const value = Number(amount);
+  // A metric bottle is a repeating decimal in ounces. Recipe measures, down to eighths, stay exact.
+  const value = Number(unit === "oz" && /\.\d{4}/.test(amount) ? round(amount) : amount);
   return `${number().format(value)} ${nameUnit(unit, value)}`;
 }
 
 /** Formats a total to two decimals, such as `10.67 oz`. An amount below 1 keeps three digits, so it never shows as 0. */
 export function formatRounded({ amount, unit }: Quantity): string {
+  return formatQuantity({ amount: round(amount), unit });
+}
+
+function round(amount: string): string {
   const value = Number(amount);
-  return formatQuantity({ amount: Math.abs(value) < 1 ? value.toPrecision(3) : value.toFixed(2), unit });
+  return Math.abs(value) < 1 ? value.toPrecision(3) : value.toFixed(2);
 }
 
 /** Formats a quantity as the initial value of a field, in a form that the server can parse, such as `1500 ml`. */
