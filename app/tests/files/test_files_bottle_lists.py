@@ -56,3 +56,8 @@ def test_half_a_bottle_is_not_the_header_of_a_stocktake_either() -> None:
     text = "Gin,2,bottle\nVodka,½,bottle\nRum,1,bottle"
     read = read_stock_file(text.encode(), "stocktake", [], MappingOverrides())
     assert read.mapping.columns[0].values == ["Gin", "Vodka", "Rum"]
+
+
+def test_lines_above_the_header_are_reported_as_skipped():
+    listed = read_bottle_list(b"Gin\nName,Count\nCampari,1")
+    assert listed.notes == ("row 2 was read as the header, so the rows above it were skipped",)

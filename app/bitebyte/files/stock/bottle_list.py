@@ -118,7 +118,7 @@ def read_bottle_list(data: bytes, *, usual: str = "cp1252") -> BottleList:
             errors.append(ImportRowError(cells.row, "", message))
     if not bottles and not errors:
         raise SheetError(1, "it has no bottles in it")
-    return BottleList(tuple(bottles), tuple(errors), () if table is None else table.notes)
+    return BottleList(tuple(bottles), tuple(errors), () if table is None else _notes(table))
 
 
 def _settle(mapping: TableMapping) -> None:
@@ -160,9 +160,17 @@ def _has_header(mapping: TableMapping) -> bool:
 
 def _is_heading(table: MappedTable) -> bool:
     """Returns whether the header is only a heading within a list, with bottles above it too."""
-    first = next(row for row in table.sheet.read() if not row.is_blank)
     titles = [one for one in table.mapping.columns if one.header]
-    return len(titles) == 1 and first.number < table.header_row
+    return len(titles) == 1 and _has_rows_above_header(table)
+
+
+def _has_rows_above_header(table: MappedTable) -> bool:
+    return next(row for row in table.sheet.read() if not row.is_blank).number < table.header_row
+
+
+def _notes(table: MappedTable) -> tuple[str, ...]:
+    skipped = f"row {table.header_row} was read as the header, so the rows above it were skipped"
+    return (skipped, *table.notes) if _has_rows_above_header(table) else table.notes
 
 
 def _rows(table: MappedTable) -> Iterator[_Cells]:
