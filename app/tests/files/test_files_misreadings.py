@@ -140,7 +140,7 @@ def test_json_price_list_keeps_a_drinks_section_and_description() -> None:
     [("optional", {"Egg white": "1"}), ("foam", ["1 egg"]), ("garnish", ["Nuts"]), ("unit", "oz")],
 )
 def test_recipe_with_an_unread_part_needs_confirming(key: str, value: Any) -> None:
-    sour = {"name": "Sour", "ingredients": {"Gin": "50 ml"}, "steps": ["Shake"], "foam": []}
+    sour = {"name": "Sour", "ingredients": {"Lime": "1"}, "steps": ["Shake"], "foam": []}
     assert not menu([sour]).incomplete
     assert f"`{key}`" in str(menu([{**sour, key: value}]).incomplete)
 
@@ -164,3 +164,85 @@ def test_label_inside_a_line_starts_another_ingredient(rest: str) -> None:
     for content in (table, recipe):
         lines = [(line.ingredient, line.is_optional) for line in menu(content).lines]
         assert lines == [("Gin", False), ("Olive", True)]
+
+
+@pytest.mark.parametrize(
+    "more",
+    [
+        {"ratings": {"average": 4, "total_votes": 2}},
+        {"flavours": ["sour", "a classic"]},
+        {"created_by": {"id": 1, "name": "Ada"}},
+        {"times": ["5 minutes"]},
+        {"garnish": {"name": "Olive"}},
+        {"units": "metric"},
+    ],
+)
+def test_field_without_recipe_lines_needs_no_confirming(more: dict[str, Any]) -> None:
+    assert not menu([{"name": "Sour", "ingredients": {"Gin": "50 ml"}, **more}]).incomplete
+
+
+@pytest.mark.parametrize("note", ["3.5%", "whole milk", "shake hard", "feel free to use oat milk"])
+def test_descriptive_note_keeps_the_ingredient(note: str) -> None:
+    line = {"quantity": 50, "unit": "ml", "food": "Milk", "note": note}
+    assert menu({"name": "Flip", "recipeIngredient": [line]}).lines[0].ingredient == "Milk"
+
+
+@pytest.mark.parametrize(
+    ("line", "is_asked"),
+    [
+        ("1 oz simple syrup 1 egg white", True),
+        ("2 oz gin, 1 egg", True),
+        ("2 oz gin and an egg white", True),
+        ("2 oz gin 20ml cream", True),
+        ("2 oz rum 8 mint leaves", True),
+        ("2 oz Havana Club 3 Años", False),
+        ("2 oz Plantation 3 Stars rum", False),
+        ("2 oz Pimm's No. 1 Cup liqueur", False),
+        ("1 oz aquafaba, or 1 egg white", False),
+        ("1 oz syrup (1 cup sugar and 1 cup water)", False),
+        ("1 oz syrup, 2 parts sugar to 1 part water", False),
+        ("30 ml lime juice, 1 lime", False),
+        ("10 ml cream, chilled, optional: for richness", False),
+        ("4 oz cola 12 oz can", False),
+        ("1 lime, cut into 8 thin wedges", False),
+        ("2 oz gin, plus 1 lime wheel for garnish", False),
+    ],
+)
+def test_line_with_two_ingredients_needs_confirming(line: str, *, is_asked: bool) -> None:
+    recipe = {"@type": "Recipe", "name": "Sour", "recipeIngredient": [line]}
+    assert bool(menu(recipe).incomplete) == is_asked
+    if "," not in line:
+        assert bool(menu(f"name,price,ingredients\nSour,9,{line}").incomplete) == is_asked
+
+
+def workbook(**sheets: list[list[str]]) -> str:
+    cells = [{"name": name, "rows": rows, "dates": []} for name, rows in sheets.items()]
+    return MARK.decode() + json.dumps(cells)
+
+
+@pytest.mark.parametrize(("other", "ml"), [("0.5", 1_000), ("50", 10)])
+def test_workbook_stores_a_hundred_percent_as_one(other: str, ml: int) -> None:
+    header = ["Item", "Size", "Full bottles", "Open (%)"]
+    rows = [header, ["Gin", "1 l", "0", "1"], ["Rum", "1 l", "0", other]]
+    assert stock(workbook(Bar=rows), "stocktake").lines[0].quantity.base == ml * 1_000
+
+
+def test_unread_sheet_with_the_same_columns_is_named() -> None:
+    rows = [["Item", "Count"], ["Gin", "1 l"]]
+    notes = str(stock(workbook(Bar=rows, Cellar=rows, Help=[["Read me"]])).notes)
+    assert "“Cellar”" in notes
+    assert "“Help”" not in notes
+
+
+@pytest.mark.parametrize(
+    ("text", "litres"),
+    [
+        ("Item,Qty\nGin,6 l\nReturns,\nGin,2 l\nSpirits,\nGin,1 l", 7),
+        ("Credit note 17\nItem,Qty\nGin,2 l", 0),
+        ("Type,Item,Qty\nInvoice,Gin,6 l\nCredit note,Gin,2 l", 6),
+    ],
+)
+def test_returned_goods_are_not_received(text: str, litres: int) -> None:
+    file = stock(text)
+    assert sum(line.quantity.base for line in file.lines) == litres * 1_000_000
+    assert len(file.errors) == 1

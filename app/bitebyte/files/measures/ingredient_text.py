@@ -4,15 +4,16 @@ This module only finds the boundary between the two; `parser` interprets the amo
 """
 
 import re
+from itertools import takewhile
 from typing import Final
 
 import msgspec
 
 from bitebyte.domain.kernel.names import fold
 from bitebyte.files.measures.chinese import split_chinese
-from bitebyte.files.measures.known_measures import MEASURES, WORDS_MAX
+from bitebyte.files.measures.known_measures import MEASURES, OWN_UNITS, WORDS_MAX, Measure
 from bitebyte.files.measures.numbers import ARTICLES, NUMBER_WORDS, RANGES
-from bitebyte.files.measures.words import APPROXIMATE, SUMS
+from bitebyte.files.measures.words import AFTER_A_NAME, APPROXIMATE, SUMS
 
 LENGTH_MAX: Final = 300
 """Longer lines are truncated to this many characters, which is ample for any ingredient."""
@@ -46,7 +47,9 @@ _OTHER_OPTIONAL: Final = re.compile(
     r"\((?:\w+ )+(?<!ly )(?<!but )(?<!garnish )optional\)|\bnot optional\b", re.IGNORECASE
 )
 """Matches a remark that does not make its own line optional: `tonic (lime optional)`."""
-_LABEL: Final = re.compile(r"(?<=\S) (\()?(?=(?:optional|garnish)[\w ]{0,12}:.)", re.IGNORECASE)
+_LABEL: Final = re.compile(
+    r"(?<=\S) (\()?(?=(?:optional|garnish)[\w ]{0,12}:(?! ?(?:none|for|to|if)\b).)", re.IGNORECASE
+)
 _CONTAINER_SIZE: Final = re.compile(
     r"^(\d{1,2}) (\d[\d.,]* (?:ml|cl|l|oz|ounce|g))\.?"
     r"(?= (?:bottle|can|tin|jar|package|flasche|dose|bouteille|canette|botella|lata)[sn]?\b)",
@@ -63,6 +66,15 @@ _VARIETY: Final = re.compile(
 """Matches the words by which a remark changes an ingredient's allergens or strength."""
 _ALTERNATIVE: Final = re.compile(r"\W*(?:or|oder|ou|o|not)\b", re.IGNORECASE)
 _REMARK: Final = re.compile(r"\s*[(\[][^()\[\]]*[)\]]|\s*[,;](?!\d).*$|\s+[–—-]\s.*$")
+_ASIDE: Final = re.compile(
+    r"\([^()]*\)|\b(?:no|nr)\.? ?\d+|\b(?:or|oder|ou|o|from|into|in|about)\s.*"
+    r"|,[^,]*\d[^,]* to \d.*",
+    re.IGNORECASE,
+)
+"""Matches text whose numbers describe the same ingredient: `No. 1`, `cut into 8 wedges`."""
+_DESCRIPTIVE: Final = re.compile(r"[1-9][\d.,]* ?%|proof|strength|hard", re.IGNORECASE)
+_NOTE_WORDS_MAX: Final = 3
+"""A longer note is advice rather than the name of a variety."""
 _JOINING: Final = RANGES | SUMS | {"/", "–", "—", "=", "x", "×"}
 _OF: Final = re.compile(
     r"(?:of|with|von|mit)\s+(?:the\s+|an?\s+)?"
@@ -117,8 +129,41 @@ def split_at_label(line: str) -> list[str]:
 
 
 def with_remark(name: str, remark: str) -> str:
-    """Appends a remark to the name if it changes the ingredient's allergens or strength."""
-    return f"{name} ({remark})" if _is_variety(remark[:LENGTH_MAX]) else name
+    """Appends a note that names another variety, such as `almond`. A note that only describes the
+    ingredient, such as `40%` or `whole milk`, is dropped."""
+    words, known = remark[:LENGTH_MAX].split(), fold(name[:LENGTH_MAX]).split()
+    new = _DESCRIPTIVE.sub("", " ".join(word for word in words if fold(word) not in known))
+    return f"{name} ({remark})" if len(words) <= _NOTE_WORDS_MAX and _is_variety(new) else name
+
+
+def second_ingredient(line: str) -> str:
+    """Returns the end of a line if it reads as another line, as in `1 oz syrup 1 egg white`."""
+    amount, rest = _split(_MORE_FOR_GARNISH.sub("", _MARKS.sub("", line[:LENGTH_MAX])))
+    words = _ASIDE.sub("", rest).split() if amount else []
+    named = fold(" ".join(takewhile(lambda word: not _NUMBER.match(word), words))).split()[:-1]
+    ends = (
+        " ".join(words[at:])
+        for at in range(1, len(words))
+        if _NUMBER.fullmatch(words[at]) or fold(words[at - 1]) in SUMS
+    )
+    # `lime juice, 1 lime` restates the amount.
+    others = (end for end in ends if fold(_split(end)[1]).removesuffix("s") not in named)
+    return next(filter(is_recipe_line, others), "")
+
+
+def is_recipe_line(text: str) -> bool:
+    """Returns whether the text measures an ingredient (`20 ml cream`) or counts one (`8 mint
+    leaves`). A number in a brand (`3 Stars rum`) or a pack size (`12 oz can`) does neither."""
+    amount, name = map(fold, _split(text[:LENGTH_MAX]))
+    words = _named(name).split()
+    if not amount or not words or words[0] in AFTER_A_NAME:
+        return False
+    unit = amount.split()[-1].strip(".")
+    if unit in OWN_UNITS or words[0] in OWN_UNITS:
+        return True
+    if unit in MEASURES:
+        return MEASURES[unit] != Measure("piece") and words[0] not in MEASURES
+    return len(words) > 1 and isinstance(MEASURES.get(words[-1]), Measure)
 
 
 def _begins(text: str) -> bool:

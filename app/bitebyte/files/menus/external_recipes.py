@@ -31,7 +31,11 @@ from bitebyte.domain.menu.product_details import (
     WORDS_LENGTH_MAX,
     DetailsChange,
 )
-from bitebyte.files.measures.ingredient_text import split_at_label, split_ingredient
+from bitebyte.files.measures.ingredient_text import (
+    second_ingredient,
+    split_at_label,
+    split_ingredient,
+)
 from bitebyte.files.menus.details_text import DetailsError, read_cells
 from bitebyte.files.menus.json_normalisation import SECTION_WITHOUT_A_NAME
 from bitebyte.files.menus.menu_builder import MenuBuilder
@@ -134,6 +138,8 @@ def _take(reader: MenuBuilder, recipe: ForeignRecipe, options: ReadOptions, curr
         _line_of(one) if isinstance(one, str) else _plain_line(one)
         for one in listed[:RECIPE_LINES_MAX]
     ]
+    for text in (one for one in listed if isinstance(one, str)):
+        report_second_ingredient(reader, text)
     names = _bare_names(said)
     if names:
         lines = reader.lines_of(today)
@@ -183,6 +189,12 @@ def report_unread_allergens(reader: MenuBuilder, keys: Iterable[str]) -> None:
     """Holds the drink back until the user confirms it without the allergens in these fields."""
     if named := plain_text(", ".join(keys), NAME_LENGTH_MAX):
         reader.loss(f"`{named}` is not imported; add these allergens to the drink afterwards")
+
+
+def report_second_ingredient(reader: MenuBuilder, line: str) -> None:
+    """Holds the drink back if a free-text line seems to list two ingredients."""
+    if second := second_ingredient(plain_text(line, NAME_LENGTH_MAX * 2)):
+        reader.loss(f"`{second}` may be another ingredient; if so, put it on its own line")
 
 
 def _bare_names(lines: list[ForeignLine]) -> list[str]:

@@ -11,10 +11,13 @@
 """
 
 from collections.abc import Iterator
+from itertools import islice
 from typing import Any, Final, cast
 
+from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX
 from bitebyte.domain.menu.product_details import WORDS_LENGTH_MAX
-from bitebyte.files.measures.ingredient_text import with_remark
+from bitebyte.files.measures.ingredient_text import is_recipe_line, with_remark
+from bitebyte.files.measures.known_measures import MEASURES
 from bitebyte.files.menus.external_recipes import ForeignLine, ForeignRecipe
 from bitebyte.files.menus.table_fields import suggests_allergens
 from bitebyte.files.tables.columns import means_on_sale
@@ -119,13 +122,29 @@ def allergen_keys_in(fields: Object) -> tuple[str, ...]:
 
 
 def _unread_keys(fields: Object) -> tuple[str, ...]:
-    """Returns the keys of unknown lists and objects, and of a unit for the whole recipe."""
+    """Returns the keys of unread fields that would change the recipe."""
     read = {_lines_key(fields), *servings_in(fields), *allergen_keys_in(fields)}
     return tuple(
         key
         for key, value in fields.items()
-        if value and (isinstance(value, list | dict) or key in _UNIT_KEYS)
         if key not in read and key.casefold().removeprefix("recipe").strip("_") not in _METADATA
+        if value and _changes_recipe(fields, key)
+    )
+
+
+def _changes_recipe(fields: Object, key: str) -> bool:
+    """Returns whether a field holds recipe lines, or a unit for amounts that have none."""
+    value = fields[key]
+    if key in _UNIT_KEYS:
+        return _text(value).casefold() in MEASURES and any(
+            isinstance(line, ForeignLine) and line.amount[-1:].isnumeric()
+            for line in _lines(fields.get(_lines_key(fields)), {})
+        )
+    if key in {"garnish", "garnishes", "optional"} and isinstance(value, list):
+        return True
+    return isinstance(value, list | dict) and any(
+        is_recipe_line(line if isinstance(line, str) else f"{line.amount} {line.ingredient}")
+        for line in islice(_lines(value, {}), RECIPE_LINES_MAX)
     )
 
 

@@ -9,6 +9,7 @@ from bitebyte.domain.menu.choices import CHANGES_MAX, CHOICE_NAME_LENGTH_MAX, OP
 from bitebyte.domain.menu.menu_import import UNPRICED, ImportProduct
 from bitebyte.domain.menu.product_details import DetailsChange
 from bitebyte.files.menus.details_text import DETAIL_COLUMNS, DetailsError, read_cells
+from bitebyte.files.menus.external_recipes import report_second_ingredient
 from bitebyte.files.menus.menu_builder import MenuBuilder
 from bitebyte.files.menus.recipe_lines import PendingLine, ReadOptions
 from bitebyte.files.menus.recipe_yield import SERVINGS_MAX, read_servings
@@ -269,6 +270,8 @@ class DrinkReader:
                     "substitutes", f"must be at most {SUBSTITUTES_MAX}, split by semicolons"
                 )
                 substitutes = []
+        for line in (one for one in row.lines if one.text):
+            report_second_ingredient(reader, line.text)
         return [
             reader.recipe_line(
                 line.ingredient,

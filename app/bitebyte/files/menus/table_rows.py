@@ -53,6 +53,8 @@ class Line(msgspec.Struct, frozen=True):
     is_optional: bool = False
     is_garnish: bool | None = None
     """None unless the line has a garnish column of its own."""
+    text: str = ""
+    """The free text that the line was split from, if any."""
 
 
 class MenuRow(msgspec.Struct):
@@ -310,7 +312,7 @@ def _listed_lines(cell: str) -> Iterator[Line]:
     for text in (part for one in listed for part in split_at_label(one)):
         found = split_ingredient(text)
         if found.amount or not is_never_stocked(found.ingredient):
-            yield Line(found.ingredient, found.amount, "", found.is_optional)
+            yield Line(found.ingredient, found.amount, "", found.is_optional, text=text)
 
 
 def _contradict(unit: str, other: str) -> bool:

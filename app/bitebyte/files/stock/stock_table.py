@@ -7,6 +7,7 @@ client submits the resulting lines as counts or as a delivery.
 from collections.abc import Collection, Sequence
 from contextlib import suppress
 from fractions import Fraction
+from itertools import islice
 from typing import Final, Literal
 
 import msgspec
@@ -54,6 +55,7 @@ from bitebyte.files.stock.table_fields import (
     STOCKTAKE,
     ask_about_tax,
     is_menu,
+    names_returns,
     place_of,
     undelivered_mark,
 )
@@ -198,6 +200,12 @@ class _Reader:
         self._table, self._costs, self._confirmed = table, costs, confirmed
         self._is_delivery = table.mapping.layout is DELIVERY
         self._amounts = table.mapping.of("amount")
+        self._shares = {
+            column.number
+            for column in self._amounts
+            if not table.sheet.delimiter
+            and all(value == "1" or value[0] in "0-–" for value in column.filled)
+        }
         usable = [item for item in shelf if item.is_counted or self._is_delivery]
         self._by_name = {name_key(name): item for item in usable for name in item.aliases}
         self._by_name |= {name_key(item.name): item for item in usable}
@@ -208,6 +216,8 @@ class _Reader:
         self._names: dict[str, None] = {}
         self._notes = list(table.notes)
         self._heading = ""
+        above = islice(table.sheet.read(), 1 if table.header_row > 1 else 0)
+        self._title = " ".join(cell for row in above for cell in row.cells)
         self._counted: dict[object, int] = {}
 
     def read(self) -> StockFile:
@@ -297,6 +307,10 @@ class _Reader:
         if self._is_delivery and (mark := undelivered_mark(table.mapping, at)):
             fix = "skip the row, or clear that cell if it arrived"
             raise QuantityError("amount", f"is marked `{mark[:40]}`: {fix}")
+        for label in (self._title, self._heading):
+            if self._is_delivery and names_returns(label):
+                fix = "skip the row, or remove that heading if it arrived"
+                raise QuantityError("amount", f"is listed under `{label.strip()[:40]}`: {fix}")
         cost = msgspec.structs.replace(self._costs, at=at).read(item, parts, packing)
         typed = " + ".join(f"{one.values[at]} {one.unit or row_unit}".strip() for one in columns)
         size = table.cell("size", at)
@@ -361,8 +375,9 @@ class _Reader:
             meaning = column.heading.meaning
         words = words_of(own or (unit if is_fixed(unit) else f"{unit} {column.header}"))
         if full := next((_SHARES[word] for word in words if word in _SHARES), 0):
-            # A spreadsheet stores 50% as 0.5.
-            count, unit = count if count < 1 and not own else count / full, single_unit(item)
+            # A spreadsheet stores 50% as 0.5, and 100% as 1.
+            is_share = count < 1 or (count == 1 and full == 100 and column.number in self._shares)
+            count, unit = count if is_share and not own else count / full, single_unit(item)
         elif meaning == "opened" and count >= 1 and not (own or is_fixed(column.unit)):
             raise QuantityError("unit", f"of {column.quoted} must be %, tenths or a measure")
         elif meaning in {"opened", "loose", "unit"} and not (own or column.unit):

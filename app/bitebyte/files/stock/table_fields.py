@@ -45,6 +45,10 @@ _UNDELIVERED: Final = phrases(
     " rückstand, gutschrift, annulé, rupture, rupture de stock, non livré, retour, cancelado,"
     " anulado, agotado, sin stock, no entregado, devolución, 缺货, 已取消, 退货"
 )
+_RETURNS: Final = phrases(
+    "return, returns, returned, credit note, credit memo, retoure, retouren, gutschrift, retour,"
+    " retours, avoir, devolución, devoluciones, 退货"
+)
 _PER_CASE: Final = CASE_SIZES | {"1"}
 _EACH: Final = ("each", "unit", "einheit", "unité", "unidad")
 
@@ -245,7 +249,14 @@ def undelivered_mark(mapping: TableMapping, at: int) -> str:
     if any(one.heading.meaning == "received" for one in mapping.of("amount")):
         return ""
     cells = (one.values[at] for one in mapping.of("") if not one.is_stated)
-    return next((cell for cell in cells if words_of(cell) in _UNDELIVERED), "")
+    return next(
+        (cell for cell in cells if words_of(cell) in _UNDELIVERED or names_returns(cell)), ""
+    )
+
+
+def names_returns(text: str) -> bool:
+    """Detects a label for goods that were sent back, such as `Returns` or `Credit note 17`."""
+    return tuple(filter(str.isalpha, words_of(text))) in _RETURNS
 
 
 def ask_about_tax(mapping: TableMapping) -> None:

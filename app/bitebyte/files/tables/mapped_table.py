@@ -150,6 +150,13 @@ def read_table(
     notes = list(sheet.notes)
     if sheet.name and len(sheets) > 1:
         notes.append(f"of the workbook's {len(sheets)} sheets, “{sheet.name}” was read")
+        notes += [
+            f"sheet “{other.name}” has the same columns but was not read:"
+            f" to include its rows, move them to “{sheet.name}”"
+            for other in sheets
+            if other is not sheet
+            and titles in map(_titles, islice(other.read(), HEADER_WITHIN_ROWS))
+        ][:_NAMED_MAX]
     below: tuple[str, ...] = ()
     if rows and _names_units(rows[0], titles):
         notes.append(f"row {rows[0].number} was read as the units of the columns")
