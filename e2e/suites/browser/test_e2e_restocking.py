@@ -157,3 +157,8 @@ def test_owner_buys_ingredients_makes_a_batch_counts_stock_and_reverses_a_delive
     expect_text(person, "650 ml on hand now.")
     expect(page.get_by_test_id("movement").first).to_contain_text("Delivery reversed")
     check_layout(person, "stock-history")
+
+    key = {"Idempotency-Key": "while-the-history-is-open"}
+    owner.expect(201, "POST", f"/bars/{bar.slug}/deliveries", json=body, headers=key)
+    expect_text(person, "2,050 ml on hand now.")
+    expect(page.get_by_test_id("movement").first).to_contain_text("Received")

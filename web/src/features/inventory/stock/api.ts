@@ -22,11 +22,12 @@ export type MovementKind = "receive" | "waste" | "count";
 
 const PAGE_SIZE = 200;
 const PAGES_MAX = 10; // 2,000 ingredients.
+const STOCK_EVENTS = /^(menu|stock)\./;
 
 /** Loads the bar's ingredients, sorted by name, and reloads them on menu and stock events. */
 export function useIngredients(bar: string) {
   const queryKey = ["stock", bar];
-  useRefreshOn(bar, /^(menu|stock)\./, queryKey);
+  useRefreshOn(bar, STOCK_EVENTS, queryKey);
   return useQuery({
     queryKey,
     queryFn: () =>
@@ -67,9 +68,11 @@ export function useRecordMovement(bar: string) {
   });
 }
 
-export function useIngredient(ingredientId: string) {
+/** Loads one ingredient. Menu and stock events reload it, along with its stock history. */
+export function useIngredient(bar: string, ingredientId: string) {
+  useRefreshOn(bar, STOCK_EVENTS, ["stock", bar]);
   return useQuery({
-    queryKey: ["ingredient", ingredientId],
+    queryKey: ["stock", bar, "ingredient", ingredientId],
     queryFn: () => unwrap(getIngredient({ path: { ingredient_id: ingredientId } })),
   });
 }

@@ -28,8 +28,7 @@ function useRemoval<T>(bar: string, send: (value: T) => Promise<string>, onDone:
       showToast(message);
       onDone();
     },
-    onSettled: () =>
-      Promise.all([["stock", bar], ["ingredient"]].map((queryKey) => queryClient.invalidateQueries({ queryKey }))),
+    onSettled: () => queryClient.invalidateQueries({ queryKey: ["stock", bar] }),
   });
 }
 

@@ -13,7 +13,7 @@ import { useReversal } from "./use-reversal";
 export function MovementsView({ bar, ingredientId }: { bar: string; ingredientId: string }) {
   const movements = useMovements(bar, ingredientId);
   return (
-    <Loaded query={useIngredient(ingredientId)} label={t`Loading stock history`}>
+    <Loaded query={useIngredient(bar, ingredientId)} label={t`Loading stock history`}>
       {({ name, stock, tracking, removed_at }) => (
         <Section
           title={name}

@@ -28,8 +28,7 @@ export function useReversal(bar: string): (line: LedgerLine) => Action | false {
           : t`Entry reversed.`,
       ),
     onError: (error) => showToast(describeError(error), { isBad: true }),
-    onSettled: () =>
-      Promise.all([["stock", bar], ["ingredient"]].map((queryKey) => queryClient.invalidateQueries({ queryKey }))),
+    onSettled: () => queryClient.invalidateQueries({ queryKey: ["stock", bar] }),
   });
   return (line) => {
     if (!isOwner || !line.is_reversible) return false;
