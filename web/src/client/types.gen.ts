@@ -5460,6 +5460,10 @@ export type ProblemAnswer = {
      */
     request_id: string;
     /**
+     * Short Order Ids
+     */
+    short_order_ids?: Array<string>;
+    /**
      * Shortages
      */
     shortages?: Array<ShortageAnswer>;

@@ -275,6 +275,8 @@ def problem_of_denied(denied: Denied, request_id: str) -> Problem:
             {"id": order.id, "number": order.number, "status": order.status}
             for order in denied.orders
         ]
+    if denied.short_order_ids:
+        members["short_order_ids"] = list(denied.short_order_ids)
     if isinstance(denied, Unmapped):
         members["mapping"] = mapping_answer(denied.mapping)
     if denied.current_version is not None:

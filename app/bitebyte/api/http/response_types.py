@@ -51,6 +51,7 @@ class ProblemAnswer(TypedDict):
     errors: NotRequired[list[FaultAnswer]]
     shortages: NotRequired[list[ShortageAnswer]]
     orders: NotRequired[list[AffectedOrderAnswer]]
+    short_order_ids: NotRequired[list[str]]
     current_version: NotRequired[int]
     mapping: NotRequired[MappingAnswer]
 

@@ -1,10 +1,16 @@
 """Finds the orders that have reserved more stock than a count has found."""
 
+from collections.abc import Sequence
 from typing import TypeVar
 
+from bitebyte.domain.bars.staff import Staff
 from bitebyte.domain.inventory.movement_commands import RecordStockMovement
 from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.results import Shortage
+from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.status import HOLDING, statuses_in
+from bitebyte.read_models.order_queue import fair_queue
+from bitebyte.read_models.shortfalls import uncovered_orders
 from bitebyte.repository.reads.queries import PAGE_ITEMS_MAX
 from bitebyte.service.kernel.backend import Backend, Done
 from bitebyte.service.kernel.caller import Caller
@@ -30,6 +36,8 @@ async def propose_naming_orders(
             else {shortage.ingredient_id for shortage in denied.shortages}
         )
         denied.orders = await orders_holding(backend, bar_id, short)
+        if denied.shortages:
+            denied.short_order_ids = await _short_order_ids(backend, bar_id, denied.shortages)
         raise
 
 
@@ -37,11 +45,27 @@ async def orders_holding(
     backend: Backend, bar_id: str, ingredient_ids: set[str]
 ) -> tuple[AffectedOrder, ...]:
     """Returns the flushed orders that have reserved any of these ingredients, oldest first."""
+    return tuple(
+        AffectedOrder(order.id, order.number, order.status)
+        for order in await _reserving_orders(backend, bar_id)
+        if any(line.ingredient_id in ingredient_ids for line in order.unserved)
+    )
+
+
+async def _short_order_ids(
+    backend: Backend, bar_id: str, shortages: Sequence[Shortage]
+) -> tuple[str, ...]:
+    """Returns the orders that the counted stock cannot cover, by the same rule as the board."""
+    key = Staff.at(bar_id)
+    staff = (await backend.rows((key,))).get(key)
+    assert isinstance(staff, Staff), "a bar has staff"
+    orders = await _reserving_orders(backend, bar_id)
+    queue = fair_queue(orders, frozenset((*staff.owner_ids, *staff.bartender_ids)))
+    return tuple(uncovered_orders(queue, {one.ingredient_id: one.available for one in shortages}))
+
+
+async def _reserving_orders(backend: Backend, bar_id: str) -> Sequence[Order]:
     page = await backend.queries.orders_of_bar(
         bar_id, statuses_in(HOLDING), PAGE_ITEMS_MAX, oldest_first=True
     )
-    return tuple(
-        AffectedOrder(order.id, order.number, order.status)
-        for order in page.items
-        if any(line.ingredient_id in ingredient_ids for line in order.unserved)
-    )
+    return page.items

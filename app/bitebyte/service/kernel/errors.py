@@ -47,6 +47,7 @@ class Denied(ServiceError):
         self.index = index
         self.retry_after_s = retry_after_s
         self.orders = orders
+        self.short_order_ids: tuple[str, ...] = ()
 
     @classmethod
     def from_refused(cls, refused: Refused, index: int) -> "Denied":

@@ -117,6 +117,22 @@ async def test_stocktake_in_bottles_reports_the_variance_and_respects_reserved_s
     assert [item["id"] for item in listed["items"]] == [stocktake["id"]]
 
 
+async def test_refused_count_names_only_the_orders_that_it_cannot_cover(
+    owner: Http, customer: Http
+) -> None:
+    bar = await open_bar(owner, gin_ml=1_000)
+    await order(customer, bar.slug, bar.martini, 1)
+    next_round = await order(customer, bar.slug, bar.martini, 1)
+    await order(owner, bar.slug, bar.martini, 1)
+    stocktake = await owner.post(f"/bars/{bar.slug}/stocktakes")
+    counts = f"/stocktakes/{stocktake['id']}/counts"
+    body = {"counts": [{"ingredient_id": bar.gin, "amount": "120", "unit": "ml"}]}
+    refused = await owner.post(counts, body, status=409)
+    assert len(refused["orders"]) == 3
+    assert refused["short_order_ids"] == [next_round["id"]]
+    await owner.post(counts, {**body, "reject_order_ids": refused["short_order_ids"]}, status=200)
+
+
 async def test_stock_at_a_past_time_is_reported_with_its_last_change(http: Http) -> None:
     merchant, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
     bar = await open_bar(merchant, gin_ml=1_000)

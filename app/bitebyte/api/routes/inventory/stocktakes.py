@@ -180,7 +180,8 @@ async def count_stock(
     expected_version: ExpectedVersion,
 ) -> At[StocktakeAnswer]:
     """Updates stock immediately and atomically. 409 `stock_below_reserved` lists the `orders` that
-    reserve more than was counted: reject some with `reject_order_ids`, or recount."""
+    reserve more than was counted: reject some with `reject_order_ids`, or recount. Its
+    `short_order_ids` are those that the counted stock cannot cover in queue order."""
     counted = await services.stocktakes.count(
         caller,
         stocktake_id,

@@ -5,7 +5,7 @@ import { ConfirmButton } from "~/components/confirm-button";
 import { Form } from "~/components/staff/form";
 import { List, ListRow } from "~/components/staff/list";
 import { Hint, Section } from "~/components/staff/section";
-import { Pill } from "~/components/states";
+import { Notice, Pill } from "~/components/states";
 import { formatQuantity } from "~/lib/quantity";
 import type { Ingredient } from "./api";
 import { BarcodeDialog } from "./barcode-dialog";
@@ -61,6 +61,8 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
     card.current?.scrollIntoView({ block: "nearest" });
   };
   const line = lines.get(current.id);
+  const refused = shelf.filter(({ id }) => id in troubles);
+  const unsaved = shelf.filter(({ id }) => id in counts && !isWaiting(id));
   const isComplete = next === undefined && isSettled;
   const saveLabel = check.question
     ? t`Save anyway`
@@ -78,6 +80,7 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
       answer={t`Skip the rest and finish`}
       onConfirm={() => finish.mutate(stocktake)}
     >
+      {unsaved.length > 0 && <strong>{describeUnsaved(unsaved)} </strong>}
       {t`Ingredients without a saved count keep their current stock.`}
     </ConfirmButton>
   );
@@ -88,6 +91,7 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
           {t`${current.name}. ${done} of ${shelf.length} counted.`}{" "}
           {waiting > 0 && plural(waiting, { one: "# waiting to sync.", other: "# waiting to sync." })}
         </Hint>
+        {refused.length > 0 && <Notice tone="bad">{describeUnsaved(refused)}</Notice>}
         <Section
           title={current.name}
           hint={
@@ -151,6 +155,11 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
       )}
     </div>
   );
+}
+
+function describeUnsaved(ingredients: Ingredient[]): string {
+  const names = ingredients.map(({ name }) => name).join(", ");
+  return t`Count not saved: ${names}.`;
 }
 
 /** Converts a decimal comma in a typed amount to the point that the API expects. */

@@ -61,10 +61,12 @@ export interface OrderInTheWay {
   number: number;
 }
 
-/** Returns the orders that reserve more than was counted, if that is why the count was refused. */
+/** Returns the orders that the counted stock cannot cover, if that is why the count was refused. */
 export function ordersInTheWay(error: unknown): OrderInTheWay[] {
-  const orders = error instanceof ApiProblem ? error.body.orders : undefined;
-  return Array.isArray(orders) ? (orders as OrderInTheWay[]) : [];
+  if (!(error instanceof ApiProblem)) return [];
+  const { orders, short_order_ids } = error.body;
+  if (!Array.isArray(orders) || !Array.isArray(short_order_ids)) return [];
+  return (orders as OrderInTheWay[]).filter(({ id }) => short_order_ids.includes(id));
 }
 
 export function useShoppingList(bar: string, days: number) {

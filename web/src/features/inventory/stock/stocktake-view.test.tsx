@@ -11,9 +11,19 @@ let onHand = "500";
 let lines: object[] = [];
 let isReachable = true;
 let finishedAt: string | null = null;
+let isBelowReserved = false;
 const counted = vi.fn();
 
 const stocktake = () => ({ id: "1", finished_at: finishedAt, lines });
+
+const BELOW_RESERVED = {
+  status: 409,
+  code: "stock_below_reserved",
+  title: "Stock below what is reserved",
+  detail: "Orders have reserved more than that.",
+  orders: [7, 8].map((number) => ({ id: String(number), number })),
+  short_order_ids: ["8"],
+};
 
 async function answer(request: Request | string): Promise<Response> {
   if (typeof request === "string") return new Response(new ReadableStream()); // An event stream that stays silent.
@@ -22,6 +32,7 @@ async function answer(request: Request | string): Promise<Response> {
   if (request.method === "POST") {
     if (!isReachable) throw new TypeError("no network");
     if (request.url.endsWith("/stock-checks")) return Response.json({ doubts: [] });
+    if (isBelowReserved) return Response.json(BELOW_RESERVED, { status: 409 });
     counted(await request.json());
     lines = [{ ingredient_id: "2", at: "now", counted: quantity, variance: quantity, full: null, tenths: null }];
     return Response.json(stocktake());
@@ -62,6 +73,7 @@ beforeEach(() => {
   lines = [];
   isReachable = true;
   finishedAt = null;
+  isBelowReserved = false;
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", answer);
 });
@@ -109,10 +121,8 @@ it("keeps an offline count after the page closes, and sends it once on return", 
   const after = openPage();
   await waitFor(() => expect(after.place.textContent).toContain("1 of 1 counted"));
   await waitFor(() => expect(counted).toHaveBeenCalledTimes(1));
-  expect(counted).toHaveBeenCalledWith({
-    counts: [{ ingredient_id: "2", amount: "450.5", unit: "ml" }],
-    reject_order_ids: [],
-  });
+  const counts = [{ ingredient_id: "2", amount: "450.5", unit: "ml" }];
+  expect(counted).toHaveBeenCalledWith({ counts, reject_order_ids: [] });
   after.close();
 });
 
@@ -168,6 +178,35 @@ it("warns if a colleague finished the stocktake before an offline count was sent
   await queryClient.invalidateQueries();
   await waitFor(() => expect(place.textContent).toContain("finished before 1 of your counts synced"));
   close();
+});
+
+async function saveRefusedCount() {
+  isBelowReserved = true;
+  const page = openPage();
+  await page.type("60");
+  page.press("Save");
+  await waitFor(() => expect(page.place.textContent).toContain("Reject order"));
+  return page;
+}
+
+it("rejects only the orders that the counted stock cannot cover", async () => {
+  const { press, close } = await saveRefusedCount();
+  isBelowReserved = false;
+  press("Reject order #8 and save");
+  await waitFor(() => expect(counted.mock.calls).toMatchObject([[{ reject_order_ids: ["8"] }]]));
+  close();
+});
+
+it("announces a refused count, and names it before finishing even after a reload", async () => {
+  const before = await saveRefusedCount();
+  expect(before.place.textContent).toContain("Count not saved: Gin.");
+  before.close();
+
+  const after = openPage();
+  await waitFor(() => expect(after.field()?.value).toBe("60"));
+  after.press("Finish");
+  await waitFor(() => expect(document.querySelector("[role=dialog]")?.textContent).toContain("Count not saved: Gin."));
+  after.close();
 });
 
 it.each(["1,500", "4006381333931", ""])("does not save a count of “%s” ml as it was typed", async (typed) => {
