@@ -11,6 +11,7 @@ from bitebyte.domain.menu.choices import Groups
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.substitutes import allocate_ingredients, sum_up, wants_of
 from bitebyte.domain.menu.variants import defaults_of, lacking, options_of, places_of, recipe_with
+from bitebyte.domain.orders.order import Order
 
 
 class Need(msgspec.Struct, frozen=True, gc=False):
@@ -49,12 +50,16 @@ def as_usually_ordered(product: Product, groups: Groups) -> Product:
 
 
 def needs_of(
-    drinks: Sequence[tuple[Product, int]], stock: Mapping[str, Ingredient], recipes: Recipes
+    drinks: Sequence[tuple[Product, int]],
+    stock: Mapping[str, Ingredient],
+    recipes: Recipes,
+    unmade: Sequence[Order] = (),
 ) -> dict[str, Need]:
     """Returns the needs by ingredient id, for these products and their servings.
 
     Substitutes are allocated as for one large order. Optional ingredients count too, because a host
-    shops for garnishes. `stock` must have every ingredient that the recipes name.
+    shops for garnishes. `stock` must have every ingredient that the recipes name. The `unmade`
+    orders have reserved everything but their optional ingredients.
     """
     wants = [
         want
@@ -66,6 +71,10 @@ def needs_of(
         for line in product.recipe:
             if line.is_optional:
                 demand[line.ingredient_id] += servings * line.quantity_base
+    for order in unmade:
+        for use in order.optional_uses:
+            if use.ingredient_id in demand and stock[use.ingredient_id].tracking == Tracking.EXACT:
+                demand[use.ingredient_id] += order.unserved_count(use.line_index) * use.serving_base
     batches = dict[str, int]()
     # A batch adds to the demand for its components, so they come after it.
     for made_id in reversed(components_first(recipes, list(demand))):

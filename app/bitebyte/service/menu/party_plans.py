@@ -16,6 +16,7 @@ from bitebyte.domain.kernel.units import UNITS
 from bitebyte.domain.menu.party_plan import PartyPlan, PlanParty
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.orders.order import QUEUED_MS_MIN
+from bitebyte.domain.orders.status import HOLDING, OrderStatus
 from bitebyte.read_models.party_needs import (
     Need,
     as_usually_ordered,
@@ -35,6 +36,11 @@ from bitebyte.service.kernel.reads import At, ReadIntent
 
 _DELIVERIES_READ: Final = 200
 """More than the items of a list. An older purchase is still in stock, but no longer listed."""
+
+_ORDERS_READ: Final = 200
+"""More than wait at a party. The garnishes of further orders count once those are made."""
+
+_UNMADE: Final = tuple(one.value for one in OrderStatus if one.phase in HOLDING)
 
 _TICKED_MS_MAX: Final = 12 * 3600 * 1000
 """How long a purchase stays listed. Unticking last week's, to clear the list, would lose stock."""
@@ -93,6 +99,7 @@ class PartyPlans:
         # Deliveries are read before the stock. If one arrives in between, an item keeps the key
         # that the delivery has used, and cannot be bought twice.
         deliveries = await self._purchases(plan)
+        unmade = await self._backend.queries.orders_of_bar(bar.id, _UNMADE, _ORDERS_READ)
         products, choices, ingredients = await self._backend.queries.menu_rows(bar.id)
         kept = {one.ingredient.id: one for one in await with_details(self._backend, ingredients)}
         planned = [
@@ -107,7 +114,7 @@ class PartyPlans:
         stock = {key: one.ingredient for key, one in kept.items()}
         recipes = {key: one.house_made.recipe for key, one in kept.items() if one.house_made}
         lines = len(drinks) * RECIPE_LINES_MAX
-        needs = await computed(lambda: needs_of(to_come, stock, recipes), lines=lines)
+        needs = await computed(lambda: needs_of(to_come, stock, recipes, unmade.items), lines=lines)
         needed = [(one, needs[key]) for key, one in kept.items() if key in needs]
         latest_ids = {one.lines[0].ingredient_id: one.id for one in deliveries}
         outlook = PartyOutlook(

@@ -222,3 +222,14 @@ async def test_yesterdays_purchase_cannot_be_unticked(host: Host, clock: NightCl
     host.http = await sign_in_again(host.http)
     party = await host.do("GET", "party-plan")
     assert (party["bought"], party["to_buy"], await host.gin_ml()) == ([], [], "2100")
+
+
+async def test_garnish_of_waiting_orders_stays_on_the_party_list(host: Host) -> None:
+    base = {"ingredient_id": await host.ingredient("Soda", tracking="binary"), **amount("100")}
+    top = {"ingredient_id": host.bar.gin, "optional": True, **amount("25")}
+    drink = await host.drink("Float", base, top)
+    await host.plan(product_ids=[drink])  # 30 drinks need 750 ml.
+
+    await host.do("POST", "orders", order_of(drink, 3))
+
+    assert listed((await host.do("GET", "party-plan"))["to_buy"]) == ["Gin: 1 bottle"]
