@@ -15,9 +15,10 @@ from msgspec.structs import replace
 from bitebyte.domain.inventory.batch_contents import contents_in
 from bitebyte.domain.inventory.batch_recipe import BatchRecipes, ids_within
 from bitebyte.domain.inventory.contents import IngredientContents
+from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.label_history import FormerDeclaration, LabelHistory
 from bitebyte.domain.kernel.changeset import Changeset
-from bitebyte.domain.kernel.view import Rows, find_or
+from bitebyte.domain.kernel.view import Rows, find, find_or
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.variants import Recipe
 from bitebyte.domain.orders.order import LineChangeKind, Order, OrderLine
@@ -57,6 +58,7 @@ class MadeLabels:
         self._bar_id, self._rows, self._revisions = bar_id, rows, revisions
         self._histories = [row for row in rows.rows.values() if isinstance(row, LabelHistory)]
         ends = {x.until_at_ms for one in self._histories for x in (*one.declarations, *one.batches)}
+        ends |= {row.removed_at_ms for row in rows.rows.values() if isinstance(row, Ingredient)}
         self._ends = sorted({0, *ends, *(one.forgotten_at_ms for one in self._histories)})
         self._labels = dict[tuple[OrderLine, int, int], Label]()
 
@@ -90,13 +92,16 @@ class MadeLabels:
         key = (line, bisect_right(self._ends, made_ms), bisect_right(self._ends, known_ms))
         if key not in self._labels:
             product = self._product(product, made_ms, known_ms)
-            ids = possible_ids((*product.recipe, *recipe))
+            sold_ids = possible_ids((*product.recipe, *recipe))
+            poured = {one: self._kept_id(one, made_ms) for one in sold_ids}
+            ids = set(poured.values())
             view = Changeset(self._rows, "")
             view.put(batches := self._batches(made_ms, known_ms))
             histories = [*map(self._history, ids_within(batches.by_id(), ids))]
             for row in self._declarations(histories, known_ms):
                 view.put(row)
-            contents = contents_in(view, self._bar_id, ids)
+            found = contents_in(view, self._bar_id, ids)
+            contents = {one: found[its] for one, its in poured.items() if its in found}
             label = label_of_line(line, product, recipe, contents, is_settled=True)
             if any(made_ms < x.forgotten_at_ms for x in (self._history(product.id), *histories)):
                 label = replace(label, is_incomplete=True, abv_permille=None)
@@ -105,6 +110,14 @@ class MadeLabels:
 
     def _history(self, subject_id: str) -> LabelHistory:
         return find_or(self._rows, LabelHistory(subject_id, self._bar_id))
+
+    def _kept_id(self, ingredient_id: str, at_ms: int) -> str:
+        """Follows the merges up to `at_ms`."""
+        one = find(self._rows, Ingredient, ingredient_id)
+        while one is not None and one.merged_into_id and one.removed_at_ms <= at_ms:
+            ingredient_id = one.merged_into_id
+            one = find(self._rows, Ingredient, ingredient_id)
+        return ingredient_id
 
     def _product(self, product: Product, made_ms: int, known_ms: int) -> Product:
         """A declaration about a later recipe does not correct this drink."""
@@ -140,11 +153,15 @@ class MadeLabels:
     def _declarations(
         self, histories: Iterable[LabelHistory], at_ms: int
     ) -> Iterator[IngredientContents]:
+        """A merged ingredient gets the declaration of the one that was kept, unless that one is
+        house-made, because its declaration then only adds to its recipe."""
+        house_made = self._batches(at_ms, at_ms).by_id()
         for one in histories:
-            for said in _ending_after(one.declarations, at_ms)[:1]:
-                yield IngredientContents(
-                    one.subject_id, one.bar_id, said.abv_permille, said.allergens
-                )
+            kept_id = self._kept_id(one.subject_id, at_ms)
+            its = one if kept_id in house_made else self._history(kept_id)
+            today = find_or(self._rows, IngredientContents(its.subject_id, its.bar_id))
+            said = next(iter(_ending_after(its.declarations, at_ms)), today)
+            yield IngredientContents(one.subject_id, one.bar_id, said.abv_permille, said.allergens)
 
 
 def _ending_after(values: Sequence[FormerDeclaration], at_ms: int) -> list[FormerDeclaration]:

@@ -11,6 +11,7 @@ from typing import Final
 
 from bitebyte.domain.inventory.batch_contents import AnyContents
 from bitebyte.domain.inventory.batch_recipe import BatchRecipes, ids_within
+from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.label_history import LabelHistory
 from bitebyte.domain.kernel.view import Rows, find, find_or
 from bitebyte.domain.menu.product import Product
@@ -20,6 +21,7 @@ from bitebyte.read_models.drink_labels import UNDECLARED, Label, possible_ids
 from bitebyte.read_models.made_labels import MadeLabels
 from bitebyte.read_models.order_line_labels import label_of_line
 from bitebyte.service.inventory.ingredient_facts import FOR_CONTENTS, contents_of
+from bitebyte.service.inventory.kept_ids import kept_ids
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.offload import computed
 from bitebyte.service.kernel.reads import ReadIntent
@@ -63,7 +65,10 @@ async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tu
             poured[product.bar_id] |= possible_ids((*product.recipe, *(recipe_of(line) or ())))
     contents = dict[str, AnyContents]()
     for bar_id, ids in poured.items():
-        contents |= await contents_of(backend, bar_id, ids)
+        # After a merge, only the ingredient that was kept can be corrected.
+        kept = await kept_ids(backend, ids)
+        found = await contents_of(backend, bar_id, {kept.get(one, one) for one in ids})
+        contents |= {one: found[its] for one in ids if (its := kept.get(one, one)) in found}
     made = [order for order in orders if order.was_made or any(order.served)]
     histories = {
         bar_id: await _made_labels(backend, [x for x in made if x.bar_id == bar_id], ids, recipes)
@@ -122,7 +127,10 @@ async def _made_labels(
                 ids |= possible_ids(revisions.get(version, ()))
     while pending := ids_within(batches, ids) - loaded:
         loaded |= pending
-        rows.store((await backend.rows(set(map(LabelHistory.at, pending)))).values())
+        keys = {kind.at(one) for one in pending for kind in (LabelHistory, Ingredient)}
+        rows.store((await backend.rows(keys)).values())
+        ingredients = filter(None, (find(rows, Ingredient, one) for one in pending))
+        ids |= {one.merged_into_id for one in ingredients if one.merged_into_id}
         for history in filter(None, (find(rows, LabelHistory, one) for one in pending)):
             values = (*history.declarations, *history.batches)
             has_changed = has_changed or any(one.until_at_ms >= since_ms for one in values)

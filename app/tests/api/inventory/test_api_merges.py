@@ -112,3 +112,25 @@ async def test_delivery_with_a_merged_ingredient_is_not_listed_as_reversible(
 
     ledger = (await owner.get(f"{at}/stock-movements?ingredient_id={bar.gin}"))["items"]
     assert [one["is_reversible"] for one in ledger if one["delivery_id"] == delivery] == [False]
+
+
+@pytest.mark.parametrize("steps", [(), ("accepted", "preparing", "ready")])
+async def test_declaration_corrected_after_a_merge_reaches_open_orders(
+    scene: BarScene, steps: tuple[str, ...]
+) -> None:
+    owner, any_version = scene.merchant, {"If-Match": "*"}
+    bar = await open_bar(owner)
+    kept = await owner.post(f"/bars/{bar.slug}/ingredients", {"name": "Dry gin", "unit": "ml"})
+    placed: Any = await order(scene.customer, bar.slug, bar.martini)
+    path = f"/orders/{placed['id']}"
+    for to in steps:
+        await owner.post(f"{path}/transitions", {"to": to}, headers=any_version, status=200)
+    # A merge does not rewrite an earlier version of a recipe.
+    edit = {"recipe": [{"ingredient_id": bar.gin, "amount": "70", "unit": "ml"}]}
+    assert (await owner.send("PATCH", f"/products/{bar.martini}", edit)).is_success
+    await owner.post(f"/ingredients/{bar.gin}/merge", {"into_id": kept["id"]}, status=200)
+
+    contents = {"allergens": ["nuts"], "abv_permille": 400}
+    await owner.send("PUT", f"/ingredients/{kept['id']}/contents", contents)
+
+    assert (await owner.get(path))["lines"][0]["label"]["allergens"] == ["nuts"]
