@@ -225,6 +225,15 @@ SELECT name FROM ingredients WHERE id = ANY ($1::uuid[]) AND EXISTS (
     AND order_id IS NULL
 ) ORDER BY name_folded, id
 """
+_COUNTED_BEFORE_UPGRADE: Final = """
+SELECT id::text, name FROM ingredients WHERE counted_at_ms = 0 AND id IN (
+    SELECT ingredient_id FROM stock_movements
+    WHERE bar_id = $1 AND order_id = $2 AND at_ms BETWEEN $3 AND $4
+) AND EXISTS (
+    SELECT FROM stock_movements
+    WHERE ingredient_id = ingredients.id AND at_ms >= $3 AND kind = 'count'
+) ORDER BY name_folded, id
+"""
 _STOCKTAKES: Final = _by_time(STOCKTAKES, "started_at_ms", "bar_id = $1")
 _DELIVERIES: Final = _by_time(DELIVERIES, "received_at_ms", "bar_id = $1")
 _ORDERS_OF_CUSTOMER: Final = _by_time(ORDERS, "placed_at_ms", "customer_id = $1")
@@ -440,6 +449,14 @@ class Queries:
         with reaching_the_database():
             rows = await self._pool.fetch(_CORRECTED, sorted(ingredient_ids), at_ms)
         return tuple(row[0] for row in rows)
+
+    async def counted_before_upgrade(self, order: Order, poured_at_ms: int) -> dict[str, str]:
+        """Returns the names, by id, of the order's ingredients whose count since the pour is only
+        in the ledger. A count below `SHORTFALL_LEVEL` did not set `counted_at_ms`."""
+        values = (order.bar_id, order.id, poured_at_ms, order.updated_at_ms)
+        with reaching_the_database():
+            rows = await self._pool.fetch(_COUNTED_BEFORE_UPGRADE, *values)
+        return {row[0]: row[1] for row in rows}
 
     async def stocktakes(
         self, bar_id: str, limit: int, cursor: str | None = None

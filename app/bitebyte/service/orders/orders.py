@@ -265,9 +265,7 @@ class Ordering:
     async def _refuse_if_corrected(self, caller: Caller, order_id: str) -> None:
         """Refuses a recall if an ingredient was counted after the drinks were made. Returning their
         ingredients on top of that count would sell the same stock twice. From `SHORTFALL_LEVEL`,
-        the state machine leaves such ingredients out instead."""
-        if self._backend.node.cluster.cluster_version >= SHORTFALL_LEVEL:
-            return
+        the state machine leaves such ingredients out instead, unless the count is older."""
         intent = ReadIntent(Consistency.LINEARIZABLE)
         order = (await self.one(caller, order_id, intent)).value.order
         if order.status not in RECALLS or recall_effect(order.status) is not StockEffect.CONSUME:
@@ -275,10 +273,11 @@ class Ordering:
         if not await self._bars.is_staff(caller, order.bar_id, intent):
             return
         await self._backend.settle_flushed(intent)
-        names = await self._backend.queries.corrected_since(
-            order.stock_ids,
-            order.reached_at_ms(order.status) or 0,
-        )
+        queries, made_at_ms = self._backend.queries, order.reached_at_ms(order.status) or 0
+        if self._backend.node.cluster.cluster_version >= SHORTFALL_LEVEL:
+            names = tuple((await queries.counted_before_upgrade(order, made_at_ms)).values())
+        else:
+            names = await queries.corrected_since(order.stock_ids, made_at_ms)
         if names:
             raise Denied(
                 "stock_corrected",

@@ -23,6 +23,7 @@ from bitebyte.domain.sales.till_retries import copy_key
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.bars.business_days import day_and_minute, minute_of_week
 from bitebyte.service.billing.tabs import BarRequestContext, Seen, Tabs
+from bitebyte.service.inventory.kept_ids import kept_ids
 from bitebyte.service.kernel.backend import Backend, Done
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.offload import computed
@@ -113,16 +114,18 @@ class Sales:
 
     async def _counted_since(self, order_id: str) -> tuple[str, ...]:
         """Returns the order's ingredients that were counted after it first consumed stock. From
-        `SHORTFALL_LEVEL`, the state machine knows them itself."""
-        if self._backend.node.cluster.cluster_version >= SHORTFALL_LEVEL:
-            return ()
+        `SHORTFALL_LEVEL`, the state machine knows all but the counts from before that level."""
         await self._backend.settle_flushed(ReadIntent(Consistency.LINEARIZABLE))
         order = await self._backend.row(Order, (order_id,), ReadIntent())
         # An order that is poured only after this read comes after every count so far.
         if order is None or not consumed_by(order):
             return ()
-        ids = order.stock_ids
-        names = await self._backend.queries.corrected_since(ids, first_poured_at_ms(order))
+        ids, poured_at_ms = order.stock_ids, first_poured_at_ms(order)
+        if self._backend.node.cluster.cluster_version >= SHORTFALL_LEVEL:
+            counted = await self._backend.queries.counted_before_upgrade(order, poured_at_ms)
+            kept = await kept_ids(self._backend, counted)
+            return tuple(sorted({kept.get(one, one) for one in counted}))
+        names = await self._backend.queries.corrected_since(ids, poured_at_ms)
         rows = (await self._backend.rows({Ingredient.at(one) for one in ids})).values()
         return tuple(sorted(r.id for r in rows if isinstance(r, Ingredient) and r.name in names))
 
