@@ -77,6 +77,9 @@ COMMAND_LEVELS: Final = (
         " the node generates. Left-over orders do not count towards a customer's limits.",
     ),
     CommandLevel(
-        13, None, "A count from before a merge applies only to the ingredient that was counted."
+        13,
+        None,
+        "A count from before a merge applies only to the ingredient that was counted."
+        " Stock that returns after a merge brings back its batch's label.",
     ),
 )

@@ -17,7 +17,11 @@ from bitebyte.domain.billing.till_requests import (
     audit,
     till_handler,
 )
-from bitebyte.domain.inventory.batch_returns import earlier_batch_keys, restore_earlier_batches
+from bitebyte.domain.inventory.batch_returns import (
+    earlier_batch_keys,
+    merge_chain,
+    restore_earlier_batches,
+)
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ledger import MovementKind
 from bitebyte.domain.inventory.stock import emit_stock_changed, in_unit, open_alert_keys, set_stock
@@ -192,9 +196,7 @@ def _paid_minor(tab: Tab, order_id: str) -> dict[int, int]:
 
 def _kept_id(view: View, ingredient_id: str) -> str:
     """Follows merges, which move only the orders that are open or have just ended."""
-    while into_id := require(view, Ingredient, ingredient_id).merged_into_id:
-        ingredient_id = into_id
-    return ingredient_id
+    return merge_chain(view, ingredient_id)[-1]
 
 
 def _return_stock(books: TabWriter, command: UndoSale, order: Order) -> None:
@@ -235,7 +237,7 @@ def _return_stock(books: TabWriter, command: UndoSale, order: Order) -> None:
             optional.waste(kept, order.unserved_count(use.line_index))
     changed = optional.store(command, order, command.reason, changed)
     emit_stock_changed(changes, order.bar_id, changed)
-    returned = () if command.is_wasted else dict.fromkeys(_kept_id(changes, x) for x in consumed)
+    returned = () if command.is_wasted else consumed
     if refusal := restore_earlier_batches(
         changes, order.bar_id, returned, left_at_ms=order.placed_at_ms, at_ms=command.at_ms
     ):

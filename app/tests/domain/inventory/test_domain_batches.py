@@ -29,6 +29,7 @@ from bitebyte.domain.menu.allergen_commands import DeclareContents
 from bitebyte.domain.menu.product_commands import UpdateProduct
 from bitebyte.domain.menu.product_details import DetailsChange
 from bitebyte.domain.orders.edits import EditOrder, LineEdit
+from bitebyte.domain.orders.merging.commands import MergeIngredient
 from bitebyte.domain.orders.recalls import RecallOrder
 from bitebyte.domain.sales.sale_reversal import UndoSale
 from bitebyte.read_models.drink_labels import label_of
@@ -398,6 +399,28 @@ def test_stock_returned_after_a_new_batch_adds_its_allergens(*, is_recall: bool)
     if is_recall:
         bar.accept(RecallOrder, order_id=order.id, expected_version=order.version)
     else:
+        bar.at_till(UndoSale, reason="Mistake")
+    assert bar.stock_label() == BOTH
+
+
+@pytest.mark.parametrize("is_recent", [True, False])
+def test_stock_returned_after_a_merge_adds_its_allergens(is_recent):
+    bar = NutSyrup()
+    order = bar.move(bar.order_id, "ready")
+    bar.switch_to_oats()
+    bar.accepted(bar.make_batch_command(bar.syrup))
+    source, bar.syrup = bar.syrup, bar.bought("Plain syrup", 0)
+    bar.accept(
+        MergeIngredient,
+        ingredient_id=source,
+        into_id=bar.syrup,
+        product_ids=(order.lines[0].product_id,),
+        order_ids=(order.id,) if is_recent else (),
+    )
+    if is_recent:
+        bar.accept(RecallOrder, order_id=order.id, expected_version=order.version)
+    else:
+        assert bar.stock_label() == OATS
         bar.at_till(UndoSale, reason="Mistake")
     assert bar.stock_label() == BOTH
 

@@ -32,7 +32,11 @@ from bitebyte.domain.menu.choices import ProductChoices
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.orders.merging.counts import refuse_order_between_counts
 from bitebyte.domain.orders.merging.drinks import drinks_with, move_drink, tells_apart
-from bitebyte.domain.orders.merging.labels import merge_labels, remove_labels
+from bitebyte.domain.orders.merging.labels import (
+    keep_returnable_batches,
+    merge_labels,
+    remove_labels,
+)
 from bitebyte.domain.orders.merging.names import move_names
 from bitebyte.domain.orders.merging.orders import moved_order
 from bitebyte.domain.orders.merging.pair import Pair
@@ -105,6 +109,7 @@ def merge_ingredient(view: View, command: MergeIngredient) -> Applied[Ingredient
         _refuse_pair(pair)
         or _refuse_users(view, pair, drinks, orders)
         or move_names(changes, source, target.id, command.aliases)
+        or keep_returnable_batches(changes, source, orders, command.at_ms)
         or merge_labels(changes, pair, command.at_ms)
         or refuse_order_between_counts(view, pair, orders)
     )

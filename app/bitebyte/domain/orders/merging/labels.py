@@ -1,5 +1,6 @@
 """Moves batch recipes, and gives a merged ingredient the stricter of two declarations."""
 
+from collections.abc import Iterable
 from typing import Any
 
 from bitebyte.domain.inventory.batch_recipe import (
@@ -14,13 +15,31 @@ from bitebyte.domain.inventory.batch_recipe import (
     ids_within,
 )
 from bitebyte.domain.inventory.batch_recipe_commands import change_recipes
+from bitebyte.domain.inventory.batch_returns import restore_earlier_batches
 from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find_or
 from bitebyte.domain.menu.choice_commands import put_contents_of
+from bitebyte.domain.orders.merging.counts import SEPARATE_COUNTS_LEVEL
 from bitebyte.domain.orders.merging.pair import Pair
+from bitebyte.domain.orders.order import Order
+from bitebyte.domain.orders.order_stock import consumed_by
+
+
+def keep_returnable_batches(
+    changes: Changeset, source: Ingredient, orders: Iterable[Order], at_ms: int
+) -> Applied[Any] | None:
+    """Adds the batches that these orders have used to the source's label. The orders will name the
+    target, so a later recall or undo could not find those batches."""
+    placed_ms = [one.placed_at_ms for one in orders if source.id in consumed_by(one)]
+    if not placed_ms or not has_level(changes, SEPARATE_COUNTS_LEVEL):
+        return None
+    return restore_earlier_batches(
+        changes, source.bar_id, (source.id,), left_at_ms=min(placed_ms), at_ms=at_ms
+    )
 
 
 def merge_labels(changes: Changeset, pair: Pair, at_ms: int) -> Applied[Any] | None:
