@@ -72,6 +72,9 @@ _ASIDE: Final = re.compile(
     re.IGNORECASE,
 )
 """Matches text whose numbers describe the same ingredient: `No. 1`, `cut into 8 wedges`."""
+_EACH: Final = re.compile(r"^\(?each\b[^,(]*?\w(?:,| and| &) (.+)", re.IGNORECASE)
+_EXTRA: Final = re.compile(r"(?:\bplus |\+ ?|\(and )(?:an extra |another )?([^()]+)", re.IGNORECASE)
+_SUB_RECIPE: Final = re.compile(r"\(\d[^()]*\)")
 _DESCRIPTIVE: Final = re.compile(r"[1-9][\d.,]* ?%|proof|strength|hard", re.IGNORECASE)
 _NOTE_WORDS_MAX: Final = 3
 """A longer note is advice rather than the name of a variety."""
@@ -139,6 +142,11 @@ def with_remark(name: str, remark: str) -> str:
 def second_ingredient(line: str) -> str:
     """Returns the end of a line if it reads as another line, as in `1 oz syrup 1 egg white`."""
     amount, rest = _split(_MORE_FOR_GARNISH.sub("", _MARKS.sub("", line[:LENGTH_MAX])))
+    if amount and (shared := _EACH.match(rest)):
+        return shared[1]
+    extra = _EXTRA.search(_SUB_RECIPE.sub("", rest))
+    if amount and extra and is_recipe_line(extra[1]):
+        return extra[1]
     words = _ASIDE.sub("", rest).split() if amount else []
     named = fold(" ".join(takewhile(lambda word: not _NUMBER.match(word), words))).split()[:-1]
     ends = (
