@@ -1,9 +1,12 @@
 """Tests files whose most literal reading gives the wrong stock, allergens or strength."""
 
+import io
 import json
+import zipfile
 from typing import Any
 
 import pytest
+from xlsxwriter import Workbook
 
 from bitebyte.domain.menu.menu_import import ImportProduct
 from bitebyte.files.measures.ingredient_text import split_ingredient
@@ -15,6 +18,7 @@ from bitebyte.files.stock.bottle_list import read_bottle_list
 from bitebyte.files.stock.stock_table import StockFile, StockFileKind, read_stock_file
 from bitebyte.files.tables.column_mapping import MappingOverrides
 from bitebyte.files.tables.workbook_cells import MARK
+from bitebyte.service.file_io.workbooks import plain_cells
 
 
 def menu(content: Any, *columns: str) -> ParsedMenu:
@@ -253,3 +257,53 @@ def test_returned_goods_are_not_received(text: str, litres: int) -> None:
     file = stock(text)
     assert sum(line.quantity.base for line in file.lines) == litres * 1_000_000
     assert len(file.errors) == 1
+
+
+def outcome(file: StockFile) -> tuple[int, list[int]]:
+    """Returns the millilitres that were read, and the rows with errors."""
+    return sum(one.quantity.base for one in file.lines) // 1_000, [one.row for one in file.errors]
+
+
+def test_xlsx_amounts_keep_their_formula_errors_and_format_units() -> None:
+    data = io.BytesIO()
+    with Workbook(data, {"in_memory": True}) as book:
+        sheet = book.add_worksheet()
+        sheet.write_row(1, 1, ["Item", "Qty", "Size", "Note"])
+        for row, code in enumerate(["0", '0.0 "l"', r"#,##0\ \c\l;-0", '0 "left"'], start=2):
+            sheet.write_row(row, 1, ["Gin", 3, "70 cl"], book.add_format({"num_format": code}))
+        for row, column in ((2, 2), (3, 4)):
+            sheet.write_formula(row, column, "=#REF!", None, "#REF!")
+    file = stock(plain_cells(data.getvalue()).decode())
+    assert outcome(file) == (3_000 + 30 + 2_100, [3])
+    assert "#REF!" in file.errors[0].message
+
+
+def test_ods_amounts_keep_their_formula_errors_and_format_units() -> None:
+    text, number = 'office:value-type="string"', 'office:value-type="float" office:value="3"'
+    error = f'table:formula="of:=#REF!" {text} office:string-value=""'
+    rows = "".join(
+        f'<table:table-row table:number-rows-repeated="{times}">'
+        f"<table:table-cell {text}><text:p>{name}</text:p></table:table-cell>"
+        f"<table:table-cell {kind}><text:p>{shown}</text:p></table:table-cell></table:table-row>"
+        for times, name, kind, shown in [
+            (1, "Item", text, "Qty"),
+            (2, "Gin", number, "3,0 l"),
+            (1, "Gin", error, "#REF!"),
+        ]
+    )
+    spaces = " ".join(
+        f'xmlns:{one}="urn:oasis:names:tc:opendocument:xmlns:{one}:1.0"'
+        for one in ("office", "table", "text")
+    )
+    data = io.BytesIO()
+    with zipfile.ZipFile(data, "w") as book:
+        book.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+        book.writestr("META-INF/manifest.xml", "<manifest/>")
+        book.writestr("content.xml", f'<table:table {spaces} table:name="Bar">{rows}</table:table>')
+    assert outcome(stock(plain_cells(data.getvalue()).decode())) == (6_000, [4])
+
+
+@pytest.mark.parametrize("header", ["Item,Qty (cl)", "Item,Qty", "Cellar,Bottles"])
+def test_rows_under_a_second_header_do_not_get_the_first_unit(header: str) -> None:
+    text = f"Item,Qty (l)\nGin,1\n{header}\nGin,50\nGin,5 cl\nItem,Qty (l)\nGin,2"
+    assert outcome(stock(text)) == (3_050, [3, 4])

@@ -10,6 +10,7 @@ import msgspec
 from bitebyte.domain.kernel.limits import MENU_FILE_ROWS_MAX
 from bitebyte.files.money.decimal_numbers import decimal_sign_of
 from bitebyte.files.money.prices import names_currency
+from bitebyte.files.tables.amount_cells import apply_format_units, formula_errors, unit_changes
 from bitebyte.files.tables.column_mapping import (
     COLUMNS_MAX,
     Column,
@@ -73,6 +74,8 @@ class MappedTable(msgspec.Struct, frozen=True):
     """The error that stopped reading before the end of the file, if any."""
     signs: dict[int, str] = msgspec.field(default_factory=dict[int, str])
     """Caches `decimal_sign` by column number, because each call scans the table."""
+    faults: dict[int, str] = msgspec.field(default_factory=dict[int, str])
+    """The errors from `amount_cells`, by row number."""
 
     def cell(self, field: str, at: int) -> str:
         """Returns the field's value in row `at`, or "" if the table has no such column."""
@@ -96,7 +99,9 @@ class MappedTable(msgspec.Struct, frozen=True):
         return self.signs.setdefault(column.number, sign)
 
     def ragged(self, at: int) -> str:
-        """Returns an error if the row has extra cells or a split decimal number, otherwise ""."""
+        """Returns an error if the row has a fault, extra cells or a split decimal, otherwise ""."""
+        if fault := self.faults.get(self.rows[at].number):
+            return fault
         columns, cells = self.mapping.columns, self.rows[at].cells
         extra = next((cell.strip() for cell in cells[len(columns) :] if cell.strip()), "")
         hint = ""
@@ -146,7 +151,7 @@ def read_table(
     if any(titles[COLUMNS_MAX:]):
         raise SheetError(header.number, f"a table can have at most {COLUMNS_MAX} columns")
     titles = titles[:COLUMNS_MAX]
-    rows, error = _rows_below(sheet, header)
+    rows, repeats, error = _rows_below(sheet, header)
     notes = list(sheet.notes)
     if sheet.name and len(sheets) > 1:
         notes.append(f"of the workbook's {len(sheets)} sheets, “{sheet.name}” was read")
@@ -180,7 +185,11 @@ def read_table(
         _guess_headings(columns, layout)
     mapping = map_columns(layout, columns, stated, units)
     notes += _notes_on_ignored(mapping)
-    return MappedTable(mapping, header.number, rows, sheet, tuple(notes), stated, error)
+    apply_format_units(mapping, sheet, rows)
+    faults = dict((*unit_changes(mapping, rows, repeats), *formula_errors(mapping, sheet, rows)))
+    return MappedTable(
+        mapping, header.number, rows, sheet, tuple(notes), stated, error, faults=faults
+    )
 
 
 def _titles(row: Row) -> tuple[str, ...]:
@@ -279,19 +288,24 @@ def _is_total(row: Row, known: set[str], *, is_last: bool) -> bool:
     )
 
 
-def _rows_below(sheet: Sheet, header: Row) -> tuple[list[Row], SheetError | None]:
+def _rows_below(sheet: Sheet, header: Row) -> tuple[list[Row], list[int], SheetError | None]:
+    """Returns the data rows, the numbers of the rows that repeat the header, and any error."""
+    repeats: list[int] = []
     titles = _titles(header)
     rows: list[Row] = []
     try:
         for row in sheet.read():
-            if row.number <= header.number or row.is_blank or _titles(row) == titles:
+            if row.number <= header.number or row.is_blank:
+                continue
+            if _titles(row) == titles:
+                repeats.append(row.number)
                 continue
             if len(rows) == MENU_FILE_ROWS_MAX:
                 raise SheetError(row.number, f"the file has more than {MENU_FILE_ROWS_MAX} rows")
             rows.append(row)
     except SheetError as error:
-        return rows, error
-    return rows, None
+        return rows, repeats, error
+    return rows, repeats, None
 
 
 def _is_unit(cell: str) -> bool:

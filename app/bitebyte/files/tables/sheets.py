@@ -41,3 +41,7 @@ class Sheet(msgspec.Struct, frozen=True):
     name: str = ""
     delimiter: str = ""
     """Empty for a workbook."""
+    errors: tuple[tuple[int, int, str], ...] = ()
+    """The 0-based row and column, and the text, of formula errors. Their cells read as empty."""
+    suffixes: tuple[tuple[int, int, str], ...] = ()
+    """The same for text that a number format appends, such as the `l` of `0.0 "l"`."""

@@ -26,6 +26,8 @@ class _Sheet(msgspec.Struct, frozen=True):
     name: str
     rows: tuple[tuple[str, ...], ...]
     dates: tuple[tuple[int, int], ...]
+    errors: tuple[tuple[int, int, str], ...] = ()
+    suffixes: tuple[tuple[int, int, str], ...] = ()
 
 
 def is_workbook(data: bytes) -> bool:
@@ -50,7 +52,8 @@ def _sheet(sheet: _Sheet) -> Sheet:
     rows = tuple(tuple(map(fix_mojibake, row)) for row in sheet.rows)
     pairs = zip(chain(*sheet.rows), chain(*rows), strict=True)
     notes = next((note_on(*pair) for pair in pairs if pair[0] != pair[1]), ())
-    return Sheet(partial(_rows, msgspec.structs.replace(sheet, rows=rows)), notes, sheet.name)
+    read = partial(_rows, msgspec.structs.replace(sheet, rows=rows))
+    return Sheet(read, notes, sheet.name, errors=sheet.errors, suffixes=sheet.suffixes)
 
 
 def _rows(sheet: _Sheet) -> Iterator[Row]:

@@ -1,0 +1,89 @@
+"""Checks amounts against their context: number formats, formula errors and later header rows.
+
+This runs after the columns are mapped, so a column that is not imported has no effect.
+"""
+
+from bisect import bisect
+from collections.abc import Iterator
+from typing import Final
+
+from bitebyte.files.tables.column_mapping import Column, TableMapping, new_column
+from bitebyte.files.tables.headers import CONTAINERS, kind_of, read_heading, words_of
+from bitebyte.files.tables.sheets import Row, Sheet
+from bitebyte.files.text.printable import printable
+
+_AMOUNTS: Final = frozenset({"amount", "size", "stock"})
+_FACTORS: Final = frozenset({"unit", "size", "per_case"})
+_NAMES: Final = frozenset({"ingredient", "product"})
+
+
+def apply_format_units(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> None:
+    """Appends the unit in a cell's number format to its value, unless the table already has it."""
+    suffixes = {(row + 1, column + 1): text for row, column, text in sheet.suffixes}
+    units = mapping.of("unit")
+    for column in (one for one in mapping.columns if suffixes and one.field in _AMOUNTS):
+        for at, row in enumerate(rows):
+            suffix = suffixes.get((row.number, column.number), "")
+            if column.values[at] and mapping.read_unit(words_of(suffix), "quantity"):
+                known = ("piece", column.unit, *(one.values[at] for one in units))
+                if kind_of(suffix) not in map(kind_of, known):
+                    column.values[at] += f" {suffix}"
+
+
+def formula_errors(
+    mapping: TableMapping, sheet: Sheet, rows: list[Row]
+) -> Iterator[tuple[int, str]]:
+    """Yields a row number and message for each error in an amount, or in a factor of one."""
+    columns, amounts = dict(enumerate(mapping.columns)), mapping.of("amount")
+    positions = {row.number - 1: at for at, row in enumerate(rows)}
+    for row, index, text in sheet.errors:
+        column, at = columns.get(index), positions.get(row)
+        if column is None or at is None:
+            continue
+        is_factor = column.field in _FACTORS and any(one.values[at] for one in amounts)
+        if column.field == "amount" or is_factor:
+            error = f"{column.quoted} has the formula error `{printable(text[:20])}`"
+            yield row + 1, f"{error}: correct or clear the cell"
+
+
+def unit_changes(
+    mapping: TableMapping, rows: list[Row], repeats: list[int]
+) -> Iterator[tuple[int, str]]:
+    """Yields a row number and message for each bare number under a later header with another unit.
+    `repeats` are the ascending numbers of rows that repeat the first header, restoring its unit."""
+    units = mapping.of("unit")
+    for column in (one for one in mapping.columns if one.field in _AMOUNTS):
+        first = {kind_of(column.unit), _header_unit(mapping, column, column.header)}
+        header_row, title = 0, ""
+        for at, (row, cell) in enumerate(zip(rows, column.values, strict=True)):
+            if _is_header(mapping, row, cell):
+                header_row = row.number
+                title = "" if _header_unit(mapping, column, cell) in first else printable(cell)
+            elif (
+                title
+                and cell[-1:].isnumeric()
+                and bisect(repeats, header_row) == bisect(repeats, row.number)
+                and not any(one.values[at] for one in units)
+            ):
+                change = f"row {header_row} changes {column.quoted} to “{title}”"
+                yield row.number, f"{change}: write the unit after this row's number"
+
+
+def _header_unit(mapping: TableMapping, column: Column, header: str) -> str:
+    other = new_column(column.number, header, [])
+    mapping.assign(other, column.field)
+    return kind_of(other.unit)
+
+
+def _is_header(mapping: TableMapping, row: Row, cell: str) -> bool:
+    """Returns whether `cell`, in a column of amounts, is a header and not a word such as `dash`."""
+    if not cell[:1].isalpha() or not (heading := read_heading(cell)).meaning:
+        return False
+    if any(one[:1].isdecimal() for one in row.cells):
+        return False
+    if any(one.meaning in _NAMES and not one.label for one in map(read_heading, row.cells)):
+        return True
+    is_menu = "product" in mapping.layout.needed
+    if is_menu or cell.casefold() in CONTAINERS.values():
+        return False
+    return bool(mapping.read_unit(heading.qualifier, "quantity"))  # `Cellar,Litres`
