@@ -17,6 +17,7 @@ from bitebyte.files.stock.amounts import StockItem
 from bitebyte.files.stock.bottle_list import read_bottle_list
 from bitebyte.files.stock.stock_table import StockFile, StockFileKind, read_stock_file
 from bitebyte.files.tables.column_mapping import MappingOverrides
+from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.tables.workbook_cells import MARK
 from bitebyte.service.file_io.workbooks import plain_cells
 
@@ -307,3 +308,43 @@ def test_ods_amounts_keep_their_formula_errors_and_format_units() -> None:
 def test_rows_under_a_second_header_do_not_get_the_first_unit(header: str) -> None:
     text = f"Item,Qty (l)\nGin,1\n{header}\nGin,50\nGin,5 cl\nItem,Qty (l)\nGin,2"
     assert outcome(stock(text)) == (3_050, [3, 4])
+
+
+@pytest.mark.parametrize("heading", ["Waste", "Breakage & spills:"])
+def test_waste_is_not_counted_as_a_room(heading: str) -> None:
+    text = f"Item,Count\nGin,2 l\n{heading},\nGin,1 l\nCellar,\nGin,3 l"
+    assert outcome(stock(text, "stocktake")) == (5_000, [4])
+
+
+COUNT = [["Item", "Count"], ["Gin", "2 l"]]
+
+
+@pytest.mark.parametrize("names", ["Bar,Cellar", "Bar 1,Bar 2", "Bar May,Cellar May"])
+def test_stocktake_with_a_sheet_per_room_is_refused_until_merged(names: str) -> None:
+    one, other = names.split(",")
+    with pytest.raises(SheetError, match="move the rows"):
+        stock(workbook(**{one: COUNT, other: COUNT}), "stocktake")
+    merged = workbook(**{one: [*COUNT, [other], COUNT[1]], other: COUNT[:1]})
+    assert outcome(stock(merged, "stocktake")) == (4_000, [])
+
+
+@pytest.mark.parametrize(
+    "names", ["June,May", "31.12,30.11", "KW 2,KW 1", "二月,一月", "Total,Bar"]
+)
+def test_stocktake_ignores_sheets_that_are_not_rooms(names: str) -> None:
+    file = stock(workbook(**dict.fromkeys(names.split(","), COUNT)), "stocktake")
+    assert outcome(file) == (2_000, [])
+
+
+@pytest.mark.parametrize(
+    ("header", "cells", "cost"),
+    [
+        ("Net unit price", "10", 2_000),
+        ("Net unit price,Total", "10,20", 2_000),
+        ("Net unit price,Total", "10,18", 1_800),
+        ("Unit price excl. VAT", "10", 1_800),
+    ],
+)
+def test_discount_is_applied_once(header: str, cells: str, cost: int) -> None:
+    (line,) = stock(f"Item,Qty,Discount %,{header}\nGin,2 l,10,{cells}").lines
+    assert line.cost_minor == cost

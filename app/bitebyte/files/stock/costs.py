@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from fractions import Fraction
-from itertools import islice
+from itertools import islice, product
 from typing import Final
 
 import msgspec
@@ -20,7 +20,12 @@ from bitebyte.files.stock.amounts import (
     work_out,
 )
 from bitebyte.files.stock.plausibility import Doubt
-from bitebyte.files.stock.table_fields import header_says, is_unit_price, priced_per
+from bitebyte.files.stock.table_fields import (
+    header_says,
+    is_unit_price,
+    may_be_discounted,
+    priced_per,
+)
 from bitebyte.files.tables.column_mapping import Column
 from bitebyte.files.tables.headers import BEFORE_TAX, WITH_TAX
 from bitebyte.files.tables.mapped_table import MappedTable
@@ -65,8 +70,10 @@ class RowCosts(msgspec.Struct, frozen=True):
             return self._cost(self._chosen(net, gross), note=f"was not checked: its price {error}")
         totals = (paid, *self._less_tax(paid), *([gross] if gross else ()))
         listed: list[Fraction] = []
-        for count in self._counts(item, parts, packing) if price and paid else ():
-            listed.append(count * share * (price or 0))
+        is_net = any(map(may_be_discounted, self.table.mapping.of("price")))
+        counts = self._counts(item, parts, packing) if price and paid else ()
+        for count, factor in product(counts, (share, 1) if is_net else (share,)):
+            listed.append(count * factor * (price or 0))
             # Unit prices are rounded, so allow half a minor unit of error per unit.
             if fitting := [total for total in totals if abs(listed[-1] - total) <= count / 2 + 1]:
                 listed = []

@@ -4,6 +4,7 @@ Rows without an amount are skipped, so a sheet may be partly filled in. Nothing 
 client submits the resulting lines as counts or as a delivery.
 """
 
+import re
 from collections.abc import Collection, Sequence
 from contextlib import suppress
 from fractions import Fraction
@@ -50,12 +51,14 @@ from bitebyte.files.stock.amounts import (
 )
 from bitebyte.files.stock.costs import RowCosts
 from bitebyte.files.stock.plausibility import Doubt
+from bitebyte.files.stock.sheet_names import are_rooms
 from bitebyte.files.stock.table_fields import (
     DELIVERY,
     STOCKTAKE,
     ask_about_tax,
     is_menu,
     names_returns,
+    names_waste,
     place_of,
     undelivered_mark,
 )
@@ -68,7 +71,7 @@ from bitebyte.files.tables.column_mapping import (
 from bitebyte.files.tables.columns import TOTALS
 from bitebyte.files.tables.headers import kind_of, name_key, with_brand, words_of
 from bitebyte.files.tables.mapped_table import MappedTable, read_table
-from bitebyte.files.tables.sheets import SheetError
+from bitebyte.files.tables.sheets import Row, SheetError
 from bitebyte.files.tables.typed_cells import bounded_price, either_reading
 from bitebyte.files.text.code_pages import CODE_PAGES, CodePage
 from bitebyte.files.text.file_kinds import MENU, recognise
@@ -221,6 +224,8 @@ class _Reader:
         self._counted: dict[object, int] = {}
 
     def read(self) -> StockFile:
+        if not self._is_delivery:
+            self._refuse_unread_rooms()
         for at, row in enumerate(() if self._table.mapping.is_blocked else self._table.rows):
             if fault := self._table.ragged(at):
                 self._errors.append(ImportRowError(row.number, "", fault))
@@ -236,6 +241,26 @@ class _Reader:
         lines, errors, notes = tuple(self._lines.values()), tuple(self._errors), tuple(self._notes)
         doubts, names = tuple(self._doubts), tuple(self._names)
         return StockFile(self._table.mapping, lines, errors, notes, doubts, names)
+
+    def _refuse_unread_rooms(self) -> None:
+        """Raises SheetError if another sheet has part of the count, which would be lost."""
+        name = self._table.sheet.name
+        for other in self._table.unread:
+            if are_rooms(name, other.name) and any(map(self._has_count, other.read())):
+                message = (
+                    f"sheets “{name}” and “{other.name}” have the same columns, but only one can be"
+                    f" read. To add them up, move the rows of “{other.name}” to “{name}”, below a"
+                    " row with only the room's name. To import one sheet, hide or delete the others"
+                )
+                raise SheetError(self._table.header_row, printable(message))
+
+    def _has_count(self, row: Row) -> bool:
+        cells = dict(enumerate(row.cells, start=1))
+        return any(
+            re.search("[1-9½]", cells.get(one.number, ""))
+            for one in self._amounts
+            if cells.get(one.number) != one.header
+        )
 
     def _read_row(self, at: int, number: int) -> None:
         table = self._table
@@ -307,10 +332,7 @@ class _Reader:
         if self._is_delivery and (mark := undelivered_mark(table.mapping, at)):
             fix = "skip the row, or clear that cell if it arrived"
             raise QuantityError("amount", f"is marked `{mark[:40]}`: {fix}")
-        for label in (self._title, self._heading):
-            if self._is_delivery and names_returns(label):
-                fix = "skip the row, or remove that heading if it arrived"
-                raise QuantityError("amount", f"is listed under `{label.strip()[:40]}`: {fix}")
+        self._check_headings(at)
         cost = msgspec.structs.replace(self._costs, at=at).read(item, parts, packing)
         typed = " + ".join(f"{one.values[at]} {one.unit or row_unit}".strip() for one in columns)
         size = table.cell("size", at)
@@ -325,6 +347,18 @@ class _Reader:
             return _question(line, doubt, self._costs.currency)
         self._add(line)
         return ""
+
+    def _check_headings(self, at: int) -> None:
+        """Raises QuantityError for returns in a delivery, and for waste in a stocktake."""
+        labels = (self._title, self._heading)
+        if self._is_delivery:
+            found = filter(names_returns, labels)
+            fix = "skip the row, or remove that heading if it arrived"
+        else:
+            found = filter(names_waste, (*labels, *place_of(self._table.mapping, at)))
+            fix = "remove the row, or that heading if it is still in stock"
+        if label := next(found, ""):
+            raise QuantityError("amount", f"is listed under `{label.strip()[:40]}`: {fix}")
 
     def _packing(self, at: int, item: StockItem, name: str, sign: str) -> tuple[str, Packing]:
         """Returns the row's unit and the packing that its name and cells specify."""

@@ -49,6 +49,12 @@ _RETURNS: Final = phrases(
     "return, returns, returned, credit note, credit memo, retoure, retouren, gutschrift, retour,"
     " retours, avoir, devolución, devoluciones, 退货"
 )
+_WASTE: Final = phrases(
+    "waste, wastage, wasted, breakage, breakages, broken, spillage, spills, spoilage, spoiled,"
+    " losses, write off, write offs, bruch, schwund, verlust, abfall, casse, perte, pertes, merma,"
+    " mermas, roturas, 损耗, 报损"
+)
+_WASTE_FILLERS: Final = phrases("and, und, et, y, log, sheet")
 _PER_CASE: Final = CASE_SIZES | {"1"}
 _EACH: Final = ("each", "unit", "einheit", "unité", "unidad")
 
@@ -164,6 +170,10 @@ def _settle_delivery(mapping: TableMapping) -> None:
         for column in mapping.free("discount"):
             if column.filled:
                 mapping.ask_whether("discount", column)
+        for column in mapping.of("discount"):
+            if not column.is_stated and any(map(may_be_discounted, mapping.of("price"))):
+                column.field = ""
+                mapping.ask_whether("discount", column, blocks=False)
 
 
 def _tax_basis(column: Column) -> str:
@@ -257,6 +267,17 @@ def undelivered_mark(mapping: TableMapping, at: int) -> str:
 def names_returns(text: str) -> bool:
     """Detects a label for goods that were sent back, such as `Returns` or `Credit note 17`."""
     return tuple(filter(str.isalpha, words_of(text))) in _RETURNS
+
+
+def names_waste(text: str) -> bool:
+    """Detects a label for goods that are gone, such as `Waste` or `Breakage and spills`."""
+    words = without(tuple(filter(str.isalpha, words_of(text))), _WASTE_FILLERS)
+    return bool(words) and not without(words, _WASTE)
+
+
+def may_be_discounted(price: Column) -> bool:
+    """Detects `Net price`. `Price (net)` and `netto` usually mean only that tax is excluded."""
+    return "net" in words_of(price.header.partition("(")[0])
 
 
 def ask_about_tax(mapping: TableMapping) -> None:

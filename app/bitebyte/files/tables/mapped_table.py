@@ -76,6 +76,8 @@ class MappedTable(msgspec.Struct, frozen=True):
     """Caches `decimal_sign` by column number, because each call scans the table."""
     faults: dict[int, str] = msgspec.field(default_factory=dict[int, str])
     """The errors from `amount_cells`, by row number."""
+    unread: tuple[Sheet, ...] = ()
+    """The workbook's other sheets with the same columns."""
 
     def cell(self, field: str, at: int) -> str:
         """Returns the field's value in row `at`, or "" if the table has no such column."""
@@ -153,14 +155,18 @@ def read_table(
     titles = titles[:COLUMNS_MAX]
     rows, repeats, error = _rows_below(sheet, header)
     notes = list(sheet.notes)
+    unread = tuple(
+        other
+        for other in sheets
+        if sheet.name and other is not sheet
+        if titles in map(_titles, islice(other.read(), HEADER_WITHIN_ROWS))
+    )
     if sheet.name and len(sheets) > 1:
         notes.append(f"of the workbook's {len(sheets)} sheets, “{sheet.name}” was read")
         notes += [
             f"sheet “{other.name}” has the same columns but was not read:"
             f" to include its rows, move them to “{sheet.name}”"
-            for other in sheets
-            if other is not sheet
-            and titles in map(_titles, islice(other.read(), HEADER_WITHIN_ROWS))
+            for other in unread
         ][:_NAMED_MAX]
     below: tuple[str, ...] = ()
     if rows and _names_units(rows[0], titles):
@@ -188,7 +194,15 @@ def read_table(
     apply_format_units(mapping, sheet, rows)
     faults = dict((*unit_changes(mapping, rows, repeats), *formula_errors(mapping, sheet, rows)))
     return MappedTable(
-        mapping, header.number, rows, sheet, tuple(notes), stated, error, faults=faults
+        mapping,
+        header.number,
+        rows,
+        sheet,
+        tuple(notes),
+        stated,
+        error,
+        faults=faults,
+        unread=unread,
     )
 
 
