@@ -1,11 +1,14 @@
 """Reads and checks stocktakes and deliveries before they are recorded."""
 
 from dataclasses import dataclass
+from datetime import datetime
+from zoneinfo import ZoneInfo
 
 import msgspec
 
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.inventory.aliases import ALIAS_COUNT_LEVEL, ALIASES_MAX, SetIngredientAlias
+from bitebyte.domain.inventory.delivery import Delivery
 from bitebyte.domain.inventory.ingredient import Tracking
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.files.stock.amounts import StockItem
@@ -28,7 +31,7 @@ from bitebyte.service.inventory.ingredient_views import (
 from bitebyte.service.inventory.name_matches import NameMatch, NameMatcher, stored_aliases
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.inventory.typed_quantities import convert_for
-from bitebyte.service.inventory.usual_stock import usual_stock
+from bitebyte.service.inventory.usual_stock import recent_deliveries, usual_stock
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
@@ -77,6 +80,7 @@ class StockFiles:
         )
         aliases = await self._backend.queries.aliases(bar.id)
         usual = await usual_stock(self._backend, bar.id, kept)
+        recent = await recent_deliveries(self._backend, bar.id) if kind == "delivery" else []
         tabs = await self._backend.row(TabSettings, (bar.id,), intent)
         taxes = (tax for one in (tabs.terms.tax_classes if tabs else ()) for tax in one.taxes)
         charges_tax = any(tax.rate_ppm for tax in taxes)
@@ -101,6 +105,7 @@ class StockFiles:
                     f"The file cannot be read as a {kind}: {error}.",
                     errors=(FieldError("", f"{row}{error}"),),
                 ) from None
+            file = _with_duplicate_note(file, recent, bar.timezone)
             matches = NameMatcher(kept, aliases).match((name, "") for name in file.names)
             return StockPreview(
                 file, {one.ingredient.id: one for one in kept}, bar.currency, matches
@@ -158,6 +163,20 @@ class StockFiles:
             aliases_read=len(known) if is_counted else None,
         )
         return At(None, (await self._backend.propose(caller, command)).index)
+
+
+def _with_duplicate_note(file: StockFile, recent: list[Delivery], timezone: str) -> StockFile:
+    """Adds a note if a recent delivery had the same amounts. It may be a standing order."""
+    amounts = sorted((line.item.id, line.quantity.base) for line in file.lines)
+    for delivery in recent:
+        if amounts == sorted((line.ingredient_id, line.quantity_base) for line in delivery.lines):
+            when = datetime.fromtimestamp(delivery.received_at_ms / 1_000, ZoneInfo(timezone))
+            note = (
+                f"possible duplicate: a delivery with the same lines was received on"
+                f" {when:%Y-%m-%d at %H:%M}. Importing this file adds the stock again"
+            )
+            return msgspec.structs.replace(file, notes=(note, *file.notes))
+    return file
 
 
 def _item(kept: IngredientView, usual: StockBaseline, aliases: dict[str, str]) -> StockItem:

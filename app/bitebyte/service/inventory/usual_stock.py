@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from typing import Final
 
+from bitebyte.domain.inventory.delivery import Delivery
 from bitebyte.domain.inventory.reversal import first_reversal_key
 from bitebyte.files.stock.plausibility import StockBaseline
 from bitebyte.service.inventory.ingredient_views import IngredientView
@@ -14,14 +15,19 @@ _DELIVERIES_READ: Final = 20
 _STOCKTAKES_READ: Final = 3
 
 
+async def recent_deliveries(backend: Backend, bar_id: str) -> list[Delivery]:
+    """Returns the latest deliveries that have not been reversed, newest first."""
+    deliveries = (await backend.queries.deliveries(bar_id, _DELIVERIES_READ)).items
+    reversals = await backend.rows(list(map(first_reversal_key, deliveries)))
+    return [one for one in deliveries if first_reversal_key(one) not in reversals]
+
+
 async def usual_stock(
     backend: Backend, bar_id: str, kept: Iterable[IngredientView]
 ) -> dict[str, StockBaseline]:
     seen = defaultdict[str, list[int]](list)
-    deliveries = (await backend.queries.deliveries(bar_id, _DELIVERIES_READ)).items
-    reversals = await backend.rows(list(map(first_reversal_key, deliveries)))
-    for delivery in deliveries:
-        for line in () if first_reversal_key(delivery) in reversals else delivery.lines:
+    for delivery in await recent_deliveries(backend, bar_id):
+        for line in delivery.lines:
             seen[line.ingredient_id].append(line.quantity_base)
     for stocktake in (await backend.queries.stocktakes(bar_id, _STOCKTAKES_READ, None)).items:
         for count in stocktake.lines:

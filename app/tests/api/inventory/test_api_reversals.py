@@ -93,6 +93,19 @@ async def test_count_in_packs_changes_nothing_if_it_matches_within_its_precision
     assert await cellar.use("variance", "closing") == [-25, 660]
 
 
+async def test_preview_notes_a_duplicate_delivery_until_it_is_reversed(cellar: Cellar) -> None:
+    async def notes(bottles: int) -> list[str]:
+        path = f"/bars/{cellar.bar.slug}/stock-files?kind=delivery"
+        content = f"Item,Qty\nGin,{bottles}".encode()
+        return (await cellar.owner.post(path, content=content, status=200))["notes"]
+
+    delivery = await cellar.post("deliveries", {"lines": [cellar.gin("2 bottle")]})
+    assert "possible duplicate" in (await notes(2))[0]
+    assert await notes(3) == []
+    await cellar.reverse(f"deliveries/{delivery['id']}")
+    assert await notes(2) == []
+
+
 async def test_a_delivery_is_reversed_once_with_all_its_lines(cellar: Cellar) -> None:
     tonic = {"ingredient_id": cellar.bar.tonic, "amount": "1", "unit": "l", "cost": "2"}
     menu = (await cellar.read("reports/menu"))["products"]

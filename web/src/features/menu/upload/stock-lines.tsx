@@ -59,6 +59,13 @@ export function StockLines({ file, isDelivery, isBusy, onConfirm }: StockLinesPr
   const errors = file.errors.filter(({ row }) => !doubts.some((doubt) => doubt.row === row));
   return (
     <>
+      {notes.length > 0 && (
+        <Notice tone="warn">
+          {notes.map((note) => (
+            <p key={note}>{quoteLiterals(note)}</p>
+          ))}
+        </Notice>
+      )}
       {doubts.map((doubt) => (
         <div key={doubt.row} className={styles.question} data-testid="stock-doubt">
           <p>
@@ -86,9 +93,6 @@ export function StockLines({ file, isDelivery, isBusy, onConfirm }: StockLinesPr
           ]}
         />
       )}
-      {notes.map((note) => (
-        <Hint key={note}>{quoteLiterals(note)}</Hint>
-      ))}
       {errors.length > 0 && (
         <>
           <Notice tone="bad">{t`These rows can’t be imported:`}</Notice>
