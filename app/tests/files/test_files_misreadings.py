@@ -348,3 +348,9 @@ def test_stocktake_ignores_sheets_that_are_not_rooms(names: str) -> None:
 def test_discount_is_applied_once(header: str, cells: str, cost: int) -> None:
     (line,) = stock(f"Item,Qty,Discount %,{header}\nGin,2 l,10,{cells}").lines
     assert line.cost_minor == cost
+
+
+def test_count_of_only_formula_errors_is_not_replaced_by_the_book_stock() -> None:
+    rows = [["Item", "Stock (l)", "Count"], ["Gin", "4"]]
+    cells = [{"name": "Bar", "rows": rows, "dates": [], "errors": [[1, 2, "#REF!"]]}]
+    assert outcome(stock(MARK.decode() + json.dumps(cells), "stocktake")) == (0, [2])

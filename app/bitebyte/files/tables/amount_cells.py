@@ -35,13 +35,17 @@ def formula_errors(
 ) -> Iterator[tuple[int, str]]:
     """Yields a row number and message for each error in an amount, or in a factor of one."""
     columns, amounts = dict(enumerate(mapping.columns)), mapping.of("amount")
+    # A count of nothing but errors looks empty, so the book stock may have been mapped instead.
+    is_chosen = "product" in mapping.layout.needed or any(one.is_stated for one in amounts)
+    counts = () if is_chosen else mapping.free("count", "received")
+    lost = {one.number for one in counts if one.heading.is_leading and not one.filled}
     positions = {row.number - 1: at for at, row in enumerate(rows)}
     for row, index, text in sheet.errors:
         column, at = columns.get(index), positions.get(row)
         if column is None or at is None:
             continue
         is_factor = column.field in _FACTORS and any(one.values[at] for one in amounts)
-        if column.field == "amount" or is_factor:
+        if column.field == "amount" or is_factor or column.number in lost:
             error = f"{column.quoted} has the formula error `{printable(text[:20])}`"
             yield row + 1, f"{error}: correct or clear the cell"
 
