@@ -97,8 +97,7 @@ class BackupStore:
         cls, place: str, password_file: Path, *, may_begin: bool = False
     ) -> Self:
         """Calls `open` with the password from a file. Raises OSError if that is unreadable."""
-        password = await asyncio.to_thread(password_file.read_text, encoding="utf-8")
-        return await cls.open(place, password.rstrip("\r\n"), may_begin=may_begin)
+        return await cls.open(place, await read_password(password_file), may_begin=may_begin)
 
     async def check(self) -> None:
         """Raises StoreUnavailable unless the location still holds the store that was opened."""
@@ -106,7 +105,8 @@ class BackupStore:
             header = await self._objects.get(HEADER_PATH)
         if header is None:
             raise StoreUnavailable(
-                f"{self.place} holds no backups any more. Is the disk connected?"
+                f"{self.place} holds no backups any more. Is the disk connected? If the backups "
+                "were deleted, run `bitebyte backup create` on a member to start again"
             )
         if self._locked_key and self._locked_key != decode(header, StoreHeader, HEADER_PATH).key:
             raise StoreReplaced(f"{self.place} now holds other backups, with another key")
@@ -232,6 +232,11 @@ class BackupStore:
         with _reaching(self.place):
             async for batch in obstore.list(self._objects.client, path):
                 await self.delete([found["path"] for found in batch])
+
+
+async def read_password(file: Path) -> str:
+    """Returns the password without its trailing newline. Raises OSError."""
+    return (await asyncio.to_thread(file.read_text, encoding="utf-8")).rstrip("\r\n")
 
 
 async def is_begun(place: str) -> bool:

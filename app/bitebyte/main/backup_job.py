@@ -11,13 +11,13 @@ import structlog
 
 from bitebyte import __version__
 from bitebyte.backup.creation import create_backup
-from bitebyte.backup.errors import BackupDamaged, BackupNotFound, StoreTaken
+from bitebyte.backup.errors import BackupDamaged, BackupNotFound, StoreTaken, WrongPassword
 from bitebyte.backup.formats import BackupName, FoundBackup
 from bitebyte.backup.key_archive import archive_keys
 from bitebyte.backup.name_archive import archive_local_name
 from bitebyte.backup.ownership import claim_store
 from bitebyte.backup.retention import apply_retention
-from bitebyte.backup.store import BackupStore, is_folder
+from bitebyte.backup.store import BackupStore, is_folder, read_password
 from bitebyte.backup.verification import verify_backup
 from bitebyte.node.node import Node
 from bitebyte.repository.maintenance.backup_source import BackupSource
@@ -92,6 +92,8 @@ class BackupMaker:
         self._node = node
         self._metrics = metrics
         self._store: BackupStore | None = None
+        self._password = ""
+        """The password that opened the store."""
         self._is_claimed = False
         self._archived_keys: tuple[BackupStore, SealingKeys] | None = None
         self._opening = asyncio.Lock()
@@ -99,14 +101,22 @@ class BackupMaker:
         self.news = BackupStatusPublisher(node, metrics)
 
     async def store(self) -> BackupStore:
-        """Returns the store, opening and claiming it on first use."""
+        """Returns the store, opening and claiming it on first use. Raises WrongPassword if the
+        password file has changed since, because a restore with that file would fail."""
         place = self._plan.place
         async with self._opening:
-            # An empty folder may be an unmounted disk, so only a user may create a store in one.
-            self._store = self._store or await BackupStore.open_with_file(
-                place, self._plan.password_file, may_begin=not is_folder(place)
-            )
+            password = await read_password(self._plan.password_file)
             store = self._store
+            if store is None:
+                # An empty folder may be an unmounted disk, so only a user may create a store there.
+                store = await BackupStore.open(place, password, may_begin=not is_folder(place))
+                self._store, self._password = store, password
+            elif password != self._password:
+                await store.check()  # the new password may belong to a store that replaced this one
+                raise WrongPassword(
+                    f"the backup password has changed, but {place} opens only with the original. "
+                    "Put that password back, or choose a new store"
+                )
             if not self._is_claimed:
                 await self._claim(store)
             return store

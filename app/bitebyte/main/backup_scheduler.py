@@ -125,6 +125,7 @@ class BackupScheduler:
         async def is_replaced() -> bool:
             try:
                 await store.check()
+                await self._maker.store()  # reports a changed password
             except StoreReplaced:
                 return True
             return False

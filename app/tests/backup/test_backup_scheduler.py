@@ -93,7 +93,7 @@ async def _scenario(cluster: Cluster, plan: BackupPlan) -> None:
         await until(lambda: _copied_index(plan.place) >= applied.index, "another one to copy")
 
 
-async def test_missing_backup_disk_and_log_damage_are_reported_even_after_a_restart(
+async def test_missing_disk_changed_password_and_log_damage_are_reported(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for pause in ("LOG_EVERY_S", "CHECK_EVERY_S", "LIST_EVERY_S", "REOPEN_AFTER_S"):
@@ -121,6 +121,14 @@ async def test_missing_backup_disk_and_log_damage_are_reported_even_after_a_rest
         await until(lambda: problem() == "unreachable", "the same after a restart")
         drawer.rename(disk)
         await until(lambda: kept.made == 1 and problem() is None, "the disk to be back")
+
+        # A restore would fail with the edited password, although this member still has the key.
+        plan.password_file.write_text("five horses in a field")
+        await until(lambda: problem() == "unreachable", "the changed password to be reported")
+        meanwhile = await node.propose(register("bob@example.org"), timeout_s=DEADLINE_S)
+        await until(lambda: _copied_index(plan.place) >= meanwhile.index, "archiving to continue")
+        plan.password_file.write_text(PASSWORD)
+        await until(lambda: problem() is None, "the original password to be accepted")
 
         # Another disk, with its own key: the bar must not write to it with the old one.
         await BackupStore.open(str(tmp_path / "second"), PASSWORD, may_begin=True)
