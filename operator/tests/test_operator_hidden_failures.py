@@ -118,6 +118,20 @@ def test_a_restart_hides_neither_a_broken_store_nor_the_last_backup() -> None:
     assert reasons(with_backups(restarted, made_at_ms=MADE_AT_MS))["Ready"] == ("True", "AllReady")
 
 
+def test_an_unusable_store_says_that_corrected_credentials_need_a_restart() -> None:
+    text = message(with_backups(problem="unreachable"), "BackedUp")
+    assert "only at startup, so put corrected ones in a new Secret" in text
+
+
+@pytest.mark.parametrize("cluster", [BACKED_UP, barcluster()])
+def test_losing_every_volume_advises_a_restore_if_there_are_backups(cluster: BarCluster) -> None:
+    empty = [pod(number, id=f"99{number}", state="outsider") for number in range(3)]
+    lost = decided(cluster, observation(empty, NO_LEADER), decided(cluster).status)
+    text = message(lost, "Available")
+    assert ("To start over" in text) is (cluster is not BACKED_UP)
+    assert ("spec.backup.restore" in text) is (cluster is BACKED_UP)
+
+
 def test_older_members_leave_the_backup_status_unknown() -> None:
     decision = decided(BACKED_UP)
     assert reasons(decision)["BackedUp"] == ("Unknown", "BackupNotReported")

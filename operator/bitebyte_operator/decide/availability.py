@@ -169,10 +169,14 @@ def _lost_volumes_advice(situation: Situation) -> str:
             " If the volumes are permanently gone, an administrator must decide whether to "
             f"recover from the remaining data, which may lose orders. See {remedies.RECOVERY}."
         )
+    goal, change = "start over", ""
+    if backup := situation.desired.spec.backup:
+        goal = f"restore the backups in {backup.store}"
+        change = f" with spec.backup.restore set to newest ({remedies.RESTORE})"
     return (
         " No other member has the data, so automatic repair is not possible. Reattach the old "
-        "volume if it still exists. To start over, delete the BarCluster and its volumes, then "
-        f"apply it again: {remedies.delete_cluster_and_data(situation.desired)}"
+        f"volume if it still exists. To {goal}, delete the BarCluster and its volumes, then "
+        f"apply it again{change}: {remedies.delete_cluster_and_data(situation.desired)}"
     )
 
 

@@ -76,7 +76,9 @@ def _failure(health: BackupHealth, store: str, secret_name: str) -> ConditionSta
     if health.problem == "unreachable":
         text = (
             f"Nothing is being backed up: no member can use {store}. Check the store, "
-            f"spec.backup.endpoint, and the credentials and password in Secret {secret_name}."
+            f"spec.backup.endpoint, and the credentials and password in Secret {secret_name}. "
+            "Members read credentials only at startup, so put corrected ones in a new Secret and "
+            "set spec.backup.secretName to it."
         )
         return ConditionState("False", "BackupStoreUnusable", f"{text} {_SEE_LOG}")
     if health.problem == "store_taken":

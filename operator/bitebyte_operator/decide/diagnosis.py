@@ -152,7 +152,7 @@ def _rejected_pod_degradations(situation: Situation) -> Iterator[Degradation]:
     for name, why in situation.observed.pod_rejections:
         fix = (
             "Raise that ResourceQuota, or adjust spec.resources, spec.postgres.resources or "
-            "spec.replicas."
+            "spec.replicas. Unused PVCs also count towards a storage quota."
             if "quota: " in why
             else "Change the spec or the policy that rejects it."
         )

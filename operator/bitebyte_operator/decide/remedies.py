@@ -11,6 +11,7 @@ from bitebyte_operator.model.admin_requests import RECOVER, REPLACE
 
 RECOVERY: Final = "docs/operating/kubernetes-recovery.md"
 """The manual page on recovering from quorum loss."""
+RESTORE: Final = "docs/operating/restore.md"
 
 
 def describe_pod(cluster: BarCluster, pod_name: str) -> str:
