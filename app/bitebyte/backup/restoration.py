@@ -6,7 +6,7 @@ import msgspec
 
 from bitebyte.backup.errors import AmbiguousLineage, BackupDamaged, BackupNotFound, LogGap
 from bitebyte.backup.formats import BackupName
-from bitebyte.backup.inspection import Gap, read_lineages, summarize
+from bitebyte.backup.inspection import Gap, last_change_ms, read_lineage, read_lineages, summarize
 from bitebyte.backup.intact_log import fetch_intact, gap_error
 from bitebyte.backup.lineages import Lineage, current
 from bitebyte.backup.reading import ArchivedLog, RestoreTarget, read_manifest, stored_snapshot
@@ -72,6 +72,8 @@ async def choose_backups(
         rivals = current(begun)
         if not all(fitting(one) for one in rivals):
             rivals = tuple(begun)
+        if len(rivals) == 1 and lineage_id is None:
+            rivals += await _longer_logs(store, lineages, rivals[0], until)
     if len(rivals) > 1:
         summaries = [await summarize(store, one) for one in rivals]
         error = AmbiguousLineage(
@@ -81,6 +83,18 @@ async def choose_backups(
         error.details = {"lineages": [one.as_json() for one in summaries]}
         raise error
     return tuple(name for one in rivals for name in reversed(fitting(one)))
+
+
+async def _longer_logs(
+    store: BackupStore, known: Sequence[Lineage], chosen: Lineage, until: RestoreTarget
+) -> tuple[Lineage, ...]:
+    """Returns the folders that hold only a log, if it has wanted changes that `chosen` lacks. A
+    running cluster writes such a folder after its backups have been deleted."""
+    ids = set(await store.cluster_ids()) - {one.cluster_id for one in known}
+    if not ids or not until.allows(chosen.last_index + 1, await last_change_ms(store, chosen) + 1):
+        return ()
+    logs = [await read_lineage(store, one) for one in sorted(ids)]
+    return tuple(one for one in logs if one.last_index > chosen.last_index)
 
 
 async def find_lineage(store: BackupStore, lineages: Sequence[Lineage], lineage_id: str) -> Lineage:

@@ -88,3 +88,14 @@ async def test_retention_deletes_a_parent_lineage_only_if_its_child_has_all_its_
     await apply_retention(store, now_s=100 * DAY_S, kept_s=30 * DAY_S)
     assert [one.name.index for one in await store.backups()] == [*kept, 70, 80, 90]
     assert bool(await store.segments(BAR)) == bool(kept)
+
+
+async def test_restore_asks_if_a_longer_log_has_lost_its_backups_and_origin(store):
+    await _lineage(store, BAR, 3, 4, log=45)
+    await _lineage(store, COPY, log=45)
+    assert await _chosen(store, RestoreTarget()) == BAR
+    await _lineage(store, COPY, log=65)
+    with pytest.raises(AmbiguousLineage, match=f"{lineage_id(COPY)}: .*no backup"):
+        await _chosen(store, RestoreTarget())
+    assert await _chosen(store, RestoreTarget(), BAR) == BAR
+    assert await _chosen(store, RestoreTarget(3 * DAY_S * 1000)) == BAR
