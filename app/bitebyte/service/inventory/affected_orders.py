@@ -1,7 +1,7 @@
 """Finds the orders that have reserved more stock than a count has found."""
 
 from collections.abc import Sequence
-from typing import TypeVar
+from typing import Final, TypeVar
 
 from bitebyte.domain.bars.staff import Staff
 from bitebyte.domain.inventory.movement_commands import RecordStockMovement
@@ -18,6 +18,9 @@ from bitebyte.service.kernel.errors import AffectedOrder, Denied
 from bitebyte.service.kernel.reads import ReadIntent
 
 R = TypeVar("R")
+
+_PAGES_MAX: Final = 25
+"""Bounds the search. Left-over orders keep their stock, so they can fill the first pages."""
 
 
 async def propose_naming_orders(
@@ -65,7 +68,12 @@ async def _short_order_ids(
 
 
 async def _reserving_orders(backend: Backend, bar_id: str) -> Sequence[Order]:
-    page = await backend.queries.orders_of_bar(
-        bar_id, statuses_in(HOLDING), PAGE_ITEMS_MAX, oldest_first=True
-    )
-    return page.items
+    orders, cursor = list[Order](), None
+    for _ in range(_PAGES_MAX):
+        page = await backend.queries.orders_of_bar(
+            bar_id, statuses_in(HOLDING), PAGE_ITEMS_MAX, cursor, oldest_first=True
+        )
+        orders += page.items
+        if (cursor := page.next_cursor) is None:
+            break
+    return orders

@@ -1,5 +1,7 @@
 from api_scene import Bar, BarScene, Http, open_bar, order, sign_up
 
+from bitebyte.repository.reads.queries import PAGE_ITEMS_MAX
+
 BOTTLE = {"unit": "bottle", "equals": {"amount": "700", "unit": "ml"}}
 LIME = [
     {"amount": "30", "unit": "ml", "equals": {"amount": "1", "unit": "piece"}},
@@ -131,6 +133,21 @@ async def test_refused_count_names_only_the_orders_that_it_cannot_cover(
     assert len(refused["orders"]) == 3
     assert refused["short_order_ids"] == [next_round["id"]]
     await owner.post(counts, {**body, "reject_order_ids": refused["short_order_ids"]}, status=200)
+
+
+async def test_refused_count_names_an_order_beyond_the_first_page(owner: Http) -> None:
+    bar = await open_bar(owner, gin_ml=1_000)
+    recipe = [{"ingredient": "Still water", "amount": "200", "unit": "ml"}]
+    drink = {"name": "Glass of water", "section": "Soft", "price": "1", "recipe": recipe}
+    water = await owner.post(f"/bars/{bar.slug}/products", drink)
+    for _ in range(PAGE_ITEMS_MAX):
+        await order(owner, bar.slug, water["id"], 1)
+    martini = await order(owner, bar.slug, bar.martini, 1)
+    stocktake = await owner.post(f"/bars/{bar.slug}/stocktakes")
+    body = {"counts": [{"ingredient_id": bar.gin, "amount": "10", "unit": "ml"}]}
+    refused = await owner.post(f"/stocktakes/{stocktake['id']}/counts", body, status=409)
+    assert refused["short_order_ids"] == [martini["id"]]
+    assert [one["id"] for one in refused["orders"]] == [martini["id"]]
 
 
 async def test_stock_at_a_past_time_is_reported_with_its_last_change(http: Http) -> None:
