@@ -28,6 +28,7 @@ from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.idempotency import apply_once, record_keys
 from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX
 from bitebyte.domain.kernel.results import Applied, FieldError, Refused
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.units import MILLIONTHS, divide_half_up, format_amount
 from bitebyte.domain.kernel.view import View, find, find_or, require
 
@@ -38,6 +39,9 @@ ACKNOWLEDGING: Final = frozenset({"some_left", "empty"})
 
 _COUNTS: Final = frozenset({"empty", "packs", "start_tracking"})
 """The statements that give the whole level. The others are relative to the stock on hand."""
+
+_SAME_BOTTLE_LEVEL: Final = 13
+"""From this level, a `some_left` that changes nothing does not separate two `new_bottle` taps."""
 
 
 class TrackingDefaults(msgspec.Struct, frozen=True, gc=False, kw_only=True):
@@ -199,6 +203,12 @@ def _set_level(
         most = in_unit(before, ON_HAND_BASE_MAX)
         return refuse("stock_limit_exceeded", f"No more than {most} can be on hand.")
     delta = on_hand - before.on_hand
+    if (before.last_correction, command.statement, delta) == (
+        "new_bottle",
+        "some_left",
+        0,
+    ) and has_level(changes, _SAME_BOTTLE_LEVEL):
+        return None
     is_received = delta > 0 and (is_received or command.statement == "new_bottle")
     if delta or is_count:
         changes.put(

@@ -80,6 +80,8 @@ COMMAND_LEVELS: Final = (
         13,
         None,
         "A count from before a merge applies only to the ingredient that was counted."
-        " Stock that returns after a merge brings back its batch's label.",
+        " Stock that returns after a merge brings back its batch's label. Undoing a partly served"
+        " sale returns the drinks made after a count. `some_left` does not make a repeated"
+        " `new_bottle` count twice.",
     ),
 )

@@ -39,6 +39,14 @@ def consumed_by(order: Order) -> Counter[str]:
     return consumed
 
 
+def served_ahead(order: Order) -> Counter[str]:
+    """Returns the quantity of each ingredient in the drinks that were served before the rest."""
+    served = by_ingredient(order.reservation) - by_ingredient(order.unserved)
+    for use in order.optional_uses:
+        served[use.ingredient_id] += use.served_base
+    return served
+
+
 def with_stock_ids(order: Order, moved: Callable[[str], str]) -> Order:
     """Returns the order with `moved` applied to each ingredient that it reserves or uses."""
 

@@ -41,8 +41,10 @@ from bitebyte.domain.orders.order import Order, OrderEdit, OrderHistory, Reserva
 from bitebyte.domain.orders.order_stock import (
     consumed_by,
     first_poured_at_ms,
+    made_at_ms,
     record_movement,
     reserved_by,
+    served_ahead,
     with_stock_ids,
 )
 from bitebyte.domain.orders.placement import order_event_payload
@@ -202,14 +204,21 @@ def _kept_id(view: View, ingredient_id: str) -> str:
 def _return_stock(books: TabWriter, command: UndoSale, order: Order) -> None:
     changes, changed = books.changes, list[Ingredient]()
     consumed, reserved = consumed_by(order), reserved_by(order)
-    poured_at_ms = first_poured_at_ms(order)
+    first_at_ms, ready_at_ms = first_poured_at_ms(order), 0
+    is_made = order.reservation_state == ReservationState.CONSUMED
+    if is_made and has_level(changes, SEPARATE_COUNTS_LEVEL):
+        ready_at_ms = made_at_ms(order) or 0
     for sold_id, quantity in (consumed + reserved).items():
         key = _kept_id(changes, sold_id)
         one, moved = require(changes, Ingredient, key), {MovementKind.CONSUME: consumed[sold_id]}
+        poured_at_ms, counted_at_ms = first_at_ms, last_counted_at_ms(changes, sold_id)
         if command.is_wasted:
             moved[MovementKind.WASTE] = -quantity
         elif key in command.counted_ids:
             moved[MovementKind.ADJUST] = -consumed[sold_id]
+        elif first_at_ms <= counted_at_ms < ready_at_ms:
+            # The count has seen only the drinks that were served ahead of the rest.
+            moved[MovementKind.ADJUST], poured_at_ms = -served_ahead(order)[sold_id], ready_at_ms
         for kind, delta in moved.items():
             if delta:
                 record_movement(
@@ -227,7 +236,7 @@ def _return_stock(books: TabWriter, command: UndoSale, order: Order) -> None:
                 one.reserved - reserved[sold_id],
                 command.at_ms,
                 poured_at_ms=poured_at_ms,
-                counted_at_ms=last_counted_at_ms(changes, sold_id),
+                counted_at_ms=counted_at_ms,
             )
         )
     optional = OptionalStock(changes)

@@ -239,6 +239,8 @@ def _at_least(shelf: Shelf, amount: Amount, statement: str) -> After:
         return [shelf]
     held = max(shelf.held, shelf.set_aside + amount)
     seen = replace(_recount(shelf, held, "maybe"), just_said=statement, said_lately=statement)
+    if (shelf.said_lately, statement, held) == ("new bottle", "some left", shelf.held):
+        return [shelf] if shelf.just_said == "new bottle" else [seen, shelf]
     return [seen, shelf] if shelf.said_lately == statement else [seen]
 
 
