@@ -47,6 +47,9 @@ class Ticket:
     garnished: int = 0
     recounted: Recounted = "no"
     cherries_recounted: Recounted = "no"
+    late_drinks: int = 0
+    late_cherries: int = 0
+    """What a partly served order took after a recount, which cannot have included it."""
     is_voided: bool = False
     """True if its made drinks were voided on the tab, so a recall may leave nothing to void."""
 
@@ -206,7 +209,10 @@ def count_tenths(shelf: Shelf, tenths: int) -> After:
 
 
 def count_cherries(shelf: Shelf, amount: int) -> After:
-    tickets = (replace(t, cherries_recounted="yes") if t.is_poured else t for t in shelf.tickets)
+    tickets = (
+        replace(t, cherries_recounted="yes", late_cherries=0) if t.is_poured else t
+        for t in shelf.tickets
+    )
     return [replace(shelf, cherries=amount, tickets=tuple(tickets), is_just_counted=True)]
 
 
@@ -271,6 +277,8 @@ def _recount(shelf: Shelf, held: Amount, recounted: Recounted = "yes") -> Shelf:
         replace(one, recounted=recounted) if one.is_poured and one.recounted != "yes" else one
         for one in shelf.tickets
     )
+    if recounted == "yes":
+        tickets = tuple(replace(one, late_drinks=0) for one in tickets)
     entries = frozenset(
         one if one.recounted == "yes" else one._replace(recounted=recounted)
         for one in shelf.entries
@@ -411,6 +419,10 @@ def preview_undoing(shelf: Shelf, name: str) -> After:
 def _made(shelf: Shelf, ticket: Ticket, drinks: int) -> Shelf:
     poured, garnished = drinks * shelf.goods.pour, min(shelf.cherries, drinks)
     made = replace(ticket, poured=ticket.poured + poured, garnished=ticket.garnished + garnished)
+    if ticket.recounted != "no":
+        made = replace(made, late_drinks=ticket.late_drinks + drinks)
+    if ticket.cherries_recounted != "no":
+        made = replace(made, late_cherries=ticket.late_cherries + garnished)
     if shelf.is_just_counted and made.recounted == "no":
         made = replace(made, recounted="maybe")
     if shelf.is_just_counted and made.cherries_recounted == "no":
@@ -435,8 +447,14 @@ def _put_back(shelf: Shelf, ticket: Ticket) -> After:
     """Returns an order's stock to the shelf, unless a recount already includes it."""
     unmade = Ticket(ticket.name, ticket.status, ticket.drinks, ticket.served)
     shelf = shelf.with_ticket(replace(unmade, is_voided=ticket.is_voided))
+    # Orders do not record which stock each early serving took, so only some of it may return.
+    late = [(one + 1) * shelf.goods.pour for one in range(ticket.late_drinks)]
+    late_cherries = range(1, ticket.late_cherries + 1)
     return [
         replace(shelf, held=shelf.held + poured, cherries=shelf.cherries + garnished)
-        for poured in _unless_recounted(ticket.recounted, ticket.poured, 0)
-        for garnished in _unless_recounted(ticket.cherries_recounted, ticket.garnished, 0)
+        for poured in (*_unless_recounted(ticket.recounted, ticket.poured, 0), *late)
+        for garnished in (
+            *_unless_recounted(ticket.cherries_recounted, ticket.garnished, 0),
+            *late_cherries,
+        )
     ]
