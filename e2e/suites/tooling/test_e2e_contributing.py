@@ -24,7 +24,7 @@ BENCHMARKS = (
     ".venv/bin/python -m bench.served",
     ".venv/bin/python -m bench.listeners --events 10",
     ".venv/bin/python -m bench.overload",
-    ".venv/bin/python -m bench.phone --pages --visits 3",
+    ".venv/bin/python -m bench.phone --pages",
     ".venv/bin/python -m bench.startup",
     ".venv/bin/python -m bench.stream_lag",
 )
