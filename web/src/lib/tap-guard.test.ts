@@ -30,19 +30,3 @@ it("guards a row until 400 ms after its last move, even if the first list has go
   expect(second.isGuarded()).toBe(false);
   second.remove();
 });
-
-it("leaves the inside of a distant row unmeasured, and guards the row when it moves into reach", async () => {
-  vi.useFakeTimers();
-  const place = { top: 3 * innerHeight };
-  const list = addList(place);
-  const button = document.createElement("button");
-  const measureButton = vi.spyOn(button, "getBoundingClientRect");
-  document.querySelector("li")?.append(button);
-  await vi.advanceTimersByTimeAsync(100);
-  expect([list.isGuarded(), measureButton.mock.calls.length]).toEqual([false, 0]);
-  place.top = 0;
-  button.textContent = "Serve";
-  await vi.advanceTimersByTimeAsync(100);
-  expect(list.isGuarded()).toBe(true);
-  list.remove();
-});

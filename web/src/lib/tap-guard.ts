@@ -8,32 +8,22 @@ const EXPECTED_MOVES = ["scroll", "resize", "toggle", "animationend"];
 const EDGES = ["top", "right", "bottom", "left"] as const;
 
 const lists = new Set<HTMLElement>();
-let places = new WeakMap<HTMLElement, DOMRect>();
+const places = new WeakMap<HTMLElement, DOMRect>();
 /** The timer of each target's latest movement. */
 const timers = new WeakMap<HTMLElement, number>();
 let stopWatching: (() => void) | undefined;
 
-/** No finger is about to tap what is more than a screen away. */
-const isDistant = ({ top, bottom }: DOMRect) => bottom <= -innerHeight || top >= 2 * innerHeight;
+/** No finger is about to tap what is more than a screen away, and restyling all of a long list is slow. */
+const isWithinReach = ({ width, top, bottom }: DOMRect) => width > 0 && bottom > -innerHeight && top < 2 * innerHeight;
 
-/**
- * Records where the targets within reach are, and returns those that were elsewhere before. It does not look inside a
- * distant list or row, because that would force the layout that `content-visibility` saves.
- */
+/** Records where the targets are, and returns those within reach that were elsewhere before. */
 function measure(): HTMLElement[] {
-  const earlier = places;
-  places = new WeakMap();
-  let distant: HTMLElement | undefined;
   return [...lists]
-    .filter((list) => !isDistant(list.getBoundingClientRect()))
     .flatMap((list) => Array.from(list.querySelectorAll<HTMLElement>(TARGETS)))
     .filter((target) => {
-      if (distant?.contains(target)) return false;
-      const [before, now] = [earlier.get(target), target.getBoundingClientRect()];
+      const [before, now] = [places.get(target), target.getBoundingClientRect()];
       places.set(target, now);
-      if (isDistant(now)) distant = target;
-      const hasMoved = EDGES.some((edge) => !before || Math.abs(now[edge] - before[edge]) >= MOVE_PX_MIN);
-      return hasMoved && now.width > 0 && distant !== target;
+      return isWithinReach(now) && EDGES.some((edge) => !before || Math.abs(now[edge] - before[edge]) >= MOVE_PX_MIN);
     });
 }
 
