@@ -39,6 +39,8 @@ def test_an_unclear_amount_is_a_row_error(cells: str) -> None:
         ("Eggs", ["Eggs"]),
         ("Eggs, Garnish", ["Eggs", "Garnish"]),
         ("Buffalo Trace, ½", ["Buffalo Trace"]),
+        ("Campari, ¼", ["Campari"]),
+        ("Campari - ¾ bottle", ["Campari"]),
         ("Vodka, ½, bottle", ["Vodka"]),
         ("Bottles", []),
         ("Ingredients:", []),

@@ -38,6 +38,7 @@ from bitebyte.files.money.decimal_numbers import (
 from bitebyte.files.stock.plausibility import StockBaseline
 from bitebyte.files.tables.headers import UNIT_WORDS, kind_of, words_of
 
+_FRACTIONS: Final = str.maketrans({"¼": " 1/4", "½": " 1/2", "¾": " 3/4"})
 _TYPED: Final = re.compile(r"(?P<amount>[0-9.,][0-9.,' ]*+(?:/ ?[0-9]+)?)(?P<unit>[^0-9]*)")
 _TRAILING_MINUS: Final = re.compile(r"[0-9] ?-(?: [^0-9 ]+)?$")
 _TIMES: Final = re.compile(r"([1-9][0-9]{0,3}) ?[x×*] ?(?=[0-9])", re.IGNORECASE)
@@ -139,7 +140,7 @@ def split_amount(text: str, decimal_sign: str = "") -> tuple[Fraction, str]:
     """Splits text into a number and the unit after it. Raises QuantityError or AmbiguousNumber."""
     if has_trailing_minus(text):
         raise QuantityError("amount", "must not be negative")
-    typed = _TYPED.fullmatch(plain_characters(without_exponent(text)).replace("½", " 1/2").strip())
+    typed = _TYPED.fullmatch(plain_characters(without_exponent(text)).translate(_FRACTIONS).strip())
     number = text if typed is None else typed["amount"].strip()
     with suppress(NotANumber, NumberError):  # `parse_millionths` below gives the error message.
         if typed is not None and "/" in number:

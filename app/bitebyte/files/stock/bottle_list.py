@@ -47,7 +47,7 @@ BOTTLES_MAX: Final = 300
 """As many as a large bar has."""
 
 _LINE_LENGTH_MAX: Final = 2_000
-_CELLS: Final = re.compile(r"[\t;|，、]|,(?![0-9])|(?<![0-9%]),|(?<=%),|: | [-–] (?=[0-9½])")
+_CELLS: Final = re.compile(r"[\t;|，、]|,(?![0-9])|(?<![0-9%]),|(?<=%),|: | [-–] (?=[0-9¼½¾])")
 _BULLET: Final = re.compile(r"\s*(?:[-*•–]|[0-9]{1,3}[.)](?=\s))?\s*(?:\[[ xX]?\])?")
 _PERCENT: Final = re.compile(
     r"\(?(?<![0-9])([0-9]{1,2}(?:[.,][0-9]+)?) ?%(?: ?(?:vol|abv)\.?)?\)?", re.I
@@ -57,7 +57,7 @@ _COUNT_FIRST: Final = re.compile(
 )
 _BARE_COUNT: Final = re.compile(r"([0-9]{1,2}) (?=[^\W\d])")
 _COUNT_LAST: Final = re.compile(r" \(?[x×] ?([0-9]{1,3})\)?$", re.I)
-_AMOUNT: Final = re.compile(r"(?:[0-9][0-9.,/ ]*|[0-9]* ?½) ?(?:[^\W\d]+\.?)?")
+_AMOUNT: Final = re.compile(r"(?:[0-9][0-9.,/ ]*|[0-9]* ?[¼½¾]) ?(?:[^\W\d]+\.?)?")
 
 
 class ListedBottle(msgspec.Struct, frozen=True):
@@ -248,7 +248,7 @@ _BOTTLES: Final = frozenset({"bottle", "can"})
 
 
 def _is_amount(cell: str) -> bool:
-    return bool(_AMOUNT.fullmatch(cell)) and _is_unit(cell.lstrip("0123456789.,/½ "))
+    return bool(_AMOUNT.fullmatch(cell)) and _is_unit(cell.lstrip("0123456789.,/¼½¾ "))
 
 
 def _bottle(cells: _Cells) -> ListedBottle | str:

@@ -257,7 +257,7 @@ class _Reader:
     def _has_count(self, row: Row) -> bool:
         cells = dict(enumerate(row.cells, start=1))
         return any(
-            re.search("[1-9½]", cells.get(one.number, ""))
+            re.search("[1-9¼½¾]", cells.get(one.number, ""))
             for one in self._amounts
             if cells.get(one.number) != one.header
         )
