@@ -304,6 +304,10 @@ def shop_and_pour(host: Person) -> None:
     page.get_by_role("button", name="Pour a drink").tap()
     page.get_by_role("button", name="Undo last pour: Daiquiri").tap()
     expect(page.get_by_text("Pour undone: Daiquiri")).to_be_visible()
+    page.get_by_role("dialog").get_by_role("button", name="Mojito").tap()
+    expect(page.get_by_text("Poured: Mojito")).to_be_visible()
+    page.get_by_role("main").get_by_role("button", name="Undo", exact=True).tap()
+    expect(page.get_by_text("Pour undone: Mojito")).to_be_visible()
 
 
 def throw_party(host: Person, guest: Person, url: str, artifacts_dir: Path) -> None:

@@ -15,6 +15,7 @@ import { useSignOut } from "~/features/accounts/account/api";
 import { LowStockStrip } from "~/features/inventory/alerts/low-stock-strip";
 import { CreateBarForm } from "~/features/bars/setup/create-bar-form";
 import { BoardView } from "~/features/orders/board/board-view";
+import type { AddUndoStep } from "~/features/orders/board/use-moves";
 import { ClockLine } from "~/features/cluster/status/clock-line";
 import { ClusterLine } from "~/features/cluster/status/cluster-panel";
 import { BarsToday } from "~/features/bars/own-bars/bars-today";
@@ -139,9 +140,9 @@ function SignOut() {
 export function BoardRoute() {
   const { bar } = route.useParams();
   const isOwner = useIsOwner(bar);
-  const notices = (
+  const notices = (addUndoStep: AddUndoStep) => (
     <>
-      <PourButton bar={bar} Choices={RegisterChoices} />
+      <PourButton bar={bar} addUndoStep={addUndoStep} Choices={RegisterChoices} />
       <ClockLine />
       {isOwner && <ClusterLine />}
       <BillRequestLinks bar={bar} />

@@ -32,7 +32,7 @@ import { TotalsBar } from "./totals-bar";
 import { useBatch } from "./use-batch";
 import { useBoardKeys } from "./use-board-keys";
 import { useKeptFocus } from "./use-kept-focus";
-import { useMoves } from "./use-moves";
+import { useMoves, type AddUndoStep } from "./use-moves";
 import { useTickets } from "./use-tickets";
 import styles from "./board.module.css";
 
@@ -40,7 +40,7 @@ const NOTHING: readonly Order[] = [];
 const AGES_MS = 5_000; // Order ages are shown in whole minutes.
 
 /** The live queue: new orders, those in progress, and those ready for pickup. `notices` share one row above it. */
-export function BoardView({ bar, notices }: { bar: string; notices: ReactNode }) {
+export function BoardView({ bar, notices }: { bar: string; notices(addUndoStep: AddUndoStep): ReactNode }) {
   const orders = useWorkingOrders(bar);
   const isStale = useIsStale(orders, SCREEN_HEARTBEAT_MS);
   useDocumentTitle(t`Orders`);
@@ -48,7 +48,7 @@ export function BoardView({ bar, notices }: { bar: string; notices: ReactNode })
   const arrivals = useArrivals(orders.data);
   const now = useNow(AGES_MS);
   const isHome = useIsHome(bar);
-  const { move, undo, news, movingIds } = useMoves(bar, isHome);
+  const { move, undo, addStep, news, movingIds } = useMoves(bar, isHome);
   const { printTicket, printer } = useTickets(bar, orders.data ?? NOTHING);
   const newCount = orders.data?.filter(isNew).length ?? 0;
   const { density, isWide } = useBoardLayout(orders.data?.length ?? 0, newCount);
@@ -110,7 +110,7 @@ export function BoardView({ bar, notices }: { bar: string; notices: ReactNode })
         <button type="button" hidden aria-label={t`Shortcuts`} data-key="?" onClick={() => setDialog("keys")} />
         <div className={styles.notices}>
           {ordering?.isPaused && <PausedNotice {...ordering} />}
-          {notices}
+          {notices(addStep)}
         </div>
         {isStale && (
           <StaleNotice>{t`New orders may be waiting. This board is out of date until it reconnects.`}</StaleNotice>

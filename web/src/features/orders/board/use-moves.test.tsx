@@ -56,6 +56,15 @@ it("undo reverts the latest pickup first, and then the step before it", async ()
     () => moves?.move({ order: order("c", "placed"), to: "completed" }),
     ...[4, 11, 12, 13].map((seen) => `transitions c "${seen}"`),
   );
+
+  // A later pour is undone first. A failed attempt must not let the next tap reach the order.
+  const undoPour = vi.fn<() => void>();
+  let removePour: (() => void) | undefined;
+  await does(() => (removePour = moves?.addStep(undoPour)));
+  await does(() => moves?.undo());
+  await does(() => moves?.undo());
+  expect(undoPour).toHaveBeenCalledTimes(2);
+  await does(() => removePour?.());
   await does(() => moves?.undo(), ...[14, 15, 16].map((seen) => `recall c "${seen}"`));
   page.unmount();
 });

@@ -8,13 +8,16 @@ import { useMoveOrder, useMovingIds, useRecallOrder, type Move, type Order, type
 
 const STEPS_MAX = 20; // The depth of the undo stack. Mistaken taps are noticed quickly.
 
+/** Puts another action, such as a pour, on the undo stack. It stays there until the returned function is called. */
+export type AddUndoStep = (undo: () => void) => () => void;
+
 /** Advances one order or a batch, reports the result, and provides undo. */
 export function useMoves(bar: string, isHome = false) {
   const { mutateAsync: moveOne } = useMoveOrder(bar);
   const { mutateAsync: recallOne } = useRecallOrder(bar);
   const movingIds = useMovingIds(bar);
   /** The undo stack of this page, with the latest step last. */
-  const done = useRef<Recall[][]>([]);
+  const done = useRef<(Recall[] | (() => void))[]>([]);
 
   /** Each order's version after an undo. Earlier entries of the undo stack still hold an older version. */
   const recalled = useRef(new Map<string, number>());
@@ -22,7 +25,12 @@ export function useMoves(bar: string, isHome = false) {
   const [news, setNews] = useState("");
 
   const undo = async () => {
-    const step = done.current.pop();
+    const step = done.current.at(-1);
+    if (typeof step === "function") {
+      step();
+      return;
+    }
+    done.current.pop();
     if (step === undefined) {
       setNews(t`Nothing to undo.`);
       return;
@@ -45,7 +53,15 @@ export function useMoves(bar: string, isHome = false) {
     setNews(describeDone(moved, isHome));
   };
 
-  return { move: (...changes: Move[]) => void move(...changes), undo: () => void undo(), news, movingIds };
+  const addStep: AddUndoStep = (step) => {
+    done.current = [...done.current, step].slice(-STEPS_MAX);
+    setNews("");
+    return () => {
+      done.current = done.current.filter((other) => other !== step);
+    };
+  };
+
+  return { move: (...changes: Move[]) => void move(...changes), undo: () => void undo(), addStep, news, movingIds };
 }
 
 /** How many steps Undo takes back. An order that was accepted on the way stays accepted. */

@@ -37,19 +37,32 @@ interface PourProps {
   Choices: ComponentType<ChoicesProps>;
 }
 
+interface PourButtonProps extends PourProps {
+  /** Lets the board's Undo button reverse a pour. Returns a function that removes the step again. */
+  addUndoStep(undo: () => void): () => void;
+}
+
+interface Poured {
+  name: string;
+  orderId: string;
+  removeUndoStep(): void;
+}
+
 /** Records a free drink as served, for the host or a guest without a phone. A venue that charges uses the register. */
-export function PourButton({ bar, Choices }: PourProps) {
+export function PourButton({ bar, Choices, addUndoStep }: PourButtonProps) {
   const [isOwner, isHome, charges] = [useIsOwner(bar), useIsHome(bar), useCharges(bar)];
   const [isOpen, setIsOpen] = useState(false);
-  const [last, setLast] = useState<{ name: string; orderId: string } | null>(null);
-  const undo = async ({ name, orderId }: NonNullable<typeof last>) => {
+  const [last, setLast] = useState<Poured | null>(null);
+  const undo = async ({ name, orderId, removeUndoStep }: Poured) => {
     const headers = { "Idempotency-Key": `undo-pour-${orderId}` };
     const body = { reason: t`Rung up by mistake` };
     try {
       await book(bar, undoSale({ path: { bar, order_id: orderId }, headers, body }));
+      removeUndoStep();
       setLast((now) => (now?.orderId === orderId ? null : now));
       showToast(t`Pour undone: ${name}`);
     } catch (error) {
+      if (isFinalRefusal(error)) removeUndoStep();
       showToast(describeError(error), { isBad: true });
     }
   };
@@ -58,8 +71,10 @@ export function PourButton({ bar, Choices }: PourProps) {
       book(bar, ringUp({ path: { bar }, headers, body: { lines: [line], is_on_the_house: charges === true } })),
     onSuccess: ({ order_id: orderId }, { name }) => {
       setIsOpen(false);
-      setLast({ name, orderId });
-      const action = { label: t`Undo`, onPress: () => void undo({ name, orderId }) };
+      const onPress = () => void undo(poured);
+      const poured: Poured = { name, orderId, removeUndoStep: addUndoStep(onPress) };
+      setLast(poured);
+      const action = { label: t`Undo`, onPress };
       showToast(t`Poured: ${name}`, isOwner ? { action } : {});
     },
   });
