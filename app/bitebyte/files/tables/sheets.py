@@ -44,4 +44,4 @@ class Sheet(msgspec.Struct, frozen=True):
     errors: tuple[tuple[int, int, str], ...] = ()
     """The 0-based row and column, and the text, of formula errors. Their cells read as empty."""
     suffixes: tuple[tuple[int, int, str], ...] = ()
-    """The same for text that a number format appends, such as the `l` of `0.0 "l"`."""
+    """The 0-based row and column, and the text, of format suffixes such as the `l` of `0.0 "l"`."""

@@ -49,7 +49,7 @@ class Ticket:
     cherries_recounted: Recounted = "no"
     late_drinks: int = 0
     late_cherries: int = 0
-    """What a partly served order took after a recount, which cannot have included it."""
+    """The numbers of drinks made and cherries used for a partly served order after a recount."""
     is_voided: bool = False
     """True if its made drinks were voided on the tab, so a recall may leave nothing to void."""
 
