@@ -84,4 +84,10 @@ COMMAND_LEVELS: Final = (
         " sale returns the drinks made after a count. `some_left` does not make a repeated"
         " `new_bottle` count twice.",
     ),
+    CommandLevel(
+        14,
+        None,
+        "Marking an order as made deducts the drinks that were added after a count. Undoing a sale"
+        " returns each drink that was poured after a count.",
+    ),
 )

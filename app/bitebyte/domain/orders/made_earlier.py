@@ -15,8 +15,9 @@ from bitebyte.domain.kernel.view import View, find, require
 from bitebyte.domain.orders.open_order_limit import uncount_order
 from bitebyte.domain.orders.optional_stock import OptionalStock
 from bitebyte.domain.orders.order import Order, OrderHistory, ReservationState
-from bitebyte.domain.orders.order_stock import by_ingredient, record_movement, status_changed_at_ms
+from bitebyte.domain.orders.order_stock import by_ingredient, record_movement
 from bitebyte.domain.orders.placement import emit_order
+from bitebyte.domain.orders.pour_times import pour_times, unserved_after
 from bitebyte.domain.orders.status import HOLDING, OrderStatus
 from bitebyte.domain.orders.transitions import order_for_staff, reads_step
 
@@ -34,7 +35,8 @@ class MarkOrderMade(Command[Order], frozen=True, gc=False, tag="mark_order_made"
 
 def mark_order_made(view: View, command: MarkOrderMade) -> Applied[Order]:
     """Consumes the order's stock. An ingredient that was counted after the order's last status
-    change keeps its level, because that count already found the drinks gone."""
+    change keeps its level, because that count already found the drinks gone. Drinks that were
+    added after the count are still deducted."""
     order = order_for_staff(view, command.order_id, command.actor_id, command.expected_version)
     if isinstance(order, Applied):
         return order
@@ -45,14 +47,14 @@ def mark_order_made(view: View, command: MarkOrderMade) -> Applied[Order]:
             current_version=order.version,
         )
     changes = Changeset(view, command.id)
-    poured_at_ms = status_changed_at_ms(order)
-    counted_ids = {
-        one.ingredient_id
-        for one in (*order.unserved, *order.optional_uses)
-        if require(view, Ingredient, one.ingredient_id).counted_at_ms > poured_at_ms
+    # A drink from the millisecond of a count follows that count.
+    counted_at_ms = {
+        one.ingredient_id: require(view, Ingredient, one.ingredient_id).counted_at_ms - 1
+        for one in (*order.reservation, *order.optional_uses)
     }
+    times, later = pour_times(view, order), unserved_after(view, order, counted_at_ms)
     changed = [
-        _consume(changes, command, order, one, quantity, is_counted=one in counted_ids)
+        _consume(changes, command, order, one, quantity, counted_base=quantity - later[one])
         for one, quantity in by_ingredient(order.unserved).items()
     ]
     optional, completed = OptionalStock(changes), OrderStatus.COMPLETED.value
@@ -64,9 +66,9 @@ def mark_order_made(view: View, command: MarkOrderMade) -> Applied[Order]:
         reservation_state=ReservationState.CONSUMED.value,
         version=order.version + 1,
         optional_uses=tuple(
-            use
-            if use.ingredient_id in counted_ids
-            else optional.make(use, order.unserved_count(use.line_index))
+            optional.make(
+                use, times[use.line_index].unserved_after(counted_at_ms[use.ingredient_id])
+            )
             for use in order.optional_uses
         ),
     )
@@ -85,11 +87,11 @@ def _consume(
     ingredient_id: str,
     quantity: int,
     *,
-    is_counted: bool,
+    counted_base: int,
 ) -> Ingredient:
     movements = [(MovementKind.CONSUME, -quantity)]
-    if is_counted:
-        movements.append((MovementKind.ADJUST, quantity))
+    if counted_base:
+        movements.append((MovementKind.ADJUST, counted_base))
     for kind, delta in movements:
         record_movement(
             changes, command, order, ingredient_id, kind=kind, delta_base=delta, reason=""

@@ -48,6 +48,7 @@ from bitebyte.domain.orders.order_stock import (
     with_stock_ids,
 )
 from bitebyte.domain.orders.placement import order_event_payload
+from bitebyte.domain.orders.pour_times import POUR_TIMES_LEVEL, consumed_after
 from bitebyte.domain.orders.status import OrderStatus, Phase
 from bitebyte.domain.orders.tab_charges import take_off_tabs
 from bitebyte.domain.orders.transitions import order_not_found, reads_amendment
@@ -201,24 +202,37 @@ def _kept_id(view: View, ingredient_id: str) -> str:
     return merge_chain(view, ingredient_id)[-1]
 
 
+def _counted_parts(view: View, order: Order, counts_ms: dict[str, int]) -> dict[str, int]:
+    """Returns the consumed stock that a count has already found gone, and that must not return. An
+    ingredient that is left out returns in whole, unless it was counted after the first pour."""
+    if has_level(view, POUR_TIMES_LEVEL):
+        seen = consumed_by(order) - consumed_after(view, order, counts_ms)
+        return {one: seen[one] for one in counts_ms}
+    is_made = order.reservation_state == ReservationState.CONSUMED
+    if not is_made or not has_level(view, SEPARATE_COUNTS_LEVEL):
+        return {}
+    first_ms, ready_ms, ahead = first_poured_at_ms(order), made_at_ms(order), served_ahead(order)
+    return {one: ahead[one] for one, at in counts_ms.items() if first_ms <= at < (ready_ms or 0)}
+
+
 def _return_stock(books: TabWriter, command: UndoSale, order: Order) -> None:
     changes, changed = books.changes, list[Ingredient]()
     consumed, reserved = consumed_by(order), reserved_by(order)
-    first_at_ms, ready_at_ms = first_poured_at_ms(order), 0
-    is_made = order.reservation_state == ReservationState.CONSUMED
-    if is_made and has_level(changes, SEPARATE_COUNTS_LEVEL):
-        ready_at_ms = made_at_ms(order) or 0
+    counts_ms = {
+        one.ingredient_id: last_counted_at_ms(changes, one.ingredient_id)
+        for one in (*order.reservation, *order.optional_uses)
+    }
+    first_at_ms, seen = first_poured_at_ms(order), _counted_parts(changes, order, counts_ms)
     for sold_id, quantity in (consumed + reserved).items():
         key = _kept_id(changes, sold_id)
         one, moved = require(changes, Ingredient, key), {MovementKind.CONSUME: consumed[sold_id]}
-        poured_at_ms, counted_at_ms = first_at_ms, last_counted_at_ms(changes, sold_id)
+        poured_at_ms, counted_at_ms = first_at_ms, counts_ms[sold_id]
         if command.is_wasted:
             moved[MovementKind.WASTE] = -quantity
         elif key in command.counted_ids:
             moved[MovementKind.ADJUST] = -consumed[sold_id]
-        elif first_at_ms <= counted_at_ms < ready_at_ms:
-            # The count has seen only the drinks that were served ahead of the rest.
-            moved[MovementKind.ADJUST], poured_at_ms = -served_ahead(order)[sold_id], ready_at_ms
+        elif sold_id in seen:
+            moved[MovementKind.ADJUST], poured_at_ms = -seen[sold_id], None
         for kind, delta in moved.items():
             if delta:
                 record_movement(

@@ -255,7 +255,7 @@ def remake(turn: Turn) -> Call:
 @move("recall_order", 6)
 def recall(turn: Turn) -> Call:
     ticket = turn.ticket("ready", is_whole=True)
-    if ticket.recounted == "yes" and turn.random.random() < 0.8:
+    if ticket.is_poured and not any(ticket.uncounted) and turn.random.random() < 0.8:
         raise IndexError("it would only be refused")
     name = ticket.name
     return Call(partial(model.recall_ready, name=name), {"to": "preparing"}, name)

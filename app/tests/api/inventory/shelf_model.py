@@ -21,6 +21,7 @@ Recounted = Literal["no", "maybe", "yes"]
 in the event, so undoing the event must not change it. After an estimate, it is "maybe"."""
 
 REFUSED: Final = None
+NOTHING: Final = frozenset({0})
 UNMADE: Final = ("placed", "accepted", "preparing")
 FORWARD: Final = (*UNMADE, "ready", "completed")
 
@@ -45,11 +46,11 @@ class Ticket:
     served: int = 0
     poured: int = 0
     garnished: int = 0
-    recounted: Recounted = "no"
-    cherries_recounted: Recounted = "no"
-    late_drinks: int = 0
-    late_cherries: int = 0
-    """The numbers of drinks made and cherries used for a partly served order after a recount."""
+    uncounted: frozenset[int] = NOTHING
+    uncounted_cherries: frozenset[int] = NOTHING
+    """The amount taken since the last recount. Each doubtful recount adds a possible value."""
+    added: int = 0
+    """The number of drinks that were added after the order was placed."""
     is_voided: bool = False
     """True if its made drinks were voided on the tab, so a recall may leave nothing to void."""
 
@@ -209,10 +210,7 @@ def count_tenths(shelf: Shelf, tenths: int) -> After:
 
 
 def count_cherries(shelf: Shelf, amount: int) -> After:
-    tickets = (
-        replace(t, cherries_recounted="yes", late_cherries=0) if t.is_poured else t
-        for t in shelf.tickets
-    )
+    tickets = (replace(one, uncounted_cherries=NOTHING) for one in shelf.tickets)
     return [replace(shelf, cherries=amount, tickets=tuple(tickets), is_just_counted=True)]
 
 
@@ -274,11 +272,9 @@ def tick_vermouth(shelf: Shelf, amount: int) -> After:
 
 def _recount(shelf: Shelf, held: Amount, recounted: Recounted = "yes") -> Shelf:
     tickets = tuple(
-        replace(one, recounted=recounted) if one.is_poured and one.recounted != "yes" else one
+        replace(one, uncounted=NOTHING if recounted == "yes" else one.uncounted | NOTHING)
         for one in shelf.tickets
     )
-    if recounted == "yes":
-        tickets = tuple(replace(one, late_drinks=0) for one in tickets)
     entries = frozenset(
         one if one.recounted == "yes" else one._replace(recounted=recounted)
         for one in shelf.entries
@@ -350,22 +346,9 @@ def mark_made(shelf: Shelf, name: str) -> After:
     if not ticket.unmade:
         return [REFUSED]
     done = replace(ticket, status="completed")
-    if done.is_poured:
-        done = replace(done, recounted="maybe", cherries_recounted="maybe")
-    poured = _made(shelf, done, ticket.unmade)
-    counted = replace(shelf, cherries=poured.cherries).with_ticket(
-        replace(poured.ticket(name), recounted="yes")
-    )
-    return [
-        after
-        for one in (poured, counted)
-        for after in (
-            one,
-            replace(one, cherries=shelf.cherries).with_ticket(
-                replace(one.ticket(name), garnished=ticket.garnished)
-            ),
-        )
-    ]
+    # A count found all the drinks gone, or none, or all but those that were added after it.
+    late = {*range(min(ticket.added, ticket.unmade) + 1), ticket.unmade}
+    return [_made(shelf, done, drinks, cherries) for drinks in late for cherries in late]
 
 
 def serve_one(shelf: Shelf, name: str) -> After:
@@ -386,7 +369,8 @@ def raise_to(shelf: Shelf, name: str, drinks: int) -> After:
     if ticket.status not in UNMADE or drinks == ticket.drinks:
         return [REFUSED]
     fits = drinks < ticket.drinks or shelf.can_sell(drinks - ticket.drinks)
-    return [shelf.with_ticket(replace(ticket, drinks=drinks)) if fits else REFUSED]
+    added = max(0, ticket.added + drinks - ticket.drinks)
+    return [shelf.with_ticket(replace(ticket, drinks=drinks, added=added)) if fits else REFUSED]
 
 
 def void_on_tab(shelf: Shelf, name: str) -> After:
@@ -416,18 +400,18 @@ def preview_undoing(shelf: Shelf, name: str) -> After:
     return [shelf if shelf.ticket(name).status in FORWARD else REFUSED]
 
 
-def _made(shelf: Shelf, ticket: Ticket, drinks: int) -> Shelf:
-    poured, garnished = drinks * shelf.goods.pour, min(shelf.cherries, drinks)
-    made = replace(ticket, poured=ticket.poured + poured, garnished=ticket.garnished + garnished)
-    if ticket.recounted != "no":
-        made = replace(made, late_drinks=ticket.late_drinks + drinks)
-    if ticket.cherries_recounted != "no":
-        made = replace(made, late_cherries=ticket.late_cherries + garnished)
-    if shelf.is_just_counted and made.recounted == "no":
-        made = replace(made, recounted="maybe")
-    if shelf.is_just_counted and made.cherries_recounted == "no":
-        made = replace(made, cherries_recounted="maybe")
-    return _poured(shelf.with_ticket(made), drinks)
+def _made(shelf: Shelf, ticket: Ticket, drinks: int, cherries: int | None = None) -> Shelf:
+    poured = drinks * shelf.goods.pour
+    garnished = min(shelf.cherries, drinks if cherries is None else cherries)
+    doubt = NOTHING if shelf.is_just_counted else frozenset[int]()
+    made = replace(
+        ticket,
+        poured=ticket.poured + poured,
+        garnished=ticket.garnished + garnished,
+        uncounted=doubt | {one + poured for one in ticket.uncounted},
+        uncounted_cherries=doubt | {one + garnished for one in ticket.uncounted_cherries},
+    )
+    return replace(_poured(shelf.with_ticket(made), drinks), cherries=shelf.cherries - garnished)
 
 
 def _poured(shelf: Shelf, drinks: int) -> Shelf:
@@ -445,16 +429,13 @@ def _poured(shelf: Shelf, drinks: int) -> Shelf:
 
 def _put_back(shelf: Shelf, ticket: Ticket) -> After:
     """Returns an order's stock to the shelf, unless a recount already includes it."""
-    unmade = Ticket(ticket.name, ticket.status, ticket.drinks, ticket.served)
+    unmade = Ticket(ticket.name, ticket.status, ticket.drinks, ticket.served, added=ticket.added)
     shelf = shelf.with_ticket(replace(unmade, is_voided=ticket.is_voided))
-    # Orders do not record which stock each early serving took, so only some of it may return.
-    late = [(one + 1) * shelf.goods.pour for one in range(ticket.late_drinks)]
-    late_cherries = range(1, ticket.late_cherries + 1)
+    # Orders do not record which of the drinks that were served singly went without a cherry.
+    bare = max(0, ticket.poured // shelf.goods.pour - ticket.garnished) if ticket.served > 1 else 0
     return [
         replace(shelf, held=shelf.held + poured, cherries=shelf.cherries + garnished)
-        for poured in (*_unless_recounted(ticket.recounted, ticket.poured, 0), *late)
-        for garnished in (
-            *_unless_recounted(ticket.cherries_recounted, ticket.garnished, 0),
-            *late_cherries,
-        )
+        for poured in ticket.uncounted
+        for most in ticket.uncounted_cherries
+        for garnished in range(max(0, most - bare), most + 1)
     ]

@@ -12,6 +12,7 @@ from bitebyte.domain.kernel.view import View, require
 from bitebyte.domain.orders.merging.pair import Pair
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.order_stock import first_poured_at_ms, made_at_ms, status_changed_at_ms
+from bitebyte.domain.orders.pour_times import POUR_TIMES_LEVEL, pour_times
 from bitebyte.domain.orders.status import HOLDING, RECALL_WITHIN_MS, OrderStatus, Phase
 
 SEPARATE_COUNTS_LEVEL: Final = 13
@@ -44,7 +45,7 @@ def refuse_order_between_counts(
         return None
     earlier, later = sorted((source, target), key=lambda one: one.counted_at_ms)
     for order in orders:
-        times = _pour_times_ms(order, source.id)
+        times = _pour_times_ms(view, order, source.id)
         if any(earlier.counted_at_ms < at_ms <= later.counted_at_ms for at_ms in times):
             return refuse(
                 "merge_conflict",
@@ -55,7 +56,7 @@ def refuse_order_between_counts(
     return None
 
 
-def _pour_times_ms(order: Order, ingredient_id: str) -> Iterator[int]:
+def _pour_times_ms(view: View, order: Order, ingredient_id: str) -> Iterator[int]:
     """Yields the times that later commands on this order can compare with a count."""
     phase = OrderStatus(order.status).phase
     uses = (*order.reservation, *order.optional_uses)
@@ -68,3 +69,8 @@ def _pour_times_ms(order: Order, ingredient_id: str) -> Iterator[int]:
         yield at_ms
     if any(order.served):
         yield first_poured_at_ms(order)
+    if has_level(view, POUR_TIMES_LEVEL) and any(step.edit for step in order.history):
+        times = pour_times(view, order)
+        for index in {one.line_index for one in uses if one.ingredient_id == ingredient_id}:
+            yield from times[index].served_ms
+            yield from (at_ms + (phase in HOLDING) for at_ms in times[index].unserved_ms)

@@ -1,0 +1,118 @@
+"""Dates each drink of an order, to tell which of its stock a count has already found gone.
+
+An order's history names the drinks that an edit added or served, but not their line. If several
+lines hold the same drink, the first are taken as served first, and the last as added last.
+"""
+
+from bisect import bisect_right
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping
+from typing import Final, NamedTuple
+
+from bitebyte.domain.kernel.roster import has_level
+from bitebyte.domain.kernel.view import View
+from bitebyte.domain.orders.order import LineChangeKind, Order, ReservationLine, ReservationState
+from bitebyte.domain.orders.order_stock import made_at_ms, status_changed_at_ms
+from bitebyte.domain.orders.portions import Portion, portions_of
+from bitebyte.domain.orders.status import HOLDING, OrderStatus
+
+POUR_TIMES_LEVEL: Final = 14
+"""Below this level, a drink that was added to an order has the time of the others."""
+
+_Drink = tuple[str, str, int]
+"""A product id, its name with the choices, and the price of one serving."""
+
+
+class LineTimes(NamedTuple):
+    """The pour time of each serving of a line, in ascending order."""
+
+    served_ms: list[int]
+    unserved_ms: list[int]
+    """For an unmade order, these are the times that `MarkOrderMade` assumes."""
+
+    def unserved_after(self, at_ms: int) -> int:
+        """Returns the number of unserved drinks that were poured after this time."""
+        return len(self.unserved_ms) - bisect_right(self.unserved_ms, at_ms)
+
+
+def pour_times(view: View, order: Order) -> list[LineTimes]:
+    """Returns the times for each line. No drink is dated before the edit that added it."""
+    served, added = _edit_times(order)
+    if not has_level(view, POUR_TIMES_LEVEL):
+        added.clear()
+    is_made = order.reservation_state == ReservationState.CONSUMED
+    rest_ms = (made_at_ms(order) if is_made else None) or status_changed_at_ms(order)
+    times = list[LineTimes]()
+    for line, count in zip(reversed(order.lines), reversed(order.served), strict=True):
+        drink = (line.product_id, line.full_name, line.unit_price_minor)
+        added_ms = _pop_last(added[drink], line.quantity - count)
+        unserved_ms = [max(at_ms, rest_ms) for at_ms in added_ms]
+        times.append(LineTimes(_pop_last(served[drink], count), unserved_ms))
+    return times[::-1]
+
+
+def unserved_after(view: View, order: Order, counted_at_ms: Mapping[str, int]) -> Counter[str]:
+    """Returns the required stock in the unserved drinks that follow each ingredient's count."""
+    times, later = pour_times(view, order), Counter[str]()
+    for take in order.unserved:
+        if times[take.line_index].unserved_after(counted_at_ms[take.ingredient_id]):
+            later[take.ingredient_id] += take.quantity_base
+    for index, one in _portions(view, order):
+        if late := times[index].unserved_after(counted_at_ms[one.ingredient_id]):
+            early, served = order.lines[index].quantity - late, len(times[index].served_ms)
+            later[one.ingredient_id] -= one.for_first(early) - one.for_first(served)
+    return +later
+
+
+def consumed_after(view: View, order: Order, counted_at_ms: Mapping[str, int]) -> Counter[str]:
+    """Returns the stock that the order has consumed after each ingredient's count. If an optional
+    ingredient was short, the earliest drinks are taken to have had it."""
+    is_made = order.reservation_state == ReservationState.CONSUMED
+    later = unserved_after(view, order, counted_at_ms) if is_made else Counter[str]()
+    times = pour_times(view, order)
+    for index, one in _portions(view, order):
+        served_ms = times[index].served_ms
+        early = bisect_right(served_ms, counted_at_ms[one.ingredient_id])
+        later[one.ingredient_id] += one.for_first(len(served_ms)) - one.for_first(early)
+    for use in order.optional_uses:
+        line, at_ms = times[use.line_index], counted_at_ms[use.ingredient_id]
+        early_base = use.serving_base * bisect_right(line.served_ms, at_ms)
+        later[use.ingredient_id] += max(use.served_base - early_base, 0)
+        if line.unserved_after(at_ms):
+            later[use.ingredient_id] += use.made_base
+    return later
+
+
+def _edit_times(order: Order) -> tuple[dict[_Drink, list[int]], dict[_Drink, list[int]]]:
+    """Returns when each served drink was poured, and when each drink was added."""
+    served, added = defaultdict[_Drink, list[int]](list), defaultdict[_Drink, list[int]](list)
+    poured_ms, status_ms, was_unmade = 0, 0, True
+    for step in order.history:
+        if was_unmade:  # Serving a drink of a made order pours nothing.
+            is_marked_made = step.status == OrderStatus.COMPLETED
+            poured_ms = status_ms if is_marked_made else step.at_ms
+        status_ms = status_ms if step.edit else step.at_ms
+        was_unmade = OrderStatus(step.status).phase in HOLDING
+        for change in step.edit.changes if step.edit else ():
+            drink = (change.product_id, change.name, change.unit_price_minor)
+            if change.kind == LineChangeKind.SERVED:
+                served[drink] += [poured_ms] * change.quantity
+            elif change.kind == LineChangeKind.ADDED:
+                added[drink] += [step.at_ms] * change.quantity
+            elif change.kind != LineChangeKind.REMADE:
+                _pop_last(added[drink], change.quantity)
+    return served, added
+
+
+def _pop_last(times_ms: list[int], count: int) -> list[int]:
+    """Removes and returns the last `count` times, with 0 for any that are missing."""
+    return sorted(times_ms.pop() if times_ms else 0 for _ in range(count))
+
+
+def _portions(view: View, order: Order) -> Iterator[tuple[int, Portion]]:
+    takes = defaultdict[int, list[ReservationLine]](list)
+    for take in order.reservation:
+        takes[take.line_index].append(take)
+    for index, its in takes.items():
+        for portion in portions_of(view, order.lines[index], its):
+            yield index, portion
