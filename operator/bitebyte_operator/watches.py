@@ -16,6 +16,7 @@ from bitebyte_operator.connection import Connection, Login, NoConnection
 from bitebyte_operator.controller import Controller
 from bitebyte_operator.metrics import Metrics
 from bitebyte_operator.model.status import READY
+from bitebyte_operator.resources.metadata import digest_of
 from bitebyte_operator.resources.naming import APP, FIELD_MANAGER
 from bitebyte_operator.scheduling import Lane
 
@@ -38,8 +39,8 @@ OWNED: Final = (
 SELF_UPDATING_KINDS: Final = frozenset(
     {"pods", "statefulsets", "endpointslices", "poddisruptionbudgets", "ingresses"}
 )
-"""These kinds change constantly in normal operation, so an update does not trigger a full drift
-check. A deletion does, except for pods."""
+"""These kinds change constantly in normal operation, so only a deletion or an edit triggers a
+full drift check, and never that of a pod."""
 LIST_PAGE_MAX: Final = 20
 """The page size of a watch's initial list, which limits the objects in memory per kind."""
 WORKER_IDLE_S: Final = 0.001
@@ -128,23 +129,36 @@ def _registry(
         namespace: str | None,
         labels: Mapping[str, str],
         resource: kopf.Resource,
+        body: kopf.Body,
+        memo: kopf.Memo,
         type: str | None,
         **_: object,
     ) -> None:
         metrics.count_event("owned", time.time())
         name = labels.get("app.kubernetes.io/instance")
         if namespace and name:
-            is_ordinary = resource.plural in SELF_UPDATING_KINDS and type != "DELETED"
-            is_pod = resource.plural == "pods"
+            has_changed = needs_drift_check(resource.plural, type, body, memo)
             lane = Lane.LISTED if type is None else Lane.CHANGED
-            controller.wake(
-                namespace, name, lane=lane, have_objects_changed=not (is_ordinary or is_pod)
-            )
+            controller.wake(namespace, name, lane=lane, have_objects_changed=has_changed)
 
     kopf.on.event("bitebyte.io", "v1alpha1", "barclusters", registry=registry)(on_cluster)
     for group, version, plural in OWNED:
         kopf.on.event(group, version, plural, registry=registry)(on_owned)
     return registry
+
+
+def needs_drift_check(plural: str, event: str | None, body: kopf.Body, memo: kopf.Memo) -> bool:
+    """Returns whether the event may be an outside change. `event` is None in a listing, and `memo`
+    is kept for each object."""
+    if plural not in SELF_UPDATING_KINDS or event == "DELETED":
+        return plural != "pods"
+    if plural in ("pods", "statefulsets"):  # Every observation reads these anyway.
+        return False
+    # The leader writes its term into the annotations of the EndpointSlice.
+    annotations = {} if plural == "endpointslices" else dict(body.meta.annotations)
+    parts = {"spec": dict(body.spec), "ports": body.get("ports"), "labels": dict(body.meta.labels)}
+    before, memo["digest"] = memo.get("digest"), digest_of(parts | {"annotations": annotations})
+    return before != memo["digest"] and (before is not None or event is not None)
 
 
 def _is_settled(status: kopf.Status, generation: int) -> bool:
