@@ -59,7 +59,8 @@ _BACKUPS_FAIL: Final = Advice(
 )
 _TWO_OPERATORS: Final = Advice(
     "The second operator takes over within about two minutes if the first stops responding.",
-    "Let only one operator watch this namespace, as described above.",
+    "Let only one operator watch this namespace, as described above. If you have already "
+    "removed one, wait: this warning takes up to four minutes to clear.",
 )
 
 ADVICE: Final[dict[str, Advice]] = {
@@ -238,6 +239,10 @@ ADVICE: Final[dict[str, Advice]] = {
     "BackupDamaged": _BACKUPS_FAIL,
     "BackupOverdue": _BACKUPS_FAIL,
     "BackupLogBehind": _BACKUPS_FAIL,
+    "RouteBroken": Advice(
+        "The members are unaffected. The operator notices a fix within about a minute.",
+        "Follow the message above, then open the site to check it.",
+    ),
     "RouteConflict": Advice(
         "The operator notices within a minute when the name is free. The members are unaffected.",
         "Give each cluster its own host and certificate, as described above.",

@@ -60,6 +60,8 @@ def _headline(cluster_state: ClusterState, *, may_be_stale: bool) -> str:
         "False": "is NOT accepting orders",
         "Unknown": "may be accepting orders",
     }
+    if any(one.reason == "RouteBroken" for one in cluster_state.status.conditions):
+        orders["True"] = "can accept orders, but guests may NOT be able to reach it"
     stale_warning = "The status may be out of date. Last reported: " if may_be_stale else ""
     if cluster_state.status.are_members_unreachable:
         return (
@@ -86,7 +88,8 @@ def _staleness_points(
         yield _Point(
             "No operator is running: its Lease is not being renewed.",
             "Members keep electing leaders and serving guests. Repairs, changes and status "
-            "updates stop until an operator is back; a standby takes over within 20 s.",
+            "updates stop until an operator is back; a standby takes over within 20 s, and an "
+            "operator in another namespace within about two minutes.",
             f"Bring the operator back first. To see why it is down:\n  {see}",
         )
         yield from map(_Point, signs)

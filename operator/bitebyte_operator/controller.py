@@ -51,7 +51,7 @@ EXPECTED_ERRORS: Final = (
 )
 """The expected errors of a reconciliation. Any other exception is a bug."""
 
-EXTERNAL_REASONS: Final = FAILURE_REASONS | {"ReferenceMissing", "RouteConflict"}
+EXTERNAL_REASONS: Final = FAILURE_REASONS | {"ReferenceMissing", "RouteBroken", "RouteConflict"}
 """Problems that can affect all clusters at once and need no repair. They stay in the routine lane,
 so that they neither flood the API server nor delay the clusters that do need one."""
 

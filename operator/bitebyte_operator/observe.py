@@ -8,7 +8,7 @@ from typing import Final, TypeVar
 
 import msgspec
 
-from bitebyte_operator import administrator, generated_key, parsing, tls_secrets
+from bitebyte_operator import administrator, generated_key, parsing, route_faults, tls_secrets
 from bitebyte_operator.admin_client import (
     AdminClient,
     AdminError,
@@ -75,6 +75,7 @@ class _Objects(msgspec.Struct, frozen=True):
     checked_s: float
     is_tried_again: bool = False
     drift: tuple[Drift, ...] = ()
+    route_faults: tuple[str, ...] = ()
     stateful_set_version: str = ""
     """The resourceVersion at which the StatefulSet last matched the spec."""
 
@@ -177,6 +178,10 @@ class Observer:
             objects_that_differ=objects.differ,
             drift=objects.drift,
             collision=self._collision,
+            route_faults=(
+                *objects.route_faults,
+                *route_faults.gateway_faults(cluster, self._routes.http_routes_of(cluster)),
+            ),
             is_ingress_withheld=self._is_ingress_withheld,
             admin_ca_created_s=self._admin_ca_created_s,
             is_tried_again=objects.is_tried_again,
@@ -220,7 +225,9 @@ class Observer:
             self._are_changes_expected, self._objects = False, None
         known = self._objects
         if known is not None and not known.differ:
-            valid_for_s = CONFLICT_RECHECK_S if known.conflicts else DRIFT_CHECK_S
+            valid_for_s = (
+                CONFLICT_RECHECK_S if known.conflicts or known.route_faults else DRIFT_CHECK_S
+            )
             is_recent = self._monotonic() < known.checked_s + valid_for_s
             version = _version_of(stateful_set)
             if is_recent and version == known.stateful_set_version != "":
@@ -284,7 +291,16 @@ class Observer:
                     differ.append(ref)
         objects = self._without_refused(differ, conflicts)
         undone = (one for one in drift if one is not None and one.ref in objects.differ)
-        return msgspec.structs.replace(objects, drift=tuple(undone))
+        faults = await self._route_faults(cluster, found[refs.index(("Ingress", cluster.name))])
+        return msgspec.structs.replace(objects, drift=tuple(undone), route_faults=faults)
+
+    async def _route_faults(self, cluster: BarCluster, ingress: Manifest | None) -> tuple[str, ...]:
+        is_ours = ingress is not None and Naming(cluster).owns(ingress)
+        found = await asyncio.gather(
+            route_faults.find_extra_endpoints(self._kube, cluster),
+            route_faults.find_missing_class(self._kube, cluster, ingress if is_ours else None),
+        )
+        return tuple(filter(None, found))
 
     @property
     def _must_withdraw_ingress(self) -> bool:

@@ -85,6 +85,10 @@ class RouteRegistry:
             self._granted[key] = wanted
         return found
 
+    def http_routes_of(self, cluster: BarCluster) -> list[Manifest]:
+        """Returns the cluster's HTTPRoutes from the latest listing."""
+        return self._http_routes.get((cluster.namespace, cluster.name), [])
+
     def forget(self, key: Key) -> None:
         """Releases the reservation of a cluster that this operator no longer manages."""
         self._granted.pop(key, None)
@@ -114,7 +118,7 @@ class RouteRegistry:
     def _needed_patches(self, cluster: BarCluster) -> list[tuple[Manifest, Manifest]]:
         is_shared = SHARED_HOST in cluster.orders.unchecked_fields
         found: list[tuple[Manifest, Manifest]] = []
-        for route in self._http_routes.get((cluster.namespace, cluster.name), ()):
+        for route in self.http_routes_of(cluster):
             may_serve = is_shared or self._collision_of(_read_route("HTTPRoute", route)) is None
             if patch := http_routes.needed_patch(route, may_serve=may_serve):
                 found.append((route, patch))

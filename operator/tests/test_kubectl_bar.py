@@ -26,7 +26,7 @@ ALIVE = OperatorLiveness("operators", is_alive=True, text="running")
 NO_REASONS = {
     *("True", "False", "Unknown", "Leader", "Voter", "Learner", "Leaving"),
     *("ForeignDatabase", "Retain", "StatefulSet", "Unreachable"),
-    *("DriftCorrected", "Ingress", "NetworkPolicy", "Secret", "Warning"),
+    *("DriftCorrected", "Ingress", "Namespace", "NetworkPolicy", "Secret", "Warning"),
     *OPERATION_REASONS,
     *NOT_RUNNING_REASONS,
 }

@@ -105,7 +105,8 @@ async def test_http_from_that_matches_no_namespace_is_named(scene):
     cluster = scene.set_spec(networkPolicy={"httpFrom": {"team": "wbe"}})
     missing = (await checker.check(cluster, ())).missing
     decision = decided(cluster, replace(observation(), missing_references=missing))
-    assert reasons(decision)["Ready"] == ("False", "ReferenceMissing")
+    assert reasons(decision)["Ready"] == ("False", "RouteBroken")
+    assert "NetworkPolicy blocks new connections" in message(decision, "Degraded")
     assert "Namespace labelled team=wbe (spec.networkPolicy" in message(decision, "Degraded")
     cluster = scene.set_spec(networkPolicy={"httpFrom": {"team": "web"}})
     assert (await checker.check(cluster, ())).missing == ()

@@ -36,6 +36,8 @@ from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.manual.walkthrough import blocks
 from bitebyte_e2e.orders.order_follower import OrderFollower
 from bitebyte_e2e.waiting import wait_until
+from bitebyte_operator.decide import remedies
+from bitebyte_operator.parsing import read_cluster
 
 pytestmark = pytest.mark.part("kubernetes-addons", order=3)
 
@@ -190,6 +192,33 @@ def test_traefik_accepts_the_route_as_rendered(kubernetes: Kubernetes, site: Bar
         )
         assert HOSTS["ingress"] in ingress
         assert "traefik" in gateway
+
+
+def test_broken_routes_are_reported_and_the_advice_repairs_them(kubernetes, site):
+    def wait_for_report(text):
+        poll_until(
+            lambda: text in conditions(site.get())["Degraded"]["message"],
+            what=f"Degraded says: {text}",
+            timeout_s=WAIT_S,
+        )
+
+    command = (*kubectl(kubernetes.paths), "--namespace", site.namespace)
+    leader = f"{site.name}-leader"
+    with step("the listener is misspelled, and the leader's Service and port are edited"):
+        add_values(kubernetes, site, {"gateway": {"sectionName": "htps"}})
+        for kind, change in (
+            ("endpointslice", {"ports": [{"name": "http", "port": 8088}]}),
+            ("service", {"spec": {"selector": {"app.kubernetes.io/name": "bitebyte"}}}),
+        ):
+            run(*command, "patch", kind, leader, "--type=merge", "--patch", json.dumps(change))
+        advice = remedies.recreate_object(read_cluster(site.get()), "service", leader)
+        wait_for_report(advice)
+        wait_for_report("NoMatchingParent")
+    with step("the advice is followed"):
+        run(*kubectl(kubernetes.paths), *advice.split()[1:])
+        add_values(kubernetes, site, {"gateway": {"sectionName": "https"}})
+        site.wait_ready()
+        poll_until(lambda: all(map(site.view, URLS.values())), what="both work", timeout_s=WAIT_S)
 
 
 def test_issuing_and_renewing_certificates_fails_no_request_and_ends_no_stream(

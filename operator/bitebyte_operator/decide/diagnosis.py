@@ -73,6 +73,7 @@ def degradations(
         *_stranded_learner_degradations(situation),
         *volume_degradations(situation),
         *collision_degradations(situation),
+        *_route_degradations(situation),
         *_reference_degradations(situation),
         *_new_pod_degradations(situation),
         *_edited_template_degradations(situation),
@@ -128,9 +129,22 @@ def _conflict_degradations(situation: Situation) -> Iterator[Degradation]:
             )
 
 
+def _route_degradations(situation: Situation) -> Iterator[Degradation]:
+    blocked = (
+        f"{one.reference} does not exist, so the NetworkPolicy blocks new connections from your "
+        "ingress controller. Correct the spec, or label the controller's namespace."
+        for one in situation.observed.missing_references
+        if one.reference.kind == "Namespace"
+    )
+    for message in (*blocked, *situation.observed.route_faults):
+        yield Degradation(reason="RouteBroken", message=message, is_obstacle=False)
+
+
 def _reference_degradations(situation: Situation) -> Iterator[Degradation]:
     for missing in situation.observed.missing_references:
         reference = missing.reference
+        if reference.kind == "Namespace":
+            continue
         problem = (
             f"has no key {' and no key '.join(missing.absent_keys)}. Add it"
             if missing.absent_keys

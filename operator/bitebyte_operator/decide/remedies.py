@@ -37,6 +37,11 @@ def recreate_volume(cluster: BarCluster, ordinal: int) -> str:
     return f"{_kubectl(cluster)} delete {objects} --force --ignore-not-found"
 
 
+def recreate_object(cluster: BarCluster, kind: str, name: str) -> str:
+    """Deletes an owned object that holds no data, so that the operator recreates it."""
+    return f"{_kubectl(cluster)} delete {kind} {name}"
+
+
 def scale_up(cluster: BarCluster) -> str:
     """Scales up a cluster whose only volume would not survive the next restart."""
     command = f"{_kubectl(cluster)} scale barcluster/{cluster.name} --replicas=3"

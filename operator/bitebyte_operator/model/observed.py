@@ -335,6 +335,8 @@ class Observed(msgspec.Struct, frozen=True, kw_only=True):
     objects_in_the_way: tuple[str, ...] = ()
     """Messages about name conflicts with foreign objects, and changes the API server rejected."""
     collision: Collision | None = None
+    route_faults: tuple[str, ...] = ()
+    """Messages about a Gateway, Ingress or Service that does not lead guests to the members."""
     is_ingress_withheld: bool = False
     """Whether the Ingress must not be written, because its names are or may be taken."""
     admin_ca_created_s: float | None = None

@@ -1,0 +1,98 @@
+"""A cluster that guests cannot reach is not reported as ready."""
+
+import kopf
+import pytest
+from decide_builders import barcluster, decided, message, observation, reasons
+from msgspec.structs import replace
+from test_operator_observe import settle
+
+from bitebyte_operator.model.admin_requests import AdminRequests
+from bitebyte_operator.observe import CONFLICT_RECHECK_S
+from bitebyte_operator.resources import Naming
+from bitebyte_operator.route_faults import gateway_faults
+from bitebyte_operator.watches import needs_drift_check
+
+PARENT = {"name": "public", "sectionName": "https"}
+
+
+def parent_status(reason="Accepted", kind="Accepted", **parent):
+    condition = {"type": kind, "status": str(reason == kind), "reason": reason}
+    return {"parentRef": PARENT | parent, "conditions": [condition]}
+
+
+def http_route(*statuses):
+    return {
+        "kind": "HTTPRoute",
+        "metadata": Naming(barcluster()).metadata("night-owl", "route"),
+        "spec": {"parentRefs": [PARENT], "hostnames": ["bar.example.com"]},
+        "status": {"parents": list(statuses)},
+    }
+
+
+@pytest.mark.parametrize(
+    ("statuses", "faults"),
+    [
+        ([parent_status()], []),
+        ([parent_status(namespace="bars")], []),
+        ([parent_status("NoMatchingParent", sectionName="htps"), parent_status()], []),
+        ([parent_status("NoMatchingListenerHostname")], ["NoMatchingListenerHostname"]),
+        ([parent_status("BackendNotFound", "ResolvedRefs")], ["BackendNotFound"]),
+        ([parent_status(name="former")], ["may not exist"]),
+        ([parent_status(sectionName="former")], ["may not exist"]),
+        ([], ["may not exist"]),
+    ],
+)
+def test_route_is_judged_by_the_status_of_its_current_gateway(statuses, faults):
+    found = gateway_faults(barcluster(), [http_route(*statuses)])
+    assert all(part in text for part, text in zip(faults, found, strict=True))
+
+
+async def test_rejected_route_is_not_ready_unless_its_check_is_skipped(scene):
+    scene.server.put(http_route(parent_status("NoMatchingParent")))
+    faults = (await scene.observe()).observed.route_faults
+    decision = decided(barcluster(), replace(observation(), route_faults=faults))
+    assert reasons(decision)["Ready"] == ("False", "RouteBroken")
+    assert "Gateway bars/public does not serve" in message(decision, "Degraded")
+    scene.cluster = replace(scene.cluster, orders=AdminRequests(skip_reference_checks="gateway"))
+    assert (await scene.observe()).observed.route_faults == ()
+
+
+async def test_edited_ingress_class_is_reported_until_it_exists(scene):
+    scene.set_spec(ingress={"host": "bar.example.com"})
+    await settle(scene)
+    scene.server.get("Ingress", "bars", "night-owl")["spec"]["ingressClassName"] = "nginx"
+    scene.observer.expect_changes()
+    (fault,) = (await scene.observe()).observed.route_faults
+    assert "IngressClass nginx, which does not exist" in fault
+    scene.server.put({"kind": "IngressClass", "metadata": {"namespace": "bars", "name": "nginx"}})
+    scene.clock_s += CONFLICT_RECHECK_S
+    assert (await scene.observe()).observed.route_faults == ()
+
+
+async def test_endpoints_left_by_a_selector_on_the_leader_service_are_reported(scene):
+    labels = {
+        "kubernetes.io/service-name": "night-owl-leader",
+        "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io",
+    }
+    metadata = {"namespace": "bars", "name": "night-owl-leader-x", "labels": labels}
+    scene.server.put({"kind": "EndpointSlice", "metadata": metadata})
+    (fault,) = (await scene.observe()).observed.route_faults
+    assert fault.endswith("delete service night-owl-leader")
+
+
+@pytest.mark.parametrize(
+    ("plural", "change", "is_checked"),
+    [
+        ("endpointslices", {"ports": [{"port": 8088}]}, True),
+        ("endpointslices", {"metadata": {"labels": {"kubernetes.io/service-name": "x"}}}, True),
+        ("endpointslices", {"endpoints": [{}], "metadata": {"annotations": {"term": "2"}}}, False),
+        ("ingresses", {"spec": {"ingressClassName": "nginx"}}, True),
+        ("ingresses", {"status": {"loadBalancer": {}}}, False),
+        ("poddisruptionbudgets", {"spec": {"maxUnavailable": 3}}, True),
+        ("pods", {"spec": {"nodeName": "node1"}}, False),
+    ],
+)
+def test_an_edit_triggers_a_drift_check_but_a_routine_update_does_not(plural, change, is_checked):
+    memo = kopf.Memo()
+    assert not needs_drift_check(plural, None, kopf.Body({}), memo)
+    assert needs_drift_check(plural, "MODIFIED", kopf.Body(change), memo) is is_checked
