@@ -75,7 +75,8 @@ async def find_extra_endpoints(kube: Kube, cluster: BarCluster) -> str:
 
 async def find_missing_class(kube: Kube, cluster: BarCluster, ingress: Manifest | None) -> str:
     """Describes a missing class that the Ingress got from an edit or a former default, if any."""
-    wanted, name = cluster.spec.ingress, ingress and ingress.get("spec", {}).get("ingressClassName")
+    wanted = cluster.spec.ingress
+    name: str = ingress["spec"].get("ingressClassName", "") if ingress else ""
     is_skipped = "spec.ingress.className" in cluster.orders.unchecked_fields
     if wanted is None or wanted.class_name is not None or not name or is_skipped:
         return ""
