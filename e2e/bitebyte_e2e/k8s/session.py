@@ -1,5 +1,6 @@
 """The state that all Kubernetes tests of a pytest session share."""
 
+import os
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -15,7 +16,8 @@ from bitebyte_e2e.k8s.operator_install import NAMESPACE
 
 REPOSITORY = Path(__file__).resolve().parents[3]
 ARTIFACTS = REPOSITORY / "build" / "e2e"
-INGRESS_HOST = "bar.test"
+INGRESS_HOST = f"{os.environ.get('PYTEST_XDIST_WORKER', 'bar')}.test"
+"""Each worker needs its own host, because the operator gives a host to only one cluster."""
 
 NewCluster = Callable[[str], BarCluster]
 """A factory that returns the handle for a named BarCluster in the test file's namespace."""
