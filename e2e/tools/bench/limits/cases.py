@@ -372,6 +372,7 @@ def _import(bar: FullBar, drinks: int, *, is_new: bool = False) -> Steps:
         edit=arrangement.LayOutMenu(bar_id=bar.id, sections=plans),
         sections=tuple(Rename(text("", 80), plan.name) for plan in plans),
     )
+    bar.do(membership.SetClusterVersion, level=LEVEL_NEWEST)
     many = ids[: bulk_commands.BULK_PRODUCTS_MAX]
     yield bar.say(bulk_commands.UpdateProducts, product_ids=many, section=text("Moved", 80))
     suggested = tuple(
