@@ -4,8 +4,10 @@ import kopf
 import pytest
 from decide_builders import barcluster, decided, message, observation, reasons
 from msgspec.structs import replace
+from test_kubectl_bar import ALIVE, cluster_state_with
 from test_operator_observe import settle
 
+from bitebyte_kubectl.explain import explanation
 from bitebyte_operator.model.admin_requests import AdminRequests
 from bitebyte_operator.observe import CONFLICT_RECHECK_S
 from bitebyte_operator.resources import Naming
@@ -55,6 +57,14 @@ async def test_rejected_route_is_not_ready_unless_its_check_is_skipped(scene):
     assert "Gateway bars/public does not serve" in message(decision, "Degraded")
     scene.cluster = replace(scene.cluster, orders=AdminRequests(skip_reference_checks="gateway"))
     assert (await scene.observe()).observed.route_faults == ()
+
+
+@pytest.mark.parametrize("other_problems", [(), ("Service night-owl has another owner.",)])
+def test_explain_leads_with_a_broken_route_even_if_another_problem_ranks_higher(other_problems):
+    faults = tuple(gateway_faults(barcluster(), [http_route()]))
+    observed = replace(observation(), route_faults=faults, objects_in_the_way=other_problems)
+    state = replace(cluster_state_with(), status=decided(barcluster(), observed).status)
+    assert "guests may NOT be able to reach it" in explanation(state, ALIVE, None).splitlines()[0]
 
 
 async def test_edited_ingress_class_is_reported_until_it_exists(scene):

@@ -39,6 +39,9 @@ ROLLOUT_MESSAGE_END: Final = " follows by itself."
 """Marks the end of the RolloutFailed text within a condition's message. It is also matched in
 statuses written by earlier releases, so it cannot be reworded."""
 
+ROUTE_MESSAGE_START: Final = "Guests may not be able to reach the site. "
+"""Marks a RouteBroken text in a condition's message, whose reason names only the first problem."""
+
 WAITING_TEXT_MAX: Final = 200
 """The maximum length of a quoted waiting message. The scheduler's lists every machine."""
 
@@ -136,7 +139,8 @@ def _route_degradations(situation: Situation) -> Iterator[Degradation]:
         for one in situation.observed.missing_references
         if one.reference.kind == "Namespace"
     )
-    for message in (*blocked, *situation.observed.route_faults):
+    for fault in (*blocked, *situation.observed.route_faults):
+        message = ROUTE_MESSAGE_START + fault
         yield Degradation(reason="RouteBroken", message=message, is_obstacle=False)
 
 
