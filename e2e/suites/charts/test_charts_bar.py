@@ -264,6 +264,9 @@ def test_gateway_gets_a_route_to_the_leader_without_a_request_timeout(helm4: Hel
         "rules": [{"matches": matches, "backendRefs": [backend], "timeouts": {"request": "0s"}}],
     }
     assert "bar.example.com, through the Gateway public" in helm4.notes(CHART, values)
+    with_ingress = helm4.notes(CHART, values | {"ingress": {"host": "old.example.com"}})
+    assert "//old.example.com" in with_ingress
+    assert "through the Gateway public" in with_ingress
     with pytest.raises(HelmError, match=r"needs gateway\.name"):
         helm4.objects(CHART, {"gateway": {"host": "bar.example.com"}})
 
