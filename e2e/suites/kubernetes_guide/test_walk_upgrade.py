@@ -41,6 +41,7 @@ class Release(NamedTuple):
 
 
 RELEASES = {
+    "release-4": Release("d14b47f8", "0.2.20261230122256_gd14b47f", "With Helm", "you@example.com"),
     "release-3": Release("6f848107", "0.2.0", "With Helm", "you@example.com"),
     "release-2": Release("6a0c3e1e", "0.1.0", "On Kubernetes"),
 }
