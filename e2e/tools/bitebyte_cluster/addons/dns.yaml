@@ -57,7 +57,11 @@ spec:
       serviceAccountName: coredns
       priorityClassName: system-cluster-critical
       dnsPolicy: Default
-      tolerations: [{operator: Exists}] # it stays on a node that is away for a while
+      # These keep the replicas spread while nodes start or drain. An unreachable node must lose its
+      # replica, or a cluster with one surviving node may never get its DNS back.
+      tolerations:
+        - {key: node.kubernetes.io/not-ready, operator: Exists}
+        - {key: node.kubernetes.io/unschedulable, operator: Exists}
       securityContext:
         sysctls: [{name: net.ipv4.ip_unprivileged_port_start, value: "0"}] # port 53 without being root
       topologySpreadConstraints:
