@@ -2,6 +2,7 @@
 pods, and PVCs are kept."""
 
 import msgspec
+import pytest
 from decide_builders import (
     NOW_S,
     UNREACHABLE,
@@ -63,6 +64,18 @@ def test_operator_waits_while_learners_await_promotion() -> None:
     joining = [pod(0), pod(1, state="learner"), pod(2, state="learner")]
     seen = observation(joining, [voter(0), learner(1), learner(2)])
     assert isinstance(decided(barcluster(3), seen, GROWING).step, Wait)
+
+
+@pytest.mark.parametrize("is_reached", [True, False])
+@pytest.mark.parametrize("lost", [[], [voter(2, healthy=False)]], ids=["scale-up", "repair"])
+def test_status_tells_an_unreachable_learner_from_one_that_is_catching_up(lost, is_reached):
+    new = msgspec.structs.replace(
+        learner(2, id="555"), is_healthy=is_reached, replaces=member_id(2) if lost else ""
+    )
+    seen = observation([*pods(2), pod(2, id="555", state="learner")], [*voters(2), *lost, new])
+    decision = decided(barcluster(3), seen)
+    assert reasons(decision)["Progressing"] == ("True", "Repairing" if lost else "ScalingUp")
+    assert ("leader to reach night-owl-2" in message(decision, "Progressing")) is not is_reached
 
 
 def test_learner_not_marked_for_promotion_is_added_again() -> None:

@@ -114,6 +114,14 @@ def with_reason(sentence: str, reason: str) -> str:
     return f"{sentence}: {reason}." if reason else f"{sentence}."
 
 
+def unreachable_learner_message(learner: Member) -> str:
+    """Every new learner is unreachable for a moment, so this describes a wait, not a failure."""
+    return (
+        f"Waiting for the leader to reach {learner.name}. If this persists, check the cluster's "
+        "DNS and network policies. The leader logs the cause as peer.unreachable."
+    )
+
+
 def _conflict_degradations(situation: Situation) -> Iterator[Degradation]:
     if situation.observed.objects_in_the_way:
         yield Degradation(

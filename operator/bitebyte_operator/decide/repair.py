@@ -1,6 +1,11 @@
 """Repair rules. They take priority over voluntary changes, and also run while degraded."""
 
-from bitebyte_operator.decide.diagnosis import NOT_RUNNING_REASONS, why_not_running, with_reason
+from bitebyte_operator.decide.diagnosis import (
+    NOT_RUNNING_REASONS,
+    unreachable_learner_message,
+    why_not_running,
+    with_reason,
+)
 from bitebyte_operator.decide.rejoining import is_retired, restart_to_rejoin
 from bitebyte_operator.decide.safety_checks import is_change_in_flight, may_remove, may_replace
 from bitebyte_operator.decide.situation import Situation
@@ -113,6 +118,8 @@ def await_the_successor(situation: Situation) -> Verdict | None:
     )
     if pod is None or pod.identity is None:
         message = with_reason(f"Waiting for {successor.name} to respond", why_not_running(pod))
+    elif not situation.is_healthy(successor):
+        message = unreachable_learner_message(successor)
     plan = _repair(successor.name, message, successor.id)
     return Verdict(step=Wait(message), plan=plan)
 

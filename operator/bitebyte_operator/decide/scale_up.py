@@ -2,6 +2,7 @@
 
 from bitebyte_operator.decide.diagnosis import (
     foreign_database_message,
+    unreachable_learner_message,
     why_not_running,
     with_reason,
 )
@@ -36,6 +37,8 @@ def add_members(situation: Situation) -> Verdict | Refusal | None:
         return None
     message = f"{joining[0]} is a learner and will be promoted to voter once it has caught up."
     member = situation.member_of(situation.pods[joining[0]])
+    if member is not None and not situation.is_healthy(member):
+        message = unreachable_learner_message(member)
     plan = _joining(joining[0], message, member.id if member is not None else "")
     return Verdict(step=Wait(message), plan=plan)
 
