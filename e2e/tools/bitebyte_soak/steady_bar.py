@@ -124,6 +124,7 @@ class SteadyBar:
                     boards.append(group.create_task(self._show_board(replace(self._staff))))
                 if number % GUESTS_PER_HOUR == GUESTS_PER_HOUR // 2:
                     await self._deliver()
+                    await self._read_reports()
                 present.append(group.create_task(self._visit(number)))
                 if self._is_closing:
                     break
@@ -131,14 +132,19 @@ class SteadyBar:
             boards[0].cancel()
 
     async def _begin_shift(self, shift: int) -> None:
-        """Signs in again, counts the till and reads the sales report."""
+        """Signs in again and counts the till."""
         staff = self._staff
         staff.token = (await self._sign_in(staff, self._bar.merchant_email))["token"]
         if shift:
             till = await staff.ask(f"GET {_PATH}/till")
             counted = {"number": till["number"], "counted_minor": till["expected_minor"]}
             await staff.ask(f"POST {_PATH}/till/reports", counted, headers=new_key())
-            await staff.ask(f"GET {_PATH}/reports/sales")
+
+    async def _read_reports(self) -> None:
+        """A database connection grows by 2 MB on its first report. At one report per shift, some
+        nodes would have their first after the warm-up."""
+        await self._staff.ask(f"GET {_PATH}/till")
+        await self._staff.ask(f"GET {_PATH}/reports/sales")
 
     async def _sign_in(self, device: Device, email: str) -> Json:
         async with self.signing_in:
