@@ -61,6 +61,8 @@ _LOCK_POLL_INTERVAL_S: Final = 0.05
 
 # A flush statement that covers every table exceeds asyncpg's default cache limit of 15 KiB.
 _CACHEABLE_STATEMENT_BYTES_MAX: Final = 64 * 1024
+# PostgreSQL holds almost 1 MB for each prepared flush statement, one per combination of tables.
+_PREPARED_STATEMENTS_MAX: Final = 64
 _CONNECT_TIMEOUT_S: Final = 10
 _CLOSE_TIMEOUT_S: Final = 5.0
 
@@ -402,6 +404,7 @@ async def _connect(
             dsn,
             timeout=_CONNECT_TIMEOUT_S,
             command_timeout=answer_timeout_s,
+            statement_cache_size=_PREPARED_STATEMENTS_MAX,
             max_cacheable_statement_size=_CACHEABLE_STATEMENT_BYTES_MAX,
             server_settings={"application_name": name, "jit": "off", **settings},
         )

@@ -58,7 +58,7 @@ _BY_KIND: Final[dict[str, Expectation]] = {
     "descriptors": Flat(slack=15),
     "threads": Flat(slack=2),
     "output_bytes": Grows(100, slack=_MIB),
-    "database_flusher_bytes": Bounded(80 * _MIB),  # 100 prepared statements of about 0.6 MB
+    "database_flusher_bytes": Bounded(80 * _MIB),  # 64 prepared statements of almost 1 MB
     "database_memory_bytes": Flat(slack=2 * _MIB),
     "database_shared_bytes": Bounded(160 * _MIB),
     "database_descriptors": Flat(slack=50),
