@@ -141,8 +141,7 @@ class SteadyBar:
             await staff.ask(f"POST {_PATH}/till/reports", counted, headers=new_key())
 
     async def _read_reports(self) -> None:
-        """A database connection grows by 2 MB on its first report. At one report per shift, some
-        nodes would have their first after the warm-up."""
+        """Runs hourly, so that every node serves its first report during the warm-up."""
         await self._staff.ask(f"GET {_PATH}/till")
         await self._staff.ask(f"GET {_PATH}/reports/sales")
 
