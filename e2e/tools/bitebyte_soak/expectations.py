@@ -59,6 +59,9 @@ _BY_KIND: Final[dict[str, Expectation]] = {
     "threads": Flat(slack=2),
     "output_bytes": Grows(100, slack=_MIB),
     "database_flusher_bytes": Bounded(80 * _MIB),  # 64 prepared statements of almost 1 MB
+    "database_query_allocated_bytes": Flat(slack=2 * _MIB),
+    # 8 MiB at rest, and a report's freed work_mem: 4 for each of two sorts, 8 for a hash table.
+    "database_query_resident_bytes": Bounded(24 * _MIB),
     "database_memory_bytes": Flat(slack=2 * _MIB),
     "database_shared_bytes": Bounded(160 * _MIB),
     "database_descriptors": Flat(slack=50),

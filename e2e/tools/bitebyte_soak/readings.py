@@ -23,12 +23,13 @@ from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.nodes.node_process import NodeProcess, NodeSpec
 from bitebyte_e2e.orders.database import dsn_of
 from bitebyte_soak.devices import PATIENCE_S
+from bitebyte_soak.memory_contexts import allocated_bytes, dump_bytes
 from bitebyte_soak.verdict import Sample
 
 _TABLES: Final = """
 SELECT relname, relid::regclass::text, pg_total_relation_size(relid) FROM pg_stat_user_tables
 """
-_FLUSH_PID: Final = "SELECT pid FROM pg_stat_activity WHERE application_name = 'bitebyte flush'"
+_BACKENDS: Final = "SELECT pid FROM pg_stat_activity WHERE application_name = $1"
 _ESTABLISHED: Final = "01"
 _FLUSHED: Final = "SELECT applied_index, log_time_ms FROM applied_state"
 _NODE_HOOK: Final = Path(__file__).with_name("node_hook")
@@ -93,7 +94,11 @@ def _process_readings(node: NodeProcess) -> dict[str, float]:
     database = sum(processes.values(), Counter[str]())
     # Sums would follow the size of the connection pools, so the largest process counts.
     descriptors = max(one["descriptors"] for one in processes.values())
-    flusher = processes.pop(asyncio.run(_flush_pid(node)))
+    (flush_pid,) = asyncio.run(_backend_pids(node, "bitebyte flush"))
+    flusher = processes.pop(flush_pid)
+    query_pids = asyncio.run(_backend_pids(node, "bitebyte query"))
+    resident = [processes.pop(pid)["Pss_Anon"] for pid in query_pids if pid in processes]
+    allocated = [allocated_bytes(node.spec.data_dir, pid) for pid in query_pids]
     metrics = httpx.get(node.spec.metrics_url, timeout=PATIENCE_S).text
     (cached,) = re.findall(
         r"^bitebyte_raft_rows_in_memory(?:\{.*\})? (\S+)$", metrics, re.MULTILINE
@@ -105,6 +110,8 @@ def _process_readings(node: NodeProcess) -> dict[str, float]:
         f"threads:{name}": own["threads"],
         f"output_bytes:{name}": node.log_path.stat().st_size,
         f"database_flusher_bytes:{name}": flusher["Pss_Anon"],
+        f"database_query_resident_bytes:{name}": max(resident, default=0),
+        f"database_query_allocated_bytes:{name}": max(allocated, default=0),
         f"database_memory_bytes:{name}": max(one["Pss_Anon"] for one in processes.values()),
         f"database_shared_bytes:{name}": database["Pss_Shmem"],
         f"database_descriptors:{name}": descriptors,
@@ -112,11 +119,10 @@ def _process_readings(node: NodeProcess) -> dict[str, float]:
     }
 
 
-async def _flush_pid(node: NodeProcess) -> int:
+async def _backend_pids(node: NodeProcess, application_name: str) -> list[int]:
     connection = await asyncpg.connect(dsn_of(node.spec.data_dir))
     try:
-        ((pid,),) = await connection.fetch(_FLUSH_PID)
-        return pid
+        return [pid for (pid,) in await connection.fetch(_BACKENDS, application_name)]
     finally:
         await connection.close()
 
@@ -150,7 +156,8 @@ async def _database_readings(node: NodeProcess) -> Counter[str]:
         await connection.close()
     wal_bytes = _size_bytes(node.spec.data_dir / "postgres" / "pg_wal")
     found["folder_bytes:WAL"] = wal_bytes
-    found["folder_bytes:all else"] = _size_bytes(node.spec.data_dir) - wal_bytes - tables_bytes
+    known_bytes = wal_bytes + tables_bytes + dump_bytes(node.spec.data_dir)
+    found["folder_bytes:all else"] = _size_bytes(node.spec.data_dir) - known_bytes
     return found
 
 
