@@ -254,3 +254,10 @@ ADVICE: Final[dict[str, Advice]] = {
         "Resolve the conflict or API server error described above.",
     ),
 }
+
+NO_RECOVERY_OFFER: Final = ADVICE["QuorumLost"]._replace(
+    remedy="Bring the unavailable members back. A recovery needs a running member that has its "
+    "data, and no fenced members. If no member's data is left, restore a backup. To see why the "
+    "members are unavailable:",
+    command="describe",
+)

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from bitebyte_kubectl.admin_requests import pending_requests
-from bitebyte_kubectl.advice import ADVICE, HEALTHY_REASONS, UNKNOWN, Advice
+from bitebyte_kubectl.advice import ADVICE, HEALTHY_REASONS, NO_RECOVERY_OFFER, UNKNOWN, Advice
 from bitebyte_kubectl.cluster import ClusterState
 from bitebyte_kubectl.operator_liveness import OPERATORS, OperatorLiveness
 from bitebyte_operator.decide.diagnosis import ROUTE_MESSAGE_START, why_not_running, with_reason
@@ -146,6 +146,8 @@ def _condition_points(cluster_state: ClusterState) -> Iterator[_Point]:
         lines = [line for line in one.message.splitlines() if line not in shown]
         shown.update(lines)
         advice = ADVICE.get(one.reason, UNKNOWN)
+        if advice.command == "recover" and cluster_state.status.recovery_offer is None:
+            advice = NO_RECOVERY_OFFER
         why = f"{one.reason}: " + "\n".join(lines) if lines else ""
         # The other predictions all assume that there is a leader.
         outlook = "" if is_quorum_lost and one.reason != "QuorumLost" else advice.outlook

@@ -23,6 +23,7 @@ from bitebyte_operator.decide.diagnosis import NOT_RUNNING_REASONS
 from bitebyte_operator.model.admin_requests import FENCE, REPLACE
 
 ALIVE = OperatorLiveness("operators", is_alive=True, text="running")
+OFFER = {"token": "12ab", "survivor": "owl-0", "message": "", "survivors": []}
 NO_REASONS = {
     *("True", "False", "Unknown", "Leader", "Voter", "Learner", "Leaving"),
     *("ForeignDatabase", "Retain", "StatefulSet", "Unreachable"),
@@ -70,9 +71,16 @@ def test_advice_covers_exactly_the_operators_condition_reasons() -> None:
 
 
 def test_explain_shows_a_repeated_message_once_and_keeps_the_context_in_commands() -> None:
-    text = explanation(cluster_state_with("QuorumLost", "Two are away."), ALIVE, None)
+    lost = cluster_state_with("QuorumLost", "Two are away.", recoveryOffer=OFFER)
+    text = explanation(lost, ALIVE, None)
     assert text.count("Two are away.") == 1
     assert text.count("kubectl bar recover owl --namespace bar '--context=far away'\n") == 1
+
+
+def test_explain_does_not_recommend_a_recovery_that_would_be_refused() -> None:
+    text = explanation(cluster_state_with("QuorumLost", "All are away."), ALIVE, None)
+    assert "kubectl bar recover" not in text
+    assert "kubectl describe pods" in text
 
 
 def test_explain_shows_an_unknown_reason_with_its_message() -> None:
@@ -232,8 +240,7 @@ def test_risky_commands_repeat_the_warning_of_the_manual(
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    offer = {"token": "12ab", "survivor": "owl-0", "message": "", "survivors": []}
-    manifest = cluster_state_with("QuorumLost", recoveryOffer=offer).manifest | {"apiVersion": "v1"}
+    manifest = cluster_state_with("QuorumLost", recoveryOffer=OFFER).manifest | {"apiVersion": "v1"}
     manifest["spec"]["backup"] = {"store": "s3://bucket/owl", "secretName": "keys"}
     kubectl = tmp_path / "kubectl"
     kubectl.write_text(f"#!/bin/sh\necho '{json.dumps(manifest)}'\n")

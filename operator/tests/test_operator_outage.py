@@ -60,9 +60,11 @@ async def test_a_replacement_sees_the_volume_of_a_member_without_a_pod(
 
 def test_with_two_empty_volumes_no_repair_is_promised() -> None:
     empty = [pod(n, ready=False, answers=True, id=f"90{n}", state="outsider") for n in (1, 2)]
+    survivor = pod(0, ready=False, answers=True)
+    survivor = replace(survivor, identity=replace(survivor.identity, last_term=4, last_index=900))
     repair = in_progress("Repair", "night-owl-1", message="night-owl-1 is catching up.")
     found = settled(
-        observed=observation([pod(0, ready=False, answers=True), *empty], NO_LEADER),
+        observed=observation([survivor, *empty], NO_LEADER),
         status=previous_status(operation=repair),
     )
     assert message(found, "Progressing") == "Repairing is suspended until quorum is restored."
