@@ -1,4 +1,4 @@
-"""The scenario steps that edit an order on a tab and refund a card payment in cash."""
+"""The scenario steps that edit orders and refund a card payment in cash."""
 
 from collections.abc import Awaitable, Callable
 from typing import Any
@@ -17,3 +17,15 @@ async def edit_and_refund(ask: Callable[..., Awaitable[Any]], bar: str, order: A
     card = {"method": "card", "amount_minor": 200, "payments_seen": len(tab["payments"])}
     paid = await post(f"{bar}/tabs/{tab['id']}/payments", "edit-card", **card)
     await post(f"{bar}/receipts/{paid['id']}/refunds", "edit-cash", reason="Late", in_cash=True)
+
+
+async def serve_around_a_delivery(
+    ask: Callable[..., Awaitable[Any]], bar: str, order: Any, garnish_id: str
+) -> None:
+    """Serves a drink without its optional ingredient, then one with it. `order` must have two."""
+    for kind, amount in (("count", "0"), ("receive", "700")):
+        movement = {"ingredient_id": garnish_id, "kind": kind, "amount": amount, "unit": "ml"}
+        await ask("POST", f"{bar}/stock-movements", movement)
+        edit = {"changes": [{"line": 0, "action": "serve", "quantity": 1}]}
+        headers = {"Idempotency-Key": f"serve-after-{kind}", "If-Match": "*"}
+        await ask("POST", f"/api/v1/orders/{order['id']}/edits", edit, headers=headers)

@@ -13,7 +13,7 @@ from bitebyte.service.notifications.push_keys import make_key_pair, to_text
 from bitebyte_releases.administration import administer
 from bitebyte_releases.exchanges import ONE_TIME_CODE, Caller
 from bitebyte_releases.notification_steps import set_up_alerts
-from bitebyte_releases.order_edits import edit_and_refund
+from bitebyte_releases.order_edits import edit_and_refund, serve_around_a_delivery
 from bitebyte_releases.owners_settings import grant_reset, restrict_ordering, tidy_ingredients
 from bitebyte_releases.register_steps import work_the_register
 
@@ -64,6 +64,8 @@ class Scenario:
         await self._tabs()
         await work_the_register(self.ask, BAR, self.bartender, PASSWORD)
         await edit_and_refund(self.ask, BAR, await self.order("Gin & Tonic", 3))
+        martinis = await self.order("Martini", 2)
+        await serve_around_a_delivery(self.ask, BAR, martinis, self.ingredients["Vermouth"])
         await self._account_security()
         await restrict_ordering(self.ask, BAR, self.guest)
         await grant_reset(self.ask, "ada@night-owl.example")

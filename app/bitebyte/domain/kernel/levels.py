@@ -90,4 +90,10 @@ COMMAND_LEVELS: Final = (
         "Marking an order as made deducts the drinks that were added after a count. Undoing a sale"
         " returns each drink that was poured after a count.",
     ),
+    CommandLevel(
+        15,
+        None,
+        "A drink that is added and served after a count is deducted once. Undoing a sale returns a"
+        " garnish that an earlier drink of the order went without.",
+    ),
 )

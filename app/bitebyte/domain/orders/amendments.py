@@ -194,7 +194,7 @@ class Amendment:
             served = line.served - served_before
             for before in line.optional_uses:
                 made = before if self._is_made else stock.make(before, served)
-                after = stock.serve(made, served, unserved=line.unserved)
+                after = stock.serve(made, served, unserved=line.unserved, earlier=served_before)
                 stock.waste(after, line.spilled)
                 if line.sold.quantity:
                     uses.append(replace(after, line_index=index))

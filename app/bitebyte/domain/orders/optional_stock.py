@@ -15,8 +15,9 @@ from bitebyte.domain.inventory.ledger import MovementKind
 from bitebyte.domain.inventory.stock import EXACT, set_stock
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import require
-from bitebyte.domain.orders.order import OptionalUse, Order
+from bitebyte.domain.orders.order import SERVED_DRINKS_LEVEL, OptionalUse, Order
 from bitebyte.domain.orders.order_stock import made_at_ms, record_movement
 
 
@@ -37,14 +38,20 @@ class OptionalStock:
         """Wastes the ingredient for servings that were poured but had not consumed it."""
         self._take(use, servings, self._wasted)
 
-    def serve(self, use: OptionalUse, servings: int, *, unserved: int) -> OptionalUse:
+    def serve(
+        self, use: OptionalUse, servings: int, *, unserved: int, earlier: int = 0
+    ) -> OptionalUse:
         """Hands over made servings. If the ingredient was short, the first servings got it. Any
-        that exceeds the need of the `unserved` ones was in voided drinks, and becomes waste."""
+        that exceeds the need of the `unserved` ones was in voided drinks, and becomes waste.
+        `earlier` is the number of the line's drinks that have already been served."""
         served = min(use.made_base, use.serving_base * servings)
         kept = min(use.made_base - served, use.serving_base * unserved)
         voided = use.made_base - served - kept
         self._consumed[use.ingredient_id] -= voided
         self._wasted[use.ingredient_id] += voided
+        was_short = use.served_base < use.serving_base * earlier
+        if served and was_short and has_level(self._changes, SERVED_DRINKS_LEVEL):
+            use = replace(use, served_totals=tuple(map(use.served_in_first, range(1, earlier + 1))))
         return replace(use, made_base=kept, served_base=use.served_base + served)
 
     def give_back(self, use: OptionalUse) -> OptionalUse:

@@ -14,6 +14,9 @@ from bitebyte.domain.orders.status import MADE, RECALLS, OrderStatus
 OPTIONAL_USES_LEVEL: Final = 11
 """The command level from which new orders use up their optional ingredients."""
 
+SERVED_DRINKS_LEVEL: Final = 15
+"""From this level, a served drink can be an added one, or follow an ungarnished one."""
+
 QUEUED_MS_MIN: Final = 2 * 60 * 60 * 1000
 """An order stays in the queue at least this long, so that a bar which is open when its business day
 turns loses no ticket. No guest waits longer for a drink."""
@@ -122,6 +125,15 @@ class OptionalUse(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """The quantity taken when the order became ready, which a recall returns."""
     served_base: int = 0
     """The quantity in the drinks that were served ahead of the rest of the order."""
+    served_totals: Annotated[tuple[int, ...], Since(SERVED_DRINKS_LEVEL)] = ()
+    """The running total of `served_base` after each drink. It is recorded only when a drink gets
+    the ingredient after an earlier one went short, and ends before that drink."""
+
+    def served_in_first(self, drinks: int) -> int:
+        """Returns the quantity in the first `drinks` served drinks."""
+        known = min(drinks, len(self.served_totals))
+        total = self.served_totals[known - 1] if known else 0
+        return min(total + self.serving_base * (drinks - known), self.served_base)
 
 
 class ReservationState(enum.StrEnum):

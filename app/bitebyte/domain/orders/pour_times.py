@@ -11,7 +11,13 @@ from typing import Final, NamedTuple
 
 from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View
-from bitebyte.domain.orders.order import LineChangeKind, Order, ReservationLine, ReservationState
+from bitebyte.domain.orders.order import (
+    SERVED_DRINKS_LEVEL,
+    LineChangeKind,
+    Order,
+    ReservationLine,
+    ReservationState,
+)
 from bitebyte.domain.orders.order_stock import made_at_ms, status_changed_at_ms
 from bitebyte.domain.orders.portions import Portion, portions_of
 from bitebyte.domain.orders.status import HOLDING, OrderStatus
@@ -21,6 +27,7 @@ POUR_TIMES_LEVEL: Final = 14
 
 _Drink = tuple[str, str, int]
 """A product id, its name with the choices, and the price of one serving."""
+_Times = defaultdict[_Drink, list[int]]
 
 
 class LineTimes(NamedTuple):
@@ -29,6 +36,8 @@ class LineTimes(NamedTuple):
     served_ms: list[int]
     unserved_ms: list[int]
     """For an unmade order, these are the times that `MarkOrderMade` assumes."""
+    deducted_ms: list[int]
+    """When each served drink's stock was deducted. `MarkOrderMade` does so after the pour."""
 
     def unserved_after(self, at_ms: int) -> int:
         """Returns the number of unserved drinks that were poured after this time."""
@@ -37,7 +46,7 @@ class LineTimes(NamedTuple):
 
 def pour_times(view: View, order: Order) -> list[LineTimes]:
     """Returns the times for each line. No drink is dated before the edit that added it."""
-    served, added = _edit_times(order)
+    served, deducted, added = _edit_times(order)
     if not has_level(view, POUR_TIMES_LEVEL):
         added.clear()
     is_made = order.reservation_state == ReservationState.CONSUMED
@@ -45,9 +54,14 @@ def pour_times(view: View, order: Order) -> list[LineTimes]:
     times = list[LineTimes]()
     for line, count in zip(reversed(order.lines), reversed(order.served), strict=True):
         drink = (line.product_id, line.full_name, line.unit_price_minor)
-        added_ms = _pop_last(added[drink], line.quantity - count)
+        served_ms = _pop_last(served[drink], count)
+        if has_level(view, SERVED_DRINKS_LEVEL):
+            served_ms, added_ms = _match_served(served_ms, _pop_last(added[drink], line.quantity))
+            deducted_ms = _pop_last(deducted[drink], count)
+        else:
+            added_ms, deducted_ms = _pop_last(added[drink], line.quantity - count), served_ms
         unserved_ms = [max(at_ms, rest_ms) for at_ms in added_ms]
-        times.append(LineTimes(_pop_last(served[drink], count), unserved_ms))
+        times.append(LineTimes(served_ms, unserved_ms, deducted_ms))
     return times[::-1]
 
 
@@ -65,8 +79,7 @@ def unserved_after(view: View, order: Order, counted_at_ms: Mapping[str, int]) -
 
 
 def consumed_after(view: View, order: Order, counted_at_ms: Mapping[str, int]) -> Counter[str]:
-    """Returns the stock that the order has consumed after each ingredient's count. If an optional
-    ingredient was short, the earliest drinks are taken to have had it."""
+    """Returns the stock that the order has consumed after each ingredient's count."""
     is_made = order.reservation_state == ReservationState.CONSUMED
     later = unserved_after(view, order, counted_at_ms) if is_made else Counter[str]()
     times = pour_times(view, order)
@@ -76,32 +89,45 @@ def consumed_after(view: View, order: Order, counted_at_ms: Mapping[str, int]) -
         later[one.ingredient_id] += one.for_first(len(served_ms)) - one.for_first(early)
     for use in order.optional_uses:
         line, at_ms = times[use.line_index], counted_at_ms[use.ingredient_id]
-        early_base = use.serving_base * bisect_right(line.served_ms, at_ms)
-        later[use.ingredient_id] += max(use.served_base - early_base, 0)
+        early_base = use.served_in_first(bisect_right(line.deducted_ms, at_ms))
+        later[use.ingredient_id] += use.served_base - early_base
         if line.unserved_after(at_ms):
             later[use.ingredient_id] += use.made_base
     return later
 
 
-def _edit_times(order: Order) -> tuple[dict[_Drink, list[int]], dict[_Drink, list[int]]]:
-    """Returns when each served drink was poured, and when each drink was added."""
-    served, added = defaultdict[_Drink, list[int]](list), defaultdict[_Drink, list[int]](list)
-    poured_ms, status_ms, was_unmade = 0, 0, True
+def _match_served(served_ms: list[int], added_ms: list[int]) -> tuple[list[int], list[int]]:
+    """Returns when a line's served drinks were poured, and when its other drinks were added.
+    Serving deducts stock, so it stands for the newest drink, which a count is least likely to have
+    found gone."""
+    poured_ms, left_ms = list[int](), list(added_ms)
+    for at_ms in served_ms:
+        newest = max(bisect_right(left_ms, at_ms) - 1, 0)
+        poured_ms.append(max(at_ms, left_ms.pop(newest)))
+    return sorted(poured_ms), left_ms
+
+
+def _edit_times(order: Order) -> tuple[_Times, _Times, _Times]:
+    """Returns when each served drink was poured and deducted, and when each drink was added."""
+    served, deducted, added = _Times(list), _Times(list), _Times(list)
+    poured_ms, deducted_ms, status_ms, was_unmade = 0, 0, 0, True
     for step in order.history:
         if was_unmade:  # Serving a drink of a made order pours nothing.
             is_marked_made = step.status == OrderStatus.COMPLETED
             poured_ms = status_ms if is_marked_made else step.at_ms
+            deducted_ms = step.at_ms
         status_ms = status_ms if step.edit else step.at_ms
         was_unmade = OrderStatus(step.status).phase in HOLDING
         for change in step.edit.changes if step.edit else ():
             drink = (change.product_id, change.name, change.unit_price_minor)
             if change.kind == LineChangeKind.SERVED:
                 served[drink] += [poured_ms] * change.quantity
+                deducted[drink] += [deducted_ms] * change.quantity
             elif change.kind == LineChangeKind.ADDED:
                 added[drink] += [step.at_ms] * change.quantity
             elif change.kind != LineChangeKind.REMADE:
                 _pop_last(added[drink], change.quantity)
-    return served, added
+    return served, deducted, added
 
 
 def _pop_last(times_ms: list[int], count: int) -> list[int]:

@@ -132,7 +132,8 @@ def _cancelled(command: UndoSale, order: Order) -> Order:
         status=status,
         reservation_state=state.value,
         optional_uses=tuple(
-            replace(use, made_base=0, served_base=0) for use in order.optional_uses
+            replace(use, made_base=0, served_base=0, served_totals=())
+            for use in order.optional_uses
         ),
         history=(*earlier, OrderHistory(status, command.at_ms, command.actor_id, command.reason)),
         updated_at_ms=command.at_ms,

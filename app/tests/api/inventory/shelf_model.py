@@ -431,11 +431,8 @@ def _put_back(shelf: Shelf, ticket: Ticket) -> After:
     """Returns an order's stock to the shelf, unless a recount already includes it."""
     unmade = Ticket(ticket.name, ticket.status, ticket.drinks, ticket.served, added=ticket.added)
     shelf = shelf.with_ticket(replace(unmade, is_voided=ticket.is_voided))
-    # Orders do not record which of the drinks that were served singly went without a cherry.
-    bare = max(0, ticket.poured // shelf.goods.pour - ticket.garnished) if ticket.served > 1 else 0
     return [
         replace(shelf, held=shelf.held + poured, cherries=shelf.cherries + garnished)
         for poured in ticket.uncounted
-        for most in ticket.uncounted_cherries
-        for garnished in range(max(0, most - bare), most + 1)
+        for garnished in ticket.uncounted_cherries
     ]

@@ -30,6 +30,8 @@ class StartedOrder(TabScene):
                 case "count":
                     for one in (self.gin, self.syrup):
                         self.accepted(self.movement(one, "count", "600"))
+                case _ if step.startswith("syrup="):
+                    self.accepted(self.movement(self.syrup, "count", step.removeprefix("syrup=")))
                 case "ready":
                     self.move(self.open, step)
                 case "made" | "recall":
@@ -72,6 +74,46 @@ class StartedOrder(TabScene):
 def test_count_applies_only_to_the_drinks_before_it(steps, left, left_at_level_13):
     assert StartedOrder().play(steps) == (left, left)
     assert StartedOrder(13).play(steps) == (left_at_level_13, left_at_level_13)
+
+
+@pytest.mark.parametrize(
+    ("steps", "left", "left_at_level_14"),
+    [
+        ("count 4 serve made", 550, 500),
+        ("count 5 serve made", 500, 450),
+        ("4 count 5 serve made", 550, 500),
+        ("count serve 4 made", 500, 500),
+        ("count 5 serve made undo", 600, 600),
+        ("count 5 made recall serve undo", 600, 600),
+        ("count 5 made recall serve serve serve serve undo", 600, 550),
+    ],
+)
+def test_drink_that_is_added_and_served_after_a_count_counts_once(steps, left, left_at_level_14):
+    assert StartedOrder().play(steps) == (left, left)
+    assert StartedOrder(14).play(steps)[0] == left_at_level_14
+
+
+def test_serving_a_drink_that_was_swapped_in_after_a_count_deducts_it_once():
+    bar = StartedOrder()
+    bar.play("count swap")
+    changes = (LineEdit(1, "serve", 1),)
+    bar.submit(EditOrder, order_id=bar.open, expected_version=None, changes=changes)
+    assert bar.play("made") == (550, 550)
+
+
+@pytest.mark.parametrize(
+    ("steps", "syrup", "syrup_at_level_14"),
+    [
+        ("syrup=0 serve count serve undo", 600, 550),
+        ("syrup=20 serve count serve undo", 600, 570),
+        ("5 syrup=0 serve count serve serve undo", 600, 550),
+        ("5 syrup=0 serve syrup=70 serve serve count serve undo", 600, 550),
+        ("5 syrup=0 serve count serve syrup=0 serve undo", 0, 0),
+    ],
+)
+def test_undo_returns_a_garnish_that_an_earlier_drink_lacked(steps, syrup, syrup_at_level_14):
+    assert StartedOrder().play(steps)[1] == syrup
+    assert StartedOrder(14).play(steps)[1] == syrup_at_level_14
 
 
 def test_undo_returns_no_garnish_for_a_drink_that_had_none():

@@ -72,5 +72,5 @@ def _pour_times_ms(view: View, order: Order, ingredient_id: str) -> Iterator[int
     if has_level(view, POUR_TIMES_LEVEL) and any(step.edit for step in order.history):
         times = pour_times(view, order)
         for index in {one.line_index for one in uses if one.ingredient_id == ingredient_id}:
-            yield from times[index].served_ms
+            yield from (*times[index].served_ms, *times[index].deducted_ms)
             yield from (at_ms + (phase in HOLDING) for at_ms in times[index].unserved_ms)
