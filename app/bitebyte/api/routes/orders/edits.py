@@ -28,7 +28,10 @@ class LineEditRequest(RequestModel):
     """A change to the line with index `line`, from 0. For `set_quantity`, `quantity` is the new
     quantity. Otherwise it is the number of servings: by default all unserved ones, or one for
     `remake`. A `swap` voids them and adds `replacement`. `is_wasted`: the removed drinks were
-    already poured, so their ingredients are booked as waste."""
+    already poured, so their ingredients are booked as waste. A ready order implies it.
+
+    If substitutes are involved or the ingredients differ, `set_quantity` puts the added drinks on a
+    new line. Base the next edit on the lines in the response."""
 
     line: Annotated[int, Field(ge=0, lt=ORDER_LINES_MAX)]
     action: Literal["set_quantity", "void", "swap", "serve", "remake"]
