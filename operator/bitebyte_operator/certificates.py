@@ -187,6 +187,22 @@ def adopt_authority(
     return adopted
 
 
+def key_pair_problem(given: Credential) -> str:
+    """Returns why no TLS server could load this Secret's files, or "". Any key type is accepted."""
+    try:
+        public_key = x509.load_pem_x509_certificate(given.certificate_pem).public_key()
+    except (ValueError, UnsupportedAlgorithm, x509.InvalidVersion):
+        return "tls.crt is not a PEM certificate"
+    try:
+        # The key never signs here, and validating it would block the event loop.
+        key = serialization.load_pem_private_key(
+            given.key_pem, password=None, unsafe_skip_rsa_key_validation=True
+        )
+    except (ValueError, TypeError, UnsupportedAlgorithm):
+        return "tls.key is not an unencrypted PEM key"
+    return "" if key.public_key() == public_key else "tls.key does not match tls.crt"
+
+
 def peer_names(naming: Naming) -> tuple[str, ...]:
     """Returns the peer certificate's names. Peers match a member's name, which is its pod's name,
     exactly against them."""

@@ -180,6 +180,7 @@ class Observer:
             collision=self._collision,
             route_faults=(
                 *objects.route_faults,
+                *references.route_faults,
                 *route_faults.gateway_faults(cluster, self._routes.http_routes_of(cluster)),
             ),
             is_ingress_withheld=self._is_ingress_withheld,

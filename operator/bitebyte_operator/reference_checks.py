@@ -1,11 +1,13 @@
-"""Checks that the objects named in a BarCluster's spec exist."""
+"""Checks that the objects named in a BarCluster's spec exist and are usable."""
 
 import asyncio
+import base64
 from collections.abc import Callable, Sequence
 from typing import Final, Literal
 
 import msgspec
 
+from bitebyte_operator.certificates import Credential, key_pair_problem
 from bitebyte_operator.kube import Kube, KubeForbidden, KubeRefused, KubeUnavailable
 from bitebyte_operator.model import BarCluster, Claim
 from bitebyte_operator.model.observed import MissingReference, Reference
@@ -23,12 +25,14 @@ class ReferenceReport(msgspec.Struct, frozen=True):
     missing: tuple[MissingReference, ...] = ()
     unchecked: tuple[Reference, ...] = ()
     """The references that the operator has no permission to read."""
+    route_faults: tuple[str, ...] = ()
 
 
 class _Lookup(msgspec.Struct, frozen=True):
     outcome: Literal["found", "absent", "forbidden"]
     absent_keys: tuple[str, ...]
     expires_s: float
+    route_fault: str = ""
 
 
 class ReferenceChecker:
@@ -62,6 +66,7 @@ class ReferenceChecker:
                 for reference, lookup in self._lookups.items()
                 if lookup.outcome == "forbidden"
             ),
+            route_faults=tuple(one.route_fault for one in lookups if one.route_fault),
         )
 
     async def _look_up(self, reference: Reference, namespace: str, *, is_due: bool) -> _Lookup:
@@ -82,14 +87,24 @@ class ReferenceChecker:
             return _Lookup("absent", (), now_s + RECHECK_MISSING_S)
         present = {*(found.get("data") or ()), *(found.get("binaryData") or ())}
         absent_keys = tuple(key for key in reference.keys if key not in present)
-        interval_s = RECHECK_MISSING_S if absent_keys else RECHECK_S
-        return _Lookup("found", absent_keys, now_s + interval_s)
+        fault = "" if absent_keys else _certificate_fault(reference, found)
+        interval_s = RECHECK_MISSING_S if absent_keys or fault else RECHECK_S
+        return _Lookup("found", absent_keys, now_s + interval_s, fault)
 
     async def _find(self, reference: Reference, namespace: str) -> Manifest | None:
         if not reference.is_selector:
             return await self._kube.get(reference.kind, namespace, reference.name)
         matches = await self._kube.list(reference.kind, namespace, selector=reference.name)
         return next(iter(matches), None)
+
+
+def _certificate_fault(reference: Reference, found: Manifest) -> str:
+    """Returns a message if `found` is the site's TLS Secret and cannot be loaded, or ""."""
+    if reference.field != "spec.ingress.tlsSecretName":
+        return ""
+    files = (base64.b64decode(found["data"][key] or "") for key in ("tls.crt", "tls.key"))
+    problem = key_pair_problem(Credential(*files))
+    return problem and f"{reference} is unusable: {problem}. Replace the Secret's contents."
 
 
 def _is_class_in_use(reference: Reference, claims: Sequence[Claim]) -> bool:

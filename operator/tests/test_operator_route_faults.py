@@ -1,5 +1,8 @@
 """A cluster that guests cannot reach is not reported as ready."""
 
+import base64
+import datetime
+
 import kopf
 import pytest
 from decide_builders import barcluster, decided, message, observation, reasons
@@ -8,8 +11,10 @@ from test_kubectl_bar import ALIVE, cluster_state_with
 from test_operator_observe import settle
 
 from bitebyte_kubectl.explain import explanation
+from bitebyte_operator.certificates import make_authority
 from bitebyte_operator.model.admin_requests import AdminRequests
 from bitebyte_operator.observe import CONFLICT_RECHECK_S
+from bitebyte_operator.reference_checks import RECHECK_MISSING_S
 from bitebyte_operator.resources import Naming
 from bitebyte_operator.route_faults import gateway_faults
 from bitebyte_operator.watches import needs_drift_check
@@ -77,6 +82,25 @@ async def test_edited_ingress_class_is_reported_until_it_exists(scene):
     scene.server.put({"kind": "IngressClass", "metadata": {"namespace": "bars", "name": "nginx"}})
     scene.clock_s += CONFLICT_RECHECK_S
     assert (await scene.observe()).observed.route_faults == ()
+
+
+async def test_unusable_tls_secret_is_reported_until_it_is_replaced(scene):
+    scene.set_spec(ingress={"host": "bar.example.com", "tlsSecretName": "site"})
+    now = datetime.datetime(2026, 1, 1, tzinfo=datetime.UTC)
+    site, other = (make_authority(name, now) for name in "ab")
+
+    async def faults_with(certificate, key):
+        files = {"tls.crt": certificate, "tls.key": key}
+        data = {name: base64.b64encode(pem).decode() for name, pem in files.items()}
+        metadata = {"namespace": "bars", "name": "site"}
+        scene.server.put({"kind": "Secret", "metadata": metadata, "data": data})
+        scene.clock_s += RECHECK_MISSING_S
+        return " ".join((await scene.observe()).observed.route_faults)
+
+    assert "tls.crt is not" in await faults_with(site.key_pem, site.certificate_pem)
+    assert "tls.key is not" in await faults_with(site.certificate_pem, b"")
+    assert "does not match" in await faults_with(site.certificate_pem, other.key_pem)
+    assert await faults_with(site.certificate_pem + other.certificate_pem, site.key_pem) == ""
 
 
 async def test_endpoints_left_by_a_selector_on_the_leader_service_are_reported(scene):
