@@ -85,6 +85,7 @@ nav:
           - Restore and point-in-time recovery: docs/operating/restore.md
           - Disaster recovery: docs/operating/disaster-recovery.md
           - Quorum recovery on Kubernetes: docs/operating/kubernetes-recovery.md
+          - Deleted PVC: docs/operating/deleted-pvc.md
           - Data corruption: docs/operating/damaged-disks.md
       - Diagnosis:
           - Troubleshooting: docs/operating/troubleshooting.md

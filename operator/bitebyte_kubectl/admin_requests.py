@@ -146,9 +146,9 @@ def offer_of(cluster_state: ClusterState) -> RecoveryOffer:
     if cluster_state.is_true(AVAILABLE):
         raise Failure(f"{cluster_state.name} has quorum, so there is nothing to recover from.")
     raise Failure(
-        "recovery is not available. It requires lost quorum, a reachable survivor, no fenced "
-        "members and a running operator. If there is no survivor, restore a backup. "
-        f"{_explain_hint(cluster_state)}"
+        "recovery is not available. It requires lost quorum, a reachable survivor whose PVC has "
+        "not been deleted, no fenced members and a running operator. If there is no survivor, "
+        f"restore a backup. {_explain_hint(cluster_state)}"
     )
 
 

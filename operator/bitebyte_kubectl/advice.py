@@ -99,7 +99,9 @@ ADVICE: Final[dict[str, Advice]] = {
         "recover",
     ),
     "Recovering": Advice(
-        "The old members stop, the survivor becomes the leader, and new members replicate from it."
+        "The old members stop, the survivor becomes the leader, and new members replicate from it.",
+        "If a pod cannot start, fix or revert the spec. To see the pods:",
+        "describe",
     ),
     "PlannedDowntime": Advice(
         "The only member restarts, then accepts orders again.",
@@ -164,7 +166,7 @@ ADVICE: Final[dict[str, Advice]] = {
     ),
     "VolumeDeleted": Advice(
         "The member loses its data when its pod stops.",
-        "Run the command above before anything restarts.",
+        "Follow the message above before anything restarts, then run this command again.",
     ),
     "VolumeFilling": Advice(
         "The volume expands automatically up to spec.storage.growUpTo, if set. Once it is full, "
@@ -256,8 +258,8 @@ ADVICE: Final[dict[str, Advice]] = {
 }
 
 NO_RECOVERY_OFFER: Final = ADVICE["QuorumLost"]._replace(
-    remedy="Bring the unavailable members back. A recovery needs a running member that has its "
-    "data, and no fenced members. If no member's data is left, restore a backup. To see why the "
-    "members are unavailable:",
+    remedy="Follow the message above, or bring the unavailable members back. If a change stopped "
+    "them, fix or revert the spec. If no member's data is left, restore a backup. To see why they "
+    "are unavailable:",
     command="describe",
 )

@@ -22,7 +22,7 @@ from test_kubectl_bar import ALIVE, cluster_state_with
 from bitebyte_kubectl.advice import ADVICE
 from bitebyte_kubectl.explain import explanation
 from bitebyte_kubectl.status_tables import format_status
-from bitebyte_operator.model import ReleaseClaim
+from bitebyte_operator.model import Recovery, ReleaseClaim
 from bitebyte_operator.model.admin_requests import AdminRequests
 from bitebyte_operator.resources.naming import KEPT_FOR
 
@@ -77,3 +77,52 @@ def test_with_two_empty_volumes_no_repair_is_promised() -> None:
     assert "1 of 3 voters are reachable, but quorum requires 2.\n" in screen
     assert "kubectl bar explain owl" in screen
     assert "catching up" not in explained + screen
+
+
+ALL_DELETED = [claim(n, is_deleting=True) for n in range(3)]
+
+
+def test_only_one_deleted_volume_is_offered_for_replacement():
+    text = message(decided(barcluster(), observation(claims=ALL_DELETED)), "Degraded")
+    assert text.count("has been deleted") == 3
+    assert text.count("--force") == 1
+
+
+@pytest.mark.parametrize(
+    ("first", "is_healthy"),
+    [([], True), ([pod(0, deleting=True)], True), ([pod(0, id="900", state="outsider")], False)],
+    ids=["gone", "stopping", "empty"],
+)
+def test_next_deleted_volume_waits_for_the_previous_replacement(first, is_healthy):
+    members = [voter(0, healthy=is_healthy), voter(1), voter(2)]
+    seen = observation([*first, pod(1), pod(2)], members, leader=1, claims=ALL_DELETED)
+    text = message(decided(barcluster(), seen), "Degraded")
+    assert text.count("Keep the pod running") == 2
+    assert "--force" not in text
+
+
+def test_lost_quorum_does_not_hide_that_the_last_pvc_is_deleted():
+    empty = [pod(n, ready=False, answers=True, id=f"90{n}", state="outsider") for n in (1, 2)]
+    claims = [claim(0, is_deleting=True), claim(1), claim(2)]
+    seen = observation([pod(0, ready=False, answers=True), *empty], NO_LEADER, claims=claims)
+    found = settled(observed=seen)
+    assert "The PVC of night-owl-0 has been deleted" in message(found, "Degraded")
+    assert "deleted-pvc.md" in message(found, "Available")
+    assert "kubernetes-recovery.md" not in message(found, "Degraded")
+
+
+def test_recovery_names_a_pod_that_cannot_start():
+    recovery = Recovery(
+        token="12ab",
+        survivor="night-owl-0",
+        member_id="100",
+        previous_cluster_id="1",
+        started_s=0,
+        is_fenced=True,
+    )
+    status = previous_status(operation=in_progress("Recover", "night-owl-0"))
+    seen = observation([pod(n, ready=False, waiting="ErrImagePull") for n in range(3)], NO_LEADER)
+    found = decided(barcluster(), seen, replace(status, recovery=recovery))
+    explained = explanation(replace(cluster_state_with(), status=found.status), ALIVE, None)
+    assert "night-owl-0 cannot start: its image cannot be pulled" in explained
+    assert "fix or revert the spec" in explained

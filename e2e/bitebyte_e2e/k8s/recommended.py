@@ -37,6 +37,7 @@ WALKED: Final = (
     GITOPS,  # by `e2e/suites/apiserver/test_apiserver_customization.py`
     MANIFESTS,  # by `e2e/suites/kubernetes_guide/test_walk_manifests.py`
     REPOSITORY / remedies.RECOVERY,  # by `e2e/suites/kubernetes/test_k8s_most_volumes_gone.py`
+    REPOSITORY / remedies.DELETED_PVC,  # by the same file
 )
 """The pages whose shell blocks a test runs from top to bottom."""
 

@@ -1,5 +1,5 @@
 """After two of three volumes are lost, the documented recovery rebuilds the cluster with all the
-data on the third."""
+data on the third, even if its PVC has been deleted too."""
 
 import json
 import re
@@ -42,22 +42,30 @@ def test_documented_recovery_rebuilds_the_cluster_from_its_last_volume(
         before = cluster.wait_ready()
         with Client(cluster.service_url()) as client:
             bar = open_bar(client, slug="survivor")
-    with step("two of its volumes are deleted with their pods, at once"):
+    with step("two of its volumes are deleted with their pods, at once, and the third PVC too"):
+        owner.type(f"kubectl --namespace {NAMESPACE} delete pvc/data-{NAME}-0 --wait=false")
         lost = " ".join(f"pvc/data-{NAME}-{n} pod/{NAME}-{n}" for n in (1, 2))
         owner.type(f"kubectl --namespace {NAMESPACE} delete {lost}")
-        wait_until(
-            lambda: remedies.RECOVERY in cluster.condition("Available")[2],
-            what=f"the status names the page: {cluster.condition('Available')}",
-            timeout_s=300,
-        )
     said: dict[str, str] = {}
-    for command in commands(REPOSITORY / remedies.RECOVERY):
-        with step(command.text):
-            shown = owner.type(command.text, timeout_s=900, **said)
-        if found := re.search(r"--confirm (\S+)", shown):
-            said["CONFIRM"] = found[1]
-        if found := re.search(r"new cluster\s+(\d+)", shown):
-            said["CLUSTER"] = found[1]
+    administrator = {"KUBECONFIG": str(kubernetes.paths.kubeconfig)}
+    for page, cue in (
+        (remedies.DELETED_PVC, f"save the data of {NAME}-0:"),
+        (remedies.RECOVERY, f"rebuild the cluster from {NAME}-0"),
+    ):
+        wait_until(
+            lambda cue=cue: cue in cluster.condition("Available")[2], what=f"advice to {cue}"
+        )
+        assert page in cluster.condition("Available")[2]
+        for command in commands(REPOSITORY / page):
+            user = administrator if '"pv/' in command.text else {}
+            with step(command.text):
+                shown = owner.type(command.text, timeout_s=900, **said, **user)
+            if found := re.fullmatch(r"pvc-\S+", shown.strip()):
+                said["VOLUME"] = found[0]
+            if found := re.search(r"--confirm (\S+)", shown):
+                said["CONFIRM"] = found[1]
+            if found := re.search(r"new cluster\s+(\d+)", shown):
+                said["CLUSTER"] = found[1]
     assert cluster.status["clusterID"] == said["CLUSTER"] != before["clusterID"]
     assert cluster.status["voters"] == 3
     with Client(cluster.service_url()) as client:

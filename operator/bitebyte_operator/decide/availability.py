@@ -3,6 +3,7 @@
 from typing import Final
 
 from bitebyte_operator.decide import remedies
+from bitebyte_operator.decide.deleted_volumes import pods_with_deleted_claims
 from bitebyte_operator.decide.diagnosis import NOT_RUNNING_REASONS, is_expired, why_not_running
 from bitebyte_operator.decide.halted_members import halt_degradations, is_halted
 from bitebyte_operator.decide.recovery import recovery_offer
@@ -66,7 +67,9 @@ def availability(
             "change any member, PVC or running pod until quorum is restored. "
             f"Unavailable: {'; '.join(away)}."
         )
-        advice = _recovery_offer_message(situation) or _lost_volumes_advice(situation)
+        advice = (
+            _deleted_claims_advice(situation) + _recovery_offer_message(situation)
+        ) or _lost_volumes_advice(situation)
         return ConditionState("False", "QuorumLost", text + advice)
     if is_cut_off and (repair := _access_repair_message(situation)):
         text = f"The operator cannot see the members, which may still be accepting orders. {repair}"
@@ -141,6 +144,12 @@ def _is_waking(situation: Situation) -> bool:
         return False
     until_s = since.last_transition_s + situation.desired.spec.progress_deadline_seconds
     return known.reason == "Hibernated" or (known.reason == "Waking" and situation.now_s < until_s)
+
+
+def _deleted_claims_advice(situation: Situation) -> str:
+    """A recovery stops every pod, which would delete these volumes."""
+    names = " and ".join(pod.name for pod in pods_with_deleted_claims(situation))
+    return names and f" Before any recovery, save the data of {names}: see {remedies.DELETED_PVC}."
 
 
 def _recovery_offer_message(situation: Situation) -> str:

@@ -8,6 +8,7 @@ from bitebyte_operator.decide.backup_health import backup_degradations
 from bitebyte_operator.decide.capacity import volume_degradations
 from bitebyte_operator.decide.collisions import collision_degradations
 from bitebyte_operator.decide.crashes import describe_crash
+from bitebyte_operator.decide.deleted_volumes import deleted_volume_degradations
 from bitebyte_operator.decide.encryption import encryption_degradations
 from bitebyte_operator.decide.halted_members import halt_degradations
 from bitebyte_operator.decide.managed_settings import settings_degradations
@@ -67,7 +68,7 @@ def degradations(
         *_conflict_degradations(situation),
         *halt_degradations(situation),
         *_membership_degradations(situation),
-        *_deleted_volume_degradations(situation),
+        *deleted_volume_degradations(situation),
         *_rejected_pod_degradations(situation),
         *_rollout_degradations(situation, operation),
         *_deadline_degradations(situation, operation),
@@ -78,7 +79,7 @@ def degradations(
         *collision_degradations(situation),
         *_route_degradations(situation),
         *_reference_degradations(situation),
-        *_new_pod_degradations(situation),
+        *_new_pod_degradations(situation, operation),
         *_edited_template_degradations(situation),
         *encryption_degradations(situation),
         *_setup_degradations(situation),
@@ -213,9 +214,13 @@ def _edited_template_degradations(situation: Situation) -> Iterator[Degradation]
             return
 
 
-def _new_pod_degradations(situation: Situation) -> Iterator[Degradation]:
+def _new_pod_degradations(
+    situation: Situation, operation: Operation | None
+) -> Iterator[Degradation]:
     """Reports pods that fail before they become voters, without waiting for the deadline."""
-    if situation.status.is_initialized and situation.confirmed is None:
+    recovery = situation.status.recovery if operation and operation.type == "Recover" else None
+    is_forming = not situation.status.is_initialized or (recovery and recovery.is_fenced)
+    if situation.confirmed is None and not is_forming:
         return
     for pod in situation.observed.pods:
         member = situation.member_of(pod)
@@ -290,35 +295,6 @@ def _membership_degradations(situation: Situation) -> Iterator[Degradation]:
             continue  # A lost learner does not affect quorum and is repaired at once.
         yield Degradation(
             reason="MemberLost", message=_lost_voter_message(member, situation), member=member.name
-        )
-
-
-def _deleted_volume_degradations(situation: Situation) -> Iterator[Degradation]:
-    """Reports voters whose PVC has been deleted and is held only by the running pod."""
-    cluster = situation.desired
-    for member in situation.voters:
-        pod = situation.pods_by_member_id.get(member.id)
-        if pod is None or pod.is_deleting or not situation.is_claim_deleting(pod):
-            continue
-        claim = situation.claim_of(pod.name)
-        if claim is not None and claim.is_released:
-            continue  # The operator deleted this PVC itself, as part of a repair.
-        message = (
-            f"The PVC of {pod.name} has been deleted, and its volume will be lost when the pod "
-            "stops."
-        )
-        if len(situation.voters) == 1:
-            message += (
-                " No other member has the data. Scale up to replicate it before anything "
-                f"restarts: {remedies.scale_up(cluster)}"
-            )
-        else:
-            message += (
-                " The other members have the data. Give it a new volume, one member at a time: "
-                f"{remedies.recreate_volume(cluster, pod.ordinal)}"
-            )
-        yield Degradation(
-            reason="VolumeDeleted", message=message, member=pod.name, asks_for_more_members=True
         )
 
 
@@ -403,7 +379,7 @@ def _deadline_degradations(
         reason="LearnerStuck" if is_learner else "ProgressDeadlineExceeded",
         message=f"Not finished within {deadline_s} s: {operation.message} The operation "
         "resumes once the cause is fixed, and no other operation starts until then. "
-        "To cancel it, revert the spec.",
+        "If a change started it, revert the spec to cancel it.",
         member=operation.member,
         operation=operation.type,
     )

@@ -11,6 +11,7 @@ from bitebyte_operator.model.admin_requests import RECOVER, REPLACE
 
 RECOVERY: Final = "docs/operating/kubernetes-recovery.md"
 """The manual page on recovering from quorum loss."""
+DELETED_PVC: Final = "docs/operating/deleted-pvc.md"
 RESTORE: Final = "docs/operating/restore.md"
 
 
