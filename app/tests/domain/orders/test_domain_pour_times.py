@@ -16,12 +16,12 @@ from bitebyte.domain.sales.sale_reversal import UndoSale
 class StartedOrder(TabScene):
     """Three drinks in preparation, each with 50 ml of gin and 50 ml of optional syrup."""
 
-    def __init__(self, level=LEVEL_NEWEST):
+    def __init__(self, level=LEVEL_NEWEST, statuses=("accepted", "preparing")):
         super().__init__(190_000, level=level)
         self.gin, self.syrup = self.ingredient("Gin", "1000"), self.ingredient("Syrup", "1000")
         self.drink = self.product(takes(self.gin, "50"), takes(self.syrup, "50", is_optional=True))
         self.open = self.order((self.drink, 3)).id
-        self.move(self.open, "accepted", "preparing")
+        self.move(self.open, *statuses)
 
     def play(self, steps):
         """Returns the gin and syrup on hand. A count finds 600 ml; a number sets the quantity."""
@@ -91,6 +91,14 @@ def test_count_applies_only_to_the_drinks_before_it(steps, left, left_at_level_1
 def test_drink_that_is_added_and_served_after_a_count_counts_once(steps, left, left_at_level_14):
     assert StartedOrder().play(steps) == (left, left)
     assert StartedOrder(14).play(steps)[0] == left_at_level_14
+
+
+@pytest.mark.parametrize("statuses", [(), ("accepted",)])
+@pytest.mark.parametrize("steps", ["count serve made", "count 4 serve made"])
+def test_serving_one_drink_of_a_waiting_order_does_not_date_the_others(steps, statuses):
+    bar = StartedOrder(statuses=statuses)
+    assert bar.play(steps) == (550, 550)
+    assert bar.play("undo") == (600, 600)
 
 
 def test_serving_a_drink_that_was_swapped_in_after_a_count_deducts_it_once():
