@@ -43,9 +43,9 @@ def submit(
             return Progress(request.outcome, is_done=True)
         return progress_of(current, request.refused_by)
 
-    pending_message = "The request is pending and will run as soon as possible."
+    pending_message = "The request is pending or still running."
     if request.undo:
-        pending_message += f" To cancel it before it starts: {request.undo}"
+        pending_message += f" If it has not started, you can cancel it: {request.undo}"
     return follow(cluster_state, poll, timeout_s, pending_message)
 
 
