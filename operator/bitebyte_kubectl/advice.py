@@ -166,7 +166,7 @@ ADVICE: Final[dict[str, Advice]] = {
     ),
     "VolumeDeleted": Advice(
         "The member loses its data when its pod stops.",
-        "Follow the message above before anything restarts, then run this command again.",
+        "Follow the message above before anything restarts, then check the status again.",
     ),
     "VolumeFilling": Advice(
         "The volume expands automatically up to spec.storage.growUpTo, if set. Once it is full, "
