@@ -1,6 +1,5 @@
 """The operator's process with a kubeconfig whose credential comes from a plugin."""
 
-import asyncio
 import datetime
 import json
 import time
@@ -15,7 +14,7 @@ from test_apiserver_operator import condition, create, delete
 from bitebyte_e2e.apiserver.api_server import ApiServer
 from bitebyte_e2e.apiserver.crashing_operator import ACCOUNT, GROUPS
 from bitebyte_e2e.apiserver.operator_process import OperatorProcess, running_operator
-from bitebyte_e2e.faults.slow_link import SlowLink
+from bitebyte_e2e.faults.slow_link import SlowLink, slow_link
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 VERSION = "client.authentication.k8s.io/v1"
@@ -24,24 +23,11 @@ SECRET = "not-for-the-log"
 CERTIFICATE_S = 3
 
 
-class LoadBalancer(SlowLink):
-    """A load balancer in front of the API server."""
-
-    def break_connections(self) -> None:
-        async def end_all() -> None:
-            others = asyncio.all_tasks() - {asyncio.current_task()}
-            for task in others:
-                task.cancel()
-            await asyncio.gather(*others, return_exceptions=True)
-
-        asyncio.run_coroutine_threadsafe(end_all(), self._loop).result(DEADLINE_S)
-
-
 class CredentialPlugin:
     """A kubeconfig with an exec plugin that prints the credential that the test has set, and
     fails if none is set."""
 
-    def __init__(self, folder: Path, like: Path, link: LoadBalancer) -> None:
+    def __init__(self, folder: Path, like: Path, link: SlowLink) -> None:
         self.link = link
         self.kubeconfig = folder / "kubeconfig"
         self.log = folder / "operator.log"
@@ -65,12 +51,10 @@ class CredentialPlugin:
 def cloud(
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
 ) -> Iterator[CredentialPlugin]:
-    link = LoadBalancer(httpx.URL(api_server.url).port or 443)
-    link.open()
-    link.start()
-    made = CredentialPlugin(tmp_path, operator_kubeconfig, link)
-    yield made
-    link.stop()
+    with slow_link(httpx.URL(api_server.url).port or 443) as link:
+        link.open()
+        made = CredentialPlugin(tmp_path, operator_kubeconfig, link)
+        yield made
     assert SECRET not in made.log.read_text()
 
 
@@ -137,8 +121,8 @@ def test_calls_and_watches_continue_after_the_client_certificate_expires(
     with running_operator(cloud.kubeconfig, cloud.log) as operator:
         assert_new_cluster_is_reconciled(api_server, operator, "before-renewal", issue)
         over_s = issue() + CERTIFICATE_S
-        wait_until(lambda: issue() > over_s, what="the watches' is over")
+        wait_until(lambda: issue() > over_s, what="the watches' certificate has expired")
         issue(3600)
-        cloud.link.break_connections()
+        cloud.link.cut()
         assert_new_cluster_is_reconciled(api_server, operator, "after-renewal")
     assert "PRIVATE KEY" not in cloud.log.read_text()
