@@ -46,8 +46,12 @@ appVersion. Tags and label values cannot contain "+".
 {{- if .Values.ingress.tlsSecretName -}}
 {{ .Values.ingress.tlsSecretName }}
 {{- else if .Values.ingress.trialCertificate -}}
-{{ include "bitebyte.name" . }}-trial-tls
+{{ include "bitebyte.trialSecret" . }}
 {{- end -}}
+{{- end -}}
+
+{{- define "bitebyte.trialSecret" -}}
+{{ include "bitebyte.name" . }}-trial-tls
 {{- end -}}
 
 {{/* The Secret that creates the administrator: the chart's own, the user's, or none. */}}

@@ -1,7 +1,11 @@
-{{- if and .Values.ingress.host .Values.ingress.trialCertificate (not .Values.ingress.tlsSecretName) }}
-{{- $name := include "bitebyte.tlsSecret" . }}
+{{- if and .Values.ingress.host .Values.ingress.trialCertificate }}
+{{- $name := include "bitebyte.trialSecret" . }}
 {{- $host := .Values.ingress.host }}
 {{- $stored := lookup "v1" "Secret" .Release.Namespace $name }}
+{{- $own := .Values.ingress.tlsSecretName }}
+{{- /* The Ingress uses the trial certificate until its replacement exists. */}}
+{{- $isInUse := and $own $stored (or (eq $own $name) (not (lookup "v1" "Secret" .Release.Namespace $own))) }}
+{{- if or (not $own) $isInUse }}
 apiVersion: v1
 kind: Secret
 type: kubernetes.io/tls
@@ -21,4 +25,5 @@ data:
   tls.crt: {{ $made.Cert | b64enc }}
   tls.key: {{ $made.Key | b64enc }}
   {{- end }}
+{{- end }}
 {{- end }}
