@@ -120,7 +120,7 @@ def is_leaf_valid(
         certificate.verify_directly_issued_by(issuer)
     except (CertificateUnusable, InvalidSignature, ValueError, TypeError):
         return False
-    return set(dns_names) <= _names_in(certificate) and (
+    return set(dns_names) <= dns_names_of(certificate) and (
         now + RENEW_BEFORE < certificate.not_valid_after_utc
     )
 
@@ -185,22 +185,6 @@ def adopt_authority(
         why = getattr(error, "verify_message", error.reason)
         raise CertificateUnusable(f"certificates that it signs fail verification ({why})") from None
     return adopted
-
-
-def key_pair_problem(given: Credential) -> str:
-    """Returns why no TLS server could load this Secret's files, or "". Any key type is accepted."""
-    try:
-        public_key = x509.load_pem_x509_certificate(given.certificate_pem).public_key()
-    except (ValueError, UnsupportedAlgorithm, x509.InvalidVersion):
-        return "tls.crt is not a PEM certificate"
-    try:
-        # The key never signs here, and validating it would block the event loop.
-        key = serialization.load_pem_private_key(
-            given.key_pem, password=None, unsafe_skip_rsa_key_validation=True
-        )
-    except (ValueError, TypeError, UnsupportedAlgorithm):
-        return "tls.key is not an unencrypted PEM key"
-    return "" if key.public_key() == public_key else "tls.key does not match tls.crt"
 
 
 def peer_names(naming: Naming) -> tuple[str, ...]:
@@ -308,7 +292,7 @@ def _read(credential: Credential) -> tuple[x509.Certificate, _Key]:
     return certificate, key
 
 
-def _names_in(certificate: x509.Certificate) -> set[str]:
+def dns_names_of(certificate: x509.Certificate) -> set[str]:
     try:
         extension = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName)
     except x509.ExtensionNotFound:

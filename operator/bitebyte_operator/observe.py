@@ -108,7 +108,7 @@ class Observer:
         """The inputs to the desired manifests at the time of the last drift check."""
         self.volumes: Final = Volumes(kube, monotonic)
         self._zones = Zones(kube, monotonic)
-        self._references = ReferenceChecker(kube, monotonic)
+        self._references = ReferenceChecker(kube, monotonic, utc_now)
         self._rejections = PodRejections(kube, monotonic)
         self._held: frozenset[str] = frozenset()
         """The kinds that are not updated, because an object that they would refer to is missing."""

@@ -2,17 +2,19 @@
 
 import asyncio
 import base64
+import datetime
 from collections.abc import Callable, Sequence
 from typing import Final, Literal
 
 import msgspec
 
-from bitebyte_operator.certificates import Credential, key_pair_problem
+from bitebyte_operator.certificates import Credential
 from bitebyte_operator.kube import Kube, KubeForbidden, KubeRefused, KubeUnavailable
 from bitebyte_operator.model import BarCluster, Claim
 from bitebyte_operator.model.observed import MissingReference, Reference
 from bitebyte_operator.resources.naming import Manifest
 from bitebyte_operator.resources.references import references_of
+from bitebyte_operator.site_certificate import certificate_problem
 
 RECHECK_S: Final = 300.0
 """The interval for a valid object, or one that RBAC hides. For 1,000 clusters with five
@@ -38,9 +40,16 @@ class _Lookup(msgspec.Struct, frozen=True):
 class ReferenceChecker:
     """Checks the references of one BarCluster, and caches the results."""
 
-    def __init__(self, kube: Kube, monotonic: Callable[[], float]) -> None:
+    def __init__(
+        self,
+        kube: Kube,
+        monotonic: Callable[[], float],
+        utc_now: Callable[[], datetime.datetime] | None = None,
+    ) -> None:
+        """Without `utc_now`, the site's certificate is not checked."""
         self._kube = kube
         self._monotonic = monotonic
+        self._utc_now = utc_now
         self._lookups: dict[Reference, _Lookup] = {}
         self._spec_seen: tuple[str, int] | None = None
 
@@ -51,7 +60,7 @@ class ReferenceChecker:
         is_new_spec = self._spec_seen != (cluster.uid, cluster.generation)
         needed = [one for one in references_of(cluster) if not _is_class_in_use(one, claims)]
         lookups = await asyncio.gather(
-            *(self._look_up(one, cluster.namespace, is_due=is_new_spec) for one in needed)
+            *(self._look_up(one, cluster, is_due=is_new_spec) for one in needed)
         )
         self._lookups = dict(zip(needed, lookups, strict=True))
         self._spec_seen = (cluster.uid, cluster.generation)
@@ -69,12 +78,12 @@ class ReferenceChecker:
             route_faults=tuple(one.route_fault for one in lookups if one.route_fault),
         )
 
-    async def _look_up(self, reference: Reference, namespace: str, *, is_due: bool) -> _Lookup:
+    async def _look_up(self, reference: Reference, cluster: BarCluster, *, is_due: bool) -> _Lookup:
         known, now_s = self._lookups.get(reference), self._monotonic()
         if known is not None and now_s < known.expires_s and not is_due:
             return known
         try:
-            found = await self._find(reference, namespace)
+            found = await self._find(reference, cluster.namespace)
         except KubeForbidden:
             return _Lookup("forbidden", (), now_s + RECHECK_S)
         except KubeRefused:  # No object can have this name, such as one with a slash.
@@ -87,7 +96,7 @@ class ReferenceChecker:
             return _Lookup("absent", (), now_s + RECHECK_MISSING_S)
         present = {*(found.get("data") or ()), *(found.get("binaryData") or ())}
         absent_keys = tuple(key for key in reference.keys if key not in present)
-        fault = "" if absent_keys else _certificate_fault(reference, found)
+        fault = "" if absent_keys else self._certificate_fault(reference, found, cluster)
         interval_s = RECHECK_MISSING_S if absent_keys or fault else RECHECK_S
         return _Lookup("found", absent_keys, now_s + interval_s, fault)
 
@@ -97,14 +106,16 @@ class ReferenceChecker:
         matches = await self._kube.list(reference.kind, namespace, selector=reference.name)
         return next(iter(matches), None)
 
-
-def _certificate_fault(reference: Reference, found: Manifest) -> str:
-    """Returns a message if `found` is the site's TLS Secret and cannot be loaded, or ""."""
-    if reference.field != "spec.ingress.tlsSecretName":
-        return ""
-    files = (base64.b64decode(found["data"][key] or "") for key in ("tls.crt", "tls.key"))
-    problem = key_pair_problem(Credential(*files))
-    return problem and f"{reference} is unusable: {problem}. Replace the Secret's contents."
+    def _certificate_fault(self, reference: Reference, found: Manifest, cluster: BarCluster) -> str:
+        """Returns a message if `found` is the site's TLS Secret and is unusable, or ""."""
+        ingress = cluster.spec.ingress
+        if not (ingress and self._utc_now) or reference.field != "spec.ingress.tlsSecretName":
+            return ""
+        files = (base64.b64decode(found["data"][key] or "") for key in ("tls.crt", "tls.key"))
+        problem = certificate_problem(Credential(*files), ingress.host, self._utc_now())
+        return problem and (
+            f"{reference} is unusable: {problem}. Replace its contents, or correct the spec."
+        )
 
 
 def _is_class_in_use(reference: Reference, claims: Sequence[Claim]) -> bool:

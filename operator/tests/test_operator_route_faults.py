@@ -5,13 +5,14 @@ import datetime
 
 import kopf
 import pytest
+from cluster_scene import utc_now
 from decide_builders import barcluster, decided, message, observation, reasons
 from msgspec.structs import replace
 from test_kubectl_bar import ALIVE, cluster_state_with
 from test_operator_observe import settle
 
 from bitebyte_kubectl.explain import explanation
-from bitebyte_operator.certificates import make_authority
+from bitebyte_operator.certificates import make_authority, make_leaf
 from bitebyte_operator.model.admin_requests import AdminRequests
 from bitebyte_operator.observe import CONFLICT_RECHECK_S
 from bitebyte_operator.reference_checks import RECHECK_MISSING_S
@@ -84,23 +85,43 @@ async def test_edited_ingress_class_is_reported_until_it_exists(scene):
     assert (await scene.observe()).observed.route_faults == ()
 
 
+def site_certificate(*names, age_days=0):
+    issued = utc_now() - datetime.timedelta(days=age_days)
+    authority = make_authority("ca", issued)
+    return make_leaf(authority, "bar.example.com", names, issued, is_server=True, is_client=False)
+
+
+async def tls_faults(scene, certificate, key):
+    files = {"tls.crt": certificate, "tls.key": key}
+    data = {name: base64.b64encode(pem).decode() for name, pem in files.items()}
+    metadata = {"namespace": "bars", "name": "site"}
+    scene.server.put({"kind": "Secret", "metadata": metadata, "data": data})
+    scene.clock_s += RECHECK_MISSING_S
+    return " ".join((await scene.observe()).observed.route_faults)
+
+
 async def test_unusable_tls_secret_is_reported_until_it_is_replaced(scene):
     scene.set_spec(ingress={"host": "bar.example.com", "tlsSecretName": "site"})
-    now = datetime.datetime(2026, 1, 1, tzinfo=datetime.UTC)
-    site, other = (make_authority(name, now) for name in "ab")
+    site, other = site_certificate("bar.example.com"), site_certificate("other.example.com")
+    assert "tls.crt is not" in await tls_faults(scene, site.key_pem, site.certificate_pem)
+    assert "tls.key is not" in await tls_faults(scene, site.certificate_pem, b"")
+    assert "does not match" in await tls_faults(scene, site.certificate_pem, other.key_pem)
+    assert await tls_faults(scene, site.certificate_pem + other.certificate_pem, site.key_pem) == ""
 
-    async def faults_with(certificate, key):
-        files = {"tls.crt": certificate, "tls.key": key}
-        data = {name: base64.b64encode(pem).decode() for name, pem in files.items()}
-        metadata = {"namespace": "bars", "name": "site"}
-        scene.server.put({"kind": "Secret", "metadata": metadata, "data": data})
-        scene.clock_s += RECHECK_MISSING_S
-        return " ".join((await scene.observe()).observed.route_faults)
 
-    assert "tls.crt is not" in await faults_with(site.key_pem, site.certificate_pem)
-    assert "tls.key is not" in await faults_with(site.certificate_pem, b"")
-    assert "does not match" in await faults_with(site.certificate_pem, other.key_pem)
-    assert await faults_with(site.certificate_pem + other.certificate_pem, site.key_pem) == ""
+async def test_certificate_that_browsers_reject_is_reported_until_it_is_replaced(scene):
+    scene.set_spec(ingress={"host": "bar.example.com", "tlsSecretName": "site"})
+
+    async def faults(*names, age_days=0):
+        site = site_certificate(*names, age_days=age_days)
+        return await tls_faults(scene, site.certificate_pem, site.key_pem)
+
+    assert "expired on" in await faults("bar.example.com", age_days=366)
+    assert "not valid until" in await faults("bar.example.com", age_days=-1)
+    assert "no DNS name" in await faults()
+    for name in ("example.com", "*.com", "*.bar.example.com"):
+        assert f"is for {name}, not for bar.example.com" in await faults(name)
+    assert await faults("example.com", "*.Example.com", age_days=364) == ""
 
 
 async def test_endpoints_left_by_a_selector_on_the_leader_service_are_reported(scene):
