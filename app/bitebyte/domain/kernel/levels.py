@@ -93,7 +93,7 @@ COMMAND_LEVELS: Final = (
     CommandLevel(
         15,
         None,
-        "Serving a drink after a count does not make the order's other drinks count again. Undoing"
-        " a sale returns a garnish that an earlier drink of the order went without.",
+        "A drink that is added and served after a count is deducted once. Undoing a sale returns a"
+        " garnish that an earlier drink of the order went without.",
     ),
 )

@@ -9,21 +9,18 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
 from typing import Final, NamedTuple
 
-from msgspec.structs import replace
-
 from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View
 from bitebyte.domain.orders.order import (
     SERVED_DRINKS_LEVEL,
     LineChangeKind,
     Order,
-    OrderHistory,
     ReservationLine,
     ReservationState,
 )
 from bitebyte.domain.orders.order_stock import made_at_ms, status_changed_at_ms
 from bitebyte.domain.orders.portions import Portion, portions_of
-from bitebyte.domain.orders.status import HOLDING, OrderStatus, Phase
+from bitebyte.domain.orders.status import HOLDING, OrderStatus
 
 POUR_TIMES_LEVEL: Final = 14
 """Below this level, a drink that was added to an order has the time of the others."""
@@ -49,8 +46,6 @@ class LineTimes(NamedTuple):
 
 def pour_times(view: View, order: Order) -> list[LineTimes]:
     """Returns the times for each line. No drink is dated before the edit that added it."""
-    if has_level(view, SERVED_DRINKS_LEVEL):
-        order = _without_implied_start(order)
     served, deducted, added = _edit_times(order)
     if not has_level(view, POUR_TIMES_LEVEL):
         added.clear()
@@ -99,19 +94,6 @@ def consumed_after(view: View, order: Order, counted_at_ms: Mapping[str, int]) -
         if line.unserved_after(at_ms):
             later[use.ingredient_id] += use.made_base
     return later
-
-
-def _without_implied_start(order: Order) -> Order:
-    """Omits the status changes by which serving a drink starts a waiting order. They say nothing
-    about when the other drinks were poured."""
-    steps, is_implied = list[OrderHistory](), False
-    for step in order.history:
-        if not is_implied:
-            steps.append(step)
-        changes = step.edit.changes if step.edit else ()
-        serves = any(one.kind == LineChangeKind.SERVED for one in changes)
-        is_implied = (is_implied or serves) and OrderStatus(step.status).phase is Phase.WAITING
-    return replace(order, history=tuple(steps))
 
 
 def _match_served(served_ms: list[int], added_ms: list[int]) -> tuple[list[int], list[int]]:

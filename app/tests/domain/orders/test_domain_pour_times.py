@@ -94,10 +94,12 @@ def test_drink_that_is_added_and_served_after_a_count_counts_once(steps, left, l
 
 
 @pytest.mark.parametrize("statuses", [(), ("accepted",)])
-@pytest.mark.parametrize("steps", ["count serve made", "count 4 serve made"])
-def test_serving_one_drink_of_a_waiting_order_does_not_date_the_others(steps, statuses):
+@pytest.mark.parametrize(
+    ("steps", "left"), [("count serve made", 450), ("count 4 serve made", 400)]
+)
+def test_order_that_serving_starts_after_a_count_is_deducted_in_full(steps, left, statuses):
     bar = StartedOrder(statuses=statuses)
-    assert bar.play(steps) == (550, 550)
+    assert bar.play(steps) == (left, left)
     assert bar.play("undo") == (600, 600)
 
 
