@@ -1,11 +1,12 @@
 {{- if and .Values.ingress.host .Values.ingress.trialCertificate }}
 {{- $name := include "bitebyte.trialSecret" . }}
-{{- $host := .Values.ingress.host }}
 {{- $stored := lookup "v1" "Secret" .Release.Namespace $name }}
 {{- $own := .Values.ingress.tlsSecretName }}
-{{- /* The Ingress uses the trial certificate until its replacement exists. */}}
-{{- $isInUse := and $own $stored (or (eq $own $name) (not (lookup "v1" "Secret" .Release.Namespace $own))) }}
-{{- if or (not $own) $isInUse }}
+{{- /* The Ingress keeps its host and the trial certificate until the replacement exists. */}}
+{{- $isHeld := and $own $stored (not (lookup "v1" "Secret" .Release.Namespace $own)) }}
+{{- $storedHost := dig "metadata" "annotations" "bitebyte.io/host" "" $stored }}
+{{- $host := ternary $storedHost .Values.ingress.host (not (empty $isHeld)) }}
+{{- if or (not $own) (and $storedHost (or $isHeld (eq $own $name))) }}
 apiVersion: v1
 kind: Secret
 type: kubernetes.io/tls
@@ -18,7 +19,7 @@ metadata:
     bitebyte.io/host: {{ $host | quote }}
 data:
   {{- /* An upgrade keeps the certificate, because browsers remember their exception for it. */}}
-  {{- if eq $host (dig "metadata" "annotations" "bitebyte.io/host" "" $stored) }}
+  {{- if eq $host $storedHost }}
   {{- toYaml $stored.data | nindent 2 }}
   {{- else }}
   {{- $made := genSelfSignedCert "BiteByte trial certificate" nil (list $host) 365 }}

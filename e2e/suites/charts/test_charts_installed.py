@@ -275,7 +275,7 @@ def test_the_trial_certificate_is_kept_until_the_host_changes_or_it_is_replaced(
     names = certificate().extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     assert names.get_values_for_type(x509.DNSName) == ["order.example.com"]
     in_use = certificate()
-    upgrade("ingress.tlsSecretName=typo")
+    upgrade("ingress.tlsSecretName=typo,ingress.host=new.example.com")
     assert certificate() == in_use
     replacement = {"metadata": {"name": "night-owl-tls"}}
     operator.server.call("POST", "/api/v1/namespaces/bar/secrets", replacement)
