@@ -7,11 +7,12 @@ hashes that older versions give it. Any other value requires that command level.
 this itself: `omit_defaults` has no effect on arrays, and on maps it would drop released fields too.
 """
 
+from collections.abc import Callable
 from functools import cache
-from typing import Any, NamedTuple, get_args
+from typing import Any, Final, NamedTuple, get_args
 
 import msgspec
-from msgspec.structs import FieldInfo, astuple, fields
+from msgspec.structs import FieldInfo, asdict, astuple, fields
 
 _json_encoder = msgspec.json.Encoder()
 _msgpack_encoder = msgspec.msgpack.Encoder()
@@ -93,35 +94,61 @@ def trimmed(value: Any) -> Any:
     An array can only lose its end, so it keeps an unset field that precedes a set one. Every member
     knows both fields by then.
     """
-    kind: Any = type(value)  # pyright: ignore[reportUnknownVariableType]  of any value
-    if kind is tuple or kind is list:
-        return kind(map(trimmed, value)) if value else value
-    if kind is dict:
-        return {key: trimmed(item) for key, item in value.items()}
-    layout = layout_of(kind)
-    return value if layout is None else _trim_struct(value, layout)
+    return _TRIMMERS[value.__class__](value)
 
 
-def _trim_struct(struct: msgspec.Struct, layout: Layout) -> object:
-    values: Any = astuple(struct)
-    optional, nested, is_array = layout
-    if nested:
-        values = list(values)
-        for position in nested:
-            values[position] = trimmed(values[position])
-    if is_array:
-        end = len(values)
-        for name, position, default, _ in reversed(optional):
-            if getattr(struct, name) != default:
+class _Trimmers(dict[type, Callable[[Any], Any]]):
+    """A function for each type, built on first use, because an order holds dozens of structs."""
+
+    def __missing__(self, kind: type) -> Callable[[Any], Any]:
+        if (layout := layout_of(kind)) is None:
+            self[kind] = lambda value: value
+        else:
+            self[kind] = (_array_trimmer if layout.is_array else _map_trimmer)(kind, layout)
+        return self[kind]
+
+
+_TRIMMERS: Final = _Trimmers(
+    {
+        tuple: lambda items: tuple([_TRIMMERS[item.__class__](item) for item in items]),
+        list: lambda items: [_TRIMMERS[item.__class__](item) for item in items],
+        dict: lambda items: {key: trimmed(item) for key, item in items.items()},
+    }
+)
+
+
+def _array_trimmer(kind: type[msgspec.Struct], layout: Layout) -> Callable[[Any], Any]:
+    from_last = [(field.position, field.default) for field in reversed(layout.optional)]
+    nested, tag, length = layout.nested, kind.__struct_config__.tag, len(kind.__struct_fields__)
+
+    def trim(struct: msgspec.Struct) -> object:
+        values, end = [*astuple(struct)], length
+        for position, default in from_last:
+            if values[position] != default:
                 break
             end = position
-        tag = struct.__struct_config__.tag
-        return values[:end] if tag is None else (tag, *values[:end])
-    kept = dict(zip(struct.__struct_fields__, values, strict=True))
-    for name, _, default, _ in optional:
-        if getattr(struct, name) == default:
-            del kept[name]
-    return _with_only(type(struct), tuple(kept))(**kept)
+        for position in nested:
+            if (value := values[position]) is not None and value != ():
+                values[position] = _TRIMMERS[value.__class__](value)
+        del values[end:]
+        return values if tag is None else (tag, *values)
+
+    return trim
+
+
+def _map_trimmer(kind: type[msgspec.Struct], layout: Layout) -> Callable[[Any], Any]:
+    names = kind.__struct_fields__
+
+    def trim(struct: msgspec.Struct) -> object:
+        kept = asdict(struct)
+        for position in layout.nested:
+            kept[names[position]] = trimmed(kept[names[position]])
+        for name, _, default, _ in layout.optional:
+            if getattr(struct, name) == default:
+                del kept[name]
+        return _with_only(kind, tuple(kept))(**kept)
+
+    return trim
 
 
 @cache
