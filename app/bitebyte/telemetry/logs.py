@@ -111,7 +111,7 @@ def configure_logging(*, log_format: Literal["brief", "console", "json"], member
     structlog.configure(
         processors=[*shared, *renderers],
         wrapper_class=structlog.make_filtering_bound_logger(logging.INFO),
-        logger_factory=structlog.PrintLoggerFactory(stream),
+        logger_factory=structlog.WriteLoggerFactory(stream),
         cache_logger_on_first_use=True,
     )
     _take_over_libraries(stream, shared, renderers)
