@@ -8,10 +8,11 @@ import contextlib
 from collections.abc import Generator, Mapping
 from types import ModuleType
 
+from bitebyte.domain.kernel.entity import Key
 from bitebyte.node import load_detector
 from bitebyte.node.apply import applier
 from bitebyte.node.apply import queue as apply_queue
-from bitebyte.node.apply.idempotency_filter import SeenKeys
+from bitebyte.node.apply.idempotency_filter import SeenCustomers, SeenKeys
 from bitebyte.node.apply.identity_map import IdentityMap
 from bitebyte.node.reads import read_index as barrier
 from bitebyte.node.replication import loop
@@ -84,12 +85,25 @@ def forget_compacted_terms(log: RaftLog) -> None:
     run_first[0] = max(run_first[0], log.first_index - 1)
 
 
+class ExactSeenCustomers(SeenCustomers):
+    def __init__(self, *, is_full: bool) -> None:  # pyright: ignore[reportMissingSuperCall]  no bits
+        self._keys: set[Key] = set()
+        self.is_complete = not is_full
+
+    def add(self, key: Key) -> None:
+        self._keys.add(key)
+
+    def may_hold(self, key: Key) -> bool:
+        return key in self._keys or not self.is_complete
+
+
 class ExactSeenKeys(SeenKeys):
     """An exact key filter. The real filter's false positives depend on the process's hash seed."""
 
     def __init__(self, *, is_full: bool) -> None:  # pyright: ignore[reportMissingSuperCall]  no bits
         self._keys: set[tuple[str, ...]] = set()
         self._is_full = is_full
+        self.customers = ExactSeenCustomers(is_full=is_full)
 
     def add(self, parts: tuple[str, ...]) -> None:
         self._keys.add(parts)

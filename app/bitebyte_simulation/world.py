@@ -13,6 +13,7 @@ import msgspec
 
 from bitebyte.domain.cluster.membership import cluster_of
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
+from bitebyte.node.apply.idempotency_filter import CUSTOMER_KINDS
 from bitebyte.node.members.membership import MembershipView
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.node import Node
@@ -324,6 +325,9 @@ class World:
         seen_keys = ExactSeenKeys(is_full=bool(self.plan.bounds.get(FILTER_IS_FULL)))
         for parts in member.disk.idempotency_keys():
             seen_keys.add(parts)
+        for key in member.disk.rows:
+            if key.kind in CUSTOMER_KINDS:
+                seen_keys.customers.add(key)
         return seen_keys
 
     async def _load_seen_keys(self, member: Member) -> ExactSeenKeys:

@@ -370,7 +370,7 @@ async def build_node(
     """Builds a node on the database without starting it. `members` are known peer addresses."""
 
     async def load_seen_keys() -> SeenKeys:
-        return await read_stored_keys(database.state.idempotency_keys())
+        return await read_stored_keys(database.state.idempotency_keys(), database.state.keys_of)
 
     source = random.SystemRandom()
     raw = RawNode(

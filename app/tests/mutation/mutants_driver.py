@@ -81,7 +81,7 @@ MUTANTS = (
     mutant(
         "used idempotency keys are treated as new",
         "curvine #676; ra #145",
-        Edit(IdentityMap.put_changes, "self._seen_keys.add(key.parts)", "pass"),
+        Edit(IdentityMap._note_seen, "self._seen_keys.add(key.parts)", "pass"),
     ),
     mutant(
         "changed rows leave memory before they are flushed",

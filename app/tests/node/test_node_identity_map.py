@@ -5,6 +5,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule
 
 from bitebyte.domain.bars.membership import BarMember
+from bitebyte.domain.billing.tab import TabHolder
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord
 from bitebyte.domain.kernel.view import NotLoaded
@@ -88,6 +89,25 @@ def test_cache_evicts_clean_rows_over_its_limit_and_keeps_dirty_ones() -> None:
     rows.end_flush()
     in_memory = [n for n in range(5) if rows.is_loaded(Key("bar_member", ("bar", f"{n}")))]
     assert in_memory == [0, 4]
+
+
+@pytest.mark.parametrize("is_bulk", [False, True])
+def test_new_customer_needs_no_database_read_but_an_evicted_row_does(is_bulk: bool) -> None:
+    seen_keys = SeenKeys()
+    seen_keys.customers.is_complete = True
+    rows = IdentityMap(rows_per_other_kind_max=0, seen_keys=seen_keys)
+    written = [TabHolder("bar", "guest", "tab"), BarMember("bar", "owner", "owner")]
+    if is_bulk:
+        changed = IdentityMap()
+        changed.put_changes(written)
+        rows.merge_changes(changed)
+    else:
+        rows.put_changes(written)
+    rows.begin_flush()
+    rows.end_flush()
+    assert not any(rows.is_loaded(row.key) for row in written)
+    assert rows.get(BarMember.at("bar", "guest")) is None
+    assert rows.get(TabHolder.at("bar", "owner")) is None
 
 
 def test_unused_idempotency_key_is_known_to_be_new_without_a_database_read() -> None:

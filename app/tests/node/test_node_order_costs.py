@@ -14,6 +14,7 @@ from member_waiting import until
 from node_client import Client
 from node_cluster import Cluster, run_cluster
 
+from bitebyte.domain.billing.tab import TabHolder
 from bitebyte.domain.kernel.results import Accepted
 from bitebyte.domain.orders.order import OrderLineInput
 from bitebyte.domain.orders.placement import PlaceOrder
@@ -64,6 +65,8 @@ def test_thirty_two_orders_cost_the_statements_and_messages_of_one(
             rounds = [await cost_of(size) for _ in range(ROUNDS)]
             least[size] = {name: min(cost[name] for cost in rounds) for name in names}
         assert least == COSTS
+        first_tab = TabHolder.at(new_order().bar_id, "a new customer")
+        await until(lambda: leader.node._loop.applier.rows.is_loaded(first_tab), "the key filter")
 
     run_cluster(tmp_path, 3, scenario, insecure_cookie=True)
 

@@ -13,7 +13,10 @@ from node_commands import register
 from structlog.testing import capture_logs
 from test_node_order_costs import open_bar
 
+from bitebyte.domain.billing.tab import TabHolder
+from bitebyte.domain.kernel.entity import Key
 from bitebyte.node.apply import idempotency_filter_loader
+from bitebyte.node.apply.idempotency_filter import CUSTOMER_KINDS
 from bitebyte.node.apply.idempotency_filter_loader import read_stored_keys
 from bitebyte.node.types import NodeOptions
 from bitebyte.repository.errors import DatabaseUnavailable
@@ -38,6 +41,20 @@ async def test_filter_reports_no_key_as_new_until_all_stored_keys_are_loaded() -
     late.set_result([LATE])
     await until(lambda: not seen_keys.may_hold(NEW), "all keys to be read")
     assert all(map(seen_keys.may_hold, (OLD, LATE, MEANWHILE)))
+
+
+@pytest.mark.anyio
+async def test_no_customer_counts_as_new_until_their_stored_keys_are_loaded(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(idempotency_filter_loader, "WAIT_S_MAX", 0.01)
+    done, late = asyncio.Future(), asyncio.Future()
+    done.set_result([])
+    customers = (await read_stored_keys(pages_of(done), lambda _: pages_of(late))).customers
+    assert customers.may_hold(TabHolder.at(*NEW))
+    late.set_result([LATE])
+    await until(lambda: not customers.may_hold(TabHolder.at(*NEW)), "all keys to be read")
+    assert all(customers.may_hold(Key(kind, key)) for kind in CUSTOMER_KINDS for key in (OLD, LATE))
 
 
 @pytest.mark.anyio

@@ -24,6 +24,7 @@ from bitebyte.domain.kernel.limits import IDEMPOTENCY_DELETE_AFTER_MS, MENU_IMPO
 from bitebyte.domain.kernel.optional_fields import optional_fields, to_json
 from bitebyte.domain.kernel.results import Event
 from bitebyte.domain.menu.menu_import import MenuImport
+from bitebyte.node.apply.identity_map import FILTERED_KINDS
 from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import ConfState, Entry
 from bitebyte.repository.database import Database
@@ -54,6 +55,13 @@ def batch_of(
         AppliedEntry(i, hash_of(i), events, at_ms=1_000 * i) for i in range(first, last + 1)
     )
     return FlushBatch(tuple(rows), applied, last, hash_of(last), log_time_ms)
+
+
+async def test_stored_keys_of_the_filtered_kinds_equal_the_rows_keys(database: Database) -> None:
+    await database.state.flush(batch_of(ONE_OF_EACH, first=1, last=1))
+    for kind in FILTERED_KINDS:
+        stored = {parts async for page in database.state.keys_of(kind) for parts in page}
+        assert stored == {row.key.parts for row in ONE_OF_EACH if row.key.kind == kind} != set()
 
 
 async def test_a_tombstone_deletes_its_row_of_any_kind_and_no_other(database: Database) -> None:

@@ -37,7 +37,7 @@ from bitebyte.domain.orders.stocktake_commands import CountStock
 from bitebyte.domain.renames import EditWithRenames
 from bitebyte.domain.sales.counter_sales import RingUp
 from bitebyte.domain.sales.sale_reversal import UndoSale
-from bitebyte.node.apply.identity_map import IDEMPOTENCY, IdentityMap
+from bitebyte.node.apply.identity_map import FILTERED_KINDS, IdentityMap
 
 ORDER_LINES_ON_LOOP_MAX: Final = 10
 """`make bench-limits` measures commands on both sides of these thresholds."""
@@ -147,9 +147,9 @@ async def apply_in_thread(
         with suppress(Exception):  # re-raised when the outcome is called
             if isinstance(outcome := await done, frozenset):
                 missing = outcome
-        # The copy has no Bloom filter, so it cannot tell that an idempotency key is new. Until it
-        # can, `needs` reports only that key, and other rows would be loaded one by one.
-        loaded = rows.loaded_among(key for key in missing if key.kind == IDEMPOTENCY)
+        # The copy has no Bloom filter, so it cannot tell that a key is new. Until it can, `needs`
+        # reports only that key, and other rows would be loaded one by one.
+        loaded = rows.loaded_among(key for key in missing if key.kind in FILTERED_KINDS)
         if not loaded:
             return partial(_outcome_of, done)
         found = {key: row for key, row in loaded.items() if row is not None}

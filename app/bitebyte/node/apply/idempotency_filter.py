@@ -1,13 +1,16 @@
-"""A Bloom filter of idempotency keys, which saves a database query for most new keys.
+"""Bloom filters of stored keys, which save a database query for most rows that do not exist.
 
-Nearly every order has a new key, and proving that would take one query per order on every node. The
-filter almost always reports "definitely new", and the remaining keys are looked up. It never
-affects an outcome, so members need not agree on it.
+Nearly every order has a new idempotency key, and many have a new customer. Proving that would take
+a query per order on every node. A filter almost always reports "definitely new", and the remaining
+keys are looked up. It never affects an outcome, so members need not agree on it.
 """
 
 from array import array
 from typing import Final
 
+from bitebyte.domain.bars.membership import BarMember
+from bitebyte.domain.billing.tab import TabHolder
+from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.limits import IDEMPOTENCY_DELETE_AFTER_MS
 
 FILTER_WORDS: Final = 1 << 19
@@ -20,9 +23,31 @@ which would be 1 in 75 with twice as many keys."""
 FILTERS_MAX: Final = 8
 """32 MiB in all, for 12 million keys in two days. The last filter takes any further keys."""
 
+CUSTOMER_KINDS: Final = frozenset({BarMember.KIND, TabHolder.KIND})
+"""The rows that a customer's first order at a bar looks for in vain."""
+
+CUSTOMER_FILTER_WORDS: Final = FILTER_WORDS // 4
+"""1 MiB. These rows never expire, so beyond 375,000 of them false positives rise gradually."""
+
 _WORD_MASK: Final = FILTER_WORDS - 1
 _PAIRS: Final = array("Q", (1 << one | 1 << other for one in range(64) for other in range(64)))
 """Masks for all pairs of bits. An array is contiguous, whereas a tuple's integers are scattered."""
+
+
+class SeenCustomers:
+    """A filter of the keys of `CUSTOMER_KINDS`. It excludes none until `is_complete` is set."""
+
+    def __init__(self) -> None:
+        self._words = array("Q", (0,)) * CUSTOMER_FILTER_WORDS
+        self.is_complete = False
+
+    def add(self, key: Key) -> None:
+        word, bits = _place_of((key.kind, *key.parts))
+        self._words[word % CUSTOMER_FILTER_WORDS] |= bits
+
+    def may_hold(self, key: Key) -> bool:
+        word, bits = _place_of((key.kind, *key.parts))
+        return self._words[word % CUSTOMER_FILTER_WORDS] & bits == bits or not self.is_complete
 
 
 class SeenKeys:
@@ -37,6 +62,7 @@ class SeenKeys:
         self._full_at_ms: list[int] = []
         """For each full filter that has been dated, a log time after all of its keys were added."""
         self._is_complete = is_complete
+        self.customers = SeenCustomers()
 
     async def stop_filling(self) -> None:
         """Cancels loading from the database, if it is running. The filter then stays incomplete."""

@@ -13,10 +13,13 @@ from bitebyte.domain.kernel.entity import Entity, Key, Tombstone
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord
 from bitebyte.domain.kernel.roster import Cluster
 from bitebyte.domain.kernel.view import NotLoaded
-from bitebyte.node.apply.idempotency_filter import SeenKeys
+from bitebyte.node.apply.idempotency_filter import CUSTOMER_KINDS, SeenKeys
 from bitebyte.node.types import ROWS_PER_OTHER_KIND_MAX
 
 IDEMPOTENCY = IdempotencyRecord.KIND
+
+FILTERED_KINDS = CUSTOMER_KINDS | {IDEMPOTENCY}
+"""The kinds for which `seen_keys` can tell that a row does not exist."""
 
 _Rows = dict[tuple[str, ...], Entity | None]
 
@@ -66,8 +69,8 @@ def _in_order(key: Key) -> tuple[str, tuple[str, ...]]:
 class IdentityMap:
     """The cached part of the state, as of the last applied entry.
 
-    Only the applier writes to it, and rows are immutable. `seen_keys` contains every idempotency
-    key in the database, so that new keys need no query.
+    Only the applier writes to it, and rows are immutable. `seen_keys` contains every key of
+    `FILTERED_KINDS` in the database, so that new keys need no query.
     """
 
     def __init__(
@@ -115,10 +118,19 @@ class IdentityMap:
         return {key: self.peek(key) for key in keys if self.is_loaded(key)}
 
     def _is_certainly_new(self, key: Key) -> bool:
-        seen_keys = self._seen_keys
-        return (
-            key.kind == IDEMPOTENCY and seen_keys is not None and not seen_keys.may_hold(key.parts)
-        )
+        if self._seen_keys is None or key.kind not in FILTERED_KINDS:
+            return False
+        if key.kind == IDEMPOTENCY:
+            return not self._seen_keys.may_hold(key.parts)
+        return not self._seen_keys.customers.may_hold(key)
+
+    def _note_seen(self, key: Key) -> None:
+        if self._seen_keys is None:
+            return
+        if key.kind == IDEMPOTENCY:
+            self._seen_keys.add(key.parts)
+        else:
+            self._seen_keys.customers.add(key)
 
     def forget_expired_keys(self, log_time_ms: int) -> None:
         """Expires old idempotency keys. Call it periodically with the current log time."""
@@ -126,7 +138,7 @@ class IdentityMap:
             self._seen_keys.note_log_time(log_time_ms)
 
     async def let_go_of_database(self) -> None:
-        """Stops loading idempotency keys, which would block replacing or closing the database."""
+        """Stops loading the stored keys, which would block replacing or closing the database."""
         if self._seen_keys is not None:
             await self._seen_keys.stop_filling()
 
@@ -145,17 +157,17 @@ class IdentityMap:
             rows.pop(key.parts, None)
             rows[key.parts] = None if type(row) is Tombstone else row
             dirty[key] = row
-            if key.kind == IDEMPOTENCY and self._seen_keys is not None:
-                self._seen_keys.add(key.parts)
+            if key.kind in FILTERED_KINDS:
+                self._note_seen(key)
 
     def merge_changes(self, other: "IdentityMap") -> None:
         """Takes over the changes that were put into an otherwise empty map."""
         for kind, rows in other._rows.items():
             self._rows[kind].update(rows)
         self._dirty.update(other._dirty)
-        if self._seen_keys is not None:
-            for parts in other._rows.get(IDEMPOTENCY, ()):
-                self._seen_keys.add(parts)
+        for kind in FILTERED_KINDS:
+            for parts in other._rows.get(kind, ()):
+                self._note_seen(Key(kind, parts))
 
     def copy(self) -> "IdentityMap":
         """Returns a shallow copy for use in another thread, without the `seen_keys` filter."""

@@ -19,6 +19,7 @@ from msgspec.structs import replace
 
 from bitebyte.domain.accounts.sessions import Session
 from bitebyte.domain.kernel.entity import Entity, Key, Tombstone
+from bitebyte.domain.kernel.idempotency import IdempotencyRecord
 from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.domain.orders.order import Order
 from bitebyte.repository.availability import reaching_the_database
@@ -60,9 +61,6 @@ FLUSH_STATEMENTS_CACHED_MAX: Final = 100
 """Each combination of kinds has its own statement of up to 30 KB, so the cache must be bounded. The
 limit matches the driver's cache of prepared statements."""
 
-_IDEMPOTENCY_KEYS: Final = """
-SELECT account_id::text, idempotency_key FROM idempotency_records
-"""
 _MAY_SCAN: Final = "SET LOCAL enable_seqscan = on"
 """An index scan is ten times slower, because it fetches each unvacuumed row separately."""
 _PRUNE: Final = """
@@ -251,12 +249,17 @@ class StateStore:
         connection, so close it when done. Raises DatabaseUnavailable."""
         return await StateDigest.open(self._connect)
 
-    async def idempotency_keys(self) -> AsyncGenerator[list[tuple[str, ...]]]:
-        """Yields the keys of all stored idempotency records in unordered pages, from one view.
+    def idempotency_keys(self) -> AsyncGenerator[list[tuple[str, ...]]]:
+        return self.keys_of(IdempotencyRecord.KIND)
+
+    async def keys_of(self, kind: str) -> AsyncGenerator[list[tuple[str, ...]]]:
+        """Yields the key parts of all stored rows of a kind in unordered pages, from one view.
         Holds a reader connection until the iterator is exhausted or closed."""
+        table = TABLES[kind]
+        columns = ", ".join(f'"{column}"::text' for column in table.key)
         async with self._readers.acquire() as connection, connection.transaction(readonly=True):
             await connection.execute(_MAY_SCAN)
-            cursor = await connection.cursor(_IDEMPOTENCY_KEYS)
+            cursor = await connection.cursor(f"SELECT {columns} FROM {table.name}")
             while rows := await cursor.fetch(_KEYS_PAGE_ROWS):
                 yield list(map(tuple, rows))
 
