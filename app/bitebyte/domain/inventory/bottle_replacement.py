@@ -17,18 +17,24 @@ from bitebyte.domain.inventory.stock import EXACT, open_alert_keys, resolve_aler
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
+from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View, find, find_or, require
 
 
 class ReplaceBottles(Command[None], frozen=True, gc=False, tag="replace_bottles", kw_only=True):
-    """Stores `with_replacements` and resolves the replaced bottles' alerts. It is never refused."""
+    """Stores `with_replacements` and resolves the replaced bottles' alerts.
+
+    Refusals: stale_version.
+    """
 
     bar_id: str
     relatives: tuple[tuple[str, str], ...] = ()
     """Each kind that has a close relative, with that relative."""
     named_ids: tuple[str, ...] = ()
     """The bottles that a recipe asks for by name. Their alerts stay."""
+    unchanged: Unchanged = ()
+    """The menu version at which `named_ids` were read."""
 
 
 def replace_bottles(view: View, command: ReplaceBottles) -> Applied[None]:

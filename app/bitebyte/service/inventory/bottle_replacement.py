@@ -1,12 +1,15 @@
 """Proposes `ReplaceBottles` after a command that has emptied or restocked a home bar's bottle.
 
-If this step is lost, the next stock command or order step repeats it. Until then, labels and orders
-still agree, because both go by the stored kinds.
+It is a command of its own because a handler cannot list the recipes that name a bottle. If it is
+lost, `ReplacementSweep` repeats it. Until then, labels and orders still agree, because both go by
+the stored kinds.
 """
 
 import asyncio
-from contextlib import suppress
 from functools import cache
+from typing import Final
+
+import structlog
 
 from bitebyte.classics.library import library
 from bitebyte.domain.bars.bar import Bar
@@ -19,15 +22,58 @@ from bitebyte.service.inventory.ingredient_views import with_details
 from bitebyte.service.inventory.shopping import named_ids
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.leader_tasks import poll_while_leader
 from bitebyte.service.kernel.reads import ReadIntent
+from bitebyte.service.kernel.renames import watch_menu
+
+ATTEMPTS_MAX: Final = 3
+"""A request waits for these. If the menu keeps changing, the sweep does the work later."""
+
+LOOK_EVERY_S: Final = 10.0
+"""On a home install, this bounds how long a restocked bottle can stay off the menu."""
+
+BARS_AT_ONCE_MAX: Final = 20
+"""Each home bar loads all its bottles. A sweep of 400 bars takes 200 seconds."""
+
+log = structlog.get_logger()
+
+
+class ReplacementSweep:
+    """The leader checks every bar in turn. This finds the replacements that a failure or crash has
+    lost, and those after a command without a hook, such as a register sale."""
+
+    def __init__(self, backend: Backend) -> None:
+        self._backend = backend
+        self._cursor: str | None = None
+
+    async def run(self) -> None:
+        """Runs until cancelled, and acts only while this node is the leader."""
+        await poll_while_leader(self._backend, self.look, every_s=LOOK_EVERY_S, work="bottles")
+
+    async def look(self) -> None:
+        """Checks the next page of bars. Raises RepositoryError."""
+        page = await self._backend.queries.search_bars("", BARS_AT_ONCE_MAX, self._cursor)
+        self._cursor = page.next_cursor
+        for bar in page.items:
+            await replace_empty_bottles(self._backend, bar.id)
 
 
 async def replace_empty_bottles(backend: Backend, bar_id: str) -> int:
-    """Returns the log index of the change, or 0."""
-    # The first command has been applied, so its response must not say that nothing was written.
-    with suppress(NodeError, DatabaseUnavailable, Denied):
-        if command := await _command_if_due(backend, bar_id):
-            return (await backend.propose(None, command)).index
+    """Returns the log index of the change, or 0. A failure is logged instead of raised, because
+    the response to the command before must not say that nothing was written."""
+    # This can run inside `until_unchanged`, whose calls must not nest.
+    for attempt in range(1, ATTEMPTS_MAX + 1):
+        try:
+            command = await _command_if_due(backend, bar_id)
+            return (await backend.propose(None, command)).index if command else 0
+        except (NodeError, DatabaseUnavailable, Denied) as error:
+            is_stale = isinstance(error, Denied) and error.code == "stale_version"
+            if not is_stale or attempt == ATTEMPTS_MAX:
+                kind, reason = type(error).__name__, str(error)
+                log.warning(
+                    "leader.not_looked", work="bottles", bar_id=bar_id, reason=reason, kind=kind
+                )
+                break
     return 0
 
 
@@ -42,12 +88,18 @@ async def _command_if_due(backend: Backend, bar_id: str) -> ReplaceBottles | Non
         relatives = await asyncio.to_thread(_relatives)  # It may load the library.
     if with_replacements(bar, kinds, stock, relatives) == kinds:
         return None
+    unchanged = await watch_menu(backend, bar_id)
     await backend.settle_flushed(ReadIntent())
     products, choices, ingredients = await backend.queries.menu_rows(bar_id)
     drinks = [(product, choices.of(product.id)) for product in products]
-    named = named_ids(drinks, await with_details(backend, ingredients)) & stock.keys()
+    views = await with_details(backend, ingredients)
+    # Not `stock`, which was read before the menu version and may lack a new bottle.
+    named = named_ids(drinks, views) & {kept.ingredient.id for kept in views if kept.kind}
     return ReplaceBottles(
-        bar_id=bar_id, relatives=tuple(relatives.items()), named_ids=tuple(sorted(named))
+        bar_id=bar_id,
+        relatives=tuple(relatives.items()),
+        named_ids=tuple(sorted(named)),
+        unchanged=unchanged,
     )
 
 

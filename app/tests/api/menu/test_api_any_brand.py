@@ -4,9 +4,15 @@ import json
 from typing import Any
 
 import pytest
+import structlog
 from api_scene import Http, new_number, order, sign_up
 
+from bitebyte.domain.inventory.bottle_replacement import ReplaceBottles
 from bitebyte.domain.inventory.kinds import KIND_BOTTLES_MAX
+from bitebyte.main import OpenMember
+from bitebyte.node.types import NoLeader
+from bitebyte.service.inventory import bottle_replacement
+from bitebyte.service.kernel.reads import ReadIntent
 
 
 class Host:
@@ -291,6 +297,55 @@ async def test_replaced_bottle_that_a_drink_names_is_still_asked_for(http: Http)
     await host.set_level("Larios", "0")
     assert (await host.listed("stock-levels"))["Larios"]["alert"]
     assert (await host.listed("shopping-list")).keys() == {"Larios"}
+
+
+async def test_alert_stays_if_a_drink_names_the_bottle_while_it_is_being_replaced(
+    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    host, propose = await new_host(http), member.node.propose
+    await host.buy("Larios", "Roku")
+
+    async def overtaken(command: Any, **options: Any) -> Any:
+        if isinstance(command, ReplaceBottles):
+            monkeypatch.undo()
+            await host.add_drink("Neat", {"ingredient": "Larios", "amount": "5 cl"})
+        return await propose(command, **options)
+
+    monkeypatch.setattr(member.node, "propose", overtaken)
+    await host.set_level("Larios", "0")
+    larios = (await host.listed("stock-levels"))["Larios"]
+    assert larios["is_replaced"]
+    assert larios["alert"]
+
+
+async def test_lost_replacement_is_logged_and_repeated_by_the_leader(
+    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    host, propose = await new_host(http), member.node.propose
+    await host.buy("Larios", "Roku")
+    await host.add_drink("Neat", {"ingredient": "gin", "amount": "5 cl"})
+    for name in ("Larios", "Roku"):
+        await host.set_level(name, "0")
+
+    async def failing(command: Any, **options: Any) -> Any:
+        if isinstance(command, ReplaceBottles):
+            raise NoLeader("no leader")
+        return await propose(command, **options)
+
+    with monkeypatch.context() as patch, structlog.testing.capture_logs() as lines:
+        patch.setattr(member.node, "propose", failing)
+        await host.set_level("Larios", "1")
+        assert not await host.can_make("Neat")
+    assert ("bottles", "NoLeader") in {(line.get("work"), line.get("kind")) for line in lines}
+
+    await new_host(http)  # With two bars, the sweep needs more than one page.
+    monkeypatch.setattr(bottle_replacement, "BARS_AT_ONCE_MAX", 1)
+    backend = member.app.services.bars.backend
+    await backend.settle_flushed(ReadIntent())
+    sweep = bottle_replacement.ReplacementSweep(backend)
+    for _ in (await backend.queries.search_bars("", 100)).items:
+        await sweep.look()
+    assert await host.can_make("Neat")
 
 
 async def test_loosely_named_lines_use_the_stock_that_fits(http: Http) -> None:

@@ -7,12 +7,14 @@ import pytest
 from bar_scene import takes
 from tab_scene import TabScene
 
+from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.bar_commands import EditBar
 from bitebyte.domain.inventory.bottle_replacement import ReplaceBottles
 from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kind_commands import BottleChange, SetKinds
 from bitebyte.domain.inventory.kinds import KIND_BOTTLES_MAX, BarKinds
+from bitebyte.domain.kernel.preconditions import field_read
 from bitebyte.domain.kernel.results import Accepted
 from bitebyte.domain.kernel.view import require
 from bitebyte.domain.menu.allergen_commands import DeclareContents
@@ -114,6 +116,16 @@ def test_an_empty_bottle_is_replaced_only_at_home_and_while_another_is_poured() 
     assert poured() == (bar.b,)
     bar.change(bar.b, is_kept=True)
     assert poured() == (bar.a,)
+
+
+def test_replacement_is_refused_if_a_recipe_has_changed_since_its_names_were_read() -> None:
+    bar = GinScene()
+    bar.accept(EditBar, kind="home")
+    bar.count(bar.a, 0)
+    row = require(bar.state, Bar, bar.bar_id)
+    read = bar.command(ReplaceBottles, unchanged=(field_read(row.key, "menu_version", row),))
+    bar.product(takes(bar.a, "50"))
+    assert bar.refused(read).code == "stale_version"
 
 
 def test_a_kind_whose_bottles_are_all_kept_is_sold_out() -> None:
