@@ -39,8 +39,8 @@ log = structlog.get_logger()
 
 
 class ReplacementSweep:
-    """The leader checks every bar in turn. This finds the replacements that a failure or crash has
-    lost, and those after a command without a hook, such as a register sale."""
+    """The leader checks every home bar in turn. This finds the replacements that a failure or
+    crash has lost, and those after a command without a hook, such as a register sale."""
 
     def __init__(self, backend: Backend) -> None:
         self._backend = backend
@@ -55,7 +55,8 @@ class ReplacementSweep:
         page = await self._backend.queries.search_bars("", BARS_AT_ONCE_MAX, self._cursor)
         self._cursor = page.next_cursor
         for bar in page.items:
-            await replace_empty_bottles(self._backend, bar.id)
+            if bar.kind == "home":
+                await replace_empty_bottles(self._backend, bar.id)
 
 
 async def replace_empty_bottles(backend: Backend, bar_id: str) -> int:

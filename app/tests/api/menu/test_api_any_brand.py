@@ -2,6 +2,7 @@
 
 import json
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 import structlog
@@ -307,10 +308,12 @@ async def test_alert_stays_if_a_drink_names_the_bottle_while_it_is_being_replace
 
     async def overtaken(command: Any, **options: Any) -> Any:
         if isinstance(command, ReplaceBottles):
-            monkeypatch.undo()
+            monkeypatch.setattr(member.node, "propose", propose)
             await host.add_drink("Neat", {"ingredient": "Larios", "amount": "5 cl"})
         return await propose(command, **options)
 
+    # Only the leader's sweep looks this name up. It must not replace the bottle first.
+    monkeypatch.setattr(bottle_replacement, "replace_empty_bottles", AsyncMock())
     monkeypatch.setattr(member.node, "propose", overtaken)
     await host.set_level("Larios", "0")
     larios = (await host.listed("stock-levels"))["Larios"]
