@@ -304,6 +304,10 @@ def test_a_repeated_count_is_added_only_once_confirmed() -> None:
         "Artikel;Menge;Einzelpreis brutto;MwSt %⏎Gin;2;17,85;19",
         "Artikel;Menge;Einzelpreis netto;MwSt %⏎Gin;2;15,00;19",
         "Article;Qté;Montant HT;TVA⏎Gin;2;30,00;19%",
+        "Item,Qty,Net total,VAT amount⏎Gin,2,30.00,5.70",
+        "Item,Qty,Net unit price,VAT rate⏎Gin,2,15.00,19",
+        "Item,Qty,Gross total,VAT rate⏎Gin,2,35.70,0.19",
+        "Article;Qté;Montant HT;Taux TVA⏎Gin;2;30,00;19",
     ],
 )
 def test_delivery_cost_is_net_if_the_bar_charges_tax_and_gross_otherwise(text: str) -> None:
@@ -324,6 +328,15 @@ def test_a_gross_amount_without_a_rate_is_not_taken_as_net(text: str) -> None:
     assert file.lines == ()
     assert file.mapping.is_blocked or "includes tax" in file.errors[0].message
     assert only(read(text, "delivery")) == (1_400, 3_570)
+
+
+@pytest.mark.parametrize(
+    ("header", "cell", "net"),
+    [("VAT rate", "7.00", 5_000), ("VAT", "7", 5_000), ("VAT amount", "7", 4_650)],
+)
+def test_low_tax_rate_is_not_taken_as_an_amount(header: str, cell: str, net: int) -> None:
+    text = f"Item,Qty,Gross total,{header}⏎Gin,2,53.50,{cell}"
+    assert only(read(text, "delivery", charges_tax=True)) == (1_400, net)
 
 
 def test_total_next_to_a_tax_column_asks_whether_it_includes_tax() -> None:

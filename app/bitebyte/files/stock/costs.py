@@ -27,7 +27,7 @@ from bitebyte.files.stock.table_fields import (
     priced_per,
 )
 from bitebyte.files.tables.column_mapping import Column
-from bitebyte.files.tables.headers import BEFORE_TAX, WITH_TAX
+from bitebyte.files.tables.headers import BEFORE_TAX, RATES, WITH_TAX
 from bitebyte.files.tables.mapped_table import MappedTable
 from bitebyte.files.tables.typed_cells import bounded_price, read_money
 
@@ -62,13 +62,13 @@ class RowCosts(msgspec.Struct, frozen=True):
             exact = price * self._priced_count(item, parts, packing) * self._share_paid()
             if header_says(self.table.mapping.of("price")[0], WITH_TAX):
                 return self._cost(self._chosen(None, round(exact)))
-            return self._cost(exact * self._tax_factor("price"))
+            return self._cost(self._with_tax(exact, "price"))
         paid = net if net is not None else gross or 0
         try:
             price, share = self._money("price"), self._share_paid()
         except (PriceError, QuantityError) as error:
             return self._cost(self._chosen(net, gross), note=f"was not checked: its price {error}")
-        totals = (paid, *self._less_tax(paid), *([gross] if gross else ()))
+        totals = (paid, *self._taxed(paid, -1), *([gross] if gross else ()))
         listed: list[Fraction] = []
         is_net = any(map(may_be_discounted, self.table.mapping.of("price")))
         counts = self._counts(item, parts, packing) if price and paid else ()
@@ -98,17 +98,15 @@ class RowCosts(msgspec.Struct, frozen=True):
 
     def _chosen(self, net: int | None, gross: int | None) -> Fraction | int:
         if gross is None or not self.charges_tax:
-            return gross or (net or 0) * self._tax_factor("total")
+            return gross or self._with_tax(net or 0, "total")
         if net is None and gross and not self.table.mapping.of("tax"):
             raise PriceError("includes tax: add a column with the tax rate or the net total")
-        return net if net is not None else next(iter(self._less_tax(gross)), gross)
+        return net if net is not None else next(iter(self._taxed(gross, -1)), gross)
 
-    def _tax_factor(self, field: str) -> Fraction:
-        """Returns the factor that adds tax to a net column, if the bar cannot reclaim it."""
+    def _with_tax(self, net: Fraction | int, field: str) -> Fraction | int:
+        """Adds tax to the total of a net column, if the bar cannot reclaim it."""
         is_net = any(header_says(one, BEFORE_TAX) for one in self.table.mapping.of(field))
-        taxes = self.table.mapping.of("tax") if is_net and not self.charges_tax else []
-        marked = (one for one in taxes if "%" in one.header + one.values[self.at])
-        return next((1 + self._percent(one)[0] for one in marked), Fraction(1))
+        return next(iter(self._taxed(net, 1)), net) if is_net and not self.charges_tax else net
 
     def _money(self, field: str) -> int | None:
         for column in self.table.mapping.of(field):
@@ -125,10 +123,10 @@ class RowCosts(msgspec.Struct, frozen=True):
         cell = column.values[self.at]
         if not cell.strip("0.,%- "):
             return Fraction(), True
-        is_marked = "%" in cell + column.header
+        is_marked = "%" in cell + column.header or header_says(column, RATES)
         number = split_amount(cell.replace("-", " "), "," if "," in cell else ".")[0]
-        is_share = self.table.sheet.name and number < 1  # A workbook stores 19% as 0.19.
-        return number if is_share else number / 100, is_marked
+        may_be_share = self.table.sheet.name or column.field == "tax"  # 19% may be stored as 0.19.
+        return number if may_be_share and number < 1 else number / 100, is_marked
 
     def _share_paid(self) -> Fraction:
         share = Fraction(1)
@@ -138,15 +136,20 @@ class RowCosts(msgspec.Struct, frozen=True):
             share *= max(Fraction(), 1 - discount)
         return share
 
-    def _less_tax(self, gross: int) -> list[Fraction]:
-        """Returns the plausible net totals, reading the tax cell as an amount or as a rate."""
-        nets: list[Fraction] = []
+    def _taxed(self, known: Fraction | int, sign: int) -> list[Fraction]:
+        """Returns the plausible totals with tax added (`sign` 1) or removed (-1), best first."""
+        totals: list[Fraction] = []
+        cells = "".join(self.table.cell(one, self.at) for one in ("price", "total", "gross_total"))
+        shows_cents = not self.table.sheet.name and ("." in cells or "," in cells)
         with suppress(PriceError):
-            nets += [Fraction(gross - tax) for tax in (self._money("tax"),) if tax]
+            totals += [Fraction(known + sign * tax) for tax in (self._money("tax"),) if tax]
         with suppress(QuantityError):
-            for rate, is_marked in map(self._percent, self.table.mapping.of("tax")):
-                nets = [*(() if is_marked else nets), gross / (1 + rate)]
-        return [net for net in nets if net < gross <= net * _WITH_TAX_MAX]
+            for column in self.table.mapping.of("tax"):
+                rate, is_marked = self._percent(column)
+                is_whole = shows_cents and column.values[self.at].isdecimal()
+                is_rate = is_marked or (is_whole and column.header.isalpha())  # `7` under `VAT`
+                totals = [*(() if is_rate else totals), known * (1 + rate) ** sign]
+        return [one for one in totals if known * one and 1 < (one / known) ** sign <= _WITH_TAX_MAX]
 
     def _counts(
         self, item: StockItem, parts: Sequence[QuantityBreakdown], packing: Packing

@@ -16,6 +16,7 @@ GENERIC: Final = frozenset(
 
 WITH_TAX: Final = word_list("headers", "with_tax")
 FILLERS: Final = word_list("headers", "fillers") + f", {WITH_TAX}"
+RATES: Final = word_list("headers", "rates")
 BEFORE_TAX: Final = word_list("headers", "before_tax")
 MONEY_SCALES: Final = word_table("headers", "money_scales")
 SIZE_WORDS: Final = word_list("headers", "size_words")
