@@ -385,3 +385,14 @@ def test_exported_fruit_can_be_both_squeezed_and_used_whole(
     header = "product,price,ingredient,amount,unit,ingredient_kind"
     read = menu(f"{header}\nSour,9,Limes,{first},Lime\nSmash,9,Limes,{second},Lime")
     assert (read.errors, read.products[1].lines[0].quantity_base) == ((), base)
+
+
+@pytest.mark.parametrize("label", ["Not delivered", "Back order", "Refused", "Empties", "Returns"])
+def test_undelivered_goods_are_refused_under_a_heading_and_with_a_status(label: str) -> None:
+    assert outcome(stock(f"Item,Qty\nGin,2 l\n{label},\nGin,1 l")) == (2_000, [4])
+    assert outcome(stock(f"Item,Qty,Status\nGin,2 l,\nGin,1 l,{label}")) == (2_000, [3])
+
+
+@pytest.mark.parametrize("heading", ["To order", "Wish list:"])
+def test_goods_still_to_be_bought_are_not_counted(heading: str) -> None:
+    assert outcome(stock(f"Item,Count\nGin,2 l\n{heading},\nGin,1 l", "stocktake")) == (2_000, [4])

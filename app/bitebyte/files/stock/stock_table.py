@@ -50,7 +50,7 @@ from bitebyte.files.stock.table_fields import (
     STOCKTAKE,
     ask_about_tax,
     is_menu,
-    names_returns,
+    names_undelivered,
     names_waste,
     place_of,
     undelivered_mark,
@@ -216,10 +216,10 @@ class Rooms:
         )
 
     def of(self, at: int) -> tuple[str, ...]:
-        """Raises QuantityError for returns in a delivery, and for waste in a count."""
+        """Raises QuantityError under a heading for goods that are not in the bar."""
         room = (self.heading, *place_of(self._mapping, at))
         if self._mapping.layout is DELIVERY:
-            found = filter(names_returns, (self._title, self.heading))
+            found = filter(names_undelivered, (self._title, self.heading))
             fix = "skip the row, or remove that heading if it arrived"
         else:
             found = filter(names_waste, (self._title, *room))

@@ -33,7 +33,6 @@ _FULL: Final = phrases(word_list("headers", "full"))
 _PLACES: Final = phrases(word_list("headers", "places"))
 _ROOMS: Final = phrases(word_list("cells", "rooms"))
 _UNDELIVERED: Final = phrases(word_list("cells", "undelivered"))
-_RETURNS: Final = phrases(word_list("cells", "returns"))
 _WASTE: Final = phrases(word_list("cells", "waste"))
 _WASTE_FILLERS: Final = phrases(word_list("cells", "waste_fillers"))
 _PER_CASE: Final = CASE_SIZES | {"1"}
@@ -270,18 +269,16 @@ def undelivered_mark(mapping: TableMapping, at: int) -> str:
     if any(one.heading.meaning == "received" for one in mapping.of("amount")):
         return ""
     cells = (one.values[at] for one in mapping.of("") if not one.is_stated)
-    return next(
-        (cell for cell in cells if words_of(cell) in _UNDELIVERED or names_returns(cell)), ""
-    )
+    return next(filter(names_undelivered, cells), "")
 
 
-def names_returns(text: str) -> bool:
-    """Detects a label for goods that were sent back, such as `Returns` or `Credit note 17`."""
-    return tuple(filter(str.isalpha, words_of(text))) in _RETURNS
+def names_undelivered(text: str) -> bool:
+    """Detects a label for goods that did not arrive or stay: `Back order`, `Credit note 17`."""
+    return tuple(filter(str.isalpha, words_of(text))) in _UNDELIVERED
 
 
 def names_waste(text: str) -> bool:
-    """Detects a label for goods that are gone, such as `Waste` or `Breakage and spills`."""
+    """Detects a label for goods that are not in stock: `Breakage and spills`, `To order`."""
     words = without(tuple(filter(str.isalpha, words_of(text))), _WASTE_FILLERS)
     return bool(words) and not without(words, _WASTE)
 
