@@ -396,3 +396,24 @@ def test_undelivered_goods_are_refused_under_a_heading_and_with_a_status(label: 
 @pytest.mark.parametrize("heading", ["To order", "Wish list:"])
 def test_goods_still_to_be_bought_are_not_counted(heading: str) -> None:
     assert outcome(stock(f"Item,Count\nGin,2 l\n{heading},\nGin,1 l", "stocktake")) == (2_000, [4])
+
+
+@pytest.mark.parametrize(
+    ("line", "amount", "name"),
+    [
+        ("2 T honey", "2 T", "Honey"),
+        ("1 t. grenadine", "1 t.", "Grenadine"),
+        ("1 egg, beaten", "1", "Egg"),
+        ("1 egg (white only)", "1", "Egg"),
+        ("2 egg whites, whipped", "2", "Egg whites"),
+        ("1 cup (packed) sugar", "1 cup", "Sugar"),
+        ("30 ml gin (sloe)", "30 ml", "Gin (sloe)"),
+        ("30 ml cream, Irish", "30 ml", "Cream, Irish"),
+        ("30 ml syrup (orgeat)", "30 ml", "Syrup (orgeat)"),
+        ("30 ml vermouth (dry)", "30 ml", "Vermouth (dry)"),
+        ("30 ml gin, dry shaken", "30 ml", "Gin"),
+    ],
+)
+def test_recipe_line_keeps_its_measure_and_ingredient(line: str, amount: str, name: str) -> None:
+    found = split_ingredient(line)
+    assert (found.amount, found.ingredient) == (amount, name)

@@ -205,8 +205,8 @@ def _split(text: str) -> tuple[str, str]:
             break
         has_unit = True
         end += length
-    if end == len(words) and numbers_end < end:
-        # In `1 egg white` or `2 slices`, the measure word is the ingredient.
+    if end == len(words) or fold(words[numbers_end]).strip(",;") in OWN_UNITS:
+        # In `1 egg, beaten` or `2 slices`, the measure word is the ingredient.
         end = numbers_end
     if not has_number and not has_unit:
         return "", text
@@ -224,7 +224,7 @@ def _unit_length(words: list[str], start: int) -> int:
     """Returns the number of words in the longest measure at `start`, or 0 if there is none."""
     for length in range(min(WORDS_MAX, len(words) - start), 0, -1):
         spelled = " ".join(fold(word).strip(".,;:") for word in words[start : start + length])
-        if spelled in MEASURES:
+        if spelled in MEASURES or (spelled == "t" and start):  # `tokens` tells `T` from `t`.
             return length
     return 0
 
