@@ -417,3 +417,12 @@ def test_goods_still_to_be_bought_are_not_counted(heading: str) -> None:
 def test_recipe_line_keeps_its_measure_and_ingredient(line: str, amount: str, name: str) -> None:
     found = split_ingredient(line)
     assert (found.amount, found.ingredient) == (amount, name)
+
+
+@pytest.mark.parametrize(
+    ("header", "cell"), [("Nuts", "almond"), ("Nuts", "may"), ("Soya", "x"), ("Ei", "x")]
+)
+def test_column_named_after_an_allergen_is_asked_about(header: str, cell: str) -> None:
+    read = menu(f"Name,Price,Allergens,{header}\nFlip,8,milk,{cell}")
+    assert read.mapping is not None
+    assert [(one.field, one.blocks) for one in read.mapping.questions] == [("allergens", True)]

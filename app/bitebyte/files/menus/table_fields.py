@@ -73,11 +73,9 @@ _VOLUME: Final = re.compile(r"[0-9][0-9.,]* ?(?:ml|cl|dl|l|oz)", re.IGNORECASE)
 _LAST_WORD: Final = re.compile(r"\s*[(\[]?\b\w+\.?[)\]]?$")
 _NO_FLAGS: Final = frozenset({"1", "-", "o", "j", "s"})
 """A column of only these is a count, a size or a filler."""
-_NEVER_FLAGS: Final = frozenset(
-    {"other", "code", "tax", "cost", "discount", "surcharge", "abv", "amount", "quantity", "count",
-     *LINE_FLAGS}
-)  # fmt: skip
+_NEVER_FLAGS: Final = frozenset({*word_list("headers", "never_flags").split(", "), *LINE_FLAGS})
 _ALLERGEN_HINTS: Final = phrases(word_list("headers", "allergen_hints"))
+_ALLERGEN_NAMES: Final = phrases(word_list("headers", "allergen_names"))
 _SHELLFISH: Final = "crustaceans; molluscs"
 _ROW_KINDS: Final = frozenset({"simple", "variable", "variation", "product", "variant", "grouped"})
 
@@ -181,22 +179,22 @@ def _choose_more_allergens(mapping: TableMapping) -> None:
 def _ask_about_ignored(mapping: TableMapping) -> None:
     """Asks about each remaining column that may change what guests get. A till's export has dozens
     of other flags, and its own for this purpose are known."""
-    has_matrix = any(column.header.casefold() in ALLERGENS for column in mapping.columns)
+    named = {one.number for one in mapping.columns if words_of(one.header) in _ALLERGEN_NAMES}
     asked = {number for question in mapping.questions for number in question.numbers}
     for column in mapping.of(""):
         if column.is_stated or column.number in asked or not column.filled:
             continue
         meaning, values = column.heading.meaning, {one.casefold() for one in column.filled}
         are_flags = values <= ON_SALE.keys() and not values <= _NO_FLAGS
+        is_mark = values <= ON_SALE.keys() or (column.number in named and not holds_numbers(column))
         if meaning in {"allergens", "brand"} or (meaning == "optional" and mapping.of("amount")):
             mapping.ask_whether(meaning, column)
-        elif has_matrix and values <= ON_SALE.keys() and meaning in {"", "measure"}:
+        elif named and is_mark and meaning in {"", "measure"}:
             mapping.ask_whether("allergens", column)
         elif (meaning in {"available", "archived"} and not holds_numbers(column)) or (
             are_flags and meaning not in _NEVER_FLAGS
         ):
-            fields = ["available", "archived"]
-            first, other = reversed(fields) if meaning == "archived" else fields
+            first, other = sorted(("available", "archived"), key=lambda field: field != meaning)
             mapping.ask_whether(first, column, other)
 
 
@@ -333,7 +331,7 @@ def _ask_about_quantities(mapping: TableMapping) -> None:
         one
         for one in mapping.free("stock", "count", "quantity", "amount", "measure")
         if one.filled and one.heading.is_leading and one.heading.name != ("new", "quantity")
-        if mapping.of("price") and one.header.casefold() not in {"egg", "eggs"}  # An allergen
+        if mapping.of("price") and words_of(one.header) not in _ALLERGEN_NAMES
     ]
     for column in asked:
         unit = mapping.unit_of(column, "size") or ""
