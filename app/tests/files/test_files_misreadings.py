@@ -385,3 +385,44 @@ def test_exported_fruit_can_be_both_squeezed_and_used_whole(
     header = "product,price,ingredient,amount,unit,ingredient_kind"
     read = menu(f"{header}\nSour,9,Limes,{first},Lime\nSmash,9,Limes,{second},Lime")
     assert (read.errors, read.products[1].lines[0].quantity_base) == ((), base)
+
+
+@pytest.mark.parametrize("label", ["Not delivered", "Back order", "Refused", "Empties", "Returns"])
+def test_undelivered_goods_are_refused_under_a_heading_and_with_a_status(label: str) -> None:
+    assert outcome(stock(f"Item,Qty\nGin,2 l\n{label},\nGin,1 l")) == (2_000, [4])
+    assert outcome(stock(f"Item,Qty,Status\nGin,2 l,\nGin,1 l,{label}")) == (2_000, [3])
+
+
+@pytest.mark.parametrize("heading", ["To order", "Wish list:"])
+def test_goods_still_to_be_bought_are_not_counted(heading: str) -> None:
+    assert outcome(stock(f"Item,Count\nGin,2 l\n{heading},\nGin,1 l", "stocktake")) == (2_000, [4])
+
+
+@pytest.mark.parametrize(
+    ("line", "amount", "name"),
+    [
+        ("2 T honey", "2 T", "Honey"),
+        ("1 t. grenadine", "1 t.", "Grenadine"),
+        ("1 egg, beaten", "1", "Egg"),
+        ("1 egg (white only)", "1", "Egg"),
+        ("2 egg whites, whipped", "2", "Egg whites"),
+        ("1 cup (packed) sugar", "1 cup", "Sugar"),
+        ("30 ml gin (sloe)", "30 ml", "Gin (sloe)"),
+        ("30 ml cream, Irish", "30 ml", "Cream, Irish"),
+        ("30 ml syrup (orgeat)", "30 ml", "Syrup (orgeat)"),
+        ("30 ml vermouth (dry)", "30 ml", "Vermouth (dry)"),
+        ("30 ml gin, dry shaken", "30 ml", "Gin"),
+    ],
+)
+def test_recipe_line_keeps_its_measure_and_ingredient(line: str, amount: str, name: str) -> None:
+    found = split_ingredient(line)
+    assert (found.amount, found.ingredient) == (amount, name)
+
+
+@pytest.mark.parametrize(
+    ("header", "cell"), [("Nuts", "almond"), ("Nuts", "may"), ("Soya", "x"), ("Ei", "x")]
+)
+def test_column_named_after_an_allergen_is_asked_about(header: str, cell: str) -> None:
+    read = menu(f"Name,Price,Allergens,{header}\nFlip,8,milk,{cell}")
+    assert read.mapping is not None
+    assert [(one.field, one.blocks) for one in read.mapping.questions] == [("allergens", True)]
