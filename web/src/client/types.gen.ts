@@ -25173,6 +25173,10 @@ export type BlockGuestErrors = {
      */
     408: ProblemAnswer;
     /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
      * The body is too large
      */
     413: ProblemAnswer;

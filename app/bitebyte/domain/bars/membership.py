@@ -58,3 +58,10 @@ def refuse_unless_owner(view: View, bar_id: str, actor_id: str) -> Applied[Any] 
     if not role:
         return bar_not_found()
     return refuse("owner_required", "Only an owner of the bar can do this.")
+
+
+def refuse_blocking_staff(view: View, bar_id: str, account_id: str) -> Applied[Any] | None:
+    """Returns a refusal if the account to be blocked is on the bar's staff."""
+    if not is_member(view, bar_id, account_id):
+        return None
+    return refuse("customer_is_staff", "Staff cannot be blocked. Remove them from the staff.")

@@ -165,7 +165,8 @@ def invitation_with_code(view: View, bar_id: str, code_hash: str, at_ms: int) ->
 def join_staff(view: View, command: JoinStaff) -> Applied[BarMember]:
     """Adds the actor to the staff in the invited role, and makes their account a merchant account.
 
-    An existing staff member keeps their role, and the invitation stays unused.
+    A registered table guest gives up their seat at this bar, and keeps their orders and tab. An
+    existing staff member keeps their role, and the invitation stays unused.
     """
     staff = find(view, Staff, command.bar_id)
     invitation = invitation_with_code(view, command.bar_id, command.code_hash, command.at_ms)
@@ -184,6 +185,8 @@ def join_staff(view: View, command: JoinStaff) -> Applied[BarMember]:
         return accept(BarMember(command.bar_id, account.id, role))
     changes = Changeset(view, command.id)
     changes.emit("notification.created", staff.bar_id, {"kind": "staff.joined"})
+    if account.seat_bar_id == staff.bar_id:
+        account = msgspec.structs.replace(account, seated_until_ms=0)
     # Always bump the version, so that a concurrent deletion of the account sees this bar.
     changes.put(
         msgspec.structs.replace(account, role=Role.MERCHANT.value, version=account.version + 1)

@@ -7,7 +7,13 @@ from msgspec.structs import replace
 from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.accounts.sessions import Session
 from bitebyte.domain.bars.guests import GUEST, Guest
-from bitebyte.domain.bars.membership import BarMember, bar_not_found, is_member, refuse_unless_owner
+from bitebyte.domain.bars.membership import (
+    BarMember,
+    bar_not_found,
+    is_member,
+    refuse_blocking_staff,
+    refuse_unless_owner,
+)
 from bitebyte.domain.bars.tables import (
     CODE_LENGTH,
     CreateTable,
@@ -76,7 +82,7 @@ class JoinTable(Command[Guest], frozen=True, gc=False, tag="join_table", kw_only
 
 class SendGuestAway(Command[Guest], frozen=True, gc=False, tag="send_guest_away", kw_only=True):
     """Signs a guest out permanently, changes the table's code so that they cannot rejoin, and ends
-    the party. Staff only. Refusals: guest_not_found."""
+    the party. Staff only. Refusals: guest_not_found, customer_is_staff."""
 
     guest_id: str
     code_key: str
@@ -221,6 +227,8 @@ def block_guest(view: View, command: SendGuestAway) -> Applied[Guest]:
     guest = find(view, Guest, command.guest_id)
     if guest is None or not is_member(view, guest.bar_id, command.actor_id):
         return refuse("guest_not_found", "This guest does not exist.")
+    if refusal := refuse_blocking_staff(view, guest.bar_id, guest.id):
+        return refusal
     changes = Changeset(view, command.id)
     blocked = replace(guest, is_blocked=True)
     changes.put(blocked)
@@ -240,6 +248,7 @@ def reads_block_guest(view: View, command: SendGuestAway) -> ReadSet:
     if guest is not None:
         yield [
             BarMember.at(guest.bar_id, command.actor_id),
+            BarMember.at(guest.bar_id, guest.id),
             FloorPlan.at(guest.bar_id),
             Session.at(guest.token_hash),
         ]

@@ -5,12 +5,13 @@ from typing import Any, Final
 from msgspec.structs import replace
 
 from bitebyte.domain.accounts.account import Account, undeleted_account
-from bitebyte.domain.bars.membership import BarMember, is_member, refuse_unless_owner
+from bitebyte.domain.bars.guests import Guest
+from bitebyte.domain.bars.membership import BarMember, refuse_blocking_staff, refuse_unless_owner
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.results import Applied, FieldError
-from bitebyte.domain.kernel.view import View, find_or
+from bitebyte.domain.kernel.view import View, find, find_or
 from bitebyte.domain.orders.customer_rules import (
     BLOCKED_CUSTOMERS_MAX,
     OPEN_DRINKS_MAX_MAX,
@@ -47,7 +48,10 @@ class BlockCustomer(
 class UnblockCustomer(
     Command[OrderingRules], frozen=True, gc=False, tag="unblock_customer", kw_only=True
 ):
-    """Lets a blocked customer order again. Refusals: bar_not_found, owner_required."""
+    """Lets a blocked customer order again, including a registered guest who was blocked at a table.
+
+    Refusals: bar_not_found, owner_required.
+    """
 
     bar_id: str
     account_id: str
@@ -78,8 +82,8 @@ def block_customer(view: View, command: BlockCustomer) -> Applied[OrderingRules]
         return refusal
     if undeleted_account(view, command.account_id) is None:
         return refuse("account_not_found", "This account does not exist.")
-    if is_member(view, command.bar_id, command.account_id):
-        return refuse("customer_is_staff", "Staff cannot be blocked. Remove them from the staff.")
+    if refusal := refuse_blocking_staff(view, command.bar_id, command.account_id):
+        return refusal
     rules = find_or(view, OrderingRules(command.bar_id))
     blocked_ids = tuple(dict.fromkeys((*rules.blocked_ids, command.account_id)))
     if len(blocked_ids) > BLOCKED_CUSTOMERS_MAX:
@@ -96,7 +100,20 @@ def unblock_customer(view: View, command: UnblockCustomer) -> Applied[OrderingRu
         return refusal
     rules = find_or(view, OrderingRules(command.bar_id))
     blocked_ids = tuple(one for one in rules.blocked_ids if one != command.account_id)
-    return _save(view, command, replace(rules, blocked_ids=blocked_ids))
+    rules = replace(rules, blocked_ids=blocked_ids)
+    guest = _registered_guest(view, command.bar_id, command.account_id)
+    if guest is None or not guest.is_blocked:
+        return _save(view, command, rules)
+    changes = Changeset(view, command.id)
+    changes.put(replace(guest, is_blocked=False))
+    changes.put(rules)  # The audit event is derived from this row, even if it is unchanged.
+    return changes.close(rules)
+
+
+def _registered_guest(view: View, bar_id: str, account_id: str) -> Guest | None:
+    """Returns the guest if they registered at one of this bar's tables, which needs level 16."""
+    account = undeleted_account(view, account_id)
+    return find(view, Guest, account_id) if account and account.seat_bar_id == bar_id else None
 
 
 def _save(view: View, command: Command[Any], rules: OrderingRules) -> Applied[OrderingRules]:
@@ -110,6 +127,8 @@ def _reads(view: View, command: SetOrderingRules | BlockCustomer | UnblockCustom
     keys = [BarMember.at(command.bar_id, command.actor_id), OrderingRules.at(command.bar_id)]
     if isinstance(command, BlockCustomer):
         keys += [Account.at(command.account_id), BarMember.at(command.bar_id, command.account_id)]
+    if isinstance(command, UnblockCustomer):
+        keys += [Account.at(command.account_id), Guest.at(command.account_id)]
     yield keys
 
 

@@ -210,7 +210,8 @@ class Tables:
         return At(await self._backend.queries.guests_of_bar(bar.value.id, limit, cursor), index)
 
     async def block(self, caller: Caller, guest_id: str) -> At[Guest]:
-        """Blocks a guest and signs them out on every node. Raises Denied `guest_not_found`."""
+        """Blocks a guest and signs them out on every node. Raises Denied `guest_not_found` or
+        `customer_is_staff`."""
         guest = await self._backend.row(Guest, (guest_id,), ReadIntent())
         code_key = self._new_code_key("" if guest is None else guest.table_id)
         command = SendGuestAway(guest_id=guest_id, code_key=code_key)

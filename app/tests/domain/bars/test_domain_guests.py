@@ -1,5 +1,6 @@
 import pytest
 from bar_scene import BarScene, takes
+from tab_scene import TabScene
 
 from bitebyte.domain.accounts.sessions import EndSessions, OpenSession, Session
 from bitebyte.domain.admin.account_deletion import CloseAccount
@@ -16,9 +17,12 @@ from bitebyte.domain.bars.tables import (
     code_at,
     code_expires_at_ms,
 )
+from bitebyte.domain.billing.seating_commands import SendGuestAway
+from bitebyte.domain.kernel.audit_event import AuditEvent
 from bitebyte.domain.kernel.limits import GUESTS_PER_CODE_MAX, TABLES_MAX
 from bitebyte.domain.kernel.view import require
 from bitebyte.domain.legacy.commands import BlockGuest, CreateBar, RotateTableCode, SeatGuest
+from bitebyte.domain.orders.customer_rule_commands import UnblockCustomer
 from bitebyte.repository.tables import TABLES
 
 SEATED = "e" * 64
@@ -210,3 +214,46 @@ def test_deleting_a_registered_guest_erases_their_name_from_the_guest_list(scene
     ada = seat_and_register(scene)
     scene.accept(CloseAccount, actor_id=ada, verified_password_hash="hash")
     assert require(scene.state, Guest, ada).display_name == ""
+
+
+def hire(scene: BarScene, account_id: str, bar_id: str) -> None:
+    invitation = {"bar_id": bar_id, "code_hash": "c" * 64}
+    scene.accept(InviteStaff, role="owner", expires_at_ms=scene.at_ms + 10_000, **invitation)
+    scene.accept(JoinStaff, actor_id=account_id, **invitation)
+
+
+def test_joining_the_staff_ends_a_guests_limits_and_keeps_their_order_and_tab() -> None:
+    scene = TabScene()
+    ada, drink = seat_and_register(scene), scene.product()
+    as_guest = scene.order((drink, 1), actor_id=ada)
+    hire(scene, ada, scene.bar_id)
+    assert scene.order((drink, 7), actor_id=ada).table_name == ""
+    assert scene.balances == [8 * 900]
+    scene.accepted(scene.transition_command(as_guest.id, "cancelled", actor_id=ada))
+    assert scene.balances == [7 * 900]
+
+
+def test_guest_who_joined_the_staff_cannot_be_blocked(scene: BarScene) -> None:
+    ada = seat_and_register(scene)
+    hire(scene, ada, scene.bar_id)
+    blocking = scene.command(SendGuestAway, guest_id=ada, code_key="new")
+    assert scene.refused(blocking).code == "customer_is_staff"
+
+
+def test_another_bar_can_neither_end_a_guests_seat_nor_unblock_them(scene: BarScene) -> None:
+    other = scene.command(CreateBar, name="O", slug="other", currency="EUR", timezone="UTC")
+    scene.accepted(other)
+    ada, drink = seat_and_register(scene), scene.product()
+    scene.accept(SendGuestAway, guest_id=ada, code_key="new")
+    scene.accept(UnblockCustomer, bar_id=other.id, account_id=ada)
+    hire(scene, ada, other.id)
+    assert scene.refused(scene.place_command((drink, 1), actor_id=ada)).code == "guest_blocked"
+
+
+def test_unblocking_a_registered_guest_lets_them_order_and_is_audited(scene: BarScene) -> None:
+    ada, drink = seat_and_register(scene), scene.product()
+    scene.accept(SendGuestAway, guest_id=ada, code_key="new")
+    unblocking = scene.command(UnblockCustomer, account_id=ada)
+    scene.accepted(unblocking)
+    assert scene.order((drink, 1), actor_id=ada).table_name == "Table 1"
+    assert require(scene.state, AuditEvent, unblocking.id).action == "unblock_customer"

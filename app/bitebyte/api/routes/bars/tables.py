@@ -321,7 +321,7 @@ async def list_guests(
     return At(answer, found.index)
 
 
-@router.on("POST /guests/{guest_id}/block", "Remove a guest", "The guest, signed out")
+@router.on("POST /guests/{guest_id}/block", "Remove a guest", "The guest, signed out", 409)
 async def block_guest(
     guest_id: GuestId, caller: SignedIn, services: WithServices
 ) -> At[GuestAnswer]:
