@@ -1,23 +1,33 @@
 """Tracks the party at each table. A party may share a tab, which the next party never sees.
 
 A party ends when staff clear the table or change its code, or when a guest sits down after the
-table's tab was paid or abandoned. Its guests stay signed in and keep their shared tab.
+table's tab was paid or abandoned. A payment on a linked tab, which lines were moved to or from,
+counts too. The party's guests stay signed in and keep their shared tab.
 """
 
+from collections.abc import Iterable
 from typing import ClassVar, Final
 
 from msgspec.structs import replace
 
-from bitebyte.domain.billing.tab import Tab, TabHolder, TabLineKind
+from bitebyte.domain.billing.tab import SPLIT_PARTS_MAX, Tab, TabHolder, TabLineKind, TabStatus
 from bitebyte.domain.billing.tab_storage import find_tab, reads_tabs
 from bitebyte.domain.billing.tab_summary import TabSummary, summarize
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.handlers import ReadSet
-from bitebyte.domain.kernel.view import View, find, find_or
+from bitebyte.domain.kernel.roster import has_level
+from bitebyte.domain.kernel.view import View, find, find_or, require
 
 TABLE_IDLE_MS: Final = 6 * 3600 * 1000
 """After this long without a charge, a tab counts as abandoned and new guests do not join it."""
+
+LINKED_TABS_LEVEL: Final = 16
+"""From this level, a payment on a linked tab also ends the party."""
+LINK_DEPTH_MAX: Final = 2
+"""Reaches a part of a part of a split. Each step costs a round of reads, and a command has five."""
+LINKED_TABS_MAX: Final = SPLIT_PARTS_MAX
+"""Seating a guest reads no more linked tabs than the largest split writes."""
 
 
 class Seating(Entity, frozen=True, array_like=True, gc=False):
@@ -54,7 +64,7 @@ class PartyMember(Entity, frozen=True, array_like=True, gc=False):
 def join_party(changes: Changeset, bar_id: str, table_id: str, guest_id: str, at_ms: int) -> None:
     """Adds the guest to the table's party, or starts a new party if that one has finished."""
     tab = _tab_of_table(changes, bar_id, table_id)
-    if tab is not None and _is_finished(tab, at_ms):
+    if tab is not None and (_is_finished(tab, at_ms) or _may_be_paid_elsewhere(changes, tab)):
         end_party(changes, bar_id, table_id)
     seating = find_or(changes, Seating(table_id))
     if not seating.party_id:
@@ -89,10 +99,18 @@ def is_abandoned(tab: TabSummary, at_ms: int) -> bool:
 
 
 def reads_party(view: View, bar_id: str, table_id: str, beside: list[Key]) -> ReadSet:
-    """Yields the keys that `join_party` and `end_party` read, with `beside` in the first round."""
+    """Yields the keys that `end_party` reads, with `beside` in the first round."""
     holder = TabHolder(bar_id, table_id)
     yield [*beside, Seating.at(table_id), holder.key]
     yield from reads_tabs(view, [find_or(view, holder).tab_id])
+
+
+def reads_to_join(view: View, bar_id: str, table_id: str, beside: list[Key]) -> ReadSet:
+    """Yields the keys that `join_party` reads, with `beside` in the first round."""
+    yield from reads_party(view, bar_id, table_id, beside)
+    tab = _tab_of_table(view, bar_id, table_id)
+    if tab is not None and has_level(view, LINKED_TABS_LEVEL):
+        yield from _reads_linked_tabs(view, tab)
 
 
 def _is_finished(tab: Tab, at_ms: int) -> bool:
@@ -104,6 +122,43 @@ def _is_finished(tab: Tab, at_ms: int) -> bool:
         or (is_corrected and not tab.is_open)
         or is_abandoned(summarize(tab), at_ms)
     )
+
+
+def _may_be_paid_elsewhere(view: View, tab: Tab) -> bool:
+    """Checks whether a linked tab was paid. If there are too many to read, it assumes so: staff can
+    merge a latecomer's tab, but cannot take back what a stranger has seen."""
+    if not has_level(view, LINKED_TABS_LEVEL):
+        return False
+    keys = [key for hop in _reads_linked_tabs(view, tab) for key in hop]
+    linked = [require(view, Tab, *key.parts) for key in keys]
+    has_unread_links = not _linked_keys(linked or [tab]) <= {tab.key, *keys}
+    return has_unread_links or any(map(_is_paid_or_waived, linked))
+
+
+def _is_paid_or_waived(tab: Tab) -> bool:
+    """Checks whether the tab has a payment, or was settled by a comp, void or the like."""
+    is_waived = any(
+        line.corrects and line.kind not in {TabLineKind.CALLED_OFF, TabLineKind.MOVED}
+        for line in tab.lines
+    )
+    return bool(tab.payments) or (is_waived and tab.status == TabStatus.SETTLED)
+
+
+def _reads_linked_tabs(view: View, tab: Tab) -> ReadSet:
+    """Yields the keys of the linked tabs, nearest first, up to the limits. Their rounds are not
+    needed, because moves, payments and corrections are always stored in the `Tab` row."""
+    seen, tabs = {tab.key}, [tab]
+    for _ in range(LINK_DEPTH_MAX):
+        keys = _linked_keys(tabs) - seen
+        seen |= keys
+        if not keys or len(seen) - 1 > LINKED_TABS_MAX:
+            return
+        yield [*keys]
+        tabs = [require(view, Tab, *key.parts) for key in keys]
+
+
+def _linked_keys(tabs: Iterable[Tab]) -> set[Key]:
+    return {Tab.at(line.other_tab_id) for tab in tabs for line in tab.lines if line.other_tab_id}
 
 
 def _tab_of_table(view: View, bar_id: str, table_id: str) -> Tab | None:

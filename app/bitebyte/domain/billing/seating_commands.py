@@ -28,7 +28,13 @@ from bitebyte.domain.bars.tables import (
     with_new_code,
     with_table,
 )
-from bitebyte.domain.billing.parties import Seating, end_party, join_party, reads_party
+from bitebyte.domain.billing.parties import (
+    Seating,
+    end_party,
+    join_party,
+    reads_party,
+    reads_to_join,
+)
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
@@ -263,8 +269,9 @@ def _reads_guest(view: View, command: SendGuestAway) -> ReadSet:
 
 def _reads_table(view: View, command: ReplaceTableCode | ClearTable | JoinTable) -> ReadSet:
     keys = [FloorPlan.at(command.bar_id)]
-    if not isinstance(command, JoinTable):
-        keys.append(BarMember.at(command.bar_id, command.actor_id))
+    if isinstance(command, JoinTable):
+        return reads_to_join(view, command.bar_id, command.table_id, keys)
+    keys.append(BarMember.at(command.bar_id, command.actor_id))
     return reads_party(view, command.bar_id, command.table_id, keys)
 
 
