@@ -106,6 +106,7 @@ COMMAND_LEVELS: Final = (
         " webhooks. Idempotency keys for new bars, webhooks and destinations. Importing hidden"
         " drinks. Bartenders mark a drink sold out. A payment for a comped or voided drink pays for"
         " the rest of its tab, and only money that goes back is a refund. A table guest"
-        " registers and keeps their orders.",
+        " registers and keeps their orders. A payment on a split or moved part of a table's tab"
+        " ends its party.",
     ),
 )
