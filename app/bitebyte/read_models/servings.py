@@ -86,9 +86,11 @@ def stand_ins(
     if any(share.is_short for share in shares):
         return None
     return {
-        share.recipe_line.first_id: share.ingredient_id
+        missing_id: share.ingredient_id
         for share in shares
-        if share.is_substitute and share.recipe_line.first_id in missing
+        if share.is_substitute
+        for missing_id in (share.recipe_line.first_id, *share.recipe_line.poured_ids)
+        if missing_id in missing
     }
 
 

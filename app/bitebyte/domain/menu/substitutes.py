@@ -1,8 +1,9 @@
 """Decides whether drinks can be made, how many times, and from what.
 
 Lines that only one ingredient can meet are allocated first. A line that asks for a kind finishes
-one bottle and goes on with the next, even within a drink. Substitutes come last, always in whole
-servings. The algorithm is deterministic but greedy, so it may refuse an order that another
+one bottle and goes on with the next, even within a drink. It gets only what is free beyond the
+shortfall of its bottles, because open orders are waiting for that. Substitutes come last, always
+in whole servings. The algorithm is deterministic but greedy, so it may refuse an order that another
 allocation could fill.
 """
 
@@ -67,7 +68,8 @@ def allocate_ingredients(
     wants: Sequence[IngredientDemand], find: Find, taken: Mapping[str, int] | None = None
 ) -> list[Share]:
     """Allocates ingredients to `wants`, in order, from the stock left after `taken`. Demand that
-    cannot be met is assigned to the first choice, whose total then exceeds its stock."""
+    cannot be met is assigned to a bottle that is short already, or else to the first choice. That
+    ingredient's total then exceeds its stock."""
     stock = FreeStock(find, taken or {})
     shares: list[list[Share]] = [[] for _ in wants]
     for number in sorted(range(len(wants)), key=lambda number: _turn(wants[number])):
@@ -118,7 +120,7 @@ def free_stock(ingredient: Ingredient | None, taken: int = 0) -> int | None:
 
 
 Free = dict[str, int | None]
-"""The `free_stock` of ingredients, by id."""
+"""The `free_stock` of ingredients, by id. It is negative for one that open orders lack."""
 
 
 def draw_from(free: Free, bottle_ids: Iterable[str], quantity: int) -> list[tuple[str, int]]:
@@ -128,7 +130,7 @@ def draw_from(free: Free, bottle_ids: Iterable[str], quantity: int) -> list[tupl
         if not quantity:
             break
         left = free[bottle_id]
-        if part := quantity if left is None else min(left, quantity):
+        if part := quantity if left is None else min(max(left, 0), quantity):
             free[bottle_id] = None if left is None else left - part
             parts.append((bottle_id, part))
             quantity -= part
@@ -143,7 +145,11 @@ class FreeStock(dict[str, int | None]):
         self._find, self._taken = find, taken
 
     def __missing__(self, key: str) -> int | None:
-        self[key] = left = free_stock(self._find(key), self._taken.get(key, 0))
+        ingredient = self._find(key)
+        left = free_stock(ingredient, self._taken.get(key, 0))
+        if ingredient is not None and left == 0:
+            left = -ingredient.missing
+        self[key] = left
         return left
 
 
@@ -181,12 +187,14 @@ def _meet(want: IngredientDemand, free: Free) -> list[Share]:
         if not left:
             return shares
     # What remains in the other bottles need not be bought.
-    lacking = left * line.quantity_base
-    for one, part in draw_from(free, line.poured_ids, lacking):
-        if one != line.first_id:
+    lacking, rest = left * line.quantity_base, _servings_in(line.poured_ids, free, 1) or 0
+    # The first bottle may seem to have enough, if its stock is held for another's shortfall.
+    short_id = next((one for one in line.poured_ids if (free[one] or 0) < 0), line.first_id)
+    for one, part in draw_from(free, line.poured_ids, rest):
+        if one != short_id:
             shares.append(Share(want.line_index, line, left, one, part))
             lacking -= part
-    return [*shares, Share(want.line_index, line, left, line.first_id, lacking, is_short=True)]
+    return [*shares, Share(want.line_index, line, left, short_id, lacking, is_short=True)]
 
 
 def _servings_in(ids: tuple[str, ...], free: Free, serving_base: int) -> int | None:
@@ -196,7 +204,7 @@ def _servings_in(ids: tuple[str, ...], free: Free, serving_base: int) -> int | N
         if (left := free[ingredient_id]) is None:
             return None
         total += left
-    return total // serving_base
+    return max(total, 0) // serving_base
 
 
 def _servings_for(need: _Need, free: Free) -> int | None:

@@ -185,7 +185,9 @@ class Amendment:
         view = Changeset(self.changes, self.command.id)
         stock = order_stock(view, self.command, self.order)
         for one, *more in self._stock_deltas(self._amended()):
-            view.put(replace(one, reserved=stock.reserved_after(one, sum(more))))
+            reserved = stock.reserved_after(one, sum(more))
+            shortfall = max(one.reserved + one.shortfall + sum(more) - reserved, 0)
+            view.put(replace(one, reserved=reserved, shortfall=shortfall))
         return view
 
     def take_off_tabs(self, kind: str) -> None:

@@ -217,6 +217,35 @@ def test_served_drinks_stay_with_their_bottle_when_the_rest_moves() -> None:
     assert (bar.gins(), len(bar.get_order(order.id).lines)) == ([(0, 0), (670, 100)], 1)
 
 
+@pytest.mark.parametrize("preference", [1, 2])
+def test_new_drinks_get_only_what_is_free_beyond_the_kinds_shortfall(preference: int) -> None:
+    bar = GinScene(a=50, b=170)
+    bar.order((bar.shot, 1))
+    later = bar.order((bar.shot, 1))
+    bar.change(bar.b, preference=preference)
+    bar.count(bar.a, 0)
+    assert bar.shots_left() == 1
+    refused = bar.refused(bar.place_command((bar.shot, 1), (bar.shot, 1)))
+    assert [(x.ingredient_id, x.needed) for x in refused.shortages] == [(bar.a, 30_000)]
+    bar.order((bar.shot, 1))
+    assert bar.shots_left() == 0
+    more = (LineEdit(0, "set_quantity", 2),)
+    code = bar.submit(EditOrder, order_id=later.id, changes=more, expected_version=None)
+    assert code == "insufficient_stock"
+
+
+def test_a_swap_is_not_blocked_by_the_shortfall_that_it_ends() -> None:
+    bar = GinScene(a=50, b=50)
+    bar.declare(bar.a, 400, ())
+    bar.declare(bar.b, 400, ())
+    order = bar.order((bar.shot, 1))
+    bar.declare(bar.b, 400, ("nuts",))
+    bar.count(bar.a, 0)
+    changes = (LineEdit(0, "swap", replacement=OrderLineInput(bar.shot, 1)),)
+    bar.submit(EditOrder, order_id=order.id, changes=changes, expected_version=None)
+    assert bar.gins() == [(0, 0), (50, 50)]
+
+
 def test_a_remake_and_a_restored_order_use_the_next_bottle() -> None:
     bar = GinScene(a=50)
     expired = bar.order((bar.shot, 1))
@@ -263,7 +292,8 @@ def test_a_refused_change_names_its_field() -> None:
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_two_bottles_of_a_kind_sell_like_one_that_holds_both(seed: int) -> None:
+@pytest.mark.parametrize("loses_moves", [False, True])
+def test_two_bottles_of_a_kind_sell_like_one_that_holds_both(seed: int, loses_moves: bool) -> None:
     bar, random, waiting = GinScene(130, 240), Random(seed), dict[str, int]()
     held = 370
     for _ in range(40):
@@ -289,6 +319,6 @@ def test_two_bottles_of_a_kind_sell_like_one_that_holds_both(seed: int) -> None:
                 waiting[order.id] -= 1
                 held -= 50 * (action == "serve")
         waiting = {key: left for key, left in waiting.items() if left}
-        for order_id in waiting:
+        for order_id in () if loses_moves else waiting:
             bar.accept(SwitchBottles, order_id=order_id)
         assert sum(on_hand for on_hand, _ in bar.gins()) == held
