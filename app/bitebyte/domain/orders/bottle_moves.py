@@ -43,13 +43,29 @@ def switch_bottles(view: View, command: SwitchBottles) -> Applied[None]:
 def move_if_short(changes: Changeset, command: Command[Any], order: Order) -> Order:
     """Reserves what the order's bottles lack from others that its labels cover, and returns it as
     stored. Its version stays, so that a bartender's next tap is not refused as stale."""
+    if (move := plan_move(changes, order)) is None:
+        return order
+    lines, takes = move
+    needed = by_ingredient(takes)
+    needed.subtract(by_ingredient(order.reservation))
+    stock = order_stock(changes, command, order)
+    for key, quantity in needed.items():
+        if quantity:
+            stock.move(key, needed=quantity)
+    moved = stock.close(_with_takes(order, lines, _joined(takes)))
+    changes.put(moved)
+    return moved
+
+
+def plan_move(view: View, order: Order) -> tuple[list[OrderLine], list[ReservationLine]] | None:
+    """Returns the order's lines and reservation after `move_if_short`, or None if it stays."""
     if order.reservation_state != ReservationState.ACTIVE:
-        return order
+        return None
     drawn = {take.ingredient_id for take in order.reservation if take.draw and take.draw.kind}
-    lacking = {key: require(changes, Ingredient, key).missing for key in drawn}
+    lacking = {key: require(view, Ingredient, key).missing for key in drawn}
     if not any(lacking.values()):
-        return order
-    other = OtherBottles(changes, order.bar_id)
+        return None
+    other = OtherBottles(view, order.bar_id)
     lines, served, takes = list(order.lines), order.served, list[ReservationLine]()
     for take in order.reservation:
         at, draw = take.line_index, take.draw
@@ -59,18 +75,8 @@ def move_if_short(changes: Changeset, command: Command[Any], order: Order) -> Or
             continue
         lines[at], parts = other.draw(lines[at], draw.kind, take.ingredient_id, wanted)
         lacking[take.ingredient_id] -= sum(quantity for _, quantity in parts)
-        takes += _split(changes, take, parts)
-    needed = by_ingredient(takes)
-    needed.subtract(by_ingredient(order.reservation))
-    if not any(needed.values()):
-        return order
-    stock = order_stock(changes, command, order)
-    for key, quantity in needed.items():
-        if quantity:
-            stock.move(key, needed=quantity)
-    moved = stock.close(_with_takes(order, lines, _joined(takes)))
-    changes.put(moved)
-    return moved
+        takes += _split(view, take, parts)
+    return None if by_ingredient(takes) == by_ingredient(order.reservation) else (lines, takes)
 
 
 class OtherBottles:

@@ -33,14 +33,15 @@ LOOK_EVERY_S: Final = 10.0
 """On a home install, this bounds how long a restocked bottle can stay off the menu."""
 
 BARS_AT_ONCE_MAX: Final = 20
-"""Each home bar loads all its bottles. A sweep of 400 bars takes 200 seconds."""
+"""Each bar with kinds may load all its bottles. A sweep of 400 bars takes 200 seconds."""
 
 log = structlog.get_logger()
 
 
 class ReplacementSweep:
-    """The leader checks every home bar in turn. This finds the replacements that a failure or
-    crash has lost, and those after a command without a hook, such as a register sale."""
+    """The leader runs the `after_stock` hooks for every bar in turn. This finds the moves and
+    replacements that a failure or crash has lost, and those after a command without a hook, such
+    as a register sale."""
 
     def __init__(self, backend: Backend) -> None:
         self._backend = backend
@@ -55,8 +56,8 @@ class ReplacementSweep:
         page = await self._backend.queries.search_bars("", BARS_AT_ONCE_MAX, self._cursor)
         self._cursor = page.next_cursor
         for bar in page.items:
-            if bar.kind == "home":
-                await replace_empty_bottles(self._backend, bar.id)
+            for hook in self._backend.after_stock:
+                await hook(bar.id)
 
 
 async def replace_empty_bottles(backend: Backend, bar_id: str) -> int:

@@ -10,7 +10,7 @@ from bitebyte.domain.codec import decode_command, encode_command
 from bitebyte.domain.commands import HANDLERS
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.results import Refused
-from bitebyte.domain.orders.order import Order
+from bitebyte.domain.orders.order import LineChangeKind, Order, ReservationState
 from bitebyte.domain.orders.placement import PlaceOrder
 from bitebyte.node.members.peer_clocks import AHEAD_MS_MAX
 from bitebyte.node.node import Node
@@ -69,6 +69,7 @@ class Backend(Reader):
         self.admit: Callable[[Command[Any]], Awaitable[None]] | None = None
         """A hook that raises Denied to block a command. `build_services` sets it."""
         self.after_stock: tuple[BarHook, ...] = ()
+        """These run after a stock command, and after an order has released stock."""
         self.after_order_step: tuple[BarHook, ...] = ()
         """These run only for an order that asks for a kind."""
         self.managed = ManagedSettings()
@@ -113,10 +114,16 @@ class Backend(Reader):
             bar_id = getattr(command, "bar_id", "") or getattr(result.answer, "bar_id", "")
             for hook in self.after_stock if bar_id else ():
                 index = max(index, await hook(bar_id))
-        elif not isinstance(complete, PlaceOrder) and (order := _order_with_kinds(result.answer)):
-            for hook in self.after_order_step:
+        elif not isinstance(complete, PlaceOrder) and (order := _as_order(result.answer)):
+            for hook in self._hooks_after(order):
                 index = max(index, await hook(order.bar_id))
         return Done(result.answer, index, result.is_replay)
+
+    def _hooks_after(self, order: Order) -> tuple[BarHook, ...]:
+        # A drink that names its bottle also frees that bottle for the drinks that ask for its kind.
+        if _has_released_stock(order):
+            return self.after_stock
+        return self.after_order_step if any(line.kind_terms for line in order.lines) else ()
 
     def _check_can_judge(self, command: Command[Any]) -> None:
         # A lost row may be this order's idempotency key. Owners can still sign in and export.
@@ -139,7 +146,15 @@ class Backend(Reader):
         return waited_s
 
 
-def _order_with_kinds(answer: object) -> Order | None:
-    if isinstance(answer, Order) and any(line.kind_terms for line in answer.lines):
-        return answer
-    return None
+def _as_order(answer: object) -> Order | None:
+    return answer if isinstance(answer, Order) else None
+
+
+def _has_released_stock(order: Order) -> bool:
+    """Returns whether the order's last command cancelled it, or voided some of its drinks."""
+    return order.reservation_state == ReservationState.RELEASED or any(
+        change.kind == LineChangeKind.VOIDED
+        for step in order.history[-2:]  # A new status may follow the edit.
+        if step.edit and step.at_ms == order.updated_at_ms
+        for change in step.edit.changes
+    )

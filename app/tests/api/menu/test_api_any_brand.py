@@ -10,6 +10,7 @@ from api_scene import Http, new_number, order, sign_up
 
 from bitebyte.domain.inventory.bottle_replacement import ReplaceBottles
 from bitebyte.domain.inventory.kinds import KIND_BOTTLES_MAX
+from bitebyte.domain.orders.bottle_moves import SwitchBottles
 from bitebyte.main import OpenMember
 from bitebyte.node.types import NoLeader
 from bitebyte.service.inventory import bottle_replacement
@@ -77,6 +78,15 @@ class Host:
 
     async def on_hand(self, name: str) -> str:
         return (await self.listed("ingredients"))[name]["stock"]["on_hand"]["amount"]
+
+    async def count(self, name: str, ml: int) -> None:
+        body = {"kind": "count", "amount": str(ml), "unit": "ml", "allow_shortfall": True}
+        body["ingredient_id"] = (await self.listed("ingredients"))[name]["id"]
+        await self.send("POST", f"{self.path}/stock-movements", body)
+
+    async def short_ids(self) -> set[str]:
+        queue = await self.http.get(f"{self.path}/queue?consistency=linearizable")
+        return set(queue.get("shortfalls") or ())
 
 
 async def new_host(http: Http, kind: str = "home") -> Host:
@@ -492,3 +502,86 @@ async def test_order_from_before_the_party_menu_can_use_another_bottle(http: Htt
         assert response.json().get("code") == code
     await host.serve(placed)
     assert await host.on_hand("Roku") == "650"
+
+
+async def gin_host(http: Http, larios_ml: int, roku_ml: int) -> Host:
+    """Returns a host whose drink Neat is 40 ml of any gin, Larios first."""
+    host = await new_host(http)
+    for name, ml in (("Larios", larios_ml), ("Roku", roku_ml)):
+        await host.buy(name)
+        await host.count(name, ml)
+    await host.add_drink("Neat", {"ingredient": "gin", "amount": "4 cl"})
+    return host
+
+
+@pytest.mark.parametrize("left_ml", [0, 40])
+async def test_next_bottle_goes_to_the_front_of_the_queue(http: Http, left_ml: int) -> None:
+    host = await gin_host(http, 120, 40)
+    ids = [(await host.order("Neat"))["id"] for _ in range(3)]
+    await host.count("Larios", left_ml)
+    assert await host.short_ids() == set(ids[1 + left_ml // 40 :])
+
+
+@pytest.mark.parametrize("step", ["rejected", "void"])
+async def test_waiting_order_gets_the_stock_that_another_frees(http: Http, step: str) -> None:
+    host = await gin_host(http, 40, 80)
+    named = await host.add_drink("Named", {"ingredient": "Roku", "amount": "4 cl"})
+    body = {"lines": [{"product_id": named["id"], "quantity": 2}]}
+    path = f"/orders/{(await host.send('POST', f'{host.path}/orders', body))['id']}"
+    waiting = await host.order("Neat")
+    await host.set_level("Larios", "0")
+    assert await host.short_ids() == {waiting["id"]}
+    headers = {"If-Match": "*", "Idempotency-Key": f"key-{new_number()}"}
+    if step == "void":
+        void = {"changes": [{"action": "void", "line": 0, "quantity": 1}], "reason": "Too many"}
+        await host.http.post(f"{path}/edits", void, headers=headers, status=200)
+    else:
+        await host.http.post(f"{path}/transitions", {"to": step}, headers=headers, status=200)
+    assert not await host.short_ids()
+
+
+async def test_long_queue_moves_to_the_next_bottle(http: Http) -> None:
+    host = await gin_host(http, 51 * 40, 51 * 40)
+    neat = (await host.listed("products"))["Neat"]["id"]
+    for _ in range(51):
+        await order(host.http, host.slug, neat)
+    await host.set_level("Larios", "0")
+    assert not await host.short_ids()
+    assert not await host.can_make("Neat")
+
+
+async def test_lost_move_is_logged_and_repeated_by_the_leader(
+    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    host, propose = await gin_host(http, 40, 40), member.node.propose
+    await host.order("Neat")
+
+    async def failing(command: Any, **options: Any) -> Any:
+        if isinstance(command, SwitchBottles):
+            raise NoLeader("no leader")
+        return await propose(command, **options)
+
+    with monkeypatch.context() as patch, structlog.testing.capture_logs() as lines:
+        patch.setattr(member.node, "propose", failing)
+        await host.set_level("Larios", "0")
+        assert not await host.can_make("Neat")
+    assert ("bottles", "NoLeader") in {(line.get("work"), line.get("kind")) for line in lines}
+
+    monkeypatch.setattr(bottle_replacement, "BARS_AT_ONCE_MAX", 100)
+    await bottle_replacement.ReplacementSweep(member.app.services.bars.backend).look()
+    assert not await host.short_ids()
+
+
+async def test_no_move_is_proposed_for_an_order_whose_label_lacks_the_bottle(
+    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    host = await gin_host(http, 40, 40)
+    label: dict[str, Any] = {"abv_permille": 400, "allergens": []}
+    for name in ("Larios", "Roku"):
+        await host.send("PUT", f"{await host.bottle(name)}/contents", label)
+    waiting = await host.order("Neat")
+    await host.send("PUT", f"{await host.bottle('Roku')}/contents", label | {"allergens": ["nuts"]})
+    monkeypatch.setattr(member.node, "propose", spy := AsyncMock(wraps=member.node.propose))
+    await host.set_level("Larios", "0")
+    assert await host.short_ids() == {waiting["id"]}
+    assert not any(isinstance(call.args[0], SwitchBottles) for call in spy.call_args_list)
