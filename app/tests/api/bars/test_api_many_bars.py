@@ -7,6 +7,7 @@ from api_scene import BarScene, Http, hire, open_bar, order, sign_up
 from member_waiting import until
 from stream_steps import watch
 
+from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.notifications.push_sender import PUSH_SENDER_KEY
 from bitebyte.main import OpenMember
 from bitebyte.service.menu import menu_search
@@ -24,8 +25,9 @@ async def test_bartenders_event_stream_causes_no_database_read_for_another_bars_
     # This flush evicts the scene's rows from memory. If it happened during a speculatively computed
     # order, that order would be recomputed and its key read from the database.
     await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
-    # The push dispatcher loads this row once, at its first poll, which may come at any moment.
-    await member.node.rows([PUSH_SENDER_KEY])
+    # The leader's tasks load these rows once, at their first poll, which may come at any moment.
+    bars = (await member.database.queries.search_bars("", 100)).items
+    await member.node.rows([PUSH_SENDER_KEY, *(BarKinds.at(bar.id) for bar in bars)])
     state = member.database.state
     async with watch(bartender, "/me/events") as stream:
         await stream.next()
