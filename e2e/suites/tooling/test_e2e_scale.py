@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
-from bench.large_cluster import STEPS, Size, grow, token_of
+from bench.large_cluster import STEPS, Size, grow, restart, token_of
 
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.manual.runbook_shell import command_from_page, run_line
@@ -18,7 +18,7 @@ PAGE = REPOSITORY / "docs" / "reference" / "scale.md"
     "command",
     [
         ".venv/bin/python -m bench.large --no-backup",
-        ".venv/bin/python -m bench.served --bars 400 600 800",
+        ".venv/bin/python -m bench.served --bars 300 300 300 --seconds 300",
     ],
 )
 def test_documented_capacity_benchmark_accepts_its_options(command: str) -> None:
@@ -29,6 +29,7 @@ def test_documented_capacity_benchmark_accepts_its_options(command: str) -> None
 def test_copied_bars_serve_their_guests_at_all_nodes(tmp_path: Path) -> None:
     with running_cluster(tmp_path, seed=1) as cluster:
         grown = grow(cluster, Size(bars=2, products_per_bar=24, accounts=16, orders=50))
+        restart(cluster)
         for number, url in enumerate(cluster.urls.values()):
             guest = Client(url, token=token_of("customer", 1))
             with guest, Client(url, token=token_of("merchant", 1)) as owner:

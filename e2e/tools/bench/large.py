@@ -178,7 +178,9 @@ def run(size: Size, *, duration_s: int, joins: bool, backs_up: bool) -> Figures:
             start_s = restart(cluster)
             print(f"  a start takes {start_s:.1f} s", flush=True)
             with running_cluster(folder / "empty", seed=2) as empty:
-                regulars = growth.Customers(empty, grow(empty, EMPTY), growth.REGULARS)
+                small = grow(empty, EMPTY)
+                restart(empty)
+                regulars = growth.Customers(empty, small, growth.REGULARS)
                 turns = growth.compare(regulars, cluster, grown, duration_s)
             memory = cluster_setup.memory(cluster)
             print(f"{growth.table(turns)}\n  {memory_line(memory)}", flush=True)

@@ -86,8 +86,8 @@ def token_of(role: str, number: int) -> str:
 
 
 def grow(cluster: Cluster, size: Size) -> LargeCluster:
-    """Fills a new cluster, rounding menus up to whole dozens. Nodes load the idempotency keys of
-    past orders only on `restart`."""
+    """Fills a new cluster, rounding menus up to whole dozens. Nodes learn of the copied staff
+    and idempotency keys only on `restart`."""
     assert size.bars <= 1 << 16, "a product's id has four digits for its bar"
     original = _serve_original(cluster)
     index = cluster.wait_settled()
