@@ -653,7 +653,10 @@ def _people(bar: FullBar) -> Steps:
     seat |= {"code": tables.code_at(table, bar.at_ms), "token_hash": "1" * 64, "actor_id": ""}
     seat["code_salt"] = require(bar.state, seating_commands.Seating, table.id).code_salt
     yield (guest := bar.say(seating_commands.JoinTable, business_day=DAY, **of, **seat, **later))
+    seated = bar.state.fork()
+    bar.do(membership.SetClusterVersion, level=LEVEL_NEWEST)
     yield bar.say(RegisterGuest, actor_id=guest.id, **bar.account("customer"))
+    bar.state = seated
     yield bar.say(seating_commands.SendGuestAway, guest_id=guest.id, code_key="F")
     yield bar.say(seating_commands.ClearTable, **of)
     # The owner who issued all the invitations leaves the bar in each of three ways.
