@@ -51,7 +51,6 @@ nav:
       - Stock and low-stock alerts: docs/running-a-bar/stock.md
       - House-made syrups and batches: docs/running-a-bar/batches.md
       - Tables and staff: docs/running-a-bar/tables-and-staff.md
-      - Settings and ordering limits: docs/running-a-bar/settings.md
       - Reports: docs/running-a-bar/reports.md
       - Personal data: docs/running-a-bar/personal-data.md
   - Installing:
