@@ -15,6 +15,7 @@ from bitebyte.node import load_detector
 from bitebyte.node.apply import applier
 from bitebyte.node.apply.queue import ApplyQueue
 from bitebyte.node.load_detector import LoadDetector
+from bitebyte.node.reads.progress import Progress
 from bitebyte.raft.messages import MsgApp, StorageAppend
 from bitebyte.raft.types import ConfState, Entry
 from bitebyte.service.kernel.reads import Consistency, Reader, ReadIntent
@@ -257,3 +258,22 @@ def test_stale_list_read_triggers_a_flush(tmp_path: Path, monkeypatch: pytest.Mo
         assert flushed.index >= written.index
 
     run_cluster(tmp_path, 3, scenario)
+
+
+def test_list_read_outlasts_a_flush_that_a_disk_stall_delays() -> None:
+    async def read() -> int:
+        applied, flushed = applier.IndexWaiters(1), applier.IndexWaiters(0)
+        stalled = SimpleNamespace(
+            applied_index=1,
+            applied=applied,
+            flushed=flushed,
+            # A stall of two seconds, and then the flush itself.
+            want_flush=lambda: asyncio.get_running_loop().call_later(2.5, flushed.advance, 1),
+        )
+        node = SimpleNamespace(applied_index=1, progress=Progress(stalled, None))
+        return await Reader(node).settle_flushed(ReadIntent())
+
+    clock = Scheduler()
+    reading = SimulatedLoop(clock, "member").create_task(read())
+    clock.run_until(60, reading.done)
+    assert reading.result() == 1

@@ -16,7 +16,7 @@ from bitebyte.repository.errors import RepositoryError
 from bitebyte.service.admin.key_rotation import AGAIN_AFTER_S, rows_with_secrets
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.encryption_keys import SealingKeys, key_id_of
-from bitebyte.service.kernel.reads import CATCH_UP_TIMEOUT_S
+from bitebyte.service.kernel.reads import FLUSH_TIMEOUT_S
 
 REPORTED_KEYS_MAX: Final = 10
 """Keeps the operator's message short. Rotation leaves only one or two keys in use."""
@@ -68,7 +68,7 @@ class KeyCheck:
             return stored
 
         node = backend.node
-        await node.progress.wait_flushed(node.applied_index, timeout_s=CATCH_UP_TIMEOUT_S)
+        await node.progress.wait_flushed(node.applied_index, timeout_s=FLUSH_TIMEOUT_S)
         async for row in rows_with_secrets(backend.queries):
             with_secrets(row, note)
         missing = sorted(used - {key.id for key in keys.opening})

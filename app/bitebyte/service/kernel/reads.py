@@ -22,6 +22,9 @@ BARRIER_TIMEOUT_S: Final = 2.0
 CATCH_UP_TIMEOUT_S: Final = 2.0
 """How long a read waits for this node to reach the index that the client has already seen."""
 
+FLUSH_TIMEOUT_S: Final = 5.0
+"""A flush waits for the disk as an order does, and an SD card can stall for two seconds."""
+
 FLUSH_PATIENCE_S: Final = 0.1
 """How long a read that defaults to `stale` waits for a flush before it goes ahead anyway."""
 
@@ -82,7 +85,7 @@ class Reader:
         is_stale = intent.consistency is Consistency.STALE
         wanted = min(intent.min_index, applied_index) if is_stale else applied_index
         if wanted > self._node.progress.flushed_index:
-            await self._node.progress.wait_flushed(wanted, timeout_s=CATCH_UP_TIMEOUT_S)
+            await self._node.progress.wait_flushed(wanted, timeout_s=FLUSH_TIMEOUT_S)
         elif is_stale and not intent.denies_at_once:
             with contextlib.suppress(NodeError):
                 await self._node.progress.wait_flushed(applied_index, timeout_s=FLUSH_PATIENCE_S)

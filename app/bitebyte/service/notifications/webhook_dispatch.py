@@ -21,7 +21,7 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.clock import time_text
 from bitebyte.service.kernel.keyring import KeyMissing
 from bitebyte.service.kernel.leader_tasks import poll_while_leader, start_task
-from bitebyte.service.kernel.reads import CATCH_UP_TIMEOUT_S
+from bitebyte.service.kernel.reads import FLUSH_TIMEOUT_S
 from bitebyte.service.notifications.webhook_queue import PendingEvent, WebhookQueue
 from bitebyte.service.notifications.webhook_signature import signed_headers
 from bitebyte.service.outbound.public_client import AttemptResult, PublicClient
@@ -244,7 +244,7 @@ class WebhookDispatch:
         if given_up:
             # An owner may re-enable the webhook at once, so the next poll must not read stale rows.
             await self._backend.node.progress.wait_flushed(
-                recorded.index, timeout_s=CATCH_UP_TIMEOUT_S
+                recorded.index, timeout_s=FLUSH_TIMEOUT_S
             )
 
 
