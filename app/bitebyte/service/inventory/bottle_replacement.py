@@ -9,18 +9,14 @@ import asyncio
 from functools import cache
 from typing import Final
 
-import structlog
-
 from bitebyte.classics.library import library
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.bottle_replacement import ReplaceBottles, with_replacements
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kinds import BarKinds
-from bitebyte.node.types import NodeError
-from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.service.inventory.ingredient_views import with_details
 from bitebyte.service.inventory.shopping import named_ids
-from bitebyte.service.kernel.backend import Backend
+from bitebyte.service.kernel.backend import Backend, run_hooks
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.leader_tasks import poll_while_leader
 from bitebyte.service.kernel.reads import ReadIntent
@@ -34,8 +30,6 @@ LOOK_EVERY_S: Final = 10.0
 
 BARS_AT_ONCE_MAX: Final = 20
 """Each bar with kinds may load all its bottles. A sweep of 400 bars takes 200 seconds."""
-
-log = structlog.get_logger()
 
 
 class ReplacementSweep:
@@ -56,26 +50,19 @@ class ReplacementSweep:
         page = await self._backend.queries.search_bars("", BARS_AT_ONCE_MAX, self._cursor)
         self._cursor = page.next_cursor
         for bar in page.items:
-            for hook in self._backend.after_stock:
-                await hook(bar.id)
+            await run_hooks(self._backend.after_stock, bar.id)
 
 
 async def replace_empty_bottles(backend: Backend, bar_id: str) -> int:
-    """Returns the log index of the change, or 0. A failure is logged instead of raised, because
-    the response to the command before must not say that nothing was written."""
+    """Returns the log index of the change, or 0."""
     # This can run inside `until_unchanged`, whose calls must not nest.
     for attempt in range(1, ATTEMPTS_MAX + 1):
         try:
             command = await _command_if_due(backend, bar_id)
             return (await backend.propose(None, command)).index if command else 0
-        except (NodeError, DatabaseUnavailable, Denied) as error:
-            is_stale = isinstance(error, Denied) and error.code == "stale_version"
-            if not is_stale or attempt == ATTEMPTS_MAX:
-                kind, reason = type(error).__name__, str(error)
-                log.warning(
-                    "leader.not_looked", work="bottles", bar_id=bar_id, reason=reason, kind=kind
-                )
-                break
+        except Denied as error:
+            if error.code != "stale_version" or attempt == ATTEMPTS_MAX:
+                raise
     return 0
 
 

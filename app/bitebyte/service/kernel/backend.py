@@ -5,6 +5,7 @@ from collections.abc import Awaitable, Callable
 from typing import Any, Final, TypeVar
 
 import msgspec
+import structlog
 
 from bitebyte.domain.codec import decode_command, encode_command
 from bitebyte.domain.commands import HANDLERS
@@ -14,7 +15,8 @@ from bitebyte.domain.orders.order import LineChangeKind, Order, ReservationState
 from bitebyte.domain.orders.placement import PlaceOrder
 from bitebyte.node.members.peer_clocks import AHEAD_MS_MAX
 from bitebyte.node.node import Node
-from bitebyte.node.types import CannotJudge, NoLeader
+from bitebyte.node.types import CannotJudge, NodeError, NoLeader
+from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.repository.reads.queries import Queries
 from bitebyte.service.kernel.batched_reads import BatchedRowReader
 from bitebyte.service.kernel.caller import Caller
@@ -38,6 +40,8 @@ R = TypeVar("R")
 
 BarHook = Callable[[str], Awaitable[int]]
 """Gets the bar's id after a command, and returns the log index of any further one, or 0."""
+
+log = structlog.get_logger()
 
 
 class Done(At[R], frozen=True):
@@ -112,11 +116,10 @@ class Backend(Reader):
         index = proposed.index
         if HANDLERS[type(command)].area == "stock":
             bar_id = getattr(command, "bar_id", "") or getattr(result.answer, "bar_id", "")
-            for hook in self.after_stock if bar_id else ():
-                index = max(index, await hook(bar_id))
+            if bar_id:
+                index = max(index, await run_hooks(self.after_stock, bar_id))
         elif not isinstance(complete, PlaceOrder) and (order := _as_order(result.answer)):
-            for hook in self._hooks_after(order):
-                index = max(index, await hook(order.bar_id))
+            index = max(index, await run_hooks(self._hooks_after(order), order.bar_id))
         return Done(result.answer, index, result.is_replay)
 
     def _hooks_after(self, order: Order) -> tuple[BarHook, ...]:
@@ -144,6 +147,19 @@ class Backend(Reader):
         if at_ms > self.now_ms() + AHEAD_MS_MAX:
             raise NoLeader("this member's clock was ahead of the others': ask again")
         return waited_s
+
+
+async def run_hooks(hooks: tuple[BarHook, ...], bar_id: str) -> int:
+    """Returns the highest log index that a hook returns, or 0. A failure is logged instead of
+    raised, because the response to the command before must not say that nothing was written."""
+    index = 0
+    for hook in hooks:
+        try:
+            index = max(index, await hook(bar_id))
+        except (NodeError, DatabaseUnavailable, Denied) as error:
+            kind, reason = type(error).__name__, str(error)
+            log.warning("stock.bottle_switch_failed", bar_id=bar_id, reason=reason, kind=kind)
+    return index
 
 
 def _as_order(answer: object) -> Order | None:

@@ -7,8 +7,6 @@ order still moves at its next step. Meanwhile, no new order for the kind gets th
 import asyncio
 from typing import Final
 
-import structlog
-
 from bitebyte.domain.bars.staff import Staff
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kinds import BarKinds
@@ -16,35 +14,25 @@ from bitebyte.domain.kernel.view import Rows
 from bitebyte.domain.menu.substitutes import free_stock
 from bitebyte.domain.orders.bottle_moves import SwitchBottles, plan_move, reads_bottles
 from bitebyte.domain.orders.order import Order
-from bitebyte.node.types import NodeError
 from bitebyte.read_models.order_queue import fair_queue
 from bitebyte.read_models.shortfalls import short_orders
-from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.service.inventory.affected_orders import reserving_orders
 from bitebyte.service.kernel.backend import Backend
-from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import ReadIntent
 from bitebyte.service.orders.left_over import read_queue_start_ms
 
 SWITCHED_ORDERS_MAX: Final = 200
 """As many as the queue shows. The request waits for a command for each; the sweep does the rest."""
 
-log = structlog.get_logger()
-
 
 async def move_short_orders(backend: Backend, bar_id: str) -> int:
-    """Returns the log index of the last move, or 0. A failure is logged instead of raised, because
-    the response to the command before must not say that nothing was written."""
+    """Returns the log index of the last move, or 0."""
     index = moved = 0
-    try:
-        for order in await _orders_to_move(backend, bar_id):
-            if await _can_move(backend, order):
-                index = (await backend.propose(None, SwitchBottles(order_id=order.id))).index
-                if (moved := moved + 1) == SWITCHED_ORDERS_MAX:
-                    break
-    except (NodeError, DatabaseUnavailable, Denied) as error:
-        kind, reason = type(error).__name__, str(error)
-        log.warning("leader.not_looked", work="bottles", bar_id=bar_id, reason=reason, kind=kind)
+    for order in await _orders_to_move(backend, bar_id):
+        if await _can_move(backend, order):
+            index = (await backend.propose(None, SwitchBottles(order_id=order.id))).index
+            if (moved := moved + 1) == SWITCHED_ORDERS_MAX:
+                break
     return index
 
 

@@ -323,7 +323,7 @@ async def test_alert_stays_if_a_drink_names_the_bottle_while_it_is_being_replace
         return await propose(command, **options)
 
     # Only the leader's sweep looks this name up. It must not replace the bottle first.
-    monkeypatch.setattr(bottle_replacement, "replace_empty_bottles", AsyncMock())
+    monkeypatch.setattr(bottle_replacement, "run_hooks", AsyncMock())
     monkeypatch.setattr(member.node, "propose", overtaken)
     await host.set_level("Larios", "0")
     larios = (await host.listed("stock-levels"))["Larios"]
@@ -349,7 +349,8 @@ async def test_lost_replacement_is_logged_and_repeated_by_the_leader(
         patch.setattr(member.node, "propose", failing)
         await host.set_level("Larios", "1")
         assert not await host.can_make("Neat")
-    assert ("bottles", "NoLeader") in {(line.get("work"), line.get("kind")) for line in lines}
+    failures = [line for line in lines if line["event"] == "stock.bottle_switch_failed"]
+    assert {line["kind"] for line in failures} == {"NoLeader"}
 
     await new_host(http)  # With two bars, the sweep needs more than one page.
     monkeypatch.setattr(bottle_replacement, "BARS_AT_ONCE_MAX", 1)
@@ -565,7 +566,8 @@ async def test_lost_move_is_logged_and_repeated_by_the_leader(
         patch.setattr(member.node, "propose", failing)
         await host.set_level("Larios", "0")
         assert not await host.can_make("Neat")
-    assert ("bottles", "NoLeader") in {(line.get("work"), line.get("kind")) for line in lines}
+    failures = [line for line in lines if line["event"] == "stock.bottle_switch_failed"]
+    assert {line["kind"] for line in failures} == {"NoLeader"}
 
     monkeypatch.setattr(bottle_replacement, "BARS_AT_ONCE_MAX", 100)
     await bottle_replacement.ReplacementSweep(member.app.services.bars.backend).look()
