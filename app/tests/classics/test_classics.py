@@ -1,14 +1,17 @@
 """Tests the library of classic cocktails: its data, brand matching and shelf matching."""
 
+import json
 import random
 
 import pytest
 
 from bitebyte.classics.brands import find_kinds, identify, kind_of
 from bitebyte.classics.library import library
+from bitebyte.classics.menu_file import drink_entry, menu_entry
 from bitebyte.classics.shelf import Bottle, Match, match, purchases, typical_label
 from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.domain.kernel.languages import LANGUAGES
+from bitebyte.files.menus.json_menu import parse_json
 from bitebyte.read_models.tastes import TASTES
 
 KINDS, CLASSICS = library().kinds, library().classics
@@ -37,6 +40,18 @@ def test_every_classic_has_a_unique_name_and_description_in_every_language() -> 
     for classic in CLASSICS.values():
         assert tuple(known.descriptions[classic.name]) == LANGUAGES[1:], classic.name
         assert tuple(known.methods[classic.method]) == LANGUAGES, classic.name
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_every_classic_can_be_imported_in_every_language(language: str) -> None:
+    declared = dict.fromkeys(KINDS, False)
+    drinks = (
+        drink_entry(found, price_minor=0, language=language, volume_unit="ml", is_declared=declared)
+        for found in matches(*KINDS)
+    )
+    menu = menu_entry("EUR", (("Classics", drink) for drink in drinks))
+    parsed = parse_json(json.dumps(menu).encode(), currency="EUR")
+    assert (parsed.errors, len(parsed.products)) == ((), len(CLASSICS))
 
 
 def test_every_classic_has_a_glass_and_tastes_and_its_garnish_matches_its_recipe() -> None:
