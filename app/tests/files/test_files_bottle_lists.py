@@ -124,6 +124,9 @@ def test_headings_are_rooms_but_similar_names_are_bottles() -> None:
         ("Campari 2 bottles", "Campari", 2),
         ("Campari, 25%, 50%", "Campari", 0.5),
         ("Havana Club 3 ½", "Havana Club 3", 0.5),
+        ("2 cans of Cola", "Cola", 2),
+        ("2 cases Cola 6 x 1 l", "Cola", 12),
+        ("6 pack Cola", "Cola", 6),
         ("1.5 l Cola", "Cola", None),
         ("Campari 1/2 l", "Campari", None),
         ("0.0 Gin", "0.0 Gin", None),
@@ -134,3 +137,10 @@ def test_a_count_is_read_on_either_side_of_the_name(
 ) -> None:
     (bottle,) = read_bottle_list(line.encode()).bottles
     assert (bottle.name, bottle.count) == (name, count)
+
+
+@pytest.mark.parametrize("level", [" 50% full", ", half full", " (350 ml left)", " 50 % voll"])
+def test_a_level_is_neither_the_abv_nor_the_size(level: str) -> None:
+    (gin,) = read_bottle_list(f"Gin 70 cl{level}".encode()).bottles
+    assert (gin.name, gin.count, gin.size_base, gin.abv_permille) == ("Gin", 0.5, 700_000, None)
+    assert len(read_bottle_list(f"2 x Gin{level}\n2 Rum{level}".encode()).errors) == 2

@@ -60,20 +60,31 @@ _LINE_LENGTH_MAX: Final = 2_000
 _CELLS: Final = re.compile(r"[\t;|，、]|,(?![0-9])|(?<![0-9%]),|(?<=%),|: | [-–] (?=[0-9¼½¾])")
 _BULLET: Final = re.compile(r"\s*(?:[-*•–]|[0-9]{1,3}[.)](?=\s))?\s*(?:\[[ xX]?\])?")
 _PERCENT: Final = re.compile(
-    r"\(?(?<![0-9])([0-9]{1,2}(?:[.,][0-9]+)?) ?%(?: ?(?:vol|abv)\.?)?\)?", re.I
+    r"\(?(?<![0-9])([0-9]{1,2}(?:[.,][0-9]+)?) ?%(?: ?(?:vol|abv)\b\.?)?\)?", re.I
 )
 _FRACTION: Final = r"(?:[¼½¾]|1/[234]|2/3|3/4)"
 _MIXED: Final = rf"(?:[0-9] |[0-9](?=[¼½¾]))?{_FRACTION}"
 _COUNT: Final = rf"({_MIXED}|[0-9]{{1,3}}(?:[.,][0-9]+)?)"
+_UNIT: Final = r"([^\W\d]+)\.?"
 _MARKED_COUNTS: Final = (
-    re.compile(rf"^{_COUNT} ?(?:[x×] (?![0-9])|(bottles?|flaschen?) (?:of )?)", re.I),
+    re.compile(rf"^{_COUNT} ?[x×] (?![0-9])", re.I),
+    re.compile(rf"^{_COUNT} ?{_UNIT} (?:of |(?-i:de ))?", re.I),
     re.compile(rf" \(?[x×] ?{_COUNT}\)?$", re.I),
     # A whole number before a fraction or a single bottle may be an age: `Havana Club 3 ½`.
-    re.compile(rf" \(?([0-9][¼½¾]|{_FRACTION})(?: (bottles?|flaschen?))?\)?$", re.I),
-    re.compile(r" \(?([0-9]{1,2}(?:[.,][0-9]+)?) (bottles|flaschen)\)?$", re.I),
+    re.compile(rf" \(?([0-9][¼½¾]|{_FRACTION})(?: {_UNIT})?\)?$"),
+    re.compile(r" \(?([0-9]{1,2}(?:[.,][0-9]+)?) ([^\W\d]+(?:s|en))\)?$", re.I),
 )
+"""Group 1 is the count. Group 2, if there is one, must be a container."""
+_LEVEL: Final = re.compile(
+    r"(?:^| ?\(| (?:[-–] )?)"
+    rf"(?:([0-9]{{1,3}}(?:[.,][0-9]+)? ?(?:%|[mc]?l|oz)|{_FRACTION})|half|halb)"
+    r"[ -]?(?:full|left|remaining|voll|übrig|llen[ao]|pleine?|restante?s?)\)?$",
+    re.I,
+)
+"""Matches what is left in a bottle, which is neither its ABV nor its size: `50% full`."""
 _PART_FIRST: Final = re.compile(rf"({_MIXED}|[0-9][.,](?:5|25|75)) (?=[^\W\d])")
 _BARE_COUNT: Final = re.compile(r"([0-9]{1,2}) (?=[^\W\d])")
+_BRACKETED_COUNT: Final = re.compile(r" ?[(\[]([0-9]{1,2})(?:[)\]]|$)")
 _AMOUNT: Final = re.compile(r"(?:[0-9][0-9.,/ ]*|[0-9]* ?[¼½¾]) ?(?:[^\W\d]+\.?)?")
 _BOTTLES: Final = frozenset({"bottle", "can"})
 _LINE_FIELDS: Final = ("ingredient", "amount", "unit", "size", "abv")
@@ -92,11 +103,18 @@ class ListedBottle(msgspec.Struct, frozen=True):
     abv_permille: int | None = None
     says_bottle: bool = False
     count_may_be_name: bool = False
-    """Whether the count stood bare before the name, as in `6 limes`, but also in `4 Pillars`."""
+    """Whether the count is a bare number that is still in the name, as in `6 limes` and
+    `Campari (2)`, but also in `4 Pillars` and `Glenfiddich (12)`."""
     size_is_total: bool = False
     """Whether `size_base` is instead a volume on hand, as in `300 ml` or `2 bottles + 300 ml`.
     That volume is one of `count`."""
     room: tuple[str, ...] = ()
+    says_can: bool = False
+    is_weighed: bool = False
+
+    def name_without_count(self) -> str:
+        bare = _bare_count_in(self.name)
+        return self.name[: bare.start()] + self.name[bare.end() :] if bare else self.name
 
 
 class BottleList(msgspec.Struct, frozen=True):
@@ -217,7 +235,9 @@ def _lines(data: bytes, usual: str) -> Iterator[tuple[int, dict[str, str]]]:
             if not any(map(str.isalnum, cell)):
                 continue
             last = bottles[-1] if bottles else {}
-            if last and _PERCENT.fullmatch(cell):
+            if last and _LEVEL.fullmatch(cell):
+                last["ingredient"] += f" {cell}"
+            elif last and _PERCENT.fullmatch(cell):
                 # A percentage after the ABV is the level of the bottle.
                 has_abv = "abv" in last or _PERCENT.search(last["ingredient"])
                 is_level = has_abv and cell.rstrip(")").endswith("%")
@@ -253,27 +273,47 @@ def _convert(count: Fraction, unit: str, packing: Packing) -> QuantityBreakdown:
 
 def _count_in(name: str) -> re.Match[str] | None:
     """Finds a count that cannot be part of the name or of a size."""
-    marked = next(filter(None, (pattern.search(name) for pattern in _MARKED_COUNTS)), None)
-    return marked or (_PART_FIRST.match(name) if without_packing(name)[:1].isnumeric() else None)
+    for found in filter(None, (pattern.search(name) for pattern in _MARKED_COUNTS)):
+        is_packing = not any(map(str.isnumeric, without_packing(found[0])))  # `6 pack`
+        if found.lastindex == 1 or (is_container(found[2]) and not is_packing):
+            return found
+    return _PART_FIRST.match(name) if without_packing(name)[:1].isnumeric() else None
+
+
+def _bare_count_in(name: str) -> re.Match[str] | None:
+    """Finds a number that may be a count or part of the name."""
+    leading = None if set(words_of(name)[1:2]) & AFTER_A_NAME else _BARE_COUNT.match(name)
+    return _BRACKETED_COUNT.search(name, 1) or leading
+
+
+def _level(found: re.Match[str], packing: Packing) -> QuantityBreakdown:
+    count, unit = split_amount(found[1] or "1/2")
+    if unit == "%":
+        count, unit = count / 100, ""
+    return _convert(count, unit or "bottle", packing)
 
 
 def _bottle(
     table: MappedTable, amounts: RowAmounts, rooms: Rooms, at: int, name: str
 ) -> ListedBottle:
+    if level := _LEVEL.search(name):
+        name = name[: level.start()].rstrip(",")
     stated = _PERCENT.search(name)
     abv = table.cell("abv", at) or (stated[1] if stated else "")
-    counted = bare = None
-    if not amounts.filled(at):
-        if counted := _count_in(name):
-            name = name[: counted.start()] + name[counted.end() :]
-        elif without_packing(name)[:1].isdecimal():
-            bare = None if set(words_of(name)[1:2]) & AFTER_A_NAME else _BARE_COUNT.match(name)
+    counted = None
+    if not amounts.filled(at) and (counted := _count_in(name)):
+        name = name[: counted.start()] + name[counted.end() :]
     parts, unit, packing = amounts.read(at, name, "bottle", _convert)
     if counted:
-        unit = unit or "bottle" * (counted.lastindex == 2)
+        unit = unit or (counted.lastindex == 2 and counted[2]) or ""
         parts = [_convert(split_amount(counted[1])[0], unit, packing)]
     elif not parts and packing.is_multipack:
         parts = [_convert(Fraction(1), "case", packing)]
+    if level:
+        counts = [part.count * (part.per_case or 1) for part in parts]
+        if counts not in ([], [1]) or (not counts and _bare_count_in(without_packing(name))):
+            raise QuantityError("amount", "must be a count or a level: write it like `1.5 bottles`")
+        parts = [_level(level, packing)]
     sizes = (packing.size, *(part.size for part in parts))
     size = next((x.base for x in sizes if x and x.base_unit == "ul" and x is not _ANY_SIZE), None)
     bottles = sum(part.count * (part.per_case or 1) for part in parts if part.size is _ANY_SIZE)
@@ -283,13 +323,18 @@ def _bottle(
         name = without_packing(name)
     if stated and parse_abv(stated[1]):  # `0.0%` is part of the name of an alcohol-free version.
         name = _PERCENT.sub(" ", name)
+    name = clean_text(" ".join(name.split()), length_max=NAME_LENGTH_MAX)
+    bare = None if parts else _bare_count_in(name)
+    units = (kind_of(unit), *(part.unit for part in parts))
     return ListedBottle(
         table.rows[at].number,
-        clean_text(" ".join(name.split()), length_max=NAME_LENGTH_MAX),
+        name,
         Fraction(bare[1]) if bare else count,
         size or volume or None,
         parse_abv(abv) if abv else None,
-        says_bottle=not _BOTTLES.isdisjoint((kind_of(unit), *(part.unit for part in parts))),
+        says_bottle=not _BOTTLES.isdisjoint(units),
+        says_can="can" in units,
+        is_weighed=packing.size is not None and packing.size.base_unit == "mg",
         count_may_be_name=bare is not None,
         size_is_total=size is None and volume > 0,
         room=rooms.of(at),

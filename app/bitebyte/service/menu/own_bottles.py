@@ -57,6 +57,8 @@ from bitebyte.service.menu.bottle_totals import BottleTotals
 
 _SIZES_BASE: Final = range(1_000, 100_000_001)
 """From a millilitre to a large keg."""
+_AGE_MIN: Final = 5
+"""From this number on, a spirit is likelier to be that old than a host to have that many."""
 
 
 class OwnBottle(msgspec.Struct, frozen=True, kw_only=True):
@@ -344,11 +346,14 @@ def _preview(
 
 
 def _without_count(bottle: ListedBottle) -> ListedBottle:
-    """Takes the number in `6 limes` for a count, but leaves the one in `4 Pillars` in the name."""
+    """Takes the number in `6 limes` or `Campari (2)` for a count, but leaves the one in `4 Pillars`
+    or `Glenfiddich (12)` in the name."""
     if not bottle.count_may_be_name:
         return bottle
-    rest = bottle.name.partition(" ")[2]
-    if identify(rest, bottle.abv_permille) is None:
+    rest = bottle.name_without_count()
+    found = identify(rest, bottle.abv_permille)
+    may_be_age = not bottle.name.endswith(rest) and (bottle.count or 0) >= _AGE_MIN
+    if found is None or (may_be_age and found.kind.group == "spirits"):
         return msgspec.structs.replace(bottle, count=None)
     return msgspec.structs.replace(bottle, name=rest)
 
@@ -368,6 +373,10 @@ def _fault_of(bottle: ListedBottle, kind: Kind | None, bar: Bar) -> str:
     lacks_size = bottle.says_bottle and (bottle.size_base is None or is_sum)
     if (is_sum and not pack) or (lacks_size and pack and pack.unit != BOTTLE):
         return "give the size of the bottle, such as `250 ml`"
+    if lacks_size and pack and bottle.says_can and pack.bought == 1:
+        return "give the size of the can, such as `330 ml`"  # The usual pack is a large bottle.
+    if bottle.is_weighed and pack:
+        return "give a count or a volume instead of a weight"
     if bottle.size_base is not None and (
         bottle.size_base not in _SIZES_BASE or (kind is not None and kind.base_unit != "ul")
     ):

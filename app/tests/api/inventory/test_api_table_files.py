@@ -258,3 +258,12 @@ async def test_a_name_in_two_sections_updates_the_drink_in_each(owner: Http, bar
         ("Hot", "Latte", 400),
         ("Iced", "Latte (Iced)", 600),
     ]
+
+
+async def test_shelf_list_uses_or_refuses_each_stated_amount(owner: Http, bar: Bar) -> None:
+    path = f"/bars/{bar.slug}/shelf/lists"
+    text = b"Campari (2)\nGlenfiddich (12)\n1 kg sugar\n2 kg lemons\n12 cans cola\n2 cases tonic"
+    listed = await owner.post(path, content=text, status=200)
+    found = {bottle["name"]: bottle["packs"] for bottle in listed["bottles"]}
+    assert found == {"Campari": "2", "Glenfiddich (12)": None, "sugar": None}
+    assert [error["row"] for error in listed["errors"]] == [4, 5, 6]
