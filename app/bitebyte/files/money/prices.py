@@ -39,6 +39,10 @@ class PriceError(ValueError):
     """The text is not a valid price. The message is worded to follow the field's name."""
 
 
+class OtherCurrency(PriceError):
+    """The price is in a currency other than the bar's."""
+
+
 def names_currency(text: str) -> bool:
     """Returns whether the text is a currency's symbol, code or name."""
     return bool(_meant_by(text))
@@ -126,7 +130,7 @@ def _check_sign(written: str, currency: str, example: str) -> None:
     if not meant or re.fullmatch(r"[a-zA-Z]\.?", written):
         raise PriceError(f"must be a price such as `{example}`, without `{written[:20]}`")
     named = " or ".join(sorted(meant)) if len(meant) <= 3 else "another currency"
-    raise PriceError(
+    raise OtherCurrency(
         f"is in {named} (`{written[:20]}`), but this bar's prices are in {currency}: write what it"
         f" costs in {currency}, such as `{example}`"
     )

@@ -9,7 +9,7 @@ from typing import Final
 import msgspec
 
 from bitebyte.domain.kernel.units import UNITS, QuantityError, divide_half_up
-from bitebyte.files.money.prices import PriceError
+from bitebyte.files.money.prices import OtherCurrency, PriceError
 from bitebyte.files.stock.amounts import (
     Packing,
     QuantityBreakdown,
@@ -66,6 +66,8 @@ class RowCosts(msgspec.Struct, frozen=True):
         paid = net if net is not None else gross or 0
         try:
             price, share = self._money("price"), self._share_paid()
+        except OtherCurrency:
+            raise  # The total is in that currency too.
         except (PriceError, QuantityError) as error:
             return self._cost(self._chosen(net, gross), note=f"was not checked: its price {error}")
         totals = (paid, *self._taxed(paid, -1), *([gross] if gross else ()))

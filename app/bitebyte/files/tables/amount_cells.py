@@ -7,18 +7,20 @@ from bisect import bisect
 from collections.abc import Iterator
 from typing import Final
 
+from bitebyte.files.money.prices import names_currency
 from bitebyte.files.tables.column_mapping import Column, TableMapping, new_column
 from bitebyte.files.tables.headers import CONTAINERS, kind_of, read_heading, words_of
 from bitebyte.files.tables.sheets import Row, Sheet
 from bitebyte.files.text.printable import printable
 
 _AMOUNTS: Final = frozenset({"amount", "size", "stock"})
+_MONEY: Final = frozenset({"price", "total", "gross_total"})
 _FACTORS: Final = frozenset({"unit", "size", "per_case"})
 _NAMES: Final = frozenset({"ingredient", "product"})
 
 
 def apply_format_units(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> None:
-    """Appends the unit in a cell's number format to its value, unless the table already has it."""
+    """Appends the unit or currency in a cell's format to its value, unless the table has it."""
     suffixes = {(row + 1, column + 1): text for row, column, text in sheet.suffixes}
     units = mapping.of("unit")
     for column in (one for one in mapping.columns if suffixes and one.field in _AMOUNTS):
@@ -30,6 +32,13 @@ def apply_format_units(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> 
                 known = ("piece", column.unit, *(one.values[at] for one in units))
                 if kind_of(suffix) not in map(kind_of, known):
                     column.values[at] += f" {suffix}"
+    currencies = mapping.of("currency")
+    for column in (one for one in mapping.columns if suffixes and one.field in _MONEY):
+        for at, row in enumerate(rows):
+            suffix = suffixes.get((row.number, column.number), "")
+            is_stated = column.unit or any(one.values[at] for one in currencies)
+            if column.values[at][-1:].isdecimal() and names_currency(suffix) and not is_stated:
+                column.values[at] += f" {suffix}"
 
 
 def formula_errors(

@@ -11,6 +11,8 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from bitebyte.files.measures.known_measures import MEASURES
+from bitebyte.files.money.prices import names_currency
 from bitebyte.files.tables.column_mapping import MappingError
 from bitebyte.files.tables.sheets import Row, Sheet
 
@@ -29,7 +31,7 @@ def correct_rows(
     sheet: Sheet, rows: list[Row], width: int, statements: Sequence[str]
 ) -> tuple[Sheet, list[Row]]:
     """Returns the corrected rows, without any that became blank, and the sheet without the formula
-    errors of the corrected cells. Raises MappingError."""
+    errors and currency formats of the corrected cells. Raises MappingError."""
     by_number, changed = {row.number: row for row in rows}, set[tuple[int, int]]()
     width = max([width, *(len(row.cells) for row in rows)])
     for found in filter(None, map(CORRECTION.fullmatch, statements)):
@@ -43,7 +45,12 @@ def correct_rows(
             changed.add((number - 1, at))
     errors = tuple(error for error in sheet.errors if error[:2] not in changed)
     kept = [row for row in by_number.values() if not row.is_blank]
-    return replace(sheet, errors=errors), kept
+    suffixes = (
+        one
+        for one in sheet.suffixes
+        if one[:2] not in changed or not names_currency(one[2]) or one[2].casefold() in MEASURES
+    )
+    return replace(sheet, errors=errors, suffixes=tuple(suffixes)), kept
 
 
 def _new_cells(rows: dict[int, Row], at: int, target: str, new: str) -> dict[int, str]:

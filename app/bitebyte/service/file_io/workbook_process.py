@@ -44,8 +44,12 @@ NO_WORKBOOK: Final = 3
 LOCKED: Final = 4
 TOO_LARGE: Final = 5
 
-_SUFFIX: Final = re.compile(r"(?:General|[\d#?.,/ ]*[\d#?])\s*([^\W\d_](?:[^\W\d_]|[. ]){0,19})")
-"""Matches a number or its format, followed by words. `0.0, l` scales the number: no match."""
+_SUFFIX: Final = re.compile(r"(?:General|[\d#?.,/\s]*[\d#?])\s*([^\d#?.,%\s][^\d#?]{0,19})")
+"""Matches a number or its format, followed by a unit. `0.0, l` scales the number: no match."""
+_PREFIX: Final = re.compile(r"([^\d#?.,\s-][^\d#?\s]{0,3})\s*[\d#?][\d#?.,'\s]*")
+"""Matches a currency before the number, which is reported as a suffix too."""
+_CURRENCY: Final = re.compile(r"\[\$([^\[\]-]*)[^\[\]]{0,30}\]")
+"""Matches a currency and its locale in a number format: `[$£-809]`."""
 _FORMAT_SYNTAX: Final = re.compile(r'["\\]|[_*].|\[\w+\]|;.*')
 _ODS_TABLE: Final = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
 _ODS_VALUE: Final = "{urn:oasis:names:tc:opendocument:xmlns:office:1.0}value"
@@ -163,7 +167,7 @@ def _elements(archive: zipfile.ZipFile, path: str, *tags: str) -> Iterator[Eleme
 
 
 def _suffix(text: str) -> str:
-    found = _SUFFIX.fullmatch(text.strip())
+    found = _SUFFIX.fullmatch(text.strip()) or _PREFIX.fullmatch(text.strip())
     return found[1] if found else ""
 
 
@@ -174,7 +178,9 @@ def _xlsx_suffixes(archive: zipfile.ZipFile) -> dict[str, str]:
         for group in _elements(archive, "xl/styles.xml", "numFmts", "cellXfs"):
             if group.tag.endswith("cellXfs"):
                 used = (_FORMAT_SYNTAX.sub("", codes.get(one.get("numFmtId"), "")) for one in group)
-                return {str(at): _suffix(code) for at, code in enumerate(used)}
+                return {
+                    str(at): _suffix(_CURRENCY.sub(r"\1", code)) for at, code in enumerate(used)
+                }
             codes = {one.get("numFmtId"): one.get("formatCode", "") for one in group}
     return {}
 
