@@ -1,5 +1,8 @@
 """Takes the price that a reversed delivery set out of an ingredient's cost and cost history."""
 
+from typing import Final
+
+import msgspec
 from msgspec.structs import replace
 
 from bitebyte.domain.inventory.cost_history import FormerCost
@@ -12,16 +15,40 @@ from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.entity import Tombstone
 from bitebyte.domain.kernel.view import find, find_or, require
 
+RESIZES_LEVEL: Final = 16
+"""Below this command level, resizing a pack counts as entering its price again."""
+
+
+class PackResize(msgspec.Struct, frozen=True, gc=False):
+    """A command that changed a pack's size to `pack_base` and left its price as it was."""
+
+    command_id: str
+    pack_base: int
+
 
 def reverse_cost(
-    changes: Changeset, delivery_id: str, ingredient_id: str, next_price_id: str | None, at_ms: int
+    changes: Changeset,
+    delivery_id: str,
+    ingredient_id: str,
+    next_price_id: str | None,
+    at_ms: int,
+    resizes: tuple[PackResize, ...] = (),
 ) -> None:
     """Keeps the cost from before the delivery in force until the next price, or else restores it.
-    `next_price_id` is the first later command that changed the cost or paid a price."""
+    `next_price_id` is the first later command that entered or paid a price, and `resizes` came
+    before it."""
     former = find(changes, FormerCost, delivery_id, ingredient_id)
     if former is None:
         return  # The delivery did not change the cost.
     changes.put(Tombstone(former.key))
+    for resize in resizes:
+        resized, cost = (
+            require(changes, FormerCost, resize.command_id, ingredient_id),
+            former.bought,
+        )
+        changes.put(replace(resized, bought=cost))
+        if cost and resized.bought and cost.pack_base == resized.bought.pack_base:
+            former = replace(former, bought=replace(cost, pack_base=resize.pack_base))
     if next_price_id is None:
         _restore(changes, ingredient_id, former.bought, at_ms)
         return

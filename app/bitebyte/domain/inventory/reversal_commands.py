@@ -1,7 +1,7 @@
 """Reverses a delivery, or a single receipt, waste entry or count, that was a mistake."""
 
 from collections import Counter
-from typing import Any, Final
+from typing import Annotated, Any, Final
 
 import msgspec
 from msgspec.structs import replace
@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from bitebyte.domain.bars.membership import BarMember, is_member, refuse_unless_owner
 from bitebyte.domain.inventory.batch_returns import earlier_batch_keys, restore_earlier_batches
 from bitebyte.domain.inventory.cost_history import FormerCost
-from bitebyte.domain.inventory.cost_reversal import reverse_cost
+from bitebyte.domain.inventory.cost_reversal import RESIZES_LEVEL, PackResize, reverse_cost
 from bitebyte.domain.inventory.counts import Count, id_of_count, reads_counts_after
 from bitebyte.domain.inventory.delivery import Delivery
 from bitebyte.domain.inventory.ingredient import Ingredient
@@ -32,6 +32,7 @@ from bitebyte.domain.inventory.stocktake import Stocktake
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import IN_THE_LEDGER, ReadSet, handles, merge_reads
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View, find, require
@@ -49,7 +50,9 @@ class LaterEntries(msgspec.Struct, frozen=True, gc=False):
     stocktake_id: str | None = None
     """The stocktake that this count belongs to."""
     price_id: str | None = None
-    """The first command that changed the cost, or delivery that has a price and is not reversed."""
+    """The first command that entered a price, or delivery that has a price and is not reversed."""
+    resizes: Annotated[tuple[PackResize, ...], Since(RESIZES_LEVEL)] = ()
+    """The changes of the pack's size before `price_id`, in order."""
 
 
 class ReverseStockEntry(
@@ -88,7 +91,7 @@ def reverse_stock_entry(view: View, command: ReverseStockEntry) -> Applied[Rever
         return refuse("not_reversible", "Only a receipt, waste or a single count can be reversed.")
     later = {one.ingredient_id: one for one in command.later}
     is_complete = later.keys() == {one.ingredient_id for one in movements}
-    if not is_complete or not all(_names_stored_rows(view, one) for one in command.later):
+    if not is_complete or not all(_names_stored_rows(view, command, one) for one in command.later):
         return refuse("not_reversible", "The later entries are not those of these movements.")
     changes = Changeset(view, command.id)
     rules, moved = stock_rules(changes, command.at_ms), Counter[str]()
@@ -111,8 +114,10 @@ def reverse_stock_entry(view: View, command: ReverseStockEntry) -> Applied[Rever
             rules.cancel(movement, moved[ingredient_id])
     if command.delivery_id is not None:
         for ingredient_id in moved:
-            price_id = later[ingredient_id].price_id
-            reverse_cost(changes, command.delivery_id, ingredient_id, price_id, command.at_ms)
+            price_id, resizes = later[ingredient_id].price_id, later[ingredient_id].resizes
+            reverse_cost(
+                changes, command.delivery_id, ingredient_id, price_id, command.at_ms, resizes
+            )
     stocktake_ids = {key: one.stocktake_id for key, one in later.items()}
     correct_older_stocktakes(changes, reversals, moved, stocktake_ids)
     ingredients = [require(changes, Ingredient, one) for one in moved]
@@ -124,8 +129,12 @@ def reverse_stock_entry(view: View, command: ReverseStockEntry) -> Applied[Rever
     return refusal or changes.close(reversals)
 
 
-def _names_stored_rows(view: View, later: LaterEntries) -> bool:
+def _names_stored_rows(view: View, command: ReverseStockEntry, later: LaterEntries) -> bool:
     """Checks the ids that the proposer has read from its own database."""
+    for resize in later.resizes:
+        is_stored = find(view, FormerCost, resize.command_id, later.ingredient_id) is not None
+        if not is_stored or resize.command_id == command.delivery_id or resize.pack_base <= 0:
+            return False
     prices = [
         FormerCost.at(later.price_id or "", later.ingredient_id),
         Delivery.at(later.price_id or ""),
@@ -199,6 +208,7 @@ def _reads_reverse_stock_entry(view: View, command: ReverseStockEntry) -> ReadSe
         keys += (Ingredient.at(one.ingredient_id), IngredientDetails.at(one.ingredient_id))
         for price_id in filter(None, (command.delivery_id, one.price_id)):
             keys.append(FormerCost.at(price_id, one.ingredient_id))
+        keys += (FormerCost.at(resize.command_id, one.ingredient_id) for resize in one.resizes)
         named = (
             (StockMovement, one.count_id),
             (Stocktake, one.stocktake_id),

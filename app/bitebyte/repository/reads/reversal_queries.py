@@ -1,10 +1,12 @@
 """Queries about reversed stock entries, following the conventions of `queries`."""
 
 from collections.abc import Collection
+from itertools import starmap
 from typing import Final
 
 import asyncpg
 
+from bitebyte.domain.inventory.cost_reversal import RESIZES_LEVEL, PackResize
 from bitebyte.domain.inventory.delivery import Delivery
 from bitebyte.domain.inventory.ledger import StockMovement
 from bitebyte.domain.inventory.reversal import StockReversal
@@ -59,23 +61,35 @@ WITH entries AS (
     SELECT ingredient_id, coalesce(tie.version, 0) AS tie
     FROM unnest($2::uuid[]) AS wanted (ingredient_id)
     LEFT JOIN (SELECT * FROM ledger_ties WHERE entry_id = $3) AS tie USING (ingredient_id)
-), prices AS (
-    SELECT ingredient_id, command_id AS entry_id, until_ms AS at_ms, log_index FROM former_costs
+), cost_changes AS (
+    SELECT former_costs.*, lead(bought, 1, to_json(today)) OVER (
+        PARTITION BY ingredient_id ORDER BY until_ms, log_index, command_id
+    ) AS new_cost
+    FROM former_costs LEFT JOIN ingredient_details AS today USING (ingredient_id)
     WHERE bar_id = $1 AND until_ms >= $4 AND NOT is_of_recipe AND $5
+), prices AS (
+    SELECT ingredient_id, command_id AS entry_id, until_ms AS at_ms, log_index, CASE
+        WHEN $8 AND bought ->> 'pack_price_minor' = new_cost ->> 'pack_price_minor'
+        AND NOT EXISTS (SELECT FROM deliveries WHERE id = command_id)
+        THEN (new_cost ->> 'pack_base')::bigint
+    END AS resized_to FROM cost_changes
     UNION ALL
-    SELECT (line ->> 0)::uuid, id, received_at_ms, log_index
+    SELECT (line ->> 0)::uuid, id, received_at_ms, log_index, NULL
     FROM deliveries CROSS JOIN LATERAL json_array_elements(lines) AS line
     WHERE bar_id = $1 AND received_at_ms >= $4 AND $5
     AND (line ->> 1)::bigint > 0 AND (line ->> 4)::bigint > 0
     AND id NOT IN (
         SELECT delivery_id FROM stock_reversals WHERE bar_id = $1 AND delivery_id IS NOT NULL
     )
-), next_prices AS (
-    SELECT DISTINCT ON (ingredient_id) ingredient_id, entry_id AS price_id
+), later_prices AS (
+    SELECT ingredient_id, entry_id, resized_to,
+           row_number() OVER (ORDER BY at_ms, log_index, coalesce(version, 0), entry_id) AS place
     FROM prices JOIN entries USING (ingredient_id)
     LEFT JOIN ledger_ties USING (ingredient_id, entry_id)
     WHERE (at_ms, log_index, coalesce(version, 0)) > ($4, $6, tie)
-    ORDER BY ingredient_id, at_ms, log_index, coalesce(version, 0), entry_id
+), next_prices AS (
+    SELECT DISTINCT ON (ingredient_id) ingredient_id, entry_id AS price_id, place AS price_place
+    FROM later_prices WHERE resized_to IS NULL ORDER BY ingredient_id, place
 ), next_counts AS (
     SELECT entries.ingredient_id, counted.* FROM entries CROSS JOIN LATERAL (
         SELECT id AS count_id, at_ms, reason FROM stock_movements AS movement
@@ -93,7 +107,11 @@ WITH entries AS (
     AND at_ms BETWEEN started_at_ms AND (line ->> 4)::bigint
     ORDER BY count_id, (line ->> 4)::bigint, id
 )
-SELECT ingredient_id::text, count_id::text, stocktake_id::text, price_id::text
+SELECT ingredient_id::text, count_id::text, stocktake_id::text, price_id::text, ARRAY(
+    SELECT (entry_id::text, resized_to) FROM later_prices AS later
+    WHERE later.ingredient_id = entries.ingredient_id AND coalesce(place < price_place, true)
+    ORDER BY place
+)
 FROM entries
 LEFT JOIN next_prices USING (ingredient_id) LEFT JOIN next_counts USING (ingredient_id)
 LEFT JOIN their_stocktakes USING (count_id)
@@ -122,9 +140,10 @@ class ReversalQueries:
         return [row for row in map(DELIVERIES.to_entity, records) if isinstance(row, Delivery)]
 
     async def later_entries(
-        self, movements: Collection[StockMovement], delivery_id: str | None
+        self, movements: Collection[StockMovement], delivery_id: str | None, level: int
     ) -> tuple[LaterEntries, ...]:
-        """Returns what followed a delivery's movements, or a single one, for each ingredient."""
+        """Returns what followed a delivery's movements, or a single one, for each ingredient.
+        `level` is the cluster's command level."""
         first = next(iter(movements))
         with reaching_the_database():
             records = await self._pool.fetch(
@@ -136,5 +155,9 @@ class ReversalQueries:
                 delivery_id is not None,
                 first.log_index,
                 first.count_number is None,
+                level >= RESIZES_LEVEL,
             )
-        return tuple(LaterEntries(*record) for record in records)
+        return tuple(
+            LaterEntries(*ids, resizes=tuple(starmap(PackResize, resizes)))
+            for *ids, resizes in records
+        )

@@ -129,7 +129,9 @@ class StockReversals:
                 bar_id=movements[0].bar_id,
                 delivery_id=delivery_id,
                 movement_ids=tuple(one.id for one in movements),
-                later=await self._backend.queries.reversals.later_entries(movements, delivery_id),
+                later=await self._backend.queries.reversals.later_entries(
+                    movements, delivery_id, self._backend.node.cluster.cluster_version
+                ),
                 unchanged=unchanged,
             )
             return await self._backend.propose(caller, command)

@@ -218,6 +218,23 @@ async def test_reversal_keeps_a_pack_price_that_was_entered_later(cellar: Cellar
     assert await cellar.state() == (685, 1600)
 
 
+@pytest.mark.parametrize("later_price", [None, 16])
+async def test_reversal_takes_its_price_off_a_pack_that_was_resized(
+    cellar: Cellar, later_price: int | None
+) -> None:
+    entry = await cellar.deliver()
+    for size in ("1000", "500"):
+        await cellar.edit(
+            conversions=[{"unit": "bottle", "equals": {"amount": size, "unit": "ml"}}]
+        )
+        await cellar.record("waste", "100 ml")
+    if later_price:
+        await cellar.edit(pack={"unit": "bottle", "price": str(later_price)})
+    await cellar.reverse(entry)
+    assert await cellar.state() == (485, (later_price or 14) * 100)
+    assert (await cellar.read("reports/waste"))["cost_minor"] == 140 + 280
+
+
 async def test_delivery_whose_stock_was_used_can_be_reversed_only_after_a_count(
     cellar: Cellar,
 ) -> None:
