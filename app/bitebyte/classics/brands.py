@@ -151,6 +151,14 @@ def may_stand_for(name: str, abv_permille: int) -> bool:
     return recognise(name).is_exact and _stated_abv_permille(name) in (None, abv_permille)
 
 
+def is_example_of(name: str, general: str) -> bool:
+    """Returns whether the name only adds a known brand or style: `Rum (Bacardi)` to `Rum`."""
+    found = identify(general)
+    if found is None or kind_of(name) is not found.kind:
+        return False
+    return may_stand_for(name, found.abv_permille)
+
+
 def is_maker(name: str) -> bool:
     """Returns whether the name is a brand that makes several kinds, such as `Havana Club`."""
     return _words(name) in vocabulary().makers

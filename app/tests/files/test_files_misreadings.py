@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 from xlsxwriter import Workbook
 
+from bitebyte.classics.brands import is_example_of
 from bitebyte.domain.menu.menu_import import ImportProduct
 from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.menus.format_detection import choose_format
@@ -24,7 +25,7 @@ from bitebyte.service.file_io.workbooks import plain_cells
 
 def menu(content: Any, *columns: str) -> ParsedMenu:
     data = (content if isinstance(content, str) else json.dumps(content)).encode()
-    options = ReadOptions(stated=MappingOverrides(columns))
+    options = ReadOptions(stated=MappingOverrides(columns), is_example_of=is_example_of)
     return choose_format(data).parse(data, currency="EUR", options=options)
 
 
@@ -46,6 +47,11 @@ def stock(text: str, kind: StockFileKind = "delivery") -> StockFile:
         ("gin, non-alcoholic", "Gin, non-alcoholic", False),
         ("Bier (alkoholfrei)", "Bier (alkoholfrei)", False),
         ("rum (63%)", "Rum (63%)", False),
+        ("rum (151)", "Rum (151)", False),
+        ("cream (Baileys)", "Cream (Baileys)", False),
+        ("gin, Nutella-washed", "Gin, Nutella-washed", False),
+        ("sour mix (with egg)", "Sour mix (with egg)", False),
+        ("lime juice (from about 2 limes), strained", "Lime juice", False),
         ("milk (or oat milk)", "Milk", False),
         ("tonic (lime optional)", "Tonic", False),
         ("tonic (not optional)", "Tonic", False),
@@ -57,6 +63,17 @@ def test_remark_is_kept_if_it_changes_the_ingredient(
 ) -> None:
     found = split_ingredient(f"50 ml {text}")
     assert (found.ingredient, found.is_optional) == (name, is_optional)
+
+
+@pytest.mark.parametrize(("brand", "name"), [("Bacardi", "Rum"), ("Malibu", "Rum (Malibu)")])
+def test_brand_in_a_remark_is_dropped_only_if_it_is_of_the_same_kind(brand: str, name: str) -> None:
+    text = f"50 ml rum ({brand})"
+    for content in (
+        f'name,price,ingredients\nSour,4,"{text}, 20 ml lime juice"',
+        {"name": "Sour", "recipeIngredient": [text]},
+        {"name": "Sour", "recipeIngredient": [{"amount": "50 ml", "food": "Rum", "note": brand}]},
+    ):
+        assert menu(content).lines[0].ingredient == name
 
 
 def test_mixed_number_without_its_space_is_refused() -> None:
@@ -404,7 +421,7 @@ def test_goods_still_to_be_bought_are_not_counted(heading: str) -> None:
         ("2 T honey", "2 T", "Honey"),
         ("1 t. grenadine", "1 t.", "Grenadine"),
         ("1 egg, beaten", "1", "Egg"),
-        ("1 egg (white only)", "1", "Egg"),
+        ("1 egg (white only)", "1", "Egg (white only)"),
         ("2 egg whites, whipped", "2", "Egg whites"),
         ("1 cup (packed) sugar", "1 cup", "Sugar"),
         ("30 ml gin (sloe)", "30 ml", "Gin (sloe)"),

@@ -4,6 +4,7 @@ This module only finds the boundary between the two; `parser` interprets the amo
 """
 
 import re
+from collections.abc import Callable
 from itertools import takewhile
 from typing import Final
 
@@ -13,8 +14,14 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.files.measures.chinese import split_chinese
 from bitebyte.files.measures.known_measures import MEASURES, OWN_UNITS, WORDS_MAX, Measure
 from bitebyte.files.measures.numbers import ARTICLES, NUMBER_WORDS, RANGES
-from bitebyte.files.measures.words import AFTER_A_NAME, APPROXIMATE, SUMS
-from bitebyte.files.vocabulary import word_list
+from bitebyte.files.measures.words import (
+    AFTER_A_NAME,
+    APPROXIMATE,
+    DESCRIPTIONS,
+    PREPARATION,
+    SILENT,
+    SUMS,
+)
 
 LENGTH_MAX: Final = 300
 """Longer lines are truncated to this many characters, which is ample for any ingredient."""
@@ -57,8 +64,13 @@ _CONTAINER_SIZE: Final = re.compile(
     re.IGNORECASE,
 )
 """Matches the count and size in `2 330 ml cans`, which are not 2,330 ml."""
-_VARIETY: Final = re.compile(word_list("grammar", "variety"), re.IGNORECASE | re.VERBOSE)
-_ALTERNATIVE: Final = re.compile(r"\W*(?:or|oder|ou|o|not)\b", re.IGNORECASE)
+_ADVICE: Final = re.compile(
+    r"\b(?:for|see|für|zum|siehe|para|pour)\b[^,;()]*|\b(?:dry )?shaken?(?: hard)?\b"
+    r"|(?:^|[,;(])\W*(?:or|oder|ou|o|not|feel free)\s[^,;()]*|\d ?: ?\d"
+)
+"""Matches a purpose, a reference, a shake, an alternative or a ratio in a folded remark."""
+_PLAIN_WORDS: Final = APPROXIMATE | DESCRIPTIONS | PREPARATION | SILENT | NUMBER_WORDS
+_WORD: Final = re.compile(r"[^\W\d_¼½¾⅓⅔⅛⅜⅝⅞]+|%")
 _REMARK: Final = re.compile(r"\s*[(\[][^()\[\]]*[)\]]|\s*[,;](?!\d).*$|\s+[–—-]\s.*$")
 _ASIDE: Final = re.compile(
     r"\([^()]*\)|\b(?:no|nr)\.? ?\d+|\b(?:or|oder|ou|o|from|into|in|about)\s.*"
@@ -69,9 +81,7 @@ _ASIDE: Final = re.compile(
 _EACH: Final = re.compile(r"^\(?each\b[^,(]*?\w(?:,| and| &) (.+)", re.IGNORECASE)
 _EXTRA: Final = re.compile(r"(?:\bplus |\+ ?|\(and )(?:an extra |another )?([^()]+)", re.IGNORECASE)
 _SUB_RECIPE: Final = re.compile(r"\(\d[^()]*\)")
-_DESCRIPTIVE: Final = re.compile(r"[1-9][\d.,]* ?%|proof|strength|hard", re.IGNORECASE)
-_NOTE_WORDS_MAX: Final = 3
-"""A longer note is advice rather than the name of a variety."""
+_PERCENTAGE: Final = re.compile(r"[1-9][\d.,]* ?%")
 _JOINING: Final = RANGES | SUMS | {"/", "–", "—", "=", "x", "×"}
 _OF: Final = re.compile(
     r"(?:of|with|von|mit)\s+(?:the\s+|an?\s+)?"
@@ -87,6 +97,8 @@ class IngredientText(msgspec.Struct, frozen=True, gc=False):
     ingredient: str
     is_optional: bool = False
     is_garnish: bool = False
+    bare_name: str = ""
+    """The ingredient without any remark."""
 
 
 def split_ingredient(line: str) -> IngredientText:
@@ -102,7 +114,7 @@ def split_ingredient(line: str) -> IngredientText:
     juice = _JUICE.fullmatch(text)
     if juice is not None:
         amount, fruit = _split(juice[1])
-        fruit = _FRUIT_WORDS.sub("", _named(fruit)).strip()
+        fruit = _FRUIT_WORDS.sub("", _bare(fruit)).strip()
         if fruit.casefold().endswith(("limes", "lemons", "oranges")):
             fruit = fruit[:-1]
         return IngredientText(
@@ -111,9 +123,8 @@ def split_ingredient(line: str) -> IngredientText:
     amount, ingredient = _split(text)
     if not amount:
         amount = "top up" if tops else "1" if is_garnish else ""
-    return IngredientText(
-        amount, _capital(_named(ingredient)), bool(optional) or is_garnish, is_garnish
-    )
+    name, bare = _capital(_named(ingredient)), _capital(_bare(ingredient))
+    return IngredientText(amount, name, bool(optional) or is_garnish, is_garnish, bare)
 
 
 def split_at_label(line: str) -> list[str]:
@@ -126,11 +137,10 @@ def split_at_label(line: str) -> list[str]:
 
 
 def with_remark(name: str, remark: str) -> str:
-    """Appends a note that names another variety, such as `almond`. A note that only describes the
-    ingredient, such as `40%` or `whole milk`, is dropped."""
-    words, known = remark[:LENGTH_MAX].split(), fold(name[:LENGTH_MAX]).split()
-    new = _DESCRIPTIVE.sub("", " ".join(word for word in words if fold(word) not in known))
-    return f"{name} ({remark})" if len(words) <= _NOTE_WORDS_MAX and _is_variety(new) else name
+    """Appends a note that may name another product, such as `almond`. A note that only describes
+    the ingredient, such as `40%` or `whole milk`, is dropped."""
+    is_plain = _only_describes(name[:LENGTH_MAX], _PERCENTAGE.sub("", remark[:LENGTH_MAX]))
+    return name if is_plain else f"{name} ({remark})"
 
 
 def second_ingredient(line: str) -> str:
@@ -157,7 +167,7 @@ def is_recipe_line(text: str) -> bool:
     """Returns whether the text measures an ingredient (`20 ml cream`) or counts one (`8 mint
     leaves`). A number in a brand (`3 Stars rum`) or a pack size (`12 oz can`) does neither."""
     amount, name = map(fold, _split(text[:LENGTH_MAX]))
-    words = _named(name).split()
+    words = _bare(name).split()
     if not amount or not words or words[0] in AFTER_A_NAME:
         return False
     unit = amount.split()[-1].strip(".")
@@ -230,18 +240,35 @@ def _unit_length(words: list[str], start: int) -> int:
 
 
 def _named(text: str) -> str:
-    """Strips a leading "of" and remarks from a name, except a variety: `milk (almond)`."""
-    name = _OF.sub("", text, count=1) if _OF.match(text) else text
-    name = _FRESH.sub("", name)
-    return _REMARK.sub(_variety, name).strip(" .,;:*") or name.strip()
+    """Returns the name with each remark that may make it another product: `rum (Malibu)`."""
+    bare = _bare(text)
+    return _with_remarks(text, lambda remark: not _only_describes(bare, remark))
 
 
-def _variety(remark: re.Match[str]) -> str:
-    return remark[0].replace(" )", ")") if _is_variety(remark[0]) else ""
+def _bare(text: str) -> str:
+    return _with_remarks(text, lambda _: False)
 
 
-def _is_variety(remark: str) -> bool:
-    return _VARIETY.search(remark) is not None and not _ALTERNATIVE.match(remark)
+def _with_remarks(text: str, is_kept: Callable[[str], bool]) -> str:
+    """Strips a leading "of", and the remarks that are not kept."""
+    name = _FRESH.sub("", _OF.sub("", text, count=1) if _OF.match(text) else text)
+    rest = _REMARK.sub(lambda found: found[0].replace(" )", ")") * is_kept(found[0]), name)
+    return rest.strip(" .,;:*") or name.strip()
+
+
+def _only_describes(name: str, remark: str) -> bool:
+    """Returns whether every word of the remark is known to leave the product as it is. An unknown
+    word may be a flavour or an allergen, and a number on its own a strength."""
+    text = _ADVICE.sub("", fold(remark))
+    words, own = _WORD.findall(text), {word.removesuffix("s") for word in fold(name).split()}
+    if not words:
+        return not any(map(str.isdecimal, text))
+    return all(
+        word in _PLAIN_WORDS
+        or word.removesuffix("s") in own
+        or MEASURES.get(word) not in (None, Measure("piece"))  # A piece may be an egg or a cookie.
+        for word in words
+    )
 
 
 def _capital(name: str) -> str:

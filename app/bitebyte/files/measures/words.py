@@ -11,6 +11,8 @@ SILENT: Final = words(word_list("grammar", "silent"))
 """Filler words, which are ignored without a note."""
 
 DESCRIPTIONS: Final = words(word_list("grammar", "descriptions"))
+PREPARATION: Final = words(word_list("grammar", "preparation"))
+"""Further words with which a remark describes an ingredient without making it another one."""
 NO_AMOUNT: Final = words("% $ € £ ¥ #")
 PLACEHOLDERS: Final = words(word_list("grammar", "placeholders"))
 """Words that stand for a missing amount."""

@@ -62,6 +62,8 @@ class ForeignLine(msgspec.Struct, frozen=True, gc=False):
     is_optional: bool = False
     is_garnish: bool = False
     substitutes: tuple[str, ...] = ()
+    bare_name: str = ""
+    """The ingredient without its remarks or note."""
 
 
 class ForeignRecipe(msgspec.Struct, frozen=True, gc=False, kw_only=True):
@@ -90,7 +92,13 @@ class ForeignRecipe(msgspec.Struct, frozen=True, gc=False, kw_only=True):
 def _line_of(text: str) -> ForeignLine:
     """Splits a free-text line such as `60 ml (2 oz) white rum`."""
     found = split_ingredient(plain_text(text, NAME_LENGTH_MAX * 2))
-    return ForeignLine(found.ingredient, found.amount, found.is_optional, found.is_garnish)
+    return ForeignLine(
+        found.ingredient,
+        found.amount,
+        found.is_optional,
+        found.is_garnish,
+        bare_name=found.bare_name,
+    )
 
 
 def _plain_line(line: ForeignLine) -> ForeignLine:
@@ -99,6 +107,7 @@ def _plain_line(line: ForeignLine) -> ForeignLine:
         line,
         ingredient=plain_text(line.ingredient, NAME_LENGTH_MAX),
         amount=plain_text(line.amount, NAME_LENGTH_MAX),
+        bare_name=plain_text(line.bare_name, NAME_LENGTH_MAX),
     )
 
 
@@ -240,6 +249,7 @@ def _line(reader: MenuBuilder, line: ForeignLine, servings: int = 1) -> PendingL
         ],
         is_spare=True,
         servings=servings,
+        bare_name=line.bare_name,
     )
 
 

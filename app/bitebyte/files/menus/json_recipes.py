@@ -248,7 +248,7 @@ def _mixed_line(fields: Object, names: dict[str, str]) -> ForeignLine | str:
     name = _name(fields, names)
     if not name:
         return _any_of(fields, ("text", "display", "note", "original")) or ForeignLine("", "?")
-    name = with_remark(name, _any_of(fields, ("note", "notes", "comment")))
+    bare_name, name = name, with_remark(name, _any_of(fields, ("note", "notes", "comment")))
     if not amount and not unit and name[0].isdecimal():
         return name
     if most not in {"", "0", amount}:
@@ -264,6 +264,7 @@ def _mixed_line(fields: Object, names: dict[str, str]) -> ForeignLine | str:
             _name(item, names) if isinstance(item, dict) else _text(item)
             for item in _items(fields.get("substitutes"))
         ),
+        bare_name=bare_name,
     )
 
 

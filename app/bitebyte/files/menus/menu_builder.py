@@ -304,13 +304,16 @@ class MenuBuilder:
         is_spare: bool = False,
         servings: int = 1,
         kind: str | None = None,
+        bare_name: str = "",
     ) -> PendingLine:
         """Parses a recipe line whose amount makes `servings` drinks, and records any error.
 
         If `is_garnish`, `substitutes` or `kind` is None, the current recipe's value is kept. With
         `is_spare`, used for other programs' recipes, a bad line makes the drink incomplete instead
-        of invalid.
+        of invalid. `bare_name` is the ingredient without the remarks of a free-text line.
         """
+        if bare_name and self._is_example(ingredient, bare_name):
+            ingredient = bare_name
         if name := self.name("ingredient", ingredient):
             name, kind = self._bottle_and_kind(name, amount, unit, kind)
             ingredient = name
@@ -358,6 +361,12 @@ class MenuBuilder:
         else:
             line.quantity = reading.quantity
         return line
+
+    def _is_example(self, name: str, bare_name: str) -> bool:
+        options = self._options
+        if name == bare_name or name_key(name) in options.names:
+            return False
+        return options.is_example_of is not None and options.is_example_of(name, bare_name)
 
     def kind(self, column: str, value: str) -> str:
         """Validates a stated kind, which may be empty."""

@@ -102,6 +102,8 @@ class ReadOptions(msgspec.Struct, frozen=True, gc=False):
     """Recognises a name such as `gin`. Without it, only a stated kind applies."""
     spelled_kind: Callable[[str], str] = str
     """Returns the bar's spelling of a stated kind."""
+    is_example_of: Callable[[str, str], bool] | None = None
+    """Returns whether a name such as `Gin (Beefeater)` only gives an example of the second one."""
 
 
 class LineReading(msgspec.Struct, frozen=True, gc=False):

@@ -279,6 +279,7 @@ class DrinkReader:
                 substitutes=substitutes,
                 kind=kind,
                 servings=servings,
+                bare_name=line.bare_name,
             )
             for line in row.lines
         ]

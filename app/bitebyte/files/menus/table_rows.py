@@ -56,6 +56,7 @@ class Line(msgspec.Struct, frozen=True):
     """None unless the line has a garnish column of its own."""
     text: str = ""
     """The free text that the line was split from, if any."""
+    bare_name: str = ""
 
 
 class MenuRow(msgspec.Struct):
@@ -367,7 +368,14 @@ def _listed_lines(cell: str) -> Iterator[Line]:
     for text in (part for one in listed for part in split_at_label(one)):
         found = split_ingredient(text)
         if found.amount or not is_never_stocked(found.ingredient):
-            yield Line(found.ingredient, found.amount, "", found.is_optional, text=text)
+            yield Line(
+                found.ingredient,
+                found.amount,
+                "",
+                found.is_optional,
+                text=text,
+                bare_name=found.bare_name,
+            )
 
 
 def _contradict(unit: str, other: str) -> bool:

@@ -7,6 +7,7 @@ from typing import Final, Literal
 
 import msgspec
 
+from bitebyte.classics.brands import is_example_of
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.codec import encode_command
 from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
@@ -175,6 +176,7 @@ class MenuImports:
                 {fold(one.name): digest_of(choices.of(one.id)) for one in products},
                 kind_asked_by=cache(partial(_line_kind, kinds, matcher)) if has_kinds else None,
                 spelled_kind=lambda text: asked.name if (asked := kinds.stated(text)) else text,
+                is_example_of=is_example_of,
             )
             parsed = _read(content, bar, options, kept if wants_thresholds else None)
             soft = maybe_alcohol_free(parsed, products)
