@@ -56,7 +56,7 @@ class DetailsRequest(RequestModel):
     method: Words | None = None
     garnish: (
         Annotated[
-            Words, Field(description="Shown to staff. It does not affect stock or allergens.")
+            Words, Field(description="Guests see it too. It does not affect stock or allergens.")
         ]
         | None
     ) = None
