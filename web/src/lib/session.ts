@@ -16,13 +16,23 @@ export function useAllergies(): readonly string[] {
   return useAccount()?.allergens ?? NOTHING;
 }
 
+function removePrivateQueries(queryClient: QueryClient): void {
+  const cache = queryClient.getQueryCache();
+  for (const query of cache.findAll({ predicate: ({ meta }) => meta?.isPublic !== true })) {
+    cache.remove(query);
+    // A component that the change neither unmounts nor renders again would watch the removed query for ever.
+    setTimeout(() => {
+      for (const observer of query.observers.slice()) observer.setOptions(observer.options);
+    });
+  }
+}
+
 /** Removes private queries from the cache when the account signs out or changes. */
 export function forgetOnSignOut(queryClient: QueryClient): void {
   let previousId = accountStore.get()?.id;
   accountStore.subscribe(() => {
     const id = accountStore.get()?.id;
-    if (previousId !== undefined && id !== previousId)
-      queryClient.removeQueries({ predicate: ({ meta }) => meta?.isPublic !== true });
+    if (previousId !== undefined && id !== previousId) removePrivateQueries(queryClient);
     // The menu is refetched, because members and staff have their own prices.
     if (id !== previousId) void queryClient.invalidateQueries({ queryKey: ["menu"] });
     previousId = id;
