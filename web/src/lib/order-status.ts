@@ -163,6 +163,10 @@ export function hasEnded(status: OrderStatus): boolean {
   return phase !== "waiting" && phase !== "making" && phase !== "ready";
 }
 
+export function isCalledOff(status: OrderStatus): boolean {
+  return ORDER_STATES[status].phase === "called_off";
+}
+
 /** A guest can cancel an order until the bartender starts making it. */
 export function isCancellable(status: OrderStatus): boolean {
   return ORDER_STATES[status].phase === "waiting";

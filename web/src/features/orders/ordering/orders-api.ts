@@ -25,6 +25,12 @@ export interface Payment {
 
 const paymentKey = (orderId: string) => ["order-payment", orderId];
 
+export const orderOptions = (orderId: string) => ({
+  queryKey: ["order", orderId],
+  queryFn: (): Promise<Order> => unwrap(getOrder({ path: { order_id: orderId } })),
+  meta: { isKept: true },
+});
+
 const placeOptions = (orderId: string) => ({
   queryKey: ["order", orderId, "place"],
   queryFn: () => unwrap(getPlaceInQueue({ path: { order_id: orderId } })),
@@ -33,10 +39,10 @@ const placeOptions = (orderId: string) => ({
 /** Loads an order. The stream pushes changes to the order and to its position in the queue. */
 export function useOrder(orderId: string) {
   const queryClient = useQueryClient();
-  const queryKey = ["order", orderId];
+  const options = orderOptions(orderId);
+  const { queryKey } = options;
   const query = useQuery<Order>({
-    queryKey,
-    queryFn: () => unwrap(getOrder({ path: { order_id: orderId } })),
+    ...options,
     placeholderData: () => {
       const listed = queryClient
         .getQueryData<InfiniteData<{ items: Order[] }>>(["orders"])
@@ -44,7 +50,6 @@ export function useOrder(orderId: string) {
         .find(({ id }) => id === orderId);
       return listed && { ...listed, lacksLabels: true };
     },
-    meta: { isKept: true },
   });
   useTopic<{ order: Order; place?: PlaceAnswer; payment?: Payment }>(query.isLoadingError ? null : `order:${orderId}`, {
     onState: ({ items: { order, place, payment } }) => {

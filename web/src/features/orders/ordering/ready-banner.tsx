@@ -6,28 +6,30 @@ import { listMyOrders } from "~/client/sdk.gen";
 import { Icon } from "~/components/icon";
 import { unwrap } from "~/lib/api";
 import { useTopic } from "~/lib/live";
-import { hasEnded } from "~/lib/order-status";
+import { hasEnded, isCalledOff, statusTexts } from "~/lib/order-status";
 import { useRefreshOn } from "~/lib/refresh-on";
+import { useAllergies } from "~/lib/session";
 import { useStore } from "~/lib/store";
 import { useNow } from "~/lib/time";
 import { awaitedOrders, ownAwaitedIds, setAwaitedIds } from "./awaited-orders";
-import type { Order } from "./orders-api";
+import { orderWarnings } from "./order-allergies";
+import { orderOptions, type Order } from "./orders-api";
 import styles from "./ready-banner.module.css";
-import { awaitsPickup, createOrderIds, useReadySignal } from "./ready-signal";
+import { changedAtMs, dismissed, hasOutcomeToAnnounce, outcomeId, useReadySignal } from "./ready-signal";
 
 const ORDERS_READ_MAX = 10;
 const QUERY_KEY = ["orders", "latest"];
 const NO_ORDERS: readonly Order[] = [];
 
-const dismissed = createOrderIds("ready.dismissed");
-
 async function readLatestOrders(): Promise<readonly Order[]> {
   const { items } = await unwrap(listMyOrders({ query: { limit: ORDERS_READ_MAX } }));
-  setAwaitedIds(items.filter((one) => !hasEnded(one.status) || awaitsPickup(one, Date.now())).map(({ id }) => id));
+  setAwaitedIds(
+    items.filter((one) => !hasEnded(one.status) || hasOutcomeToAnnounce(one, Date.now())).map(({ id }) => id),
+  );
   return items;
 }
 
-/** The account's latest orders, unless an order's page is open. They are read only while one may be ready. */
+/** The account's latest orders, except the one whose page is open. They are read only while one is awaited. */
 function useOtherOrders(shownId: string | undefined): readonly Order[] {
   const [news, setNews] = useState<{ unread: number; firstReady: number; ready: number } | null>(null);
   const [isPolling, setIsPolling] = useState(false);
@@ -36,25 +38,27 @@ function useOtherOrders(shownId: string | undefined): readonly Order[] {
       setNews((old) => ({ unread, firstReady: old?.firstReady ?? ready, ready })),
     onPoll: () => setIsPolling(true),
   });
-  const awaitedIds = ownAwaitedIds(useStore(awaitedOrders));
+  const awaitedIds = ownAwaitedIds(useStore(awaitedOrders))?.filter((id) => id !== shownId);
   // On a new device, an unread notification is the only sign of a ready order.
   const isAwaiting = (awaitedIds?.length ?? news?.unread ?? 0) > 0;
   const hasBecomeReady = news !== null && news.ready > news.firstReady;
-  const enabled = shownId === undefined && (isPolling || isAwaiting || hasBecomeReady);
+  const enabled = isAwaiting || (shownId === undefined && (isPolling || hasBecomeReady));
   const { data = NO_ORDERS } = useQuery({ queryKey: QUERY_KEY, queryFn: readLatestOrders, staleTime: 0, enabled });
   const staysInBackground = data.some(({ status }) => !hasEnded(status));
   useRefreshOn("", /^order\./, QUERY_KEY, { topic: enabled ? "me" : null, staysInBackground });
-  return enabled ? data : NO_ORDERS;
+  return enabled ? data.filter(({ id }) => id !== shownId) : NO_ORDERS;
 }
 
-/** Tells a guest that an order is ready, until it is picked up or dismissed. An order's page has its own status. */
+/** Tells a guest that an order is ready or will not be made, the latest first. An order's page has its own status. */
 export function ReadyBanner() {
   const orders = useOtherOrders(useParams({ strict: false }).orderId);
   const now = useNow(60_000);
   const hidden = useStore(dismissed);
   useReadySignal(orders, now);
-  const order = orders.findLast((one) => awaitsPickup(one, now) && !hidden.includes(one.id));
-  return <div aria-live="assertive">{order !== undefined && <Banner key={order.id} order={order} />}</div>;
+  const order = orders
+    .filter((one) => hasOutcomeToAnnounce(one, now) && !hidden.includes(outcomeId(one)))
+    .toSorted((one, other) => changedAtMs(other) - changedAtMs(one))[0];
+  return <div aria-live="assertive">{order !== undefined && <Banner key={outcomeId(order)} order={order} />}</div>;
 }
 
 /** Moves the banner into the page's flow once it would cover the control that has the keyboard focus. */
@@ -74,14 +78,25 @@ function dockWhenCoveringFocus(banner: HTMLDivElement): () => void {
   return () => document.removeEventListener("focusin", checkAfterScroll);
 }
 
-function Banner({ order: { id, number, lines } }: { order: Order }) {
-  const dismiss = () => dismissed.add(id);
+function Banner({ order }: { order: Order }) {
+  const { id, number, lines, status } = order;
+  const dismiss = () => dismissed.add(outcomeId(order));
+  const isReady = !isCalledOff(status);
+  const avoided = useAllergies();
+  // A listed order has no labels.
+  const labelled = useQuery({ ...orderOptions(id), staleTime: 0, enabled: isReady && avoided.length > 0 });
+  const warnings = isReady ? orderWarnings(labelled.data, avoided) : [];
   const isOneDrink = lines.length === 1 && lines[0]?.quantity === 1;
+  const readyText = isOneDrink ? t`Your drink is ready` : t`Your drinks are ready`;
+  const tone = isReady && warnings.length === 0 ? "good" : "bad";
   return (
-    <div ref={dockWhenCoveringFocus} className={styles.banner} data-testid="ready-banner">
+    <div ref={dockWhenCoveringFocus} className={styles.banner} data-tone={tone} data-testid="ready-banner">
       <Link to="/orders/$orderId" params={{ orderId: id }} onClick={dismiss}>
-        <strong>{isOneDrink ? t`Your drink is ready` : t`Your drinks are ready`}</strong>
+        <strong>{isReady ? readyText : statusTexts(status).headline}</strong>
         <span>{t`Order ${number}`}</span>
+        {warnings.map((warning) => (
+          <b key={warning}>{warning}</b>
+        ))}
       </Link>
       <button type="button" aria-label={t`Dismiss`} onClick={dismiss}>
         <Icon name="close" />

@@ -1,12 +1,12 @@
 import { useEffect } from "react";
 import { playChime, prepareChime } from "~/lib/chime";
-import { hasEnded } from "~/lib/order-status";
+import { hasEnded, isCalledOff } from "~/lib/order-status";
 import { readStored, writeStored } from "~/lib/storage";
 import { createStore } from "~/lib/store";
 import type { Order } from "./orders-api";
 
 const AT_ONCE_MS = 5_000;
-/** Nobody records the pickup of an order that was finished at once, so it counts as waiting for this long. */
+/** Nobody records when a guest learns that an order has ended, so it is announced for this long. */
 const WAITING_MS = 15 * 60_000;
 const IDS_KEPT_MAX = 20;
 const VIBRATION_MS = [200, 100, 200];
@@ -17,23 +17,36 @@ export function isFinishedAtOnce({ status, history }: Order): boolean {
   return status === "completed" && (completed ?? Infinity) - (ready ?? 0) < AT_ONCE_MS;
 }
 
-export function awaitsPickup(order: Order, nowMs: number): boolean {
+export const changedAtMs = ({ history }: Order) => Date.parse(history.at(-1)?.at ?? "");
+
+/** Whether the order is ready, or was recently finished at once or called off by someone else. */
+export function hasOutcomeToAnnounce(order: Order, nowMs: number): boolean {
   if (order.status === "ready") return true;
-  if (order.history.at(-1)?.by === "customer") return false; // Staff rang it up or poured it, and finished it themselves.
-  return isFinishedAtOnce(order) && nowMs - Date.parse(order.history.at(-1)?.at ?? "") < WAITING_MS;
+  if (order.history.at(-1)?.by === "customer") return false; // This includes staff who rang it up or poured it.
+  return (isFinishedAtOnce(order) || isCalledOff(order.status)) && nowMs - changedAtMs(order) < WAITING_MS;
+}
+
+export function awaitsPickup(order: Order, nowMs: number): boolean {
+  return hasOutcomeToAnnounce(order, nowMs) && !isCalledOff(order.status);
 }
 
 /** Creates a stored list of recent order ids that survives a reload. */
-export function createOrderIds(name: string) {
+function createOrderIds(name: string) {
   const ids = createStore(readStored(name, (value) => (Array.isArray(value) ? (value as string[]) : null)) ?? []);
   const add = (id: string) => {
-    ids.set([id, ...ids.get()].slice(0, IDS_KEPT_MAX));
+    ids.set([...new Set([id, ...ids.get()])].slice(0, IDS_KEPT_MAX));
     writeStored(name, ids.get());
   };
   return { ...ids, add };
 }
 
 const signalled = createOrderIds("ready.signalled");
+
+/** The `outcomeId` of each outcome that the guest has seen. */
+export const dismissed = createOrderIds("ready.dismissed");
+
+/** An order can have two outcomes, such as becoming ready and then being cancelled. */
+export const outcomeId = ({ id, status }: Order) => (isCalledOff(status) ? `${id}:${status}` : id);
 
 /** Vibrates and chimes once for each order that becomes ready. An iPhone cannot vibrate for a web page. */
 export function useReadySignal(orders: readonly Order[], nowMs: number): void {

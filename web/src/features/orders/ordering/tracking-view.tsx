@@ -12,13 +12,14 @@ import { useSeenMenu } from "~/lib/seen-menu";
 import { formatRelative, useNow } from "~/lib/time";
 import { GUEST_HEARTBEAT_MS, useIsStale } from "~/lib/use-is-stale";
 import { useOrderAgain } from "./again";
+import { AllergyNotice } from "./order-allergies";
 import { OrderLines } from "./order-lines";
 import { hasEnded, isCancellable, orderStatusTexts } from "~/lib/order-status";
 import { markAwaited } from "./awaited-orders";
 import { OrderSteps } from "./order-steps";
 import { useCancelOrder, useOrder, type Order } from "./orders-api";
 import { PlaceAndTime } from "./place-and-time";
-import { isFinishedAtOnce, useReadySignal } from "./ready-signal";
+import { dismissed, isFinishedAtOnce, outcomeId, useReadySignal } from "./ready-signal";
 import styles from "./tracking.module.css";
 
 interface DrawingProps {
@@ -73,6 +74,9 @@ function Tracking({
   const now = useNow(15_000);
   useReadySignal([order], now);
   useEffect(() => markAwaited(order.id, !hasEnded(order.status)), [order.id, order.status]);
+  useEffect(() => {
+    if (hasEnded(order.status)) dismissed.add(outcomeId(order));
+  }, [order]);
   const cancel = useCancelOrder();
   const again = useOrderAgain();
   const isUnmade = !hasEnded(order.status) && order.status !== "ready";
@@ -112,6 +116,7 @@ function Tracking({
         <p>{text.detail}</p>
         {reason !== "" && <p className={styles.reason}>{t`“${reason}”`}</p>}
       </div>
+      <AllergyNotice order={order} />
       {!isStale && <PlaceAndTime order={order} />}
       {(!isOver || order.status === "completed") && <OrderSteps order={order} isHome={isHome} />}
       <OrderLines order={order} />
