@@ -83,6 +83,7 @@ export function figuresOf(till: TillAnswer, refunds = { tabCount: 0, minor: 0 })
       one: "# tab, not in net sales",
       other: "# tabs, not in net sales",
     }),
+    note: "id" in till ? t`Less any refunds due` : "",
     minor: till.unpaid_minor + refunds.minor,
   };
   // A member or a stored response of the previous release has no sales summary.
