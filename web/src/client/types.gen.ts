@@ -4790,7 +4790,8 @@ export type OptionSalesAnswer = {
  * An order. `number` is sequential per bar and day. `customer_name` is visible to staff only,
  * and empty if the account was deleted. `table_name` is present for table guests, and `edits` if
  * staff changed the order. `is_left_over` is present if the order is still open from an earlier
- * business day and over two hours old: it has left the queue until staff close it.
+ * business day and over two hours old: it has left the queue until staff close it. For an order
+ * without a table, staff get the table and name of the tab it was placed on as `tab_label`.
  */
 export type OrderAnswer = {
     /**
@@ -4845,6 +4846,10 @@ export type OrderAnswer = {
      * Status
      */
     status: 'placed' | 'accepted' | 'preparing' | 'ready' | 'completed' | 'rejected' | 'cancelled' | 'abandoned' | 'expired';
+    /**
+     * Tab Label
+     */
+    tab_label?: string;
     /**
      * Table Name
      */

@@ -31,6 +31,7 @@ from bitebyte.service.orders.left_over import (
 )
 from bitebyte.service.orders.order_labels import labels_of_orders
 from bitebyte.service.orders.order_meter import OrderMeter
+from bitebyte.service.orders.tab_labels import tab_labels
 
 TRANSITION_ATTEMPTS_MAX: Final = 5
 """Attempts at a change without an expected version, which can conflict with concurrent ones."""
@@ -39,7 +40,7 @@ OpenKind = Literal["queued", "left_over"]
 
 
 class SeenOrder(msgspec.Struct, frozen=True):
-    """An order as shown to the caller. Only staff get the customer's name."""
+    """An order as shown to the caller. Only staff get the customer's name and the tab's label."""
 
     order: Order
     is_staff: bool
@@ -47,6 +48,7 @@ class SeenOrder(msgspec.Struct, frozen=True):
     labels: tuple[Label, ...] = ()
     """One label per order line."""
     is_left_over: bool = False
+    tab_label: str = ""
 
 
 @dataclass(frozen=True)
@@ -77,6 +79,7 @@ class Ordering:
         names = await self.customer_names(orders)
         labels = await labels_of_orders(self._backend, orders)
         left_over = await self.left_over_ids(orders)
+        tabs = await self.tab_labels(orders)
         return tuple(
             SeenOrder(
                 order,
@@ -84,6 +87,7 @@ class Ordering:
                 customer_name=names.get(order.customer_id, ""),
                 labels=its,
                 is_left_over=order.id in left_over,
+                tab_label=tabs.get(order.id, ""),
             )
             for order, its in zip(orders, labels, strict=True)
         )
@@ -91,6 +95,10 @@ class Ordering:
     async def left_over_ids(self, orders: Iterable[Order]) -> set[str]:
         """Returns the ids of the orders that are left over from an earlier business day."""
         return await left_over_ids(self._backend, orders)
+
+    async def tab_labels(self, orders: Iterable[Order]) -> dict[str, str]:
+        """Returns the current labels of the orders' tabs, by order id."""
+        return await tab_labels(self._backend, orders)
 
     async def customer_names(self, orders: Iterable[Order]) -> dict[str, str]:
         """Returns the current names by customer id, except those of deleted accounts."""

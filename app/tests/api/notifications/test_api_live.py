@@ -4,7 +4,7 @@ from unittest.mock import Mock
 
 import pytest
 from api_scene import BarScene, Http, hire, open_bar, order, receive, sign_in, sign_up
-from counter_steps import SWITCH, with_pin
+from counter_steps import SWITCH, martinis, with_pin
 from menu_steps import declare
 from stream_steps import follow, move, watch
 from tab_counter import open_counter
@@ -45,6 +45,21 @@ async def test_a_busy_board_shows_a_customers_new_name(scene: BarScene, http: Ht
         other = await order(scene.customer, bar.slug, bar.martini)
         await board.shows("sequence", [own["id"], other["id"]])
         assert board.items[own["id"]]["customer_name"] == "Noor"
+
+
+async def test_a_ticket_that_staff_enter_names_its_tabs_table_and_guest(scene: BarScene) -> None:
+    at = await open_counter(scene)
+    tab, table = await at.drink(), await at.do("POST /tables", {"name": "Terrace"})
+    await at.do("POST /sales", martinis(at) | {"tab_id": tab["id"], "is_served": False})
+    async with follow(scene.merchant, f"board:{at.bar.slug}") as board:
+        own, entered = (board.items[order_id] for order_id in board.items["sequence"])
+        assert "tab_label" not in own
+        assert entered["tab_label"] == scene.customer.account["display_name"]
+        await at.do(f"PATCH /tabs/{tab['id']}", {"name": "Red hat", "table_id": table["id"]})
+        await board.shows(entered["id"], entered | {"tab_label": "Terrace · Red hat"})
+    await at.pay(tab)
+    assert (await move(scene.bartender, entered, "preparing"))["tab_label"] == "Terrace · Red hat"
+    assert "tab_label" not in await scene.customer.get(f"/orders/{own['id']}")
 
 
 async def test_a_full_board_takes_the_next_order_from_the_database(

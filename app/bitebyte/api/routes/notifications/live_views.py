@@ -177,6 +177,9 @@ class BoardView(View):
             self._is_relabelled = True
         elif event.kind == STOCK_CHANGED:
             self._has_moved = True  # A shortfall may have begun or ended. No label changes.
+        elif event.kind == "tab.changed" and any(not order.table_name for order in self._shown):
+            self._has_moved = True  # The tab may have a new name or table.
+            return GATHER_S
         else:
             return None
         return PROMPT_S
@@ -191,10 +194,12 @@ class BoardView(View):
         orders = {one.id: one for one in (*queue, *working.ready)}
         # A name changes without an event, so every read checks the names of the cached orders.
         names = await self._services.ordering.customer_names(shown)
+        tabs = await self._services.ordering.tab_labels(shown)
         current = {
             one
             for one, answer in shown.items()
             if answer.get("customer_name") == names.get(one.customer_id, "")
+            and answer.get("tab_label", "") == tabs.get(one.id, "")
         }
         for seen in await self._services.ordering.named(set(orders.values()) - current):
             shown[seen.order] = seen_order_answer(seen)

@@ -174,7 +174,8 @@ class OrderAnswer(TypedDict):
     """An order. `number` is sequential per bar and day. `customer_name` is visible to staff only,
     and empty if the account was deleted. `table_name` is present for table guests, and `edits` if
     staff changed the order. `is_left_over` is present if the order is still open from an earlier
-    business day and over two hours old: it has left the queue until staff close it."""
+    business day and over two hours old: it has left the queue until staff close it. For an order
+    without a table, staff get the table and name of the tab it was placed on as `tab_label`."""
 
     id: str
     number: int
@@ -191,6 +192,7 @@ class OrderAnswer(TypedDict):
     history: list[OrderHistoryAnswer]
     customer_name: NotRequired[str]
     table_name: NotRequired[str]
+    tab_label: NotRequired[str]
     edits: NotRequired[list[LineChangeAnswer]]
     is_left_over: NotRequired[bool]
 
@@ -534,6 +536,8 @@ def seen_order_answer(seen: SeenOrder) -> OrderAnswer:
             answer["lines"][number]["label"] = label_answer(label)
     if seen.is_staff:
         answer["customer_name"] = seen.customer_name
+    if seen.tab_label:
+        answer["tab_label"] = seen.tab_label
     if seen.is_left_over:
         answer["is_left_over"] = True
     return answer

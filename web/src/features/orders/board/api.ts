@@ -30,6 +30,11 @@ type BoardItems = { sequence: string[]; expires_at: Record<string, string> } & P
 /** Orders that this page has changed, by id. They override the stream's copy until the stream catches up. */
 const ahead = new Map<string, Order>();
 
+/** The response to a change omits the staff-only names if the caller entered the order themselves. */
+function withNames(order: Order, shown: Order | undefined): Order {
+  return { customer_name: shown?.customer_name ?? "", tab_label: shown?.tab_label ?? "", ...order };
+}
+
 function readOrders(bar: string): Promise<Order[]> {
   return readWithMinIndex(bar, async (headers) => {
     const [queue, ready] = await Promise.all([
@@ -77,8 +82,11 @@ export function useLiveOrders(bar: string, isOn = true): void {
       for (const { id, version } of ahead.values())
         if (updates === 0 || (items[id]?.version ?? version) >= version) ahead.delete(id);
       // A delayed update must not move a ticket back to the column that the bartender just moved it from.
-      const orderOf = (id: string) =>
-        ahead.get(id) ?? { ...(items[id] as Order), expires_at: items.expires_at[id], lacks: items.shortfalls?.[id] };
+      const orderOf = (id: string) => {
+        const moved = ahead.get(id);
+        if (moved) return withNames(moved, items[id]);
+        return { ...(items[id] as Order), expires_at: items.expires_at[id], lacks: items.shortfalls?.[id] };
+      };
       showPushed(queryClient, queryKey, () =>
         items.sequence.map(orderOf).filter(({ id, status }) => !ahead.has(id) || !hasEnded(status)),
       );
@@ -127,7 +135,11 @@ async function move(bar: string, { order, to, reason = "", disposition }: Move):
 function show(queryClient: QueryClient, bar: string, moved: Order): void {
   queryClient.setQueryData<Order[]>(["board", bar], (orders) =>
     orders?.flatMap((order) =>
-      order.id !== moved.id || order.version >= moved.version ? [order] : hasEnded(moved.status) ? [] : [moved],
+      order.id !== moved.id || order.version >= moved.version
+        ? [order]
+        : hasEnded(moved.status)
+          ? []
+          : [withNames(moved, order)],
     ),
   );
 }

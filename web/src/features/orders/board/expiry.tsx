@@ -77,7 +77,7 @@ function ExpiredOrder({ bar, names, working, order }: ExpiredOrdersProps & { ord
     <li>
       <strong className={`${styles.number} number`}>{number}</strong>
       <span className={styles.words}>
-        <strong>{[order.table_name, order.customer_name].filter(Boolean).join(" · ")}</strong>
+        <strong>{[order.table_name, order.tab_label, order.customer_name].filter(Boolean).join(" · ")}</strong>
         <span>
           {order.lines.map((line) => `${line.quantity} × ${names.drink(line.product_id, line.name).text}`).join(", ")}
         </span>

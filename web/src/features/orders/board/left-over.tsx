@@ -84,7 +84,7 @@ function Row({ order, names, isBusy, onAnswer }: RowProps) {
   return (
     <li>
       <span className={styles.words}>
-        <strong>{[title, order.table_name, order.customer_name].filter(Boolean).join(" · ")}</strong>
+        <strong>{[title, order.table_name, order.tab_label, order.customer_name].filter(Boolean).join(" · ")}</strong>
         <span>
           {order.lines.map((line) => `${line.quantity} × ${names.drink(line.product_id, line.name).text}`).join(", ")}
         </span>

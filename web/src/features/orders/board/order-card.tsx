@@ -139,7 +139,9 @@ function Steps({ order, column, board: { isHome, movingIds, departed, onMove } }
   );
 }
 
-function Who({ order: { customer_name: name, table_name: table, status }, isHome }: { order: Order; isHome: boolean }) {
+function Who({ order, isHome }: { order: Order; isHome: boolean }) {
+  const { customer_name: name, status } = order;
+  const table = order.table_name ?? order.tab_label;
   if (isHome) return <strong data-testid="who">{name || t`Account deleted`}</strong>;
   return (
     <span className={styles.who} data-testid="who">

@@ -58,7 +58,7 @@ export function TicketPrinter({ bar, order, paper, onPrinted }: TicketPrinterPro
       <p className={styles.bar}>{barName}</p>
       <p className={styles.number}>{order.number}</p>
       <p className={styles.who}>
-        {[order.table_name ?? "", order.customer_name ?? ""].filter((part) => part !== "").join(" · ")}
+        {[order.table_name, order.tab_label, order.customer_name].filter(Boolean).join(" · ")}
       </p>
       <ul>
         {order.lines.map(({ name, note, quantity, substitutions, bottles, choices, label }, index) => (
