@@ -159,8 +159,8 @@ class Api:
         return False
 
     def logs(self, pod: str, namespace: str, container: str, *, previous: bool = False) -> str:
-        """Returns the end of a container's log, or an error text if the log is unavailable."""
-        params = {"container": container, "tailLines": "2000"}
+        """Returns a container's current log file, or an error text if the log is unavailable."""
+        params = {"container": container}
         params |= {"previous": "true"} if previous else {}
         path = f"{_collection('Pod', namespace)}/{pod}/log"
         try:
