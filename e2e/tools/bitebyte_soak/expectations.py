@@ -58,6 +58,7 @@ _BY_KIND: Final[dict[str, Expectation]] = {
     "descriptors": Flat(slack=15),
     "threads": Flat(slack=2),
     "output_bytes": Grows(100, slack=_MIB),
+    "order_output_bytes": Grows(2500, slack=_MIB),  # a placement and four status changes
     "database_flusher_bytes": Bounded(80 * _MIB),  # 64 prepared statements of almost 1 MB
     "database_query_allocated_bytes": Flat(slack=2 * _MIB),
     # 8 MiB at rest, and a report's freed work_mem: 4 for each of two sorts, 8 for a hash table.

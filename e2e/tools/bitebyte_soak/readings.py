@@ -103,12 +103,17 @@ def _process_readings(node: NodeProcess) -> dict[str, float]:
     (cached,) = re.findall(
         r"^bitebyte_raft_rows_in_memory(?:\{.*\})? (\S+)$", metrics, re.MULTILINE
     )
+    output = node.log_path.read_bytes()
+    order_bytes = sum(
+        len(line) for line in output.splitlines(keepends=True) if b'"event": "order.' in line
+    )
     return {
         f"memory_bytes:{name}": own["Pss_Anon"],
         f"cached_rows:{name}": float(cached),
         f"descriptors:{name}": own["descriptors"] - connections,
         f"threads:{name}": own["threads"],
-        f"output_bytes:{name}": node.log_path.stat().st_size,
+        f"output_bytes:{name}": len(output) - order_bytes,
+        f"order_output_bytes:{name}": order_bytes,
         f"database_flusher_bytes:{name}": flusher["Pss_Anon"],
         f"database_query_resident_bytes:{name}": max(resident, default=0),
         f"database_query_allocated_bytes:{name}": max(allocated, default=0),
