@@ -60,6 +60,7 @@ class Scenario:
         await self._orders()
         await self._tables()
         await self._stocktake()
+        await self._reverse_after_resize()
         await self._batches()
         await self._branding()
         await self._menu_editing()
@@ -273,6 +274,19 @@ class Scenario:
         await self.ask("POST", f"{path}/counts", {"counts": [rough]})
         await self.ask("POST", f"{BAR}/deliveries/{delivery['id']}/reversal")
         await self.ask("POST", f"{path}/finish")
+
+    async def _reverse_after_resize(self) -> None:
+        def bottle(ml: str) -> dict[str, object]:
+            return {"conversions": [{"unit": "bottle", "equals": {"amount": ml, "unit": "ml"}}]}
+
+        pack = {"unit": "bottle", "price_minor": 1400}
+        body = {"name": "Port", "unit": "ml", "tracking": "exact", "pack": pack} | bottle("750")
+        self.ingredients["Port"] = port = (await self.ask("POST", f"{BAR}/ingredients", body))["id"]
+        lines = [self._recipe_line("Port", "750", cost_minor=2800)]
+        key = {"Idempotency-Key": "overpriced-delivery"}
+        delivery = await self.ask("POST", f"{BAR}/deliveries", {"lines": lines}, headers=key)
+        await self.ask("PATCH", f"/api/v1/ingredients/{port}", bottle("1000"))
+        await self.ask("POST", f"{BAR}/deliveries/{delivery['id']}/reversal")
 
     async def _batches(self) -> None:
         for name in ("Honey", "Honey syrup", "Cordial"):
