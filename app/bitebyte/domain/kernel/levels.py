@@ -99,7 +99,7 @@ COMMAND_LEVELS: Final = (
     ),
     CommandLevel(
         16,
-        None,
+        6,
         "Kinds of bottle, and recipe lines that ask for one. "
         "Count numbers, stored pours, demand for untracked ingredients, undoing a count, and the"
         " log order of entries with equal times. Preconditions for counts, new passwords and new"
@@ -107,6 +107,6 @@ COMMAND_LEVELS: Final = (
         " drinks. Bartenders mark a drink sold out. A payment for a comped or voided drink pays for"
         " the rest of its tab, and only money that goes back is a refund. A table guest"
         " registers and keeps their orders. A payment on a split or moved part of a table's tab"
-        " ends its party.",
+        " ends its party. Reversing a delivery restores the price of a resized pack.",
     ),
 )
