@@ -115,6 +115,7 @@ class Observer:
         self._zones = Zones(kube, monotonic)
         self._references = ReferenceChecker(kube, monotonic, utc_now)
         self._rejections = PodRejections(kube, monotonic)
+        self._leader_endpoint = route_faults.LeaderEndpoint(kube, monotonic)
         self._held: frozenset[str] = frozenset()
         """The kinds that are not updated, because an object that they would refer to is missing."""
         self._routes = routes or RouteRegistry(kube, environment.watched_namespaces, monotonic)
@@ -220,6 +221,7 @@ class Observer:
             route_faults=(
                 *objects.route_faults,
                 *references.route_faults,
+                *await self._leader_endpoint.faults(cluster, leader.ip if leader else None),
                 *route_faults.gateway_faults(cluster, self._routes.http_routes_of(cluster)),
             ),
             is_ingress_withheld=self._is_ingress_withheld,
@@ -334,6 +336,7 @@ class Observer:
         found = await asyncio.gather(
             *(self._kube.get(kind, cluster.namespace, name) for kind, name in refs)
         )
+        self._leader_endpoint.slice = found[refs.index(("EndpointSlice", naming.leader))]
         differ: list[ObjectRef] = []
         conflicts: list[str] = []
         await self._compare_secrets(naming, differ, conflicts)
