@@ -197,6 +197,7 @@ def read_claim(manifest: Manifest, cluster: BarCluster) -> Claim | None:
         capacity_bytes=to_bytes(status.get("capacity", {}).get("storage")),
         growth_refusal=f"its PVC reports {failed['type']}" if failed else "",
         volume_name="" if is_volume_gone else manifest.get("spec", {}).get("volumeName", ""),
+        is_lost=is_volume_gone,
         created_s=_created_s(manifest, 0.0),
     )
 

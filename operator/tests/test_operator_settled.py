@@ -203,3 +203,22 @@ def test_step_is_stuck_only_while_it_stays_due_for_long_and_often() -> None:
     attempts.record((), STUCK_AFTER_S)
     attempts.record(("a",), STUCK_AFTER_S)
     assert attempts.stuck(2 * STUCK_AFTER_S) == ()
+
+
+@pytest.mark.parametrize(
+    ("change", "is_dropped"),
+    [
+        ({}, True),
+        ({"created_s": 10.0}, False),
+        ({"volume_name": "pv"}, False),
+        ({"owner_uid": "restored"}, False),
+        ({"is_lost": True}, False),
+    ],
+)
+def test_return_to_the_default_class_drops_only_an_earlier_empty_claim(change, is_dropped) -> None:
+    desired = barcluster()
+    empty = claim(2, storage_class="typo", volume_name="", created_s=9.0)
+    empty = replace(empty, **{"owner_uid": desired.uid} | change)
+    claims = [claim(0, volume_name="pv"), claim(1, volume_name="pv"), empty]
+    decision = decided(desired, observation(found=stateful_set(3, created_s=10.0), claims=claims))
+    assert (decision.rule == "drop_unwanted_empty_claims") == is_dropped

@@ -99,10 +99,26 @@ def leave_machines_that_are_gone(situation: Situation) -> Verdict | Refusal | No
 def drop_unwanted_empty_claims(situation: Situation) -> Verdict | None:
     """Deletes an unbound PVC of an outdated StorageClass, so that reverting a broken class
     works."""
-    for claim in situation.claims_of_another_class:
+    for claim in (*situation.claims_of_another_class, *_claims_of_earlier_templates(situation)):
         if not claim.volume_name and claim.owner_uid is not None:
             return Verdict(step=release(claim, None), keeps_operation=True)
     return None
+
+
+def _claims_of_earlier_templates(situation: Situation) -> list[Claim]:
+    """Returns the PVCs whose class may be outdated although the spec names none to compare it with.
+    Restored and lost PVCs are left out, because they may still get their data back."""
+    found, cluster = situation.stateful_set, situation.desired
+    if found is None or cluster.spec.storage.storage_class_name is not None:
+        return []
+    return [
+        claim
+        for claim in situation.claims_in_use
+        if claim.storage_class is not None
+        and claim.created_s < found.created_s
+        and claim.owner_uid == cluster.uid
+        and not claim.is_lost
+    ]
 
 
 def remake_pods_without_a_claim(situation: Situation) -> Verdict | None:

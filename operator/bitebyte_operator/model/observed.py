@@ -278,6 +278,8 @@ class Claim(msgspec.Struct, frozen=True, kw_only=True):
     """False during the backoff after a rejected expansion."""
     volume_name: str = ""
     """Empty while the PVC is unbound."""
+    is_lost: bool = False
+    """Whether the PVC is unbound because its PersistentVolume is gone."""
     volume: Volume | None = None
     """Set only if `volume_lookup` is `found`."""
     volume_lookup: VolumeLookup = "skipped"
