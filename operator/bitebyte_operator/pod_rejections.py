@@ -20,7 +20,12 @@ REFRESH_S: Final = 15.0
 TEXT_MAX: Final = 400
 """Long enough for a quota's name and its requested, used and allowed amounts."""
 
-_REJECTION: Final = re.compile(r"(?:is forbidden|is invalid|denied the request): (.+)", re.DOTALL)
+_REJECTION: Final = re.compile(
+    r"failed error: (?:.*?(?:is forbidden|is invalid|denied the request): )?(.+)", re.DOTALL
+)
+"""Matches every failure, and leaves out the API server's preamble if there is one."""
+_ROUTINE_ENDINGS: Final = ("is being deleted", "already exists")
+"""The controller also fails while a pod's or PVC's predecessor is still there."""
 
 
 class PodRejections:
@@ -83,7 +88,7 @@ def _rejection_of(pod_name: str, events: Sequence[Manifest]) -> str:
     for event in events:
         note = event.get("note", "")
         if f"Pod {pod_name} " in note:
-            found = _REJECTION.search(note)
+            found = None if note.endswith(_ROUTINE_ENDINGS) else _REJECTION.search(note)
             at = event.get("deprecatedLastTimestamp") or event.get("eventTime") or ""
             about_pod.append((at, found[1][:TEXT_MAX] if found else ""))
     return max(about_pod, default=("", ""))[1]

@@ -257,10 +257,22 @@ def test_repairs_and_scaling_continue_with_the_old_templates() -> None:
 
 
 @pytest.mark.parametrize("is_outdated", [False, True])
-async def test_a_quota_that_rejects_a_pod_is_named(scene: Scene, is_outdated: bool) -> None:
-    quota = "exceeded quota: small, requested: pods=1, used: pods=0, limited: pods=0"
+@pytest.mark.parametrize(
+    ("error", "expected"),
+    [
+        (
+            'pods "night-owl-0" is forbidden: exceeded quota: small, requested: pods=1',
+            "PVC: exceeded quota: small, requested: pods=1. Raise that ResourceQuota",
+        ),
+        ('Internal error occurred: failed calling webhook "mesh"', 'calling webhook "mesh"'),
+        ("pvc data-night-owl-0 is being deleted", ""),
+    ],
+)
+async def test_the_cause_of_a_rejected_pod_is_named(
+    scene: Scene, error: str, expected: str, is_outdated: bool
+) -> None:
     head = "create Pod night-owl-0 in StatefulSet night-owl"
-    notes = [f'{head} failed error: pods "night-owl-0" is forbidden: {quota}', f"{head} successful"]
+    notes = [f"{head} failed error: {error}", f"{head} successful"]
 
     await settle(scene, pods=0)
     found = scene.server.get("StatefulSet", "bars", "night-owl")
@@ -279,4 +291,4 @@ async def test_a_quota_that_rejects_a_pod_is_named(scene: Scene, is_outdated: bo
     assert (await scene.observe()).observed.pod_rejections == ()
     scene.clock_s += ABSENT_S_MIN
     text = message(decided(barcluster(), (await scene.observe()).observed), "Degraded")
-    assert (f"{quota}. Raise that ResourceQuota" in text) is not is_outdated
+    assert expected in text if expected and not is_outdated else "cannot create" not in text
