@@ -66,7 +66,11 @@ class ScrapeCollector:
         self._read_raft(self._member, status)
         self._read_state(self._member)
         self._read_backups(self._member)
-        others = [member for member in status.members if member.id != status.member_id]
+        # A starting member may know a peer only by its id. A series under that id would never
+        # turn healthy, and so raise MemberDown.
+        others = [
+            peer for peer in status.members if peer.id != status.member_id and peer.peer_address
+        ]
         self._read_peers(self._member, status, others)
         requests = self._member.app.requests
         streams = self._member.app.stream_count
