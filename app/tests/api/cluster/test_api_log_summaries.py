@@ -79,6 +79,7 @@ HARMLESS = frozenset(
         "count_id",
         "movement_ids",
         "delivery_id",
+        "command_id",
         "price_id",
         "field",
         "digest",
