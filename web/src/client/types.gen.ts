@@ -4791,7 +4791,8 @@ export type OptionSalesAnswer = {
  * and empty if the account was deleted. `table_name` is present for table guests, and `edits` if
  * staff changed the order. `is_left_over` is present if the order is still open from an earlier
  * business day and over two hours old: it has left the queue until staff close it. For an order
- * without a table, staff get the table and name of the tab it was placed on as `tab_label`.
+ * without a table, or whose tab is at another table, staff get the table and name of the tab it
+ * was placed on as `tab_label`.
  */
 export type OrderAnswer = {
     /**

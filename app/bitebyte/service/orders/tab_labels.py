@@ -1,4 +1,4 @@
-"""Tells staff where to take an order that was not placed at a table."""
+"""Tells staff where to take an order that has no table, or whose tab has moved."""
 
 from collections.abc import Iterable
 
@@ -11,9 +11,10 @@ from bitebyte.service.kernel.backend import Backend
 
 async def tab_labels(backend: Backend, orders: Iterable[Order]) -> dict[str, str]:
     """Returns, by order id, the table and name of the tab that the order was placed on. Later tabs
-    only say who pays. An unnamed tab goes by its first guest, unless they placed the order."""
-    placed_by = {order.id: order.customer_id for order in orders if not order.table_name}
-    links = (await backend.rows([OrderTabs.at(order_id) for order_id in placed_by])).values()
+    only say who pays. An unnamed tab goes by its first guest, unless they placed the order.
+    An order from a table gets a label only if its tab is at another table."""
+    by_id = {order.id: order for order in orders}
+    links = (await backend.rows([OrderTabs.at(order_id) for order_id in by_id])).values()
     tab_ids = {link.order_id: link.tab_ids[0] for link in links if isinstance(link, OrderTabs)}
     rows = await backend.rows(
         {kind.at(tab_id) for tab_id in tab_ids.values() for kind in (Tab, TabSummary)}
@@ -29,7 +30,10 @@ async def tab_labels(backend: Backend, orders: Iterable[Order]) -> dict[str, str
     labels = dict[str, str]()
     for order_id, tab_id in tab_ids.items():
         if isinstance(tab := rows.get(Tab.at(tab_id)), Tab):
+            order = by_id[order_id]
+            if order.table_name and tab.table_name in ("", order.table_name):
+                continue
             guest_id = first_guests.get(tab_id, "")
-            guest = "" if guest_id == placed_by[order_id] else names.get(guest_id, "")
+            guest = "" if guest_id == order.customer_id else names.get(guest_id, "")
             labels[order_id] = " · ".join(filter(None, (tab.table_name, tab.name or guest)))
     return labels

@@ -3,7 +3,7 @@
 from unittest.mock import Mock
 
 import pytest
-from api_scene import BarScene, Http, hire, open_bar, order, receive, sign_in, sign_up
+from api_scene import BarScene, Http, hire, open_bar, order, receive, sign_in, sign_up, sit_down
 from counter_steps import SWITCH, martinis, with_pin
 from menu_steps import declare
 from stream_steps import follow, move, watch
@@ -60,6 +60,25 @@ async def test_a_ticket_that_staff_enter_names_its_tabs_table_and_guest(scene: B
     await at.pay(tab)
     assert (await move(scene.bartender, entered, "preparing"))["tab_label"] == "Terrace · Red hat"
     assert "tab_label" not in await scene.customer.get(f"/orders/{own['id']}")
+
+
+async def test_a_table_guests_ticket_follows_their_tab_to_another_table(
+    scene: BarScene, http: Http
+) -> None:
+    at = await open_counter(scene)
+    window, terrace = [
+        await at.do("POST /tables", {"name": name}) for name in ("Window", "Terrace")
+    ]
+    guest = await sit_down(http, at.bar.slug, window)
+    tab = await at.drink(by=guest)
+    async with follow(scene.merchant, f"board:{at.bar.slug}") as board:
+        placed = board.items[board.items["sequence"][0]]
+        assert "tab_label" not in placed
+        await at.do(f"PATCH /tabs/{tab['id']}", {"table_id": terrace["id"]})
+        await board.shows(placed["id"], placed | {"tab_label": "Terrace"})
+    later = await order(guest, at.bar.slug, at.bar.martini)
+    seen = await scene.bartender.get(f"/orders/{later['id']}")
+    assert (seen["table_name"], seen["tab_label"]) == ("Window", "Terrace")
 
 
 async def test_a_full_board_takes_the_next_order_from_the_database(

@@ -177,7 +177,7 @@ class BoardView(View):
             self._is_relabelled = True
         elif event.kind == STOCK_CHANGED:
             self._has_moved = True  # A shortfall may have begun or ended. No label changes.
-        elif event.kind == "tab.changed" and any(not order.table_name for order in self._shown):
+        elif event.kind == "tab.changed" and self._shown:
             self._has_moved = True  # The tab may have a new name or table.
             return GATHER_S
         else:

@@ -7,6 +7,7 @@ import { describeError, isProblem } from "~/lib/problem";
 import { guardTaps } from "~/lib/tap-guard";
 import { formatClock } from "~/lib/time";
 import { useRestorableOrders, useRestoreOrder, type Order } from "./api";
+import { destinationOf } from "./destination";
 import styles from "./expiry.module.css";
 
 /** Warns that orders are about to expire, and explains how to prevent it. */
@@ -77,7 +78,7 @@ function ExpiredOrder({ bar, names, working, order }: ExpiredOrdersProps & { ord
     <li>
       <strong className={`${styles.number} number`}>{number}</strong>
       <span className={styles.words}>
-        <strong>{[order.table_name, order.tab_label, order.customer_name].filter(Boolean).join(" · ")}</strong>
+        <strong>{[destinationOf(order), order.customer_name].filter(Boolean).join(" · ")}</strong>
         <span>
           {order.lines.map((line) => `${line.quantity} × ${names.drink(line.product_id, line.name).text}`).join(", ")}
         </span>

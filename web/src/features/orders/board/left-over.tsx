@@ -8,6 +8,7 @@ import type { OrderNames } from "~/lib/order-names";
 import { describeError } from "~/lib/problem";
 import { guardTaps } from "~/lib/tap-guard";
 import { formatDayAndClock } from "~/lib/time";
+import { destinationOf } from "./destination";
 import { useCloseLeftOver, useLeftOverOrders, type Answer } from "./left-over-api";
 import styles from "./left-over.module.css";
 
@@ -84,7 +85,7 @@ function Row({ order, names, isBusy, onAnswer }: RowProps) {
   return (
     <li>
       <span className={styles.words}>
-        <strong>{[title, order.table_name, order.tab_label, order.customer_name].filter(Boolean).join(" · ")}</strong>
+        <strong>{[title, destinationOf(order), order.customer_name].filter(Boolean).join(" · ")}</strong>
         <span>
           {order.lines.map((line) => `${line.quantity} × ${names.drink(line.product_id, line.name).text}`).join(", ")}
         </span>

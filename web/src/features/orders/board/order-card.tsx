@@ -7,6 +7,7 @@ import { nextStatuses, statusTexts } from "~/lib/order-status";
 import { formatClock } from "~/lib/time";
 import type { Move, Order } from "./api";
 import { formatWait, urgencyOf, type Column, type Urgency } from "./columns";
+import { destinationOf } from "./destination";
 import { OrderDialog } from "./order-dialog";
 import type { Recipes } from "~/lib/recipes";
 import { Shortfall } from "./shortfall";
@@ -141,12 +142,11 @@ function Steps({ order, column, board: { isHome, movingIds, departed, onMove } }
 
 function Who({ order, isHome }: { order: Order; isHome: boolean }) {
   const { customer_name: name, status } = order;
-  const table = order.table_name ?? order.tab_label;
+  const table = destinationOf(order);
   if (isHome) return <strong data-testid="who">{name || t`Account deleted`}</strong>;
   return (
     <span className={styles.who} data-testid="who">
-      {table !== undefined && table !== "" && <strong>{table}</strong>}{" "}
-      {name === "" || name === undefined ? t`Account deleted` : name}{" "}
+      {table !== "" && <strong>{table}</strong>} {name === "" || name === undefined ? t`Account deleted` : name}{" "}
       {status === "accepted" && <span className={styles.accepted}>{statusTexts(status).short}</span>}
     </span>
   );

@@ -8,6 +8,7 @@ import { describeSubstitutions } from "~/lib/substitutions";
 import { formatClock } from "~/lib/time";
 import type { Order } from "./api";
 import { describeBottles } from "./bottles";
+import { destinationOf } from "./destination";
 import type { PaperWidth } from "./device-settings";
 import { useRecipes } from "~/lib/recipes";
 import { describeServing } from "./serving";
@@ -57,9 +58,7 @@ export function TicketPrinter({ bar, order, paper, onPrinted }: TicketPrinterPro
     <div ref={ticket} className={styles.ticket} data-paper={paper} data-testid="ticket" aria-hidden="true">
       <p className={styles.bar}>{barName}</p>
       <p className={styles.number}>{order.number}</p>
-      <p className={styles.who}>
-        {[order.table_name, order.tab_label, order.customer_name].filter(Boolean).join(" · ")}
-      </p>
+      <p className={styles.who}>{[destinationOf(order), order.customer_name].filter(Boolean).join(" · ")}</p>
       <ul>
         {order.lines.map(({ name, note, quantity, substitutions, bottles, choices, label }, index) => (
           <li key={index}>

@@ -1,0 +1,10 @@
+import { expect, it } from "vitest";
+import { destinationOf } from "./destination";
+
+it.each([
+  [{ table_name: "Window", tab_label: "" }, "Window"],
+  [{ tab_label: "Terrace" }, "Terrace"],
+  [{ table_name: "Window", tab_label: "Terrace" }, "Window → Terrace"],
+])("takes %o to %s", (order, destination) => {
+  expect(destinationOf(order)).toBe(destination);
+});
