@@ -40,7 +40,7 @@ export function LeftOverOrders({ bar, names, queue }: { bar: string; names: Orde
             answer={t`Yes, all were made`}
             onConfirm={() => close.mutate({ orders, isYes: true })}
           >
-            {t`Their ingredients come off the stock, unless you have counted it since. Unpaid drinks are still owed.`}
+            {t`Their ingredients come off the stock, unless you counted it on a later business day or after the order was started. Unpaid drinks are still owed.`}
           </ConfirmButton>
           {unmade.length > 0 && (
             <ConfirmButton
