@@ -7,6 +7,7 @@ import os
 import threading
 from pathlib import Path
 from typing import Annotated, Final
+from urllib.parse import quote
 
 import msgspec
 import typer
@@ -160,7 +161,7 @@ def open_merchant(session_file: Path | None, slug: str | None) -> Merchant:
     bars = msgspec.convert(answer.body, type=_Profile).bars
     names = ", ".join(bar.slug for bar in bars)
     if slug is not None:
-        found = next((bar for bar in bars if bar.slug == slug), None)
+        found = next((bar for bar in bars if bar.slug == slug), None) or _find_membership(api, slug)
         if found is None:
             fail(
                 f"{session.email} does not work at a bar {slug!r}; available bars: "
@@ -172,6 +173,16 @@ def open_merchant(session_file: Path | None, slug: str | None) -> Merchant:
     if len(bars) > 1:
         fail(f"you work at several bars: choose one with --bar ({names})")
     return Merchant(api, bars[0])
+
+
+def _find_membership(api: PublicApi, slug: str) -> Membership | None:
+    """Looks up a bar that the profile omits, since that lists only an account's first 200."""
+    path = f"/bars/{quote(slug, safe='')}"
+    staff = ask(api, "GET", f"{path}/staff")
+    if staff.status in {403, 404, 422}:
+        return None
+    accepted(staff, "load the bar")
+    return msgspec.convert(accepted(ask(api, "GET", path), "load the bar").body, type=Membership)
 
 
 def ask(api: PublicApi, method: str, path: str, *, json: object = None) -> Answer:

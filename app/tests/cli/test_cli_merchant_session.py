@@ -1,13 +1,20 @@
 """Merchant commands report whether a failed request may have taken effect, and warn about HTTP."""
 
 import threading
+from pathlib import Path
 
 import pytest
 import typer
 from cluster_double import serve
 
 from bitebyte.cli.bar import warn_if_readable
-from bitebyte.cli.merchant_session import Membership, Merchant
+from bitebyte.cli.merchant_session import (
+    Membership,
+    Merchant,
+    MerchantSession,
+    keep_session,
+    open_merchant,
+)
 from bitebyte.demo.api_client import PublicApi
 
 
@@ -34,3 +41,9 @@ def test_unencrypted_url_gives_a_warning_unless_it_is_loopback(
     assert capsys.readouterr().err == ""
     warn_if_readable(["http://192.168.1.7:8080"])
     assert "http://192.168.1.7:8080 is not encrypted" in capsys.readouterr().err
+
+
+def test_a_bar_that_the_profile_omits_can_be_chosen(tmp_path: Path) -> None:
+    with serve({"bars": [], "slug": "zinc", "name": "Zinc"}) as url:
+        keep_session(tmp_path / "session", MerchantSession((url,), "token", "ann@example.org"))
+        assert open_merchant(tmp_path / "session", "zinc").bar == Membership("zinc", "Zinc")
