@@ -49,10 +49,11 @@ _SIZE: Final = re.compile(  # 70cl, 1/2 l, 4x6x330ml, 24/12 oz, and 20x0,5 in li
     r"|(?<=[x×*])(?P<litres>0[.,][0-9]{1,3})$)",
     re.IGNORECASE,
 )
-_PER_CASE: Final = re.compile(  # x24, case of 24, 6-pack
+_PER_CASE: Final = re.compile(  # x24, case of 24, 6-pack; but `1 Kiste` is a count
     r"(?:(?<![a-z])[x×*]"
     r"|\b(?:case|crate|box|pack|tray|[ck]arton|kiste|kasten|caisse|caja)s?(?: of| de| à)?)"
-    r" ?\(?([1-9][0-9]{0,2})(?![0-9.,])|\b([1-9][0-9]{0,2})(?:er)?[ -]?(?:pack|pk|kiste|tray)s?\b",
+    r" ?\(?([1-9][0-9]{0,2})(?![0-9.,])"
+    r"|\b(?!1 (?:kiste|tray))([1-9][0-9]{0,2})(?:er)?[ -]?(?:pack|pk|kiste|tray)s?\b",
     re.IGNORECASE,
 )
 _US_OR_IMPERIAL: Final = re.compile(
@@ -193,6 +194,8 @@ def read_packing(cell: str, decimal_sign: str) -> tuple[str, Packing]:
     """Parses the unit and packing in a cell such as `bottle 70 cl`, `case of 24` or `24`. Raises
     QuantityError or AmbiguousNumber."""
     unit = without_packing(cell)
+    if is_case(unit.removeprefix("1 ")):  # One case is not a case of one.
+        unit = unit.removeprefix("1 ")
     if not any(map(str.isdecimal, unit)):
         return unit, packing_in(cell, decimal_sign)
     count, unit = split_amount(split_multiple(cell)[1], decimal_sign)

@@ -73,6 +73,7 @@ _MARKED_COUNTS: Final = (
     # A whole number before a fraction or a single bottle may be an age: `Havana Club 3 ½`.
     re.compile(rf" \(?([0-9][¼½¾]|{_FRACTION})(?: {_UNIT})?\)?$"),
     re.compile(r" \(?([0-9]{1,2}(?:[.,][0-9]+)?) ([^\W\d]+(?:s|en))\)?$", re.I),
+    re.compile(rf" \(?(1) {_UNIT}\)?$"),
 )
 """Group 1 is the count. Group 2, if there is one, must be a container."""
 _LEVEL: Final = re.compile(
@@ -111,6 +112,8 @@ class ListedBottle(msgspec.Struct, frozen=True):
     room: tuple[str, ...] = ()
     says_can: bool = False
     is_weighed: bool = False
+    abv_is_unlabelled: bool = False
+    """Whether the ABV is a percentage that neither `vol` nor a column marks as alcohol."""
 
     def name_without_count(self) -> str:
         bare = _bare_count_in(self.name)
@@ -300,6 +303,8 @@ def _bottle(
         name = name[: level.start()].rstrip(",")
     stated = _PERCENT.search(name)
     abv = table.cell("abv", at) or (stated[1] if stated else "")
+    has_abv_column = bool(table.mapping.rows and table.cell("abv", at))
+    percentage = table.cell("abv", at) or (stated[0] if stated else "")
     counted = None
     if not amounts.filled(at) and (counted := _count_in(name)):
         name = name[: counted.start()] + name[counted.end() :]
@@ -335,6 +340,7 @@ def _bottle(
         says_bottle=not _BOTTLES.isdisjoint(units),
         says_can="can" in units,
         is_weighed=packing.size is not None and packing.size.base_unit == "mg",
+        abv_is_unlabelled=not has_abv_column and percentage.rstrip(")").endswith("%"),
         count_may_be_name=bare is not None,
         size_is_total=size is None and volume > 0,
         room=rooms.of(at),

@@ -1,5 +1,6 @@
 """Bottles that the host names: each keeps its name, and counts as the kind that it is."""
 
+import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
@@ -59,6 +60,8 @@ _SIZES_BASE: Final = range(1_000, 100_000_001)
 """From a millilitre to a large keg."""
 _AGE_MIN: Final = 5
 """From this number on, a spirit is likelier to be that old than a host to have that many."""
+_TRAILING_COUNT: Final = re.compile(r"(.+) ([1-9][0-9]?)")
+_TRAILING_NUMBER: Final = re.compile(r".+ [0-9]{1,3}(?:[.,][1-9][0-9]?)?")
 
 
 class OwnBottle(msgspec.Struct, frozen=True, kw_only=True):
@@ -328,7 +331,9 @@ def _preview(
         detail = f"The list cannot be read as it is: {asked[0]}"
         raise Unmapped(detail, tuple(FieldError("", message) for message in asked), mapping)
     totals, errors = BottleTotals(bar.timezone, confirmed_rows), list(listed.errors)
-    for bottle in map(_without_count, listed.bottles):
+    notes = list(listed.notes)
+    for row in listed.bottles:
+        bottle = _without_doubtful_abv(_without_trailing_count(_without_count(row)))
         found = identify(bottle.name, bottle.abv_permille)
         kind = None if found is None else found.kind
         if fault := _fault_of(bottle, kind, bar):
@@ -341,8 +346,11 @@ def _preview(
         abv = abv_by_name(bottle.name) if bottle.abv_permille is None else bottle.abv_permille
         is_tracked = key in tracked or name_key(bottle.name) in aliases
         bottles.append(Listed(bottle, named, abv, is_tracked))
+    uncounted = (bottle.name for bottle in totals.bottles.values() if bottle.count is None)
+    if names := ", ".join(filter(_TRAILING_NUMBER.fullmatch, uncounted)):
+        notes.append(f"the number was read as part of the name (write a count like `x2`): {names}")
     errors.sort(key=lambda error: error.row)
-    return ListPreview(tuple(bottles), tuple(errors), listed.notes, mapping, tuple(totals.doubts))
+    return ListPreview(tuple(bottles), tuple(errors), tuple(notes), mapping, tuple(totals.doubts))
 
 
 def _without_count(bottle: ListedBottle) -> ListedBottle:
@@ -356,6 +364,35 @@ def _without_count(bottle: ListedBottle) -> ListedBottle:
     if found is None or (may_be_age and found.kind.group == "spirits"):
         return msgspec.structs.replace(bottle, count=None)
     return msgspec.structs.replace(bottle, name=rest)
+
+
+def _without_trailing_count(bottle: ListedBottle) -> ListedBottle:
+    """Takes the number in `Lemons 12` or `Gin 2` for a count, but not one that may be an age or a
+    strength, as in `Havana Club 3` or `Gin 40`."""
+    numbered = _TRAILING_COUNT.fullmatch(bottle.name)
+    if numbered is None or bottle.count is not None:
+        return bottle
+    name, count = numbered[1], Fraction(numbered[2])
+    found = recognise(name)
+    if found.kind is None or not found.is_exact:
+        return bottle
+    is_branded_spirit = found.kind.group == "spirits" and not is_plain_name(name, found.kind)
+    if is_branded_spirit or (found.kind.abv_permille and count >= _AGE_MIN):
+        return bottle
+    return msgspec.structs.replace(bottle, name=name, count=count)
+
+
+def _without_doubtful_abv(bottle: ListedBottle) -> ListedBottle:
+    """Leaves the percentage of an alcohol-free kind in the name, so that the host is asked for the
+    ABV: it is fat in `Cream 30%`, but alcohol in `Ginger beer 4%`."""
+    if not bottle.abv_permille or not bottle.abv_is_unlabelled:
+        return bottle
+    found = recognise(bottle.name)
+    kinds = found.candidates if found.match is None else (found.match.kind,)
+    if not kinds or any(kind.abv_permille for kind in kinds):
+        return bottle
+    name = f"{bottle.name} {bottle.abv_permille / 10:g}%"
+    return msgspec.structs.replace(bottle, name=name, abv_permille=None)
 
 
 def _in_usual_packs(bottle: ListedBottle, kind: Kind | None, bar: Bar) -> ListedBottle:

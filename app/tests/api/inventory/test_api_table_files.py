@@ -267,3 +267,16 @@ async def test_shelf_list_uses_or_refuses_each_stated_amount(owner: Http, bar: B
     found = {bottle["name"]: bottle["packs"] for bottle in listed["bottles"]}
     assert found == {"Campari": "2", "Glenfiddich (12)": None, "sugar": None}
     assert [error["row"] for error in listed["errors"]] == [4, 5, 6]
+
+
+async def test_shelf_list_reads_a_number_by_the_kind_of_bottle(owner: Http, bar: Bar) -> None:
+    text = b"Lemons 3\nHavana Club 3\nSahne 30%\nCola 5% vol\n1 Kiste Bier\nTonic 1 case"
+    listed = await owner.post(f"/bars/{bar.slug}/shelf/lists", content=text, status=200)
+    assert [(row["name"], row["packs"], row["abv_permille"]) for row in listed["bottles"]] == [
+        ("Lemons", "3", 0),
+        ("Havana Club 3", None, 400),
+        ("Sahne 30%", None, None),
+        ("Cola", None, 50),
+    ]
+    assert "Havana Club 3" in listed["notes"][0]
+    assert [error["row"] for error in listed["errors"]] == [5, 6]
