@@ -57,8 +57,10 @@ def formula_errors(
             continue
         is_factor = column.field in _FACTORS and any(one.values[at] for one in amounts)
         if column.field == "amount" or is_factor or column.number in lost:
-            error = f"{column.quoted} has the formula error `{printable(text[:20])}`"
-            yield row + 1, f"{error}: correct or clear the cell"
+            error = f"the formula error `{printable(text[:20])}`: correct or clear the cell"
+            if text == "#":
+                error = "a formula with no saved result: open the file in a spreadsheet and save it"
+            yield row + 1, f"{column.quoted} has {error}"
 
 
 def unit_changes(

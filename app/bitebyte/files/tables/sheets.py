@@ -42,6 +42,7 @@ class Sheet(msgspec.Struct, frozen=True):
     delimiter: str = ""
     """Empty for a workbook."""
     errors: tuple[tuple[int, int, str], ...] = ()
-    """The 0-based row and column, and the text, of formula errors. Their cells read as empty."""
+    """The 0-based row and column, and the text, of formula errors. Their cells read as empty.
+    The text is `#` for a formula that was saved without its result."""
     suffixes: tuple[tuple[int, int, str], ...] = ()
     """The 0-based row and column, and the text, of format suffixes such as the `l` of `0.0 "l"`."""

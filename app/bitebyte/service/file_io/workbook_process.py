@@ -51,11 +51,13 @@ _PREFIX: Final = re.compile(r"([^\d#?.,\s-][^\d#?\s]{0,3})\s*[\d#?][\d#?.,'\s]*"
 _CURRENCY: Final = re.compile(r"\[\$([^\[\]-]*)[^\[\]]{0,30}\]")
 """Matches a currency and its locale in a number format: `[$£-809]`."""
 _FORMAT_SYNTAX: Final = re.compile(r'["\\]|[_*].|\[\w+\]|;.*')
+_ERROR_OR_FORMULA: Final = re.compile(rb">#|[<:]f[ >]")
 _ODS_TABLE: Final = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
 _ODS_VALUE: Final = "{urn:oasis:names:tc:opendocument:xmlns:office:1.0}value"
 
 _Mark = tuple[str, int, int, str]
-"""A sheet's name, a 0-based row and column, and an error (starting with `#`) or a suffix."""
+"""A sheet's name, a 0-based row and column, and an error (starting with `#`) or a suffix.
+The error of a formula that was saved without its result is `#` alone."""
 
 Cell = (
     str
@@ -198,7 +200,7 @@ def _xlsx_sheets(archive: zipfile.ZipFile) -> Iterator[tuple[str, str]]:
 def _xlsx_marks(archive: zipfile.ZipFile) -> Iterator[_Mark]:
     suffixes = _xlsx_suffixes(archive)
     for name, path in _xlsx_sheets(archive):
-        if not any(suffixes.values()) and b">#" not in archive.read(path):
+        if not any(suffixes.values()) and not _ERROR_OR_FORMULA.search(archive.read(path)):
             continue  # Parsing is far slower than this search.
         row = 0
         for cells in _elements(archive, path, "row"):
@@ -209,12 +211,22 @@ def _xlsx_marks(archive: zipfile.ZipFile) -> Iterator[_Mark]:
                 column = _column_number(cell.get("r", "")) or column + 1
                 if cell.get("t") == "e":
                     yield name, row - 1, column - 1, cell_text(cell.findtext("{*}v") or "#N/A")
+                elif _lacks_result(cell):
+                    yield name, row - 1, column - 1, "#"
                 elif (
                     len(cell)
                     and cell.get("t", "n") == "n"
                     and (suffix := suffixes.get(cell.get("s", "0")))
                 ):
                     yield name, row - 1, column - 1, suffix
+
+
+def _lacks_result(cell: ElementTree.Element) -> bool:
+    """Detects a formula that was never calculated. An empty text is a result."""
+    if cell.find("{*}f") is None or cell.get("t") == "inlineStr":
+        return False
+    value = cell.findtext("{*}v")
+    return value is None or (not value and cell.get("t") != "str")
 
 
 def _column_number(reference: str) -> int:
@@ -249,6 +261,9 @@ def _ods_mark(cell: ElementTree.Element) -> str:
     shown = cell_text("".join(cell[-1].itertext())) if len(cell) else ""
     if cell.get(f"{_ODS_TABLE}formula") and shown.startswith(("#", "Err:")):
         return "#" + shown.removeprefix("#")
+    has_result = len(cell) or any(key.endswith("value") for key in cell.attrib)
+    if cell.get(f"{_ODS_TABLE}formula") and not has_result:
+        return "#"
     suffix, value = _suffix(shown), cell.get(_ODS_VALUE)
     if not suffix or not value:
         return ""
