@@ -296,6 +296,17 @@ def test_xlsx_amounts_keep_their_formula_errors_and_format_units() -> None:
     assert "#REF!" in file.errors[0].message
 
 
+def test_count_formula_without_a_saved_result_is_an_error() -> None:
+    data = io.BytesIO()
+    with Workbook(data, {"in_memory": True}) as book:
+        sheet = book.add_worksheet()
+        sheet.write_column(0, 0, ["Item", "Gin"])
+        sheet.write_string(0, 1, "Count")
+        sheet.write_formula(1, 1, "=1+2", None, "")
+    (error,) = stock(plain_cells(data.getvalue()).decode(), "stocktake").errors
+    assert "no saved result" in error.message
+
+
 def test_ods_amounts_keep_their_formula_errors_and_format_units() -> None:
     text, number = 'office:value-type="string"', 'office:value-type="float" office:value="3"'
     error = f'table:formula="of:=#REF!" {text} office:string-value=""'
@@ -443,3 +454,25 @@ def test_column_named_after_an_allergen_is_asked_about(header: str, cell: str) -
     read = menu(f"Name,Price,Allergens,{header}\nFlip,8,milk,{cell}")
     assert read.mapping is not None
     assert [(one.field, one.blocks) for one in read.mapping.questions] == [("allergens", True)]
+
+
+@pytest.mark.parametrize(
+    ("title", "warns"),
+    [("Prices in USD", True), ("Menu ($)", True), ("€, or pay in USD", False), ("TOP 10", False)],
+)
+def test_another_currency_in_a_title_gives_a_warning(title: str, warns: bool) -> None:
+    assert ("read as EUR" in str(menu(f"{title}\nproduct,price\nSour,12").notes)) == warns
+    assert ("read as EUR" in str(stock(f"{title}\nItem,Qty,Total\nGin,1 l,12").notes)) == warns
+
+
+@pytest.mark.parametrize(
+    "fields",
+    [
+        {"price_minor": 900},
+        {"price": 9, "ingredients": ["5 cl gin"]},
+        {"products": [{"name": "Sour", "price": 9}]},
+    ],
+)
+def test_json_drink_or_section_must_be_in_the_bars_currency(fields: dict[str, Any]) -> None:
+    assert not menu([{"name": "Sour", "currency": "€", **fields}]).errors
+    assert "EUR" in menu([{"name": "Sour", "currency": "USD", **fields}]).errors[0].message

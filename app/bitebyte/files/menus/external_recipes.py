@@ -41,7 +41,7 @@ from bitebyte.files.menus.json_normalisation import SECTION_WITHOUT_A_NAME
 from bitebyte.files.menus.menu_builder import MenuBuilder
 from bitebyte.files.menus.recipe_lines import PendingLine, ReadOptions
 from bitebyte.files.menus.recipe_yield import read_servings
-from bitebyte.files.money.prices import parse_price
+from bitebyte.files.money.prices import check_currency, parse_price
 
 GARNISH_LENGTH_MAX: Final = 40
 """A longer garnish is treated as a description, not as an ingredient."""
@@ -83,6 +83,7 @@ class ForeignRecipe(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     servings: tuple[str, ...] = ()
     """All the texts that state the recipe's yield."""
     price: str = ""
+    currency: str = ""
     is_on_sale: bool = True
     allergen_keys: tuple[str, ...] = ()
     unread_keys: tuple[str, ...] = ()
@@ -164,6 +165,8 @@ def _take(reader: MenuBuilder, recipe: ForeignRecipe, options: ReadOptions, curr
     if unread := plain_text(", ".join(recipe.unread_keys), NAME_LENGTH_MAX):
         reader.loss(f"`{unread}` is not imported, and may be part of the recipe")
     price_minor = today.price_minor
+    with reader.reporting("currency"):
+        check_currency(recipe.currency if recipe.price else "", currency)
     with reader.reporting("price"):
         price_minor = parse_price(recipe.price, currency) if recipe.price else price_minor
     garnish = plain_text(recipe.garnish, DESCRIPTION_LENGTH_MAX)

@@ -79,14 +79,14 @@ from bitebyte.files.menus.json_recipes import (
 from bitebyte.files.menus.menu_builder import MenuBuilder, ParsedMenu
 from bitebyte.files.menus.recipe_lines import PendingLine, ReadOptions
 from bitebyte.files.menus.recipe_yield import SERVINGS_MAX, read_servings
-from bitebyte.files.money.prices import parse_price
+from bitebyte.files.money.prices import check_currency, parse_price
 from bitebyte.files.tables.headers import stored_unit
 from bitebyte.files.text.lenient_json import TOO_DEEP, Object, Unreadable, load_json
 
 _TRACKINGS: Final = tuple(tracking.value for tracking in Tracking)
 _OF_A_PRODUCT: Final = (
     "price", "price_minor", "description", "recipe", "choices", "abv", *DETAIL_FIELDS,
-    KEEPS_SECTION, STATUS,
+    "currency", KEEPS_SECTION, STATUS,
 )  # fmt: skip
 _QUANTITY: Final = ("amount", "unit")
 _NAMED_MAX: Final = 5
@@ -287,9 +287,12 @@ def _read_sections(reader: MenuBuilder, sections: list[Any], currency: str) -> N
     line_count = 0
     for section_index, item in enumerate(sections):
         reader.path = f"/sections/{section_index}/"
-        fields = _fields(reader, item, required=("name", "products"), strings=("name",))
+        fields = _fields(
+            reader, item, required=("name", "products"), allowed=("currency",), strings=("name",)
+        )
         if fields is None:
             continue
+        _check_currency(reader, fields, currency)
         section = reader.section("name", fields["name"])
         for index, product in enumerate(_list(reader, "products", fields["products"])):
             product_count += 1
@@ -334,6 +337,7 @@ def _read_product(reader: MenuBuilder, section: str | None, item: Any, currency:
             reader.keep("description")
     if names and description is not None:
         description = with_ingredient_names(reader, description, names)
+    _check_currency(reader, fields, currency)
     price_minor = _read_price(reader, fields, currency)
     details = None
     with reader.reporting():
@@ -370,6 +374,11 @@ def _bare_names(value: Any) -> list[str]:
     items = cast("list[Any]", value) if isinstance(value, list) else []
     are_names = all(_is_string(one) and not split_ingredient(one).amount for one in items)
     return items if are_names and len(items) <= RECIPE_LINES_MAX else []
+
+
+def _check_currency(reader: MenuBuilder, fields: Object, currency: str) -> None:
+    with reader.reporting("currency"):
+        check_currency(str(fields.get("currency", "")), currency)
 
 
 def _read_price(reader: MenuBuilder, fields: Object, currency: str) -> int | None:

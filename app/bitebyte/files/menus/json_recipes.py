@@ -222,6 +222,7 @@ def _mixed(fields: Object, names: dict[str, str]) -> ForeignRecipe:
         lines=tuple(_lines(fields.get(_lines_key(fields)), names)),
         servings=_servings(fields),
         price=_text(fields.get("price")),
+        currency=_text(fields.get("currency")),
         section=_first(fields.get("category")),
         description=_text(fields.get("description")),
         garnish=_text(fields.get("garnish")),

@@ -75,6 +75,7 @@ def parse_csv(data: bytes, *, currency: str, options: ReadOptions = NO_OPTIONS) 
 def _read_table(
     reader: MenuBuilder, table: MappedTable, currency: str, options: ReadOptions
 ) -> ParsedMenu:
+    reader.notes.extend(table.currency_notes(currency))
     drinks = read_drinks(table, reader.notes, options.products)
     is_workbook = not table.sheet.delimiter
     with_abv = [row.cells for rows in drinks for row in rows if row.get("abv")]

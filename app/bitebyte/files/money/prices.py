@@ -1,6 +1,7 @@
 """Parses prices as people write them, such as `12,50 €` or `CHF 14.–`."""
 
 import re
+import unicodedata
 from typing import Final
 
 from bitebyte.domain.kernel.currencies import EXPONENTS, exponent, format_price
@@ -34,6 +35,9 @@ _MONTHS: Final = re.compile(
     re.IGNORECASE,
 )
 
+_TITLE_WORD: Final = re.compile(r"[A-Z]{3} (?=[A-Z0-9])|[^\s\d.,:;/()\[\]-]+")
+"""Matches a word. The `ALL ` of `ALL NIGHT` keeps its space, so that it is no currency code."""
+
 
 class PriceError(ValueError):
     """The text is not a valid price. The message is worded to follow the field's name."""
@@ -46,6 +50,24 @@ class OtherCurrency(PriceError):
 def names_currency(text: str) -> bool:
     """Returns whether the text is a currency's symbol, code or name."""
     return bool(_meant_by(text))
+
+
+def other_currency_in(title: str, currency: str) -> str:
+    """Returns the first currency in free text, or "" if there is none or `currency` is among them.
+    Short abbreviations such as `l` and `den` are ignored, because most are also words."""
+    signs = [
+        word
+        for word in _TITLE_WORD.findall(title)
+        if word in EXPONENTS
+        or (word.casefold() in SIGNS and (len(word) > 3 or "Sc" in map(unicodedata.category, word)))
+    ]
+    return "" if any(currency in _meant_by(sign) for sign in signs) else next(iter(signs), "")
+
+
+def check_currency(written: str, currency: str) -> None:
+    """Raises OtherCurrency unless a currency field is empty or can stand for `currency`."""
+    if written.strip() and currency not in _meant_by(written):
+        raise OtherCurrency(f"must be {currency!r}, in which the bar sells")
 
 
 def _meant_by(written: str) -> frozenset[str]:

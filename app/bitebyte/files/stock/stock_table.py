@@ -156,6 +156,7 @@ def read_stock_file(
         raise table.error
     if is_menu(table.mapping):
         raise SheetError(table.header_row, str(MENU))
+    table = msgspec.structs.replace(table, notes=(*table.currency_notes(currency), *table.notes))
     if charges_tax:
         ask_about_tax(table.mapping)
     return _Reader(table, shelf, RowCosts(table, 0, currency, charges_tax), confirmed_rows).read()

@@ -2,14 +2,14 @@
 
 import re
 from collections.abc import Iterable, Iterator
-from itertools import filterfalse, islice, pairwise, zip_longest
+from itertools import filterfalse, islice, pairwise, takewhile, zip_longest
 from typing import Final
 
 import msgspec
 
 from bitebyte.domain.kernel.limits import MENU_FILE_ROWS_MAX
 from bitebyte.files.money.decimal_numbers import decimal_sign_of
-from bitebyte.files.money.prices import names_currency
+from bitebyte.files.money.prices import names_currency, other_currency_in
 from bitebyte.files.tables.amount_cells import apply_format_units, formula_errors, unit_changes
 from bitebyte.files.tables.column_mapping import (
     COLUMNS_MAX,
@@ -100,6 +100,20 @@ class MappedTable(msgspec.Struct, frozen=True):
             value for one in numeric for value in one.filled
         )
         return self.signs.setdefault(column.number, sign)
+
+    def currency_notes(self, currency: str) -> tuple[str, ...]:
+        """Warns of another currency above the header. A title is free text, which may not be about
+        the prices, so this is no error."""
+        if not any(map(self.mapping.of, ("price", "total", "gross_total"))):
+            return ()
+        rows = islice(self.sheet.read(), self.header_row)
+        above = takewhile(lambda row: row.number < self.header_row, rows)
+        sign = other_currency_in("\n".join(cell for row in above for cell in row.cells), currency)
+        note = (
+            f"the title mentions `{sign}`, but the prices were read as {currency}:"
+            " convert them if they are in another currency"
+        )
+        return (note,) if sign else ()
 
     def ragged(self, at: int) -> str:
         """Returns an error if the row has a fault, extra cells or a split decimal, otherwise ""."""
