@@ -90,6 +90,18 @@ def test_menu_and_order_history_are_readable_offline(guest: Person, bar: Bar) ->
     expect(page.get_by_test_id("connection-banner")).to_have_count(0)
 
 
+def test_worker_takes_over_a_page_that_loaded_without_it(guest: Person, bar: Bar) -> None:
+    """A forced reload has the same effect as loading while the worker activates."""
+    page = guest.page
+    is_controlled = "navigator.serviceWorker.controller?.state === 'activated'"
+    page.goto(f"/bars/{bar.slug}")
+    wait_until(lambda: page.evaluate(is_controlled), what="control of the first page")
+    with page.expect_event("load"):
+        page.context.new_cdp_session(page).send("Page.reload", {"ignoreCache": True})
+    assert page.evaluate("performance.getEntriesByType('navigation')[0].workerStart") == 0
+    wait_until(lambda: page.evaluate(is_controlled), what="control of the reloaded page")
+
+
 def test_offline_order_is_queued_and_placed_once_after_reconnecting(
     guest: Person, bar: Bar
 ) -> None:

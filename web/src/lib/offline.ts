@@ -10,6 +10,12 @@ function keepStaffFiles(): void {
   if (accountStore.get()?.role === "merchant") navigator.serviceWorker.controller?.postMessage("keep_staff_files");
 }
 
+/** Asks the active worker to control this page. Its activation misses a page that was still loading, and a forced reload
+ * bypasses it. Such a page could not load further files offline. */
+function requestControl({ active }: ServiceWorkerRegistration): void {
+  if (navigator.serviceWorker.controller === null) active?.postMessage("claim");
+}
+
 /** Enables the offline cache and the service worker. Browsers allow no service worker over plain HTTP, where only pages
  * that are already open keep working offline. */
 export function workOffline(queryClient: QueryClient): void {
@@ -18,6 +24,7 @@ export function workOffline(queryClient: QueryClient): void {
   navigator.serviceWorker.addEventListener("controllerchange", keepStaffFiles);
   accountStore.subscribe(keepStaffFiles);
   keepStaffFiles();
+  void navigator.serviceWorker.ready.then(requestControl);
   setTimeout(() => {
     // Registration fails if storage is blocked or the certificate is untrusted. The site then works only online. The
     // worker is a classic script without imports, because some supported browsers lack module workers.

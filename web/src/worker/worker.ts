@@ -28,6 +28,7 @@ worker.addEventListener("activate", (event) => {
 });
 
 worker.addEventListener("message", (event) => {
+  if (event.data === "claim") event.waitUntil(worker.clients.claim());
   if (event.data === "keep_staff_files") event.waitUntil(cacheFiles(build, STAFF_FILES).catch(() => undefined));
 });
 
