@@ -6,7 +6,7 @@ import datetime
 from collections.abc import Callable, Generator
 from typing import Final
 
-from bitebyte_operator import administrator, generated_key, tls_secrets
+from bitebyte_operator import administrator, generated_key, leader_endpoint, tls_secrets
 from bitebyte_operator.admin_client import AdminClient, AdminNotNow, AdminRefused, PodAddress
 from bitebyte_operator.kube import Kube, KubeConflict, KubeRefused, KubeUnavailable
 from bitebyte_operator.model import (
@@ -26,6 +26,7 @@ from bitebyte_operator.model import (
     ObjectRef,
     OrderBootstrap,
     OrphanPods,
+    PublishLeader,
     ReleaseClaim,
     RemoveFinalizer,
     RemoveMember,
@@ -95,6 +96,8 @@ class StepExecutor:
                 await self._annotate_claim(step, cluster, {CLUSTER_ID: step.cluster_id})
             case ReleaseClaim():
                 await self._observer.volumes.release(step, cluster)
+            case PublishLeader():
+                await leader_endpoint.publish(self._kube, step, cluster)
             case GrowClaim():
                 await self._observer.volumes.grow(step, cluster)
             case _:

@@ -19,6 +19,7 @@ from bitebyte_operator.admin_client import (
 from bitebyte_operator.certificates import CertificateUnusable
 from bitebyte_operator.drift import DriftTracker, applied_digest, with_digest
 from bitebyte_operator.kube import Kube, KubeError
+from bitebyte_operator.leader_endpoint import EndpointCheck, LeaderEndpoint
 from bitebyte_operator.model import (
     BarCluster,
     Claim,
@@ -115,7 +116,7 @@ class Observer:
         self._zones = Zones(kube, monotonic)
         self._references = ReferenceChecker(kube, monotonic, utc_now)
         self._rejections = PodRejections(kube, monotonic)
-        self._leader_endpoint = route_faults.LeaderEndpoint(kube, monotonic)
+        self._leader_endpoint = LeaderEndpoint(kube, monotonic)
         self._held: frozenset[str] = frozenset()
         """The kinds that are not updated, because an object that they would refer to is missing."""
         self._routes = routes or RouteRegistry(kube, environment.watched_namespaces, monotonic)
@@ -205,6 +206,9 @@ class Observer:
         self._is_secret_due = len(identities) < len(addresses)
         identities |= await self._with_unready_reasons(pods, addresses, identities)
         members, leader = await self._members(addresses, identities)
+        endpoint = EndpointCheck()
+        if leader is not None and isinstance(members, ConfirmedMembers):
+            endpoint = await self._leader_endpoint.check(cluster, leader.ip, members.term)
         is_ours = stateful_set is not None and Naming(cluster).owns(stateful_set)
         observed = Observed(
             stateful_set=msgspec.structs.replace(
@@ -221,9 +225,10 @@ class Observer:
             route_faults=(
                 *objects.route_faults,
                 *references.route_faults,
-                *await self._leader_endpoint.faults(cluster, leader.ip if leader else None),
+                *endpoint.faults,
                 *route_faults.gateway_faults(cluster, self._routes.http_routes_of(cluster)),
             ),
+            stale_endpoint=endpoint.stale,
             is_ingress_withheld=self._is_ingress_withheld,
             admin_ca_created_s=self._admin_ca_created_s,
             is_tried_again=objects.is_tried_again,

@@ -1,6 +1,6 @@
 """Finds the faults that keep guests from healthy members, and that applying objects cannot fix."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 from bitebyte_operator.decide import remedies
@@ -14,52 +14,11 @@ GATEWAY: Final = "gateway"
 QUOTE_LENGTH_MAX: Final = 500
 """A Gateway's message may have 32 KiB, which would leave no room for the remedy."""
 
-PUBLISH_S_MAX: Final = 20.0
-"""The time that a new leader gets to publish its address, which allows for a few retries."""
-
-_LEADER_TERM: Final = "bitebyte.io/leader-term"
 _SLICE_MANAGER: Final = "endpointslice.kubernetes.io/managed-by"
 _SLICE_CONTROLLERS: Final = (
     "endpointslice-controller.k8s.io",
     "endpointslicemirroring-controller.k8s.io",
 )
-
-
-class LeaderEndpoint:
-    """Checks that the leader Service follows a failover. This needs no request while it does."""
-
-    def __init__(self, kube: Kube, monotonic: Callable[[], float]) -> None:
-        self._kube = kube
-        self._monotonic = monotonic
-        self._stale_since_s: float | None = None
-        self.slice: Manifest | None = None
-        """The EndpointSlice as last read, here or by a drift check."""
-
-    async def faults(self, cluster: BarCluster, leader_ip: str | None) -> tuple[str, ...]:
-        name = Naming(cluster).leader
-        if self._is_stale(leader_ip):
-            self.slice = await self._kube.get("EndpointSlice", cluster.namespace, name)
-        if not self._is_stale(leader_ip):
-            self._stale_since_s = None
-            return ()
-        if self._stale_since_s is None:
-            self._stale_since_s = self._monotonic()
-        if self._monotonic() < self._stale_since_s + PUBLISH_S_MAX:
-            return ()
-        fault = (
-            f"Service {name} does not point to the leader, which logs the cause as "
-            "leader_endpoint.not_written. If that is 401 Unauthorized, a rolling restart of the "
-            "StatefulSet gives the members new tokens."
-        )
-        return (fault,)
-
-    def _is_stale(self, leader_ip: str | None) -> bool:
-        if leader_ip is None or self.slice is None:
-            return False
-        was_published = _LEADER_TERM in self.slice["metadata"].get("annotations", {})
-        return was_published and not any(
-            leader_ip in endpoint["addresses"] for endpoint in self.slice.get("endpoints") or ()
-        )
 
 
 def gateway_faults(cluster: BarCluster, routes: Iterable[Manifest]) -> Iterator[str]:

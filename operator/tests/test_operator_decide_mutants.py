@@ -3,6 +3,7 @@ bug, must violate an invariant."""
 
 import pytest
 import test_operator_decide_halts as halts
+import test_operator_leader_endpoint as endpoints
 from decide_explore import explore
 from decide_mutants import MUTANTS, Mutant
 from decide_scenarios import SHALLOW
@@ -56,8 +57,9 @@ SCENARIO_OF_RULE = {
 TEST_OF_RULE = {
     "upgrade_halted_pods": halts.test_a_fixed_image_reaches_halted_pods_one_at_a_time,
     "change_no_members_while_halted": halts.test_a_halted_cluster_keeps_an_unwanted_learner,
+    "publish_the_leader": endpoints.test_stale_endpoint_is_pointed_at_the_leader,
 }
-"""No member halts in the model, so these rules are covered by example."""
+"""The model has no halts or Services, so these rules are covered by example."""
 
 
 @pytest.mark.parametrize("rule", rules.RULES, ids=lambda rule: rule.__name__)

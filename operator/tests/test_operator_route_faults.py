@@ -17,7 +17,7 @@ from bitebyte_operator.model.admin_requests import AdminRequests
 from bitebyte_operator.observe import CONFLICT_RECHECK_S
 from bitebyte_operator.reference_checks import RECHECK_MISSING_S
 from bitebyte_operator.resources import Naming
-from bitebyte_operator.route_faults import PUBLISH_S_MAX, gateway_faults
+from bitebyte_operator.route_faults import gateway_faults
 from bitebyte_operator.watches import needs_drift_check
 
 PARENT = {"name": "public", "sectionName": "https"}
@@ -151,23 +151,3 @@ def test_an_edit_triggers_a_drift_check_but_a_routine_update_does_not(plural, ch
     memo = kopf.Memo()
     assert not needs_drift_check(plural, None, kopf.Body({}), memo)
     assert needs_drift_check(plural, "MODIFIED", kopf.Body(change), memo) is is_checked
-
-
-async def test_leader_service_that_does_not_follow_a_failover_is_reported(scene):
-    def publish(pod):
-        found = scene.server.get("EndpointSlice", "bars", "night-owl-leader")
-        found["metadata"]["annotations"]["bitebyte.io/leader-term"] = "1"
-        found["endpoints"] = [{"addresses": [addresses[pod].ip]}]
-
-    await settle(scene)
-    addresses = (await scene.observe()).addresses
-    publish("night-owl-0")
-    scene.observer.expect_changes()
-    await scene.observe()
-    scene.stop_node(0)
-    assert (await scene.observe()).observed.route_faults == ()
-    scene.clock_s += PUBLISH_S_MAX
-    (fault,) = (await scene.observe()).observed.route_faults
-    assert "night-owl-leader does not point to the leader" in fault
-    publish("night-owl-1")
-    assert (await scene.observe()).observed.route_faults == ()

@@ -255,11 +255,13 @@ class LeaderEndpoint:
 
 def _hint(error: Exception) -> str:
     status = error.status if isinstance(error, ApiServerError) else 0
-    if status in (401, 403):
+    if status == 401:
+        return "the pod's token is no longer valid; a new pod gets a new one"
+    if status == 403:
         return "the pod's role must allow get and patch of this one EndpointSlice"
     if status == 404:
-        return "the operator creates the slice; ordering is not affected"
-    return "ordering is not affected"
+        return "the operator creates the slice"
+    return "check that the API server is up, and that network policies allow its port"
 
 
 @contextlib.asynccontextmanager

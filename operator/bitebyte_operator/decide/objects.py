@@ -6,6 +6,7 @@ from bitebyte_operator.decide.verdict import Verdict
 from bitebyte_operator.model import (
     AddFinalizer,
     ApplyObjects,
+    PublishLeader,
     RemoveFinalizer,
     SetReplicas,
     Wait,
@@ -31,6 +32,15 @@ def keep_objects_as_wanted(situation: Situation) -> Verdict | None:
     found = situation.stateful_set
     replicas = found.replicas if found is not None else situation.replicas_needed
     return Verdict(step=ApplyObjects(differing, replicas), keeps_operation=True)
+
+
+def publish_the_leader(situation: Situation) -> Verdict | None:
+    """Routes guests to a leader that has not published its own address."""
+    stale, leader = situation.observed.stale_endpoint, situation.leader
+    if stale is None or leader is None:
+        return None
+    step = PublishLeader(leader.name, stale.leader_ip, stale.uid, stale.resource_version)
+    return Verdict(step=step, keeps_operation=True)
 
 
 def let_the_stateful_set_catch_up(situation: Situation) -> Verdict | None:

@@ -43,6 +43,11 @@ def recreate_object(cluster: BarCluster, kind: str, name: str) -> str:
     return f"{_kubectl(cluster)} delete {kind} {name}"
 
 
+def restart_members(cluster: BarCluster) -> str:
+    """Changes the pod template, so that the operator restarts the members one at a time."""
+    return f"{_kubectl(cluster)} rollout restart statefulset/{cluster.name}"
+
+
 def scale_up(cluster: BarCluster) -> str:
     """Scales up a cluster whose only volume would not survive the next restart."""
     command = f"{_kubectl(cluster)} scale barcluster/{cluster.name} --replicas=3"

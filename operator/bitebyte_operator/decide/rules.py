@@ -36,6 +36,7 @@ from bitebyte_operator.decide.objects import (
     hold_the_finalizer,
     keep_objects_as_wanted,
     let_the_stateful_set_catch_up,
+    publish_the_leader,
 )
 from bitebyte_operator.decide.pause import change_nothing_while_paused
 from bitebyte_operator.decide.quorum import touch_nothing_without_a_leader
@@ -77,6 +78,7 @@ RULES: Final[tuple[Rule, ...]] = (
     keep_objects_as_wanted,
     let_the_stateful_set_catch_up,
     stop_all_pods_while_hibernated,
+    publish_the_leader,
     give_every_member_a_pod,
     grow_claims,
     drop_unwanted_empty_claims,
@@ -123,6 +125,7 @@ REPAIRS: Final[frozenset[Rule]] = frozenset(
     {
         lift_fences,
         keep_objects_as_wanted,
+        publish_the_leader,
         give_every_member_a_pod,
         grow_claims,
         remake_pods_without_a_claim,

@@ -337,6 +337,14 @@ class MembershipUnknown(msgspec.Struct, frozen=True, kw_only=True):
     message: str = ""
 
 
+class StaleEndpoint(msgspec.Struct, frozen=True):
+    """The leader Service's EndpointSlice, when it lacks the confirmed leader's address."""
+
+    leader_ip: str
+    uid: str
+    resource_version: str
+
+
 class Observed(msgspec.Struct, frozen=True, kw_only=True):
     """All the observed state that `decide` can use."""
 
@@ -358,6 +366,7 @@ class Observed(msgspec.Struct, frozen=True, kw_only=True):
     collision: Collision | None = None
     route_faults: tuple[str, ...] = ()
     """Messages about a Gateway, Ingress or Service that does not lead guests to the members."""
+    stale_endpoint: StaleEndpoint | None = None
     is_ingress_withheld: bool = False
     """Whether the Ingress must not be written, because its names are or may be taken."""
     admin_ca_created_s: float | None = None

@@ -85,6 +85,15 @@ class TransferLeader(msgspec.Struct, frozen=True, tag=True):
     to_name: str
 
 
+class PublishLeader(msgspec.Struct, frozen=True, tag=True):
+    """Points the leader Service's EndpointSlice at this pod."""
+
+    name: str
+    ip: str
+    uid: str
+    resource_version: str
+
+
 class RemoveMember(msgspec.Struct, frozen=True, tag=True):
     """Sends `DELETE /admin/v1/members/ID` to the leader, without forcing the removal."""
 
@@ -203,6 +212,7 @@ Step = (
     | ReplaceMember
     | WithdrawLearner
     | TransferLeader
+    | PublishLeader
     | RemoveMember
     | DeletePod
     | ReleaseClaim
