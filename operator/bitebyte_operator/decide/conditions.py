@@ -155,7 +155,7 @@ def _initialized(situation: Situation, operation: Operation | None) -> Condition
         return ConditionState(
             "False",
             "AwaitingData",
-            f"The PVCs contain data from cluster {status.cluster_id}. Waiting for enough of its "
+            f"The PVCs may hold data from cluster {status.cluster_id}. Waiting for enough of its "
             "members to elect a leader. To start over instead, delete the BarCluster and its "
             f"volumes, then apply it again: {remedies.delete_cluster_and_data(situation.desired)}",
         )
