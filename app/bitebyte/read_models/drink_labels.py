@@ -24,6 +24,7 @@ from bitebyte.domain.menu.variants import (
     options_of,
     recipe_with,
 )
+from bitebyte.read_models.garnishes import garnish_declarations
 
 
 class Label(msgspec.Struct, frozen=True, gc=False):
@@ -59,9 +60,10 @@ def label_of(
     those of its ingredients; they are a complete declaration only if the product has no recipe.
     """
     possible = _bottle_ids(recipe).union(pending_ids, *(line.substitute_ids for line in recipe))
-    declared = [_allergens_in(one, contents) for one in possible]
-    certain = _allergens(product, recipe, contents)
-    allergens = set(certain).union(*(known_allergens(contents.get(one)) for one in possible))
+    garnishes = garnish_declarations(product.details.garnish)
+    declared = [*garnishes, *(_allergens_in(one, contents) for one in possible)]
+    certain = set(_allergens(product, recipe, contents)).union(*filter(None, garnishes))
+    allergens = certain.union(*(known_allergens(contents.get(one)) for one in possible))
     is_incomplete = None in declared or not (product.recipe or product.details.allergens)
     if is_incomplete:
         allergens.update(product.details.allergens)
@@ -75,7 +77,7 @@ def label_of(
         strength = None
     return Label(
         tuple(sorted(allergens)),
-        tuple(sorted(allergens - set(certain))),
+        tuple(sorted(allergens - certain)),
         is_incomplete,
         strength,
         _any_alcohol(possible, contents),

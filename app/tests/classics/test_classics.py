@@ -12,6 +12,7 @@ from bitebyte.classics.shelf import Bottle, Match, match, purchases, typical_lab
 from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.domain.kernel.languages import LANGUAGES
 from bitebyte.files.menus.json_menu import parse_json
+from bitebyte.read_models.garnishes import garnish_declarations
 from bitebyte.read_models.tastes import TASTES
 
 KINDS, CLASSICS = library().kinds, library().classics
@@ -62,6 +63,13 @@ def test_every_classic_has_a_glass_and_tastes_and_its_garnish_matches_its_recipe
         assert set(classic.tastes) <= TASTES.keys(), classic.name
         in_recipe = {line.kind.name for line in classic.recipe if line.kind.group == "garnishes"}
         assert classic.garnish in in_recipe or in_recipe <= {"Sea salt"}, classic.name
+
+
+def test_labels_agree_with_the_library_about_every_garnish_in_every_language() -> None:
+    for garnish in {classic.garnish for classic in CLASSICS.values()} - {""}:
+        allergens = KINDS[garnish].allergens if garnish in KINDS else ()
+        for text in library().spellings(garnish):
+            assert garnish_declarations(text) == (allergens,), text
 
 
 def test_every_ingredient_kind_is_used_in_one_base_unit_and_recognised_by_all_its_names() -> None:

@@ -326,3 +326,9 @@ def test_html_character_references_are_decoded_exactly_once() -> None:
 def test_a_cocktaildb_measure_without_an_ingredient_makes_the_recipe_incomplete() -> None:
     parsed = parse_json(b'{"strDrink": "Neat", "strMeasure1": "2 oz"}', currency="EUR")
     assert [drink.reasons for drink in parsed.incomplete] == [("a line names no ingredient",)]
+
+
+def test_garnish_that_is_too_long_for_a_recipe_line_is_kept_for_the_label():
+    garnish = "A few toasted almonds, crushed and sprinkled on top"
+    (drink,) = read(NEGRONI | {"garnish": garnish}).products
+    assert drink.details.garnish == garnish

@@ -3807,7 +3807,6 @@ export type MenuOrderRequest = {
  * `allergens` and `abv_permille` (tenths of a percent) follow from the ingredients and their
  * substitutes. `may_contain` repeats the allergens that only a substitute would bring. If
  * `allergens_incomplete` is set, an ingredient has no declaration and others may be present.
- * `garnish` is one that is not among the ingredients, so it may bring others too.
  *
  * `price_minor` is the caller's current price; `price_rule` and `regular_price_minor` are present
  * if it is discounted. A drink with `choices` is described with its defaults, and is available if
@@ -3843,10 +3842,6 @@ export type MenuProductAnswer = {
      * Eighty Sixed
      */
     eighty_sixed: boolean;
-    /**
-     * Garnish
-     */
-    garnish?: string;
     /**
      * Glass
      */

@@ -180,6 +180,7 @@ def _take(reader: MenuBuilder, recipe: ForeignRecipe, options: ReadOptions, curr
         and len(lines) < RECIPE_LINES_MAX
     ):
         lines.append(_line(reader, _garnish_line(garnish)))
+        garnish = ""
     elif garnish and len(description) + len(garnish) < DESCRIPTION_LENGTH_MAX - 20:
         description = f"{description}\nGarnish: {garnish}".strip()
     section = (
@@ -192,7 +193,8 @@ def _take(reader: MenuBuilder, recipe: ForeignRecipe, options: ReadOptions, curr
     if not recipe.description:
         reader.keep("description")
     if name is not None and section is not None:
-        reader.product(reader.row, section, name, description, price_minor, lines, _details(recipe))
+        details = _details(recipe, garnish)
+        reader.product(reader.row, section, name, description, price_minor, lines, details)
 
 
 def report_unread_allergens(reader: MenuBuilder, keys: Iterable[str]) -> None:
@@ -261,7 +263,7 @@ def _garnish_line(text: str) -> ForeignLine:
     return ForeignLine(found.ingredient, found.amount or "1", is_optional=True, is_garnish=True)
 
 
-def _details(recipe: ForeignRecipe) -> DetailsChange | None:
+def _details(recipe: ForeignRecipe, garnish: str) -> DetailsChange | None:
     """Returns the details, or None if they are invalid. Missing ones are left unchanged."""
     # Ignore an ABV below 1: it may be a fraction, or the other program's value for "unknown".
     abv = _ABV.match(recipe.abv.strip())
@@ -269,6 +271,7 @@ def _details(recipe: ForeignRecipe) -> DetailsChange | None:
     cells = {
         "glass": plain_text(recipe.glass, WORDS_LENGTH_MAX),
         "method": plain_text(recipe.method, WORDS_LENGTH_MAX),
+        "garnish_text": plain_text(garnish, WORDS_LENGTH_MAX),
         "abv": f"{abv[1]}.{abv[2] or 0}" if abv is not None and int(abv[1]) else "",
         "tags": "; ".join([tag for tag in tags if tag][:TAGS_MAX]),
     }

@@ -396,7 +396,6 @@ async def test_classics_come_with_glass_garnish_and_tastes_that_guests_can_searc
     negroni, _, roy = (await owner.get(f"{bar}/products"))["items"]
     assert (negroni["glass"], negroni["garnish"]) == ("Rocks glass", "Orange twist")
     assert (roy["garnish"], roy["allergens"]) == ("Maraschino cherry", ["sulphites"])
-    assert (await menu(owner, bar))["Negroni"]["garnish"] == "Orange twist"
 
     async def search(words: str) -> list[str]:
         found = await owner.get(f"{bar}/menu/search", params={"q": words})

@@ -60,7 +60,6 @@ class MenuProductAnswer(ReducedAnswer, LabelAnswer):
     `allergens` and `abv_permille` (tenths of a percent) follow from the ingredients and their
     substitutes. `may_contain` repeats the allergens that only a substitute would bring. If
     `allergens_incomplete` is set, an ingredient has no declaration and others may be present.
-    `garnish` is one that is not among the ingredients, so it may bring others too.
 
     `price_minor` is the caller's current price; `price_rule` and `regular_price_minor` are present
     if it is discounted. A drink with `choices` is described with its defaults, and is available if
@@ -77,7 +76,6 @@ class MenuProductAnswer(ReducedAnswer, LabelAnswer):
     ingredients: list[str]
     eighty_sixed: bool
     glass: str
-    garnish: NotRequired[str]
     tags: list[str]
     hours: list[HoursAnswer]
     translations: list[TranslationAnswer]
@@ -206,8 +204,6 @@ def menu_product_answer(
         "translations": translations_answer(details),
         "image": image_answer(product),
     }
-    if details.garnish and details.garnish not in item.ingredient_names:
-        answer["garnish"] = details.garnish
     if groups:
         answer["choices"] = {
             "groups": offered_answer(groups, item.offered),

@@ -56,7 +56,11 @@ class DetailsRequest(RequestModel):
     method: Words | None = None
     garnish: (
         Annotated[
-            Words, Field(description="Guests see it too. It does not affect stock or allergens.")
+            Words,
+            Field(
+                description="Shown to staff. It does not affect stock. Anything but a common "
+                "garnish, such as citrus or mint, sets `allergens_incomplete`."
+            ),
         ]
         | None
     ) = None

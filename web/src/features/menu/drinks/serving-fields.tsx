@@ -31,7 +31,7 @@ export function ServingFields({ typed, products, problem, onChange }: ServingFie
         <SuggestField label={t`Glass`} {...propsOf("glass")} />
         <SuggestField
           label={t`Garnish`}
-          hint={t`For the ticket. Only recipe lines count towards stock and allergens.`}
+          hint={t`For the ticket, such as citrus or mint. Put other garnishes in the recipe instead, or their allergens count as undeclared.`}
           {...propsOf("garnish")}
         />
       </FieldRow>

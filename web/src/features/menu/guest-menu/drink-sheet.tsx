@@ -146,14 +146,13 @@ function describeHindrance({ lacking }: Choosing, words: MenuTranslator): string
 }
 
 function Facts({ drink, words }: { drink: Drink; words: MenuTranslator }) {
-  const { abv_permille: abv, allergens, garnish, tags } = drink;
+  const { abv_permille: abv, allergens, tags } = drink;
   const glass = words.ingredient(drink.glass).text;
   const facts = [describeAlcohol(abv), glass === "" ? "" : t`Served in: ${glass}`, ...tags.map(nameTag)];
   return (
     <>
       <p>{facts.filter(Boolean).join(" · ")}</p>
       <p className={allergens.length > 0 ? styles.allergens : undefined}>{describeLabel(drink)}</p>
-      {garnish !== undefined && <p>{t`Garnish: ${garnish}`}</p>}
     </>
   );
 }
