@@ -60,7 +60,7 @@ def label_of(
     those of its ingredients; they are a complete declaration only if the product has no recipe.
     """
     possible = _bottle_ids(recipe).union(pending_ids, *(line.substitute_ids for line in recipe))
-    garnishes = garnish_declarations(product.details.garnish)
+    garnishes = garnish_declarations(product.details.garnish, product.recipe)
     declared = [*garnishes, *(_allergens_in(one, contents) for one in possible)]
     certain = set(_allergens(product, recipe, contents)).union(*filter(None, garnishes))
     allergens = certain.union(*(known_allergens(contents.get(one)) for one in possible))

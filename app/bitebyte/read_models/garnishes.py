@@ -4,6 +4,7 @@ import functools
 import re
 from typing import Final
 
+from bitebyte.domain.menu.variants import Recipe
 from bitebyte.read_models.search_index import search_words
 from bitebyte.read_models.search_synonyms import singular
 
@@ -36,17 +37,21 @@ _NAMES_BY_ALLERGENS: Final[dict[tuple[str, ...], str]] = {
         sugar rim, 糖边, Zuckerrand, borde de azúcar, bord givré au sucre
     """,
     ("celery",): "celery stick, 芹菜梗, Selleriestange, rama de apio, branche de céleri",
-    ("sulphites",): """
-        maraschino cherry, 酒渍樱桃, Maraschinokirsche, cereza al marrasquino, cerise au marasquin
-    """,
 }
-"""The garnishes that classics have been stored with, so no name may be removed. An olive is left
-out because it may be stuffed. The allergens are model-labelled."""
+"""Plain garnishes, which have no label to read. Classics are stored with these names, so none may
+be removed. The allergens are model-labelled."""
+
+_NAMES_BY_KIND: Final = {
+    "Maraschino cherry": "酒渍樱桃, Maraschinokirsche, cereza al marrasquino, cerise au marasquin",
+    "Olive": "橄榄, aceituna",
+}
+"""The classics' garnishes from a jar, which only the bar can declare."""
 
 
-def _foods(text: str) -> list[tuple[str, ...]]:
+@functools.lru_cache(maxsize=_TEXTS_CACHED_MAX)
+def _foods(text: str) -> tuple[tuple[str, ...], ...]:
     """Returns the words of each listed garnish, without its count and cut."""
-    return [
+    return tuple(
         tuple(
             word
             for word in map(singular, search_words(part))
@@ -54,15 +59,22 @@ def _foods(text: str) -> list[tuple[str, ...]]:
         )
         for part in _SEPARATOR.split(text)
         if part.strip()
-    ]
+    )
 
 
 _ALLERGENS_BY_FOOD: Final = {
     food: allergens for allergens, names in _NAMES_BY_ALLERGENS.items() for food in _foods(names)
 }
+_KIND_BY_FOOD: Final = {
+    food: kind for kind, names in _NAMES_BY_KIND.items() for food in _foods(f"{kind}, {names}")
+}
 
 
-@functools.lru_cache(maxsize=_TEXTS_CACHED_MAX)
-def garnish_declarations(text: str) -> tuple[tuple[str, ...] | None, ...]:
-    """Returns the allergens of each garnish that the text lists, or None where they are unknown."""
-    return tuple(map(_ALLERGENS_BY_FOOD.get, _foods(text)))
+def garnish_declarations(text: str, recipe: Recipe) -> list[tuple[str, ...] | None]:
+    """Returns the allergens of each garnish that the text lists, or None where they are unknown.
+    One whose kind is in the recipe is left out, because that line has the bar's declaration."""
+    return [
+        _ALLERGENS_BY_FOOD.get(food)
+        for food in _foods(text)
+        if all(line.kind != _KIND_BY_FOOD.get(food) for line in recipe)
+    ]

@@ -11,6 +11,7 @@ from bitebyte.classics.menu_file import drink_entry, menu_entry
 from bitebyte.classics.shelf import Bottle, Match, match, purchases, typical_label
 from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.domain.kernel.languages import LANGUAGES
+from bitebyte.domain.menu.product import RecipeLine
 from bitebyte.files.menus.json_menu import parse_json
 from bitebyte.read_models.garnishes import garnish_declarations
 from bitebyte.read_models.tastes import TASTES
@@ -65,11 +66,16 @@ def test_every_classic_has_a_glass_and_tastes_and_its_garnish_matches_its_recipe
         assert classic.garnish in in_recipe or in_recipe <= {"Sea salt"}, classic.name
 
 
-def test_labels_agree_with_the_library_about_every_garnish_in_every_language() -> None:
+def test_garnishes_have_known_allergens_in_every_language_unless_they_come_from_a_jar() -> None:
     for garnish in {classic.garnish for classic in CLASSICS.values()} - {""}:
         allergens = KINDS[garnish].allergens if garnish in KINDS else ()
         for text in library().spellings(garnish):
-            assert garnish_declarations(text) == (allergens,), text
+            if garnish in ("Maraschino cherry", "Olive"):
+                line = RecipeLine("jar", "1", "piece", 1_000, kind=garnish)
+                assert garnish_declarations(text, ()) == [None], text
+                assert garnish_declarations(text, (line,)) == [], text
+            else:
+                assert garnish_declarations(text, ()) == [allergens], text
 
 
 def test_every_ingredient_kind_is_used_in_one_base_unit_and_recognised_by_all_its_names() -> None:
