@@ -13,6 +13,9 @@ _TEXTS_CACHED_MAX: Final = 1_024
 
 _SEPARATOR: Final = re.compile(r"[,;/&+、\uff0c]|\b(?:and|or|und|oder|y|et|ou)\b", re.IGNORECASE)
 
+_SYMBOL: Final = re.compile(r"[^\w\s.()'\u2019-]")
+"""A symbol counts as a word, because an emoji can name a food."""
+
 _CUTS: Final = frozenset(
     map(singular, search_words("a fresh leaf leaves of peel slice sprig twist wedge wheel zest"))
 )
@@ -54,7 +57,7 @@ def _foods(text: str) -> tuple[tuple[str, ...], ...]:
     return tuple(
         tuple(
             word
-            for word in map(singular, search_words(part))
+            for word in (*map(singular, search_words(part)), *_SYMBOL.findall(part))
             if word not in _CUTS and not word.isdigit()
         )
         for part in _SEPARATOR.split(text)

@@ -179,6 +179,7 @@ def test_variant_abv_and_allergens_follow_the_declared_ingredients(
         ("Selleriestange", ("celery",), False),
         ("Toasted almonds", (), True),
         ("Orange biscuit", (), True),
+        ("Mint 🥜", (), True),
         ("Celery stick, 🥜", ("celery",), True),
     ],
 )
