@@ -124,6 +124,11 @@ def test_headings_are_rooms_but_similar_names_are_bottles() -> None:
         ("Campari 2 bottles", "Campari", 2),
         ("Campari, 25%, 50%", "Campari", 0.5),
         ("Havana Club 3 ½", "Havana Club 3", 0.5),
+        ("Pimms No. 1 ½", "Pimms No. 1", 0.5),
+        ("Vodka 1 1/2", "Vodka", 1.5),
+        ("Vodka 1 1/2 left", "Vodka", 1.5),
+        ("Vodka 3 1/2 bottles", "Vodka", 3.5),
+        ("Vodka .5 bottles", "Vodka", 0.5),
         ("2 cans of Cola", "Cola", 2),
         ("2 cases Cola 6 x 1 l", "Cola", 12),
         ("6 pack Cola", "Cola", 6),
@@ -144,3 +149,40 @@ def test_a_level_is_neither_the_abv_nor_the_size(level: str) -> None:
     (gin,) = read_bottle_list(f"Gin 70 cl{level}".encode()).bottles
     assert (gin.name, gin.count, gin.size_base, gin.abv_permille) == ("Gin", 0.5, 700_000, None)
     assert len(read_bottle_list(f"2 x Gin{level}\n2 Rum{level}".encode()).errors) == 2
+
+
+@pytest.mark.parametrize(
+    ("size", "ml"),
+    [
+        ("1 1/2 l", 1_500),
+        ("2 ½ l", 2_500),
+        ("4½l", 4_500),
+        ("(4 1/2 l)", 4_500),
+        ("¾ l", 750),
+        ("1\N{FRACTION SLASH}2 l", 500),
+        (".5 l", 500),
+        ("1'500 ml", 1_500),
+    ],
+)
+def test_a_size_reads_the_same_in_a_name_and_in_a_column(size: str, ml: int) -> None:
+    for text in (f"Cola {size}", f"{size} Cola", f"Name,Size\nCola,{size}"):
+        (cola,) = read_bottle_list(text.encode()).bottles
+        assert (cola.name, cola.count, cola.size_base) == ("Cola", None, ml * 1_000)
+    data, shelf = f"Item,Qty\nCola {size},2".encode(), [StockItem("cola", "Cola", "ml", "ul")]
+    (line,) = read_stock_file(data, "delivery", shelf, MappingOverrides()).lines
+    assert line.quantity.base == 2 * ml * 1_000
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Havana Club 3 1/2 l",
+        "Pimm's No. 1 ½ l",
+        "Milk 6-1/2 l",
+        "Vodka .750 ml",
+        "Vodka 1,000 ml\nGin 0,7 l",
+        "Cola, 1,500 l\nGin, 0.7 l",
+    ],
+)
+def test_an_ambiguous_size_is_a_row_error(text: str) -> None:
+    assert [error.row for error in read_bottle_list(text.encode()).errors] == [1]

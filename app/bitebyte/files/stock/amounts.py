@@ -38,13 +38,25 @@ from bitebyte.files.money.decimal_numbers import (
 from bitebyte.files.stock.plausibility import StockBaseline
 from bitebyte.files.tables.headers import UNIT_WORDS, kind_of, stored_unit, words_of
 
-_FRACTIONS: Final = str.maketrans({"¼": " 1/4", "½": " 1/2", "¾": " 3/4"})
+_FRACTIONS: Final = str.maketrans({"¼": " 1/4", "½": " 1/2", "¾": " 3/4", "\u2044": "/"})
 _TYPED: Final = re.compile(r"(?P<amount>[0-9.,][0-9.,' ]*+(?:/ ?[0-9]+)?)(?P<unit>[^0-9]*)")
 _TRAILING_MINUS: Final = re.compile(r"[0-9] ?-(?: [^0-9 ]+)?$")
 _TIMES: Final = re.compile(r"([1-9][0-9]{0,3}) ?[x×*] ?(?=[0-9])", re.IGNORECASE)
+_SIZE_NUMBER: Final = (
+    r"(?:[1-9][0-9]?[ -])?(?:1/2|[13]/4)|[1-3]/[2-8]"
+    r"|(?:[1-9][0-9]?[ -]?)?(?:[¼-¾⅐-⅞]|[0-9]\u2044[0-9])"
+    r"|(?:(?<![^\s(x×*])\.)?[0-9](?:[0-9.,]|'(?=[0-9]{3})){0,8}"
+)
+"""Finds where a size's number begins and ends. `split_amount` parses or rejects it."""
+MIXED_WHOLE_PART: Final = r"(?<!\bn[or]\. )(?<!\bn[or] )(?<!\bx )(?<=\s)[12] "
+"""Matches a whole number between a name and a fraction that belongs to the fraction. Any other
+may belong to the name, as in `Havana Club 3` and `Pimm's No. 1`."""
+_AMBIGUOUS_WHOLE_PART: Final = re.compile(
+    rf"(?<=[^(])(?!{MIXED_WHOLE_PART})([0-9]+) (?=[0-9¼½¾])", re.IGNORECASE
+)
 _SIZE: Final = re.compile(  # 70cl, 1/2 l, 4x6x330ml, 24/12 oz, and 20x0,5 in litres
     r"(?<![0-9.,])(?P<times>(?:[1-9][0-9]{0,2} ?[x×*/] ?){0,2}?)"
-    r"(?:(?P<size>(?:[1-3]/[2-8]|[0-9][0-9.,]{0,8}) ?"
+    rf"(?:(?P<size>(?:{_SIZE_NUMBER}) ?"
     r"(?:[mcd]?l|ltr?|lit(?:re|er|ro)s?|k?g|gr|(?:fl ?)?oz|lbs?|gal|毫?升|克|公斤))(?![a-wyz])"
     r"|(?<=[x×*])(?P<litres>0[.,][0-9]{1,3})$)",
     re.IGNORECASE,
@@ -62,8 +74,9 @@ _US_OR_IMPERIAL: Final = re.compile(
 )
 CASE_SIZES: Final = frozenset(map(str, (3, 4, 6, 8, 10, 12, 15, 16, 18, 20, 24, 30, 36, 48)))
 """Common case sizes. A bare number among these may mean units per case."""
-_PLAIN_FRACTIONS: Final = ("1/2", "1/4", "3/4")
-"""Other fractions are ambiguous: American invoices write `2/5 l` for a case of two."""
+_FRACTION_OR_CASE: Final = re.compile(r"(?!1/2|[13]/4)[0-9]/|[0-9]+-")
+"""American invoices write `2/5 l` for a case of two, and `6-1/2 gal` for a case of six."""
+_THREE_DECIMALS: Final = re.compile(r"[0-9]?[.,][0-9]{3}(?![0-9.,])")
 _PER_CASE_MAX: Final = 1_000
 _PIECE_MG_MAX: Final = 500_000
 """The weight from which a pack is not one piece: `Crisps 40 g` is one, but `Limes 1 kg` is not."""
@@ -167,6 +180,11 @@ def read_size(text: str, unit: str, decimal_sign: str) -> Packing:
     measure = _measure(own or unit)
     if measure is None:
         raise QuantityError("size", "must have a unit, such as `0.7 l`")
+    # The decimal separator may come from other rows, which would make `1,000 ml` one millilitre.
+    implausible_units = ("ml", "g") if count < 1_000 else ("l", "kg")
+    if _THREE_DECIMALS.match(text) and measure.factor == 1 and measure.unit in implausible_units:
+        reading = f"`{text}` would be {format_amount_of(count)} {measure.unit}"
+        raise QuantityError("size", f"{reading}: write it like `1500 ml` or `1.5 l`")
     size = parse_quantity(format_amount_of(count * measure.factor), measure.unit)
     return Packing(size, per_case, is_multipack=bool(per_case))
 
@@ -182,7 +200,10 @@ def packing_in(text: str, decimal_sign: str) -> Packing:
     text, packing = plain_characters(text), Packing()
     factors = [int(one or other) for one, other in _PER_CASE.findall(_SIZE.sub(" ", text))]
     for found in _SIZE.finditer(text):
-        if "/" in (found["size"] or "") and not found["size"].startswith(_PLAIN_FRACTIONS):
+        if not found["times"] and (whole := _AMBIGUOUS_WHOLE_PART.match(text, found.start())):
+            either = f"may or may not include the {whole[1]} in `{found['size']}`"
+            raise QuantityError("size", f"{either}: put the size in brackets")
+        if _FRACTION_OR_CASE.match(found["size"] or ""):
             either = f"`{found['size']}` may be a fraction or a case"
             raise QuantityError("size", f"{either}: write it like `0.4 l` or `2 x 5 l`")
         packing |= read_size(found["size"] or found["litres"], "l", decimal_sign)

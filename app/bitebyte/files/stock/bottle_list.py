@@ -24,6 +24,7 @@ from bitebyte.files.menus.details_text import DetailsError, abv_percentages, par
 from bitebyte.files.menus.table_fields import holds_numbers
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber, plain_characters
 from bitebyte.files.stock.amounts import (
+    MIXED_WHOLE_PART,
     Packing,
     QuantityBreakdown,
     StockItem,
@@ -64,21 +65,24 @@ _PERCENT: Final = re.compile(
 )
 _FRACTION: Final = r"(?:[¼½¾]|1/[234]|2/3|3/4)"
 _MIXED: Final = rf"(?:[0-9] |[0-9](?=[¼½¾]))?{_FRACTION}"
-_COUNT: Final = rf"({_MIXED}|[0-9]{{1,3}}(?:[.,][0-9]+)?)"
+_FRACTION_AFTER_NAME: Final = rf"[0-9][¼½¾]|(?:{MIXED_WHOLE_PART}|(?<=\()[0-9] )?{_FRACTION}"
+_DECIMAL: Final = r"[0-9]{1,3}(?:[.,][0-9]+)?|\.[0-9]+"
+_COUNT: Final = rf"({_MIXED}|{_DECIMAL})"
 _UNIT: Final = r"([^\W\d]+)\.?"
 _MARKED_COUNTS: Final = (
     re.compile(rf"^{_COUNT} ?[x×] (?![0-9])", re.I),
     re.compile(rf"^{_COUNT} ?{_UNIT} (?:of |(?-i:de ))?", re.I),
     re.compile(rf" \(?[x×] ?{_COUNT}\)?$", re.I),
+    re.compile(rf" \(?(?![0-9]{{3}}){_COUNT} ([^\W\d]+(?:s|en))\)?$", re.I),
     # A whole number before a fraction or a single bottle may be an age: `Havana Club 3 ½`.
-    re.compile(rf" \(?([0-9][¼½¾]|{_FRACTION})(?: {_UNIT})?\)?$"),
-    re.compile(r" \(?([0-9]{1,2}(?:[.,][0-9]+)?) ([^\W\d]+(?:s|en))\)?$", re.I),
+    re.compile(rf" \(?({_FRACTION_AFTER_NAME}|\.[0-9]+(?= ))(?: {_UNIT})?\)?$", re.I),
     re.compile(rf" \(?(1) {_UNIT}\)?$"),
 )
 """Group 1 is the count. Group 2, if there is one, must be a container."""
 _LEVEL: Final = re.compile(
     r"(?:^| ?\(| (?:[-–] )?)"
-    rf"(?:([0-9]{{1,3}}(?:[.,][0-9]+)? ?(?:%|[mc]?l|oz)|{_FRACTION})|half|halb)"
+    rf"(?:((?:{_DECIMAL}|{_FRACTION_AFTER_NAME}) ?(?:%|[mc]?l|oz)|{_FRACTION_AFTER_NAME})"
+    r"|half|halb)"
     r"[ -]?(?:full|left|remaining|voll|übrig|llen[ao]|pleine?|restante?s?)\)?$",
     re.I,
 )
