@@ -81,6 +81,22 @@ async def test_a_table_guests_ticket_follows_their_tab_to_another_table(
     assert (seen["table_name"], seen["tab_label"]) == ("Window", "Terrace")
 
 
+async def test_open_tickets_follow_their_tab_through_merges(scene: BarScene, http: Http) -> None:
+    at = await open_counter(scene)
+    window = await at.do("POST /tables", {"name": "Window"})
+    tab = await at.drink(by=await sit_down(http, at.bar.slug, window))
+    await at.do("POST /sales", martinis(at) | {"tab_id": tab["id"], "is_served": False})
+    async with follow(scene.merchant, f"board:{at.bar.slug}") as board:
+        own, entered = (board.items[order_id] for order_id in board.items["sequence"])
+        for name in ("Terrace", "Counter"):
+            table = await at.do("POST /tables", {"name": name})
+            target = await at.do("POST /tabs", {"name": "Kira", "table_id": table["id"]})
+            await at.do(f"POST /tabs/{tab['id']}/moves", {"to_tab_id": target["id"]})
+            tab, label = target, f"{name} · Kira"
+            await board.shows(own["id"], own | {"tab_label": label})
+            await board.shows(entered["id"], entered | {"tab_label": f"Window · Ada → {label}"})
+
+
 async def test_a_full_board_takes_the_next_order_from_the_database(
     scene: BarScene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
