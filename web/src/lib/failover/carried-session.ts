@@ -26,6 +26,11 @@ export class CarriedSession {
   #needsToken = true;
   #writtenIndex = 0;
 
+  /** True if the user is signed in, but would not be on another member. */
+  get isOnlyInCookie(): boolean {
+    return this.#token === null && accountStore.get() !== null;
+  }
+
   /** Called after a sign-in or sign-out in any tab of this browser. */
   noteAccount(): void {
     this.#needsToken = true;

@@ -47,6 +47,13 @@ const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 const last = (path: string) => seen.findLast((one) => one.path === path);
 const origin = () => currentMember.get().origin;
 
+function start(): void {
+  const tag = document.createElement("meta");
+  tag.content = `${location.origin} ${SECOND} ${THIRD}`;
+  tag.dataset.cluster = "7";
+  stop = startFailover(tag);
+}
+
 beforeEach(async () => {
   localStorage.clear(); // This is the first visit.
   vi.useFakeTimers();
@@ -58,10 +65,7 @@ beforeEach(async () => {
   vi.stubGlobal("fetch", network);
   [states, seen] = [{}, []];
   rememberAccount(ANN);
-  const tag = document.createElement("meta");
-  tag.content = `${location.origin} ${SECOND} ${THIRD}`;
-  tag.dataset.cluster = "7";
-  stop = startFailover(tag);
+  start();
   await pass(0);
 });
 
@@ -90,6 +94,22 @@ it("stays on the home member if it is ready again after an election", async () =
   states = { [THIRD]: "silent" };
   await pass(5_000);
   expect(origin()).toBe(HOME);
+});
+
+it.each([
+  ["ready", HOME],
+  ["refusing", SECOND],
+] as const)("waits a moment for the home member after an offline reload: %s", async (state, expected) => {
+  stop();
+  states = { [HOME]: "refusing", [SECOND]: "refusing", [THIRD]: "refusing" };
+  start();
+  await pass(18_000);
+  states[SECOND] = "ready";
+  await pass(1_000);
+  expect(origin()).toBe(HOME);
+  states[HOME] = state;
+  await pass(5_000);
+  expect(origin()).toBe(expected);
 });
 
 it("never fails over or sends the token to another cluster's node at a member's address", async () => {

@@ -11,6 +11,9 @@ import { createSiteCacher } from "./site-files";
 /** Moves the page to another member when its own fails, and back (docs/internals/browser-failover.md). */
 
 const HEARTBEAT_MS = 1_000; // With the 1.5 s response timeout, the page moves about 3 s after a failure.
+/** A page that loaded offline has no token, so a move signs it out, and any member may respond first when the network
+ * returns. It waits this many heartbeats for its own member, and then moves so that the user can sign in again. */
+const DEFERRED_MOVES_MAX = 3;
 
 /** Starts monitoring the members listed in `tag` (see `findMembersTag`). Returns a stop function. */
 export function startFailover(tag: HTMLMetaElement): () => void {
@@ -21,6 +24,7 @@ export function startFailover(tag: HTMLMetaElement): () => void {
   const members = [home, ...origins.map((origin) => otherMember(origin, tag.dataset.cluster ?? "", session))];
   let current = home;
   let isReturning = false;
+  let deferredMoves = 0;
 
   const moveTo = (member: WatchedMember) => {
     current = member;
@@ -43,7 +47,9 @@ export function startFailover(tag: HTMLMetaElement): () => void {
     const before = current;
     const others = members.filter((member) => member !== before);
     const found = await findReady(before, others);
-    if (found === null) return false;
+    const wouldSignOut = before === home && found !== null && found !== home && session.isOnlyInCookie;
+    deferredMoves = wouldSignOut ? deferredMoves + 1 : 0;
+    if (found === null || (wouldSignOut && deferredMoves <= DEFERRED_MOVES_MAX)) return false;
     if (found !== before && current === before && (found !== home || (await session.putIntoCookie()))) moveTo(found);
     prepare();
     void tryToReturn();
