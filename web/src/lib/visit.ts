@@ -1,4 +1,7 @@
+import { useQuery } from "@tanstack/react-query";
 import type { Allergen } from "~/lib/allergens";
+import { unwrap } from "~/lib/api";
+import { getTableName } from "~/lib/first-calls";
 import { readStored, writeStored } from "~/lib/storage";
 import { createStore } from "~/lib/store";
 
@@ -42,6 +45,16 @@ export function rememberMenu(bar: string): void {
 export function rememberScan(scan: Scan): void {
   writeStored("scan", [Date.now(), scan]);
   lastScan.set(scan);
+}
+
+export function useTableName(bar: string, tableId: string | undefined): string | undefined {
+  return useQuery({
+    queryKey: ["table-name", tableId],
+    queryFn: () => unwrap(getTableName({ path: { bar, table_id: tableId ?? "" } })),
+    enabled: tableId !== undefined,
+    staleTime: Infinity,
+    meta: { isPublic: true },
+  }).data?.name;
 }
 
 export function rememberDiet({ without, isAlcoholFree }: Diet): void {

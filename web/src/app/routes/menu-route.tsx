@@ -2,12 +2,12 @@ import { useParams } from "@tanstack/react-router";
 import { useCallback, useEffect, useSyncExternalStore } from "react";
 import { Icon } from "~/components/icon";
 import { Main } from "~/components/page";
-import { useMenu, useTableName, type Drink } from "~/features/menu/guest-menu/api";
+import { useMenu, type Drink } from "~/features/menu/guest-menu/api";
 import type { InCartProps } from "~/features/menu/guest-menu/drink-row";
 import { MenuView } from "~/features/menu/guest-menu/menu-view";
 import type { RequestedChoices } from "~/lib/choices";
 import { useBarLook } from "~/lib/bar-look";
-import { rememberMenu, rememberScan } from "~/lib/visit";
+import { rememberMenu, rememberScan, useTableName } from "~/lib/visit";
 import { addToCart, cartOf } from "~/features/orders/ordering/cart";
 import { CartBar } from "~/features/orders/ordering/cart-bar";
 

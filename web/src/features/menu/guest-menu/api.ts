@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient, type QueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { prefetchedBar, takePrefetchedMenu } from "~/early/menu";
-import { getMenu, getTableName, listBars } from "~/lib/first-calls";
+import { getMenu, listBars } from "~/lib/first-calls";
 import type { MenuAnswer, MenuProductAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
 import { useTopic } from "~/lib/live";
@@ -20,17 +20,6 @@ export function useBars() {
     queryFn: () => collectPages((cursor) => unwrap(listBars({ query: { limit: 100, cursor } })), BAR_PAGES_MAX),
     meta: { isPublic: true, isKept: true },
   });
-}
-
-/** The name of the table whose link is open. */
-export function useTableName(bar: string, tableId: string | undefined): string | undefined {
-  return useQuery({
-    queryKey: ["table-name", tableId],
-    queryFn: () => unwrap(getTableName({ path: { bar, table_id: tableId ?? "" } })),
-    enabled: tableId !== undefined,
-    staleTime: Infinity,
-    meta: { isPublic: true },
-  }).data?.name;
 }
 
 /**

@@ -22,6 +22,7 @@ let page: ReturnType<typeof visitCart> | undefined;
 async function respond(request: Request): Promise<Response> {
   const what = request.url.split("/").at(-1) ?? "";
   if (what === "quotes") return Response.json({ lines: [QUOTED], shortages: [], ordering_state: "open" });
+  if (what === "terrace") return Response.json({ name: "Terrace" });
   const account = accountStore.get();
   if (request.method === "GET")
     return Response.json({ ...account, bars: account?.role === "merchant" ? [{ id: bar }] : [] });
@@ -84,6 +85,14 @@ it.each([
   await open(account).tap("Place order");
   await expectPlaced();
   expect([writes, accountStore.get()?.id]).toEqual([["orders"], account.id]);
+});
+
+it("tells a guest who scanned another table where their drinks go, unless they start again", async () => {
+  writeStored("seat", { accountId: NOOR.id, barId: bar, tableId: "terrace" });
+  open(NOOR);
+  await screen.findByText(/still for Terrace/);
+  fireEvent.click(screen.getByLabelText(/Start again/));
+  await waitFor(() => expect(screen.queryByText(/still for/)).toBeNull());
 });
 
 it("joins the table for a guest who comes from another bar", async () => {

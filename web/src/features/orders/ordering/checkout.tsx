@@ -9,7 +9,7 @@ import type { Account } from "~/lib/account-store";
 import { describeError, isProblem } from "~/lib/problem";
 import { useAccount, useProfile } from "~/lib/session";
 import { useStore } from "~/lib/store";
-import { lastScan } from "~/lib/visit";
+import { lastScan, useTableName } from "~/lib/visit";
 import { AllergyQuestion, type AllergyWarning } from "./allergy-question";
 import styles from "./cart.module.css";
 import { useFailureToast } from "./failure-toast";
@@ -58,6 +58,8 @@ export function Checkout({
   const need = scan === null ? "no" : needToJoin(scan, orderer, seat);
   const [choice, setChoice] = useState<Identity>("keep");
   const joining = need === "yes" || (need === "optional" && choice === "join") ? scan : null;
+  const keepsFirstTable = need === "optional" && joining === null && !isHome;
+  const firstTable = useTableName(bar, keepsFirstTable ? seat?.tableId : undefined);
   const [name, setName] = useState(account?.display_name ?? "");
   const [typedCode, setTypedCode] = useState<string | null>(null);
   const [isAsking, setIsAsking] = useState(false);
@@ -146,6 +148,9 @@ export function Checkout({
       </ButtonLink>
       <div className={styles.pinned}>
         {join.isError && <Notice tone="bad">{describeError(join.error)}</Notice>}
+        {firstTable !== undefined && (
+          <Notice tone="warn">{t`This order is still for ${firstTable}. If you’ve moved, tell the staff or start again at this table.`}</Notice>
+        )}
         {summary}
         {orderer === null && scan === null ? (
           <ButtonLink look="primary" large wide {...signIn}>
