@@ -1,8 +1,8 @@
 """Tracks the party at each table. A party may share a tab, which the next party never sees.
 
-A party ends when staff clear the table or change its code, or when a guest sits down after the
-table's tab was paid or abandoned. A payment on a linked tab, which lines were moved to or from,
-counts too. The party's guests stay signed in and keep their shared tab.
+A party ends when staff clear the table, change its code or move its tab, or when a guest sits down
+after the table's tab was paid or abandoned. A payment on a linked tab, which lines were moved to or
+from, counts too. The party's guests stay signed in and keep their shared tab.
 """
 
 from collections.abc import Iterable
@@ -23,7 +23,7 @@ TABLE_IDLE_MS: Final = 6 * 3600 * 1000
 """After this long without a charge, a tab counts as abandoned and new guests do not join it."""
 
 LINKED_TABS_LEVEL: Final = 16
-"""From this level, a payment on a linked tab also ends the party."""
+"""From this level, a payment on a linked tab, or moving the tab, also ends the party."""
 LINK_DEPTH_MAX: Final = 2
 """Reaches a part of a part of a split. Each step costs a round of reads, and a command has five."""
 LINKED_TABS_MAX: Final = SPLIT_PARTS_MAX
@@ -82,6 +82,15 @@ def end_party(changes: Changeset, bar_id: str, table_id: str) -> None:
         if seating.party_id and tab.is_open:
             changes.put(TabHolder(bar_id, seating.party_id, tab.id))
     changes.put(replace(seating, party_id=""))
+
+
+def leave_table(changes: Changeset, tab: Tab) -> None:
+    """Ends the party whose tab is about to move, or the next guests at its table would join it."""
+    if not tab.table_id or not tab.lines or not has_level(changes, LINKED_TABS_LEVEL):
+        return
+    seating = find_or(changes, Seating(tab.table_id))
+    if seating.party_id and find_or(changes, TabHolder(tab.bar_id, tab.table_id)).tab_id == tab.id:
+        changes.put(replace(seating, party_id=""))
 
 
 def shared_holder_id(view: View, table_id: str, guest_id: str) -> str:

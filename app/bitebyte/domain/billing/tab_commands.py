@@ -10,6 +10,7 @@ from bitebyte.domain.bars.membership import is_member
 from bitebyte.domain.bars.tables import FloorPlan
 from bitebyte.domain.billing.amounts import NOTHING, Amount, total_of
 from bitebyte.domain.billing.on_account import apply_credit, make_fully_due
+from bitebyte.domain.billing.parties import leave_table
 from bitebyte.domain.billing.tab import (
     ORDER_TABS_MAX,
     SPLIT_PART_NUMBERS_LEVEL,
@@ -131,6 +132,7 @@ def _describe(books: TabWriter, tab: Tab, command: OpenTab | ChangeTab) -> Tab:
         name = ({"": ""} | {one.id: one.name for one in plan.tables}).get(command.table_id)
         if name is None:
             raise Refusal("table_not_found", "This table does not exist.")
+        leave_table(books.changes, tab)
         books.hand_over(tab.table_id, tab.id, "")
         if command.table_id and books.held_by(command.table_id) is None:
             books.hold(command.table_id, tab.id)

@@ -193,3 +193,18 @@ async def test_payment_sends_one_tab_event_each_to_the_guest_and_the_staff(scene
         assert (await own.next()).data["status"] == "settled"
         kinds = [event.kind for event in await board.until("receipt.issued")]
     assert kinds == ["tab.changed", "till.changed", "receipt.issued"]
+
+
+async def test_a_party_whose_tab_has_moved_shares_no_tab_with_the_next_party(
+    scene: BarScene, http: Http
+) -> None:
+    at = await open_counter(scene, shares_by_table=True)
+    window, terrace = [
+        await at.do("POST /tables", {"name": name}) for name in ("Window", "Terrace")
+    ]
+    guest = await sit_down(http, at.bar.slug, window)
+    moved = await at.drink(by=guest)
+    await at.do(f"PATCH /tabs/{moved['id']}", {"table_id": terrace["id"]})
+    strangers = await at.drink(by=await sit_down(http, at.bar.slug, window))
+    await at.pay(await at.drink(by=guest))
+    assert (await at.drink(by=guest))["id"] not in {moved["id"], strangers["id"]}
