@@ -120,13 +120,18 @@ class MadeLabels:
         return ingredient_id
 
     def _product(self, product: Product, made_ms: int, known_ms: int) -> Product:
-        """A declaration about a later recipe does not correct this drink."""
+        """A later garnish, or a declaration about a later recipe, does not correct this drink."""
         details = product.details
         today = FormerDeclaration(
-            _NOW + 1, details.abv_permille, details.allergens, product.recipe_version
+            _NOW + 1,
+            details.abv_permille,
+            details.allergens,
+            product.recipe_version,
+            details.garnish,
         )
         values = (*self._history(product.id).declarations, today)
         then, *later = _ending_after(values, made_ms)
+        garnish = next(one.garnish for one in (then, *later) if one.garnish is not None)
         for one in later:
             if then.until_at_ms <= known_ms and one.recipe_version == then.recipe_version:
                 then = one
@@ -134,7 +139,10 @@ class MadeLabels:
             product,
             recipe=self._revisions.get((product.id, then.recipe_version), product.recipe),
             details=replace(
-                details, abv_permille=then.abv_permille, allergens=then.allergens or ()
+                details,
+                abv_permille=then.abv_permille,
+                allergens=then.allergens or (),
+                garnish=garnish,
             ),
         )
 

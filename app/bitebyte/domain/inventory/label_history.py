@@ -3,16 +3,19 @@
 Each change records the value that it replaces. Orders therefore store and read nothing for this.
 """
 
-from typing import ClassVar, Final
+from typing import Annotated, ClassVar, Final
 
 import msgspec
 from msgspec.structs import replace
 
 from bitebyte.domain.inventory.batch_recipe import BatchRecipe
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.optional_fields import Since
 
 LABEL_HISTORY_LEVEL: Final = 11
 """The command level from which labels have a history, and edits keep those of sold-out stock."""
+
+FORMER_GARNISH_LEVEL: Final = 16
 
 FORMER_VALUES_MAX: Final = 10
 """The most replaced values of each kind that are kept. An older drink counts as undeclared."""
@@ -26,6 +29,8 @@ class FormerDeclaration(msgspec.Struct, frozen=True, array_like=True, gc=False):
     allergens: tuple[str, ...] | None
     recipe_version: int = 0
     """The recipe that a product's declaration was about."""
+    garnish: Annotated[str | None, Since(FORMER_GARNISH_LEVEL)] = None
+    """A product's garnish text, or None if it was not recorded."""
 
 
 class FormerBatch(msgspec.Struct, frozen=True, array_like=True, gc=False):

@@ -107,6 +107,7 @@ COMMAND_LEVELS: Final = (
         " drinks. Bartenders mark a drink sold out. A payment for a comped or voided drink pays for"
         " the rest of its tab, and only money that goes back is a refund. A table guest"
         " registers and keeps their orders. A payment on a split or moved part of a table's tab"
-        " ends its party. Reversing a delivery restores the price of a resized pack.",
+        " ends its party, as does moving the tab. Reversing a delivery restores the price of a"
+        " resized pack. A made drink keeps its garnish's allergens.",
     ),
 )

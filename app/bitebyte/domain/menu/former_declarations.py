@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.label_history import (
+    FORMER_GARNISH_LEVEL,
     LABEL_HISTORY_LEVEL,
     FormerDeclaration,
     LabelHistory,
@@ -58,8 +59,8 @@ def _replaced(
     }
     for row in applied.changes:
         if isinstance(row, Product) and row.id not in new_ids:
-            former = _declared_on(find_or(view, row), at_ms)
-            if former != _declared_on(row, at_ms):
+            former = _declared_on(view, find_or(view, row), at_ms)
+            if former != _declared_on(view, row, at_ms):
                 yield LabelHistory(row.id, row.bar_id), former
         elif isinstance(row, IngredientContents) and row.ingredient_id not in new_ids:
             before = find_or(view, IngredientContents(row.ingredient_id, row.bar_id))
@@ -68,8 +69,9 @@ def _replaced(
                 yield LabelHistory(row.ingredient_id, row.bar_id), former
 
 
-def _declared_on(product: Product, until_at_ms: int) -> FormerDeclaration:
+def _declared_on(view: View, product: Product, until_at_ms: int) -> FormerDeclaration:
     details = product.details
+    garnish = details.garnish if has_level(view, FORMER_GARNISH_LEVEL) else None
     return FormerDeclaration(
-        until_at_ms, details.abv_permille, details.allergens, product.recipe_version
+        until_at_ms, details.abv_permille, details.allergens, product.recipe_version, garnish
     )

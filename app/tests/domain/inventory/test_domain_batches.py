@@ -474,6 +474,15 @@ def test_made_drink_keeps_the_allergens_and_abv_its_product_had_when_it_was_made
     assert bar.drink_label() == (("eggs", "nuts"), 150)
 
 
+@pytest.mark.parametrize("garnish", ["Celery stick", "Toasted sesame"])
+def test_made_drink_keeps_the_label_of_the_garnish_that_it_was_made_with(garnish) -> None:
+    bar = NutSyrup()
+    bar.accept(UpdateProduct, product_id=bar.drink, details=DetailsChange(garnish=garnish))
+    bar.move(bar.order_id, "ready")
+    bar.accept(UpdateProduct, product_id=bar.drink, details=DetailsChange(garnish="Mint"))
+    assert bar.drink_label()[0] == (("celery", "nuts") if garnish == "Celery stick" else None)
+
+
 def test_drink_older_than_the_declaration_history_is_undeclared() -> None:
     bar = NutSyrup()
     bar.move(bar.order_id, "ready", "completed")
