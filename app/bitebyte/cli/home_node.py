@@ -355,10 +355,12 @@ class HomeNodeEnds(Exception):
     """The node must stop. The message is shown to the user."""
 
 
-def identity_at(admin_url: str, expected: dict[str, str]) -> dict[str, str] | None:
+def identity_at(
+    admin_url: str, expected: dict[str, str], timeout_s: float = LOOK_TIMEOUT_S
+) -> dict[str, str] | None:
     """Returns the identity of the node at `admin_url` if it matches `expected`, otherwise None."""
     with contextlib.suppress(Unreachable):
-        said = call(admin_url, "GET", "/admin/v1/identity", timeout_s=LOOK_TIMEOUT_S)
+        said = call(admin_url, "GET", "/admin/v1/identity", timeout_s=timeout_s)
         if said.status == 200 and all(
             said.field(name) == value for name, value in expected.items()
         ):

@@ -40,7 +40,7 @@ def running_bar(folder: Path) -> RunningBar:
     if identity is None or identity.member_id is None:
         raise FolderError(f"no bar found in {folder}; choose another folder with --data")
     own = {"cluster_id": str(identity.cluster_id), "id": str(identity.member_id)}
-    if identity_at(running.admin_url, own) is None:
+    if identity_at(running.admin_url, own, CHANGE_S) is None:
         raise FolderError("the bar is not running on this machine: run `bitebyte serve` first")
     return RunningBar(identity, running)
 
