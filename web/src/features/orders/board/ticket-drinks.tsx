@@ -69,12 +69,12 @@ export function TicketDrinks({ order, board }: { order: Order; board: BoardConte
 }
 
 /** Only the allergens' names, for a crowded board. "+?" stands for others that are not declared. */
-function ShortLabel({ label }: { label: Label | undefined }) {
-  if (label === undefined || label.allergens.length === 0) return null;
+export function ShortLabel({ label }: { label: Label | undefined }) {
+  if (label?.allergens_incomplete === false && label.allergens.length === 0) return null;
   return (
     <small className={styles.shortLabel} title={describeLabel(label)}>
-      {label.allergens.map(nameAllergen).join(", ")}
-      {label.allergens_incomplete !== false && "\u00a0+?"}
+      {label?.allergens.map(nameAllergen).join(", ")}
+      {label?.allergens_incomplete !== false && "\u00a0+?"}
     </small>
   );
 }
