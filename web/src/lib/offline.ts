@@ -12,8 +12,8 @@ function keepStaffFiles(): void {
 
 /** Asks the active worker to control this page. Its activation misses a page that was still loading, and a forced reload
  * bypasses it. Such a page could not load further files offline. */
-function requestControl({ active }: ServiceWorkerRegistration): void {
-  if (navigator.serviceWorker.controller === null) active?.postMessage("claim");
+function requestControl(registration: ServiceWorkerRegistration): void {
+  if (navigator.serviceWorker.controller === null) registration.active?.postMessage("claim");
 }
 
 /** Enables the offline cache and the service worker. Browsers allow no service worker over plain HTTP, where only pages
