@@ -64,6 +64,7 @@ async def test_shelf_preview_suggests_the_best_purchase_and_changes_nothing(http
 async def test_typical_allergens_show_at_once_but_stay_incomplete_until_checked(http: Http) -> None:
     owner, bar = await empty_bar(http)
     kinds = ["Gin", "Tonic water", "Bourbon", "Amaro", "Angostura bitters", "Red vermouth"]
+    kinds.append("Maraschino cherry")
     await patch(owner, f"{bar}/shelf", add=kinds)
     await add(owner, bar, "Gin and Tonic", "Manhattan", "Black Manhattan")
 
