@@ -199,6 +199,7 @@ class Reconciler:
         self._watched_generation = max(self._watched_generation, generation)
         if have_objects_changed:
             self._observer.expect_changes()
+        self._observer.leader_endpoint.may_have_changed |= lane is Lane.CHANGED
         self._scheduler.wake(lane)
 
     async def stop(self) -> None:

@@ -22,7 +22,7 @@ class EndpointCheck(NamedTuple):
 
 
 class LeaderEndpoint:
-    """Follows one cluster's EndpointSlice. This needs no request while the slice is right."""
+    """Follows one cluster's EndpointSlice. This needs no request while the cluster is idle."""
 
     def __init__(self, kube: Kube, monotonic: Callable[[], float]) -> None:
         self._kube = kube
@@ -30,13 +30,16 @@ class LeaderEndpoint:
         self._unpublished_since_s: float | None = None
         self.slice: Manifest | None = None
         """The EndpointSlice as last read, here or by a drift check."""
+        self.may_have_changed = False
+        """Set by a watch event, to have the slice read again."""
 
     async def check(self, cluster: BarCluster, leader_ip: str, term: int) -> EndpointCheck:
         """Compares the slice with a leader that has just been confirmed."""
         naming = Naming(cluster)
         if ipaddress.ip_address(leader_ip).is_loopback:  # Kubernetes rejects such an endpoint.
             return EndpointCheck()
-        if self.slice is not None and not _is_published(self.slice, leader_ip, term):
+        if self.may_have_changed or (self.slice and not _is_published(self.slice, leader_ip, term)):
+            self.may_have_changed = False
             self.slice = await self._kube.get("EndpointSlice", cluster.namespace, naming.leader)
         found = self.slice
         if found is None or not naming.owns(found) or _is_published(found, leader_ip, term):

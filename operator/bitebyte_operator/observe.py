@@ -116,7 +116,7 @@ class Observer:
         self._zones = Zones(kube, monotonic)
         self._references = ReferenceChecker(kube, monotonic, utc_now)
         self._rejections = PodRejections(kube, monotonic)
-        self._leader_endpoint = LeaderEndpoint(kube, monotonic)
+        self.leader_endpoint: Final = LeaderEndpoint(kube, monotonic)
         self._held: frozenset[str] = frozenset()
         """The kinds that are not updated, because an object that they would refer to is missing."""
         self._routes = routes or RouteRegistry(kube, environment.watched_namespaces, monotonic)
@@ -208,7 +208,7 @@ class Observer:
         members, leader = await self._members(addresses, identities)
         endpoint = EndpointCheck()
         if leader is not None and isinstance(members, ConfirmedMembers):
-            endpoint = await self._leader_endpoint.check(cluster, leader.ip, members.term)
+            endpoint = await self.leader_endpoint.check(cluster, leader.ip, members.term)
         is_ours = stateful_set is not None and Naming(cluster).owns(stateful_set)
         observed = Observed(
             stateful_set=msgspec.structs.replace(
@@ -341,7 +341,7 @@ class Observer:
         found = await asyncio.gather(
             *(self._kube.get(kind, cluster.namespace, name) for kind, name in refs)
         )
-        self._leader_endpoint.slice = found[refs.index(("EndpointSlice", naming.leader))]
+        self.leader_endpoint.slice = found[refs.index(("EndpointSlice", naming.leader))]
         differ: list[ObjectRef] = []
         conflicts: list[str] = []
         await self._compare_secrets(naming, differ, conflicts)

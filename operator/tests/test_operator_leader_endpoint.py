@@ -66,3 +66,14 @@ async def test_later_term_is_overruled_only_if_the_confirmed_leader_stays(scene)
     stale, (fault,) = await check()
     assert stale.leader_ip == NEW_IP
     assert fault.endswith("delete endpointslice night-owl-leader")
+
+
+async def test_edit_is_noticed_after_a_watch_event(scene):
+    await settle(scene)
+    await write_as_leader(scene, NEW_IP, term=2)
+    endpoint = scene.observer.leader_endpoint
+    assert await endpoint.check(scene.cluster, NEW_IP, term=2) == (None, ())
+    await write_as_leader(scene, OLD_IP, term=2)
+    assert (await endpoint.check(scene.cluster, NEW_IP, term=2)).stale is None
+    endpoint.may_have_changed = True
+    assert (await endpoint.check(scene.cluster, NEW_IP, term=2)).stale is not None
