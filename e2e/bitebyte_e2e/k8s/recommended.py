@@ -56,6 +56,7 @@ REMEDIES: Final[dict[Callable[..., str], str]] = {
     remedies.remove_member: "e2e/suites/kubernetes/test_k8s_recommended_commands.py",
     remedies.recreate_object: "e2e/suites/kubernetes/test_k8s_gateway.py",
     remedies.restart_members: "e2e/suites/kubernetes/test_k8s_revoked_tokens.py",
+    remedies.retry_pod_creation: "e2e/suites/kubernetes/test_k8s_quota.py",
     remedies.void_entry: "e2e/suites/kubernetes/test_k8s_halted.py",
 }
 """Maps each remedy to the test file that runs it, which must mention the function's name."""

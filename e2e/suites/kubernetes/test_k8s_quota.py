@@ -1,16 +1,21 @@
 """The real StatefulSet controller and kubelet under a quota and with a missing image."""
 
+from pathlib import Path
+
 import pytest
 
+from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
+from bitebyte_operator.decide import remedies
+from bitebyte_operator.parsing import read_cluster
 
 pytestmark = pytest.mark.part("kubernetes-operations", order=17)
 
 
 def test_status_reports_an_exceeded_quota_and_a_missing_image(
-    kubernetes: Kubernetes, new_cluster: NewCluster
+    kubernetes: Kubernetes, new_cluster: NewCluster, tmp_path: Path
 ) -> None:
     cluster, api = new_cluster("owl"), kubernetes.api
     image = "localhost/bitebyte-postgres:no-such-tag"
@@ -23,6 +28,9 @@ def test_status_reports_an_exceeded_quota_and_a_missing_image(
         assert "quota: small" in found[2]
     with step("the image is named"):
         api.delete("ResourceQuota", "small", cluster.namespace)
+        command = remedies.retry_pod_creation(read_cluster(cluster.get()))
+        assert command in found[2]
+        NamespaceUser(api, kubernetes.paths, cluster.namespace, tmp_path).type(command)
         found = cluster.wait_condition("Degraded", "True", reason="PodCannotStart", timeout_s=180)
         assert image in found[2]
     cluster.delete()

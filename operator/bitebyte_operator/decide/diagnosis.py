@@ -208,7 +208,10 @@ def _rejected_pod_degradations(situation: Situation) -> Iterator[Degradation]:
             if QUOTA_REJECTION in why
             else "Change the spec or the policy that rejects it."
         )
-        message = f"Kubernetes cannot create {name} or its PVC: {why.rstrip('.')}. {fix}"
+        message = (
+            f"Kubernetes cannot create {name} or its PVC: {why.rstrip('.')}. {fix} Then make "
+            f"Kubernetes retry at once: {remedies.retry_pod_creation(situation.desired)}"
+        )
         if why == UNLABELLED_POD:
             message = (
                 f"Pod {name} exists without the labels app.kubernetes.io/name=bitebyte and "

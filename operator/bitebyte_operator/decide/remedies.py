@@ -48,6 +48,12 @@ def restart_members(cluster: BarCluster) -> str:
     return f"{_kubectl(cluster)} rollout restart statefulset/{cluster.name}"
 
 
+def retry_pod_creation(cluster: BarCluster) -> str:
+    """Ends the StatefulSet controller's backoff, as any change to the object does."""
+    annotation = "bitebyte.io/retry=$(date +%s) --overwrite"
+    return f"{_kubectl(cluster)} annotate statefulset/{cluster.name} {annotation}"
+
+
 def scale_up(cluster: BarCluster) -> str:
     """Scales up a cluster whose only volume would not survive the next restart."""
     command = f"{_kubectl(cluster)} scale barcluster/{cluster.name} --replicas=3"
