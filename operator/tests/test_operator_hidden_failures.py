@@ -9,6 +9,7 @@ from decide_builders import (
     NOW_S,
     UNREACHABLE,
     barcluster,
+    claim,
     decided,
     in_progress,
     message,
@@ -207,6 +208,14 @@ def test_a_joining_pod_may_be_unschedulable_for_a_minute() -> None:
     seen = observation([pod(0), waiting], voters(1), replicas=3)
     found = [reasons(decided(barcluster(), seen, now_s=NOW_S + s))["Degraded"][1] for s in (59, 60)]
     assert found == ["AsWanted", "PodCannotStart"]
+
+
+def test_a_pvc_that_gets_no_volume_is_named_after_a_minute() -> None:
+    waiting = replace(pod(0, ready=False), phase="Pending", node="", away_since_s=NOW_S)
+    seen = replace(observation([waiting], UNREACHABLE), claims=(claim(0, storage_class="slow"),))
+    early, late = (decided(barcluster(), seen, NOT_BOOTSTRAPPED, now_s=NOW_S + s) for s in (59, 60))
+    assert not warnings_of(early)
+    assert "data-night-owl-0 has no volume from StorageClass slow" in message(late, "Degraded")
 
 
 # Connectivity between the operator and the members

@@ -262,20 +262,34 @@ def _new_pod_degradations(
         if (
             pod.crash
             or pod.waiting_reason in FAILING_REASONS
-            or _stays_unschedulable(pod, situation)
+            or (pod.waiting_reason == "Unschedulable" and _is_start_overdue(pod, situation))
         ):
             see = remedies.describe_pod(situation.desired, pod.name)
             message = f"{with_reason(subject, why_not_running(pod))} See: {see}"
+        elif _is_start_overdue(pod, situation) and (why := _why_without_volume(pod, situation)):
+            message = with_reason(subject, why)
         if message:
             yield Degradation(
                 reason="PodCannotStart", message=message, member=pod.name, is_obstacle=False
             )
 
 
-def _stays_unschedulable(pod: Pod, situation: Situation) -> bool:
+def _is_start_overdue(pod: Pod, situation: Situation) -> bool:
     since_s = pod.away_since_s
-    is_overdue = since_s is not None and situation.now_s >= since_s + UNSCHEDULABLE_S_MAX
-    return pod.waiting_reason == "Unschedulable" and is_overdue
+    return since_s is not None and situation.now_s >= since_s + UNSCHEDULABLE_S_MAX
+
+
+def _why_without_volume(pod: Pod, situation: Situation) -> str:
+    """A pod has no condition or event while the scheduler waits for its volume's provisioner."""
+    for claim in situation.observed.claims:
+        is_unbound = claim.ordinal == pod.ordinal and not claim.volume_name
+        if is_unbound and claim.storage_class and pod.phase == "Pending":
+            return (
+                f"PVC {claim.name} has no volume from StorageClass {claim.storage_class}. Check "
+                "the PVC's events and that class's provisioner, or change "
+                "spec.storage.storageClassName"
+            )
+    return ""
 
 
 def _reported_message(reason: str, pod: Pod, situation: Situation) -> str:
