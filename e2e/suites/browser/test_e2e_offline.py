@@ -31,6 +31,11 @@ NOTIFICATION = """async () => {
   return shown.map(({ title, body, data }) => `${title} ${body} ${data}`);
 }"""
 
+RECORD_DISPLAY = """() => {
+  const show = registration.showNotification.bind(registration);
+  registration.showNotification = (...args) => show(...args).then(() => { self.isShown = true; });
+}"""
+
 
 def wait_until_cached(page: Page) -> None:
     """Waits until the browser has cached the site and the guest's orders. Playwright's
@@ -200,8 +205,11 @@ def test_push_message_shows_a_notification_that_links_to_the_order(
         "registrationId": registrations[-1],
         "data": json.dumps(news),
     }
+    (worker,) = wait_until(lambda: page.title() and page.context.service_workers, what="the worker")
+    worker.evaluate(RECORD_DISPLAY)
     devtools.send("ServiceWorker.deliverPushMessage", pushed)
-    wait_until(lambda: page.evaluate(NOTIFICATION), what="the notification")
+    # Chromium can forget a notification for good if a page lists it while it is being displayed.
+    wait_until(lambda: worker.evaluate("self.isShown"), what="the notification")
     (shown,) = page.evaluate(NOTIFICATION)
     assert "12" in shown
     assert shown.endswith("/orders/o-7")
