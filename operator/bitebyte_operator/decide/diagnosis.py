@@ -283,7 +283,7 @@ def _why_without_volume(pod: Pod, situation: Situation) -> str:
     """A pod has no condition or event while the scheduler waits for its volume's provisioner."""
     for claim in situation.observed.claims:
         is_unbound = claim.ordinal == pod.ordinal and not claim.volume_name
-        if is_unbound and claim.storage_class and pod.phase == "Pending":
+        if is_unbound and claim.storage_class and not pod.node:
             return (
                 f"PVC {claim.name} has no volume from StorageClass {claim.storage_class}. Check "
                 "the PVC's events and that class's provisioner, or change "
