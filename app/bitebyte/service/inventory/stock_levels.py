@@ -125,13 +125,12 @@ class StockLevels:
         if is_counted(after) and not is_counted(kept.ingredient):  # It may have been a placeholder.
             await self._inventory.with_kind(caller, At(kept, self._backend.node.applied_index))
         index = await self._backend.settle_flushed(ReadIntent())
+        count_id = id_of_count(after.id, after.count_number)  # Undo must not get a later count.
         if kept.kind and (after.missing or not after.stocked):  # Another may have taken over.
             after = await self._backend.row_or(after)
         (level,) = await self._levels(bar, [after])
         orders = await orders_holding(self._backend, bar.id, {after.id}) if after.missing else ()
-        last = await self._backend.row(
-            Count, (id_of_count(after.id, after.count_number),), ReadIntent()
-        )
+        last = await self._backend.row(Count, (count_id,), ReadIntent())
         return At(Corrected(level, orders, last and last.movement_id), index)
 
     def require_tracking_support(self) -> None:

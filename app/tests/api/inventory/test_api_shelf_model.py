@@ -333,3 +333,19 @@ async def test_concurrent_stock_calls_match_some_sequential_order(
         accepted |= evening.accepted
     # A short run may happen to refuse every call of a rare route.
     assert len(seeds) < 100 or accepted == {one.route for one in MOVES}
+
+
+async def test_late_response_offers_its_own_count_to_undo_and_not_a_later_one(
+    http: Http, member: OpenMember, clock: StoppedClock
+) -> None:
+    evening = await open_evening(3, http, member, clock)  # This seed's recipe asks for a kind.
+    path = f"/ingredients/{evening.ids['goods']}/level"
+
+    async def count_id(correction: str) -> str:
+        headers = {"Idempotency-Key": f"tap-on-the-{correction}-button"}
+        body = {"correction": correction}
+        response = await evening.staff[0].send("POST", path, body, headers=headers)
+        return response.json()["last_count_id"]
+
+    emptied, refilled = await count_id("empty"), await count_id("new_bottle")
+    assert await count_id("empty") == emptied != refilled
