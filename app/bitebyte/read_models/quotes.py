@@ -16,14 +16,9 @@ from bitebyte.domain.kernel.view import View, require
 from bitebyte.domain.menu.prices import PriceRule
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.substitutes import servings_with_substitutes
+from bitebyte.domain.orders.drafts import Draft, draft_within_stock, products_on_menu, refuse_lines
 from bitebyte.domain.orders.line_pricing import LineChoices, Sale, sales_of
 from bitebyte.domain.orders.order import OrderLine, OrderLineInput
-from bitebyte.domain.orders.placement import (
-    Draft,
-    draft_within_stock,
-    products_on_menu,
-    refuse_lines,
-)
 from bitebyte.read_models.drink_labels import Label, possible_ids
 from bitebyte.read_models.order_line_labels import label_of_line
 

@@ -1,5 +1,6 @@
 """State machine mutants, which make replicas diverge or break stock accounting."""
 
+from bitebyte.domain.inventory import stock
 from bitebyte.domain.kernel import column_checks, idempotency
 from bitebyte.domain.orders import placement as ordering
 from bitebyte.domain.orders import transitions as order_transitions
@@ -12,7 +13,7 @@ MUTANTS = (
         "the state machine reads the local clock",
         "reliability: now() in apply",
         Edit(
-            ordering._accept,
+            ordering._store_order,
             "at_ms = command.at_ms\n",
             'at_ms = command.at_ms + __import__("time").perf_counter_ns() % 1000\n',
         ),
@@ -36,7 +37,7 @@ MUTANTS = (
         "an order does not count what others have reserved",
         "jepsen: last bottle sold twice",
         Edit(
-            ordering.shortages_of,
+            stock.shortages_of,
             "available = ingredient.on_hand - ingredient.reserved",
             "available = ingredient.on_hand",
         ),

@@ -31,13 +31,13 @@ from bitebyte.domain.orders.order import (
     ReservationLine,
     ReservationState,
 )
+from bitebyte.domain.orders.order_events import order_event_payload
 from bitebyte.domain.orders.order_stock import (
     by_ingredient,
     consumed_by,
     insufficient_stock,
     reserved_by,
 )
-from bitebyte.domain.orders.placement import order_event_payload
 from bitebyte.domain.orders.portions import Portion, portions_of, resized
 from bitebyte.domain.orders.pours import OrderStock
 from bitebyte.domain.orders.serving_charges import ChargeRef, OrderCharges, ServingCharges

@@ -33,17 +33,12 @@ from bitebyte.domain.menu.product import Product, ProductStatus
 from bitebyte.domain.menu.product_details import ANY_MINUTE
 from bitebyte.domain.orders.amendments import AmendedLine, Amendment
 from bitebyte.domain.orders.bottle_moves import move_if_short
+from bitebyte.domain.orders.drafts import draft_within_stock, products_on_menu, refuse_lines
 from bitebyte.domain.orders.expired_restore import draft_again
 from bitebyte.domain.orders.line_pricing import rules_in_force, sales_of
 from bitebyte.domain.orders.order import LineChangeKind, Order, OrderLineInput
 from bitebyte.domain.orders.order_stock import insufficient_stock
-from bitebyte.domain.orders.placement import (
-    PlaceOrder,
-    draft_within_stock,
-    products_on_menu,
-    reads_place_order,
-    refuse_lines,
-)
+from bitebyte.domain.orders.placement import PlaceOrder, reads_place_order
 from bitebyte.domain.orders.portions import resized
 from bitebyte.domain.orders.serving_charges import ChargeRef
 from bitebyte.domain.orders.status import HOLDING, OPEN, SOLD, OrderStatus, Phase

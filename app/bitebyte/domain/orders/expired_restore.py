@@ -17,6 +17,7 @@ from bitebyte.domain.kernel.view import View, find
 from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import ANY_MINUTE
+from bitebyte.domain.orders.drafts import Draft, draft_within_stock, products_on_menu, reserve_draft
 from bitebyte.domain.orders.guest_orders import charge_guest
 from bitebyte.domain.orders.label_cover import (
     bottle_keys,
@@ -32,15 +33,9 @@ from bitebyte.domain.orders.order import (
     OrderLineInput,
     ReservationState,
 )
+from bitebyte.domain.orders.order_events import emit_order
 from bitebyte.domain.orders.order_stock import (
     insufficient_stock,
-)
-from bitebyte.domain.orders.placement import (
-    Draft,
-    draft_within_stock,
-    emit_order,
-    products_on_menu,
-    reserve_draft,
 )
 from bitebyte.domain.orders.status import OrderStatus
 from bitebyte.domain.orders.tab_charges import put_back_on_tabs, reads_to_take_off

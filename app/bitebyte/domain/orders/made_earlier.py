@@ -14,7 +14,7 @@ from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View, find
 from bitebyte.domain.orders.open_order_limit import uncount_order
 from bitebyte.domain.orders.order import Order, ReservationState
-from bitebyte.domain.orders.placement import emit_order
+from bitebyte.domain.orders.order_events import emit_order
 from bitebyte.domain.orders.pours import reads_pours
 from bitebyte.domain.orders.status import HOLDING, OrderStatus
 from bitebyte.domain.orders.transitions import order_for_staff, reads_step

@@ -15,8 +15,8 @@ from bitebyte.domain.kernel.pinned_unicode import quoted
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find, require
 from bitebyte.domain.orders.order import Order, ReservationState
+from bitebyte.domain.orders.order_events import order_event_payload
 from bitebyte.domain.orders.order_stock import by_ingredient
-from bitebyte.domain.orders.placement import order_event_payload
 from bitebyte.domain.orders.pours import reads_pours
 from bitebyte.domain.orders.status import (
     RECALL_WITHIN_MS,

@@ -26,8 +26,8 @@ from bitebyte.domain.orders.guest_orders import give_back_to_guest
 from bitebyte.domain.orders.open_order_limit import limit_keys, uncount_order
 from bitebyte.domain.orders.optional_stock import OptionalIngredients
 from bitebyte.domain.orders.order import Order, ReservationState
+from bitebyte.domain.orders.order_events import emit_order, notify_staff_of_order
 from bitebyte.domain.orders.order_stock import by_ingredient
-from bitebyte.domain.orders.placement import emit_order, notify_staff_of_order
 from bitebyte.domain.orders.pours import OrderStock
 from bitebyte.domain.orders.serving_charges import OrderCharges
 from bitebyte.domain.orders.status import (

@@ -29,8 +29,8 @@ from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.orders.guest_orders import give_back_to_guest
 from bitebyte.domain.orders.open_order_limit import uncount_order
 from bitebyte.domain.orders.order import Order, OrderEdit, OrderHistory, ReservationState
+from bitebyte.domain.orders.order_events import order_event_payload
 from bitebyte.domain.orders.order_stock import with_stock_ids
-from bitebyte.domain.orders.placement import order_event_payload
 from bitebyte.domain.orders.pours import reads_pours
 from bitebyte.domain.orders.status import OrderStatus, Phase
 from bitebyte.domain.orders.tab_charges import take_off_tabs
