@@ -618,12 +618,19 @@ export type BottleListAnswer = {
  * `abv_permille` is also required if the name has an unknown word or leaves the strength open.
  * `packs` and `size_ml` default to the usual ones. If the bar has an ingredient of this name, that
  * one is used, and its level stays as it is if it is tracked.
+ *
+ * With `allow_unknown`, only `name` is required. A missing ABV stays undeclared. The bottle counts
+ * as no kind if its kind is unknown, or is alcohol-free while its ABV is unknown.
  */
 export type BottleRequest = {
     /**
      * Abv Permille
      */
     abv_permille?: number | null;
+    /**
+     * Allow Unknown
+     */
+    allow_unknown?: boolean;
     /**
      * Group
      */

@@ -73,18 +73,22 @@ class OwnBottle(msgspec.Struct, frozen=True, kw_only=True):
     abv_permille: int | None = None
     packs_millionths: int | None = None
     size_base: int | None = None
+    allows_unknown: bool = False
+    """Whether the host may give its kind and ABV later."""
 
 
 class Settled(msgspec.Struct, frozen=True):
-    """A bottle whose kind and strength are known. An unknown bottle is a kind of its own."""
+    """A bottle with its kind and strength. An unknown bottle is a kind of its own."""
 
     bottle: OwnBottle
     kind: Kind
-    abv_permille: int
+    abv_permille: int | None
+    is_kind_open: bool = False
+    """Whether `kind` only gives the unit and the usual size, until the host confirms a kind."""
 
     @property
     def kind_name(self) -> str:
-        return "" if self.bottle.group else self.kind.name
+        return "" if self.bottle.group or self.is_kind_open else self.kind.name
 
 
 class Listed(msgspec.Struct, frozen=True):
@@ -166,6 +170,7 @@ class OwnBottles:
         its name, has behind it. Returns the log index of the last command, or 0."""
         kind, index = settled.kind, 0
         conversions, pack = _pack_of(settled, bar)
+        keeps_declaration = settled.is_kind_open and kept is not None
         if kept is None:
             created = await self._inventory.create_ingredient(
                 caller,
@@ -198,12 +203,13 @@ class OwnBottles:
             kept, index = updated.value, updated.index
         if kept.house_made is not None:
             return index  # Its contents and stock come from its batches.
-        declared = await self._declare(caller, kept, settled)
-        kept, index = declared.value, max(index, declared.index)
-        if kept.kind is not None and kept.kind.name != settled.kind_name:
-            change = BottleChange(kept.ingredient.id, settled.kind_name)
-            moved = await self._inventory.set_kind(caller, intent, change)
-            kept, index = moved.value, moved.index
+        if not keeps_declaration:
+            declared = await self._declare(caller, kept, settled)
+            kept, index = declared.value, max(index, declared.index)
+            if kept.kind is not None and kept.kind.name != settled.kind_name:
+                change = BottleChange(kept.ingredient.id, settled.kind_name)
+                moved = await self._inventory.set_kind(caller, intent, change)
+                kept, index = moved.value, moved.index
         has_pack = usual_pack(kind, bar.timezone) or (kept.details and own_pack(kept.details))
         if has_pack and not is_counted(kept.ingredient):
             packs = settled.bottle.packs_millionths
@@ -272,11 +278,13 @@ def _settle(bottle: OwnBottle, pointer: str) -> Settled:
     if bottle.group is not None:
         if bottle.kind is not None:
             raise _invalid(f"{pointer}/group", "must be left out if there is a `kind`")
-        if abv is None:
+        if abv is None and not bottle.allows_unknown:
             raise _invalid(f"{pointer}/abv_permille", "is required for a bottle of no known kind")
-        return Settled(bottle, Kind("", bottle.group, "ml", abv), abv)
+        return Settled(bottle, Kind("", bottle.group, "ml", abv or 0), abv)
     named = _named_kind(bottle.name, abv)
     if bottle.kind is None and named is None:
+        if bottle.allows_unknown:
+            return Settled(bottle, Kind("", "spirits", "ml", abv or 0), abv, is_kind_open=True)
         raise _invalid(f"{pointer}/kind", f"or `group` must say what {bottle.name} is")
     kind = named if bottle.kind is None else library().kinds.get(bottle.kind)
     if kind is None:
@@ -285,6 +293,11 @@ def _settle(bottle: OwnBottle, pointer: str) -> Settled:
         )
     if abv is None and kind is named:
         abv = abv_by_name(bottle.name)
+    if abv is None and bottle.allows_unknown:
+        if kind.abv_permille:
+            return Settled(bottle, kind, None)
+        # It may be a hard lemonade, which an alcohol-free classic must not use.
+        return Settled(bottle, msgspec.structs.replace(kind, gives=()), None, is_kind_open=True)
     if abv is None:
         raise _invalid(f"{pointer}/abv_permille", f"is required: see the label of {bottle.name}")
     if identify(kind.name, abv) is None:

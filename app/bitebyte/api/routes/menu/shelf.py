@@ -66,7 +66,10 @@ class BottleRequest(RequestModel):
     clearly gives. For any other bottle, send its `group` and `abv_permille`: no classic uses it.
     `abv_permille` is also required if the name has an unknown word or leaves the strength open.
     `packs` and `size_ml` default to the usual ones. If the bar has an ingredient of this name, that
-    one is used, and its level stays as it is if it is tracked."""
+    one is used, and its level stays as it is if it is tracked.
+
+    With `allow_unknown`, only `name` is required. A missing ABV stays undeclared. The bottle counts
+    as no kind if its kind is unknown, or is alcohol-free while its ABV is unknown."""
 
     name: Name
     kind: Name | None = None
@@ -74,6 +77,7 @@ class BottleRequest(RequestModel):
     abv_permille: Annotated[int, Field(ge=0, le=ABV_PERMILLE_MAX)] | None = None
     packs: Packs | None = None
     size_ml: Annotated[int, Field(ge=1, le=100_000)] | None = None
+    allow_unknown: bool = False
 
 
 class ShelfRequest(RequestModel):
@@ -324,6 +328,7 @@ def _own_bottle(bottle: BottleRequest) -> OwnBottle:
         abv_permille=bottle.abv_permille,
         packs_millionths=None if bottle.packs is None else parse_millionths(bottle.packs),
         size_base=None if bottle.size_ml is None else bottle.size_ml * UNITS["ml"].base_units,
+        allows_unknown=bottle.allow_unknown,
     )
 
 
