@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 from contextlib import suppress
-from typing import Any, Final
+from functools import partial
+from typing import Any
 
-from bitebyte.domain.accounts.installation import installation_of
 from bitebyte.domain.audit import audited
 from bitebyte.domain.bars.membership import bar_not_found
 from bitebyte.domain.codec import check_encodable
@@ -14,13 +14,11 @@ from bitebyte.domain.kernel.column_checks import column_violation
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.log_order import LOG_ORDER_LEVEL
 from bitebyte.domain.kernel.optional_fields import field_level
-from bitebyte.domain.kernel.results import Applied, Refusal
+from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.roster import CLUSTER_KEY, LEVEL_NEWEST, cluster_level
 from bitebyte.domain.kernel.view import NotLoaded, View
 from bitebyte.domain.log_indexes import with_log_index
-
-_MISSING_ROW: Final = (AssertionError, LookupError, Refusal)
-"""The errors that a handler raises on a dangling reference: a bug, except while a bar is purged."""
+from bitebyte.domain.purged_rows import MISSING_ROW, is_explained_by_purge
 
 
 class FieldTooNew(Exception):
@@ -38,10 +36,9 @@ def apply(view: View, command: AnyCommand, index: int) -> Applied[Any]:
     no keys, if other commands were applied in between. Other failures are `Refused` results.
     """
     assert index > 0, "the log begins at 1"
-    handling = HANDLERS[type(command)]
     try:
         level = cluster_level(view)
-        applied = audited(view, command, handling, handling.apply(view, command))
+        applied = _handle(command, view)
         if level >= LOG_ORDER_LEVEL:
             applied = with_log_index(applied, command.at_ms, index)
         if (misfit := column_violation(applied.changes)) is None:
@@ -53,14 +50,19 @@ def apply(view: View, command: AnyCommand, index: int) -> Applied[Any]:
             return applied
     except OverflowError:  # A handler can raise it too, when storing its result for retries.
         misfit = "a total must fit in 64 bits"
-    except _MISSING_ROW:
+    except MISSING_ROW:
         # An order can expire or be cancelled while its deleted bar is half purged.
-        if installation_of(view).purging_bar_ids:
+        if is_explained_by_purge(view, partial(_handle, command)):
             return bar_not_found()
         raise
     except NotLoaded as missing:
         raise NotLoaded(missing.keys | needs(view, command)) from None
     return refuse("out_of_range", f"The result cannot be stored: {misfit}. Nothing was changed.")
+
+
+def _handle(command: AnyCommand, view: View) -> Applied[Any]:
+    handling = HANDLERS[type(command)]
+    return audited(view, command, handling, handling.apply(view, command))
 
 
 def needs(view: View, command: AnyCommand) -> frozenset[Key]:
@@ -80,5 +82,5 @@ def needs(view: View, command: AnyCommand) -> frozenset[Key]:
 def reads(view: View, command: AnyCommand) -> Iterator[list[Key]]:
     """Yields the command's `ReadSet`. Advance it only while all keys so far are loaded."""
     # A dangling reference is left to `apply`, so that it fails alike whatever a member has cached.
-    with suppress(*_MISSING_ROW):
+    with suppress(*MISSING_ROW):
         yield from HANDLERS[type(command)].reads(view, command)

@@ -7,6 +7,7 @@ from bar_scene import ColdView, takes
 from msgspec.structs import replace
 from tab_scene import TabScene
 
+from bitebyte.domain.accounts.installation import Installation
 from bitebyte.domain.admin.bar_deletion import PURGED_LAST, DeleteBar, PurgeBar
 from bitebyte.domain.admin.moderation import ModerateAccount, ModerateBar
 from bitebyte.domain.apply import apply
@@ -71,6 +72,23 @@ def test_late_commands_never_crash_on_a_partly_purged_bar() -> None:
             assert applied == state.fork().execute(command)
             outcomes.add(getattr(applied.result, "code", "accepted"))
     assert {"accepted", "bar_not_found", "bar_paused"} <= outcomes
+
+
+@pytest.mark.parametrize("level", [16, 17])
+def test_a_purge_hides_a_missing_row_of_another_bar_only_in_released_logs(level: int) -> None:
+    scene = TabScene(level=level)
+    order = scene.order((scene.product(takes(scene.ingredient("Gin", "1000"), "50")), 1))
+    rejection = scene.command(
+        TransitionOrder, order_id=order.id, to="rejected", reason="Closed", expected_version=1
+    )
+    state = scene.state.fork()
+    state.rows = {key: row for key, row in state.rows.items() if key.kind != "ingredient"}
+    state.store([Installation(purging_bar_ids=("another-bar",))])
+    if level == 16:
+        assert apply_loading(state, rejection).result.code == "bar_not_found"
+    else:
+        with pytest.raises(AssertionError, match="is missing"):
+            apply_loading(state, rejection)
 
 
 def test_state_machine_refuses_administrator_commands_from_a_bar_owner() -> None:
