@@ -12,6 +12,10 @@ npm_in = cd $(1) && PATH="$(NODE_WHEEL)/bin:$$PATH" node $(NODE_WHEEL)/lib/node_
 NPM = $(call npm_in,web)
 export PYTHONSAFEPATH := 1
 
+# A variable that the environment happens to have must not leave out tests.
+flag = $(if $(filter-out 0,$(call typed,$(1))),$(2))
+TIER_FLAGS = $(call flag,FAIL_FAST,--fail-fast) $(call flag,FAILED,--failed)
+
 SITE_SOURCES := $(shell find web -type f -not -path 'web/node_modules/*' -not -path 'web/dist/*' -not -name '*.pyc' 2>/dev/null)
 
 .PHONY: help
@@ -27,10 +31,11 @@ demo: setup ## Start three nodes and a stocked demo bar on ports 8080-8082 (MONI
 
 .PHONY: test
 test: installed-version web/dist/index.html ## Run the quick test tier (needs only Python, venv and make)
-	@$(BIN)/python -m bitebyte_tiers quick $(PARTS)
+	@$(BIN)/python -m bitebyte_tiers quick $(PARTS) $(TIER_FLAGS)
 
-.PHONY: check
-check: lint check-site-static ## Check style, types and import rules, and the site's generated files
+.PHONY: check check-types
+check: lint check-types check-site-static ## Check style, types and import rules, and the site's generated files
+check-types: .venv/.installed
 	$(BIN)/basedpyright
 
 .PHONY: format
@@ -128,15 +133,15 @@ lock: .venv/.installed ## Regenerate requirements.lock from the pyproject files
 	$(BIN)/uv lock --quiet
 	$(BIN)/uv export --quiet --no-header --all-packages --all-groups --no-emit-workspace --no-annotate > requirements.lock
 
-##@ Test tiers (make test is the first; CI runs the first two)
+##@ Test tiers (make test is the first; CI runs the first two; FAIL_FAST=1 stops early, FAILED=1 resumes)
 
 .PHONY: test-integration
 test-integration: setup ## Second tier: clusters, browsers, Kubernetes smoke test (root; PARTS="browser cluster")
-	@$(BIN)/python -m bitebyte_tiers integration $(PARTS)
+	@$(BIN)/python -m bitebyte_tiers integration $(PARTS) $(TIER_FLAGS)
 
 .PHONY: test-full
 test-full: setup ## Third tier: everything that CI leaves out; takes hours (root; PARTS="mutation soak")
-	@$(BIN)/python -m bitebyte_tiers full $(PARTS)
+	@$(BIN)/python -m bitebyte_tiers full $(PARTS) $(TIER_FLAGS)
 
 .PHONY: test-parts
 test-parts: .venv/.installed ## List the parts of a tier (TIER=quick, integration or full)

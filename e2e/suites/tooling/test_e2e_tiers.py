@@ -236,6 +236,18 @@ command = "false"
     assert re.search(r"= 1 failed in ", rerun.stdout)
 
 
+def test_a_run_stops_at_the_first_failure_and_resumes_with_what_has_not_passed(run):
+    failing = {"tests/test_first.py": "def test_it(): assert False"}
+    assert run("quick", files=failing)[:2] == (1, ["small", "lint"])
+    assert run("quick", "--failed")[:2] == (1, ["small"])
+    code, ran, output = run("quick", "--fail-fast")
+    assert (code, ran) == (1, [])
+    assert "not run: lint" in output
+    fixed = {"tests/test_first.py": "def test_it(): pass"}
+    assert run("quick", "--failed", files=fixed)[:2] == (0, ["small", "lint"])
+    assert run("quick", "--failed")[:2] == (0, [])
+
+
 def test_the_summary_gives_each_part_its_share_and_its_slowest_files(run):
     files = {"tests/test_two.py": "def test_sum(): assert sum(range(10**6))"}
     slowest, _, summary = run("quick", files=files)[2].partition("== summary")

@@ -1,4 +1,4 @@
-"""Runs a tier, or some of its parts, in the current checkout. Every part runs, whatever fails."""
+"""Runs a tier, or some of its parts, in the current checkout."""
 
 import argparse
 import hashlib
@@ -31,12 +31,17 @@ def _report(part: Part) -> Path:
     return Path(f"build/tests/{part.name}.xml")
 
 
+def _pass_marker(part: Part) -> Path:
+    """Returns the file that exists if the part passed in the last run that selected it."""
+    return _report(part).with_suffix(".passed")
+
+
 def _build_commands(part: Part, built: Set[str]) -> list[list[str]]:
     targets = [target for target in part.needs if target not in built]
     return [["make", "--no-print-directory", *targets]] if targets else []
 
 
-def _test_commands(part: Part) -> list[list[str]]:
+def _test_commands(part: Part, *, fails_fast: bool = False) -> list[list[str]]:
     if part.is_build:
         return []
     if part.command:
@@ -47,7 +52,7 @@ def _test_commands(part: Part) -> list[list[str]]:
     if part.workers:
         pytest += [f"--numprocesses={part.workers}", f"--dist={part.dist}"]
         pytest += ["--no-loadscope-reorder"]
-    return [pytest]
+    return [[*pytest, "--exitfirst"] if fails_fast else pytest]
 
 
 def _rerun_commands(part: Part) -> list[str]:
@@ -108,7 +113,9 @@ def _run_in_background(part: Part, built: Set[str], root: Path) -> tuple[_Result
         return _Result(part, passed, time.monotonic() - started_s), log.read()
 
 
-def _run_together(part: Part, beside: list[Part], built: Set[str], root: Path) -> list[_Result]:
+def _run_together(
+    part: Part, beside: list[Part], built: Set[str], root: Path, *, fails_fast: bool
+) -> list[_Result]:
     """Builds the part's `needs`, then runs it with the parts `beside` it and waits for all."""
     print(f"\n== {part.tier}: {part.name}", flush=True)
     if part.about:
@@ -117,7 +124,7 @@ def _run_together(part: Part, beside: list[Part], built: Set[str], root: Path) -
     is_prepared = _passes(part, _build_commands(part, built), root)
     with ThreadPoolExecutor() as pool:
         background = [pool.submit(_run_in_background, other, built, root) for other in beside]
-        passed = is_prepared and _passes(part, _test_commands(part), root)
+        passed = is_prepared and _passes(part, _test_commands(part, fails_fast=fails_fast), root)
         results = [_Result(part, passed, time.monotonic() - started_s)]
         for other, future in zip(beside, background, strict=True):
             print(f"\n== {other.tier}: {other.name}, run beside {part.name}", flush=True)
@@ -133,20 +140,29 @@ def _row(passed: bool, duration_s: float, total_s: float, name: str) -> str:
     return f"{outcome:<6} {minutes:>3}:{seconds:02} {duration_s / total_s:4.0%}  {name}"
 
 
-def _run(parts: list[Part], root: Path) -> int:
-    started_s = time.monotonic()
+def _run(parts: list[Part], root: Path, *, fails_fast: bool) -> list[_Result]:
     names = {part.name for part in parts}
     results: list[_Result] = []
     built: set[str] = set()
     for part in parts:
         _report(part).unlink(missing_ok=True)
+        _pass_marker(part).unlink(missing_ok=True)
+        _pass_marker(part).parent.mkdir(parents=True, exist_ok=True)
     for part in parts:
         if part.beside not in names:
             beside = [other for other in parts if other.beside == part.name]
-            results += _run_together(part, beside, built, root)
-            builds = (one.part for one in results if one.passed and one.part.is_build)
-            built = {target for build in builds for target in build.needs}
-    total_s = time.monotonic() - started_s
+            results += _run_together(part, beside, built, root, fails_fast=fails_fast)
+            passed = [result.part for result in results if result.passed]
+            for finished in passed:
+                _pass_marker(finished).touch()
+            if fails_fast and len(passed) < len(results):
+                break
+            built = {target for build in passed if build.is_build for target in build.needs}
+    return results
+
+
+def _print_summary(parts: list[Part], results: list[_Result], total_s: float) -> None:
+    names = {part.name for part in parts}
     print("\n== slowest files: test time, and share of the part")
     for part in parts:
         if lines := cost_lines(_report(part)):
@@ -157,6 +173,8 @@ def _run(parts: list[Part], root: Path) -> int:
         name = f"{part.name} (beside {part.beside})" if part.beside in names else part.name
         row = _row(passed, duration_s, total_s, name)
         print(row, *failure_lines(_report(part)), sep="\n    ")
+    if left := names - {result.part.name for result in results}:
+        print("not run:", *sorted(left))
     all_passed = all(passed for _, passed, _ in results)
     print(_row(all_passed, total_s, total_s, "total"))
     if not all_passed:
@@ -164,7 +182,6 @@ def _run(parts: list[Part], root: Path) -> int:
         for part, passed, _ in results:
             if not passed:
                 print(*_rerun_commands(part), sep="\n")
-    return 0 if all_passed else 1
 
 
 def main() -> int:
@@ -173,6 +190,8 @@ def main() -> int:
     parser.add_argument("tier", choices=get_args(Tier))
     parser.add_argument("parts", nargs="*", help="default: all parts of the tier")
     parser.add_argument("--list", action="store_true", help="print the part names as JSON")
+    parser.add_argument("--fail-fast", action="store_true", help="stop at the first failure")
+    parser.add_argument("--failed", action="store_true", help="omit parts that passed last time")
     options, root = parser.parse_args(), Path.cwd()
     try:
         tiers = load(root)
@@ -184,7 +203,15 @@ def main() -> int:
     if options.list:
         print(json.dumps([part.name for part in parts]))
         return 0
-    return _run(parts, root)
+    if options.failed and (passed := [part for part in parts if _pass_marker(part).exists()]):
+        print("Passed last time, and not run again:", *(part.name for part in passed))
+        parts = [part for part in parts if part not in passed]
+        if not parts:
+            return 0
+    started_s = time.monotonic()
+    results = _run(parts, root, fails_fast=options.fail_fast)
+    _print_summary(parts, results, time.monotonic() - started_s)
+    return 0 if all(result.passed for result in results) else 1
 
 
 if __name__ == "__main__":
