@@ -5,6 +5,7 @@ import functools
 import gc
 import os
 import shutil
+import signal
 import ssl
 from collections.abc import Generator
 from typing import Any
@@ -35,6 +36,10 @@ def pytest_configure(config: pytest.Config) -> None:
     os.environ["BITEBYTE_NTFY_SERVER"] = "off"
     httpx._transports.default.create_ssl_context = _client_ssl_context
     _replace_default_timeouts(config)
+    if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
+        # A shell's `&` ignores SIGINT, and the programs that tests stop with it would inherit that.
+        # They do not inherit a handler.
+        signal.signal(signal.SIGINT, lambda *_: None)
     if config.getoption("hypothesis_seed", None) == "0":
         # Hypothesis also draws the literals of all imported modules, so the default seed would
         # give other examples in each worker and after each edit. Other seeds keep the literals.
