@@ -91,7 +91,7 @@ def expected(name: str) -> Expectation:
 
 def is_timing(name: str) -> bool:
     """Returns whether the series depends on how busy the machine is."""
-    return name.partition(":")[0].endswith("_ms")
+    return name.startswith(("cpu_", "latency_"))
 
 
 def _table_expectations(table: str) -> tuple[Expectation, Expectation]:

@@ -73,7 +73,7 @@ class Sampler:
         cluster_s = self._cluster_cpu_s() - self._cluster_s
         costs = {
             "cpu_ms:an order": 1e3 * cluster_s / max(1, orders - self._orders),
-            # The load generator's work is constant, so this ratio does not depend on machine speed.
+            # The load generator's work is constant, so this ratio varies less than CPU time does.
             "cpu_percent:of the load's own": 100 * cluster_s / (time.process_time() - self._load_s),
         }
         for kind, ascending in times_ms.items():
