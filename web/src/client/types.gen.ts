@@ -2436,13 +2436,26 @@ export type ImportAnswer = {
 /**
  * ImportErrorAnswer
  *
- * An error in one row. The header of a CSV is row 1.
+ * An error in one row. The header of a CSV is row 1. The response to a table's upload also has
+ * the drink or bottle (`item`), and the text and column of the `cell`.
  */
 export type ImportErrorAnswer = {
+    /**
+     * Cell
+     */
+    cell: string | null;
     /**
      * Column
      */
     column: string;
+    /**
+     * Column Number
+     */
+    column_number: number | null;
+    /**
+     * Item
+     */
+    item: string | null;
     /**
      * Message
      */
@@ -3552,7 +3565,8 @@ export type ManagedResetLinkRequest = {
 /**
  * MappedColumnAnswer
  *
- * A column of the file. `field` is null if it is ignored; `unit` applies to all its values.
+ * A column of the file. `field` is null if it is ignored; `unit` applies to all its values,
+ * or is the allergen that they mark. `size` is set if they are the prices of one size.
  */
 export type MappedColumnAnswer = {
     /**
@@ -3572,6 +3586,10 @@ export type MappedColumnAnswer = {
      */
     samples: Array<string>;
     /**
+     * Size
+     */
+    size: string | null;
+    /**
      * Unit
      */
     unit: string | null;
@@ -3581,7 +3599,9 @@ export type MappedColumnAnswer = {
  * MappingAnswer
  *
  * How the columns of a table were read. `fields` are those that a column can be mapped to.
- * `rows` ends after 200,000 cells.
+ * Several columns can share a `repeatable` one. `rows` has the data and ends after 200,000 cells.
+ * `top_rows` has the sheet's first 50 rows, uncorrected. `header_row` is 0 if there is no header.
+ * `sheet` is a position in `sheets`, starting at 1.
  */
 export type MappingAnswer = {
     /**
@@ -3593,20 +3613,40 @@ export type MappingAnswer = {
      */
     fields: Array<string>;
     /**
+     * Header Row
+     */
+    header_row: number;
+    /**
      * Questions
      */
     questions: Array<MappingQuestionAnswer>;
     /**
+     * Repeatable
+     */
+    repeatable: Array<string>;
+    /**
      * Rows
      */
     rows: Array<TableRowAnswer>;
+    /**
+     * Sheet
+     */
+    sheet: number | null;
+    /**
+     * Sheets
+     */
+    sheets: Array<string>;
+    /**
+     * Top Rows
+     */
+    top_rows: Array<TableRowAnswer>;
 };
 
 /**
  * MappingOptionAnswer
  *
- * One answer to a question: upload again with these `column` and `decimal` parameters added. It
- * maps the columns `numbers` to `field`, or reads a question's `value` as `field`.
+ * One answer to a question: upload again with these `column`, `decimal` and `sheet` parameters.
+ * It maps the columns `numbers` to `field`, or reads a question's `value` as `field`.
  */
 export type MappingOptionAnswer = {
     /**
@@ -3625,13 +3665,18 @@ export type MappingOptionAnswer = {
      * Numbers
      */
     numbers: Array<number>;
+    /**
+     * Sheet
+     */
+    sheet: number | null;
 };
 
 /**
  * MappingQuestionAnswer
  *
  * A question about the columns `numbers` that the user must decide. If its `kind` is `value`,
- * it asks what `value` means there.
+ * it asks what `value` means there. The first option is the suggestion. A person should answer a
+ * `required` question before importing, even if the response has a result.
  */
 export type MappingQuestionAnswer = {
     /**
@@ -3641,7 +3686,7 @@ export type MappingQuestionAnswer = {
     /**
      * Kind
      */
-    kind: 'missing' | 'clash' | 'unsure' | 'stock' | 'decimal' | 'value';
+    kind: 'missing' | 'clash' | 'unsure' | 'stock' | 'decimal' | 'value' | 'sheet' | 'unreadable';
     /**
      * Message
      */
@@ -15195,7 +15240,7 @@ export type UploadMenuData = {
         /**
          * Column
          *
-         * Maps a column of a table: `HEADER=FIELD`, `HEADER=FIELD:UNIT` or `HEADER=ignore`. `#3` stands for the third column. Also corrects the table, in the order given: `#3@7=NEW` the cell in row 7, `#3:OLD=NEW` every cell with that value, and `#3~OLD=NEW` every such item in a list. Repeatable.
+         * Maps a column of a table: `HEADER=FIELD`, `HEADER=FIELD:UNIT` or `HEADER=ignore`. `#3` stands for the third column. In a menu, `#3=size_price:Glass` is a size's price and `#3=allergen:milk` marks one allergen. Also corrects the table, in the order given: `#3@7=NEW` the cell in row 7, `#3:OLD=NEW` every cell with that value, and `#3~OLD=NEW` every such item in a list. Repeatable.
          */
         column?: Array<string>;
         /**
@@ -15204,6 +15249,18 @@ export type UploadMenuData = {
          * A table's decimal separator, if numbers such as `1.500` are ambiguous.
          */
         decimal?: 'point' | 'comma' | null;
+        /**
+         * Sheet
+         *
+         * The position of the workbook's sheet to read.
+         */
+        sheet?: number | null;
+        /**
+         * Header Row
+         *
+         * The row of a table's header, or 0 if it has none.
+         */
+        header_row?: number | null;
     };
     url: '/api/v1/bars/{bar}/menu-imports';
 };
@@ -19840,7 +19897,7 @@ export type ReadBottleListData = {
         /**
          * Column
          *
-         * Maps a column of a table: `HEADER=FIELD`, `HEADER=FIELD:UNIT` or `HEADER=ignore`. `#3` stands for the third column. Also corrects the table, in the order given: `#3@7=NEW` the cell in row 7, `#3:OLD=NEW` every cell with that value, and `#3~OLD=NEW` every such item in a list. Repeatable.
+         * Maps a column of a table: `HEADER=FIELD`, `HEADER=FIELD:UNIT` or `HEADER=ignore`. `#3` stands for the third column. In a menu, `#3=size_price:Glass` is a size's price and `#3=allergen:milk` marks one allergen. Also corrects the table, in the order given: `#3@7=NEW` the cell in row 7, `#3:OLD=NEW` every cell with that value, and `#3~OLD=NEW` every such item in a list. Repeatable.
          */
         column?: Array<string>;
         /**
@@ -19849,6 +19906,18 @@ export type ReadBottleListData = {
          * A table's decimal separator, if numbers such as `1.500` are ambiguous.
          */
         decimal?: 'point' | 'comma' | null;
+        /**
+         * Sheet
+         *
+         * The position of the workbook's sheet to read.
+         */
+        sheet?: number | null;
+        /**
+         * Header Row
+         *
+         * The row of a table's header, or 0 if it has none.
+         */
+        header_row?: number | null;
     };
     url: '/api/v1/bars/{bar}/shelf/lists';
 };
@@ -20630,7 +20699,7 @@ export type ReadStockFileData = {
         /**
          * Column
          *
-         * Maps a column of a table: `HEADER=FIELD`, `HEADER=FIELD:UNIT` or `HEADER=ignore`. `#3` stands for the third column. Also corrects the table, in the order given: `#3@7=NEW` the cell in row 7, `#3:OLD=NEW` every cell with that value, and `#3~OLD=NEW` every such item in a list. Repeatable.
+         * Maps a column of a table: `HEADER=FIELD`, `HEADER=FIELD:UNIT` or `HEADER=ignore`. `#3` stands for the third column. In a menu, `#3=size_price:Glass` is a size's price and `#3=allergen:milk` marks one allergen. Also corrects the table, in the order given: `#3@7=NEW` the cell in row 7, `#3:OLD=NEW` every cell with that value, and `#3~OLD=NEW` every such item in a list. Repeatable.
          */
         column?: Array<string>;
         /**
@@ -20639,6 +20708,18 @@ export type ReadStockFileData = {
          * A table's decimal separator, if numbers such as `1.500` are ambiguous.
          */
         decimal?: 'point' | 'comma' | null;
+        /**
+         * Sheet
+         *
+         * The position of the workbook's sheet to read.
+         */
+        sheet?: number | null;
+        /**
+         * Header Row
+         *
+         * The row of a table's header, or 0 if it has none.
+         */
+        header_row?: number | null;
     };
     url: '/api/v1/bars/{bar}/stock-files';
 };

@@ -44,7 +44,6 @@ class DrinkReader:
         self._mapping = mapping = table.mapping
         self._currency = currency
         self._options = options
-        self._prices = mapping.of("price")
         self._sign = table.decimal_sign
         self._has_recipes = bool(mapping.of("ingredient") or mapping.of("amount"))
         self._surcharges = mapping.of("surcharge")
@@ -181,9 +180,9 @@ class DrinkReader:
                 continue
             if self._surcharges and row is first and len(rows) > 1 and not rows[1].prices:
                 continue  # Wix lists the item's base price above its variants.
-            columns = row.prices if len(self._prices) > 1 else ()
+            columns = [(column, cell) for column, cell in row.prices if column.size]
             for column, cell in columns:
-                label = f"{row.size} {column.heading.label or column.header}".strip()
+                label = f"{row.size} {column.size}".strip()
                 self._price(
                     sizes.setdefault(fold(label), Size(label, row.number)), row, column, cell
                 )

@@ -4,13 +4,14 @@ import re
 from typing import Final
 
 from bitebyte.domain.kernel.allergens import ALLERGENS
-from bitebyte.files.tables.column_mapping import Column, Field, Layout, TableMapping
+from bitebyte.files.tables.column_mapping import SIZE_PRICE, Column, Field, Layout, TableMapping
 from bitebyte.files.tables.columns import CONTENTS_COLUMNS, FLAGS, ON_SALE
 from bitebyte.files.tables.corrections import list_items
 from bitebyte.files.tables.headers import (
     SIZE_WORDS,
     UNIT_WORDS,
     Words,
+    allergen_in,
     phrases,
     read_heading,
     words_of,
@@ -40,6 +41,7 @@ _FIELDS: Final = (
         is_vital=True,
         repeats=True,
     ),
+    Field(SIZE_PRICE, (), "money", repeats=True),
     Field("section", ("section", "sections", "type")),
     Field("description", ("description", "note")),
     Field("size", ("variation", "option value", "size"), "quantity", repeats=True),
@@ -61,6 +63,7 @@ _FIELDS: Final = (
     Field("unit", ("unit",), repeats=True),
     Field("servings", ("servings",), "number", is_vital=True),
     Field("abv", ("abv",), "number", is_vital=True),
+    Field("allergen", (), "flag", repeats=True),
     Field("garnish_text", ("garnish text", "garnish")),
     *(
         Field(name, (name,), repeats=name in {*LISTS, *LINE_FLAGS})
@@ -75,7 +78,6 @@ _NO_FLAGS: Final = frozenset({"1", "-", "o", "j", "s"})
 """A column of only these is a count, a size or a filler."""
 _NEVER_FLAGS: Final = frozenset({*word_list("headers", "never_flags").split(", "), *LINE_FLAGS})
 _ALLERGEN_HINTS: Final = phrases(word_list("headers", "allergen_hints"))
-_ALLERGEN_NAMES: Final = phrases(word_list("headers", "allergen_names"))
 _SHELLFISH: Final = "crustaceans; molluscs"
 _ROW_KINDS: Final = frozenset({"simple", "variable", "variation", "product", "variant", "grouped"})
 
@@ -179,7 +181,7 @@ def _choose_more_allergens(mapping: TableMapping) -> None:
 def _ask_about_ignored(mapping: TableMapping) -> None:
     """Asks about each remaining column that may change what guests get. A till's export has dozens
     of other flags, and its own for this purpose are known."""
-    named = {one.number for one in mapping.columns if words_of(one.header) in _ALLERGEN_NAMES}
+    named = {one.number for one in mapping.columns if allergen_in(one.header)}
     asked = {number for question in mapping.questions for number in question.numbers}
     for column in mapping.of(""):
         if column.is_stated or column.number in asked or not column.filled:
@@ -200,9 +202,16 @@ def _ask_about_ignored(mapping: TableMapping) -> None:
 
 def _choose_prices(mapping: TableMapping) -> None:
     prices = mapping.free("price", "selling price")
-    if not mapping.of("price") and len(prices) > 1 and all(map(_names_size, prices)):
+    stated = mapping.of("price")
+    if (
+        all(one.size for one in stated)
+        and len(prices + stated) > 1
+        and all(map(_names_size, prices))
+    ):
         for column in prices:
             mapping.assign(column, "price")
+    for column in mapping.of("price") if len(mapping.of("price")) > 1 else ():
+        column.size = column.size_name
     mapping.choose("price", fits=lambda column: not column.heading.is_numbered)
     if len(prices) > 1 and not mapping.of("price") and not mapping.is_asked("price"):
         mapping.ask_which("price", prices)
@@ -331,7 +340,7 @@ def _ask_about_quantities(mapping: TableMapping) -> None:
         one
         for one in mapping.free("stock", "count", "quantity", "amount", "measure")
         if one.filled and one.heading.is_leading and one.heading.name != ("new", "quantity")
-        if mapping.of("price") and words_of(one.header) not in _ALLERGEN_NAMES
+        if mapping.of("price") and not allergen_in(one.header)
     ]
     for column in asked:
         unit = mapping.unit_of(column, "size") or ""

@@ -111,10 +111,9 @@ def _find_table(reader: MenuBuilder, data: bytes, options: ReadOptions) -> Mappe
     if table is None:
         raise SheetError(1, f"there is no header row; expected the columns {', '.join(COLUMNS)}")
     reader.row = reader.header_row = table.header_row
-    mapping = table.mapping
+    reader.mapping = mapping = table.mapping
     if is_stocktake(mapping):
         raise SheetError(table.header_row, str(STOCKTAKE))
-    reader.mapping = mapping
     for question in mapping.questions:
         if question.blocks:
             reader.fault(question.field, question.message)

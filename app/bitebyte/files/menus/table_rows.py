@@ -27,7 +27,8 @@ from bitebyte.files.menus.table_fields import LINE_FLAGS, LISTS, ingredient_in_h
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber
 from bitebyte.files.tables.column_mapping import Column
 from bitebyte.files.tables.columns import CONTENTS_COLUMNS, FLAGS, means_on_sale
-from bitebyte.files.tables.headers import kind_of, with_brand
+from bitebyte.files.tables.corrections import list_items
+from bitebyte.files.tables.headers import allergen_in, kind_of, with_brand
 from bitebyte.files.tables.mapped_table import MappedTable
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.tables.typed_cells import either_reading, without_grouping
@@ -188,7 +189,9 @@ class _Rows:
     def __init__(self, table: MappedTable) -> None:
         self._table = table
         mapping = self._mapping = table.mapping
-        self._mapped = [one for one in mapping.columns if one.field not in {"", *CONTENTS_COLUMNS}]
+        self._mapped = [
+            one for one in mapping.columns if one.field not in {"", "allergen", *CONTENTS_COLUMNS}
+        ]
         self._of = {field.name: mapping.of(field.name) for field in mapping.layout.fields}
         self._components = self._names_by_code()
         self._slots = _line_columns(*(self._of[name] for name in ("ingredient", "amount", "unit")))
@@ -212,6 +215,9 @@ class _Rows:
                     cells[column.field] = before or text
                 if column.number - 1 in row.dates and column.field in _NAMES:
                     faults.append((column.field, _DATE))
+            if self._of["allergen"]:
+                listed = (*list_items(cells.get("allergens", "")), *self._allergens(at, faults))
+                cells["allergens"] = "; ".join(dict.fromkeys(listed))
             if cells.get("brand") and not self._of["ingredient"]:
                 cells["product"] = with_brand(cells["brand"], cells["product"])
             prices = [(one, one.values[at]) for one in self._of["price"]]
@@ -238,6 +244,15 @@ class _Rows:
             first = value.split(", ")[0] if column.heading.meaning == "sections" else value
             return _TOKEN.sub("", first.rpartition(">")[2]).strip()
         return value
+
+    def _allergens(self, at: int, faults: list[tuple[str, str]]) -> Iterator[str]:
+        for column in self._of["allergen"]:
+            cell = column.values[at]
+            is_marked = FLAGS.get(cell.casefold())
+            if is_marked or (is_marked is None and allergen_in(cell) == column.unit):
+                yield column.unit
+            elif is_marked is None:
+                faults.append(("allergen", f"must be `yes`, `no` or empty in {column.quoted}"))
 
     def _size(self, at: int) -> str:
         units = [one.values[at] for one in self._of["unit"] if not self._of["ingredient"]]

@@ -10,6 +10,7 @@ from typing import Final, Literal
 
 import msgspec
 
+from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.files.money.prices import names_currency
 from bitebyte.files.tables.headers import (
     BEFORE_TAX,
@@ -19,22 +20,27 @@ from bitebyte.files.tables.headers import (
     WITH_TAX,
     Heading,
     Words,
+    allergen_in,
     read_heading,
     without,
     words_of,
 )
-from bitebyte.files.tables.sheets import Row
+from bitebyte.files.tables.sheets import Row, SheetError
 from bitebyte.files.text.printable import printable
 
 COLUMNS_MAX: Final = 300
 """A till's export has about forty columns, plus six for each location."""
 IGNORE: Final = "ignore"
+SIZE_PRICE: Final = "size_price"
+"""Maps a column to `price`, as the price of one size."""
 _SAMPLES_MAX: Final = 3
 _SAMPLE_LENGTH_MAX: Final = 40
 _QUOTED_MAX: Final = 6
 
 Holds = Literal["text", "flag", "money", "quantity", "number"]
-QuestionKind = Literal["missing", "clash", "unsure", "stock", "decimal", "value"]
+QuestionKind = Literal[
+    "missing", "clash", "unsure", "stock", "decimal", "value", "sheet", "unreadable"
+]
 DecimalSign = Literal["point", "comma"]
 
 
@@ -43,12 +49,16 @@ class MappingError(ValueError):
 
 
 class MappingOverrides(msgspec.Struct, frozen=True):
-    """The column mapping and decimal separator that the user specified for a file."""
+    """The user's choices about how a file is read."""
 
     columns: tuple[str, ...] = ()
     """Each entry is `HEADER=FIELD` or `HEADER=FIELD:UNIT`. `#3` means the third column.
     An entry may also be one of the `corrections`."""
     decimal: DecimalSign | None = None
+    sheet: int | None = None
+    """The sheet's position in the workbook, starting at 1."""
+    header_row: int | None = None
+    """0 if the table has no header."""
 
 
 class Field(msgspec.Struct, frozen=True):
@@ -76,8 +86,11 @@ class Column(msgspec.Struct):
     field: str = ""
     """Empty if the column is ignored."""
     unit: str = ""
-    """The unit of all its values: a measure, a currency, or one of `MONEY_SCALES`."""
+    """The unit of all its values: a measure, a currency, one of `MONEY_SCALES`, or the allergen
+    that they mark."""
     is_stated: bool = False
+    size: str = ""
+    """The size whose prices the column holds, if any."""
 
     @property
     def filled(self) -> list[str]:
@@ -93,6 +106,11 @@ class Column(msgspec.Struct):
     def quoted(self) -> str:
         """The column's name for use in messages."""
         return f"“{self.header}”" if self.header else f"column {self.number}"
+
+    @property
+    def size_name(self) -> str:
+        """The name of the size, if this is one of several columns of prices."""
+        return self.size or self.heading.label or self.header or f"Size {self.number}"
 
     def as_field(self, field: str) -> str:
         """Returns the `Stated.columns` entry that maps this column to `field`."""
@@ -120,6 +138,9 @@ class Question(msgspec.Struct, frozen=True):
     """Whether the file cannot be imported without an answer."""
     value: str = ""
     """The cell's text that a `value` question is about."""
+    needs_confirmation: bool = False
+    """Whether a person should answer although the file can be read without. Programs that send
+    such a file unattended keep getting their result."""
 
 
 class MappedColumn(msgspec.Struct, frozen=True):
@@ -130,6 +151,18 @@ class MappedColumn(msgspec.Struct, frozen=True):
     field: str
     unit: str
     samples: tuple[str, ...]
+    size: str = ""
+
+
+class TableSource(msgspec.Struct, frozen=True):
+    """The place of a table in its file."""
+
+    sheets: tuple[str, ...] = ()
+    """The names of a workbook's sheets."""
+    sheet: int | None = None
+    header_row: int = 0
+    top_rows: Sequence[Row] = ()
+    """The rows that can be chosen as the header."""
 
 
 class MappingReport(msgspec.Struct, frozen=True):
@@ -140,6 +173,16 @@ class MappingReport(msgspec.Struct, frozen=True):
     """The fields that the user can map a column to."""
     questions: tuple[Question, ...]
     rows: Sequence[Row] = ()
+    repeatable: tuple[str, ...] = ()
+    source: TableSource = TableSource()
+
+
+class TableRefused(SheetError):
+    """A table was found, but is usable only with another sheet, header row or mapping."""
+
+    def __init__(self, row: int, message: str, mapping: MappingReport) -> None:
+        super().__init__(row, message)
+        self.mapping = mapping
 
 
 class Layout(msgspec.Struct, frozen=True):
@@ -165,6 +208,7 @@ class TableMapping:
         self.questions: list[Question] = []
         self.rows: Sequence[Row] = ()
         """The corrected data rows."""
+        self.source = TableSource()
         self._units = UNIT_WORDS | {words_of(unit): unit for unit in units}
         self.is_export = any(column.heading.meaning == "handle" for column in columns) or (
             len({column.heading.meaning for column in columns} & _OF_EXPORTS) > 1
@@ -179,13 +223,17 @@ class TableMapping:
         """Returns the mapping for display, omitting columns with neither a header nor values."""
         return MappingReport(
             tuple(
-                MappedColumn(one.number, one.header, one.field, one.unit, tuple(one.samples))
+                MappedColumn(
+                    one.number, one.header, one.field, one.unit, tuple(one.samples), one.size
+                )
                 for one in self.columns
                 if one.header or one.filled
             ),
             tuple(field.name for field in self.layout.fields),
             tuple(self.questions),
             self.rows,
+            tuple(field.name for field in self.layout.fields if field.repeats),
+            self.source,
         )
 
     def of(self, field: str) -> list[Column]:
@@ -433,11 +481,21 @@ def _state(mapping: TableMapping, statement: str) -> None:
             f" has {headers}"
         )
     (column,) = columns
-    column.is_stated, column.field, column.unit = True, "", ""
+    column.is_stated, column.field, column.unit, column.size = True, "", "", ""
     if name == IGNORE:
         return
-    if unit:
-        column.unit = mapping.read_unit(words_of(unit), mapping.layout.field(name).holds) or ""
+    if name == SIZE_PRICE:
+        name, column.size = "price", printable(unit) or column.size_name
+    elif name == "allergen":
+        column.unit = unit.casefold() or allergen_in(column.header)
+        if column.unit not in ALLERGENS:
+            raise MappingError(f"`{shown}` must end in `:` and one of {', '.join(ALLERGENS)}")
+    elif (name, unit) == ("abv", "proof"):
+        column.unit = unit
+    elif unit:
+        is_recipe = name == "ingredient" and "product" in mapping.layout.needed
+        holds = "quantity" if is_recipe else mapping.layout.field(name).holds
+        column.unit = mapping.read_unit(words_of(unit), holds) or ""
         if not column.unit:
             raise MappingError(
                 f"`{shown}` must end in a unit of the field: a measure such as `cl` for an amount;"

@@ -21,3 +21,6 @@ BEFORE_TAX: Final = word_list("headers", "before_tax")
 MONEY_SCALES: Final = word_table("headers", "money_scales")
 SIZE_WORDS: Final = word_list("headers", "size_words")
 CONTAINERS: Final = word_table("headers", "containers")
+ALLERGEN_NAMES: Final = word_table("headers", "allergens")
+ALLERGEN_HINTS: Final = word_list("headers", "allergen_hints")
+ALLERGEN_FILLERS: Final = word_list("headers", "allergen_fillers") + f", {ALLERGEN_HINTS}"

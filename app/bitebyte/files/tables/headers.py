@@ -74,6 +74,8 @@ RATES: Final = phrases(header_words.RATES)
 SIZE_WORDS: Final = phrases(header_words.SIZE_WORDS)
 MONEY_SCALES: Final = _by_phrase(header_words.MONEY_SCALES)
 CONTAINERS: Final = _by_phrase(header_words.CONTAINERS)
+_ALLERGENS: Final = _by_phrase(header_words.ALLERGEN_NAMES)
+_ALLERGEN_FILLERS: Final = phrases(header_words.ALLERGEN_FILLERS)
 UNIT_WORDS: Final = {words_of(spelling): spelling for spelling in MEASURES} | CONTAINERS
 
 
@@ -163,6 +165,8 @@ def _name_in(words: Words) -> tuple[int, int] | None:
         if words[start:end] in _MEANINGS
         if words[start] != "per" or _MEANINGS.get(words[:start]) not in {"price", "cost"}
     ]
+    if any(_MEANINGS[words[start:end]] == "price" for start, end in spans):  # `Glass price`
+        spans = [(start, end) for start, end in spans if _MEANINGS[words[start:end]] != "glass"]
 
     def rank(span: tuple[int, int]) -> tuple[bool, int, bool, bool, int]:
         meaning = _MEANINGS[words[span[0] : span[1]]]
@@ -191,6 +195,12 @@ def without(words: Words, unwanted: frozenset[Words]) -> Words:
             kept.append(words[at])
         at += length or 1
     return tuple(kept)
+
+
+def allergen_in(text: str) -> str:
+    """Returns the allergen that `Dairy` or `all_7_milk` names, but "" for `Gluten free`."""
+    words = tuple(filter(str.isalpha, words_of(_CAMEL.sub(" ", text[:HEADER_LENGTH_MAX]))))
+    return _ALLERGENS.get(without(words, _ALLERGEN_FILLERS), "")
 
 
 def kind_of(unit: str) -> str:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from itertools import filterfalse, islice, pairwise, takewhile, zip_longest
 from typing import Final
 
@@ -15,8 +16,10 @@ from bitebyte.files.tables.column_mapping import (
     COLUMNS_MAX,
     Column,
     Layout,
+    MappingError,
     MappingOverrides,
     TableMapping,
+    TableSource,
     map_columns,
     named_headers,
     new_column,
@@ -159,12 +162,21 @@ def read_table(
         read_cells(data) if holds_cells(data) else read_text(data, encoding=encoding, usual=usual)
     )
     mapped = MappingOverrides(tuple(filterfalse(CORRECTION.fullmatch, stated.columns)))
-    found = _find_header(sheets, layout, named_headers(mapped))
+    names = tuple(printable(one.name) for one in sheets if not one.delimiter)
+    if stated.sheet is not None and not 1 <= stated.sheet <= max(len(names), 1):
+        raise MappingError(f"`sheet` must be from 1 to {max(len(names), 1)}")
+    chosen = sheets[stated.sheet - 1 : stated.sheet] if stated.sheet and names else sheets
+    found = _find_header(chosen, layout, named_headers(mapped))
+    if chosen and (stated.header_row is not None or (stated.sheet and found is None)):
+        sheet = chosen[0] if found is None else found[1]
+        found = _stated_header(sheet, stated.header_row or 0), sheet
     if found is None:
         if not data.strip(b"\xef\xbb\xbf\xff\xfe \t\r\n\0"):
             raise SheetError(1, "the file is empty")
         return None
     header, sheet = found
+    position = sheets.index(sheet) + 1 if names else None
+    source = TableSource(names, position, header.number, _top_rows(sheet))
     titles = _titles(header)
     if any(titles[COLUMNS_MAX:]):
         raise SheetError(header.number, f"a table can have at most {COLUMNS_MAX} columns")
@@ -173,7 +185,7 @@ def read_table(
     notes = list(sheet.notes)
     unread = tuple(
         other
-        for other in sheets
+        for other in chosen
         if sheet.name and other is not sheet
         if titles in map(_titles, islice(other.read(), HEADER_WITHIN_ROWS))
     )
@@ -207,11 +219,13 @@ def read_table(
         notes.append("the table has no header row: check the columns")
         _guess_headings(columns, layout)
     mapping = map_columns(layout, columns, mapped, units)
-    mapping.rows = rows
+    mapping.rows, mapping.source = rows, source
     notes += _notes_on_ignored(mapping)
     apply_format_units(mapping, sheet, rows)
     for column in mapping.of("abv"):
         if {"proof", "abv", "%"}.intersection(words_of(column.header)) == {"proof"}:
+            column.unit = "proof"
+        if column.unit == "proof":
             column.values = [cell + " proof" * cell[-1:].isdecimal() for cell in column.values]
     faults = dict((*unit_changes(mapping, rows, repeats), *formula_errors(mapping, sheet, rows)))
     return MappedTable(
@@ -224,6 +238,25 @@ def read_table(
         error,
         faults=faults,
         unread=unread,
+    )
+
+
+def _top_rows(sheet: Sheet) -> list[Row]:
+    rows: list[Row] = []
+    with suppress(SheetError):  # It is reported when the data rows are read.
+        rows.extend(islice((row for row in sheet.read() if not row.is_blank), HEADER_WITHIN_ROWS))
+    return rows
+
+
+def _stated_header(sheet: Sheet, number: int) -> Row:
+    rows = _top_rows(sheet)
+    if not number:
+        return Row(0, ("",) * max((len(row.cells) for row in rows), default=1))
+    for row in rows:
+        if row.number == number:
+            return row
+    raise MappingError(
+        f"`header_row` must be 0 or one of the first {HEADER_WITHIN_ROWS} rows that are not blank"
     )
 
 

@@ -114,10 +114,11 @@ async def read_stock_file(
 
 def _file_answer(preview: StockPreview) -> StockFileAnswer:
     file = preview.file
+    mapping = file.mapping.report()
     return {
-        "mapping": mapping_answer(file.mapping.report()),
+        "mapping": mapping_answer(mapping),
         "lines": [_line_answer(line, preview) for line in file.lines],
-        "errors": error_answers(file.errors),
+        "errors": error_answers(file.errors, mapping),
         "notes": list(file.notes),
         "currency": preview.currency,
         "doubts": [doubt_answer(line, doubt) for line, doubt in file.doubts],

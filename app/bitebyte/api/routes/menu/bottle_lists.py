@@ -79,7 +79,7 @@ async def read_bottle_list(
 def _list_answer(preview: ListPreview) -> BottleListAnswer:
     return {
         "bottles": [_bottle_answer(one) for one in preview.bottles],
-        "errors": error_answers(preview.errors),
+        "errors": error_answers(preview.errors, preview.mapping),
         "notes": list(preview.notes),
         "mapping": preview.mapping and mapping_answer(preview.mapping),
         "doubts": [doubt_answer(line, doubt) for line, doubt in preview.doubts],

@@ -1,6 +1,6 @@
 """Responses for a menu import: the parsed lines, the errors and the changes that it would make."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Literal
 
 from typing_extensions import TypedDict
@@ -15,17 +15,23 @@ from bitebyte.domain.menu.menu_import import ImportRowError
 from bitebyte.files.measures.parser import describe_quantity, suggested_size
 from bitebyte.files.menus.import_preview import ProductChange
 from bitebyte.files.menus.recipe_lines import LineReading
+from bitebyte.files.tables.column_mapping import MappingReport
+from bitebyte.files.tables.error_cells import ErrorCell, ErrorCells
 from bitebyte.service.kernel.offload import computed
 from bitebyte.service.kernel.reads import At
 from bitebyte.service.menu.menu_imports import ImportOutcome
 
 
 class ImportErrorAnswer(TypedDict):
-    """An error in one row. The header of a CSV is row 1."""
+    """An error in one row. The header of a CSV is row 1. The response to a table's upload also has
+    the drink or bottle (`item`), and the text and column of the `cell`."""
 
     row: int
     column: str
     message: str
+    item: str | None
+    cell: str | None
+    column_number: int | None
 
 
 class ImportSummaryAnswer(TypedDict):
@@ -169,6 +175,7 @@ def import_answer(outcome: ImportOutcome) -> ImportAnswer:
         one.product for one in preview.sold_out if counted.issuperset(map(fold, one.missing))
     }
     refused = sum(line.quantity is None for line in outcome.lines)
+    table = outcome.columns, outcome.rows.values(), outcome.lines
     return {
         "id": menu_import.id,
         "bar_id": menu_import.bar_id,
@@ -183,13 +190,13 @@ def import_answer(outcome: ImportOutcome) -> ImportAnswer:
             "lines_read": len(outcome.lines) - refused,
             "lines_refused": refused,
         },
-        "errors": error_answers(errors),
+        "errors": error_answers(errors, *table),
         "lines": [_line_answer(line) for line in outcome.lines],
         "unsized": [_unsized_answer(name, lines) for name, lines in outcome.unsized],
         "changes": [_change_answer(change) for change in preview.products],
         "new_ingredients": list(preview.new_ingredients),
         "without_price": list(preview.unpriced),
-        "left_out": error_answers(outcome.left_out),
+        "left_out": error_answers(outcome.left_out, *table),
         "products_left_out": list(outcome.products_left_out),
         "notes": list(outcome.notes),
         "mapping": None if outcome.columns is None else mapping_answer(outcome.columns),
@@ -210,8 +217,29 @@ def import_answer(outcome: ImportOutcome) -> ImportAnswer:
     }
 
 
-def error_answers(errors: Sequence[ImportRowError]) -> list[ImportErrorAnswer]:
-    return [copy_fields(ImportErrorAnswer, error) for error in errors]
+def error_answers(
+    errors: Sequence[ImportRowError],
+    mapping: MappingReport | None = None,
+    groups: Iterable[Sequence[int]] = (),
+    lines: Sequence[LineReading] = (),
+) -> list[ImportErrorAnswer]:
+    cells = ErrorCells(mapping, groups) if mapping and errors else None
+    typed = {(line.row, line.reason): line.typed for line in lines if line.reason}
+
+    def answer(error: ImportRowError) -> ImportErrorAnswer:
+        found = (
+            cells.find(error, typed.get((error.row, error.message), "")) if cells else ErrorCell()
+        )
+        return {
+            "row": error.row,
+            "column": error.column,
+            "message": error.message,
+            "item": found.item,
+            "cell": found.cell,
+            "column_number": found.column_number,
+        }
+
+    return list(map(answer, errors))
 
 
 def _line_answer(line: LineReading) -> ImportLineAnswer:
