@@ -34,7 +34,7 @@ def test_numbers_under_units_are_the_count(header: str) -> None:
     assert bottle.count == 2
 
 
-@pytest.mark.parametrize("cells", ["n/a,", "2,cases", "1.500,", "-1,", "1,kg"])
+@pytest.mark.parametrize("cells", ["n/a,", "1.500,", "-1,"])
 def test_an_unclear_amount_is_a_row_error(cells: str) -> None:
     listed = read_bottle_list(f"Name,Count,Unit\nGin,{cells}\nRum,1,".encode())
     assert [error.row for error in listed.errors] == [2]
@@ -60,6 +60,13 @@ def test_a_line_that_resembles_a_header_drops_no_bottle(
 ) -> None:
     listed = read_bottle_list("\n".join([*above, line, "Campari"]).encode())
     assert [one.name for one in listed.bottles] == [*above, *names, "Campari"]
+
+
+@pytest.mark.parametrize("unit", ["jars", "bags", "cartons", "cases", "boxes", "kegs", "Kisten"])
+def test_a_container_of_unknown_size_gives_a_bottle_without_a_count(unit: str) -> None:
+    for text in ("2 {} of Cola", "Cola 2 {}", "Cola, 2 {}", "Name,Count,Unit\nCola,2,{}"):
+        (cola,) = read_bottle_list(text.format(unit).encode()).bottles
+        assert (cola.name, cola.count, cola.amount_unknown) == ("Cola", None, True), text
 
 
 def test_half_a_bottle_is_not_the_header_of_a_stocktake_either() -> None:
@@ -131,6 +138,8 @@ def test_headings_are_rooms_but_similar_names_are_bottles() -> None:
         ("Vodka .5 bottles", "Vodka", 0.5),
         ("2 cans of Cola", "Cola", 2),
         ("2 cases Cola 6 x 1 l", "Cola", 12),
+        ("6 x Cola 4 x 200 ml", "Cola", 24),
+        ("1 box Merlot 3 l", "Merlot", 1),
         ("6 pack Cola", "Cola", 6),
         ("1.5 l Cola", "Cola", None),
         ("Campari 1/2 l", "Campari", None),

@@ -616,6 +616,7 @@ export type BottleListAnswer = {
  * A bottle that keeps its `name`. It counts as `kind`, or else as the kind that its name
  * clearly gives. For any other bottle, send its `group` and `abv_permille`: no classic uses it.
  * `abv_permille` is also required if the name has an unknown word or leaves the strength open.
+ * With `amount_unknown` and no `packs`, the bottle is added untracked. Otherwise
  * `packs` and `size_ml` default to the usual ones. If the bar has an ingredient of this name, that
  * one is used, and its level stays as it is if it is tracked.
  *
@@ -631,6 +632,10 @@ export type BottleRequest = {
      * Allow Unknown
      */
     allow_unknown?: boolean;
+    /**
+     * Amount Unknown
+     */
+    amount_unknown?: boolean;
     /**
      * Group
      */
@@ -3221,13 +3226,18 @@ export type LineEditRequest = {
  *
  * A bottle in the list. If `kind` or `abv_permille` is null, ask the host before adding it.
  * `packs` and `size_ml` are null if the list does not give them. `tracked`: the bar already tracks
- * an ingredient of this name.
+ * an ingredient of this name. `amount_unknown`: the list gives an amount of no known size, such
+ * as `2 jars`; send it along to add the bottle untracked.
  */
 export type ListedBottleAnswer = {
     /**
      * Abv Permille
      */
     abv_permille: number | null;
+    /**
+     * Amount Unknown
+     */
+    amount_unknown: boolean;
     /**
      * Kind
      */

@@ -17,7 +17,7 @@ import msgspec
 
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
 from bitebyte.domain.kernel.names import TextError, clean_text
-from bitebyte.domain.kernel.units import QuantityError, parse_quantity
+from bitebyte.domain.kernel.units import Quantity, QuantityError, parse_quantity
 from bitebyte.domain.menu.menu_import import ImportRowError
 from bitebyte.files.measures.words import AFTER_A_NAME
 from bitebyte.files.menus.details_text import DetailsError, abv_percentages, parse_abv
@@ -32,6 +32,7 @@ from bitebyte.files.stock.amounts import (
     is_container,
     is_fixed,
     is_unspecific,
+    read_size,
     split_amount,
     without_packing,
     work_out,
@@ -96,6 +97,10 @@ _LINE_FIELDS: Final = ("ingredient", "amount", "unit", "size", "abv")
 _NEW_ITEM: Final = StockItem("", "", "ml", "ul")
 _ANY_SIZE: Final = parse_quantity("1", "l")
 """Stands in for an unknown size while bottles are counted."""
+_BAG_IN_BOX_BASE: Final = 2_250_000
+"""The size from which a box is one container, and no case of bottles."""
+_NO_VOLUME: Final = Quantity("0", "ml", 0, "ul")
+"""Stands in for an amount that gives neither bottles nor a volume."""
 
 
 class ListedBottle(msgspec.Struct, frozen=True):
@@ -118,6 +123,9 @@ class ListedBottle(msgspec.Struct, frozen=True):
     is_weighed: bool = False
     abv_is_unlabelled: bool = False
     """Whether the ABV is a percentage that neither `vol` nor a column marks as alcohol."""
+    says_carton: bool = False
+    amount_unknown: bool = False
+    """Whether the row states an amount that gives no `count`, such as `2 jars` or `1 case`."""
 
     def name_without_count(self) -> str:
         bare = _bare_count_in(self.name)
@@ -261,7 +269,7 @@ def _lines(data: bytes, usual: str) -> Iterator[tuple[int, dict[str, str]]]:
 
 
 def _is_unit(text: str) -> bool:
-    return is_fixed(text) or is_case(text) or is_unspecific(text) or kind_of(text) in _BOTTLES
+    return is_fixed(text) or is_container(text) or is_unspecific(text)
 
 
 def _is_amount(cell: str) -> bool:
@@ -271,10 +279,20 @@ def _is_amount(cell: str) -> bool:
 def _convert(count: Fraction, unit: str, packing: Packing) -> QuantityBreakdown:
     """Works out an amount for an ingredient of which the bar knows no sizes yet."""
     size = packing.size if packing.size and packing.size.base_unit == "ul" else None
-    if not (_is_unit(unit) or (size and is_container(unit))):
-        raise QuantityError("unit", f"`{unit[:20]}` must be bottles, cases, pieces or a volume")
-    if packing.per_case or not is_case(unit):
-        packing = msgspec.structs.replace(packing, size=size or _ANY_SIZE)
+    if size and kind_of(unit) == "carton" and not packing.per_case:
+        return msgspec.structs.replace(_convert(count, "bottle", packing), unit="carton")
+    if size and kind_of(unit) == "box" and size.base >= _BAG_IN_BOX_BASE and not packing.per_case:
+        unit = "bag"
+    if is_fixed(unit):
+        measure = read_size("1", unit, ".").size
+        is_known = measure is not None and measure.base_unit == "ul"
+    elif is_case(unit):
+        is_known = packing.per_case > 0
+    else:
+        is_known = is_unspecific(unit) or kind_of(unit) in _BOTTLES or (size and is_container(unit))
+    if not is_known:
+        return QuantityBreakdown(count, unit, 0, None, _NO_VOLUME)
+    packing = msgspec.structs.replace(packing, size=size or _ANY_SIZE)
     return work_out(_NEW_ITEM, count, unit, packing)
 
 
@@ -314,10 +332,11 @@ def _bottle(
         name = name[: counted.start()] + name[counted.end() :]
     parts, unit, packing = amounts.read(at, name, "bottle", _convert)
     if counted:
-        unit = unit or (counted.lastindex == 2 and counted[2]) or ""
+        unit = unit or (counted.lastindex == 2 and counted[2]) or "case" * packing.is_multipack
         parts = [_convert(split_amount(counted[1])[0], unit, packing)]
     elif not parts and packing.is_multipack:
         parts = [_convert(Fraction(1), "case", packing)]
+    amount_unknown = any(part.count and part.quantity is _NO_VOLUME for part in parts)
     if level:
         counts = [part.count * (part.per_case or 1) for part in parts]
         if counts not in ([], [1]) or (not counts and _bare_count_in(without_packing(name))):
@@ -327,7 +346,9 @@ def _bottle(
     size = next((x.base for x in sizes if x and x.base_unit == "ul" and x is not _ANY_SIZE), None)
     bottles = sum(part.count * (part.per_case or 1) for part in parts if part.size is _ANY_SIZE)
     volume = sum(part.quantity.base for part in parts if part.size is not _ANY_SIZE)
-    count = bottles + Fraction(volume, size or volume or 1) if parts else None
+    count = (
+        bottles + Fraction(volume, size or volume or 1) if parts and not amount_unknown else None
+    )
     if packing != Packing() and without_packing(name) != plain_characters(name):
         name = without_packing(name)
     if stated and parse_abv(stated[1]):  # `0.0%` is part of the name of an alcohol-free version.
@@ -343,6 +364,8 @@ def _bottle(
         parse_abv(abv) if abv else None,
         says_bottle=not _BOTTLES.isdisjoint(units),
         says_can="can" in units,
+        says_carton=any(part.unit == "carton" and not part.per_case for part in parts),
+        amount_unknown=amount_unknown,
         is_weighed=packing.size is not None and packing.size.base_unit == "mg",
         abv_is_unlabelled=not has_abv_column and percentage.rstrip(")").endswith("%"),
         count_may_be_name=bare is not None,

@@ -37,13 +37,18 @@ class BottleTotals:
             bottle = replace(bottle, count=Fraction(1))  # `Lager 50 l` is a keg, not a six-pack.
         if before and len({before.abv_permille, bottle.abv_permille} - {None}) > 1:
             return f"{bottle.name}: row {before.row} has another ABV: give each its own name"
+        if bottle.amount_unknown or (before and before.amount_unknown):
+            total = bottle if before is None else _sum(before, bottle, pack)
+            self.bottles[key] = replace(total, count=None, amount_unknown=True)
+            return ""
         if before and before.count is None and bottle.count is not None:
             before = replace(before, count=Fraction(0))  # A stocktake skips a blank count too.
         total = bottle if before is None else _sum(before, bottle, pack)
         if (total.count or 0) > _PACKS_MAX:
             return f"{bottle.name}: the count must be at most {_PACKS_MAX}"
         base, place = round(_amount_base(bottle, pack)), (key, bottle.room, bottle.size_base)
-        doubt = StockBaseline(pack_base=pack.size_base).doubt(base, None, is_count=True)
+        purchase_base = max(pack.size_base * pack.bought, bottle.size_base or 0)
+        doubt = StockBaseline(pack_base=purchase_base).doubt(base, None, is_count=True)
         if base and before and (bottle.count is None or place in self._counted):
             doubt = Doubt("repeated", before.row)
         if bottle.count is not None:

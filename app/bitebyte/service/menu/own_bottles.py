@@ -73,6 +73,8 @@ class OwnBottle(msgspec.Struct, frozen=True, kw_only=True):
     abv_permille: int | None = None
     packs_millionths: int | None = None
     size_base: int | None = None
+    amount_unknown: bool = False
+    """Leaves the bottle untracked, unless `packs_millionths` is given."""
     allows_unknown: bool = False
     """Whether the host may give its kind and ABV later."""
 
@@ -211,8 +213,9 @@ class OwnBottles:
                 moved = await self._inventory.set_kind(caller, intent, change)
                 kept, index = moved.value, moved.index
         has_pack = usual_pack(kind, bar.timezone) or (kept.details and own_pack(kept.details))
-        if has_pack and not is_counted(kept.ingredient):
-            packs = settled.bottle.packs_millionths
+        packs = settled.bottle.packs_millionths
+        has_amount = packs is not None or not settled.bottle.amount_unknown
+        if has_pack and has_amount and not is_counted(kept.ingredient):
             index = await self._levels.start_tracking(caller, bar, kept, packs)
         return index
 
@@ -349,7 +352,8 @@ def _preview(
         bottle = _without_doubtful_abv(_without_trailing_count(_without_count(row)))
         found = identify(bottle.name, bottle.abv_permille)
         kind = None if found is None else found.kind
-        if fault := _fault_of(bottle, kind, bar):
+        bottle = _without_unknown_amount(bottle, kind, bar)
+        if fault := _fault_of(bottle):
             errors.append(ImportRowError(bottle.row, "", f"{bottle.name}: {fault}"))
         elif reason := totals.add_row(_in_usual_packs(bottle, kind, bar), kind):
             errors.append(ImportRowError(bottle.row, "", reason))
@@ -359,6 +363,9 @@ def _preview(
         abv = abv_by_name(bottle.name) if bottle.abv_permille is None else bottle.abv_permille
         is_tracked = key in tracked or name_key(bottle.name) in aliases
         bottles.append(Listed(bottle, named, abv, is_tracked))
+    untracked = (row.bottle for row in bottles if not row.is_tracked)
+    if names := ", ".join(bottle.name for bottle in untracked if bottle.amount_unknown):
+        notes.append(f"stock will not be tracked, because the size or count is unknown: {names}")
     uncounted = (bottle.name for bottle in totals.bottles.values() if bottle.count is None)
     if names := ", ".join(filter(_TRAILING_NUMBER.fullmatch, uncounted)):
         notes.append(f"the number was read as part of the name (write a count like `x2`): {names}")
@@ -417,19 +424,33 @@ def _in_usual_packs(bottle: ListedBottle, kind: Kind | None, bar: Bar) -> Listed
     return msgspec.structs.replace(bottle, count=count, size_base=None)
 
 
-def _fault_of(bottle: ListedBottle, kind: Kind | None, bar: Bar) -> str:
+def _without_unknown_amount(bottle: ListedBottle, kind: Kind | None, bar: Bar) -> ListedBottle:
+    """Drops an amount that the kind's usual pack cannot measure, instead of guessing a level."""
+    is_liquid = kind is None or kind.base_unit == "ul"
+    if _is_measurable(bottle, kind, bar) and (is_liquid or bottle.size_base is None):
+        return bottle
+    size = bottle.size_base if is_liquid and not bottle.size_is_total else None
+    if bottle.count == 0:
+        return msgspec.structs.replace(bottle, size_base=size)
+    return msgspec.structs.replace(bottle, count=None, size_base=size, amount_unknown=True)
+
+
+def _is_measurable(bottle: ListedBottle, kind: Kind | None, bar: Bar) -> bool:
     pack = None if kind is None else usual_pack(kind, bar.timezone)
     is_sum = bottle.size_is_total and bottle.count != 1
-    lacks_size = bottle.says_bottle and (bottle.size_base is None or is_sum)
-    if (is_sum and not pack) or (lacks_size and pack and pack.unit != BOTTLE):
-        return "give the size of the bottle, such as `250 ml`"
-    if lacks_size and pack and bottle.says_can and pack.bought == 1:
-        return "give the size of the can, such as `330 ml`"  # The usual pack is a large bottle.
-    if bottle.is_weighed and pack:
-        return "give a count or a volume instead of a weight"
-    if bottle.size_base is not None and (
-        bottle.size_base not in _SIZES_BASE or (kind is not None and kind.base_unit != "ul")
-    ):
+    if bottle.amount_unknown or bottle.is_weighed or (is_sum and pack is None):
+        return False
+    if bottle.says_carton:  # A carton of juice is one pack, but a carton of beer is a case.
+        return kind is not None and not kind.abv_permille
+    if pack is None or (bottle.size_base is not None and not is_sum):
+        return True
+    if bottle.says_can and pack.bought == 1:
+        return False  # The usual pack is a large bottle.
+    return not bottle.says_bottle or pack.unit == BOTTLE
+
+
+def _fault_of(bottle: ListedBottle) -> str:
+    if bottle.size_base is not None and bottle.size_base not in _SIZES_BASE:
         return "the size must be that of a bottle, from 1 ml to 100 l"
     return "the ABV must be at most 100%" if (bottle.abv_permille or 0) > 1_000 else ""
 

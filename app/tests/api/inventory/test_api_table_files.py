@@ -207,7 +207,6 @@ async def test_shelf_list_and_stocktake_agree_on_rooms_and_doubts(owner: Http, b
         ("Name,Qty/Aperol,1/Aperol,2", "", 700, ["repeated"]),
         ("Name,Qty/Aperol,1/Aperol,2", "?confirm=3", 2_100, []),
         ("Name,Qty/Aperol,700", "", 0, ["amount"]),
-        ("Name,Qty/Aperol,1 case", "", 0, []),
     ):
         content = table.replace("/", "\n").encode()
         shelf, count = [
@@ -219,8 +218,12 @@ async def test_shelf_list_and_stocktake_agree_on_rooms_and_doubts(owner: Http, b
         assert [row["row"] for row in shelf["errors"]] == [row["row"] for row in count["errors"]]
         for read in (shelf, count):
             assert [doubt["kind"] for doubt in read["doubts"]] == doubts, table
-    keg = await owner.post(f"/bars/{bar.slug}/shelf/lists", content=b"Lager 5 l", status=200)
-    assert keg["bottles"][0]["packs"] == "1"
+
+
+async def test_shelf_list_accepts_a_keg_and_the_stock_for_a_party(owner: Http, bar: Bar) -> None:
+    text = b"Lager 50 l\nHeineken, 120\nLimes x 150"
+    listed = await owner.post(f"/bars/{bar.slug}/shelf/lists", content=text, status=200)
+    assert [bottle["packs"] for bottle in listed["bottles"]] == ["1", "120", "150"]
 
 
 async def test_corrected_preview_shows_the_menu_that_guests_get(owner: Http, bar: Bar) -> None:
@@ -260,23 +263,16 @@ async def test_a_name_in_two_sections_updates_the_drink_in_each(owner: Http, bar
     ]
 
 
-async def test_shelf_list_uses_or_refuses_each_stated_amount(owner: Http, bar: Bar) -> None:
-    path = f"/bars/{bar.slug}/shelf/lists"
-    text = b"Campari (2)\nGlenfiddich (12)\n1 kg sugar\n2 kg lemons\n12 cans cola\n2 cases tonic"
-    listed = await owner.post(path, content=text, status=200)
-    found = {bottle["name"]: bottle["packs"] for bottle in listed["bottles"]}
-    assert found == {"Campari": "2", "Glenfiddich (12)": None, "sugar": None}
-    assert [error["row"] for error in listed["errors"]] == [4, 5, 6]
-
-
 async def test_shelf_list_reads_a_number_by_the_kind_of_bottle(owner: Http, bar: Bar) -> None:
-    text = b"Lemons 3\nHavana Club 3\nSahne 30%\nCola 5% vol\n1 Kiste Bier\nTonic 1 case"
+    text = b"Lemons 3\nHavana Club 3\nSahne 30%\nCola 5% vol\nCampari (2)\nGlenfiddich (12)"
     listed = await owner.post(f"/bars/{bar.slug}/shelf/lists", content=text, status=200)
     assert [(row["name"], row["packs"], row["abv_permille"]) for row in listed["bottles"]] == [
         ("Lemons", "3", 0),
         ("Havana Club 3", None, 400),
         ("Sahne 30%", None, None),
         ("Cola", None, 50),
+        ("Campari", "2", 250),
+        ("Glenfiddich (12)", None, 400),
     ]
     assert "Havana Club 3" in listed["notes"][0]
-    assert [error["row"] for error in listed["errors"]] == [5, 6]
+    assert listed["errors"] == []

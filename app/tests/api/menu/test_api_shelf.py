@@ -319,6 +319,39 @@ async def test_pasted_bottle_list_fills_an_empty_shelf(http: Http) -> None:
     assert await add(owner, bar, "Daiquiri") == ["Daiquiri"]
 
 
+async def test_listed_amount_of_unknown_size_is_added_untracked(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    untracked = {
+        "2 jars olives": "olives",
+        "1 bag ice": "ice",
+        "2 cartons orange juice": "orange juice",
+        "1 kg sugar": "sugar",
+        "2 kg lemons": "lemons",
+        "12 cans cola": "cola",
+        "1 Kiste Bier": "Bier",
+        "1 bottle Tonic\nTonic 1 case": "Tonic",
+        "2 cases ginger ale 200 ml": "ginger ale",
+        "1 carton Prosecco 750 ml": "Prosecco",
+        "1 bottle lime juice": "lime juice",
+        "1 jar maraschino cherries 370 ml": "maraschino cherries",
+    }
+    text = "\n".join([*untracked, "2 cartons apple juice 1.5 l", "0 cases Campari"])
+    listed = await owner.post(f"{bar}/shelf/lists", content=text.encode(), status=200)
+    assert listed["errors"] == []
+    assert listed["notes"][0].endswith(": " + ", ".join(untracked.values()))
+    fields = ("name", "kind", "abv_permille", "packs", "size_ml", "amount_unknown")
+    answer = {"group": "mixers", "abv_permille": 0}
+    bottles = [
+        {field: row[field] for field in fields} | ({} if row["kind"] else answer)
+        for row in listed["bottles"]
+    ]
+    await patch(owner, f"{bar}/shelf", bottles=bottles)
+    added = (await owner.get(f"{bar}/ingredients"))["items"]
+    assert {row["name"] for row in added if row["tracking"] == "ample"} >= {*untracked.values()}
+    found = await levels(owner, bar)
+    assert (found["apple juice"][0], found["Campari"][0]) == (3000, 0)
+
+
 @pytest.mark.parametrize("unit", ["bottles", "Flaschen"])
 async def test_alert_level_can_be_given_in_default_bottles(http: Http, unit: str) -> None:
     owner, bar = await empty_bar(http)

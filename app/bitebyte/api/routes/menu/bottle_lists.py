@@ -29,7 +29,8 @@ _FILE_DOC = {
 class ListedBottleAnswer(TypedDict):
     """A bottle in the list. If `kind` or `abv_permille` is null, ask the host before adding it.
     `packs` and `size_ml` are null if the list does not give them. `tracked`: the bar already tracks
-    an ingredient of this name."""
+    an ingredient of this name. `amount_unknown`: the list gives an amount of no known size, such
+    as `2 jars`; send it along to add the bottle untracked."""
 
     row: int
     name: str
@@ -38,6 +39,7 @@ class ListedBottleAnswer(TypedDict):
     packs: str | None
     size_ml: int | None
     tracked: bool
+    amount_unknown: bool
 
 
 class BottleListAnswer(TypedDict):
@@ -96,4 +98,5 @@ def _bottle_answer(listed: Listed) -> ListedBottleAnswer:
         "packs": None if bottle.count is None else format_amount_of(bottle.count),
         "size_ml": bottle.size_base and round(bottle.size_base / UNITS["ml"].base_units),
         "tracked": listed.is_tracked,
+        "amount_unknown": bottle.amount_unknown,
     }

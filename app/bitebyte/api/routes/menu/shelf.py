@@ -65,6 +65,7 @@ class BottleRequest(RequestModel):
     """A bottle that keeps its `name`. It counts as `kind`, or else as the kind that its name
     clearly gives. For any other bottle, send its `group` and `abv_permille`: no classic uses it.
     `abv_permille` is also required if the name has an unknown word or leaves the strength open.
+    With `amount_unknown` and no `packs`, the bottle is added untracked. Otherwise
     `packs` and `size_ml` default to the usual ones. If the bar has an ingredient of this name, that
     one is used, and its level stays as it is if it is tracked.
 
@@ -77,6 +78,7 @@ class BottleRequest(RequestModel):
     abv_permille: Annotated[int, Field(ge=0, le=ABV_PERMILLE_MAX)] | None = None
     packs: Packs | None = None
     size_ml: Annotated[int, Field(ge=1, le=100_000)] | None = None
+    amount_unknown: bool = False
     allow_unknown: bool = False
 
 
@@ -325,6 +327,7 @@ def _own_bottle(bottle: BottleRequest) -> OwnBottle:
         name=bottle.name,
         kind=bottle.kind,
         group=bottle.group,
+        amount_unknown=bottle.amount_unknown,
         abv_permille=bottle.abv_permille,
         packs_millionths=None if bottle.packs is None else parse_millionths(bottle.packs),
         size_base=None if bottle.size_ml is None else bottle.size_ml * UNITS["ml"].base_units,
