@@ -1,5 +1,7 @@
-"""Chooses the stock rules for the cluster's command level. Nothing else in a handler does."""
+"""Chooses the stock rules for the cluster's command level, and converts older rows for them.
+Nothing else in a handler does."""
 
+from collections.abc import Collection
 from typing import Any
 
 from bitebyte.domain.inventory.ingredient import STOCK_MODEL_LEVEL
@@ -10,43 +12,52 @@ from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View
 from bitebyte.domain.legacy.ledger_ties import ledger_ties
 from bitebyte.domain.legacy.order_stock import LegacyOrderStock
-from bitebyte.domain.legacy.stock import LegacyStockRules, with_superseded_flags
+from bitebyte.domain.legacy.stock import (
+    LegacyStockRules,
+    with_superseded_flags,
+    without_missing_stock,
+)
 from bitebyte.domain.legacy.upgraded_stock import (
-    UpgradedOrderStock,
-    UpgradedStockRules,
+    cancel_unnumbered,
     correct_older_stocktakes,
+    record_empty_mark,
+    with_pours,
 )
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.pours import OrderStock
 
 __all__ = [
+    "cancel_unnumbered",
     "correct_older_stocktakes",
     "ledger_ties",
     "order_rules",
     "order_stock",
+    "record_empty_mark",
     "stock_rules",
     "with_superseded_flags",
 ]
 
 
-def _model(view: View) -> tuple[type[StockRules], type[OrderStock]]:
-    if has_level(view, STOCK_MODEL_LEVEL):
-        return UpgradedStockRules, UpgradedOrderStock
-    return LegacyStockRules, LegacyOrderStock
-
-
 def stock_rules(changes: Changeset, at_ms: int) -> StockRules:
-    return _model(changes)[0](changes, at_ms)
+    if has_level(changes, STOCK_MODEL_LEVEL):
+        return StockRules(changes, at_ms, without_missing_stock)
+    return LegacyStockRules(changes, at_ms)
 
 
 def order_rules(view: View) -> type[OrderStock]:
     """Returns the class, for the rules that apply before there is an order."""
-    return _model(view)[1]
+    return OrderStock if has_level(view, STOCK_MODEL_LEVEL) else LegacyOrderStock
 
 
 def order_stock(
-    changes: Changeset, command: Command[Any], order: Order, reason: str = ""
+    changes: Changeset,
+    command: Command[Any],
+    order: Order,
+    reason: str = "",
+    counted_ids: Collection[str] = (),
 ) -> OrderStock:
-    """Begins the stock changes for a command. `order` is as it was before the command."""
-    rules, stock = _model(changes)
-    return stock(rules(changes, command.at_ms), command, order, reason)
+    """Begins the stock changes for a command. `order` is as it was before the command.
+    `with_pours` explains `counted_ids`."""
+    if has_level(changes, STOCK_MODEL_LEVEL):
+        order = with_pours(changes, order, counted_ids)
+    return order_rules(changes)(stock_rules(changes, command.at_ms), command, order, reason)

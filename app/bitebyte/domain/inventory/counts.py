@@ -1,7 +1,7 @@
 """The record of a count, and how to find the count that followed a change."""
 
 from collections.abc import Iterable, Iterator
-from typing import ClassVar
+from typing import ClassVar, Final
 
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.stock import open_alert_keys
@@ -10,6 +10,10 @@ from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.handlers import ReadSet
 from bitebyte.domain.kernel.ids import derive_id
 from bitebyte.domain.kernel.view import View, find, require
+
+BEFORE_OPENING: Final = -1
+"""The count number of a pour that precedes count 0. That count has no row: it is the level with
+which an ingredient began to number its counts."""
 
 
 class Count(Entity, frozen=True, array_like=True, gc=False):

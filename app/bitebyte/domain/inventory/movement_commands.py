@@ -28,7 +28,7 @@ from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.pinned_unicode import quoted
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find, require
-from bitebyte.domain.stock_model import stock_rules, with_superseded_flags
+from bitebyte.domain.stock_model import record_empty_mark, stock_rules, with_superseded_flags
 
 
 class RecordStockMovement(
@@ -92,7 +92,9 @@ def _record_stock_movement(view: View, command: RecordStockMovement) -> Applied[
     typed = {"amount": command.amount, "unit": command.unit, "reason": command.reason}
     movement = movement_of(command, ingredient, command.id, command.kind, delta, **typed)
     rules = stock_rules(changes, command.at_ms)
-    if command.kind == MovementKind.COUNT and not command.marks_empty:
+    if command.marks_empty:
+        after = record_empty_mark(rules, ingredient, movement)
+    elif command.kind == MovementKind.COUNT:
         after = rules.count(ingredient, movement, command.precision_base)
     else:
         after = rules.change(ingredient, (movement,))

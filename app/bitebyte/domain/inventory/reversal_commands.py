@@ -36,7 +36,7 @@ from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View, find, require
-from bitebyte.domain.stock_model import correct_older_stocktakes, stock_rules
+from bitebyte.domain.stock_model import cancel_unnumbered, correct_older_stocktakes, stock_rules
 
 Reversals = tuple[StockReversal, ...]
 
@@ -110,7 +110,11 @@ def reverse_stock_entry(view: View, command: ReverseStockEntry) -> Applied[Rever
         _reverse(rules, command, one, later[one.ingredient_id].count_id) for one in movements
     )
     for ingredient_id, movement in {one.ingredient_id: one for one in movements}.items():
-        if not later[ingredient_id].count_id:
+        if later[ingredient_id].count_id:
+            continue
+        if movement.count_number is None:
+            cancel_unnumbered(rules, movement, moved[ingredient_id])
+        else:
             rules.cancel(movement, moved[ingredient_id])
     if command.delivery_id is not None:
         for ingredient_id in moved:

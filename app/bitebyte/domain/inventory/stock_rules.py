@@ -15,7 +15,7 @@
 `orders/pours.py` applies them to orders. Get an instance from `domain/stock_model.py`.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Any, Final
 
 from msgspec.structs import replace
@@ -33,13 +33,16 @@ from bitebyte.domain.kernel.view import require
 REPEAT_WITHIN_MS: Final = 120_000
 """For this long, a request without a count number that repeats an estimate is the same tap."""
 
+Upgrade = Callable[[Changeset, Ingredient, int], Ingredient]
+"""Converts an ingredient that an earlier release stored, at the given time."""
+
 
 class StockRules:
     """Stores movements, levels and alerts. Methods return the ingredient as stored, and the caller
     emits `stock.changed` once for its whole command."""
 
-    def __init__(self, changes: Changeset, at_ms: int) -> None:
-        self.changes, self.at_ms = changes, at_ms
+    def __init__(self, changes: Changeset, at_ms: int, upgrade: Upgrade | None = None) -> None:
+        self.changes, self.at_ms, self._upgrade = changes, at_ms, upgrade
 
     def change(
         self, ingredient: Ingredient, movements: Sequence[StockMovement] = (), needed: int = 0
@@ -93,16 +96,18 @@ class StockRules:
     def correct(self, count: Count, movement: StockMovement) -> None:
         """Records a change that happened before the count. A second entry offsets it, so that the
         ledger still adds up to the stock on hand."""
-        movement = replace(
-            movement,
-            ingredient_id=count.ingredient_id,
-            count_number=count.number - 1,
-            count_id=count.movement_id,
-        )
+        if count.number:  # Count 0 has no row, and so no variance.
+            movement = replace(
+                movement,
+                ingredient_id=count.ingredient_id,
+                count_number=count.number - 1,
+                count_id=count.movement_id,
+            )
         offset = {"kind": MovementKind.ADJUST.value, "delta_base": -movement.delta_base}
         self.changes.put(movement)
         self.changes.put(replace(movement, id=self.changes.next_id(), **offset))
-        self._move_variance(count, movement.delta_base)
+        if count.number:
+            self._move_variance(count, movement.delta_base)
 
     def count_after(self, movement: StockMovement) -> Count | None:
         """Returns the first count that has seen the movement."""
@@ -154,8 +159,8 @@ class StockRules:
         return self.change(merged, movements, source.reserved + source.shortfall)
 
     def opened(self, ingredient: Ingredient) -> Ingredient:
-        """Returns the row in its current form. `legacy` converts those of earlier releases."""
-        return ingredient
+        """Returns the row in its current form."""
+        return self._upgrade(self.changes, ingredient, self.at_ms) if self._upgrade else ingredient
 
     def _entry(
         self, command: Command[Any], ingredient: Ingredient, delta_base: int, reason: str

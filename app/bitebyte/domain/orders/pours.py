@@ -7,6 +7,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from bitebyte.domain.inventory.counts import (
+    BEFORE_OPENING,
     Count,
     counts_after,
     find_count,
@@ -119,7 +120,7 @@ class OrderStock:
 
     def undo(self, *, is_wasted: bool, counted_ids: Collection[str]) -> Counter[str]:
         """Cancels all pours and needs, or wastes them. Returns the quantities that came back.
-        `counted_ids` concerns only orders of earlier releases."""
+        Only the rules of earlier levels use `counted_ids`."""
         del counted_ids
         order = with_stock_ids(self.recorded(), lambda key: merge_chain(self.changes, key)[-1])
         self._pours = list(order.pours)
@@ -133,7 +134,7 @@ class OrderStock:
         return Counter[str]() if is_wasted else consumed_by(self.order)
 
     def recorded(self) -> Order:
-        """Returns the order with its pours. An earlier release did not store them."""
+        """Returns the order with its pours so far."""
         return replace(self.order, pours=tuple(self._pours), started_pours=tuple(self._started))
 
     def close(self, order: Order) -> Order:
@@ -187,9 +188,13 @@ class OrderStock:
         return found
 
     def _counts_after(self, pour: Pour) -> Iterator[Count]:
+        if pour.count_number == BEFORE_OPENING:
+            return iter([Count("", self.order.bar_id, pour.ingredient_id, 0, "", 0, 0, 0)])
         return counts_after(self.changes, pour.origin_id, pour.count_number or 0)
 
     def _count_number_at(self, ingredient: Ingredient, at_ms: int) -> int:
+        if at_ms <= ingredient.counted_at_ms:
+            return BEFORE_OPENING
         number = ingredient.count_number
         while (last := find_count(self.changes, ingredient.id, number)) and last.at_ms >= at_ms:
             number -= 1

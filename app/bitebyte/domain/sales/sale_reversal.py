@@ -191,7 +191,7 @@ def _kept_id(view: View, ingredient_id: str) -> str:
 
 def _return_stock(books: TabWriter, command: UndoSale, order: Order) -> None:
     changes = books.changes
-    stock = order_stock(changes, command, order, command.reason)
+    stock = order_stock(changes, command, order, command.reason, command.counted_ids)
     returned = stock.undo(is_wasted=command.is_wasted, counted_ids=command.counted_ids)
     for one in stock.changed.values():
         if excess := refuse_excess(one, one.on_hand):
