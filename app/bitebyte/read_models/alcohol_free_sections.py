@@ -88,6 +88,7 @@ def reason_to_move(
             with_alcohol.append(names.get(ingredient_id, ""))
         elif declared is None or declared.abv_permille is None:
             unknown.append(names.get(ingredient_id, ""))
+    unknown += (line.ingredient for line in product.details.unfinished_lines)
     stated = product.details.abv_permille
     is_alcoholic = bool(with_alcohol or stated)
     if not is_alcoholic and not unknown and (product.recipe or stated == 0):

@@ -75,12 +75,24 @@ def label_of(
         strength == 0 and any(_abv_of(one, contents) != 0 for one in pending_ids)
     ):
         strength = None
-    return Label(
+    label = Label(
         tuple(sorted(allergens)),
         tuple(sorted(allergens - certain)),
         is_incomplete,
         strength,
         _any_alcohol(possible, contents),
+    )
+    return as_unfinished(label, product) if product.details.unfinished_lines else label
+
+
+def as_unfinished(label: Label, product: Product) -> Label:
+    """Adjusts a label for unfinished recipe lines, which may contain anything. Only a stated ABV
+    above 0 still holds."""
+    return msgspec.structs.replace(
+        label,
+        allergens=tuple(sorted({*label.allergens, *product.details.allergens})),
+        is_incomplete=True,
+        abv_permille=(product.details.abv_permille and label.abv_permille) or None,
     )
 
 
@@ -118,7 +130,7 @@ def _recipe_as_chosen(product: Product, groups: Groups, selection: Selection) ->
 
 def with_default_options(product: Product, groups: Groups, contents: Contents) -> Product:
     """Returns the product as made with its default options."""
-    if not groups and not contents:
+    if not groups and not contents and not product.details.unfinished_lines:
         return product
     return made_by(product, _recipe_as_chosen(product, groups, defaults_of(groups)), contents)
 

@@ -6,7 +6,7 @@ from bitebyte.domain.inventory.batch_contents import Contents
 from bitebyte.domain.menu.product import Product, RecipeLine
 from bitebyte.domain.menu.variants import Recipe
 from bitebyte.domain.orders.order import OrderLine
-from bitebyte.read_models.drink_labels import Label, label_of
+from bitebyte.read_models.drink_labels import Label, as_unfinished, label_of
 
 
 def label_of_line(
@@ -35,6 +35,8 @@ def label_of_line(
         )
         label = label_of(product, possible, contents)
     may_contain = tuple(one for one in label.allergens if one not in certain)
+    if 0 < line.recipe_version <= product.details.unfinished_version_last:
+        label = as_unfinished(label, product)
     return msgspec.structs.replace(label, may_contain=may_contain)
 
 

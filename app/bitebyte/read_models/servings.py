@@ -100,7 +100,7 @@ def cost_minor_of(product: Product, details: Mapping[str, Priced]) -> int | None
     costs = [
         cost_of(line.quantity_base, details.get(line.ingredient_id)) for line in product.recipe
     ]
-    return sum_minor(costs)
+    return None if product.details.unfinished_lines else sum_minor(costs)
 
 
 def sum_minor(costs: Iterable[Fraction | None]) -> int | None:

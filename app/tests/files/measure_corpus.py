@@ -78,6 +78,9 @@ READ: dict[str, str] = {
     2 shots (90ml); 1 shot (3 oz)
     """,
     "100000 ul": """
+    top; top up; top up with; Top; Top with; top off with; to top; Top up; Top it up with;
+    Auffüllen; zum Auffüllen; auffüllen mit; fill; Fill with; fill up; to fill; Fill to top;
+    Fill glass with; fill with; rest; remainder; top | Cream soda;
     10 cl; 1 dl; 100 ml; 0.1 l; 0,1 l; 1/10 l; 2 x 5 cl; one hundred ml; a hundred ml; hundert ml
     """,
     "120000 ul": """
@@ -334,14 +337,8 @@ REFUSED: dict[str, str] = {
     "measure": """
     1 measure; 2 measures; 1 tot
     """,
-    "top": """
-    top; top up; top up with; Top; Top with; top off with; to top; Top up; Top it up with;
-    Auffüllen; zum Auffüllen; auffüllen mit
-    """,
-    "fill": """
-    fill; Fill with; fill up; to fill; Fill to top; Fill glass with; 1/2 fill; fill with; rest;
-    remainder
-    """,
+    "top": "top | Whipped cream; top with | Angostura bitters; top | Shelf vodka",
+    "fill": "1/2 fill; fill with | Crushed ice",
     "garnish": """
     garnish; for garnish; Garnish with; Garnish; garnish with; for rim; for rimming; Around rim;
     zur Deko

@@ -155,7 +155,6 @@ def test_mapped_column_keeps_the_unit_from_its_header() -> None:
         ("Name,Size,Price⏎Pils,S,3⏎Pils,L,", "must be a price"),
         ("Name,Price,Status⏎Pils,3,active⏎Ale,3,seasonal", "“Status”"),
         ("Name,Ingredient,Amount,Serves⏎Punch,Rum,1 l,8-10", "one number of drinks"),
-        ('Name,Price,Ingredients⏎Negroni,9,"3 cl gin, Campari"', "no amount is given"),
     ],
 )
 def test_ambiguous_menu_row_is_an_error(text: str, message: str) -> None:

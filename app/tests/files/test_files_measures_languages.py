@@ -18,6 +18,7 @@ from bitebyte.files.stock.stock_table import read_stock_file
 from bitebyte.files.tables.column_mapping import MappingOverrides
 
 READ = {
+    "100000 ul": "加满; completar con; compléter avec",
     "30000 ul": """
     30毫升; 30 毫升; ３０ｍｌ; ３０毫升; 三十毫升; 一盎司; 1盎司; 3厘升; 约30毫升; 30毫升左右;
     30毫升（1盎司）; 20～30毫升; 20到30毫升; 20至30毫升; 2大勺; 一个青柠汁 | 青柠汁;
@@ -59,7 +60,6 @@ SIZES_ASKED = {
     "some": "少许; 一点; 几滴; un poco; un peu",
     "taste": "适量; al gusto",
     "spoon": "一勺; una cuchara; une cuillère",
-    "top": "加满; completar con; compléter avec",
 }
 REFUSED = {
     "could be 1 or 1000": "1,000毫升; １，０００毫升",

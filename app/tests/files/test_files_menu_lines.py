@@ -76,9 +76,10 @@ def test_well_formed_amount_is_kept_as_typed() -> None:
     assert parsed.lines[0].notes == ()
 
 
-def test_refused_line_reports_its_row_column_and_reason() -> None:
+def test_unreadable_line_is_an_error_until_the_cluster_can_keep_it() -> None:
     parsed = read(
-        "A,B,,1,Gin,2,shots,\n,,,,Tonic,,top up,\n,,,,Lime,1 oz + 1 slice,,\n,,,,Ice,,,\n"
+        "A,B,,1,Gin,2,shots,\n,,,,Cream,,top up,\n,,,,Lime,1 oz + 1 slice,,\n,,,,Mint,,,\n",
+        keeps_unfinished=False,
     )
     assert [(error.row, error.column) for error in parsed.errors] == [
         (2, "unit"),
@@ -96,9 +97,9 @@ def test_refused_line_reports_its_row_column_and_reason() -> None:
 
 def test_stated_sizes_resolve_shots_and_top_ups() -> None:
     rows = "A,B,,1,Gin,2,shots,\n,,,,Tonic,,top up,\n"
-    parsed = read(rows, sizes=parse_stated_sizes("shot:4 cl; top:100 ml"))
+    parsed = read(rows, sizes=parse_stated_sizes("shot:4 cl; top:80 ml"))
     assert parsed.errors == ()
-    assert amounts(parsed.lines) == [("2 shots", 80_000), ("top up", 100_000)]
+    assert amounts(parsed.lines) == [("2 shots", 80_000), ("top up", 80_000)]
     assert parsed.lines[0].notes == ("shot: 4 cl, as this upload says",)
 
 
@@ -109,18 +110,17 @@ def test_ingredient_takes_the_dimension_of_most_of_its_lines() -> None:
     parsed = read(
         "A,One,,1,Mint,1,sprig,\nA,Two,,1,Mint,6,leaves,\nA,Three,,1,Mint,5,g,\nA,Four,,1,mint,1,,\n"
     )
-    assert [(error.row, error.column) for error in parsed.errors] == [(4, "unit")]
+    assert [drink.name for drink in parsed.products if drink.unfinished_lines] == ["Three"]
     assert "'Mint' is measured in g (mass) here, but in sprig (count) in row 2" in (
-        parsed.errors[0].message
+        parsed.lines[2].reason
     )
-    assert "give this a name of its own" in parsed.errors[0].message
+    assert "give this a name of its own" in parsed.lines[2].reason
 
 
 def test_existing_ingredient_unit_overrides_the_files_majority() -> None:
     rows = "A,One,,1,Lime,1,oz,\nA,Two,,1,Lime,1,oz,\nA,Three,,1,Lime,1/2,,\n"
     parsed = read(rows, kept_units={"lime": "piece"})
-    assert [error.row for error in parsed.errors] == [2, 3]
-    assert "at this bar" in parsed.errors[0].message
+    assert [line.row for line in parsed.lines if "at this bar" in line.reason] == [2, 3]
 
 
 def test_a_count_of_eggs_or_lemons_uses_the_size_of_one() -> None:
@@ -191,7 +191,7 @@ def test_described_ingredient_must_match_the_existing_dimension() -> None:
 
 MIXED = (
     "A,Good,,1,Gin,1 1/2,oz,\n"
-    "A,Bad line,,1,Gin,1,glug,\n"
+    "A,Bad line,,1,Gin,1,oz,maybe\n"
     ",,,,Tonic,100,ml,\n"
     "A,Bad price,,free,Gin,1,oz,\n"
     "A,Surplus,,1,Gin,1,oz,,more\n"
@@ -209,7 +209,7 @@ def test_faulty_products_are_skipped_only_on_request() -> None:
     assert (parsed.errors, parsed.error_count) == ((), 0)
     assert parsed.products_left_out == ("Bad line", "Bad price", "Surplus", "Good")
     assert [(error.row, error.column) for error in parsed.left_out] == [
-        (3, "unit"),
+        (3, "optional"),
         (5, "price"),
         (6, ""),
         (8, "product"),
@@ -224,18 +224,18 @@ def test_file_level_errors_are_never_skipped() -> None:
 
 
 def test_file_with_only_faulty_products_is_refused() -> None:
-    parsed = read("A,Bad,,1,Gin,1,glug,\n", leaves_out_faulty=True)
+    parsed = read("A,Bad,,-1,Gin,1,oz,\n", leaves_out_faulty=True)
     assert [error.message for error in parsed.errors] == ["no product of the file can be read"]
     assert len(parsed.left_out) == 1
 
 
 def test_json_import_skips_faulty_products_on_request() -> None:
     good = {"ingredient": "Gin", "amount": "1 1/2", "unit": "oz"}
-    bad = {"ingredient": "Gin", "amount": "some", "unit": ""}
+    bad = {"ingredient": "Gin", "amount": [1], "unit": ""}
     products = [
         {"name": "Good", "price_minor": 1, "recipe": [good]},
         {"name": "Bad", "price_minor": 1, "recipe": [good, bad]},
-        {"name": "No price", "recipe": []},
+        {"name": "Bad price", "price_minor": -1},
         "nothing",
     ]
     document = {
@@ -285,10 +285,12 @@ def test_corpus_menu_is_imported_and_round_trips_through_exports() -> None:
     assert all(line.quantity is not None or line.reason for line in parsed.lines)
     assert parsed.error_count == 0
     scene = BarScene()
+    scene.upgrade()
     import_menu(scene, parsed)
     for write, parse in ((to_csv, parse_csv), (to_json, parse_json)):
         exported = write(*contents(scene))
         other = BarScene()
+        other.upgrade()
         again = parse(exported.encode(), currency="EUR")
         assert again.errors == ()
         assert all(line.notes == () for line in again.lines)

@@ -99,22 +99,17 @@ def test_every_fault_is_listed_with_its_row_and_column() -> None:
     assert faults(parsed) == [
         (2, "product"),
         (3, "price"),
-        (3, "amount"),
         (4, "optional"),
-        (4, "unit"),
         (7, "price"),
         (7, "product"),
-        (7, "amount"),
         (8, "ingredient"),
         (9, ""),
         (10, "product"),
-        (10, "unit"),
     ]
-    assert parsed.error_count == 12
+    assert parsed.error_count == 8
     messages = {(error.row, error.column): error.message for error in parsed.errors}
     assert "row 3" in messages[7, "product"]
-    assert "volume" in messages[10, "unit"]
-    assert "mass" in messages[10, "unit"]
+    assert [line.row for line in parsed.lines if line.reason] == [3, 4, 7, 8, 10]
 
 
 def test_missing_unknown_and_repeated_columns_are_named() -> None:
@@ -148,7 +143,7 @@ def test_empty_malformed_or_oversized_csv_is_refused(data: bytes, message: str) 
 
 
 def test_at_most_five_thousand_faults_are_listed_and_all_are_counted() -> None:
-    drinks = "".join(f"A,{number},,x,Gin,x,ml,\n" for number in range(3_000))
+    drinks = "".join(f"A,{number},,-1,Gin,1,ml,maybe\n" for number in range(3_000))
     parsed = read(HEADER + drinks)
     assert (len(parsed.errors), parsed.error_count) == (5_000, 6_000)
 
@@ -269,7 +264,7 @@ def test_a_document_describes_ingredients_and_products() -> None:
             "/sections/0/products/0/recipe/0/amount",
         ),
         (
-            with_product(recipe=[{"ingredient": "Gin", "amount": "1", "unit": "g"}]),
+            with_product(recipe=[{"ingredient": "Gin", "amount": "1", "unit": ["g"]}]),
             "/sections/0/products/0/recipe/0/unit",
         ),
         (
@@ -328,9 +323,9 @@ def test_every_fault_of_a_document_is_listed() -> None:
     fields["sections"].append({"name": "", "products": [{"name": "X", "price_minor": 1}]})
     assert [(error.row, error.column) for error in read_json(fields).errors] == [
         (1, "/sections/0/products/0/price_minor"),
-        (2, "/sections/0/products/1/name"),
         (2, "/sections/0/products/1/price_minor"),
         (2, "/sections/1/name"),
+        (2, "/sections/0/products/1/name"),
     ]
 
 

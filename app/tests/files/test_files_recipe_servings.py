@@ -62,8 +62,6 @@ def test_each_recipe_layout_is_read_as_50_ml_per_serving(fields: dict[str, Any])
 @pytest.mark.parametrize(
     ("fields", "reason"),
     [
-        ({"ingredients": ["50 ml rye", "Vermouth"]}, "Vermouth: no amount"),
-        ({"ingredients": [{"name": "Rye", "howMuch": 50, "unit": "ml"}]}, "Rye: `ml`"),
         ({"ingredients": ["50 ml rye", {"what": "Vermouth", "amount": 2}]}, "names no ingredient"),
         ({"ingredients": [f"1 ml rye {n}" for n in range(99)]}, "only its first"),
         ({"price": "9", "ingredients": "rye, vermouth"}, "`ingredients` is not read"),

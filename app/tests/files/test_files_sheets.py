@@ -199,14 +199,16 @@ def test_workbook_percentage_cells_are_scaled_to_percent() -> None:
 def test_workbook_date_cell_is_refused_as_a_name_price_or_amount() -> None:
     head = ["product", "price", "ingredient", "amount", "unit"]
     date = "1-Feb-2026"
-    for column, name in ((0, "product"), (1, "price"), (2, "ingredient"), (3, "amount")):
+    for column, name in ((0, "product"), (1, "price"), (2, "ingredient")):
         row = ["Gimlet", "9", "Gin", "5", "cl"]
         row[column] = date
         faults = read(workbook(head, row, dates=((1, column),))).errors
         assert [fault.column for fault in faults] == [name]
-        is_number = name in ("price", "amount")
+        is_number = name == "price"
         expected = "date that a spreadsheet made" if is_number else "date by the spreadsheet"
         assert expected in faults[0].message
+    (line,) = read(workbook(head, ["Gimlet", "9", "Gin", date, "cl"], dates=((1, 3),))).lines
+    assert "date that a spreadsheet made" in line.reason
 
 
 def test_point_is_a_thousands_separator_in_a_table_with_decimal_commas() -> None:

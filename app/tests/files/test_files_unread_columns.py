@@ -30,8 +30,8 @@ def counted(text: str, *names: str) -> dict[str, int]:
 @pytest.mark.parametrize("amount", ["n/a", "N.A.", "k. A.", "tbd", "?", "-", "ask Sam"])
 @pytest.mark.parametrize("unit", ["ml", "dash"])
 def test_placeholder_text_is_refused_as_an_amount(amount: str, unit: str) -> None:
-    (error,) = read(f"name,price,ingredient,amount,unit\nSour,9,Gin,{amount},{unit}").errors
-    assert (error.row, error.column) == (2, "amount")
+    (sour,) = read(f"name,price,ingredient,amount,unit\nSour,9,Gin,{amount},{unit}").products
+    assert (sour.lines, sour.unfinished_lines[0].text) == ((), f"{amount} {unit} Gin")
 
 
 @pytest.mark.parametrize(

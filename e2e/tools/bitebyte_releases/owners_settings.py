@@ -30,6 +30,20 @@ async def tidy_ingredients(ask: Ask, bar: str) -> None:
     await ask("DELETE", f"/api/v1/ingredients/{kept['id']}")
 
 
+async def finish_recipe(ask: Ask, bar: str) -> None:
+    """Imports a drink with two unfinished lines, and removes one."""
+    sketch = {"name": "Sketch", "recipe": ["Sherry", "some cocoa"]}
+    uploaded = await ask("POST", f"{bar}/menu-imports", sketch)
+    await ask("POST", f"{bar}/menu-imports/{uploaded['id']}/commit")
+    drinks = (await ask("GET", f"{bar}/products"))["items"]
+    drink = next(drink for drink in drinks if drink["name"] == "Sketch")
+    await ask(
+        "PATCH",
+        f"/api/v1/products/{drink['id']}",
+        {"unfinished_lines": drink["unfinished_lines"][1:]},
+    )
+
+
 async def undo_empty_mark(ask: Ask, bar: str, ingredient_id: str) -> None:
     """Counts with a precondition, marks the ingredient as empty and reverses that."""
     path = f"/api/v1/ingredients/{ingredient_id}"

@@ -16,6 +16,7 @@ from bitebyte_releases.kind_steps import pour_a_kind
 from bitebyte_releases.notification_steps import set_up_alerts
 from bitebyte_releases.order_edits import edit_and_refund, serve_around_a_delivery
 from bitebyte_releases.owners_settings import (
+    finish_recipe,
     grant_reset,
     restrict_ordering,
     tidy_ingredients,
@@ -240,6 +241,7 @@ class Scenario:
         await self.ask("PATCH", f"/api/v1/ingredients/{pisco['id']}", {"default_threshold": True})
         await undo_empty_mark(self.ask, BAR, pisco["id"])
         await tidy_ingredients(self.ask, BAR)
+        await finish_recipe(self.ask, BAR)
 
     async def _tables(self) -> None:
         limits = {"line_quantity_max": 4, "guest_quantity_max": 8}

@@ -2429,6 +2429,10 @@ export type ImportAnswer = {
     stock: Array<OpeningStockAnswer>;
     summary: ImportSummaryAnswer;
     /**
+     * Unfinished
+     */
+    unfinished: Array<UnfinishedRecipeAnswer>;
+    /**
      * Unsized
      */
     unsized: Array<UnsizedMeasureAnswer>;
@@ -6083,6 +6087,10 @@ export type ProductAnswer = {
      */
     translations: Array<TranslationAnswer>;
     /**
+     * Unfinished Lines
+     */
+    unfinished_lines?: Array<UnfinishedLineAnswer>;
+    /**
      * Version
      */
     version: number;
@@ -6207,6 +6215,10 @@ export type ProductPatch = {
      * Translations
      */
     translations?: Array<TranslationRequest> | null;
+    /**
+     * Unfinished Lines
+     */
+    unfinished_lines?: Array<UnfinishedLineRequest> | null;
 };
 
 /**
@@ -6266,7 +6278,7 @@ export type ProductReportAnswer = {
 /**
  * ProductRequest
  *
- * A new product, at the end of its section.
+ * A new product, at the end of its section. Only a home bar can omit the price.
  */
 export type ProductRequest = {
     /**
@@ -6325,6 +6337,10 @@ export type ProductRequest = {
      * Translations
      */
     translations?: Array<TranslationRequest> | null;
+    /**
+     * Unfinished Lines
+     */
+    unfinished_lines?: Array<UnfinishedLineRequest> | null;
 };
 
 /**
@@ -10784,6 +10800,71 @@ export type UndoRefundsAnswer = {
      * Items
      */
     items: Array<UndoRefundAnswer>;
+};
+
+/**
+ * UnfinishedLineAnswer
+ *
+ * A recipe line whose amount is missing or could not be read, as written. It uses no stock,
+ * and leaves the drink's allergens incomplete and its cost unknown.
+ */
+export type UnfinishedLineAnswer = {
+    /**
+     * Amount
+     */
+    amount: string;
+    /**
+     * Garnish
+     */
+    garnish: boolean;
+    /**
+     * Ingredient
+     */
+    ingredient: string;
+    /**
+     * Optional
+     */
+    optional: boolean;
+};
+
+/**
+ * UnfinishedLineRequest
+ *
+ * A recipe line to keep as text. To finish it, move it to `recipe` in the same request.
+ */
+export type UnfinishedLineRequest = {
+    /**
+     * Amount
+     */
+    amount?: string;
+    /**
+     * Garnish
+     */
+    garnish?: boolean;
+    /**
+     * Ingredient
+     */
+    ingredient: string;
+    /**
+     * Optional
+     */
+    optional?: boolean;
+};
+
+/**
+ * UnfinishedRecipeAnswer
+ *
+ * A drink that is imported with these recipe lines kept as text, to be finished later.
+ */
+export type UnfinishedRecipeAnswer = {
+    /**
+     * Lines
+     */
+    lines: Array<string>;
+    /**
+     * Product
+     */
+    product: string;
 };
 
 /**

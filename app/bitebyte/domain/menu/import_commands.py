@@ -53,7 +53,12 @@ from bitebyte.domain.menu.menu_import import (
 )
 from bitebyte.domain.menu.product import Product, ProductStatus, RecipeLine
 from bitebyte.domain.menu.product_commands import keep_recipe, product_scope, revise, status_after
-from bitebyte.domain.menu.product_details import NO_DETAILS, change_details, details_error
+from bitebyte.domain.menu.product_details import (
+    NO_DETAILS,
+    DetailsChange,
+    change_details,
+    details_error,
+)
 
 
 class CreateMenuImport(
@@ -239,7 +244,7 @@ def _is_sound_menu(
             0 <= product.price_minor <= PRICE_MINOR_MAX
             or (takes_unpriced and product.price_minor == UNPRICED)
         )
-        and details_error(change_details(NO_DETAILS, product.details)) is None
+        and details_error(change_details(NO_DETAILS, _details(product))) is None
         and all(
             1 <= line.quantity_base <= QUANTITY_BASE_MAX
             and all(
@@ -397,7 +402,7 @@ def _take_over_product(
             recipe_version=1,
             status=(ProductStatus.ACTIVE if is_priced else ProductStatus.UNPRICED).value,
             created_at_ms=at_ms,
-            details=change_details(NO_DETAILS, wanted.details),
+            details=change_details(NO_DETAILS, _details(wanted)),
         )
         product = msgspec.structs.replace(product, status=_status(product, wanted))
         changes.put(product)
@@ -419,13 +424,20 @@ def _take_over_product(
         price_minor=wanted.price_minor if is_priced and "price_minor" not in wanted.kept else None,
         status=_status(before, wanted),
         recipe=None if "lines" in wanted.kept else recipe,
-        details=wanted.details,
+        details=_details(wanted),
     )
     if after != before or position != before.position:
         changes.put(msgspec.structs.replace(after, position=position, version=before.version + 1))
     if after.recipe_version != before.recipe_version:
         keep_recipe(changes, after, actor_id, at_ms)
     return position, last
+
+
+def _details(wanted: ImportProduct) -> DetailsChange | None:
+    if "lines" in wanted.kept:
+        return wanted.details
+    stated = wanted.details or DetailsChange()
+    return msgspec.structs.replace(stated, unfinished_lines=wanted.unfinished_lines)
 
 
 def _status(before: Product, wanted: ImportProduct) -> str:

@@ -8,7 +8,7 @@ from bitebyte.domain.inventory.ingredient_details import UnitConversion
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.menu.choices import ChoiceGroup, NamedContents
-from bitebyte.domain.menu.product_details import DetailsChange
+from bitebyte.domain.menu.product_details import UNFINISHED_LEVEL, DetailsChange, UnfinishedLine
 
 UNPRICED: Final = -1
 """The price of a product that has none in the file. Only `CommitRecipes` accepts it."""
@@ -50,6 +50,8 @@ class ImportProduct(msgspec.Struct, frozen=True, array_like=True, gc=False):
     hides: Annotated[bool, Since(11)] = False
     """Whether the file marks this existing product as not for sale. Nothing else of it changes."""
     status: Annotated[ImportStatus, Since(16)] = ""
+    unfinished_lines: Annotated[tuple[UnfinishedLine, ...], Since(UNFINISHED_LEVEL)] = ()
+    """The rest of the recipe, which is kept or replaced together with `lines`."""
 
 
 class ImportKind(msgspec.Struct, frozen=True, array_like=True, gc=False):

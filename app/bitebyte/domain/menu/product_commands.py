@@ -214,6 +214,10 @@ def revise(
     has_new_recipe = recipe is not None and without_bottles(recipe) != without_bottles(
         before.recipe
     )
+    revised = change_details(before.details, details)
+    has_new_version = has_new_recipe or revised.unfinished_lines != before.details.unfinished_lines
+    if has_new_version and before.details.unfinished_lines:
+        revised = msgspec.structs.replace(revised, unfinished_version_last=before.recipe_version)
     return msgspec.structs.replace(
         before,
         name=before.name if name is None else name,
@@ -222,9 +226,9 @@ def revise(
         price_minor=before.price_minor if price_minor is None else price_minor,
         status=before.status if status is None else status,
         recipe=before.recipe if recipe is None or not has_new_recipe else recipe,
-        recipe_version=before.recipe_version + has_new_recipe,
+        recipe_version=before.recipe_version + has_new_version,
         is_eighty_sixed=before.is_eighty_sixed if is_eighty_sixed is None else is_eighty_sixed,
-        details=change_details(before.details, details),
+        details=revised,
     )
 
 

@@ -5,6 +5,7 @@ from typing import Annotated, Final
 import msgspec
 
 from bitebyte.domain.kernel.allergens import ALLERGENS
+from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX
 from bitebyte.domain.kernel.optional_fields import Since
 
 TAGS_MAX: Final = 20
@@ -13,7 +14,9 @@ HOURS_MAX: Final = 14
 """The maximum number of time spans per week, enough for two a day."""
 TRANSLATIONS_MAX: Final = 4
 WORDS_LENGTH_MAX: Final = 80
-"""The maximum length of the glass, garnish and method fields, in characters."""
+"""The maximum length of the glass and garnish fields, in characters."""
+METHOD_LENGTH_MAX: Final = 2_000
+UNFINISHED_LEVEL: Final = 17
 GARNISH_LEVEL: Final = 12
 ABV_PERMILLE_MAX: Final = 1_000
 
@@ -49,6 +52,20 @@ class WeeklyHours(msgspec.Struct, frozen=True, array_like=True, gc=False):
         )
 
 
+class UnfinishedLine(msgspec.Struct, frozen=True, array_like=True, gc=False):
+    """A recipe line that is kept as text, because its amount is missing or cannot be read. It uses
+    no stock, and its allergens, strength and cost are unknown."""
+
+    amount: str
+    ingredient: str
+    is_optional: bool = False
+    is_garnish: bool = False
+
+    @property
+    def text(self) -> str:
+        return f"{self.amount} {self.ingredient}" if self.amount else self.ingredient
+
+
 class ProductDetails(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """A product's optional details. The encoding is positional, so add new fields at the end."""
 
@@ -63,6 +80,9 @@ class ProductDetails(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """The serving hours. Empty means whenever the bar is open."""
     garnish: Annotated[str, Since(GARNISH_LEVEL)] = ""
     """An instruction for the bartender. Only a recipe line counts towards stock and allergens."""
+    unfinished_lines: Annotated[tuple[UnfinishedLine, ...], Since(UNFINISHED_LEVEL)] = ()
+    unfinished_version_last: Annotated[int, Since(UNFINISHED_LEVEL)] = 0
+    """The newest replaced recipe version that had unfinished lines. Its orders stay undeclared."""
 
 
 NO_DETAILS: Final = ProductDetails()
@@ -80,6 +100,7 @@ class DetailsChange(msgspec.Struct, frozen=True, gc=False, kw_only=True, omit_de
     translations: tuple[Translation, ...] | None = None
     hours: tuple[WeeklyHours, ...] | None = None
     garnish: Annotated[str | None, Since(GARNISH_LEVEL)] = None
+    unfinished_lines: Annotated[tuple[UnfinishedLine, ...] | None, Since(UNFINISHED_LEVEL)] = None
 
 
 def change_details(before: ProductDetails, change: DetailsChange | None) -> ProductDetails:
@@ -88,7 +109,7 @@ def change_details(before: ProductDetails, change: DetailsChange | None) -> Prod
     changed = {
         name: value
         for name in before.__struct_fields__
-        if (value := getattr(change, name)) is not None
+        if (value := getattr(change, name, None)) is not None
     }
     if change.clears_abv:
         changed["abv_permille"] = None
@@ -107,6 +128,8 @@ def details_error(details: ProductDetails) -> tuple[str, str] | None:
         {translation.locale for translation in details.translations}
     ) != len(details.translations):
         return ("translations", f"must be at most {TRANSLATIONS_MAX}, one for a language")
+    if len(details.unfinished_lines) > RECIPE_LINES_MAX:
+        return ("unfinished_lines", f"must be at most {RECIPE_LINES_MAX}")
     if len(details.hours) > HOURS_MAX:
         return ("hours", f"must be at most {HOURS_MAX} spans")
     for span in details.hours:

@@ -45,6 +45,7 @@ from bitebyte.files.measures.words import (
     SAME,
     SILENT,
     SUMS,
+    TOPPINGS,
 )
 
 _SIDE_BY_SIDE: Final = f"two numbers stand side by side. Write {EXAMPLES}."
@@ -348,6 +349,8 @@ class Grammar:
             elif sign in {"-", "to", "bis", "à"}:
                 second, position = self._quantity(following)
                 term, note = upper_end(term, second)
+            elif sign in SAME and (end := self._after_parts(following)):
+                position, note = end, ""
             elif sign in SAME:
                 second, position = self._quantity(following)
                 term, note = agree(term, second)
@@ -355,6 +358,13 @@ class Grammar:
                 break
             self._say_once(note)
         return term, position
+
+    def _after_parts(self, position: int) -> int:
+        """Returns the position after a proportion such as `5 parts`, or 0 if there is none. Beside
+        a measured amount, a proportion adds nothing."""
+        number = read_number(self._tokens, position)
+        found, end = (None, 0) if number is None else self._phrase.look_up(number.end)
+        return end if isinstance(found, Unsized) and found.name == "part" else 0
 
     def _same_measure(self, term: Term, position: int) -> tuple[Term, int] | None:
         """Parses a final bare number in the previous measure, as in `1 dash or 2`."""
@@ -428,10 +438,20 @@ class Grammar:
                 self.notes.append("not read: " + " ".join(self._unread))
             return Term(measures[0].factor, measures[0].unit)
         if unsized:
-            return self._by_size(Fraction(1), unsized[0])
+            return self._top_up(unsized[0]) or self._by_size(Fraction(1), unsized[0])
         if measures:
             raise MeasureRefused(f"the number is missing. Write {EXAMPLES}.")
         raise MeasureRefused(_MISSING)
+
+    def _top_up(self, measure: Unsized) -> Term | None:
+        """Returns the usual amount of a mixer that fills the glass, unless the bar has its own."""
+        if measure.name not in {"top", "fill"} or measure.name in self._sizes:
+            return None
+        if not TOPPINGS.isdisjoint(self._ingredient[-1:]):
+            return None
+        usual = Term(Fraction(measure.suggested_amount), measure.suggested_unit)
+        self._say_once(f"a top-up is read as {usual}")
+        return usual
 
 
 def _is_phrase(found: Measure | Unsized) -> bool:

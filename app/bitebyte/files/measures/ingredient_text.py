@@ -4,8 +4,8 @@ This module only finds the boundary between the two; `parser` interprets the amo
 """
 
 import re
-from collections.abc import Callable
-from itertools import takewhile
+from collections.abc import Callable, Iterator
+from itertools import filterfalse, islice, takewhile
 from typing import Final
 
 import msgspec
@@ -25,6 +25,8 @@ from bitebyte.files.measures.words import (
 
 LENGTH_MAX: Final = 300
 """Longer lines are truncated to this many characters, which is ample for any ingredient."""
+_GAPS_MAX: Final = 4
+"""The most places to try for an amount after a name, which has few numbers of its own."""
 
 _MARKS: Final = re.compile(r"^[\s\-–—•*·▢☐]+(?![\d.,]*\d)")
 _GLUED: Final = re.compile(
@@ -89,6 +91,19 @@ _OF: Final = re.compile(
     re.IGNORECASE,
 )
 _NUMBER: Final = re.compile(r"[~≈]?[\d¼½¾⅓⅔⅛⅜⅝⅞.][\d¼½¾⅓⅔⅛⅜⅝⅞.,/⁄–\-x×]*")
+_NOTHING: Final = frozenset({"", "na", "nan", "null", "none"})
+_NUMBERED_NAME: Final = re.compile(r"[0-9]{3,}")
+"""No drink takes a hundred pieces, so without a unit this begins a name: `1800 tequila`."""
+_TOP_HYPHEN: Final = re.compile(r"(?<=\btop)-(?=(?:up|off)\b)", re.IGNORECASE)
+_BEFORE_AMOUNT: Final = re.compile(
+    r"(?P<label>(?<!\d) ?[:=：] ?|[:=：] | [-–—] )|,? \(?(?=[\d¼½¾⅓⅔.])"
+)
+_ENDS_NAME: Final = re.compile(r"\d+(?:[:,] | [-–—=] | \(|\d \d)")
+"""Matches a name's own number before the amount: `Licor 43 (2 cl)`."""
+_QUOTED: Final = r"""(?:'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")"""
+_QUOTED_LIST: Final = re.compile(rf"[\[{{]\s*(?:{_QUOTED}[\s,]*)*[\]}}]")
+_ITEM: Final = re.compile(r"(?:\([^()\n]*\)|(?<=[0-9]),(?=[0-9])|[^\n;|,，、；])+")
+"""Matches an item of a list. A comma in brackets or in a number does not end it."""
 
 
 class IngredientText(msgspec.Struct, frozen=True, gc=False):
@@ -105,7 +120,7 @@ def split_ingredient(line: str) -> IngredientText:
     """Splits a line and detects optional and garnish markers. Never fails: a line without an amount
     is taken as just an ingredient."""
     text = _MARKS.sub("", " ".join(line[:LENGTH_MAX].split()))
-    text = _MORE_FOR_GARNISH.sub("", text)
+    text = _TOP_HYPHEN.sub(" ", _MORE_FOR_GARNISH.sub("", text))
     text, optional = _OPTIONAL.subn(" ", _OTHER_OPTIONAL.sub("", text))
     text, before = _GARNISH_BEFORE.subn("", text.strip(), count=1) if _begins(text) else (text, 0)
     text, behind = _GARNISH_BEHIND.subn("", text.strip())
@@ -121,10 +136,48 @@ def split_ingredient(line: str) -> IngredientText:
             f"Juice of {amount or '1'}", _capital(f"{fruit} juice"), bool(optional), is_garnish
         )
     amount, ingredient = _split(text)
+    if not amount or _begins_name(amount, ingredient):
+        amount, ingredient = _split_name_first(text)
     if not amount:
         amount = "top up" if tops else "1" if is_garnish else ""
     name, bare = _capital(_named(ingredient)), _capital(_bare(ingredient))
     return IngredientText(amount, name, bool(optional) or is_garnish, is_garnish, bare)
+
+
+def _begins_name(amount: str, rest: str) -> bool:
+    """Returns whether a leading number is part of a name, as in `12 year rum` or `7 Up`."""
+    is_named = fold(rest).partition(" ")[0] in AFTER_A_NAME
+    return amount.isdecimal() and (is_named or _NUMBERED_NAME.fullmatch(amount) is not None)
+
+
+def _split_name_first(text: str) -> tuple[str, str]:
+    """Finds an amount after the name: `Gin 50 ml`, `Gin (50 ml)`, `Gin: 50`. A number needs a unit
+    or a sign before it, because `Licor 43` is a name."""
+    for gap in islice(_BEFORE_AMOUNT.finditer(text, 1), _GAPS_MAX):
+        amount = text[gap.end() :].removesuffix(")" * gap[0].endswith("("))
+        if not gap["label"] and _ENDS_NAME.match(amount):
+            continue
+        found, rest = _split(f"{amount} _")  # `_split` expects a name to follow.
+        if found and rest == "_" and (gap["label"] or _WORD.search(amount)):
+            return found, text[: gap.start()]
+    return "", text
+
+
+def split_list(cell: str) -> Iterator[str]:
+    """Yields the lines of a recipe in one cell: `50 ml gin, 1 lime` or `['Gin', 'Lime']`."""
+    if _QUOTED_LIST.fullmatch(cell):
+        items = (
+            re.sub(r"""\\(['"/])""", r"\1", found[0][1:-1]) for found in re.finditer(_QUOTED, cell)
+        )
+    else:
+        items = (found[0] for found in _ITEM.finditer(cell))
+    for item in filterfalse(is_placeholder, items):
+        yield from split_at_label(item)
+
+
+def is_placeholder(text: str) -> bool:
+    """Returns whether the text only fills an unused cell, as `N/A` or a dash does."""
+    return text.strip().strip("-–—").replace("/", "").casefold() in _NOTHING
 
 
 def split_at_label(line: str) -> list[str]:

@@ -28,6 +28,7 @@ _MONTHS: Final = words(
     "jan feb mar mär apr may mai jun jul aug sep sept oct okt nov dec dez janv févr avr juil août "
     "déc ene abr ago dic gen giu ott mrt"
 )
+_BETWEEN_SIZES: Final = re.compile(r";|,(?= ?[A-Za-z]+:)")
 _DATE: Final = re.compile(r"\s*[0-9]{1,4}([-./])[0-9]{1,2}\1[0-9]{2,4}(?:\s.*)?")
 
 
@@ -104,7 +105,7 @@ def describe_quantity(quantity: Quantity) -> str:
 def parse_stated_sizes(text: str) -> dict[str, Quantity]:
     """Parses a bar's sizes for unsized measures: `shot:4 cl; part:1 oz`. Raises MeasureRefused."""
     stated: dict[str, Quantity] = {}
-    for part in filter(str.strip, text.split(";")):
+    for part in filter(str.strip, _BETWEEN_SIZES.split(text)):
         name, _, amount = part.partition(":")
         name = name.strip().casefold()
         if not is_size_name(name):

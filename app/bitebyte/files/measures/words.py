@@ -28,6 +28,9 @@ NOT_COUNTED: Final = words(word_list("grammar", "not_counted"))
 NOT_COUNTED_ENDINGS: Final = tuple(word_list("grammar", "not_counted_endings").split())
 """The endings of uncountable ingredients in Chinese, where a name ends in its category."""
 
+TOPPINGS: Final = words(word_list("grammar", "toppings"))
+"""Ingredients that go on top of a drink in a small amount, and do not fill the glass."""
+
 PREPOSITIONS: Final = words(word_list("grammar", "prepositions"))
 
 EXAMPLES: Final = "`45 ml`, `1 1/2 oz`, `2 dashes` or `1 piece`"

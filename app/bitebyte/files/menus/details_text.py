@@ -19,12 +19,14 @@ from bitebyte.domain.kernel.languages import is_language_tag
 from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX, NAME_LENGTH_MAX
 from bitebyte.domain.kernel.names import TextError, clean_text
 from bitebyte.domain.menu.product_details import (
+    METHOD_LENGTH_MAX,
     NO_DETAILS,
     TAG_LENGTH_MAX,
     WORDS_LENGTH_MAX,
     DetailsChange,
     ProductDetails,
     Translation,
+    UnfinishedLine,
     WeeklyHours,
     change_details,
     details_error,
@@ -123,13 +125,14 @@ def details_change(
     hours: Sequence[tuple[Sequence[str], str, str]] | None,
     translations: Sequence[tuple[str, str, str]] | None,
     garnish: str | None = None,
+    unfinished_lines: tuple[UnfinishedLine, ...] | None = None,
 ) -> DetailsChange:
     """Validates raw values and builds a change. `hours` are (days, start, end), and `translations`
     are (language, name, description). Raises DetailsError."""
     return _checked(
         DetailsChange(
             glass=_text("glass", glass, WORDS_LENGTH_MAX),
-            method=_text("method", method, WORDS_LENGTH_MAX),
+            method=_method(method),
             garnish=_text("garnish", garnish, WORDS_LENGTH_MAX),
             abv_permille=abv_permille,
             clears_abv=clears_abv,
@@ -137,6 +140,7 @@ def details_change(
             allergens=_each(allergens, str),
             hours=_each(hours, lambda span: parse_hours(*span)),
             translations=_each(translations, lambda said: parse_translation(*said)),
+            unfinished_lines=_each(unfinished_lines, _clean_line),
         )
     )
 
@@ -174,9 +178,9 @@ def read_cells(cells: dict[str, str]) -> DetailsChange | None:
     abv = cells.get("abv", "").strip()
     return _checked(
         DetailsChange(
-            glass=_text("glass", cells.get("glass"), WORDS_LENGTH_MAX),
-            method=_text("method", cells.get("method"), WORDS_LENGTH_MAX),
-            garnish=_text("garnish_text", cells.get("garnish_text"), WORDS_LENGTH_MAX),
+            glass=_text("glass", _unwrapped(cells.get("glass")), WORDS_LENGTH_MAX),
+            method=_method(cells.get("method")),
+            garnish=_text("garnish_text", _unwrapped(cells.get("garnish_text")), WORDS_LENGTH_MAX),
             abv_permille=parse_abv(abv) if abv else None,
             clears_abv="abv" in cells and not abv,
             tags=_each(_parts(cells.get("tags")), parse_tag),
@@ -249,11 +253,34 @@ def _parts(cell: str | None) -> list[str] | None:
     return None if cell is None else [part.strip() for part in cell.split(";") if part.strip()]
 
 
-def _text(field: str, text: str | None, length_max: int) -> str | None:
+def _clean_line(line: UnfinishedLine) -> UnfinishedLine:
+    amount = _text("unfinished_lines", line.amount, NAME_LENGTH_MAX)
+    return msgspec.structs.replace(line, amount=amount)
+
+
+def _steps(text: str) -> list[str]:
+    return [step for line in text.splitlines() if (step := line.replace("\t", " ").strip())]
+
+
+def _unwrapped(cell: str | None) -> str | None:
+    return cell and " ".join(_steps(cell))
+
+
+def _method(text: str | None) -> str | None:
+    """Validates a method. Line breaks are kept, but not indentation or blank lines."""
+    steps = text and "\n".join(_steps(text))
+    return _text("method", steps, METHOD_LENGTH_MAX, allows_newlines=True)
+
+
+def _text(
+    field: str, text: str | None, length_max: int, *, allows_newlines: bool = False
+) -> str | None:
     if text is None:
         return None
     try:
-        return clean_text(text, length_max=length_max, is_empty_allowed=True)
+        return clean_text(
+            text, length_max=length_max, is_empty_allowed=True, allows_newlines=allows_newlines
+        )
     except TextError as error:
         raise DetailsError(field, str(error)) from None
 

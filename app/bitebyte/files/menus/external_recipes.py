@@ -1,8 +1,7 @@
 """Converts recipes exported by other programs into menu products.
 
 Such recipes rarely have a price, so a new drink is imported unpriced and an existing one keeps its
-price. Their amounts are free text: a line that cannot be parsed holds back its drink until the user
-confirms it, but does not block the rest of the file.
+price. Their amounts are free text: a line that cannot be parsed is kept as unfinished.
 """
 
 import html
@@ -26,6 +25,7 @@ from bitebyte.domain.kernel.pinned_unicode import SURROGATE_OR_PRIVATE, UNASSIGN
 from bitebyte.domain.kernel.unicode_normalization import normalize
 from bitebyte.domain.menu.menu_import import UNPRICED, ImportProduct
 from bitebyte.domain.menu.product_details import (
+    METHOD_LENGTH_MAX,
     TAG_LENGTH_MAX,
     TAGS_MAX,
     WORDS_LENGTH_MAX,
@@ -41,6 +41,7 @@ from bitebyte.files.menus.json_normalisation import SECTION_WITHOUT_A_NAME
 from bitebyte.files.menus.menu_builder import MenuBuilder
 from bitebyte.files.menus.recipe_lines import PendingLine, ReadOptions
 from bitebyte.files.menus.recipe_yield import read_servings
+from bitebyte.files.menus.unfinished_lines import with_names
 from bitebyte.files.money.prices import check_currency, parse_price
 
 GARNISH_LENGTH_MAX: Final = 40
@@ -64,6 +65,8 @@ class ForeignLine(msgspec.Struct, frozen=True, gc=False):
     substitutes: tuple[str, ...] = ()
     bare_name: str = ""
     """The ingredient without its remarks or note."""
+    text: str = ""
+    """The free text that the line was split from, if any."""
 
 
 class ForeignRecipe(msgspec.Struct, frozen=True, gc=False, kw_only=True):
@@ -92,13 +95,15 @@ class ForeignRecipe(msgspec.Struct, frozen=True, gc=False, kw_only=True):
 
 def _line_of(text: str) -> ForeignLine:
     """Splits a free-text line such as `60 ml (2 oz) white rum`."""
-    found = split_ingredient(plain_text(text, NAME_LENGTH_MAX * 2))
+    text = plain_text(text, NAME_LENGTH_MAX * 2)
+    found = split_ingredient(text)
     return ForeignLine(
         found.ingredient,
         found.amount,
         found.is_optional,
         found.is_garnish,
         bare_name=found.bare_name,
+        text=text,
     )
 
 
@@ -151,13 +156,10 @@ def _take(reader: MenuBuilder, recipe: ForeignRecipe, options: ReadOptions, curr
     for text in (one for one in listed if isinstance(one, str)):
         report_second_ingredient(reader, text)
     names = _bare_names(said)
-    if names:
-        lines = reader.lines_of(today)
-    else:
-        lines = [_line(reader, line, servings) for line in said if line.ingredient]
+    lines = [_line(reader, line, servings) for line in said if line.ingredient]
     if len(listed) > RECIPE_LINES_MAX:
         reader.loss(f"only its first {RECIPE_LINES_MAX} lines can be kept")
-    if any(one.amount and not one.ingredient for one in said) or (said and not (lines or names)):
+    if any(one.amount and not one.ingredient for one in said) or (said and not lines):
         reader.loss("a line names no ingredient")
     if not said and today.lines:
         reader.loss("it lists no ingredients, but the drink on the menu has a recipe")
@@ -218,10 +220,7 @@ def with_ingredient_names(reader: MenuBuilder, description: str, names: Iterable
     """Adds ingredients without amounts to the description, since they cannot make a recipe."""
     if _NAMES_NOTE not in reader.notes:
         reader.notes.append(_NAMES_NOTE)
-    listed = plain_text(", ".join(names), DESCRIPTION_LENGTH_MAX)
-    if listed in description:
-        return description
-    return _cut(f"{description}\n{listed}".strip(), DESCRIPTION_LENGTH_MAX)
+    return with_names(description, [plain_text(name, NAME_LENGTH_MAX) for name in names])
 
 
 def _servings(reader: MenuBuilder, recipe: ForeignRecipe) -> int:
@@ -255,7 +254,14 @@ def _line(reader: MenuBuilder, line: ForeignLine, servings: int = 1) -> PendingL
         is_spare=True,
         servings=servings,
         bare_name=line.bare_name,
+        text=line.text or f"{line.amount} {line.ingredient}",
     )
+
+
+def free_text_line(reader: MenuBuilder, text: str, servings: int = 1) -> PendingLine:
+    """Adds a line such as `50 ml gin`."""
+    report_second_ingredient(reader, text)
+    return _line(reader, _line_of(text), servings)
 
 
 def _garnish_line(text: str) -> ForeignLine:
@@ -270,7 +276,7 @@ def _details(recipe: ForeignRecipe, garnish: str) -> DetailsChange | None:
     tags = dict.fromkeys(plain_text(tag.replace(";", " "), TAG_LENGTH_MAX) for tag in recipe.tags)
     cells = {
         "glass": plain_text(recipe.glass, WORDS_LENGTH_MAX),
-        "method": plain_text(recipe.method, WORDS_LENGTH_MAX),
+        "method": plain_text(recipe.method, METHOD_LENGTH_MAX),
         "garnish_text": plain_text(garnish, WORDS_LENGTH_MAX),
         "abv": f"{abv[1]}.{abv[2] or 0}" if abv is not None and int(abv[1]) else "",
         "tags": "; ".join([tag for tag in tags if tag][:TAGS_MAX]),

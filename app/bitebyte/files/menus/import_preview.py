@@ -240,16 +240,16 @@ def _fields(
             yield FieldChange(field, _shown(old), _shown(new))
     if after.details.translations != before.details.translations:
         yield FieldChange("translations", *map(_translated, (before.details, after.details)))
-    if after.recipe != before.recipe:
-        yield FieldChange(
-            "recipe", _recipe_text(before.recipe, names), _recipe_text(after.recipe, names)
-        )
+    if after.recipe != before.recipe or after.recipe_version != before.recipe_version:
+        yield FieldChange("recipe", _recipe_text(before, names), _recipe_text(after, names))
     if after.position != before.position:
         yield FieldChange("position", "", "behind the product before it in the file")
 
 
-def _recipe_text(recipe: Iterable[RecipeLine], names: Mapping[str, str]) -> str:
-    return _shown(", ".join(_line_text(line, names) for line in recipe))
+def _recipe_text(product: Product, names: Mapping[str, str]) -> str:
+    lines = [_line_text(line, names) for line in product.recipe]
+    lines += (f"{line.text} (to finish)" for line in product.details.unfinished_lines)
+    return _shown(", ".join(lines))
 
 
 def _line_text(line: RecipeLine, names: Mapping[str, str]) -> str:

@@ -9,8 +9,8 @@
                    "recipe": [{"ingredient", "amount", "unit", "optional", "garnish",
                                "substitutes": [name], "kind"}]}]}]}
 
-Products also have `choices`, the fields in `details_text` and a `menu_status`, with which they need
-no price. Ingredients have `contents` (see `choices_text`). Amounts are decimal strings; recipes
+Products also have `choices`, the fields in `details_text` and a `menu_status`, and need only a
+name. Ingredients have `contents` (see `choices_text`). Amounts are decimal strings; recipes
 also accept anything that `measures` parses.
 
 These fields are optional: `ingredients`, `tracking` (default exact), `low_stock_threshold` (default
@@ -46,6 +46,7 @@ from bitebyte.domain.kernel.units import QuantityError, Unit, find_unit
 from bitebyte.domain.menu.choices import NO_CHOICES, BarChoices, Groups, with_ingredients
 from bitebyte.domain.menu.menu_import import UNPRICED, ImportIngredient
 from bitebyte.domain.menu.product import Product, RecipeLine
+from bitebyte.domain.menu.product_details import UnfinishedLine
 from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.measures.numbers import Number
 from bitebyte.files.menus.catalogue import STATUS, ExportScope, exported_sections, write_status
@@ -64,6 +65,7 @@ from bitebyte.files.menus.details_text import (
     write_details,
 )
 from bitebyte.files.menus.external_recipes import (
+    free_text_line,
     report_unread_allergens,
     take_recipes,
     with_ingredient_names,
@@ -314,7 +316,7 @@ def _read_product(reader: MenuBuilder, section: str | None, item: Any, currency:
     fields = _fields(
         reader,
         item,
-        required=("name",) if "price" in given or STATUS in given else ("name", "price_minor"),
+        required=("name",),
         allowed=(*_OF_A_PRODUCT, *said, *flags, *["ingredients"] * bool(names)),
         strings=("name", "description", "price", "abv", STATUS),
     )
@@ -357,7 +359,9 @@ def _read_product(reader: MenuBuilder, section: str | None, item: Any, currency:
         reader.loss("`ingredients` is not read; the format has a list `recipe`")
     report_unread_allergens(reader, (key for key in allergen_keys_in(fields) if key != "allergens"))
     says_what_is_poured = "recipe" in fields or "choices" in fields
-    if not says_what_is_poured and today is not None:
+    if names and not says_what_is_poured:
+        lines = [free_text_line(reader, text) for text in names if text.strip()]
+    elif not says_what_is_poured and today is not None:
         lines = reader.lines_of(today)
     for index, recipe_item in enumerate(recipe):
         with _inside(reader, f"recipe/{index}/"):
@@ -366,7 +370,7 @@ def _read_product(reader: MenuBuilder, section: str | None, item: Any, currency:
     if section and name and description is not None and price_minor is not None:
         status = fields.get(STATUS, "")
         reader.product(reader.row, section, name, description, price_minor, lines, details, status)
-    return len(recipe)
+    return len(recipe) + len(names)
 
 
 def _bare_names(value: Any) -> list[str]:
@@ -393,11 +397,13 @@ def _read_price(reader: MenuBuilder, fields: Object, currency: str) -> int | Non
 
 
 def _read_recipe_line(reader: MenuBuilder, item: Any, servings: int) -> PendingLine | None:
+    if _is_string(item):
+        return free_text_line(reader, item, servings)
     fields = _fields(
         reader,
         item,
-        required=("ingredient", "amount", "unit"),
-        allowed=("optional", "garnish", "substitutes", "kind"),
+        required=("ingredient",),
+        allowed=(*_QUANTITY, "optional", "garnish", "substitutes", "kind"),
         strings=("ingredient", "amount", "unit", "kind"),
     )
     if fields is None:
@@ -411,8 +417,8 @@ def _read_recipe_line(reader: MenuBuilder, item: Any, servings: int) -> PendingL
         substitutes = []
     return reader.recipe_line(
         fields["ingredient"],
-        fields["amount"],
-        fields["unit"],
+        fields.get("amount", ""),
+        fields.get("unit", ""),
         is_optional=fields.get("optional") is True,
         is_garnish=fields.get("garnish") is True,
         substitutes=substitutes,
@@ -536,12 +542,25 @@ def _product_document(product: Product, names: dict[str, str], groups: Groups) -
         "description": product.description,
         "price_minor": None if product.needs_price else product.price_minor,
         **write_details(product.details),
-        "recipe": [_line_document(line, names) for line in product.recipe],
+        "recipe": [
+            *(_line_document(line, names) for line in product.recipe),
+            *map(_unfinished_document, product.details.unfinished_lines),
+        ],
         **(
             {"choices": write_choices(with_ingredients(groups, names.__getitem__))}
             if groups
             else {}
         ),
+    }
+
+
+def _unfinished_document(line: UnfinishedLine) -> Object:
+    return {
+        "ingredient": line.ingredient,
+        "amount": line.amount,
+        "unit": "",
+        "optional": line.is_optional,
+        "garnish": line.is_garnish,
     }
 
 

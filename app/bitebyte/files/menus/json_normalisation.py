@@ -52,8 +52,11 @@ def _is_section(item: Any) -> bool:
 def _is_product(item: Any) -> bool:
     if not isinstance(item, dict) or "name" not in item:
         return False
-    is_foreign = isinstance(cast("Object", item).get("ingredients"), list | dict)
-    return "price_minor" in item or ("price" in item and not is_foreign)
+    fields = cast("Object", item)
+    is_foreign = isinstance(fields.get("ingredients"), list | dict)
+    is_own = "price" in fields or isinstance(fields.get("recipe"), list)
+    is_plain = fields.keys() <= {"name", "section", "description"}
+    return "price_minor" in fields or is_plain or (is_own and not is_foreign)
 
 
 def _sections_of(products: list[Any]) -> list[Object]:

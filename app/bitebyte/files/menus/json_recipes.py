@@ -310,4 +310,4 @@ def _words(value: Any) -> tuple[str, ...]:
 def _short(value: Any) -> str:
     """Returns the text if it is short enough for a method; full instructions are dropped."""
     text = _text(value)
-    return text if len(text) <= WORDS_LENGTH_MAX and "\n" not in text else ""
+    return text if len(text) <= WORDS_LENGTH_MAX else ""

@@ -1,7 +1,7 @@
 """Builds a `ParsedMenu` for all menu parsers, collecting every error instead of only the first."""
 
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Generator, Iterable
 from contextlib import contextmanager, suppress
 from typing import Final, get_args
@@ -30,6 +30,7 @@ from bitebyte.domain.kernel.units import (
 from bitebyte.domain.menu.choices import Groups, NamedContents, with_ingredients
 from bitebyte.domain.menu.imported_choices import implied_ingredients
 from bitebyte.domain.menu.menu_import import (
+    UNPRICED,
     ImportIngredient,
     ImportProduct,
     ImportRecipeLine,
@@ -50,11 +51,17 @@ from bitebyte.files.menus.recipe_lines import (
     LineRefused,
     PendingLine,
     ReadOptions,
-    is_never_stocked,
     read_amount,
     typed_text,
 )
 from bitebyte.files.menus.recipe_yield import per_serving
+from bitebyte.files.menus.unfinished_lines import (
+    as_written,
+    listed_names,
+    no_longer_measured,
+    unkeepable,
+    with_names,
+)
 from bitebyte.files.money.prices import PriceError
 from bitebyte.files.tables.column_mapping import MappingReport, TableMapping
 from bitebyte.files.tables.headers import name_key
@@ -151,6 +158,9 @@ class MenuBuilder:
         self._faulty: dict[int, str] = {}
         self._sections: dict[str, str] = {}
         self._product_rows: dict[str, int] = {}
+        self._namings: list[tuple[int, int, str, str]] = []
+        """The product number, row, column and text of each product name."""
+        self._priced = set[int]()
         self._ingredient_rows: dict[str, int] = {}
         self._lines: list[PendingLine] = []
         self._unsized: Counter[str] = Counter()
@@ -247,12 +257,10 @@ class MenuBuilder:
         return reading.text
 
     def product_name(self, column: str, value: str) -> str | None:
-        """Validates a product's name, and records an error if it is a duplicate."""
+        """Validates a product's name. Duplicates are reported by `finish`."""
         name = self.name(column, value)
         if name is not None:
-            first_row = self._product_rows.setdefault(fold(name), self.row)
-            if first_row != self.row:
-                self.fault(column, f"{name!r} is already in row {first_row}")
+            self._namings.append((self._product_number, self.row, self.path + column, name))
         return name
 
     def name(self, column: str, value: str) -> str | None:
@@ -305,13 +313,17 @@ class MenuBuilder:
         servings: int = 1,
         kind: str | None = None,
         bare_name: str = "",
+        text: str = "",
     ) -> PendingLine:
-        """Parses a recipe line whose amount makes `servings` drinks, and records any error.
+        """Parses a recipe line whose amount makes `servings` drinks. One that cannot be read is
+        kept as unfinished.
 
         If `is_garnish`, `substitutes` or `kind` is None, the current recipe's value is kept. With
-        `is_spare`, used for other programs' recipes, a bad line makes the drink incomplete instead
-        of invalid. `bare_name` is the ingredient without the remarks of a free-text line.
+        `is_spare`, used for other programs' recipes, a line that cannot even be kept makes the
+        drink incomplete instead of invalid. A free-text line has its whole `text`, and the
+        ingredient without remarks as `bare_name`.
         """
+        spelled = ingredient
         if bare_name and self._is_example(ingredient, bare_name):
             ingredient = bare_name
         if name := self.name("ingredient", ingredient):
@@ -334,15 +346,17 @@ class MenuBuilder:
             ),
             is_spare=is_spare,
             kind=kind or "",
+            wording=(typed_text(amount, unit), spelled, text),
+            servings=servings,
         )
         self._lines.append(line)
         kept = self._dimensions.units_of(line.ingredient, self._kept.get(fold(line.ingredient)))
+        # A remark does not decide whether a thing is countable: `2 cherries (in brandy)`.
+        counted = bare_name if bare_name and line.ingredient == spelled else line.ingredient
         try:
-            reading = read_amount(amount, unit, line.ingredient, self._options.sizes, kept)
+            reading = read_amount(amount, unit, counted, self._options.sizes, kept)
         except LineRefused as refused:
-            line.reason = str(refused)
-            if not is_spare:
-                self.fault(refused.column, line.reason)
+            line.reason, line.faulty_column = str(refused), refused.column
             if refused.unsized:
                 self._unsized[refused.unsized] += 1
             return line
@@ -441,12 +455,16 @@ class MenuBuilder:
         """Adds a fully parsed product that started in `row`. `status` is its `menu_status`."""
         if len(lines) > RECIPE_LINES_MAX:
             self.fault("recipe", f"must have at most {RECIPE_LINES_MAX} lines", row=row)
+        today = self.today(name)
+        if names := listed_names(lines):
+            description = with_names(description, names)  # Guests do not see unfinished lines.
+            lines = self._recipe_for_names(lines, today)
         product = ImportProduct(section, name, description, price_minor, (), details)
         try:
             product = msgspec.structs.replace(product, status=read_status(status))
         except DetailsError as error:
             self.fault(error.field, str(error), row=row)
-        if (today := self.today(name)) is not None:
+        if today is not None:
             # A parser may have added to the copy, such as a size to the description.
             kept = tuple(
                 field
@@ -455,7 +473,25 @@ class MenuBuilder:
                 and (field == "lines" or getattr(product, field) == getattr(today, field))
             )
             product = msgspec.structs.replace(product, kept=kept)
+        if price_minor != UNPRICED:
+            if "price_minor" not in product.kept:
+                self._priced.add(self._product_number)
+        elif self._options.is_home and (today or product).price_minor == UNPRICED:
+            # As a kept field, it does not replace a price that is set before the commit.
+            kept = tuple(dict.fromkeys((*product.kept, "price_minor")))
+            product = msgspec.structs.replace(product, price_minor=0, kept=kept)
         self._products.append((self._product_number, product, lines))
+
+    def _recipe_for_names(
+        self, lines: list[PendingLine], today: ImportProduct | None
+    ) -> list[PendingLine]:
+        """Returns the lines to import. A list without any amount never replaces a recipe."""
+        is_wanted = self._options.keeps_unfinished and not (today and today.lines)
+        if is_wanted or any(line.typed for line in lines):
+            return lines
+        while self._lines and self._lines[-1].product_number == self._product_number:
+            self._lines.pop()
+        return [] if today is None else self.lines_of(today)
 
     def off_sale(self, title: str) -> None:
         """Handles a drink that the file marks as not for sale: one that is on the menu is hidden,
@@ -517,7 +553,9 @@ class MenuBuilder:
 
     def finish(self) -> ParsedMenu:
         """Runs the checks that need the whole file, and returns the result."""
+        self._settle_namesakes()
         self._judge_dimensions()
+        self._keep_unfinished()
         incomplete = self._hold_back_incomplete()
         products = [
             msgspec.structs.replace(
@@ -585,12 +623,8 @@ class MenuBuilder:
         """Skips drinks that would be sold with an ingredient missing, unless they are confirmed."""
         found: list[Incomplete] = []
         confirmed = self._options.confirmed
-        for number, product, lines in self._products:
-            reasons = self._losses.get(number, []) + [
-                f"{line.ingredient}: {line.reason}"
-                for line in lines
-                if line.is_spare and line.reason and not is_never_stocked(line.ingredient)
-            ]
+        for number, product, _ in self._products:
+            reasons = self._losses.get(number)
             if not reasons or number in self._faulty:
                 continue
             is_confirmed = "*" in confirmed or fold(product.name) in confirmed
@@ -612,9 +646,51 @@ class MenuBuilder:
                 unfit = self._dimensions.judge_substitutes(line)
                 if unfit and line.is_spare:
                     line.substitutes, line.notes, unfit = (), (*line.notes, unfit), ""
-                line.reason = self._dimensions.judge(line) or unfit
-                if line.reason and not line.is_spare:
-                    self._fault_at(line.row, f"{line.path}unit", line.reason, line.product_number)
+                if mismatch := self._dimensions.judge(line):
+                    line.reason, line.faulty_column = mismatch, "unit"
+                elif unfit:
+                    line.reason = unfit
+                    self._fault_at(line.row, f"{line.path}unit", unfit, line.product_number)
+
+    def _keep_unfinished(self) -> None:
+        """Gives each product its unfinished lines, and reports those that cannot be kept."""
+        lines_of = defaultdict[int, list[PendingLine]](list)
+        for line in self._lines:
+            lines_of[line.product_number].append(line)
+        for at, (number, product, recipe) in enumerate(self._products):
+            lost = [line for line in lines_of[number] if line.is_lost]
+            if lost and self._options.keeps_unfinished and "lines" not in product.kept:
+                kept = filter(None, (as_written(line) for line in recipe if line.is_lost))
+                unfinished = msgspec.structs.replace(product, unfinished_lines=tuple(kept))
+                self._products[at] = number, unfinished, recipe
+                lost = unkeepable(recipe, lines_of[number])
+                if names := no_longer_measured(self.today(product.name), recipe):
+                    reason = f"it has lines to finish, and would stop using {', '.join(names)}"
+                    self._losses.setdefault(number, []).append(reason)
+            for line in lost:
+                if line.is_spare:
+                    self._losses.setdefault(number, []).append(f"{line.ingredient}: {line.reason}")
+                elif line.faulty_column:
+                    self._fault_at(line.row, line.path + line.faulty_column, line.reason, number)
+
+    def _settle_namesakes(self) -> None:
+        """Skips an entry without a price or amounts, such as a promotion, that repeats the name of
+        a priced drink. Any other repeated name is an error."""
+        priced = {fold(drink.name) for number, drink, _ in self._products if number in self._priced}
+        repeats = {
+            number: drink.name
+            for number, drink, lines in self._products
+            if number not in self._priced and fold(drink.name) in priced
+            if "lines" in drink.kept or not any(line.typed for line in lines)
+        }
+        self.note_names("skipped where repeated without a price", list(repeats.values()))
+        self._products = [entry for entry in self._products if entry[0] not in repeats]
+        self._lines = [line for line in self._lines if line.product_number not in repeats]
+        for number, row, column, name in self._namings:
+            if number not in repeats:
+                first_row = self._product_rows.setdefault(fold(name), row)
+                if first_row != row:
+                    self._fault_at(row, column, f"{name!r} is already in row {first_row}", number)
 
     def _names_left_out(self) -> tuple[str, ...]:
         titles = {line.product_number: line.product for line in self._lines}

@@ -23,6 +23,7 @@ from bitebyte.domain.kernel.units import (
 )
 from bitebyte.domain.menu.choices import Groups
 from bitebyte.domain.menu.menu_import import ImportProduct
+from bitebyte.files.measures.ingredient_text import is_placeholder
 from bitebyte.files.measures.known_measures import OWN_UNITS
 from bitebyte.files.measures.numbers import starts_number
 from bitebyte.files.measures.parser import NO_SIZES, Reading, read_measure
@@ -104,6 +105,10 @@ class ReadOptions(msgspec.Struct, frozen=True, gc=False):
     """Returns the bar's spelling of a stated kind."""
     is_example_of: Callable[[str, str], bool] | None = None
     """Returns whether a name such as `Gin (Beefeater)` only gives an example of the second one."""
+    is_home: bool = False
+    """Whether a drink without a price is free, instead of hidden until it gets one."""
+    keeps_unfinished: bool = True
+    """False until every member of the cluster can store unfinished lines."""
 
 
 class LineReading(msgspec.Struct, frozen=True, gc=False):
@@ -139,6 +144,23 @@ class PendingLine(msgspec.Struct, gc=False):
     notes: tuple[str, ...] = ()
     reason: str = ""
     kind: str = ""
+    wording: tuple[str, str, str] = ("", "", "")
+    """The amount and the ingredient as written, and the free text that they were split from."""
+    servings: int = 1
+    faulty_column: str = ""
+    """The column that `reason` refers to. Empty if the error has already been recorded."""
+
+    @property
+    def is_free_text(self) -> bool:
+        return bool(self.wording[2])
+
+    @property
+    def is_lost(self) -> bool:
+        """Whether the recipe lacks this line. Ice and water need no amount."""
+        if not self.reason or (is_placeholder(self.ingredient) and is_placeholder(self.typed)):
+            return False
+        may_be_unmeasured = self.is_spare or self.is_free_text or is_placeholder(self.typed)
+        return not (may_be_unmeasured and is_never_stocked(self.ingredient))
 
     def outcome(self) -> LineReading:
         return LineReading(

@@ -25,7 +25,9 @@ def maybe_alcohol_free(parsed: ParsedMenu, today: Iterable[Product]) -> tuple[st
     return tuple(
         drink.name
         for drink in parsed.products
-        if drink.section in headings and not (drink.lines or drink.hides) and lacks_abv(drink)
+        if drink.section in headings
+        and not (drink.lines or drink.unfinished_lines or drink.hides)
+        and lacks_abv(drink)
     )
 
 

@@ -279,6 +279,7 @@ class DrinkReader:
                 kind=kind,
                 servings=servings,
                 bare_name=line.bare_name,
+                text=line.text,
             )
             for line in row.lines
         ]

@@ -190,6 +190,14 @@ def _product_rows(
             ),
         }
         for line in product.recipe
+    ] + [
+        {
+            "ingredient": line.ingredient,
+            "amount": line.amount,
+            "optional": "yes" * line.is_optional,
+            "garnish": "yes" * line.is_garnish,
+        }
+        for line in product.details.unfinished_lines
     ] or [Row()]
     rows[0] |= {
         "section": section,

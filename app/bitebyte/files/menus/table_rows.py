@@ -6,7 +6,7 @@ module converts all of these shapes to `MenuRow`.
 
 import re
 from collections.abc import Iterator, Mapping
-from itertools import pairwise, zip_longest
+from itertools import islice, pairwise, zip_longest
 from typing import Final
 
 import msgspec
@@ -20,7 +20,7 @@ from bitebyte.domain.kernel.limits import (
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.menu_import import ImportProduct
 from bitebyte.domain.menu.product_details import TAG_LENGTH_MAX, TAGS_MAX
-from bitebyte.files.measures.ingredient_text import split_at_label, split_ingredient
+from bitebyte.files.measures.ingredient_text import split_ingredient, split_list
 from bitebyte.files.menus.external_recipes import plain_text
 from bitebyte.files.menus.recipe_lines import is_never_stocked
 from bitebyte.files.menus.table_fields import LINE_FLAGS, LISTS, ingredient_in_header
@@ -38,7 +38,6 @@ _NAMES: Final = frozenset({"section", "product", "ingredient"})
 _NAMED_MAX: Final = 20
 _OF_A_DRINK: Final = ("section", "product", "description")
 _LETTER: Final = re.compile(r"[^\W\d_]")
-_LISTED: Final = re.compile(r"[\n;，、；]|,(?![0-9])|(?<![0-9]),")
 _TOKEN: Final = re.compile(r"\([A-Z0-9]{20,}\)")
 """Matches the id that Square appends to a category name."""
 _SMALL_UNIT: Final = re.compile(r"\b(?:ml|mg|g|gr|gram|milli)|毫升|克", re.IGNORECASE)
@@ -116,7 +115,7 @@ def read_drinks(
             row.cells |= dict.fromkeys(row.cells.keys() & _OF_A_DRINK, "")
         if name and has_sizes and row.size and name in by_name:
             drink = by_name[name]
-        elif not drink or (name and name != fold(drink[0].get("product"))):
+        elif not drink or (name and not _continues(row, drink[0])):
             drinks.append(drink := [])
             by_name[name] = drink
             if "section" in row.cells and not mapping.is_export:
@@ -125,6 +124,19 @@ def read_drinks(
     if remarks:
         notes.append(_note("rows with only a remark were skipped", remarks))
     return drinks
+
+
+def _continues(row: MenuRow, first: MenuRow) -> bool:
+    """Returns whether a named row belongs to the drink that begins in `first`. A promotion repeats
+    a priced drink's name, but has no price, size or recipe."""
+    is_promotion = bool(row.prices) != bool(first.prices) and not any(
+        either.size or either.get("surcharge") or (either.lines and not either.prices)
+        for either in (row, first)
+    )
+    differs = any(
+        row.get(field) not in {"", first.get(field)} for field in ("section", "description")
+    )
+    return fold(row.get("product")) == fold(first.get("product")) and not (is_promotion and differs)
 
 
 def _note(text: str, items: list[str]) -> str:
@@ -379,8 +391,7 @@ def _line_columns(*fields: list[Column]) -> list[tuple[Column | None, ...]]:
 
 def _listed_lines(cell: str) -> Iterator[Line]:
     """Splits a cell that lists several lines: `50 ml gin, 20 ml lime juice`."""
-    listed = list(filter(str.strip, _LISTED.split(cell)))[: RECIPE_LINES_MAX + 1]
-    for text in (part for one in listed for part in split_at_label(one)):
+    for text in islice(split_list(cell), RECIPE_LINES_MAX + 1):
         found = split_ingredient(text)
         if found.amount or not is_never_stocked(found.ingredient):
             yield Line(

@@ -36,6 +36,7 @@ from bitebyte.domain.menu.menu_import import (
 )
 from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.product import Product, ProductStatus
+from bitebyte.domain.menu.product_details import UNFINISHED_LEVEL
 from bitebyte.domain.menu.translations import MenuTranslations
 from bitebyte.files.menus.catalogue import ExportScope, Omission, omissions
 from bitebyte.files.menus.format_detection import TABLE, choose_format
@@ -177,6 +178,8 @@ class MenuImports:
                 kind_asked_by=cache(partial(_line_kind, kinds, matcher)) if has_kinds else None,
                 spelled_kind=lambda text: asked.name if (asked := kinds.stated(text)) else text,
                 is_example_of=is_example_of,
+                is_home=bar.kind == "home",
+                keeps_unfinished=self._backend.node.cluster.cluster_version >= UNFINISHED_LEVEL,
             )
             parsed = _read(content, bar, options, kept if wants_thresholds else None)
             soft = maybe_alcohol_free(parsed, products)

@@ -14,6 +14,7 @@ from bitebyte.domain.inventory.ingredient_commands import CreateIngredient
 from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.kernel.optional_fields import to_json
 from bitebyte.domain.kernel.preconditions import field_read
+from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.menu.arrangement import ArrangeMenu, LayOutMenu
 from bitebyte.domain.menu.bulk_commands import UpdateProducts
 from bitebyte.domain.menu.choices import Groups, ProductChoices, ingredients_of
@@ -91,7 +92,7 @@ class Products:
         name: str,
         section: str,
         description: str,
-        price: int | str,
+        price: int | str | None,
         recipe: tuple[RecipeEntry, ...],
         details: DetailsChange | None = None,
         idempotency_key: str = "",
@@ -103,6 +104,11 @@ class Products:
         `ingredient_not_found`, `unit_mismatch`, `idempotency_key_reused` or `validation_failed`.
         """
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
+        if price is None:
+            if bar.value.kind != "home":
+                missing = FieldError("/price_minor", "is missing")
+                raise Denied("validation_failed", "A product needs a price.", errors=(missing,))
+            price = 0
         asked = (bar.value.id, name, section, description, price, recipe, details)
         request = self._request(caller, bar.value.id, idempotency_key, asked)
         if (done := await already_done(self._backend, request, Product)) is not None:

@@ -89,13 +89,13 @@ async def test_unchanged_menu_gets_304_until_its_stock_changes(owner: Http, bar:
 
 
 async def test_an_upload_lists_every_bad_row_and_changes_nothing(owner: Http, bar: Bar) -> None:
-    rows = "A,Good,,5.00,Gin,30,ml,\nA,Bad price,,$5,Gin,30,ml,\nA,Bad unit,,5,Gin,1,shot,\n"
+    rows = "A,Good,,5.00,Gin,30,ml,\nA,Bad price,,$5,Gin,30,ml,\nA,No bottle,,5,,1,oz,\n"
     uploaded = await _upload(owner, bar.slug, (HEADER + rows).encode())
     assert uploaded.status_code == 201
     body = uploaded.json()
     assert [(error["row"], error["column"]) for error in body["errors"]] == [
         (3, "price"),
-        (4, "unit"),
+        (4, "ingredient"),
     ]
     assert body["summary"]["errors"] == 2
     before = await _menu(owner, bar.slug)
@@ -131,7 +131,11 @@ async def test_import_preview_shows_how_each_recipe_line_was_parsed(owner: Http,
     assert lemon["notes"] == ["one lemon gives 45 ml of juice"]
     assert egg["notes"][0] == "used the upper end of 1 to 2"
     assert vodka["reading"] is None
-    assert [vodka["reason"], gin["reason"]] == [error["message"] for error in body["errors"]]
+    assert "`glug` is not a known measure" in gin["reason"]
+    assert body["unfinished"] == [
+        {"product": "Shooter", "lines": ["2 shots Vodka"]},
+        {"product": "Long", "lines": ["1 glug Gin"]},
+    ]
     assert (body["summary"]["lines_read"], body["summary"]["lines_refused"]) == (3, 2)
     suggestion = {"amount": "45", "unit": "ml"}
     assert body["unsized"] == [{"measure": "shot", "lines": 1, "suggestion": suggestion}]
@@ -149,7 +153,7 @@ async def test_import_can_define_the_shot_size_and_skip_faulty_drinks(http: Http
     bar = await open_bar(merchant)
     uploaded = await merchant.post(
         f"/bars/{bar.slug}/menu-imports?sizes=shot:4%20cl&faulty=leave_out",
-        content=MESSY.encode(),
+        content=MESSY.replace("7.00", "-7").encode(),
         headers=CSV_TYPE,
     )
     assert uploaded["errors"] == []
@@ -180,7 +184,7 @@ async def test_import_preview_reports_a_unit_that_conflicts_with_the_bars_ingred
 ) -> None:
     rows = "A,New,,5.00,Gin,30,g,\n"
     body = (await _upload(owner, bar.slug, (HEADER + rows).encode())).json()
-    assert "at this bar" in body["errors"][0]["message"]
+    assert "at this bar" in body["lines"][0]["reason"]
 
 
 async def test_import_preview_lists_new_ingredients_and_reports_the_commits_error(
@@ -206,7 +210,7 @@ async def test_a_collection_of_hundreds_of_recipes_is_previewed_committed_and_ex
 ) -> None:
     """The file is near the size limit, so this also checks that it fits in a log entry."""
     measures = ["1 1/2 oz", "½ cl", "2 dashes", "3-4 cl", "70ml/2fl oz", "1 tblsp", "1 (12 oz) can"]
-    refused = ["3 parts", "top up with", "to taste"]
+    refused = ["3 parts", "1 glug", "to taste"]
     rows = [
         f"Collection,Drink {number // 7},,7.00,Spirit {number % 90},{spelling},,"
         for number in range(4_900)
@@ -222,7 +226,7 @@ async def test_a_collection_of_hundreds_of_recipes_is_previewed_committed_and_ex
     assert len(uploaded["lines"]) == 4_900
     assert all((line["quantity"] is None) == bool(line["reason"]) for line in uploaded["lines"])
     assert uploaded["summary"]["lines_refused"] == 10
-    assert (uploaded["summary"]["products"], len(uploaded["products_left_out"])) == (690, 10)
+    assert (uploaded["summary"]["products"], len(uploaded["unfinished"])) == (700, 10)
     path = f"/bars/{bar.slug}/menu-imports/{uploaded['id']}"
     await merchant.post(f"{path}/commit", status=200)
     exported = await merchant.send("GET", f"/bars/{bar.slug}/menu-export?format=csv")

@@ -37,6 +37,7 @@ IN_NO_FILE = {
     "Product.is_eighty_sixed",
     "IngredientContents.counts_as",
     "Product.recipe.bottle_ids",  # Only orders store them.
+    "Product.details.unfinished_version_last",  # Only past orders need it.
 }
 
 NOT_IN_TABLES = {
@@ -79,6 +80,15 @@ SOUR = drink(
         {"ingredient": "Egg", "amount": "1", "unit": "piece", "optional": True, "garnish": True},
     ],
 )
+UNFINISHED = drink(
+    "Sketch",
+    price_minor=800,
+    method="Stir.\nStrain.",
+    recipe=[
+        {"ingredient": "Sherry, dry"},
+        {"ingredient": "Cocoa", "amount": "a whiff", "optional": True, "garnish": True},
+    ],
+)
 CATALOGUE = {
     "ingredients": [
         {
@@ -106,7 +116,7 @@ CATALOGUE = {
             "products": [drink("Secret", price_minor=700), drink("Old", price_minor=0)],
         },
         {"name": "Sours", "products": [SOUR]},
-        {"name": "Short", "products": [drink("Neat", price_minor=500)]},
+        {"name": "Short", "products": [drink("Neat", price_minor=500), UNFINISHED]},
     ],
 }
 RECIPES = b"section,product,ingredient,amount,unit\nIdeas,Draft,Gin,3,cl\nIdeas,Dropped,Gin,2,cl\n"

@@ -1,6 +1,8 @@
 import json
+from typing import Any
 
 from api_scene import Bar, Http, open_bar, sign_up
+from menu_steps import declare
 
 RECIPE = {
     "@context": "https://schema.org",
@@ -33,6 +35,60 @@ async def test_recipe_imported_from_a_web_page_is_hidden_until_it_has_a_price(ht
     assert (priced.json()["status"], priced.json()["needs_price"]) == ("active", False)
     menu = await merchant.get(f"/bars/{bar.slug}/menu")
     assert "Gimlet" in json.dumps(menu)
+
+
+async def publish(owner: Http, bar_ref: str, table: str) -> Any:
+    """Imports the table, and returns the bar's last drink."""
+    uploaded = await owner.post(f"/bars/{bar_ref}/menu-imports", content=table.encode())
+    await owner.post(f"/bars/{bar_ref}/menu-imports/{uploaded['id']}/commit", status=200)
+    return (await owner.get(f"/bars/{bar_ref}/products"))["items"][-1]
+
+
+async def test_drink_needs_no_price_at_home(owner: Http) -> None:
+    home = await owner.post(
+        "/bars", {"name": "Kitchen", "kind": "home", "currency": "EUR", "timezone": "UTC"}
+    )
+    imported = await publish(owner, home["id"], "name,ingredients\nNeat,4 cl rum")
+    fizz = {"name": "Fizz", "section": "Long", "recipe": [{"ingredient": "Soda", "amount": "top"}]}
+    typed = await owner.post(f"/bars/{home['id']}/products", fizz)
+    assert {(drink["status"], drink["price_minor"]) for drink in (imported, typed)} == {
+        ("active", 0)
+    }
+    assert typed["recipe"][0]["base"] == 100_000
+
+
+async def test_drink_and_its_orders_are_undeclared_until_its_recipe_is_finished(http: Http) -> None:
+    owner = await sign_up(http, "merchant")
+    bar = await open_bar(owner)
+    table = 'section,name,price,abv,ingredients\nAlcohol-free,Cooler,5,0,"1 dl tonic, {}"'
+    await publish(owner, bar.slug, table.format("orgeat"))
+    cooler = await publish(owner, bar.slug, "name,price\nCooler,6")
+    assert [line["ingredient"] for line in cooler["unfinished_lines"]] == ["orgeat"]
+    await declare(owner, cooler["recipe"][0]["ingredient_id"], 0, [])
+
+    async def shown() -> tuple[bool, bool, int | None]:
+        section = (await owner.get(f"/bars/{bar.slug}/menu?consistency=linearizable"))["sections"][
+            -1
+        ]
+        (drink,) = section["products"]
+        return (
+            section["name"] == "Alcohol-free",
+            drink.get("allergens_incomplete", False),
+            drink["abv_permille"],
+        )
+
+    assert await shown() == (False, True, None)
+    guest, cart = (
+        await sign_up(http, "customer"),
+        {"lines": [{"product_id": cooler["id"], "quantity": 1}]},
+    )
+    order = await guest.post(f"/bars/{bar.slug}/orders", cart, headers={"Idempotency-Key": "early"})
+    await owner.send("PATCH", f"/products/{cooler['id']}", {"unfinished_lines": []})
+    assert await shown() == (True, False, 0)
+    (sold,) = (await owner.get(f"/orders/{order['id']}"))["lines"]
+    assert "label" not in sold, "nothing is known about the drink as it was sold"
+    assert "unfinished_lines" in await publish(owner, bar.slug, table.format("orgeat"))
+    assert "unfinished_lines" not in await publish(owner, bar.slug, table.format("1 cl orgeat"))
 
 
 async def test_photo_uploaded_as_a_menu_is_refused_with_advice(owner: Http, bar: Bar) -> None:

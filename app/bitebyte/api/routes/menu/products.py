@@ -26,9 +26,11 @@ from bitebyte.api.schemas.menu.product_details import (
     HoursAnswer,
     ImageAnswer,
     TranslationAnswer,
+    UnfinishedLineAnswer,
     hours_answer,
     image_answer,
     translations_answer,
+    unfinished_answer,
 )
 from bitebyte.api.schemas.prices import Price, price_of
 from bitebyte.api.schemas.quantities import time_answer
@@ -98,7 +100,7 @@ Recipe = Annotated[list[RecipeLineRequest], Field(max_length=RECIPE_LINES_MAX)]
 
 
 class ProductRequest(DetailsRequest):
-    """A new product, at the end of its section."""
+    """A new product, at the end of its section. Only a home bar can omit the price."""
 
     name: Name
     section: Section
@@ -164,6 +166,7 @@ class ProductAnswer(TypedDict):
     translations: list[TranslationAnswer]
     image: ImageAnswer | None
     recipe: list[RecipeLineAnswer]
+    unfinished_lines: NotRequired[list[UnfinishedLineAnswer]]
     choice_groups: NotRequired[list[str]]
     """The names of the product's choice groups, if it has any."""
     recipe_version: int
@@ -213,13 +216,6 @@ async def create_product(
 ) -> At[ProductAnswer]:
     """Creates the product and any new ingredients atomically. 409 `name_taken`; 422 `unit_mismatch`
     if a unit does not convert to the ingredient's."""
-    price = price_of(body.price_minor, body.price)
-    if price is None:
-        raise Denied(
-            "validation_failed",
-            "A product needs a price.",
-            errors=(FieldError("/price_minor", "is missing"),),
-        )
     created = await services.products.create(
         caller,
         bar,
@@ -227,7 +223,7 @@ async def create_product(
         name=body.name,
         section=body.section,
         description=body.description,
-        price=price,
+        price=price_of(body.price_minor, body.price),
         recipe=recipe_entries(body.recipe),
         details=body.details(),
         idempotency_key=idempotency_key,
@@ -319,6 +315,8 @@ def product_answer(sold: SoldProduct) -> ProductAnswer:
     for line, next_id in zip(answer["recipe"], sold.next_ids, strict=False):
         if "kind" in line:
             line["next_ingredient_id"] = next_id
+    if details.unfinished_lines:
+        answer["unfinished_lines"] = list(map(unfinished_answer, details.unfinished_lines))
     if sold.groups:
         answer["choice_groups"] = [group.name for group in sold.groups]
     return answer

@@ -108,6 +108,13 @@ class IncompleteRecipeAnswer(TypedDict):
     confirmed: bool
 
 
+class UnfinishedRecipeAnswer(TypedDict):
+    """A drink that is imported with these recipe lines kept as text, to be finished later."""
+
+    product: str
+    lines: list[str]
+
+
 class OpeningStockAnswer(TypedDict):
     """Pieces on hand, from a column mapped to `stock`. The commit creates the ingredient; record
     the count afterwards."""
@@ -150,6 +157,7 @@ class ImportAnswer(TypedDict):
     notes: list[str]
     mapping: MappingAnswer | None
     incomplete: list[IncompleteRecipeAnswer]
+    unfinished: list[UnfinishedRecipeAnswer]
     stock: list[OpeningStockAnswer]
     matches: list[NameMatchAnswer]
     maybe_alcohol_free: list[str]
@@ -203,6 +211,11 @@ def import_answer(outcome: ImportOutcome) -> ImportAnswer:
         "incomplete": [
             {"product": one.product, "reasons": list(one.reasons), "confirmed": one.is_confirmed}
             for one in outcome.incomplete
+        ],
+        "unfinished": [
+            {"product": drink.name, "lines": [line.text for line in drink.unfinished_lines]}
+            for drink in menu_import.products
+            if drink.unfinished_lines
         ],
         "stock": [{"ingredient": name, "pieces": pieces} for name, pieces in outcome.stock],
         "matches": match_answers(outcome.matches),

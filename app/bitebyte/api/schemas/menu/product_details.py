@@ -5,19 +5,21 @@ from typing import Annotated, Literal
 from pydantic import Field
 from typing_extensions import TypedDict
 
-from bitebyte.api.schemas.fields import RequestModel
-from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX, NAME_LENGTH_MAX
+from bitebyte.api.schemas.fields import Name, RequestModel
+from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX, NAME_LENGTH_MAX, RECIPE_LINES_MAX
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import (
     ABV_PERMILLE_MAX,
     HOURS_MAX,
+    METHOD_LENGTH_MAX,
     TAG_LENGTH_MAX,
     TAGS_MAX,
     TRANSLATIONS_MAX,
     WORDS_LENGTH_MAX,
     DetailsChange,
     ProductDetails,
+    UnfinishedLine,
 )
 from bitebyte.domain.menu.product_image import ImageRef
 from bitebyte.files.menus.details_text import DetailsError, clock_of, days_of, details_change
@@ -49,11 +51,23 @@ class TranslationRequest(RequestModel):
     description: Annotated[str, Field(max_length=DESCRIPTION_LENGTH_MAX)] = ""
 
 
+class UnfinishedLineRequest(RequestModel):
+    """A recipe line to keep as text. To finish it, move it to `recipe` in the same request."""
+
+    amount: Annotated[str, Field(max_length=NAME_LENGTH_MAX)] = ""
+    ingredient: Name
+    optional: bool = False
+    garnish: bool = False
+
+    def line(self) -> UnfinishedLine:
+        return UnfinishedLine(self.amount, self.ingredient, self.optional, self.garnish)
+
+
 class DetailsRequest(RequestModel):
     """Omitted fields are unchanged."""
 
     glass: Words | None = None
-    method: Words | None = None
+    method: Annotated[str, Field(max_length=METHOD_LENGTH_MAX)] | None = None
     garnish: (
         Annotated[
             Words,
@@ -90,6 +104,9 @@ class DetailsRequest(RequestModel):
     translations: Annotated[list[TranslationRequest], Field(max_length=TRANSLATIONS_MAX)] | None = (
         None
     )
+    unfinished_lines: (
+        Annotated[list[UnfinishedLineRequest], Field(max_length=RECIPE_LINES_MAX)] | None
+    ) = None
 
     def details(self) -> DetailsChange | None:
         """Returns the requested change, or None. Raises Denied `validation_failed`."""
@@ -110,6 +127,9 @@ class DetailsRequest(RequestModel):
                 translations=None
                 if translations is None
                 else [(said.locale, said.name, said.description) for said in translations],
+                unfinished_lines=None
+                if self.unfinished_lines is None
+                else tuple(typed.line() for typed in self.unfinished_lines),
             )
         except DetailsError as error:
             raise Denied(
@@ -130,6 +150,25 @@ class TranslationAnswer(TypedDict):
     locale: str
     name: str
     description: str
+
+
+class UnfinishedLineAnswer(TypedDict):
+    """A recipe line whose amount is missing or could not be read, as written. It uses no stock,
+    and leaves the drink's allergens incomplete and its cost unknown."""
+
+    amount: str
+    ingredient: str
+    optional: bool
+    garnish: bool
+
+
+def unfinished_answer(line: UnfinishedLine) -> UnfinishedLineAnswer:
+    return {
+        "amount": line.amount,
+        "ingredient": line.ingredient,
+        "optional": line.is_optional,
+        "garnish": line.is_garnish,
+    }
 
 
 class ImageAnswer(TypedDict):
