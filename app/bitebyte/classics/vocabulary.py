@@ -67,6 +67,9 @@ class Vocabulary(NamedTuple):
     syrup_makers: frozenset[Words]
     soft_brands: frozenset[Words]
     mixed_drinks: frozenset[Words]
+    cuts: frozenset[str] = frozenset()
+    servings: frozenset[str] = frozenset()
+    plain_garnishes: frozenset[Words] = frozenset()
 
 
 def name_words(text: str) -> Words:
@@ -117,6 +120,8 @@ def vocabulary() -> Vocabulary:
         for one in known.classics.values()
         for name in (*known.spellings(one.name), *one.aliases)
     )
+    plain = _listed(data["plain_garnishes"])
+    translated = (known.spellings(name) for name in known.names if name_words(name) in plain)
     return Vocabulary(
         dict(phrases),
         own_words,
@@ -134,6 +139,9 @@ def vocabulary() -> Vocabulary:
         _listed(data["syrup_makers"]),
         _listed(data["soft_brands"]) | _listed(data["syrup_makers"]),
         _listed(data["mixed_drinks"]).union(map(name_words, drinks)),
+        frozenset(name_words(data["cuts"])),
+        frozenset(name_words(data["servings"])),
+        plain.union(name_words(name) for names in translated for name in names),
     )
 
 

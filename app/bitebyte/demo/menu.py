@@ -5,11 +5,10 @@ from collections.abc import Mapping
 
 import msgspec
 
-from bitebyte.classics.library import Classic, Kind, library
+from bitebyte.classics.library import Kind, library
 from bitebyte.classics.menu_file import line_entry, menu_entry, serving_entry, words_entry
 from bitebyte.demo.choices import CHOICE_NAMES, CHOICES
 from bitebyte.demo.stock_file import parse_stock, priced_classics, stock_csv
-from bitebyte.read_models.garnishes import garnish_declarations
 
 LANGUAGES = ("zh-CN", "de", "es", "fr")
 """The languages besides the bar's own, English. Four is the most that a product may have."""
@@ -44,7 +43,7 @@ def menu_document(currency: str, words: MenuWords) -> dict[str, object]:
             classic.section,
             {
                 **words_entry(known, classic, "en"),
-                **serving_entry(classic, "en", has_garnish=_has_plain_garnish(classic)),
+                **serving_entry(classic, "en"),
                 "price": price,
                 "recipe": [line_entry(line, line.kind.name) for line in classic.recipe],
                 **({"choices": CHOICES[classic.name]} if classic.name in CHOICES else {}),
@@ -85,11 +84,6 @@ def _texts() -> list[str]:
     sections = [classic.section for classic in classics]
     glasses = [classic.glass for classic in classics]
     return sections + glasses + [line.kind.name for classic in classics for line in classic.recipe]
-
-
-def _has_plain_garnish(classic: Classic) -> bool:
-    """Any other garnish text would leave the drink's allergens undeclared."""
-    return None not in garnish_declarations(classic.garnish, ())
 
 
 def _contents(kind: Kind) -> dict[str, object]:

@@ -3,10 +3,10 @@
 The menu, search, cart and orders all use `label_of`. No command does, so its rules may change.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from fractions import Fraction
 from math import gcd
-from typing import Final
+from typing import Final, NamedTuple
 
 import msgspec
 
@@ -24,7 +24,13 @@ from bitebyte.domain.menu.variants import (
     options_of,
     recipe_with,
 )
-from bitebyte.read_models.garnishes import garnish_declarations
+from bitebyte.read_models.garnishes import (
+    Garnish,
+    GarnishReader,
+    garnish_ids,
+    served_with,
+    unmatched,
+)
 
 
 class Label(msgspec.Struct, frozen=True, gc=False):
@@ -47,24 +53,39 @@ class Label(msgspec.Struct, frozen=True, gc=False):
         )
 
 
+class LabelGaps(NamedTuple):
+    """A drink's undeclared ingredients, and its garnishes that match no ingredient."""
+
+    ingredient_ids: set[str]
+    garnishes: list[Garnish]
+
+
 UNDECLARED: Final = Label((), (), is_incomplete=True, abv_permille=None)
 
 
 def label_of(
-    product: Product, recipe: Recipe, contents: Contents, pending_ids: Collection[str] = ()
+    product: Product,
+    recipe: Recipe,
+    contents: Contents,
+    pending_ids: Collection[str] = (),
+    read_garnish: GarnishReader = unmatched,
 ) -> Label:
     """Returns the label of the product made with `recipe`, including garnishes, substitutes and
     every bottle of a kind.
 
     `pending_ids` are ingredients that may still be added. Allergens declared on the product add to
     those of its ingredients; they are a complete declaration only if the product has no recipe.
+    `contents` must include the ingredients that `read_garnish` finds.
     """
-    possible = _bottle_ids(recipe).union(pending_ids, *(line.substitute_ids for line in recipe))
-    garnishes = garnish_declarations(product.details.garnish, product.recipe)
-    declared = [*garnishes, *(_allergens_in(one, contents) for one in possible)]
-    certain = set(_allergens(product, recipe, contents)).union(*filter(None, garnishes))
+    possible = _labelled_ids(recipe, pending_ids)
+    garnishes = list(served_with(product.recipe, read_garnish(product.details.garnish)))
+    certain = set(_allergens(product, recipe, contents)).union(
+        *(garnish.plain_allergens or () for garnish in garnishes),
+        *(known_allergens(contents.get(key)) for key in garnish_ids(garnishes)),
+    )
+    has_gaps = any(_gaps(possible, garnishes, contents))
     allergens = certain.union(*(known_allergens(contents.get(one)) for one in possible))
-    is_incomplete = None in declared or not (product.recipe or product.details.allergens)
+    is_incomplete = has_gaps or not (product.recipe or product.details.allergens)
     if is_incomplete:
         allergens.update(product.details.allergens)
     strength = _strength(product, recipe, contents)
@@ -97,23 +118,54 @@ def as_unfinished(label: Label, product: Product) -> Label:
 
 
 def label_as_chosen(
-    product: Product, groups: Groups, selection: Selection, contents: Contents
+    product: Product,
+    groups: Groups,
+    selection: Selection,
+    contents: Contents,
+    read_garnish: GarnishReader = unmatched,
 ) -> Label:
     """Returns the label for the selected options. Where a required choice is still open, every
     option counts: tonic with a choice of spirit is not alcohol-free."""
-    pending_ids = {
+    recipe, pending_ids = _recipe_as_chosen(product, groups, selection), _pending(groups, selection)
+    return label_of(product, recipe, contents, pending_ids, read_garnish=read_garnish)
+
+
+def gaps_on_menu(
+    product: Product, groups: Groups, contents: Contents, read_garnish: GarnishReader
+) -> LabelGaps:
+    """Returns the declarations that the label lacks with the default options."""
+    defaults = defaults_of(groups)
+    ids = _labelled_ids(_recipe_as_chosen(product, groups, defaults), _pending(groups, defaults))
+    return _gaps(ids, served_with(product.recipe, read_garnish(product.details.garnish)), contents)
+
+
+def _gaps(ids: set[str], garnishes: Iterable[Garnish], contents: Contents) -> LabelGaps:
+    bought = [garnish for garnish in garnishes if garnish.plain_allergens is None]
+    return LabelGaps(
+        {key for key in ids | garnish_ids(bought) if _allergens_in(key, contents) is None},
+        [garnish for garnish in bought if not garnish.ingredient_ids],
+    )
+
+
+def _labelled_ids(recipe: Recipe, pending_ids: Collection[str]) -> set[str]:
+    return _bottle_ids(recipe).union(pending_ids, *(line.substitute_ids for line in recipe))
+
+
+def _pending(groups: Groups, selection: Selection) -> set[str]:
+    return {
         change.replacement or change.ingredient
         for at in set(lacking(groups, selection))
         for option in groups[at].options
         for change in option.changes
         if change.kind in {"add", "replace"}
     }
-    return label_of(product, _recipe_as_chosen(product, groups, selection), contents, pending_ids)
 
 
-def made_by(product: Product, recipe: Recipe, contents: Contents) -> Product:
+def made_by(
+    product: Product, recipe: Recipe, contents: Contents, read_garnish: GarnishReader = unmatched
+) -> Product:
     """Returns a copy of the product with this recipe and its label. The price is unchanged."""
-    label = label_of(product, recipe, contents)
+    label = label_of(product, recipe, contents, read_garnish=read_garnish)
     details = msgspec.structs.replace(
         product.details, abv_permille=label.abv_permille, allergens=label.allergens
     )
@@ -128,11 +180,14 @@ def _recipe_as_chosen(product: Product, groups: Groups, selection: Selection) ->
     return product.recipe if recipe is None else recipe
 
 
-def with_default_options(product: Product, groups: Groups, contents: Contents) -> Product:
+def with_default_options(
+    product: Product, groups: Groups, contents: Contents, read_garnish: GarnishReader = unmatched
+) -> Product:
     """Returns the product as made with its default options."""
     if not groups and not contents and not product.details.unfinished_lines:
         return product
-    return made_by(product, _recipe_as_chosen(product, groups, defaults_of(groups)), contents)
+    recipe = _recipe_as_chosen(product, groups, defaults_of(groups))
+    return made_by(product, recipe, contents, read_garnish)
 
 
 def has_undeclared(product: Product, recipe: Recipe, contents: Contents) -> bool:

@@ -24,6 +24,13 @@ from bitebyte.domain.menu.variants import Recipe
 from bitebyte.domain.orders.order import LineChangeKind, Order, OrderLine
 from bitebyte.domain.orders.status import HOLDING, OPEN, OrderStatus
 from bitebyte.read_models.drink_labels import Label, possible_ids
+from bitebyte.read_models.garnishes import (
+    Garnishes,
+    GarnishReader,
+    before_merges,
+    garnish_ids,
+    unmatched,
+)
 from bitebyte.read_models.order_line_labels import label_of_line
 
 Revisions = Mapping[tuple[str, int], Recipe]
@@ -54,7 +61,10 @@ class MadeLabels:
     """Derives labels at one bar. `rows` holds its batch recipes, and the ingredient, declaration
     and history of everything that the drinks contain or have contained."""
 
-    def __init__(self, bar_id: str, rows: Rows, revisions: Revisions) -> None:
+    def __init__(
+        self, bar_id: str, rows: Rows, revisions: Revisions, read_garnish: GarnishReader = unmatched
+    ) -> None:
+        self._read_garnish = read_garnish
         self._bar_id, self._rows, self._revisions = bar_id, rows, revisions
         self._histories = [row for row in rows.rows.values() if isinstance(row, LabelHistory)]
         ends = {x.until_at_ms for one in self._histories for x in (*one.declarations, *one.batches)}
@@ -93,6 +103,7 @@ class MadeLabels:
         if key not in self._labels:
             product = self._product(product, made_ms, known_ms)
             sold_ids = possible_ids((*product.recipe, *recipe))
+            sold_ids |= garnish_ids(self._garnishes(product.details.garnish))
             poured = {one: self._kept_id(one, made_ms) for one in sold_ids}
             ids = set(poured.values())
             view = Changeset(self._rows, "")
@@ -102,11 +113,16 @@ class MadeLabels:
                 view.put(row)
             found = contents_in(view, self._bar_id, ids)
             contents = {one: found[its] for one, its in poured.items() if its in found}
-            label = label_of_line(line, product, recipe, contents, is_settled=True)
+            label = label_of_line(
+                line, product, recipe, contents, is_settled=True, read_garnish=self._garnishes
+            )
             if any(made_ms < x.forgotten_at_ms for x in (self._history(product.id), *histories)):
                 label = replace(label, is_incomplete=True, abv_permille=None)
             self._labels[key] = label
         return self._labels[key]
+
+    def _garnishes(self, text: str) -> Garnishes:
+        return before_merges(self._read_garnish(text))
 
     def _history(self, subject_id: str) -> LabelHistory:
         return find_or(self._rows, LabelHistory(subject_id, self._bar_id))

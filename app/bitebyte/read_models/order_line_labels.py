@@ -7,10 +7,17 @@ from bitebyte.domain.menu.product import Product, RecipeLine
 from bitebyte.domain.menu.variants import Recipe
 from bitebyte.domain.orders.order import OrderLine
 from bitebyte.read_models.drink_labels import Label, as_unfinished, label_of
+from bitebyte.read_models.garnishes import GarnishReader, unmatched
 
 
 def label_of_line(
-    line: OrderLine, product: Product, recipe: Recipe, contents: Contents, *, is_settled: bool
+    line: OrderLine,
+    product: Product,
+    recipe: Recipe,
+    contents: Contents,
+    *,
+    is_settled: bool,
+    read_garnish: GarnishReader = unmatched,
 ) -> Label:
     """Returns the line's label. `recipe` already includes the line's choices.
 
@@ -26,14 +33,14 @@ def label_of_line(
         else msgspec.structs.replace(one, ingredient_id=ids[0], substitute_ids=ids[1:])
         for one, ids in zip(recipe, poured, strict=True)
     )
-    label = label_of(product, taken, contents)
+    label = label_of(product, taken, contents, (), read_garnish)
     certain = label.allergens
     if not is_settled:
         possible = tuple(
             msgspec.structs.replace(now, substitute_ids=(*one.poured_ids, *one.substitute_ids))
             for one, now in zip(recipe, taken, strict=True)
         )
-        label = label_of(product, possible, contents)
+        label = label_of(product, possible, contents, (), read_garnish)
     may_contain = tuple(one for one in label.allergens if one not in certain)
     if 0 < line.recipe_version <= product.details.unfinished_version_last:
         label = as_unfinished(label, product)

@@ -20,6 +20,7 @@ from bitebyte.domain.orders.drafts import Draft, draft_within_stock, products_on
 from bitebyte.domain.orders.line_pricing import LineChoices, Sale, sales_of
 from bitebyte.domain.orders.order import OrderLine, OrderLineInput
 from bitebyte.read_models.drink_labels import Label, possible_ids
+from bitebyte.read_models.garnishes import GarnishReader, garnish_ids, unmatched
 from bitebyte.read_models.order_line_labels import label_of_line
 
 
@@ -45,6 +46,7 @@ def quote_order(
     minute_of_week: int,
     choices: LineChoices = (),
     rules: tuple[PriceRule, ...] = (),
+    read_garnish: GarnishReader = unmatched,
 ) -> Quote | Refused:
     """Returns a quote for the cart, or a refusal: invalid_order, product_not_available or
     choice_not_available."""
@@ -59,7 +61,8 @@ def quote_order(
         return sales.result
     draft, shortages = draft_within_stock(view, lines, sales)
     labels = tuple(
-        _label(view, *of_one) for of_one in zip(products, sales, draft.lines, lines, strict=True)
+        _label(view, *of_one, read_garnish)
+        for of_one in zip(products, sales, draft.lines, lines, strict=True)
     )
     return Quote(
         draft.lines,
@@ -76,12 +79,21 @@ def quote_order(
 
 
 def _label(
-    view: View, product: Product, sale: Sale, line: OrderLine, wanted: OrderLineInput
+    view: View,
+    product: Product,
+    sale: Sale,
+    line: OrderLine,
+    wanted: OrderLineInput,
+    read_garnish: GarnishReader,
 ) -> Label:
     recipe = sale.product.recipe
-    contents = contents_in(view, product.bar_id, possible_ids((*product.recipe, *recipe)))
+    ids = possible_ids((*product.recipe, *recipe))
+    ids |= garnish_ids(read_garnish(product.details.garnish))
+    contents = contents_in(view, product.bar_id, ids)
     is_settled = wanted.allows_substitutes is False
-    return label_of_line(line, product, recipe, contents, is_settled=is_settled)
+    return label_of_line(
+        line, product, recipe, contents, is_settled=is_settled, read_garnish=read_garnish
+    )
 
 
 def _taken_by_others(draft: Draft) -> Iterator[dict[str, int]]:

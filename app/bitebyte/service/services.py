@@ -166,10 +166,11 @@ def build_services(
     passwords = Passwords()
     throttle = AttemptThrottle(backend)
     order_meter = OrderMeter(metrics.orders)
-    ordering = Ordering(backend, bars, order_meter)
+    menu_search = MenuSearch(backend, bars)
+    garnishes = menu_search.menus.garnishes
+    ordering = Ordering(backend, bars, order_meter, garnishes)
     recipes = Recipes(backend, bars)
     products = Products(backend, bars, recipes)
-    menu_search = MenuSearch(backend, bars)
     file_thread = FileThread()
     tabs = Tabs(backend, bars)
     looks = BarLooks(backend, bars)
@@ -189,7 +190,7 @@ def build_services(
         bars=bars,
         batches=Batches(backend, inventory),
         cashiers=Cashiers(backend, bars, passwords, new_token),
-        choices=Choices(backend, bars, products),
+        choices=Choices(backend, bars, products, garnishes),
         classic_details=ClassicDetails(backend, bars, looks, translations),
         cluster=Cluster(backend),
         deliveries=Deliveries(backend, bars, metrics.stock),
@@ -223,7 +224,7 @@ def build_services(
         products=products,
         push=push,
         queueing=Queueing(backend, bars, ordering),
-        quoting=Quoting(backend, bars),
+        quoting=Quoting(backend, bars, garnishes),
         receipt_mail=ReceiptMail(Tabs(backend, bars), bars, mailer, mail_quota),
         recipe_kinds=RecipeKinds(backend, bars),
         recipes=recipes,
@@ -233,7 +234,15 @@ def build_services(
         sessions=Sessions(backend, passwords, throttle, new_token, metrics.requests),
         own_bottles=bottles,
         shelves=Shelves(
-            backend, bars, inventory, menu_imports, looks, translations, stock_levels, bottles
+            backend,
+            bars,
+            inventory,
+            menu_imports,
+            looks,
+            translations,
+            stock_levels,
+            bottles,
+            garnishes,
         ),
         staff=Staffing(backend, bars, new_token),
         stock_levels=stock_levels,

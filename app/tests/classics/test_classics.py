@@ -6,6 +6,7 @@ import random
 import pytest
 
 from bitebyte.classics.brands import find_kinds, identify, kind_of
+from bitebyte.classics.garnishes import garnish_declarations
 from bitebyte.classics.library import library
 from bitebyte.classics.menu_file import drink_entry, menu_entry
 from bitebyte.classics.shelf import Bottle, Match, match, purchases, typical_label
@@ -13,7 +14,6 @@ from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.domain.kernel.languages import LANGUAGES
 from bitebyte.domain.menu.product import RecipeLine
 from bitebyte.files.menus.json_menu import parse_json
-from bitebyte.read_models.garnishes import garnish_declarations
 from bitebyte.read_models.tastes import TASTES
 
 KINDS, CLASSICS = library().kinds, library().classics

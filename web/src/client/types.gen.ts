@@ -893,6 +893,7 @@ export type ChosenAnswer = {
  * `listed`: the bar has a product of this name, `product_id`. Its own recipe then decides, and
  * `missing` gives the name of an ingredient that has no kind. The typical allergens and strength
  * (before dilution) are model-labelled. An empty list does not mean that the drink is safe.
+ * `unchecked_garnish` would join `unchecked_garnishes` if the drink were added.
  */
 export type ClassicAnswer = {
     /**
@@ -927,6 +928,7 @@ export type ClassicAnswer = {
      * Typical Allergens
      */
     typical_allergens: Array<string>;
+    unchecked_garnish?: UncheckedGarnishAnswer;
     /**
      * Uses
      */
@@ -8160,6 +8162,8 @@ export type SessionAnswer = {
  * most drinks. `found` lists the ids of the kinds that match `find`, best first.
  * `found_uncertain`: `find` may instead name a different product, such as a hard seltzer or a
  * flavoured gin. `found_bottle` is the id of its kind if `find` is a bottle's own name.
+ * `hidden_drink_count` is the number of active drinks that allergy filters hide until `unchecked`
+ * and `unchecked_garnishes` are declared.
  */
 export type ShelfAnswer = {
     /**
@@ -8179,6 +8183,10 @@ export type ShelfAnswer = {
      */
     found_uncertain: boolean;
     /**
+     * Hidden Drink Count
+     */
+    hidden_drink_count: number;
+    /**
      * Kinds
      */
     kinds: Array<ShelfKindAnswer>;
@@ -8195,6 +8203,10 @@ export type ShelfAnswer = {
      * Unchecked
      */
     unchecked: Array<UncheckedAnswer>;
+    /**
+     * Unchecked Garnishes
+     */
+    unchecked_garnishes: Array<UncheckedGarnishAnswer>;
 };
 
 /**
@@ -10741,8 +10753,8 @@ export type TranslationsRequest = {
 /**
  * UncheckedAnswer
  *
- * An ingredient in stock, or an empty bottle of a kind in stock, whose allergens are not
- * declared. Declare them with
+ * An ingredient in stock, an empty bottle of a kind in stock, or any other ingredient on the
+ * label of an available drink, whose allergens are not declared. Declare them with
  * `PUT /ingredients/{ingredient_id}/contents`. `typical_allergens` is model-labelled, and null if
  * the library has no suggestion. `has_label` is false for fresh produce.
  */
@@ -10771,6 +10783,31 @@ export type UncheckedAnswer = {
      * Version
      */
     version: number;
+};
+
+/**
+ * UncheckedGarnishAnswer
+ *
+ * A garnish that is none of the bar's ingredients. To declare it, create an ingredient with
+ * this name and unit, and declare that. The ABV and allergens are model-labelled, or null.
+ */
+export type UncheckedGarnishAnswer = {
+    /**
+     * Abv Permille
+     */
+    abv_permille: number | null;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Typical Allergens
+     */
+    typical_allergens: Array<string> | null;
+    /**
+     * Unit
+     */
+    unit: string;
 };
 
 /**

@@ -1,14 +1,21 @@
-"""Finds the ingredients whose allergens the owner has yet to check, and what to suggest."""
+"""Finds the ingredients and garnishes whose allergens the owner has yet to check."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 import msgspec
 
 from bitebyte.classics.brands import recognise
+from bitebyte.classics.garnishes import GarnishMatcher, read_name
+from bitebyte.classics.library import library
 from bitebyte.classics.produce import is_fresh
 from bitebyte.classics.shelf import is_in_stock, is_typical
+from bitebyte.classics.vocabulary import Words
+from bitebyte.domain.inventory.batch_recipe import ids_within
+from bitebyte.read_models.drink_labels import gaps_on_menu
+from bitebyte.read_models.garnishes import GarnishReader, garnish_ids
 from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.inventory.stock_defaults import own_pack
+from bitebyte.service.menu.products import SoldProduct
 
 
 class AllergenCheck(msgspec.Struct, frozen=True):
@@ -19,6 +26,24 @@ class AllergenCheck(msgspec.Struct, frozen=True):
     typical_allergens: tuple[str, ...] | None = None
     """None if brands differ, or if the ingredient may be another product than its kind."""
     has_label: bool = True
+
+
+class GarnishCheck(msgspec.Struct, frozen=True):
+    """A garnish that is none of the bar's ingredients. Answering makes it one."""
+
+    name: str
+    unit: str
+    abv_permille: int | None
+    typical_allergens: tuple[str, ...] | None
+
+
+class AllergenQuestions(msgspec.Struct, frozen=True):
+    ingredients: tuple[AllergenCheck, ...] = ()
+    garnishes: tuple[GarnishCheck, ...] = ()
+    hidden_count: int = 0
+    """The number of drinks that allergy filters hide until these are answered."""
+    of_classics: dict[str, GarnishCheck] = {}
+    """The questions that adding a classic would raise, by the English name of its garnish."""
 
 
 def allergen_check(kept: IngredientView, abv_permille: int | None) -> AllergenCheck:
@@ -35,12 +60,14 @@ def allergen_check(kept: IngredientView, abv_permille: int | None) -> AllergenCh
     return AllergenCheck(kept, abv_permille, named.kind.allergens, has_label)
 
 
-def unchecked(ingredients: Iterable[IngredientView]) -> list[AllergenCheck]:
-    """Returns the bought ingredients that are in stock and have no allergen declaration. An empty
-    bottle counts beside another of its kind until it is replaced, because labels cover both."""
+def unchecked(
+    ingredients: Iterable[IngredientView], needed_ids: Collection[str] = ()
+) -> list[AllergenCheck]:
+    """Returns the bought ingredients that are in stock or needed, and have no allergen declaration.
+    An empty bottle counts beside another of its kind until it is replaced: labels cover both."""
     ingredients = list(ingredients)
     stocked = [kept for kept in ingredients if is_in_stock(kept.ingredient)]
-    asked_ids = {kept.ingredient.id for kept in stocked}
+    asked_ids = {kept.ingredient.id for kept in stocked}.union(needed_ids)
     for kept in stocked:
         if kept.kind is not None and kept.ingredient.id not in kept.kind.kept_ids:
             asked_ids.update(kept.kind.poured_ids)
@@ -51,3 +78,55 @@ def unchecked(ingredients: Iterable[IngredientView]) -> list[AllergenCheck]:
         and kept.ingredient.id in asked_ids
         and (kept.contents is None or kept.contents.allergens is None)
     ]
+
+
+def allergen_questions(
+    ingredients: Collection[IngredientView],
+    drinks: Iterable[SoldProduct],
+    read_garnish: GarnishReader,
+) -> AllergenQuestions:
+    """Asks about the stock, and about all else that the label of an available drink lacks, such as
+    a substitute that has run out. Each garnish is asked once, however the drinks spell it."""
+    contents = {kept.ingredient.id: kept.contents for kept in ingredients if kept.contents}
+    batches = {
+        kept.ingredient.id: kept.house_made.recipe for kept in ingredients if kept.house_made
+    }
+    # Labels do not match an ingredient that has only a name, but it must not be added twice.
+    read_any = GarnishMatcher((kept.ingredient for kept in ingredients), contents).read
+    needed_ids, garnishes = set[str](), dict[str | Words, GarnishCheck]()
+    lacking = list[set[str | Words]]()
+    for drink in drinks:
+        ids, unknown = gaps_on_menu(drink.product, drink.groups, contents, read_garnish)
+        new = dict[str | Words, GarnishCheck]()
+        for garnish in unknown:
+            if own_ids := garnish_ids(read_any(garnish.name)):
+                ids |= own_ids
+            else:
+                new[garnish.kind or read_name(garnish.name).food] = _garnish_check(garnish.name)
+        ids = ids_within(batches, ids)
+        lacking.append({*ids, *new})
+        garnishes = new | garnishes
+        if drink.servings.is_makeable:
+            needed_ids |= ids
+    checks = unchecked(ingredients, needed_ids)
+    asked = {*garnishes, *(check.kept.ingredient.id for check in checks)}
+    of_classics = {
+        garnish.name: _garnish_check(garnish.name)
+        for text in {classic.garnish for classic in library().classics.values()}
+        for garnish in read_garnish(text)
+        if garnish.plain_allergens is None and garnish.kind not in garnishes
+        if not garnish_ids((garnish, *read_any(text)))
+    }
+    return AllergenQuestions(
+        tuple(checks),
+        tuple(sorted(garnishes.values(), key=lambda check: check.name)),
+        sum(not asked.isdisjoint(gaps) for gaps in lacking),
+        of_classics,
+    )
+
+
+def _garnish_check(name: str) -> GarnishCheck:
+    kind = read_name(name).kind
+    if kind is None:
+        return GarnishCheck(name, "piece", None, None)
+    return GarnishCheck(name, kind.unit, kind.abv_permille, kind.allergens)

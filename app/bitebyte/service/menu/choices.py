@@ -37,6 +37,7 @@ from bitebyte.domain.menu.variants import (
 from bitebyte.files.menus.choices_text import read_choices
 from bitebyte.files.menus.details_text import DetailsError
 from bitebyte.read_models.drink_labels import UNDECLARED, Label, label_as_chosen, made_by
+from bitebyte.read_models.garnishes import GarnishReader, garnish_ids
 from bitebyte.read_models.option_availability import OptionSearch
 from bitebyte.read_models.servings import cost_minor_of
 from bitebyte.service.bars.bars import Bars
@@ -47,6 +48,7 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At, ReadIntent
+from bitebyte.service.menu.garnish_cache import GarnishCache
 from bitebyte.service.menu.listing import searched
 from bitebyte.service.menu.prices import Identify, in_force
 from bitebyte.service.menu.products import Products
@@ -95,6 +97,7 @@ class _Drink:
     stock: dict[str, Ingredient]
     contents: Contents
     costs: dict[str, UnitCost]
+    read_garnish: GarnishReader
 
     def offer(self) -> OptionSearch:
         return OptionSearch(self.product, self.groups, self.stock)
@@ -102,10 +105,15 @@ class _Drink:
     def variant(self, selection: Selection) -> Variant:
         recipe = recipe_with(self.product.recipe, options_of(self.groups, selection))
         made = made_by(
-            self.product, self.product.recipe if recipe is None else recipe, self.contents
+            self.product,
+            self.product.recipe if recipe is None else recipe,
+            self.contents,
+            self.read_garnish,
         )
         made = as_poured(made, self.stock.get)
-        label = label_as_chosen(self.product, self.groups, selection, self.contents)
+        label = label_as_chosen(
+            self.product, self.groups, selection, self.contents, self.read_garnish
+        )
         servings = self.offer().servings(selection)
         return Variant(
             made,
@@ -124,6 +132,7 @@ class Choices:
     _backend: Backend
     _bars: Bars
     _products: Products
+    _garnishes: GarnishCache
 
     async def of_product(
         self, caller: Caller, product_id: str, intent: ReadIntent
@@ -228,6 +237,8 @@ class Choices:
         product = with_bottles(product, await self._backend.row_or(BarKinds(product.bar_id)))
         groups = await self._products.groups_of(product.id)
         bar_id, ids = product.bar_id, set(ingredients_of(product, groups))
+        read_garnish = await self._garnishes.reader_for(bar_id, (product,))
+        ids |= garnish_ids(read_garnish(product.details.garnish))
         rows = await rows_within(self._backend, bar_id, ids, (*FOR_CONTENTS, *FOR_COSTS))
         return _Drink(
             product,
@@ -235,4 +246,5 @@ class Choices:
             {row.id: row for row in rows.rows.values() if isinstance(row, Ingredient)},
             contents_in(rows, bar_id, ids),
             costs_in(rows, bar_id, ids),
+            read_garnish,
         )

@@ -26,9 +26,11 @@ from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import is_served_at
 from bitebyte.domain.menu.translations import MenuTranslations
+from bitebyte.read_models.garnishes import Garnishes, GarnishReader
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.menu.bar_cache import BarCache
+from bitebyte.service.menu.garnish_cache import GarnishCache
 from bitebyte.service.menu.listing import MenuSection, build_sections, relist, searched
 from bitebyte.service.menu.ready_menu import ReadyMenu, prepare_menu
 
@@ -59,6 +61,8 @@ class MenuSource(msgspec.Struct, frozen=True):
     timed: tuple[Product, ...]
     """The products that have serving hours."""
     digest: bytes
+    garnishes: dict[str, Garnishes] = {}
+    """The reading of each garnish text, which renaming any ingredient can change."""
 
     def is_current(self, bar: Bar, stock: dict[str, Ingredient]) -> bool:
         # Renaming an ingredient does not increment the menu's version.
@@ -84,6 +88,7 @@ class ListedMenu(msgspec.Struct, frozen=True):
 class MenuCache:
     def __init__(self, backend: Backend) -> None:
         self._backend = backend
+        self.garnishes = GarnishCache(backend)
         self._menus = BarCache[tuple[tuple[int, int], ListedMenu]](
             backend.clock.monotonic_s, count_min=MENUS_CACHED_MAX, size_max=PRODUCTS_CACHED_MAX
         )
@@ -109,11 +114,17 @@ class MenuCache:
             await self._backend.settle_flushed(ReadIntent())
         source = await self._load(bar.id) if before is None else before.source
         stock = await self._stock(source.names)
-        if not source.is_current(bar, stock):
+        if not source.is_current(bar, stock) or await self._garnishes_differ(bar, source):
             await self._backend.settle_flushed(ReadIntent())
             source, before = await self._load(bar.id), None
             stock = await self._stock(source.names)
         return await _listed(source, stock, minute, before)
+
+    async def _garnishes_differ(self, bar: Bar, source: MenuSource) -> bool:
+        if not source.garnishes:
+            return False
+        read_garnish = await self.garnishes.reader(bar.id)
+        return any(read_garnish(text) != before for text, before in source.garnishes.items())
 
     async def _load(self, bar_id: str) -> MenuSource:
         queries = self._backend.queries
@@ -126,10 +137,11 @@ class MenuCache:
             names = {one.id: one.name for one in ingredients}
             said = (await self._backend.row_or(MenuTranslations(bar_id))).items
             language = (await self._backend.row_or(BarLook(bar_id))).language
+            read_garnish = await self.garnishes.reader_for(bar_id, products)
 
             def prepare() -> MenuSource:
-                ready = prepare_menu(products, names, said, choices, language)
-                return _source_of(version, ready, names)
+                ready = prepare_menu(products, names, said, choices, language, read_garnish)
+                return _source_of(version, ready, names, read_garnish)
 
             return await asyncio.get_running_loop().run_in_executor(self._pool, prepare)
 
@@ -141,7 +153,9 @@ class MenuCache:
         return stock
 
 
-def _source_of(version: int, ready: ReadyMenu, all_names: dict[str, str]) -> MenuSource:
+def _source_of(
+    version: int, ready: ReadyMenu, all_names: dict[str, str], read_garnish: GarnishReader
+) -> MenuSource:
     using = defaultdict[str, list[str]](list)
     for product in ready.products:
         for ingredient_id in ingredients_of(*ready.choosable.get(product.id, (product, ()))):
@@ -155,7 +169,9 @@ def _source_of(version: int, ready: ReadyMenu, all_names: dict[str, str]) -> Men
     if not ready.moved:
         del shown["moved"]
     digest = digest_of(trimmed(shown), sorted(names.items()))
-    return MenuSource(version, ready, names, users, timed, digest)
+    texts = {product.details.garnish for product in ready.products} - {""}
+    garnishes = {text: read_garnish(text) for text in texts}
+    return MenuSource(version, ready, names, users, timed, digest, garnishes)
 
 
 async def _listed(

@@ -2,6 +2,7 @@
 
 import msgspec
 
+from bitebyte.classics.garnishes import GarnishMatcher, published
 from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.translations import TranslatedText
 from bitebyte.files.menus.import_preview import MenuPreview
@@ -28,7 +29,9 @@ def previewed_menu(
     active = (product for _, products in menu_sections(preview.catalogue) for product in products)
     shown = tuple(filter(plan.is_on_menu, active))
     names = {ingredient.id: ingredient.name for ingredient in preview.ingredients}
-    ready = prepare_menu(shown, names, translations, preview.choices, language)
+    contents = preview.choices.contents
+    garnishes = GarnishMatcher(published(preview.ingredients, contents), contents)
+    ready = prepare_menu(shown, names, translations, preview.choices, language, garnishes.read)
     sections = build_sections(
         ready.products,
         preview.ingredients,

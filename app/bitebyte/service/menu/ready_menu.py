@@ -22,6 +22,7 @@ from bitebyte.read_models.alcohol_free_sections import (
     reason_to_move,
 )
 from bitebyte.read_models.drink_labels import Label, label_as_chosen, with_default_options
+from bitebyte.read_models.garnishes import GarnishReader, unmatched
 from bitebyte.service.menu.listing import Choosable
 
 H = TypeVar("H", bound=Hashable)
@@ -54,6 +55,7 @@ def prepare_menu(
     said: tuple[TranslatedText, ...],
     choices: BarChoices,
     language: str = "",
+    read_garnish: GarnishReader = unmatched,
 ) -> ReadyMenu:
     """Prepares the products, which are in menu order. `names` has ingredient names by id, and
     `language` is the one in which the menu is written."""
@@ -82,13 +84,18 @@ def prepare_menu(
     labels = {
         intern(one.id): intern(
             label_as_chosen(
-                one, choices.of(one.id), defaults_of(choices.of(one.id)), choices.contents
+                one,
+                choices.of(one.id),
+                defaults_of(choices.of(one.id)),
+                choices.contents,
+                read_garnish,
             )
         )
         for one in products
     }
     products = tuple(
-        intern(with_default_options(one, choices.of(one.id), choices.contents)) for one in products
+        intern(with_default_options(one, choices.of(one.id), choices.contents, read_garnish))
+        for one in products
     )
     of_products = tuple(
         intern(

@@ -38,6 +38,7 @@ from bitebyte.domain.menu.product_details import GARNISH_LEVEL
 from bitebyte.domain.menu.translations import NameTranslation, TranslatedText
 from bitebyte.files.tables.headers import name_key
 from bitebyte.read_models.drink_labels import Label
+from bitebyte.read_models.garnishes import GarnishReader
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
 from bitebyte.service.inventory.ingredients import IngredientUpdate, Inventory
@@ -54,8 +55,14 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At, ReadIntent
-from bitebyte.service.menu.allergen_check import allergen_check, unchecked
+from bitebyte.service.menu.allergen_check import (
+    AllergenQuestions,
+    allergen_check,
+    allergen_questions,
+    unchecked,
+)
 from bitebyte.service.menu.branding import BarLooks
+from bitebyte.service.menu.garnish_cache import GarnishCache
 from bitebyte.service.menu.menu_imports import MenuImports
 from bitebyte.service.menu.own_bottles import (
     OwnBottle,
@@ -100,6 +107,8 @@ class Stocked(msgspec.Struct, frozen=True):
     """The part of `kinds` that recipes use when they ask for the kind, in order of preference."""
     listed: Mapping[str, SoldProduct] = {}
     """The products that are named like a classic, by the classic's name."""
+    drinks: Sequence[SoldProduct] = ()
+    """The active products."""
 
     def blocking_question(self, kind_name: str) -> ShelfQuestion | None:
         """Returns the question to answer before this kind can be ticked. If a tracked ingredient
@@ -159,6 +168,7 @@ class ShelfOutlook(msgspec.Struct, frozen=True):
     is_found_uncertain: bool = False
     """True if the search text may mean one of `found`, or a different product."""
     found_bottle: Kind | None = None
+    allergens: AllergenQuestions = msgspec.field(default_factory=AllergenQuestions)
 
 
 class ShelfChange(msgspec.Struct, frozen=True, kw_only=True):
@@ -193,6 +203,7 @@ class Shelves:
     _translations: Translations
     _levels: StockLevels
     _bottles: OwnBottles
+    _garnishes: GarnishCache
 
     async def outlook(
         self,
@@ -211,8 +222,9 @@ class Shelves:
             kept = (one for alike in stocked.value.kinds.values() for one in alike)
             aliases = await self._backend.queries.aliases(stocked.value.bar.id)
             find = NameMatcher(kept, aliases).own_name(find)
+        read_garnish = await self._garnishes.reader(stocked.value.bar.id)
         # Each preview takes a few milliseconds, which must not delay orders.
-        outlook = await asyncio.to_thread(_outlook, stocked.value, add, remove, find)
+        outlook = await asyncio.to_thread(_outlook, stocked.value, add, remove, find, read_garnish)
         return At(outlook, stocked.index)
 
     async def change_with_ids(
@@ -379,13 +391,18 @@ class Shelves:
 
         def group() -> Stocked:
             stock = {ingredient.id: ingredient for ingredient in ingredients}
+            sold = [
+                with_servings(product, choices.of(product.id), bar.currency, stock)
+                for product in products
+            ]
+            active = [drink for drink in sold if drink.product.status == ProductStatus.ACTIVE]
             listed = {
-                classic.name: with_servings(product, choices.of(product.id), bar.currency, stock)
-                for product in sorted(products, key=lambda p: p.status == ProductStatus.ACTIVE)
-                if (classic := classic_named(product.name)) is not None
+                classic.name: drink
+                for drink in (*sold, *active)
+                if (classic := classic_named(drink.product.name)) is not None
             }
             stocked = _stocked_with(bar, kept, tuple(product.name for product in products))
-            return msgspec.structs.replace(stocked, listed=listed)
+            return msgspec.structs.replace(stocked, listed=listed, drinks=active)
 
         # In a thread, because the first call reads the library.
         return At(await asyncio.to_thread(group), index)
@@ -603,7 +620,11 @@ def _squeezed_from_new_fruit(stocked: Stocked, change: ShelfChange) -> set[str]:
 
 
 def _outlook(
-    stocked: Stocked, add: Sequence[str], remove: Sequence[str], find: str
+    stocked: Stocked,
+    add: Sequence[str],
+    remove: Sequence[str],
+    find: str,
+    read_garnish: GarnishReader,
 ) -> ShelfOutlook:
     known = library()
     shelf = {name: [Bottle(known.kinds[name], name)] for name in add} | stocked.shelf()
@@ -626,6 +647,7 @@ def _outlook(
         tuple(find_kinds(find)),
         bool(found.candidates) or (bottle is not None and not found.is_exact),
         bottle,
+        allergen_questions(stocked.folded_names.values(), stocked.drinks, read_garnish),
     )
 
 

@@ -18,6 +18,7 @@ from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.variants import Recipe
 from bitebyte.domain.orders.order import Order, OrderLine
 from bitebyte.read_models.drink_labels import UNDECLARED, Label, possible_ids
+from bitebyte.read_models.garnishes import Garnishes, before_merges, garnish_ids
 from bitebyte.read_models.made_labels import MadeLabels
 from bitebyte.read_models.order_line_labels import label_of_line
 from bitebyte.service.inventory.ingredient_facts import FOR_CONTENTS, contents_of
@@ -25,6 +26,7 @@ from bitebyte.service.inventory.kept_ids import kept_ids
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.offload import computed
 from bitebyte.service.kernel.reads import ReadIntent
+from bitebyte.service.menu.garnish_cache import GarnishCache
 
 LABELS_CACHED_MAX: Final = 512
 """Enough for the lines of open orders, which are shown again at every status change."""
@@ -32,13 +34,21 @@ LABELS_CACHED_MAX: Final = 512
 
 @lru_cache(maxsize=LABELS_CACHED_MAX)
 def _label(
-    line: OrderLine, product: Product, recipe: Recipe, contents: frozenset[tuple[str, AnyContents]]
+    line: OrderLine,
+    product: Product,
+    recipe: Recipe,
+    contents: frozenset[tuple[str, AnyContents]],
+    garnishes: Garnishes,
 ) -> Label:
     """The cache key includes the contents, so a corrected declaration never gets a stale label."""
-    return label_of_line(line, product, recipe, dict(contents), is_settled=True)
+    return label_of_line(
+        line, product, recipe, dict(contents), is_settled=True, read_garnish=lambda _: garnishes
+    )
 
 
-async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tuple[Label, ...]]:
+async def labels_of_orders(
+    backend: Backend, orders: Sequence[Order], cache: GarnishCache | None = None
+) -> list[tuple[Label, ...]]:
     """Returns a label per line of each order, from the recipe as sold."""
     lines = [line for order in orders for line in order.lines]
     rows = await backend.rows({Product.at(line.product_id) for line in lines})
@@ -63,15 +73,23 @@ async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tu
     for line in set(lines):
         if (product := products.get(line.product_id)) is not None:
             poured[product.bar_id] |= possible_ids((*product.recipe, *(recipe_of(line) or ())))
-    contents = dict[str, AnyContents]()
+    contents, garnishes = dict[str, AnyContents](), dict[str, Garnishes]()
+    cache = cache or GarnishCache(backend)
     for bar_id, ids in poured.items():
+        of_bar = [product for product in products.values() if product.bar_id == bar_id]
+        read_garnish = await cache.reader_for(bar_id, of_bar)
+        for product in of_bar:
+            garnishes[product.id] = read_garnish(product.details.garnish)
+            ids.update(garnish_ids(before_merges(garnishes[product.id])))
         # After a merge, only the ingredient that was kept can be corrected.
         kept = await kept_ids(backend, ids)
         found = await contents_of(backend, bar_id, {kept.get(one, one) for one in ids})
         contents |= {one: found[its] for one in ids if (its := kept.get(one, one)) in found}
     made = [order for order in orders if order.was_made or any(order.served)]
     histories = {
-        bar_id: await _made_labels(backend, [x for x in made if x.bar_id == bar_id], ids, recipes)
+        bar_id: await _made_labels(
+            backend, cache, [x for x in made if x.bar_id == bar_id], ids, recipes
+        )
         for bar_id, ids in poured.items()
     }
     # Even a full board has few distinct lines.
@@ -81,8 +99,9 @@ async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tu
         product, recipe = products.get(line.product_id), recipe_of(line)
         if product is None or recipe is None:
             return UNDECLARED
-        ids = possible_ids((*product.recipe, *recipe)) & contents.keys()
-        return _label(line, product, recipe, frozenset((one, contents[one]) for one in ids))
+        ids = possible_ids((*product.recipe, *recipe)) | garnish_ids(garnishes[product.id])
+        declared = frozenset((one, contents[one]) for one in ids & contents.keys())
+        return _label(line, product, recipe, declared, garnishes[product.id])
 
     def as_made(order: Order, index: int) -> Label | None:
         line, history = order.lines[index], histories.get(order.bar_id)
@@ -103,6 +122,7 @@ async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tu
 
 async def _made_labels(
     backend: Backend,
+    cache: GarnishCache,
     orders: Sequence[Order],
     ingredient_ids: Collection[str],
     revisions: dict[tuple[str, int], Recipe],
@@ -125,6 +145,9 @@ async def _made_labels(
                     for one in await backend.queries.recipe_revisions(product_id):
                         revisions[product_id, one.recipe_version] = one.recipe
                 ids |= possible_ids(revisions.get(version, ()))
+                if former.garnish:
+                    read_garnish = await cache.reader(bar_id)
+                    ids |= garnish_ids(before_merges(read_garnish(former.garnish)))
     while pending := ids_within(batches, ids) - loaded:
         loaded |= pending
         keys = {kind.at(one) for one in pending for kind in (LabelHistory, Ingredient)}
@@ -140,4 +163,4 @@ async def _made_labels(
         return None
     keys = {kind.at(one) for one in loaded for kind in FOR_CONTENTS}
     rows.store((await backend.rows(keys)).values())
-    return MadeLabels(bar_id, rows, revisions)
+    return MadeLabels(bar_id, rows, revisions, await cache.reader(bar_id))

@@ -23,6 +23,7 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Busy, Denied
 from bitebyte.service.kernel.reads import At, Consistency, ReadIntent
+from bitebyte.service.menu.garnish_cache import GarnishCache
 from bitebyte.service.orders.left_over import (
     day_of_last_change_ends_ms,
     left_over_ids,
@@ -56,6 +57,7 @@ class Ordering:
     _backend: Backend
     _bars: Bars
     _meter: OrderMeter
+    _garnishes: GarnishCache
 
     async def one(self, caller: Caller, order_id: str, intent: ReadIntent) -> At[SeenOrder]:
         """Returns an order to its customer or its bar's staff. Raises Denied `order_not_found`."""
@@ -77,7 +79,7 @@ class Ordering:
         """Adds labels and customer names for staff. A deleted account has an empty name."""
         orders = tuple(orders)
         names = await self.customer_names(orders)
-        labels = await labels_of_orders(self._backend, orders)
+        labels = await labels_of_orders(self._backend, orders, self._garnishes)
         left_over = await self.left_over_ids(orders)
         tabs = await self.tab_labels(orders)
         return tuple(
@@ -107,7 +109,7 @@ class Ordering:
         return {row.id: row.display_name for row in rows.values() if isinstance(row, Account)}
 
     async def _seen_by_customer(self, order: Order) -> SeenOrder:
-        (labels,) = await labels_of_orders(self._backend, (order,))
+        (labels,) = await labels_of_orders(self._backend, (order,), self._garnishes)
         is_left_over = bool(await self.left_over_ids((order,)))
         return SeenOrder(order, is_staff=False, labels=labels, is_left_over=is_left_over)
 

@@ -14,6 +14,7 @@ from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.orders.line_pricing import LineChoices
 from bitebyte.domain.orders.order import OrderLineInput
+from bitebyte.read_models.garnishes import garnish_ids
 from bitebyte.read_models.quotes import Quote, quote_order
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.bars.business_days import minute_of_week
@@ -22,6 +23,7 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.offload import computed
 from bitebyte.service.kernel.reads import At, ReadIntent
+from bitebyte.service.menu.garnish_cache import GarnishCache
 from bitebyte.service.menu.prices import Identify, in_force
 
 
@@ -31,6 +33,7 @@ class Quoting:
 
     _backend: Backend
     _bars: Bars
+    _garnishes: GarnishCache
 
     async def quote(
         self,
@@ -64,14 +67,24 @@ class Quoting:
         }
         state.store(tuple((await self._backend.rows(keys)).values()))
         poured, kinds = set[str](), find_or(state, BarKinds(bar.id))
-        for product in filter(None, (find(state, Product, one) for one in ids)):
+        products = list(filter(None, (find(state, Product, one) for one in ids)))
+        read_garnish = await self._garnishes.reader_for(bar.id, products)
+        for product in products:
+            poured |= garnish_ids(read_garnish(product.details.garnish))
             groups = find_or(state, ProductChoices(product.id, bar.id)).groups
             poured.update(ingredients_of(with_bottles(product, kinds), groups))
         state.store((await rows_within(self._backend, bar.id, poured, FOR_CONTENTS)).rows.values())
         minute = minute_of_week(self._backend.now_ms(), bar.timezone)
         rules = (await in_force(self._backend, bar.id, minute, identify)).rules
         work = partial(
-            quote_order, state, bar.id, lines, minute_of_week=minute, choices=choices, rules=rules
+            quote_order,
+            state,
+            bar.id,
+            lines,
+            minute_of_week=minute,
+            choices=choices,
+            rules=rules,
+            read_garnish=read_garnish,
         )
         size = sum(_recipe_lines_max(state, line.product_id) for line in lines)
         return await computed(work, lines=size)

@@ -5,6 +5,7 @@ from typing import Any
 import pytest
 from bar_scene import DAY, BarScene, base, takes
 
+from bitebyte.classics.garnishes import GarnishMatcher
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.billing.till_requests import TillRequest
 from bitebyte.domain.inventory.batch_contents import BatchContents, contents_in
@@ -355,7 +356,7 @@ class NutSyrup(BatchScene):
 
     def drink_label(self) -> tuple[Any, ...]:
         product = self.get_product(self.drink)
-        labels = MadeLabels(self.bar_id, self.state, {})
+        labels = MadeLabels(self.bar_id, self.state, {}, GarnishMatcher((), {}).read)
         label = labels.of(self.get_order(self.order_id), 0, product, product.recipe)
         assert label is not None
         return None if label.is_incomplete else label.allergens, label.abv_permille

@@ -171,27 +171,6 @@ def test_variant_abv_and_allergens_follow_the_declared_ingredients(
     assert (made.abv_permille, made.allergens, has_undeclared(drink, recipe, contents)) == facts
 
 
-@pytest.mark.parametrize(
-    ("garnish", "allergens", "is_incomplete"),
-    [
-        ("", (), False),
-        ("2 lime wedges and a sprig of mint", (), False),
-        ("Selleriestange", ("celery",), False),
-        ("Toasted almonds", (), True),
-        ("Orange biscuit", (), True),
-        ("Mint 🥜", (), True),
-        ("Celery stick, 🥜", ("celery",), True),
-    ],
-)
-def test_garnish_text_is_undeclared_unless_it_is_a_common_garnish(
-    garnish, allergens, is_incomplete
-):
-    drink = replace(SOUR, details=ProductDetails(garnish=garnish))
-    contents = {one: IngredientContents(one, "", 0, ()) for one in (GIN, EGG)}
-    label = label_of(drink, drink.recipe, contents)
-    assert (label.allergens, label.is_incomplete) == (allergens, is_incomplete)
-
-
 def declared(strengths: dict[str, int]) -> dict[str, IngredientContents]:
     return {one: IngredientContents(one, "", abv) for one, abv in strengths.items()}
 

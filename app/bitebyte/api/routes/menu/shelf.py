@@ -1,6 +1,6 @@
 """Owner routes that match the bottles on the shelf to classic drinks and add those to the menu."""
 
-from typing import Annotated, Final
+from typing import Annotated, Final, NotRequired
 
 from fastapi import Query, Request
 from pydantic import Field
@@ -23,7 +23,7 @@ from bitebyte.domain.kernel.units import UNITS, parse_millionths
 from bitebyte.domain.menu.product_details import ABV_PERMILLE_MAX
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At
-from bitebyte.service.menu.allergen_check import AllergenCheck, unchecked
+from bitebyte.service.menu.allergen_check import AllergenCheck, GarnishCheck
 from bitebyte.service.menu.own_bottles import OwnBottle
 from bitebyte.service.menu.shelves import (
     ShelfChange,
@@ -144,11 +144,22 @@ class ShelfKindAnswer(TypedDict):
     pack: UsualPackAnswer | None
 
 
+class UncheckedGarnishAnswer(TypedDict):
+    """A garnish that is none of the bar's ingredients. To declare it, create an ingredient with
+    this name and unit, and declare that. The ABV and allergens are model-labelled, or null."""
+
+    name: str
+    unit: str
+    abv_permille: int | None
+    typical_allergens: list[str] | None
+
+
 class ClassicAnswer(TypedDict):
     """A classic. It can be made if `missing` is empty; `uses` and `missing` are ids of kinds.
     `listed`: the bar has a product of this name, `product_id`. Its own recipe then decides, and
     `missing` gives the name of an ingredient that has no kind. The typical allergens and strength
-    (before dilution) are model-labelled. An empty list does not mean that the drink is safe."""
+    (before dilution) are model-labelled. An empty list does not mean that the drink is safe.
+    `unchecked_garnish` would join `unchecked_garnishes` if the drink were added."""
 
     id: str
     name: str
@@ -159,6 +170,7 @@ class ClassicAnswer(TypedDict):
     product_id: str | None
     typical_allergens: list[str]
     typical_abv_permille: int | None
+    unchecked_garnish: NotRequired[UncheckedGarnishAnswer]
 
 
 class ClassicLineAnswer(TypedDict):
@@ -198,8 +210,8 @@ class ShelfQuestionAnswer(TypedDict):
 
 
 class UncheckedAnswer(TypedDict):
-    """An ingredient in stock, or an empty bottle of a kind in stock, whose allergens are not
-    declared. Declare them with
+    """An ingredient in stock, an empty bottle of a kind in stock, or any other ingredient on the
+    label of an available drink, whose allergens are not declared. Declare them with
     `PUT /ingredients/{ingredient_id}/contents`. `typical_allergens` is model-labelled, and null if
     the library has no suggestion. `has_label` is false for fresh produce."""
 
@@ -215,12 +227,16 @@ class ShelfAnswer(TypedDict):
     """The library, matched against a bar's stock. `purchases` starts with the one that unlocks the
     most drinks. `found` lists the ids of the kinds that match `find`, best first.
     `found_uncertain`: `find` may instead name a different product, such as a hard seltzer or a
-    flavoured gin. `found_bottle` is the id of its kind if `find` is a bottle's own name."""
+    flavoured gin. `found_bottle` is the id of its kind if `find` is a bottle's own name.
+    `hidden_drink_count` is the number of active drinks that allergy filters hide until `unchecked`
+    and `unchecked_garnishes` are declared."""
 
     kinds: list[ShelfKindAnswer]
     classics: list[ClassicAnswer]
     purchases: list[ShelfPurchaseAnswer]
     unchecked: list[UncheckedAnswer]
+    unchecked_garnishes: list[UncheckedGarnishAnswer]
+    hidden_drink_count: int
     found: list[str]
     found_uncertain: bool
     found_bottle: str | None
@@ -359,7 +375,9 @@ def _shelf_answer(outlook: ShelfOutlook, language: Language) -> ShelfAnswer:
             {"id": one.kind.name, "unlocks": [classic.name for classic in one.unlocks]}
             for one in outlook.purchases
         ],
-        "unchecked": list(map(_unchecked_answer, unchecked(outlook.stocked.folded_names.values()))),
+        "unchecked": list(map(_unchecked_answer, outlook.allergens.ingredients)),
+        "unchecked_garnishes": list(map(_garnish_answer, outlook.allergens.garnishes)),
+        "hidden_drink_count": outlook.allergens.hidden_count,
         "found": [kind.name for kind in outlook.found],
         "found_uncertain": outlook.is_found_uncertain,
         "found_bottle": None if outlook.found_bottle is None else outlook.found_bottle.name,
@@ -388,6 +406,16 @@ def _unchecked_answer(check: AllergenCheck) -> UncheckedAnswer:
     }
 
 
+def _garnish_answer(check: GarnishCheck) -> UncheckedGarnishAnswer:
+    allergens = check.typical_allergens
+    return {
+        "name": check.name,
+        "unit": check.unit,
+        "abv_permille": check.abv_permille,
+        "typical_allergens": None if allergens is None else list(allergens),
+    }
+
+
 def _kind_answer(kind: Kind, stocked: Stocked, language: Language) -> ShelfKindAnswer:
     kept = stocked.kinds.get(kind.name, ())
     there = [one for one in kept if is_in_stock(one.ingredient)]
@@ -412,7 +440,7 @@ def _kind_answer(kind: Kind, stocked: Stocked, language: Language) -> ShelfKindA
 def _classic_answer(found: Match, outlook: ShelfOutlook, language: Language) -> ClassicAnswer:
     classic, label = found.classic, outlook.labels[found.classic.name]
     sold = outlook.stocked.listed.get(classic.name)
-    return {
+    answer: ClassicAnswer = {
         "id": classic.name,
         "name": library().name_in(language, classic.name),
         "section": library().name_in(language, classic.section),
@@ -423,6 +451,10 @@ def _classic_answer(found: Match, outlook: ShelfOutlook, language: Language) -> 
         "typical_allergens": list(label.allergens),
         "typical_abv_permille": label.abv_permille,
     }
+    if check := outlook.allergens.of_classics.get(classic.garnish):
+        name = library().garnish_in(language, classic)
+        answer["unchecked_garnish"] = {**_garnish_answer(check), "name": name}
+    return answer
 
 
 def _recipe_answer(

@@ -72,8 +72,9 @@ class DetailsRequest(RequestModel):
         Annotated[
             Words,
             Field(
-                description="Shown to staff. It does not affect stock. Anything but a common "
-                "garnish, such as citrus or mint, sets `allergens_incomplete`."
+                description="Shown to staff. It does not affect stock. It has the allergens of the "
+                "bar's ingredient of that name. Without one, anything but fruit, herbs and the "
+                "like sets `allergens_incomplete`."
             ),
         ]
         | None

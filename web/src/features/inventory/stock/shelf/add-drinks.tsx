@@ -9,6 +9,7 @@ import { Check, Form } from "~/components/staff/form";
 import { Hint } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { useBar } from "~/lib/bar";
+import { questionsOf } from "./allergens-api";
 import { describeFailure, useAddClassics, useIsMenuEmpty } from "./api";
 import { AllergenStep, needsAllergenStep } from "./shelf-allergens";
 
@@ -45,7 +46,8 @@ export function AddDrinks({ bar, shelf, classics, isDisabled, onDone }: AddDrink
     setStep(isParty ? null : "price");
     if (isParty) save();
   };
-  const start = () => (own.kind === "home" && needsAllergenStep(shelf) ? setStep("allergens") : askPrice());
+  const unchecked = questionsOf(shelf, classics);
+  const start = () => (own.kind === "home" && needsAllergenStep({ unchecked }) ? setStep("allergens") : askPrice());
   const label = plural(classics.length, { one: "Add # drink to menu", other: "Add # drinks to menu" });
   const failure = add.isError && describeFailure(add.error, add.variables.drinks);
   return (
@@ -54,9 +56,7 @@ export function AddDrinks({ bar, shelf, classics, isDisabled, onDone }: AddDrink
       <Button look="primary" disabled={isDisabled || add.isPending} onClick={start}>
         {add.isPending ? t`Adding…` : label}
       </Button>
-      {step === "allergens" && (
-        <AllergenStep bar={bar} unchecked={shelf.unchecked} onContinue={askPrice} onClose={close} />
-      )}
+      {step === "allergens" && <AllergenStep bar={bar} unchecked={unchecked} onContinue={askPrice} onClose={close} />}
       {step === "price" && (
         <Dialog title={t`Price`} onClose={close}>
           <Form submit={label} status={add} failure={failure} onSubmit={save}>

@@ -1,8 +1,5 @@
-import { t } from "@lingui/core/macro";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { plural, t } from "@lingui/core/macro";
 import { useState } from "react";
-import { declareContents } from "~/client/sdk.gen";
-import type { DeclarationRequest, UncheckedAnswer as Unchecked } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Chip, Chips } from "~/components/chips";
 import { Dialog } from "~/components/dialog";
@@ -12,11 +9,10 @@ import { Disclosure } from "~/components/staff/section";
 import { useUndoToast } from "~/components/staff/undo-toast";
 import { Notice } from "~/components/states";
 import { ALLERGENS, describeAllergens } from "~/lib/allergens";
-import { unwrap } from "~/lib/api";
-import { recordLogIndex } from "~/lib/bar-news";
 import { formatAbv } from "~/lib/label";
 import { joinNames } from "~/lib/lists";
-import { refreshMenuAndStock } from "./api";
+import { questionsOf, useDeclare, type Unchecked, type Undo } from "./allergens-api";
+import { useShelf } from "./api";
 import { LabelQuestion } from "./label-question";
 
 const NAMES_SHOWN_MAX = 3;
@@ -60,59 +56,39 @@ export function declarationsOf(unchecked: readonly Unchecked[], answers: Answers
   });
 }
 
-/** Names the ingredients that keep drinks out of the guests' allergy filters, and offers to check them. */
-export function ShelfAllergens(props: ShelfAllergensProps) {
+/** Tells an owner how many drinks the guests' allergy filters hide, and opens the questions. */
+export function ShelfAllergens({ bar, isOnlyIfHidden }: { bar: string; isOnlyIfHidden?: boolean }) {
   const [isOpen, setIsOpen] = useState(false);
-  const labelled = props.unchecked.filter((item) => item.has_label);
-  const listed = (labelled.length > 0 ? labelled : props.unchecked).map(({ name }) => name);
+  const shelf = useShelf(bar).data;
+  const unchecked = shelf === undefined ? [] : questionsOf(shelf);
+  const count = shelf?.hidden_drink_count ?? 0;
+  const labelled = unchecked.filter((item) => item.has_label);
+  const listed = (labelled.length > 0 ? labelled : unchecked).map(({ name }) => name);
   const names = joinNames(listed, NAMES_SHOWN_MAX);
   const close = () => setIsOpen(false);
-  const confirm = useUndoToast(props.bar);
+  const confirm = useUndoToast(bar);
   const onSaved = (undos: Undo[]) => {
     close();
     if (undos.length > 0) confirm(t`Labels saved.`, () => Promise.all(undos.map((undo) => undo())));
   };
   return (
     <>
-      {listed.length > 0 && (
+      {(isOnlyIfHidden ? count : listed.length) > 0 && (
         <Notice tone="accent">
-          <p>{t`Allergens not declared: ${names}`}</p>
+          <p>
+            {count > 0 && (
+              <strong>
+                {plural(count, { one: "Allergy filters hide # drink.", other: "Allergy filters hide # drinks." })}{" "}
+              </strong>
+            )}
+            {t`Allergens not declared: ${names}`}
+          </p>
           <Button aria-haspopup="dialog" onClick={() => setIsOpen(true)}>{t`Check allergens`}</Button>
         </Notice>
       )}
-      {isOpen && <AllergenStep {...props} confirm={t`Confirm`} onContinue={onSaved} onClose={close} />}
+      {isOpen && <AllergenStep {...{ bar, unchecked }} confirm={t`Confirm`} onContinue={onSaved} onClose={close} />}
     </>
   );
-}
-
-type Undo = () => Promise<unknown>;
-
-/** Declares a label, and returns the ingredient's new version. */
-async function saveLabel(bar: string, item: Unchecked, allergens: readonly string[] | null): Promise<number> {
-  const call = declareContents({
-    path: { ingredient_id: item.ingredient_id },
-    headers: { "If-Match": `"${item.version}"` },
-    body: { abv_permille: item.abv_permille, allergens } as DeclarationRequest,
-  });
-  const { version } = await unwrap(call);
-  recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
-  return version;
-}
-
-function useDeclare(bar: string) {
-  const queryClient = useQueryClient();
-  return useMutation({
-    mutationFn: async (declarations: ReturnType<typeof declarationsOf>) => {
-      const saves = declarations.map(async ({ item, abv, allergens }): Promise<Undo> => {
-        const version = await saveLabel(bar, { ...item, abv_permille: abv }, allergens);
-        return () => saveLabel(bar, { ...item, version }, null);
-      });
-      // Wait for every save before reporting a failure, so that the refreshed list has only what is left.
-      await Promise.allSettled(saves);
-      return Promise.all(saves);
-    },
-    onSettled: () => refreshMenuAndStock(queryClient),
-  });
 }
 
 interface AllergenStepProps extends ShelfAllergensProps {
@@ -195,6 +171,7 @@ export function AllergenStep({ confirm, onContinue, onClose, ...props }: Allerge
             onChange={(allergens) => setAnswers({ ...answers, [id]: allergens })}
           />
         ))}
+        {labelled.some((item) => item.newUnit) && <p>{t`Garnishes that you confirm go on your shelf.`}</p>}
       </Form>
     </Dialog>
   );

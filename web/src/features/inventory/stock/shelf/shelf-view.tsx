@@ -97,15 +97,11 @@ function Tabs({
       </div>
       {tab === "bottles" && (
         <>
+          {shelf !== null && <ShelfAllergens bar={bar} />}
           {shelf !== null && offers}
           {shelf !== null && <ShelfQuestions bar={bar} shelf={shelf} />}
           <Bottles levels={levels} kinds={kinds} onOpen={onOpen} />
-          {shelf !== null && (
-            <>
-              <ShelfAllergens bar={bar} unchecked={shelf.unchecked} />
-              <TrackingOffer bar={bar} />
-            </>
-          )}
+          {shelf !== null && <TrackingOffer bar={bar} />}
         </>
       )}
       <Suspense>

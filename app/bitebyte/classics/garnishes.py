@@ -1,0 +1,148 @@
+"""Reads a drink's garnish text as a list of names, and finds them among the bar's ingredients.
+
+A name counts only if the matcher knows every word: `Orange biscuit` is not an orange.
+"""
+
+import functools
+import re
+import unicodedata
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+from typing import Final, NamedTuple
+
+from bitebyte.classics.brands import is_plain_name, recognise
+from bitebyte.classics.library import Kind, library
+from bitebyte.classics.produce import is_fresh
+from bitebyte.classics.shelf import matched_name
+from bitebyte.classics.vocabulary import Words, name_words, vocabulary, without_links
+from bitebyte.domain.inventory.batch_contents import Contents
+from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.kinds import BarKinds
+from bitebyte.domain.menu.variants import Recipe
+from bitebyte.read_models.garnishes import Garnish, Garnishes, served_with
+from bitebyte.read_models.search_index import search_words
+
+_NAMES_CACHED_MAX: Final = 4_096
+"""A large bar has 300 ingredients, and every menu edit matches all of them again."""
+_TEXTS_CACHED_MAX: Final = 8_192
+"""A menu has a few dozen garnishes, and each check of a cached menu reads all of them."""
+
+_SEPARATOR: Final = re.compile(
+    r"[,;&+、\uff0c]|/(?![0-9])|(?<!\S)(?:and|or|und|oder|y|et|ou)(?!\S)", re.IGNORECASE
+)
+_COUNT: Final = re.compile(r"^[0-9]{1,2} ?[x\u00d7]? +(?=[^\W\d])")
+
+
+class GarnishName(NamedTuple):
+    """The library's reading of one garnish."""
+
+    food: Words
+    """Its words without amount and cut, which `Half a lime` and `Limes` share."""
+    kind: Kind | None = None
+    is_any_brand: bool = False
+    plain_allergens: tuple[str, ...] | None = None
+
+
+@functools.lru_cache(maxsize=_NAMES_CACHED_MAX)
+def read_name(name: str) -> GarnishName:
+    known, bare = vocabulary(), _without_serving(name)
+    # The matcher skips symbols, but an emoji can name a food.
+    if symbols := [sign for sign in name if unicodedata.category(sign) in {"So", "Cn"}]:
+        return GarnishName((*name_words(bare), *symbols))
+    words, food = name_words(name), name_words(bare)
+    if not food:
+        # A `Twist` names no further food, but the `Half` of `Half and half` may.
+        is_nothing = not words or not known.cuts.isdisjoint(words)
+        return GarnishName(words, plain_allergens=() if is_nothing else None)
+    plain = None if known.plain_garnishes.isdisjoint((words, food)) else ()
+    kind = next((found.kind for found in map(recognise, (name, bare)) if found.is_exact), None)
+    if kind is None:
+        return GarnishName(food, plain_allergens=plain)
+    if is_fresh(kind, bare):
+        plain = kind.allergens
+    if plain is not None and kind.unit == "ml":
+        # A lemon counts as its juice, but no wedge is cut from the bar's bottled juice.
+        return GarnishName(food, plain_allergens=plain)
+    names = (*library().spellings(kind.name), *kind.aliases)
+    is_any_brand = any(food == name_words(_without_serving(other)) for other in names)
+    return GarnishName(food, kind, is_any_brand, plain)
+
+
+def _without_serving(name: str) -> str:
+    known = vocabulary()
+    return " ".join(
+        word
+        for word in search_words(name)
+        if not word.isdigit() and without_links(name_words(word)) - known.cuts - known.servings
+    )
+
+
+class GarnishMatcher:
+    """Matches garnishes to these ingredients. A merged one lends its name to the one kept."""
+
+    def __init__(
+        self, ingredients: Iterable[Ingredient], contents: Contents, kinds: BarKinds | None = None
+    ) -> None:
+        self._by_food = defaultdict[Words, set[str]](set)
+        self._by_kind = defaultdict[str, dict[str, str]](dict)
+        """The ingredients' names, by kind and id."""
+        self._merged = defaultdict[str, list[str]](list)
+        by_id = {ingredient.id: ingredient for ingredient in ingredients}
+        stored = {} if kinds is None else kinds.by_bottle()
+        for ingredient in by_id.values():
+            kept = ingredient
+            while kept.merged_into_id in by_id:
+                kept = by_id[kept.merged_into_id]
+            if kept.removed_at_ms:
+                continue
+            self._by_food[read_name(ingredient.name).food].add(kept.id)
+            if kept is not ingredient:
+                self._merged[kept.id].append(ingredient.id)
+            name = matched_name(kept, contents.get(kept.id))
+            if kind := stored.get(kept.id) or recognise(name).kind:
+                self._by_kind[kind.name][kept.id] = kept.name
+        self.read = functools.lru_cache(maxsize=_TEXTS_CACHED_MAX)(self._read)
+        """Returns the garnishes that a text lists."""
+
+    def _read(self, text: str) -> Garnishes:
+        parts = [part.strip() for part in _SEPARATOR.split(text) if part.strip()]
+        listed = tuple(map(self._garnish, parts))
+        if len(listed) < 2:
+            return listed
+        if name_words(text) in vocabulary().plain_garnishes:  # `N/A`
+            return (self._garnish(text),)
+        if read_name(text).food not in self._by_food:
+            return listed
+        # The whole is a name too: `Salt & vinegar crisps`.
+        known = (part for part in listed if part.ingredient_ids or part.plain_allergens)
+        return (self._garnish(text), *known)
+
+    def _garnish(self, name: str) -> Garnish:
+        food, kind, is_any_brand, plain_allergens = read_name(name)
+        ids = set(self._by_food.get(food, ()))
+        if kind is not None and (is_any_brand or not ids):
+            # A brand means the bar's plain `Olive`, and `olive` its brand, but no brand another.
+            alike = self._by_kind.get(kind.name, {}).items()
+            ids.update(key for key, own in alike if is_any_brand or is_plain_name(own, kind))
+        return Garnish(
+            _COUNT.sub("", name),
+            kind.name if kind is not None and is_any_brand else "",
+            plain_allergens,
+            tuple(sorted(ids)),
+            tuple(sorted(merged for key in ids for merged in self._merged.get(key, ()))),
+        )
+
+
+def published(
+    ingredients: Collection[Ingredient], contents: Contents, kinds: BarKinds | None = None
+) -> list[Ingredient]:
+    """Returns the ingredients that labels match garnishes to: those with contents or a kind, and
+    merged ones. Creating any other does not publish the menu, so cached labels would miss it."""
+    ids = {*contents, *(() if kinds is None else kinds.by_bottle())}
+    return [item for item in ingredients if item.id in ids or item.merged_into_id]
+
+
+def garnish_declarations(text: str, recipe: Recipe) -> list[tuple[str, ...] | None]:
+    """Returns the allergens of each garnish, or None where only a bar can declare them."""
+    garnishes = served_with(recipe, GarnishMatcher((), {}).read(text))
+    return [garnish.plain_allergens for garnish in garnishes]

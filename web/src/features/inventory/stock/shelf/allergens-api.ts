@@ -1,0 +1,67 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { createIngredient, declareContents, removeIngredient } from "~/client/sdk.gen";
+import type { DeclarationRequest, IngredientRequest, ShelfAnswer, UncheckedAnswer } from "~/client/types.gen";
+import { unwrap } from "~/lib/api";
+import { recordLogIndex } from "~/lib/bar-news";
+import { refreshMenuAndStock } from "./api";
+
+/** A garnish with a `newUnit` is not an ingredient yet, so its name stands in for an id. */
+export type Unchecked = UncheckedAnswer & { newUnit?: string };
+
+interface Declaration {
+  item: Unchecked;
+  abv: number | null;
+  allergens: readonly string[] | null;
+}
+
+/** Returns everything to ask about, including the garnishes of the classics that are about to be added. */
+export function questionsOf(shelf: ShelfAnswer, adding: readonly { id: string }[] = []): Unchecked[] {
+  const added = shelf.classics.filter((classic) => adding.some(({ id }) => id === classic.id));
+  // During an upgrade, an older node responds without garnishes.
+  const garnishes = [shelf.unchecked_garnishes, ...added.map((classic) => classic.unchecked_garnish)].flatMap(
+    (listed) => listed ?? [],
+  );
+  const byName = new Map<string, Unchecked>();
+  for (const { unit: newUnit, ...garnish } of garnishes)
+    byName.set(garnish.name, { ...garnish, ingredient_id: garnish.name, version: 0, has_label: true, newUnit });
+  return [...shelf.unchecked, ...byName.values()];
+}
+
+export type Undo = () => Promise<unknown>;
+
+/** Declares a label, and returns the ingredient's new version. */
+async function saveLabel(bar: string, item: Unchecked, allergens: readonly string[] | null): Promise<number> {
+  const call = declareContents({
+    path: { ingredient_id: item.ingredient_id },
+    headers: { "If-Match": `"${item.version}"` },
+    body: { abv_permille: item.abv_permille, allergens } as DeclarationRequest,
+  });
+  const { version } = await unwrap(call);
+  recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
+  return version;
+}
+
+/** Adds a garnish as an untracked ingredient with this label. If the label fails, it is asked like any ingredient. */
+async function saveGarnish(bar: string, item: Unchecked, allergens: readonly string[] | null): Promise<Undo> {
+  const body = { name: item.name, unit: item.newUnit, tracking: "ample" } as IngredientRequest;
+  const { id, version } = await unwrap(createIngredient({ path: { bar }, body }));
+  await saveLabel(bar, { ...item, ingredient_id: id, version }, allergens);
+  return () => unwrap(removeIngredient({ path: { ingredient_id: id } }));
+}
+
+export function useDeclare(bar: string) {
+  const queryClient = useQueryClient();
+  return useMutation({
+    mutationFn: async (declarations: readonly Declaration[]) => {
+      const saves = declarations.map(async ({ item, abv, allergens }): Promise<Undo> => {
+        if (item.newUnit !== undefined) return saveGarnish(bar, { ...item, abv_permille: abv }, allergens);
+        const version = await saveLabel(bar, { ...item, abv_permille: abv }, allergens);
+        return () => saveLabel(bar, { ...item, version }, null);
+      });
+      // Wait for every save before reporting a failure, so that the refreshed list has only what is left.
+      await Promise.allSettled(saves);
+      return Promise.all(saves);
+    },
+    onSettled: () => refreshMenuAndStock(queryClient),
+  });
+}
