@@ -62,7 +62,7 @@ def test_a_line_that_resembles_a_header_drops_no_bottle(
     assert [one.name for one in listed.bottles] == [*above, *names, "Campari"]
 
 
-@pytest.mark.parametrize("unit", ["jars", "bags", "cartons", "cases", "boxes", "kegs", "Kisten"])
+@pytest.mark.parametrize("unit", ["jars", "bags", "cartons", "cases", "boxes", "packets", "Kisten"])
 def test_a_container_of_unknown_size_gives_a_bottle_without_a_count(unit: str) -> None:
     for text in ("2 {} of Cola", "Cola 2 {}", "Cola, 2 {}", "Name,Count,Unit\nCola,2,{}"):
         (cola,) = read_bottle_list(text.format(unit).encode()).bottles
@@ -157,7 +157,8 @@ def test_a_count_is_read_on_either_side_of_the_name(
 def test_a_level_is_neither_the_abv_nor_the_size(level: str) -> None:
     (gin,) = read_bottle_list(f"Gin 70 cl{level}".encode()).bottles
     assert (gin.name, gin.count, gin.size_base, gin.abv_permille) == ("Gin", 0.5, 700_000, None)
-    assert len(read_bottle_list(f"2 x Gin{level}\n2 Rum{level}".encode()).errors) == 2
+    several = read_bottle_list(f"2 x Gin{level}\n2 Rum{level}".encode()).bottles
+    assert [bottle.amount_unknown for bottle in several] == [True, True]
 
 
 @pytest.mark.parametrize(
@@ -183,15 +184,35 @@ def test_a_size_reads_the_same_in_a_name_and_in_a_column(size: str, ml: int) -> 
 
 
 @pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        ("Havana Club 3 1/2 l", "Havana Club 3"),
+        ("Pimm's No. 1 ½ l", "Pimm's No. 1"),
+        ("Milk 6-1/2 l", "Milk"),
+        ("Name,Size,Count\nPils,24 x 330 ml,24", "Pils"),
+        ("Name,Size (ml),Count,Unit\nGin,700,350,ml", "Gin"),
+    ],
+)
+def test_an_ambiguous_amount_gives_a_bottle_without_a_count(text: str, name: str) -> None:
+    (bottle,) = read_bottle_list(text.encode()).bottles
+    assert (bottle.name, bottle.count, bottle.amount_unknown) == (name, None, True)
+
+
+def test_the_number_in_a_stocked_name_is_no_part_of_the_size() -> None:
+    shelf = [StockItem(name, name, "ml", "ul") for name in ("Havana Club 3", "Cola")]
+    data = b"Item,Qty\nHavana Club 3 1/2 l,2\nCola 4 1/2 l,2"
+    file = read_stock_file(data, "delivery", shelf, MappingOverrides())
+    assert [line.quantity.base for line in file.lines] == [1_000_000]
+    assert [error.row for error in file.errors] == [3]
+
+
+@pytest.mark.parametrize(
     "text",
     [
-        "Havana Club 3 1/2 l",
-        "Pimm's No. 1 ½ l",
-        "Milk 6-1/2 l",
         "Vodka .750 ml",
         "Vodka 1,000 ml\nGin 0,7 l",
         "Cola, 1,500 l\nGin, 0.7 l",
     ],
 )
-def test_an_ambiguous_size_is_a_row_error(text: str) -> None:
+def test_an_implausible_size_is_a_row_error(text: str) -> None:
     assert [error.row for error in read_bottle_list(text.encode()).errors] == [1]

@@ -1,4 +1,4 @@
-"""Tests that money in another currency is refused, wherever a file states the currency."""
+"""Tests that money in another currency is never silently taken for the bar's."""
 
 import io
 
@@ -20,20 +20,32 @@ def costs(data: bytes, currency: str, *columns: str) -> list[int | None]:
 
 
 @pytest.mark.parametrize("code", ['_("$"* #,##0.00_);(0)', "[$$-409]0.00", r"0.00\ [$USD]"])
-def test_currency_in_a_number_format_must_be_the_bars(code: str) -> None:
+def test_currency_in_a_number_format_is_checked(code: str) -> None:
     file = io.BytesIO()
     with Workbook(file, {"in_memory": True}) as book:
         sheet = book.add_worksheet()
         sheet.write_row(0, 0, ["Item", "Qty", "Unit price"])
         sheet.write_row(1, 0, ["Gin", "2 l", 15.5], book.add_format({"num_format": code}))
     data = plain_cells(file.getvalue())
-    assert (costs(data, "USD"), costs(data, "EUR")) == ([3_100], [])
+    assert (costs(data, "USD"), costs(data, "EUR")) == ([3_100], [None])
     assert costs(data, "EUR", "#3@2=14") == [2_800]
     options = ReadOptions(stated=MappingOverrides(("Qty=ignore",)))
-    (error,) = choose_format(data).parse(data, currency="EUR", options=options).errors
-    assert "prices are in EUR" in error.message
+    menu = choose_format(data).parse(data, currency="EUR", options=options)
+    assert (menu.errors, menu.products[0].price_minor) == ((), 1_550)
+    assert "the prices were read as EUR" in str(menu.notes)
 
 
-def test_total_is_in_the_currency_of_its_unit_price() -> None:
-    data = b"Item,Qty,Unit price,Total\nGin,2 l,$15,30"
-    assert (costs(data, "USD"), costs(data, "EUR")) == ([3_000], [])
+@pytest.mark.parametrize(
+    ("text", "cost"),
+    [
+        ("Total ($)\nGin,2 l,30", None),
+        ("Unit price,Total\nGin,2 l,$15,30", None),
+        ("Unit price,Total\nGin,2 l,$15,€28", 2_800),
+        ("Unit price,Total (EUR)\nGin,2 l,$15,28", 2_800),
+    ],
+)
+def test_delivery_has_a_cost_only_in_the_bars_currency(text: str, cost: int | None) -> None:
+    data, shelf = f"Item,Qty,{text}".encode(), [StockItem("gin", "Gin", "ml", "ul")]
+    file = read_stock_file(data, "delivery", shelf, MappingOverrides(), currency="EUR")
+    assert (file.errors, [line.cost_minor for line in file.lines]) == ((), [cost])
+    assert "prices are in EUR" in file.notes[-1]

@@ -266,7 +266,6 @@ def test_unread_sheet_with_the_same_columns_is_named() -> None:
 @pytest.mark.parametrize(
     ("text", "litres"),
     [
-        ("Item,Qty\nGin,6 l\nReturns,\nGin,2 l\nSpirits,\nGin,1 l", 7),
         ("Credit note 17\nItem,Qty\nGin,2 l", 0),
         ("Type,Item,Qty\nInvoice,Gin,6 l\nCredit note,Gin,2 l", 6),
     ],
@@ -296,15 +295,17 @@ def test_xlsx_amounts_keep_their_formula_errors_and_format_units() -> None:
     assert "#REF!" in file.errors[0].message
 
 
-def test_count_formula_without_a_saved_result_is_an_error() -> None:
+def test_count_formula_without_a_saved_result_is_empty_with_a_note() -> None:
     data = io.BytesIO()
     with Workbook(data, {"in_memory": True}) as book:
         sheet = book.add_worksheet()
         sheet.write_column(0, 0, ["Item", "Gin"])
         sheet.write_string(0, 1, "Count")
         sheet.write_formula(1, 1, "=1+2", None, "")
-    (error,) = stock(plain_cells(data.getvalue()).decode(), "stocktake").errors
-    assert "no saved result" in error.message
+    cells = plain_cells(data.getvalue())
+    for file in (stock(cells.decode(), "stocktake"), read_bottle_list(cells)):
+        assert file.errors == ()
+        assert "no saved result" in file.notes[-1]
 
 
 def test_ods_amounts_keep_their_formula_errors_and_format_units() -> None:
@@ -341,7 +342,7 @@ def test_rows_under_a_second_header_do_not_get_the_first_unit(header: str) -> No
 @pytest.mark.parametrize("heading", ["Waste", "Breakage & spills:"])
 def test_waste_is_not_counted_as_a_room(heading: str) -> None:
     text = f"Item,Count\nGin,2 l\n{heading},\nGin,1 l\nCellar,\nGin,3 l"
-    assert outcome(stock(text, "stocktake")) == (5_000, [4])
+    assert outcome(stock(text, "stocktake")) == (5_000, [])
 
 
 COUNT = [["Item", "Count"], ["Gin", "2 l"]]
@@ -416,14 +417,37 @@ def test_exported_fruit_can_be_both_squeezed_and_used_whole(
 
 
 @pytest.mark.parametrize("label", ["Not delivered", "Back order", "Refused", "Empties", "Returns"])
-def test_undelivered_goods_are_refused_under_a_heading_and_with_a_status(label: str) -> None:
-    assert outcome(stock(f"Item,Qty\nGin,2 l\n{label},\nGin,1 l")) == (2_000, [4])
+def test_undelivered_goods_are_not_received(label: str) -> None:
+    file = stock(f"Item,Qty\nGin,2 l\n{label},\nGin,1 l\nCrate,1\nSpirits,\nGin,4 l")
+    assert outcome(file) == (6_000, [])
+    assert file.notes == (f"rows under `{label}` were skipped as not in stock: 4, 5",)
     assert outcome(stock(f"Item,Qty,Status\nGin,2 l,\nGin,1 l,{label}")) == (2_000, [3])
 
 
 @pytest.mark.parametrize("heading", ["To order", "Wish list:"])
 def test_goods_still_to_be_bought_are_not_counted(heading: str) -> None:
-    assert outcome(stock(f"Item,Count\nGin,2 l\n{heading},\nGin,1 l", "stocktake")) == (2_000, [4])
+    assert outcome(stock(f"Item,Count\nGin,2 l\n{heading},\nGin,1 l", "stocktake")) == (2_000, [])
+    listed = read_bottle_list(f"Gin\n{heading}\nRum".encode())
+    assert ([bottle.name for bottle in listed.bottles], listed.errors) == (["Gin"], ())
+    assert heading in listed.notes[0]
+
+
+def test_proof_is_twice_the_abv() -> None:
+    (gin,) = menu("Name,Price,Proof\nGin,4,90", "Proof=abv").products
+    assert gin.details is not None
+    assert gin.details.abv_permille == 450
+
+
+def test_shelf_list_reads_one_of_several_sheets_and_names_the_other() -> None:
+    data = io.BytesIO()
+    with Workbook(data, {"in_memory": True}) as book:
+        for title, name in (("Spirits", "Gin"), ("Mixers", "Cola")):
+            sheet = book.add_worksheet(title)
+            sheet.write_row(0, 0, ["Name", "Count"])
+            sheet.write_row(1, 0, [name, 2])
+    listed = read_bottle_list(plain_cells(data.getvalue()))
+    assert [bottle.name for bottle in listed.bottles] == ["Gin"]
+    assert "“Mixers” has the same columns but was not read" in str(listed.notes)
 
 
 @pytest.mark.parametrize(

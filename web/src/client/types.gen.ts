@@ -587,8 +587,9 @@ export type BottleKindPatch = {
 /**
  * BottleListAnswer
  *
- * A parsed list. `bottles` adds up the rows of each name. It omits the rows in `errors`, which
- * include unconfirmed rows in `doubts`. Only a table has a `mapping`.
+ * A parsed list. `bottles` adds up the rows of each name. It omits the rows in `errors`. Until
+ * a row in `doubts` is confirmed, it is an error if it is repeated, and else has `amount_unknown`.
+ * Only a table has a `mapping`.
  */
 export type BottleListAnswer = {
     /**

@@ -85,7 +85,11 @@ _CASES: Final = frozenset({"case", "pack", "box", "tray", "carton"})
 _UNSPECIFIC: Final = frozenset({"", "piece", "unit", "units", "unite", "unites", "st"})
 
 
-class CasesOrBottles(QuantityError):
+class AmbiguousAmount(QuantityError):
+    """A well-formed amount or size can be read in two ways."""
+
+
+class CasesOrBottles(AmbiguousAmount):
     """It is unclear whether an amount counts cases or the units in them."""
 
     def __init__(self) -> None:
@@ -191,8 +195,18 @@ def read_size(text: str, unit: str, decimal_sign: str) -> Packing:
 
 def without_packing(text: str) -> str:
     """Removes sizes and case counts from a name: `Pils (24 x 330 ml)` becomes `Pils`."""
-    rest = _PER_CASE.sub(" ", _SIZE.sub(" ", plain_characters(text)))
+    rest = _PER_CASE.sub(" ", _SIZE.sub(_without_size, plain_characters(text)))
     return " ".join(re.sub(r"\(\s*\)", "", rest).split()).strip(" ,.-()")
+
+
+def _without_size(size: re.Match[str]) -> str:
+    return f" {_number_of_name(size)} "
+
+
+def _number_of_name(size: re.Match[str]) -> str:
+    """Returns a size's first number if it may end the name instead: `Havana Club 3 1/2 l`."""
+    whole = not size["times"] and _AMBIGUOUS_WHOLE_PART.match(size.string, size.start())
+    return whole[1] if whole else ""
 
 
 def packing_in(text: str, decimal_sign: str) -> Packing:
@@ -200,12 +214,12 @@ def packing_in(text: str, decimal_sign: str) -> Packing:
     text, packing = plain_characters(text), Packing()
     factors = [int(one or other) for one, other in _PER_CASE.findall(_SIZE.sub(" ", text))]
     for found in _SIZE.finditer(text):
-        if not found["times"] and (whole := _AMBIGUOUS_WHOLE_PART.match(text, found.start())):
-            either = f"may or may not include the {whole[1]} in `{found['size']}`"
-            raise QuantityError("size", f"{either}: put the size in brackets")
+        if whole := _number_of_name(found):
+            either = f"may or may not include the {whole} in `{found['size']}`"
+            raise AmbiguousAmount("size", f"{either}: put the size in brackets")
         if _FRACTION_OR_CASE.match(found["size"] or ""):
             either = f"`{found['size']}` may be a fraction or a case"
-            raise QuantityError("size", f"{either}: write it like `0.4 l` or `2 x 5 l`")
+            raise AmbiguousAmount("size", f"{either}: write it like `0.4 l` or `2 x 5 l`")
         packing |= read_size(found["size"] or found["litres"], "l", decimal_sign)
         factors += map(int, re.findall("[0-9]+", found["times"]))
     return Packing(packing.size, math.prod(factors) if factors else 0, bool(factors))

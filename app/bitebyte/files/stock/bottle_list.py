@@ -25,6 +25,7 @@ from bitebyte.files.menus.table_fields import holds_numbers
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber, plain_characters
 from bitebyte.files.stock.amounts import (
     MIXED_WHOLE_PART,
+    AmbiguousAmount,
     Packing,
     QuantityBreakdown,
     StockItem,
@@ -46,13 +47,14 @@ from bitebyte.files.tables.column_mapping import (
     map_columns,
     new_column,
 )
-from bitebyte.files.tables.headers import kind_of, with_brand, words_of
+from bitebyte.files.tables.headers import kind_of, phrases, with_brand, words_of
 from bitebyte.files.tables.mapped_table import MappedTable
 from bitebyte.files.tables.sheets import Row, Sheet, SheetError
 from bitebyte.files.tables.typed_cells import either_reading
 from bitebyte.files.tables.workbook_cells import holds_cells, read_cells
 from bitebyte.files.text.file_text import NotText, decode
 from bitebyte.files.text.printable import printable
+from bitebyte.files.vocabulary import word_list
 
 BOTTLES_MAX: Final = 300
 """As many as a large bar has."""
@@ -93,6 +95,7 @@ _BARE_COUNT: Final = re.compile(r"([0-9]{1,2}) (?=[^\W\d])")
 _BRACKETED_COUNT: Final = re.compile(r" ?[(\[]([0-9]{1,2})(?:[)\]]|$)")
 _AMOUNT: Final = re.compile(r"(?:[0-9][0-9.,/ ]*|[0-9]* ?[¼½¾]) ?(?:[^\W\d]+\.?)?")
 _BOTTLES: Final = frozenset({"bottle", "can"})
+_GROCERY_PACKAGES: Final = phrases(word_list("headers", "grocery_packages"))
 _LINE_FIELDS: Final = ("ingredient", "amount", "unit", "size", "abv")
 _NEW_ITEM: Final = StockItem("", "", "ml", "ul")
 _ANY_SIZE: Final = parse_quantity("1", "l")
@@ -165,6 +168,8 @@ def read_bottle_list(
         if len(cells) <= 1 and all(map(names_heading, cells)):
             rooms.heading = " ".join(row.cells)
             continue
+        if rooms.skip_if_absent(at):
+            continue
         name = with_brand(table.cell("brand", at), table.cell("ingredient", at))[:_LINE_LENGTH_MAX]
         field, fault = "", table.ragged(at)
         try:
@@ -178,10 +183,10 @@ def read_bottle_list(
         if fault:
             message = printable(f"{name[:NAME_LENGTH_MAX]}: {fault}")
             errors.append(ImportRowError(row.number, field, message))
-    if not bottles and not errors:
+    if not (bottles or errors or rooms.notes()):
         raise SheetError(1, "it has no bottles in it")
     shown = mapping if mapping.rows else None
-    return BottleList(tuple(bottles), tuple(errors), _notes(table), shown)
+    return BottleList(tuple(bottles), tuple(errors), (*_notes(table), *rooms.notes()), shown)
 
 
 def _has_header(mapping: TableMapping) -> bool:
@@ -268,8 +273,12 @@ def _lines(data: bytes, usual: str) -> Iterator[tuple[int, dict[str, str]]]:
         yield from ((number, cells) for cells in bottles)
 
 
+def _is_package(word: str) -> bool:
+    return is_container(word) or words_of(word) in _GROCERY_PACKAGES
+
+
 def _is_unit(text: str) -> bool:
-    return is_fixed(text) or is_container(text) or is_unspecific(text)
+    return is_fixed(text) or _is_package(text) or is_unspecific(text)
 
 
 def _is_amount(cell: str) -> bool:
@@ -289,7 +298,7 @@ def _convert(count: Fraction, unit: str, packing: Packing) -> QuantityBreakdown:
     elif is_case(unit):
         is_known = packing.per_case > 0
     else:
-        is_known = is_unspecific(unit) or kind_of(unit) in _BOTTLES or (size and is_container(unit))
+        is_known = is_unspecific(unit) or kind_of(unit) in _BOTTLES or (size and _is_package(unit))
     if not is_known:
         return QuantityBreakdown(count, unit, 0, None, _NO_VOLUME)
     packing = msgspec.structs.replace(packing, size=size or _ANY_SIZE)
@@ -300,7 +309,7 @@ def _count_in(name: str) -> re.Match[str] | None:
     """Finds a count that cannot be part of the name or of a size."""
     for found in filter(None, (pattern.search(name) for pattern in _MARKED_COUNTS)):
         is_packing = not any(map(str.isnumeric, without_packing(found[0])))  # `6 pack`
-        if found.lastindex == 1 or (is_container(found[2]) and not is_packing):
+        if found.lastindex == 1 or (_is_package(found[2]) and not is_packing):
             return found
     return _PART_FIRST.match(name) if without_packing(name)[:1].isnumeric() else None
 
@@ -318,6 +327,28 @@ def _level(found: re.Match[str], packing: Packing) -> QuantityBreakdown:
     return _convert(count, unit or "bottle", packing)
 
 
+def _amount(
+    amounts: RowAmounts,
+    at: int,
+    name: str,
+    counted: re.Match[str] | None,
+    level: re.Match[str] | None,
+) -> tuple[list[QuantityBreakdown], str, Packing]:
+    """Like `RowAmounts.read`, with the count and the level that stood beside the name."""
+    parts, unit, packing = amounts.read(at, name, "bottle", _convert)
+    if counted:
+        unit = unit or (counted.lastindex == 2 and counted[2]) or "case" * packing.is_multipack
+        parts = [_convert(split_amount(counted[1])[0], unit, packing)]
+    elif not parts and packing.is_multipack:
+        parts = [_convert(Fraction(1), "case", packing)]
+    if level and not any(part.quantity is _NO_VOLUME for part in parts):
+        counts = [part.count * (part.per_case or 1) for part in parts]
+        if counts not in ([], [1]) or (not counts and _bare_count_in(without_packing(name))):
+            raise AmbiguousAmount("amount", "has a level, which may be of one bottle or of each")
+        parts = [_level(level, packing)]
+    return parts, unit, packing
+
+
 def _bottle(
     table: MappedTable, amounts: RowAmounts, rooms: Rooms, at: int, name: str
 ) -> ListedBottle:
@@ -330,18 +361,12 @@ def _bottle(
     counted = None
     if not amounts.filled(at) and (counted := _count_in(name)):
         name = name[: counted.start()] + name[counted.end() :]
-    parts, unit, packing = amounts.read(at, name, "bottle", _convert)
-    if counted:
-        unit = unit or (counted.lastindex == 2 and counted[2]) or "case" * packing.is_multipack
-        parts = [_convert(split_amount(counted[1])[0], unit, packing)]
-    elif not parts and packing.is_multipack:
-        parts = [_convert(Fraction(1), "case", packing)]
+    try:
+        parts, unit, packing = _amount(amounts, at, name, counted, level)
+    except AmbiguousAmount:
+        parts = [QuantityBreakdown(Fraction(1), "", 0, None, _NO_VOLUME)]
+        name, unit, packing = without_packing(name), "", Packing()
     amount_unknown = any(part.count and part.quantity is _NO_VOLUME for part in parts)
-    if level:
-        counts = [part.count * (part.per_case or 1) for part in parts]
-        if counts not in ([], [1]) or (not counts and _bare_count_in(without_packing(name))):
-            raise QuantityError("amount", "must be a count or a level: write it like `1.5 bottles`")
-        parts = [_level(level, packing)]
     sizes = (packing.size, *(part.size for part in parts))
     size = next((x.base for x in sizes if x and x.base_unit == "ul" and x is not _ANY_SIZE), None)
     bottles = sum(part.count * (part.per_case or 1) for part in parts if part.size is _ANY_SIZE)
@@ -354,7 +379,7 @@ def _bottle(
     if stated and parse_abv(stated[1]):  # `0.0%` is part of the name of an alcohol-free version.
         name = _PERCENT.sub(" ", name)
     name = clean_text(" ".join(name.split()), length_max=NAME_LENGTH_MAX)
-    bare = None if parts else _bare_count_in(name)
+    bare = None if parts and not (level and amount_unknown) else _bare_count_in(name)
     units = (kind_of(unit), *(part.unit for part in parts))
     return ListedBottle(
         table.rows[at].number,

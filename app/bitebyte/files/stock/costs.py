@@ -9,7 +9,7 @@ from typing import Final
 import msgspec
 
 from bitebyte.domain.kernel.units import UNITS, QuantityError, divide_half_up
-from bitebyte.files.money.prices import OtherCurrency, PriceError
+from bitebyte.files.money.prices import OtherCurrency, PriceError, names_currency
 from bitebyte.files.stock.amounts import (
     Packing,
     QuantityBreakdown,
@@ -54,6 +54,12 @@ class RowCosts(msgspec.Struct, frozen=True):
 
     def read(self, item: StockItem, parts: Sequence[QuantityBreakdown], packing: Packing) -> Cost:
         """Returns the row's cost. Raises PriceError or QuantityError."""
+        try:
+            return self._read(item, parts, packing)
+        except OtherCurrency as error:  # The goods have arrived all the same.
+            return Cost(None, note=f"is recorded without a cost, because its price {error}")
+
+    def _read(self, item: StockItem, parts: Sequence[QuantityBreakdown], packing: Packing) -> Cost:
         net, gross = self._money("total"), self._money("gross_total")
         if net is None and gross is None:
             price = self._money("price")
@@ -66,9 +72,9 @@ class RowCosts(msgspec.Struct, frozen=True):
         paid = net if net is not None else gross or 0
         try:
             price, share = self._money("price"), self._share_paid()
-        except OtherCurrency:
-            raise  # The total is in that currency too.
         except (PriceError, QuantityError) as error:
+            if isinstance(error, OtherCurrency) and not self._total_names_currency():
+                raise  # The total is in that currency too.
             return self._cost(self._chosen(net, gross), note=f"was not checked: its price {error}")
         totals = (paid, *self._taxed(paid, -1), *([gross] if gross else ()))
         listed: list[Fraction] = []
@@ -93,6 +99,13 @@ class RowCosts(msgspec.Struct, frozen=True):
         if may_be_list_price and _LIST_PRICE_SHARE_MIN <= paid / expected < 1:
             return self._cost(self._chosen(net, gross), note="cost less than its listed price")
         return self._cost(self._chosen(net, gross), Doubt("total", round(expected)))
+
+    def _total_names_currency(self) -> bool:
+        return all(
+            names_currency(column.unit or column.values[self.at].strip("0123456789.,'- \xa0"))
+            for field in ("total", "gross_total")
+            for column in self.table.mapping.of(field)
+        )
 
     def _cost(self, exact: Fraction | int, doubt: Doubt | None = None, note: str = "") -> Cost:
         minor = bounded_price(divide_half_up(exact.numerator, exact.denominator), self.currency)

@@ -10,6 +10,7 @@ from bitebyte.domain.kernel.units import QuantityError
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber, plain_characters
 from bitebyte.files.stock.amounts import (
     CASE_SIZES,
+    AmbiguousAmount,
     CasesOrBottles,
     Packing,
     QuantityBreakdown,
@@ -82,7 +83,7 @@ class RowAmounts:
         if size and not size.strip("0123456789.,/x× "):
             size_unit = self._table.mapping.of("size")[0].unit
             if size_unit and is_fixed(unit) and size != "1":
-                raise QuantityError("unit", f"`{unit[:20]}` may belong to the size or the amount")
+                raise AmbiguousAmount("unit", f"`{unit[:20]}` may belong to the size or the amount")
             if not size_unit and is_fixed(unit):
                 size_unit, unit = unit, ""
             packing, size = packing | read_size(size, size_unit, sign), ""

@@ -55,6 +55,7 @@ from bitebyte.files.stock.table_fields import (
     place_of,
     undelivered_mark,
 )
+from bitebyte.files.tables.amount_cells import list_rows
 from bitebyte.files.tables.column_mapping import (
     Column,
     Layout,
@@ -199,7 +200,9 @@ class Rooms:
         above = islice(table.sheet.read(), 1 if table.header_row > 1 else 0)
         self._title = " ".join(cell for row in above for cell in row.cells)
         self.heading = ""
-        for other in () if table.mapping.layout is DELIVERY else table.unread:
+        self._rows, self._absent = table.rows, dict[str, list[int]]()
+        self._names_absent = names_undelivered if table.mapping.layout is DELIVERY else names_waste
+        for other in table.unread if table.mapping.layout is STOCKTAKE else ():
             if are_rooms(name, other.name) and any(map(self._has_count, other.read())):
                 message = (
                     f"sheets “{name}” and “{other.name}” have the same columns, but only one can be"
@@ -217,17 +220,24 @@ class Rooms:
         )
 
     def of(self, at: int) -> tuple[str, ...]:
-        """Raises QuantityError under a heading for goods that are not in the bar."""
-        room = (self.heading, *place_of(self._mapping, at))
-        if self._mapping.layout is DELIVERY:
-            found = filter(names_undelivered, (self._title, self.heading))
-            fix = "skip the row, or remove that heading if it arrived"
-        else:
-            found = filter(names_waste, (self._title, *room))
-            fix = "remove the row, or that heading if it is still in stock"
-        if label := next(found, ""):
-            raise QuantityError("amount", f"is listed under `{label.strip()[:40]}`: {fix}")
-        return room
+        """Raises QuantityError if the whole file is about goods that are not in the bar."""
+        if self._names_absent(self._title):
+            fix = "remove that title if the goods are in the bar"
+            raise QuantityError("amount", f"is listed under `{self._title.strip()[:40]}`: {fix}")
+        return self.heading, *place_of(self._mapping, at)
+
+    def skip_if_absent(self, at: int) -> bool:
+        """Returns whether the row is under a heading such as `To order`, and notes it if so."""
+        places = () if self._mapping.layout is DELIVERY else place_of(self._mapping, at)
+        if label := next(filter(self._names_absent, (self.heading, *places)), ""):
+            self._absent.setdefault(label.strip()[:40], []).append(self._rows[at].number)
+        return bool(label)
+
+    def notes(self) -> list[str]:
+        return [
+            printable(f"rows under `{label}` were skipped as not in stock: {list_rows(numbers)}")
+            for label, numbers in self._absent.items()
+        ]
 
 
 class _Reader:
@@ -266,6 +276,7 @@ class _Reader:
             self._notes.append(
                 "to add bottles that the bar does not have yet, use Add a list on the shelf"
             )
+        self._notes += self._rooms.notes()
         lines, errors, notes = tuple(self._lines.values()), tuple(self._errors), tuple(self._notes)
         doubts, names = tuple(self._doubts), tuple(self._names)
         return StockFile(self._table.mapping, lines, errors, notes, doubts, names)
@@ -275,6 +286,8 @@ class _Reader:
         name = with_brand(*(table.cell(one, at) for one in ("brand", "ingredient")))
         name = " ".join(plain_characters(name[:TEXT_LENGTH_MAX]).split())
         columns = self._row_amounts.filled(at)
+        if columns and self._rooms.skip_if_absent(at):
+            return
         item = self._find(name, at, has_amount=bool(columns))
         if item is None and _is_subtotal(name):
             return
@@ -317,6 +330,8 @@ class _Reader:
         """Adds the row and returns "", or returns the question that must be confirmed first."""
         table, number = self._table, self._table.rows[at].number
         name = "" if name_key(name) == name_key(item.name) else name  # Its own name gives no size.
+        if item.name[-1].isdecimal() and name.casefold().startswith(f"{item.name.casefold()} "):
+            name = name[len(item.name) :]  # Nor does the 3 of `Havana Club 3 1/2 l`.
         if self._costs.currency != "USD":
             cells = [table.cell("unit", at), table.cell("size", at), name]
             cells += [text for one in columns for text in (one.unit or one.header, one.values[at])]

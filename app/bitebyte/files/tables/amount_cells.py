@@ -17,6 +17,10 @@ _AMOUNTS: Final = frozenset({"amount", "size", "stock"})
 _MONEY: Final = frozenset({"price", "total", "gross_total"})
 _FACTORS: Final = frozenset({"unit", "size", "per_case"})
 _NAMES: Final = frozenset({"ingredient", "product"})
+_UNSAVED: Final = "#"
+"""The error of a formula with no saved result."""
+_LISTED_ROWS_MAX: Final = 20
+"""More row numbers would make a note unreadable."""
 
 
 def apply_format_units(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> None:
@@ -32,6 +36,8 @@ def apply_format_units(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> 
                 known = ("piece", column.unit, *(one.values[at] for one in units))
                 if kind_of(suffix) not in map(kind_of, known):
                     column.values[at] += f" {suffix}"
+    if "product" in mapping.layout.needed:
+        return  # A menu often has its template's currency format, which only gets a warning.
     currencies = mapping.of("currency")
     for column in (one for one in mapping.columns if suffixes and one.field in _MONEY):
         for at, row in enumerate(rows):
@@ -39,6 +45,33 @@ def apply_format_units(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> 
             is_stated = column.unit or any(one.values[at] for one in currencies)
             if column.values[at][-1:].isdecimal() and names_currency(suffix) and not is_stated:
                 column.values[at] += f" {suffix}"
+
+
+def price_formats(mapping: TableMapping, sheet: Sheet) -> set[str]:
+    """Returns the signs in the number formats of a menu's prices."""
+    is_menu = "product" in mapping.layout.needed
+    prices = {column.number - 1 for column in mapping.of("price") if is_menu and not column.unit}
+    return {text for _, index, text in sheet.suffixes if index in prices}
+
+
+def list_rows(numbers: list[int]) -> str:
+    more = f" and {len(numbers) - _LISTED_ROWS_MAX} more" * (len(numbers) > _LISTED_ROWS_MAX)
+    return ", ".join(map(str, numbers[:_LISTED_ROWS_MAX])) + more
+
+
+def unsaved_amount_notes(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> Iterator[str]:
+    amounts = mapping.of("amount")
+    indexes = {column.number - 1 for column in (*amounts, *mapping.free("count", "received"))}
+    unsaved = {row + 1 for row, at, text in sheet.errors if text == _UNSAVED and at in indexes}
+    if numbers := [
+        row.number
+        for at, row in enumerate(rows)
+        if row.number in unsaved and not any(column.values[at] for column in amounts)
+    ]:
+        yield (
+            "an amount whose formula has no saved result was read as empty (open the file in a"
+            f" spreadsheet and save it), in these rows: {list_rows(numbers)}"
+        )
 
 
 def formula_errors(
@@ -55,10 +88,13 @@ def formula_errors(
         column, at = columns.get(index), positions.get(row)
         if column is None or at is None:
             continue
-        is_factor = column.field in _FACTORS and any(one.values[at] for one in amounts)
+        has_amount = any(one.values[at] for one in amounts)
+        if text == _UNSAVED and not has_amount:
+            continue  # Like an empty cell, it gives no wrong amount.
+        is_factor = column.field in _FACTORS and has_amount
         if column.field == "amount" or is_factor or column.number in lost:
             error = f"the formula error `{printable(text[:20])}`: correct or clear the cell"
-            if text == "#":
+            if text == _UNSAVED:
                 error = "a formula with no saved result: open the file in a spreadsheet and save it"
             yield row + 1, f"{column.quoted} has {error}"
 

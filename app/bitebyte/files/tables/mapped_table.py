@@ -11,7 +11,13 @@ import msgspec
 from bitebyte.domain.kernel.limits import MENU_FILE_ROWS_MAX
 from bitebyte.files.money.decimal_numbers import decimal_sign_of
 from bitebyte.files.money.prices import names_currency, other_currency_in
-from bitebyte.files.tables.amount_cells import apply_format_units, formula_errors, unit_changes
+from bitebyte.files.tables.amount_cells import (
+    apply_format_units,
+    formula_errors,
+    price_formats,
+    unit_changes,
+    unsaved_amount_notes,
+)
 from bitebyte.files.tables.column_mapping import (
     COLUMNS_MAX,
     Column,
@@ -105,18 +111,22 @@ class MappedTable(msgspec.Struct, frozen=True):
         return self.signs.setdefault(column.number, sign)
 
     def currency_notes(self, currency: str) -> tuple[str, ...]:
-        """Warns of another currency above the header. A title is free text, which may not be about
-        the prices, so this is no error."""
+        """Warns of another currency above the header or in a menu's number formats. Neither need be
+        about the prices, so this is no error."""
         if not any(map(self.mapping.of, ("price", "total", "gross_total"))):
             return ()
         rows = islice(self.sheet.read(), self.header_row)
         above = takewhile(lambda row: row.number < self.header_row, rows)
-        sign = other_currency_in("\n".join(cell for row in above for cell in row.cells), currency)
-        note = (
-            f"the title mentions `{sign}`, but the prices were read as {currency}:"
+        sources = {
+            "the title mentions": [cell for row in above for cell in row.cells],
+            "the cells are formatted as": sorted(price_formats(self.mapping, self.sheet)),
+        }
+        return tuple(
+            f"{source} `{sign}`, but the prices were read as {currency}:"
             " convert them if they are in another currency"
+            for source, texts in sources.items()
+            if (sign := other_currency_in("\n".join(texts), currency))
         )
-        return (note,) if sign else ()
 
     def ragged(self, at: int) -> str:
         """Returns an error if the row has a fault, extra cells or a split decimal, otherwise ""."""
@@ -227,6 +237,7 @@ def read_table(
             column.unit = "proof"
         if column.unit == "proof":
             column.values = [cell + " proof" * cell[-1:].isdecimal() for cell in column.values]
+    notes += unsaved_amount_notes(mapping, sheet, rows)
     faults = dict((*unit_changes(mapping, rows, repeats), *formula_errors(mapping, sheet, rows)))
     return MappedTable(
         mapping,

@@ -60,6 +60,9 @@ class BottleTotals:
         quantity = Quantity(format_amount(base, kind.unit), kind.unit, base, kind.base_unit)
         line = StockLine(bottle.row, item, "", quantity)
         self.doubts.append((line, doubt))
+        if doubt.kind == "amount":  # `Campari,700` may be millilitres, but the bottle is there.
+            self.bottles[key] = replace(total, count=None, amount_unknown=True)
+            return ""
         return describe_doubt(line, doubt, currency="")
 
 

@@ -206,7 +206,6 @@ async def test_shelf_list_and_stocktake_agree_on_rooms_and_doubts(owner: Http, b
         ("Name,Qty,Size/Aperol,1,1 l/Aperol,2,70 cl", "", 2_400, []),
         ("Name,Qty/Aperol,1/Aperol,2", "", 700, ["repeated"]),
         ("Name,Qty/Aperol,1/Aperol,2", "?confirm=3", 2_100, []),
-        ("Name,Qty/Aperol,700", "", 0, ["amount"]),
     ):
         content = table.replace("/", "\n").encode()
         shelf, count = [
@@ -218,6 +217,15 @@ async def test_shelf_list_and_stocktake_agree_on_rooms_and_doubts(owner: Http, b
         assert [row["row"] for row in shelf["errors"]] == [row["row"] for row in count["errors"]]
         for read in (shelf, count):
             assert [doubt["kind"] for doubt in read["doubts"]] == doubts, table
+
+
+async def test_shelf_list_tracks_an_unusual_count_once_confirmed(owner: Http, bar: Bar) -> None:
+    for query, packs, doubts in (("", None, 1), ("?confirm=1", "700", 0)):
+        path = f"/bars/{bar.slug}/shelf/lists{query}"
+        listed = await owner.post(path, content=b"Campari,700", status=200)
+        (bottle,) = listed["bottles"]
+        assert (bottle["packs"], bottle["amount_unknown"]) == (packs, packs is None)
+        assert (listed["errors"], len(listed["doubts"])) == ([], doubts)
 
 
 async def test_shelf_list_accepts_a_keg_and_the_stock_for_a_party(owner: Http, bar: Bar) -> None:

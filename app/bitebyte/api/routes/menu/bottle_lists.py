@@ -43,8 +43,9 @@ class ListedBottleAnswer(TypedDict):
 
 
 class BottleListAnswer(TypedDict):
-    """A parsed list. `bottles` adds up the rows of each name. It omits the rows in `errors`, which
-    include unconfirmed rows in `doubts`. Only a table has a `mapping`."""
+    """A parsed list. `bottles` adds up the rows of each name. It omits the rows in `errors`. Until
+    a row in `doubts` is confirmed, it is an error if it is repeated, and else has `amount_unknown`.
+    Only a table has a `mapping`."""
 
     bottles: list[ListedBottleAnswer]
     errors: list[ImportErrorAnswer]
