@@ -9,6 +9,7 @@ from bitebyte.domain.audit import audited
 from bitebyte.domain.bars.membership import bar_not_found
 from bitebyte.domain.codec import check_encodable
 from bitebyte.domain.commands import HANDLERS, AnyCommand
+from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL
 from bitebyte.domain.kernel.changeset import refuse
 from bitebyte.domain.kernel.column_checks import column_violation
 from bitebyte.domain.kernel.entity import Key
@@ -18,6 +19,7 @@ from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.roster import CLUSTER_KEY, LEVEL_NEWEST, cluster_level
 from bitebyte.domain.kernel.view import NotLoaded, View
 from bitebyte.domain.log_indexes import with_log_index
+from bitebyte.domain.orders.settling import settle
 from bitebyte.domain.purged_rows import MISSING_ROW, is_explained_by_purge
 
 
@@ -25,7 +27,7 @@ class FieldTooNew(Exception):
     """A bug: a handler set an optional field below its level, which older members would not do."""
 
 
-def apply(view: View, command: AnyCommand, index: int) -> Applied[Any]:
+def apply(view: View, command: AnyCommand, index: int, *, is_on_loop: bool = False) -> Applied[Any]:
     """Applies the command committed at `index` and returns its result, changed rows and events.
 
     This is deterministic and does not modify `view`: the caller stores `changes` before applying
@@ -33,12 +35,13 @@ def apply(view: View, command: AnyCommand, index: int) -> Applied[Any]:
     `out_of_range`.
 
     Raises NotLoaded with every key known to be missing. That can happen even after `needs` returned
-    no keys, if other commands were applied in between. Other failures are `Refused` results.
+    no keys: other commands may have been applied in between, and settling asks for its own rows.
+    Raises LongSettling only if `is_on_loop`. Other failures are `Refused` results.
     """
     assert index > 0, "the log begins at 1"
     try:
         level = cluster_level(view)
-        applied = _handle(command, view)
+        applied = _handle(command, level, view, is_on_loop=is_on_loop)
         if level >= LOG_ORDER_LEVEL:
             applied = with_log_index(applied, command.at_ms, index)
         if (misfit := column_violation(applied.changes)) is None:
@@ -52,7 +55,7 @@ def apply(view: View, command: AnyCommand, index: int) -> Applied[Any]:
         misfit = "a total must fit in 64 bits"
     except MISSING_ROW:
         # An order can expire or be cancelled while its deleted bar is half purged.
-        if is_explained_by_purge(view, partial(_handle, command)):
+        if is_explained_by_purge(view, partial(_handle, command, level)):
             return bar_not_found()
         raise
     except NotLoaded as missing:
@@ -60,9 +63,14 @@ def apply(view: View, command: AnyCommand, index: int) -> Applied[Any]:
     return refuse("out_of_range", f"The result cannot be stored: {misfit}. Nothing was changed.")
 
 
-def _handle(command: AnyCommand, view: View) -> Applied[Any]:
+def _handle(
+    command: AnyCommand, level: int, view: View, *, is_on_loop: bool = False
+) -> Applied[Any]:
     handling = HANDLERS[type(command)]
-    return audited(view, command, handling, handling.apply(view, command))
+    applied = audited(view, command, handling, handling.apply(view, command))
+    if level < SETTLING_LEVEL:
+        return applied
+    return settle(view, command, applied, is_on_loop=is_on_loop)
 
 
 def needs(view: View, command: AnyCommand) -> frozenset[Key]:

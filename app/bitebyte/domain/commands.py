@@ -50,7 +50,6 @@ from bitebyte.domain.inventory import (
     barcode_commands,
     batch_production,
     batch_recipe_commands,
-    bottle_replacement,
     delivery_commands,
     ingredient_commands,
     kind_commands,
@@ -62,6 +61,7 @@ from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import HandlerSpec
 from bitebyte.domain.kernel.optional_fields import field_level
 from bitebyte.domain.kernel.preconditions import with_preconditions
+from bitebyte.domain.legacy import bottle_commands
 from bitebyte.domain.legacy import commands as legacy_commands
 from bitebyte.domain.menu import (
     allergen_commands,
@@ -88,7 +88,6 @@ from bitebyte.domain.notifications import (
     webhook_commands,
 )
 from bitebyte.domain.orders import (
-    bottle_moves,
     customer_rule_commands,
     edits,
     expired_restore,
@@ -150,8 +149,6 @@ _MODULES: Final = (
     ),
     (choice_commands, allergen_commands, price_commands, renames),
     (placement, transitions, recalls, expiry, expired_restore, made_earlier),
-    (bottle_moves,),
-    (bottle_replacement,),
     (edits, tab_voids),
     (
         settings_commands,
@@ -166,7 +163,7 @@ _MODULES: Final = (
     (register_commands, register_lock, counter_sales, sale_reversal, staff_switch),
     (webhook_commands, push_sender, membership, stored_secrets),
     (destinations, mail_settings),
-    (log_time, voiding, legacy_commands),
+    (log_time, voiding, legacy_commands, bottle_commands),
 )
 
 HANDLERS: Final[Mapping[type[AnyCommand], HandlerSpec]] = {

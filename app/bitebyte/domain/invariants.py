@@ -16,6 +16,7 @@ from bitebyte.domain.bars.staff import Staff
 from bitebyte.domain.inventory.aliases import AliasCount, alias_scope
 from bitebyte.domain.inventory.barcodes import IngredientBarcodes, barcode_scope
 from bitebyte.domain.inventory.batch_recipe import BatchRecipes, components_first, ids_within
+from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.counts import Count
 from bitebyte.domain.inventory.delivery import Delivery
 from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
@@ -26,9 +27,12 @@ from bitebyte.domain.kernel.audit_event import AuditEvent
 from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord, kept_row
 from bitebyte.domain.kernel.names import NameClaim, fold
+from bitebyte.domain.kernel.view import Rows
 from bitebyte.domain.menu.choices import ProductChoices, ingredients_of
 from bitebyte.domain.menu.favourites import Favourites
 from bitebyte.domain.menu.product import Product
+from bitebyte.domain.orders.bottle_moves import plan_move
+from bitebyte.domain.orders.movable_orders import MovableOrders
 from bitebyte.domain.orders.order import LineChangeKind, OpenOrders, Order, ReservationState
 from bitebyte.domain.orders.order_stock import (
     by_ingredient,
@@ -88,6 +92,7 @@ def check(rows: Iterable[Entity]) -> list[str]:
         *_removed_ingredients_are_unused(state),
         *_kinds_are_sound(state),
         *_kinds_are_met_from_the_label(state),
+        *_orders_are_settled(state),
         *_reversals_are_sound(state),
         *_aliases_are_counted(state),
         *_alerts_are_sound(state),
@@ -295,6 +300,19 @@ def _kinds_are_met_from_the_label(state: _State) -> Iterator[str]:
             shown = {state.kept_id(key) for part in recipe for key in part.ingredient_ids}
             if not shown.issuperset(state.kept_id(take.ingredient_id) for take in takes):
                 yield f"order {order.id} pours a bottle that is not on the label of line {at}"
+
+
+def _orders_are_settled(state: _State) -> Iterator[str]:
+    view = Rows()
+    for kind in (Ingredient, IngredientContents, BarKinds, BatchRecipes):
+        view.store(state.all(kind))
+    for page in state.all(MovableOrders):
+        for entry in page.orders:
+            order = state.orders.get(entry.order_id)
+            if order is None or order.reservation_state != ReservationState.ACTIVE:
+                yield f"order {entry.order_id} is listed as movable, but reserves nothing"
+            elif state.ingredients.keys() >= order.stock_ids and plan_move(view, order):
+                yield f"order {order.id} is not settled: it lacks stock that it could move to"
 
 
 def _reversals_are_sound(state: _State) -> Iterator[str]:

@@ -2,14 +2,16 @@
 Nothing else in a handler does."""
 
 from collections.abc import Collection
+from functools import partial
 from typing import Any
 
-from bitebyte.domain.inventory.ingredient import STOCK_MODEL_LEVEL
+from bitebyte.domain.inventory.ingredient import STOCK_MODEL_LEVEL, Ingredient
+from bitebyte.domain.inventory.kinds import KINDS_LEVEL
 from bitebyte.domain.inventory.stock_rules import StockRules
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
-from bitebyte.domain.kernel.roster import has_level
-from bitebyte.domain.kernel.view import View
+from bitebyte.domain.kernel.roster import cluster_level, has_level
+from bitebyte.domain.kernel.view import View, require
 from bitebyte.domain.legacy.ledger_ties import ledger_ties
 from bitebyte.domain.legacy.order_stock import LegacyOrderStock
 from bitebyte.domain.legacy.stock import (
@@ -17,12 +19,14 @@ from bitebyte.domain.legacy.stock import (
     with_superseded_flags,
     without_missing_stock,
 )
+from bitebyte.domain.legacy.unsettled_stock import UnsettledStock
 from bitebyte.domain.legacy.upgraded_stock import (
     cancel_unnumbered,
     correct_older_stocktakes,
     record_empty_mark,
     with_pours,
 )
+from bitebyte.domain.menu.substitutes import FreeStock
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.pours import OrderStock
 
@@ -33,6 +37,7 @@ __all__ = [
     "order_rules",
     "order_stock",
     "record_empty_mark",
+    "stock_on_sale",
     "stock_rules",
     "with_superseded_flags",
 ]
@@ -61,3 +66,9 @@ def order_stock(
     if has_level(changes, STOCK_MODEL_LEVEL):
         order = with_pours(changes, order, counted_ids)
     return order_rules(changes)(stock_rules(changes, command.at_ms), command, order, reason)
+
+
+def stock_on_sale(view: View) -> FreeStock:
+    """Returns the stock from which a new drink's bottles are chosen."""
+    stock = UnsettledStock if cluster_level(view) == KINDS_LEVEL else FreeStock
+    return stock(partial(require, view, Ingredient), {})

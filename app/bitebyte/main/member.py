@@ -48,7 +48,6 @@ from bitebyte.service.admin.key_check import KeyCheck
 from bitebyte.service.admin.key_rotation import KeyRotation
 from bitebyte.service.billing.payment_links import PaymentLinks
 from bitebyte.service.cluster.log_clock import LogClock
-from bitebyte.service.inventory.bottle_replacement import ReplacementSweep
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.clock import Clock, SystemClock
 from bitebyte.service.kernel.ids import Uuid7Source
@@ -173,7 +172,6 @@ async def open_member(
             keyring=backend.keyring,
         )
         # The services' backend has the hook that moves short orders to a restocked bottle.
-        _start_leader_work(stack, ReplacementSweep(app.services.bars.backend).run)
         setup = None
         if config.setup_dir is not None:
             setup = SetupFolder(config.setup_dir, backend, app.services.first_start)

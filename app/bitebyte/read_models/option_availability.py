@@ -133,7 +133,7 @@ class OptionSearch:
             if change.kind == "add" or (change.kind == "replace" and change.ingredient in own)
         )
         return any(
-            one is None or (one.available <= 0 if one.tracking == Tracking.EXACT else one.is_out)
+            one is None or (one.on_sale <= 0 if one.tracking == Tracking.EXACT else one.is_out)
             for one in poured
         )
 

@@ -57,7 +57,7 @@ def servings_of(
             # flushes can miss it. Treat it as unavailable until the next read.
             missing.append(ingredient_id)
         elif ingredient.tracking == Tracking.EXACT:
-            servings = max(ingredient.available - taken.get(ingredient_id, 0), 0) // needed
+            servings = max(ingredient.on_sale - taken.get(ingredient_id, 0), 0) // needed
             left = servings if left is None else min(left, servings)
             if not servings:
                 missing.append(ingredient_id)

@@ -78,6 +78,7 @@ from bitebyte.domain.notifications.push_sender import PushSender
 from bitebyte.domain.notifications.push_subscriptions import PushEndpoint, PushSubscriptions
 from bitebyte.domain.notifications.webhook import Webhooks
 from bitebyte.domain.orders.customer_rules import CustomerOrders, OrderingRules
+from bitebyte.domain.orders.movable_orders import MovableOrders
 from bitebyte.domain.orders.order import OpenOrders, Order
 from bitebyte.domain.orders.serving_charges import OrderCharges
 from bitebyte.domain.sales.ledger import SalesEntry
@@ -446,6 +447,7 @@ TABLES: Final[Mapping[str, Table]] = {
             delete_after_ms=PUSH_SUBSCRIPTION_DELETE_AFTER_MS,
         ),
         Table("bar_kinds", BarKinds, key=("bar_id",), uuids=("bar_id",)),
+        Table("movable_orders", MovableOrders, key=("bar_id", "page"), uuids=("bar_id",)),
         Table("party_plans", PartyPlan, key=("bar_id",), uuids=("bar_id",)),
         Table("register_locks", RegisterLock, key=("bar_id",), uuids=("bar_id",)),
         Table("registers", Register, key=("bar_id",), uuids=("bar_id",)),

@@ -1,7 +1,7 @@
 """Wires together all use cases of one node."""
 
 from dataclasses import dataclass
-from functools import cached_property, partial
+from functools import cached_property
 
 from bitebyte.service.accounts.accounts import Accounts
 from bitebyte.service.accounts.administrators import Administrators
@@ -26,7 +26,6 @@ from bitebyte.service.cluster.status import Cluster
 from bitebyte.service.file_io.file_thread import FileThread
 from bitebyte.service.inventory.alerts import Alerts
 from bitebyte.service.inventory.batches import Batches
-from bitebyte.service.inventory.bottle_replacement import replace_empty_bottles
 from bitebyte.service.inventory.deliveries import Deliveries
 from bitebyte.service.inventory.ingredients import Inventory
 from bitebyte.service.inventory.merges import IngredientMerges
@@ -69,7 +68,6 @@ from bitebyte.service.orders.orders import Ordering
 from bitebyte.service.orders.placement import OrderPlacement
 from bitebyte.service.orders.queue import Queueing
 from bitebyte.service.orders.quotes import Quoting
-from bitebyte.service.orders.short_bottles import move_short_orders
 from bitebyte.service.outbound.mailer import Mailer
 from bitebyte.service.outbound.public_client import PublicClient
 from bitebyte.service.sales.cashiers import Cashiers
@@ -159,9 +157,6 @@ def build_services(
     administrators = Administrators(backend)
     bars = Bars(backend)
     backend.admit = AccessGate(backend, bars).admit_command
-    replace_bottles = partial(replace_empty_bottles, backend)
-    backend.after_stock = (partial(move_short_orders, backend), replace_bottles)
-    backend.after_order_step = (replace_bottles,)
     bar_settings = BarSettings(backend, bars)
     passwords = Passwords()
     throttle = AttemptThrottle(backend)

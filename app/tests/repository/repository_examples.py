@@ -86,6 +86,7 @@ from bitebyte.domain.notifications.push_subscriptions import (
 )
 from bitebyte.domain.notifications.webhook import Webhook, WebhookDelivery, Webhooks
 from bitebyte.domain.orders.customer_rules import CustomerOrders, OrderingRules
+from bitebyte.domain.orders.movable_orders import ListedOrder, MovableOrders
 from bitebyte.domain.orders.order import OpenOrders, Order, OrderHistory, OrderLine, ReservationLine
 from bitebyte.domain.orders.serving_charges import OrderCharges
 from bitebyte.domain.sales.ledger import SalesEntry
@@ -384,6 +385,7 @@ _EXAMPLES: tuple[Entity, ...] = (
     LedgerTie(ORDER_ID, BAR_ID, 2),
     Count(ALERT_ID, BAR_ID, BAR_ID, 2, ORDER_ID, 1_764_000_000_000, 500, -200, 70, OWNER_ID),
     AliasCount(BAR_ID, 1),
+    MovableOrders(BAR_ID, "7", (ListedOrder(ORDER_ID, 1_764_000_000_000, 3),), 14_400_000),
     BarKinds(
         BAR_ID, (KindBottles("Gin", "ul", (GIN_ID, ORDER_ID), (ORDER_ID,), (GIN_ID,), "Genever"),)
     ),

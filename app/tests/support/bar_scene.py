@@ -9,11 +9,12 @@ from typing import Any
 
 from bitebyte.domain.accounts.account import RegisterAccount
 from bitebyte.domain.apply import apply, needs
+from bitebyte.domain.audit import audited
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.billing.tab_summary import TabSummary
 from bitebyte.domain.cluster.membership import SetClusterVersion
 from bitebyte.domain.codec import decode_command, encode_command
-from bitebyte.domain.commands import AnyCommand
+from bitebyte.domain.commands import HANDLERS, AnyCommand
 from bitebyte.domain.invariants import check
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_commands import CreateIngredient
@@ -39,6 +40,7 @@ from bitebyte.files.menus.menu_builder import ParsedMenu
 START_MS = 1_764_000_000_000
 DAY = "2025-11-24"
 LOAD_ROUNDS_MAX = 6
+SETTLING_ROUNDS_MAX = 12
 WHOLE_TAB_ROUNDS_MAX = 3
 """Extra load rounds for commands that need a whole tab: its row, its rounds and their orders."""
 
@@ -84,9 +86,21 @@ def apply_cold(state: MemoryState, command: AnyCommand) -> Applied:
     while (rounds := rounds + 1) <= view.rounds_max():
         missing = needs(view, command)
         if not missing:
-            return apply(view, command, state.applied_index + 1)
+            return _apply_settling(view, command, state.applied_index + 1)
         view.load(missing)
     raise AssertionError(f"{type(command).__name__} asks for rows again and again")
+
+
+def _apply_settling(view: ColdView, command: AnyCommand, index: int) -> Applied:
+    """Only settling may ask for rows beyond the read set."""
+    for _ in range(SETTLING_ROUNDS_MAX):
+        try:
+            return apply(view, command, index)
+        except NotLoaded as missing:
+            handling = HANDLERS[type(command)]
+            audited(view, command, handling, handling.apply(view, command))
+            view.load(missing.keys)
+    raise AssertionError(f"settling {type(command).__name__} asks for rows again and again")
 
 
 class BarScene:

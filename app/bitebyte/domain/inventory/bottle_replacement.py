@@ -11,44 +11,46 @@ from msgspec.structs import replace
 
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.menu_version import publish_menu
+from bitebyte.domain.inventory.batch_recipe import BatchRecipes
 from bitebyte.domain.inventory.ingredient import Ingredient
-from bitebyte.domain.inventory.kinds import KINDS_LEVEL, BarKinds, KindBottles
-from bitebyte.domain.inventory.stock import EXACT, open_alert_keys, resolve_alert, settle_alert
+from bitebyte.domain.inventory.kinds import BarKinds, KindBottles
+from bitebyte.domain.inventory.stock import EXACT, resolve_alert, settle_alert
 from bitebyte.domain.kernel.changeset import Changeset
-from bitebyte.domain.kernel.command import Command
-from bitebyte.domain.kernel.handlers import ReadSet, handles
-from bitebyte.domain.kernel.preconditions import Unchanged
-from bitebyte.domain.kernel.results import Applied
-from bitebyte.domain.kernel.view import View, find, find_or, require
+from bitebyte.domain.kernel.view import find_or, require
+
+_PAIRS: Final = (
+    ("Dark rum", "Aged rum"),
+    ("Bourbon", "Rye whiskey"),
+    ("Triple sec", "Orange curaçao"),
+    ("Prosecco", "Champagne"),
+)
+RELATIVES: Final = dict(_PAIRS) | {second: first for first, second in _PAIRS}
+"""The kinds that stand in for each other. Logs replay with this, so a change needs a new level."""
 
 
-class ReplaceBottles(Command[None], frozen=True, gc=False, tag="replace_bottles", kw_only=True):
-    """Stores `with_replacements` and resolves the replaced bottles' alerts.
-
-    Refusals: stale_version.
-    """
-
-    bar_id: str
-    relatives: tuple[tuple[str, str], ...] = ()
-    """Each kind that has a close relative, with that relative."""
-    named_ids: tuple[str, ...] = ()
-    """The bottles that a recipe asks for by name. Their alerts stay."""
-    unchanged: Unchanged = ()
-    """The menu version at which `named_ids` were read."""
+def update_replacements(
+    changes: Changeset, bar: Bar, stock: Mapping[str, Ingredient], at_ms: int
+) -> None:
+    """Stores `with_replacements`. A replaced bottle keeps its alert only if a recipe names it."""
+    before = find_or(changes, BarKinds(bar.id))
+    if (after := with_replacements(bar, before, stock, RELATIVES)) != before:
+        batches = find_or(changes, BatchRecipes(bar.id)).recipes
+        named = {line.ingredient_id for batch in batches for line in (batch.makes, *batch.lines)}
+        named.update(bottle.id for bottle in stock.values() if bottle.is_named)
+        store_replacements(changes, bar, after, named, at_ms)
 
 
-def replace_bottles(view: View, command: ReplaceBottles) -> Applied[None]:
-    changes, bar = Changeset(view, command.id), find(view, Bar, command.bar_id)
-    before = find_or(view, BarKinds(command.bar_id))
-    stock = {key: require(view, Ingredient, key) for key in before.by_bottle()}
-    if bar and (after := with_replacements(bar, before, stock, dict(command.relatives))) != before:
-        changes.put(after)
-        for key in sorted(after.replaced_ids.difference(command.named_ids)):
-            if stock[key].open_alert_id is not None:
-                changes.put(resolve_alert(changes, stock[key], command.at_ms))
-        reopen_alerts(changes, before.replaced_ids - after.replaced_ids, command.at_ms)
-        publish_menu(changes, bar, positions=0)
-    return changes.close(None)
+def store_replacements(
+    changes: Changeset, bar: Bar, after: BarKinds, named_ids: Iterable[str], at_ms: int
+) -> None:
+    """Stores the kinds, updates their alerts and republishes the menu, whose labels change."""
+    before = find_or(changes, BarKinds(bar.id))
+    changes.put(after)
+    for key in sorted(after.replaced_ids.difference(named_ids)):
+        if (bottle := require(changes, Ingredient, key)).open_alert_id is not None:
+            changes.put(resolve_alert(changes, bottle, at_ms))
+    reopen_alerts(changes, before.replaced_ids - after.replaced_ids, at_ms)
+    publish_menu(changes, bar, positions=0)
 
 
 def reopen_alerts(changes: Changeset, bottle_ids: Iterable[str], at_ms: int) -> None:
@@ -108,22 +110,3 @@ def _has_stock(bottle: Ingredient) -> bool:
 def _is_finished(bottle: Ingredient) -> bool:
     """Returns whether the bottle is empty, and no open order is waiting for it."""
     return not _has_stock(bottle) and not bottle.missing
-
-
-def _reads_replace_bottles(view: View, command: ReplaceBottles) -> ReadSet:
-    yield [Bar.at(command.bar_id), BarKinds.at(command.bar_id)]
-    ids = list(find_or(view, BarKinds(command.bar_id)).by_bottle())
-    yield [Ingredient.at(key) for key in ids]
-    yield open_alert_keys(view, ids)
-
-
-HANDLERS: Final = (
-    handles(
-        ReplaceBottles,
-        replace_bottles,
-        reads=_reads_replace_bottles,
-        area="stock",
-        audit="it follows from the stock, and no person asks for it",
-        level=KINDS_LEVEL,
-    ),
-)

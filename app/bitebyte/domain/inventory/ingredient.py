@@ -16,6 +16,9 @@ REMOVAL_LEVEL: Final = 11
 STOCK_MODEL_LEVEL: Final = 16
 """The command level from which stock follows `stock_rules.py`."""
 
+SETTLING_LEVEL: Final = 17
+"""The command level from which every command also moves the open orders (`orders/settling.py`)."""
+
 
 class Tracking(enum.StrEnum):
     """How precisely an ingredient's stock is tracked."""
@@ -72,6 +75,10 @@ class Ingredient(Entity, frozen=True, array_like=True, gc=False):
     """The count number that the kept ingredient had at this one's last merge, on either side."""
     held_count_number: Annotated[int, Since(STOCK_MODEL_LEVEL)] = 0
     """The last count that did not look for the drinks of open orders, such as an estimate."""
+    awaited: Annotated[int, Since(SETTLING_LEVEL)] = 0
+    """The available stock that is kept for the orders that `MovableOrders` had no room for."""
+    is_named: Annotated[bool, Since(SETTLING_LEVEL)] = False
+    """Whether a home bar has saved a drink or an option that asks for it by name."""
 
     @property
     def key(self) -> Key:
@@ -89,8 +96,13 @@ class Ingredient(Entity, frozen=True, array_like=True, gc=False):
 
     @property
     def available(self) -> int:
-        """The quantity that new orders can still reserve, in base units."""
+        """The quantity that no order has reserved, in base units."""
         return self.on_hand - self.reserved
+
+    @property
+    def on_sale(self) -> int:
+        """The quantity that new orders can still reserve."""
+        return max(self.on_hand - self.reserved - self.awaited, 0)
 
     @property
     def missing(self) -> int:

@@ -185,9 +185,8 @@ def shortages_of(demand: list[tuple[Ingredient, int]]) -> list[Shortage]:
     shortages: list[Shortage] = []
     for ingredient, needed in demand:
         if ingredient.tracking == EXACT:
-            available = ingredient.on_hand - ingredient.reserved
-            if available < needed:
-                shortages.append(shortage(ingredient, needed, available))
+            if ingredient.on_hand - ingredient.reserved - ingredient.awaited < needed:
+                shortages.append(shortage(ingredient, needed, ingredient.on_sale))
         elif ingredient.is_out:
             shortages.append(shortage(ingredient, needed, 0))
     return shortages

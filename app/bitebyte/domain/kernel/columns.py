@@ -44,6 +44,7 @@ ID_FIELDS: Final[Mapping[str, tuple[str, ...]]] = {
     "ledger_version": ("ingredient_id",),
     "menu_import": ("id", "bar_id", "created_by"),
     "menu_translations": ("bar_id",),
+    "movable_orders": ("bar_id",),
     "open_orders": ("bar_id", "customer_id"),
     "order": ("id", "bar_id", "customer_id"),
     "order_charges": ("order_id",),

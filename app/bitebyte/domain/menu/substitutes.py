@@ -1,9 +1,8 @@
 """Decides whether drinks can be made, how many times, and from what.
 
 Lines that only one ingredient can meet are allocated first. A line that asks for a kind finishes
-one bottle and goes on with the next, even within a drink. It gets only what is free beyond the
-shortfall of its bottles, because open orders are waiting for that. Substitutes come last, always
-in whole servings. The algorithm is deterministic but greedy, so it may refuse an order that another
+one bottle and goes on with the next, even within a drink. Substitutes come last, always in whole
+servings. The algorithm is deterministic but greedy, so it may refuse an order that another
 allocation could fill.
 """
 
@@ -68,9 +67,12 @@ def allocate_ingredients(
     wants: Sequence[IngredientDemand], find: Find, taken: Mapping[str, int] | None = None
 ) -> list[Share]:
     """Allocates ingredients to `wants`, in order, from the stock left after `taken`. Demand that
-    cannot be met is assigned to a bottle that is short already, or else to the first choice. That
-    ingredient's total then exceeds its stock."""
-    stock = FreeStock(find, taken or {})
+    cannot be met is assigned to the first choice, whose total then exceeds its stock."""
+    return allocate_from(FreeStock(find, taken or {}), wants)
+
+
+def allocate_from(stock: "Free", wants: Sequence[IngredientDemand]) -> list[Share]:
+    """Like `allocate_ingredients`, and takes the shares out of `stock`."""
     shares: list[list[Share]] = [[] for _ in wants]
     for number in sorted(range(len(wants)), key=lambda number: _turn(wants[number])):
         shares[number] = _meet(wants[number], stock)
@@ -115,12 +117,12 @@ def free_stock(ingredient: Ingredient | None, taken: int = 0) -> int | None:
     if ingredient is None:
         return 0
     if ingredient.tracking == Tracking.EXACT:
-        return max(ingredient.available - taken, 0)
+        return max(ingredient.on_sale - taken, 0)
     return 0 if ingredient.is_out else None
 
 
 Free = dict[str, int | None]
-"""The `free_stock` of ingredients, by id. It is negative for one that open orders lack."""
+"""The `free_stock` of ingredients, by id. Only `legacy/unsettled_stock.py` makes it negative."""
 
 
 def draw_from(free: Free, bottle_ids: Iterable[str], quantity: int) -> list[tuple[str, int]]:
@@ -145,11 +147,7 @@ class FreeStock(dict[str, int | None]):
         self._find, self._taken = find, taken
 
     def __missing__(self, key: str) -> int | None:
-        ingredient = self._find(key)
-        left = free_stock(ingredient, self._taken.get(key, 0))
-        if ingredient is not None and left == 0:
-            left = -ingredient.missing
-        self[key] = left
+        left = self[key] = free_stock(self._find(key), self._taken.get(key, 0))
         return left
 
 
@@ -188,7 +186,7 @@ def _meet(want: IngredientDemand, free: Free) -> list[Share]:
             return shares
     # What remains in the other bottles need not be bought.
     lacking, rest = left * line.quantity_base, _servings_in(line.poured_ids, free, 1) or 0
-    # The first bottle may seem to have enough, if its stock is held for another's shortfall.
+    # With a negative figure, the first bottle may have enough and so cannot be the short one.
     short_id = next((one for one in line.poured_ids if (free[one] or 0) < 0), line.first_id)
     for one, part in draw_from(free, line.poured_ids, rest):
         if one != short_id:

@@ -2,18 +2,16 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any, Final
+from typing import Any
 
 from msgspec.structs import replace
 
 from bitebyte.domain.inventory.ingredient import Ingredient
-from bitebyte.domain.inventory.kinds import KINDS_LEVEL
 from bitebyte.domain.inventory.stock import open_alert_keys
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
-from bitebyte.domain.kernel.handlers import ReadSet, handles
-from bitebyte.domain.kernel.results import Applied
-from bitebyte.domain.kernel.view import View, find, require
+from bitebyte.domain.kernel.handlers import ReadSet
+from bitebyte.domain.kernel.view import View, require
 from bitebyte.domain.menu.product import RecipeLine
 from bitebyte.domain.menu.substitutes import FreeStock, draw_from
 from bitebyte.domain.orders.label_cover import (
@@ -25,19 +23,6 @@ from bitebyte.domain.orders.label_cover import (
 from bitebyte.domain.orders.order import Order, OrderLine, ReservationLine, ReservationState
 from bitebyte.domain.orders.order_stock import by_ingredient
 from bitebyte.domain.stock_model import order_stock
-
-
-class SwitchBottles(Command[None], frozen=True, gc=False, tag="switch_bottles", kw_only=True):
-    """Applies `move_if_short`, as each step of an order also does. It is never refused."""
-
-    order_id: str
-
-
-def switch_bottles(view: View, command: SwitchBottles) -> Applied[None]:
-    changes = Changeset(view, command.id)
-    if order := find(view, Order, command.order_id):
-        move_if_short(changes, command, order)
-    return changes.close(None)
 
 
 def move_if_short(changes: Changeset, command: Command[Any], order: Order) -> Order:
@@ -84,7 +69,8 @@ class OtherBottles:
 
     def __init__(self, view: View, bar_id: str) -> None:
         self._view, self._bar_id = view, bar_id
-        self.free = FreeStock(lambda key: require(view, Ingredient, key), {})
+        # Awaited stock is off sale so that open orders can have it.
+        self.free = FreeStock(lambda key: replace(require(view, Ingredient, key), awaited=0), {})
 
     def draw(
         self, line: OrderLine, kind: str, bottle_id: str, quantity: int
@@ -176,21 +162,3 @@ def reads_bottles(view: View, order: Order) -> ReadSet:
         ids = current_bottle_ids(view, order)
         yield bottle_keys(ids)
         yield open_alert_keys(view, [*order.ingredient_ids, *ids])
-
-
-def _reads_switch_bottles(view: View, command: SwitchBottles) -> ReadSet:
-    yield [Order.at(command.order_id)]
-    if order := find(view, Order, command.order_id):
-        yield from reads_bottles(view, order)
-
-
-HANDLERS: Final = (
-    handles(
-        SwitchBottles,
-        switch_bottles,
-        reads=_reads_switch_bottles,
-        area="order_transition",
-        audit="the order itself says it",
-        level=KINDS_LEVEL,
-    ),
-)

@@ -29,7 +29,7 @@ from bitebyte.domain.menu.kind_lines import as_poured, has_kinds, with_bottles
 from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import is_served_at
-from bitebyte.domain.menu.substitutes import Share, allocate_ingredients, sum_up, wants_of
+from bitebyte.domain.menu.substitutes import Share, allocate_from, sum_up, wants_of
 from bitebyte.domain.orders.bottle_moves import naming_bottles
 from bitebyte.domain.orders.label_cover import cover_of
 from bitebyte.domain.orders.line_pricing import (
@@ -45,7 +45,7 @@ from bitebyte.domain.orders.order import (
     Substitution,
 )
 from bitebyte.domain.orders.pours import OrderStock
-from bitebyte.domain.stock_model import order_rules, stock_rules
+from bitebyte.domain.stock_model import order_rules, stock_on_sale, stock_rules
 
 
 def refuse_lines(lines: tuple[OrderLineInput, ...]) -> Applied[Any] | None:
@@ -210,7 +210,7 @@ def _allocated(
             index, product, draft.lines[index].quantity, takes_substitutes=allowed[index]
         )
     ]
-    shares = allocate_ingredients(wants, partial(require, view, Ingredient))
+    shares = allocate_from(stock_on_sale(view), wants)
     by_line = [list[Share]() for _ in products]
     for share in shares:
         by_line[share.line_index].append(share)

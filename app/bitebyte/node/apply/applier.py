@@ -28,6 +28,7 @@ from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.results import Accepted, Applied, Result
 from bitebyte.domain.kernel.view import NotLoaded
+from bitebyte.domain.orders.settling import LongSettling
 from bitebyte.node.apply.bulk_commands import (
     Outcome,
     Prepared,
@@ -377,6 +378,14 @@ class Applier:
             raise NotLoaded(())
         return None
 
+    def _apply_on_loop(self, command: AnyCommand, index: int) -> Applied[Any]:
+        """Raises NotLoaded like `_take_prepared`. A small command can move many orders."""
+        try:
+            return apply(self.rows, command, index, is_on_loop=True)
+        except LongSettling:
+            self._to_prepare = (index, command)
+            raise NotLoaded(()) from None
+
     async def _prepare(self, index: int, command: AnyCommand) -> None:
         # Flush first, so that bulk commands do not accumulate in one flush.
         self.want_flush()
@@ -435,7 +444,7 @@ class Applier:
                 if type(command) is VoidEntry:
                     self._check_voided(command)
                 bulk = self._take_prepared(command, entry.index)
-                applied = bulk.applied if bulk else apply(self.rows, command, entry.index)
+                applied = bulk.applied if bulk else self._apply_on_loop(command, entry.index)
                 at_ms = command.at_ms
             elif entry.kind == EntryKind.CONF_CHANGE:
                 changed = apply_conf_change(self.rows, conf_state, entry.data)

@@ -19,16 +19,15 @@ from bitebyte.domain.cluster.log_time import RedateRows
 from bitebyte.domain.codec import next_state_hash
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.inventory.batch_recipe_commands import RemoveBatchRecipe, SaveBatchRecipe
-from bitebyte.domain.inventory.bottle_replacement import ReplaceBottles
 from bitebyte.domain.inventory.delivery_commands import ReceiveDelivery
 from bitebyte.domain.inventory.kind_commands import SetKinds
 from bitebyte.domain.inventory.reversal_commands import ReverseStockEntry
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import NotLoaded
+from bitebyte.domain.legacy.bottle_commands import ReplaceBottles, SwitchBottles
 from bitebyte.domain.legacy.commands import PlaceChosenOrder
 from bitebyte.domain.menu.import_commands import CommitMenuImport, CommitRecipes
-from bitebyte.domain.orders.bottle_moves import SwitchBottles
 from bitebyte.domain.orders.edits import EditOrder
 from bitebyte.domain.orders.merging.commands import MergeIngredient, RemoveIngredient
 from bitebyte.domain.orders.order import Order

@@ -8,7 +8,6 @@ from bitebyte.domain.inventory.aliases import SetIngredientAlias
 from bitebyte.domain.inventory.barcode_commands import SaveIngredient
 from bitebyte.domain.inventory.batch_production import MakeBatch
 from bitebyte.domain.inventory.batch_recipe_commands import RemoveBatchRecipe, SaveBatchRecipe
-from bitebyte.domain.inventory.bottle_replacement import ReplaceBottles
 from bitebyte.domain.inventory.delivery_commands import ReceiveDelivery
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
@@ -18,6 +17,7 @@ from bitebyte.domain.inventory.movement_commands import RecordStockMovement
 from bitebyte.domain.inventory.reversal_commands import ReverseStockEntry
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity
+from bitebyte.domain.legacy.bottle_commands import ReplaceBottles
 from bitebyte.domain.menu.allergen_commands import DeclareContents
 from bitebyte.domain.menu.arrangement import ArrangeMenu, LayOutMenu
 from bitebyte.domain.menu.branding_commands import ChangeBarLook, SetBarPicture

@@ -5,18 +5,15 @@ from collections.abc import Awaitable, Callable
 from typing import Any, Final, TypeVar
 
 import msgspec
-import structlog
 
 from bitebyte.domain.codec import decode_command, encode_command
 from bitebyte.domain.commands import HANDLERS
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.results import Refused
-from bitebyte.domain.orders.order import LineChangeKind, Order, ReservationState
 from bitebyte.domain.orders.placement import PlaceOrder
 from bitebyte.node.members.peer_clocks import AHEAD_MS_MAX
 from bitebyte.node.node import Node
-from bitebyte.node.types import CannotJudge, NodeError, NoLeader
-from bitebyte.repository.errors import DatabaseUnavailable
+from bitebyte.node.types import CannotJudge, NoLeader
 from bitebyte.repository.reads.queries import Queries
 from bitebyte.service.kernel.batched_reads import BatchedRowReader
 from bitebyte.service.kernel.caller import Caller
@@ -37,11 +34,6 @@ HEARING_S_MAX: Final = 3.0
 """Members report their clocks twice a second. The rest of the timeout is left for the command."""
 
 R = TypeVar("R")
-
-BarHook = Callable[[str], Awaitable[int]]
-"""Gets the bar's id after a command, and returns the log index of any further one, or 0."""
-
-log = structlog.get_logger()
 
 
 class Done(At[R], frozen=True):
@@ -72,10 +64,6 @@ class Backend(Reader):
         self.keyring = keyring or Keyring(node)
         self.admit: Callable[[Command[Any]], Awaitable[None]] | None = None
         """A hook that raises Denied to block a command. `build_services` sets it."""
-        self.after_stock: tuple[BarHook, ...] = ()
-        """These run after a stock command, and after an order has released stock."""
-        self.after_order_step: tuple[BarHook, ...] = ()
-        """These run only for an order that asks for a kind."""
         self.managed = ManagedSettings()
         self.repeating = asyncio.Lock()
         """Held by `until_unchanged` while it repeats a request."""
@@ -113,20 +101,7 @@ class Backend(Reader):
         result = proposed.result
         if isinstance(result, Refused):
             raise Denied.from_refused(result, proposed.index)
-        index = proposed.index
-        if HANDLERS[type(command)].area == "stock":
-            bar_id = getattr(command, "bar_id", "") or getattr(result.answer, "bar_id", "")
-            if bar_id:
-                index = max(index, await run_hooks(self.after_stock, bar_id))
-        elif not isinstance(complete, PlaceOrder) and (order := _as_order(result.answer)):
-            index = max(index, await run_hooks(self._hooks_after(order), order.bar_id))
-        return Done(result.answer, index, result.is_replay)
-
-    def _hooks_after(self, order: Order) -> tuple[BarHook, ...]:
-        # A drink that names its bottle also frees that bottle for the drinks that ask for its kind.
-        if _has_released_stock(order):
-            return self.after_stock
-        return self.after_order_step if any(line.kind_terms for line in order.lines) else ()
+        return Done(result.answer, proposed.index, result.is_replay)
 
     def _check_can_judge(self, command: Command[Any]) -> None:
         # A lost row may be this order's idempotency key. Owners can still sign in and export.
@@ -147,30 +122,3 @@ class Backend(Reader):
         if at_ms > self.now_ms() + AHEAD_MS_MAX:
             raise NoLeader("this member's clock was ahead of the others': ask again")
         return waited_s
-
-
-async def run_hooks(hooks: tuple[BarHook, ...], bar_id: str) -> int:
-    """Returns the highest log index that a hook returns, or 0. A failure is logged instead of
-    raised, because the response to the command before must not say that nothing was written."""
-    index = 0
-    for hook in hooks:
-        try:
-            index = max(index, await hook(bar_id))
-        except (NodeError, DatabaseUnavailable, Denied) as error:
-            kind, reason = type(error).__name__, str(error)
-            log.warning("stock.bottle_switch_failed", bar_id=bar_id, reason=reason, kind=kind)
-    return index
-
-
-def _as_order(answer: object) -> Order | None:
-    return answer if isinstance(answer, Order) else None
-
-
-def _has_released_stock(order: Order) -> bool:
-    """Returns whether the order's last command cancelled it, or voided some of its drinks."""
-    return order.reservation_state == ReservationState.RELEASED or any(
-        change.kind == LineChangeKind.VOIDED
-        for step in order.history[-2:]  # A new status may follow the edit.
-        if step.edit and step.at_ms == order.updated_at_ms
-        for change in step.edit.changes
-    )

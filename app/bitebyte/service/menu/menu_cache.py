@@ -179,7 +179,7 @@ async def _listed(
 ) -> ListedMenu:
     """Lists the menu, starting from `before`, which must have the same source."""
     ready = source.ready
-    levels = {key: (one.available, one.is_out, one.tracking) for key, one in stock.items()}
+    levels = {key: (one.on_sale, one.is_out, one.tracking) for key, one in stock.items()}
     unserved_ids = frozenset(
         one.id for one in source.timed if not is_served_at(one.details, minute)
     )

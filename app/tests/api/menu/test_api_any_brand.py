@@ -5,16 +5,12 @@ from typing import Any
 from unittest.mock import AsyncMock
 
 import pytest
-import structlog
 from api_scene import Http, new_number, order, sign_up
 
-from bitebyte.domain.inventory.bottle_replacement import ReplaceBottles
+from bitebyte.domain.commands import HANDLERS
 from bitebyte.domain.inventory.kinds import KIND_BOTTLES_MAX
-from bitebyte.domain.orders.bottle_moves import SwitchBottles
+from bitebyte.domain.orders import settling
 from bitebyte.main import OpenMember
-from bitebyte.node.types import NoLeader
-from bitebyte.service.inventory import bottle_replacement
-from bitebyte.service.kernel.reads import ReadIntent
 
 
 class Host:
@@ -310,58 +306,6 @@ async def test_replaced_bottle_that_a_drink_names_is_still_asked_for(http: Http)
     assert (await host.listed("shopping-list")).keys() == {"Larios"}
 
 
-async def test_alert_stays_if_a_drink_names_the_bottle_while_it_is_being_replaced(
-    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    host, propose = await new_host(http), member.node.propose
-    await host.buy("Larios", "Roku")
-
-    async def overtaken(command: Any, **options: Any) -> Any:
-        if isinstance(command, ReplaceBottles):
-            monkeypatch.setattr(member.node, "propose", propose)
-            await host.add_drink("Neat", {"ingredient": "Larios", "amount": "5 cl"})
-        return await propose(command, **options)
-
-    # Only the leader's sweep looks this name up. It must not replace the bottle first.
-    monkeypatch.setattr(bottle_replacement, "run_hooks", AsyncMock())
-    monkeypatch.setattr(member.node, "propose", overtaken)
-    await host.set_level("Larios", "0")
-    larios = (await host.listed("stock-levels"))["Larios"]
-    assert larios["is_replaced"]
-    assert larios["alert"]
-
-
-async def test_lost_replacement_is_logged_and_repeated_by_the_leader(
-    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    host, propose = await new_host(http), member.node.propose
-    await host.buy("Larios", "Roku")
-    await host.add_drink("Neat", {"ingredient": "gin", "amount": "5 cl"})
-    for name in ("Larios", "Roku"):
-        await host.set_level(name, "0")
-
-    async def failing(command: Any, **options: Any) -> Any:
-        if isinstance(command, ReplaceBottles):
-            raise NoLeader("no leader")
-        return await propose(command, **options)
-
-    with monkeypatch.context() as patch, structlog.testing.capture_logs() as lines:
-        patch.setattr(member.node, "propose", failing)
-        await host.set_level("Larios", "1")
-        assert not await host.can_make("Neat")
-    failures = [line for line in lines if line["event"] == "stock.bottle_switch_failed"]
-    assert {line["kind"] for line in failures} == {"NoLeader"}
-
-    await new_host(http)  # With two bars, the sweep needs more than one page.
-    monkeypatch.setattr(bottle_replacement, "BARS_AT_ONCE_MAX", 1)
-    backend = member.app.services.bars.backend
-    await backend.settle_flushed(ReadIntent())
-    sweep = bottle_replacement.ReplacementSweep(backend)
-    for _ in (await backend.queries.search_bars("", 100)).items:
-        await sweep.look()
-    assert await host.can_make("Neat")
-
-
 async def test_loosely_named_lines_use_the_stock_that_fits(http: Http) -> None:
     host = await new_host(http)
     change = {"add": ["Rye whiskey", "Lemon juice", "Sugar syrup", "Sugar cube"], "track": True}
@@ -541,49 +485,32 @@ async def test_waiting_order_gets_the_stock_that_another_frees(http: Http, step:
     assert not await host.short_ids()
 
 
-async def test_long_queue_moves_to_the_next_bottle(http: Http) -> None:
-    host = await gin_host(http, 51 * 40, 51 * 40)
-    neat = (await host.listed("products"))["Neat"]["id"]
-    for _ in range(51):
-        await order(host.http, host.slug, neat)
+async def test_long_queue_moves_to_the_next_bottle_in_one_command(
+    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(settling, "SIZE_ON_LOOP_MAX", 4)
+    host = await gin_host(http, 5 * 40, 5 * 40)
+    for _ in range(5):
+        await host.order("Neat")
+    monkeypatch.setattr(member.node, "propose", spy := AsyncMock(wraps=member.node.propose))
     await host.set_level("Larios", "0")
+    assert stock_commands(spy) == ["CorrectStockLevel"]
     assert not await host.short_ids()
     assert not await host.can_make("Neat")
 
 
-async def test_lost_move_is_logged_and_repeated_by_the_leader(
-    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    host, propose = await gin_host(http, 40, 40), member.node.propose
-    await host.order("Neat")
-
-    async def failing(command: Any, **options: Any) -> Any:
-        if isinstance(command, SwitchBottles):
-            raise NoLeader("no leader")
-        return await propose(command, **options)
-
-    with monkeypatch.context() as patch, structlog.testing.capture_logs() as lines:
-        patch.setattr(member.node, "propose", failing)
-        await host.set_level("Larios", "0")
-        assert not await host.can_make("Neat")
-    failures = [line for line in lines if line["event"] == "stock.bottle_switch_failed"]
-    assert {line["kind"] for line in failures} == {"NoLeader"}
-
-    monkeypatch.setattr(bottle_replacement, "BARS_AT_ONCE_MAX", 100)
-    await bottle_replacement.ReplacementSweep(member.app.services.bars.backend).look()
-    assert not await host.short_ids()
+def stock_commands(propose: AsyncMock) -> list[str]:
+    kinds = (type(call.args[0]) for call in propose.call_args_list)
+    return [kind.__name__ for kind in kinds if HANDLERS[kind].area in {"stock", "order_transition"}]
 
 
-async def test_no_move_is_proposed_for_an_order_whose_label_lacks_the_bottle(
-    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    host = await gin_host(http, 40, 40)
-    label: dict[str, Any] = {"abv_permille": 400, "allergens": []}
-    for name in ("Larios", "Roku"):
-        await host.send("PUT", f"{await host.bottle(name)}/contents", label)
-    waiting = await host.order("Neat")
-    await host.send("PUT", f"{await host.bottle('Roku')}/contents", label | {"allergens": ["nuts"]})
-    monkeypatch.setattr(member.node, "propose", spy := AsyncMock(wraps=member.node.propose))
+async def test_order_that_names_an_empty_bottle_holds_back_no_other(http: Http) -> None:
+    host = await gin_host(http, 160, 160)
+    await host.add_drink("Named", {"ingredient": "Larios", "amount": "16 cl"})
+    await host.order("Named")
     await host.set_level("Larios", "0")
-    assert await host.short_ids() == {waiting["id"]}
-    assert not any(isinstance(call.args[0], SwitchBottles) for call in spy.call_args_list)
+    assert await host.can_make("Neat")
+    neat = (await host.listed("products"))["Neat"]
+    assert neat["servings_left"] == 4
+    body = {"lines": [{"product_id": neat["id"], "quantity": 4}]}
+    await host.send("POST", f"{host.path}/orders", body)

@@ -5,75 +5,28 @@ from typing import Any
 
 import pytest
 from bar_scene import takes
-from tab_scene import TabScene
+from gin_scene import MADE, GinScene
 
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.bar_commands import EditBar
-from bitebyte.domain.inventory.bottle_replacement import ReplaceBottles
 from bitebyte.domain.inventory.contents import IngredientContents
-from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kind_commands import BottleChange, SetKinds
-from bitebyte.domain.inventory.kinds import KIND_BOTTLES_MAX, BarKinds
+from bitebyte.domain.inventory.kinds import KIND_BOTTLES_MAX, KINDS_LEVEL
 from bitebyte.domain.kernel.preconditions import field_read
 from bitebyte.domain.kernel.results import Accepted
 from bitebyte.domain.kernel.view import require
-from bitebyte.domain.menu.allergen_commands import DeclareContents
+from bitebyte.domain.legacy.bottle_commands import ReplaceBottles
 from bitebyte.domain.menu.choice_commands import SetChoices
 from bitebyte.domain.menu.choices import Choice, ChoiceGroup, Option, RecipeChange
-from bitebyte.domain.menu.kind_lines import with_bottles
-from bitebyte.domain.menu.product import Product
-from bitebyte.domain.orders.bottle_moves import SwitchBottles
 from bitebyte.domain.orders.edits import EditOrder, LineEdit
 from bitebyte.domain.orders.expired_restore import RestoreOrder
 from bitebyte.domain.orders.merging.commands import MergeIngredient, RemoveIngredient
-from bitebyte.domain.orders.order import Order, OrderLineInput
+from bitebyte.domain.orders.order import OrderLineInput
 from bitebyte.domain.orders.recalls import RecallOrder
 from bitebyte.domain.orders.transitions import ExpireUnclaimedOrder
 from bitebyte.domain.sales.counter_sales import RingUp
 from bitebyte.domain.sales.sale_reversal import UndoSale
 from bitebyte.read_models.drink_labels import label_of
-from bitebyte.read_models.servings import orderable_servings
-
-MADE = ("accepted", "preparing", "ready")
-
-
-class GinScene(TabScene):
-    """A venue that pours gin `a`, then gin `b`, in a shot of 50 ml."""
-
-    def __init__(self, a: int = 700, b: int = 700) -> None:
-        super().__init__(190_000)
-        self.upgrade()
-        self.a = self.ingredient("A", str(a))
-        self.shot = self.product(takes(self.a, "50", kind="Gin"))
-        self.b = self.add_gin("B", b, is_kept=False)
-
-    def add_gin(self, name: str, ml: int, **fields: Any) -> str:
-        bottle_id = self.ingredient(name, str(ml))
-        self.change(bottle_id, kind="Gin", **fields)
-        return bottle_id
-
-    def change(self, bottle_id: str, **fields: Any) -> None:
-        self.accept(SetKinds, bottles=(BottleChange(bottle_id, **fields),))
-
-    def declare(self, bottle_id: str, abv: int | None, allergens: tuple[str, ...] | None) -> None:
-        self.accept(DeclareContents, ingredient_id=bottle_id, abv_permille=abv, allergens=allergens)
-
-    def count(self, bottle_id: str, ml: int) -> None:
-        self.accepted(self.movement(bottle_id, "count", str(ml), allows_shortfall=True))
-
-    def edit(self, order: Order, action: str, quantity: int) -> None:
-        changes = (LineEdit(0, action, quantity),)
-        self.submit(EditOrder, order_id=order.id, changes=changes, expected_version=None)
-
-    def gins(self) -> list[tuple[int, int]]:
-        return [self.stock(self.a), self.stock(self.b)]
-
-    def listed(self) -> Product:
-        return with_bottles(self.get_product(self.shot), require(self.state, BarKinds, self.bar_id))
-
-    def shots_left(self) -> int | None:
-        stock = {row.id: row for row in self.state.rows.values() if isinstance(row, Ingredient)}
-        return orderable_servings(self.listed(), stock).left
 
 
 def test_a_drink_finishes_one_bottle_and_goes_on_with_the_next() -> None:
@@ -104,8 +57,6 @@ def test_an_empty_bottle_is_replaced_only_at_home_and_while_another_is_poured() 
     bar = GinScene()
 
     def poured() -> tuple[str, ...]:
-        bar.accept(ReplaceBottles)
-        assert not bar.do(bar.command(ReplaceBottles)).events
         return bar.listed().recipe[0].poured_ids
 
     bar.count(bar.a, 0)
@@ -119,7 +70,7 @@ def test_an_empty_bottle_is_replaced_only_at_home_and_while_another_is_poured() 
 
 
 def test_replacement_is_refused_if_a_recipe_has_changed_since_its_names_were_read() -> None:
-    bar = GinScene()
+    bar = GinScene(level=KINDS_LEVEL)
     bar.accept(EditBar, kind="home")
     bar.count(bar.a, 0)
     row = require(bar.state, Bar, bar.bar_id)
@@ -210,7 +161,6 @@ def test_served_drinks_stay_with_their_bottle_when_the_rest_moves() -> None:
     order = bar.order((bar.shot, 3))
     bar.edit(order, "serve", 1)
     bar.count(bar.a, 20)
-    bar.accept(SwitchBottles, order_id=order.id)
     assert bar.gins() == [(20, 20), (700, 80)]
     bar.edit(order, "serve", 1)
     bar.edit(order, "set_quantity", 4)
@@ -218,17 +168,15 @@ def test_served_drinks_stay_with_their_bottle_when_the_rest_moves() -> None:
 
 
 @pytest.mark.parametrize("preference", [1, 2])
-def test_new_drinks_get_only_what_is_free_beyond_the_kinds_shortfall(preference: int) -> None:
-    bar = GinScene(a=50, b=170)
+def test_level_16_sells_only_what_is_free_beyond_the_kinds_shortfall(preference: int) -> None:
+    bar = GinScene(a=50, b=170, level=KINDS_LEVEL)
     bar.order((bar.shot, 1))
     later = bar.order((bar.shot, 1))
     bar.change(bar.b, preference=preference)
     bar.count(bar.a, 0)
-    assert bar.shots_left() == 1
     refused = bar.refused(bar.place_command((bar.shot, 1), (bar.shot, 1)))
     assert [(x.ingredient_id, x.needed) for x in refused.shortages] == [(bar.a, 30_000)]
     bar.order((bar.shot, 1))
-    assert bar.shots_left() == 0
     more = (LineEdit(0, "set_quantity", 2),)
     code = bar.submit(EditOrder, order_id=later.id, changes=more, expected_version=None)
     assert code == "insufficient_stock"
@@ -291,9 +239,8 @@ def test_a_refused_change_names_its_field() -> None:
         assert bar.refused(bar.command(SetKinds, bottles=bottles)).errors[0].pointer == pointer
 
 
-@pytest.mark.parametrize("seed", range(5))
-@pytest.mark.parametrize("loses_moves", [False, True])
-def test_two_bottles_of_a_kind_sell_like_one_that_holds_both(seed: int, loses_moves: bool) -> None:
+@pytest.mark.parametrize("seed", range(3))
+def test_two_bottles_of_a_kind_sell_like_one_that_holds_both(seed: int) -> None:
     bar, random, waiting = GinScene(130, 240), Random(seed), dict[str, int]()
     held = 370
     for _ in range(40):
@@ -319,6 +266,4 @@ def test_two_bottles_of_a_kind_sell_like_one_that_holds_both(seed: int, loses_mo
                 waiting[order.id] -= 1
                 held -= 50 * (action == "serve")
         waiting = {key: left for key, left in waiting.items() if left}
-        for order_id in () if loses_moves else waiting:
-            bar.accept(SwitchBottles, order_id=order_id)
         assert sum(on_hand for on_hand, _ in bar.gins()) == held

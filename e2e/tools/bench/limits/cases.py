@@ -67,7 +67,6 @@ from bitebyte.domain.inventory import (
     batch_production,
     batch_recipe,
     batch_recipe_commands,
-    bottle_replacement,
     delivery_commands,
     ingredient_commands,
     kind_commands,
@@ -85,6 +84,7 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.preconditions import field_read
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST, ClusterMember
 from bitebyte.domain.kernel.view import require
+from bitebyte.domain.legacy import bottle_commands
 from bitebyte.domain.legacy import commands as legacy
 from bitebyte.domain.menu import (
     allergen_commands,
@@ -115,13 +115,14 @@ from bitebyte.domain.notifications import (
 )
 from bitebyte.domain.notifications.webhook import EVENT_NAMES
 from bitebyte.domain.orders import (
-    bottle_moves,
     customer_rule_commands,
     edits,
     expired_restore,
     made_earlier,
+    movable_orders,
     placement,
     recalls,
+    settling,
     stocktake_commands,
     transitions,
 )
@@ -228,8 +229,8 @@ def _goods(bar: FullBar) -> Steps:
     )
 
 
-def _kinds(bar: FullBar) -> Steps:
-    """Every recipe line asks for a full kind, and each kind's first bottle runs out."""
+def _full_kinds(bar: FullBar, line_count: int) -> Steps:
+    """Gives every drink this many recipe lines, each of which asks for a full kind."""
     bar.do(membership.SetClusterVersion, level=LEVEL_NEWEST)
     count, step = limits.RECIPE_LINES_MAX, kind_commands.BOTTLE_CHANGES_MAX
     bottles = tuple(
@@ -240,7 +241,13 @@ def _kinds(bar: FullBar) -> Steps:
         yield bar.say(kind_commands.SetKinds, bottles=bottles[start : start + step])
     recipe = tuple(replace(one, kind=text(n)) for n, one in enumerate(bar.drink(0)["recipe"]))
     for product_id in bar.product_ids:
-        bar.do(product_commands.UpdateProduct, product_id=product_id, recipe=recipe)
+        bar.do(product_commands.UpdateProduct, product_id=product_id, recipe=recipe[:line_count])
+
+
+def _kinds(bar: FullBar) -> Steps:
+    """The orders are too large to be listed, and each kind's first bottle runs out."""
+    count = limits.RECIPE_LINES_MAX
+    yield from _full_kinds(bar, count)
     short = bar.order()
     short["lines"] = short["lines"][:ORDER_LINES_ON_LOOP_MAX]
     yield (few := bar.say(placement.PlaceOrder, **short))
@@ -249,9 +256,30 @@ def _kinds(bar: FullBar) -> Steps:
         empty = bar.movement(number, "count", 0)
         bar.do(movement_commands.RecordStockMovement, allows_shortfall=True, **empty)
     for order in (few, many):
-        yield bar.say(bottle_moves.SwitchBottles, order_id=order.id)
+        yield bar.say(bottle_commands.SwitchBottles, order_id=order.id)
     bar.do(bar_commands.EditBar, kind="home")
-    yield bar.say(bottle_replacement.ReplaceBottles)
+    yield bar.say(bottle_commands.ReplaceBottles)
+
+
+def _settling(bar: FullBar, size: int) -> Steps:
+    """One count moves every line of every order. `size` is the number of their lines."""
+    line_count = movable_orders.PAGE_SIZE_MAX // movable_orders.PAGE_ORDERS_MAX
+    yield from _full_kinds(bar, line_count)
+    bar.do(bar_commands.EditBar, kind="home")
+    lines = (OrderLineInput(bar.product_ids[0], 1),)
+    for _ in range(size // line_count):
+        bar.do(placement.PlaceOrder, **bar.order() | {"lines": lines})
+    emptied = bar.ingredient_ids[:line_count]
+    counts = tuple(
+        stocktake_commands.StockCount(ingredient_id=key, quantity_base=0, amount="0", unit="ml")
+        for key in emptied
+    )
+    start = bar.do(stocktake_commands.StartStocktake)
+    assert all(require(bar.state, Ingredient, key).reserved for key in emptied)
+    yield bar.say(
+        stocktake_commands.CountStock, stocktake_id=start.id, counts=counts, allows_shortfall=True
+    )
+    assert not any(require(bar.state, Ingredient, key).missing for key in emptied)
 
 
 def _delivery(bar: FullBar) -> Steps:
@@ -719,6 +747,10 @@ CASES: Final[dict[str, Callable[[FullBar], Steps]]] = {
     "50 orders with options redated": _wrong_clock,
     "ingredients": _goods,
     "kinds": _kinds,
+    "settling on the loop": partial(_settling, size=settling.SIZE_ON_LOOP_MAX),
+    "settling a full list": partial(
+        _settling, size=movable_orders.PAGE_COUNT * movable_orders.PAGE_SIZE_MAX
+    ),
     "delivery": _delivery,
     "house-made ingredients": _batches,
     "merge of 500 drinks and 200 orders": _merge,
