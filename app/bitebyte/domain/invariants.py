@@ -27,6 +27,7 @@ from bitebyte.domain.kernel.audit_event import AuditEvent
 from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord, kept_row
 from bitebyte.domain.kernel.names import NameClaim, fold
+from bitebyte.domain.kernel.roster import Cluster
 from bitebyte.domain.kernel.view import Rows
 from bitebyte.domain.menu.choices import ProductChoices, ingredients_of
 from bitebyte.domain.menu.favourites import Favourites
@@ -304,7 +305,7 @@ def _kinds_are_met_from_the_label(state: _State) -> Iterator[str]:
 
 def _orders_are_settled(state: _State) -> Iterator[str]:
     view = Rows()
-    for kind in (Ingredient, IngredientContents, BarKinds, BatchRecipes):
+    for kind in (Cluster, Ingredient, IngredientContents, BarKinds, BatchRecipes):
         view.store(state.all(kind))
     for page in state.all(MovableOrders):
         for entry in page.orders:

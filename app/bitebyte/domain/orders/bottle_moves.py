@@ -6,11 +6,12 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, Ingredient
 from bitebyte.domain.inventory.stock import open_alert_keys
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, require
 from bitebyte.domain.menu.product import RecipeLine
 from bitebyte.domain.menu.substitutes import FreeStock, draw_from
@@ -80,13 +81,20 @@ class OtherBottles:
             return line, []
         recipe = list(terms.recipe or ())
         for at, sold in enumerate(recipe):
-            if sold.kind == kind and bottle_id in sold.poured_ids and not sold.is_optional:
+            if sold.kind == kind and self._pours(sold, bottle_id) and not sold.is_optional:
                 (now,) = covered_recipe(self._view, self._bar_id, replace(terms, recipe=(sold,)))
                 parts = draw_from(self.free, now.poured_ids, quantity)
                 ids = dict.fromkeys((*sold.poured_ids, *(key for key, _ in parts)))
                 recipe[at] = replace(sold, bottle_ids=tuple(ids))
                 return replace(line, terms=replace(terms, recipe=tuple(recipe))), parts
         return line, []
+
+    def _pours(self, sold: RecipeLine, bottle_id: str) -> bool:
+        """Checks whether a bottle that is reserved for the line meets it without substitution. A
+        recalled or partly served drink does not list the bottle into which its own was merged."""
+        if bottle_id in sold.poured_ids:
+            return True
+        return bottle_id not in sold.substitute_ids and has_level(self._view, SETTLING_LEVEL)
 
 
 def naming_bottles(
