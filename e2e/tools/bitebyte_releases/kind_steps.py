@@ -17,6 +17,8 @@ async def pour_a_kind(ask: Callable[..., Awaitable[Any]], bar: str) -> None:
         kind = {"kind": "Pisco", "is_kept": is_kept, "preference": len(ids)}
         await ask("PATCH", f"/api/v1/ingredients/{ids[-1]}/kind", kind)
         await count(ids[-1], "700")
+    # The command that creates this bottle also stores the kind that its name gives it.
+    await ask("POST", f"{bar}/ingredients", {"name": "Pisco", "unit": "ml"})
     # Only a home bar replaces an empty bottle.
     for bar_kind, amount in (("home", "0"), ("venue", "700")):
         await ask("PATCH", bar, {"kind": bar_kind})

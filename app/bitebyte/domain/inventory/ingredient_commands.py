@@ -12,6 +12,7 @@ from bitebyte.domain.inventory.ingredient_details import (
     pack_to_repeat,
     revise_details,
 )
+from bitebyte.domain.inventory.kind_commands import RecognisedField, put_recognised, recognised_keys
 from bitebyte.domain.inventory.stock import EXACT, emit_stock_changed, open_alert_keys, settle_alert
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
@@ -43,6 +44,7 @@ class CreateIngredient(
     conversions: tuple[UnitConversion, ...] | None = None
     pack_unit: str | None = None
     pack_price_minor: int | None = None
+    recognised: RecognisedField = ()
 
 
 class UpdateIngredient(
@@ -146,6 +148,7 @@ def create_ingredient(view: View, command: CreateIngredient) -> Applied[Ingredie
     refusal = _redescribe_details(changes, ingredient, nothing, command, clears_pack=False)
     if refusal is not None:
         return refusal
+    put_recognised(changes, command.actor_id, ingredient, command.recognised)
     emit_stock_changed(changes, command.bar_id, [ingredient])
     return changes.close(ingredient)
 
@@ -344,6 +347,7 @@ def reads_create_ingredient(view: View, command: CreateIngredient) -> ReadSet:
     yield [
         BarMember.at(command.bar_id, command.actor_id),
         NameClaim.at(ingredient_scope(command.bar_id), fold(command.name)),
+        *recognised_keys(command.bar_id, command.recognised),
     ]
 
 

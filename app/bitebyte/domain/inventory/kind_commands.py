@@ -1,7 +1,7 @@
 """Lets an owner say which kind a bottle is, and whether and when it is poured for that kind."""
 
 from collections.abc import Sequence
-from typing import Any, Final
+from typing import Annotated, Any, Final, TypeAlias
 
 import msgspec
 from msgspec.structs import replace
@@ -10,7 +10,7 @@ from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.membership import BarMember, refuse_unless_owner
 from bitebyte.domain.bars.menu_version import publish_menu
 from bitebyte.domain.inventory.bottle_replacement import reopen_alerts
-from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, Ingredient
 from bitebyte.domain.inventory.kinds import (
     BAR_BOTTLES_MAX,
     KIND_BOTTLES_MAX,
@@ -22,8 +22,10 @@ from bitebyte.domain.inventory.kinds import (
 from bitebyte.domain.inventory.stock import emit_stock_changed
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find, find_or, require
 
@@ -41,6 +43,11 @@ class BottleChange(msgspec.Struct, frozen=True, gc=False):
     is_kept: bool | None = None
     preference: int | None = None
     """1 is poured first. A number beyond the kind's bottles means last."""
+
+
+RecognisedField: TypeAlias = Annotated[tuple[BottleChange, ...], Since(SETTLING_LEVEL)]
+"""The changes that give a new bottle the kind that its name suggests. The one with a `kind` is
+about that bottle, which may have no id yet. The others keep the placeholders that it replaces."""
 
 
 class SetKinds(Command[BarKinds], frozen=True, gc=False, tag="set_kinds", kw_only=True):
@@ -67,6 +74,26 @@ def set_kinds(view: View, command: SetKinds) -> Applied[BarKinds]:
         emit_stock_changed(changes, bar_id, bottles)
         publish_menu(changes, require(view, Bar, bar_id), positions=0)
     return changes.close(after)
+
+
+def put_recognised(
+    changes: Changeset, actor_id: str, bottle: Ingredient, recognised: RecognisedField
+) -> None:
+    """Stores a new bottle's kind, unless it has one by now. The bottle is added even if the actor
+    may not set kinds, or the kind is full."""
+    if not recognised or refuse_unless_owner(changes, bottle.bar_id, actor_id):
+        return
+    known = find_or(changes, BarKinds(bottle.bar_id)).by_bottle()
+    own = [replace(x, ingredient_id=bottle.id) for x in recognised if x.kind]
+    others = [x for x in recognised if not x.kind and x.ingredient_id in known]
+    if bottle.id not in known and put_kinds(changes, bottle.bar_id, own + others) is None:
+        publish_menu(changes, require(changes, Bar, bottle.bar_id), positions=0)
+
+
+def recognised_keys(bar_id: str, recognised: RecognisedField) -> list[Key]:
+    """Returns the keys that `put_recognised` reads, other than the actor's and the bottle's."""
+    others = (Ingredient.at(change.ingredient_id) for change in recognised if not change.kind)
+    return [Bar.at(bar_id), BarKinds.at(bar_id), *others] if recognised else []
 
 
 def put_kinds(

@@ -19,6 +19,7 @@ from bitebyte.domain.inventory.ingredient_commands import (
     update_ingredient,
 )
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails, UnitConversion
+from bitebyte.domain.inventory.kind_commands import RecognisedField, put_recognised, recognised_keys
 from bitebyte.domain.inventory.ledger import MovementKind, movement_of
 from bitebyte.domain.inventory.stock import (
     EXACT,
@@ -78,6 +79,7 @@ class CorrectStockLevel(
     idempotency_key: str = ""
     request_hash: str = ""
     shown: ShownField = None
+    recognised: RecognisedField = ()
 
     @property
     def sets_packs(self) -> bool:
@@ -115,6 +117,7 @@ def _correct(view: View, command: CorrectStockLevel) -> Applied[Ingredient]:
     if refusal is not None:
         return refusal
     after = require(changes, Ingredient, before.id)
+    put_recognised(changes, command.actor_id, after, command.recognised)
     if after != before:
         emit_stock_changed(changes, after.bar_id, [after])
     if after.open_alert_id is not None and command.statement in ACKNOWLEDGING:
@@ -233,7 +236,8 @@ def _reads_correct_stock_level(view: View, command: CorrectStockLevel) -> ReadSe
     if ingredient is not None:
         member = BarMember.at(ingredient.bar_id, command.actor_id)
         last_count = Count.at(id_of_count(ingredient.id, ingredient.count_number))
-        yield [member, last_count, *open_alert_keys(view, [ingredient.id])]
+        kinds = recognised_keys(ingredient.bar_id, command.recognised)
+        yield [member, last_count, *kinds, *open_alert_keys(view, [ingredient.id])]
 
 
 HANDLERS: Final = (

@@ -12,7 +12,11 @@ from bitebyte.domain.inventory.barcodes import barcode_scope, stored_forms
 from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.count_preconditions import AllowsShortfall, ShownField
 from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL, Ingredient, Tracking
-from bitebyte.domain.inventory.ingredient_commands import CreateIngredient, UpdateIngredient
+from bitebyte.domain.inventory.ingredient_commands import (
+    CreateIngredient,
+    UpdateIngredient,
+    new_ingredient,
+)
 from bitebyte.domain.inventory.ingredient_details import (
     IngredientDetails,
     UnitConversion,
@@ -24,8 +28,10 @@ from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.inventory.ledger import MovementKind, StockMovement
 from bitebyte.domain.inventory.movement_commands import RecordStockMovement
 from bitebyte.domain.inventory.pack_counts import PACK_COUNTS_LEVEL, typed_precision
+from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.domain.kernel.units import QuantityError
+from bitebyte.domain.kernel.view import Rows
 from bitebyte.domain.menu.allergen_commands import DeclareContents
 from bitebyte.domain.orders.order import Order
 from bitebyte.repository.types import Page
@@ -38,6 +44,7 @@ from bitebyte.service.inventory.ingredient_views import (
 )
 from bitebyte.service.inventory.kinds import set_kinds, spelled_kind
 from bitebyte.service.inventory.recognised_kinds import (
+    recognise_tracked,
     store_kinds,
 )
 from bitebyte.service.inventory.stock_defaults import default_threshold, with_usual_bottle
@@ -150,23 +157,23 @@ class Inventory:
         if wants_threshold and limit is None and tracking == Tracking.EXACT:
             details = IngredientDetails("", own or ())
             limit = default_threshold(name, kept_in.unit, details, bar.value.timezone)
-        created = await self._save(
-            caller,
-            CreateIngredient(
-                bar_id=bar.value.id,
-                name=name,
-                unit=kept_in.unit,
-                base_unit=kept_in.base_unit,
-                tracking=tracking,
-                threshold_base=None if limit is None else limit.base,
-                threshold_amount=None if limit is None else limit.amount,
-                threshold_unit=None if limit is None else limit.unit,
-                conversions=own,
-                pack_unit=None if pack is None else pack.unit,
-                pack_price_minor=_pack_price(pack, bar.value.currency),
-            ),
-            barcodes or None,
+        command = CreateIngredient(
+            bar_id=bar.value.id,
+            name=name,
+            unit=kept_in.unit,
+            base_unit=kept_in.base_unit,
+            tracking=tracking,
+            threshold_base=None if limit is None else limit.base,
+            threshold_amount=None if limit is None else limit.amount,
+            threshold_unit=None if limit is None else limit.unit,
+            conversions=own,
+            pack_unit=None if pack is None else pack.unit,
+            pack_price_minor=_pack_price(pack, bar.value.currency),
         )
+        if tracking == Tracking.EXACT:
+            recognised = await recognise_tracked(self._backend, bar.value, _unsaved(command))
+            command = msgspec.structs.replace(command, recognised=recognised)
+        created = await self._save(caller, command, barcodes or None)
         return At(await self._with_details(created.value), created.index)
 
     async def update_ingredient(
@@ -442,6 +449,22 @@ class Inventory:
         if ingredient is None or not await self._bars.is_staff(caller, ingredient.bar_id, intent):
             raise _ingredient_not_found()
         return ingredient
+
+
+def _unsaved(command: CreateIngredient) -> IngredientView:
+    """Returns the ingredient that the command will create, without an id."""
+    ingredient = new_ingredient(
+        Changeset(Rows(), ""),
+        ingredient_id="",
+        bar_id=command.bar_id,
+        name=command.name,
+        unit=command.unit,
+        base_unit=command.base_unit,
+        tracking=command.tracking,
+        threshold=(None, None, None),
+        at_ms=0,
+    )
+    return IngredientView(ingredient, None)
 
 
 def _ingredient_not_found() -> Denied:

@@ -16,11 +16,20 @@ from bitebyte.classics.library import library
 from bitebyte.classics.packs import usual_pack
 from bitebyte.classics.shelf import identify_ingredient, is_counted, is_in_stock
 from bitebyte.domain.bars.bar import Bar
-from bitebyte.domain.inventory.ingredient import Tracking
-from bitebyte.domain.inventory.kind_commands import BOTTLE_CHANGES_MAX, BottleChange, SetKinds
+from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, Tracking
+from bitebyte.domain.inventory.kind_commands import (
+    BOTTLE_CHANGES_MAX,
+    BottleChange,
+    RecognisedField,
+    SetKinds,
+)
 from bitebyte.domain.inventory.kinds import BAR_BOTTLES_MAX, KIND_BOTTLES_MAX, BarKinds
 from bitebyte.domain.kernel.names import fold
-from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
+from bitebyte.service.inventory.ingredient_views import (
+    IngredientView,
+    kept_ingredients,
+    with_details,
+)
 from bitebyte.service.inventory.kinds import set_kinds
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
@@ -189,9 +198,25 @@ async def read_kinds(backend: Backend, bar: Bar) -> RecognisedKinds:
     return await asyncio.to_thread(RecognisedKinds, bar, kept)
 
 
+async def recognise_tracked(backend: Backend, bar: Bar, new: IngredientView) -> RecognisedField:
+    """Returns the kind for the command that starts tracking the bottle. It reads only the bottles
+    of that kind, because a list adds hundreds at once."""
+    if new.kind is not None or backend.node.cluster.cluster_version < SETTLING_LEVEL:
+        return ()
+    kinds = (await backend.row_or(BarKinds(bar.id))).kinds
+    if bar.kind != "home" and not kinds:
+        return ()
+    tracked = msgspec.structs.replace(new.ingredient, tracking=Tracking.EXACT.value)
+    new = msgspec.structs.replace(new, ingredient=tracked)
+    name = await asyncio.to_thread(kind_name_of, new)  # It may load the library.
+    ids = [key for kind in kinds if kind.name == name for key in kind.bottle_ids]
+    stored = [kept for kept in (await kept_ingredients(backend, ids)).values() if kept.kind]
+    return tuple((await asyncio.to_thread(RecognisedKinds, bar, [*stored, new])).to_store())
+
+
 async def store_kinds(backend: Backend, caller: Caller, bar_id: str, done: At[T]) -> At[T]:
-    """Stores the kinds of the bar's new bottles after the write `done`, and returns that with the
-    later index. It also completes any earlier call that failed, or that a bartender made."""
+    """Stores the kinds that are still missing after the write `done`, and returns that with the
+    later index: those of untracked and renamed ingredients, and of any that a bartender added."""
     bar = await backend.row(Bar, (bar_id,), ReadIntent(min_index=done.index))
     if bar is None or not backend.supports(SetKinds):
         return done

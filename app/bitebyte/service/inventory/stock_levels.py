@@ -35,7 +35,7 @@ from bitebyte.service.inventory.ingredient_views import IngredientView, with_det
 from bitebyte.service.inventory.ingredients import Inventory
 from bitebyte.service.inventory.kinds import successors
 from bitebyte.service.inventory.older_levels import correct_with_older_commands
-from bitebyte.service.inventory.recognised_kinds import library_kind
+from bitebyte.service.inventory.recognised_kinds import library_kind, recognise_tracked
 from bitebyte.service.inventory.stock_defaults import default_threshold, own_pack, pack_of
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
@@ -117,7 +117,7 @@ class StockLevels:
                 command, pour_base=level.use.usual_pour_base, shown=shown
             )
             try:
-                after = (await self._propose(caller, command, kept)).value
+                after = (await self._propose(caller, bar, command, kept)).value
             except Denied as denied:
                 if kept.house_made is None or denied.code != "validation_failed":
                     raise
@@ -152,10 +152,10 @@ class StockLevels:
             pack = _pack_of(kept, bar)
             packs_millionths = MILLIONTHS * (1 if pack is None else pack.bought)
         command = _command(kept, bar, "start_tracking", packs_millionths, request)
-        return (await self._propose(caller, command, kept)).index
+        return (await self._propose(caller, bar, command, kept)).index
 
     async def _propose(
-        self, caller: Caller, command: CorrectStockLevel, kept: IngredientView
+        self, caller: Caller, bar: Bar, command: CorrectStockLevel, kept: IngredientView
     ) -> At[Ingredient]:
         backend = self._backend
         if not backend.supports(CorrectStockLevel):
@@ -167,6 +167,9 @@ class StockLevels:
             after = await self._inventory.ingredient(caller, command.ingredient_id, _LATEST)
             return after.to(lambda view: view.ingredient)
         command = msgspec.structs.replace(command, id=backend.ids.new_id(backend.now_ms()))
+        if command.sets_packs and not is_counted(kept.ingredient):
+            recognised = await recognise_tracked(backend, bar, kept)
+            command = msgspec.structs.replace(command, recognised=recognised)
         done = await backend.propose(caller, command)
         for movement in (await backend.rows([StockMovement.at(command.id)])).values():
             if isinstance(movement, StockMovement):

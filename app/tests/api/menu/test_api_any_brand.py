@@ -514,3 +514,17 @@ async def test_order_that_names_an_empty_bottle_holds_back_no_other(http: Http) 
     assert neat["servings_left"] == 4
     body = {"lines": [{"product_id": neat["id"], "quantity": 4}]}
     await host.send("POST", f"{host.path}/orders", body)
+
+
+async def test_new_bottle_gets_its_kind_and_the_waiting_order_in_the_command_that_stocks_it(
+    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    host = await gin_host(http, 40, 0)
+    await host.order("Neat")
+    await host.set_level("Larios", "0")
+    monkeypatch.setattr(member.node, "propose", spy := AsyncMock(wraps=member.node.propose))
+    await host.buy("Gordon's")
+    assert not await host.short_ids()
+    body = {"name": "Sipsmith", "unit": "ml"}
+    assert (await host.send("POST", f"{host.path}/ingredients", body))["kind"] == "Gin"
+    assert "SetKinds" not in stock_commands(spy)
