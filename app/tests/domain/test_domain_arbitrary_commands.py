@@ -45,7 +45,9 @@ def values(kind: Any, ids: list[str]) -> st.SearchStrategy[Any]:
     if isinstance(kind, type) and issubclass(kind, msgspec.Struct):
         return structs(kind, ids)
     if getattr(kind, "__origin__", None) is tuple:
-        return st.lists(values(get_args(kind)[0], ids), max_size=4).map(tuple)
+        parts = [values(part, ids) for part in get_args(kind) if part is not ...]
+        is_fixed = ... not in get_args(kind)
+        return st.tuples(*parts) if is_fixed else st.lists(parts[0], max_size=4).map(tuple)
     if getattr(kind, "__origin__", None) is Literal:
         return st.sampled_from(get_args(kind))
     return st.one_of(*(values(option, ids) for option in get_args(kind)))

@@ -14,7 +14,7 @@ from hypothesis import HealthCheck, settings
 from hypothesis.stateful import run_state_machine_as_test
 from test_domain_state_machine import BarModel
 
-from bitebyte.domain.apply import apply, needs
+from bitebyte.domain.apply import apply
 from bitebyte.domain.codec import next_state_hash
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.invariants import check
@@ -53,11 +53,14 @@ class StoredState:
 
     def execute(self, command: AnyCommand) -> Applied:
         self._rows = {}
-        while missing := needs(self, command):
-            found = self._run(self._database.state.load(missing))
-            self._rows |= {key: found.get(key) for key in missing}
         self._index += 1
-        applied = apply(self, command, self._index)
+        while True:
+            try:
+                applied = apply(self, command, self._index)
+                break
+            except NotLoaded as missing:
+                found = self._run(self._database.state.load(missing.keys))
+                self._rows |= {key: found.get(key) for key in missing.keys}
         self._hash = next_state_hash(self._hash, self._index, applied, self)
         entry = AppliedEntry(self._index, self._hash, applied.events)
         batch = FlushBatch(applied.changes, (entry,), self._index, self._hash, command.at_ms)

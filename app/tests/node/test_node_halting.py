@@ -37,9 +37,9 @@ NewOrder = Callable[[], PlaceOrder]
 def plant_in_apply(monkeypatch: pytest.MonkeyPatch, *only: Node) -> None:
     """Makes orders whose idempotency key contains POISON raise, on the given nodes or on all."""
 
-    def buggy(view: Any, command: AnyCommand, index: int) -> Applied[Any]:
+    def buggy(view: Any, command: AnyCommand, index: int, **options: bool) -> Applied[Any]:
         is_hit = not only or any(node._loop.applier.rows is view for node in only)
-        applied = apply(view, command, index)
+        applied = apply(view, command, index, **options)
         if is_hit and applied.changes and POISON in getattr(command, "idempotency_key", ""):
             raise ZeroDivisionError("planted")
         return applied
