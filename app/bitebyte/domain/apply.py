@@ -55,7 +55,7 @@ def apply(view: View, command: AnyCommand, index: int, *, is_on_loop: bool = Fal
         misfit = "a total must fit in 64 bits"
     except MISSING_ROW:
         # An order can expire or be cancelled while its deleted bar is half purged.
-        if is_explained_by_purge(view, partial(_handle, command, level)):
+        if is_explained_by_purge(view, partial(_handle, command, cluster_level(view))):
             return bar_not_found()
         raise
     except NotLoaded as missing:

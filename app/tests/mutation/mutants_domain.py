@@ -38,8 +38,8 @@ MUTANTS = (
         "jepsen: last bottle sold twice",
         Edit(
             stock.shortages_of,
-            "available = ingredient.on_hand - ingredient.reserved",
-            "available = ingredient.on_hand",
+            "ingredient.on_hand - ingredient.reserved",
+            "ingredient.on_hand",
         ),
         Edit(column_checks.column_violation, "in ordered:", "in ():"),
     ),
