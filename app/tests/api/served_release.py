@@ -7,10 +7,11 @@ import json
 import re
 from collections import Counter
 from collections.abc import AsyncGenerator, Iterator
-from functools import partial
+from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any, Final
 
+import aiohttp
 import httpx
 from access_matrix import Access, Who
 from api_operations import GIVEN, OPERATIONS, UNKNOWN_ID, call, filled, make_things
@@ -55,6 +56,8 @@ def comparable(value: Any) -> Any:
 def differences(place: str, old: Any, new: Any) -> Iterator[str]:
     """Describes how two values differ, apart from added fields. A description names no position
     in a list, so it stays the same as the list grows."""
+    if old == new:
+        return
     if isinstance(old, dict) and isinstance(new, dict):
         for name, value in old.items():
             yield from differences(f"{place} {name}", value, new.get(name))
@@ -70,7 +73,7 @@ def differences(place: str, old: Any, new: Any) -> Iterator[str]:
         )
         for pair in zip(*shared, strict=True):
             yield from differences(place, *pair)
-    elif old != new:
+    else:
         yield f"{place} was {old!r}, and is {new!r}"
 
 
@@ -82,10 +85,10 @@ def _label(released: set[str], item: Any) -> str:
     return next((str(item[name]) for name in ("kind", "field", "name") if name in fields), "item")
 
 
-def _outcome(response: httpx.Response) -> dict[str, Any]:
-    is_json = "json" in response.headers.get("Content-Type", "")
-    body = comparable(json.loads(response.text)) if is_json and response.text else None
-    return {"status": response.status_code, "body": body}
+@lru_cache(maxsize=512)  # Most of the reads after a write return what they did before it.
+def _outcome(status: int, content_type: str, content: bytes) -> dict[str, Any]:
+    body = comparable(json.loads(content)) if "json" in content_type and content else None
+    return {"status": status, "body": body}
 
 
 @dataclasses.dataclass
@@ -94,6 +97,8 @@ class Server:
 
     spec: NodeSpec
     stack: contextlib.AsyncExitStack
+    reader: aiohttp.ClientSession
+    """Sends the tens of thousands of reads, for which httpx needs as much CPU as the node."""
     scene: BarScene = dataclasses.field(init=False)
     callers: dict[str, Http] = dataclasses.field(init=False)
     things: dict[str, str] = dataclasses.field(init=False)
@@ -131,11 +136,15 @@ class Server:
         """Sends a request, and returns its status and body."""
         http = self.callers[who]
         http.client.cookies.clear()  # The callers share a client, which keeps a session's cookie.
-        return _outcome(await call(http, OPERATIONS[name], access, self.ids))
+        sent = await call(http, OPERATIONS[name], access, self.ids)
+        return _outcome(sent.status_code, sent.headers.get("Content-Type", ""), sent.content)
 
     async def read(self, who: str, path: str) -> dict[str, Any]:
-        options = {"params": {"consistency": "linearizable"}}
-        return _outcome(await self.callers[who].send("GET", filled(path, self.ids), **options))
+        http, url = self.callers[who], f"/api/v1{filled(path, self.ids)}?consistency=linearizable"
+        headers = {"Authorization": f"Bearer {http.token}"} if http.token else {}
+        async with self.reader.get(url, headers=headers, cookies=dict(http.client.cookies)) as sent:
+            assert sent.status != 429, "a throttled read would show no state"
+            return _outcome(sent.status, sent.content_type, await sent.read())
 
 
 def single_node(program: Path | None, dsn: str, folder: Path) -> NodeProcess:
@@ -170,7 +179,12 @@ async def served(node: NodeProcess, level: int) -> AsyncGenerator[Server]:
     node.start()
     try:
         await asyncio.to_thread(wait_until, has_level, what=f"level {level}", timeout_s=DEADLINE_S)
-        async with contextlib.AsyncExitStack() as stack:
-            yield Server(spec, stack)
+        async with (
+            aiohttp.ClientSession(
+                spec.url, cookie_jar=aiohttp.DummyCookieJar(), skip_auto_headers=["Accept-Encoding"]
+            ) as reader,
+            contextlib.AsyncExitStack() as stack,
+        ):
+            yield Server(spec, stack, reader)
     finally:
         node.stop()

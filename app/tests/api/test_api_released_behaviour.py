@@ -21,8 +21,8 @@ from smtp_server import SmtpServer, smtp_server
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.repository.state.applied_entries import kept_in
 from bitebyte_e2e.nodes.released_program import unpack_release
-from bitebyte_releases.corrections import uncorrected
-from bitebyte_releases.programs import kept, release_folders, release_id
+from bitebyte_releases.corrections import assert_only_corrections, compared_folders
+from bitebyte_releases.programs import kept, release_id
 from bitebyte_releases.sample import read_sample, rewind
 from bitebyte_releases.store import opened, state_hashes
 
@@ -30,8 +30,7 @@ pytestmark = pytest.mark.part("components")
 
 T = TypeVar("T")
 
-RELEASES: Final = [folder for folder in release_folders() if int(folder.name) >= 4]
-"""The older releases lack routes that the scene needs."""
+RELEASES: Final = compared_folders("behaviour")
 ENDS_THE_SCENE: Final = ("join_staff", "register_guest", "end_all_sessions", "sign_out")
 """These routes change who the callers are, so they run last, each in a scene of its own."""
 NO_STATE: Final = re.compile(r"/bars|/cluster|/push-key|.*/(qr|file|export)")
@@ -211,27 +210,16 @@ def test_added_fields_are_no_difference_but_changed_values_and_items_are() -> No
 
 
 @pytest.mark.part("behaviour")
-@pytest.mark.part("components", cases=["newest-sample"], order=1)
-@pytest.mark.parametrize(
-    ("release", "labels"),
-    [
-        pytest.param(RELEASES[-1], "update_product eighty_sixed", id="newest-sample"),
-        *(pytest.param(release, ".*", id=release_id(release)) for release in RELEASES),
-    ],
-)
+@pytest.mark.part("components", cases=["newest"], order=0)
+@pytest.mark.parametrize("release", RELEASES, ids=release_id)
 async def test_every_caller_gets_the_status_and_effect_of_the_release(
-    release: Path, labels: str, postgres_dsn: str, joiner_dsn: str, tmp_path: Path
+    release: Path, postgres_dsn: str, joiner_dsn: str, tmp_path: Path
 ) -> None:
     with smtp_server(tmp_path) as smtp:
         async with compared(release, postgres_dsn, joiner_dsn, tmp_path) as comparison:
-            released = filter(comparison.is_released, writes(smtp))
-            requests = [request for request in released if re.fullmatch(labels, request.label)]
+            requests = list(filter(comparison.is_released, writes(smtp)))
             assert requests
             for request in requests:
                 await comparison.send(request)
         assert await first_entry_replayed_differently(postgres_dsn, tmp_path) is None
-    found = uncorrected(release.name, comparison.found)
-    assert not found, (
-        "Where the release was wrong, write the line and the reason into"
-        " e2e/releases/corrections.toml:\n" + "\n".join(sorted(found))
-    )
+    assert_only_corrections("behaviour", release.name, comparison.found)

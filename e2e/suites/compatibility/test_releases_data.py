@@ -4,7 +4,7 @@ import asyncio
 import hashlib
 import json
 import shutil
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -23,7 +23,7 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.types import Identity
 from bitebyte_e2e.servers.webhook_receiver import receiving
 from bitebyte_releases.bursts import place_orders
-from bitebyte_releases.corrections import uncorrected
+from bitebyte_releases.corrections import assert_only_corrections
 from bitebyte_releases.exchanges import Caller, changed, missing
 from bitebyte_releases.programs import RELEASES, release_folders, release_id
 from bitebyte_releases.providers import providers
@@ -49,18 +49,22 @@ from bitebyte_releases.store import (
 pytestmark = pytest.mark.anyio
 
 
-def sample_cases() -> list[Any]:
-    """Released levels are left to the full tier, because only releases are upgrade sources."""
-    released_level = read_sample(release_folders()[-1]).level
+RELEASED_LEVEL = read_sample(release_folders()[-1]).level
+SAMPLE_LEVELS = {folder: read_sample(folder).level for folder in sample_folders()}
+OLDEST_AND_NEWEST = [release_folders()[0], release_folders()[-1]]
+
+
+def cases(folders: Iterable[Path], releases_in_ci: list[Path] = OLDEST_AND_NEWEST) -> list[Any]:
+    """Leaves all but these releases and the unreleased level to the full tier."""
     return [
-        pytest.param(folder, marks=pytest.mark.part("other-upgrades"))
-        if not folder.name.isdigit() and read_sample(folder).level <= released_level
-        else folder
-        for folder in sample_folders()
+        folder
+        if folder in releases_in_ci or SAMPLE_LEVELS[folder] > RELEASED_LEVEL
+        else pytest.param(folder, marks=pytest.mark.part("other-upgrades"))
+        for folder in folders
     ]
 
 
-FOLDERS = sample_cases()
+FOLDERS = cases(SAMPLE_LEVELS)
 
 
 @pytest.fixture(scope="module")
@@ -93,13 +97,13 @@ async def test_released_database_opens_with_the_same_state_hashes_and_responses(
             hashes = await state_hashes(member)
             answers = await look(client)
     assert sample.state_hashes.items() <= hashes.items()
-    assert not changed_answers(folder, answers)
+    assert_recorded_responses(folder, answers)
 
 
-def changed_answers(folder: Path, answers: dict[str, Any]) -> set[str]:
+def assert_recorded_responses(folder: Path, answers: dict[str, Any]) -> None:
     recorded = read_sample(folder).answers
     found = {line for name, told in recorded.items() for line in changed(name, told, answers[name])}
-    return uncorrected(folder.name, found)
+    assert_only_corrections("data", folder.name, found)
 
 
 @pytest.mark.parametrize("folder", FOLDERS[1:], ids=release_id)
@@ -125,7 +129,7 @@ async def test_a_backup_is_verified_and_restored_with_its_archived_log(
         ):
             answers = await look(client)
     assert restored.index > name.index
-    assert not changed_answers(folder, answers)
+    assert_recorded_responses(folder, answers)
 
 
 async def test_retrying_an_order_that_the_rust_path_stored_returns_that_order(
@@ -153,10 +157,12 @@ async def test_retrying_an_order_that_the_rust_path_stored_returns_that_order(
 
 
 @pytest.mark.part("product", cases=["newest"], order=2)
+@pytest.mark.parametrize("folder", cases(SAMPLE_LEVELS, release_folders()), ids=release_id)
 async def test_replaying_a_released_log_gives_the_recorded_state_hashes(
     server: EmbeddedPostgres, folder: Path, tmp_path: Path
 ) -> None:
-    """During a rolling upgrade, members of both versions apply the same log."""
+    """During a rolling upgrade, members of both versions apply the same log. Each release's log
+    takes the rules of another level, so CI replays them all."""
     sample = read_sample(folder)
     dsn = await restore(server, f"replayed_{folder.name}", read_store(folder))
     commands = await rewind(dsn)
@@ -187,7 +193,7 @@ async def test_snapshot_of_a_released_version_is_installed(
     assert kinds >= read_sample(folder).known.entities
 
 
-@pytest.mark.parametrize("folder", release_folders(), ids=release_id)
+@pytest.mark.parametrize("folder", cases(release_folders()), ids=release_id)
 async def test_recorded_requests_of_a_released_client_still_work(
     server: EmbeddedPostgres, folder: Path, tmp_path: Path
 ) -> None:
@@ -212,7 +218,7 @@ async def test_recorded_requests_of_a_released_client_still_work(
     told = {event["type"]: event for event in receiver.events}
     for kind, body in sample.webhooks.items():
         found |= missing(f"webhook {kind}", body, told.get(kind))
-    assert not uncorrected(folder.name, found)
+    assert_only_corrections("client", folder.name, found)
 
 
 def test_commands_unknown_to_a_release_require_a_higher_level(

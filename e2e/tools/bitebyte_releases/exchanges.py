@@ -173,7 +173,30 @@ def changed(place: str, old: Any, new: Any) -> set[str]:
             for number, (before, now) in enumerate(zip(old, new, strict=True))
             for line in changed(f"{place} {number}", before, now)
         }
+    if isinstance(old, list) and isinstance(new, list):
+        return set(_changed_items(place, old, new))
     return set() if old == new else {f"{place} was {old!r}, and is {new!r}"}
+
+
+def _changed_items(place: str, old: list[Any], new: list[Any]) -> Iterator[str]:
+    """Describes each item that only one of two lists has, or that is out of order."""
+    kept = [-1]
+    for number, item in enumerate(old):
+        same = (at for at in range(kept[-1] + 1, len(new)) if not changed("", item, new[at]))
+        if (at := next(same, None)) is None:
+            yield f"{place} {number} is gone: {_summary(item)}"
+        else:
+            kept.append(at)
+    for number, item in enumerate(new):
+        if number not in kept:
+            yield f"{place} {number} is new: {_summary(item)}"
+
+
+def _summary(item: Any) -> str:
+    """Lists an item's values, without the ids, which differ between samples."""
+    if isinstance(item, dict):
+        return f"({', '.join(map(_summary, item.values()))})"
+    return _ID.sub("*", repr(item))
 
 
 def _body_of(answer: httpx.Response) -> Any:
