@@ -49,7 +49,12 @@ async def record_origin(source: BackupSource, store: BackupStore, cluster_id: in
     member has that information. Raises StoreUnavailable or RepositoryError."""
     parent = await source.parent_of(cluster_id)
     if parent is not None:
-        origin = Origin(parent_id=parent.cluster_id, index=parent.index, at_ms=parent.at_ms)
+        origin = Origin(
+            parent_id=parent.cluster_id,
+            index=parent.index,
+            at_ms=parent.at_ms,
+            request=parent.request,
+        )
         await store.write(origin_path(cluster_id), encode(origin))
 
 

@@ -127,6 +127,8 @@ class Origin(msgspec.Struct, frozen=True, kw_only=True):
     index: int
     """The last entry that it shares with its parent."""
     at_ms: int
+    request: str | None = None
+    """See `Copy.request`."""
 
 
 class Owner(msgspec.Struct, frozen=True, kw_only=True):

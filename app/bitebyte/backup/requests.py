@@ -8,6 +8,7 @@ import msgspec
 import structlog
 
 from bitebyte.backup.formats import FoundBackup
+from bitebyte.backup.survey import PolledSurvey
 
 REMEMBERED_MAX: Final = 64
 """The number of outcomes kept in memory. An evicted backup is found again in the store."""
@@ -28,8 +29,14 @@ class Outcome(msgspec.Struct, frozen=True):
 class BackupRequests:
     """Runs one member's on-demand backups, one at a time. Call `close` when done."""
 
-    def __init__(self, place: str, make_once: Callable[[str], Awaitable[FoundBackup]]) -> None:
+    def __init__(
+        self,
+        place: str,
+        make_once: Callable[[str], Awaitable[FoundBackup]],
+        survey: PolledSurvey | None = None,
+    ) -> None:
         self.place = place
+        self.survey = survey
         self._make_once = make_once
         self._tasks: dict[tuple[str, int], asyncio.Task[Outcome]] = {}
 

@@ -1,17 +1,19 @@
 """`bitebyte machine alone`: recovers a home install from permanent quorum loss."""
 
 import asyncio
-from datetime import datetime
+import shlex
 from pathlib import Path
-from typing import Annotated, Any, Final
+from typing import TYPE_CHECKING, Annotated, Final
 
 import msgspec
 import typer
 
+from bitebyte.cli.backup_options import PasswordFile, Store
 from bitebyte.cli.errors import fail
 from bitebyte.cli.home_options import Data, data_folder
 from bitebyte.cli.machine import machine
 from bitebyte.cli.running_bar import own_command
+from bitebyte.home.backups import read_backups
 from bitebyte.home.folder import (
     FolderError,
     Identity,
@@ -21,12 +23,16 @@ from bitebyte.home.folder import (
     write_identity,
 )
 
+if TYPE_CHECKING:
+    from bitebyte.cli.recovery_offer import GivenStore
+
 WARNING: Final = """\
 {name} would become the bar's only machine.
 
-  It has all data up to {newest}.
-  Orders that the other machines confirmed after that will be lost.
-  The other machines are removed permanently. They can rejoin as new machines.
+{offer}
+
+Orders that were confirmed after the chosen copy's last entry will be lost.
+The other machines are removed permanently. They can rejoin as new machines.
 
 If there is any way to restart one of the others, do that instead.
 Power off the missing machines first, in case they are only disconnected and still taking orders.
@@ -55,29 +61,42 @@ def alone(
         ),
     ] = None,
     data: Data = None,
+    store: Store = None,
+    password_file: PasswordFile = None,
 ) -> None:
     """Recover on this machine alone after **permanently** losing most of the bar's machines.
 
     Stop the bar on this machine first. Without `--confirm`, this only reports what would be lost.
+    If the backups are ahead of this machine, it catches up from them.
 
-    Exit codes: 0 report shown, or done; 1 refused, nothing changed.
+    Exit codes: 0 report shown, or done; 1 refused, nothing lost.
     """
+    from bitebyte.cli.recovery_offer import GivenStore
     from bitebyte.repository.errors import RepositoryError
 
     folder = data_folder(data)
+    given = {"--data": data, "--store": store, "--password-file": password_file}
+    options = "".join(
+        f" {name} {shlex.quote(str(value))}" for name, value in given.items() if value
+    )
     try:
         with lock_folder(folder):
             identity = read_identity(folder)
             if identity is None or not identity.has_served or identity.has_left:
                 fail(f"no bar found in {folder}; choose another folder with --data")
-            typer.echo(asyncio.run(_go_on(folder, identity, confirm)))
+            known = read_backups(folder)
+            backups = GivenStore(store or (known.store if known else None), password_file, folder)
+            typer.echo(asyncio.run(_go_on(folder, identity, confirm, backups, options)))
     except (FolderError, RepositoryError, OSError) as error:
         fail(str(error))
 
 
-async def _go_on(folder: Path, identity: Identity, confirm: str | None) -> str:
+async def _go_on(
+    folder: Path, identity: Identity, confirm: str | None, backups: "GivenStore", options: str
+) -> str:
     """Recovers, or only reports without `confirm`. Returns the output. Raises RepositoryError."""
-    from bitebyte.repository.maintenance.recovery import inspect, recover
+    from bitebyte.cli.recovery_offer import accept_offer, make_offer
+    from bitebyte.repository.maintenance.recovery import inspect
     from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 
     server = await EmbeddedPostgres.start(database_dir(folder))
@@ -85,11 +104,19 @@ async def _go_on(folder: Path, identity: Identity, confirm: str | None) -> str:
         report = await inspect(server.dsn)
         now = report.identity
         if (now.cluster_id, now.member_id) == (identity.cluster_id, identity.member_id):
-            if len(report.conf_state.voters) == 1:
+            if report.conf_state.voters == (now.member_id,):
                 return f"{now.name} is already the bar's only machine."
             if confirm is None:
-                return _warning(report)
-            now = await recover(server.dsn, confirmation=confirm)
+                offer = await make_offer(report, backups)
+                confirming = f"--confirm {offer.confirmation}{options}"
+                return WARNING.format(
+                    name=now.name,
+                    offer=offer,
+                    term=report.last_term,
+                    index=report.last_index,
+                    command=f"{own_command()} machine alone {confirming}",
+                )
+            now = await accept_offer(server.dsn, confirm, backups)
         # If the ids differed, an earlier run recovered the database but did not get to this step.
         identity = msgspec.structs.replace(
             identity, cluster_id=now.cluster_id, member_id=now.member_id
@@ -98,14 +125,3 @@ async def _go_on(folder: Path, identity: Identity, confirm: str | None) -> str:
         return DONE.format(name=now.name)
     finally:
         await server.stop()
-
-
-def _warning(report: Any) -> str:
-    newest = datetime.fromtimestamp(report.log_time_ms / 1000).astimezone()
-    return WARNING.format(
-        name=report.identity.name,
-        newest=newest.strftime("%Y-%m-%d %H:%M:%S"),
-        term=report.last_term,
-        index=report.last_index,
-        command=f"{own_command()} machine alone --confirm {report.confirmation}",
-    )

@@ -5,9 +5,11 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Annotated, Any
 
+import msgspec
 import typer
 
 from bitebyte.cli.admin_client import AsJson
+from bitebyte.cli.backup_options import PasswordFile, Store
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.outcome import print_json
 
@@ -34,30 +36,38 @@ def recover(
     database_dsn_file: DsnFile = None,
     confirm: Confirm = None,
     as_json: AsJson = False,
+    store: Store = None,
+    password_file: PasswordFile = None,
 ) -> None:
     """Recover from **permanent** quorum loss by forming a new cluster from one stopped member.
 
-    Without `--confirm`, this only reports what the member holds and what may be lost. Run the
-    report on every surviving database and choose the highest last term, then the highest last
-    index. The new cluster rejects members of the old one.
+    Without `--confirm`, this only reports what the member and the backups hold, and what may be
+    lost. Run the report on every surviving database and choose the highest last term, then the
+    highest last index. That member catches up from the backups if they are ahead. The new cluster
+    rejects members of the old one.
 
-    Exit codes: 0 report shown, or recovered; 1 refused, nothing changed; 2 usage error.
+    Exit codes: 0 report shown, or recovered; 1 refused, nothing lost; 2 usage error.
     """
     if (data_dir is None) == (database_dsn_file is None):
         fail("give either --data-dir or --database-dsn-file", exit_code=USAGE)
     if data_dir is not None and not (data_dir / "postgres" / "PG_VERSION").is_file():
         fail(f"--data-dir: {data_dir} holds no node database", exit_code=USAGE)
+    from bitebyte.cli.recovery_offer import GivenStore, accept_offer, make_offer
     from bitebyte.repository.errors import RepositoryError
     from bitebyte.repository.maintenance.recovery import inspect
-    from bitebyte.repository.maintenance.recovery import recover as recover_database
     from bitebyte.repository.postgres.embedded import EmbeddedPostgres
+
+    backups = GivenStore(store, password_file)
 
     async def run(dsn: str) -> None:
         if confirm is None:
-            report = _told(await inspect(dsn))
-            _tell(report, _warning(report), as_json=as_json)
+            member = await inspect(dsn)
+            offer = await make_offer(member, backups)
+            copies = msgspec.to_builtins({"copies": offer.copies, "chosen": offer.newest})
+            report = _told(member) | copies | {"confirm": offer.confirmation}
+            _tell(report, _warning(report, str(offer)), as_json=as_json)
             return
-        new = await recover_database(dsn, confirmation=confirm)
+        new = await accept_offer(dsn, confirm, backups)
         ids = {"cluster_id": str(new.cluster_id), "id": str(new.member_id), "name": new.name}
         _tell({"outcome": "done", **ids}, next_steps(ids), as_json=as_json)
 
@@ -110,7 +120,6 @@ def _told(report: Any) -> dict[str, Any]:
         "changes_to_void": report.changes_to_void,
         "log_time": _time(report.log_time_ms),
         "last_entry": None if last is None else describe_entry(last, commit_index=0)["name"],
-        "confirm": report.confirmation,
     }
 
 
@@ -118,7 +127,7 @@ def _time(time_ms: int) -> str | None:
     return datetime.fromtimestamp(time_ms / 1000, UTC).isoformat() if time_ms else None
 
 
-def _warning(report: dict[str, Any]) -> str:
+def _warning(report: dict[str, Any], copies: str) -> str:
     left_out = ", ".join(report["left_out"]) or "nobody"
     lines = [
         f"{report['name']} (member {report['id']} of cluster {report['cluster_id']})",
@@ -128,11 +137,13 @@ def _warning(report: dict[str, Any]) -> str:
         f"  applied             through index {report['applied_index']:,}, newest command of"
         f" {report['log_time'] or 'no time'}",
         "",
+        copies,
+        "",
         "If you continue:",
         f"  - Permanently removed: {left_out}. They can rejoin only with empty databases.",
-        "  - Lost: every order that was confirmed and is not among the entries above.",
+        "  - Lost: every order that was confirmed and is not in the chosen copy.",
         f"  - {report['uncertain_entries']:,} entries above the known commit index will be "
-        "committed, whether or not they were acknowledged.",
+        "committed, whether or not they were acknowledged, unless the backups replace them.",
     ]
     if report["changes_to_void"]:
         lines.append(f"  - {report['changes_to_void']} pending membership changes are dropped.")

@@ -34,7 +34,7 @@ from bitebyte.config.addresses import (
 )
 
 _SLICE = re.compile(rf"{NAME.pattern}/[a-z0-9]([a-z0-9.-]{{0,251}}[a-z0-9])?")
-_SURVIVOR = re.compile(r"([1-9][0-9]{0,18}):([1-9][0-9]{0,18})")
+_SURVIVOR = re.compile(r"([1-9][0-9]{0,18}):([1-9][0-9]{0,18})(?:\+([0-9]{1,19}))?")
 
 NTFY_SERVER_DEFAULT = "https://ntfy.sh"
 
@@ -111,9 +111,10 @@ class NodeConfig(BaseSettings):
     """Surviving member to recover from after permanent quorum loss, as CLUSTERID:MEMBERID. Requires
     --join.
 
-    That member becomes the only voter of `--cluster-id`, as with `bitebyte recover`; entries it
-    never received are lost. The other members set their data aside and wait to be added. Ignored
-    for any other database.
+    That member catches up from `--backup-store` and becomes the only voter of `--cluster-id`, as
+    with `bitebyte recover`; entries that neither has are lost. With `+INDEX` appended, it exits
+    unless the store brings it up to that entry. The other members set their data aside and wait to
+    be added. Ignored for any other database.
     """
 
     data_dir: Path | None = None
@@ -569,6 +570,12 @@ class NodeConfig(BaseSettings):
         """The cluster id and member id in `recover_from`."""
         match = _SURVIVOR.fullmatch(self.recover_from or "")
         return None if match is None else (int(match[1]), int(match[2]))
+
+    @property
+    def promised_index(self) -> int:
+        """The log index in `recover_from`, or 0."""
+        match = _SURVIVOR.fullmatch(self.recover_from or "")
+        return int(match[3] or 0) if match else 0
 
     @property
     def site_url(self) -> str:

@@ -26,6 +26,7 @@ from bitebyte.backup.schedule import (
     turn_of,
 )
 from bitebyte.backup.store import BackupStore
+from bitebyte.backup.survey import PolledSurvey, survey_store
 from bitebyte.main.backup_job import BackupMaker, BackupPlan, BackupStatusPublisher
 from bitebyte.node.node import Node
 from bitebyte.repository.maintenance.backup_source import BackupSource
@@ -62,13 +63,14 @@ async def keeping_backups(
         yield None
         return
     maker = BackupMaker(plan, dsn, node, metrics)
-    requests = BackupRequests(plan.place, maker.make_once)
+    survey = PolledSurvey(partial(survey_store, plan.place, maker.store, node.identity.cluster_id))
+    requests = BackupRequests(plan.place, maker.make_once, survey)
     task = asyncio.create_task(BackupScheduler(plan, dsn, node, maker).run())
     try:
         yield requests
     finally:
         task.cancel()
-        await asyncio.gather(task, requests.close(), return_exceptions=True)
+        await asyncio.gather(task, requests.close(), survey.close(), return_exceptions=True)
 
 
 class BackupScheduler:

@@ -1,22 +1,28 @@
 """Bootstraps a new cluster from a backup."""
 
+import msgspec
 import structlog
 
+from bitebyte.backup.copies import describe_risks
 from bitebyte.backup.errors import AmbiguousLineage, BackupError, LogGap
-from bitebyte.backup.foreign_store import open_foreign_store
+from bitebyte.backup.inspection import read_lineage
 from bitebyte.backup.key_archive import read_archived_keys
-from bitebyte.backup.reading import RestoreTarget
-from bitebyte.backup.restoration import choose_backups, restore_first_intact
-from bitebyte.backup.store import BackupStore
+from bitebyte.backup.restoration import Restored, restore_first_intact
+from bitebyte.backup.survey import archived_copy, utc_text
 from bitebyte.config import NodeConfig
 from bitebyte.main.restore_cleanup import clean_up_restore
+from bitebyte.main.restore_plan import RestorePlan, plan_restore, request_of
 from bitebyte.main.restore_secrets import Rekeying
 from bitebyte.repository.errors import RepositoryError
 from bitebyte.repository.maintenance.backup_source import BackupSource
+from bitebyte.repository.maintenance.restore_report import RestoreReport, write_restore_report
 from bitebyte.service.kernel.encryption_keys import BadKeys, SealingKeys, merge_keys
 from bitebyte.service.kernel.keyring import read_key_file
 
-NEWEST = "newest"
+LEFTOVER_WARNING = (
+    "The same restore settings were carried out before, so the newest data since then was restored "
+    "instead. To go back on purpose, set a different target time."
+)
 
 log = structlog.get_logger()
 
@@ -27,29 +33,21 @@ async def begin_with_backup(config: NodeConfig, dsn: str) -> None:
     Raises RepositoryError. After a failure, a restarted process waits for the request again, or
     calls `resume_restore` if the database already had its identity.
     """
-    until = config.restore_until
-    moment = RestoreTarget(None if until is None else int(until.timestamp() * 1000))
-    wanted = None if config.restore_backup == NEWEST else config.restore_backup
     new = await BackupSource(dsn).identity()
     try:
-        store = await _open_store(config)
-        names = await choose_backups(store, wanted, moment, config.restore_lineage)
-        name = names[0]
-        if config.restore_store and not moment.allows(name.index, name.made_at_s * 1000):
-            raise BackupError(
-                f"backup {name.id} was made after {until}: name an older one, or none"
-            )
-        rekeying = await _plan_rekeying(config, await read_archived_keys(store))
+        plan = await plan_restore(config)
+        rekeying = await _plan_rekeying(config, await read_archived_keys(plan.store))
         restored = await restore_first_intact(
-            store,
-            names,
-            until=moment,
+            plan.store,
+            plan.backups,
+            until=plan.until,
             dsn=dsn,
             new=new,
             allow_partial=config.restore_allow_partial,
-            is_named=wanted is not None,
+            is_named=plan.is_named,
             replaces_unfinished=True,
         )
+        report = await _report(plan, restored)
     except (BackupError, OSError) as error:
         raise RepositoryError(
             f"cannot bootstrap the cluster from the backup: {error}{_remedy(config, error)}"
@@ -58,11 +56,14 @@ async def begin_with_backup(config: NodeConfig, dsn: str) -> None:
         log.warning("backup.skipped", reason=reason)
     if restored.lost is not None:
         log.warning("node.restored_partially", reason=str(restored.lost))
+    await write_restore_report(dsn, request_of(config), report)
     settled = await clean_up_restore(dsn, rekeying)
     if rekeying.changed and rekeying.own.sealing is None:
         log.warning("sealing.restored_unencrypted", count=rekeying.changed)
-    log.info(
+    (log.warning if report.warning else log.info)(
         "node.restored",
+        store=report.store,
+        warning=report.warning,
         backup=restored.backup.id,
         index=restored.index,
         sessions_ended=settled.sessions_ended,
@@ -106,11 +107,18 @@ def _remedy(config: NodeConfig, error: Exception) -> str:
     return ""
 
 
-async def _open_store(config: NodeConfig) -> BackupStore:
-    if config.restore_store is not None and config.restore_secret_dir is not None:
-        return await open_foreign_store(
-            config.restore_store, config.restore_secret_dir, config.restore_endpoint
-        )
-    assert config.backup_store is not None, "the configuration was checked"
-    assert config.backup_password_file is not None, "the same"
-    return await BackupStore.open_with_file(config.backup_store, config.backup_password_file)
+async def _report(plan: RestorePlan, restored: Restored) -> RestoreReport:
+    lineage = await read_lineage(plan.store, restored.backup.cluster_id)
+    source = await archived_copy(plan.store, lineage)
+    kept = msgspec.structs.replace(
+        source, last_index=restored.index, last_change=utc_text(restored.time_ms)
+    )
+    risks = describe_risks(list(dict.fromkeys((source, *plan.copies))), kept)
+    return RestoreReport(
+        store=kept.place,
+        lineage=kept.lineage,
+        backup=restored.backup.id,
+        last_index=kept.last_index,
+        last_change=kept.last_change,
+        warning=" ".join([LEFTOVER_WARNING, *risks] if plan.is_leftover else risks),
+    )

@@ -64,6 +64,7 @@ from bitebyte.main.volume_watch import VolumeWatch
 from bitebyte.repository.availability import is_server_lost
 from bitebyte.repository.database import Database
 from bitebyte.repository.errors import DatabaseUnavailable, RepositoryError
+from bitebyte.repository.maintenance.restore_report import RestoreReport, read_restore_report
 from bitebyte.repository.maintenance.restoring import is_restore_unfinished
 from bitebyte.repository.maintenance.scrubbing import damage_in
 from bitebyte.repository.retirement import Contact
@@ -266,7 +267,8 @@ class NodeProcess:
             if await is_restore_unfinished(dsn):
                 async with without_member(http, "a backup is being restored"):
                     await resume_restore(config, dsn)
-            await leave_lost_cluster(config, dsn, certificates.peer)
+            catching_up = without_member(http, "it is catching up from the backups")
+            await leave_lost_cluster(config, dsn, certificates.peer, catching_up)
             await stack.enter_async_context(
                 admin_listener(config, self._admin_app, certificates.admin)
             )
@@ -296,7 +298,8 @@ class NodeProcess:
                 ):
                     self._has_served = True
                     self._readings.watch(member)
-                    self._answer_operators(member, backups, certificates)
+                    restore = await read_restore_report(dsn) if config.restore_backup else None
+                    self._answer_operators(member, backups, certificates, restore)
                     ending = await self._serve(member, dsn, http, certificates.site, keeping)
                     self._readings.watch(None)
                     if ending is StopReason.FAILED:
@@ -374,7 +377,11 @@ class NodeProcess:
         return ending
 
     def _answer_operators(
-        self, member: OpenMember, backups: BackupRequests | None, certificates: Certificates
+        self,
+        member: OpenMember,
+        backups: BackupRequests | None,
+        certificates: Certificates,
+        restore: RestoreReport | None,
     ) -> None:
         assert member.log_clock is not None, "open_member makes it"
         self._admin_app.show(
@@ -386,6 +393,7 @@ class NodeProcess:
                 setup_problem=lambda: member.setup.problem if member.setup else "",
                 settings_problem=lambda: member.managed.problem if member.managed else "",
                 key_check=member.key_check,
+                restore=restore,
                 of_process=[
                     administration_router(member.app.services),
                     backups_router(backups),

@@ -214,6 +214,50 @@ def test_removed_machine_prints_how_to_rejoin(home: HomeNetwork) -> None:
     assert "no open invitation" in home.machine("attic").type(line, exit_code=1)
 
 
+@pytest.mark.timeout(600)
+def test_machine_that_was_off_recovers_the_orders_that_only_the_backups_have(
+    home: HomeNetwork, tmp_path: Path
+) -> None:
+    counter, kitchen, attic = map(home.machine, ("counter", "kitchen", "attic"))
+    bar, merchant, customers = open_former_folder(counter)
+    serving = counter.start("bitebyte serve")
+    serving.wait_for_output(OPEN)
+    second = invite(counter, kitchen, "Two machines")
+    third = invite(counter, attic, "Three machines")
+    share = tmp_path / "share"
+    for machine in (counter, kitchen, attic):
+        create = f"bitebyte backup create --store {share}"
+        machine.start(create, BITEBYTE_BACKUP_PASSWORD=PASSWORD).process.wait_exit(0)
+    workload = Workload(
+        urls=lambda: {"counter": counter.url},
+        bar=bar,
+        customer_tokens=customers,
+        merchant_token=merchant,
+        seed=7,
+    )
+    with workload:
+        wait_for_orders(workload)
+        third.end(signal.SIGKILL)
+        wait_for_orders(workload)
+    with Client(counter.url, token=merchant) as client:
+        last = int(client.expect(200, "GET", "/cluster")["state"]["index"])
+    wait_until(
+        lambda: any(int(path.name.partition("-")[2]) >= last for path in share.glob("*/log/0*")),
+        what="the log is archived",
+    )
+    serving.end(signal.SIGKILL)
+    second.end(signal.SIGKILL)
+
+    offer = attic.type("bitebyte machine alone")
+    assert re.search(r"volume attic .*\n  archive .* <- chosen", offer), offer
+    attic.type(offer.splitlines()[-1].strip())
+    attic.start("bitebyte serve").wait_for_output(OPEN)
+    state = node_state("attic", attic.url, bar, token=merchant, at_least=None)
+    print(f"{offer}\n{len(state.orders)} of {workload.history.confirmed_count()} orders")
+    assert checks.check_orders(state, workload.history) == []
+    assert checks.check_stock(state, bar) == []
+
+
 def test_interrupted_join_is_reported_and_can_be_retried(home: HomeNetwork) -> None:
     counter, kitchen = home.machine("counter"), home.machine("kitchen")
     counter.start("bitebyte serve").wait_for_output(OPEN)

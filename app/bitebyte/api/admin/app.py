@@ -34,6 +34,7 @@ def create_admin_app(
     setup_problem: Callable[[], str] = str,
     settings_problem: Callable[[], str] = str,
     key_check: KeyCheck | None = None,
+    restore: object = None,
 ) -> ASGIApp:
     """Returns the admin API of a running node.
 
@@ -41,7 +42,7 @@ def create_admin_app(
     exists only if `found` is given. `of_process` adds routes for components outside the node.
     """
     api = FastAPI(title="BiteByte admin API", openapi_url=None, docs_url=None, redoc_url=None)
-    api.state.admin = AdminState(node, entries, setup_problem, settings_problem, key_check)
+    api.state.admin = AdminState(node, entries, setup_problem, settings_problem, key_check, restore)
     add_admin_exception_handlers(api)
     for part in (identity, members, log_pages, halts, verification, snapshots):
         api.include_router(part.router, prefix=ADMIN_PATH)

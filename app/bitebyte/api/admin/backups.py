@@ -1,4 +1,4 @@
-"""The admin route for on-demand backups."""
+"""The admin routes for on-demand backups and the contents of the backup store."""
 
 from typing import Annotated
 
@@ -20,7 +20,7 @@ class BackupOrder(RequestModel):
 
 
 def backups_router(requests: BackupRequests | None) -> APIRouter:
-    """Returns the backup route. `requests` is None if this member makes no backups."""
+    """Returns the backup routes. `requests` is None if this member makes no backups."""
     router = APIRouter(route_class=StrictRoute)
 
     async def back_up(
@@ -42,5 +42,12 @@ def backups_router(requests: BackupRequests | None) -> APIRouter:
             }
         return JsonAnswer(answer, index=admin.node.applied_index)
 
+    async def list_archives(admin: WithAdmin) -> Response:
+        """Lists the lineages in this member's store, without needing a leader. Responds
+        immediately; poll until `copies` is not null."""
+        copies = requests.survey.poll() if requests and requests.survey else ()
+        return JsonAnswer({"copies": copies}, index=admin.node.applied_index)
+
+    router.get("/archives")(list_archives)
     router.put("/backups/{key}")(back_up)
     return router

@@ -19,7 +19,9 @@ async def get_identity(admin: WithAdmin) -> Response:
     """Returns this node's identity from memory, without needing a leader. Ids are strings because
     they have 63 bits. `state` is the membership state; `removed` is permanent."""
     encryption = admin.key_check.report() if admin.key_check else None
-    return identity_answer(admin.node, admin.setup_problem(), admin.settings_problem(), encryption)
+    return identity_answer(
+        admin.node, admin.setup_problem(), admin.settings_problem(), encryption, admin.restore
+    )
 
 
 def identity_answer(
@@ -27,6 +29,7 @@ def identity_answer(
     setup_problem: str = "",
     settings_problem: str = "",
     encryption: KeyReport | None = None,
+    restore: object = None,
 ) -> Response:
     status = node.status()
     own = next(member for member in status.members if member.id == status.member_id)
@@ -50,6 +53,7 @@ def identity_answer(
             "settings_problem": settings_problem,
             "backups": backups_of(backups, now_ms=SystemClock().now_ms()),
             "encryption": encryption,
+            "restore": restore,
         },
         index=status.applied_index,
     )

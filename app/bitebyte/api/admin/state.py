@@ -39,6 +39,8 @@ class AdminState:
     settings_problem: Callable[[], str] = str
     """Returns why `--managed-settings-file` could not be applied, or an empty string."""
     key_check: KeyCheck | None = None
+    restore: object = None
+    """A JSON-encodable report on the backup that this member restored, if it did."""
 
 
 def admin_state(request: Request) -> AdminState:

@@ -22,7 +22,8 @@ SELECT applied_index, (SELECT coalesce(max(index), 0) FROM raft_log), EXISTS (
 _POLL_S = 0.05
 _HAS_TABLES = "SELECT to_regclass('applied_state') IS NOT NULL"
 _PARENT = """
-SELECT old_cluster_id, last_index, (extract(epoch FROM recovered_at) * 1000)::bigint
+SELECT old_cluster_id, last_index, (extract(epoch FROM recovered_at) * 1000)::bigint,
+    to_jsonb(recovery_history) ->> 'restore_request' -- a stopped member may lack the column
 FROM recovery_history WHERE new_cluster_id = $1
 """
 _FORMER_CLUSTERS = "SELECT old_cluster_id FROM recovery_history"
@@ -35,6 +36,8 @@ class Parent(msgspec.Struct, frozen=True):
     index: int
     """The last entry that the two clusters share."""
     at_ms: int
+    request: str | None = None
+    """Identifies the restore settings that created the new cluster."""
 
 
 class CommittedEntries(msgspec.Struct, frozen=True):

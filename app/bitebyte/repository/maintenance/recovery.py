@@ -169,6 +169,13 @@ async def describe(database: Database, identity: Identity) -> tuple[RecoveryRepo
     return report, stored
 
 
+def has_entry(stored: StoredLog, term: int, index: int) -> bool:
+    """Returns whether the member has this committed entry, in its log or in its state."""
+    if index <= stored.hard_state.commit:
+        return True
+    return index <= stored.last_index and _term_at(stored.term_runs, index) == term
+
+
 def _term_at(term_runs: Sequence[TermRun], index: int) -> int:
     position = bisect_right(term_runs, index, key=lambda run: run.first_index)
     return term_runs[position - 1].term if position else 0

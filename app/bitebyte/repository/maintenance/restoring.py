@@ -40,7 +40,9 @@ class StoredSnapshot(msgspec.Struct, frozen=True):
     sha256: bytes
 
 
-async def install_snapshot(database: Database, snapshot: StoredSnapshot) -> None:
+async def install_snapshot(
+    database: Database, snapshot: StoredSnapshot, hard_state: HardState | None = None
+) -> None:
     """Replaces the state with the snapshot, once all of it has been verified.
 
     Raises SnapshotDamaged, DatabaseUnavailable, WriteFailed, or any error from `pieces`.
@@ -53,7 +55,7 @@ async def install_snapshot(database: Database, snapshot: StoredSnapshot) -> None
     except BaseException:
         await database.snapshots.drop_stage()
         raise
-    hard_state = HardState(term=snapshot.meta.term, commit=snapshot.meta.index)
+    hard_state = hard_state or HardState(term=snapshot.meta.term, commit=snapshot.meta.index)
     await database.snapshots.install(snapshot.meta, hard_state)
 
 
