@@ -146,7 +146,8 @@ def offer_of(cluster_state: ClusterState) -> RecoveryOffer:
         raise Failure(f"{cluster_state.name} has quorum, so there is nothing to recover from.")
     raise Failure(
         "recovery is not available. It requires lost quorum, a reachable survivor whose PVC has "
-        "not been deleted, no fenced members and a running operator. If there is no survivor, "
+        "not been deleted, no fenced members and a running operator. The survivor first reads the "
+        "backup store, which can take a minute. If there is no survivor, "
         f"restore a backup. {_explain_hint(cluster_state)}"
     )
 

@@ -70,7 +70,7 @@ ADVICE: Final[dict[str, Advice]] = {
     "Creating": _BEGINS,
     "AwaitingData": Advice(
         "The existing cluster resumes as soon as a majority of its members are up.",
-        "Reattach the missing volumes. Starting over destroys their data.",
+        "Reattach any missing volumes, and check that the pods can start.",
     ),
     "BootstrapInterrupted": Advice(
         "Nothing: orders may have been taken, so the cluster is not bootstrapped again.",

@@ -32,6 +32,7 @@ def format_status(cluster_state: ClusterState, operator: OperatorLiveness) -> st
         ),
         ("Can lose:", "unknown" if is_unknown else _tolerance(cluster_state)),
         *_backup_rows(cluster_state),
+        *([("Restored:", str(status.restore))] if status.restore else []),
         ("Operator:", operator.text),
     ]
     available = status.condition(AVAILABLE)
@@ -44,6 +45,10 @@ def format_status(cluster_state: ClusterState, operator: OperatorLiveness) -> st
     parts = [table(rows), format_members(cluster_state)]
     if status.placement_warning and leader is not None:
         parts.append(f"Warning: {status.placement_warning}")
+    if status.restore is not None and status.restore.warning:
+        parts.append(f"Note on the restore: {status.restore.warning}")
+    if status.restore_skipped:
+        parts.append(f"Warning: {status.restore_skipped}")
     if (conflict := status.condition(OPERATOR_CONFLICT)) is not None:
         parts.append(f"Warning: {conflict.message}")
     if status.unchecked_references:
@@ -97,13 +102,36 @@ def format_members(cluster_state: ClusterState) -> str:
 
 
 def format_offer(offer: RecoveryOffer) -> str:
-    """Returns a table of the survivors, and what a recovery would lose."""
+    """Returns a table of the copies of the data, and what a recovery would lose."""
+    # Operators up to release 6 list only the survivors.
+    listing = _copies_table(offer) if offer.copies else _survivors_table(offer)
+    return f"{listing}\n\n{offer.message}"
+
+
+def _copies_table(offer: RecoveryOffer) -> str:
+    head = ("COPY", "KIND", "LINEAGE", "LAST TERM", "LAST ENTRY", "AS OF", "CHOSEN")
+    rows = [
+        (
+            one.place,
+            one.kind,
+            one.lineage,
+            one.last_term or "",
+            "unknown" if one.problem else one.last_index,
+            one.last_change,
+            "yes" if one.chosen else "",
+        )
+        for one in offer.copies
+    ]
+    return table([head, *rows])
+
+
+def _survivors_table(offer: RecoveryOffer) -> str:
     head = ("SURVIVOR", "LAST TERM", "LAST ENTRY", "COMMITTED", "AS OF")
     rows = [
         (one.name, one.last_term, one.last_index, one.commit_index, one.applied_at)
         for one in offer.survivors
     ]
-    return f"{table([head, *rows])}\n\n{offer.message}"
+    return table([head, *rows])
 
 
 def _backup_rows(cluster_state: ClusterState) -> list[tuple[str, str]]:

@@ -14,7 +14,8 @@ import msgspec
 
 from bitebyte_operator.model import ConfirmedMembers, Identity, Member, VolumeUsage
 from bitebyte_operator.model.backups import BackupResponse
-from bitebyte_operator.model.observed import BackupHealth, EncryptionHealth, Halt
+from bitebyte_operator.model.copies import Copy
+from bitebyte_operator.model.observed import BackupHealth, EncryptionHealth, Halt, RestoreReport
 from bitebyte_operator.resources.naming import ADMIN_PORT
 from bitebyte_operator.timestamps import to_text
 
@@ -84,6 +85,11 @@ class _IdentityResponse(msgspec.Struct):
     settings_problem: str | None = None
     backups: BackupHealth | None = None
     encryption: EncryptionHealth | None = None
+    restore: RestoreReport | None = None
+
+
+class _ArchivesResponse(msgspec.Struct):
+    copies: tuple[Copy, ...] | None
 
 
 class _MemberResponse(msgspec.Struct):
@@ -158,6 +164,7 @@ class AdminClient:
             settings_problem=response.settings_problem,
             backups=response.backups,
             encryption=response.encryption,
+            restore=response.restore,
         )
 
     async def unready_reasons(self, pod: PodAddress) -> tuple[str, ...]:
@@ -171,6 +178,19 @@ class AdminClient:
         """Returns the leader's id according to this node, unconfirmed. Raises AdminError."""
         response = await self._call(pod, "GET", "/members", _MembersResponse, timeout_s=READ_S_MAX)
         return response.leader_id
+
+    async def members_seen_by(self, pod: PodAddress) -> tuple[Member, ...]:
+        """Returns the members according to this node, unconfirmed. Raises AdminError."""
+        response = await self._call(pod, "GET", "/members", _MembersResponse, timeout_s=READ_S_MAX)
+        return _members_in(response)
+
+    async def archives(self, pod: PodAddress) -> tuple[Copy, ...] | None:
+        """Returns the lineages in the node's backup store, or None while the node is still reading
+        it. Raises AdminError."""
+        response = await self._call(
+            pod, "GET", "/archives", _ArchivesResponse, timeout_s=READ_S_MAX
+        )
+        return response.copies
 
     async def confirmed_members(self, leader: PodAddress) -> ConfirmedMembers:
         """Returns the membership, after a majority has confirmed the node's leadership. Raises
@@ -189,20 +209,7 @@ class AdminClient:
             cluster_id=response.cluster_id,
             leader_id=response.leader_id,
             term=response.term,
-            members=tuple(
-                Member(
-                    id=member.id,
-                    name=member.name,
-                    state=member.state,
-                    is_healthy=member.healthy,
-                    lag=member.lag,
-                    version=member.version or "",
-                    wants_vote=member.wants_vote,
-                    replaces=member.replaces or "",
-                )
-                for member in response.members
-                if member.state in _MEMBER_STATES
-            ),
+            members=_members_in(response),
         )
 
     async def bootstrap(self, pod: PodAddress, *, cluster_id: str, member_id: str) -> None:
@@ -327,6 +334,23 @@ class AdminClient:
                 if len(content) > RESPONSE_BYTES_MAX:
                     raise aiohttp.ClientPayloadError("the response is too large")
             return response.status, bytes(content)
+
+
+def _members_in(response: _MembersResponse) -> tuple[Member, ...]:
+    return tuple(
+        Member(
+            id=member.id,
+            name=member.name,
+            state=member.state,
+            is_healthy=member.healthy,
+            lag=member.lag,
+            version=member.version or "",
+            wants_vote=member.wants_vote,
+            replaces=member.replaces or "",
+        )
+        for member in response.members
+        if member.state in _MEMBER_STATES
+    )
 
 
 async def _without_retries(

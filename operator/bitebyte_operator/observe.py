@@ -30,6 +30,7 @@ from bitebyte_operator.model import (
     Observed,
     Pod,
 )
+from bitebyte_operator.model.copies import Copy
 from bitebyte_operator.model.observed import Collision, Drift
 from bitebyte_operator.pod_rejections import PodRejections
 from bitebyte_operator.reference_checks import ReferenceChecker
@@ -206,6 +207,10 @@ class Observer:
         self._is_secret_due = len(identities) < len(addresses)
         identities |= await self._with_unready_reasons(pods, addresses, identities)
         members, leader = await self._members(addresses, identities)
+        if leader is None:
+            survivors = [one for one in identities.values() if one.has_data]
+            asked = (self._with_copies(cluster, addresses[one.name], one) for one in survivors)
+            identities |= {one.name: one for one in await asyncio.gather(*asked)}
         endpoint = EndpointCheck()
         if leader is not None and isinstance(members, ConfirmedMembers):
             endpoint = await self.leader_endpoint.check(cluster, leader.ip, members.term)
@@ -474,6 +479,25 @@ class Observer:
             for name, response in zip(names, responses, strict=True)
             if not isinstance(response, AdminError)
         }
+
+    async def _with_copies(
+        self, cluster: BarCluster, address: PodAddress, survivor: Identity
+    ) -> Identity:
+        """Asks a member without a leader where else the cluster's data may be."""
+        admin, backup = self._admin, cluster.spec.backup
+        assert admin is not None, "the member has responded"
+        if not cluster.is_initialized:
+            with contextlib.suppress(AdminError):
+                members = await admin.members_seen_by(address)
+                survivor = msgspec.structs.replace(survivor, known_members=members)
+        if backup is None:
+            return survivor
+        try:
+            archives = await admin.archives(address)
+        except AdminError:
+            problem = f"{survivor.name} did not list it; images up to release 6 cannot"
+            archives = (Copy(kind="archive", place=backup.store, problem=problem),)
+        return msgspec.structs.replace(survivor, archives=archives)
 
     async def _members(
         self, addresses: dict[str, PodAddress], identities: dict[str, Identity]

@@ -152,6 +152,10 @@ def read_pod(manifest: Manifest, cluster: BarCluster) -> Pod | None:
         waiting_container=waiting.get("name", ""),
         crash=read_crash(manifest, away_since_s),
         node=manifest.get("spec", {}).get("nodeName", ""),
+        # The node controller changes only Ready, whereas a kubelet updates both conditions.
+        is_node_down=ready.get("status") == "False"
+        and ready.get("reason") != "ReadinessGatesNotReady"
+        and _condition(status, "ContainersReady").get("status") == "True",
         zone=metadata.get("labels", {}).get(ZONE, ""),
         is_deleting="deletionTimestamp" in metadata,
         gone_by_s=to_seconds(metadata["deletionTimestamp"])

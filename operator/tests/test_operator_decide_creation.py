@@ -164,7 +164,7 @@ def test_pvcs_of_several_clusters_block_creation_and_are_reported() -> None:
         barcluster(), seen, previous_status(initialized=False, bootstrap=None, cluster_id=None)
     )
     assert isinstance(decision.step, Wait)
-    assert "(13, 4242)" in message(decision, INITIALIZED)
+    assert "(13 in data-night-owl-1; 4242 in data-night-owl-0)" in message(decision, INITIALIZED)
 
 
 def test_creation_waits_for_terminating_pvcs() -> None:

@@ -130,7 +130,7 @@ def test_losing_every_volume_advises_a_restore_if_there_are_backups(cluster: Bar
     lost = decided(cluster, observation(empty, NO_LEADER), decided(cluster).status)
     text = message(lost, "Available")
     assert ("To start over" in text) is (cluster is not BACKED_UP)
-    assert ("spec.backup.restore" in text) is (cluster is BACKED_UP)
+    assert ("spec.bootstrap.recovery" in text) is (cluster is BACKED_UP)
 
 
 def test_older_members_leave_the_backup_status_unknown() -> None:

@@ -1102,6 +1102,10 @@ spec:
                   description: Record of the one-time bootstrap.
                   required: [memberID]
                   properties:
+                    restore:
+                      type: string
+                      maxLength: 2048
+                      description: Restore settings at that time; empty if there were none.
                     memberID:
                       type: string
                       maxLength: 19
@@ -1276,6 +1280,39 @@ spec:
                         type: string
                         maxLength: 64
                         description: UID of the pod that is restarted to apply the fence.
+                restore:
+                  type: object
+                  description: The backup that the cluster was restored from.
+                  properties:
+                    store:
+                      type: string
+                      maxLength: 1024
+                      description: Location of the backup store.
+                    lineage:
+                      type: string
+                      maxLength: 16
+                      description: Lineage of the backup.
+                    backup:
+                      type: string
+                      maxLength: 64
+                      description: ID of the backup.
+                    lastIndex:
+                      type: integer
+                      format: int64
+                      description: Index of the last restored log entry.
+                    lastChange:
+                      type: string
+                      maxLength: 64
+                      description: Timestamp of the last restored command.
+                    warning:
+                      type: string
+                      maxLength: 2048
+                      description: >-
+                        Newer data that was left behind, or restored instead of the target.
+                restoreSkipped:
+                  type: string
+                  maxLength: 4096
+                  description: Why the restore settings in the spec had no effect.
                 recoveryOffer:
                   type: object
                   description: >-
@@ -1295,11 +1332,51 @@ spec:
                       type: string
                       maxLength: 4096
                       description: What would be lost.
+                    copies:
+                      type: array
+                      maxItems: 64
+                      x-kubernetes-list-type: atomic
+                      description: Every surviving volume, and each lineage in the backup store.
+                      items:
+                        type: object
+                        description: One copy of the data.
+                        properties:
+                          kind:
+                            type: string
+                            maxLength: 64
+                            description: Either volume or archive.
+                          place:
+                            type: string
+                            maxLength: 1024
+                            description: Name of the pod, or location of the store.
+                          lineage:
+                            type: string
+                            maxLength: 16
+                            description: History that it belongs to.
+                          lastTerm:
+                            type: integer
+                            format: int64
+                            description: Term of its last log entry.
+                          lastIndex:
+                            type: integer
+                            format: int64
+                            description: Index of its last log entry.
+                          lastChange:
+                            type: string
+                            maxLength: 64
+                            description: Timestamp of its last command.
+                          problem:
+                            type: string
+                            maxLength: 1024
+                            description: Why it cannot be read, so that its position is unknown.
+                          chosen:
+                            type: boolean
+                            description: Whether the rebuilt cluster gets this copy's data.
                     survivors:
                       type: array
                       maxItems: 32
                       x-kubernetes-list-type: atomic
-                      description: Reachable voters.
+                      description: Reachable members that have data.
                       items:
                         type: object
                         description: One survivor.
@@ -1366,6 +1443,12 @@ spec:
                     fenced:
                       type: boolean
                       description: Whether all pods of the old cluster are gone.
+                    archiveIndex:
+                      type: integer
+                      format: int64
+                      description: >-
+                        Log entry up to which the survivor catches up from the backup store; 0 if
+                        the store was not known to be ahead.
                 operation:
                   type: object
                   description: The operation in progress. Absent if there is none.

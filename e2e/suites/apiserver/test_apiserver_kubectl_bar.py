@@ -197,7 +197,7 @@ def test_suggested_commands_recover_from_a_lost_quorum(
     machines.crash("typed-0")
     wait_for_reason(api_server, "Available", "QuorumLost")
     offer = shell.paste(shell.type("kubectl bar explain typed"), "bar recover")
-    assert re.search("(?s)SURVIVOR.*\ntyped-2 .*would be lost", offer)
+    assert re.search("(?s)COPY.*\ntyped-2 .*would be lost", offer)
     assert "does not match the token" in shell.type("kubectl bar recover typed --confirm yes", 1)
     assert status_of(api_server, NAME)["clusterID"] == before
     shell.paste(offer, "bar recover")

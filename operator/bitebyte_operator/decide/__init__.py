@@ -8,6 +8,7 @@ from typing import Final
 
 import msgspec
 
+from bitebyte_operator.decide.adoption import adopt_members
 from bitebyte_operator.decide.corrections import drift_undone_by
 from bitebyte_operator.decide.diagnosis import is_expired
 from bitebyte_operator.decide.events import events_between
@@ -44,11 +45,13 @@ def decide(
     random decimal id, is used only if the cluster needs a new id.
     """
     situation = Situation(desired, observed, status, now_s, fresh_cluster_id)
+    if (adopted := adopt_members(situation)) is not None:
+        situation = Situation(desired, observed, adopted, now_s, fresh_cluster_id)
     rule, verdict, refusal, pending_steps = choose(situation)
     if observed.stuck_steps:  # Report only those that are still needed.
         stuck = tuple(one for one in observed.stuck_steps if one.name in pending_steps)
         observed = msgspec.structs.replace(observed, stuck_steps=stuck)
-        situation = Situation(desired, observed, status, now_s, fresh_cluster_id)
+        situation = Situation(desired, observed, situation.status, now_s, fresh_cluster_id)
     operation = operation_after(situation, verdict)
     after = status_after(situation, verdict.step, operation, refusal)
     return Decision(

@@ -12,6 +12,7 @@ from bitebyte_operator.decide.diagnosis import (
 )
 from bitebyte_operator.decide.halted_members import halt_degradations, is_halted
 from bitebyte_operator.decide.recovery import recovery_offer
+from bitebyte_operator.decide.restores import start_over_advice
 from bitebyte_operator.decide.situation import Situation, quorum_of
 from bitebyte_operator.decide.verdict import ConditionState, Degradation
 from bitebyte_operator.model import MembershipUnknown, Operation
@@ -185,7 +186,8 @@ def _deleted_claims_advice(situation: Situation) -> str:
 def _recovery_offer_message(situation: Situation) -> str:
     offer, done = recovery_offer(situation), situation.status.recovery
     if offer is None:
-        return ""
+        is_reading = any(one.archives is None for one in situation.survivors)
+        return " A recovery is offered once the backup store has been read." if is_reading else ""
     is_stale = situation.desired.orders.recover not in ("", offer.token, done and done.token)
     stale = " The supplied token does not match the current recovery offer." if is_stale else ""
     return (
@@ -203,19 +205,14 @@ def _lost_volumes_advice(situation: Situation) -> str:
     kept = voters - len(situation.recorded_lost)
     if kept >= quorum_of(voters):
         return ""
-    if kept:
+    if kept or situation.survivors:
         return (
             " If the volumes are permanently gone, an administrator must decide whether to "
             f"recover from the remaining data, which may lose orders. See {remedies.RECOVERY}."
         )
-    goal, change = "start over", ""
-    if backup := situation.desired.spec.backup:
-        goal = f"restore the backups in {backup.store}"
-        change = f" with spec.backup.restore set to newest ({remedies.RESTORE})"
     return (
         " No other member has the data, so automatic repair is not possible. Reattach the old "
-        f"volume if it still exists. To {goal}, delete the BarCluster and its volumes, then "
-        f"apply it again{change}: {remedies.delete_cluster_and_data(situation.desired)}"
+        f"volume if it still exists.{start_over_advice(situation)}"
     )
 
 

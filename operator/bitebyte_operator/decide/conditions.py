@@ -18,6 +18,7 @@ from bitebyte_operator.decide.diagnosis import (
     why_not_running,
 )
 from bitebyte_operator.decide.placement import placement_warning
+from bitebyte_operator.decide.restores import restore_skipped, start_over_advice
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import ConditionState, Degradation, Refusal
 from bitebyte_operator.model import Condition, Operation
@@ -156,13 +157,24 @@ def _initialized(situation: Situation, operation: Operation | None) -> Condition
             "False",
             "AwaitingData",
             f"The PVCs may hold data from cluster {status.cluster_id}. Waiting for enough of its "
-            "members to elect a leader. To start over instead, delete the BarCluster and its "
-            f"volumes, then apply it again: {remedies.delete_cluster_and_data(situation.desired)}",
+            f"members to elect a leader.{_awaiting_data_advice(situation)}",
         )
     message = (
         operation.message if operation is not None else "The cluster has not been initialized yet."
     )
     return ConditionState("False", "Bootstrapping", message)
+
+
+def _awaiting_data_advice(situation: Situation) -> str:
+    """Suggests deleting the volumes only if every one of them has been read and has no member."""
+    empty = {
+        pod.ordinal
+        for pod in situation.observed.pods
+        if pod.identity is not None and pod.identity.state in ("outsider", "removed")
+    }
+    if all(one.ordinal in empty or situation.is_leftover(one) for one in situation.observed.claims):
+        return f" None of the volumes holds a member.{start_over_advice(situation)}"
+    return f" If too few of them are left, a recovery is offered ({remedies.RECOVERY})."
 
 
 def _degraded(problems: tuple[Degradation, ...], available: ConditionState) -> ConditionState:
@@ -235,7 +247,8 @@ def _ready(
         return ConditionState("False", backups.reason, backups.message)
     text = f"Ready members: {wanted} of {wanted}."
     warning = placement_warning(situation)
-    return ConditionState("True", "AllReady", f"{text} However, {warning}" if warning else text)
+    sentences = (text, warning and f"However, {warning}", restore_skipped(situation))
+    return ConditionState("True", "AllReady", " ".join(filter(None, sentences)))
 
 
 def _paused(situation: Situation) -> ConditionState:

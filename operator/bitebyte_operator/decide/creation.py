@@ -13,6 +13,7 @@ from bitebyte_operator.decide.diagnosis import (
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict
 from bitebyte_operator.model import (
+    Claim,
     DeletePod,
     Identity,
     LatchBootstrap,
@@ -25,7 +26,7 @@ from bitebyte_operator.model import (
 
 
 def latch_the_cluster_id(situation: Situation) -> Verdict | Refusal | None:
-    """Records the cluster id: the one on the existing PVCs, or else a new one."""
+    """Records the cluster id: that of the PVCs in use, else of retired ones, else a new one."""
     if situation.status.cluster_id is not None:
         return None
     claims = situation.observed.claims
@@ -35,12 +36,13 @@ def latch_the_cluster_id(situation: Situation) -> Verdict | Refusal | None:
             step=wait, plan=_creating("Waiting for older PVCs with the same names to be deleted.")
         )
     found = situation.stateful_set
+    claims = tuple(claim for claim in claims if claim.retired_member is None) or claims
     known = {claim.cluster_id for claim in claims} | {found.cluster_id if found else None}
     known -= {None}
     if len(known) > 1:
         return Verdict(
             step=Wait("the PVCs belong to several clusters"),
-            plan=_creating(_conflicting_ids_message(known)),
+            plan=_creating(_conflicting_ids_message(known, claims)),
         )
     return Verdict(
         step=LatchClusterId(next(iter(known), None) or situation.fresh_cluster_id),
@@ -48,8 +50,12 @@ def latch_the_cluster_id(situation: Situation) -> Verdict | Refusal | None:
     )
 
 
-def _conflicting_ids_message(known: set[str | None]) -> str:
-    ids = ", ".join(sorted(str(one) for one in known))
+def _conflicting_ids_message(known: set[str | None], claims: tuple[Claim, ...]) -> str:
+    def holders(cluster_id: str) -> str:
+        names = (claim.name for claim in claims if claim.cluster_id == cluster_id)
+        return ", ".join(names) or "the StatefulSet"
+
+    ids = "; ".join(f"{one} in {holders(one)}" for one in sorted(map(str, known)))
     return (
         f"The existing PVCs contain data from several clusters ({ids}). Back up any data you "
         "need, then delete PVCs until those of at most one cluster remain."

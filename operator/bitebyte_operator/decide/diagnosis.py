@@ -94,6 +94,8 @@ def why_not_running(pod: Pod | None) -> str:
     is stable for as long as the cause is."""
     if pod is None:
         return "the pod does not exist yet"
+    if pod.is_node_down:
+        return f"its node {pod.node} is NotReady"
     if pod.waiting_reason in ("ErrImagePull", "ImagePullBackOff"):
         return f"its image cannot be pulled (ImagePullBackOff: {pod.waiting_image or pod.image})"
     if pod.waiting_reason in ("ErrImageNeverPull", "InvalidImageName"):
@@ -142,7 +144,8 @@ def _conflict_degradations(situation: Situation) -> Iterator[Degradation]:
         )
     own_id = situation.status.cluster_id
     for claim in situation.observed.claims:
-        if own_id is not None and claim.cluster_id not in (None, own_id, situation.previous_id):
+        is_foreign = claim.cluster_id not in (None, own_id, situation.previous_id)
+        if own_id is not None and is_foreign and not situation.is_leftover(claim):
             yield Degradation(
                 reason="ForeignClaim",
                 message=f"PVC {claim.name} contains data from cluster {claim.cluster_id}, but "
@@ -486,7 +489,7 @@ def _remedy_message(member: Member | None, pod: Pod | None, situation: Situation
         return ""  # The message already has the remedy, and a new volume would not help.
     if is_kept and member is not None and not situation.is_volume_replaced(member):
         replace_command = remedies.replace_member(cluster, member.id)
-    if pod is None or not situation.is_stranded(pod):
+    if pod is None or not (pod.is_node_down or situation.is_stranded(pod)):
         is_overdue = name in situation.observed.overdue_pods
         steps = [" Check the namespace's quotas and admission policies." if is_overdue else see]
         is_unready = member is not None and situation.unready_reasons(member)

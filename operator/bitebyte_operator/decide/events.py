@@ -27,10 +27,20 @@ def events_between(old: StatusRecord, new: StatusRecord) -> tuple[Event, ...]:
     """Returns the events for the change from `old` to `new`, in reading order."""
     return (
         *_condition_events(old, new),
+        *_restore_events(old, new),
         *_leader_events(old, new),
         *_operation_events(old, new),
         *_placement_events(old, new),
     )
+
+
+def _restore_events(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
+    # Without a bootstrap, the record describes an earlier BarCluster's restore.
+    if new.restore is not None and old.restore is None and new.bootstrap is not None:
+        text = f"Restored {new.restore}. {new.restore.warning}".strip()
+        yield Event("Warning" if new.restore.warning else "Normal", "Restored", text)
+    if new.restore_skipped and new.restore_skipped != old.restore_skipped:
+        yield Event("Warning", "RestoreSkipped", new.restore_skipped)
 
 
 def _placement_events(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:

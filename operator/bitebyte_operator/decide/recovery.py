@@ -1,4 +1,4 @@
-"""Rules that rebuild a cluster from its best survivor after quorum loss (safety rule 14).
+"""Rules that rebuild a cluster from its newest copy after quorum loss (safety rule 14).
 
 Recovery can lose confirmed orders, so the operator only offers it, and an administrator must
 confirm that exact offer. The new cluster gets a new id, which excludes the old members, and starts
@@ -17,6 +17,7 @@ from bitebyte_operator.model import (
     AdoptClaim,
     DeletePod,
     DeleteStatefulSet,
+    Identity,
     LatchRecovery,
     Recovery,
     RecoveryOffer,
@@ -24,49 +25,101 @@ from bitebyte_operator.model import (
     Survivor,
     Wait,
 )
+from bitebyte_operator.model.copies import Copy, choose_copy, describe_risks
+from bitebyte_operator.model.status import CopyRecord
 
+LINEAGES_MAX: Final = 16
+"""Keeps the list within the CRD's limit. A node lists its own lineage first, then the newest."""
+RISKS_MAX: Final = 2
+"""Leaves room for the command at the end of the Available condition."""
 TOKEN_LENGTH: Final = 12
 """The token is not a secret. It only has to distinguish one offer from another."""
 
 
 def recovery_offer(situation: Situation) -> RecoveryOffer | None:
-    """Returns the current offer, whose token changes whenever the survivors or their logs do. There
-    is none while a member is fenced, because unfencing it may restore quorum."""
+    """Returns the current offer, whose token changes whenever the data that it keeps does. There
+    is none while a member is fenced, because unfencing it may restore quorum, or while the backup
+    store is being read."""
     if not situation.is_quorum_lost or situation.status.fences or situation.is_hibernated:
         return None
-    survivors = _survivors(situation)
-    if not survivors:
+    volumes = _volumes(situation)
+    survivor = choose_copy(volumes).survivor
+    if survivor is None:
         return None
-    best = max(survivors, key=lambda one: (one.last_term, one.last_index))  # Raft paper, §5.4.1
-    logs = [(one.member_id, one.last_term, one.last_index) for one in survivors]
+    # The survivor does the catching up, so only its own access to the store counts.
+    archives = next(one.archives for one in situation.survivors if one.name == survivor.place)
+    if archives is None:
+        return None
+    copies = (*volumes, *archives[:LINEAGES_MAX])
+    choice = choose_copy(copies)
+    newest = choice.newest or survivor
+    logs = [(one.member_id, one.last_term, one.last_index) for one in situation.survivors]
+    if choice.archive_index:
+        logs.append((newest.place, newest.last_term, newest.last_index))
     token = hashlib.sha256(repr((situation.status.cluster_id, logs)).encode()).hexdigest()
-    until = f", including everything confirmed up to {best.applied_at}" if best.applied_at else ""
-    others = sorted(set(situation.recorded_voters) - {one.name for one in survivors})
-    message = (
-        f"{best.name} has the log up to entry {best.last_index}{until}. Anything that "
-        f"{' and '.join(others)} confirmed after that entry would be lost."
-    )
     return RecoveryOffer(
-        token=token[:TOKEN_LENGTH], survivor=best.name, message=message, survivors=survivors
+        token=token[:TOKEN_LENGTH],
+        survivor=survivor.place,
+        message=_offer_message(situation, survivor, newest, archives[:LINEAGES_MAX]),
+        survivors=tuple(map(_survivor_record, situation.survivors)),
+        copies=tuple(_copy_record(one, is_chosen=one is newest) for one in copies),
     )
 
 
-def _survivors(situation: Situation) -> tuple[Survivor, ...]:
-    return tuple(
-        Survivor(
-            name=pod.name,
-            member_id=identity.member_id,
-            last_term=identity.last_term,
-            last_index=identity.last_index,
-            commit_index=identity.commit_index,
-            applied_at=identity.applied_at,
+def _volumes(situation: Situation) -> list[Copy]:
+    """Returns the survivors' volumes, and those that still exist but cannot be read."""
+    readable = [
+        Copy(
+            kind="volume",
+            place=one.name,
+            lineage=situation.lineage,
+            last_term=one.last_term,
+            last_index=one.last_index,
+            last_change=one.applied_at,
         )
-        for pod in situation.observed.pods
-        if (identity := pod.identity) is not None
-        and identity.cluster_id == situation.status.cluster_id
-        and identity.state in ("voter", "leaving")
-        and identity.last_index
-        and not situation.is_claim_deleting(pod)
+        for one in situation.survivors
+    ]
+    return readable + [
+        Copy(kind="volume", place=name, problem="its pod does not respond")
+        for name in situation.absent_voters
+        if name not in situation.recorded_lost and situation.claim_of(name) is not None
+    ]
+
+
+def _offer_message(
+    situation: Situation, survivor: Copy, newest: Copy, archives: tuple[Copy, ...]
+) -> str:
+    holds = f"{survivor.place} has the log up to entry {survivor.last_index}"
+    if newest is not survivor:
+        holds += f" and catches up from {newest.place} to entry {newest.last_index}"
+    if newest.last_change:
+        holds += f", including everything confirmed up to {newest.last_change}"
+    others = sorted(set(situation.recorded_voters) - {one.name for one in situation.survivors})
+    loss = f"Anything that {' and '.join(others)} confirmed after that entry would be lost."
+    return " ".join([f"{holds}.", loss, *describe_risks(archives, newest)[:RISKS_MAX]])
+
+
+def _survivor_record(identity: Identity) -> Survivor:
+    return Survivor(
+        name=identity.name,
+        member_id=identity.member_id,
+        last_term=identity.last_term,
+        last_index=identity.last_index,
+        commit_index=identity.commit_index,
+        applied_at=identity.applied_at,
+    )
+
+
+def _copy_record(copy: Copy, *, is_chosen: bool) -> CopyRecord:
+    return CopyRecord(
+        kind=copy.kind,
+        place=copy.place,
+        lineage=copy.lineage,
+        last_term=copy.last_term,
+        last_index=copy.last_index,
+        last_change=copy.last_change,
+        problem=copy.problem,
+        chosen=is_chosen,
     )
 
 
@@ -77,6 +130,7 @@ def recover_as_acknowledged(situation: Situation) -> Verdict | None:
     if offer is None or offer.token != token or previous_id is None:
         return None
     responding = {pod.name for pod in situation.observed.pods if pod.identity is not None}
+    chosen = next(one for one in offer.copies if one.chosen)
     recovery = Recovery(
         token=token,
         survivor=offer.survivor,
@@ -84,6 +138,7 @@ def recover_as_acknowledged(situation: Situation) -> Verdict | None:
         previous_cluster_id=previous_id,
         started_s=situation.now_s,
         away=tuple(sorted({one.name for one in situation.status.members} - responding)),
+        archive_index=chosen.last_index if chosen.kind == "archive" else 0,
     )
     message = (
         f"Rebuilding the cluster with the new ID {situation.fresh_cluster_id}. {offer.message}"

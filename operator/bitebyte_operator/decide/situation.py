@@ -7,6 +7,7 @@ from bitebyte_operator.model import (
     BarCluster,
     Claim,
     ConfirmedMembers,
+    Identity,
     Member,
     Observed,
     Operation,
@@ -374,6 +375,28 @@ class Situation:
         is_waiting = all(not pod.is_ready for pod in present)
         return is_waiting and self.now_s >= known.last_transition_s + ELECTION_S_MAX
 
+    @cached_property
+    def survivors(self) -> tuple[Identity, ...]:
+        """The responding members that have this cluster's data and would keep it in a restart."""
+        return tuple(
+            pod.identity
+            for pod in self.observed.pods
+            if pod.identity is not None
+            and pod.identity.cluster_id == self.status.cluster_id
+            and pod.identity.has_data
+            and not self.is_claim_deleting(pod)
+        )
+
+    @property
+    def lineage(self) -> str:
+        """The name of this cluster's history in a backup store."""
+        return f"{int(self.status.cluster_id or 0):016x}"
+
+    def is_leftover(self, claim: Claim) -> bool:
+        """Returns whether the PVC was retired by an earlier cluster, and no pod needs it."""
+        is_foreign = claim.cluster_id not in (None, self.status.cluster_id)
+        return is_foreign and bool(claim.retired_member) and claim.ordinal >= self.replicas_wanted
+
     @property
     def previous_id(self) -> str | None:
         """The id of the cluster that this one was recovered from, if any."""
@@ -412,7 +435,7 @@ class Situation:
         elif self.status.is_initialized:
             ordinals = [self.desired.ordinal_of(name) for name in self._recorded_names]
         elif self.has_existing_data:
-            ordinals = [claim.ordinal for claim in self.observed.claims]
+            ordinals = [one.ordinal for one in self.observed.claims if not self.is_leftover(one)]
         else:
             ordinals = []
         known = [ordinal for ordinal in ordinals if ordinal is not None and ordinal < REPLICAS_MAX]

@@ -189,6 +189,22 @@ class BarClusterSpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     progress_deadline_seconds: int = 600
 
     @property
+    def restore(self) -> RecoverySpec | None:
+        """The requested restore: `bootstrap.recovery`, or else its shorthand in `backup`."""
+        own = self.backup
+        if self.bootstrap.recovery or own is None or not (own.restore or own.restore_until):
+            return self.bootstrap.recovery
+        return RecoverySpec(
+            store=own.store,
+            secret_name=own.secret_name,
+            endpoint=own.endpoint,
+            backup=own.restore or "newest",
+            until=own.restore_until,
+            lineage=own.restore_lineage,
+            allow_partial=own.restore_allow_partial,
+        )
+
+    @property
     def has_managed_settings(self) -> bool:
         return self.mail is not None or self.policies != PoliciesSpec()
 

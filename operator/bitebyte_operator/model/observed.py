@@ -5,6 +5,8 @@ from typing import Final, Literal
 
 import msgspec
 
+from bitebyte_operator.model.copies import Copy
+
 UNKNOWN_MEMBER: Final = "unknown"
 """The retired-member annotation of a PVC or volume whose member id is unknown."""
 
@@ -155,6 +157,17 @@ class EncryptionHealth(msgspec.Struct, frozen=True, kw_only=True):
     """None until the node has checked its database."""
 
 
+class RestoreReport(msgspec.Struct, frozen=True, kw_only=True):
+    """The backup that a cluster's first member restored."""
+
+    store: str
+    lineage: str
+    backup: str
+    last_index: int
+    last_change: str
+    warning: str = ""
+
+
 class Identity(msgspec.Struct, frozen=True, kw_only=True):
     """A node's response to `GET /admin/v1/identity`."""
 
@@ -181,6 +194,16 @@ class Identity(msgspec.Struct, frozen=True, kw_only=True):
     encryption: EncryptionHealth | None = None
     unready_reasons: tuple[str, ...] = ()
     """The response to `/readyz`, which is requested only while the pod is not ready."""
+    restore: RestoreReport | None = None
+    archives: tuple[Copy, ...] | None = ()
+    """The lineages in the node's backup store, or None while the node is still reading it. They are
+    requested only without a leader."""
+    known_members: tuple["Member", ...] = ()
+    """The node's unconfirmed view, which is requested only if the status has no members."""
+
+    @property
+    def has_data(self) -> bool:
+        return self.state in ("voter", "leaving", "learner") and self.last_index > 0
 
 
 class Crash(msgspec.Struct, frozen=True, kw_only=True):
@@ -215,6 +238,8 @@ class Pod(msgspec.Struct, frozen=True, kw_only=True):
     crash: Crash | None = None
     """Set while the pod is not ready after a crash whose cause is known."""
     node: str = ""
+    is_node_down: bool = False
+    """Whether Kubernetes has marked the pod as not ready because its node is NotReady."""
     zone: str = ""
     is_deleting: bool = False
     gone_by_s: float | None = None

@@ -45,10 +45,27 @@ class Problem(msgspec.Struct, frozen=True, kw_only=True):
     message: str
 
 
-class Bootstrap(msgspec.Struct, frozen=True, kw_only=True):
+class Bootstrap(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The only member that is allowed to bootstrap the cluster."""
 
     member_id: str = msgspec.field(name="memberID")
+    restore: str | None = None
+    """The restore settings at that time, or "" for none. Older operators did not record them."""
+
+
+class RestoreRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
+    """The backup that the cluster was restored from."""
+
+    store: str
+    lineage: str
+    backup: str
+    last_index: int
+    last_change: str
+    warning: str = ""
+
+    def __str__(self) -> str:
+        at = f" ({self.last_change})" if self.last_change else ""
+        return f"backup {self.backup} from {self.store}, up to entry {self.last_index}{at}"
 
 
 OperationType = Literal["Create", "ScaleUp", "ScaleDown", "Upgrade", "Repair", "Recover", "Delete"]
@@ -111,7 +128,7 @@ class Fence(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Survivor(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
-    """A voter that still responds after quorum loss, and the position of its log."""
+    """A member that still responds after quorum loss, and the position of its log."""
 
     name: str
     member_id: str = msgspec.field(name="memberID")
@@ -119,6 +136,19 @@ class Survivor(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     last_index: int
     commit_index: int
     applied_at: str
+
+
+class CopyRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel", omit_defaults=True):
+    """A copy of the data as shown to users. One with a `problem` has no known position."""
+
+    kind: str
+    place: str
+    lineage: str = ""
+    last_term: int = 0
+    last_index: int = 0
+    last_change: str = ""
+    problem: str = ""
+    chosen: bool = False
 
 
 class RecoveryOffer(msgspec.Struct, frozen=True, kw_only=True):
@@ -129,6 +159,7 @@ class RecoveryOffer(msgspec.Struct, frozen=True, kw_only=True):
     """The name of the survivor with the most up-to-date log."""
     message: str
     survivors: tuple[Survivor, ...]
+    copies: tuple[CopyRecord, ...] = ()
 
 
 class Recovery(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
@@ -143,6 +174,8 @@ class Recovery(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     """The names of the members that were unreachable at the time."""
     is_fenced: bool = msgspec.field(name="fenced", default=False)
     """Whether all of the old cluster's pods are gone, so that the new cluster can start."""
+    archive_index: int = 0
+    """The entry up to which the survivor must catch up from the backup store, or 0."""
 
 
 class StatusRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
@@ -154,7 +187,10 @@ class StatusRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     cluster_id: str | None = msgspec.field(name="clusterID", default=None)
     """Set once, and changed only by a recovery."""
     bootstrap: Bootstrap | None = None
-    """Set once, and never changed."""
+    """Its member is set once, and never changed."""
+    restore: RestoreRecord | None = None
+    restore_skipped: str = ""
+    """Why the restore settings in the spec had no effect."""
     key_secret_name: str = ""
     """The Secret with the generated encryption key, if the cluster has one. Never unset."""
     replicas: int = 0

@@ -85,7 +85,7 @@ def build_pod_spec(
         "volumes": _volumes(naming),
     }
     if spec.backup is not None:
-        _add_backup(pod, spec.backup)
+        _add_backup(pod, spec.backup, spec.restore)
     if spec.bootstrap.recovery is not None:
         _add_restore(pod, spec.bootstrap.recovery)
     if spec.sealing_secret_name is not None:
@@ -203,6 +203,8 @@ def _environment(
     }
     if (recovery := cluster.recovery) is not None:
         values["BITEBYTE_RECOVER_FROM"] = f"{recovery.previous_cluster_id}:{recovery.member_id}"
+        if recovery.archive_index:
+            values["BITEBYTE_RECOVER_FROM"] += f"+{recovery.archive_index}"
     if cluster.spec.has_managed_settings:
         values["BITEBYTE_MANAGED_SETTINGS_FILE"] = f"{CONFIG_DIR}/{SETTINGS_FILE}"
     if cluster.spec.rate_limit_percent is not None:
@@ -219,7 +221,7 @@ def _environment(
     ]
 
 
-def _add_backup(pod: Manifest, backup: BackupSpec) -> None:
+def _add_backup(pod: Manifest, backup: BackupSpec, restore: RecoverySpec | None) -> None:
     """Adds the backup settings. Clusters without backups keep their template and do not restart."""
     node = pod["containers"][0]
     values = {
@@ -230,14 +232,8 @@ def _add_backup(pod: Manifest, backup: BackupSpec) -> None:
         # `envFrom` imports every key, so mask the password, which is read from its file.
         BACKUP_PASSWORD: "",
     }
-    if backup.restore is not None:
-        values["BITEBYTE_RESTORE_BACKUP"] = backup.restore
-    if backup.restore_until is not None:
-        values["BITEBYTE_RESTORE_UNTIL"] = backup.restore_until
-    if backup.restore is not None and backup.restore_lineage is not None:
-        values["BITEBYTE_RESTORE_LINEAGE"] = backup.restore_lineage
-    if backup.restore is not None and backup.restore_allow_partial:
-        values["BITEBYTE_RESTORE_ALLOW_PARTIAL"] = "true"
+    if restore is not None:
+        values |= _restore_target(restore)
     if backup.endpoint is not None:
         values["AWS_ENDPOINT_URL"] = backup.endpoint
         values["AWS_ALLOW_HTTP"] = str(backup.endpoint.startswith("http://")).lower()
@@ -258,6 +254,16 @@ def _add_backup(pod: Manifest, backup: BackupSpec) -> None:
     )
 
 
+def _restore_target(restore: RecoverySpec) -> dict[str, str]:
+    values = {
+        "BITEBYTE_RESTORE_BACKUP": restore.backup,
+        "BITEBYTE_RESTORE_UNTIL": restore.until,
+        "BITEBYTE_RESTORE_LINEAGE": restore.lineage,
+        "BITEBYTE_RESTORE_ALLOW_PARTIAL": "true" if restore.allow_partial else None,
+    }
+    return {name: value for name, value in values.items() if value}
+
+
 def _add_restore(pod: Manifest, recovery: RecoverySpec) -> None:
     """Adds the restore settings. The Secret is mounted as files, because the environment variables
     hold the credentials for the cluster's own backups."""
@@ -266,10 +272,7 @@ def _add_restore(pod: Manifest, recovery: RecoverySpec) -> None:
         "BITEBYTE_RESTORE_STORE": recovery.store,
         "BITEBYTE_RESTORE_SECRET_DIR": RESTORE_DIR,
         "BITEBYTE_RESTORE_ENDPOINT": recovery.endpoint,
-        "BITEBYTE_RESTORE_BACKUP": recovery.backup,
-        "BITEBYTE_RESTORE_UNTIL": recovery.until,
-        "BITEBYTE_RESTORE_LINEAGE": recovery.lineage,
-        "BITEBYTE_RESTORE_ALLOW_PARTIAL": "true" if recovery.allow_partial else None,
+        **_restore_target(recovery),
     }
     node["env"] = [one for one in node["env"] if one["name"] not in values]
     node["env"] += [{"name": name, "value": value} for name, value in values.items() if value]

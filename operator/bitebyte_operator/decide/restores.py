@@ -1,0 +1,80 @@
+"""Reports what the restore settings in the spec did, and advises on restoring a lost cluster."""
+
+from typing import Final
+
+import msgspec
+
+from bitebyte_operator.decide import remedies
+from bitebyte_operator.decide.situation import Situation
+from bitebyte_operator.model.cluster import RecoverySpec
+from bitebyte_operator.model.status import RestoreRecord
+
+WARNING_LENGTH_MAX: Final = 2048
+"""The CRD's limit."""
+
+
+def restore_record(situation: Situation) -> RestoreRecord | None:
+    """Returns what was restored. It is kept, because only the first member's volume knows it."""
+    status, wanted = situation.status, situation.desired.spec.restore
+    if status.restore is not None or wanted is None:
+        return status.restore
+    for member in situation.survivors:
+        if (report := member.restore) is not None:
+            warning = report.warning[:WARNING_LENGTH_MAX]
+            return RestoreRecord(**msgspec.structs.asdict(report) | {"warning": warning})
+    return None
+
+
+def bootstrap_request(situation: Situation) -> str | None:
+    """Returns the restore settings that the cluster was bootstrapped with: "" for none, and None if
+    an older operator did not record them. They can be corrected until the cluster has formed."""
+    status = situation.status
+    if status.is_initialized:
+        return status.bootstrap.restore if status.bootstrap else None
+    return _describe(situation.desired.spec.restore)
+
+
+def restore_skipped(situation: Situation) -> str:
+    """Returns why the restore settings had no effect, or ""."""
+    status, wanted = situation.status, _describe(situation.desired.spec.restore)
+    if not wanted or not (status.is_initialized or situation.confirmed):
+        return ""
+    if status.bootstrap is not None and bootstrap_request(situation) in (None, wanted):
+        return ""
+    why = "already had data" if status.bootstrap else "resumed from existing PVCs"
+    return (
+        f"Nothing was restored from {wanted}, because the cluster {why}. To restore, create a "
+        f"cluster under another name ({remedies.RESTORE}). Otherwise, remove the restore settings."
+    )
+
+
+def start_over_advice(situation: Situation) -> str:
+    """Returns advice for a cluster whose members have all lost their data. It names the cluster's
+    own lineage, because the spec may still ask for an earlier restore."""
+    goal, change = "start over", ""
+    if backup := situation.desired.spec.backup:
+        source = {"store": backup.store, "secretName": backup.secret_name}
+        if backup.endpoint:
+            source["endpoint"] = backup.endpoint
+        if situation.status.last_verified_backup_s:
+            source["lineage"] = situation.lineage
+        goal = f"restore the newest data in {backup.store}"
+        change = (
+            f" with spec.bootstrap.recovery replaced by {msgspec.json.encode(source).decode()} "
+            f"({remedies.RESTORE})"
+        )
+    responding = {pod.ordinal for pod in situation.observed.pods if pod.identity is not None}
+    unread = [one.name for one in situation.observed.claims if one.ordinal not in responding]
+    save = f" First back up {', '.join(unread)}, which may still hold data." if unread else ""
+    return (
+        f"{save} To {goal}, delete the BarCluster and its volumes, then apply it again{change}: "
+        f"{remedies.delete_cluster_and_data(situation.desired)}"
+    )
+
+
+def _describe(wanted: RecoverySpec | None) -> str:
+    if wanted is None:
+        return ""
+    target = {"backup": wanted.backup, "until": wanted.until, "lineage": wanted.lineage}
+    details = ", ".join(f"{name} {value}" for name, value in target.items() if value)
+    return f"{wanted.store} ({details})"
