@@ -12,6 +12,7 @@ from bitebyte_kubectl.cluster import (
 )
 from bitebyte_kubectl.kubectl import Failure
 from bitebyte_kubectl.submission import Progress, follow, progress_of
+from bitebyte_operator.model.admin_requests import TEST_COPY
 from bitebyte_operator.model.status import AVAILABLE
 from bitebyte_operator.resources.naming import Manifest
 
@@ -77,7 +78,11 @@ def restored_manifest(
     return {
         "apiVersion": source.manifest["apiVersion"],
         "kind": "BarCluster",
-        "metadata": {"name": name, "namespace": source.cluster.namespace},
+        "metadata": {
+            "name": name,
+            "namespace": source.cluster.namespace,
+            "annotations": {TEST_COPY: "true"},
+        },
         "spec": spec | {"bootstrap": {"recovery": recovery}},
     }
 

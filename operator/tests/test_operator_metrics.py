@@ -6,6 +6,7 @@ from pathlib import Path
 
 from controller_scene import series_of
 from decide_builders import NOW_S, barcluster, decided, observation, pod, previous_status, settled
+from msgspec.structs import replace
 from test_operator_documentation import condition_table_rows
 
 from bitebyte_operator.metrics import Metrics, Outcome
@@ -13,6 +14,7 @@ from bitebyte_operator.metrics.catalogue import CATALOGUE, PHASES
 from bitebyte_operator.metrics.definitions import BARCLUSTER, Kind
 from bitebyte_operator.metrics.reference_page import write_page
 from bitebyte_operator.model import BarCluster, Observed
+from bitebyte_operator.model.admin_requests import AdminRequests
 
 PAGE = Path(__file__).parents[2] / "docs" / "reference" / "metrics-operator.md"
 KEY = ("bars", "night-owl")
@@ -63,6 +65,16 @@ def test_counters_start_at_zero_so_that_the_first_increase_is_visible():
             text = metrics.exposition()[0].decode()
             assert len(re.findall(rf"^{metric.name}[{{ ]", text, re.MULTILINE)) == series
             assert set(values.values()) == {0.0}, metric.name
+
+
+def test_marked_cluster_counts_as_a_copy_until_it_serves_guests():
+    def is_copy(mark: str, ingress: object = None) -> list[float]:
+        cluster = replace(barcluster(ingress=ingress), orders=AdminRequests(test_copy=mark))
+        metrics = metrics_after(cluster, observation())
+        return list(series_of(metrics, "bitebyte_barcluster_is_copy").values())
+
+    assert is_copy("true") == [1]
+    assert is_copy("") == is_copy("true", ingress={"host": "bar.example"}) == [0]
 
 
 def test_idle_cluster_reports_healthy_gauges():

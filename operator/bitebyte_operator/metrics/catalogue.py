@@ -166,6 +166,12 @@ FAULT_TOLERANCE: Final = gauge(
     "reach the members.",
     *BARCLUSTER,
 )
+IS_COPY: Final = gauge(
+    "bitebyte_barcluster_is_copy",
+    "1 for a test copy: a cluster annotated bitebyte.io/test-copy=true, without an Ingress or "
+    "backups.",
+    *BARCLUSTER,
+)
 DELETION_REQUESTED: Final = gauge(
     "bitebyte_barcluster_deletion_timestamp_seconds",
     "Time at which deletion was requested; present only during deletion.",
@@ -191,5 +197,6 @@ CATALOGUE: Final[tuple[Metric, ...]] = (
     MEMBERS,
     UPGRADE_IN_PROGRESS,
     FAULT_TOLERANCE,
+    IS_COPY,
     DELETION_REQUESTED,
 )

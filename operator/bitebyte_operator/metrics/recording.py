@@ -87,6 +87,7 @@ class Metrics:
         lag = cluster.generation - before.observed_generation
         self._gauge(catalogue.GENERATION_LAG, *key).set(lag)
         self._gauge(catalogue.WATCH_LAG, *key).set(watch_lag_s)
+        self._gauge(catalogue.IS_COPY, *key).set(cluster.is_test_copy)
         self._record_conditions(key, before)
         if cluster.deletion_requested_s is not None:
             requested = self._gauge(catalogue.DELETION_REQUESTED, *key)

@@ -14,6 +14,7 @@ TRANSFER: Final = "bitebyte.io/transfer"
 RECOVER: Final = "bitebyte.io/recover"
 LOST_KEYS: Final = "bitebyte.io/lost-keys"
 SKIP_REFERENCE_CHECKS: Final = "bitebyte.io/skip-reference-checks"
+TEST_COPY: Final = "bitebyte.io/test-copy"
 HIBERNATE: Final = "spec.hibernated"
 """The only request that is a spec field."""
 
@@ -21,6 +22,8 @@ HIBERNATE: Final = "spec.hibernated"
 class AdminRequests(msgspec.Struct, frozen=True, kw_only=True):
     """The raw annotation values, which are empty if absent."""
 
+    test_copy: str = msgspec.field(name=TEST_COPY, default="")
+    """`true` on a restored copy that serves no guests."""
     replace: str = msgspec.field(name=REPLACE, default="")
     """The id of the member whose pod should get a new volume."""
     fence: str = msgspec.field(name=FENCE, default="")

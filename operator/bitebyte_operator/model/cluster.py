@@ -234,6 +234,11 @@ class BarCluster(msgspec.Struct, frozen=True, kw_only=True):
     """The Helm release that manages the BarCluster, if one does."""
 
     @property
+    def is_test_copy(self) -> bool:
+        """A copy that has been given an Ingress or backups is in real use, whatever its mark."""
+        return self.orders.test_copy == "true" and not (self.spec.ingress or self.spec.backup)
+
+    @property
     def key_secret_name(self) -> str:
         """The name of the Secret for a generated encryption key."""
         return f"{self.name}-encryption-key"
