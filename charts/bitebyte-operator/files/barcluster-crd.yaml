@@ -1102,10 +1102,6 @@ spec:
                   description: Record of the one-time bootstrap.
                   required: [memberID]
                   properties:
-                    restore:
-                      type: string
-                      maxLength: 2048
-                      description: Restore settings at that time; empty if there were none.
                     memberID:
                       type: string
                       maxLength: 19
@@ -1309,6 +1305,10 @@ spec:
                       maxLength: 2048
                       description: >-
                         Newer data that was left behind, or restored instead of the target.
+                initialData:
+                  type: string
+                  maxLength: 2048
+                  description: Restore settings that the cluster was bootstrapped with, or `empty`.
                 restoreSkipped:
                   type: string
                   maxLength: 4096

@@ -20,18 +20,17 @@ def restore_record(situation: Situation) -> RestoreRecord | None:
         return status.restore
     for member in situation.survivors:
         if (report := member.restore) is not None:
-            warning = report.warning[:WARNING_LENGTH_MAX]
-            return RestoreRecord(**msgspec.structs.asdict(report) | {"warning": warning})
+            record = RestoreRecord(**msgspec.structs.asdict(report))
+            return msgspec.structs.replace(record, warning=report.warning[:WARNING_LENGTH_MAX])
     return None
 
 
-def bootstrap_request(situation: Situation) -> str | None:
-    """Returns the restore settings that the cluster was bootstrapped with: "" for none, and None if
-    an older operator did not record them. They can be corrected until the cluster has formed."""
+def initial_data(situation: Situation) -> str:
+    """Follows the spec during the bootstrap, because a restore that fails can be corrected."""
     status = situation.status
-    if status.is_initialized:
-        return status.bootstrap.restore if status.bootstrap else None
-    return _describe(situation.desired.spec.restore)
+    if status.is_initialized or status.bootstrap is None:
+        return status.initial_data
+    return _describe(situation.desired.spec.restore) or "empty"
 
 
 def restore_skipped(situation: Situation) -> str:
@@ -39,7 +38,7 @@ def restore_skipped(situation: Situation) -> str:
     status, wanted = situation.status, _describe(situation.desired.spec.restore)
     if not wanted or not (status.is_initialized or situation.confirmed):
         return ""
-    if status.bootstrap is not None and bootstrap_request(situation) in (None, wanted):
+    if status.bootstrap is not None and initial_data(situation) in ("", wanted):
         return ""
     why = "already had data" if status.bootstrap else "resumed from existing PVCs"
     return (

@@ -13,7 +13,7 @@ from bitebyte_operator.decide.conditions import (
 )
 from bitebyte_operator.decide.placement import domain_tolerance, fault_tolerance, placement_warning
 from bitebyte_operator.decide.recovery import recovery_offer
-from bitebyte_operator.decide.restores import bootstrap_request, restore_record, restore_skipped
+from bitebyte_operator.decide.restores import initial_data, restore_record, restore_skipped
 from bitebyte_operator.decide.situation import LAG_ENTRIES_MAX, Situation
 from bitebyte_operator.decide.verdict import Refusal
 from bitebyte_operator.model import (
@@ -44,8 +44,6 @@ def status_after(
     bootstrap = old.bootstrap
     if isinstance(step, LatchBootstrap):
         bootstrap = Bootstrap(member_id=step.member_id)
-    if bootstrap is not None:
-        bootstrap = msgspec.structs.replace(bootstrap, restore=bootstrap_request(situation))
     members = _members(situation)
     if isinstance(step, LatchRecovery):
         members = (_survivor(step),)
@@ -66,6 +64,7 @@ def status_after(
         ),
         cluster_id=step.cluster_id if is_new_id else old.cluster_id,
         bootstrap=bootstrap,
+        initial_data=initial_data(situation),
         restore=restore_record(situation),
         restore_skipped=restore_skipped(situation),
         key_secret_name=_key_secret_name(situation, step),

@@ -45,12 +45,10 @@ class Problem(msgspec.Struct, frozen=True, kw_only=True):
     message: str
 
 
-class Bootstrap(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+class Bootstrap(msgspec.Struct, frozen=True, kw_only=True):
     """The only member that is allowed to bootstrap the cluster."""
 
     member_id: str = msgspec.field(name="memberID")
-    restore: str | None = None
-    """The restore settings at that time, or "" for none. Older operators did not record them."""
 
 
 class RestoreRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
@@ -187,7 +185,9 @@ class StatusRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     cluster_id: str | None = msgspec.field(name="clusterID", default=None)
     """Set once, and changed only by a recovery."""
     bootstrap: Bootstrap | None = None
-    """Its member is set once, and never changed."""
+    """Set once, and never changed."""
+    initial_data: str = ""
+    """The restore settings at the bootstrap, or `empty`. Older operators did not record them."""
     restore: RestoreRecord | None = None
     restore_skipped: str = ""
     """Why the restore settings in the spec had no effect."""
