@@ -64,8 +64,8 @@ class ListenOptions:
 
     @property
     def is_alone(self) -> bool:
-        """Whether the install is configured for local access only."""
-        return self.given_address is None and self.listen.is_loopback
+        """Whether the install accepts peers from this machine only."""
+        return Address(host=self.peer_host, port=0).is_loopback
 
     @property
     def is_one_address(self) -> bool:

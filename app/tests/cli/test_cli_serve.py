@@ -196,4 +196,6 @@ def test_a_stop_signal_ends_serve_even_during_a_restart(
     [(None, "127.0.0.1"), ("127.0.0.2", "127.0.0.2"), ("bar.example", "0.0.0.0")],
 )
 def test_peer_port_of_a_local_site_is_public_only_with_a_network_address(address, bound):
-    assert parse_listen_options("127.0.0.1:8080", 7080, 9080, address).peer_host == bound
+    options = parse_listen_options("127.0.0.1:8080", 7080, 9080, address)
+    assert options.peer_host == bound
+    assert options.is_alone == (bound != "0.0.0.0"), "discovery binds every interface"
