@@ -1,6 +1,7 @@
 """Checks by random search whether a regular expression still accepts what an older one did."""
 
 import re
+import warnings
 from typing import Final
 
 from hypothesis import HealthCheck, Phase, find, settings
@@ -36,7 +37,11 @@ def is_narrower(new_pattern: str, old_pattern: str) -> bool:
         else text(_ASCII)
     )
     try:
-        find(accepted, lambda one: new.search(one) is None, settings=_SEARCH)
+        with warnings.catch_warnings():
+            # Hypothesis blames the strategy whenever the global generator advances, even in another
+            # thread. These strategies are all its own.
+            warnings.filterwarnings("ignore", "Do not use the `random` module inside strategies")
+            find(accepted, lambda one: new.search(one) is None, settings=_SEARCH)
     except NoSuchExample:
         return False
     return True
