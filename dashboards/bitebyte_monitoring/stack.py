@@ -6,8 +6,7 @@ from bitebyte_monitoring.rules import Json
 
 
 def stack_values(alertmanager_yaml: str) -> Json:
-    """Takes the routes from our example configuration. Receivers are left to `make deploy`, so
-    that running it again does not reset the user's."""
+    """Takes the routes from our example configuration. `make deploy` adds the receivers."""
     example = yaml.safe_load(alertmanager_yaml)
     jaeger = {
         "name": "Jaeger",
@@ -16,7 +15,6 @@ def stack_values(alertmanager_yaml: str) -> Json:
         "access": "proxy",
         "url": "http://jaeger:16686",
     }
-    exemplars = {"datasourceUid": jaeger["uid"], "traceIdLabelName": "trace_id"}
     return {
         # Monitoring Kubernetes itself needs host access, and raises false alerts on a laptop.
         "defaultRules": {"create": False},
@@ -32,7 +30,8 @@ def stack_values(alertmanager_yaml: str) -> Json:
             "grafana.ini": {"plugins": {"preinstall_auto_update": False}},
             "defaultDashboardsEnabled": False,
             "additionalDataSources": [jaeger],
-            "sidecar": {"datasources": {"exemplarTraceIdDestinations": exemplars}},
+            # prometheus-datasource.yaml takes its place.
+            "sidecar": {"datasources": {"defaultDatasourceEnabled": False}},
         },
         "alertmanager": {"config": {key: example[key] for key in ("route", "inhibit_rules")}},
     }

@@ -27,9 +27,7 @@ grafana:
     url: http://jaeger:16686
   sidecar:
     datasources:
-      exemplarTraceIdDestinations:
-        datasourceUid: jaeger
-        traceIdLabelName: trace_id
+      defaultDatasourceEnabled: false
 alertmanager:
   config:
     route:

@@ -12,7 +12,13 @@ from bitebyte_deploy.helm_releases import (
 from bitebyte_deploy.images import plan_images
 from bitebyte_deploy.monitoring import Monitoring, plan_monitoring
 from bitebyte_deploy.options import Options, parse_options
-from bitebyte_deploy.sample_menu import Administrator, find_administrator, stock
+from bitebyte_deploy.sample_menu import (
+    Administrator,
+    find_administrator,
+    is_requested,
+    set_requested,
+    stock,
+)
 from bitebyte_deploy.subprocesses import require
 from bitebyte_deploy.target import find_target, load_command, node_architectures, storage_warning
 from bitebyte_kubectl.kubectl import Failure, Kubectl
@@ -58,11 +64,15 @@ def deploy(options: Options) -> None:
     wait_for_operator(target.kubectl)
     print(f"Deploying {release.name} ...", flush=True)
     release.apply()
-    cluster = wait_for_cluster(target.kubectl, cluster_name(release))
+    name = cluster_name(release)
+    if options.stock or release.is_new:
+        set_requested(target.kubectl, name, is_requested=options.stock != "0")
+    cluster = wait_for_cluster(target.kubectl, name)
     administrator = find_administrator(target.kubectl, cluster)
-    if options.stock == "1" and administrator and administrator.bar:
+    if is_requested(cluster) and administrator and administrator.bar:
         print(f"Stocking {administrator.bar} ...", flush=True)
         print(f"  {stock(target.kubectl, cluster, administrator)}")
+        set_requested(target.kubectl, name, is_requested=False)
     _print_address(target.kubectl, cluster)
     if administrator:
         _print_sign_in(target.kubectl, cluster, administrator)

@@ -66,10 +66,16 @@ def plan_releases(target: Target, options: Options) -> tuple[Release, Release]:
     """Returns the operator's release and the cluster's release. Raises Failure."""
     listed = json.loads(helm(target, "list", "--deployed", "--failed", "--output=json"))
     installed = {item["name"]: item["chart"] for item in listed}
+    pending = pending_revisions(target)
 
     def release(
         name: str, chart: str, values_file: str, settings: Mapping[str, str | bool]
     ) -> Release:
+        if name in pending:
+            raise Failure(
+                f"Helm is still changing release {name}, or was interrupted. If it no longer runs,"
+                f" discard that attempt first: {target.kubectl.line('delete', pending[name])}"
+            )
         # Helm would replace any release of that name, and delete its objects.
         if name in installed and installed[name].rpartition("-")[0] != chart:
             raise Failure(f"release {name} belongs to chart {installed[name]}: choose another NAME")
@@ -98,6 +104,15 @@ def plan_releases(target: Target, options: Options) -> tuple[Release, Release]:
         release(OPERATOR_APP, OPERATOR_APP, options.operator_values, operator),
         release(options.name, "bitebyte", options.values, settings),
     )
+
+
+def pending_revisions(target: Target) -> dict[str, str]:
+    """Returns the Secret of each release's unfinished revision, which blocks any further change.
+    Deleting it keeps the release's objects, and the next revision adopts them."""
+    return {
+        item["name"]: f"secret/sh.helm.release.v1.{item['name']}.v{item['revision']}"
+        for item in json.loads(helm(target, "list", "--pending", "--output=json"))
+    }
 
 
 def cluster_name(release: Release) -> str:
@@ -201,7 +216,7 @@ def _trial_requests(values: object) -> dict[str, str]:
     }
 
 
-def helm(target: Target, *words: str) -> str:
+def helm(target: Target, *words: str, stdin: str | None = None) -> str:
     """Runs Helm in the target's context and namespace. Raises Failure."""
     where = ("--kube-context", target.context, "--namespace", target.kubectl.namespace)
-    return output("helm", *words, *where)
+    return output("helm", *words, *where, stdin=stdin)

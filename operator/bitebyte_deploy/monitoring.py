@@ -1,13 +1,17 @@
 """`MONITORING=1`: installs a monitoring stack or finds the cluster's, and connects the charts."""
 
 import json
+import secrets
 from dataclasses import dataclass, replace
 from typing import Final
 
-from bitebyte_deploy.helm_releases import Release, helm, read_values, value_at
+import yaml
+
+from bitebyte_deploy.helm_releases import Release, helm, pending_revisions, read_values
 from bitebyte_deploy.options import Options
 from bitebyte_deploy.prometheus_selectors import Labels, selected_labels
-from bitebyte_deploy.subprocesses import CHECKOUT
+from bitebyte_deploy.stack_values import Values, upgraded_values
+from bitebyte_deploy.subprocesses import CHECKOUT, progress
 from bitebyte_deploy.target import Target
 from bitebyte_kubectl.kubectl import Failure, Kubectl
 from bitebyte_operator.resources.naming import Manifest
@@ -19,7 +23,6 @@ CHART_VERSION: Final = "85.3.3"
 FILES: Final = CHECKOUT / "dashboards" / "stack"
 OTLP_ENDPOINT: Final = f"http://jaeger.{NAME}.svc:4318"
 
-RECEIVERS: Final = "alertmanager.config.receivers"
 SILENT_RECEIVERS: Final = [{"name": name} for name in ("pager", "tickets", "bar")]
 """The routes need these receivers, which notify nobody until the user configures them."""
 
@@ -36,6 +39,8 @@ class Monitoring:
     target: Target
     values_file: str
     has_other_operator: bool
+    chart: str = ""
+    """The path of a local copy of kube-prometheus-stack."""
 
     @property
     def _kubectl(self) -> Kubectl:
@@ -45,7 +50,7 @@ class Monitoring:
         """Summarises the plan in one line, for the confirmation prompt."""
         if self.has_other_operator:
             return f"use the cluster's Prometheus Operator, with Jaeger in {NAME}"
-        return f"kube-prometheus-stack {CHART_VERSION} and Jaeger in {NAME}"
+        return f"kube-prometheus-stack {self.chart or CHART_VERSION} and Jaeger in {NAME}"
 
     def install(self) -> None:
         """Installs or upgrades the stack, without waiting for its pods."""
@@ -53,16 +58,26 @@ class Monitoring:
         if self.has_other_operator:
             return
         target = replace(self.target, kubectl=self._kubectl)
-        flags = [f"--version={CHART_VERSION}", f"--values={FILES / 'kube-prometheus-stack.yaml'}"]
-        given = [read_values(self.values_file)]
-        if self.values_file:
-            flags.append(f"--values={self.values_file}")
-        listed = json.loads(helm(target, "list", "--deployed", "--failed", "--output=json"))
-        if any(item["name"] == NAME for item in listed):
-            given.append(json.loads(helm(target, "get", "values", NAME, "--output=json")))
-        if not any(value_at(values, RECEIVERS) for values in given):
-            flags.append(f"--set-json={RECEIVERS}={json.dumps(SILENT_RECEIVERS)}")
-        helm(target, "upgrade", "--install", NAME, CHART, "--reset-then-reuse-values", *flags)
+        listed = helm(target, "list", "--deployed", "--failed", "--pending", "--short").split()
+        installed: Values
+        if NAME in listed:
+            installed = json.loads(helm(target, "get", "values", NAME, "--output=json")) or {}
+        else:
+            # If the chart chooses the password, the next upgrade sees another checksum of it and
+            # restarts Grafana.
+            installed = {"grafana": {"adminPassword": secrets.token_hex(20)}}
+        if revision := pending_revisions(target).get(NAME):
+            print("  Continuing an interrupted install.")
+            self._kubectl.run("delete", revision)
+        defaults = yaml.safe_load((FILES / "kube-prometheus-stack.yaml").read_bytes())
+        defaults["alertmanager"]["config"]["receivers"] = SILENT_RECEIVERS
+        values = json.dumps(upgraded_values(defaults, installed))
+        chart = [self.chart] if self.chart else [CHART, f"--version={CHART_VERSION}"]
+        files = [f"--values={file}" for file in ("-", self.values_file) if file]
+        with progress("Helm is installing kube-prometheus-stack, which can take a few minutes"):
+            helm(target, "upgrade", "--install", NAME, *chart, *files, stdin=values)
+        datasource = FILES / "prometheus-datasource.yaml"
+        self._kubectl.run("apply", "--server-side", f"--filename={datasource}")
 
     def labels(self) -> tuple[Labels, Labels]:
         """Returns the labels that Prometheus selects PodMonitors and rules by."""
@@ -127,7 +142,9 @@ def plan_monitoring(target: Target, options: Options) -> Monitoring:
     found = [*_prometheuses(kubectl), *_everywhere(kubectl, "deployments", _OPERATORS)]
     namespaces = {item["metadata"]["namespace"] for item in found}
     has_other_operator = bool(namespaces) and NAME not in namespaces
-    plan = Monitoring(target, options.monitoring_values, has_other_operator)
+    plan = Monitoring(
+        target, options.monitoring_values, has_other_operator, options.monitoring_chart
+    )
     read_values(options.monitoring_values, "MONITORING_VALUES")
     if has_other_operator:
         if options.monitoring_values:

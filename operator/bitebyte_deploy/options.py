@@ -25,9 +25,10 @@ class Options:
     load: str = ""
     values: str = ""
     operator_values: str = ""
-    stock: str = "1"
+    stock: str = ""
     monitoring: str = "0"
     monitoring_values: str = ""
+    monitoring_chart: str = ""
 
 
 _FORMATS: Final = {
@@ -59,14 +60,19 @@ def parse_options(arguments: Sequence[str]) -> Options:
         pattern, expected = _FORMATS.get(name, (".+", "a value"))
         if not re.fullmatch(pattern, value, re.ASCII):
             raise Failure(f"{name} is {value!r}: expected {expected}")
-        if name.endswith("VALUES"):
+        if name.endswith(("VALUES", "CHART")):
             value = str(Path(value).expanduser().absolute())
         given[name.lower()] = value
     options = Options(**given)
     if options.load and options.registry:
         raise Failure("set LOAD or REGISTRY, not both")
-    if options.monitoring_values and options.monitoring != "1":
-        raise Failure("MONITORING_VALUES needs MONITORING=1")
+    for name in given:
+        if name.startswith("monitoring_") and options.monitoring != "1":
+            raise Failure(f"{name.upper()} needs MONITORING=1")
+    if options.monitoring_chart and not Path(options.monitoring_chart).exists():
+        raise Failure(
+            f"MONITORING_CHART is {options.monitoring_chart!r}: there is no such file or folder"
+        )
     try:
         shlex.split(options.load)
     except ValueError as error:

@@ -22,6 +22,8 @@ from bitebyte_operator.resources.naming import APP, HTTP_PORT, Manifest
 
 UNFINISHED: Final = "bitebyte.io/stocking"
 """Annotates the BarCluster while stocking is in progress, so that a later run can finish it."""
+REQUESTED: Final = "bitebyte.io/sample-menu"
+"""Annotates the BarCluster from the run that asks for the sample menu until one has handled it."""
 DEADLINE_S: Final = 60.0
 """The timeout for each response, and for the leader to create the bar once the cluster is ready."""
 
@@ -67,6 +69,16 @@ def _has_older_data(kubectl: Kubectl, cluster: Manifest, secret: Manifest) -> bo
     )
 
 
+def set_requested(kubectl: Kubectl, name: str, *, is_requested: bool) -> None:
+    """Stores whether the sample menu is still to be added, in case this run is interrupted."""
+    changes = [f"{REQUESTED}=true"] if is_requested else [f"{REQUESTED}-", f"{UNFINISHED}-"]
+    kubectl.run("annotate", "--overwrite", f"barcluster/{name}", *changes)
+
+
+def is_requested(cluster: Manifest) -> bool:
+    return not {REQUESTED, UNFINISHED}.isdisjoint(cluster["metadata"].get("annotations", {}))
+
+
 def stock(kubectl: Kubectl, cluster: Manifest, owner: Administrator) -> str:
     """Adds the sample menu and stock, and returns a summary message. Raises Failure."""
     if owner.is_older_than_secret:
@@ -99,7 +111,6 @@ def _stock(api: PublicApi, kubectl: Kubectl, metadata: Manifest, owner: Administ
         annotate = ("annotate", "--overwrite", f"barcluster/{metadata['name']}")
         kubectl.run(*annotate, f"{UNFINISHED}=true")
         stock_bar(api, slug, currency=str(bar.field("currency")), stock=parse_stock(stock_csv()))
-        kubectl.run(*annotate, f"{UNFINISHED}-")
     finally:
         api.request("DELETE", "/session")
     return "Added the sample menu and stock. Check its allergens before you serve real guests."

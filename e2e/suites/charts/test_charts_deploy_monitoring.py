@@ -4,8 +4,10 @@ A small chart stands in for kube-prometheus-stack. It has the same CRD names and
 and stores the Alertmanager configuration that it is given.
 """
 
+import gzip
 import json
 import subprocess
+from base64 import b64decode, b64encode
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -17,6 +19,8 @@ from bitebyte_deploy import __main__ as program
 from bitebyte_deploy import helm_releases, monitoring
 from bitebyte_deploy.options import parse_options
 from bitebyte_deploy.prometheus_selectors import selected_labels
+from bitebyte_deploy.sample_menu import is_requested
+from bitebyte_deploy.stack_values import upgraded_values
 from bitebyte_e2e.apiserver.api_server import running_api_server
 from bitebyte_e2e.k8s.recommended import MONITORING_STACK
 from bitebyte_e2e.k8s.user_shell import UserShell
@@ -37,7 +41,9 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: alertmanager}
-data: {config: {{ toJson .Values.alertmanager.config | quote }} }
+data:
+  config: {{ toJson .Values.alertmanager.config | quote }}
+  password: {{ (.Values.grafana).adminPassword | default (randAlphaNum 40) | quote }}
 """
 VALUES = """
 alertmanager:
@@ -95,7 +101,7 @@ def shell(
 
 def deploy(*more: str) -> None:
     documented = command_from_page(MONITORING_STACK, "make deploy MONITORING=1").split()[2:]
-    fixed = ["CONTEXT=here", "REGISTRY=registry.invalid/team", "TAG=1", "STOCK=0"]
+    fixed = ["CONTEXT=here", "REGISTRY=registry.invalid/team", "TAG=1"]
     program.deploy(parse_options([*documented, *fixed, *more]))
 
 
@@ -117,15 +123,36 @@ def alertmanager_config(folder: Path) -> Any:
     return json.loads(text)
 
 
+def interrupt_first_install() -> None:
+    """Leaves Helm's record as it is after Helm was killed."""
+    name = f"sh.helm.release.v1.{monitoring.NAME}.v1"
+    stored = STACK.get("secret", name)["data"]["release"]
+    release = json.loads(gzip.decompress(b64decode(b64decode(stored))))
+    release["info"]["status"] = "pending-install"
+    patch = {
+        "metadata": {"labels": {"status": "pending-install"}},
+        "stringData": {"release": b64encode(gzip.compress(json.dumps(release).encode())).decode()},
+    }
+    STACK.run("patch", "secret", name, f"--patch={json.dumps(patch)}")
+
+
+def test_new_defaults_replace_only_the_values_that_the_user_left_alone() -> None:
+    installed = upgraded_values({"route": {"wait": 1, "receiver": "ours", "old": 1}}, {})
+    installed["route"] |= {"receiver": "theirs", "removed": None}
+    upgraded = upgraded_values({"route": {"wait": 2, "receiver": "ours", "removed": 1}}, installed)
+    assert upgraded["route"] == {"wait": 2, "receiver": "theirs", "removed": None}
+
+
 def test_the_stack_is_installed_after_a_failure_kept_by_another_run_and_removed(
     shell: UserShell, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with pytest.raises(Failure, match=r"(?s)the bar is ready, but monitoring is not: helm.*again"):
-        deploy()
+        deploy("STOCK=0")
     assert endpoint() is None
 
-    write_stand_in(tmp_path / "chart")
-    deploy()
+    write_stand_in(tmp_path / "copy")
+    deploy(f"MONITORING_CHART={tmp_path / 'copy'}")
+    assert not is_requested(BAR.get("barcluster", "night-owl")), "STOCK=0 still holds"
     assert "port-forward service/bitebyte-monitoring-grafana 3000:80" in capsys.readouterr().out
     assert endpoint() == monitoring.OTLP_ENDPOINT
     assert selected(f"release={monitoring.NAME}") == ["PodMonitor", "PodMonitor", "PrometheusRule"]
@@ -134,7 +161,11 @@ def test_the_stack_is_installed_after_a_failure_kept_by_another_run_and_removed(
 
     [block] = (block for block in blocks(MONITORING_STACK) if block.language == "yaml")
     own = "\n".join(line for _, line in block.lines)
+    own += "\n    route: {receiver: pager}"
     (tmp_path / "own.yaml").write_text(own)
+    write_stand_in(tmp_path / "chart")
+    password = STACK.get("configmap", "alertmanager")["data"]["password"]
+    interrupt_first_install()
     deploy(f"MONITORING_VALUES={tmp_path / 'own.yaml'}")
 
     def generations() -> list[int]:
@@ -146,6 +177,8 @@ def test_the_stack_is_installed_after_a_failure_kept_by_another_run_and_removed(
     assert generations() == before
     receivers = yaml.safe_load(own)["alertmanager"]["config"]["receivers"]
     assert alertmanager_config(tmp_path)["receivers"] == receivers
+    assert alertmanager_config(tmp_path)["route"]["receiver"] == "pager"
+    assert STACK.get("configmap", "alertmanager")["data"]["password"] == password
 
     for command in commands(MONITORING_STACK):
         if command.section == "Remove it":
@@ -162,7 +195,7 @@ def test_an_existing_prometheus_and_the_users_collector_are_used(
     write_stand_in(tmp_path / "chart")
     shell.run(f"helm install theirs {tmp_path / 'chart'} --namespace default")
     (tmp_path / "values.yaml").write_text("tracing: {otlpEndpoint: 'http://collector:4318'}")
-    deploy(f"VALUES={tmp_path / 'values.yaml'}", "HOST=bar.example.com")
+    deploy(f"VALUES={tmp_path / 'values.yaml'}", "HOST=bar.example.com", "STOCK=0")
     assert selected("release=theirs") == ["PodMonitor", "PodMonitor", "PrometheusRule"]
     assert (endpoint(), STACK.list("prometheuses")) == ("http://collector:4318", [])
 

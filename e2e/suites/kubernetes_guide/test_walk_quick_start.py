@@ -55,7 +55,7 @@ def test_make_deploy_creates_a_stocked_bar_and_is_safe_to_repeat(
         with step("another run restarts nothing and does not refill an empty bottle"):
             owner.waste_stock("night-owl", before["Absinthe"][0], "700", "ml")
             before = ingredients(owner)
-            assert "already has a menu" in helm3_shell.run(again)
+            assert "already has a menu" in helm3_shell.run(f"{again} STOCK=1")
             assert ingredients(owner) == before
             assert night_owl.uids() == pods
             assert shell.run(printed["Password"]) == password
