@@ -38,6 +38,7 @@ ORDERS_MIN: Final = 20
 PANELS: Final = [panel for board in BOARDS if board.job == NODES for panel in board.panels]
 """The panels of the node dashboards."""
 
+BACKED_UP: Final = "max(bitebyte_backup_last_verified_timestamp_seconds)"
 OLDEST_COUNT: Final = "min(bitebyte_pg_last_collection_timestamp_seconds)"
 
 
@@ -54,6 +55,8 @@ class MonitoredCluster(FaultRecord):
     def opened(self, *, seed: int) -> Generator[Callable[[Fault], None]]:
         """Opens a bar and runs an order workload. Yields a function that injects, records and
         ends a fault."""
+        # Deriving the backup key and the first backup can starve a node, which then responds 503.
+        self._wait_beyond(BACKED_UP, 0, what="the leader has a verified backup")
         self.scene = scene = FaultContext(self.cluster, open_monitored_bar(self.cluster))
         self._wait_seen()
         pause(RATE_WINDOW_S + 2)  # Rates still include the bar's setup.
@@ -85,14 +88,15 @@ class MonitoredCluster(FaultRecord):
     def wait_counted(self) -> None:
         """Waits until Prometheus has fresh stock metrics from all nodes, which collect them
         every few seconds."""
-        since_s = time.time()
+        self._wait_beyond(OLDEST_COUNT, time.time(), what="all nodes have counted their stock")
 
-        def is_counted() -> bool:
+    def _wait_beyond(self, query: str, bound: float, *, what: str) -> None:
+        def is_beyond() -> bool:
             now_s = time.time()
-            found = self.prometheus.query_range(OLDEST_COUNT, start_s=now_s, end_s=now_s)
-            return any(series.values[-1] > since_s for series in found)
+            found = self.prometheus.query_range(query, start_s=now_s, end_s=now_s)
+            return any(series.values[-1] > bound for series in found)
 
-        wait_until(is_counted, what="all nodes have counted their stock")
+        wait_until(is_beyond, what=what)
 
 
 def alerts_of(fault: Fault) -> set[str]:

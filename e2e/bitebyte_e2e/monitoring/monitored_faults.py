@@ -83,7 +83,6 @@ Cause = Callable[[FaultContext], AbstractContextManager[None]]
 
 def open_monitored_bar(cluster: Cluster) -> BarSessions:
     """Opens a bar that has plenty of every ingredient except SCARCE."""
-    # The nodes are still deriving the backup key and making their first backup.
     with Client(next(iter(cluster.urls.values()))) as client:
         bar = open_bar(client, slug="long-evening", ingredients=STOCK, products=MENU)
         assert client.token is not None
