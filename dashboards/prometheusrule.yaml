@@ -7,6 +7,13 @@ metadata:
     app.kubernetes.io/part-of: bitebyte
 spec:
   groups:
+  - name: bitebyte-scope
+    interval: 30s
+    rules:
+    - record: barcluster:bitebyte_exists:group
+      expr: group by (namespace, barcluster) (up{job="bitebyte"} or label_replace(label_replace(max by
+        (resource_namespace, resource_name) (bitebyte_operator_last_success_timestamp_seconds{job="bitebyte-operator"}),
+        "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))
   - name: bitebyte-service-levels
     rules:
     - record: barcluster:bitebyte_orders_failed:ratio_rate5m
@@ -107,9 +114,11 @@ spec:
     - record: barcluster:bitebyte_reads_failed_of:rate5m
       expr: sum by (namespace, barcluster) (rate(bitebyte_http_responses_total{job="bitebyte",kind="read"}[5m]))
     - alert: OrderAvailabilityBurn
-      expr: barcluster:bitebyte_orders_failed:ratio_rate1h > 14.4 * 0.001 and barcluster:bitebyte_orders_failed:ratio_rate5m
+      expr: (barcluster:bitebyte_orders_failed:ratio_rate1h > 14.4 * 0.001 and barcluster:bitebyte_orders_failed:ratio_rate5m
         > 14.4 * 0.001 and sum by (namespace, barcluster) (increase(bitebyte_orders_total{job="bitebyte",outcome=~"failed|unknown"}[1h]))
-        >= 5
+        >= 5) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 1m
       labels:
         severity: page
@@ -129,9 +138,11 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/OrderAvailabilityBurn.md
     - alert: OrderAvailabilityBurn
-      expr: barcluster:bitebyte_orders_failed:ratio_rate6h > 6 * 0.001 and barcluster:bitebyte_orders_failed:ratio_rate30m
+      expr: (barcluster:bitebyte_orders_failed:ratio_rate6h > 6 * 0.001 and barcluster:bitebyte_orders_failed:ratio_rate30m
         > 6 * 0.001 and sum by (namespace, barcluster) (increase(bitebyte_orders_total{job="bitebyte",outcome=~"failed|unknown"}[6h]))
-        >= 5
+        >= 5) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 5m
       labels:
         severity: page
@@ -151,9 +162,11 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/OrderAvailabilityBurn.md
     - alert: OrderAvailabilityBurn
-      expr: barcluster:bitebyte_orders_failed:ratio_rate1d > 3 * 0.001 and barcluster:bitebyte_orders_failed:ratio_rate2h
+      expr: (barcluster:bitebyte_orders_failed:ratio_rate1d > 3 * 0.001 and barcluster:bitebyte_orders_failed:ratio_rate2h
         > 3 * 0.001 and sum by (namespace, barcluster) (increase(bitebyte_orders_total{job="bitebyte",outcome=~"failed|unknown"}[1d]))
-        >= 5
+        >= 5) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 15m
       labels:
         severity: ticket
@@ -173,9 +186,11 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/OrderAvailabilityBurn.md
     - alert: OrderAvailabilityBurn
-      expr: barcluster:bitebyte_orders_failed:ratio_rate3d > 1 * 0.001 and barcluster:bitebyte_orders_failed:ratio_rate6h
+      expr: (barcluster:bitebyte_orders_failed:ratio_rate3d > 1 * 0.001 and barcluster:bitebyte_orders_failed:ratio_rate6h
         > 1 * 0.001 and sum by (namespace, barcluster) (increase(bitebyte_orders_total{job="bitebyte",outcome=~"failed|unknown"}[3d]))
-        >= 5
+        >= 5) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 1h
       labels:
         severity: ticket
@@ -195,10 +210,12 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/OrderAvailabilityBurn.md
     - alert: OrderLatencyBurn
-      expr: barcluster:bitebyte_orders_slow:ratio_rate1h > 14.4 * 0.01 and barcluster:bitebyte_orders_slow:ratio_rate5m
+      expr: (barcluster:bitebyte_orders_slow:ratio_rate1h > 14.4 * 0.01 and barcluster:bitebyte_orders_slow:ratio_rate5m
         > 14.4 * 0.01 and (sum by (namespace, barcluster) (increase(bitebyte_order_duration_seconds_count{job="bitebyte",outcome!~"failed|unknown"}[1h]))
         - sum by (namespace, barcluster) (increase(bitebyte_order_duration_seconds_bucket{job="bitebyte",outcome!~"failed|unknown",le="0.5"}[1h])))
-        >= 5
+        >= 5) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 1m
       labels:
         severity: page
@@ -218,10 +235,12 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/OrderLatencyBurn.md
     - alert: OrderLatencyBurn
-      expr: barcluster:bitebyte_orders_slow:ratio_rate6h > 6 * 0.01 and barcluster:bitebyte_orders_slow:ratio_rate30m
+      expr: (barcluster:bitebyte_orders_slow:ratio_rate6h > 6 * 0.01 and barcluster:bitebyte_orders_slow:ratio_rate30m
         > 6 * 0.01 and (sum by (namespace, barcluster) (increase(bitebyte_order_duration_seconds_count{job="bitebyte",outcome!~"failed|unknown"}[6h]))
         - sum by (namespace, barcluster) (increase(bitebyte_order_duration_seconds_bucket{job="bitebyte",outcome!~"failed|unknown",le="0.5"}[6h])))
-        >= 5
+        >= 5) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 5m
       labels:
         severity: page
@@ -241,10 +260,12 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/OrderLatencyBurn.md
     - alert: OrderLatencyBurn
-      expr: barcluster:bitebyte_orders_slow:ratio_rate1d > 3 * 0.01 and barcluster:bitebyte_orders_slow:ratio_rate2h
+      expr: (barcluster:bitebyte_orders_slow:ratio_rate1d > 3 * 0.01 and barcluster:bitebyte_orders_slow:ratio_rate2h
         > 3 * 0.01 and (sum by (namespace, barcluster) (increase(bitebyte_order_duration_seconds_count{job="bitebyte",outcome!~"failed|unknown"}[1d]))
         - sum by (namespace, barcluster) (increase(bitebyte_order_duration_seconds_bucket{job="bitebyte",outcome!~"failed|unknown",le="0.5"}[1d])))
-        >= 5
+        >= 5) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 15m
       labels:
         severity: ticket
@@ -264,10 +285,12 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/OrderLatencyBurn.md
     - alert: OrderLatencyBurn
-      expr: barcluster:bitebyte_orders_slow:ratio_rate3d > 1 * 0.01 and barcluster:bitebyte_orders_slow:ratio_rate6h
+      expr: (barcluster:bitebyte_orders_slow:ratio_rate3d > 1 * 0.01 and barcluster:bitebyte_orders_slow:ratio_rate6h
         > 1 * 0.01 and (sum by (namespace, barcluster) (increase(bitebyte_order_duration_seconds_count{job="bitebyte",outcome!~"failed|unknown"}[3d]))
         - sum by (namespace, barcluster) (increase(bitebyte_order_duration_seconds_bucket{job="bitebyte",outcome!~"failed|unknown",le="0.5"}[3d])))
-        >= 5
+        >= 5) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 1h
       labels:
         severity: ticket
@@ -287,9 +310,11 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/OrderLatencyBurn.md
     - alert: ReadAvailabilityBurn
-      expr: barcluster:bitebyte_reads_failed:ratio_rate1h > 14.4 * 0.0005 and barcluster:bitebyte_reads_failed:ratio_rate5m
+      expr: (barcluster:bitebyte_reads_failed:ratio_rate1h > 14.4 * 0.0005 and barcluster:bitebyte_reads_failed:ratio_rate5m
         > 14.4 * 0.0005 and sum by (namespace, barcluster) (increase(bitebyte_http_responses_total{job="bitebyte",kind="read",http_response_status_code=~"5.."}[1h]))
-        >= 5
+        >= 5) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 1m
       labels:
         severity: page
@@ -309,9 +334,11 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/ReadAvailabilityBurn.md
     - alert: ReadAvailabilityBurn
-      expr: barcluster:bitebyte_reads_failed:ratio_rate6h > 6 * 0.0005 and barcluster:bitebyte_reads_failed:ratio_rate30m
+      expr: (barcluster:bitebyte_reads_failed:ratio_rate6h > 6 * 0.0005 and barcluster:bitebyte_reads_failed:ratio_rate30m
         > 6 * 0.0005 and sum by (namespace, barcluster) (increase(bitebyte_http_responses_total{job="bitebyte",kind="read",http_response_status_code=~"5.."}[6h]))
-        >= 5
+        >= 5) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 5m
       labels:
         severity: page
@@ -331,9 +358,11 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/ReadAvailabilityBurn.md
     - alert: ReadAvailabilityBurn
-      expr: barcluster:bitebyte_reads_failed:ratio_rate1d > 3 * 0.0005 and barcluster:bitebyte_reads_failed:ratio_rate2h
+      expr: (barcluster:bitebyte_reads_failed:ratio_rate1d > 3 * 0.0005 and barcluster:bitebyte_reads_failed:ratio_rate2h
         > 3 * 0.0005 and sum by (namespace, barcluster) (increase(bitebyte_http_responses_total{job="bitebyte",kind="read",http_response_status_code=~"5.."}[1d]))
-        >= 5
+        >= 5) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 15m
       labels:
         severity: ticket
@@ -353,9 +382,11 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/ReadAvailabilityBurn.md
     - alert: ReadAvailabilityBurn
-      expr: barcluster:bitebyte_reads_failed:ratio_rate3d > 1 * 0.0005 and barcluster:bitebyte_reads_failed:ratio_rate6h
+      expr: (barcluster:bitebyte_reads_failed:ratio_rate3d > 1 * 0.0005 and barcluster:bitebyte_reads_failed:ratio_rate6h
         > 1 * 0.0005 and sum by (namespace, barcluster) (increase(bitebyte_http_responses_total{job="bitebyte",kind="read",http_response_status_code=~"5.."}[3d]))
-        >= 5
+        >= 5) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 1h
       labels:
         severity: ticket
@@ -430,8 +461,10 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/BarAbsent.md
     - alert: RaftNoLeader
-      expr: last_over_time((max by (namespace, barcluster) (bitebyte_raft_has_leader{job="bitebyte"}))[12m:15s])
-        == 0 and on (namespace, barcluster) up{job="bitebyte"}
+      expr: (last_over_time((max by (namespace, barcluster) (bitebyte_raft_has_leader{job="bitebyte"}))[12m:15s])
+        == 0 and on (namespace, barcluster) up{job="bitebyte"}) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 1m
       labels:
         severity: page
@@ -449,11 +482,14 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/RaftNoLeader.md
     - alert: MemberDown
-      expr: (max by (job, namespace, barcluster, instance) (up{job="bitebyte"}) == 0 or last_over_time((max
+      expr: ((max by (job, namespace, barcluster, instance) (up{job="bitebyte"}) == 0 or last_over_time((max
         by (job, namespace, barcluster, instance) (label_replace(max by (namespace, barcluster, job, peer)
         (bitebyte_peer_healthy{job="bitebyte",namespace!=""}), "instance", "$1", "peer", "(.*)")))[12m:15s])
         == 0 unless on (namespace, barcluster, instance) up{job="bitebyte"}) and on (namespace, barcluster)
-        max by (namespace, barcluster) (max_over_time(up{job="bitebyte"}[2m])) == 1
+        max by (namespace, barcluster) (max_over_time(up{job="bitebyte"}[2m])) == 1) unless on (namespace,
+        barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless last_over_time(barcluster:bitebyte_exists:group[3m])
+        unless on () (up{job="bitebyte",namespace=~".+"} unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m])
+        == 1))
       for: 10m
       labels:
         severity: ticket
@@ -471,12 +507,14 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/MemberDown.md
     - alert: MemberNotReady
-      expr: last_over_time(bitebyte_ready{job="bitebyte"}[12m]) == 0 and on (namespace, barcluster) max
+      expr: (last_over_time(bitebyte_ready{job="bitebyte"}[12m]) == 0 and on (namespace, barcluster) max
         by (namespace, barcluster) (max_over_time(bitebyte_ready{job="bitebyte"}[12m])) == 1 unless (last_over_time(bitebyte_ready{job="bitebyte"}[12m])
         and on (namespace, barcluster) bitebyte_ready{job="bitebyte"} unless on (namespace, barcluster,
         instance) (up{job="bitebyte"} or max by (job, namespace, barcluster, instance) (label_replace(max
         by (namespace, barcluster, job, peer) (bitebyte_peer_healthy{job="bitebyte",namespace!=""}), "instance",
-        "$1", "peer", "(.*)"))))
+        "$1", "peer", "(.*)"))))) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 15m
       labels:
         severity: ticket
@@ -495,8 +533,13 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/MemberNotReady.md
     - alert: RaftLeaderFlapping
-      expr: max by (namespace, barcluster) (increase(bitebyte_raft_leader_changes_total{job="bitebyte"}[30m]))
-        > 6
+      expr: (max by (namespace, barcluster) (sum_over_time((60 * rate(bitebyte_raft_leader_changes_total{job="bitebyte"}[2m]
+        offset 1m) unless on (namespace, barcluster) max_over_time((label_replace(label_replace(max by
+        (resource_namespace, resource_name) (bitebyte_barcluster_phase{job="bitebyte-operator",phase=~"Upgrading|ScalingDown|Waking"}),
+        "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[4m:15s])
+        == 1)[30m:1m])) > 6) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       labels:
         severity: ticket
         team: operations
@@ -513,8 +556,10 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/RaftLeaderFlapping.md
     - alert: DiskSlow
-      expr: histogram_quantile(0.99, sum by (le, namespace, barcluster, instance) (rate(bitebyte_raft_append_duration_seconds_bucket{job="bitebyte"}[10m])))
-        > 0.25
+      expr: (histogram_quantile(0.99, sum by (le, namespace, barcluster, instance) (rate(bitebyte_raft_append_duration_seconds_bucket{job="bitebyte"}[10m])))
+        > 0.25) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 15m
       labels:
         severity: ticket
@@ -532,8 +577,10 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/DiskSlow.md
     - alert: TracesLost
-      expr: sum by (namespace, barcluster, instance) (increase(bitebyte_otel_spans_total{job="bitebyte",outcome=~"dropped|failed"}[10m]))
-        > 0
+      expr: (sum by (namespace, barcluster, instance) (increase(bitebyte_otel_spans_total{job="bitebyte",outcome=~"dropped|failed"}[10m]))
+        > 0) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless
+        last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 15m
       labels:
         severity: ticket
@@ -552,8 +599,10 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/TracesLost.md
     - alert: CertificateExpiring
-      expr: last_over_time(bitebyte_tls_certificate_expiry_timestamp_seconds{job="bitebyte"}[12m]) - time()
-        < 7 * 86400
+      expr: (last_over_time(bitebyte_tls_certificate_expiry_timestamp_seconds{job="bitebyte"}[12m]) -
+        time() < 7 * 86400) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 1h
       labels:
         severity: ticket
@@ -574,8 +623,10 @@ spec:
   - name: bitebyte-promises
     rules:
     - alert: AcknowledgedOrderMissing
-      expr: sum by (namespace, barcluster) (increase(bitebyte_acknowledged_orders_missing_total{job="bitebyte"}[6h]))
-        > 0
+      expr: (sum by (namespace, barcluster) (increase(bitebyte_acknowledged_orders_missing_total{job="bitebyte"}[6h]))
+        > 0) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless
+        last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       labels:
         severity: page
         team: operations
@@ -592,8 +643,10 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/AcknowledgedOrderMissing.md
     - alert: IngredientOversold
-      expr: last_over_time((max by (namespace, barcluster) (bitebyte_stock_oversold_ingredients{job="bitebyte"}))[12m:15s])
-        > 0
+      expr: (last_over_time((max by (namespace, barcluster) (bitebyte_stock_oversold_ingredients{job="bitebyte"}))[12m:15s])
+        > 0) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless
+        last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       labels:
         severity: page
         team: operations
@@ -610,8 +663,10 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/IngredientOversold.md
     - alert: StateDivergence
-      expr: last_over_time((max by (namespace, barcluster, instance, peer) (bitebyte_raft_state_diverged{job="bitebyte"}))[12m:15s])
-        > 0
+      expr: (last_over_time((max by (namespace, barcluster, instance, peer) (bitebyte_raft_state_diverged{job="bitebyte"}))[12m:15s])
+        > 0) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless
+        last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       labels:
         severity: page
         team: operations
@@ -628,8 +683,10 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/StateDivergence.md
     - alert: MemberHalted
-      expr: last_over_time((max by (namespace, barcluster, instance) (bitebyte_raft_halted_index{job="bitebyte"}))[12m:15s])
-        > 0
+      expr: (last_over_time((max by (namespace, barcluster, instance) (bitebyte_raft_halted_index{job="bitebyte"}))[12m:15s])
+        > 0) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless
+        last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       labels:
         severity: page
         team: operations
@@ -646,8 +703,11 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/MemberHalted.md
     - alert: RaftTwoLeaders
-      expr: last_over_time((count_values by (namespace, barcluster) ("term", bitebyte_raft_term{job="bitebyte"}
-        and bitebyte_raft_is_leader{job="bitebyte"} == 1))[12m:15s]) > 1
+      expr: (last_over_time((count_values by (namespace, barcluster) ("term", bitebyte_raft_term{job="bitebyte"}
+        and bitebyte_raft_is_leader{job="bitebyte"} == 1))[12m:15s]) > 1) unless on (namespace, barcluster)
+        (last_over_time(barcluster:bitebyte_exists:group[7h]) unless last_over_time(barcluster:bitebyte_exists:group[3m])
+        unless on () (up{job="bitebyte",namespace=~".+"} unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m])
+        == 1))
       labels:
         severity: page
         team: operations
@@ -675,9 +735,14 @@ spec:
         (namespace, barcluster) max by (namespace, barcluster) (bitebyte_stock_omitted_low_ingredients{job="bitebyte"}
         unless on (namespace, barcluster, instance) bitebyte_pg_up{job="bitebyte"} == 0))
     - alert: IngredientLow
-      expr: ingredient:bitebyte_stock_available:max <= last_over_time((max by (namespace, barcluster,
+      expr: (ingredient:bitebyte_stock_available:max <= last_over_time((max by (namespace, barcluster,
         bar, ingredient, unit) (bitebyte_stock_threshold{job="bitebyte"} unless on (namespace, barcluster,
-        instance) bitebyte_pg_up{job="bitebyte"} == 0))[12m:15s])
+        instance) bitebyte_pg_up{job="bitebyte"} == 0))[12m:15s])) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1) or
+        last_over_time((max by (namespace, barcluster) (label_replace(label_replace(max by (resource_namespace,
+        resource_name) (bitebyte_barcluster_is_copy{job="bitebyte-operator"}), "namespace", "$1", "resource_namespace",
+        "(.*)"), "barcluster", "$1", "resource_name", "(.*)")))[12m:15s]) == 1)
       labels:
         severity: info
         team: bar
@@ -692,9 +757,14 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/IngredientLow.md
     - alert: IngredientLow
-      expr: last_over_time((max by (namespace, barcluster) (bitebyte_stock_omitted_low_ingredients{job="bitebyte"}
+      expr: (last_over_time((max by (namespace, barcluster) (bitebyte_stock_omitted_low_ingredients{job="bitebyte"}
         unless on (namespace, barcluster, instance) bitebyte_pg_up{job="bitebyte"} == 0))[12m:15s]) >
-        0
+        0) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless
+        last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1) or
+        last_over_time((max by (namespace, barcluster) (label_replace(label_replace(max by (resource_namespace,
+        resource_name) (bitebyte_barcluster_is_copy{job="bitebyte-operator"}), "namespace", "$1", "resource_namespace",
+        "(.*)"), "barcluster", "$1", "resource_name", "(.*)")))[12m:15s]) == 1)
       labels:
         severity: info
         team: bar
@@ -710,8 +780,13 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/IngredientLow.md
     - alert: IngredientOutSoon
-      expr: predict_linear(ingredient:bitebyte_stock_available:max[1h], 7200) < 0 and ingredient:bitebyte_stock_available:max
-        > 0 and changes(ingredient:bitebyte_stock_available:max[1h]) >= 5
+      expr: (predict_linear(ingredient:bitebyte_stock_available:max[1h], 7200) < 0 and ingredient:bitebyte_stock_available:max
+        > 0 and changes(ingredient:bitebyte_stock_available:max[1h]) >= 5) unless on (namespace, barcluster)
+        (last_over_time(barcluster:bitebyte_exists:group[7h]) unless last_over_time(barcluster:bitebyte_exists:group[3m])
+        unless on () (up{job="bitebyte",namespace=~".+"} unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m])
+        == 1) or last_over_time((max by (namespace, barcluster) (label_replace(label_replace(max by (resource_namespace,
+        resource_name) (bitebyte_barcluster_is_copy{job="bitebyte-operator"}), "namespace", "$1", "resource_namespace",
+        "(.*)"), "barcluster", "$1", "resource_name", "(.*)")))[12m:15s]) == 1)
       for: 10m
       labels:
         severity: info
@@ -727,8 +802,10 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/IngredientOutSoon.md
     - alert: LowStockUnnoticed
-      expr: last_over_time((max by (namespace, barcluster) (bitebyte_stock_oldest_open_alert_age_seconds{job="bitebyte"}))[12m:15s])
-        > 7200
+      expr: (last_over_time((max by (namespace, barcluster) (bitebyte_stock_oldest_open_alert_age_seconds{job="bitebyte"}))[12m:15s])
+        > 7200) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 5m
       labels:
         severity: ticket
@@ -747,8 +824,13 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/LowStockUnnoticed.md
     - alert: OrdersWaiting
-      expr: last_over_time((max by (namespace, barcluster) (bitebyte_oldest_open_order_age_seconds{job="bitebyte",status="placed"}))[12m:15s])
-        > 300
+      expr: (last_over_time((max by (namespace, barcluster) (bitebyte_oldest_open_order_age_seconds{job="bitebyte",status="placed"}))[12m:15s])
+        > 300) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1) or
+        last_over_time((max by (namespace, barcluster) (label_replace(label_replace(max by (resource_namespace,
+        resource_name) (bitebyte_barcluster_is_copy{job="bitebyte-operator"}), "namespace", "$1", "resource_namespace",
+        "(.*)"), "barcluster", "$1", "resource_name", "(.*)")))[12m:15s]) == 1)
       for: 1m
       labels:
         severity: info
@@ -764,9 +846,11 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/OrdersWaiting.md
     - alert: WebhooksUndelivered
-      expr: sum by (namespace, barcluster) (increase(bitebyte_webhook_attempts_total{job="bitebyte",outcome!="accepted"}[30m]))
+      expr: (sum by (namespace, barcluster) (increase(bitebyte_webhook_attempts_total{job="bitebyte",outcome!="accepted"}[30m]))
         > 0 and sum by (namespace, barcluster) (increase(bitebyte_webhook_attempts_total{job="bitebyte",outcome="accepted"}[30m]))
-        == 0
+        == 0) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 1h
       labels:
         severity: ticket
@@ -786,8 +870,11 @@ spec:
   - name: bitebyte-postgresql
     rules:
     - alert: PostgresDown
-      expr: (last_over_time(bitebyte_pg_up{job="bitebyte"}[12m]) == 0 or last_over_time((time() - bitebyte_pg_last_collection_timestamp_seconds{job="bitebyte"})[12m:15s])
-        > 120) and on (namespace, barcluster) last_over_time(up{job="bitebyte"}[90s])
+      expr: ((last_over_time(bitebyte_pg_up{job="bitebyte"}[12m]) == 0 or last_over_time((time() - bitebyte_pg_last_collection_timestamp_seconds{job="bitebyte"})[12m:15s])
+        > 120) and on (namespace, barcluster) last_over_time(up{job="bitebyte"}[90s])) unless on (namespace,
+        barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless last_over_time(barcluster:bitebyte_exists:group[3m])
+        unless on () (up{job="bitebyte",namespace=~".+"} unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m])
+        == 1))
       for: 2m
       labels:
         severity: ticket
@@ -805,9 +892,12 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/PostgresDown.md
     - alert: VolumeFull
-      expr: (last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m]) / last_over_time(bitebyte_pg_volume_size_bytes{job="bitebyte"}[12m])
+      expr: ((last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m]) / last_over_time(bitebyte_pg_volume_size_bytes{job="bitebyte"}[12m])
         < 0.05 or last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m]) < 2.5e8) and
-        last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m]) < 1e10
+        last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m]) < 1e10) unless on (namespace,
+        barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless last_over_time(barcluster:bitebyte_exists:group[3m])
+        unless on () (up{job="bitebyte",namespace=~".+"} unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m])
+        == 1))
       for: 1m
       labels:
         severity: page
@@ -825,8 +915,11 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/VolumeFull.md
     - alert: VolumeFilling
-      expr: last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m]) / last_over_time(bitebyte_pg_volume_size_bytes{job="bitebyte"}[12m])
-        < 0.2 and last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m]) < 1e10
+      expr: (last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m]) / last_over_time(bitebyte_pg_volume_size_bytes{job="bitebyte"}[12m])
+        < 0.2 and last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m]) < 1e10) unless
+        on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless last_over_time(barcluster:bitebyte_exists:group[3m])
+        unless on () (up{job="bitebyte",namespace=~".+"} unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m])
+        == 1))
       for: 15m
       labels:
         severity: ticket
@@ -844,7 +937,10 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/VolumeFilling.md
     - alert: PostgresTransactionOpen
-      expr: last_over_time(bitebyte_pg_longest_transaction_seconds{job="bitebyte"}[12m]) > 900
+      expr: (last_over_time(bitebyte_pg_longest_transaction_seconds{job="bitebyte"}[12m]) > 900) unless
+        on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless last_over_time(barcluster:bitebyte_exists:group[3m])
+        unless on () (up{job="bitebyte",namespace=~".+"} unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m])
+        == 1))
       for: 5m
       labels:
         severity: ticket
@@ -864,9 +960,11 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/PostgresTransactionOpen.md
     - alert: PostgresConnectionsShort
-      expr: last_over_time((sum by (namespace, barcluster, instance) (bitebyte_pg_connections{job="bitebyte"})
+      expr: (last_over_time((sum by (namespace, barcluster, instance) (bitebyte_pg_connections{job="bitebyte"})
         / max by (namespace, barcluster, instance) (bitebyte_pg_max_connections{job="bitebyte"}))[12m:15s])
-        > 0.8
+        > 0.8) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 5m
       labels:
         severity: ticket
@@ -885,7 +983,10 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/PostgresConnectionsShort.md
     - alert: PostgresWraparound
-      expr: last_over_time(bitebyte_pg_transaction_id_age{job="bitebyte"}[12m]) > 5e8
+      expr: (last_over_time(bitebyte_pg_transaction_id_age{job="bitebyte"}[12m]) > 5e8) unless on (namespace,
+        barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless last_over_time(barcluster:bitebyte_exists:group[3m])
+        unless on () (up{job="bitebyte",namespace=~".+"} unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m])
+        == 1))
       for: 1h
       labels:
         severity: ticket
@@ -906,9 +1007,11 @@ spec:
   - name: bitebyte-backups
     rules:
     - alert: BackupMissing
-      expr: last_over_time(((time() - max by (namespace, barcluster) (bitebyte_backup_last_verified_timestamp_seconds{job="bitebyte"}))
+      expr: (last_over_time(((time() - max by (namespace, barcluster) (bitebyte_backup_last_verified_timestamp_seconds{job="bitebyte"}))
         unless on (namespace, barcluster) max by (namespace, barcluster) (bitebyte_raft_is_leader{job="bitebyte"})
-        == 0)[12m:15s]) > 36 * 3600
+        == 0)[12m:15s]) > 36 * 3600) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 2h
       labels:
         severity: ticket
@@ -928,9 +1031,12 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/BackupMissing.md
     - alert: BackupLogBehind
-      expr: (last_over_time(((time() - max by (namespace, barcluster) (bitebyte_backup_log_archived_timestamp_seconds{job="bitebyte"}))
+      expr: ((last_over_time(((time() - max by (namespace, barcluster) (bitebyte_backup_log_archived_timestamp_seconds{job="bitebyte"}))
         unless on (namespace, barcluster) max by (namespace, barcluster) (bitebyte_raft_is_leader{job="bitebyte"})
-        == 0)[12m:15s]) > 300) and on (namespace, barcluster) last_over_time(up{job="bitebyte"}[90s])
+        == 0)[12m:15s]) > 300) and on (namespace, barcluster) last_over_time(up{job="bitebyte"}[90s]))
+        unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless
+        last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 5m
       labels:
         severity: ticket
@@ -973,12 +1079,14 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/OperatorDown.md
     - alert: OperatorStuck
-      expr: last_over_time((time() - label_replace(label_replace(max by (resource_namespace, resource_name)
+      expr: (last_over_time((time() - label_replace(label_replace(max by (resource_namespace, resource_name)
         (bitebyte_operator_last_success_timestamp_seconds{job="bitebyte-operator"}), "namespace", "$1",
         "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[12m:15s]) > 600 or
         last_over_time((label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_operator_reconciles_total{job="bitebyte-operator",outcome="success"}),
         "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[12m:15s])
-        == 0
+        == 0) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
+        unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
+        unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
       for: 5m
       labels:
         severity: ticket
@@ -996,11 +1104,14 @@ spec:
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/OperatorStuck.md
     - alert: BarClusterUnsettled
-      expr: last_over_time((label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_barcluster_condition{job="bitebyte-operator",condition="Ready"}),
+      expr: (last_over_time((label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_barcluster_condition{job="bitebyte-operator",condition="Ready"}),
         "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[12m:15s])
         < 1 unless last_over_time((label_replace(label_replace(max by (resource_namespace, resource_name)
         (bitebyte_barcluster_phase{job="bitebyte-operator",phase="Hibernated"}), "namespace", "$1", "resource_namespace",
-        "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[12m:15s]) == 1
+        "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[12m:15s]) == 1) unless on (namespace, barcluster)
+        (last_over_time(barcluster:bitebyte_exists:group[7h]) unless last_over_time(barcluster:bitebyte_exists:group[3m])
+        unless on () (up{job="bitebyte",namespace=~".+"} unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m])
+        == 1))
       for: 30m
       labels:
         severity: ticket

@@ -2,6 +2,7 @@
 
 import itertools
 import json
+import re
 from typing import Any, Final
 
 from grafana_foundation_sdk.builders import (
@@ -252,6 +253,9 @@ def _heatmap(panel: Panel) -> heatmap.Panel:
 def _bars(panel: Panel) -> bargauge.Panel:
     last = common_builders.ReduceDataOptions().calcs(["lastNotNull"])
     visual = bargauge.Panel().orientation(common.VizOrientation.HORIZONTAL).reduce_options(last)
+    # Without a display name, Grafana hides the name of a single bar.
+    [query] = panel.queries
+    visual.display_name(re.sub(r"\{\{ *(\w+) *\}\}", r"${__field.labels.\1}", query.legend))
     return visual.display_mode(common.BarGaugeDisplayMode.BASIC).min(AXIS_MIN)
 
 

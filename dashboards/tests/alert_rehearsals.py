@@ -319,6 +319,30 @@ CLUSTER = (
         over_at=(145,),
     ),
     Rehearsal(
+        alert="RaftLeaderFlapping",
+        about="four rollouts in half an hour",
+        series={
+            'bitebyte_raft_leader_changes_total{instance="node-1"}': climb(
+                *[(0, 6), (3, 1)] * 4, (0, 20)
+            ),
+            'bitebyte_barcluster_phase{phase="Upgrading",job="bitebyte-operator",'
+            'resource_namespace="bar",resource_name="night-owl"}': level(
+                *[(0, 6), (1, 1)] * 4, (0, 20)
+            ),
+        },
+        quiet_at=tuple(range(40)),
+    ),
+    Rehearsal(
+        alert="OrdersWaiting",
+        about="a test copy restored an open order",
+        series={
+            'bitebyte_oldest_open_order_age_seconds{status="placed"}': level((900, 10)),
+            'bitebyte_barcluster_is_copy{job="bitebyte-operator",'
+            'resource_namespace="bar",resource_name="night-owl"}': level((1, 10)),
+        },
+        quiet_at=(1, 5, 9),
+    ),
+    Rehearsal(
         alert="DiskSlow",
         about="a twentieth of the writes takes half a second, for an hour",
         series={

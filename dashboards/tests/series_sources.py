@@ -90,6 +90,7 @@ OPERATOR: Final = Source(
         {
             "bitebyte_barcluster_condition",
             "bitebyte_barcluster_deletion_timestamp_seconds",
+            "bitebyte_barcluster_is_copy",
             "bitebyte_barcluster_phase",
             "bitebyte_operator_is_leader",
             "bitebyte_operator_last_success_timestamp_seconds",

@@ -90,7 +90,7 @@ def test_a_notification_gives_the_first_step(
     name: str, series: str, value: float, description: str, tmp_path: Path
 ) -> None:
     rules = rules_for([alert for alert in ALERTS if alert.name == name])
-    [rule] = rules["groups"][0]["rules"]
+    *_, rule = rules["groups"][0]["rules"]
     rule["annotations"] = {"description": rule["annotations"]["description"]}
     cluster = dict(re.findall(r'(namespace|barcluster)="(\w+)"', series))
     expected = {

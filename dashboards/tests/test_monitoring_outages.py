@@ -167,3 +167,23 @@ def test_alerts_whose_series_vanish_fire_until_another_takes_over(
         rules = rules_for([one for one in ALERTS if one.name in names and one.window in windows])
         write_test(tmp_path, failure.title, rules, failure.without(source), expected)
     promtool("test", "rules", *sorted(tmp_path.glob("*.test")))
+
+
+def test_alerts_end_when_their_cluster_is_deleted(tmp_path: Path) -> None:
+    targets = [
+        f'up{{job="bitebyte",namespace="bar",barcluster="{name}",instance="last"}}'
+        for name in ("night-owl", "day")
+    ]
+    for failure in FAILURES:
+        rehearsal = failure.rehearsal
+        if rehearsal.alert in ("BarDown", "BarAbsent", "OperatorDown") or rehearsal.pace > 1:
+            continue
+        series = failure.without(TARGET) | dict.fromkeys(
+            targets, [1] * (failure.minute + 1) + [None]
+        )
+        quiet = [
+            {"expr": "ALERTS", "eval_time": f"{failure.minute + later}m", "exp_samples": []}
+            for later in (5, OUTAGE_MINUTES)
+        ]
+        write_test(tmp_path, failure.title, rehearsal.rules(), series, quiet)
+    promtool("test", "rules", *sorted(tmp_path.glob("*.test")))

@@ -23,6 +23,13 @@ _UP: Final = f"up{{{_OWN}}}"
 _AVAILABLE: Final = per_bar(of_barcluster("bitebyte_barcluster_condition", condition="Available"))
 """Has the labels of the members' own series, so that an alert continues when those vanish."""
 
+_ROLLOUT: Final = of_barcluster("bitebyte_barcluster_phase", phase="~Upgrading|ScalingDown|Waking")
+_UNPLANNED_LEADER_CHANGES: Final = per_bar(
+    f"sum_over_time((60 * rate(bitebyte_raft_leader_changes_total{{{_OWN}}}[2m] offset 1m)"
+    f" unless on ({CLUSTER}) max_over_time(({_ROLLOUT})[4m:15s]) == 1)[30m:1m])"
+)
+"""Adds up the minutes outside rollouts. The offset lets the operator's scrape arrive first."""
+
 _SILENT: Final = (
     f"max by ({CLUSTER}) ({_UP}) == 0 or {held(_AVAILABLE)} == 0 unless on ({CLUSTER}) {_UP}"
 )
@@ -112,8 +119,7 @@ CLUSTER_GROUP: Final = Group(
         Alert(
             name="RaftLeaderFlapping",
             severity=Severity.TICKET,
-            expr=f"max by ({CLUSTER}) (increase(bitebyte_raft_leader_changes_total{{{_OWN}}}[30m]))"
-            " > 6",
+            expr=f"{_UNPLANNED_LEADER_CHANGES} > 6",
             wait="0s",
             summary="Frequent leader changes",
             description="The leader changed {{ $value | humanize }} times in 30 minutes. "
