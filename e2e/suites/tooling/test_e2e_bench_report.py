@@ -11,12 +11,14 @@ from bench.report import (
     OBVIOUS,
     OURS,
     PLAIN,
+    RELEASED,
     TUNED,
     NodeMemory,
     Run,
     below,
     compare,
     memory_line,
+    release_table,
     table,
     targets,
 )
@@ -44,6 +46,12 @@ RUNS = [
     run("tuned-1", 3, 800),
     run("tuned-2", 3, 100),
 ]
+
+
+def test_last_release_is_compared_by_medians_with_the_range_of_the_repeats() -> None:
+    released = [run(RELEASED, 1, 1250), run(RELEASED, 2, 1600), run(RELEASED, 3, 4000)]
+    rows = release_table(RUNS + released, 6).splitlines()[2:]
+    assert rows == ["| 64 | 2,000 | 1,600 | **1.25×** (0.50–1.88) |"]
 
 
 def test_each_baseline_is_compared_at_its_best_worker_count() -> None:

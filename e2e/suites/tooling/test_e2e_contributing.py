@@ -22,6 +22,8 @@ DOCS = REPOSITORY / "docs"
 TESTING = DOCS / "internals" / "testing.md"
 BENCHMARKS = (
     ".venv/bin/python -m bench.served",
+    ".venv/bin/python -m bench.last_release",
+    ".venv/bin/python -m bench.instructions",
     ".venv/bin/python -m bench.listeners --events 10",
     ".venv/bin/python -m bench.overload",
     ".venv/bin/python -m bench.phone --pages",

@@ -14,7 +14,7 @@ from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Any
 
-from bench import cluster_setup, placement, report, served
+from bench import cluster_setup, last_release, placement, report, served
 from bench.alternative.replicated import ReplicatedPostgres
 from bench.alternative.system import POOL_BY_WORKERS, Alternative
 from bench.load import LoadFailed, Shop, Target, require_wrk, run_load, write_load_file
@@ -221,6 +221,13 @@ def run(plan: Plan, out: Path, seed: int) -> list[report.Comparison]:
                 long_tab_ratio = bench.long_tab_ratio()
             finally:
                 bench.close()
+        release_runs = last_release.measure(
+            program,
+            connections=plan.connections,
+            repeats=plan.repeats,
+            duration_s=plan.duration_s,
+            bars=plan.bars,
+        )
     comparisons = report.compare(bench.runs)
     method = _method(plan, seed) | {"orders_ours": orders, "idle_percent_before": round(idle, 1)}
     figures: dict[str, Any] = {
@@ -233,6 +240,8 @@ def run(plan: Plan, out: Path, seed: int) -> list[report.Comparison]:
         f"## A served order\n\n{served.HEAD}\n{now.row()}\n{released.row()}\n\n"
         f"## Order placement\n\n{report.table(comparisons)}\n\n"
         f"Memory after {orders:,} orders: {report.memory_line(memory)}.\n\n"
+        f"## Against the last release\n\n"
+        f"{report.release_table(release_runs, last_release.RELEASE)}\n\n"
         f"## Targets\n\n{report.targets(comparisons, **figures)}\n\n"
         f"Machine: {', '.join(machine().values())}; {idle:.0f}% idle before the run.\n"
     )
@@ -241,6 +250,7 @@ def run(plan: Plan, out: Path, seed: int) -> list[report.Comparison]:
         comparisons,
         machine=machine(),
         method=method,
+        release_runs=list(map(asdict, release_runs)),
         figures=figures | {"cpu_ms": (now.cpu_ms_per_order, released.cpu_ms_per_order)},
         requests={one.program: one.tally.requests for one in (now, released)},
         memory={name: asdict(held) for name, held in memory.items()},

@@ -12,6 +12,8 @@ OURS = "bitebyte"
 """BiteByte, taking table guests' orders onto tabs."""
 PLAIN = "bitebyte-plain"
 """BiteByte, taking the same plain orders as the alternatives."""
+RELEASED = "released"
+"""The last release, taking table orders."""
 OBVIOUS = "obvious"
 TUNED = "tuned"
 ALTERNATIVES = (OBVIOUS, TUNED)
@@ -24,7 +26,7 @@ class Run:
     """One measurement of one system."""
 
     system: str
-    """OURS, PLAIN, or an alternative with its number of uvicorn workers, such as `tuned-2`."""
+    """OURS, PLAIN, RELEASED, or an alternative with its number of workers, such as `tuned-2`."""
     repeat: int
     measured: Measured
 
@@ -83,12 +85,7 @@ def _compare_with(
 ) -> Comparison:
     variants = sorted({run.system for run in runs if run.system.startswith(f"{alternative}-")})
     better = max(variants, key=lambda variant: _median(runs, variant, "orders_per_s"))
-    pairs = [
-        ours.measured.orders_per_s / theirs.measured.orders_per_s
-        for ours in runs
-        for theirs in runs
-        if ours.system == system and theirs.system == better and ours.repeat == theirs.repeat
-    ]
+    pairs = _ratios_by_repeat(runs, system, better)
     rate, their_rate = (_median(runs, name, "orders_per_s") for name in (system, better))
     return Comparison(
         connections=connections,
@@ -105,6 +102,15 @@ def _compare_with(
         ours_p99_ms=_median(runs, system, "p99_ms"),
         theirs_p99_ms=_median(runs, better, "p99_ms"),
     )
+
+
+def _ratios_by_repeat(runs: Sequence[Run], system: str, other: str) -> list[float]:
+    return [
+        ours.measured.orders_per_s / theirs.measured.orders_per_s
+        for ours in runs
+        for theirs in runs
+        if ours.system == system and theirs.system == other and ours.repeat == theirs.repeat
+    ]
 
 
 def below(
@@ -149,6 +155,23 @@ def table(comparisons: Sequence[Comparison]) -> str:
             f" | {row.theirs_p99_ms:.1f} | | |"
             for row in rows[: len(ALTERNATIVES)]
         ]
+    return "\n".join(lines)
+
+
+def release_table(runs: Sequence[Run], release: int) -> str:
+    """Compares the median rates of OURS and RELEASED, with the range of the repeats' ratios."""
+    lines = [
+        f"| Connections | Table orders/s | Release {release} | Ratio |",
+        "|---:|---:|---:|---:|",
+    ]
+    for connections in sorted({run.measured.connections for run in runs}):
+        here = [run for run in runs if run.measured.connections == connections]
+        now, released = (_median(here, name, "orders_per_s") for name in (OURS, RELEASED))
+        ratios = _ratios_by_repeat(here, OURS, RELEASED)
+        lines.append(
+            f"| {connections} | {now:,.0f} | {released:,.0f}"
+            f" | **{now / released:.2f}×** ({min(ratios):.2f}–{max(ratios):.2f}) |"
+        )
     return "\n".join(lines)
 
 
