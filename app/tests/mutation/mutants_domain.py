@@ -41,7 +41,7 @@ MUTANTS = (
             "ingredient.on_hand - ingredient.reserved",
             "ingredient.on_hand",
         ),
-        Edit(column_checks.column_violation, "in ordered:", "in ():"),
+        Edit(column_checks.column_violation, "in rows:", "in ():"),
     ),
     mutant(
         "a rejected order keeps its reservation",

@@ -14,6 +14,8 @@ from typing import Any, Final, NamedTuple, get_args
 import msgspec
 from msgspec.structs import FieldInfo, asdict, astuple, fields
 
+from bitebyte.domain.kernel.generated_functions import generate_function
+
 _json_encoder = msgspec.json.Encoder()
 _msgpack_encoder = msgspec.msgpack.Encoder()
 
@@ -110,7 +112,7 @@ class _Trimmers(dict[type, Callable[[Any], Any]]):
 
 _TRIMMERS: Final = _Trimmers(
     {
-        tuple: lambda items: tuple([_TRIMMERS[item.__class__](item) for item in items]),
+        tuple: lambda items: tuple([_TRIMMERS[type(item)](item) for item in items]),
         list: lambda items: [_TRIMMERS[item.__class__](item) for item in items],
         dict: lambda items: {key: trimmed(item) for key, item in items.items()},
     }
@@ -118,22 +120,23 @@ _TRIMMERS: Final = _Trimmers(
 
 
 def _array_trimmer(kind: type[msgspec.Struct], layout: Layout) -> Callable[[Any], Any]:
-    from_last = [(field.position, field.default) for field in reversed(layout.optional)]
-    nested, tag, length = layout.nested, kind.__struct_config__.tag, len(kind.__struct_fields__)
+    """Generates a function that lists the fields, up to the last optional one that is set."""
+    tag = kind.__struct_config__.tag
+    names: dict[str, object] = {"tag": tag, "trimmers": _TRIMMERS}
+    values = [f"struct.{name}" for name in kind.__struct_fields__]
+    for position in layout.nested:
+        values[position] = f"(value := {values[position]}) and trimmers[type(value)](value)"
 
-    def trim(struct: msgspec.Struct) -> object:
-        values, end = [*astuple(struct)], length
-        for position, default in from_last:
-            if values[position] != default:
-                break
-            end = position
-        for position in nested:
-            if (value := values[position]) is not None and value != ():
-                values[position] = _TRIMMERS[value.__class__](value)
-        del values[end:]
-        return values if tag is None else (tag, *values)
+    def array(end: int) -> str:
+        return f"[{'' if tag is None else 'tag, '}{', '.join(values[:end])}]"
 
-    return trim
+    lines, end = list[str](), len(values)
+    for name, position, default, _ in reversed(layout.optional):
+        names[f"unset_{name}"] = default
+        is_set = f"struct.{name} is not unset_{name} and struct.{name} != unset_{name}"
+        lines.append(f"if {is_set}: return {array(end)}")
+        end = position
+    return generate_function(f"trim {kind.__name__}", [*lines, f"return {array(end)}"], names)
 
 
 def _map_trimmer(kind: type[msgspec.Struct], layout: Layout) -> Callable[[Any], Any]:
