@@ -230,7 +230,8 @@ class Scenario:
         await self.ask("POST", made, headers={"If-Match": '"1"'})
         await self.ask("POST", "/api/v1/notifications/read")
         bottle = {"name": "Zirbel", "kind": "Amaro", "abv_permille": 350}
-        await self.ask("PATCH", f"{BAR}/shelf", {"bottles": [bottle]})
+        carton = {"name": "Apple juice", "amount_unknown": True}
+        await self.ask("PATCH", f"{BAR}/shelf", {"bottles": [bottle, carton]})
         untracked = {"name": "Pisco", "unit": "ml", "tracking": "ample"}
         pisco = await self.ask("POST", f"{BAR}/ingredients", untracked)
         for level in ({"packs": "1"}, {"correction": "empty"}, {"correction": "new_bottle"}):
