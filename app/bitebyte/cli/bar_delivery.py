@@ -7,7 +7,7 @@ from typing import Annotated
 import typer
 
 from bitebyte.cli.bar_menu import file_content
-from bitebyte.cli.column_mappings import Columns, Decimal, mapping_query
+from bitebyte.cli.column_mappings import Columns, Decimal, HeaderRow, SheetNumber, mapping_query
 from bitebyte.cli.errors import fail
 from bitebyte.cli.merchant_session import BarSlug, Encoding, SignInFile, accepted, open_merchant
 from bitebyte.cli.stock_preview import ConfirmedRows, read_preview
@@ -33,6 +33,8 @@ def delivery(
     bar: BarSlug = None,
     session: SignInFile = None,
     confirm: ConfirmedRows = None,
+    sheet_number: SheetNumber = None,
+    header_row: HeaderRow = None,
 ) -> None:
     """Add a delivery to stock and update costs, all or nothing.
 
@@ -43,7 +45,7 @@ def delivery(
     """
     content = file_content(file, "delivery")
     merchant = open_merchant(session, bar)
-    query = [("kind", "delivery"), *mapping_query(column, decimal)]
+    query = [("kind", "delivery"), *mapping_query(column, decimal, sheet_number, header_row)]
     query += [("encoding", encoding)] if encoding else []
     query += [("confirm", str(row)) for row in confirm or ()]
     preview = read_preview(merchant, file, content, query, shows_columns=dry_run)

@@ -15,6 +15,8 @@ from bitebyte.cli.bar_stocktake import record_pieces
 from bitebyte.cli.column_mappings import (
     Columns,
     Decimal,
+    HeaderRow,
+    SheetNumber,
     ShownMapping,
     mapping_lines,
     mapping_query,
@@ -179,6 +181,8 @@ def import_menu(
             help="Confirm that drinks under an alcohol-free heading, with no recipe, are 0%.",
         ),
     ] = False,
+    sheet_number: SheetNumber = None,
+    header_row: HeaderRow = None,
 ) -> None:
     """Import a menu from a file, all or nothing.
 
@@ -196,7 +200,7 @@ def import_menu(
         sizes=sizes,
         leaves_out_faulty=leave_out,
         encoding=encoding,
-        more=mapping_query(column, decimal)
+        more=mapping_query(column, decimal, sheet_number, header_row)
         + [("confirm", name) for name in confirm or ()]
         + [("alcohol_free", "true")] * alcohol_free,
     )

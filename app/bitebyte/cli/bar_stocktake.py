@@ -8,7 +8,7 @@ from typing import Annotated, Final
 import msgspec
 import typer
 
-from bitebyte.cli.column_mappings import Columns, Decimal, mapping_query
+from bitebyte.cli.column_mappings import Columns, Decimal, HeaderRow, SheetNumber, mapping_query
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.merchant_session import (
     BarSlug,
@@ -63,6 +63,8 @@ def stocktake(
     column: Columns = None,
     decimal: Decimal = None,
     confirm: ConfirmedRows = None,
+    sheet_number: SheetNumber = None,
+    header_row: HeaderRow = None,
 ) -> None:
     """Record a stock count and update stock levels, all or nothing.
 
@@ -85,7 +87,7 @@ def stocktake(
     if sheet:
         sys.stdout.buffer.write(write_sheet(shelf).encode())
         return
-    query = [("kind", "stocktake"), *mapping_query(column, decimal)]
+    query = [("kind", "stocktake"), *mapping_query(column, decimal, sheet_number, header_row)]
     query += [("encoding", encoding)] if encoding else []
     query += [("confirm", str(row)) for row in confirm or ()]
     counts = (

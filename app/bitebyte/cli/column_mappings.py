@@ -22,6 +22,12 @@ Decimal = Annotated[
     DecimalSign | None,
     typer.Option(help="The file's decimal separator, if numbers such as `1.500` are ambiguous."),
 ]
+SheetNumber = Annotated[
+    int | None, typer.Option(min=1, help="The position of the workbook's sheet to read.")
+]
+HeaderRow = Annotated[
+    int | None, typer.Option(min=0, help="The row of the table's header, or 0 if it has none.")
+]
 
 
 class ShownColumn(msgspec.Struct, frozen=True):
@@ -37,6 +43,7 @@ class ShownOption(msgspec.Struct, frozen=True):
 
     column: tuple[str, ...]
     decimal: str | None
+    sheet: int | None = None
 
 
 class ShownQuestion(msgspec.Struct, frozen=True):
@@ -70,7 +77,8 @@ def shown(mapping: TableMapping) -> ShownMapping:
                 one.message,
                 one.blocks,
                 tuple(
-                    ShownOption(each.stated.columns, each.stated.decimal) for each in one.answers
+                    ShownOption(each.stated.columns, each.stated.decimal, each.stated.sheet)
+                    for each in one.answers
                 ),
             )
             for one in mapping.questions
@@ -78,8 +86,15 @@ def shown(mapping: TableMapping) -> ShownMapping:
     )
 
 
-def mapping_query(columns: list[str] | None, decimal: DecimalSign | None) -> list[tuple[str, str]]:
-    return [("column", one) for one in columns or ()] + ([("decimal", decimal)] if decimal else [])
+def mapping_query(
+    columns: list[str] | None,
+    decimal: DecimalSign | None,
+    sheet: int | None = None,
+    header_row: int | None = None,
+) -> list[tuple[str, str]]:
+    others = {"decimal": decimal, "sheet": sheet, "header_row": header_row}
+    stated = [(name, str(value)) for name, value in others.items() if value is not None]
+    return [("column", one) for one in columns or ()] + stated
 
 
 def mapping_lines(mapping: ShownMapping, *, is_complete: bool) -> Iterator[str]:
@@ -94,4 +109,5 @@ def mapping_lines(mapping: ShownMapping, *, is_complete: bool) -> Iterator[str]:
         yield f"{'!' if question.required else '?'} {question.message}"
         for option in question.options:
             flags = [f"--column {shlex.quote(one)}" for one in option.column]
+            flags += [f"--sheet-number {option.sheet}"] if option.sheet else []
             yield f"    {' '.join(flags) or f'--decimal {option.decimal}'}"

@@ -69,7 +69,7 @@ def read_preview(
     preview = msgspec.convert(accepted(answer, f"read {file}").body, type=StockPreview)
     for text in mapping_lines(preview.mapping, is_complete=shows_columns):
         typer.echo(text)
-    if preview.mapping.is_blocked:
+    if preview.mapping.is_blocked and not preview.lines:
         fail(f"{file} needs a column mapping; stock was not changed")
     for text in (*(f"? {note}" for note in preview.notes), *match_lines(preview.matches)):
         typer.echo(text)

@@ -99,7 +99,8 @@ def test_a_list_offers_to_add_up_unknown_columns_of_numbers(headers: str) -> Non
     data = f"Item,{headers}\nCampari,2,0.5".encode()
     mapping = read_bottle_list(data).mapping
     assert mapping is not None
-    (bottle,) = read_bottle_list(data, stated=mapping.questions[0].answers[-1].stated).bottles
+    both = next(answer for answer in mapping.questions[0].answers if len(answer.numbers) == 2)
+    (bottle,) = read_bottle_list(data, stated=both.stated).bottles
     assert bottle.count == 2.5
 
 

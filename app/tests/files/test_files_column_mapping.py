@@ -116,7 +116,7 @@ def test_ambiguous_column_raises_a_question_whose_first_answer_imports_the_file(
 
 def test_a_table_in_an_unknown_language_can_be_mapped_by_header_or_number() -> None:
     text = "Juomalista⏎Juoma;Hinta⏎Pils;450"
-    assert [fault.column for fault in read(text).errors] == ["price", "product"]
+    assert [fault.column for fault in read(text).errors] == ["product", "price"]
     assert prices(read(text, "juoma=product", "#2=price:cents")) == {"Pils": 450}
 
 
@@ -152,7 +152,7 @@ def test_mapped_column_keeps_the_unit_from_its_header() -> None:
         ("Name,Price⏎Pils,4,50", "the extra cell is `50`"),
         ("Name,Price,Description⏎Pils,4,50", "may be the decimals of “Price”"),
         ("Name,Price⏎Pils,3⏎Pils,4.5", "map the column that tells them apart"),
-        ("Name,Size,Price⏎Pils,S,3⏎Pils,L,", "must be a price"),
+        ("Name,Size,Price,Zutat,Qty⏎Pils,S,3,,⏎Pils,L,,Pils,1 l", "must be a price"),
         ("Name,Price,Status⏎Pils,3,active⏎Ale,3,seasonal", "“Status”"),
         ("Name,Ingredient,Amount,Serves⏎Punch,Rum,1 l,8-10", "one number of drinks"),
     ],
@@ -221,7 +221,7 @@ def test_recipe_line_limit_also_applies_to_lines_within_one_cell() -> None:
 
 def test_glass_and_bottle_price_columns_become_sizes_after_a_question() -> None:
     text = "Name,Glass,Bottle⏎Rioja,4.50,20"
-    answered = read(text, stated=question(read(text)).answers[-1].stated)
+    answered = read(text, stated=question(read(text)).answers[0].stated)
     assert prices(answered) == {"Rioja Glass": 450, "Rioja Bottle": 2_000}
 
 
@@ -232,8 +232,7 @@ def test_a_recipe_table_needs_no_prices() -> None:
 
 def test_ingredients_without_amounts_may_be_the_description() -> None:
     text = 'Name,Price,Ingredients⏎Negroni,9,"Gin, Campari, vermouth"'
-    answered = read(text, stated=question(read(text)).answers[0].stated)
-    assert answered.products[0].description == "Gin, Campari, vermouth"
+    assert read(text, "#3=description").products[0].description == "Gin, Campari, vermouth"
 
 
 @pytest.mark.parametrize(
@@ -431,7 +430,7 @@ def test_export_with_different_prices_per_store_asks_which_store() -> None:
         "Handle,Name,Available for sale [A],Price [A],Available for sale [B],Price [B]⏎"
         "p,Pils,Y,4,Y,4.50⏎c,Cola,Y,2,N,2"
     )
-    first, second, _ = question(read(text)).answers
+    first, second, *_ = question(read(text)).answers
     assert prices(read(text, stated=first.stated)) == {"Pils": 400, "Cola": 200}
     assert prices(read(text, stated=second.stated)) == {"Pils": 450}
 

@@ -75,7 +75,7 @@ def test_stocktake_uploaded_as_a_menu_is_recognised(header: str) -> None:
 
 def test_recipe_table_is_not_mistaken_for_a_stocktake() -> None:
     faults = parse_csv(b"ingredient,amount,unit\nGin,5,cl\n", currency="EUR").errors
-    assert [fault.column for fault in faults] == ["price", "product"]
+    assert [fault.column for fault in faults] == ["product"]
 
 
 def test_archive_entry_larger_than_the_recipe_limit_is_refused() -> None:

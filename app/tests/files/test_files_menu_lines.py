@@ -219,8 +219,12 @@ def test_faulty_products_are_skipped_only_on_request() -> None:
 def test_file_level_errors_are_never_skipped() -> None:
     parsed = read("A,Good,,1,Gin,1,oz,\n" + 'A,"Bad', leaves_out_faulty=True)
     assert [(error.row, error.column) for error in parsed.errors] == [(3, "")]
+
+
+def test_a_row_without_a_name_is_skipped_on_request() -> None:
     orphan = read(",,,,Gin,1,oz,\nA,Good,,1,Gin,1,oz,\n", leaves_out_faulty=True)
-    assert [(error.row, error.column) for error in orphan.errors] == [(2, "product")]
+    assert [(error.row, error.column) for error in orphan.left_out] == [(2, "product")]
+    assert (orphan.errors, [product.name for product in orphan.products]) == ((), ["Good"])
 
 
 def test_file_with_only_faulty_products_is_refused() -> None:

@@ -114,7 +114,7 @@ def test_every_fault_is_listed_with_its_row_and_column() -> None:
 
 def test_missing_unknown_and_repeated_columns_are_named() -> None:
     assert faults(read("section,product,price,amount,unit\nA,B,1,,\n")) == [(1, "ingredient")]
-    assert faults(read("section,product\nA,B\n")) == [(1, "price")]
+    assert faults(read("section,price\nA,1\n")) == [(1, "product")]
     assert "“colour”" in read(HEADER.strip() + ",colour\nA,B,,1,,,,,red\n").notes[0]
     assert (1, "unit") in faults(read(HEADER.strip() + ",unit\n"))
     assert read("section,product,price,ingredient,amount,unit\nA,B,1,,,\n").errors == ()

@@ -397,7 +397,10 @@ def test_dash_means_that_a_size_has_no_price() -> None:
 
 def test_allergen_matrix_is_not_suggested_as_availability() -> None:
     read = menu("Name,Price,Gluten,Dairy,Eggs\nCake,4,x,x,x\nTea,2,,,")
-    assert [error.column for error in read.errors] == ["allergens"] * 3
+    assert [drink.details and set(drink.details.allergens or ()) for drink in read.products] == [
+        {"eggs", "gluten", "milk"},
+        set(),
+    ]
 
 
 def test_not_applicable_is_not_read_as_two_allergen_codes() -> None:
@@ -472,12 +475,18 @@ def test_recipe_line_keeps_its_measure_and_ingredient(line: str, amount: str, na
 
 
 @pytest.mark.parametrize(
-    ("header", "cell"), [("Nuts", "almond"), ("Nuts", "may"), ("Soya", "x"), ("Ei", "x")]
+    ("header", "cell", "allergen"),
+    [
+        ("Nuts", "almond", "nuts"),
+        ("Nuts", "?", "nuts"),
+        ("Soya", "x", "soybeans"),
+        ("Ei", "x", "eggs"),
+    ],
 )
-def test_column_named_after_an_allergen_is_asked_about(header: str, cell: str) -> None:
-    read = menu(f"Name,Price,Allergens,{header}\nFlip,8,milk,{cell}")
-    assert read.mapping is not None
-    assert [(one.field, one.blocks) for one in read.mapping.questions] == [("allergens", True)]
+def test_column_named_after_an_allergen_adds_it(header: str, cell: str, allergen: str) -> None:
+    details = menu(f"Name,Price,Allergens,{header}\nFlip,8,milk,{cell}").products[0].details
+    assert details is not None
+    assert set(details.allergens or ()) == {"milk", allergen}
 
 
 @pytest.mark.parametrize(

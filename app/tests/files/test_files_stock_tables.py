@@ -127,7 +127,8 @@ def test_count_in_several_columns_is_summed_after_a_question(text: str, together
     file = read(text)
     (asked,) = file.mapping.questions
     assert (file.lines, asked.kind) == ((), "clash")
-    assert only(read(text, stated=asked.answers[-1].stated)) == (together, None)
+    both = next(answer for answer in asked.answers if len(answer.numbers) == 2)
+    assert only(read(text, stated=both.stated)) == (together, None)
 
 
 @pytest.mark.parametrize(
@@ -243,7 +244,7 @@ def test_each_factor_of_a_quantity_counts_once_and_is_shown(text: str) -> None:
 def test_ambiguous_quantity_asks_whether_it_is_cases_or_bottles(row: str) -> None:
     text = f"Product,Qty,Unit⏎{row}"
     (asked,) = read(text, "delivery").mapping.questions
-    cases, bottles = (only(read(text, "delivery", one.stated))[0] for one in asked.answers)
+    cases, bottles = (only(read(text, "delivery", one.stated))[0] for one in asked.answers[:2])
     assert (cases, bottles) == (380_160, 15_840)
 
 

@@ -157,6 +157,7 @@ def test_archived_size_is_removed_from_an_existing_drink() -> None:
     assert parsed.choices[0].groups == ()
 
 
-def test_a_first_size_without_a_price_is_not_dropped_as_a_parent_row() -> None:
+def test_a_first_size_without_a_price_is_left_out_with_a_note() -> None:
     parsed = parse_csv(b'Name,Size,Price\nPils,Small,\nPils,"Extra\nlarge",4.50', currency="EUR")
-    assert [(error.row, error.column) for error in parsed.errors] == [(2, "price")]
+    assert [drink.price_minor for drink in parsed.products] == [450]
+    assert parsed.notes == ("sizes without a price were left out: Pils Small",)

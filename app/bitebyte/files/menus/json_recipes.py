@@ -19,7 +19,7 @@ from bitebyte.domain.menu.product_details import WORDS_LENGTH_MAX
 from bitebyte.files.measures.ingredient_text import is_recipe_line, with_remark
 from bitebyte.files.measures.known_measures import MEASURES
 from bitebyte.files.menus.external_recipes import ForeignLine, ForeignRecipe
-from bitebyte.files.menus.table_fields import suggests_allergens
+from bitebyte.files.menus.flag_columns import suggests_allergens
 from bitebyte.files.tables.columns import means_on_sale
 from bitebyte.files.tables.headers import read_heading
 from bitebyte.files.vocabulary import word_list, word_table

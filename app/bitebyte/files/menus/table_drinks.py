@@ -1,6 +1,7 @@
 """Assembles each drink from its rows in a menu table."""
 
 import re
+from collections.abc import Iterator
 from typing import Final
 
 from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX, SUBSTITUTES_MAX
@@ -12,6 +13,7 @@ from bitebyte.files.menus.catalogue import STATUS
 from bitebyte.files.menus.details_text import DETAIL_COLUMNS, read_cells
 from bitebyte.files.menus.external_recipes import report_second_ingredient
 from bitebyte.files.menus.menu_builder import MenuBuilder
+from bitebyte.files.menus.price_columns import OPEN_PRICES, split_prices
 from bitebyte.files.menus.recipe_lines import PendingLine, ReadOptions
 from bitebyte.files.menus.recipe_yield import SERVINGS_MAX, read_servings
 from bitebyte.files.menus.sizes import GROUP, Size, with_sizes, with_unlisted, without_sizes
@@ -30,9 +32,10 @@ SECTION: Final = "Drinks"
 """The section for new products when the file has no sections."""
 
 _SPLIT: Final = re.compile(r"(?<!\\);")
-_OPEN_PRICES: Final = phrases(word_list("cells", "open_prices"))
 _PLAIN_SIZES: Final = phrases(word_list("cells", "plain_sizes"))
 _PIECES: Final = frozenset({"", "piece", "bottle", "can"})
+_CONTINUED: Final = {"method": "\n", "garnish_text": ", "}
+"""The texts that may go on beside a recipe's further lines, and what joins their parts."""
 _COUNT: Final = re.compile(r"(-?)([0-9]{1,9})(?:[.,]0+)?")
 
 
@@ -52,6 +55,7 @@ class DrinkReader:
         self._group = sizes[0].header.partition("(")[0].strip() if sizes else GROUP
         self.one_recipe: list[str] = []
         """Drinks whose sizes all use the same amounts."""
+        self.unpriced_sizes: list[str] = []
         self.mixed: list[str] = []
         """Drinks whose stock level was ignored because they have a recipe."""
 
@@ -65,14 +69,14 @@ class DrinkReader:
             return
         reader.row = first.number
         if not title:
-            reader.end_products()
+            reader.begin_product()
             for row in rows:
                 reader.fault("product", _NAMELESS, row=row.number)
             return
         reader.begin_product(title)
         today = self._options.products.get(fold(title))
         section = reader.section("section", self._section(first, today))
-        details = self._details(first)
+        details = self._details(rows)
         _read_choices(reader, first.get("choices"), self._currency)
         sizes, parts = self._sizes(first, rows)
         reader.row = first.number
@@ -153,8 +157,12 @@ class DrinkReader:
             return text
         return f"{text}\n{size}".strip()
 
-    def _details(self, row: MenuRow) -> DetailsChange | None:
-        cells = {name: row.cells[name] for name in DETAIL_COLUMNS if name in row.cells}
+    def _details(self, rows: list[MenuRow]) -> DetailsChange | None:
+        cells = {name: rows[0].cells[name] for name in DETAIL_COLUMNS if name in rows[0].cells}
+        for name in cells.keys() & _CONTINUED:
+            cells[name] = _CONTINUED[name].join(
+                dict.fromkeys(row.get(name) for row in rows if row.get(name))
+            )
         with self._reader.reporting():
             return read_cells(cells)
         return None
@@ -180,9 +188,8 @@ class DrinkReader:
                 continue
             if self._surcharges and row is first and len(rows) > 1 and not rows[1].prices:
                 continue  # Wix lists the item's base price above its variants.
-            columns = [(column, cell) for column, cell in row.prices if column.size]
-            for column, cell in columns:
-                label = f"{row.size} {column.size}".strip()
+            columns = list(_sized_prices(row))
+            for label, column, cell in columns:
                 self._price(
                     sizes.setdefault(fold(label), Size(label, row.number)), row, column, cell
                 )
@@ -196,7 +203,7 @@ class DrinkReader:
                 self._add_surcharge(size, row, first)
             size.stock = size.stock or row.get("stock")
             parts.append((size, row))
-        return self._priced(list(sizes.values())), parts
+        return self._priced(first.get("product"), list(sizes.values())), parts
 
     def _price(self, size: Size, row: MenuRow, column: Column, cell: str) -> None:
         if size.price:
@@ -204,7 +211,7 @@ class DrinkReader:
                 self._reader.fault("price", f"{_same_as(size.row)}. {_SIZES_HINT}")
             return
         size.price = cell
-        if words_of(cell) in _OPEN_PRICES:
+        if words_of(cell) in OPEN_PRICES:
             size.price = ""
             return
         unit = (
@@ -228,23 +235,26 @@ class DrinkReader:
                 size.price_minor = None
                 self._reader.fault("surcharge", "must leave a valid price")
 
-    def _priced(self, sizes: list[Size]) -> list[Size]:
-        for size in sizes:
-            if size.price:
-                continue
-            if not any(one.price for one in sizes):
+    def _priced(self, title: str, sizes: list[Size]) -> list[Size]:
+        """Leaves out the sizes that lack a price, unless all do."""
+        priced = [size for size in sizes if size.price]
+        for size in (one for one in sizes if not one.price):
+            if not priced:
                 # Do not copy the current price: that would put a hidden drink back on sale.
                 size.price_minor = UNPRICED
-            else:
+            elif self._has_recipes:  # The other sizes may rely on its recipe.
                 self._reader.row = size.row
                 with self._reader.reporting("price"):
                     read_money("", "", self._currency, "")
-        return sizes
+            else:
+                self.unpriced_sizes.append(f"{title} {size.name}".strip())
+        return sizes if self._has_recipes else priced or sizes
 
     def _check_repeated(self, row: MenuRow, first: MenuRow) -> None:
         """Checks that product cells in a later row are empty or repeat the first row."""
         for field in ("section", "description", "servings", STATUS, *DETAIL_COLUMNS):
-            if row.get(field) and row.get(field) != first.get(field):
+            may_differ = field in _CONTINUED and row.lines and not row.get("product")
+            if row.get(field) and row.get(field) != first.get(field) and not may_differ:
                 self._reader.fault(field, _same_as(first.number))
 
     def _lines(self, row: MenuRow, servings: int) -> list[PendingLine]:
@@ -354,6 +364,23 @@ class DrinkReader:
 
 _NAMELESS: Final = "must not be empty in the first row of a product"
 _SIZES_HINT: Final = "If these rows are sizes, map the column that tells them apart to `size`"
+
+
+def _sized_prices(row: MenuRow) -> Iterator[tuple[str, Column, str]]:
+    """Yields the size, column and text of each price that is for one size. The sizes in `8/30` are
+    named by a size cell or header such as `Glass/Bottle`, or else numbered."""
+    for column, cell in (price for price in row.prices if price[0].size):
+        prices = split_prices(cell)
+        if len(prices) == 1:
+            yield f"{row.size} {column.size}".strip(), column, cell
+            continue
+        prefix = column.size if len(row.prices) > 1 else row.size or GROUP
+        numbered = [f"{prefix} {number + 1}" for number in range(len(prices))]
+        named = (text.split("/") for text in (row.size, column.size))
+        names = next((names for names in named if len(names) == len(prices)), numbered)
+        yield from (
+            (name.strip(), column, price) for name, price in zip(names, prices, strict=True)
+        )
 
 
 def _same_as(row: int) -> str:

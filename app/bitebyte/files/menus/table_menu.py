@@ -35,6 +35,7 @@ from bitebyte.files.menus.catalogue import STATUS, ExportScope, exported_section
 from bitebyte.files.menus.choices_text import write_choices
 from bitebyte.files.menus.details_text import abv_percentages, write_cells
 from bitebyte.files.menus.menu_builder import MIB, MenuBuilder, ParsedMenu
+from bitebyte.files.menus.price_columns import ask_about_cents
 from bitebyte.files.menus.recipe_lines import ReadOptions
 from bitebyte.files.menus.table_contents import contents_row, read_contents_rows
 from bitebyte.files.menus.table_drinks import DrinkReader
@@ -76,6 +77,7 @@ def _read_table(
     reader: MenuBuilder, table: MappedTable, currency: str, options: ReadOptions
 ) -> ParsedMenu:
     reader.notes.extend(table.currency_notes(currency))
+    ask_about_cents(table.mapping, currency)
     drinks = read_drinks(table, reader.notes, options.products)
     is_workbook = not table.sheet.delimiter
     with_abv = [row.cells for rows in drinks for row in rows if row.get("abv")]
@@ -88,6 +90,7 @@ def _read_table(
     for note, names in (
         ("all sizes use the same amounts until you edit the choices of", drink_reader.one_recipe),
         ("stock levels were ignored for drinks with a recipe", drink_reader.mixed),
+        ("sizes without a price were left out", drink_reader.unpriced_sizes),
     ):
         reader.note_names(note, names)
     read_contents_rows(reader, table, is_workbook=is_workbook)
@@ -114,6 +117,8 @@ def _find_table(reader: MenuBuilder, data: bytes, options: ReadOptions) -> Mappe
     reader.mapping = mapping = table.mapping
     if is_stocktake(mapping):
         raise SheetError(table.header_row, str(STOCKTAKE))
+    if mapping.is_blocked:
+        reader.row = reader.header_row = table.header_row or 1
     for question in mapping.questions:
         if question.blocks:
             reader.fault(question.field, question.message)

@@ -4,6 +4,7 @@ A table may have a row or a column per recipe line, and a row or a price column 
 module converts all of these shapes to `MenuRow`.
 """
 
+import math
 import re
 from collections.abc import Iterator, Mapping
 from itertools import islice, pairwise, zip_longest
@@ -16,19 +17,28 @@ from bitebyte.domain.kernel.limits import (
     MENU_FILE_ROWS_MAX,
     NAME_LENGTH_MAX,
     RECIPE_LINES_MAX,
+    SECTION_LENGTH_MAX,
 )
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.menu_import import ImportProduct
 from bitebyte.domain.menu.product_details import TAG_LENGTH_MAX, TAGS_MAX
 from bitebyte.files.measures.ingredient_text import split_ingredient, split_list
+from bitebyte.files.menus.details_text import DETAIL_COLUMNS
 from bitebyte.files.menus.external_recipes import plain_text
+from bitebyte.files.menus.flag_columns import marks_allergen
+from bitebyte.files.menus.recipe_columns import (
+    ingredient_in_header,
+    marks_ingredients,
+    takes_column_unit,
+)
 from bitebyte.files.menus.recipe_lines import is_never_stocked
-from bitebyte.files.menus.table_fields import LINE_FLAGS, LISTS, ingredient_in_header
+from bitebyte.files.menus.table_fields import LINE_FLAGS, LISTS
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber
+from bitebyte.files.tables.cell_kinds import PLACEHOLDERS, has_number, is_prose
 from bitebyte.files.tables.column_mapping import Column
 from bitebyte.files.tables.columns import CONTENTS_COLUMNS, FLAGS, means_on_sale
 from bitebyte.files.tables.corrections import list_items
-from bitebyte.files.tables.headers import allergen_in, kind_of, with_brand
+from bitebyte.files.tables.headers import kind_of, with_brand
 from bitebyte.files.tables.mapped_table import MappedTable
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.tables.typed_cells import either_reading, without_grouping
@@ -37,11 +47,14 @@ from bitebyte.files.text.printable import printable
 _NAMES: Final = frozenset({"section", "product", "ingredient"})
 _NAMED_MAX: Final = 20
 _OF_A_DRINK: Final = ("section", "product", "description")
+_OF_THE_FIRST_ROW: Final = frozenset({*_OF_A_DRINK, *DETAIL_COLUMNS, "servings", "menu_status"})
+_DECIMAL: Final = re.compile(r"[0-9]{0,6}[.,]?[0-9]{1,6}")
 _LETTER: Final = re.compile(r"[^\W\d_]")
 _TOKEN: Final = re.compile(r"\([A-Z0-9]{20,}\)")
 """Matches the id that Square appends to a category name."""
 _SMALL_UNIT: Final = re.compile(r"\b(?:ml|mg|g|gr|gram|milli)|毫升|克", re.IGNORECASE)
 _SCALE_UNITS: Final = frozenset({"ml", "cl", "dl", "l", "oz", "g", "kg"})
+_NO_PRICE: Final = PLACEHOLDERS | {""}
 _NO_SIZE: Final = frozenset({"default title", "default"})
 
 
@@ -84,7 +97,7 @@ def read_drinks(
     table: MappedTable, notes: list[str], today: Mapping[str, ImportProduct] | None = None
 ) -> list[list[MenuRow]]:
     """Groups the rows by drink; the first of each should name it. Raises SheetError."""
-    rows = list(_Rows(table).read())
+    rows = _without_remarks(list(_Rows(table).read()), table, notes)
     mapping = table.mapping
     if headings := _headings_among_names(table, rows):
         names = [row.get("product") for row in headings]
@@ -96,7 +109,7 @@ def read_drinks(
     has_sizes = bool(mapping.of("size"))
     if renamed := _tell_namesakes_apart(rows, today or {}):
         notes.append(_note("drinks with the same name were named after their sections", renamed))
-    remarks: list[str] = []
+    skipped: dict[str, list[str]] = {}
     drinks: list[list[MenuRow]] = []
     by_name: dict[str, list[MenuRow]] = {}
     drink: list[MenuRow] = []
@@ -105,10 +118,15 @@ def read_drinks(
         if row.is_heading:
             section = row.get("section") or section
             continue
-        if drink and _is_remark(row, drink[0]):
-            remarks.append(str(row.number))
-            continue
         name = fold(row.get("product"))
+        if reason := _reason_to_skip(row, drink, by_name.get(name, [])):
+            skipped.setdefault(reason, []).append(str(row.number))
+            section = row.get("section") or section
+            continue
+        if drink and _is_stray(row, drink):
+            drinks.append([row])
+            section = row.get("section") or section
+            continue
         if row.get("parent"):  # WooCommerce calls a variation `Pils - 0.5 l`.
             parent = name if name in by_name else name.rpartition(" - ")[0]
             drink, name = by_name.get(parent, drink), ""
@@ -121,8 +139,7 @@ def read_drinks(
             if "section" in row.cells and not mapping.is_export:
                 section = row.cells["section"] = row.get("section") or section
         drink.append(row)
-    if remarks:
-        notes.append(_note("rows with only a remark were skipped", remarks))
+    notes += (_note(f"rows with only {what} were skipped", rows) for what, rows in skipped.items())
     return drinks
 
 
@@ -144,15 +161,64 @@ def _note(text: str, items: list[str]) -> str:
     return printable(f"{text}: {listed}")
 
 
-def _is_remark(row: MenuRow, first: MenuRow) -> bool:
-    """Detects a row with only a text, in the place of a description or a price, below the drink
-    that begins in `first`."""
-    filled = [(field, cell) for field, cell in row.cells.items() if cell]
-    if row.faults or row.lines or len(filled) != 1:
+def _is_stray(row: MenuRow, drink: list[MenuRow]) -> bool:
+    """Detects a row without a name that cannot be part of the drink above it, because it has no
+    recipe line or size and contradicts that drink. Its errors must be its own."""
+    if row.get("product") or row.get("parent") or row.lines or row.size:
         return False
-    ((field, text),) = filled
-    is_text = field == "description" or (field == "price" and not any(map(str.isdecimal, text)))
-    return is_text and text != first.get(field)
+    if not drink or row.faults:
+        return True
+    is_priced = drink[0].prices or drink[-1].prices
+    return any(
+        cell not in {"", drink[0].get(field), drink[-1].get(field)}
+        for field, cell in row.cells.items()
+        if field in _OF_THE_FIRST_ROW or (field == "price" and (is_priced or not has_number(cell)))
+    )
+
+
+def _reason_to_skip(row: MenuRow, drink: list[MenuRow], namesake: list[MenuRow]) -> str:
+    """Says what the row is if it adds nothing to the menu, and otherwise returns ""."""
+    if row.faults:
+        return ""
+    if row.get("product"):
+        is_copy = (
+            len(namesake) == 1
+            and namesake is not drink
+            and msgspec.structs.replace(row, number=namesake[0].number) == namesake[0]
+        )
+        return "a copy of an earlier row" * is_copy
+    if _is_stray(row, drink) and not has_number(row.get("price")) and not row.get("allergens"):
+        return "a remark"
+    if len(row.lines) != 1 or row.lines[0].ingredient or len(drink) > RECIPE_LINES_MAX:
+        return ""
+    amounts = [_number(line.amount) for above in drink for line in above.lines]
+    is_total = len(amounts) > 1 and math.isclose(sum(amounts), _number(row.lines[0].amount) or -1)
+    return "a recipe's total" * is_total
+
+
+def _number(amount: str) -> float:
+    found = _DECIMAL.match(amount)
+    return float(found[0].replace(",", ".")) if found else 0
+
+
+def _without_remarks(rows: list[MenuRow], table: MappedTable, notes: list[str]) -> list[MenuRow]:
+    """Drops sentences that stand alone in the column of sections, or of names in a price list. As
+    a heading, one would rename or invalidate the section of every drink below it."""
+    is_priced = any(row.prices for row in rows)
+    fields = (
+        ({"section"}, {"product"}) if is_priced and not table.mapping.is_export else ({"section"},)
+    )
+    remarks: dict[int, str] = {}
+    is_below_heading = False
+    for row in rows:
+        is_alone = not row.prices and {key for key, cell in row.cells.items() if cell} in fields
+        text = row.get("section") or row.get("product")
+        if is_alone and (len(text) > SECTION_LENGTH_MAX or (is_below_heading and is_prose(text))):
+            remarks[row.number] = str(row.number)
+        is_below_heading = is_alone
+    if remarks:
+        notes.append(_note("rows with only a remark were skipped", list(remarks.values())))
+    return [row for row in rows if row.number not in remarks]
 
 
 def _tell_namesakes_apart(rows: list[MenuRow], today: Mapping[str, ImportProduct]) -> list[str]:
@@ -207,6 +273,7 @@ class _Rows:
         self._of = {field.name: mapping.of(field.name) for field in mapping.layout.fields}
         self._components = self._names_by_code()
         self._slots = _line_columns(*(self._of[name] for name in ("ingredient", "amount", "unit")))
+        self._are_marks = marks_ingredients(mapping)
         self._line_flags = {
             (column.field, column.heading.slot): column
             for name in LINE_FLAGS
@@ -228,12 +295,15 @@ class _Rows:
                 if column.number - 1 in row.dates and column.field in _NAMES:
                     faults.append((column.field, _DATE))
             if self._of["allergen"]:
-                listed = (*list_items(cells.get("allergens", "")), *self._allergens(at, faults))
+                marked = (
+                    one.unit for one in self._of["allergen"] if marks_allergen(one.values[at])
+                )
+                listed = (*list_items(cells.get("allergens", "")), *marked)
                 cells["allergens"] = "; ".join(dict.fromkeys(listed))
             if cells.get("brand") and not self._of["ingredient"]:
                 cells["product"] = with_brand(cells["brand"], cells["product"])
             prices = [(one, one.values[at]) for one in self._of["price"]]
-            prices = [price for price in prices if price[1].strip("-–" * (len(prices) > 1))]
+            prices = [price for price in prices if price[1].casefold() not in _NO_PRICE]
             lines = list(self._lines(at, cells, faults))
             count += max(len(lines), len(prices))
             if count > MENU_FILE_ROWS_MAX:
@@ -245,6 +315,8 @@ class _Rows:
 
     def _text(self, column: Column, at: int) -> str:
         value = column.values[at]
+        if column.field == "tags" and len(value) > TAG_LENGTH_MAX and ";" not in value:
+            value = value.replace(",", ";")
         if not self._mapping.is_export:
             return value
         if column.field == "description":
@@ -256,15 +328,6 @@ class _Rows:
             first = value.split(", ")[0] if column.heading.meaning == "sections" else value
             return _TOKEN.sub("", first.rpartition(">")[2]).strip()
         return value
-
-    def _allergens(self, at: int, faults: list[tuple[str, str]]) -> Iterator[str]:
-        for column in self._of["allergen"]:
-            cell = column.values[at]
-            is_marked = FLAGS.get(cell.casefold())
-            if is_marked or (is_marked is None and allergen_in(cell) == column.unit):
-                yield column.unit
-            elif is_marked is None:
-                faults.append(("allergen", f"must be `yes`, `no` or empty in {column.quoted}"))
 
     def _size(self, at: int) -> str:
         units = [one.values[at] for one in self._of["unit"] if not self._of["ingredient"]]
@@ -306,17 +369,26 @@ class _Rows:
         ingredients, amounts, units = (self._of[name] for name in ("ingredient", "amount", "unit"))
         if not amounts:
             for column in ingredients:
-                yield from _listed_lines(column.values[at])
+                yield from _listed_lines(column.values[at], column.unit)
             return
         shared = units[0] if len(units) == 1 and not units[0].heading.is_numbered else None
         for of_name, of_amount, of_unit in self._slots:
             name, amount = (one.values[at] if one else "" for one in (of_name, of_amount))
+            if name.casefold() in PLACEHOLDERS and not has_number(amount):
+                continue
+            if of_name and not of_amount and not of_unit and not of_name.heading.is_numbered:
+                yield from _listed_lines(name, of_name.unit)
+                continue
+            if of_amount and not units and (paired := _paired_lines(name, amount, of_amount.unit)):
+                yield from paired
+                continue
             if name and len(ingredients) == 1:
                 name = with_brand(cells.get("brand", ""), name)
             if not ingredients and of_amount is not None:
-                name = ingredient_in_header(of_amount)
-                if not amount.strip("0.,-"):
+                name = ingredient_in_header(of_amount) or of_amount.header
+                if not amount.strip("0.,-") or FLAGS.get(amount.casefold()) is False:
                     continue
+                amount = "" if self._are_marks else amount
             unit = one.values[at] if (one := of_unit or shared) else ""
             if not (name or amount or (len(ingredients) == 1 and (unit or cells.get("optional")))):
                 continue
@@ -382,6 +454,14 @@ def _line_columns(*fields: list[Column]) -> list[tuple[Column | None, ...]]:
     by_slot = [{one.heading.slot: one for one in columns} for columns in fields]
     slots = {slot for columns in by_slot for slot in columns if slot is not None}
     if any(None in one for one in by_slot[:2]) or list(map(len, by_slot)) != list(map(len, fields)):
+        names, amounts, units = fields
+        after = {column.number - 1: column for column in amounts}
+        if (
+            len(names) > len(amounts)
+            and not units
+            and after.keys() <= {one.number for one in names}
+        ):
+            return [(name, after.get(name.number), None) for name in names]
         return list(zip_longest(*fields))
     return [
         tuple(columns.get(slot) or columns.get(None) for columns in by_slot)
@@ -389,15 +469,30 @@ def _line_columns(*fields: list[Column]) -> list[tuple[Column | None, ...]]:
     ]
 
 
-def _listed_lines(cell: str) -> Iterator[Line]:
+def _paired_lines(names: str, amounts: str, unit: str) -> list[Line]:
+    """Pairs a list of ingredients with an equally long list of amounts, or returns []."""
+    listed = list(islice(split_list(amounts), RECIPE_LINES_MAX + 1))
+    if len(listed) < 2 and not amounts.startswith("["):
+        return []
+    named = list(islice(split_list(names), RECIPE_LINES_MAX + 1))
+    return [
+        Line(name.strip(), amount.strip(), "" if _LETTER.search(amount) else unit)
+        for name, amount in zip(named, listed, strict=False)
+        if len(named) == len(listed)
+    ]
+
+
+def _listed_lines(cell: str, unit: str) -> Iterator[Line]:
     """Splits a cell that lists several lines: `50 ml gin, 20 ml lime juice`."""
     for text in islice(split_list(cell), RECIPE_LINES_MAX + 1):
         found = split_ingredient(text)
-        if found.amount or not is_never_stocked(found.ingredient):
+        if found.amount or not (
+            is_never_stocked(found.ingredient) or text.strip().casefold() in PLACEHOLDERS
+        ):
             yield Line(
                 found.ingredient,
                 found.amount,
-                "",
+                unit if unit and takes_column_unit(text, found.amount, found.ingredient) else "",
                 found.is_optional,
                 text=text,
                 bare_name=found.bare_name,

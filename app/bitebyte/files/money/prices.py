@@ -52,6 +52,18 @@ def names_currency(text: str) -> bool:
     return bool(_meant_by(text))
 
 
+def is_price(text: str) -> bool:
+    """Returns whether the text is written like a price, in any currency."""
+    plain = plain_characters(text[: _LENGTH_MAX + 1])
+    if (inside := _SIGN_AS_POINT.fullmatch(plain)) and names_currency(inside[2]):
+        return True
+    match = _PRICE.fullmatch(plain)
+    if match is None or _MONTHS.match(plain):
+        return False
+    signs = (match[side].strip(" .,-") for side in ("before", "after"))
+    return all(map(names_currency, filter(None, signs)))
+
+
 def other_currency_in(title: str, currency: str) -> str:
     """Returns the first currency in free text, or "" if there is none or `currency` is among them.
     Short abbreviations such as `l` and `den` are ignored, because most are also words."""

@@ -21,7 +21,6 @@ from bitebyte.domain.kernel.units import Quantity, QuantityError, parse_quantity
 from bitebyte.domain.menu.menu_import import ImportRowError
 from bitebyte.files.measures.words import AFTER_A_NAME
 from bitebyte.files.menus.details_text import DetailsError, abv_percentages, parse_abv
-from bitebyte.files.menus.table_fields import holds_numbers
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber, plain_characters
 from bitebyte.files.stock.amounts import (
     MIXED_WHOLE_PART,
@@ -41,13 +40,24 @@ from bitebyte.files.stock.amounts import (
 from bitebyte.files.stock.row_amounts import RowAmounts, split_sum
 from bitebyte.files.stock.stock_table import Rooms, read_stock_table
 from bitebyte.files.stock.table_fields import SHELF, names_heading
+from bitebyte.files.tables.cell_kinds import (
+    is_bare_number,
+    is_flag_word,
+    is_name,
+    is_poured,
+    mentions_ingredient,
+)
+from bitebyte.files.tables.column_fit import distinct_share, holds_numbers
 from bitebyte.files.tables.column_mapping import (
     MappingOverrides,
     TableMapping,
+    TableRefused,
     map_columns,
     new_column,
 )
-from bitebyte.files.tables.headers import kind_of, phrases, with_brand, words_of
+from bitebyte.files.tables.columns import ON_SALE
+from bitebyte.files.tables.header_row import is_known_header
+from bitebyte.files.tables.headers import hint_in, kind_of, phrases, with_brand, words_of
 from bitebyte.files.tables.mapped_table import MappedTable
 from bitebyte.files.tables.sheets import Row, Sheet, SheetError
 from bitebyte.files.tables.typed_cells import either_reading
@@ -149,9 +159,9 @@ def read_bottle_list(
     """Parses text or a workbook's cells. Raises SheetError if the file is no such list."""
     stated = stated or MappingOverrides()
     table = read_stock_table(data, SHELF, stated, None, usual)
-    if table is None or not (stated.columns or (table.header_row and _has_header(table.mapping))):
-        table = _table_of_lines(data, usual, stated, 0)
-    elif _is_heading(table):
+    if table is None or not (stated.columns or _is_table(table)):
+        table = _table_of_lines(data, usual, stated, _title_row(table) if table else 0)
+    elif _is_heading(table) and not stated.header_row:
         table = _table_of_lines(data, usual, stated, table.header_row)
     if table.error is not None:
         raise table.error
@@ -160,9 +170,11 @@ def read_bottle_list(
         return BottleList((), (), (), mapping)
     for column in mapping.of("abv"):
         column.values = abv_percentages(column.values, is_workbook=bool(table.sheet.name))
+    names = _names(table)
+    read = [one for one in mapping.columns if one.field not in {"", "in_stock", "variety"}]
     bottles, errors = list[ListedBottle](), list[ImportRowError]()
     for at, row in enumerate(table.rows):
-        cells = [one.values[at] for one in mapping.columns if one.field and one.values[at]]
+        cells = [one.values[at] for one in read if one.values[at]]
         if cells and (len(bottles) + len(errors) == BOTTLES_MAX or at >= _ROWS_MAX):
             raise SheetError(row.number, f"a list can have at most {BOTTLES_MAX} bottles")
         if len(cells) <= 1 and all(map(names_heading, cells)):
@@ -170,10 +182,12 @@ def read_bottle_list(
             continue
         if rooms.skip_if_absent(at):
             continue
-        name = with_brand(table.cell("brand", at), table.cell("ingredient", at))[:_LINE_LENGTH_MAX]
+        name = names[at]
         field, fault = "", table.ragged(at)
         try:
-            bottles += [] if fault else [_bottle(table, amounts, rooms, at, name)]
+            bottles += (
+                [] if fault else [_as_marked(_bottle(table, amounts, rooms, at, name), table, at)]
+            )
         except AmbiguousNumber as either:
             fault = f"a number {either_reading(either)}"
         except (QuantityError, DetailsError) as error:
@@ -183,10 +197,84 @@ def read_bottle_list(
         if fault:
             message = printable(f"{name[:NAME_LENGTH_MAX]}: {fault}")
             errors.append(ImportRowError(row.number, field, message))
+    shown = mapping if mapping.rows or mapping.source.sheets else None
     if not (bottles or errors or rooms.notes()):
-        raise SheetError(1, "it has no bottles in it")
-    shown = mapping if mapping.rows else None
+        message = "it has no bottles in it"
+        raise TableRefused(1, message, shown.report()) if shown else SheetError(1, message)
     return BottleList(tuple(bottles), tuple(errors), (*_notes(table), *rooms.notes()), shown)
+
+
+def _is_table(table: MappedTable) -> bool:
+    """Tells a table, whatever its headers say, from a list with bottles on each line."""
+    mapping = table.mapping
+    if table.stated.sheet or table.stated.header_row is not None:
+        return True
+    known = sum(is_known_header(column.header) for column in mapping.columns)
+    if table.header_row and (known > 1 or _has_header(mapping)):
+        return True
+    widths = [len(row.cells) for row in table.rows]
+    if len(mapping.columns) < 2 or 2 * widths.count(len(mapping.columns)) <= len(widths):
+        return False
+    if table.header_row:
+        headers = [column.header for column in mapping.columns]
+        return known > 0 or not any(map(mentions_ingredient, headers))
+    filled = [column for column in mapping.columns if column.evidence]
+    texts = [column for column in filled if column.mostly(_is_own_text)]
+    numbers = [column for column in filled if column.mostly(_is_amount)]
+    if len(widths) > 1 and texts and filled[0] in numbers:
+        return True
+    kinds = [column for column in texts if all(map(is_poured, column.evidence))]
+    if len(widths) > 2 and kinds and any(not any(map(is_poured, one.evidence)) for one in texts):
+        return True
+    if len(texts) == 1:  # A line has room for only one count.
+        return len(widths) > 1 and (
+            sum(one.mostly(is_bare_number) for one in filled) > 1
+            or any(one.mostly(is_flag_word) for one in filled)
+        )
+    return 0 < len(numbers) < len(texts) or any(distinct_share(column) < 0.8 for column in texts)
+
+
+def _title_row(table: MappedTable) -> int:
+    """Returns the row of a list's title, such as `Liquor`, or 0."""
+    for row in table.mapping.source.top_rows[:1]:
+        title = " ".join(row.cells)
+        if len(words_of(title)) == 1 and hint_in(title) in {"name", "variety"}:
+            return row.number
+    return 0
+
+
+def _is_own_text(cell: str) -> bool:
+    """Detects a cell that a list would read as another bottle."""
+    is_detail = _is_unit(cell) or _LEVEL.fullmatch(cell) or cell[0].isnumeric()
+    return is_name(cell) and not is_detail
+
+
+def _names(table: MappedTable) -> list[str]:
+    """Returns each row's brand and name, and its variety if that tells it from a namesake."""
+    rows = range(min(len(table.rows), _ROWS_MAX + 1))
+    names = [with_brand(table.cell("brand", at), table.cell("ingredient", at)) for at in rows]
+    varieties: dict[str, set[str]] = {}
+    for at, name in enumerate(names):
+        varieties.setdefault(name, set()).add(table.cell("variety", at))
+    return [
+        (
+            f"{name} {table.cell('variety', at)}".strip()
+            if name and len(varieties[name]) > 1
+            else name
+        )[:_LINE_LENGTH_MAX]
+        for at, name in enumerate(names)
+    ]
+
+
+def _as_marked(bottle: ListedBottle, table: MappedTable, at: int) -> ListedBottle:
+    """Counts a bottle without an amount as one or none, by its `in_stock` cell."""
+    has_amount = bottle.amount_unknown or not (bottle.count is None or bottle.count_may_be_name)
+    if has_amount or not table.mapping.of("in_stock"):
+        return bottle
+    is_in_stock = ON_SALE.get(table.cell("in_stock", at).casefold())
+    if is_in_stock is None:
+        raise QuantityError("in_stock", "must be `yes`, `no` or empty")
+    return msgspec.structs.replace(bottle, count=Fraction(is_in_stock), count_may_be_name=False)
 
 
 def _has_header(mapping: TableMapping) -> bool:

@@ -62,6 +62,7 @@ from bitebyte.files.tables.column_mapping import (
     MappingError,
     MappingOverrides,
     TableMapping,
+    TableRefused,
 )
 from bitebyte.files.tables.columns import TOTALS
 from bitebyte.files.tables.headers import name_key, with_brand
@@ -151,12 +152,14 @@ def read_stock_file(
     layout = STOCKTAKE if kind == "stocktake" else DELIVERY
     units = {spelled_unit(one.unit) for item in shelf for one in item.conversions}
     table = read_stock_table(data, layout, stated, encoding, _usual_code_page(data, shelf), units)
-    if table is None:
+    if table is None or (
+        len(table.mapping.columns) == 1 and not (table.header_row or stated.sheet)
+    ):
         raise SheetError(1, "there is no header row; expected the columns ingredient, amount, unit")
     if table.error is not None:
         raise table.error
     if is_menu(table.mapping):
-        raise SheetError(table.header_row, str(MENU))
+        raise TableRefused(table.header_row, str(MENU), table.mapping.report())
     table = msgspec.structs.replace(table, notes=(*table.currency_notes(currency), *table.notes))
     if charges_tax:
         ask_about_tax(table.mapping)
@@ -207,9 +210,9 @@ class Rooms:
                 message = (
                     f"sheets “{name}” and “{other.name}” have the same columns, but only one can be"
                     f" read. To add them up, move the rows of “{other.name}” to “{name}”, below a"
-                    " row with only the room's name. To import one sheet, hide or delete the others"
+                    " row with only the room's name. To import only one, choose that sheet"
                 )
-                raise SheetError(table.header_row, printable(message))
+                raise TableRefused(table.header_row, printable(message), table.mapping.report())
 
     def _has_count(self, row: Row) -> bool:
         cells = dict(enumerate(row.cells, start=1))

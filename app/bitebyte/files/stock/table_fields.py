@@ -1,11 +1,43 @@
 """The fields of stocktakes, deliveries and bottle lists, and the rules that map columns to them."""
 
+import re
+from statistics import median_high
 from typing import Final
 
-from bitebyte.files.menus.table_fields import choose_names, holds_numbers
+from msgspec.structs import replace
+
 from bitebyte.files.money.prices import names_currency
 from bitebyte.files.stock.amounts import CASE_SIZES, is_container, is_fixed, without_packing
-from bitebyte.files.tables.column_mapping import Column, Field, Layout, TableMapping
+from bitebyte.files.tables import header_words
+from bitebyte.files.tables.cell_kinds import (
+    has_number,
+    is_amount,
+    is_bare_number,
+    is_flag_word,
+    is_name,
+    is_unit,
+)
+from bitebyte.files.tables.column_fit import (
+    choose_names,
+    confirm_names,
+    distinct_share,
+    filled_share,
+    has_clear_lead,
+    holds_codes,
+    holds_numbers,
+    name_fit,
+    numbers_rows,
+    ranked,
+    settle_names,
+)
+from bitebyte.files.tables.column_mapping import (
+    Column,
+    Field,
+    Layout,
+    TableMapping,
+    Urgency,
+)
+from bitebyte.files.tables.columns import ON_SALE
 from bitebyte.files.tables.headers import (
     BEFORE_TAX,
     HEADER_LENGTH_MAX,
@@ -23,7 +55,13 @@ _SHARED: Final = (
     Field("brand", ("brand",)),
     Field("barcode", ("barcode",)),
     Field("unit", ("unit",)),
-    Field("size", ("size",), "quantity", is_vital=True),
+    Field(
+        "size",
+        ("size",),
+        "quantity",
+        is_vital=True,
+        reads=lambda cell: has_number(cell) or is_unit(cell),
+    ),
     Field("per_case", ("per case",), "number"),
 )
 _COUNTED: Final = ("count", "amount|quantity|stock|measure")
@@ -36,16 +74,20 @@ _UNDELIVERED: Final = phrases(word_list("cells", "undelivered"))
 _WASTE: Final = phrases(word_list("cells", "waste"))
 _WASTE_FILLERS: Final = phrases(word_list("cells", "waste_fillers"))
 _PER_CASE: Final = CASE_SIZES | {"1"}
+_SMALL_COUNT: Final = re.compile(r"[0-3]?[0-9]?(?:[.,](?:[0-9]|[27]5))?|[0-9]/[0-9]|[¼½¾]")
+_MAY_BE_COUNTS: Final = frozenset(
+    {"", "opened", "loose", "total", "expected", "available", "unit", "received", "count"}
+    | {"amount", "quantity", "stock", "measure"}
+)
+_SHEETS: Final = phrases(header_words.SHEETS["stock"])
 _EACH: Final = ("each", "unit", "einheit", "unité", "unidad")
 
 
 def _choose_shared(mapping: TableMapping) -> None:
     choose_names(mapping, "ingredient")
-    if not mapping.of("ingredient") and not mapping.is_asked("ingredient"):
-        for column in mapping.free("brand")[:1]:
-            mapping.assign(column, "ingredient")
+    _take_brand_as_name(mapping)
     for name in ("brand", "barcode", "size", "per_case"):
-        mapping.choose(name, fits=lambda column: bool(column.filled))
+        mapping.choose(name, fits=_has_values)
     for column in mapping.of("size"):
         if column.heading.name == ("volume",) and not column.is_stated:  # Per unit or total?
             column.field = column.unit = ""
@@ -56,16 +98,74 @@ def _choose_shared(mapping: TableMapping) -> None:
     if not mapping.of("amount") and not mapping.is_asked("amount"):
         for column in filter(holds_numbers, mapping.free("unit")):  # `Units`
             mapping.assign(column, "amount")
+    if mapping.is_open("ingredient"):
+        likely = list(ranked(mapping.spare(), name_fit))
+        if not mapping.of("barcode") or any(one.heading.meaning == "product" for one in likely[:1]):
+            settle_names(mapping, "ingredient", likely)
+    if not is_stated:
+        _ask_about_unreadable_counts(mapping)
     _choose_parts(mapping, is_stated=is_stated)
+    _ask_about_sizes(mapping, "blocks")
     _ask_about_packing(mapping)
-    if not mapping.of("barcode"):
-        mapping.require("ingredient")
+
+
+def _take_brand_as_name(mapping: TableMapping) -> None:
+    """Asks if another column may have the rest of the name, as `Wine` does next to `Producer`."""
+    brands = [column for column in mapping.free("brand") if column.mostly(is_name)]
+    if not brands or not mapping.is_open("ingredient"):
+        return
+    names = [
+        column
+        for column, fit in ranked(mapping.spare(), name_fit).items()
+        if fit > 0.8 and distinct_share(column) > 0.7 and column.heading.meaning != "abv"
+    ]
+    if not any(column.hint == "name" or column.heading.meaning == "product" for column in names):
+        mapping.assign(brands[0], "ingredient")
+        if names and mapping.layout is SHELF:
+            confirm_names(mapping, "ingredient", [names[0], brands[0]])
+
+
+def _has_values(column: Column) -> bool:
+    """A brand's number is no part of a name."""
+    is_brand = column.heading.meaning == "brand"
+    return bool(column.filled) and not (is_brand and len(column.filled) > 1 and holds_codes(column))
+
+
+def _count_fit(column: Column) -> float:
+    """Counts are small numbers. Unlike the codes under `Stock number`, they repeat."""
+    meaning = column.heading.meaning
+    if not column.mostly(is_amount) or column.hint in {"none", "price"}:
+        return 0
+    if numbers_rows(column) and (column.number == 1 or meaning == "code"):
+        return 0
+    is_small = column.mostly(_SMALL_COUNT.fullmatch)
+    if meaning == "code":
+        is_id = column.heading.name in {("id",), ("code",)}
+        return 0.6 * (is_small and not is_id and distinct_share(column) < 1)
+    if meaning not in _MAY_BE_COUNTS:
+        return 0
+    is_named = column.hint in {"count", "in_stock"} or meaning in {"count", "received"}
+    weight = 2 if is_named else 1 if meaning in {"", "opened", "total", "expected"} else 1.5
+    return weight * (1 if is_small or weight > 1 else 0.3) * (1 + filled_share(column)) / 2
+
+
+def _likely_counts(mapping: TableMapping) -> list[Column]:
+    return list(ranked(mapping.spare(), _count_fit))
+
+
+def _ask_about_unreadable_counts(mapping: TableMapping) -> None:
+    """Also asks if another column is mapped, because that may be the stock before the count."""
+    others = mapping.of("amount") or _likely_counts(mapping)
+    if not mapping.of("amount") or mapping.free("count", "received"):
+        mapping.ask_about_unreadable("amount", others, "blocks")
 
 
 def _choose_parts(mapping: TableMapping, *, is_stated: bool) -> None:
     """Asks whether other numeric columns add to the amount, such as `Bottles` next to `Cases` or an
     unknown `Cellar`. Only full and open bottles are added without asking."""
     asked = [one for one in mapping.questions if one.field == "amount"]
+    if any(question.kind == "unreadable" for question in asked):
+        return
     chosen = mapping.of("amount") or [mapping.columns[n - 1] for one in asked for n in one.numbers]
     own = {column.heading.meaning for column in chosen}
     # Prices and totals, if present, already cross-check the amount.
@@ -78,6 +178,8 @@ def _choose_parts(mapping: TableMapping, *, is_stated: bool) -> None:
         if any(map(_is_number, one.filled)) and not any(v[0].isalpha() for v in one.filled)
         if one.heading.is_leading or one.heading.meaning in {"", "measure", "opened"}
         if not _tax_basis(one)
+        and one.hint != "none"
+        and not (one.number == 1 and numbers_rows(one))
     ]
     parts = sorted({one.number: one for one in (*chosen, *others)}.values(), key=lambda c: c.number)
     full = [one for one in parts if header_says(one, _FULL)]
@@ -93,7 +195,28 @@ def _choose_parts(mapping: TableMapping, *, is_stated: bool) -> None:
         elif blocks:
             column.field = column.unit = ""
     if not is_whole:
-        mapping.ask_which("amount", parts, blocks=blocks)
+        likely = list(dict.fromkeys([*ranked(parts, _count_fit), *parts]))
+        are_rooms = all(header_says(column, _PLACES) for column in parts)
+        mapping.ask_which("amount", likely, blocks=blocks, together=are_rooms)
+        if not blocks and not chosen and _count_fit(likely[0]) > 0.5:
+            mapping.questions[-1] = replace(mapping.questions[-1], needs_confirmation=True)
+
+
+def _ask_about_sizes(mapping: TableMapping, if_unreadable: Urgency) -> None:
+    """Asks once about sizes that are words, or numbers without a unit."""
+    if mapping.is_open("size"):
+        mapping.ask_about_unreadable("size", (), if_unreadable)
+    has_units = any(column.mostly(is_fixed) for column in mapping.of("unit"))
+    for column in mapping.of("size"):
+        may_be_packs = _PER_CASE.issuperset(column.evidence)
+        if not (column.unit or has_units or may_be_packs) and column.mostly(is_bare_number):
+            digits = median_high(len(re.split("[.,]", cell)[0]) for cell in column.evidence)
+            likely = "ml" if digits > 2 else "cl" if digits == 2 else "l"
+            mapping.ask_unit(
+                column,
+                *dict.fromkeys((likely, "ml", "cl", "l", "oz")),
+                urgency="needs_confirmation",
+            )
 
 
 def _ask_about_packing(mapping: TableMapping) -> None:
@@ -108,7 +231,11 @@ def _ask_about_packing(mapping: TableMapping) -> None:
             field = "unit"
         elif any(not rest and any(map(str.isdecimal, cell)) for cell, rest in cells.items()):
             field = "size"
-        elif not (column.heading.meaning or has_unit) and {"1"} < {"1", *cells} <= _PER_CASE:
+        elif (
+            not (column.heading.meaning or column.hint or has_unit)
+            and cells.keys() <= _PER_CASE
+            and not cells.keys() <= {"1", "2", "3"}
+        ):
             field = "per_case"
         else:
             continue
@@ -122,20 +249,17 @@ def _is_number(cell: str) -> bool:
 
 def _settle_stocktake(mapping: TableMapping) -> None:
     _choose_shared(mapping)
-    mapping.require("amount")
+    mapping.require("amount", _likely_counts(mapping))
 
 
 def _settle_shelf(mapping: TableMapping) -> None:
     """A list of bottles needs no amounts, so a column that only may be one does not block it."""
-    choose_names(mapping, "ingredient")
-    for column in (*mapping.free("brand"), *mapping.free("measure"), *mapping.free("")):  # `Bottle`
-        is_text = column.filled and not holds_numbers(column)
-        if is_text and not (mapping.of("ingredient") or mapping.questions):
-            mapping.assign(column, "ingredient")
+    _choose_bottle_names(mapping)
+    _choose_in_stock(mapping)
     mapping.choose("unit", fits=lambda column: not holds_numbers(column) or _has_words(column))
     is_stated = bool(mapping.of("amount"))
-    for name in ("brand", "size", "abv", "amount", "per_case"):
-        mapping.choose(name, fits=lambda column: bool(column.filled))
+    for name in ("size", "abv", "amount", "per_case"):
+        mapping.choose(name, fits=_has_values)
     for field, meaning in (("amount", "unit"), ("abv", "strength")):  # `Units`, `Proof`
         is_open = not mapping.of(field) and not mapping.is_asked(field)
         found = list(filter(holds_numbers, mapping.free(meaning))) if is_open else []
@@ -143,11 +267,61 @@ def _settle_shelf(mapping: TableMapping) -> None:
             mapping.ask_which(field, found)
         elif found and not _has_words(found[0]):
             mapping.assign(found[0], field)
+    if not is_stated:
+        _ask_about_unreadable_counts(mapping)
     _choose_parts(mapping, is_stated=is_stated)
-    for column in filter(holds_numbers, mapping.free("", "opened")):
-        if not mapping.of("amount") and not mapping.is_asked("amount"):
-            mapping.ask_whether("amount", column, blocks=False)
+    for column in _likely_counts(mapping)[:1] if mapping.is_open("amount") else ():
+        mapping.suggest(
+            "amount", [column], "needs_confirmation" if _count_fit(column) > 0.5 else "optional"
+        )
+    _ask_about_sizes(mapping, "optional")
+    if mapping.is_open("abv"):
+        mapping.ask_about_unreadable("abv", (), "optional")
     mapping.require("ingredient")
+
+
+def _choose_in_stock(mapping: TableMapping) -> None:
+    for column in mapping.spare():
+        heading = column.heading
+        if not mapping.is_open("in_stock") or "out" in words_of(column.header):
+            continue
+        is_mark = heading.meaning in {"stock", "count", "quantity"} and column.mostly(is_flag_word)
+        may_be_mark = heading.meaning == "available" or column.hint == "in_stock"
+        marks = {ON_SALE.get(cell.casefold()) for cell in column.values}
+        if is_mark and not heading.qualifier:
+            mapping.assign(column, "in_stock")
+        elif is_mark or (may_be_mark and marks == {True, False}):
+            mapping.suggest("in_stock", [column], "needs_confirmation")
+
+
+def _choose_bottle_names(mapping: TableMapping) -> None:
+    """A name may be spread over a maker, a label and a style, any of which may be empty."""
+    choose_names(mapping, "ingredient")
+    _take_brand_as_name(mapping)
+    for column in mapping.free("measure"):  # `Bottle`
+        if mapping.is_open("ingredient") and column.heading.is_leading and name_fit(column):
+            mapping.assign(column, "ingredient")
+    if mapping.is_open("ingredient") and (likely := list(ranked(mapping.spare(), name_fit))):
+        mapping.assign(likely[0], "ingredient")
+        if not has_clear_lead(likely):
+            confirm_names(mapping, "ingredient", likely)
+    mapping.choose("brand", fits=_has_values)
+    for name in mapping.of("ingredient"):
+        texts = [column for column in mapping.spare() if column.mostly(is_name)]
+        makers = [column for column in texts if column.hint == "brand"]
+        if (
+            makers
+            and mapping.is_open("brand")
+            and (name.hint == "name" or "" in name.values)
+            and name.heading.meaning != "brand"
+        ):
+            mapping.assign(makers[0], "brand")
+        styles = [
+            one for one in texts if one.hint == "variety" or one.heading.meaning in {"type", "abv"}
+        ]
+        is_branded = mapping.of("brand") or "brand" in {name.hint, name.heading.meaning}
+        if styles and is_branded and mapping.is_open("variety"):
+            mapping.assign(max(styles, key=distinct_share), "variety")
 
 
 def _has_words(column: Column) -> bool:
@@ -168,10 +342,10 @@ def _settle_delivery(mapping: TableMapping) -> None:
         ):
             column.field = ""
             mapping.ask_whether("amount", column, "total")
-    mapping.require("amount")
+    mapping.require("amount", _likely_counts(mapping))
     _choose_totals(mapping)
     for name in ("discount", "currency"):
-        mapping.choose(name, fits=lambda column: bool(column.filled))
+        mapping.choose(name, fits=_has_values)
     taxes = [one for one in mapping.free("tax") if one.filled and one.heading.is_leading]
     for column in () if mapping.of("tax") else taxes[:1]:
         mapping.assign(column, "tax")
@@ -231,7 +405,7 @@ def _choose_price(mapping: TableMapping) -> None:
             column.unit = "".join(filter(names_currency, _signs(mapping, column)))
             return
     asked = list(mapping.questions)
-    mapping.choose("price", fits=lambda column: bool(column.filled))
+    mapping.choose("price", fits=_has_values)
     if _has_total(mapping):
         mapping.questions = asked
         return
@@ -317,22 +491,29 @@ def priced_per(mapping: TableMapping, column: Column) -> str:
 
 
 STOCKTAKE: Final = Layout(
-    (*_SHARED, Field("amount", _COUNTED, "quantity", is_vital=True, repeats=True)),
+    (
+        *_SHARED,
+        Field("amount", _COUNTED, "quantity", is_vital=True, repeats=True, reads=has_number),
+    ),
     ("ingredient", "amount"),
     _settle_stocktake,
+    sheet_words=_SHEETS,
 )
 SHELF: Final = Layout(
     (
         *(field for field in STOCKTAKE.fields if field.name != "barcode"),
-        Field("abv", ("abv",), "number", is_vital=True),
+        Field("abv", ("abv",), "number", is_vital=True, reads=has_number),
+        Field("in_stock", (), "flag"),
+        Field("variety", ()),
     ),
     STOCKTAKE.needed,
     _settle_shelf,
+    sheet_words=_SHEETS,
 )
 DELIVERY: Final = Layout(
     (
         *_SHARED,
-        Field("amount", _RECEIVED, "quantity", is_vital=True, repeats=True),
+        Field("amount", _RECEIVED, "quantity", is_vital=True, repeats=True, reads=has_number),
         Field("price", ("cost", "price"), "money", is_vital=True),
         Field("total", ("total|value",), "money", is_vital=True),
         Field("gross_total", (), "money"),
@@ -350,7 +531,7 @@ def is_menu(mapping: TableMapping) -> bool:
     """Returns whether the table looks like a menu: drinks with ingredients, or only prices."""
     meanings = {column.heading.meaning for column in mapping.columns if column.heading.is_leading}
     has_amount = mapping.of("amount") or any(
-        one.field == "amount" and one.kind != "missing" for one in mapping.questions
+        one.field == "amount" and one.numbers for one in mapping.questions
     )
     return not any(column.is_stated for column in mapping.columns) and (
         {"product", "ingredient"} <= meanings

@@ -1,17 +1,27 @@
 """Maps a table's columns to fields, for menus, stocktakes and deliveries.
 
-The user's mapping takes precedence. Then an exact header beats a partial one, and a filled column
-beats an empty one. A unit in a header applies to the whole column. Any remaining ambiguity becomes
-a question, whose answers are mappings that the user can send with the next upload.
+The user's mapping takes precedence. Then a column whose cells can be read as the field beats one
+whose cells cannot, an exact header beats a partial one, and a filled column beats an empty one. A
+unit in a header applies to the whole column. `column_fit` suggests columns for the fields that no
+header names. Any remaining ambiguity becomes a question, whose answers are mappings that the user
+can send with the next upload.
 """
 
 from collections.abc import Callable, Iterable, Sequence
+from functools import cached_property
 from typing import Final, Literal
 
 import msgspec
 
 from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.files.money.prices import names_currency
+from bitebyte.files.tables.cell_kinds import (
+    CellTest,
+    is_flag_word,
+    mentions_ingredient,
+    sample_of,
+    share,
+)
 from bitebyte.files.tables.headers import (
     BEFORE_TAX,
     HEADER_LENGTH_MAX,
@@ -21,6 +31,7 @@ from bitebyte.files.tables.headers import (
     Heading,
     Words,
     allergen_in,
+    hint_in,
     read_heading,
     without,
     words_of,
@@ -42,6 +53,7 @@ QuestionKind = Literal[
     "missing", "clash", "unsure", "stock", "decimal", "value", "sheet", "unreadable"
 ]
 DecimalSign = Literal["point", "comma"]
+Urgency = Literal["blocks", "needs_confirmation", "optional"]
 
 
 class MappingError(ValueError):
@@ -72,9 +84,11 @@ class Field(msgspec.Struct, frozen=True):
     """Whether a partly matching header prompts a question instead of being ignored."""
     repeats: bool = False
     """Whether several columns may map to this field."""
+    reads: CellTest | None = None
+    """Tests whether a cell can be a value of this field. None accepts any text."""
 
 
-class Column(msgspec.Struct):
+class Column(msgspec.Struct, dict=True, eq=False):
     """A table column, with its values and the field that it is mapped to."""
 
     number: int
@@ -96,6 +110,28 @@ class Column(msgspec.Struct):
     def filled(self) -> list[str]:
         return [value for value in self.values if value]
 
+    @cached_property
+    def evidence(self) -> list[str]:
+        """The cells by which the column is judged."""
+        return sample_of(self.values)
+
+    @cached_property
+    def hint(self) -> str:
+        """The field that the header suggests, unless its meaning is certain."""
+        return "" if self.heading.name and not self.heading.qualifier else hint_in(self.header)
+
+    def mostly(self, test: CellTest) -> bool:
+        return share(self.evidence, test) > 0.5
+
+    def refused_by(self, field: Field) -> str:
+        """Returns a cell that the field cannot read, if most are like it. A single one may be a
+        typo, so it counts only if it is clearly something else."""
+        refused = [cell for cell in self.evidence if field.reads and not field.reads(cell)]
+        if 2 * len(refused) <= len(self.evidence):
+            return ""
+        is_clear = len(refused) > 1 or is_flag_word(refused[0]) or mentions_ingredient(refused[0])
+        return refused[0] if is_clear else ""
+
     @property
     def samples(self) -> list[str]:
         """The first few distinct values."""
@@ -110,7 +146,18 @@ class Column(msgspec.Struct):
     @property
     def size_name(self) -> str:
         """The name of the size, if this is one of several columns of prices."""
-        return self.size or self.heading.label or self.header or f"Size {self.number}"
+        label = self.heading.label or self.header
+        if self.money_unit:
+            label = label.rpartition("(")[0].strip(" )")
+        return self.size or label or f"Size {self.number}"
+
+    @property
+    def money_unit(self) -> Words:
+        """The currency or scale that follows a size, as in `Glass price ($)`."""
+        size, _, last = (self.heading.label or self.header).rpartition("(")
+        words = words_of(last)
+        is_money = words in MONEY_SCALES or names_currency("".join(words))
+        return words if size and is_money and words not in UNIT_WORDS else ()
 
     def as_field(self, field: str) -> str:
         """Returns the `Stated.columns` entry that maps this column to `field`."""
@@ -194,6 +241,8 @@ class Layout(msgspec.Struct, frozen=True):
     settle: Callable[["TableMapping"], None]
     """Maps the columns, using `Mapping.choose` and the rules for this kind of table."""
     takes_net_prices: bool = False
+    sheet_words: frozenset[Words] = frozenset()
+    """The words that mark a workbook's sheet as this kind of table."""
 
     def field(self, name: str) -> Field:
         return next(field for field in self.fields if field.name == name)
@@ -251,16 +300,30 @@ class TableMapping:
     def is_asked(self, field: str) -> bool:
         return any(question.field == field for question in self.questions)
 
+    def is_open(self, field: str) -> bool:
+        """Returns whether the field has neither a column nor a question."""
+        return not self.of(field) and not self.is_asked(field)
+
+    def spare(self) -> list[Column]:
+        """Returns the columns with values that are not mapped, ignored or asked about."""
+        asked = {number for question in self.questions for number in question.numbers}
+        return [
+            column
+            for column in self.of("")
+            if not column.is_stated and column.number not in asked and column.evidence
+        ]
+
     def assign(self, column: Column, field: str) -> None:
         """Maps the column to the field, taking its unit from the header."""
         column.field = field
         holds = self.layout.field(field).holds
         # `Cost (cents, net)` is still in cents after the user has mapped it to the price.
         words = column.heading.qualifier or (() if column.heading.name else words_of(column.header))
+        words = tuple(word for word in words if word != field)  # `amount` is also a vague measure.
         parts = [(word,) for word in words if holds == "quantity" or (word,) in MONEY_SCALES]
         if field == "size":  # In `Bottle (ml)`, the measure comes after the thing measured.
             parts.reverse()
-        units = (self.read_unit(one, holds) for one in (words, *parts))
+        units = (self.read_unit(one, holds) for one in (words, *parts, column.money_unit))
         column.unit = column.unit or next(filter(None, units), "")
 
     def unit_of(self, column: Column, field: str) -> str | None:
@@ -287,8 +350,15 @@ class TableMapping:
             return scale and f"{scale} {signs[0]}"
         return None
 
-    def choose(self, name: str, *, fits: Callable[[Column], bool] = lambda _: True) -> None:
-        """Maps an unmapped field to the best column that `fits`, or asks if that is ambiguous."""
+    def choose(
+        self,
+        name: str,
+        *,
+        fits: Callable[[Column], bool] = lambda _: True,
+        together: Callable[[list[Column]], bool] = lambda _: False,
+    ) -> None:
+        """Maps an unmapped field to the best column that `fits`, or asks if that is ambiguous.
+        `together` tells whether to suggest all of several equally good columns."""
         field = self.layout.field(name)
         if self.of(name):
             return
@@ -302,6 +372,7 @@ class TableMapping:
             for tier, meanings in enumerate(field.meanings)
             for column in self.free(*meanings.split("|"))
             if fits(column) and (field.is_vital or self._is_exact(column, field))
+            if not column.refused_by(field)
         }
         if not ranks:
             return
@@ -318,7 +389,7 @@ class TableMapping:
             return
         best = _without_copies(_by_own_name(best, name))
         if len(best) > 1:
-            self.ask_which(name, best)
+            self.ask_which(name, best, together=together(best))
         elif is_partial:
             self.ask_whether(name, best[0])
         else:
@@ -337,38 +408,73 @@ class TableMapping:
             return False
         return field.holds != "money" or column.header.endswith("]")
 
-    def ask_which(self, field: str, columns: Sequence[Column], *, blocks: bool = True) -> None:
-        """Asks which column is the field, also offering all of them if the field repeats."""
-        answers = [_answer(field, [one]) for one in columns[:_QUOTED_MAX]]
-        answers += [_answer(field, columns)] * self.layout.field(field).repeats
-        message = f"{_quoted(columns)} could each be the {field}: choose which column to use"
-        self._ask("clash", field, columns, message, answers, blocks=blocks)
+    def ask_which(
+        self, field: str, columns: Sequence[Column], *, blocks: bool = True, together: bool = False
+    ) -> None:
+        """Asks which column is the field, also offering all of them if the field repeats. With
+        `together`, that is the suggestion."""
+        each = [answer_for(field, [one]) for one in columns[:_QUOTED_MAX]]
+        every = [answer_for(field, columns)] * self.layout.field(field).repeats
+        answers = [*(every + each if together else each + every), answer_for(IGNORE, columns)]
+        message = f"{quote_columns(columns)} could each be the {field}: choose which column to use"
+        self.ask("clash", field, columns, message, answers, "blocks" if blocks else "optional")
+
+    def ask_about_unreadable(self, name: str, others: Sequence[Column], urgency: Urgency) -> None:
+        """Asks about a column whose header names the field, but most of whose cells are something
+        else. `others` are offered in its place."""
+        field = self.layout.field(name)
+        meanings = "|".join(field.meanings).split("|")
+        for column in self.spare():
+            is_named = column.heading.meaning in meanings and self._is_exact(column, field)
+            if is_named and not self.is_asked(name) and (cell := column.refused_by(field)):
+                cell = printable(" ".join(cell[:_SAMPLE_LENGTH_MAX].split()))
+                answers = [answer_for(name, [other]) for other in others[:_QUOTED_MAX]]
+                answers += [answer_for(IGNORE, [column]), answer_for(name, [column])]
+                message = (
+                    f"most cells of {column.quoted}, such as `{cell}`, cannot be read as the"
+                    f" {name}: ignore the column, or use it and correct them"
+                )
+                self.ask("unreadable", name, [column], message, answers, urgency, cell)
+
+    def suggest(self, field: str, columns: Sequence[Column], urgency: Urgency) -> None:
+        """Asks whether these columns together are the field, judging by their values."""
+        verb = "is" if len(columns) == 1 else "are"
+        message = f"{verb} {quote_columns(columns)} ({', '.join(columns[0].samples)}) the {field}?"
+        answers = [answer_for(field, columns), answer_for(IGNORE, columns)]
+        self.ask("unsure", field, columns, message, answers, urgency)
 
     def ask_whether(self, field: str, column: Column, *others: str, blocks: bool = True) -> None:
         """Asks whether a column is this field, one of `others`, or to be ignored."""
-        answers = [_answer(name, [column]) for name in (field, *others, IGNORE)]
+        answers = [answer_for(name, [column]) for name in (field, *others, IGNORE)]
         values = f" ({', '.join(column.samples)})" if column.samples else ""
         hint = "Confirm or ignore the column" if blocks else "It is ignored unless you say so"
         is_flag = any(one.name == field and one.holds == "flag" for one in self.layout.fields)
         meaning = f"`{field}` column" if is_flag else field
         message = f"is {column.quoted}{values} the {meaning}? {hint}"
         kind = "stock" if field == "stock" else "unsure"
-        self._ask(kind, field, [column], message, answers, blocks=blocks)
+        self.ask(kind, field, [column], message, answers, "blocks" if blocks else "optional")
 
     def ask_whether_all(self, field: str, columns: Sequence[Column], meaning: str) -> None:
         """Asks whether all these columns are this field, which `meaning` describes to the user."""
-        answers = [_answer(name, columns) for name in (field, IGNORE)]
-        message = f"are {_quoted(columns)} {meaning}? Confirm or ignore the columns"
-        self._ask("unsure", field, columns, message, answers)
+        answers = [answer_for(name, columns) for name in (field, IGNORE)]
+        message = f"are {quote_columns(columns)} {meaning}? Confirm or ignore the columns"
+        self.ask("unsure", field, columns, message, answers, "blocks")
 
-    def ask_unit(self, column: Column, *units: str) -> None:
+    def ask_unit(self, column: Column, *units: str, urgency: Urgency = "optional") -> None:
         """Asks for a column's unit. This does not block: the affected rows can be skipped."""
-        answers = [_answer(f"{column.field}:{unit}", [column]) for unit in units]
+        answers = [answer_for(f"{column.field}:{unit}", [column]) for unit in units]
+        answers.append(answer_for(IGNORE, [column]))
         message = f"is the unit of {column.quoted} {' or '.join(units)}?"
-        self._ask("unsure", answers[0].field, [column], message, answers, blocks=False)
+        self.ask("unsure", answers[0].field, [column], message, answers, urgency)
 
     def ask_meanings(
-        self, column: Column, field: str, values: Iterable[str], *meanings: str, scope: str = ":"
+        self,
+        column: Column,
+        field: str,
+        values: Iterable[str],
+        *meanings: str,
+        scope: str = ":",
+        likely: Callable[[str], str | None] = lambda _: None,
     ) -> None:
         """Asks once for each of these values which of `meanings` it has. `scope` is the kind of
         correction that answers. If the column is mapped, the rows can be skipped instead."""
@@ -377,35 +483,40 @@ class TableMapping:
         for value in list({text.casefold(): text for text in short}.values())[:_QUOTED_MAX]:
             answers = [
                 Answer(meaning, numbers, MappingOverrides((f"{prefix}{value}={meaning}",)))
-                for meaning in meanings
+                for meaning in sorted(meanings, key=lambda meaning: meaning != likely(value))
             ]
-            answers.append(_answer(IGNORE, [column]))
+            answers.append(answer_for(IGNORE, [column]))
             message = f"what does `{value}` in {column.quoted} mean?"
             self.questions.append(
                 Question("value", field, numbers, message, tuple(answers), not column.field, value)
             )
 
-    def require(self, field: str) -> None:
-        """Asks for the field's column if it is unmapped."""
-        if self.of(field) or self.is_asked(field):
+    def require(self, field: str, likely: Sequence[Column] = ()) -> None:
+        """Asks for the field's column if it is unmapped, offering the `likely` ones or else any."""
+        if not self.is_open(field):
             return
-        unused = [one for one in self.columns if not one.field and one.filled][:_QUOTED_MAX]
-        among = f". Is it {_quoted(unused, 'or')}?" if unused else ""
+        unused = likely or [one for one in self.columns if not one.field and one.filled]
+        among = f". Is it {quote_columns(unused, 'or')}?" if unused else ""
         message = f"the column is missing: no header means {field}{among}"
-        self._ask("missing", field, (), message, [_answer(field, [one]) for one in unused])
+        answers = [answer_for(field, [one]) for one in unused[:_QUOTED_MAX]]
+        answers += [answer_for(IGNORE, likely)] * bool(likely)
+        self.ask("missing", field, likely[:1], message, answers, "blocks")
 
-    def _ask(
+    def ask(
         self,
         kind: QuestionKind,
         field: str,
         columns: Sequence[Column],
         message: str,
         answers: Iterable[Answer],
-        *,
-        blocks: bool = True,
+        urgency: Urgency,
+        value: str = "",
     ) -> None:
         numbers = tuple(column.number for column in columns)
-        self.questions.append(Question(kind, field, numbers, message, tuple(answers), blocks))
+        blocks, confirms = urgency == "blocks", urgency == "needs_confirmation"
+        self.questions.append(
+            Question(kind, field, numbers, message, tuple(answers), blocks, value, confirms)
+        )
 
     def ask_decimal_sign(self, column: Column, value: str) -> None:
         """Asks, once per table, for the decimal separator of a number such as `1.500`."""
@@ -417,17 +528,17 @@ class TableMapping:
                 " separator of this file a point or a comma?"
             )
             # Not blocking: the affected rows have errors and can be skipped.
-            self._ask("decimal", column.field, [column], message, answers, blocks=False)
+            self.ask("decimal", column.field, [column], message, answers, "optional")
 
 
-def _answer(field: str, columns: Sequence[Column]) -> Answer:
-    numbers = tuple(column.number for column in columns)
-    return Answer(
-        field, numbers, MappingOverrides(tuple(column.as_field(field) for column in columns))
-    )
+def answer_for(field: str, columns: Sequence[Column], among: Sequence[Column] = ()) -> Answer:
+    """Maps `columns` to `field`. The other columns `among` them are restated, so that they stay."""
+    kept = (one.as_field(one.field) for one in among if one not in columns and not one.is_stated)
+    stated = MappingOverrides((*(column.as_field(field) for column in columns), *kept))
+    return Answer(field, tuple(column.number for column in columns), stated)
 
 
-def _quoted(columns: Sequence[Column], conjunction: str = "and") -> str:
+def quote_columns(columns: Sequence[Column], conjunction: str = "and") -> str:
     return f" {conjunction} ".join(column.quoted for column in columns[:_QUOTED_MAX])
 
 

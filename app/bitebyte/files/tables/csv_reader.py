@@ -47,19 +47,21 @@ def read_text(
 
 
 def _rows(text: str, delimiter: str, quote: str) -> Iterator[Row]:
-    records = csv.reader(
-        io.StringIO(text, newline=""),
-        delimiter=delimiter,
-        quotechar=quote,
-        skipinitialspace=delimiter != "\t",
-        strict=True,
+    lines = io.StringIO(text, newline="")
+    reader = partial(
+        csv.reader, delimiter=delimiter, quotechar=quote, skipinitialspace=delimiter != "\t"
     )
-    number = 0
+    records, number = reader(lines, strict=True), 0
     while True:
+        start, lines_read = lines.tell(), records.line_num
         try:
             record = next(records, None)
         except csv.Error as error:
-            raise SheetError(number + 1, f"is not readable as CSV: {error}") from None
+            line = text[start : lines.tell()]
+            is_one_row = records.line_num == lines_read + 1 and line.count(quote) % 2 == 0
+            if not is_one_row or f"{quote} " not in line or len(line) > csv.field_size_limit():
+                raise SheetError(number + 1, f"is not readable as CSV: {error}") from None
+            record = next(reader([line]))  # Only part of a cell is quoted: `"Old Pier" Punch`.
         if record is None:
             return
         number += 1

@@ -24,3 +24,5 @@ CONTAINERS: Final = word_table("headers", "containers")
 ALLERGEN_NAMES: Final = word_table("headers", "allergens")
 ALLERGEN_HINTS: Final = word_list("headers", "allergen_hints")
 ALLERGEN_FILLERS: Final = word_list("headers", "allergen_fillers") + f", {ALLERGEN_HINTS}"
+HINTS: Final = word_table("headers", "hints")
+SHEETS: Final = word_table("headers", "sheets")

@@ -74,6 +74,7 @@ RATES: Final = phrases(header_words.RATES)
 SIZE_WORDS: Final = phrases(header_words.SIZE_WORDS)
 MONEY_SCALES: Final = _by_phrase(header_words.MONEY_SCALES)
 CONTAINERS: Final = _by_phrase(header_words.CONTAINERS)
+_HINTS: Final = _by_phrase(header_words.HINTS)
 _ALLERGENS: Final = _by_phrase(header_words.ALLERGEN_NAMES)
 _ALLERGEN_FILLERS: Final = phrases(header_words.ALLERGEN_FILLERS)
 UNIT_WORDS: Final = {words_of(spelling): spelling for spelling in MEASURES} | CONTAINERS
@@ -195,6 +196,12 @@ def without(words: Words, unwanted: frozenset[Words]) -> Words:
             kept.append(words[at])
         at += length or 1
     return tuple(kept)
+
+
+def hint_in(header: str) -> str:
+    """Returns the `header_words.HINTS` key of the last word that has one. `none` overrides it."""
+    hints = [_HINTS[word,] for word in words_of(_CAMEL.sub(" ", header)) if (word,) in _HINTS]
+    return "none" if "none" in hints else "".join(hints[-1:])
 
 
 def allergen_in(text: str) -> str:

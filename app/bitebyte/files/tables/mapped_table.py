@@ -2,8 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
-from itertools import filterfalse, islice, pairwise, takewhile, zip_longest
+from itertools import filterfalse, islice, pairwise, takewhile
 from typing import Final
 
 import msgspec
@@ -18,12 +17,16 @@ from bitebyte.files.tables.amount_cells import (
     unit_changes,
     unsaved_amount_notes,
 )
+from bitebyte.files.tables.cell_kinds import is_name
+from bitebyte.files.tables.column_fit import numbers_rows
 from bitebyte.files.tables.column_mapping import (
     COLUMNS_MAX,
+    Answer,
     Column,
     Layout,
     MappingError,
     MappingOverrides,
+    Question,
     TableMapping,
     TableSource,
     map_columns,
@@ -34,12 +37,22 @@ from bitebyte.files.tables.columns import TOTALS
 from bitebyte.files.tables.corrections import CORRECTION, correct_rows
 from bitebyte.files.tables.csv_reader import read_text
 from bitebyte.files.tables.formula_escaping import unescape_cell
+from bitebyte.files.tables.header_row import (
+    HEADER_WITHIN_ROWS,
+    MEASURE,
+    NUMBER,
+    FoundHeader,
+    find_header,
+    is_named_for,
+    stated_header,
+    titles_of,
+    top_rows,
+)
 from bitebyte.files.tables.headers import (
     BEFORE_TAX,
     MONEY_SCALES,
     UNIT_WORDS,
     WITH_TAX,
-    Words,
     read_heading,
     without,
     words_of,
@@ -49,16 +62,9 @@ from bitebyte.files.tables.workbook_cells import holds_cells, read_cells
 from bitebyte.files.text.code_pages import CodePage
 from bitebyte.files.text.printable import printable
 
-HEADER_WITHIN_ROWS: Final = 50
-"""The number of rows to search for the header, which may follow titles and notes."""
 _NAMED_MAX: Final = 10
 """The most columns to list in a note."""
 
-_NUMBER: Final = re.compile(
-    r"(?:[^\w\s#] ?|[A-Z]{3} )?[\d¼½¾][\d¼½¾.,/ ]*+(?:[^\w\s]{1,2}|[A-Z]{3})?"
-)
-"""Matches a number or a price."""
-_MEASURE: Final = re.compile(r"\d[\d.,/x× ]*+[^\W\d]{1,10}\.?")
 _TOTALS: Final = frozenset(map(words_of, TOTALS))
 _LOOKALIKES: Final = str.maketrans(
     "\u00a0\u2007\u202f\u3000０１２３４５６７８９．，", "    0123456789.,"
@@ -171,23 +177,19 @@ def read_table(
     sheets = (
         read_cells(data) if holds_cells(data) else read_text(data, encoding=encoding, usual=usual)
     )
-    mapped = MappingOverrides(tuple(filterfalse(CORRECTION.fullmatch, stated.columns)))
-    names = tuple(printable(one.name) for one in sheets if not one.delimiter)
-    if stated.sheet is not None and not 1 <= stated.sheet <= max(len(names), 1):
-        raise MappingError(f"`sheet` must be from 1 to {max(len(names), 1)}")
-    chosen = sheets[stated.sheet - 1 : stated.sheet] if stated.sheet and names else sheets
-    found = _find_header(chosen, layout, named_headers(mapped))
-    if chosen and (stated.header_row is not None or (stated.sheet and found is None)):
-        sheet = chosen[0] if found is None else found[1]
-        found = _stated_header(sheet, stated.header_row or 0), sheet
+    mapped = msgspec.structs.replace(
+        stated, columns=tuple(filterfalse(CORRECTION.fullmatch, stated.columns))
+    )
+    found = _locate(sheets, layout, mapped)
     if found is None:
         if not data.strip(b"\xef\xbb\xbf\xff\xfe \t\r\n\0"):
             raise SheetError(1, "the file is empty")
         return None
-    header, sheet = found
+    header, sheet = found.row, found.sheet
+    names = tuple(printable(one.name) for one in sheets if not one.delimiter)
     position = sheets.index(sheet) + 1 if names else None
-    source = TableSource(names, position, header.number, _top_rows(sheet))
-    titles = _titles(header)
+    source = TableSource(names, position, header.number, top_rows(sheet))
+    titles = titles_of(header)
     if any(titles[COLUMNS_MAX:]):
         raise SheetError(header.number, f"a table can have at most {COLUMNS_MAX} columns")
     titles = titles[:COLUMNS_MAX]
@@ -195,9 +197,9 @@ def read_table(
     notes = list(sheet.notes)
     unread = tuple(
         other
-        for other in chosen
-        if sheet.name and other is not sheet
-        if titles in map(_titles, islice(other.read(), HEADER_WITHIN_ROWS))
+        for other in sheets
+        if sheet.name and not stated.sheet and other is not sheet
+        if titles in map(titles_of, islice(other.read(), HEADER_WITHIN_ROWS))
     )
     if sheet.name and len(sheets) > 1:
         notes.append(f"of the workbook's {len(sheets)} sheets, “{sheet.name}” was read")
@@ -206,6 +208,9 @@ def read_table(
             f" to include its rows, move them to “{sheet.name}”"
             for other in unread
         ][:_NAMED_MAX]
+    if _ends_in_a_list(titles, layout):
+        width = min(max((len(row.cells) for row in rows), default=0), COLUMNS_MAX)
+        titles += ("",) * (width - len(titles))
     sheet, rows = correct_rows(sheet, rows, len(titles), stated.columns)
     below: tuple[str, ...] = ()
     if rows and _names_units(rows[0], titles):
@@ -230,6 +235,8 @@ def read_table(
         _guess_headings(columns, layout)
     mapping = map_columns(layout, columns, mapped, units)
     mapping.rows, mapping.source = rows, source
+    if found.rivals:
+        mapping.questions.insert(0, _sheet_question(found, sheets, layout))
     notes += _notes_on_ignored(mapping)
     apply_format_units(mapping, sheet, rows)
     for column in mapping.of("abv"):
@@ -252,27 +259,54 @@ def read_table(
     )
 
 
-def _top_rows(sheet: Sheet) -> list[Row]:
-    rows: list[Row] = []
-    with suppress(SheetError):  # It is reported when the data rows are read.
-        rows.extend(islice((row for row in sheet.read() if not row.is_blank), HEADER_WITHIN_ROWS))
-    return rows
+def _locate(
+    sheets: tuple[Sheet, ...], layout: Layout, stated: MappingOverrides
+) -> FoundHeader | None:
+    """Finds the header, within the sheet and row that the user chose. Raises MappingError."""
+    count = sum(not sheet.delimiter for sheet in sheets)
+    if stated.sheet is not None and not 1 <= stated.sheet <= max(count, 1):
+        raise MappingError(f"`sheet` must be from 1 to {max(count, 1)}")
+    if stated.sheet and count:
+        sheets = (sheets[stated.sheet - 1],)
+    found = find_header(sheets, layout, named_headers(stated))
+    if sheets and (
+        stated.header_row is not None
+        or (found is None and (stated.sheet or _lists_names(sheets[0])))
+    ):
+        sheet = sheets[0] if found is None else found.sheet
+        return FoundHeader(sheet, stated_header(sheet, stated.header_row or 0))
+    return found
 
 
-def _stated_header(sheet: Sheet, number: int) -> Row:
-    rows = _top_rows(sheet)
-    if not number:
-        return Row(0, ("",) * max((len(row.cells) for row in rows), default=1))
-    for row in rows:
-        if row.number == number:
-            return row
-    raise MappingError(
-        f"`header_row` must be 0 or one of the first {HEADER_WITHIN_ROWS} rows that are not blank"
+def _lists_names(sheet: Sheet) -> bool:
+    cells = [" ".join(row.cells).strip() for row in top_rows(sheet)]
+    return len(cells) > 1 and all(map(is_name, cells))
+
+
+def _sheet_question(found: FoundHeader, sheets: tuple[Sheet, ...], layout: Layout) -> Question:
+    offered = [found.sheet, *found.rivals][:_NAMED_MAX]
+    is_certain = is_named_for(found.sheet, layout)
+    if not is_certain:
+        offered.sort(key=sheets.index)
+    answers = tuple(
+        Answer(printable(sheet.name), (), MappingOverrides(sheet=sheets.index(sheet) + 1))
+        for sheet in offered
+    )
+    message = f"which sheet should be read: {' or '.join(f'“{one.field}”' for one in answers)}?"
+    return Question(
+        "sheet",
+        "sheet",
+        (),
+        message,
+        answers,
+        blocks=found.is_contested,
+        needs_confirmation=not is_certain,
     )
 
 
-def _titles(row: Row) -> tuple[str, ...]:
-    return tuple(" ".join(cell.split()) for cell in row.cells)
+def _ends_in_a_list(titles: tuple[str, ...], layout: Layout) -> bool:
+    """Detects a last header `Ingredients`, below which each row has as many cells as it needs."""
+    return "product" in layout.needed and read_heading(titles[-1]).meaning == "ingredient"
 
 
 def _values(rows: list[Row], at: int) -> list[str]:
@@ -283,71 +317,19 @@ def _values(rows: list[Row], at: int) -> list[str]:
     return [first.setdefault(cell.translate(_LOOKALIKES), cell) for cell in cells]
 
 
-def _find_header(
-    sheets: tuple[Sheet, ...], layout: Layout, named: frozenset[Words]
-) -> tuple[Row, Sheet] | None:
-    """Returns the best header row and its sheet; the first wins a tie. A table with no header gets
-    an empty row 0. Raises SheetError if no sheet is readable."""
-    found: list[tuple[tuple[int, ...], Row, Sheet]] = []
-    faults: list[SheetError] = []
-    for sheet in sheets:
-        rows: list[Row] = []
-        try:
-            rows.extend(islice(sheet.read(), HEADER_WITHIN_ROWS))
-        except SheetError as error:
-            faults.append(error)
-        widths: list[int] = []
-        wide = sum(len(row.cells) > 1 for row in rows), sheet.delimiter != ","
-        for row, below in pairwise([*rows, Row(0, ())]):
-            titles = _titles(row)[:COLUMNS_MAX]
-            worth = _worth(titles, _titles(below), layout, named)
-            if not worth and sum(map(bool, titles)) > 1:
-                widths.append(len(titles))
-            elif any(worth[1:]):
-                found.append((worth, row, sheet))
-            elif any(worth) and not widths:  # Unknown words can be a header only above all data.
-                found.append(((*worth, *wide), row, sheet))
-        if widths:
-            found.append(((1, 0, 0, 0, *wide), Row(0, ("",) * max(widths)), sheet))
-    if not found and faults and len(faults) == len(sheets):
-        raise faults[0]
-    return max(found, key=lambda one: one[0])[1:] if found else None
-
-
-def _worth(
-    titles: tuple[str, ...], below: tuple[str, ...], layout: Layout, named: frozenset[Words]
-) -> tuple[int, ...]:
-    """Scores a row as a header, or returns () for a data row. Unknown words may be a header, and so
-    may `175 ml` if it is above prices."""
-    filled = [title for title in titles if title]
-    headings = [one for one in map(read_heading, filled) if one.is_leading]
-    meanings = {one.meaning for one in headings if len(one.qualifier) < 3} - {"other", "tax"}
-    stated = sum(words_of(title) in named for title in filled) if named else 0
-    numbers = sum(
-        bool(_NUMBER.fullmatch(cell) or (_MEASURE.fullmatch(cell) and not _NUMBER.fullmatch(under)))
-        for cell, under in zip_longest(titles, below, fillvalue="")
-    )
-    exact = {one.meaning for one in headings if not one.qualifier}
-    if numbers and len(exact) + stated <= min(numbers, 2):
-        return ()
-    needed = sum(
-        any(meanings.intersection(tier.split("|")) for tier in layout.field(name).meanings)
-        for name in layout.needed
-    )
-    return int(len(filled) > 1), stated, needed, len(meanings)
-
-
 def _guess_headings(columns: list[Column], layout: Layout) -> None:
     """Labels the text, unit and number columns of a headerless table, where each is unique."""
     name, number = layout.needed
     kinds: dict[str, list[Column]] = {name: [], number: [], "unit": []}
     for column in (one for one in columns if one.filled):
-        has_numbers = all(_NUMBER.fullmatch(v) or _MEASURE.fullmatch(v) for v in column.filled)
+        if numbers_rows(column) and (column.number == 1 or layout.field(number).holds == "money"):
+            continue
+        has_numbers = all(NUMBER.fullmatch(v) or MEASURE.fullmatch(v) for v in column.filled)
         has_units = all(words_of(value) in UNIT_WORDS for value in column.filled)
         kinds[number if has_numbers else "unit" if has_units else name].append(column)
     if kinds["unit"] and layout.field(number).holds == "money":
         del kinds[number]
-    for meaning, found in kinds.items():
+    for meaning, found in kinds.items() if len(columns) > 1 else ():
         if len(found) == 1:
             found[0].heading = read_heading(meaning)
 
@@ -356,7 +338,7 @@ def _is_total(row: Row, known: set[str], *, is_last: bool) -> bool:
     """Returns whether the row's only text is a label such as `Total`, in any column. `Beer total`
     counts if `beer` is among the table's `known` cells, but `Total Recall` is a drink."""
     cells = (cell for cell in row.cells if any(map(str.isalpha, cell)) and not _is_unit(cell))
-    texts = [one for one in map(str.strip, cells) if not _NUMBER.fullmatch(one)]
+    texts = [one for one in map(str.strip, cells) if not NUMBER.fullmatch(one)]
     if len(texts) > 1 + is_last:
         return False
     labels = (without(words_of(text), BEFORE_TAX | WITH_TAX) for text in texts)
@@ -370,13 +352,13 @@ def _is_total(row: Row, known: set[str], *, is_last: bool) -> bool:
 def _rows_below(sheet: Sheet, header: Row) -> tuple[list[Row], list[int], SheetError | None]:
     """Returns the data rows, the numbers of the rows that repeat the header, and any error."""
     repeats: list[int] = []
-    titles = _titles(header)
+    titles = titles_of(header)
     rows: list[Row] = []
     try:
         for row in sheet.read():
             if row.number <= header.number or row.is_blank:
                 continue
-            if _titles(row) == titles:
+            if titles_of(row) == titles:
                 repeats.append(row.number)
                 continue
             if len(rows) == MENU_FILE_ROWS_MAX:

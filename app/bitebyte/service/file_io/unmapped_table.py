@@ -1,7 +1,7 @@
 """The error for a table that may be importable with a different column mapping."""
 
 from bitebyte.domain.kernel.results import FieldError
-from bitebyte.files.tables.column_mapping import MappingReport
+from bitebyte.files.tables.column_mapping import MappingReport, TableRefused
 from bitebyte.service.kernel.errors import Denied
 
 
@@ -11,3 +11,11 @@ class Unmapped(Denied):
     def __init__(self, detail: str, errors: tuple[FieldError, ...], mapping: MappingReport) -> None:
         super().__init__("validation_failed", detail, errors=errors)
         self.mapping = mapping
+
+
+def file_refusal(cause: Exception, detail: str, message: str) -> Denied:
+    """Returns the `validation_failed` for a file, with its table if one was found."""
+    errors = (FieldError("", message),)
+    if isinstance(cause, TableRefused):
+        return Unmapped(detail, errors, cause.mapping)
+    return Denied("validation_failed", detail, errors=errors)

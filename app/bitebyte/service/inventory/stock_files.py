@@ -20,6 +20,7 @@ from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.text.code_pages import CodePage
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.file_io.file_thread import FileThread
+from bitebyte.service.file_io.unmapped_table import file_refusal
 from bitebyte.service.file_io.workbooks import WorkbookRefused, plain_cells
 from bitebyte.service.inventory.deliveries import TypedDeliveryLine
 from bitebyte.service.inventory.ingredient_views import (
@@ -100,11 +101,8 @@ class StockFiles:
                 )
             except (SheetError, WorkbookRefused) as error:
                 row = f"row {error.row}: " if isinstance(error, SheetError) else ""
-                raise Denied(
-                    "validation_failed",
-                    f"The file cannot be read as a {kind}: {error}.",
-                    errors=(FieldError("", f"{row}{error}"),),
-                ) from None
+                detail = f"The file cannot be read as a {kind}: {error}."
+                raise file_refusal(error, detail, f"{row}{error}") from None
             file = _with_duplicate_note(file, recent, bar.timezone)
             matches = NameMatcher(kept, aliases).match((name, "") for name in file.names)
             return StockPreview(

@@ -36,7 +36,7 @@ from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.text.code_pages import usual_code_page
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.file_io.file_thread import FileThread
-from bitebyte.service.file_io.unmapped_table import Unmapped
+from bitebyte.service.file_io.unmapped_table import Unmapped, file_refusal
 from bitebyte.service.file_io.workbooks import WorkbookRefused, plain_cells
 from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.inventory.ingredients import (
@@ -143,11 +143,8 @@ class OwnBottles:
                 listed = read_bottle_list(plain_cells(content), usual=usual, stated=stated)
                 return _preview(listed, tracked, aliases, bar, confirmed_rows)
             except (SheetError, WorkbookRefused) as error:
-                raise Denied(
-                    "validation_failed",
-                    f"This is not a list of bottles: {error}.",
-                    errors=(FieldError("", str(error)),),
-                ) from None
+                detail = f"This is not a list of bottles: {error}."
+                raise file_refusal(error, detail, str(error)) from None
 
         return At(await self._thread.run(caller, read), index)
 
@@ -349,7 +346,8 @@ def _preview(
     totals, errors = BottleTotals(bar.timezone, confirmed_rows), list(listed.errors)
     notes = list(listed.notes)
     for row in listed.bottles:
-        bottle = _without_doubtful_abv(_without_trailing_count(_without_count(row)))
+        bottle = _without_count(row) if mapping is None else _with_whole_name(row)
+        bottle = _without_doubtful_abv(_without_trailing_count(bottle))
         found = identify(bottle.name, bottle.abv_permille)
         kind = None if found is None else found.kind
         bottle = _without_unknown_amount(bottle, kind, bar)
@@ -384,6 +382,14 @@ def _without_count(bottle: ListedBottle) -> ListedBottle:
     if found is None or (may_be_age and found.kind.group == "spirits"):
         return msgspec.structs.replace(bottle, count=None)
     return msgspec.structs.replace(bottle, name=rest)
+
+
+def _with_whole_name(bottle: ListedBottle) -> ListedBottle:
+    """Keeps the number in a table's name cell, such as `3 Piers Gin`, unless the rest is exactly a
+    known product, as in `6 limes`."""
+    if not bottle.count_may_be_name or recognise(bottle.name_without_count()).is_exact:
+        return _without_count(bottle)
+    return msgspec.structs.replace(bottle, count=None)
 
 
 def _without_trailing_count(bottle: ListedBottle) -> ListedBottle:

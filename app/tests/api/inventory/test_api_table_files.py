@@ -41,6 +41,22 @@ async def test_ambiguous_columns_get_a_mapping_question_whose_answer_imports_the
     assert [one["change"] for one in again["changes"] if one["product"] == "Pils"] == ["unchanged"]
 
 
+async def test_preview_has_the_files_rows_and_names_the_drink_and_cell_of_an_error(
+    owner: Http, bar: Bar
+) -> None:
+    table = b"Our beers\nName,Size,Price\nPils,Small,3\n,Large,4.5O\n"
+    preview = await owner.post(f"/bars/{bar.slug}/menu-imports?header_row=2", content=table)
+    located = itemgetter("row", "item", "cell", "column_number")
+    assert list(map(located, preview["errors"])) == [(4, "Pils", "4.5O", 3)]
+    assert preview["mapping"]["top_rows"][0] == {"row": 1, "cells": ["Our beers"]}
+
+
+async def test_a_name_cell_in_a_shelf_table_is_taken_whole(owner: Http, bar: Bar) -> None:
+    table = b"Name,Category\n3 Piers Gin,Gin\n"
+    listed = await owner.post(f"/bars/{bar.slug}/shelf/lists", content=table, status=200)
+    assert list(map(itemgetter("name", "packs"), listed["bottles"])) == [("3 Piers Gin", None)]
+
+
 async def test_sizes_with_their_own_recipes_can_be_published(owner: Http, bar: Bar) -> None:
     table = "Name,Size,Price,Ingredient,Amount\nRye,S,7,Rye,4 cl\n,,,Soda,9 cl\n"
     await publish(owner, bar, table + ",L,10,Rye,8 cl\n,,,Soda,9 cl\n")
