@@ -118,6 +118,13 @@ def test_first_suggestions_find_a_recipe(text: str) -> None:
     assert (drink.name, lines) == ("Gimlet", [("Gin", 60_000), ("Lime juice", 30_000)])
 
 
+def test_a_description_is_offered_as_a_recipe_only_if_it_has_several_measures() -> None:
+    assert required(menu("Name,Description⏎Pils,Pale and very dry 330ml")) == []
+    assert (
+        len(as_suggested("Name,Description⏎Gimlet,6 cl gin; 3 cl cordial").products[0].lines) == 2
+    )
+
+
 def test_a_column_that_mostly_fails_is_one_question() -> None:
     text = "Name,Price⏎Pils,cheap⏎Stout,dear⏎Cider,5"
     (asked,) = required(menu(text))

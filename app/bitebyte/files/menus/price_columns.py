@@ -20,6 +20,7 @@ from bitebyte.files.tables.column_fit import (
 )
 from bitebyte.files.tables.column_mapping import (
     IGNORE,
+    PLAIN_SIZE,
     SIZE_PRICE,
     Column,
     TableMapping,
@@ -39,7 +40,6 @@ from bitebyte.files.vocabulary import word_list
 OPEN_PRICES: Final = phrases(word_list("cells", "open_prices"))
 _LARGE_UNITS: Final = frozenset(word_list("currencies", "large_units").split())
 _MAY_BE_PRICES: Final = frozenset({"", "amount", "value", "total", "measure", "glass"})
-_PLAIN_SIZE: Final = "Regular"
 _YEAR: Final = re.compile(r"19[6-9][1-9]|20[0-3][1-9]")
 _BETWEEN_PRICES: Final = re.compile(r"[/|]")
 
@@ -98,7 +98,7 @@ def choose_prices(mapping: TableMapping) -> None:
     elif stated and all(one.size for one in stated):  # The plain price is that of one more size.
         for column in [one for one in prices if mapping.unit_of(one, "price") is not None][:1]:
             mapping.assign(column, "price")
-            column.size = _PLAIN_SIZE
+            column.size = PLAIN_SIZE
     for column in mapping.of("price") if len(mapping.of("price")) > 1 else ():
         column.size = column.size or _size_in(column) or column.size_name
     mapping.choose(

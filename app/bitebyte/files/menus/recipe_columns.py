@@ -70,6 +70,11 @@ def has_own_amounts(column: Column) -> bool:
     return column.mostly(has_number) and share(_lines(column), _is_measured) >= 0.4
 
 
+def lists_recipes(column: Column) -> bool:
+    """Detects cells with several measured lines. One measure may be a size: `Dry, 330 ml`."""
+    return column.mostly(lambda cell: sum(map(_is_measured, split_list(cell))) > 1)
+
+
 def ingredient_fit(column: Column) -> float:
     """Recipe lines are short, and have a measure or name a common ingredient."""
     if column.heading.meaning not in {"", "ingredient", "recipe", "abv", "measure", "size"}:
@@ -166,9 +171,10 @@ def choose_amounts(mapping: TableMapping) -> None:
     is_composite = _is_composite(mapping)
 
     is_measured = has_own_amounts(names[0])
+    is_list = is_measured and lists_recipes(names[0])
 
     def fits(column: Column) -> bool:
-        if is_measured and names[0].mostly(is_prose):
+        if is_list:
             return False
         if mapping.unit_of(column, "amount") is None and (
             not column.heading.is_leading or len(names) > 1 or is_measured

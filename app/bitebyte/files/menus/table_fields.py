@@ -20,6 +20,7 @@ from bitebyte.files.menus.recipe_columns import (
     choose_ingredients,
     has_own_amounts,
     ingredient_fit,
+    lists_recipes,
     reads_as_amount,
     without_repeats,
 )
@@ -169,7 +170,7 @@ def _choose_by_headers(mapping: TableMapping) -> None:
     mapping.choose("description", fits=describes_drink)
     if mapping.is_open("price") and mapping.is_open("ingredient"):
         for column in mapping.of("description"):
-            if not column.is_stated and column.mostly(is_prose) and has_own_amounts(column):
+            if not column.is_stated and lists_recipes(column):
                 mapping.ask_whether("ingredient", column, "description")
     for name in ("currency", "hours", *_PLAIN):
         mapping.choose(name, fits=lambda one: is_used(one) and not is_price_of_size(one))

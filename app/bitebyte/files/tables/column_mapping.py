@@ -44,6 +44,7 @@ COLUMNS_MAX: Final = 300
 IGNORE: Final = "ignore"
 SIZE_PRICE: Final = "size_price"
 """Maps a column to `price`, as the price of one size."""
+PLAIN_SIZE: Final = "Regular"
 _SAMPLES_MAX: Final = 3
 _SAMPLE_LENGTH_MAX: Final = 40
 _QUOTED_MAX: Final = 6
@@ -596,7 +597,13 @@ def _state(mapping: TableMapping, statement: str) -> None:
     if name == IGNORE:
         return
     if name == SIZE_PRICE:
-        name, column.size = "price", printable(unit) or column.size_name
+        is_plain = (
+            column.heading.name == words_of(column.header) and column.heading.meaning == "price"
+        )
+        name, column.size = (
+            "price",
+            printable(unit) or (PLAIN_SIZE if is_plain else column.size_name),
+        )
     elif name == "allergen":
         column.unit = unit.casefold() or allergen_in(column.header)
         if column.unit not in ALLERGENS:

@@ -314,7 +314,10 @@ def _values(rows: list[Row], at: int) -> list[str]:
     get the first one's spelling."""
     first: dict[str, str] = {}
     cells = (unescape_cell(row.cells[at]).strip() if at < len(row.cells) else "" for row in rows)
-    return [first.setdefault(cell.translate(_LOOKALIKES), cell) for cell in cells]
+    return [
+        first.setdefault(cell if cell.isascii() else cell.translate(_LOOKALIKES), cell)
+        for cell in cells
+    ]
 
 
 def _guess_headings(columns: list[Column], layout: Layout) -> None:
@@ -338,7 +341,7 @@ def _is_total(row: Row, known: set[str], *, is_last: bool) -> bool:
     """Returns whether the row's only text is a label such as `Total`, in any column. `Beer total`
     counts if `beer` is among the table's `known` cells, but `Total Recall` is a drink."""
     cells = (cell for cell in row.cells if any(map(str.isalpha, cell)) and not _is_unit(cell))
-    texts = [one for one in map(str.strip, cells) if not NUMBER.fullmatch(one)]
+    texts = list(islice(filterfalse(NUMBER.fullmatch, map(str.strip, cells)), 2 + is_last))
     if len(texts) > 1 + is_last:
         return False
     labels = (without(words_of(text), BEFORE_TAX | WITH_TAX) for text in texts)
@@ -358,7 +361,7 @@ def _rows_below(sheet: Sheet, header: Row) -> tuple[list[Row], list[int], SheetE
         for row in sheet.read():
             if row.number <= header.number or row.is_blank:
                 continue
-            if titles_of(row) == titles:
+            if " ".join(row.cells[0].split()) == titles[0] and titles_of(row) == titles:
                 repeats.append(row.number)
                 continue
             if len(rows) == MENU_FILE_ROWS_MAX:
