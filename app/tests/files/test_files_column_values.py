@@ -12,6 +12,7 @@ from bitebyte.files.stock.amounts import StockItem
 from bitebyte.files.stock.bottle_list import read_bottle_list
 from bitebyte.files.stock.stock_table import StockFile, read_stock_file
 from bitebyte.files.tables.column_mapping import MappingOverrides, Question
+from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.tables.workbook_cells import MARK
 
 CHOICES_MAX = 5
@@ -201,3 +202,8 @@ def test_an_unknown_header_does_not_switch_to_another_sheet() -> None:
     (asked,) = unnamed.mapping.questions
     assert (unnamed.lines, [answer.stated.sheet for answer in asked.answers]) == ((), [1, 2])
     assert count_workbook("Sheet1", sheet=1).lines[0].typed == "5 l"
+
+
+def test_a_workbook_without_sheets_is_no_shelf_list() -> None:
+    with pytest.raises(SheetError, match="no bottles"):
+        read_bottle_list(MARK + b"[]")

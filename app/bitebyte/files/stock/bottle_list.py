@@ -324,7 +324,11 @@ def _table_of_lines(data: bytes, usual: str, stated: MappingOverrides, heading: 
 def _lines(data: bytes, usual: str) -> Iterator[tuple[int, dict[str, str]]]:
     """Reads a list without a header. Its cells are told apart by what they hold."""
     if holds_cells(data):
-        lines = [(row.number, "\t".join(row.cells)) for row in read_cells(data)[0].read()]
+        lines = [
+            (row.number, "\t".join(row.cells))
+            for sheet in read_cells(data)[:1]
+            for row in sheet.read()
+        ]
     else:
         try:
             text = decode(data, encoding=None, usual=usual).text
