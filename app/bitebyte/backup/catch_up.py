@@ -13,7 +13,7 @@ from bitebyte.backup.errors import BackupDamaged, BackupError
 from bitebyte.backup.inspection import read_lineage
 from bitebyte.backup.reading import ArchivedLog, RestoreTarget, read_manifest, stored_snapshot
 from bitebyte.backup.store import BackupStore
-from bitebyte.backup.survey import StoreOpener
+from bitebyte.backup.store_survey import StoreOpener
 from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import HardState
 from bitebyte.repository.database import Database

@@ -8,7 +8,7 @@ import msgspec
 import structlog
 
 from bitebyte.backup.formats import FoundBackup
-from bitebyte.backup.survey import PolledSurvey
+from bitebyte.backup.store_survey import PolledSurvey
 
 REMEMBERED_MAX: Final = 64
 """The number of outcomes kept in memory. An evicted backup is found again in the store."""

@@ -12,7 +12,7 @@ from bitebyte.backup.copies import Copy, choose_copy, describe_risks
 from bitebyte.backup.errors import BackupError
 from bitebyte.backup.formats import lineage_id
 from bitebyte.backup.store import BackupStore
-from bitebyte.backup.survey import survey_store, utc_text
+from bitebyte.backup.store_survey import survey_store, utc_text
 from bitebyte.cli.backup_options import open_store
 from bitebyte.repository.database import Database
 from bitebyte.repository.errors import RecoveryRefused

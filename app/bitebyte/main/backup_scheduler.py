@@ -26,7 +26,7 @@ from bitebyte.backup.schedule import (
     turn_of,
 )
 from bitebyte.backup.store import BackupStore
-from bitebyte.backup.survey import PolledSurvey, survey_store
+from bitebyte.backup.store_survey import PolledSurvey, survey_store
 from bitebyte.main.backup_job import BackupMaker, BackupPlan, BackupStatusPublisher
 from bitebyte.node.node import Node
 from bitebyte.repository.maintenance.backup_source import BackupSource

@@ -8,7 +8,7 @@ from bitebyte.backup.errors import AmbiguousLineage, BackupError, LogGap
 from bitebyte.backup.inspection import read_lineage
 from bitebyte.backup.key_archive import read_archived_keys
 from bitebyte.backup.restoration import Restored, restore_first_intact
-from bitebyte.backup.survey import archived_copy, utc_text
+from bitebyte.backup.store_survey import archived_copy, utc_text
 from bitebyte.config import NodeConfig
 from bitebyte.main.restore_cleanup import clean_up_restore
 from bitebyte.main.restore_plan import RestorePlan, plan_restore, request_of

@@ -17,7 +17,7 @@ from bitebyte.backup.inspection import read_lineages
 from bitebyte.backup.reading import ArchivedLog, RestoreTarget
 from bitebyte.backup.restoration import choose_backups
 from bitebyte.backup.store import BackupStore
-from bitebyte.backup.survey import archived_copy, unknown_archive
+from bitebyte.backup.store_survey import archived_copy, unknown_archive
 from bitebyte.config import NodeConfig
 
 NEWEST = "newest"

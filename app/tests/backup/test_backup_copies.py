@@ -4,7 +4,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bitebyte.backup.copies import Choice, Copy, choose_copy, describe_risks, left_behind
-from bitebyte.backup.survey import utc_text
+from bitebyte.backup.store_survey import utc_text
 
 UNREADABLE = Copy(kind="archive", place="store", problem="no route")
 

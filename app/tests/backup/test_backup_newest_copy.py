@@ -19,7 +19,7 @@ from bitebyte.backup.creation import create_backup
 from bitebyte.backup.formats import lineage_id
 from bitebyte.backup.reading import ArchivedLog, RestoreTarget, read_manifest, stored_snapshot
 from bitebyte.backup.store import BackupStore
-from bitebyte.backup.survey import STALE_S, PolledSurvey
+from bitebyte.backup.store_survey import STALE_S, PolledSurvey
 from bitebyte.cli.recovery_offer import GivenStore, accept_offer, make_offer
 from bitebyte.config import load_node_config
 from bitebyte.main import bootstrap_from_survivor
