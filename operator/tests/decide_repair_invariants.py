@@ -77,7 +77,7 @@ def _broken_by_recovery(step: LatchRecovery, world: World) -> str:
         return "14: a recovery that nobody has acknowledged"
     if world.leader:
         return "14: a cluster is given up that has a leader"
-    up = [one.ordinal for one in world.voters if world.is_up(one)]
+    up = [one.ordinal for one in world.members if world.is_up(one)]
     best = max(
         n for n in up if not world.disks[n].is_released
     )  # the model gives higher ordinals longer logs
