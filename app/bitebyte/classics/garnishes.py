@@ -52,9 +52,9 @@ def read_name(name: str) -> GarnishName:
     words, food = name_words(name), name_words(bare)
     if not food:
         # A `Twist` names no further food, but the `Half` of `Half and half` may.
-        is_nothing = not words or not known.cuts.isdisjoint(words)
+        is_nothing = not name.strip("-\u2013\u2014. ") or not known.cuts.isdisjoint(words)
         return GarnishName(words, plain_allergens=() if is_nothing else None)
-    plain = None if known.plain_garnishes.isdisjoint((words, food)) else ()
+    plain = _plain_foods().get(food)
     kind = next((found.kind for found in map(recognise, (name, bare)) if found.is_exact), None)
     if kind is None:
         return GarnishName(food, plain_allergens=plain)
@@ -68,13 +68,27 @@ def read_name(name: str) -> GarnishName:
     return GarnishName(food, kind, is_any_brand, plain)
 
 
+@functools.cache
+def _plain_foods() -> dict[Words, tuple[str, ...] | None]:
+    """Returns the allergens of the garnishes that have no label, however they are cut."""
+    known = library()
+    foods: dict[Words, tuple[str, ...] | None] = {
+        _food(words): () for words in vocabulary().plain_garnishes
+    }
+    for kind in known.kinds.values():
+        if is_fresh(kind, kind.name):
+            for name in known.spellings(kind.name):
+                foods[_food(name_words(name))] = kind.allergens
+    return foods
+
+
+def _food(words: Words) -> Words:
+    kept = without_links(words) - vocabulary().cuts - vocabulary().servings
+    return tuple(word for word in words if word in kept and not word.isdigit())
+
+
 def _without_serving(name: str) -> str:
-    known = vocabulary()
-    return " ".join(
-        word
-        for word in search_words(name)
-        if not word.isdigit() and without_links(name_words(word)) - known.cuts - known.servings
-    )
+    return " ".join(word for word in search_words(name) if _food(name_words(word)))
 
 
 class GarnishMatcher:

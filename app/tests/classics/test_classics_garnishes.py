@@ -47,6 +47,7 @@ def label(garnish: str, stock: Declared, poured: str = "Gin") -> tuple[tuple[str
         *("", "None", "No garnish", "N/A", "-", "Half a lime", "1/2 lime", "½ lemon"),
         *("Cucumber slice", "2 lime wedges and a sprig of mint", "Lemon wedge or twist"),
         *("Freshly grated nutmeg", "3 coffee beans", "Ginger", "Pineapple leaves", "Halbe Limette"),
+        *("3 granos de café", "Quartier de citron"),
     ],
 )
 def test_plain_garnish_needs_no_declaration(garnish: str) -> None:
@@ -58,7 +59,7 @@ def test_plain_garnish_needs_no_declaration(garnish: str) -> None:
     [
         *("Toasted almonds", "Orange biscuit", "Mint 🥜", "🥜", "Lime and peanuts", "Cheese straw"),
         *("Half and half", "Ice cream", "Candied ginger", "Celery salt rim", "Blue cheese olive"),
-        *("Maraschino cherry", "Dried apple", "Lemon cream", "杏仁片", "Mint chocolate"),
+        *("Maraschino cherry", "Dried apple", "Lemon cream", "杏仁片", "Mint chocolate", "?"),
     ],
 )
 def test_any_other_garnish_is_undeclared_until_the_bar_declares_that_name(garnish: str) -> None:
