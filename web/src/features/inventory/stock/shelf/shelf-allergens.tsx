@@ -130,9 +130,7 @@ export function AllergenStep({ confirm, onContinue, onClose, ...props }: Allerge
         {labelled.length === 0 && <p>{t`Fresh and home-made ingredients have no label to check.`}</p>}
         {known.length > 0 && (
           <>
-            <p>
-              {describeAllergenSource()} {t`Until then, guests see “not declared”.`}
-            </p>
+            <p>{describeAllergenSource()}</p>
             <Chips legend={t`Select those whose labels match`}>
               {known.map((item) => (
                 <Chip
@@ -171,7 +169,7 @@ export function AllergenStep({ confirm, onContinue, onClose, ...props }: Allerge
             onChange={(allergens) => setAnswers({ ...answers, [id]: allergens })}
           />
         ))}
-        {labelled.some((item) => item.newUnit) && <p>{t`Garnishes that you confirm go on your shelf.`}</p>}
+        {labelled.some((item) => item.newUnit) && <p>{t`Confirmed garnishes join your shelf.`}</p>}
       </Form>
     </Dialog>
   );
