@@ -121,6 +121,11 @@ class SoldOut(msgspec.Struct, frozen=True):
     missing: tuple[str, ...]
 
 
+class Unfinished(msgspec.Struct, frozen=True):
+    product: str
+    lines: tuple[str, ...]
+
+
 class Preview(msgspec.Struct, frozen=True):
     """The fields of the node's import preview that the command uses."""
 
@@ -139,6 +144,7 @@ class Preview(msgspec.Struct, frozen=True):
     matches: tuple[NameMatch, ...] = ()
     sold_out: tuple[SoldOut, ...] = ()
     maybe_alcohol_free: tuple[str, ...] = ()
+    unfinished: tuple[Unfinished, ...] = ()
 
 
 def import_menu(
@@ -281,10 +287,14 @@ def preview_lines(preview: Preview, *, is_complete: bool) -> Iterable[str]:
         if not drink.confirmed:
             yield f"! {drink.product} is incomplete: {'; '.join(drink.reasons)}"
             yield f"    --confirm {shlex.quote(drink.product)}"
-    if not preview.errors and not preview.left_out:
-        for line in preview.lines:
-            if line.reading is None:
-                yield f"- {line.product} without {line.ingredient}: {line.reason}"
+    unfinished = {drink.product for drink in preview.unfinished}
+    for drink in preview.unfinished:
+        yield f"? {drink.product} has recipe lines to finish: {'; '.join(drink.lines)}"
+    for line in preview.lines:
+        if line.reading is None and line.product in unfinished:
+            yield f"    row {line.row}, {line.ingredient}: {line.reason}"
+        elif line.reading is None and not preview.errors and not preview.left_out:
+            yield f"- {line.product} without {line.ingredient}: {line.reason}"
     if is_complete:
         for line in preview.lines:
             if line.notes and line.reading is not None:
