@@ -35,6 +35,16 @@ export function scaledRecipe(
   });
 }
 
+/** Formats the lines that are kept as written. Their amounts cannot be scaled. */
+export function unfinishedLines({ unfinished_lines: lines = [] }: Product, quantity: number): ScaledLine[] {
+  return lines.map(({ amount, ingredient: name, garnish, optional }) => ({
+    id: name,
+    amount: amount !== "" && quantity > 1 ? `${quantity} × ${amount}` : amount,
+    name,
+    detail: [garnish && t`as garnish`, optional && t`if available`, t`amount unclear`].filter(Boolean).join(" · "),
+  }));
+}
+
 /** Puts the bottle that would be poured now on each line that asks for a kind. */
 export function withNextBottles(recipe: Product["recipe"]): Product["recipe"] {
   return recipe.map((line) => ({ ...line, ingredient_id: line.next_ingredient_id ?? line.ingredient_id }));

@@ -134,7 +134,9 @@ WITH {_COST_CHANGES}, sold AS (
 )
 SELECT sold.product_id::text, name, section,
        coalesce(chosen, revision.recipe::text, products.recipe::text) AS recipe,
-       sum(total_minor)::bigint AS total_minor, array_agg(ARRAY[sold.at_ms, drinks]) AS servings
+       sum(total_minor)::bigint AS total_minor, array_agg(ARRAY[sold.at_ms, drinks]) AS servings,
+       bool_or(products.details -> 8 -> 0 IS NOT NULL  -- unfinished_lines, unfinished_version_last
+               OR sold.version <= coalesce(products.details ->> 9, '-1')::bigint) AS is_unfinished
 FROM sold JOIN products ON products.id = sold.product_id
 LEFT JOIN recipe_revisions AS revision
 ON revision.product_id = sold.product_id AND revision.recipe_version = sold.version
@@ -293,6 +295,7 @@ class SoldRecipeRow(msgspec.Struct, frozen=True, gc=False):
     total_minor: int
     servings: Sequence[Sequence[int]]
     """Pairs of the time whose costs apply and a number of drinks."""
+    is_unfinished: bool = False
 
 
 class SoldBottleRow(msgspec.Struct, frozen=True, gc=False):

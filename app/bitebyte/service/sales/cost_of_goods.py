@@ -52,7 +52,7 @@ def cost_of_goods(
         sold += sum(drinks for _, drinks in row.servings)
         revenue_minor += terms.net_price_minor(row.total_minor, row.product_id, row.section)
         recipe = _decode_recipe(row.recipe) or []
-        if not recipe:
+        if not recipe or row.is_unfinished:
             without_recipe.add(row.name)
         for line in recipe:
             if line.kind and not line.is_optional:

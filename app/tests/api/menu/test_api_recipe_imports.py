@@ -87,6 +87,13 @@ async def test_drink_and_its_orders_are_undeclared_until_its_recipe_is_finished(
     assert await shown() == (True, False, 0)
     (sold,) = (await owner.get(f"/orders/{order['id']}"))["lines"]
     assert "label" not in sold, "nothing is known about the drink as it was sold"
+    for status in ("accepted", "preparing", "ready", "completed"):
+        version = {"If-Match": f'"{order["version"]}"'}
+        order = await owner.post(
+            f"/orders/{order['id']}/transitions", {"to": status}, headers=version, status=200
+        )
+    costs = await owner.get(f"/bars/{bar.slug}/reports/cost-of-goods")
+    assert costs["drinks_without_recipe"] == ["Cooler"]
     assert "unfinished_lines" in await publish(owner, bar.slug, table.format("orgeat"))
     assert "unfinished_lines" not in await publish(owner, bar.slug, table.format("1 cl orgeat"))
 

@@ -7,7 +7,7 @@ import { FieldRow, Form } from "~/components/staff/form";
 import { Notice } from "~/components/states";
 import { SuggestField } from "~/components/suggest-field";
 import { showToast } from "~/components/toasts";
-import { usePartyMode } from "~/lib/bar";
+import { useBar, usePartyMode } from "~/lib/bar";
 import { moneyForField } from "~/lib/money";
 import { ApiProblem } from "~/lib/problem";
 import { lastSeen } from "~/lib/save-change";
@@ -21,7 +21,7 @@ import { newDrink } from "./new-drink";
 import { RecipeHistory } from "./recipe-history";
 import { RecipeFields, type LineNews } from "./recipe-fields";
 import { ServingFields } from "./serving-fields";
-import { changedDrink, filledLines, knownSection, typedOf, typedRecipe, type TypedLine } from "./typed";
+import { changedDrink, filledLines, isUnfinished, knownSection, typedOf, typedRecipe, type TypedLine } from "./typed";
 
 interface DrinkFormProps {
   bar: string;
@@ -45,6 +45,7 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
   const { typed, start, opened } = draft;
   // A drink without a price stays hidden until it gets one, so it keeps the price field in party mode.
   const hidesPrice = usePartyMode(bar) && opened?.needs_price !== true;
+  const needsPrice = useBar(bar).data?.kind !== "home" && !hidesPrice;
   const save = useSaveDrink(bar);
   const news = useReading(bar, typed, names, opened?.id);
   const reading = news?.reading;
@@ -57,7 +58,7 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
 
   const submit = () => {
     if (isTypingPrice && doubt !== "" && barcodeDoubt(typed.price) === "") return setIsTypingPrice(false);
-    const price = hidesPrice ? typed.price || "0" : typed.price;
+    const price = needsPrice ? typed.price : typed.price || "0";
     const asked = { ...typed, price, section: knownSection(typed.section, sections) };
     const change =
       opened === undefined
@@ -132,7 +133,7 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
         {!hidesPrice && (
           <Field
             label={currency === undefined ? t`Price` : t`Price (${currency})`}
-            required
+            required={needsPrice && opened?.needs_price !== true}
             maxLength={32}
             inputMode="decimal"
             value={typed.price}
@@ -163,7 +164,7 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
           bar={bar}
           product={opened}
           names={names}
-          onTake={(recipe) => edit({ lines: typedRecipe(recipe, names) })}
+          onTake={(recipe) => edit({ lines: [...typed.lines.filter(isUnfinished), ...typedRecipe(recipe, names)] })}
         />
       )}
       <ServingFields typed={typed} products={products} problem={problem} onChange={edit} />
@@ -189,7 +190,9 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
           ]}
         />
       )}
-      {reading !== undefined && !hidesPrice && <Earnings bar={bar} reading={reading} />}
+      {reading !== undefined && !hidesPrice && !typed.lines.some(isUnfinished) && (
+        <Earnings bar={bar} reading={reading} />
+      )}
       {children}
     </Form>
   );

@@ -115,6 +115,7 @@ interface DrinkNameProps {
 
 function DrinkName({ bar, product, report, ingredients, isLeftOut, selection }: DrinkNameProps) {
   const { id, name, image, status, choice_groups: groups = [] } = product;
+  const untracked = joinNames((product.unfinished_lines ?? []).map(({ ingredient }) => ingredient));
   const Wrapper = selection.ids ? "label" : "span";
   return (
     <Wrapper className={styles.drink}>
@@ -135,8 +136,10 @@ function DrinkName({ bar, product, report, ingredients, isLeftOut, selection }: 
       )}
       <span>
         {name} {status === "hidden" && <Pill tone="plain">{t`Hidden`}</Pill>}{" "}
+        {product.unfinished_lines && <Pill tone="warn">{t`Recipe to finish`}</Pill>}{" "}
         {product.eighty_sixed && <Pill tone="bad">{t`Sold out`}</Pill>}
         {product.needs_price && <Hint>{t`Hidden from guests until you set a price.`}</Hint>}
+        {untracked !== "" && <Hint>{t`Not tracked: ${untracked}`}</Hint>}
         {isLeftOut && <Hint>{t`Not at this party`}</Hint>}
         {groups.length > 0 && <Hint>{joinNames(groups)}</Hint>}
         {!!report?.missing.length && <Missing bar={bar} product={product} report={report} />}

@@ -20,6 +20,7 @@ import { saveChange } from "~/lib/save-change";
 import type { Moved, Product } from "./api";
 import {
   drinkRequest,
+  filledLines,
   KIND_PREFIX,
   nameAny,
   recipeRequest,
@@ -96,7 +97,7 @@ function usePaused<T>(value: T): T {
 export function useReading(bar: string, typed: TypedDrink, names: Names, productId: string | undefined) {
   const taxedAs = { product_id: productId, section: typed.section.trim() || undefined };
   const price = typed.price.trim();
-  const lines = typed.lines.filter(({ ingredient }) => ingredient.trim() !== "");
+  const lines = filledLines(typed).filter(({ ingredient }) => ingredient.trim() !== "");
   const asked = usePaused(
     JSON.stringify({
       body: { ...taxedAs, ...(price !== "" && { price }), recipe: recipeRequest({ ...typed, lines }, names) },
@@ -148,8 +149,8 @@ export function useSaveDrink(bar: string) {
   return useIdempotentMutation({
     mutationFn: async ({ typed, names, change }: Saving, headers): Promise<Product> => {
       if (change === undefined) {
-        // A cluster that is being upgraded refuses any garnish, even an empty one.
-        const { garnish, ...drink } = drinkRequest(typed, names);
+        // A cluster that is being upgraded refuses newer fields, even empty ones.
+        const { garnish, unfinished_lines: _none, ...drink } = drinkRequest(typed, names);
         return unwrap(createProduct({ path: { bar }, headers, body: { ...drink, ...(garnish && { garnish }) } }));
       }
       const path = { product_id: change.known.id };

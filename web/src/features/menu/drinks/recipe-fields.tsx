@@ -5,6 +5,7 @@ import { Chip } from "~/components/chips";
 import { Field, Input } from "~/components/field";
 import { FieldGroup } from "~/components/staff/form";
 import { Hint } from "~/components/staff/section";
+import { Notice, Pill } from "~/components/states";
 import { SuggestField } from "~/components/suggest-field";
 import { fold } from "~/lib/fold";
 import { joinNames } from "~/lib/lists";
@@ -12,7 +13,7 @@ import { formatMoney } from "~/lib/money";
 import { formatQuantity, quantityForField } from "~/lib/quantity";
 import type { Reading } from "./editor-api";
 import styles from "./drinks.module.css";
-import { withBlankLine, type TypedLine } from "./typed";
+import { isUnfinished, withBlankLine, type TypedLine } from "./typed";
 
 export interface LineNews {
   /** The server's interpretation of the line. */
@@ -38,6 +39,9 @@ export function RecipeFields({ lines, ingredients, currency, newsOf, onChange }:
   return (
     <FieldGroup legend={t`Recipe`}>
       <Hint>{t`For example: 2 cl, a dash, juice of half a lime, 1 1/2 oz.`}</Hint>
+      {lines.some(isUnfinished) && (
+        <Notice tone="warn">{t`Give each marked line an amount, or remove it. Until then it uses no stock, and the drink’s allergens count as undeclared.`}</Notice>
+      )}
       <ol>
         {lines.map((line, index) => (
           <LineFields
@@ -85,7 +89,7 @@ function LineFields({ line, number, ingredients, currency, news, onEdit, onRemov
     >
       <Input
         aria-label={t`Amount ${number}`}
-        placeholder={t`2 cl`}
+        placeholder={line.written ? undefined : t`2 cl`}
         maxLength={80}
         value={line.amount}
         autoComplete="off"
@@ -113,7 +117,7 @@ function LineFields({ line, number, ingredients, currency, news, onEdit, onRemov
         ⋯
       </Button>
       <p id={`${id}-note`} className={styles.note} data-invalid={isBad}>
-        {note}
+        {isUnfinished(line) ? <Pill tone="warn">{t`To finish`}</Pill> : note}
       </p>
       {candidates.length > 0 && (
         <div className={`cluster ${styles.nested}`}>

@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 import { ManyOf } from "~/components/chips";
-import { Field } from "~/components/field";
+import { Field, TextArea } from "~/components/field";
 import { FieldRow } from "~/components/staff/form";
 import { SuggestField } from "~/components/suggest-field";
 import type { ApiProblem } from "~/lib/problem";
@@ -10,7 +10,7 @@ import type { TypedServing } from "./typed-serving";
 
 interface ServingFieldsProps {
   typed: TypedServing;
-  /** The bar's drinks, whose glasses, garnishes and methods are suggested. */
+  /** The bar's drinks, whose glasses and garnishes are suggested. */
   products: readonly Product[];
   problem: ApiProblem | undefined;
   onChange(change: Partial<TypedServing>): void;
@@ -18,7 +18,7 @@ interface ServingFieldsProps {
 
 /** The editor's fields for how a drink is served and how it tastes. */
 export function ServingFields({ typed, products, problem, onChange }: ServingFieldsProps) {
-  const propsOf = (field: "glass" | "garnish" | "method") => ({
+  const propsOf = (field: "glass" | "garnish") => ({
     maxLength: 80,
     value: typed[field],
     options: [...new Set(products.map((product) => product[field]).filter(Boolean))],
@@ -29,13 +29,16 @@ export function ServingFields({ typed, products, problem, onChange }: ServingFie
     <>
       <FieldRow isWide>
         <SuggestField label={t`Glass`} {...propsOf("glass")} />
-        <SuggestField
-          label={t`Garnish`}
-          hint={t`For the ticket, such as citrus or mint. Put other garnishes in the recipe instead, or their allergens count as undeclared.`}
-          {...propsOf("garnish")}
-        />
+        <SuggestField label={t`Garnish`} hint={t`For the ticket. Its allergens count too.`} {...propsOf("garnish")} />
       </FieldRow>
-      <SuggestField label={t`Method`} {...propsOf("method")} />
+      <TextArea
+        label={t`Method`}
+        rows={2}
+        maxLength={2000}
+        value={typed.method}
+        error={problem?.messageAt("/method")}
+        onChange={(event) => onChange({ method: event.currentTarget.value })}
+      />
       <ManyOf
         legend={t`Taste`}
         value={typed.tastes}

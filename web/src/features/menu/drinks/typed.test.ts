@@ -62,6 +62,19 @@ it("sends untouched recipe lines unchanged, and edited lines as they were typed"
   expect(drinkRequest(typed, names).name).toBe("Negroni");
 });
 
+it("moves an unfinished line to the recipe once it has an amount, and keeps the others as written", () => {
+  const soda = { amount: "", ingredient: "soda", optional: false, garnish: false };
+  const mint = { amount: "some", ingredient: "mint", optional: true, garnish: true };
+  const drink = typedOf({ ...product, recipe: [], unfinished_lines: [soda, mint] }, names, "");
+  expect(changedDrink(drink, { ...drink, name: "Cooler" }, names)).toEqual({ name: "Cooler" });
+  const [first, ...others] = drink.lines;
+  if (first === undefined) throw new Error("a line");
+  expect(changedDrink(drink, { ...drink, lines: [{ ...first, amount: "top" }, ...others] }, names)).toEqual({
+    recipe: [{ ...soda, amount: "top", substitute_names: [] }],
+    unfinished_lines: [mint],
+  });
+});
+
 it("shows a kind by its label, and sends a typed label as the kind", () => {
   const drink = typedOf({ ...product, recipe: [{ ...line, kind: "Gin" }, line] }, names, "9.00");
   const [any, named] = drink.lines;

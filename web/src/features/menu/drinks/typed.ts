@@ -1,6 +1,6 @@
 import { i18n } from "@lingui/core";
 import { t } from "@lingui/core/macro";
-import type { RecipeLineRequest } from "~/client/types.gen";
+import type { RecipeLineRequest, UnfinishedLineAnswer } from "~/client/types.gen";
 import { fold } from "~/lib/fold";
 import { quantityForField } from "~/lib/quantity";
 import type { Product } from "./api";
@@ -20,6 +20,8 @@ export interface TypedLine {
   substitutes: string;
   /** The saved line at the time the form was opened. */
   kept?: KeptLine | undefined;
+  /** The imported text, if the server could not read it. */
+  written?: UnfinishedLineAnswer | undefined;
 }
 
 /** The form state of a drink. The server parses the typed text. */
@@ -100,7 +102,22 @@ function typedLine(line: KeptLine, names: Names): TypedLine {
 /** Returns the initial form state for a drink. The caller formats `price`, because it knows the currency. */
 export function typedOf(product: Product, names: Names, price: string): TypedDrink {
   const { name, section, description, recipe, status } = product;
-  return { name, section, price, description, status, lines: typedRecipe(recipe, names), ...typedServing(product) };
+  const lines = withBlankLine([
+    ...recipe.map((line) => typedLine(line, names)),
+    ...(product.unfinished_lines ?? []).map(writtenLine),
+  ]);
+  return { name, section, price, description, status, lines, ...typedServing(product) };
+}
+
+function writtenLine(written: UnfinishedLineAnswer): TypedLine {
+  const { amount, ingredient, optional: isOptional, garnish: isGarnish } = written;
+  return { ...blankLine(), amount, ingredient, isOptional, isGarnish, written };
+}
+
+/** An imported line stays text until it has an amount and has been edited, so the others can be finished later. */
+export function isUnfinished({ written, amount, ingredient }: TypedLine): boolean {
+  if (written === undefined || ingredient.trim() === "") return false;
+  return amount.trim() === "" || (amount === written.amount && ingredient === written.ingredient);
 }
 
 function lineRequest(line: TypedLine, names: Names): RecipeLineRequest {
@@ -127,9 +144,9 @@ function lineRequest(line: TypedLine, names: Names): RecipeLineRequest {
   };
 }
 
-/** Returns the lines to send: those with an ingredient or an amount. */
+/** Returns the lines for the server to read. */
 export function filledLines({ lines }: TypedDrink): TypedLine[] {
-  return lines.filter((line) => !isBlank(line));
+  return lines.filter((line) => !isBlank(line) && !isUnfinished(line));
 }
 
 export function recipeRequest(typed: TypedDrink, names: Names): RecipeLineRequest[] {
@@ -143,6 +160,7 @@ export interface DrinkRequest extends Serving {
   price: string;
   description: string;
   recipe: RecipeLineRequest[];
+  unfinished_lines: UnfinishedLineAnswer[];
 }
 
 /** Converts the whole form to a request. */
@@ -153,6 +171,14 @@ export function drinkRequest(typed: TypedDrink, names: Names): DrinkRequest {
     price: typed.price.trim(),
     description: typed.description.trim(),
     recipe: recipeRequest(typed, names),
+    unfinished_lines: typed.lines
+      .filter(isUnfinished)
+      .map((line) => ({
+        amount: line.amount.trim(),
+        ingredient: line.ingredient.trim(),
+        optional: line.isOptional,
+        garnish: line.isGarnish,
+      })),
     ...servingRequest(typed),
   };
 }

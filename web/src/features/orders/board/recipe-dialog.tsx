@@ -14,7 +14,7 @@ import { useIsOwner } from "~/lib/session";
 import { describeSubstitutions } from "~/lib/substitutions";
 import type { Order } from "./api";
 import { useRecipes, useSellOut, type Product, type Recipes } from "~/lib/recipes";
-import { scaledRecipe } from "~/lib/scaled-recipe";
+import { scaledRecipe, unfinishedLines } from "~/lib/scaled-recipe";
 import styles from "./recipe.module.css";
 
 export type RecipeLine = Pick<
@@ -100,10 +100,11 @@ interface RecipeProps {
 function Recipe({ product, quantity, ingredients, names }: RecipeProps) {
   const say = (name: string) => names.ingredient(name).text;
   const { glass, garnish, method } = product;
+  const lines = [...scaledRecipe(product.recipe, quantity, ingredients, say), ...unfinishedLines(product, quantity)];
   return (
     <>
       <ul className={styles.ingredients}>
-        {scaledRecipe(product.recipe, quantity, ingredients, say).map(({ id, amount, name, detail }, index) => (
+        {lines.map(({ id, amount, name, detail }, index) => (
           <li key={`${id} ${index}`}>
             <strong className="number">{amount}</strong>
             <span>
@@ -113,7 +114,7 @@ function Recipe({ product, quantity, ingredients, names }: RecipeProps) {
           </li>
         ))}
       </ul>
-      {product.recipe.length === 0 && <p>{t`This drink has no recipe yet.`}</p>}
+      {lines.length === 0 && <p>{t`This drink has no recipe yet.`}</p>}
       {glass !== "" && <p>{t`Glass: ${glass}`}</p>}
       {garnish && <p>{t`Garnish: ${garnish}`}</p>}
       {method !== "" && <p className={styles.method}>{method}</p>}

@@ -3,7 +3,7 @@ import type { OrderNames } from "~/lib/order-names";
 import type { Order } from "./api";
 import { unservedOf } from "./line-edits";
 import type { Recipes } from "~/lib/recipes";
-import { scaledRecipe } from "~/lib/scaled-recipe";
+import { scaledRecipe, unfinishedLines } from "~/lib/scaled-recipe";
 import styles from "./card.module.css";
 
 interface TicketRecipeProps {
@@ -18,7 +18,10 @@ export function TicketRecipe({ line, recipes, names }: TicketRecipeProps) {
   if (product === undefined || unservedOf(line) === 0) return null;
   const { glass, garnish, method } = product;
   const say = (name: string) => names.ingredient(name).text;
-  const ingredients = scaledRecipe(line.recipe ?? product.recipe, 1, recipes.names, say);
+  const ingredients = [
+    ...scaledRecipe(line.recipe ?? product.recipe, 1, recipes.names, say),
+    ...unfinishedLines(product, 1),
+  ];
   return (
     <span className={styles.recipe} data-testid="ticket-recipe">
       {unservedOf(line) > 1 && ingredients.length > 0 && <small>{t`For each drink:`}</small>}

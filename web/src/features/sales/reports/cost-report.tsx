@@ -58,7 +58,7 @@ function CostFigures({ now, before, words }: { now: Costs; before: Costs | undef
         ]}
       />
       {ingredients !== "" && <p>{t`The real cost is higher. These ingredients have no cost: ${ingredients}`}</p>}
-      {drinks !== "" && <p>{t`The real cost is higher. These drinks have no recipe: ${drinks}`}</p>}
+      {drinks !== "" && <p>{t`The real cost is higher. These drinks have no complete recipe: ${drinks}`}</p>}
       {hasPourCost && (
         <Hint>
           {t`Pour cost is the cost of goods divided by the order value without tax (${revenue}).`}{" "}

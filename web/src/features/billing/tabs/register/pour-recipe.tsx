@@ -8,7 +8,7 @@ import { Notice } from "~/components/states";
 import { isOffered } from "~/lib/choices";
 import { useBoardNames, useRecipes, type Recipes } from "~/lib/recipes";
 import { useRefreshOn } from "~/lib/refresh-on";
-import { scaledRecipe, withNextBottles } from "~/lib/scaled-recipe";
+import { scaledRecipe, unfinishedLines, withNextBottles } from "~/lib/scaled-recipe";
 import { menuTranslator } from "~/lib/translations";
 import { useCounterMenu } from "./api";
 import type { ChoicesProps } from "./register-view";
@@ -44,7 +44,10 @@ export default function PourRecipe({ bar, productId, pouring, Choices, onClose }
   const show = ({ names: ingredients }: Recipes) => {
     if (product === undefined) return !recipes.isFetching && <p>{t`This drink is no longer on the menu.`}</p>;
     if (isChoosing && drink) return <Choices bar={bar} drink={drink} words={menuTranslator(menu.data)} onDone={pour} />;
-    const lines = scaledRecipe(withNextBottles(product.recipe), quantity, ingredients, say);
+    const lines = [
+      ...scaledRecipe(withNextBottles(product.recipe), quantity, ingredients, say),
+      ...unfinishedLines(product, quantity),
+    ];
     return (
       <RecipeCard
         drink={{ ...product, name }}
