@@ -52,6 +52,13 @@ def test_unreadable_lines_are_kept_and_only_a_venue_needs_a_price(content: Any) 
     [
         ("5 cl (5 parts) gin", ["5 cl Gin"]),
         ("2 cherries (in brandy), ice (clear)", ["2 piece Cherries (in brandy)"]),
+        ("[['2 oz', 'Gin'], ['Rum', '1 oz'], None]", ["2 oz Gin", "1 oz Rum"]),
+        ("{'Gin': '2 oz', 'Soda': 'top'}", ["2 oz Gin", "100 ml Soda"]),
+        ("[{'name': 'Gin', 'amount': 2, 'unit': 'oz'}]", ["2 oz Gin"]),
+        ("[Pimm's; Gordon's]", ["? Pimm's", "? Gordon's"]),
+        ("4 cl gin + 2 cl rum<br>1 cl + 1 cl port", ["4 cl Gin", "2 cl Rum", "2 cl Port"]),
+        ("2 cl gin, well chilled, 1 olive, for garnish", ["2 cl Gin", "1 piece Olive"]),
+        ("half and half, 50 ml, soda (top)", ["100 ml Soda", "? half and half", "? 50 ml"]),
         ("top soda, Top-Up Ginger Ale", ["100 ml Soda", "100 ml Ginger Ale"]),
         ("Gin 50 ml; Rum: 1 1/2 oz; Licor 43 (2 cl)", ["50 ml Gin", "1.5 oz Rum", "2 cl Licor 43"]),
         ("Licor 43, 7 Up, 1800 Reposado, N/A", ["? Licor 43", "? 7 Up", "? 1800 Reposado"]),

@@ -79,7 +79,7 @@ class ProductDetails(msgspec.Struct, frozen=True, array_like=True, gc=False):
     hours: tuple[WeeklyHours, ...] = ()
     """The serving hours. Empty means whenever the bar is open."""
     garnish: Annotated[str, Since(GARNISH_LEVEL)] = ""
-    """An instruction for the bartender. Only a recipe line counts towards stock and allergens."""
+    """An instruction for the bartender. It counts towards allergens, but not stock."""
     unfinished_lines: Annotated[tuple[UnfinishedLine, ...], Since(UNFINISHED_LEVEL)] = ()
     unfinished_version_last: Annotated[int, Since(UNFINISHED_LEVEL)] = 0
     """The newest replaced recipe version that had unfinished lines. Its orders stay undeclared."""

@@ -5,12 +5,14 @@ This module only finds the boundary between the two; `parser` interprets the amo
 
 import re
 from collections.abc import Callable, Iterator
-from itertools import filterfalse, islice, takewhile
+from itertools import islice, takewhile
 from typing import Final
 
 import msgspec
 
 from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.kernel.units import UNITS
+from bitebyte.files.measures.cell_lists import cell_items
 from bitebyte.files.measures.chinese import split_chinese
 from bitebyte.files.measures.known_measures import MEASURES, OWN_UNITS, WORDS_MAX, Measure
 from bitebyte.files.measures.numbers import ARTICLES, NUMBER_WORDS, RANGES
@@ -50,7 +52,9 @@ _GARNISH_BEHIND: Final = re.compile(
     re.IGNORECASE,
 )
 _TOP_BEHIND: Final = re.compile(
-    r"[\s,;(–-]*\b(?:to|for) (?:top|topping|fill)(?: up| off)?\b[\s).]*$", re.IGNORECASE
+    r"[\s,;(–-]*\b(?:(?:to|for) (?:top|topping|fill)|(?<=\()top|(?<= )top(?= up))"
+    r"(?: up| off)?\b[\s).]*$",
+    re.IGNORECASE,
 )
 _OPTIONAL: Final = re.compile(r"[\s,;]*(\()?\boptional(?:ly)?\b(?(1)\)?):?\s*", re.IGNORECASE)
 _OTHER_OPTIONAL: Final = re.compile(
@@ -72,6 +76,9 @@ _ADVICE: Final = re.compile(
 )
 """Matches a purpose, a reference, a shake, an alternative or a ratio in a folded remark."""
 _PLAIN_WORDS: Final = APPROXIMATE | DESCRIPTIONS | PREPARATION | SILENT | NUMBER_WORDS
+_REMARK_WORDS: Final = (
+    DESCRIPTIONS | PREPARATION | SILENT | {"garnish", "optional", "top", "up"}
+) - {"ice"}
 _WORD: Final = re.compile(r"[^\W\d_¼½¾⅓⅔⅛⅜⅝⅞]+|%")
 _REMARK: Final = re.compile(r"\s*[(\[][^()\[\]]*[)\]]|\s*[,;](?!\d).*$|\s+[–—-]\s.*$")
 _ASIDE: Final = re.compile(
@@ -100,10 +107,7 @@ _BEFORE_AMOUNT: Final = re.compile(
 )
 _ENDS_NAME: Final = re.compile(r"\d+(?:[:,] | [-–—=] | \(|\d \d)")
 """Matches a name's own number before the amount: `Licor 43 (2 cl)`."""
-_QUOTED: Final = r"""(?:'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")"""
-_QUOTED_LIST: Final = re.compile(rf"[\[{{]\s*(?:{_QUOTED}[\s,]*)*[\]}}]")
-_ITEM: Final = re.compile(r"(?:\([^()\n]*\)|(?<=[0-9]),(?=[0-9])|[^\n;|,，、；])+")
-"""Matches an item of a list. A comma in brackets or in a number does not end it."""
+_JOINT: Final = re.compile(r" [+/] (?![^(]*\))")
 
 
 class IngredientText(msgspec.Struct, frozen=True, gc=False):
@@ -145,8 +149,13 @@ def split_ingredient(line: str) -> IngredientText:
 
 
 def _begins_name(amount: str, rest: str) -> bool:
-    """Returns whether a leading number is part of a name, as in `12 year rum` or `7 Up`."""
-    is_named = fold(rest).partition(" ")[0] in AFTER_A_NAME
+    """Returns whether a leading number counts nothing, as in `12 year rum`, `half and half` or a
+    lone `50 ml`."""
+    first_word, measure = fold(rest).partition(" ")[0], MEASURES.get(fold(rest))
+    is_unit = isinstance(measure, Measure) and UNITS[measure.unit].base_unit != "mpc"
+    if (is_unit and not _WORD.search(amount)) or fold(rest) in {"and half", "& half"}:
+        return True
+    is_named = first_word in AFTER_A_NAME
     return amount.isdecimal() and (is_named or _NUMBERED_NAME.fullmatch(amount) is not None)
 
 
@@ -165,14 +174,33 @@ def _split_name_first(text: str) -> tuple[str, str]:
 
 def split_list(cell: str) -> Iterator[str]:
     """Yields the lines of a recipe in one cell: `50 ml gin, 1 lime` or `['Gin', 'Lime']`."""
-    if _QUOTED_LIST.fullmatch(cell):
-        items = (
-            re.sub(r"""\\(['"/])""", r"\1", found[0][1:-1]) for found in re.finditer(_QUOTED, cell)
-        )
-    else:
-        items = (found[0] for found in _ITEM.finditer(cell))
-    for item in filterfalse(is_placeholder, items):
-        yield from split_at_label(item)
+    line = ""
+    for item, follows_comma in cell_items(cell):
+        if is_placeholder(item):
+            continue
+        if follows_comma and len(line) < LENGTH_MAX and _is_remark(item) and _is_measured(line):
+            line = f"{line},{item}"
+        else:
+            yield from _lines_in(line)
+            line = item
+    yield from _lines_in(line)
+
+
+def _is_measured(line: str) -> bool:
+    return bool(split_ingredient(line).amount)
+
+
+def _is_remark(text: str) -> bool:
+    """Returns whether the text can only be about another line: `freshly squeezed`, `optional`."""
+    return set(fold(text[:LENGTH_MAX]).split()) <= _REMARK_WORDS
+
+
+def _lines_in(item: str) -> list[str]:
+    """Separates `4 cl gin + 2 cl rum`, but not `1 oz + 1 tsp gin`."""
+    if not item:
+        return []
+    parts = _JOINT.split(item) if len(item) <= LENGTH_MAX else []
+    return parts if len(parts) > 1 and all(map(is_recipe_line, parts)) else split_at_label(item)
 
 
 def is_placeholder(text: str) -> bool:

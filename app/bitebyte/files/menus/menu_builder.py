@@ -323,6 +323,8 @@ class MenuBuilder:
         drink incomplete instead of invalid. A free-text line has its whole `text`, and the
         ingredient without remarks as `bare_name`.
         """
+        if text and len(ingredient) > NAME_LENGTH_MAX:
+            ingredient = f"{ingredient[: NAME_LENGTH_MAX - 1]}…"
         spelled = ingredient
         if bare_name and self._is_example(ingredient, bare_name):
             ingredient = bare_name

@@ -53,7 +53,8 @@ def listed_names(lines: Sequence[PendingLine]) -> list[str]:
     bare_count = sum(line.is_free_text and not line.typed for line in lines)
     if 2 * bare_count <= len(lines):
         return []
-    return [" ".join(line.wording[1].split()) for line in lines]
+    wordings = (line.wording for line in lines)
+    return [" ".join(((amount and text) or name).split()) for amount, name, text in wordings]
 
 
 def with_names(description: str, names: Sequence[str]) -> str:
