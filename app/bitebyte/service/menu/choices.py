@@ -132,7 +132,7 @@ class Choices:
     _backend: Backend
     _bars: Bars
     _products: Products
-    _garnishes: GarnishCache
+    _garnishes: GarnishCache | None = None
 
     async def of_product(
         self, caller: Caller, product_id: str, intent: ReadIntent
@@ -237,7 +237,8 @@ class Choices:
         product = with_bottles(product, await self._backend.row_or(BarKinds(product.bar_id)))
         groups = await self._products.groups_of(product.id)
         bar_id, ids = product.bar_id, set(ingredients_of(product, groups))
-        read_garnish = await self._garnishes.reader_for(bar_id, (product,))
+        garnishes = self._garnishes or GarnishCache(self._backend)
+        read_garnish = await garnishes.reader_for(bar_id, (product,))
         ids |= garnish_ids(read_garnish(product.details.garnish))
         rows = await rows_within(self._backend, bar_id, ids, (*FOR_CONTENTS, *FOR_COSTS))
         return _Drink(

@@ -203,7 +203,7 @@ class Shelves:
     _translations: Translations
     _levels: StockLevels
     _bottles: OwnBottles
-    _garnishes: GarnishCache
+    _garnishes: GarnishCache | None = None
 
     async def outlook(
         self,
@@ -222,7 +222,8 @@ class Shelves:
             kept = (one for alike in stocked.value.kinds.values() for one in alike)
             aliases = await self._backend.queries.aliases(stocked.value.bar.id)
             find = NameMatcher(kept, aliases).own_name(find)
-        read_garnish = await self._garnishes.reader(stocked.value.bar.id)
+        garnishes = self._garnishes or GarnishCache(self._backend)
+        read_garnish = await garnishes.reader(stocked.value.bar.id)
         # Each preview takes a few milliseconds, which must not delay orders.
         outlook = await asyncio.to_thread(_outlook, stocked.value, add, remove, find, read_garnish)
         return At(outlook, stocked.index)

@@ -57,7 +57,7 @@ class Ordering:
     _backend: Backend
     _bars: Bars
     _meter: OrderMeter
-    _garnishes: GarnishCache
+    _garnishes: GarnishCache | None = None
 
     async def one(self, caller: Caller, order_id: str, intent: ReadIntent) -> At[SeenOrder]:
         """Returns an order to its customer or its bar's staff. Raises Denied `order_not_found`."""

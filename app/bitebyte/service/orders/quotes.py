@@ -33,7 +33,7 @@ class Quoting:
 
     _backend: Backend
     _bars: Bars
-    _garnishes: GarnishCache
+    _garnishes: GarnishCache | None = None
 
     async def quote(
         self,
@@ -68,7 +68,8 @@ class Quoting:
         state.store(tuple((await self._backend.rows(keys)).values()))
         poured, kinds = set[str](), find_or(state, BarKinds(bar.id))
         products = list(filter(None, (find(state, Product, one) for one in ids)))
-        read_garnish = await self._garnishes.reader_for(bar.id, products)
+        garnishes = self._garnishes or GarnishCache(self._backend)
+        read_garnish = await garnishes.reader_for(bar.id, products)
         for product in products:
             poured |= garnish_ids(read_garnish(product.details.garnish))
             groups = find_or(state, ProductChoices(product.id, bar.id)).groups
