@@ -13,7 +13,7 @@ from bitebyte_simulation.run import run_plan
 from bitebyte_simulation.scenario_file import read_scenario
 from bitebyte_simulation.trace import decode_transitions
 
-pytestmark = pytest.mark.part("components", order=2)
+pytestmark = pytest.mark.part("search")
 
 
 def test_search_without_violations_exits_with_0(capsys: pytest.CaptureFixture[str]) -> None:

@@ -7,7 +7,7 @@ import pytest
 
 from bitebyte_simulation.__main__ import main
 
-pytestmark = pytest.mark.part("components", order=2)
+pytestmark = pytest.mark.part("search")
 
 
 PAGE = (Path(__file__).parents[3] / "docs" / "internals" / "raft.md").read_text("utf-8")

@@ -17,6 +17,7 @@ def test_tab_workload_violates_no_invariant_under_faults() -> None:
     assert [run_seed(seed, WITH_TABS).violation for seed in range(8)] == [None] * 8
 
 
+@pytest.mark.part("search")
 def test_simulator_detects_a_till_that_ignores_idempotency_keys(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

@@ -92,6 +92,7 @@ def running_version(client: Client) -> str:
     return member["version"]
 
 
+@pytest.mark.part("other-upgrades", cases=["git"])
 @pytest.mark.parametrize("source", COMMANDS)
 def test_release_2_is_upgraded_with_its_orders(
     source: str, home: Path, bar: ServedBar, dist: Path

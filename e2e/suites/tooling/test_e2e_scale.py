@@ -26,6 +26,7 @@ def test_documented_capacity_benchmark_accepts_its_options(command: str) -> None
     assert all(word in usage for word in command.split()[3:] if not word.isdigit())
 
 
+@pytest.mark.part("load")
 def test_copied_bars_serve_their_guests_at_all_nodes(tmp_path: Path) -> None:
     with running_cluster(tmp_path, seed=1) as cluster:
         grown = grow(cluster, Size(bars=2, products_per_bar=24, accounts=16, orders=50))
