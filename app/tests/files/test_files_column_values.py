@@ -126,6 +126,18 @@ def test_a_description_is_offered_as_a_recipe_only_if_it_has_several_measures() 
     )
 
 
+def test_an_allergen_named_in_a_cell_is_declared_too() -> None:
+    details = menu("Name,Price,Milk⏎Latte,3,soy").products[0].details
+    assert details is not None
+    assert "soybeans" in (details.allergens or ())
+
+
+def test_a_yes_no_stock_column_hides_drinks_only_once_confirmed() -> None:
+    text = "Name,Price,In stock⏎Pils,4,yes⏎Rioja,6,no"
+    assert list(prices(menu(text))) == ["Pils", "Rioja"]
+    assert list(prices(as_suggested(text))) == ["Pils"]
+
+
 def test_a_column_that_mostly_fails_is_one_question() -> None:
     text = "Name,Price⏎Pils,cheap⏎Stout,dear⏎Cider,5"
     (asked,) = required(menu(text))

@@ -81,6 +81,12 @@ def marks_allergen(cell: str) -> bool:
     return FLAGS.get(cell.casefold(), cell.casefold() not in _NO_ALLERGEN)
 
 
+def marked_allergens(columns: list[Column], at: int) -> list[str]:
+    """Returns a row's allergens. A cell may name one more, as `soy` does under `Milk`."""
+    marked = (column for column in columns if marks_allergen(column.values[at]))
+    return [name for one in marked for name in (one.unit, allergen_in(one.values[at])) if name]
+
+
 def ask_about_flags(mapping: TableMapping) -> None:
     """Asks about the remaining columns and words that may change what guests get."""
     _choose_more_allergens(mapping)
@@ -160,7 +166,10 @@ def _ask_about_ignored(mapping: TableMapping) -> None:
                 words_of(column.header)
             )
             first, other = ("archived", "available") if is_negative else ("available", "archived")
-            mapping.ask_whether(first, column, other)
+            if meaning == "stock":
+                mapping.suggest(first, [column], "needs_confirmation")
+            else:
+                mapping.ask_whether(first, column, other)
         elif are_flags and meaning not in _NEVER_FLAGS:
             unknown.append(column)
     if unknown:

@@ -25,7 +25,7 @@ from bitebyte.domain.menu.product_details import TAG_LENGTH_MAX, TAGS_MAX
 from bitebyte.files.measures.ingredient_text import split_ingredient, split_list
 from bitebyte.files.menus.details_text import DETAIL_COLUMNS
 from bitebyte.files.menus.external_recipes import plain_text
-from bitebyte.files.menus.flag_columns import marks_allergen
+from bitebyte.files.menus.flag_columns import marked_allergens
 from bitebyte.files.menus.recipe_columns import (
     ingredient_in_header,
     marks_ingredients,
@@ -295,9 +295,7 @@ class _Rows:
                 if column.number - 1 in row.dates and column.field in _NAMES:
                     faults.append((column.field, _DATE))
             if self._of["allergen"]:
-                marked = (
-                    one.unit for one in self._of["allergen"] if marks_allergen(one.values[at])
-                )
+                marked = marked_allergens(self._of["allergen"], at)
                 listed = (*list_items(cells.get("allergens", "")), *marked)
                 cells["allergens"] = "; ".join(dict.fromkeys(listed))
             if cells.get("brand") and not self._of["ingredient"]:
