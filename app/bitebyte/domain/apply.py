@@ -7,7 +7,7 @@ from typing import Any
 
 from bitebyte.domain.audit import audited
 from bitebyte.domain.bars.membership import bar_not_found
-from bitebyte.domain.codec import check_encodable
+from bitebyte.domain.codec import with_encoding
 from bitebyte.domain.commands import HANDLERS, AnyCommand
 from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL
 from bitebyte.domain.kernel.changeset import refuse
@@ -45,7 +45,7 @@ def apply(view: View, command: AnyCommand, index: int, *, is_on_loop: bool = Fal
         if level >= LOG_ORDER_LEVEL:
             applied = with_log_index(applied, command.at_ms, index)
         if (misfit := column_violation(applied.changes)) is None:
-            check_encodable(applied)
+            applied = with_encoding(applied)
             if level < LEVEL_NEWEST and (needed := field_level(applied.changes)) and needed > level:
                 raise FieldTooNew(
                     f"{type(command).__name__} sets a field of level {needed} at level {level}"

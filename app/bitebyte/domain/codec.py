@@ -23,7 +23,6 @@ ROWS_AT_ONCE_MAX: Final = 16
 """Larger changesets are encoded row by row: the encoder holds the GIL, even in a worker thread."""
 
 _encoder = msgspec.msgpack.Encoder(order="deterministic")
-_unordered_encoder = msgspec.msgpack.Encoder()
 
 
 _decoder = msgspec.msgpack.Decoder[AnyCommand](reduce(or_, HANDLERS))
@@ -93,14 +92,24 @@ def _plan_for(kinds: tuple[type[Entity], ...]) -> tuple[msgspec.Raw, tuple[int, 
     return encoded, tuple(n for n, kind in enumerate(kinds) if layout_of(kind) is not None)
 
 
-def check_encodable(applied: Applied[Any]) -> None:
-    """Raises OverflowError if `next_state_hash` would, because an integer exceeds 64 bits."""
-    refusal = applied.result if isinstance(applied.result, Refused) else None
-    if len(applied.changes) <= ROWS_AT_ONCE_MAX:
-        _unordered_encoder.encode((applied.changes, applied.events, refusal))
-        return
-    for part in (*applied.changes, applied.events, refusal):
-        _unordered_encoder.encode(part)
+class Encoded(Applied[Any], frozen=True, gc=False):
+    """A final outcome, with the bytes of its rows and events for the state hash. To change it,
+    build a new `Applied`: `replace` would keep the old bytes."""
+
+    pieces: tuple[bytes, ...] = ()
+
+
+def with_encoding(applied: Applied[Any]) -> Encoded:
+    """Encodes an outcome, unless it has been. Raises OverflowError if it cannot be hashed, because
+    an integer exceeds 64 bits."""
+    if type(applied) is Encoded:
+        return applied
+    result, changes, events = applied.result, applied.changes, applied.events
+    if type(result) is Refused:
+        _encoder.encode(result)  # Only a check: the form that is hashed depends on the level.
+    if len(changes) <= ROWS_AT_ONCE_MAX:
+        return Encoded(result, changes, events, (encode_changes(changes, events),))
+    return Encoded(result, changes, events, tuple(_pieces_of(changes, events)))
 
 
 def _pieces_of(changes: tuple[Entity, ...], events: tuple[Event, ...]) -> Iterator[bytes]:
@@ -133,14 +142,11 @@ def next_state_hash(
     refusal = result if type(result) is Refused else None
     has_wording = refusal or holds_refusal(changes)
     if has_wording and view is not None and has_level(view, UNHASHED_WORDING_LEVEL):
-        changes = tuple(map(without_wording, changes))
+        applied = Applied(result, tuple(map(without_wording, changes)), applied.events)
         refusal = refusal and refusal.without_wording()
     digest = sha256(previous + index.to_bytes(8, "big"))
-    if len(changes) <= ROWS_AT_ONCE_MAX:
-        digest.update(encode_changes(changes, applied.events))
-    else:
-        for piece in _pieces_of(changes, applied.events):
-            digest.update(piece)
+    for piece in with_encoding(applied).pieces:
+        digest.update(piece)
     if refusal is not None:
         digest.update(_encoder.encode(refusal.as_first_worded()))
     return digest.digest()

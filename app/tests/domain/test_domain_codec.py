@@ -17,11 +17,11 @@ from bitebyte.domain.codec import (
     CodecError,
     MalformedCommand,
     UnknownCommand,
-    check_encodable,
     decode_command,
     encode_changes,
     encode_command,
     next_state_hash,
+    with_encoding,
 )
 from bitebyte.domain.commands import HANDLERS, all_subclasses
 from bitebyte.domain.inventory.ledger import StockMovement
@@ -157,4 +157,4 @@ def test_many_rows_are_hashed_as_if_encoded_at_once(count: int) -> None:
     assert next_state_hash(START, 1, Applied(Accepted(None), rows)) == whole
     too_large: Any = 2**64
     with pytest.raises(OverflowError):
-        check_encodable(Applied(Accepted(None), (*rows[1:], NameClaim("email", "a", too_large))))
+        with_encoding(Applied(Accepted(None), (*rows[1:], NameClaim("email", "a", too_large))))
