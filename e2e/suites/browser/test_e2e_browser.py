@@ -195,14 +195,14 @@ def test_a_shortage_is_explained_and_nothing_is_ordered(
 
 
 CSV_HEADER = "section,product,description,price,ingredient,amount,unit,optional\n"
-BROKEN_MENU = CSV_HEADER + "Sours,Pisco Sour,Frothy.,12.50,Pisco,enough,ml,\n"
+BROKEN_MENU = CSV_HEADER + "Sours,Pisco Sour,Frothy.,12.5O,Pisco,60,ml,\n"
 MESSY_MENU = (
     CSV_HEADER
     + "Sours,Pisco Sour,,12.50,Pisco,1 1/2,oz,\n"
     + ",,,,Lime juice,Juice of 1/2,,\n"
     + ",,,,Bitters,2-3,dashes,\n"
     + "Süß,Shooter,,5.00,Pisco,2,shots,\n"
-    + "Long,Chilcano,,11.00,Pisco,1,glug,\n"
+    + "Long,Chilcano,,11.0O,Pisco,50,ml,\n"
 )
 GOOD_MENU = (
     CSV_HEADER
@@ -254,8 +254,8 @@ def test_imported_drink_becomes_available_to_guests_after_stock_is_received(visi
     page.goto(f"/work/{slug}/menu")
     upload(page, "broken.csv", BROKEN_MENU)
     fault = page.get_by_test_id("import-errors").get_by_role("listitem").first
-    expect(fault).to_contain_text("2")
-    expect(fault).to_contain_text("amount")
+    expect(fault).to_contain_text("Pisco Sour")
+    expect(fault).to_contain_text("Row 2 · price: “12.5O”")
     merchant.screenshot("menu-upload-broken")
     page.get_by_role("button", name="Choose another file").click()
     upload(page, "menu.csv", GOOD_MENU)

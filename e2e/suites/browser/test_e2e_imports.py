@@ -1,26 +1,43 @@
-"""An owner imports a till export, a delivery note and a stocktake in Chromium."""
+"""An owner imports a till export, a delivery note, a stocktake and a shelf list in Chromium."""
 
+import io
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
+from xlsxwriter import Workbook
 
 from bitebyte_e2e.api.bar import open_bar
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.browser.chromium import PHONE, Person, running_chromium
+from bitebyte_e2e.browser.chromium import PHONE, TABLET, Person, running_chromium
+from bitebyte_e2e.browser.layout import NARROW, Screen, layout_faults
 from bitebyte_e2e.browser.site_steps import open_session
 from bitebyte_e2e.browser.staff_steps import choose_action
 from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
 
-TABLET = (820, 1180)
+SCREENS = (Screen(NARROW, 200), Screen(TABLET))
 TILL = """\
 Item Name,Size,Cost,Price bar,Price terrace,Quantity
 Pils,0.3 l,0.80,3.00,3.50,24
 Pils,0.5 l,1.10,4.50,5.00,12
 Cola,,0.60,2.5O,3.00,10
 """
+
+
+def shelf_workbook() -> bytes:
+    sheets = {
+        "Wishes": [["Name", "Count"], ["Aperol", "1"]],
+        "Cellar": [["Name", "Count"], ["Which", "Left"], ["Zirbel", "2"], ["Enzian", "3"]],
+    }
+    file = io.BytesIO()
+    with Workbook(file) as workbook:
+        for name, rows in sheets.items():
+            sheet = workbook.add_worksheet(name)
+            for at, row in enumerate(rows):
+                sheet.write_row(at, 0, row)
+    return file.getvalue()
 
 
 def test_files_are_mapped_and_imported_on_a_phone(cluster: Cluster, artifacts_dir: Path) -> None:
@@ -32,9 +49,10 @@ def test_files_are_mapped_and_imported_on_a_phone(cluster: Cluster, artifacts_di
         person = Person(chromium, url, size=PHONE, scheme="light", screenshots=shots)
         page = person.page
 
-        def upload(text: str) -> None:
+        def upload(content: str | bytes) -> None:
+            data = content.encode() if isinstance(content, str) else content
             page.locator("input[type=file]").set_input_files(
-                {"name": "export.csv", "mimeType": "text/csv", "buffer": text.encode()}
+                {"name": "export.csv", "mimeType": "text/csv", "buffer": data}
             )
 
         def press(name: str) -> None:
@@ -52,10 +70,11 @@ def test_files_are_mapped_and_imported_on_a_phone(cluster: Cluster, artifacts_di
 
         page.goto(f"/work/{bar.slug}/menu")
         upload(TILL)
-        see("Which column is “Selling price”?", "import-question")
+        see("Which column is “Price”?", "import-question")
         press("Price bar")
-        see("the stock on hand?", "import-mapping")
+        see("the column “Quantity” contain", "import-mapping")
         press("Stock on hand")
+        faults = layout_faults(page, SCREENS)
         press("Edit row")
         see("Check this cell", "import-error")
         page.get_by_role("dialog").get_by_label("Price bar").fill("25")
@@ -71,10 +90,20 @@ def test_files_are_mapped_and_imported_on_a_phone(cluster: Cluster, artifacts_di
         see("Stock levels updated.")
 
         upload('{"name": "Rob Roy", "ingredients": ["50 ml Scotch", "Sweet vermouth"]}')
-        see("Incomplete recipes (1)", "import-incomplete")
-        expect(page.get_by_role("button", name="Publish menu")).to_have_count(0)
-        page.get_by_label("Rob Roy").click()
-        see("Publish menu")
+        see("Recipes to finish (1)", "import-unfinished")
+        expect(page.get_by_test_id("import-unfinished")).to_contain_text("Sweet vermouth")
+
+        press("Choose another file")
+        upload("Name,Price,Jug,S\nSangria,5.50,19.50,x\n")
+        page.get_by_label("S", exact=True).select_option(label="Contains sulphites")
+        expect(menu).to_contain_text("sulphites")
+        jug = page.get_by_role("combobox", name="Jug")
+        jug.press_sequentially("Price of")
+        jug.press("Enter")
+        expect(menu).to_contain_text("Jug (+")
+        expect(jug).to_be_focused()
+        press("Undo last change")
+        expect(menu).not_to_contain_text("Jug")
 
         page.goto(f"/work/{bar.slug}/shopping")
         choose_action(page, "Import a delivery")
@@ -102,10 +131,26 @@ def test_files_are_mapped_and_imported_on_a_phone(cluster: Cluster, artifacts_di
         page.goto(f"/work/{bar.slug}/stocktake")
         choose_action(page, "Import a stocktake")
         upload("Item,Stock Value,Fridge\nCola,40.00,15\n")
-        page.get_by_label("Fridge").select_option("amount")
+        page.get_by_role("combobox", name="Fridge").select_option("amount")
         # Ten came from the till export, and six were delivered.
         expect(page.get_by_test_id("stock-lines")).to_contain_text("16")
         see("Stock on hand", "import-stocktake")
         press("Update stock levels")
         see("Stock levels updated.")
+
+        page.goto(f"/work/{bar.slug}/classics")
+        page.get_by_role("radio", name="Add").click()
+        press("Add a list")
+        upload(shelf_workbook())
+        page.get_by_label("Sheet", exact=True).select_option(label="Cellar")
+        page.get_by_label("Header row").select_option(label="2: Which · Left")
+        page.get_by_role("combobox", name="Which").select_option(label="Ingredient")
+        expect(page.get_by_role("button", name="Undo last change")).to_be_enabled()
+        page.get_by_role("combobox", name="Left").select_option(label="Amount (Bottles)")
+        expect(page.get_by_test_id("listed-bottles")).to_contain_text("× 3")
+        see("Bottles to check (2)", "import-shelf")
+        faults += layout_faults(page, SCREENS) + person.small_targets()
+        press("Add 2 bottles")
+        see("2 bottles added.")
+        assert faults == []
         person.close()

@@ -46,7 +46,7 @@ def add_own_bottles(host: Person) -> None:
     page.get_by_label("One bottle on each line").fill("2 x Aperol 1 l\nZirbel")
     check_layout(host, "1-list")
     page.get_by_role("button", name="Continue").tap()
-    unknown = page.get_by_role("group", name="Zirbel")
+    unknown = page.get_by_role("group", name="Unknown kind (1)")
     unknown.get_by_label("Counts as").select_option(label="Another liqueur")
     unknown.get_by_label("ABV (%)").fill("32.94")
     check_layout(host, "1-list-kinds")

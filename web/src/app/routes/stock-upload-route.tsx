@@ -13,7 +13,7 @@ export function StockUploadRoute() {
   const { data: ingredients } = useIngredients(bar);
   const title = kind === "delivery" ? t`Import a delivery` : t`Import a stocktake`;
   return (
-    <StaffPage title={title} back={useStockLink(bar)}>
+    <StaffPage width="wide" title={title} back={useStockLink(bar)}>
       <StockUploadView key={kind} bar={bar} kind={kind} ingredients={ingredients} />
     </StaffPage>
   );

@@ -11,6 +11,7 @@ export function UploadRoute() {
   const { bar } = route.useParams();
   return (
     <StaffPage
+      width="wide"
       title={t`Menu import and export`}
       back={{ label: t`All drinks`, link: { to: "/work/$bar/drinks", params: { bar } } }}
     >

@@ -2,6 +2,8 @@ import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { Button } from "~/components/button";
 import { List, ListRow } from "~/components/staff/list";
+import { Hint } from "~/components/staff/section";
+import { excerpt, headerOf, type Mapping } from "~/lib/imports/mapping";
 import { joinNames } from "~/lib/lists";
 import { quoteLiterals } from "~/lib/problem";
 import { cellsByRow, groupFaults, type Correctable, type Fault, type RowError } from "~/lib/imports/corrections";
@@ -18,14 +20,21 @@ interface FaultsListProps {
   table: Correctable | undefined;
 }
 
-function placeOf({ rows, column, value }: Fault): string {
-  return [`${t`Row`} ${joinNames(rows.map(String), NUMBERS_MAX)}`, column, value].filter(Boolean).join(" · ");
+/** Names the row and the column, and quotes the cell, as in `Row 4 · Price: “2.5O”`. */
+function placeOf({ rows, column: field, column_number: number, cell }: Fault, mapping: Mapping | undefined): string {
+  const column = mapping?.columns.find((other) => other.number === number);
+  const place = [`${t`Row`} ${joinNames(rows.map(String), NUMBERS_MAX)}`, column ? headerOf(column) : field];
+  return place.filter(Boolean).join(" · ") + (cell ? `: “${excerpt(cell)}”` : "");
+}
+
+function reasonOf({ item, message }: Fault): string {
+  return quoteLiterals(item && message.startsWith(`${item}: `) ? message.slice(`${item}: `.length) : message);
 }
 
 /** Lists the file's errors, once for each wrong value, and lets the user correct a table's rows. */
 export function FaultsList({ caption, faults: errors, testId, table }: FaultsListProps) {
   const [opened, setOpened] = useState<Fault | null>(null);
-  const faults = groupFaults(errors, table?.mapping);
+  const faults = groupFaults(errors);
   const cells = cellsByRow(table?.mapping);
   const showEdit = (fault: Fault) =>
     cells.has(fault.row) && <Button disabled={table?.isBusy} onClick={() => setOpened(fault)}>{t`Edit row`}</Button>;
@@ -33,7 +42,17 @@ export function FaultsList({ caption, faults: errors, testId, table }: FaultsLis
     <div className={styles.long}>
       <List data-testid={testId} aria-label={caption}>
         {faults.slice(0, ROWS_MAX).map((fault, at) => (
-          <ListRow key={at} title={placeOf(fault)} detail={quoteLiterals(fault.message)} end={showEdit(fault)} />
+          <ListRow
+            key={at}
+            title={joinNames(fault.items, NUMBERS_MAX) || placeOf(fault, table?.mapping)}
+            detail={
+              <>
+                {fault.items.length > 0 && <Hint>{placeOf(fault, table?.mapping)}</Hint>}
+                {reasonOf(fault)}
+              </>
+            }
+            end={showEdit(fault)}
+          />
         ))}
       </List>
       {faults.length > ROWS_MAX && <p>{t`Showing the first ${ROWS_MAX} of ${faults.length}.`}</p>}

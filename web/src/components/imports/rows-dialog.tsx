@@ -43,13 +43,13 @@ export function RowsDialog({ title, table: { mapping, stated, onChange }, rows, 
       own[number - 1] ? isAll || field !== null : field !== null && (isAll || row === rows[0]),
     );
   };
-  const faultyHeader = fault?.value && mapping.columns.find(({ field }) => field === fault.column)?.header;
+  const faultyHeader = fault?.column_number && columnAt(fault.column_number).header;
   const shown = rows.slice(0, ROWS_MAX);
 
   const cellField = (row: number, column: number) => {
     const before = cells.get(row)?.[column - 1] ?? "";
     const edit = edits.find((other) => other.row === row && other.column === column);
-    const isFaulty = fault !== undefined && fault.value !== "" && fault.column === columnAt(column).field;
+    const isFaulty = fault?.column_number === column;
     const others = edit === undefined ? 0 : rowsWithValue(mapping, column, before).length - 1;
     const change = (after: string, isForAll: boolean) =>
       setEdits([

@@ -23,7 +23,8 @@ export interface CellEdit {
 /** An error, and all the rows that have it because of the same value. */
 export interface Fault extends RowError {
   rows: number[];
-  value: string;
+  /** The drinks or bottles in these rows. */
+  items: string[];
 }
 
 /** Returns each row's cells by its number. A JSON file has none, nor does a node of an earlier release send any. */
@@ -39,20 +40,23 @@ export function rowsWithValue({ rows }: Mapping, column: number, value: string):
     : rows.filter(({ cells }) => fold(cells[column - 1]) === fold(value)).map(({ row }) => row);
 }
 
-export function groupFaults(errors: readonly RowError[], mapping: Mapping | undefined): Fault[] {
-  const cells = cellsByRow(mapping);
+export function groupFaults(errors: readonly RowError[]): Fault[] {
   const faults = new Map<string, Fault>();
   for (const error of errors) {
-    const [only, other] = mapping?.columns.filter(({ field }) => field === error.column) ?? [];
-    const value = (only && !other && cells.get(error.row)?.[only.number - 1]?.trim()) || "";
     // A message may start with the row's own ingredient or amount.
-    const cause = value === "" ? [error.row, error.message] : [fold(value), error.message.replace(/^.*?: /, "")];
-    const key = JSON.stringify([error.column, cause]);
-    const fault = faults.get(key) ?? { ...error, rows: [], value };
+    const cause = error.cell ? [fold(error.cell), error.message.replace(/^.*?: /, "")] : [error.row, error.message];
+    const key = JSON.stringify([error.column, error.column_number, cause]);
+    const fault = faults.get(key) ?? { ...error, rows: [], items: [] };
     if (fault.rows.at(-1) !== error.row) fault.rows.push(error.row);
+    if (error.item && !fault.items.includes(error.item)) fault.items.push(error.item);
     faults.set(key, fault);
   }
   return [...faults.values()];
+}
+
+/** Counts the rows that have errors. One row can have several. */
+export function countRows(errors: readonly RowError[]): number {
+  return new Set(errors.map(({ row }) => row)).size;
 }
 
 export function withEdits(stated: Stated, mapping: Mapping, edits: readonly CellEdit[]): Stated {
@@ -65,5 +69,5 @@ export function withEdits(stated: Stated, mapping: Mapping, edits: readonly Cell
     if (isForAll && !isChained && !after.includes("=")) return `#${column}:${before}=${after}`;
     return (isForAll ? rowsWithValue(mapping, column, before) : [row]).map((number) => `#${column}@${number}=${after}`);
   });
-  return { ...stated, corrections: [...(stated.corrections ?? []), ...statements] };
+  return { ...stated, corrections: [...(stated.corrections ?? []), ...statements], previous: stated };
 }

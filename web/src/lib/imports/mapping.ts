@@ -1,52 +1,84 @@
 import { t } from "@lingui/core/macro";
 import type { MappingAnswer, MappingOptionAnswer } from "~/client/types.gen";
 import { ApiProblem } from "~/lib/problem";
+import { ALLERGEN, IGNORE, isMenu, SIZE_PRICE, splitTarget, targetOf } from "./targets";
 
 export type Mapping = MappingAnswer;
 export type MappedColumn = Mapping["columns"][number];
 export type MappingQuestion = Mapping["questions"][number];
 export type MappingOption = MappingOptionAnswer;
 
-/** The user's overrides of a table's column mapping and decimal separator. */
+/** The user's choices for reading a table. */
 export interface Stated {
   /** `price`, `amount:cl` or `ignore`, by the number of the column. */
   columns: Readonly<Record<number, string>>;
   decimal: "point" | "comma" | null;
   /** Corrected values, such as `#3:Live=available`. */
   corrections?: readonly string[];
+  /** The sheet's position in the workbook, starting at 1. */
+  sheet?: number | undefined;
+  /** 0 if the table has no header. */
+  headerRow?: number;
+  /** The choices that Undo restores. */
+  previous?: Stated;
 }
 
 export const NOTHING_STATED: Stated = { columns: {}, decimal: null };
-export const IGNORE = "ignore";
 
-export function statedQuery({ columns, decimal, corrections = [] }: Stated) {
+const EXCERPT_LENGTH_MAX = 60; // About three lines of a column.
+const COLUMN_STATEMENT = /^#(\d+)=(.*)$/s;
+
+export function statedQuery({ columns, decimal, corrections = [], sheet, headerRow }: Stated) {
   return {
     column: [...Object.entries(columns).map(([number, field]) => `#${number}=${field}`), ...corrections],
     decimal: decimal ?? undefined,
+    sheet,
+    header_row: headerRow,
   };
 }
 
-/** Maps a column to a field. It replaces the field's current column, unless the field already has several. */
-export function withField(stated: Stated, mapping: Mapping, number: number, target: string): Stated {
-  const [field] = target.split(":");
-  const holders = mapping.columns.filter((column) => column.field === field);
-  const others = Object.entries(stated.columns).filter(
-    ([, said]) => field === IGNORE || holders.length > 1 || said.split(":")[0] !== field,
-  );
-  const kept = holders.length > 1 ? holders.map((column) => [column.number, field]) : [];
-  return { ...stated, columns: { ...Object.fromEntries([...kept, ...others]), [number]: target } };
+/** Drops all other choices, which were about another table. */
+export function withSheet(stated: Stated, sheet: number | undefined): Stated {
+  return { ...NOTHING_STATED, sheet, previous: stated };
 }
 
-export function withServerResults(stated: Stated, { field, numbers, decimal }: MappingOptionAnswer): Stated {
-  return {
-    ...stated,
-    columns: { ...stated.columns, ...Object.fromEntries(numbers.map((number) => [number, field])) },
-    decimal: decimal ?? stated.decimal,
-  };
+export function withHeaderRow(stated: Stated, mapping: Mapping, headerRow: number): Stated {
+  return { ...withSheet(stated, stated.sheet ?? mapping.sheet ?? undefined), headerRow };
 }
 
-export function withCorrection(stated: Stated, { column }: MappingOptionAnswer): Stated {
-  return { ...stated, corrections: [...(stated.corrections ?? []), ...column] };
+const fieldOf = (target: string) => splitTarget(target)[0].replace(SIZE_PRICE, "price");
+
+/**
+ * Sets a column's target. The field's other columns stay if it can have several, with two exceptions: a plain price
+ * replaces every price, and a single suggested column gives way, or else correcting a count's column would add both up.
+ */
+export function withTarget(stated: Stated, mapping: Mapping, column: MappedColumn, target: string): Stated {
+  const [field, unit] = splitTarget(target);
+  const columns = { ...stated.columns, [column.number]: target };
+  const currentOf = (other: MappedColumn) => stated.columns[other.number] ?? targetOf(other);
+  const holders = mapping.columns.filter((other) => field !== IGNORE && fieldOf(currentOf(other)) === fieldOf(target));
+  const repeats = field !== "price" && (mapping.repeatable?.includes(field) ?? holders.length > 1);
+  // `Amount 1` to `Amount 12` of a recipe, or the prices of a drink's sizes, are written in the same unit.
+  const sharesUnit = isMenu(mapping) && unit !== "" && field === column.field && field !== ALLERGEN;
+  for (const other of holders.filter(({ number }) => number !== column.number)) {
+    const stays = field === ALLERGEN || (repeats && (holders.length > 1 || other.number in stated.columns));
+    if (field === SIZE_PRICE || (sharesUnit && other.unit === column.unit)) columns[other.number] = target;
+    else if (stays) columns[other.number] = currentOf(other);
+    else delete columns[other.number];
+  }
+  return { ...stated, columns, previous: stated };
+}
+
+/** Applies an answer to one of the server's questions. */
+export function withOption(stated: Stated, option: MappingOption): Stated {
+  if (option.sheet) return withSheet(stated, option.sheet);
+  const [columns, corrections] = [{ ...stated.columns }, [...(stated.corrections ?? [])]];
+  for (const statement of option.column) {
+    const [, number, target] = COLUMN_STATEMENT.exec(statement) ?? [];
+    if (target === undefined) corrections.push(statement);
+    else columns[Number(number)] = target;
+  }
+  return { ...stated, columns, corrections, decimal: option.decimal ?? stated.decimal, previous: stated };
 }
 
 /** Returns the column mapping of a refused table, which the user may be able to correct. */
@@ -62,67 +94,7 @@ export function headerOf({ header, number }: { header: string; number: number })
   return header || t`Column ${number}`;
 }
 
-export function fieldName(field: string, isStock: boolean): string {
-  const names: Readonly<Record<string, string>> = {
-    [IGNORE]: t`Don’t import`,
-    product: t`Drink`,
-    price: isStock ? t`Unit price` : t`Selling price`,
-    section: t`Section`,
-    description: t`Description`,
-    size: isStock ? t`Bottle size` : t`Size or variation`,
-    size_name: t`Name of the variation group`,
-    surcharge: t`Surcharge`,
-    parent: t`Parent item`,
-    archived: t`Archived`,
-    available: t`For sale`,
-    stock: t`Stock on hand`,
-    currency: t`Currency`,
-    ingredient: t`Ingredient`,
-    amount: t`Amount`,
-    unit: t`Unit`,
-    servings: t`Servings per recipe`,
-    abv: t`ABV`,
-    glass: t`Glass`,
-    method: t`Method`,
-    tags: t`Tags`,
-    allergens: t`Allergens`,
-    choices: t`Choices`,
-    hours: t`Serving hours`,
-    optional: t`Optional`,
-    garnish: t`Garnish`,
-    garnish_text: t`Garnish (text)`,
-    substitutes: t`Substitutes`,
-    ingredient_kind: t`Kind of bottle`,
-    menu_status: t`Menu status`,
-    contents_of: t`Declared ingredient`,
-    contents_abv: t`Ingredient’s ABV`,
-    contents_allergens: t`Ingredient’s allergens`,
-    brand: t`Brand`,
-    barcode: t`Barcode`,
-    per_case: t`Units per case`,
-    total: t`Line total`,
-    gross_total: t`Line total including tax`,
-    tax: t`Tax`,
-    discount: t`Discount`,
-    "amount:case": t`Cases`,
-    "amount:bottle": t`Bottles`,
-  };
-  return names[field] ?? field.replace("amount:", "");
-}
-
-/** Returns the units that the user can choose for a column of this field. */
-export function unitsOf(field: string | null): [string, string][] {
-  if (field === "price" || field === "total" || field === "gross_total") {
-    return [
-      ["cents", t`Cents`],
-      ["thousands", t`Thousands`],
-    ];
-  }
-  if (field !== "amount") return [];
-  return [
-    ...["ml", "cl", "l", "oz", "g", "kg"].map((unit): [string, string] => [unit, unit]),
-    ["piece", t`Pieces`],
-    ["bottle", t`Bottles`],
-    ["case", t`Cases`],
-  ];
+export function excerpt(text: string): string {
+  const letters = Array.from(text.trim());
+  return letters.length > EXCERPT_LENGTH_MAX ? `${letters.slice(0, EXCERPT_LENGTH_MAX).join("")}…` : text.trim();
 }

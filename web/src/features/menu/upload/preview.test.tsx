@@ -3,6 +3,7 @@ import { fireEvent } from "@testing-library/react";
 import { act } from "react";
 import { createRoot } from "react-dom/client";
 import { afterEach, expect, it, vi } from "vitest";
+import { mappingWith } from "~/lib/imports/mapping.fixture";
 import { DEFAULT_OPTIONS, type MenuImport } from "./api";
 import { Preview } from "./preview";
 
@@ -20,7 +21,16 @@ const IMPORT: MenuImport = {
     lines_read: 1,
     lines_refused: 1,
   },
-  errors: [{ row: 3, column: "unit", message: "`2 shots`: a shot has no fixed size." }],
+  errors: [
+    {
+      row: 3,
+      column: "unit",
+      item: "Sour",
+      cell: "shots",
+      column_number: 4,
+      message: "`2 shots`: a shot has no fixed size.",
+    },
+  ],
   lines: [
     {
       row: 2,
@@ -63,6 +73,7 @@ const IMPORT: MenuImport = {
   mapping: null,
   menu: null,
   incomplete: [],
+  unfinished: [],
   stock: [],
   left_out: [],
   products_left_out: [],
@@ -79,7 +90,7 @@ function show(preview: MenuImport, options = DEFAULT_OPTIONS): HTMLElement {
       <QueryClientProvider client={new QueryClient()}>
         <Preview
           bar="bar"
-          fileName="menu.csv"
+          table={undefined}
           preview={preview}
           options={options}
           isReading={false}
@@ -117,6 +128,30 @@ it("shows the parsed amounts, the warnings and the changes to the menu", () => {
   expect(text).toContain("“2 shots”: a shot has no fixed size.");
   expect(text).toContain("price: 9.00 → 9.50");
   expect(text).toContain("Not in the file, kept on the menu (1)Martini");
+});
+
+it.each([
+  [3, "2 rows have errors."],
+  [900, "At least 2 rows have errors."],
+])("counts rows, not their %i errors", (count, text) => {
+  const errors = [...IMPORT.errors, ...IMPORT.errors, { ...IMPORT.errors[0]!, row: 4 }];
+  const place = show({ ...IMPORT, errors, summary: { ...IMPORT.summary, errors: count } });
+  expect(place.querySelector("[role=alert] strong")?.textContent).toBe(text);
+});
+
+it.each([true, false])("waits for an answer before publishing only if it is required (%s)", (required) => {
+  const mapping = mappingWith("product", "price");
+  mapping.questions.push({
+    kind: "unsure",
+    field: "price",
+    numbers: [2],
+    message: "",
+    value: "",
+    options: [],
+    required,
+  });
+  const place = show({ ...IMPORT, mapping, errors: [], summary: { ...IMPORT.summary, errors: 0 } });
+  expect(button(place, "Publish menu")?.disabled).toBe(required);
 });
 
 it("asks for the size of a shot, and parses the file again with it", () => {

@@ -2,9 +2,10 @@ import { joinNames } from "~/lib/lists";
 import { t } from "@lingui/core/macro";
 import { Plural, Trans } from "@lingui/react/macro";
 import { Button } from "~/components/button";
-import type { Correctable } from "~/lib/imports/corrections";
+import { countRows, type Correctable } from "~/lib/imports/corrections";
+import { isBlocked } from "~/lib/imports/mapping";
 import { FormFooter } from "~/components/staff/form";
-import { Disclosure, Figures, Section } from "~/components/staff/section";
+import { Disclosure, Figures, Hint } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { describeError, quoteLiterals } from "~/lib/problem";
 import { AlcoholFreeForm } from "./alcohol-free-form";
@@ -15,17 +16,17 @@ import { GuestMenu } from "./guest-menu";
 import { codePageOf, nonAsciiSamples, otherNotes } from "./letters";
 import { LettersForm } from "./letters-form";
 import { IncompleteForm } from "./incomplete-form";
-import { MappingForm } from "~/components/imports/mapping-form";
 import { LinesTable } from "./lines-table";
 import { NameMatches } from "./name-matches";
 import { SizesForm } from "./sizes-form";
 
 const NAMES_MAX = 100; // The most names that a list shows.
 const SOLD_OUT_MAX = 12;
+const UNFINISHED_OPEN_MAX = 5; // More would push the menu off the screen.
 
 interface PreviewProps {
   bar: string;
-  fileName: string;
+  table: Correctable | undefined;
   preview: MenuImport;
   options: ReadingOptions;
   /** Whether the file is being parsed again, which makes this preview outdated. */
@@ -40,7 +41,7 @@ interface PreviewProps {
 /** Previews an import: its changes and parsed recipes, or the rows with errors. */
 export function Preview({
   bar,
-  fileName,
+  table,
   preview,
   options,
   isReading,
@@ -53,34 +54,26 @@ export function Preview({
   const { summary, errors, lines, left_out: leftOut, products_left_out: productsLeftOut } = preview;
   // A node of an earlier release has none of these.
   const { incomplete = [], matches = [], sold_out: soldOut = [], maybe_alcohol_free: softDrinks = [] } = preview;
+  const { unfinished = [] } = preview;
   const isSound = summary.errors === 0;
   const isHeldBack = summary.products === 0 && summary.errors === 1 && incomplete.length > 0;
   const codePage = codePageOf(preview);
   const names = nonAsciiSamples(preview);
   const notes = otherNotes(preview);
   const { new_ingredients: newIngredients, without_price: withoutPrice } = preview;
-  const unread = isSound && leftOut.length === 0 ? lines.filter(({ quantity }) => quantity === null) : [];
   const soldOutNames = soldOut.map(({ product, missing }) => `${product} (${joinNames(missing)})`);
   const read = lines.filter(({ quantity }) => quantity !== null);
-  const table: Correctable | undefined = preview.mapping
-    ? {
-        mapping: preview.mapping,
-        stated: options.stated,
-        isBusy: isReading,
-        onChange: (stated) => onReadAgain({ ...options, stated }),
-      }
-    : undefined;
+  const namelessRows = table ? countRows(leftOut.filter(({ item }) => item === null)) : 0;
+  const faultyRows = countRows(errors);
   return (
-    <Section title={fileName} data-testid="import-preview">
+    <div className="stack" data-testid="import-preview">
       <Figures
         figures={[
           [t`Drinks`, summary.products],
           [t`New`, summary.products_created],
           [t`Updated`, summary.products_updated],
-          [t`New ingredients`, summary.ingredients_created],
         ]}
       />
-      {table && <MappingForm {...table} />}
       <NameMatches bar={bar} matches={matches} isBusy={isReading} onChange={() => onReadAgain(options)} />
       <IncompleteForm
         drinks={incomplete}
@@ -119,7 +112,11 @@ export function Preview({
           <Notice tone="bad">
             <p>
               <strong>
-                <Plural value={summary.errors} one="One row has errors." other="# rows have errors." />
+                {summary.errors > errors.length ? (
+                  t`At least ${faultyRows} rows have errors.`
+                ) : (
+                  <Plural value={countRows(errors)} one="One row has errors." other="# rows have errors." />
+                )}
               </strong>{" "}
               {table
                 ? t`Correct them here, or skip those drinks.`
@@ -130,7 +127,10 @@ export function Preview({
         </>
       )}
       {leftOut.some(({ column }) => column !== "recipe") && (
-        <Disclosure title={t`Skipped because of errors (${productsLeftOut.length})`} data-testid="import-left-out">
+        <Disclosure
+          title={t`Skipped because of errors (${productsLeftOut.length + namelessRows})`}
+          data-testid="import-left-out"
+        >
           <p>{joinNames(productsLeftOut)}</p>
           <FaultsList caption={t`Skipped rows`} faults={leftOut} table={table} testId="import-left-out-rows" />
         </Disclosure>
@@ -147,13 +147,27 @@ export function Preview({
           </p>
         </Notice>
       )}
+      {unfinished.length > 0 && (
+        <Disclosure
+          title={t`Recipes to finish (${unfinished.length})`}
+          open={unfinished.length <= UNFINISHED_OPEN_MAX}
+          data-testid="import-unfinished"
+        >
+          <p>{t`These lines are kept as written, and use no stock until you finish them in the drink’s recipe.`}</p>
+          {unfinished.slice(0, NAMES_MAX).map(({ product, lines: written }) => (
+            <p key={product}>
+              <strong>{product}</strong>
+              <Hint>{written.join(" · ")}</Hint>
+            </p>
+          ))}
+        </Disclosure>
+      )}
       {preview.menu && <GuestMenu menu={preview.menu} changes={preview.changes} table={table} />}
       {newIngredients.length > 0 && (
         <Disclosure title={t`New ingredients (${newIngredients.length})`}>
           <p>{joinNames(newIngredients, NAMES_MAX)}</p>
         </Disclosure>
       )}
-      <LinesTable title={t`Skipped ingredients (amount not recognised)`} lines={unread} />
       <LinesTable title={t`Amounts to check`} lines={read.filter(({ notes }) => notes.length > 0)} />
       <LinesTable title={t`All imported amounts`} lines={read} />
       <Changes changes={preview.changes} />
@@ -165,9 +179,10 @@ export function Preview({
         </Notice>
       )}
       {error !== null && <Notice tone="bad">{describeError(error)}</Notice>}
+      {isBlocked(preview.mapping) && <Hint>{t`Answer the questions about your file first.`}</Hint>}
       <FormFooter>
         {isSound && (
-          <Button look="primary" disabled={isCommitting || isReading} onClick={onCommit}>
+          <Button look="primary" disabled={isCommitting || isReading || isBlocked(preview.mapping)} onClick={onCommit}>
             {isCommitting ? t`Publishing…` : isReading ? t`Reading file…` : t`Publish menu`}
           </Button>
         )}
@@ -180,6 +195,6 @@ export function Preview({
           {t`Choose another file`}
         </Button>
       </FormFooter>
-    </Section>
+    </div>
   );
 }

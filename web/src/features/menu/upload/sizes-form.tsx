@@ -27,7 +27,7 @@ export function SizesForm({ unsized, sizes, onSubmit }: SizesFormProps) {
       >
         <h3>{t`Set your pour sizes`}</h3>
         <p>
-          {t`These measures vary from bar to bar. Enter your sizes, then update the preview. Measures left blank can’t be imported.`}
+          {t`These measures vary from bar to bar. Enter your sizes, then update the preview. Lines with a blank measure are kept for you to finish later.`}
         </p>
         <FieldRow>
           {unsized.map(({ measure, lines, suggestion }) => (

@@ -10,8 +10,8 @@ import { describeInvalidFile } from "./api";
 import { FileDrop } from "./file-drop";
 import { isEncodingError } from "./letters";
 import { LettersForm } from "./letters-form";
-import { isBlocked, NOTHING_STATED } from "~/lib/imports/mapping";
-import { MappingForm } from "~/components/imports/mapping-form";
+import { isBlocked, NOTHING_STATED, type Stated } from "~/lib/imports/mapping";
+import { TableScreen } from "~/components/imports/table-screen";
 import { NameMatches } from "./name-matches";
 import { describeRefusal } from "./refusal";
 import { useApplyStockFile, useReadStockFile, type Reading, type StockFile, type StockFileKind } from "./stock-api";
@@ -51,6 +51,15 @@ export function StockUploadView({ bar, kind, ingredients }: StockUploadViewProps
     apply.startOver();
   };
 
+  const isLocked = apply.isPending || isOpen;
+  const table = shown &&
+    reading && {
+      mapping: shown.mapping,
+      stated: reading.stated,
+      isBusy: read.isPending || isLocked,
+      onChange: (stated: Stated) => readAs({ ...reading, stated, confirmed: [] }),
+    };
+
   if (apply.isSuccess) {
     return (
       <Notice tone="good">
@@ -68,7 +77,7 @@ export function StockUploadView({ bar, kind, ingredients }: StockUploadViewProps
   }
   return (
     <div className="stack">
-      {shown === null || reading === null ? (
+      {shown === null || reading === null || table === null ? (
         <FileDrop
           isBusy={read.isPending}
           isStock
@@ -76,50 +85,42 @@ export function StockUploadView({ bar, kind, ingredients }: StockUploadViewProps
         />
       ) : (
         <Section title={reading.file.name} data-testid="stock-preview">
-          {!isOpen && (
-            <MappingForm
-              mapping={shown.mapping}
-              stated={reading.stated}
-              isStock
-              isBusy={read.isPending}
-              onChange={(stated) => readAs({ ...reading, stated, confirmed: [] })}
+          <TableScreen table={table} errors={shown.errors} isLocked={isLocked}>
+            <NameMatches
+              bar={bar}
+              matches={isOpen ? [] : (shown.matches ?? [])}
+              choices={choices}
+              isBusy={read.isPending || apply.isPending}
+              onChange={() => readAs({ ...reading, confirmed: [] })}
             />
-          )}
-          <NameMatches
-            bar={bar}
-            matches={isOpen ? [] : (shown.matches ?? [])}
-            choices={choices}
-            isBusy={read.isPending || apply.isPending}
-            onChange={() => readAs({ ...reading, confirmed: [] })}
-          />
-          {!isBlocked(shown.mapping) && (
-            <StockLines
-              file={shown}
-              isDelivery={isDelivery}
-              table={{
-                mapping: shown.mapping,
-                stated: reading.stated,
-                isBusy: read.isPending || apply.isPending || isOpen,
-                onChange: (stated) => readAs({ ...reading, stated, confirmed: [] }),
-              }}
-              onConfirm={(row) => readAs({ ...reading, confirmed: [...reading.confirmed, row] })}
-            />
-          )}
-          {apply.isError && <Notice tone="bad">{describeError(apply.error)}</Notice>}
-          <FormFooter>
-            {shown.lines.length > 0 && (
-              <Button look="primary" disabled={!read.isSuccess || apply.isPending} onClick={() => apply.mutate(shown)}>
-                {shown.errors.length > 0
-                  ? t`Import without these rows`
-                  : isDelivery
-                    ? t`Add to stock`
-                    : t`Update stock levels`}
-              </Button>
+            {!isBlocked(shown.mapping) && !read.isError && (
+              <StockLines
+                file={shown}
+                isDelivery={isDelivery}
+                table={table}
+                onConfirm={(row) => readAs({ ...reading, confirmed: [...reading.confirmed, row] })}
+              />
             )}
-            <Button onClick={discard} disabled={apply.isPending}>
-              {t`Choose another file`}
-            </Button>
-          </FormFooter>
+            {apply.isError && <Notice tone="bad">{describeError(apply.error)}</Notice>}
+            <FormFooter>
+              {shown.lines.length > 0 && !isBlocked(shown.mapping) && (
+                <Button
+                  look="primary"
+                  disabled={!read.isSuccess || apply.isPending}
+                  onClick={() => apply.mutate(shown)}
+                >
+                  {shown.errors.length > 0
+                    ? t`Import without these rows`
+                    : isDelivery
+                      ? t`Add to stock`
+                      : t`Update stock levels`}
+                </Button>
+              )}
+              <Button onClick={discard} disabled={apply.isPending}>
+                {t`Choose another file`}
+              </Button>
+            </FormFooter>
+          </TableScreen>
         </Section>
       )}
       {unfit !== null && <Notice tone="bad">{unfit}</Notice>}

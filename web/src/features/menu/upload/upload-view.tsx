@@ -17,7 +17,8 @@ import { FileDrop } from "./file-drop";
 import { isEncodingError } from "./letters";
 import { LettersForm } from "./letters-form";
 import { isBlocked, mappingOf, type Mapping } from "~/lib/imports/mapping";
-import { MappingForm } from "~/components/imports/mapping-form";
+import { TableScreen } from "~/components/imports/table-screen";
+import type { Correctable } from "~/lib/imports/corrections";
 import { Preview } from "./preview";
 import { Published } from "./published";
 import { describeRefusal } from "./refusal";
@@ -81,6 +82,22 @@ export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
   const isDoubtful = isEncodingError(preview.error);
   const isAsking = isBlocked(mappingOf(preview.error));
   const isPreviewing = shown !== null && !commit.isSuccess;
+  const mapping = shown?.mapping ?? unmapped;
+  const table: Correctable | undefined = mapping
+    ? {
+        mapping,
+        stated: options.stated,
+        isBusy: preview.isPending,
+        onChange: (stated) => readAgain({ ...options, stated }),
+      }
+    : undefined;
+  const refusal = preview.isError && !isDoubtful && !isAsking && (
+    <Notice tone="bad">
+      {describeRefusal(preview.error).map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+    </Notice>
+  );
 
   return (
     <div className="stack">
@@ -95,40 +112,41 @@ export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
         </Notice>
       )}
       {commit.isSuccess && !stock.isPending && next}
-      {isPreviewing && file !== null ? (
-        <Preview
-          bar={bar}
-          fileName={file.name}
-          preview={shown}
-          options={options}
-          isReading={preview.isPending}
-          isCommitting={commit.isPending}
-          error={commit.error}
-          onReadAgain={readAgain}
-          onCommit={() => commit.mutate(shown, { onSuccess: recordStock })}
-          onDiscard={discard}
-        />
-      ) : unmapped !== null && file !== null ? (
+      {file !== null && (isPreviewing || unmapped !== null) ? (
         <Section title={file.name}>
-          <MappingForm
-            mapping={unmapped}
-            stated={options.stated}
-            isBusy={preview.isPending}
-            onChange={(stated) => readAgain({ ...options, stated })}
-          />
-          <Button onClick={discard}>{t`Choose another file`}</Button>
+          <TableScreen
+            table={table}
+            errors={shown ? [...shown.errors, ...shown.left_out] : []}
+            isLocked={commit.isPending}
+          >
+            {refusal}
+            {shown !== null ? (
+              <Preview
+                bar={bar}
+                table={table}
+                preview={shown}
+                options={options}
+                isReading={preview.isPending}
+                isCommitting={commit.isPending}
+                error={commit.error}
+                onReadAgain={readAgain}
+                onCommit={() => commit.mutate(shown, { onSuccess: recordStock })}
+                onDiscard={discard}
+              />
+            ) : (
+              <div>
+                <Button onClick={discard}>{t`Choose another file`}</Button>
+              </div>
+            )}
+          </TableScreen>
         </Section>
       ) : (
-        <FileDrop isBusy={preview.isPending} onFile={choose} />
+        <>
+          <FileDrop isBusy={preview.isPending} onFile={choose} />
+          {refusal}
+        </>
       )}
       {unfit !== null && <Notice tone="bad">{unfit}</Notice>}
-      {preview.isError && !isDoubtful && !isAsking && (
-        <Notice tone="bad">
-          {describeRefusal(preview.error).map((text) => (
-            <p key={text}>{text}</p>
-          ))}
-        </Notice>
-      )}
       {!isPreviewing && isDoubtful && (
         <LettersForm
           codePage={options.codePage}
@@ -137,28 +155,34 @@ export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
         />
       )}
       {!isPreviewing && unmapped === null && <Downloads bar={bar} />}
-      <Section title={t`File format`}>
-        <p>
-          {t`Item exports from Square, Loyverse, SumUp, Zettle, Shopify and WooCommerce can be imported as they are.`}
-        </p>
-        <p>
-          {t`You can also import a saved recipe web page, a Bar Assistant export or drinks from TheCocktailDB. These don’t include prices.`}
-        </p>
-        <p>
-          {t`Use any spreadsheet, with one row per ingredient. Put the section and price on each drink’s first row. Write amounts as you would in a recipe: 1 1/2 oz, 2–3 dashes, juice of ½.`}
-        </p>
-        {/* It scrolls sideways on a phone, so the keyboard must reach it. */}
-        {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
-        <pre className={styles.example} tabIndex={0} role="region" aria-label={t`Example`}>
-          {TEMPLATE_CSV}
-        </pre>
-        <p>
-          <a href={TEMPLATE_ADDRESS} download="menu-template.csv">
-            {t`Download this example`}
-          </a>
-        </p>
-      </Section>
+      {!isPreviewing && unmapped === null && <FileFormat />}
     </div>
+  );
+}
+
+function FileFormat() {
+  return (
+    <Section title={t`File format`}>
+      <p>
+        {t`Item exports from Square, Loyverse, SumUp, Zettle, Shopify and WooCommerce can be imported as they are.`}
+      </p>
+      <p>
+        {t`You can also import a saved recipe web page, a Bar Assistant export or drinks from TheCocktailDB. These don’t include prices.`}
+      </p>
+      <p>
+        {t`Use any spreadsheet, with one row per ingredient. Put the section and price on each drink’s first row. Write amounts as you would in a recipe: 1 1/2 oz, 2–3 dashes, juice of ½.`}
+      </p>
+      {/* It scrolls sideways on a phone, so the keyboard must reach it. */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
+      <pre className={styles.example} tabIndex={0} role="region" aria-label={t`Example`}>
+        {TEMPLATE_CSV}
+      </pre>
+      <p>
+        <a href={TEMPLATE_ADDRESS} download="menu-template.csv">
+          {t`Download this example`}
+        </a>
+      </p>
+    </Section>
   );
 }
 

@@ -1,57 +1,20 @@
 import { plural, t } from "@lingui/core/macro";
 import { useState } from "react";
-import type { BottleRequest, ListedBottleAnswer } from "~/client/types.gen";
+import type { BottleListAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
-import { compareNames } from "~/lib/formats";
-import { Field, Select, TextArea } from "~/components/field";
+import { Field, TextArea } from "~/components/field";
+import { TableScreen } from "~/components/imports/table-screen";
+import { FieldGroup, Form } from "~/components/staff/form";
+import { Notice, Skeleton } from "~/components/states";
 import type { Correctable } from "~/lib/imports/corrections";
-import { isBlocked, mappingOf, NOTHING_STATED } from "~/lib/imports/mapping";
-import { MappingForm } from "~/components/imports/mapping-form";
-import { FieldGroup, FieldRow, Form } from "~/components/staff/form";
-import { Skeleton } from "~/components/states";
-import { ApiProblem } from "~/lib/problem";
-import { ListRemarks } from "./list-remarks";
+import { isBlocked, mappingOf, NOTHING_STATED, type Mapping, type Stated } from "~/lib/imports/mapping";
+import { ApiProblem, describeError } from "~/lib/problem";
 import { useReadList, useSaveShelf, useShelf } from "./api";
+import { BottleFields, listChoices, requestOf, type NewBottle } from "./bottle-fields";
 import type { Kind } from "./groups";
-
-const LEFT_OUT = "-";
-
-/** A bottle to add. `choice` is the id of its kind, or a group if it matches no kind. */
-interface Row {
-  name: string;
-  choice: string;
-  abv: string;
-  packs: string;
-  sizeMl: number | null;
-  isAsked: boolean;
-}
-
-function otherKinds(): [Kind["group"], string][] {
-  return [
-    ["spirits", t`Another spirit`],
-    ["liqueurs", t`Another liqueur`],
-    ["wine", t`Another wine`],
-    ["mixers", t`Another mixer or juice`],
-    ["syrups", t`Another syrup`],
-  ];
-}
-
-function rowOf({ name, kind, abv_permille: permille, packs, size_ml: sizeMl }: ListedBottleAnswer): Row {
-  const abv = permille === null ? "" : String(permille / 10);
-  return { name, choice: kind ?? "", abv, packs: packs ?? "", sizeMl, isAsked: kind === null || permille === null };
-}
-
-function requestOf({ name, choice, abv, packs, sizeMl }: Row): BottleRequest {
-  const group = otherKinds().find(([one]) => one === choice)?.[0];
-  return {
-    name,
-    ...(group === undefined ? { kind: choice } : { group }),
-    abv_permille: Math.round(Number(abv) * 10) || Number(Number(abv) > 0), // A trace of alcohol is not 0.
-    packs: packs.trim().replace(",", ".") || null,
-    size_ml: sizeMl,
-  };
-}
+import { ListRemarks } from "./list-remarks";
+import { ListedBottles } from "./listed-bottles";
 
 interface AddBottlesProps {
   bar: string;
@@ -76,139 +39,124 @@ export function AddBottles({ name, kind, ...props }: AddBottlesProps) {
 
 type Props = Omit<AddBottlesProps, "name" | "kind">;
 
-function OneBottle({ name, kind, ...props }: Props & { name: string; kind: string | undefined }) {
-  const { data, isPending } = useShelf(props.bar, name);
-  if (isPending) return <Skeleton rows={2} label={t`Loading menu and stock`} />;
-  const choice = kind ?? (data?.found_uncertain ? null : data?.found_bottle) ?? "";
-  const row = { name, choice, abv: "", packs: "", sizeMl: null, isAsked: true };
-  return <Review {...props} start={[row]} />;
-}
-
-function BottleList(props: Props) {
-  const [text, setText] = useState("");
-  const read = useReadList(props.bar);
-  const { list, stated = NOTHING_STATED, confirm = [] } = read.variables ?? {};
-  const mapping = read.data?.mapping ?? mappingOf(read.error);
-  const table: Correctable | undefined =
-    list && mapping
-      ? { mapping, stated, isBusy: false, onChange: (changed) => read.mutate({ list, stated: changed }) }
-      : undefined;
-  const remarks = (
-    <>
-      {table && <MappingForm {...table} isStock />}
-      {read.data !== undefined && (
-        <ListRemarks
-          list={read.data}
-          table={table}
-          onConfirm={(row) => list && read.mutate({ list, stated, confirm: [...confirm, row] })}
-        />
-      )}
-    </>
-  );
-  if (isBlocked(mapping)) return remarks;
-  if (read.data !== undefined && read.data.bottles.some(({ tracked }) => !tracked))
-    return (
-      <div className="stack">
-        {remarks}
-        {!table && text !== "" && read.data.errors.length > 0 && <Button onClick={read.reset}>{t`Edit`}</Button>}
-        <Review {...props} start={read.data.bottles.filter(({ tracked }) => !tracked).map(rowOf)} />
-      </div>
-    );
-  return (
-    <Form
-      submit={t`Continue`}
-      status={read}
-      isDisabled={text.trim() === ""}
-      onSubmit={() => read.mutate({ list: new Blob([text]), stated: NOTHING_STATED })}
-    >
-      {remarks}
-      <TextArea
-        label={t`One bottle on each line`}
-        rows={8}
-        placeholder={"Tanqueray\n2 x Campari 1 l"}
-        value={text}
-        onChange={(event) => setText(event.currentTarget.value)}
-      />
-      <Field
-        label={t`Or choose a text file or spreadsheet`}
-        type="file"
-        onChange={({ currentTarget: { files } }) =>
-          files?.[0] && read.mutate({ list: files[0], stated: NOTHING_STATED })
-        }
-      />
-    </Form>
-  );
-}
-
-function Review({ bar, kinds, start, barcode, onAdded, onClose }: Props & { start: Row[] }) {
-  const [rows, setRows] = useState(() => start.toSorted((a, b) => Number(b.isAsked) - Number(a.isAsked)));
+function useAddBottles({ bar, barcode, onAdded, onClose }: Props) {
   const save = useSaveShelf(bar);
-  const wanted = rows.filter(({ choice }) => choice !== LEFT_OUT);
-  const options = [
-    ["", t`Choose…`] as const,
-    ...otherKinds(),
-    ...kinds.map(({ id, name }) => [id, name] as const).toSorted((a, b) => compareNames(a[1], b[1])),
-    ...(rows.length > 1 ? [[LEFT_OUT, t`Leave out`] as const] : []),
-  ];
-  const errorAt = (row: Row, field: string) => {
-    const place = save.variables?.change.bottles?.findIndex(({ name }) => name === row.name);
+  const errorAt = (name: string, field: string) => {
+    const place = save.variables?.change.bottles?.findIndex((bottle) => bottle.name === name);
     return save.error instanceof ApiProblem ? save.error.messageAt(`/bottles/${place}/${field}`) : undefined;
   };
-  const submit = () =>
+  const onSubmit = (bottles: NewBottle[]) =>
     save.mutate(
-      { change: { bottles: wanted.map(requestOf) }, barcode },
+      { change: { bottles: bottles.map(requestOf) }, barcode },
       {
         onSuccess: ({ created }) => {
           onAdded(
-            wanted.map(({ name }) => name),
+            bottles.map(({ name }) => name),
             created,
           );
           onClose();
         },
       },
     );
+  return { status: save, errorAt, onSubmit };
+}
+
+function OneBottle({ name, kind, ...props }: Props & { name: string; kind: string | undefined }) {
+  const { data, isPending } = useShelf(props.bar, name);
+  const { status, errorAt, onSubmit } = useAddBottles(props);
+  const [edits, setEdits] = useState<Partial<NewBottle>>({});
+  if (isPending) return <Skeleton rows={2} label={t`Loading menu and stock`} />;
+  const choice = kind ?? (data?.found_uncertain ? null : data?.found_bottle) ?? "";
+  const bottle = { name, choice, abv: "", packs: "", sizeMl: null, ...edits };
   return (
     <Form
       isPinned
-      submit={plural(wanted.length, { one: "Add # bottle", other: "Add # bottles" })}
-      status={save}
-      isDisabled={wanted.length === 0 || wanted.some(({ choice }) => choice === "")}
-      onSubmit={submit}
+      submit={plural(1, { one: "Add # bottle", other: "Add # bottles" })}
+      status={status}
+      isDisabled={bottle.choice === ""}
+      onSubmit={() => onSubmit([bottle])}
     >
-      {rows.map((row, at) => {
-        const edit = (edits: Partial<Row>) => setRows(rows.with(at, { ...row, ...edits }));
-        const pack = kinds.find(({ id }) => id === row.choice)?.pack;
-        return (
-          <FieldGroup key={row.name} legend={row.sizeMl === null ? row.name : `${row.name}, ${row.sizeMl} ml`}>
-            <Select label={t`Counts as`} value={row.choice} options={options} onChange={(choice) => edit({ choice })} />
-            {row.choice !== LEFT_OUT && (
-              <FieldRow>
-                <Field
-                  label={t`ABV (%)`}
-                  type="number"
-                  required
-                  min={0}
-                  max={100}
-                  step="any"
-                  value={row.abv}
-                  error={errorAt(row, "abv_permille")}
-                  onChange={(event) => edit({ abv: event.currentTarget.value })}
-                />
-                {(pack !== null || row.sizeMl !== null) && (
-                  <Field
-                    label={t`How many`}
-                    inputMode="decimal"
-                    placeholder={String(pack?.count ?? 1)}
-                    value={row.packs}
-                    error={errorAt(row, "packs")}
-                    onChange={(event) => edit({ packs: event.currentTarget.value })}
-                  />
-                )}
-              </FieldRow>
-            )}
-          </FieldGroup>
-        );
-      })}
+      <FieldGroup legend={name}>
+        <BottleFields
+          requiresAbv
+          bottle={bottle}
+          kinds={props.kinds}
+          choices={[["", t`Choose…`], ...listChoices(props.kinds)]}
+          errorAt={(field) => errorAt(name, field)}
+          onChange={(changed) => setEdits({ ...edits, ...changed })}
+        />
+      </FieldGroup>
     </Form>
+  );
+}
+
+function BottleList(props: Props) {
+  const [text, setText] = useState("");
+  // Both stay visible while the list is parsed again.
+  const [shown, setShown] = useState<BottleListAnswer | null>(null);
+  const [mapping, setMapping] = useState<Mapping | null>(null);
+  const read = useReadList(props.bar);
+  const adding = useAddBottles(props);
+  const readAs = (list: Blob, stated: Stated, confirm: number[] = []) =>
+    read.mutate(
+      { list, stated, confirm },
+      {
+        onSettled: (answer, error) => {
+          setShown(answer && !isBlocked(answer.mapping) ? answer : null);
+          setMapping(answer?.mapping ?? mappingOf(error) ?? mapping);
+        },
+      },
+    );
+  const startOver = () => {
+    setShown(null);
+    setMapping(null);
+    read.reset();
+    adding.status.reset();
+  };
+
+  if (read.variables === undefined || (shown === null && mapping === null))
+    return (
+      <Form
+        submit={t`Continue`}
+        status={read}
+        isDisabled={text.trim() === ""}
+        onSubmit={() => readAs(new Blob([text]), NOTHING_STATED)}
+      >
+        <TextArea
+          label={t`One bottle on each line`}
+          rows={8}
+          placeholder={"Tanqueray\n2 x Campari 1 l"}
+          value={text}
+          onChange={(event) => setText(event.currentTarget.value)}
+        />
+        <Field
+          label={t`Or choose a text file or spreadsheet`}
+          type="file"
+          onChange={({ currentTarget: { files } }) => files?.[0] && readAs(files[0], NOTHING_STATED)}
+        />
+      </Form>
+    );
+  const { list, stated, confirm = [] } = read.variables;
+  const table: Correctable | undefined = mapping
+    ? { mapping, stated, isBusy: read.isPending, onChange: (changed) => readAs(list, changed) }
+    : undefined;
+  return (
+    <div className="stack">
+      <TableScreen table={table} errors={shown?.errors ?? []} isLocked={adding.status.isPending}>
+        {read.isError && !isBlocked(mappingOf(read.error)) && <Notice tone="bad">{describeError(read.error)}</Notice>}
+        {shown && (
+          <ListRemarks list={shown} table={table} onConfirm={(row) => readAs(list, stated, [...confirm, row])} />
+        )}
+        <ListedBottles
+          {...adding}
+          kinds={props.kinds}
+          listed={shown?.bottles.filter(({ tracked }) => !tracked) ?? []}
+          isOutdated={read.isPending}
+        />
+        <Button disabled={adding.status.isPending} onClick={startOver}>
+          {list instanceof File ? t`Choose another file` : t`Edit`}
+        </Button>
+      </TableScreen>
+    </div>
   );
 }

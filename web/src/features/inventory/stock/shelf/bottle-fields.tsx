@@ -1,0 +1,96 @@
+import { t } from "@lingui/core/macro";
+import type { BottleRequest } from "~/client/types.gen";
+import { Field, Select } from "~/components/field";
+import { FieldRow } from "~/components/staff/form";
+import { sortByName } from "~/lib/formats";
+import type { Kind } from "./groups";
+
+export const LEFT_OUT = "-";
+
+/** A bottle to add. `choice` is the id of its kind, a group if it matches no kind, or empty if it is unknown. */
+export interface NewBottle {
+  name: string;
+  choice: string;
+  abv: string;
+  packs: string;
+  sizeMl: number | null;
+  isAmountUnknown?: boolean;
+}
+
+function otherKinds(): [Kind["group"], string][] {
+  return [
+    ["spirits", t`Another spirit`],
+    ["liqueurs", t`Another liqueur`],
+    ["wine", t`Another wine`],
+    ["mixers", t`Another mixer or juice`],
+    ["syrups", t`Another syrup`],
+  ];
+}
+
+export function listChoices(kinds: readonly Kind[]): (readonly [string, string])[] {
+  return [...otherKinds(), ...sortByName(kinds).map(({ id, name }) => [id, name] as const)];
+}
+
+export function requestOf({ name, choice, abv, packs, sizeMl, isAmountUnknown }: NewBottle): BottleRequest {
+  const group = otherKinds().find(([other]) => other === choice)?.[0];
+  const permille = Math.round(Number(abv) * 10) || Number(Number(abv) > 0); // A trace of alcohol is not 0.
+  return {
+    name,
+    ...(group === undefined ? { kind: choice || null } : { group }),
+    abv_permille: abv === "" ? null : permille,
+    packs: packs.trim().replace(",", ".") || null,
+    size_ml: sizeMl,
+    // A node of an earlier release refuses these fields, so they are sent only if needed.
+    ...((choice === "" || abv === "") && { allow_unknown: true }),
+    ...(isAmountUnknown && { amount_unknown: true }),
+  };
+}
+
+interface BottleFieldsProps {
+  bottle: NewBottle;
+  kinds: readonly Kind[];
+  choices: readonly (readonly [string, string])[];
+  /** Whether the fields answer for several bottles, which keep their own counts. */
+  isShared?: boolean;
+  requiresAbv?: boolean;
+  errorAt?(field: string): string | undefined;
+  onChange(edits: Partial<NewBottle>): void;
+}
+
+export function BottleFields({ bottle, kinds, choices, isShared, requiresAbv, errorAt, onChange }: BottleFieldsProps) {
+  const pack = kinds.find(({ id }) => id === bottle.choice)?.pack;
+  const isWanted = bottle.choice !== LEFT_OUT;
+  return (
+    <FieldRow>
+      <Select
+        label={t`Counts as`}
+        value={bottle.choice}
+        options={choices}
+        onChange={(choice) => onChange({ choice })}
+      />
+      {isWanted && (
+        <Field
+          label={t`ABV (%)`}
+          type="number"
+          required={requiresAbv}
+          min={0}
+          max={100}
+          step="any"
+          value={bottle.abv}
+          error={errorAt?.("abv_permille")}
+          onChange={(event) => onChange({ abv: event.currentTarget.value })}
+        />
+      )}
+      {isWanted && !isShared && (pack !== null || bottle.sizeMl !== null) && (
+        <Field
+          label={t`How many`}
+          inputMode="decimal"
+          placeholder={bottle.isAmountUnknown ? t`Not tracked` : String(pack?.count ?? 1)}
+          value={bottle.packs}
+          error={errorAt?.("packs")}
+          onChange={(event) => onChange({ packs: event.currentTarget.value })}
+        />
+      )}
+    </FieldRow>
+  );
+}

@@ -1,0 +1,33 @@
+import { fireEvent, render } from "@testing-library/react";
+import { expect, test, vi } from "vitest";
+import { requestOf, type NewBottle } from "./bottle-fields";
+import { ListedBottles } from "./listed-bottles";
+
+test("unknown bottles are added as they are, or with one answer that spares a listed ABV", () => {
+  const onSubmit = vi.fn<(bottles: NewBottle[]) => void>();
+  const unknown = { row: 1, kind: null, packs: null, size_ml: null, tracked: false, amount_unknown: false };
+  const view = render(
+    <ListedBottles
+      listed={[
+        { ...unknown, name: "Zirbel", abv_permille: null },
+        { ...unknown, name: "Enzian", abv_permille: 380 },
+      ]}
+      kinds={[]}
+      status={{ isPending: false, error: null }}
+      isOutdated={false}
+      errorAt={() => undefined}
+      onSubmit={onSubmit}
+    />,
+  );
+  const submit = () => {
+    fireEvent.click(view.getByRole("button", { name: "Add 2 bottles" }));
+    return onSubmit.mock.lastCall?.[0].map(requestOf);
+  };
+  expect(submit()).toMatchObject(
+    [null, 380].map((abv_permille) => ({ kind: null, abv_permille, allow_unknown: true })),
+  );
+  fireEvent.change(view.getByLabelText("Counts as"), { target: { value: "liqueurs" } });
+  fireEvent.change(view.getByLabelText("ABV (%)"), { target: { value: "30" } });
+  expect(submit()).toMatchObject([300, 380].map((abv_permille) => ({ group: "liqueurs", abv_permille })));
+  view.unmount();
+});

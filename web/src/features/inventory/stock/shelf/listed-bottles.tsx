@@ -1,0 +1,110 @@
+import { plural, t } from "@lingui/core/macro";
+import { useState } from "react";
+import type { ListedBottleAnswer } from "~/client/types.gen";
+import imports from "~/components/imports/imports.module.css";
+import { FieldGroup, Form } from "~/components/staff/form";
+import { List, ListRow } from "~/components/staff/list";
+import { Hint } from "~/components/staff/section";
+import { describeAlcohol } from "~/lib/label";
+import { joinNames } from "~/lib/lists";
+import { BottleFields, LEFT_OUT, listChoices, requestOf, type NewBottle } from "./bottle-fields";
+import type { Kind } from "./groups";
+
+const NAMED_MAX = 8;
+
+type Edits = ReadonlyMap<string | null, Partial<NewBottle>>;
+
+interface ListedBottlesProps {
+  listed: readonly ListedBottleAnswer[];
+  kinds: readonly Kind[];
+  status: { isPending: boolean; error: unknown };
+  /** Whether `listed` does not reflect the latest choices for the table. */
+  isOutdated: boolean;
+  errorAt(name: string, field: string): string | undefined;
+  onSubmit(bottles: NewBottle[]): void;
+}
+
+const isUnknown = ({ kind, abv_permille: permille }: ListedBottleAnswer) => kind === null || permille === null;
+
+/** A shared answer never replaces an ABV that the list gives. */
+function bottleOf(listed: ListedBottleAnswer, shared: Partial<NewBottle> = {}): NewBottle {
+  const { name, kind, abv_permille: permille, packs, size_ml: sizeMl, amount_unknown: isAmountUnknown } = listed;
+  const abv = permille === null ? (shared.abv ?? "") : String(permille / 10);
+  return { name, choice: shared.choice ?? kind ?? "", abv, packs: packs ?? "", sizeMl, isAmountUnknown };
+}
+
+function withEdits(all: Edits, key: string | null, edits: Partial<NewBottle>): Edits {
+  return new Map(all).set(key, { ...all.get(key), ...edits });
+}
+
+/** The bottles that a list will add. The unknown ones can be answered for each kind, one by one, or not at all. */
+export function ListedBottles({ listed, kinds, status, isOutdated, errorAt, onSubmit }: ListedBottlesProps) {
+  const [byKind, setByKind] = useState<Edits>(new Map());
+  const [byName, setByName] = useState<Edits>(new Map());
+  const [opened, setOpened] = useState<string | null>(null);
+  if (listed.length === 0) return null;
+  const choices = [["", t`Decide later`] as const, [LEFT_OUT, t`Leave out`] as const, ...listChoices(kinds)];
+  const nameChoice = (choice: string | null) => (choice ? choices.find(([id]) => id === choice)?.[1] : t`Unknown kind`);
+  const unknown = listed.filter(isUnknown);
+  const bottles = listed.map((bottle) => ({
+    ...bottleOf(bottle, isUnknown(bottle) ? byKind.get(bottle.kind) : undefined),
+    ...byName.get(bottle.name),
+  }));
+  const wanted = bottles.filter(({ choice }) => choice !== LEFT_OUT);
+
+  const showQuestion = (kind: string | null) => {
+    const names = unknown.filter((bottle) => bottle.kind === kind).map(({ name }) => name);
+    return (
+      <FieldGroup key={kind} legend={`${nameChoice(kind)} (${names.length})`}>
+        <Hint>{joinNames(names, NAMED_MAX)}</Hint>
+        <BottleFields
+          {...{ kinds, choices }}
+          isShared
+          bottle={{ name: "", choice: kind ?? "", abv: "", packs: "", sizeMl: null, ...byKind.get(kind) }}
+          onChange={(edits) => setByKind(withEdits(byKind, kind, edits))}
+        />
+      </FieldGroup>
+    );
+  };
+  const showBottle = (bottle: NewBottle) => {
+    const { name, choice, packs, sizeMl, isAmountUnknown } = bottle;
+    const permille = requestOf(bottle).abv_permille ?? null;
+    const facts = [nameChoice(choice), permille !== null && describeAlcohol(permille), sizeMl && `${sizeMl} ml`];
+    const count = packs ? `× ${packs}` : isAmountUnknown && t`Not tracked`;
+    return (
+      <ListRow
+        key={name}
+        title={name}
+        detail={facts.filter(Boolean).join(" · ")}
+        end={choice !== LEFT_OUT && <span className="number">{count}</span>}
+        target={{ onAction: () => setOpened(opened === name ? null : name) }}
+      >
+        {(opened === name || errorAt(name, "abv_permille") || errorAt(name, "packs")) && (
+          <BottleFields
+            {...{ bottle, kinds, choices }}
+            errorAt={(field) => errorAt(name, field)}
+            onChange={(edits) => setByName(withEdits(byName, name, edits))}
+          />
+        )}
+      </ListRow>
+    );
+  };
+  return (
+    <Form
+      isPinned
+      submit={plural(wanted.length, { one: "Add # bottle", other: "Add # bottles" })}
+      status={status}
+      isDisabled={wanted.length === 0 || isOutdated}
+      onSubmit={() => onSubmit(wanted)}
+    >
+      {unknown.length > 0 && (
+        <div className={imports.question}>
+          <h3>{t`Bottles to check (${unknown.length})`}</h3>
+          <p>{t`Answer for several at once, or select a bottle below. You can also add them now and edit them on your shelf later.`}</p>
+          {[...new Set(unknown.map(({ kind }) => kind))].map(showQuestion)}
+        </div>
+      )}
+      <List data-testid="listed-bottles">{bottles.map(showBottle)}</List>
+    </Form>
+  );
+}
