@@ -10,6 +10,7 @@ from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.browser.chromium import PHONE, Person, running_chromium
 from bitebyte_e2e.browser.site_steps import open_session
+from bitebyte_e2e.browser.tab_steps import tab_scenario
 from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
@@ -191,3 +192,35 @@ def test_owner_creates_and_edits_a_drink_and_manages_its_ingredients(
         expect(page.get_by_role("button", name="Edit Quince")).to_have_count(0)
         assert owner.console_errors == []
         owner.close()
+
+
+def test_unfinished_recipe_is_on_the_ticket_and_is_finished_in_the_editor(
+    cluster: Cluster, artifacts_dir: Path
+) -> None:
+    url = cluster.urls["node-1"]
+    with running_chromium() as chromium, tab_scenario(chromium, url, artifacts_dir) as evening:
+        evening.request("PATCH ", {"kind": "home"})
+        cooler = {
+            "name": "Cooler",
+            "method": "Build.\nStir.",
+            "recipe": ["4 cl Gin", "Soda", "some basil"],
+        }
+        uploaded = evening.request("POST /menu-imports", cooler)
+        evening.request(f"POST /menu-imports/{uploaded['id']}/commit")
+        evening.bar.products["Cooler"] = evening.request("GET /products")["items"][-1]["id"]
+        evening.order("guest-0", Cooler=1)
+        owner = evening.device("owner", evening.work, PHONE)
+        page = owner.page
+        expect(page.get_by_test_id("ticket-recipe")).to_contain_text("some basil amount unclear")
+        owner.screenshot("unfinished-ticket")
+        page.goto(f"{evening.work}/drinks")
+        page.get_by_role("link", name="Edit Cooler").click()
+        expect(page.get_by_text("To finish", exact=True)).to_have_count(2)
+        page.get_by_label("Amount 2").fill("top")
+        expect(page.get_by_test_id("recipe-line").nth(1)).to_contain_text("100 ml")
+        owner.screenshot("unfinished-editor")
+        page.get_by_role("button", name="Save", exact=True).click()
+        row = page.get_by_test_id("bar-drink").filter(has_text="Recipe to finish")
+        expect(row).to_contain_text("Not tracked: basil")
+        row.scroll_into_view_if_needed()
+        owner.screenshot("unfinished-list")
