@@ -1,7 +1,7 @@
 """An independent model of a bar that pours kinds. It shares no code with the domain.
 
-Quantities are in centilitres, and an order lists the bottle of each one, so the model needs none of
-the domain's arithmetic.
+Quantities are a few base units, so that an error of one shows. An order lists the bottle of each
+unit, so the model needs none of the domain's arithmetic.
 """
 
 from collections.abc import Iterator
@@ -55,7 +55,7 @@ class Tally:
 
 
 @dataclass
-class Centilitre:
+class Drop:
     bottle: Bottle
     is_substitute: bool = False
     is_poured: bool = False
@@ -71,7 +71,7 @@ class Part:
     ask: Ask
     shown: list[Bottle]
     abv_max: int | None
-    units: list[Centilitre] = field(default_factory=list[Centilitre])
+    units: list[Drop] = field(default_factory=list[Drop])
 
 
 @dataclass
@@ -81,8 +81,9 @@ class Line:
     is_incomplete: bool
     quantity: int
     served: int = 0
+    has_voids: bool = False
 
-    def units(self, start: int, stop: int) -> Iterator[Centilitre]:
+    def units(self, start: int, stop: int) -> Iterator[Drop]:
         """Yields what goes into these servings."""
         for part in self.parts:
             yield from part.units[start * part.ask.size : stop * part.ask.size]
@@ -107,7 +108,7 @@ class Ticket:
         return [part for line in self.lines for part in line.parts]
 
     @property
-    def unserved(self) -> list[Centilitre]:
+    def unserved(self) -> list[Drop]:
         return [unit for line in self.lines for unit in line.units(line.served, line.quantity)]
 
 
@@ -120,7 +121,7 @@ class KindsModel:
         self.tickets = dict[str, Ticket]()
         self.tallies = list[Tally]()
 
-    def units_of(self, bottle: Bottle) -> list[Centilitre]:
+    def units_of(self, bottle: Bottle) -> list[Drop]:
         parts = (part for ticket in self.tickets.values() for part in ticket.parts)
         return [unit for part in parts for unit in part.units if unit.bottle is bottle]
 
@@ -156,7 +157,7 @@ class KindsModel:
             for _ in range(size):
                 bottle = next(bottle for bottle in sources if free[bottle])
                 free[bottle] -= 1
-                part.units.append(Centilitre(bottle, is_substitute=sources is not part.shown))
+                part.units.append(Drop(bottle, is_substitute=sources is not part.shown))
         return Ticket(lines)
 
     def _labelled(self, drink: Drink, quantity: int) -> Line:
@@ -168,7 +169,7 @@ class KindsModel:
         allergens = set(drink.allergens).union(*filter(None, declared))
         return Line(parts, allergens, None in declared, quantity)
 
-    def pour(self, ticket: Ticket, units: list[Centilitre]) -> None:
+    def pour(self, ticket: Ticket, units: list[Drop]) -> None:
         ticket.was_poured = True
         for unit in units:
             unit.is_poured, unit.seen_by = True, None

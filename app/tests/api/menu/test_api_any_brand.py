@@ -467,24 +467,6 @@ async def test_next_bottle_goes_to_the_front_of_the_queue(http: Http, left_ml: i
     assert await host.short_ids() == set(ids[1 + left_ml // 40 :])
 
 
-@pytest.mark.parametrize("step", ["rejected", "void"])
-async def test_waiting_order_gets_the_stock_that_another_frees(http: Http, step: str) -> None:
-    host = await gin_host(http, 40, 80)
-    named = await host.add_drink("Named", {"ingredient": "Roku", "amount": "4 cl"})
-    body = {"lines": [{"product_id": named["id"], "quantity": 2}]}
-    path = f"/orders/{(await host.send('POST', f'{host.path}/orders', body))['id']}"
-    waiting = await host.order("Neat")
-    await host.set_level("Larios", "0")
-    assert await host.short_ids() == {waiting["id"]}
-    headers = {"If-Match": "*", "Idempotency-Key": f"key-{new_number()}"}
-    if step == "void":
-        void = {"changes": [{"action": "void", "line": 0, "quantity": 1}], "reason": "Too many"}
-        await host.http.post(f"{path}/edits", void, headers=headers, status=200)
-    else:
-        await host.http.post(f"{path}/transitions", {"to": step}, headers=headers, status=200)
-    assert not await host.short_ids()
-
-
 async def test_long_queue_moves_to_the_next_bottle_in_one_command(
     http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -1,7 +1,6 @@
 """Tests recipe lines that ask for a kind, from the order to the pour."""
 
 from random import Random
-from typing import Any
 
 import pytest
 from bar_scene import takes
@@ -35,13 +34,6 @@ def test_a_drink_finishes_one_bottle_and_goes_on_with_the_next() -> None:
     assert (bar.gins(), order.lines[0].substitutions) == ([(0, 0), (670, 0)], ())
     bar.accept(RecallOrder, order_id=order.id, expected_version=order.version)
     assert bar.gins() == [(20, 20), (700, 30)]
-
-
-def test_the_preferred_bottle_goes_first_but_a_drink_that_names_it_has_priority() -> None:
-    bar = GinScene(b=70)
-    bar.change(bar.b, preference=1)
-    bar.order((bar.shot, 1), (bar.product(takes(bar.b, "50")), 1))
-    assert bar.gins() == [(700, 30), (70, 70)]
 
 
 @pytest.mark.parametrize(("kind", "shots"), [("venue", 2), ("home", 16)])
@@ -126,34 +118,6 @@ def test_the_label_covers_every_bottle_that_could_be_poured() -> None:
     contents = {row.ingredient_id: row for row in rows if isinstance(row, IngredientContents)}
     label = label_of(bar.listed(), bar.listed().recipe, contents)
     assert (label.allergens, label.abv_permille, label.is_incomplete) == (("nuts",), 470, False)
-
-
-@pytest.mark.parametrize(
-    ("seen", "later", "moves"),
-    [
-        ((400, ("nuts",)), (400, ("nuts",)), True),
-        ((None, None), (None, None), True),
-        ((400, ()), (375, ()), True),
-        ((400, ()), (400, ("nuts",)), False),
-        ((400, ()), (400, None), False),
-        ((0, ()), (400, ()), False),
-    ],
-)
-@pytest.mark.parametrize("is_new", [False, True], ids=["corrected", "new"])
-def test_an_order_moves_only_to_a_bottle_that_its_label_covered(
-    seen: Any, later: Any, moves: bool, is_new: bool
-) -> None:
-    bar = GinScene()
-    bar.declare(bar.a, 0, ())
-    bar.declare(bar.b, *seen)
-    order, other = bar.order((bar.shot, 1)), bar.b
-    if is_new:
-        bar.count(bar.b, 0)
-        other = bar.add_gin("C", 700, is_kept=False)
-    bar.declare(other, *later)
-    bar.count(bar.a, 0)
-    bar.move(order.id, *MADE)
-    assert bar.stock(other) == (650 if moves else 700, 0)
 
 
 def test_served_drinks_stay_with_their_bottle_when_the_rest_moves() -> None:

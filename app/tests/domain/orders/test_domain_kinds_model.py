@@ -1,5 +1,7 @@
 """Applies random commands in memory, and compares the state with `kinds_model` after each."""
 
+from collections import Counter
+from itertools import groupby
 from random import Random
 from typing import Any
 
@@ -24,10 +26,10 @@ from bitebyte.domain.menu.product_commands import CreateProduct
 from bitebyte.domain.menu.product_details import DetailsChange
 from bitebyte.domain.orders.edits import EditOrder, LineEdit
 from bitebyte.domain.orders.merging.commands import MergeIngredient, RemoveIngredient
+from bitebyte.domain.orders.order import LineTerms, ReservationLine
 from bitebyte.domain.orders.recalls import RecallOrder
 from bitebyte.read_models.servings import orderable_servings
 
-CL = 10_000
 KINDS = ("Gin", "Bourbon", "Rye whiskey")
 STEPS = ("placed", "accepted", "preparing", "ready")
 STEP_COUNT = 150
@@ -77,8 +79,7 @@ class Evening:
         recipe = tuple(
             takes(
                 self.anchors[ask.wanted] if isinstance(ask.wanted, str) else ask.wanted.id,
-                str(ask.size),
-                "cl",
+                str(ask.size / 1000),
                 kind=ask.wanted if isinstance(ask.wanted, str) else "",
                 or_else=(ask.substitute.id,) if ask.substitute else (),
             )
@@ -116,7 +117,7 @@ class Evening:
 
     def count(self, bottle: Bottle) -> None:
         if bottle.is_tracked:
-            counted = self.random.choice((0, 0, 0, 2, 7, 30))
+            counted = self.random.choice((0, 0, 0, 1, 7, 30))
             self.record(bottle, "count", counted, allows_shortfall=True)
             self.model.count(bottle, counted)
         else:
@@ -129,7 +130,7 @@ class Evening:
             bottle.book += received
 
     def record(self, bottle: Bottle, kind: str, quantity: int, **fields: Any) -> None:
-        self.bar.accepted(self.bar.movement(bottle.id, kind, str(quantity), unit="cl", **fields))
+        self.bar.accepted(self.bar.movement(bottle.id, kind, str(quantity / 1000), **fields))
 
     def declare(self, bottle: Bottle) -> None:
         bottle.abv = self.random.choice((None, 0, 400, 400, 570))
@@ -193,7 +194,7 @@ class Evening:
 
     def void(self, order_id: str, ticket: Ticket) -> None:
         if line := self.edit(order_id, ticket, "void"):
-            line.quantity -= 1
+            line.quantity, line.has_voids = line.quantity - 1, True
             for part in line.parts:
                 del part.units[-part.ask.size :]
 
@@ -216,7 +217,9 @@ class Evening:
     def compare_menu(self, drink: Drink) -> None:
         kinds = find_or(self.bar.state, BarKinds(self.bar.bar_id))
         stock = {bottle.id: self.bar.get_ingredient(bottle.id) for bottle in self.model.bottles}
-        left = orderable_servings(with_bottles(self.bar.get_product(drink.id), kinds), stock).left
+        servings = orderable_servings(with_bottles(self.bar.get_product(drink.id), kinds), stock)
+        left = servings.left
+        assert servings.is_makeable == (left != 0)
         assert self.model.ticket_for([(drink, 100 if left is None else left)])
         assert left is None or left >= 100 or not self.model.ticket_for([(drink, left + 1)])
 
@@ -227,8 +230,8 @@ class Evening:
         for kind in KINDS:
             assert kinds.poured_ids(kind, "ul") == tuple(x.id for x in self.model.poured(kind))
         for bottle in self.model.bottles:
-            row, free = self.bar.get_ingredient(bottle.id), self.model.free(bottle) * CL
-            assert (row.book, row.missing) == (bottle.book * CL, max(-free, 0))
+            row, free = self.bar.get_ingredient(bottle.id), self.model.free(bottle)
+            assert (row.book, row.missing) == (bottle.book, max(-free, 0))
             assert row.on_sale == max(free, 0) * bottle.is_tracked
 
     def compare_order(self, order_id: str, ticket: Ticket) -> None:
@@ -236,9 +239,30 @@ class Evening:
         for at, line in enumerate(ticket.lines):
             for stored, start in ((order.reservation, 0), (order.unserved, line.served)):
                 own = [take for take in stored if take.line_index == at]
-                ids = [take.ingredient_id for take in own for _ in range(take.quantity_base // CL)]
+                ids = [take.ingredient_id for take in own for _ in range(take.quantity_base)]
                 assert ids == [unit.bottle.id for unit in line.units(start, line.quantity)]
                 assert all(take.quantity_base > 0 for take in own)
+            if terms := order.lines[at].kind_terms:
+                self.compare_ticket(
+                    line, terms, [x for x in order.reservation if x.line_index == at]
+                )
+
+    def compare_ticket(self, line: Line, terms: LineTerms, own: list[ReservationLine]) -> None:
+        """Compares the label's bottles, and what the bartender is told to pour."""
+        for part, sold in zip(line.parts, terms.recipe or (), strict=True):
+            assert set(sold.poured_ids) == {bottle.id for bottle in part.shown}
+        if any(unit.merged_from for unit in line.units(0, line.quantity)):
+            return  # The ticket keeps the name that the bottle had.
+        drawn = Counter(
+            unit.bottle.id for x in line.parts if isinstance(x.ask.wanted, str) for unit in x.units
+        )
+        for sold in () if line.has_voids else terms.recipe or ():
+            assert drawn[sold.ingredient_id] == max((drawn[x] for x in sold.poured_ids), default=0)
+        assert [take.draw and take.draw.name for take in own] == [
+            self.bar.get_ingredient(bottle.id).name if isinstance(part.ask.wanted, str) else ""
+            for part in line.parts
+            for bottle, _ in groupby(unit.bottle for unit in part.units)
+        ]
 
     def compare_ledger(self) -> None:
         rows = self.bar.state.rows.values()
@@ -247,7 +271,7 @@ class Evening:
             (row.ingredient_id, row.counted_base, row.book_base)
             for row in rows
             if isinstance(row, Count)
-        ] == [(x.bottle_id, x.counted * CL, x.book * CL) for x in self.model.tallies]
+        ] == [(x.bottle_id, x.counted, x.book) for x in self.model.tallies]
 
 
 @pytest.mark.parametrize("seed", range(12))

@@ -9,6 +9,8 @@ from bitebyte.domain.apply import apply
 from bitebyte.domain.bars.bar_commands import EditBar
 from bitebyte.domain.bars.business_day_commands import SetDayBegin
 from bitebyte.domain.invariants import check
+from bitebyte.domain.inventory.batch_recipe import BatchLine
+from bitebyte.domain.inventory.batch_recipe_commands import SaveBatchRecipe
 from bitebyte.domain.inventory.bottle_replacement import RELATIVES
 from bitebyte.domain.inventory.kinds import KINDS_LEVEL, BarKinds, KindBottles
 from bitebyte.domain.orders import movable_orders, settling
@@ -115,6 +117,27 @@ def test_a_replaced_bottle_keeps_its_alert_only_if_a_drink_names_it(is_named: bo
     assert (bar.get_alert(bottle_id) is not None) == is_named
     bar.accept(EditBar, kind="venue")
     assert bar.get_alert(bottle_id)
+
+
+def test_a_move_warns_when_it_leaves_the_next_bottle_low() -> None:
+    bar = GinScene(b=10)
+    bottle_id = bar.ingredient("C", "120", threshold="100")
+    bar.change(bottle_id, kind="Gin", is_kept=False)
+    bar.order((bar.shot, 1))
+    assert "stock.low" in kinds(bar.do(bar.movement(bar.a, "count", "0", allows_shortfall=True)))
+    assert bar.get_alert(bottle_id).available == 80_000
+
+
+@pytest.mark.parametrize("was_shown", [False, True])
+def test_an_order_moves_to_a_house_made_bottle_only_if_that_was_on_its_label(was_shown) -> None:
+    bar = GinScene()
+    makes, part = (BatchLine(key, 1_000, "1", "ml") for key in (bar.b, bar.ingredient("Spirit")))
+    bar.accept(SaveBatchRecipe, makes=makes, lines=(part,), applies_to_stock=True)
+    bar.change(bar.b, is_kept=not was_shown)
+    bar.order((bar.shot, 1))
+    bar.count(bar.a, 0)
+    bar.change(bar.b, is_kept=False)
+    assert bar.stock(bar.b) == (700, 50 * was_shown)
 
 
 def test_the_invariants_report_an_order_that_could_move() -> None:
