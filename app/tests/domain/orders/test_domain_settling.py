@@ -13,6 +13,10 @@ from bitebyte.domain.inventory.batch_recipe import BatchLine
 from bitebyte.domain.inventory.batch_recipe_commands import SaveBatchRecipe
 from bitebyte.domain.inventory.bottle_replacement import RELATIVES
 from bitebyte.domain.inventory.kinds import KINDS_LEVEL, BarKinds, KindBottles
+from bitebyte.domain.menu.choice_commands import SetChoices
+from bitebyte.domain.menu.choices import Choice, ChoiceGroup, Option, RecipeChange
+from bitebyte.domain.menu.product_commands import UpdateProduct
+from bitebyte.domain.menu.product_details import DetailsChange
 from bitebyte.domain.orders import movable_orders, settling
 from bitebyte.domain.orders.recalls import RecallOrder
 
@@ -37,7 +41,7 @@ def test_one_count_moves_every_order_and_announces_the_bottles_once() -> None:
     for _ in range(5):
         bar.order((bar.shot, 1))
     counted = bar.do(bar.movement(bar.a, "count", "0", allows_shortfall=True))
-    assert kinds(counted) == ["stock.changed", "stock.changed"]
+    assert [(x.kind, x.bar_id) for x in counted.events] == [("stock.changed", bar.bar_id)] * 2
     assert {level["reserved"] for level in counted.events[1].payload["ingredients"]} == {0, 250_000}
     assert not is_sold(bar, bar.product(takes(bar.b, "50")))
 
@@ -138,6 +142,19 @@ def test_an_order_moves_to_a_house_made_bottle_only_if_that_was_on_its_label(was
     bar.count(bar.a, 0)
     bar.change(bar.b, is_kept=False)
     assert bar.stock(bar.b) == (700, 50 * was_shown)
+
+
+@pytest.mark.parametrize("is_varied", [False, True])
+def test_the_drinks_own_allergen_covers_a_bottle_unless_an_option_changed_it(is_varied) -> None:
+    bar = GinScene()
+    bar.accept(UpdateProduct, product_id=bar.shot, details=DetailsChange(allergens=("nuts",)))
+    double = Option("Double", changes=(RecipeChange("scale", "A", percent=200),))
+    bar.accept(SetChoices, product_id=bar.shot, groups=(ChoiceGroup("Size", 0, 1, (double,)),))
+    choices = ((Choice("Size", ("Double",)),),) if is_varied else ()
+    bar.accepted(bar.place_command((bar.shot, 1), choices=choices))
+    bar.declare(bar.b, None, ("nuts",))
+    bar.count(bar.a, 0)
+    assert bar.stock(bar.b) == (700, 0 if is_varied else 50)
 
 
 def test_the_invariants_report_an_order_that_could_move() -> None:
