@@ -203,7 +203,7 @@ soak: .venv/.installed ## Look for leaks under steady load (HOURS=24 SPEED=1)
 ##@ Measure
 
 .PHONY: bench
-bench: setup ## Compare a served order with release 3, and placement with FastAPI on PostgreSQL
+bench: setup ## Compare orders with earlier releases, and with FastAPI on PostgreSQL
 	$(BIN)/python -m bench
 
 .PHONY: bench-limits

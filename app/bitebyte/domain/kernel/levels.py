@@ -110,5 +110,11 @@ COMMAND_LEVELS: Final = (
         " ends its party, as does moving the tab. Reversing a delivery restores the price of a"
         " resized pack. A made drink keeps its garnish's allergens.",
     ),
-    CommandLevel(17, None, "The command that changes stock also moves the open orders."),
+    CommandLevel(
+        17,
+        None,
+        "The command that changes stock also moves the open orders and replaces empty bottles."
+        " Adding a bottle stores its kind. Unfinished recipe lines. A purge hides only its own"
+        " bar's missing rows.",
+    ),
 )
