@@ -52,7 +52,10 @@ def _drink(**fields: object) -> bytes:
 @pytest.mark.parametrize(
     ("data", "told"),
     [
-        (b"product,price,ingredient,amount,abv\nGimlet,9,Gin,5 cl\n,,Rum,1 cl,24\n", "same as"),
+        (
+            b"product,price,ingredient,amount,glass\nGimlet,9,Gin,5 cl\n,,Rum,1 cl,Coupe\n",
+            "same as",
+        ),
         (_drink(other=json.loads("[" * 600 + "]" * 600)), "nested too deeply"),
         (_drink(hours=[{"\ud800": 1}]), "surrogate"),
         (b"<![if old]><![what]><p>", "without a machine-readable recipe"),
