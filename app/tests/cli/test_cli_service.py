@@ -3,6 +3,7 @@
 real systemd."""
 
 import os
+import shlex
 from pathlib import Path
 
 import pytest
@@ -85,5 +86,7 @@ def test_install_without_root_prints_the_sudo_command(
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
     told = systemd.type("install", f"--data={systemd.bar}")
     assert told.exit_code == 1
-    assert "Run: sudo /" in told.output
-    assert "bitebyte service install" in told.output
+    sudo, program, *arguments = shlex.split(told.output.partition("Run: ")[2])
+    assert (sudo, arguments) == ("sudo", ["service", "install"])
+    assert Path(program).is_absolute()
+    assert Path(program).name == "bitebyte"
