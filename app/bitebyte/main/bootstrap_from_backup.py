@@ -60,10 +60,11 @@ async def begin_with_backup(config: NodeConfig, dsn: str) -> None:
     settled = await clean_up_restore(dsn, rekeying)
     if rekeying.changed and rekeying.own.sealing is None:
         log.warning("sealing.restored_unencrypted", count=rekeying.changed)
-    (log.warning if report.warning else log.info)(
+    if report.warning:
+        log.warning("node.restore_warning", reason=report.warning)
+    log.info(
         "node.restored",
         store=report.store,
-        warning=report.warning,
         backup=restored.backup.id,
         index=restored.index,
         sessions_ended=settled.sessions_ended,
