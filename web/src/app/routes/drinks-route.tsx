@@ -6,6 +6,7 @@ import { StaffPage } from "~/components/staff/staff-page";
 import { EmptyBar } from "~/features/bars/setup/empty-bar";
 import { UncountedStock } from "~/features/inventory/stock/shelf/uncounted-stock";
 import { useHasDrinks } from "~/features/menu/drinks/api";
+import { ShelfAllergens } from "~/features/inventory/stock/shelf/shelf-allergens";
 import { DrinksView } from "~/features/menu/drinks/drinks-view";
 import { usePartyMode } from "~/lib/bar";
 import { useIsOwner } from "~/lib/session";
@@ -34,6 +35,7 @@ export function DrinksRoute() {
       menu={canEdit ? menu : []}
     >
       {isOwner && <UncountedStock bar={bar} />}
+      {isOwner && <ShelfAllergens bar={bar} isOnlyIfHidden />}
       <DrinksView bar={bar} isOwner={isOwner} empty={<EmptyBar bar={bar} isOwner={isOwner} />} />
     </StaffPage>
   );

@@ -4,7 +4,6 @@ import { Button } from "~/components/button";
 import { FilterBar, Search, Segments } from "~/components/staff/filter-bar";
 import { Hint, Loaded } from "~/components/staff/section";
 import { Notice } from "~/components/states";
-import { ShelfAllergens } from "~/features/inventory/stock/shelf/shelf-allergens";
 import { usePartyMode } from "~/lib/bar";
 import { useIsHome } from "~/lib/bar-kind";
 import { matchesSearch } from "~/lib/fold";
@@ -61,7 +60,6 @@ function FilteredDrinks({
   const selected = [...all, ...archived].filter(({ id }) => ids?.has(id));
   return (
     <>
-      {isOwner && <ShelfAllergens bar={bar} isOnlyIfHidden />}
       <MovedDrinks bar={bar} products={products} moved={moved} />
       <PartyNotice bar={bar} isOwner={isOwner} selection={selection} />
       {isOwner && <ClassicDetailsOffer bar={bar} />}
