@@ -31,12 +31,12 @@ RELATIVES: Final = dict(_PAIRS) | {second: first for first, second in _PAIRS}
 def update_replacements(
     changes: Changeset, bar: Bar, stock: Mapping[str, Ingredient], at_ms: int
 ) -> None:
-    """Stores `with_replacements`. A replaced bottle keeps its alert only if a recipe names it."""
+    """Stores `with_replacements`. A replaced bottle keeps its alert if a recipe may name it."""
     before = find_or(changes, BarKinds(bar.id))
     if (after := with_replacements(bar, before, stock, RELATIVES)) != before:
         batches = find_or(changes, BatchRecipes(bar.id)).recipes
         named = {line.ingredient_id for batch in batches for line in (batch.makes, *batch.lines)}
-        named.update(bottle.id for bottle in stock.values() if bottle.is_named)
+        named.update(bottle.id for bottle in stock.values() if not bottle.is_never_named)
         store_replacements(changes, bar, after, named, at_ms)
 
 

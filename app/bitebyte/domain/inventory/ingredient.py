@@ -77,8 +77,9 @@ class Ingredient(Entity, frozen=True, array_like=True, gc=False):
     """The last count that did not look for the drinks of open orders, such as an estimate."""
     awaited: Annotated[int, Since(SETTLING_LEVEL)] = 0
     """The available stock that is kept for the orders that `MovableOrders` had no room for."""
-    is_named: Annotated[bool, Since(SETTLING_LEVEL)] = False
-    """Whether a home bar has saved a drink or an option that asks for it by name."""
+    is_never_named: Annotated[bool, Since(SETTLING_LEVEL)] = False
+    """No drink or option has asked for it by name. This is known only for an ingredient that a
+    home bar has added since `SETTLING_LEVEL`."""
 
     @property
     def key(self) -> Key:

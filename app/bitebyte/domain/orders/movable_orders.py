@@ -23,6 +23,7 @@ PAGE_SIZE_MAX: Final = 400
 
 _MINUTE_MS: Final = 60_000
 _DAY_MS: Final = 24 * 60 * _MINUTE_MS
+QUEUED_MS_MAX: Final = _DAY_MS
 
 
 class ListedOrder(msgspec.Struct, frozen=True, array_like=True, gc=False):
@@ -60,6 +61,11 @@ class MovableOrders(Entity, frozen=True, array_like=True, gc=False):
 
 def empty_pages(bar_id: str) -> list[MovableOrders]:
     return [MovableOrders(bar_id, str(number)) for number in range(PAGE_COUNT)]
+
+
+def upgrade_page(bar_id: str) -> MovableOrders:
+    """Returns the page whose overflow stands for the orders that are older than the list."""
+    return MovableOrders(bar_id, "upgrade")
 
 
 def empty_page_of(order: Order) -> MovableOrders:

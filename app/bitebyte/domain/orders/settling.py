@@ -29,11 +29,13 @@ from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.substitutes import draw_from
 from bitebyte.domain.orders.bottle_moves import OtherBottles, move_if_short, reads_bottles
 from bitebyte.domain.orders.movable_orders import (
+    QUEUED_MS_MAX,
     MovableOrders,
     asks_for_kind,
     empty_page_of,
     empty_pages,
     relisted,
+    upgrade_page,
 )
 from bitebyte.domain.orders.order import Order, ReservationState
 from bitebyte.domain.orders.placement import PlaceOrder
@@ -105,21 +107,32 @@ class _Settling:
         keys = [Bar.at(bar_id), BarKinds.at(bar_id), *(empty_page_of(x).key for x in orders)]
         _load(self._before, keys)
         if require(changes, Bar, bar_id).kind == "home":
-            self._note_named(rows)
+            self._note_new(rows)
+        self._note_named(rows)
         has_short_order = self._relist(orders)
         kinds = find_or(changes, BarKinds(bar_id))
         levels = self._changed_levels(rows, kinds)
         has_run_short = any(after.missing > before.missing for before, after in levels)
         if not (has_short_order or levels or self._changes_choice(rows, kinds)):
             return
-        empty = empty_pages(bar_id)
+        empty = [*empty_pages(bar_id), upgrade_page(bar_id)]
         _load(changes, [BatchRecipes.at(bar_id), *(page.key for page in empty)])
+        if kinds.kinds and changes.get(upgrade_page(bar_id).key) is None:
+            self._note_older_orders()
         pages = [find_or(changes, page) for page in empty]
         self._replace_bottles()  # A restocked bottle is poured again.
         if self._move_orders(pages, checks_all=has_run_short):
             self._replace_bottles()  # No order waits for the empty one any more.
         if until_ms := max(page.overflows_until_ms for page in pages):
             self._hold_back(is_overflowing=until_ms > self._command.at_ms)
+
+    def _note_new(self, rows: Sequence[Entity]) -> None:
+        at_ms = self._command.at_ms
+        recent = [x for x in rows if isinstance(x, Ingredient) and x.created_at_ms == at_ms]
+        _load(self._before, [ingredient.key for ingredient in recent])
+        for ingredient in recent:
+            if self._before.get(ingredient.key) is None:
+                self._changes.put(replace(ingredient, is_never_named=True))
 
     def _note_named(self, rows: Sequence[Entity]) -> None:
         ids = set[str]()
@@ -129,8 +142,18 @@ class _Settling:
             elif isinstance(row, ProductChoices):
                 ids.update(ingredients_in(row.groups))
         for ingredient in self._ingredients(sorted(ids)):
-            if not ingredient.is_named:
-                self._changes.put(replace(ingredient, is_named=True))
+            if ingredient.is_never_named:
+                self._changes.put(replace(ingredient, is_never_named=False))
+
+    def _note_older_orders(self) -> None:
+        """Runs once per bar. If its kinds are in demand already, the orders may be from before
+        `SETTLING_LEVEL`, so they count as an overflow. A new bar had no kinds until now."""
+        ids = find_or(self._before, BarKinds(self._bar_id)).by_bottle()
+        _load(self._before, map(Ingredient.at, ids))
+        bottles = (require(self._before, Ingredient, key) for key in ids)
+        has_orders = any(bottle.reserved or bottle.shortfall for bottle in bottles)
+        until_ms = self._command.at_ms + QUEUED_MS_MAX if has_orders else 0
+        self._changes.put(replace(upgrade_page(self._bar_id), overflows_until_ms=until_ms))
 
     def _relist(self, orders: Sequence[Order]) -> bool:
         """Updates the orders' entries, and returns whether one of them is short."""

@@ -9,5 +9,5 @@ CREATE TABLE movable_orders (
 );
 
 ALTER TABLE ingredients
-    ADD COLUMN awaited  bigint  NOT NULL DEFAULT 0,
-    ADD COLUMN is_named boolean NOT NULL DEFAULT false;
+    ADD COLUMN awaited        bigint  NOT NULL DEFAULT 0,
+    ADD COLUMN is_never_named boolean NOT NULL DEFAULT false;
