@@ -17,8 +17,7 @@ async def pour_a_kind(ask: Callable[..., Awaitable[Any]], bar: str) -> None:
         kind = {"kind": "Pisco", "is_kept": is_kept, "preference": len(ids)}
         await ask("PATCH", f"/api/v1/ingredients/{ids[-1]}/kind", kind)
         await count(ids[-1], "700")
-    # The command that creates this bottle also stores the kind that its name gives it.
-    await ask("POST", f"{bar}/ingredients", {"name": "Pisco", "unit": "ml"})
+    await _recognise_bottles(ask, bar)
     # Only a home bar replaces an empty bottle.
     for bar_kind, amount in (("home", "0"), ("venue", "700")):
         await ask("PATCH", bar, {"kind": bar_kind})
@@ -33,3 +32,20 @@ async def pour_a_kind(ask: Callable[..., Awaitable[Any]], bar: str) -> None:
     path = f"/api/v1/orders/{order['id']}/transitions"
     await ask("POST", path, {"to": "accepted"}, headers={"If-Match": "*"})
     await count(ids[0], "20")
+
+
+async def _recognise_bottles(ask: Callable[..., Awaitable[Any]], bar: str) -> None:
+    """Adds a bottle to a home bar with each command that can store its kind."""
+    await ask("PATCH", bar, {"kind": "home"})
+    await ask("POST", f"{bar}/ingredients", {"name": "Mezcal", "unit": "ml"})
+    unlabelled = await ask("POST", f"{bar}/ingredients", {"name": "Unlabelled", "unit": "ml"})
+    await ask("PATCH", f"/api/v1/ingredients/{unlabelled['id']}", {"name": "Aquavit"})
+    bottles = [{"name": "Calvados"}, {"name": "Drambuie", "amount_unknown": True}]
+    await ask("PATCH", f"{bar}/shelf", {"bottles": bottles})
+    line = {"ingredient": "Smirnoff", "amount": "4 cl"}
+    await ask(
+        "POST", f"{bar}/products", {"name": "Chilled", "section": "Spirits", "recipe": [line]}
+    )
+    drink = {"name": "Nightcap", "recipe": ["4 cl Disaronno"]}
+    uploaded = await ask("POST", f"{bar}/menu-imports", drink)
+    await ask("POST", f"{bar}/menu-imports/{uploaded['id']}/commit")

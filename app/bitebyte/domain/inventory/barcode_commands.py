@@ -60,7 +60,7 @@ def save_ingredient(view: View, command: SaveIngredient) -> Applied[Ingredient]:
     if refusal is not None:
         return refusal
     changes.put(IngredientBarcodes(kept.id, command.barcodes))
-    if not applied.changes:
+    if kept not in applied.changes:
         # Only the barcodes changed. Bump the version so that earlier reads become stale.
         kept = msgspec.structs.replace(kept, version=kept.version + 1)
         changes.put(kept)

@@ -14,7 +14,7 @@ from bitebyte.domain.inventory.ingredient_details import (
 )
 from bitebyte.domain.inventory.kind_commands import RecognisedField, put_recognised, recognised_keys
 from bitebyte.domain.inventory.stock import EXACT, emit_stock_changed, open_alert_keys, settle_alert
-from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
+from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.limits import QUANTITY_BASE_MAX
@@ -74,6 +74,7 @@ class UpdateIngredient(
     clears_pack: bool = False
     is_default_threshold: Annotated[bool, Since(SHORTFALL_LEVEL)] = False
     """The threshold applies only if the ingredient has none."""
+    recognised: RecognisedField = ()
 
 
 TRACKINGS: Final = frozenset(tracking.value for tracking in Tracking)
@@ -148,7 +149,7 @@ def create_ingredient(view: View, command: CreateIngredient) -> Applied[Ingredie
     refusal = _redescribe_details(changes, ingredient, nothing, command, clears_pack=False)
     if refusal is not None:
         return refusal
-    put_recognised(changes, command.actor_id, ingredient, command.recognised)
+    put_recognised(changes, command.bar_id, command.recognised, {fold(command.name): command.id})
     emit_stock_changed(changes, command.bar_id, [ingredient])
     return changes.close(ingredient)
 
@@ -235,10 +236,10 @@ def update_ingredient(view: View, command: UpdateIngredient) -> Applied[Ingredie
     )
     if refusal is not None:
         return refusal
-    if after == before and find_or(changes, IngredientDetails(before.id)) == details:
-        return accept(before)
-    after = put_edited_ingredient(changes, before, after, command.at_ms)
-    emit_stock_changed(changes, before.bar_id, [after])
+    if after != before or find_or(changes, IngredientDetails(before.id)) != details:
+        after = put_edited_ingredient(changes, before, after, command.at_ms)
+        emit_stock_changed(changes, before.bar_id, [after])
+    put_recognised(changes, before.bar_id, command.recognised)
     return changes.close(after)
 
 
@@ -360,6 +361,7 @@ def reads_update_ingredient(view: View, command: UpdateIngredient) -> ReadSet:
     keys = [
         BarMember.at(ingredient.bar_id, command.actor_id),
         IngredientDetails.at(ingredient.id),
+        *recognised_keys(ingredient.bar_id, command.recognised),
     ]
     if command.name is not None:
         scope = ingredient_scope(ingredient.bar_id)

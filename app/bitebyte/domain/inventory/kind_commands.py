@@ -1,6 +1,6 @@
 """Lets an owner say which kind a bottle is, and whether and when it is poured for that kind."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Annotated, Any, Final, TypeAlias
 
 import msgspec
@@ -45,9 +45,15 @@ class BottleChange(msgspec.Struct, frozen=True, gc=False):
     """1 is poured first. A number beyond the kind's bottles means last."""
 
 
-RecognisedField: TypeAlias = Annotated[tuple[BottleChange, ...], Since(SETTLING_LEVEL)]
-"""The changes that give a new bottle the kind that its name suggests. The one with a `kind` is
-about that bottle, which may have no id yet. The others keep the placeholders that it replaces."""
+class RecognisedBottle(BottleChange, frozen=True, gc=False):
+    """Gives a bottle the kind that its name suggests. Without a `kind`, it keeps a placeholder
+    that such a bottle replaces."""
+
+    new_name: str = ""
+    """The folded name of a bottle that the command creates. Its `ingredient_id` is empty."""
+
+
+RecognisedField: TypeAlias = Annotated[tuple[RecognisedBottle, ...], Since(SETTLING_LEVEL)]
 
 
 class SetKinds(Command[BarKinds], frozen=True, gc=False, tag="set_kinds", kw_only=True):
@@ -77,23 +83,32 @@ def set_kinds(view: View, command: SetKinds) -> Applied[BarKinds]:
 
 
 def put_recognised(
-    changes: Changeset, actor_id: str, bottle: Ingredient, recognised: RecognisedField
+    changes: Changeset,
+    bar_id: str,
+    recognised: RecognisedField,
+    ids_by_name: Mapping[str, str] | None = None,
 ) -> None:
-    """Stores a new bottle's kind, unless it has one by now. The bottle is added even if the actor
-    may not set kinds, or the kind is full."""
-    if not recognised or refuse_unless_owner(changes, bottle.bar_id, actor_id):
+    """Stores the kinds of the bottles that still have none. A name is no owner's choice, so any
+    member may do this. The command succeeds even if a kind is full."""
+    if not recognised:
         return
-    known = find_or(changes, BarKinds(bottle.bar_id)).by_bottle()
-    own = [replace(x, ingredient_id=bottle.id) for x in recognised if x.kind]
-    others = [x for x in recognised if not x.kind and x.ingredient_id in known]
-    if bottle.id not in known and put_kinds(changes, bottle.bar_id, own + others) is None:
-        publish_menu(changes, require(changes, Bar, bottle.bar_id), positions=0)
+    known = find_or(changes, BarKinds(bar_id)).by_bottle()
+    due, bottles = list[BottleChange](), list[Ingredient]()
+    for change in recognised[:BOTTLE_CHANGES_MAX]:
+        key = change.ingredient_id or (ids_by_name or {}).get(change.new_name)
+        bottle = find(changes, Ingredient, key) if key else None
+        if bottle and not bottle.removed_at_ms and (key in known) != bool(change.kind):
+            due.append(replace(change, ingredient_id=bottle.id))
+            bottles.append(bottle)
+    if any(change.kind for change in due) and put_kinds(changes, bar_id, due) is None:
+        emit_stock_changed(changes, bar_id, bottles)
+        publish_menu(changes, require(changes, Bar, bar_id), positions=0)
 
 
 def recognised_keys(bar_id: str, recognised: RecognisedField) -> list[Key]:
-    """Returns the keys that `put_recognised` reads, other than the actor's and the bottle's."""
-    others = (Ingredient.at(change.ingredient_id) for change in recognised if not change.kind)
-    return [Bar.at(bar_id), BarKinds.at(bar_id), *others] if recognised else []
+    """Returns the keys that `put_recognised` reads, other than those of `ids_by_name`."""
+    bottles = (Ingredient.at(x.ingredient_id) for x in recognised if x.ingredient_id)
+    return [Bar.at(bar_id), BarKinds.at(bar_id), *bottles] if recognised else []
 
 
 def put_kinds(

@@ -117,7 +117,7 @@ def _correct(view: View, command: CorrectStockLevel) -> Applied[Ingredient]:
     if refusal is not None:
         return refusal
     after = require(changes, Ingredient, before.id)
-    put_recognised(changes, command.actor_id, after, command.recognised)
+    put_recognised(changes, after.bar_id, command.recognised)
     if after != before:
         emit_stock_changed(changes, after.bar_id, [after])
     if after.open_alert_id is not None and command.statement in ACKNOWLEDGING:

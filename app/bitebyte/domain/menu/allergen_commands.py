@@ -10,6 +10,7 @@ from bitebyte.domain.bars.menu_version import publish_menu
 from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_commands import refuse_stale
+from bitebyte.domain.inventory.kind_commands import RecognisedField, put_recognised, recognised_keys
 from bitebyte.domain.inventory.stock import emit_stock_changed
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
@@ -32,6 +33,7 @@ class DeclareContents(
     expected_version: int | None = None
     counts_as: Annotated[str | None, Since(11)] = None
     """None keeps the kind that was chosen before."""
+    recognised: RecognisedField = ()
 
 
 def declare_contents(view: View, command: DeclareContents) -> Applied[Ingredient]:
@@ -59,6 +61,7 @@ def declare_contents(view: View, command: DeclareContents) -> Applied[Ingredient
     changes.put(after)
     emit_stock_changed(changes, after.bar_id, [after])
     publish_menu(changes, require(view, Bar, after.bar_id), positions=0)
+    put_recognised(changes, after.bar_id, command.recognised)
     return changes.close(after)
 
 
@@ -66,7 +69,11 @@ def _reads_declare_contents(view: View, command: DeclareContents) -> ReadSet:
     yield [Ingredient.at(command.ingredient_id), IngredientContents.at(command.ingredient_id)]
     ingredient = find(view, Ingredient, command.ingredient_id)
     if ingredient is not None:
-        yield [Bar.at(ingredient.bar_id), BarMember.at(ingredient.bar_id, command.actor_id)]
+        yield [
+            Bar.at(ingredient.bar_id),
+            BarMember.at(ingredient.bar_id, command.actor_id),
+            *recognised_keys(ingredient.bar_id, command.recognised),
+        ]
 
 
 HANDLERS: Final = (

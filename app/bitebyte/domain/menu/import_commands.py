@@ -22,7 +22,13 @@ from bitebyte.domain.inventory.ingredient_commands import (
     redescribe,
 )
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails, revise_details
-from bitebyte.domain.inventory.kind_commands import BottleChange, put_kinds
+from bitebyte.domain.inventory.kind_commands import (
+    BottleChange,
+    RecognisedField,
+    put_kinds,
+    put_recognised,
+    recognised_keys,
+)
 from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.inventory.stock import open_alert_keys
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
@@ -83,6 +89,7 @@ class CommitRecipes(Command[MenuImport], frozen=True, gc=False, tag="commit_reci
     bar_id: str
     import_id: str
     unchanged: Unchanged = ()
+    recognised: RecognisedField = ()
 
 
 class CommitMenuImport(
@@ -98,6 +105,7 @@ class CommitMenuImport(
     bar_id: str
     import_id: str
     unchanged: Unchanged = ()
+    recognised: RecognisedField = ()
 
 
 COMMITTED: Final = "committed"
@@ -191,11 +199,11 @@ def commit_menu_import(
             changes, bar, product, ingredient_ids, previous, position, command
         )
     publish_menu(changes, bar, positions=position - bar.menu_position_last)
-    return (
-        _take_over_kinds(changes, menu_import, ingredient_ids)
-        or take_over_choices(view, changes, menu_import)
-        or changes.close(committed)
-    )
+    refusal = _take_over_kinds(changes, menu_import, ingredient_ids)
+    if refusal := refusal or take_over_choices(view, changes, menu_import):
+        return refusal
+    put_recognised(changes, bar.id, command.recognised, ingredient_ids)
+    return changes.close(committed)
 
 
 def _take_over_kinds(
@@ -458,6 +466,7 @@ def _reads_commit_menu_import(view: View, command: CommitMenuImport | CommitReci
         BarKinds.at(command.bar_id),
         MenuImport.at(command.import_id),
         ImportChoices.at(command.import_id),
+        *recognised_keys(command.bar_id, command.recognised),
     ]
     menu_import = find(view, MenuImport, command.import_id)
     if menu_import is None:

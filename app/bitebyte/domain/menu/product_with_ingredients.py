@@ -11,6 +11,7 @@ from bitebyte.domain.inventory.ingredient_commands import (
     ingredient_scope,
     new_ingredient,
 )
+from bitebyte.domain.inventory.kind_commands import RecognisedField, put_recognised, recognised_keys
 from bitebyte.domain.inventory.stock import emit_stock_changed
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
@@ -57,6 +58,7 @@ class SaveProduct(Command[Product], frozen=True, gc=False, tag="save_product", k
     idempotency_key: str = ""
     request_hash: str = ""
     unchanged: Unchanged = ()
+    recognised: RecognisedField = ()
 
 
 def save_product(view: View, command: SaveProduct) -> Applied[Product]:
@@ -77,6 +79,7 @@ def nested_command(command: SaveProduct) -> CreateProduct | UpdateProduct:
 def _save(view: View, command: SaveProduct) -> Applied[Product]:
     changes = Changeset(view, command.id)
     product = nested_command(command)
+    ids = dict[str, str]()
     if command.ingredients:
         refusal = refuse_unless_owner(view, command.bar_id, command.actor_id)
         if refusal is not None:
@@ -101,6 +104,8 @@ def _save(view: View, command: SaveProduct) -> Applied[Product]:
     if isinstance(applied.result, Refused):
         return applied
     changes.take_over(applied)
+    ids_by_name = {fold(wanted.name): ids[wanted.id] for wanted in command.ingredients}
+    put_recognised(changes, command.bar_id, command.recognised, ids_by_name)
     return changes.close(applied.result.answer)
 
 
@@ -152,6 +157,7 @@ def _reads_save_product(view: View, command: SaveProduct) -> ReadSet:
         BarMember.at(command.bar_id, command.actor_id),
         *(NameClaim.at(*claim) for claim in claims),
         *(Ingredient.at(ingredient.id) for ingredient in command.ingredients),
+        *recognised_keys(command.bar_id, command.recognised),
     ]
     if command.idempotency_key:
         keys += record_keys(command)

@@ -18,8 +18,10 @@ from bitebyte.domain.billing.tab_commands import SplitTab
 from bitebyte.domain.cluster.log_time import RedateRows
 from bitebyte.domain.codec import next_state_hash
 from bitebyte.domain.commands import AnyCommand
+from bitebyte.domain.inventory.barcode_commands import SaveIngredient
 from bitebyte.domain.inventory.batch_recipe_commands import RemoveBatchRecipe, SaveBatchRecipe
 from bitebyte.domain.inventory.delivery_commands import ReceiveDelivery
+from bitebyte.domain.inventory.ingredient_commands import CreateIngredient, UpdateIngredient
 from bitebyte.domain.inventory.kind_commands import SetKinds
 from bitebyte.domain.inventory.reversal_commands import ReverseStockEntry
 from bitebyte.domain.kernel.entity import Key
@@ -28,6 +30,7 @@ from bitebyte.domain.kernel.view import NotLoaded
 from bitebyte.domain.legacy.bottle_commands import ReplaceBottles, SwitchBottles
 from bitebyte.domain.legacy.commands import PlaceChosenOrder
 from bitebyte.domain.menu.import_commands import CommitMenuImport, CommitRecipes
+from bitebyte.domain.menu.product_with_ingredients import SaveProduct
 from bitebyte.domain.orders.edits import EditOrder
 from bitebyte.domain.orders.merging.commands import MergeIngredient, RemoveIngredient
 from bitebyte.domain.orders.order import Order
@@ -68,6 +71,10 @@ _IS_BULK: Final[Mapping[type, Callable[[Any], bool]]] = {
     RingUp: lambda sale: len(sale.lines) > SALE_LINES_ON_LOOP_MAX,
     UndoSale: lambda _: True,
     SetKinds: lambda kinds: len(kinds.bottles) > 1,
+    CreateIngredient: lambda save: len(save.recognised) > 1,
+    UpdateIngredient: lambda save: len(save.recognised) > 1,
+    SaveIngredient: lambda save: len(save.ingredient.recognised) > 1,
+    SaveProduct: lambda save: len(save.recognised) > 1,
     ReplaceBottles: lambda _: True,
     SwitchBottles: lambda _: True,
     EditOrder: lambda edit: len(edit.changes) > 1,

@@ -15,7 +15,6 @@ from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL, Ingredient, Tr
 from bitebyte.domain.inventory.ingredient_commands import (
     CreateIngredient,
     UpdateIngredient,
-    new_ingredient,
 )
 from bitebyte.domain.inventory.ingredient_details import (
     IngredientDetails,
@@ -28,10 +27,8 @@ from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.inventory.ledger import MovementKind, StockMovement
 from bitebyte.domain.inventory.movement_commands import RecordStockMovement
 from bitebyte.domain.inventory.pack_counts import PACK_COUNTS_LEVEL, typed_precision
-from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.domain.kernel.units import QuantityError
-from bitebyte.domain.kernel.view import Rows
 from bitebyte.domain.menu.allergen_commands import DeclareContents
 from bitebyte.domain.orders.order import Order
 from bitebyte.repository.types import Page
@@ -44,8 +41,10 @@ from bitebyte.service.inventory.ingredient_views import (
 )
 from bitebyte.service.inventory.kinds import set_kinds, spelled_kind
 from bitebyte.service.inventory.recognised_kinds import (
-    recognise_tracked,
+    recognise_after,
+    recognise_bottle,
     store_kinds,
+    store_kinds_during_upgrade,
 )
 from bitebyte.service.inventory.stock_defaults import default_threshold, with_usual_bottle
 from bitebyte.service.inventory.typed_prices import read_price
@@ -98,6 +97,8 @@ class IngredientUpdate(msgspec.Struct, frozen=True, kw_only=True):
     barcodes: tuple[str, ...] | None = None
     wants_threshold: bool = False
     """Sets the default threshold if the ingredient is tracked and would have none."""
+    stores_kind: bool = False
+    """Also stores the kind that its name gives it, if it has none."""
 
 
 class NewMovement(msgspec.Struct, frozen=True, kw_only=True):
@@ -146,6 +147,7 @@ class Inventory:
         pack: TypedPack | None = None,
         barcodes: tuple[str, ...] = (),
         wants_threshold: bool = False,
+        stores_kind: bool = False,
     ) -> At[IngredientView]:
         """Creates an ingredient with no stock. Raises Denied `bar_not_found`, `name_taken`,
         `barcode_taken`, `unit_mismatch` or `validation_failed`."""
@@ -170,8 +172,8 @@ class Inventory:
             pack_unit=None if pack is None else pack.unit,
             pack_price_minor=_pack_price(pack, bar.value.currency),
         )
-        if tracking == Tracking.EXACT:
-            recognised = await recognise_tracked(self._backend, bar.value, _unsaved(command))
+        if stores_kind:
+            recognised = await recognise_after(self._backend, caller, bar.value.id, command)
             command = msgspec.structs.replace(command, recognised=recognised)
         created = await self._save(caller, command, barcodes or None)
         return At(await self._with_details(created.value), created.index)
@@ -208,28 +210,30 @@ class Inventory:
         pack_unit = None if update.pack is None else update.pack.unit
         if update.pack is None and not update.clears_pack and not is_upgraded:
             pack_unit, pack_price = pack_to_repeat(details) or (None, None)
-        updated = await self._save(
-            caller,
-            UpdateIngredient(
-                ingredient_id=ingredient_id,
-                expected_version=update.expected_version,
-                name=update.name,
-                unit=None if kept_in is None else kept_in.unit,
-                base_unit=None if kept_in is None else kept_in.base_unit,
-                tracking=update.tracking,
-                is_out=update.is_out,
-                threshold_base=None if limit is None else limit.base,
-                threshold_amount=None if limit is None else limit.amount,
-                threshold_unit=None if limit is None else limit.unit,
-                clears_threshold=update.clears_threshold,
-                conversions=conversions,
-                pack_unit=pack_unit,
-                pack_price_minor=pack_price,
-                clears_pack=update.clears_pack,
-                is_default_threshold=is_upgraded and limit is not None and not update.threshold,
-            ),
-            update.barcodes,
+        command = UpdateIngredient(
+            ingredient_id=ingredient_id,
+            expected_version=update.expected_version,
+            name=update.name,
+            unit=None if kept_in is None else kept_in.unit,
+            base_unit=None if kept_in is None else kept_in.base_unit,
+            tracking=update.tracking,
+            is_out=update.is_out,
+            threshold_base=None if limit is None else limit.base,
+            threshold_amount=None if limit is None else limit.amount,
+            threshold_unit=None if limit is None else limit.unit,
+            clears_threshold=update.clears_threshold,
+            conversions=conversions,
+            pack_unit=pack_unit,
+            pack_price_minor=pack_price,
+            clears_pack=update.clears_pack,
+            is_default_threshold=is_upgraded and limit is not None and not update.threshold,
         )
+        if update.stores_kind:
+            bar_id = (await self._own(caller, ingredient_id, intent)).bar_id
+            if (await self._backend.row_or(BarKinds(bar_id))).kind_of(ingredient_id) is None:
+                recognised = await recognise_after(self._backend, caller, bar_id, command)
+                command = msgspec.structs.replace(command, recognised=recognised)
+        updated = await self._save(caller, command, update.barcodes)
         return At(await self._with_details(updated.value), updated.index)
 
     async def declare_contents(
@@ -241,8 +245,20 @@ class Inventory:
         allergens: tuple[str, ...] | None,
         expected_version: int | None,
         counts_as: str | None = None,
+        stores_kind: bool = False,
     ) -> At[IngredientView]:
         """Raises Denied `ingredient_not_found`, `owner_required` or `stale_version`."""
+        recognised = ()
+        if stores_kind:
+            kept = (await kept_ingredients(self._backend, [ingredient_id]))[ingredient_id]
+            bar_id = kept.ingredient.bar_id
+            said = await self._backend.row_or(IngredientContents(ingredient_id, bar_id))
+            chosen = said.counts_as if counts_as is None else counts_as
+            said = IngredientContents(ingredient_id, bar_id, abv_permille, allergens, chosen)
+            bar = await self._backend.row(Bar, (bar_id,), ReadIntent())
+            if bar is not None and kept.house_made is None:
+                kept = msgspec.structs.replace(kept, contents=said)
+                recognised = await recognise_bottle(self._backend, bar, kept)
         declared = await self._backend.propose(
             caller,
             DeclareContents(
@@ -251,6 +267,7 @@ class Inventory:
                 allergens=allergens,
                 expected_version=expected_version,
                 counts_as=counts_as,
+                recognised=recognised,
             ),
         )
         return At(await self._with_details(declared.value), declared.index)
@@ -283,24 +300,28 @@ class Inventory:
         )
 
     async def with_kind(self, caller: Caller, saved: At[IngredientView]) -> At[IngredientView]:
-        """Stores the kind that a saved ingredient's name and ABV give it, if it has none."""
+        """During an upgrade, stores the kind that a saved ingredient's name and ABV give it."""
         bottle = saved.value.ingredient
         if saved.value.kind is not None:
             return saved
-        stored = await store_kinds(self._backend, caller, bottle.bar_id, saved)
+        stored = await store_kinds_during_upgrade(self._backend, caller, bottle.bar_id, saved)
         return saved if stored is saved else At(await self._with_details(bottle), stored.index)
 
     async def with_declared_kind(
         self, caller: Caller, declared: At[IngredientView]
     ) -> At[IngredientView]:
-        """Like `with_kind`, but also withdraws a kind that the name gave and the ABV contradicts: a
+        """Stores a missing kind, or withdraws one that the name gave and the ABV contradicts: a
         Gordon's with 0% is not gin. A kind's only bottle stays, because recipes depend on it."""
         kept, bottle = declared.value, declared.value.ingredient
         named = kind_of(bottle.name) if kept.kind and len(kept.kind.bottle_ids) > 1 else None
         is_by_name = kept.kind and named and named.name == kept.kind.name
-        if not is_by_name or identify(bottle.name, kept.contents and kept.contents.abv_permille):
-            return await self.with_kind(caller, declared)
-        done = await set_kinds(self._backend, caller, bottle.bar_id, [BottleChange(bottle.id, "")])
+        if kept.kind is None:
+            done = await store_kinds(self._backend, caller, bottle.bar_id, declared)
+        elif not is_by_name or identify(bottle.name, kept.contents and kept.contents.abv_permille):
+            return declared
+        else:
+            withdrawn = [BottleChange(bottle.id, "")]
+            done = await set_kinds(self._backend, caller, bottle.bar_id, withdrawn)
         return At(await self._with_details(bottle), done.index)
 
     async def ingredient(
@@ -449,22 +470,6 @@ class Inventory:
         if ingredient is None or not await self._bars.is_staff(caller, ingredient.bar_id, intent):
             raise _ingredient_not_found()
         return ingredient
-
-
-def _unsaved(command: CreateIngredient) -> IngredientView:
-    """Returns the ingredient that the command will create, without an id."""
-    ingredient = new_ingredient(
-        Changeset(Rows(), ""),
-        ingredient_id="",
-        bar_id=command.bar_id,
-        name=command.name,
-        unit=command.unit,
-        base_unit=command.base_unit,
-        tracking=command.tracking,
-        threshold=(None, None, None),
-        at_ms=0,
-    )
-    return IngredientView(ingredient, None)
 
 
 def _ingredient_not_found() -> Denied:

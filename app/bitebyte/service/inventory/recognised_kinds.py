@@ -16,10 +16,13 @@ from bitebyte.classics.library import library
 from bitebyte.classics.packs import usual_pack
 from bitebyte.classics.shelf import identify_ingredient, is_counted, is_in_stock
 from bitebyte.domain.bars.bar import Bar
-from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, Tracking
+from bitebyte.domain.commands import AnyCommand
+from bitebyte.domain.inventory.contents import IngredientContents
+from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, Ingredient, Tracking
 from bitebyte.domain.inventory.kind_commands import (
     BOTTLE_CHANGES_MAX,
     BottleChange,
+    RecognisedBottle,
     RecognisedField,
     SetKinds,
 )
@@ -33,6 +36,7 @@ from bitebyte.service.inventory.ingredient_views import (
 from bitebyte.service.inventory.kinds import set_kinds
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
+from bitebyte.service.kernel.dry_run import dry_run
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At, ReadIntent
 
@@ -198,25 +202,84 @@ async def read_kinds(backend: Backend, bar: Bar) -> RecognisedKinds:
     return await asyncio.to_thread(RecognisedKinds, bar, kept)
 
 
+async def recognise_after(
+    backend: Backend, caller: Caller, bar_id: str, command: AnyCommand
+) -> RecognisedField:
+    """Returns the kinds that the bar would lack after the command, for the command to store."""
+    if backend.node.cluster.cluster_version < SETTLING_LEVEL:
+        return ()
+    applied = ReadIntent(min_index=backend.node.applied_index)
+    bar = await backend.row(Bar, (bar_id,), applied)
+    rows = await dry_run(backend, caller, command)
+    stored = await backend.row_or(BarKinds(bar_id))
+    kinds = next((row for row in rows if isinstance(row, BarKinds)), stored).by_bottle()
+    if bar is None or (bar.kind != "home" and not kinds):
+        return ()
+    await backend.settle_flushed(applied)
+    before = await with_details(backend, await backend.queries.ingredients_all(bar_id))
+    views = {kept.ingredient.id: kept for kept in before}
+    changed = {row.id: row for row in rows if isinstance(row, Ingredient)}
+    declared = {row.ingredient_id: row for row in rows if isinstance(row, IngredientContents)}
+    new = {key: IngredientView(row, None) for key, row in changed.items() if key not in views}
+    after = [
+        msgspec.structs.replace(
+            kept,
+            ingredient=changed.get(key, kept.ingredient),
+            contents=kept.contents if kept.house_made else declared.get(key, kept.contents),
+            kind=kinds.get(key),
+        )
+        for key, kept in (views | new).items()
+    ]
+    new_names = {key: fold(changed[key].name) for key in new}
+    return await asyncio.to_thread(_recognise, bar, after, new_names)
+
+
+def _recognise(
+    bar: Bar, bottles: Collection[IngredientView], new_names: dict[str, str]
+) -> RecognisedField:
+    return tuple(
+        RecognisedBottle(
+            "" if change.ingredient_id in new_names else change.ingredient_id,
+            change.kind,
+            change.is_kept,
+            new_name=new_names.get(change.ingredient_id, ""),
+        )
+        for change in RecognisedKinds(bar, bottles).to_store()
+    )
+
+
 async def recognise_tracked(backend: Backend, bar: Bar, new: IngredientView) -> RecognisedField:
-    """Returns the kind for the command that starts tracking the bottle. It reads only the bottles
+    """Returns the kind for the command that starts tracking the bottle."""
+    tracked = msgspec.structs.replace(new.ingredient, tracking=Tracking.EXACT.value)
+    return await recognise_bottle(backend, bar, msgspec.structs.replace(new, ingredient=tracked))
+
+
+async def recognise_bottle(backend: Backend, bar: Bar, new: IngredientView) -> RecognisedField:
+    """Returns the kind for the command that leaves the bottle as `new`. It reads only the bottles
     of that kind, because a list adds hundreds at once."""
     if new.kind is not None or backend.node.cluster.cluster_version < SETTLING_LEVEL:
         return ()
     kinds = (await backend.row_or(BarKinds(bar.id))).kinds
     if bar.kind != "home" and not kinds:
         return ()
-    tracked = msgspec.structs.replace(new.ingredient, tracking=Tracking.EXACT.value)
-    new = msgspec.structs.replace(new, ingredient=tracked)
     name = await asyncio.to_thread(kind_name_of, new)  # It may load the library.
     ids = [key for kind in kinds if kind.name == name for key in kind.bottle_ids]
     stored = [kept for kept in (await kept_ingredients(backend, ids)).values() if kept.kind]
-    return tuple((await asyncio.to_thread(RecognisedKinds, bar, [*stored, new])).to_store())
+    return await asyncio.to_thread(_recognise, bar, [*stored, new], {})
+
+
+async def store_kinds_during_upgrade(
+    backend: Backend, caller: Caller, bar_id: str, done: At[T]
+) -> At[T]:
+    """Calls `store_kinds` while commands cannot carry their `recognised` kinds yet."""
+    if backend.node.cluster.cluster_version >= SETTLING_LEVEL:
+        return done
+    return await store_kinds(backend, caller, bar_id, done)
 
 
 async def store_kinds(backend: Backend, caller: Caller, bar_id: str, done: At[T]) -> At[T]:
     """Stores the kinds that are still missing after the write `done`, and returns that with the
-    later index: those of untracked and renamed ingredients, and of any that a bartender added."""
+    later index. A bar may have bottles from before it used kinds."""
     bar = await backend.row(Bar, (bar_id,), ReadIntent(min_index=done.index))
     if bar is None or not backend.supports(SetKinds):
         return done

@@ -57,7 +57,8 @@ from bitebyte.service.inventory.merges import refuse_outdated_import
 from bitebyte.service.inventory.name_matches import NameMatch, NameMatcher
 from bitebyte.service.inventory.recognised_kinds import (
     RecognisedKinds,
-    store_kinds,
+    recognise_after,
+    store_kinds_during_upgrade,
 )
 from bitebyte.service.inventory.stock_defaults import default_threshold
 from bitebyte.service.kernel.backend import Backend
@@ -235,17 +236,21 @@ class MenuImports:
         async def attempt() -> At[MenuImport]:
             unchanged = await watch_menu(self._backend, upload.bar_id)
             await refuse_outdated_import(self._backend, upload)
+            commit = commit_kind(upload)(bar_id=upload.bar_id, import_id=import_id)
+            recognised = await recognise_after(self._backend, caller, upload.bar_id, commit)
             command = await with_section_renames(
                 self._backend,
                 upload.bar_id,
-                commit_kind(upload)(bar_id=upload.bar_id, import_id=import_id, unchanged=unchanged),
+                msgspec.structs.replace(commit, unchanged=unchanged, recognised=recognised),
                 lambda one: sections.get(fold(one.name)),
             )
             return await self._backend.propose(caller, command)
 
         committed = await until_unchanged(self._backend, attempt)
         outcome = msgspec.structs.replace(before.value, menu_import=committed.value)
-        return await store_kinds(self._backend, caller, upload.bar_id, At(outcome, committed.index))
+        return await store_kinds_during_upgrade(
+            self._backend, caller, upload.bar_id, At(outcome, committed.index)
+        )
 
     async def export(
         self,

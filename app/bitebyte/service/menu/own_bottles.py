@@ -202,22 +202,23 @@ class OwnBottles:
             kept, index = updated.value, updated.index
         if kept.house_made is not None:
             return index  # Its contents and stock come from its batches.
+        has_pack = usual_pack(kind, bar.timezone) or (kept.details and own_pack(kept.details))
+        packs = settled.bottle.packs_millionths
+        has_amount = packs is not None or not settled.bottle.amount_unknown
+        starts_tracking = has_pack and has_amount and not is_counted(kept.ingredient)
         if not keeps_declaration:
-            declared = await self._declare(caller, kept, settled)
+            declared = await self._declare(caller, kept, settled, stores_kind=not starts_tracking)
             kept, index = declared.value, max(index, declared.index)
             if kept.kind is not None and kept.kind.name != settled.kind_name:
                 change = BottleChange(kept.ingredient.id, settled.kind_name)
                 moved = await self._inventory.set_kind(caller, intent, change)
                 kept, index = moved.value, moved.index
-        has_pack = usual_pack(kind, bar.timezone) or (kept.details and own_pack(kept.details))
-        packs = settled.bottle.packs_millionths
-        has_amount = packs is not None or not settled.bottle.amount_unknown
-        if has_pack and has_amount and not is_counted(kept.ingredient):
+        if starts_tracking:
             index = await self._levels.start_tracking(caller, bar, kept, packs)
         return index
 
     async def _declare(
-        self, caller: Caller, kept: IngredientView, settled: Settled
+        self, caller: Caller, kept: IngredientView, settled: Settled, *, stores_kind: bool
     ) -> At[IngredientView]:
         """Declares the ABV, the allergens of produce, and the kind unless the name gives it."""
         said, abv = kept.contents, settled.abv_permille
@@ -238,6 +239,7 @@ class OwnBottles:
             allergens=allergens,
             expected_version=kept.ingredient.version,
             counts_as=None if is_implied else settled.kind_name,
+            stores_kind=stores_kind,
         )
 
 

@@ -28,7 +28,8 @@ from bitebyte.read_models.drink_labels import with_default_options
 from bitebyte.read_models.servings import Servings, orderable_servings
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.recognised_kinds import (
-    store_kinds,
+    recognise_after,
+    store_kinds_during_upgrade,
 )
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.kernel.backend import Backend, Done
@@ -131,7 +132,7 @@ class Products:
             read.new_ingredients,
             request,
         )
-        created = await store_kinds(self._backend, caller, bar.value.id, created)
+        created = await store_kinds_during_upgrade(self._backend, caller, bar.value.id, created)
         return await self._saved(created, bar.value.currency)
 
     async def update(
@@ -169,7 +170,7 @@ class Products:
             request,
         )
         if read is not None:
-            updated = await store_kinds(self._backend, caller, bar_id, updated)
+            updated = await store_kinds_during_upgrade(self._backend, caller, bar_id, updated)
         return await self._saved(updated, before.currency)
 
     async def update_many(
@@ -323,8 +324,6 @@ class Products:
             attempt = partial(self._propose_update, caller, bar_id, product, command)
             return await until_unchanged(self._backend, attempt, has_callers_version=True)
 
-        if not ingredients and not request.idempotency_key:
-            return await propose(product)
         save = SaveProduct(
             bar_id=bar_id,
             product=product,
@@ -332,6 +331,11 @@ class Products:
             idempotency_key=request.idempotency_key,
             request_hash=request.request_hash,
         )
+        if product.recipe is not None:
+            recognised = await recognise_after(self._backend, caller, bar_id, save)
+            save = replace(save, recognised=recognised)
+        if not (ingredients or request.idempotency_key or save.recognised):
+            return await propose(product)
         try:
             return await propose(save)
         except NotYetSupported:

@@ -454,11 +454,15 @@ class Shelves:
             there[0], index = updated.value, updated.index
         for one in there:
             is_checked = kind.name in change.allergens_checked
-            index = max(index, await self._declare(caller, one, kind, is_checked=is_checked))
             # The tick names the kind. The name alone may leave it open, as `Ginger beer` does.
             is_bought = one.house_made is None and usual_pack(kind, stocked.bar.timezone)
             is_trackable = is_bought and not is_counted(one.ingredient)
-            if change.tracks and kind.name in change.add and is_trackable:
+            starts_tracking = change.tracks and kind.name in change.add and is_trackable
+            declared = await self._declare(
+                caller, one, kind, is_checked=is_checked, stores_kind=not starts_tracking
+            )
+            index = max(index, declared)
+            if starts_tracking:
                 packs = change.packs_millionths.get(kind.name)
                 index = await self._levels.start_tracking(caller, stocked.bar, one, packs)
                 # A juice that is now counted in fruit has no label to check.
@@ -512,7 +516,13 @@ class Shelves:
         return await self._inventory.update_ingredient(caller, kept.ingredient.id, intent, update)
 
     async def _declare(
-        self, caller: Caller, kept: IngredientView, kind: Kind, *, is_checked: bool
+        self,
+        caller: Caller,
+        kept: IngredientView,
+        kind: Kind,
+        *,
+        is_checked: bool,
+        stores_kind: bool = False,
     ) -> int:
         """Declares a missing ABV, and missing allergens unless their label is still unchecked."""
         if kept.house_made is not None:
@@ -531,6 +541,7 @@ class Shelves:
             abv_permille=abv,
             allergens=allergens,
             expected_version=kept.ingredient.version,
+            stores_kind=stores_kind,
         )
         return declared.index
 

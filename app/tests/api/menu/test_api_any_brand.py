@@ -510,3 +510,28 @@ async def test_new_bottle_gets_its_kind_and_the_waiting_order_in_the_command_tha
     body = {"name": "Sipsmith", "unit": "ml"}
     assert (await host.send("POST", f"{host.path}/ingredients", body))["kind"] == "Gin"
     assert "SetKinds" not in stock_commands(spy)
+
+
+async def test_every_way_of_adding_a_bottle_stores_its_kind_without_another_command(
+    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    host = await new_host(http)
+    monkeypatch.setattr(member.node, "propose", spy := AsyncMock(wraps=member.node.propose))
+
+    async def kind_of(name: str) -> str:
+        return (await host.listed("ingredients"))[name]["kind"]
+
+    for name in ("Unlabelled", "Roku"):
+        body = {"name": name, "unit": "ml", "tracking": "ample"}
+        await host.send("POST", f"{host.path}/ingredients", body)
+    assert await kind_of("Roku") == "Gin"
+    await host.send("PATCH", await host.bottle("Unlabelled"), {"name": "Larios"})
+    assert await kind_of("Larios") == "Gin"
+    await host.add_drink("Neat", {"ingredient": "Tanqueray", "amount": "4 cl"})
+    assert await kind_of("Tanqueray") == "Gin"
+    await host.import_menu(json.dumps({"name": "Shot", "recipe": ["4 cl Smirnoff"]}).encode())
+    assert await kind_of("Smirnoff") == "Vodka"
+    shelf = {"bottles": [{"name": "Sipsmith", "amount_unknown": True}], "add": ["Tonic water"]}
+    await host.send("PATCH", f"{host.path}/shelf", shelf)
+    assert [await kind_of("Sipsmith"), await kind_of("Tonic water")] == ["Gin", "Tonic water"]
+    assert "SetKinds" not in stock_commands(spy)

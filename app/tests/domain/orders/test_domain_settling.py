@@ -3,15 +3,20 @@
 import pytest
 from bar_scene import kinds, takes
 from gin_scene import MADE, GinScene
+from msgspec.structs import replace
 
 from bitebyte.classics.library import library
 from bitebyte.domain.apply import apply
 from bitebyte.domain.bars.bar_commands import EditBar
 from bitebyte.domain.bars.business_day_commands import SetDayBegin
+from bitebyte.domain.bars.membership import BarMember, StaffRole
+from bitebyte.domain.bars.staff import Staff
 from bitebyte.domain.invariants import check
 from bitebyte.domain.inventory.batch_recipe import BatchLine
 from bitebyte.domain.inventory.batch_recipe_commands import SaveBatchRecipe
 from bitebyte.domain.inventory.bottle_replacement import RELATIVES
+from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
+from bitebyte.domain.inventory.kind_commands import RecognisedBottle
 from bitebyte.domain.inventory.kinds import KINDS_LEVEL, BarKinds, KindBottles
 from bitebyte.domain.menu.choice_commands import SetChoices
 from bitebyte.domain.menu.choices import Choice, ChoiceGroup, Option, RecipeChange
@@ -99,6 +104,22 @@ def test_an_order_from_before_the_upgrade_is_listed_or_moved_at_its_next_step() 
     assert bar.gins() == [(0, 0), (600, 50)]
 
 
+@pytest.mark.parametrize("is_left_over", [False, True])
+def test_an_order_from_before_the_upgrade_keeps_its_stock_off_sale(is_left_over: bool) -> None:
+    bar = GinScene(200, 250, level=KINDS_LEVEL)
+    order, named = bar.order((bar.shot, 4)), bar.product(takes(bar.b, "50"))
+    bar.upgrade()
+    bar.count(bar.a, 0)
+    assert [is_sold(bar, drink) for drink in (named, named, bar.shot)] == [True, False, False]
+    if is_left_over:
+        bar.at_ms += 24 * HOUR_MS
+        bar.count(bar.a, 1)
+        assert bar.shots_left() == 4
+    else:
+        bar.move(order.id, *MADE)
+        assert bar.gins() == [(0, 0), (50, 50)]
+
+
 def test_many_moves_are_kept_off_the_event_loop(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(settling, "SIZE_ON_LOOP_MAX", 1)
     bar = GinScene()
@@ -121,6 +142,35 @@ def test_a_replaced_bottle_keeps_its_alert_only_if_a_drink_names_it(is_named: bo
     assert (bar.get_alert(bottle_id) is not None) == is_named
     bar.accept(EditBar, kind="venue")
     assert bar.get_alert(bottle_id)
+
+
+@pytest.mark.parametrize("is_older", [False, True])
+def test_a_bottle_named_before_the_upgrade_or_at_a_venue_keeps_its_alert(is_older: bool) -> None:
+    bar = GinScene(level=KINDS_LEVEL) if is_older else GinScene()
+    bar.accept(EditBar, kind="home")
+    bottle_id = bar.ingredient("C", "700", threshold="100")
+    bar.change(bottle_id, kind="Gin")
+    bar.accept(EditBar, kind="home" if is_older else "venue")
+    bar.product(takes(bottle_id, "50"))
+    if is_older:
+        bar.upgrade()
+    bar.accept(EditBar, kind="home")
+    assert "menu.published" in kinds(bar.do(bar.movement(bottle_id, "count", "0")))
+    assert bar.get_alert(bottle_id)
+
+
+def test_a_bartenders_rename_stores_the_kind_and_moves_the_waiting_order() -> None:
+    bar = GinScene()
+    bar.change(bar.b, kind="")
+    bar.order((bar.shot, 1))
+    bar.count(bar.a, 0)
+    owner = next(row for row in bar.state.rows.values() if isinstance(row, BarMember))
+    actor_id = bar.register("helper@example.com")
+    bar.state.store([replace(owner, account_id=actor_id, role=StaffRole.BARTENDER.value)])
+    bar.state.store([Staff(bar.bar_id, (owner.account_id,), (actor_id,))])
+    gin = (RecognisedBottle(bar.b, "Gin", is_kept=False),)
+    bar.accept(UpdateIngredient, actor_id=actor_id, ingredient_id=bar.b, name="Gin", recognised=gin)
+    assert bar.stock(bar.b) == (700, 50)
 
 
 def test_a_move_warns_when_it_leaves_the_next_bottle_low() -> None:

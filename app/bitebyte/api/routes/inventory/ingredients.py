@@ -259,6 +259,7 @@ async def create_ingredient(
         pack=None if body.pack is None else body.pack.typed(),
         barcodes=tuple(body.barcodes or ()),
         wants_threshold=body.default_threshold,
+        stores_kind=True,
     )
     return (await services.inventory.with_kind(caller, created)).to(ingredient_answer)
 
@@ -333,6 +334,7 @@ async def update_ingredient(
             clears_pack="pack" in body.model_fields_set and body.pack is None,
             barcodes=None if body.barcodes is None else tuple(body.barcodes),
             wants_threshold=body.default_threshold,
+            stores_kind=True,
         ),
     )
     return (await services.inventory.with_kind(caller, updated)).to(ingredient_answer)
