@@ -112,4 +112,4 @@ def _is_service(one: object) -> bool:
 
 
 def _is_ours(one: type | FunctionType) -> bool:
-    return one.__module__.startswith("bitebyte.")
+    return (one.__module__ or "").startswith("bitebyte.")  # Generated code has no module.
