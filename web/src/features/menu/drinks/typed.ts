@@ -171,14 +171,12 @@ export function drinkRequest(typed: TypedDrink, names: Names): DrinkRequest {
     price: typed.price.trim(),
     description: typed.description.trim(),
     recipe: recipeRequest(typed, names),
-    unfinished_lines: typed.lines
-      .filter(isUnfinished)
-      .map((line) => ({
-        amount: line.amount.trim(),
-        ingredient: line.ingredient.trim(),
-        optional: line.isOptional,
-        garnish: line.isGarnish,
-      })),
+    unfinished_lines: typed.lines.filter(isUnfinished).map((line) => ({
+      amount: line.amount.trim(),
+      ingredient: line.ingredient.trim(),
+      optional: line.isOptional,
+      garnish: line.isGarnish,
+    })),
     ...servingRequest(typed),
   };
 }
