@@ -114,7 +114,7 @@ COMMAND_LEVELS: Final = (
         17,
         None,
         "The command that changes stock also moves the open orders and replaces empty bottles."
-        " Adding a bottle stores its kind. Unfinished recipe lines. A purge hides only its own"
-        " bar's missing rows.",
+        " Adding or renaming a bottle stores its kind. Unfinished recipe lines. A purge hides only"
+        " its own bar's missing rows.",
     ),
 )
