@@ -19,6 +19,7 @@ from bitebyte.classics.brands import (
 from bitebyte.classics.library import Group, Kind, library
 from bitebyte.classics.menu_file import VolumeUnit
 from bitebyte.classics.packs import BOTTLE, usual_pack
+from bitebyte.classics.produce import is_fresh
 from bitebyte.classics.shelf import identify_ingredient, is_counted
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
@@ -330,6 +331,9 @@ def _pack_of(
         if usual is None or settled.kind.base_unit != "ul":
             return None, None if usual is None else TypedPack(usual.unit, None)
         size, unit = usual.size_base, usual.unit
+        has_label = not is_fresh(settled.kind, settled.bottle.name)
+        if settled.bottle.amount_unknown and unit != BOTTLE and has_label:
+            return None, None  # Counted in limes, a bottle of lime juice would pass for squeezed.
     holds = TypedQuantity(format_amount(size, "ml"), "ml")
     return (TypedConversion("1", unit, holds),), TypedPack(unit, None)
 

@@ -333,6 +333,7 @@ async def test_listed_amount_of_unknown_size_is_added_untracked(http: Http) -> N
         "2 cases ginger ale 200 ml": "ginger ale",
         "1 carton Prosecco 750 ml": "Prosecco",
         "1 bottle lime juice": "lime juice",
+        "1 carton lemon juice": "lemon juice",
         "1 jar maraschino cherries 370 ml": "maraschino cherries",
     }
     text = "\n".join([*untracked, "2 cartons apple juice 1.5 l", "0 cases Campari"])
@@ -350,6 +351,9 @@ async def test_listed_amount_of_unknown_size_is_added_untracked(http: Http) -> N
     assert {row["name"] for row in added if row["tracking"] == "ample"} >= {*untracked.values()}
     found = await levels(owner, bar)
     assert (found["apple juice"][0], found["Campari"][0]) == (3000, 0)
+    # Bought juice may contain sulphites, so only the fruit is declared for the host.
+    allergens = {row["name"]: row["allergens"] for row in added}
+    assert [allergens[name] for name in ("lime juice", "lemon juice", "lemons")] == [None, None, []]
 
 
 @pytest.mark.parametrize("unit", ["bottles", "Flaschen"])
