@@ -102,13 +102,14 @@ class GarnishMatcher:
         """The ingredients' names, by kind and id."""
         self._merged = defaultdict[str, list[str]](list)
         by_id = {ingredient.id: ingredient for ingredient in ingredients}
+        self._removed_ms = dict[str, int]()
         stored = {} if kinds is None else kinds.by_bottle()
         for ingredient in by_id.values():
             kept = ingredient
             while kept.merged_into_id in by_id:
                 kept = by_id[kept.merged_into_id]
             if kept.removed_at_ms:
-                continue
+                self._removed_ms[ingredient.id] = kept.removed_at_ms
             self._by_food[read_name(ingredient.name).food].add(kept.id)
             if kept is not ingredient:
                 self._merged[kept.id].append(ingredient.id)
@@ -125,7 +126,7 @@ class GarnishMatcher:
             return listed
         if name_words(text) in vocabulary().plain_garnishes:  # `N/A`
             return (self._garnish(text),)
-        if read_name(text).food not in self._by_food:
+        if not self._current(self._by_food.get(read_name(text).food, ())):
             return listed
         # The whole is a name too: `Salt & vinegar crisps`.
         known = (part for part in listed if part.ingredient_ids or part.plain_allergens)
@@ -134,17 +135,23 @@ class GarnishMatcher:
     def _garnish(self, name: str) -> Garnish:
         food, kind, is_any_brand, plain_allergens = read_name(name)
         ids = set(self._by_food.get(food, ()))
-        if kind is not None and (is_any_brand or not ids):
+        if kind is not None and (is_any_brand or not self._current(ids)):
             # A brand means the bar's plain `Olive`, and `olive` its brand, but no brand another.
             alike = self._by_kind.get(kind.name, {}).items()
             ids.update(key for key, own in alike if is_any_brand or is_plain_name(own, kind))
+        merged_ids = {merged for key in ids for merged in self._merged.get(key, ())}
+        removed_ids = (ids | merged_ids) & self._removed_ms.keys()
         return Garnish(
             _COUNT.sub("", name),
             kind.name if kind is not None and is_any_brand else "",
             plain_allergens,
-            tuple(sorted(ids)),
-            tuple(sorted(merged for key in ids for merged in self._merged.get(key, ()))),
+            self._current(ids),
+            self._current(merged_ids),
+            tuple((key, self._removed_ms[key]) for key in sorted(removed_ids)),
         )
+
+    def _current(self, ids: Iterable[str]) -> tuple[str, ...]:
+        return tuple(sorted(key for key in ids if key not in self._removed_ms))
 
 
 def published(

@@ -17,6 +17,8 @@ class Garnish(NamedTuple):
     ingredient_ids: tuple[str, ...] = ()
     merged_ids: tuple[str, ...] = ()
     """The ingredients that were merged into those."""
+    removed: tuple[tuple[str, int], ...] = ()
+    """The id and removal time of each ingredient that it could be until then."""
 
 
 Garnishes = tuple[Garnish, ...]
@@ -33,10 +35,16 @@ def garnish_ids(garnishes: Iterable[Garnish]) -> set[str]:
     return {ingredient_id for garnish in garnishes for ingredient_id in garnish.ingredient_ids}
 
 
-def before_merges(garnishes: Garnishes) -> Garnishes:
-    """Returns the garnishes with every ingredient that a drink made earlier may have had."""
+def made_since(garnishes: Garnishes, at_ms: int = 0) -> Garnishes:
+    """Returns the garnishes with every ingredient that a drink made since then may have had."""
     return tuple(
-        garnish._replace(ingredient_ids=garnish.ingredient_ids + garnish.merged_ids)
+        garnish._replace(
+            ingredient_ids=(
+                *garnish.ingredient_ids,
+                *garnish.merged_ids,
+                *(key for key, removed_ms in garnish.removed if removed_ms > at_ms),
+            )
+        )
         for garnish in garnishes
     )
 

@@ -6,7 +6,7 @@ removes one: it may describe a new brand, and the drink came from the old bottle
 
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from functools import reduce
+from functools import partial, reduce
 from itertools import pairwise
 from typing import Final
 
@@ -27,8 +27,8 @@ from bitebyte.read_models.drink_labels import Label, possible_ids
 from bitebyte.read_models.garnishes import (
     Garnishes,
     GarnishReader,
-    before_merges,
     garnish_ids,
+    made_since,
     unmatched,
 )
 from bitebyte.read_models.order_line_labels import label_of_line
@@ -103,7 +103,8 @@ class MadeLabels:
         if key not in self._labels:
             product = self._product(product, made_ms, known_ms)
             sold_ids = possible_ids((*product.recipe, *recipe))
-            sold_ids |= garnish_ids(self._garnishes(product.details.garnish))
+            read_garnish = partial(self._garnishes, made_ms)
+            sold_ids |= garnish_ids(read_garnish(product.details.garnish))
             poured = {one: self._kept_id(one, made_ms) for one in sold_ids}
             ids = set(poured.values())
             view = Changeset(self._rows, "")
@@ -114,15 +115,15 @@ class MadeLabels:
             found = contents_in(view, self._bar_id, ids)
             contents = {one: found[its] for one, its in poured.items() if its in found}
             label = label_of_line(
-                line, product, recipe, contents, is_settled=True, read_garnish=self._garnishes
+                line, product, recipe, contents, is_settled=True, read_garnish=read_garnish
             )
             if any(made_ms < x.forgotten_at_ms for x in (self._history(product.id), *histories)):
                 label = replace(label, is_incomplete=True, abv_permille=None)
             self._labels[key] = label
         return self._labels[key]
 
-    def _garnishes(self, text: str) -> Garnishes:
-        return before_merges(self._read_garnish(text))
+    def _garnishes(self, made_ms: int, text: str) -> Garnishes:
+        return made_since(self._read_garnish(text), made_ms)
 
     def _history(self, subject_id: str) -> LabelHistory:
         return find_or(self._rows, LabelHistory(subject_id, self._bar_id))

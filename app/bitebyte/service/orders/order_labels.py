@@ -18,7 +18,7 @@ from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.variants import Recipe
 from bitebyte.domain.orders.order import Order, OrderLine
 from bitebyte.read_models.drink_labels import UNDECLARED, Label, possible_ids
-from bitebyte.read_models.garnishes import Garnishes, before_merges, garnish_ids
+from bitebyte.read_models.garnishes import Garnishes, garnish_ids, made_since
 from bitebyte.read_models.made_labels import MadeLabels
 from bitebyte.read_models.order_line_labels import label_of_line
 from bitebyte.service.inventory.ingredient_facts import FOR_CONTENTS, contents_of
@@ -80,7 +80,7 @@ async def labels_of_orders(
         read_garnish = await cache.reader_for(bar_id, of_bar)
         for product in of_bar:
             garnishes[product.id] = read_garnish(product.details.garnish)
-            ids.update(garnish_ids(before_merges(garnishes[product.id])))
+            ids.update(garnish_ids(made_since(garnishes[product.id])))
         # After a merge, only the ingredient that was kept can be corrected.
         kept = await kept_ids(backend, ids)
         found = await contents_of(backend, bar_id, {kept.get(one, one) for one in ids})
@@ -147,12 +147,13 @@ async def _made_labels(
                 ids |= possible_ids(revisions.get(version, ()))
                 if former.garnish:
                     read_garnish = await cache.reader(bar_id)
-                    ids |= garnish_ids(before_merges(read_garnish(former.garnish)))
+                    ids |= garnish_ids(made_since(read_garnish(former.garnish)))
     while pending := ids_within(batches, ids) - loaded:
         loaded |= pending
         keys = {kind.at(one) for one in pending for kind in (LabelHistory, Ingredient)}
         rows.store((await backend.rows(keys)).values())
-        ingredients = filter(None, (find(rows, Ingredient, one) for one in pending))
+        ingredients = [*filter(None, (find(rows, Ingredient, one) for one in pending))]
+        has_changed = has_changed or any(one.removed_at_ms >= since_ms for one in ingredients)
         ids |= {one.merged_into_id for one in ingredients if one.merged_into_id}
         for history in filter(None, (find(rows, LabelHistory, one) for one in pending)):
             values = (*history.declarations, *history.batches)

@@ -85,3 +85,28 @@ async def test_the_shelfs_cherry_counts_for_a_classic_whose_recipe_lacks_it(
     await patch(owner, f"{bar}/shelf", add=cherry, allergens_checked=cherry)
     assert await questions(owner, bar) == (0, [], [])
     assert await on_menu(owner, bar, "aviation") == ["sulphites"]
+
+
+async def test_a_made_drink_keeps_the_allergens_of_a_removed_garnish(scene: BarScene) -> None:
+    owner = scene.merchant
+    opened = await open_bar(owner)
+    bar, cart = f"/bars/{opened.slug}", {"lines": [{"product_id": opened.martini, "quantity": 1}]}
+    await owner.post(f"{bar}/ingredients", {"name": "Green olives", "unit": "piece"})
+    for item in (await owner.get(f"{bar}/ingredients{FRESH}"))["items"]:
+        await declare(owner, item["id"], 0, [])
+    stuffed = (await owner.post(f"{bar}/ingredients", {"name": "Olives", "unit": "piece"}))["id"]
+    await declare(owner, stuffed, 0, ["fish"])
+    await patch(owner, f"/products/{opened.martini}", garnish="Olive")
+
+    async def make() -> str:
+        headers = {"Idempotency-Key": f"olives-{new_number()}", "If-Match": "*"}
+        order = f"/orders/{(await owner.post(f'{bar}/orders', cart, headers=headers))['id']}"
+        for to in ("accepted", "preparing", "ready"):
+            await owner.post(f"{order}/transitions", {"to": to}, status=200, headers=headers)
+        return order
+
+    before = await make()
+    assert (await owner.send("DELETE", f"/ingredients/{stuffed}")).is_success
+    assert await on_menu(owner, bar, "martini") == []
+    for order, expected in ((before, ["fish"]), (await make(), [])):
+        assert label((await owner.get(order + FRESH))["lines"][0]["label"]) == expected
