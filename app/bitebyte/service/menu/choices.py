@@ -38,6 +38,7 @@ from bitebyte.files.menus.choices_text import read_choices
 from bitebyte.files.menus.details_text import DetailsError
 from bitebyte.read_models.drink_labels import UNDECLARED, Label, label_as_chosen, made_by
 from bitebyte.read_models.garnishes import GarnishReader, garnish_ids
+from bitebyte.read_models.ingredient_names import names_for_guests
 from bitebyte.read_models.option_availability import OptionSearch
 from bitebyte.read_models.servings import cost_minor_of
 from bitebyte.service.bars.bars import Bars
@@ -117,7 +118,7 @@ class _Drink:
         servings = self.offer().servings(selection)
         return Variant(
             made,
-            tuple(dict.fromkeys(self.stock[line.ingredient_id].name for line in made.recipe)),
+            names_for_guests(made, (self.stock[line.ingredient_id].name for line in made.recipe)),
             servings.left if servings is not None and servings.is_makeable else 0,
             label.is_incomplete,
             None if recipe is None else cost_minor_of(made, self.costs),

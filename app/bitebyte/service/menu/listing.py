@@ -13,6 +13,7 @@ from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import ANY_MINUTE, is_served_at
 from bitebyte.domain.menu.variants import Place, defaults_of
 from bitebyte.read_models.drink_labels import UNDECLARED, Label
+from bitebyte.read_models.ingredient_names import names_for_guests
 from bitebyte.read_models.option_availability import OptionSearch, search_lines_max
 from bitebyte.read_models.servings import orderable_servings
 
@@ -118,7 +119,7 @@ def list_product(
 
 def _ingredient_names(product: Product, stock: Mapping[str, Ingredient]) -> tuple[str, ...]:
     ids = (line.ingredient_id for line in as_poured(product, stock.get).recipe)
-    return tuple(dict.fromkeys(stock[one].name for one in ids if one in stock))
+    return names_for_guests(product, (stock[one].name for one in ids if one in stock))
 
 
 def with_availability(

@@ -23,6 +23,7 @@ from bitebyte.read_models.alcohol_free_sections import (
 )
 from bitebyte.read_models.drink_labels import Label, label_as_chosen, with_default_options
 from bitebyte.read_models.garnishes import GarnishReader, unmatched
+from bitebyte.read_models.ingredient_names import names_for_guests
 from bitebyte.service.menu.listing import Choosable
 
 H = TypeVar("H", bound=Hashable)
@@ -99,12 +100,13 @@ def prepare_menu(
     )
     of_products = tuple(
         intern(
-            tuple(
-                dict.fromkeys(
+            names_for_guests(
+                product,
+                (
                     names.get(one, "")
                     for line in product.recipe
                     for one in line.bottle_ids or (line.ingredient_id,)
-                )
+                ),
             )
         )
         for product in products

@@ -107,3 +107,13 @@ async def test_photo_uploaded_as_a_menu_is_refused_with_advice(owner: Http, bar:
     )
     assert refused.status_code == 422
     assert "it is a picture. Type the drinks in" in refused.json()["detail"]
+
+
+async def test_guests_see_each_unfinished_ingredient_once(owner: Http) -> None:
+    bar = await open_bar(owner)
+    table = 'name,price,ingredients\nCooler,5,"1 dl Cola, 2 parts Rum"\nSmash,6,"Pisco, basil"'
+    await publish(owner, bar.slug, table)
+    menu = await owner.get(f"/bars/{bar.slug}/menu?consistency=linearizable")
+    cooler, smash = menu["sections"][-1]["products"][-2:]
+    assert cooler["ingredients"] == ["Cola", "Rum"]
+    assert (smash["description"], smash["ingredients"]) == ("Pisco, Basil", [])
