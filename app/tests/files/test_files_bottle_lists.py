@@ -217,3 +217,19 @@ def test_the_number_in_a_stocked_name_is_no_part_of_the_size() -> None:
 )
 def test_an_implausible_size_is_a_row_error(text: str) -> None:
     assert [error.row for error in read_bottle_list(text.encode()).errors] == [1]
+
+
+@pytest.mark.parametrize("header", ["", "Name,Amount\n", "Name,Level\n", "Name,Amount left\n"])
+def test_level_in_words_is_a_share_of_one_bottle(header: str) -> None:
+    data = f"{header}Gin,Full bottle\nCampari,half\nAperol,half a bottle\nSuze,empty".encode()
+    listed = read_bottle_list(data)
+    for question in listed.mapping.questions if listed.mapping else ():
+        listed = read_bottle_list(data, stated=question.answers[0].stated)
+    counts = {bottle.name: bottle.count for bottle in listed.bottles}
+    assert counts == {"Gin": 1, "Campari": 0.5, "Aperol": 0.5, "Suze": 0}
+
+
+def test_two_numbers_side_by_side_make_a_table() -> None:
+    listed = read_bottle_list(b"Acme,Peated,12,39.95\nHarbour,Old Oak,15,52.50")
+    assert listed.mapping is not None
+    assert (len(listed.bottles), listed.errors) == (2, ())

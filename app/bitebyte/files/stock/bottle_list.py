@@ -10,7 +10,7 @@ The names need not be known to the bar. Nothing is stored here.
 import re
 from collections.abc import Iterator
 from fractions import Fraction
-from itertools import islice
+from itertools import islice, pairwise
 from typing import Final
 
 import msgspec
@@ -37,6 +37,7 @@ from bitebyte.files.stock.amounts import (
     without_packing,
     work_out,
 )
+from bitebyte.files.stock.fill_levels import fill_level
 from bitebyte.files.stock.row_amounts import RowAmounts, split_sum
 from bitebyte.files.stock.stock_table import Rooms, read_stock_table
 from bitebyte.files.stock.table_fields import SHELF, names_heading
@@ -226,6 +227,9 @@ def _is_table(table: MappedTable) -> bool:
     kinds = [column for column in texts if all(map(is_poured, column.evidence))]
     if len(widths) > 2 and kinds and any(not any(map(is_poured, one.evidence)) for one in texts):
         return True
+    are_bare = (column.mostly(is_bare_number) for column in filled)
+    if len(widths) > 1 and texts and any(map(all, pairwise(are_bare))):
+        return True
     if len(texts) == 1:  # A line has room for only one count.
         return len(widths) > 1 and (
             sum(one.mostly(is_bare_number) for one in filled) > 1
@@ -245,7 +249,7 @@ def _title_row(table: MappedTable) -> int:
 
 def _is_own_text(cell: str) -> bool:
     """Detects a cell that a list would read as another bottle."""
-    is_detail = _is_unit(cell) or _LEVEL.fullmatch(cell) or cell[0].isnumeric()
+    is_detail = _is_unit(cell) or _LEVEL.fullmatch(cell) or fill_level(cell) or cell[0].isnumeric()
     return is_name(cell) and not is_detail
 
 
@@ -349,6 +353,8 @@ def _lines(data: bytes, usual: str) -> Iterator[tuple[int, dict[str, str]]]:
             last = bottles[-1] if bottles else {}
             if last and _LEVEL.fullmatch(cell):
                 last["ingredient"] += f" {cell}"
+            elif last and (level := fill_level(cell)):
+                last["ingredient"] += f" {level} full"
             elif last and _PERCENT.fullmatch(cell):
                 # A percentage after the ABV is the level of the bottle.
                 has_abv = "abv" in last or _PERCENT.search(last["ingredient"])

@@ -23,6 +23,7 @@ from bitebyte.files.stock.amounts import (
     split_amount,
     split_multiple,
 )
+from bitebyte.files.stock.fill_levels import fill_level
 from bitebyte.files.tables.column_mapping import Column
 from bitebyte.files.tables.headers import kind_of, words_of
 from bitebyte.files.tables.mapped_table import MappedTable
@@ -139,4 +140,4 @@ def split_sum(cell: str) -> list[str]:
     text = plain_characters(cell[:TEXT_LENGTH_MAX])
     terms = [term.strip() for term in re.split(r"(?<![0-9][eE])\+", text)]
     has_units = all(term.rstrip(".")[-1:].isalpha() and term[0].isnumeric() for term in terms)
-    return terms if has_units else [text]
+    return terms if has_units else [fill_level(text) or text]

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from bitebyte.files.money.prices import names_currency
 from bitebyte.files.stock.amounts import CASE_SIZES, is_container, is_fixed, without_packing
+from bitebyte.files.stock.fill_levels import fill_level
 from bitebyte.files.tables import header_words
 from bitebyte.files.tables.cell_kinds import (
     has_number,
@@ -134,7 +135,8 @@ def _has_values(column: Column) -> bool:
 def _count_fit(column: Column) -> float:
     """Counts are small numbers. Unlike the codes under `Stock number`, they repeat."""
     meaning = column.heading.meaning
-    if not column.mostly(is_amount) or column.hint in {"none", "price"}:
+    has_amounts = column.mostly(lambda cell: is_amount(cell) or fill_level(cell))
+    if not has_amounts or column.hint in {"none", "price"}:
         return 0
     if numbers_rows(column) and (column.number == 1 or meaning == "code"):
         return 0
@@ -241,6 +243,10 @@ def _ask_about_packing(mapping: TableMapping) -> None:
             continue
         if not mapping.of(field) and not mapping.is_asked(field):
             mapping.ask_whether(field, column)
+
+
+def _reads_as_count(cell: str) -> bool:
+    return has_number(cell) or bool(fill_level(cell))
 
 
 def _is_number(cell: str) -> bool:
@@ -493,7 +499,7 @@ def priced_per(mapping: TableMapping, column: Column) -> str:
 STOCKTAKE: Final = Layout(
     (
         *_SHARED,
-        Field("amount", _COUNTED, "quantity", is_vital=True, repeats=True, reads=has_number),
+        Field("amount", _COUNTED, "quantity", is_vital=True, repeats=True, reads=_reads_as_count),
     ),
     ("ingredient", "amount"),
     _settle_stocktake,
