@@ -219,3 +219,28 @@ def test_an_unknown_header_does_not_switch_to_another_sheet() -> None:
 def test_a_workbook_without_sheets_is_no_shelf_list() -> None:
     with pytest.raises(SheetError, match="no bottles"):
         read_bottle_list(MARK + b"[]")
+
+
+def test_column_of_allergens_is_not_suggested_as_the_section() -> None:
+    parsed = menu(
+        "Juoma,Contains⏎Flip,eggs⏎Fizz,eggs⏎Nog,milk⏎Sour,eggs", "#1=product", header_row=1
+    )
+    assert parsed.mapping is not None
+    assert [asked.field for asked in parsed.mapping.questions] == ["allergens"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Name,Price,Kuva⏎Sour,9,🍋⏎Colada,8,🍍",
+        "Name,Price,Ingredients,Sija⏎Sour,9,Gin|Lemon,10⏎Colada,8,Rum|Pineapple,20",
+    ],
+)
+def test_symbols_are_no_allergens_and_one_number_is_no_amount_of_a_list(text: str) -> None:
+    assert required(menu(text)) == []
+
+
+@pytest.mark.parametrize("first", ["REDS,,⏎Barolo,,40", "Barolo,,40"])
+def test_size_is_a_header_although_the_next_row_has_no_price_for_it(first: str) -> None:
+    parsed = as_suggested(f"Wine,175ml,Bottle⏎{first}⏎Rioja,7,28⏎Merlot,6,24")
+    assert prices(parsed) == {"Barolo": 4_000, "Rioja": 700, "Merlot": 600}

@@ -89,7 +89,6 @@ def marked_allergens(columns: list[Column], at: int) -> list[str]:
 
 def ask_about_flags(mapping: TableMapping) -> None:
     """Asks about the remaining columns and words that may change what guests get."""
-    _choose_more_allergens(mapping)
     _ask_about_values(mapping)
     if not mapping.is_export:  # It has dozens of other flags, and its own for this are known.
         _ask_about_ignored(mapping)
@@ -99,7 +98,7 @@ def ask_about_flags(mapping: TableMapping) -> None:
                 mapping.suggest("available", [column], "needs_confirmation")
 
 
-def _choose_more_allergens(mapping: TableMapping) -> None:
+def choose_more_allergens(mapping: TableMapping) -> None:
     """Asks about columns such as `May contain`, which add to the column of allergens."""
     if mapping.is_asked("allergens"):
         return
@@ -111,7 +110,7 @@ def _choose_more_allergens(mapping: TableMapping) -> None:
                 mapping.assign(column, "allergens")
         elif all(map(is_flag, column.evidence)):
             continue
-        elif words <= set(ALLERGENS) or suggests_allergens(column.header):
+        elif (words and words <= set(ALLERGENS)) or suggests_allergens(column.header):
             mapping.ask_whether("allergens", column)
 
 

@@ -70,6 +70,10 @@ def has_own_amounts(column: Column) -> bool:
     return column.mostly(has_number) and share(_lines(column), _is_measured) >= 0.4
 
 
+def holds_lists(column: Column) -> bool:
+    return column.mostly(lambda cell: is_prose(cell) or len(list(split_list(cell))) > 1)
+
+
 def lists_recipes(column: Column) -> bool:
     """Detects cells with several measured lines. One measure may be a size: `Dry, 330 ml`."""
     return column.mostly(lambda cell: sum(map(_is_measured, split_list(cell))) > 1)

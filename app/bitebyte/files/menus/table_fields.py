@@ -5,7 +5,12 @@ from functools import partial
 from typing import Final
 
 from bitebyte.files.menus.details_text import DetailsError, read_cells
-from bitebyte.files.menus.flag_columns import ask_about_flags, choose_allergens, choose_flags
+from bitebyte.files.menus.flag_columns import (
+    ask_about_flags,
+    choose_allergens,
+    choose_flags,
+    choose_more_allergens,
+)
 from bitebyte.files.menus.price_columns import (
     ask_about_sizes,
     choose_prices,
@@ -19,6 +24,7 @@ from bitebyte.files.menus.recipe_columns import (
     choose_amounts,
     choose_ingredients,
     has_own_amounts,
+    holds_lists,
     ingredient_fit,
     lists_recipes,
     reads_as_amount,
@@ -140,6 +146,7 @@ def _settle(mapping: TableMapping) -> None:
         _ask_about_quantities(mapping)
     ask_about_units(mapping)
     ask_about_sizes(mapping)
+    choose_more_allergens(mapping)  # Before the texts, because allergens repeat as sections do.
     _suggest_texts(mapping)
     for name in filter(mapping.is_open, _DETAILS):
         mapping.ask_about_unreadable(name, (), "optional")
@@ -194,7 +201,7 @@ def _suggest_by_values(mapping: TableMapping) -> None:
     if not has_recipes:
         fits["ingredient"] = lambda column: ingredient_fit(column) - is_priced
     if not any(has_own_amounts(column) for column in lines):
-        is_list = any(column.mostly(is_prose) for column in lines)
+        is_list = any(map(holds_lists, lines))
         fits["amount"] = lambda column: amount_fit(column) * (1 + has_units) - is_list
     likely = best_assignment(mapping, fits, {"amount": "ingredient"})
     settle_names(mapping, "product", likely.get("product", ()))

@@ -123,7 +123,7 @@ def _header_of(
     table = [titles_of(row)[:COLUMNS_MAX] for row in rows]
     for at, (row, titles) in enumerate(zip(rows, table, strict=True)):
         below, is_wide = table[at + 1 :], sum(map(bool, titles)) > 1
-        worth = _worth(titles, below[0] if below else (), layout, named)
+        worth = _worth(titles, _first_values(below), layout, named)
         is_first = not widths and not any(header.worth[0] for header in found)
         if is_wide and not (worth and (worth[1] or _is_header(titles, below, is_first=is_first))):
             widths.append(len(titles))
@@ -134,6 +134,12 @@ def _header_of(
     if widths:
         found.append(FoundHeader(sheet, Row(0, ("",) * max(widths)), (1, 0, 0, 0, *wide)))
     return max(found, key=lambda header: header.worth, default=None)
+
+
+def _first_values(rows: Sequence[Sequence[str]]) -> tuple[str, ...]:
+    """Returns each column's first value. The first row may be a heading, or lack a price."""
+    columns = zip_longest(*rows[:_COMPARED_ROWS_MAX], fillvalue="")
+    return tuple(next(filter(None, cells), "") for cells in columns)
 
 
 def _is_header(titles: Sequence[str], below: Sequence[Sequence[str]], *, is_first: bool) -> bool:
