@@ -202,3 +202,8 @@ it("does not ask for the language of a file whose encoding is known", () => {
     show({ ...IMPORT, new_ingredients: ["Crème de cassis"] }).querySelector("[data-testid=import-letters]"),
   ).toBeNull();
 });
+
+it("does not count an unchanged drink as updated", () => {
+  const place = show({ ...IMPORT, changes: [{ product: "Sour", section: "Sours", change: "unchanged", fields: [] }] });
+  expect(place.textContent).toContain("Updated0");
+});

@@ -64,6 +64,7 @@ export function Preview({
   const soldOutNames = soldOut.map(({ product, missing }) => `${product} (${joinNames(missing)})`);
   const read = lines.filter(({ quantity }) => quantity !== null);
   const namelessRows = table ? countRows(leftOut.filter(({ item }) => item === null)) : 0;
+  const unchanged = preview.changes.filter(({ change }) => change === "unchanged").length;
   const faultyRows = countRows(errors);
   return (
     <div className="stack" data-testid="import-preview">
@@ -71,7 +72,7 @@ export function Preview({
         figures={[
           [t`Drinks`, summary.products],
           [t`New`, summary.products_created],
-          [t`Updated`, summary.products_updated],
+          [t`Updated`, summary.products_updated - unchanged],
         ]}
       />
       <NameMatches bar={bar} matches={matches} isBusy={isReading} onChange={() => onReadAgain(options)} />
