@@ -8,7 +8,6 @@ decrease. All checks are incremental, so a step that changes nothing costs only 
 import asyncio
 from bisect import bisect_left
 from collections.abc import Collection, Mapping, Sequence
-from operator import attrgetter
 
 from bitebyte.node.node import Node
 from bitebyte.raft.confchange import decode_change
@@ -30,7 +29,6 @@ from bitebyte_simulation.oracle import Oracle
 from bitebyte_simulation.verdict import Verdict
 
 _BYTES_ALL = 2**50
-_term = attrgetter("term")
 
 
 class Process:
@@ -72,6 +70,9 @@ class Invariants:
     def __init__(self, verdict: Verdict, oracle: Oracle, disks: Mapping[int, Disk]) -> None:
         self.committed: list[Entry] = [Entry(term=1, index=1)]
         """The committed log. Index 1 is a placeholder for the bootstrap configuration."""
+        self._commit_terms = [1]
+        """The term in which each entry was committed, which can be later than its own. A delayed
+        vote can still elect a leader for a term in between, and that leader may lack the entry."""
         self.forgetful_ids: set[int] = set()
         """The members whose disks have lost acknowledged entries."""
         self.digest = 0
@@ -160,7 +161,7 @@ class Invariants:
                 self.report("who leads is a voter", f"{_name(process)} is none of {voters}")
             process.led_term = core.term
             process.led_last = (0, 0)
-            earlier = bisect_left(self.committed, core.term, key=_term)
+            earlier = bisect_left(self._commit_terms, core.term)
             if earlier:
                 self._check_holds(process, self.committed[earlier - 1])
         last_index, last_term = process.led_last
@@ -205,6 +206,7 @@ class Invariants:
                     return
             elif entry.index == len(committed) + 1:
                 committed.append(entry)
+                self._commit_terms.append(entries[-1].term)
                 self._oracle.apply(entry)
                 self._check_promotion(entry)
             else:
