@@ -451,6 +451,11 @@ CASES: Final[dict[str, dict[str, Access]]] = {
         ),
         "name": _owners({"name": "Renamed {new}"}, "drink", version=2),
         "price": _owners({"price": "2.50"}, "drink", price_minor=250),
+        "unfinished_lines": _owners(
+            {"unfinished_lines": [{"amount": "some", "ingredient": "orgeat"}]},
+            "drink",
+            unfinished_lines=[{"amount": "some"}],
+        ),
         "recipe": _owners(
             {"recipe": [{"ingredient_id": "{ingredient_id}", "amount": "7", "unit": "ml"}]},
             "drink",

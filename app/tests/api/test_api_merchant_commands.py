@@ -211,9 +211,9 @@ async def test_an_import_shows_bad_rows_and_changes_and_is_all_or_nothing(
         return {p["name"]: p["price_minor"] for s in menu["sections"] for p in s["products"]}
 
     before = await prices()
-    terminal.write("menu.csv", MENU.format(price="9.00", amount="to taste"))
+    terminal.write("menu.csv", MENU.format(price="-9.00", amount="25"))
     shown = await terminal.run("bitebyte bar import menu.csv", status=1)
-    assert "! row 3, amount: " in shown
+    assert "! row 2, price: " in shown
     assert "menu.csv has a bad row; the menu was not changed" in shown
     terminal.write("menu.csv", MENU.format(price="9.00", amount="25"))
     assert "dry run" in await terminal.run("bitebyte bar import menu.csv --dry-run")
