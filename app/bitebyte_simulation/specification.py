@@ -54,6 +54,8 @@ class Specification:
 
     def __init__(self, conf_state: ConfState, beginning: Sequence[Entry] = ()) -> None:
         self.committed: list[Entry] = list(beginning)
+        self._commit_terms = [entry.term for entry in beginning]
+        """The term in which each entry was committed."""
         self.configurations = [configuration_of(conf_state)] * (len(beginning) + 1)
         """Element i is the configuration in effect once the log is applied through index i."""
         self.members: dict[int, SpecifiedMember] = {}
@@ -205,7 +207,7 @@ class Specification:
             rule,
             f"it has the votes of {sorted(member.voters)} only",
         )
-        earlier = sum(entry.term < step.term for entry in self.committed)
+        earlier = sum(term < step.term for term in self._commit_terms)
         self.require(
             member.log[:earlier] == self.committed[:earlier],
             "Leader Completeness",
@@ -357,6 +359,7 @@ class Specification:
                 latest = self.configurations[-1]
                 self.configurations.append(latest if change is None else latest.after(change))
                 self.committed.append(entry)
+                self._commit_terms.append(log[index - 1].term)
 
     def _hand_out(self, member: SpecifiedMember, step: HandedOut) -> None:
         first, last = step.entries[0].index, step.entries[-1].index
