@@ -25,6 +25,7 @@ from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.recommended import BACKUPS
 from bitebyte_e2e.manual.walkthrough import blocks, commands
 from bitebyte_e2e.servers.fake_s3 import FakeS3, running_fake_s3
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.backups.runner import OUTCOME, BackupRunner
 from bitebyte_operator.connection import ConnectionLoader, Login
 from bitebyte_operator.events import EventPoster
@@ -64,6 +65,7 @@ class BackedUpCluster:
                     raise Killed
 
             async with contextlib.AsyncExitStack() as stack:
+                stack.push_async_callback(connections_closed)
                 login = Login(ConnectionLoader({"KUBECONFIG": str(self.kubeconfig)}).find)
                 kube = Kube(login)
                 kube.before_write = die
@@ -86,6 +88,16 @@ class BackedUpCluster:
             return is_done()
 
         poll_until(reconcile_and_check, what="backups are served")
+
+
+async def connections_closed() -> None:
+    """Closing a TLS connection waits for the peer, so a busy member can outlast the event loop."""
+    transports = list(asyncio.get_running_loop()._transports.values())
+    async with asyncio.timeout(DEADLINE_S):
+        while True:
+            if all(transport.get_extra_info("socket").fileno() < 0 for transport in transports):
+                return
+            await asyncio.sleep(0.01)
 
 
 def make(api: ApiServer, kind: str, name: str, **spec: object) -> str:
