@@ -74,13 +74,28 @@ async def _read_own_store(
         return None, (), []
     try:
         store = await BackupStore.open_with_file(config.backup_store, config.backup_password_file)
-        lineages = await read_lineages(store)
-        copies = tuple([await archived_copy(store, one) for one in lineages])
+        return await _survey(store)
     except (BackupError, OSError) as error:
         if config.restore_store is None:
             raise
-        is_new = isinstance(error, BackupNotFound)
-        return None, () if is_new else (unknown_archive(config.backup_store, error),), []
+        if isinstance(error, BackupNotFound):
+            return None, (), []
+        unknown = unknown_archive(config.backup_store, error)
+    if config.restore_store != config.backup_store or config.restore_secret_dir is None:
+        return None, (unknown,), []
+    # If the source can be read, so can the newer lineages in it. The warning stays, because the
+    # same URL at another endpoint may be a mirror that is behind.
+    store, copies, restorable = await _survey(
+        await open_foreign_store(
+            config.backup_store, config.restore_secret_dir, config.restore_endpoint
+        )
+    )
+    return store, (*copies, unknown), restorable
+
+
+async def _survey(store: BackupStore) -> tuple[BackupStore, tuple[Copy, ...], list[Copy]]:
+    lineages = await read_lineages(store)
+    copies = tuple([await archived_copy(store, one) for one in lineages])
     whole = {one.id for one in lineages if one.whole}
     return store, copies, [one for one in copies if one.lineage in whole]
 

@@ -160,7 +160,7 @@ async def test_unreadable_store_is_unknown_and_does_not_prevent_the_recovery(
     assert (await inspect(postgres_dsn)).conf_state.voters == (new.member_id,)
 
 
-@pytest.mark.parametrize("case", ["same store", "own store", "release 6"])
+@pytest.mark.parametrize("case", ["same store", "own store", "release 6", "first read fails"])
 async def test_leftover_restore_settings_restore_the_newest_data(
     evening: BackedUpBar,
     store: BackupStore,
@@ -204,6 +204,10 @@ async def test_leftover_restore_settings_restore_the_newest_data(
 
     if case == "own store":
         await asyncio.to_thread(shutil.rmtree, store.place)
+    if case == "first read fails":
+        settings |= {"restore_store": store.place, "restore_secret_dir": folder}
+        settings["backup_password_file"] = folder / "outdated"
+        (folder / "outdated").write_text(f"not {PASSWORD}")
     second = await restore(joiner_dsn, 22)
     assert (second.store, second.lineage, second.backup) == (own.place, lineage_id(21), newest.id)
     assert second.last_index == newest.index > first.last_index
