@@ -108,6 +108,11 @@ def test_failing_backups_degrade_the_cluster_and_block_no_rollout(
     assert isinstance(with_backups(new=False, **health).step, DeletePod)
 
 
+def test_empty_reinstall_over_its_old_store_is_advised_to_restore() -> None:
+    _, explained = screens(BACKED_UP, with_backups(problem="store_taken"))
+    assert "restore it with spec.bootstrap.recovery" in explained
+
+
 def test_a_restart_hides_neither_a_broken_store_nor_the_last_backup() -> None:
     broken = with_backups(problem="unreachable", made_at_ms=MADE_AT_MS)
     restarted = with_backups(decided(BACKED_UP, observation(members=NO_LEADER), broken.status))

@@ -142,6 +142,7 @@ def test_advice_after_total_loss_names_the_clusters_own_lineage(values: dict[str
     status = replace(previous_status(), last_verified_backup_s=1)
     advice = message(decided(barcluster(**values), observation(EMPTY, NO_LEADER), status), "Ready")
     assert f'{{"store":"s3://bucket/owl","secretName":"backups","lineage":"{LINEAGE}"}}' in advice
+    assert 'set any earlier until, backup or lineage to ""' in advice
 
 
 @pytest.mark.parametrize("values", RESTORES)

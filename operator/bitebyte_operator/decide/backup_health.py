@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from typing import Final
 
+from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import ConditionState, Degradation
 from bitebyte_operator.model.observed import BackupHealth
@@ -83,7 +84,9 @@ def _failure(health: BackupHealth, store: str, secret_name: str) -> ConditionSta
         return ConditionState("False", "BackupStoreUnusable", f"{text} {_SEE_LOG}")
     if health.problem == "store_taken":
         text = (
-            f"Nothing is being backed up: {store} belongs to another cluster. Choose another "
+            f"Nothing is being backed up: {store} belongs to another cluster. If this cluster "
+            "replaces that one and lacks its data, restore it with spec.bootstrap.recovery "
+            f"({remedies.RESTORE}). Otherwise, choose another "
             "spec.backup.store, or run `bitebyte backup create --share-store` in a member's pod."
         )
         return ConditionState("False", "BackupStoreTaken", text)

@@ -60,7 +60,7 @@ def start_over_advice(situation: Situation) -> str:
         goal = f"restore the newest data in {backup.store}"
         change = (
             f" with spec.bootstrap.recovery replaced by {msgspec.json.encode(source).decode()} "
-            f"({remedies.RESTORE})"
+            f"({_clear_old_target(situation)}{remedies.RESTORE})"
         )
     responding = {pod.ordinal for pod in situation.observed.pods if pod.identity is not None}
     unread = [one.name for one in situation.observed.claims if one.ordinal not in responding]
@@ -69,6 +69,12 @@ def start_over_advice(situation: Situation) -> str:
         f"{save} To {goal}, delete the BarCluster and its volumes, then apply it again{change}: "
         f"{remedies.delete_cluster_and_data(situation.desired)}"
     )
+
+
+def _clear_old_target(situation: Situation) -> str:
+    if situation.desired.spec.restore is None:
+        return ""
+    return 'Helm merges values, so set any earlier until, backup or lineage to ""; see '
 
 
 def _describe(wanted: RecoverySpec | None) -> str:
