@@ -93,6 +93,7 @@ HARMLESS = frozenset(
         "action",
         "old",  # Names of sections and ingredients.
         "new",
+        "new_name",
         "role",
         "password_hash",
         "locale",
