@@ -35,12 +35,11 @@ def configuration(audit_folder: Path, *, workers: int) -> str:
     """Returns the configuration for `kind create cluster`, as JSON (which is valid YAML). The
     API server writes its audit log to `audit_folder`, which must contain `policy.yaml`."""
     arguments = {
-        "runtime-config": "",  # kind's default, which this list would otherwise drop
         "audit-log-path": f"{_AUDIT_FOLDER}/audit.log",
         "audit-policy-file": f"{_AUDIT_FOLDER}/policy.yaml",
     }
     api_server = {
-        "extraArgs": [{"name": name, "value": value} for name, value in arguments.items()],
+        "extraArgs": arguments,
         "extraVolumes": [
             {
                 "name": "audit",
@@ -54,14 +53,9 @@ def configuration(audit_folder: Path, *, workers: int) -> str:
     control_plane = {
         "role": "control-plane",
         "extraMounts": [{"hostPath": str(audit_folder), "containerPath": _AUDIT_FOLDER}],
+        # Without an apiVersion, kind converts the patch to the node image's kubeadm format.
         "kubeadmConfigPatches": [
-            json.dumps(
-                {
-                    "apiVersion": "kubeadm.k8s.io/v1beta4",
-                    "kind": "ClusterConfiguration",
-                    "apiServer": api_server,
-                }
-            )
+            json.dumps({"kind": "ClusterConfiguration", "apiServer": api_server})
         ],
     }
     return json.dumps(
