@@ -36,12 +36,12 @@ jobs:
           fetch-depth: 0 # the version depends on the history
           persist-credentials: false
       - if: inputs.tools
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
       - if: inputs.tools
         run: make test-tools
       - run: make ${{ inputs.arguments }}
       - if: failure()
-        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
           name: ${{ inputs.arguments }}
           path: |
