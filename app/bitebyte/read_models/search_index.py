@@ -29,7 +29,7 @@ _CONTAINS: Final = 2
 _ONE_ERROR_LENGTH_MIN: Final = 4
 _TWO_ERRORS_LENGTH_MIN: Final = 8
 _PART_LENGTH_MIN: Final = 4
-_CONJUNCTIONS: Final = frozenset({"and", "n", "und", "y", "et"})
+CONJUNCTIONS: Final = frozenset({"and", "n", "und", "y", "et"})
 _LETTERS_OR_DIGITS: Final = re.compile(r"\d+|\D+")
 
 
@@ -73,7 +73,7 @@ def search_terms(text: str) -> list[str]:
     """Returns the words by which menus and queries are compared, whatever joins them: "Gin & Tonic"
     equals "gin and tonic", and "B-52" equals "b52". The site's `searchTerms` does the same."""
     words = [part for word in search_words(text) for part in _LETTERS_OR_DIGITS.findall(word)]
-    return [word for word in words if word not in _CONJUNCTIONS] or words
+    return [word for word in words if word not in CONJUNCTIONS] or words
 
 
 def _stands_alone(character: str) -> bool:

@@ -1,5 +1,5 @@
 import { MINOR_UNIT_DIGITS } from "~/client/currencies.gen";
-import { fold } from "~/lib/fold";
+import { fold, matchesSearch } from "~/lib/fold";
 
 export interface Currency {
   code: string;
@@ -52,7 +52,7 @@ export function listCurrencies(languages: readonly string[] = navigator.language
 export function findCurrencies(currencies: readonly Currency[], words: string): Currency[] {
   const wanted = fold(words.trim());
   return currencies
-    .filter((one) => one.words.includes(wanted))
+    .filter((one) => matchesSearch(one.words, wanted))
     .toSorted((a, b) => Number(fold(b.code) === wanted) - Number(fold(a.code) === wanted));
 }
 

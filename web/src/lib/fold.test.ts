@@ -23,6 +23,11 @@ it("splits Chinese and Japanese by character, and other scripts by word", () => 
 });
 
 it.each([
+  ["Pier London Dry Gin", "pier gin", true],
+  ["Pier London Dry Gin", " GIN,  pie", true],
+  ["Pier London Dry Gin", "pier rum", false],
+  ["Havana Club 7", "havana 7", true],
+  ["Table 1 · 2", "12", false],
   ["Gin & Tonic", "gin and tonic", true],
   ["Gin and Tonic", "gin & t", true],
   ["Dark ’n’ Stormy", "dark and stormy", true],

@@ -37,10 +37,17 @@ export function searchKey(text: string): string {
   return searchTerms(text).join(" ") || fold(text.trim());
 }
 
-/** Whether a list's search field finds this text. An empty search finds everything. */
+/** Whether a list's search field finds this text: every word must occur, in any order. An empty search finds
+ * everything. The server's `word_match.py` has the same rule. */
 export function matchesSearch(text: string, search: string): boolean {
-  const [key, sought] = [searchKey(text), searchKey(search)];
-  if (key.includes(sought) || fold(text).includes(fold(search.trim()))) return true;
+  const typed = search.split(/\s+/).filter(Boolean);
+  const words = typed.filter((word) => foldedWords(word).some((part) => !CONJUNCTIONS.has(part)));
+  return (words.length > 0 ? words : typed).every((word) => hasWord(text, word));
+}
+
+function hasWord(text: string, word: string): boolean {
+  const [key, sought] = [searchKey(text), searchKey(word)];
+  if (key.includes(sought) || fold(text).includes(fold(word))) return true;
   // People leave out spaces and apostrophes: "maitai", "bees knees". Separate numbers stay separate.
   const joined = sought.replaceAll(" ", "");
   return !/\d/.test(joined) && key.split(" ").some((_, at, terms) => terms.slice(at).join("").startsWith(joined));

@@ -10,6 +10,7 @@ from bitebyte.domain.kernel.audit_event import AuditEvent
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.reads.cursors import TimeCursor, decode_cursor, encode_cursor
 from bitebyte.repository.reads.log_order import compared_with, order_by
+from bitebyte.repository.reads.word_match import matches_words, word_patterns
 from bitebyte.repository.tables import AUDIT_EVENTS
 from bitebyte.repository.types import Page
 
@@ -31,7 +32,7 @@ SELECT {AUDIT_EVENTS.select_list} FROM audit_events
 WHERE bar_id = $1 AND {_BEFORE} AND {compared_with(AUDIT_EVENTS, "at_ms", ">=", "$4", "$5")}
 AND ($7::text[] IS NULL OR target_kind = ANY ($7))
 AND ($8::text[] IS NULL OR action = ANY ($8))
-AND ($9 = '' OR action = ANY ($10::text[]) OR EXISTS (
+AND (cardinality($9::text[]) = 0 OR action = ANY ($10::text[]) OR EXISTS (
     SELECT FROM (
         SELECT target_name AS text, false AS is_kind
         UNION ALL
@@ -43,8 +44,8 @@ AND ($9 = '' OR action = ANY ($10::text[]) OR EXISTS (
             CASE WHEN target_kind = ANY ($11::text[]) THEN nullif(target_id, '')::uuid END
         ])
     ) AS texts
-    WHERE CASE WHEN is_kind THEN trim(text) = ANY ($10::text[]) ELSE
-        strpos(lower(text COLLATE pg_c_utf8), lower($9::text COLLATE pg_c_utf8)) > 0 END
+    HAVING bool_or(is_kind AND trim(text) = ANY ($10::text[]))
+    OR {matches_words("string_agg(text, ' ') FILTER (WHERE NOT is_kind)", "$9")}
 ))
 {_NEWEST_FIRST} LIMIT $6
 """
@@ -56,7 +57,7 @@ class AuditFilter(msgspec.Struct, frozen=True):
     target_kinds: tuple[str, ...] | None = None
     actions: tuple[str, ...] | None = None
     text: str = ""
-    """Occurs in the name of a person or of the target, or in a changed value, in any case."""
+    """Each word occurs in the name of a person or of the target, or in a changed value."""
     text_means: tuple[str, ...] = ()
     """The actions, and values of the field `kind`, that also count as a match for `text`."""
 
@@ -72,7 +73,13 @@ class AuditSearch:
         InvalidCursor or DatabaseUnavailable."""
         mark = None if cursor is None else decode_cursor(cursor, TimeCursor, "audit")
         after = _NEWEST if mark is None else (mark.at_ms, mark.id)
-        conditions = (*msgspec.structs.astuple(wanted), sorted(ABOUT_A_PERSON))
+        conditions = (
+            wanted.target_kinds,
+            wanted.actions,
+            word_patterns(wanted.text),
+            wanted.text_means,
+            sorted(ABOUT_A_PERSON),
+        )
         with reaching_the_database():
             last = await self._pool.fetchrow(_LAST_SCANNED, bar_id, *after, ENTRIES_SCANNED_MAX - 1)
             rows = await self._pool.fetch(

@@ -51,6 +51,7 @@ from bitebyte.repository.reads.reports import ReportQueries
 from bitebyte.repository.reads.reversal_queries import NET_MOVEMENTS, ReversalQueries
 from bitebyte.repository.reads.shift_queries import ShiftQueries
 from bitebyte.repository.reads.tab_queries import TabQueries
+from bitebyte.repository.reads.word_match import matches_words, word_patterns
 from bitebyte.repository.tables import (
     ALERTS,
     AUDIT_EVENTS,
@@ -139,7 +140,7 @@ ORDER BY bars.id LIMIT {PAGE_ITEMS_MAX}
 """
 _SEARCH_BARS: Final = f"""
 SELECT {BARS.select_list} FROM bars WHERE (name_folded, id) > ($1, $2)
-AND (strpos(name_folded, $4) > 0 OR strpos(slug, $4) > 0)
+AND {matches_words("name || ' ' || slug", "$4")}
 AND NOT EXISTS (SELECT FROM bar_standings WHERE bar_id = bars.id AND deleted_at_ms IS NOT NULL)
 ORDER BY name_folded, bars.id LIMIT $3
 """
@@ -147,7 +148,7 @@ _SEARCH_ACCOUNTS: Final = f"""
 SELECT {TABLES[Account.KIND].select_list}
 FROM name_claims JOIN accounts ON accounts.id = nullif(holder_id, '')::uuid
 WHERE scope = 'email' AND name > $1
-AND (strpos(name, $3) > 0 OR strpos(lower(display_name), lower($4)) > 0)
+AND {matches_words("name || ' ' || display_name", "$3")}
 ORDER BY name LIMIT $2
 """
 _OWNED_BAR_COUNT: Final = (
@@ -298,12 +299,14 @@ class Queries:
     async def search_bars(self, text: str, limit: int, cursor: str | None = None) -> Page[Bar]:
         """Returns bars whose name or slug contains `text`, even if suspended, by folded name."""
         after, mark = _decode_name_cursor(cursor, "bars"), _by_name("bars")
-        return await self._page(BARS, mark, limit, _SEARCH_BARS, *after, more=(fold(text),))
+        return await self._page(
+            BARS, mark, limit, _SEARCH_BARS, *after, more=(word_patterns(text),)
+        )
 
     async def search_accounts(
         self, text: str, limit: int, cursor: str | None = None
     ) -> Page[Account]:
-        """Returns registered accounts whose email address or name contains `text`, by address."""
+        """Returns registered accounts whose email address and name match `text`, by address."""
         after, _ = _decode_name_cursor(cursor, "accounts")
         return await self._page(
             TABLES[Account.KIND],
@@ -311,7 +314,7 @@ class Queries:
             limit,
             _SEARCH_ACCOUNTS,
             after,
-            more=(fold(text), text),
+            more=(word_patterns(text),),
         )
 
     async def owned_bar_count(self, account_id: str) -> int:

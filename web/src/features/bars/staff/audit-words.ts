@@ -1,5 +1,6 @@
 import { plural, t } from "@lingui/core/macro";
 import type { AuditEventAnswer as AuditEvent } from "~/client/types.gen";
+import { matchesSearch } from "~/lib/fold";
 
 /** The words for every action that the server writes to a bar's audit log. */
 const nameActions = (): Readonly<Record<string, string>> => ({
@@ -91,10 +92,10 @@ const nameCorrections = (): Readonly<Record<string, string>> => ({
   write_off: t`wrote off items on tab`,
 });
 
-/** The actions and kinds of correction whose words contain `text`. The server knows only their codes. */
+/** The actions and kinds of correction whose words match `text`. The server knows only their codes. */
 export function findActions(text: string, isHome = false): string[] {
   return Object.entries({ ...nameActions(), ...(isHome && nameHomeActions()), ...nameCorrections() })
-    .filter(([, words]) => words.toLowerCase().includes(text.toLowerCase()))
+    .filter(([, words]) => matchesSearch(words, text))
     .map(([code]) => code);
 }
 

@@ -28,10 +28,13 @@ export function nameTab(tab: TabAnswer): string {
 
 const askedMs = ({ bill_requested_at: at }: TabAnswer) => (at ? Date.parse(at) : Number.MAX_SAFE_INTEGER);
 
+// The number is searched separately, so that "table 4" does not find tab 4 at table 5.
+const textsOf = (tab: TabAnswer) => [joinParts(whoseTab(tab), ...tab.guest_names), numberTab(tab.number)];
+
 export function findTabs(tabs: TabAnswer[], search: string): TabAnswer[] {
   // Requests for the bill come first, oldest first. Then by name, so that a table's tabs and a split's parts stay together.
   return tabs
-    .filter((tab) => matchesSearch(joinParts(nameTab(tab), ...tab.guest_names), search))
+    .filter((tab) => textsOf(tab).some((text) => matchesSearch(text, search)))
     .toSorted((one, other) => askedMs(one) - askedMs(other) || compareNames(nameTab(one), nameTab(other)));
 }
 

@@ -10,6 +10,7 @@ import { PageHeader } from "~/components/staff/staff-page";
 import { Table } from "~/components/staff/table";
 import { Pill } from "~/components/states";
 import { showToast } from "~/components/toasts";
+import { matchesSearch } from "~/lib/fold";
 
 const BOTTLES = [
   { name: "Campari", kind: "Bitter", ml: 90 },
@@ -34,9 +35,7 @@ const MENU: Actions = [
 export function StaffKit() {
   const [search, setSearch] = useState("");
   const [filter, setFilter] = useState<"all" | "low">("all");
-  const rows = BOTTLES.filter(
-    ({ name, ml }) => name.toLowerCase().includes(search.toLowerCase()) && (filter === "all" || ml < 100),
-  );
+  const rows = BOTTLES.filter(({ name, ml }) => matchesSearch(name, search) && (filter === "all" || ml < 100));
   return (
     <div className="stack">
       <PageHeader title="Staff page" primary={<Button look="primary">Primary action</Button>} menu={MENU} />

@@ -57,15 +57,14 @@ export function DrinkGrid({ bar, menu, words, lines, staff, onAdd, onChoose }: D
       setRegisterFavourite({ path: { bar, product_id }, body: { is_favourite: !favourites.includes(product_id) } }),
     ),
   );
-  const sought = searchKey(search).split(" ").filter(Boolean);
+  const sought = searchKey(search);
   const sections = menu.sections.map((section) => {
     const title = words.nameOf(section).text;
-    const matches = (drink: Drink) =>
-      sought.every((word) => matchesSearch(`${title} ${drink.name} ${words.nameOf(drink).text}`, word));
+    const matches = (drink: Drink) => matchesSearch(`${title} ${drink.name} ${words.nameOf(drink).text}`, search);
     return { id: `section ${section.name}`, title, drinks: section.products.filter(matches) };
   });
   const found = sections.flatMap(({ drinks }) => drinks);
-  const best = sought.length > 0 ? bestMatch(found, sought.join(" "), words) : undefined;
+  const best = sought.length > 0 ? bestMatch(found, sought, words) : undefined;
   // Hide the favourites row while it is edited, because its growth would shift the grid between taps.
   const first = sought.length > 0 || isMarking ? [] : found.filter(({ id }) => favourites.includes(id));
   const groups = [{ id: FAVOURITES, title: t`Favourites`, drinks: first }, ...sections];
