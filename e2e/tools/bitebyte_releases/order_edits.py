@@ -29,3 +29,12 @@ async def serve_around_a_delivery(
         edit = {"changes": [{"line": 0, "action": "serve", "quantity": 1}]}
         headers = {"Idempotency-Key": f"serve-after-{kind}", "If-Match": "*"}
         await ask("POST", f"/api/v1/orders/{order['id']}/edits", edit, headers=headers)
+
+
+async def refuse_substitutes(ask: Callable[..., Awaitable[Any]], bar: str, product_id: str) -> None:
+    """Orders a drink without substitutes, and cancels it to free its stock."""
+    line = {"product_id": product_id, "quantity": 1, "allow_substitutes": False}
+    headers = {"Idempotency-Key": "no-substitutes"}
+    order = await ask("POST", f"{bar}/orders", {"lines": [line]}, headers=headers)
+    path = f"/api/v1/orders/{order['id']}/transitions"
+    await ask("POST", path, {"to": "cancelled"}, headers={"If-Match": "*"})

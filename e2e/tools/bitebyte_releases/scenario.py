@@ -14,7 +14,11 @@ from bitebyte_releases.administration import administer
 from bitebyte_releases.exchanges import ONE_TIME_CODE, Caller
 from bitebyte_releases.kind_steps import pour_a_kind
 from bitebyte_releases.notification_steps import set_up_alerts
-from bitebyte_releases.order_edits import edit_and_refund, serve_around_a_delivery
+from bitebyte_releases.order_edits import (
+    edit_and_refund,
+    refuse_substitutes,
+    serve_around_a_delivery,
+)
 from bitebyte_releases.owners_settings import (
     finish_recipe,
     grant_reset,
@@ -72,6 +76,7 @@ class Scenario:
         await self._tabs()
         await work_the_register(self.ask, BAR, self.bartender, PASSWORD)
         await edit_and_refund(self.ask, BAR, await self.order("Gin & Tonic", 3))
+        await refuse_substitutes(self.ask, BAR, self.products["Martini"])
         martinis = await self.order("Martini", 2)
         await serve_around_a_delivery(self.ask, BAR, martinis, self.ingredients["Vermouth"])
         await pour_a_kind(self.ask, BAR)

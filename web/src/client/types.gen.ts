@@ -1915,6 +1915,27 @@ export type DoubtAnswer = {
 };
 
 /**
+ * DrinkChangeAnswer
+ *
+ * A change to what the guest gets. A `replaced` drink was swapped for one of the same name,
+ * whose allergens and strength may differ.
+ */
+export type DrinkChangeAnswer = {
+    /**
+     * Kind
+     */
+    kind: 'removed' | 'added' | 'replaced';
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Quantity
+     */
+    quantity: number;
+};
+
+/**
  * DrinkRowsAnswer
  *
  * A drink, and the rows of the table from which it was read.
@@ -4567,7 +4588,8 @@ export type NextBottleAnswer = {
  *
  * `kind` determines the subject: an order for `order.*` (with its number as `subject_name`), an
  * ingredient for `stock.low`, a person for `staff.joined`, or a host for `webhook.off`. `reason`
- * is the bar's note on the order, or `threshold` or `shortage` for stock.
+ * is the bar's note on the order, or `threshold` or `shortage` for stock. `order.edited` has
+ * `changes`. An order's notifications count as read once it has been served.
  */
 export type NotificationAnswer = {
     /**
@@ -4575,6 +4597,10 @@ export type NotificationAnswer = {
      */
     at: string;
     bar: NotifyingBarAnswer;
+    /**
+     * Changes
+     */
+    changes?: Array<DrinkChangeAnswer>;
     /**
      * Id
      */
@@ -4856,7 +4882,7 @@ export type OptionSalesAnswer = {
  * staff changed the order. `is_left_over` is present if the order is still open from an earlier
  * business day and over two hours old: it has left the queue until staff close it. For an order
  * without a table, or whose tab is at another table, staff get the table and name of the tab it
- * was placed on as `tab_label`.
+ * was placed on as `tab_label`. `changes` is present if edits altered what the guest gets.
  */
 export type OrderAnswer = {
     /**
@@ -4867,6 +4893,10 @@ export type OrderAnswer = {
      * Business Day
      */
     business_day: string;
+    /**
+     * Changes
+     */
+    changes?: Array<DrinkChangeAnswer>;
     /**
      * Currency
      */
@@ -4986,6 +5016,7 @@ export type OrderHistoryAnswer = {
  * `label` gives allergens and alcohol by the bar's current declarations. It is
  * absent if nothing is declared, and when placing an order or listing your own.
  * `served_quantity` is present while an open order has servings that were handed over early.
+ * `no_substitutes` is present if the line was ordered with `allow_substitutes: false`.
  */
 export type OrderLineAnswer = {
     /**
@@ -5001,6 +5032,10 @@ export type OrderLineAnswer = {
      * Name
      */
     name: string;
+    /**
+     * No Substitutes
+     */
+    no_substitutes?: boolean;
     /**
      * Note
      */

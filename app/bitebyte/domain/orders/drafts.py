@@ -24,6 +24,7 @@ from bitebyte.domain.kernel.limits import (
     ORDER_NOTE_LENGTH_MAX,
 )
 from bitebyte.domain.kernel.results import Applied, FieldError, Shortage
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.menu.kind_lines import as_poured, has_kinds, with_bottles
 from bitebyte.domain.menu.party_plan import PartyPlan
@@ -36,6 +37,7 @@ from bitebyte.domain.orders.line_pricing import (
     Sale,
 )
 from bitebyte.domain.orders.order import (
+    NO_SUBSTITUTES_LEVEL,
     Draw,
     LineTerms,
     OptionalUse,
@@ -142,6 +144,8 @@ def draft_order(view: View, lines: tuple[OrderLineInput, ...], sales: list[Sale]
                 line_total_minor,
                 line.note,
                 sale.terms,
+                (),
+                line.allows_substitutes is False and has_level(view, NO_SUBSTITUTES_LEVEL),
             )
         )
         for recipe_line in product.recipe:

@@ -223,7 +223,8 @@ def _swap_in(
     draft, shortages = draft_within_stock(view, lines, sales, avoids_allergens=has_allergies)
     if shortages:
         raise Refusal.of(Applied(insufficient_stock(shortages)))
-    amendment.add(draft.lines[0], draft.reservation, voided, draft.optional_uses)
+    sold = replace(draft.lines[0], no_substitutes=order.lines[edit.line].no_substitutes)
+    amendment.add(sold, draft.reservation, voided, draft.optional_uses)
 
 
 def _with_current_bottles(view: View, order: Order, edit: LineEdit) -> Product | None:

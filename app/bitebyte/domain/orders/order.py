@@ -20,6 +20,9 @@ OPTIONAL_USES_LEVEL: Final = 11
 SERVED_DRINKS_LEVEL: Final = 15
 """From this level, a served drink can be an added one, or follow an ungarnished one."""
 
+NO_SUBSTITUTES_LEVEL: Final = 17
+"""From this level, a line records that its guest asked for no substitutes."""
+
 QUEUED_MS_MIN: Final = 2 * 60 * 60 * 1000
 """An order stays in the queue at least this long, so that a bar which is open when its business day
 turns loses no ticket. No guest waits longer for a drink."""
@@ -99,6 +102,8 @@ class OrderLine(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """Just the recipe version if the line does not differ from its product. Such lines have the
     same encoding in every release (docs/internals/domain.md)."""
     substitutions: tuple[Substitution, ...] = ()
+    no_substitutes: Annotated[bool, Since(NO_SUBSTITUTES_LEVEL)] = False
+    """Whether the order asked for none. Staff see it, so it never comes from a profile."""
 
     @property
     def recipe_version(self) -> int:

@@ -10,8 +10,14 @@ import msgspec
 
 from bitebyte.domain.kernel.ids import derive_id, is_id
 from bitebyte.domain.kernel.limits import NOTIFICATIONS_MAX
+from bitebyte.domain.orders.amendments import EDITED
 from bitebyte.domain.orders.order import Order
-from bitebyte.read_models.order_notifications import notified_steps
+from bitebyte.read_models.order_notifications import (
+    DrinkChange,
+    drink_changes,
+    is_obsolete,
+    notified_steps,
+)
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.tables import ORDERS
 
@@ -34,6 +40,9 @@ class Notification(msgspec.Struct, frozen=True, gc=False):
     """The order number, or the subject's name."""
     reason: str
     """The bar's note on the status change, or the reason for a stock alert."""
+    changes: tuple[DrinkChange, ...] = ()
+    is_obsolete: bool = False
+    """Whether it counts as read without a marker, because its order has been served."""
 
 
 class InboxSources(msgspec.Struct, frozen=True):
@@ -63,7 +72,13 @@ def _of_order(order: Order, bar_slug: str, bar_name: str) -> tuple[Notification,
     about = (order.bar_id, bar_slug, bar_name, order.id, str(order.number))
     return tuple(
         Notification(
-            derive_id(order.id, nth), f"order.{step.status}", step.at_ms, *about, step.reason_text
+            derive_id(order.id, nth),
+            EDITED if step.edit else f"order.{step.status}",
+            step.at_ms,
+            *about,
+            "" if step.edit else step.reason_text,  # Only staff may see an edit's reason.
+            drink_changes(step),
+            is_obsolete(order, step),
         )
         for nth, step in notified_steps(order)
     )

@@ -49,9 +49,9 @@ class Inbox:
         if len(rest) > limit:
             next_cursor = encode_cursor(TimeCursor(_LIST, items[-1].at_ms, items[-1].id))
         page = InboxPage(
-            items=tuple((item, item.id in read_ids) for item in items),
+            items=tuple((item, _is_read(item, read_ids)) for item in items),
             next_cursor=next_cursor,
-            unread_count=sum(one.id not in read_ids for one in told),
+            unread_count=sum(not _is_read(one, read_ids) for one in told),
         )
         return At(page, index)
 
@@ -114,7 +114,7 @@ class UnreadCounter:
             known = known.with_orders(await self._orders(ids))
         self._known = known
         read_ids = await _read_ids(backend, caller)
-        return sum(one.id not in read_ids for one in _visible(caller, known.newest()))
+        return sum(not _is_read(one, read_ids) for one in _visible(caller, known.newest()))
 
     async def _orders(self, ids: Iterable[str]) -> list[tuple[Order, str, str]]:
         rows = await self._backend.rows([Order.at(one) for one in ids])
@@ -134,6 +134,10 @@ def _visible(caller: Caller, told: Iterable[Notification]) -> list[Notification]
         for one in told
         if caller.may_see(one.bar_id) and not (caller.pin_bar_id and one.kind == "webhook.off")
     ]
+
+
+def _is_read(notification: Notification, read_ids: frozenset[str]) -> bool:
+    return notification.is_obsolete or notification.id in read_ids
 
 
 async def _read_ids(backend: Backend, caller: Caller) -> frozenset[str]:

@@ -1,4 +1,4 @@
-"""The leader sends order status changes to customers' browsers by web push.
+"""The leader sends order status changes and edits to customers' browsers by web push.
 
 As with webhooks, the event log is the queue. The leader checkpoints its position every few seconds,
 and a new leader repeats the last few seconds. Updates go stale within minutes, so only an order's
@@ -28,8 +28,11 @@ from bitebyte.domain.notifications.push_subscriptions import (
     PushSubscriptions,
     RemovePushSubscriptions,
 )
+from bitebyte.domain.orders.amendments import EDITED
+from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.status import OrderStatus
 from bitebyte.node.types import EventsExpired, NodeError, PositionedEvents
+from bitebyte.read_models.order_notifications import DrinkChange, drink_changes, notified_steps
 from bitebyte.repository.errors import RepositoryError
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.keyring import KeyMissing
@@ -54,7 +57,10 @@ in the event log."""
 IDLE_ENTRIES_MAX: Final = 10_000
 """Checkpoint at least this often. It is a tenth of event retention, so a new leader can resume."""
 
-NEWS: Final = frozenset(f"order.{status}" for status in OrderStatus if status.is_news)
+NEWS: Final = frozenset(f"order.{status}" for status in OrderStatus if status.is_news) | {EDITED}
+
+CHANGES_SENT_MAX: Final = 3
+"""A push message holds 4 kB. The order's page lists every change."""
 
 ATTEMPTS_BEFORE_TOLD: Final = 5
 """A failure is logged after this many attempts (about 15 s), when it is no longer transient."""
@@ -165,12 +171,17 @@ class PushDispatch:
         if not isinstance(bar, Bar):
             return []  # The bar has been deleted.
         order_id = event.payload["order_id"]
+        update: dict[str, object] = {"status": event.payload["status"]}
+        if event.kind == EDITED:
+            if not (changes := await self._changes_of(order_id, event.payload["version"])):
+                return []
+            update = {"status": "edited", "changes": changes[:CHANGES_SENT_MAX]}
         message = msgspec.json.encode(
             {
                 "type": "order",
                 "order_id": order_id,
                 "number": event.payload["number"],
-                "status": event.payload["status"],
+                **update,
                 "bar_name": bar.name,
                 "bar_slug": bar.slug,
             }
@@ -179,6 +190,13 @@ class PushDispatch:
             PushUpdate(entry.index, entry.at_ms, row.account_id, browser.id, order_id, message)
             for browser in row.subscriptions
         ]
+
+    async def _changes_of(self, order_id: str, version: int) -> tuple[DrinkChange, ...]:
+        """Returns what the guest is told of the edit that made this version of the order."""
+        key = Order.at(order_id)
+        order = (await self._backend.rows((key,))).get(key)
+        step = dict(notified_steps(order)).get(version) if isinstance(order, Order) else None
+        return () if step is None else drink_changes(step)
 
     async def _begin(self, news: PushUpdate) -> None:
         """Queues an update, replacing any pending one for the same order and browser."""

@@ -26,6 +26,8 @@ async def test_customer_is_notified_when_the_bar_changes_their_order(
         ("order.ready", served["id"]),
         ("order.accepted", served["id"]),
     ]
+    assert [one["is_read"] for one in inbox["items"]] == [False, True, True]
+    assert inbox["unread_count"] == 1, "a served order must leave nothing unread"
     assert inbox["items"][0]["reason"] == "out of olives"
     assert inbox["items"][0]["bar"]["slug"] == scene.bar.slug
     assert await notifications_of(await sign_up(http, "customer")) == []

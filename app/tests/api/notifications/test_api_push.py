@@ -67,6 +67,45 @@ async def test_table_guest_gets_a_push_when_their_order_is_accepted_and_ready(
         assert headers["authorization"].endswith(f", k={key}")
 
 
+async def test_guest_is_told_which_drinks_staff_changed_but_not_why(
+    scene: BarScene, customer: Http
+) -> None:
+    placed = await order(customer, scene.bar.slug, scene.bar.martini, 2)
+    path, name = f"/orders/{placed['id']}", placed["lines"][0]["name"]
+
+    async def edit(action: str, **more: Any) -> None:
+        body = {"changes": [{"line": 0, "action": action, "quantity": 1} | more], "reason": "Tipsy"}
+        headers = {"If-Match": "*", "Idempotency-Key": action}
+        response = await scene.merchant.send("POST", f"{path}/edits", body, headers=headers)
+        assert response.is_success, response.text
+
+    await scene.merchant.get("/push-key")
+    async with receiving() as receiver:
+        browser = await subscribed(customer, receiver)
+        await edit("remake")
+        await edit("set_quantity", quantity=3)
+        await receiver.until_count(1)
+        await edit("void")
+        await receiver.until_count(2)
+        await edit("swap", replacement={"product_id": scene.bar.martini, "quantity": 1})
+        await receiver.until_count(3)
+    told = [
+        {"kind": kind, "name": name, "quantity": 1} for kind in ("added", "removed", "replaced")
+    ]
+    assert [message["changes"] for message in browser.messages] == [[change] for change in told]
+    assert (await customer.get(path))["changes"] == told
+    inbox = (await customer.get("/notifications"))["items"][::-1]
+    assert [(item["kind"], item["reason"], *item["changes"]) for item in inbox] == [
+        ("order.edited", "", change) for change in told
+    ]
+
+    # Cancelling the rest completes the order, and the guest must still learn of it.
+    await edit("serve")
+    await advance(scene.merchant, await customer.get(path), "cancelled", disposition="release")
+    inbox = (await customer.get("/notifications"))["items"]
+    assert [item["changes"] for item in inbox if not item["is_read"]] == [[told[1]]]
+
+
 async def test_newer_order_status_replaces_an_undelivered_push(scene: BarScene, http: Http) -> None:
     customer = await sign_up(http, "customer")
     async with receiving() as receiver:

@@ -218,7 +218,7 @@ async def test_serving_an_order_needs_no_flush_no_list_query_and_no_read_barrier
     backend = member.app.services.bars.backend
     guest = await sit_down(http, bar.slug, await set_up_table(owner, bar.slug))
 
-    async def serve(unread: int) -> None:
+    async def serve() -> None:
         for path in (f"/bars/{bar.slug}/menu", f"/bars/{bar.slug}/menu/search?q=gin", "/me"):
             await guest.get(path)
         async with follow(guest, "me"):
@@ -229,16 +229,16 @@ async def test_serving_an_order_needs_no_flush_no_list_query_and_no_read_barrier
                 await board.shows(placed["id"], await owner.get(f"/orders/{placed['id']}"))
                 await move(owner, placed, to)
                 await page.until(lambda items, to=to: items["order"]["status"] == to)
-            await bell.shows("unread", unread)
+                await bell.shows("unread", {"ready": 2, "completed": 0}.get(to, 1))
 
     async with follow(owner, f"board:{bar.slug}") as board, follow(http, f"menu:{bar.slug}"):
-        await serve(2)
+        await serve()
         with (
             patch.object(backend, "settle_flushed", wraps=backend.settle_flushed) as flushes,
             patch.object(backend, "catch_up", wraps=backend.catch_up) as barriers,
             patch.object(backend, "queries", wraps=backend.queries) as queries,
         ):
-            await serve(4)
+            await serve()
     assert (flushes.call_count, barriers.call_count, queries.method_calls) == (0, 0, [])
 
 

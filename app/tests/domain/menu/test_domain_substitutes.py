@@ -3,10 +3,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bitebyte.domain.accounts.account import UpdateProfile
+from bitebyte.domain.billing.till_requests import TillRequest
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX, SUBSTITUTES_MAX
 from bitebyte.domain.kernel.results import Accepted
 from bitebyte.domain.menu.substitutes import servings_with_substitutes
+from bitebyte.domain.orders.edits import EditOrder, LineEdit
 from bitebyte.domain.orders.order import OrderLineInput, Substitution
 from bitebyte.domain.orders.placement import PlaceOrder
 from bitebyte.read_models.quotes import Quote, quote_order
@@ -64,6 +66,20 @@ def test_order_that_forbids_substitutes_is_refused_on_a_shortage() -> None:
     refused = shelf.scene.refused(shelf.strict(3))
     (short,) = refused.shortages
     assert (short.name, short.needed, short.available) == ("Gin", 150_000, 100_000)
+
+
+def test_line_keeps_the_guests_refusal_of_substitutes_through_a_swap() -> None:
+    shelf = Shelf()
+    scene = shelf.scene
+    scene.upgrade()
+    strict, plain = scene.accepted(shelf.strict(1)).answer, scene.order((shelf.martini, 1))
+    swap = LineEdit(0, "swap", replacement=OrderLineInput(shelf.martini, 1, "", False))
+    for order in (strict, plain):
+        request = TillRequest(scene.bar_id, order.business_day)
+        edited = scene.accept(
+            EditOrder, request=request, order_id=order.id, expected_version=None, changes=(swap,)
+        ).answer
+        assert order.lines[0].no_substitutes == edited.lines[0].no_substitutes == (order is strict)
 
 
 def test_customer_with_allergies_gets_substitutes_only_by_opting_in() -> None:

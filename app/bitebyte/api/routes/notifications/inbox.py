@@ -1,6 +1,6 @@
 """Routes for the caller's notification inbox."""
 
-from typing import Annotated
+from typing import Annotated, NotRequired
 
 from fastapi import Path
 from typing_extensions import TypedDict
@@ -9,6 +9,7 @@ from bitebyte.api.http.deps import OwnRead, Paging, SignedIn, WithServices
 from bitebyte.api.http.response_types import NoContent
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.schemas.copying import copy_fields
+from bitebyte.api.schemas.drink_changes import DrinkChangeAnswer, drink_change_answers
 from bitebyte.api.schemas.fields import Id
 from bitebyte.api.schemas.quantities import time_answer
 from bitebyte.repository.reads.inbox import Notification
@@ -30,7 +31,8 @@ class NotifyingBarAnswer(TypedDict):
 class NotificationAnswer(TypedDict):
     """`kind` determines the subject: an order for `order.*` (with its number as `subject_name`), an
     ingredient for `stock.low`, a person for `staff.joined`, or a host for `webhook.off`. `reason`
-    is the bar's note on the order, or `threshold` or `shortage` for stock."""
+    is the bar's note on the order, or `threshold` or `shortage` for stock. `order.edited` has
+    `changes`. An order's notifications count as read once it has been served."""
 
     id: str
     kind: str
@@ -40,6 +42,7 @@ class NotificationAnswer(TypedDict):
     subject_id: str
     subject_name: str
     reason: str
+    changes: NotRequired[list[DrinkChangeAnswer]]
 
 
 class NotificationPage(TypedDict):
@@ -87,9 +90,12 @@ async def read_notification(
 
 
 def _answer(one: Notification, *, is_read: bool) -> NotificationAnswer:
-    return {
+    answer: NotificationAnswer = {
         **copy_fields(NotificationAnswer, one),
         "at": time_answer(one.at_ms),
         "is_read": is_read,
         "bar": {"id": one.bar_id, "slug": one.bar_slug, "name": one.bar_name},
     }
+    if one.changes:
+        answer["changes"] = drink_change_answers(one.changes)
+    return answer

@@ -15,6 +15,7 @@ from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.routes.menu.products import RecipeLineAnswer, recipe_line_answer
 from bitebyte.api.schemas.copying import copy_fields
+from bitebyte.api.schemas.drink_changes import DrinkChangeAnswer, drink_change_answers
 from bitebyte.api.schemas.fields import Id, Note, Reason, RequestModel, required_text
 from bitebyte.api.schemas.menu.choices import (
     ChoiceRequest,
@@ -36,6 +37,7 @@ from bitebyte.domain.orders.order import (
     OrderLineInput,
 )
 from bitebyte.domain.orders.status import OrderStatus
+from bitebyte.read_models.order_notifications import drink_changes
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At
 from bitebyte.service.orders.orders import OpenKind, SeenOrder
@@ -135,7 +137,8 @@ class OrderLineAnswer(TermsAnswer):
     choices changed it or it asks for a kind.
     `label` gives allergens and alcohol by the bar's current declarations. It is
     absent if nothing is declared, and when placing an order or listing your own.
-    `served_quantity` is present while an open order has servings that were handed over early."""
+    `served_quantity` is present while an open order has servings that were handed over early.
+    `no_substitutes` is present if the line was ordered with `allow_substitutes: false`."""
 
     product_id: str
     name: str
@@ -148,6 +151,7 @@ class OrderLineAnswer(TermsAnswer):
     bottles: NotRequired[list[PouredBottleAnswer]]
     label: NotRequired[LabelAnswer]
     served_quantity: NotRequired[int]
+    no_substitutes: NotRequired[bool]
 
 
 class OrderHistoryAnswer(TypedDict):
@@ -176,7 +180,7 @@ class OrderAnswer(TypedDict):
     staff changed the order. `is_left_over` is present if the order is still open from an earlier
     business day and over two hours old: it has left the queue until staff close it. For an order
     without a table, or whose tab is at another table, staff get the table and name of the tab it
-    was placed on as `tab_label`."""
+    was placed on as `tab_label`. `changes` is present if edits altered what the guest gets."""
 
     id: str
     number: int
@@ -195,6 +199,7 @@ class OrderAnswer(TypedDict):
     table_name: NotRequired[str]
     tab_label: NotRequired[str]
     edits: NotRequired[list[LineChangeAnswer]]
+    changes: NotRequired[list[DrinkChangeAnswer]]
     is_left_over: NotRequired[bool]
 
 
@@ -483,6 +488,8 @@ def order_answer(order: Order, *, is_staff: bool) -> OrderAnswer:
         ],
     }
     for number, line in enumerate(order.lines):
+        if line.no_substitutes:
+            answer["lines"][number]["no_substitutes"] = True
         if line.substitutions:
             answer["lines"][number]["substitutions"] = substitution_answers(line)
         if not isinstance(line.terms, int):
@@ -524,6 +531,8 @@ def _add_edits(answer: OrderAnswer, order: Order, *, is_staff: bool) -> None:
         if step.edit
         for change in step.edit.changes
     ]
+    if changes := [change for step in order.history for change in drink_changes(step)]:
+        answer["changes"] = drink_change_answers(changes)
     for line, served in zip(answer["lines"], order.served, strict=True):
         if served and order.status != OrderStatus.COMPLETED:
             line["served_quantity"] = served
