@@ -64,6 +64,7 @@ from bitebyte.service.notifications.receipt_mail import ReceiptMail
 from bitebyte.service.notifications.webhooks import WebhookEndpoints
 from bitebyte.service.orders.order_edits import OrderEdits
 from bitebyte.service.orders.order_meter import OrderMeter
+from bitebyte.service.orders.order_search import OrderSearch
 from bitebyte.service.orders.orders import Ordering
 from bitebyte.service.orders.placement import OrderPlacement
 from bitebyte.service.orders.queue import Queueing
@@ -144,6 +145,11 @@ class Services:
     def gate(self) -> AccessGate:
         """The access gate. It is not a field, so that `Services` cannot be built without it."""
         return AccessGate(self.bars.backend, self.bars)
+
+    @cached_property
+    def order_search(self) -> OrderSearch:
+        """It is not a field, because released programs build `Services` without it."""
+        return OrderSearch(self.bars.backend, self.bars, self.ordering)
 
     @cached_property
     def party_plans(self) -> PartyPlans:

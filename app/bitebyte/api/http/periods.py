@@ -28,7 +28,9 @@ def _check_day(text: str) -> str:
 Day = Annotated[str, AfterValidator(_check_day)]
 
 
-def _period_in(first_name: str, last_name: str) -> Callable[..., Awaitable[Period | None]]:
+def _period_in(
+    first_name: str, last_name: str, default: str = "the last seven days"
+) -> Callable[..., Awaitable[Period | None]]:
     async def period(
         first: Annotated[
             Day | None,
@@ -39,7 +41,7 @@ def _period_in(first_name: str, last_name: str) -> Callable[..., Awaitable[Perio
             Query(
                 alias=last_name,
                 description=f"Last business day, for a period of at most {PERIOD_DAYS_MAX} days. "
-                "Default period: the last seven days.",
+                f"Default period: {default}.",
             ),
         ] = None,
     ) -> Period | None:
@@ -65,3 +67,5 @@ def _unusable(name: str, message: str) -> RequestValidationError:
 WithPeriod = Annotated[Period | None, Depends(_period_in("from", "to"))]
 WithDays = Annotated[Period | None, Depends(_period_in("first_day", "last_day"))]
 """Like `WithPeriod`, but the parameters are named after the response's fields."""
+WithinPeriod = Annotated[Period | None, Depends(_period_in("from", "to", "all days"))]
+"""Like `WithPeriod`, as a list's filter."""

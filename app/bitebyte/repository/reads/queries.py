@@ -47,6 +47,7 @@ from bitebyte.repository.reads.inbox import (
 from bitebyte.repository.reads.ingredient_uses import IngredientUses
 from bitebyte.repository.reads.log_order import compared_with, order_by
 from bitebyte.repository.reads.notification_queries import NotificationQueries
+from bitebyte.repository.reads.order_filter import ALL_ORDERS, OrderFilter, order_condition
 from bitebyte.repository.reads.reports import ReportQueries
 from bitebyte.repository.reads.reversal_queries import NET_MOVEMENTS, ReversalQueries
 from bitebyte.repository.reads.shift_queries import ShiftQueries
@@ -243,12 +244,18 @@ SELECT id::text, name FROM ingredients WHERE counted_at_ms = 0 AND id IN (
 """
 _STOCKTAKES: Final = _by_time(STOCKTAKES, "started_at_ms", "bar_id = $1")
 _DELIVERIES: Final = _by_time(DELIVERIES, "received_at_ms", "bar_id = $1")
-_ORDERS_OF_CUSTOMER: Final = _by_time(ORDERS, "placed_at_ms", "customer_id = $1")
-_PLACED_WITHIN: Final = "placed_at_ms >= $6 AND placed_at_ms < $7"
-_ORDERS_OF_BAR: Final = _by_state_and_time(ORDERS, "status", "placed_at_ms", where=_PLACED_WITHIN)
-_ORDERS_OF_BAR_OLDEST_FIRST: Final = _by_state_and_time(
-    ORDERS, "status", "placed_at_ms", oldest_first=True, where=_PLACED_WITHIN
-)
+_BARS_OF_CUSTOMER: Final = f"""
+SELECT bar_id FROM orders WHERE customer_id = $1
+GROUP BY bar_id ORDER BY max(placed_at_ms) DESC LIMIT {PAGE_ITEMS_MAX}
+"""
+# The calendar cannot give these times: an order from a slow clock is numbered in a later day.
+_TIMES_OF_DAYS: Final = """
+SELECT coalesce(min(first_ms), 0), coalesce(max(last_ms) + 1, 0)
+FROM generate_series($2::text::timestamp, $3::text::timestamp, '1 day') AS day CROSS JOIN LATERAL (
+    SELECT min(placed_at_ms) AS first_ms, max(placed_at_ms) AS last_ms FROM orders
+    WHERE bar_id = $1 AND business_day = to_char(day, 'YYYY-MM-DD')
+) AS times
+"""
 _LATEST_ORDERS: Final = f"""
 SELECT {ORDERS.select_list} FROM unnest($2::text[]) AS wanted_state CROSS JOIN LATERAL (
     SELECT * FROM orders WHERE bar_id = $1 AND status = wanted_state
@@ -489,12 +496,24 @@ class Queries:
         return await self._page(DELIVERIES, mark, limit, _DELIVERIES, *after, ids=(bar_id,))
 
     async def orders_of_customer(
-        self, account_id: str, limit: int, cursor: str | None = None
+        self,
+        account_id: str,
+        limit: int,
+        cursor: str | None = None,
+        wanted: OrderFilter = ALL_ORDERS,
     ) -> Page[Order]:
         """Returns the customer's orders at all bars, newest first."""
         after = _decode_time_cursor(cursor, "orders_of_customer")
         mark = _by_time_of("orders_of_customer", lambda order: order.placed_at_ms)
-        return await self._page(ORDERS, mark, limit, _ORDERS_OF_CUSTOMER, *after, ids=(account_id,))
+        where, more = order_condition(wanted, bars=_BARS_OF_CUSTOMER, first=5)
+        query = _by_time(ORDERS, "placed_at_ms", f"customer_id = $1 AND {where}")
+        return await self._page(ORDERS, mark, limit, query, *after, ids=(account_id,), more=more)
+
+    async def bar_ids_of_customer(self, account_id: str) -> tuple[str, ...]:
+        """Returns the last 200 bars at which the customer ordered, the most recent first."""
+        with reaching_the_database():
+            rows = await self._pool.fetch(_BARS_OF_CUSTOMER, account_id)
+        return tuple(str(row[0]) for row in rows)
 
     async def orders_of_bar(
         self,
@@ -506,14 +525,23 @@ class Queries:
         oldest_first: bool = False,
         from_ms: int = _FIRST_AT_MS,
         before_ms: int = _LAST_AT_MS,
+        wanted: OrderFilter = ALL_ORDERS,
     ) -> Page[Order]:
         """Returns the bar's orders in `statuses` (all if empty), newest first by default. A cursor
         is valid only for the direction that produced it. The times limit when they were placed."""
         name = "orders_oldest_first" if oldest_first else "orders"
         after = _decode_time_cursor(cursor, name, oldest_first=oldest_first)
-        query = _ORDERS_OF_BAR_OLDEST_FIRST if oldest_first else _ORDERS_OF_BAR
+        if wanted.days is not None and is_id(bar_id):
+            with reaching_the_database():
+                (times,) = await self._pool.fetch(_TIMES_OF_DAYS, bar_id, *wanted.days)
+            from_ms, before_ms = max(from_ms, times[0]), min(before_ms, times[1])
+        condition, arguments = order_condition(wanted, bars="$1", first=8)
+        where = f"placed_at_ms >= $6 AND placed_at_ms < $7 AND {condition}"
+        query = _by_state_and_time(
+            ORDERS, "status", "placed_at_ms", oldest_first=oldest_first, where=where
+        )
         mark = _by_time_of(name, lambda order: order.placed_at_ms)
-        more = (sorted(set(statuses)) or _ALL_STATUSES, from_ms, before_ms)
+        more = (sorted(set(statuses)) or _ALL_STATUSES, from_ms, before_ms, *arguments)
         return await self._page(ORDERS, mark, limit, query, *after, ids=(bar_id,), more=more)
 
     async def order_ids_overdue(self, at_ms: int, limit: int) -> tuple[str, ...]:

@@ -16,6 +16,7 @@ from bitebyte.domain.orders.recalls import RecallOrder
 from bitebyte.domain.orders.status import OPEN, RECALLS, StockEffect, recall_effect, statuses_in
 from bitebyte.domain.orders.transitions import TransitionOrder
 from bitebyte.read_models.drink_labels import Label
+from bitebyte.repository.reads.order_filter import ALL_ORDERS, OrderFilter
 from bitebyte.repository.types import Page
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.bars.former_staff import check_may_move
@@ -118,13 +119,18 @@ class Ordering:
         return seen
 
     async def history(
-        self, caller: Caller, intent: ReadIntent, *, limit: int, cursor: str | None
+        self,
+        caller: Caller,
+        intent: ReadIntent,
+        *,
+        limit: int,
+        cursor: str | None,
+        wanted: OrderFilter = ALL_ORDERS,
     ) -> At[Page[Order]]:
         """Lists the caller's own orders, newest first. Raises InvalidCursor."""
         index = await self._backend.settle_flushed(intent)
-        return At(
-            await self._backend.queries.orders_of_customer(caller.account_id, limit, cursor), index
-        )
+        queries = self._backend.queries
+        return At(await queries.orders_of_customer(caller.account_id, limit, cursor, wanted), index)
 
     async def queue(
         self,
@@ -137,22 +143,42 @@ class Ordering:
         cursor: str | None,
         oldest_first: bool,
         only_open: OpenKind | None = None,
+        wanted: OrderFilter = ALL_ORDERS,
     ) -> At[Page[SeenOrder]]:
         """Lists a bar's orders for its staff. Empty `statuses` selects all. Raises Denied
         `bar_not_found`, or InvalidCursor."""
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
         index = await self._backend.settle_flushed(intent)
+        read_page = await self.pages_of(
+            bar.value.id, wanted, statuses, oldest_first=oldest_first, only_open=only_open
+        )
+        page = await read_page(limit, cursor)
+        return At(Page(await self.named(page.items), page.next_cursor), index)
+
+    async def pages_of(
+        self,
+        bar_id: str,
+        wanted: OrderFilter,
+        statuses: tuple[str, ...],
+        *,
+        oldest_first: bool,
+        only_open: OpenKind | None,
+    ) -> Callable[[int, str | None], Awaitable[Page[Order]]]:
+        """Returns a function from a limit and a cursor to a page. It checks no permission."""
         placed = dict[str, int]()
         if only_open is not None:
             statuses = tuple(one for one in statuses_in(OPEN) if not statuses or one in statuses)
-            if not statuses:
-                return At(Page[SeenOrder]((), None), index)
-            start_ms = await read_queue_start_ms(self._backend, bar.value.id)
+            start_ms = await read_queue_start_ms(self._backend, bar_id)
             placed["from_ms" if only_open == "queued" else "before_ms"] = start_ms
-        page = await self._backend.queries.orders_of_bar(
-            bar.value.id, statuses, limit, cursor, oldest_first=oldest_first, **placed
-        )
-        return At(Page(await self.named(page.items), page.next_cursor), index)
+
+        async def read_page(limit: int, cursor: str | None) -> Page[Order]:
+            if only_open is not None and not statuses:
+                return Page((), None)
+            return await self._backend.queries.orders_of_bar(
+                bar_id, statuses, limit, cursor, oldest_first=oldest_first, wanted=wanted, **placed
+            )
+
+        return read_page
 
     async def transition(
         self,

@@ -4,11 +4,11 @@ from collections import Counter
 from functools import partial
 from typing import TYPE_CHECKING, Annotated, Final, Literal, NotRequired
 
-from fastapi import Header, Path, Query
-from pydantic import AfterValidator, Field, WithJsonSchema
+from fastapi import Header, Path
+from pydantic import Field, WithJsonSchema
 from typing_extensions import TypedDict
 
-from bitebyte.api.http.deps import OwnRead, Paging, SignedIn, WithServices
+from bitebyte.api.http.deps import OwnRead, SignedIn, WithServices
 from bitebyte.api.http.idempotency import parse_idempotency_key
 from bitebyte.api.http.if_match import parse_if_match
 from bitebyte.api.http.routing import Routes
@@ -40,7 +40,7 @@ from bitebyte.domain.orders.status import OrderStatus
 from bitebyte.read_models.order_notifications import drink_changes
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At
-from bitebyte.service.orders.orders import OpenKind, SeenOrder
+from bitebyte.service.orders.orders import SeenOrder
 from bitebyte.service.orders.placement import WantedOrder
 
 router = Routes("orders")
@@ -203,23 +203,6 @@ class OrderAnswer(TypedDict):
     is_left_over: NotRequired[bool]
 
 
-class OrderPage(TypedDict):
-    """Orders, newest first by default."""
-
-    items: list[OrderAnswer]
-    next_cursor: str | None
-
-
-def _check_statuses(text: str) -> str:
-    known = {status.value for status in OrderStatus}
-    for part in text.split(","):
-        if part not in known:
-            raise ValueError(
-                f"must be one or more of {', '.join(sorted(known))}, separated by commas"
-            )
-    return text
-
-
 @router.on(
     "POST /bars/{bar}/orders",
     "Place an order",
@@ -269,67 +252,6 @@ async def place_order(
     )
     placed = await services.placing.place(wanted)
     return placed.to(partial(order_answer, is_staff=False))
-
-
-@router.on("GET /bars/{bar}/orders", "List a bar's orders", "A page of orders")
-async def list_bar_orders(
-    bar: BarRef,
-    caller: SignedIn,
-    intent: OwnRead,
-    page: Paging,
-    services: WithServices,
-    status: Annotated[
-        str | None,
-        Query(max_length=120, description="Comma-separated statuses."),
-        AfterValidator(lambda text: text if text is None else _check_statuses(text)),
-    ] = None,
-    sort: Annotated[Literal["newest", "oldest"], Query()] = "newest",
-    only_open: Annotated[
-        OpenKind | None,
-        Query(
-            alias="open",
-            description="Lists only open orders: those in the queue or ready for pickup, or those "
-            "left over from an earlier business day.",
-        ),
-    ] = None,
-) -> At[OrderPage]:
-    """Staff only."""
-    found = await services.ordering.queue(
-        caller,
-        bar,
-        intent,
-        statuses=tuple(status.split(",")) if status else (),
-        limit=page.limit,
-        cursor=page.cursor,
-        oldest_first=sort == "oldest",
-        only_open=only_open,
-    )
-    return At(
-        OrderPage(
-            items=[seen_order_answer(seen) for seen in found.value.items],
-            next_cursor=found.value.next_cursor,
-        ),
-        found.index,
-    )
-
-
-@router.on("GET /me/orders", "List your orders", "A page of your orders, newest first")
-async def list_my_orders(
-    caller: SignedIn, intent: OwnRead, page: Paging, services: WithServices
-) -> At[OrderPage]:
-    """Includes orders at all bars."""
-    found = await services.ordering.history(caller, intent, limit=page.limit, cursor=page.cursor)
-    left_over = await services.ordering.left_over_ids(found.value.items)
-    return At(
-        OrderPage(
-            items=[
-                seen_order_answer(SeenOrder(one, is_staff=False, is_left_over=one.id in left_over))
-                for one in found.value.items
-            ],
-            next_cursor=found.value.next_cursor,
-        ),
-        found.index,
-    )
 
 
 @router.on("GET /orders/{order_id}", "Get an order", "The order", has_etag=True)
