@@ -27,6 +27,13 @@ def used_us(cluster: Cluster, leader: str) -> Counter[str]:
     return used
 
 
+def of_node_us(pid: int) -> Counter[str]:
+    """Like `used_us`, for one `node` and its `database`."""
+    stats = _read_stats()
+    database = sum(stats[child][1] for child in _below(pid, stats))
+    return Counter(node=stats[pid][1], database=database)
+
+
 def announce(cluster: Cluster, leader: str) -> None:
     """Prints the processes that a profiler can attach to now."""
     pids = " ".join(str(node.pid) for name, node in cluster.nodes.items() if name != leader)

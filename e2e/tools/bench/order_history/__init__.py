@@ -1,0 +1,1 @@
+"""Measures how the order history scales, and what its indexes cost."""
