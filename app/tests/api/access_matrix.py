@@ -58,6 +58,8 @@ class Access:
     """The entry of `GIVEN` in `api_operations.py` that creates a resource for each allowed call."""
     shows: dict[str, Any] = field(default_factory=dict[str, Any])
     """The values that the response to an allowed call must contain."""
+    query: str = ""
+    """Appended to the path, with its question mark."""
 
     def status_for(self, who: Who, success: int) -> int:
         if who is Who.WAS_STAFF:
@@ -321,6 +323,7 @@ MATRIX: Final[dict[str, Access]] = {
         {"Idempotency-Key": "access-{new}"},
     ),
     "list_my_orders": Access(SIGNED_IN),
+    "list_my_order_bars": Access(SIGNED_IN),
     "list_bar_orders": Access(STAFF),
     "get_order": Access(STAFF | {Who.CUSTOMER}),
     "get_queue": Access(STAFF),
@@ -495,6 +498,12 @@ CASES: Final[dict[str, dict[str, Access]]] = {
         "accent_color": _owners(_ACCENT, "bar", look=_ACCENT),
         "language": _owners({"language": "de"}, "bar", look={"language": "de"}),
     },
+    "list_bar_orders": {
+        "by name": Access(STAFF, query="?guest=ada&table=4&drink=gin"),
+        "by day and number": Access(STAFF, query="?from=2026-01-01&to=2026-01-01&number=1"),
+        "csv": Access(STAFF, query="?format=csv"),
+    },
+    "list_my_orders": {"filtered": Access(SIGNED_IN, query="?bar={bar}&drink=gin")},
     "move_order": {
         "accepted": _order_step({"to": "accepted"}, "placed order", "accepted"),
         "rejected": _order_step({"to": "rejected"}, "placed order", "rejected"),

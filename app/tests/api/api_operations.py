@@ -222,7 +222,7 @@ async def call(http: Http, operation: Operation, access: Access, ids: dict[str, 
     body = {"content" if isinstance(access.body, bytes) else "json": filled(access.body, values)}
     return await http.send(
         operation.method,
-        filled(operation.path, values),
+        filled(operation.path + access.query, values),
         headers=filled(access.headers, values),
         **body,
     )

@@ -33,7 +33,6 @@ EMPTY_SLUG: Final = "empty-bar"
 ORDERS_PER_DAY: Final = 250
 """Ten thousand orders then span more days than a search by name."""
 _ORIGINALS: Final = 13
-_DAY_MS: Final = 86_400_000
 
 
 @dataclass(frozen=True)
@@ -128,12 +127,13 @@ def _past(orders: int) -> str:
     guest["display_name"] = "(ARRAY['Ada', 'Zoë'])[1 + (age % 20 = 0)::int] || ' ' || age"
     tab = {"id": _id("age"), "number": "age + 2", "status": "'settled'", "lines": "'[]'::json"}
     tab["customer_ids"] = f"json_build_array({_id('age')})"
+    is_regular = "age < 10000 AND age % 50 = 0"
     order = {
         "id": _id("age"),
         "number": f"{ORDERS_PER_DAY} - age % {ORDERS_PER_DAY}",
         "business_day": f"(business_day::date - {days})::text",
-        "placed_at_ms": f"placed_at_ms - {days} * {_DAY_MS}::bigint - age % {ORDERS_PER_DAY} * 60000",
-        "customer_id": f"CASE WHEN age < 10000 AND age % 50 = 0 THEN customer_id ELSE {party_id} END",
+        "placed_at_ms": f"placed_at_ms - ({days} * 1440 + age % {ORDERS_PER_DAY}) * 60000::bigint",
+        "customer_id": f"CASE WHEN {is_regular} THEN customer_id ELSE {party_id} END",
         "status": "CASE WHEN age % 47 = 0 THEN 'cancelled' ELSE 'completed' END",
         "table_name": "'Table ' || 1 + age / 5 % 20",
     }
