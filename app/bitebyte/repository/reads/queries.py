@@ -48,7 +48,7 @@ from bitebyte.repository.reads.ingredient_uses import IngredientUses
 from bitebyte.repository.reads.log_order import compared_with, order_by
 from bitebyte.repository.reads.notification_queries import NotificationQueries
 from bitebyte.repository.reads.order_filter import ALL_ORDERS, OrderFilter, order_condition
-from bitebyte.repository.reads.reports import ReportQueries
+from bitebyte.repository.reads.reports import CLOCKS_APART_MS_MAX, ReportQueries
 from bitebyte.repository.reads.reversal_queries import NET_MOVEMENTS, ReversalQueries
 from bitebyte.repository.reads.shift_queries import ShiftQueries
 from bitebyte.repository.reads.tab_queries import TabQueries
@@ -249,9 +249,15 @@ SELECT bar_id FROM orders WHERE customer_id = $1
 GROUP BY bar_id ORDER BY max(placed_at_ms) DESC LIMIT {PAGE_ITEMS_MAX}
 """
 # The calendar cannot give these times: an order from a slow clock is numbered in a later day.
-_TIMES_OF_DAYS: Final = """
+# As in reports, clocks are at most a week apart, so only the first and the last week matter.
+_TIMES_OF_DAYS: Final = f"""
+WITH span AS MATERIALIZED (
+    SELECT min(business_day)::date AS first, max(business_day)::date AS last FROM orders
+    WHERE bar_id = $1 AND business_day BETWEEN $2 AND $3
+)
 SELECT coalesce(min(first_ms), 0), coalesce(max(last_ms) + 1, 0)
-FROM generate_series($2::text::timestamp, $3::text::timestamp, '1 day') AS day CROSS JOIN LATERAL (
+FROM span, generate_series(0, least(last - first, {CLOCKS_APART_MS_MAX // 86_400_000})) AS step,
+unnest(ARRAY[first + step, last - step]) AS day, LATERAL (
     SELECT min(placed_at_ms) AS first_ms, max(placed_at_ms) AS last_ms FROM orders
     WHERE bar_id = $1 AND business_day = to_char(day, 'YYYY-MM-DD')
 ) AS times
