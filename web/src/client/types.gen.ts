@@ -5124,6 +5124,7 @@ export type OrderPage = {
      * Next Cursor
      */
     next_cursor: string | null;
+    searched?: SearchedDaysAnswer;
 };
 
 /**
@@ -7832,6 +7833,22 @@ export type ScannedRequest = {
      * Id
      */
     id: string;
+};
+
+/**
+ * SearchedDaysAnswer
+ *
+ * The business days that a search by guest, table or drink covered.
+ */
+export type SearchedDaysAnswer = {
+    /**
+     * First Day
+     */
+    first_day: string;
+    /**
+     * Last Day
+     */
+    last_day: string;
 };
 
 /**
@@ -11112,6 +11129,34 @@ export type VariantRequest = {
      * Product Id
      */
     product_id: string;
+};
+
+/**
+ * VisitedBarAnswer
+ *
+ * A bar at which you have ordered.
+ */
+export type VisitedBarAnswer = {
+    /**
+     * Id
+     */
+    id: string;
+    /**
+     * Name
+     */
+    name: string;
+};
+
+/**
+ * VisitedBars
+ *
+ * Up to 200 bars, the most recent first.
+ */
+export type VisitedBars = {
+    /**
+     * Items
+     */
+    items: Array<VisitedBarAnswer>;
 };
 
 /**
@@ -16116,6 +16161,36 @@ export type ListBarOrdersData = {
          */
         open?: 'queued' | 'left_over' | null;
         /**
+         * Number
+         *
+         * Order numbers restart every business day.
+         */
+        number?: number | null;
+        /**
+         * Guest
+         *
+         * Words of the guest's or the tab's name.
+         */
+        guest?: string;
+        /**
+         * Table
+         *
+         * Words of the table's name. 4 is not 14.
+         */
+        table?: string;
+        /**
+         * Drink
+         *
+         * Words of a drink's name, as it was sold or in any language of the menu.
+         */
+        drink?: string;
+        /**
+         * Format
+         *
+         * CSV has all matching orders, without paging.
+         */
+        format?: 'json' | 'csv';
+        /**
          * Consistency
          *
          * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
@@ -16131,6 +16206,18 @@ export type ListBarOrdersData = {
          * `next_cursor` from the previous page.
          */
         cursor?: string | null;
+        /**
+         * From
+         *
+         * First business day. Requires `to`.
+         */
+        from?: string | null;
+        /**
+         * To
+         *
+         * Last business day, for a period of at most 366 days. Default period: all days.
+         */
+        to?: string | null;
     };
     url: '/api/v1/bars/{bar}/orders';
 };
@@ -27457,6 +27544,18 @@ export type ListMyOrdersData = {
     path?: never;
     query?: {
         /**
+         * Bar
+         *
+         * Id or slug of a bar.
+         */
+        bar?: string | null;
+        /**
+         * Drink
+         *
+         * Words of a drink's name, as it was sold or in any language of the menu.
+         */
+        drink?: string;
+        /**
          * Consistency
          *
          * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
@@ -27472,6 +27571,18 @@ export type ListMyOrdersData = {
          * `next_cursor` from the previous page.
          */
         cursor?: string | null;
+        /**
+         * From
+         *
+         * First business day. Requires `to`.
+         */
+        from?: string | null;
+        /**
+         * To
+         *
+         * Last business day, for a period of at most 366 days. Default period: all days.
+         */
+        to?: string | null;
     };
     url: '/api/v1/me/orders';
 };
@@ -27509,6 +27620,62 @@ export type ListMyOrdersResponses = {
 };
 
 export type ListMyOrdersResponse = ListMyOrdersResponses[keyof ListMyOrdersResponses];
+
+export type ListMyOrderBarsData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path?: never;
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/me/orders/bars';
+};
+
+export type ListMyOrderBarsErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ListMyOrderBarsError = ListMyOrderBarsErrors[keyof ListMyOrderBarsErrors];
+
+export type ListMyOrderBarsResponses = {
+    /**
+     * The bars
+     */
+    200: VisitedBars;
+};
+
+export type ListMyOrderBarsResponse = ListMyOrderBarsResponses[keyof ListMyOrderBarsResponses];
 
 export type ChangePasswordData = {
     body: PasswordChange;
