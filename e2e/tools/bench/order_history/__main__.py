@@ -104,19 +104,16 @@ def compare_placement(bar: OldBar, folder: Path) -> None:
     write_load_file(target.load_file, shops=[bar.shop], mix=order_mix(1))
     bar.execute("CHECKPOINT")
     place_orders(bar, target)
-    indexed, plain, builds_s = Counter[str](), Counter[str](), list[float]()
-    for _ in range(3):
-        bar.drop_indexes()
-        plain += place_orders(bar, target)
-        builds_s.append(bar.build_indexes())
-        indexed += place_orders(bar, target)
+    indexed, plain = Counter[str](), Counter[str]()
+    for is_on in (True, False, False, True) * 2:
+        bar.set_index_upkeep(is_on=is_on)
+        (indexed if is_on else plain).update(place_orders(bar, target))
     print(
         "\n| CPU per order placed | Without the indexes | With them | Ratio |\n|---|---:|---:|---:|"
     )
     for parts in (("database",), ("node",), ("database", "node")):
         old, new = (sum(used[part] for part in parts) / used["orders"] for used in (plain, indexed))
         print(f"| {' and '.join(parts)} | {old:.0f} µs | {new:.0f} µs | {new / old:.2f} |")
-    print(f"\nThe migration took {min(builds_s):.1f} to {max(builds_s):.1f} s.")
 
 
 def main() -> int:

@@ -33,6 +33,7 @@ EMPTY_SLUG: Final = "empty-bar"
 ORDERS_PER_DAY: Final = 250
 """Ten thousand orders then span more days than a search by name."""
 _ORIGINALS: Final = 13
+_INDEXES: Final = "orders_by_day, orders_by_number"
 
 
 @dataclass(frozen=True)
@@ -54,8 +55,13 @@ class OldBar:
 
         asyncio.run(run())
 
-    def drop_indexes(self) -> None:
-        self.execute("DROP INDEX orders_by_day, orders_by_number")
+    def set_index_upkeep(self, *, is_on: bool) -> None:
+        """Decides whether new orders enter the history's indexes, which queries then never use
+        again. Dropping and rebuilding them would block the node's writes for too long."""
+        self.execute(
+            f"UPDATE pg_index SET indisready = {is_on}, indisvalid = false"
+            f" WHERE indexrelid = ANY ('{{{_INDEXES}}}'::regclass[])"
+        )
 
     def build_indexes(self) -> float:
         """Runs the history's migration, and returns the seconds that it took."""
@@ -89,9 +95,9 @@ def old_bar(folder: Path, orders: int) -> Generator[OldBar]:
         old = OldBar(
             node, owner, regular, Shop(bar.id, bar.products, tokens), date.fromisoformat(today)
         )
-        old.drop_indexes()
+        old.execute(f"DROP INDEX {_INDEXES}")
         old.execute(_past(orders))
-        old.build_indexes()
+        print(f"Indexing {orders:,} orders took {old.build_indexes():.1f} s.\n", flush=True)
         old.execute("ANALYZE")
         yield old
 
