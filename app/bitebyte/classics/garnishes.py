@@ -68,6 +68,12 @@ def read_name(name: str) -> GarnishName:
     return GarnishName(food, kind, is_any_brand, plain)
 
 
+def names_food(name: str) -> bool:
+    """Returns False for a garnish such as `none`, a dash, or a bare `twist`."""
+    words = name_words(name)
+    return bool(_food(words)) and vocabulary().no_garnishes.isdisjoint((words, _food(words)))
+
+
 @functools.cache
 def _plain_foods() -> dict[Words, tuple[str, ...] | None]:
     """Returns the allergens of the garnishes that have no label, however they are cut."""

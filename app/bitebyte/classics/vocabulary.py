@@ -70,6 +70,7 @@ class Vocabulary(NamedTuple):
     cuts: frozenset[str] = frozenset()
     servings: frozenset[str] = frozenset()
     plain_garnishes: frozenset[Words] = frozenset()
+    no_garnishes: frozenset[Words] = frozenset()
 
 
 def name_words(text: str) -> Words:
@@ -120,7 +121,8 @@ def vocabulary() -> Vocabulary:
         for one in known.classics.values()
         for name in (*known.spellings(one.name), *one.aliases)
     )
-    plain = _listed(data["plain_garnishes"])
+    no_garnishes = frozenset(_listed(data["no_garnishes"]))
+    plain = no_garnishes.union(_listed(data["plain_garnishes"]))
     translated = (known.spellings(name) for name in known.names if name_words(name) in plain)
     return Vocabulary(
         dict(phrases),
@@ -142,6 +144,7 @@ def vocabulary() -> Vocabulary:
         frozenset(name_words(data["cuts"])),
         frozenset(name_words(data["servings"])),
         plain.union(name_words(name) for names in translated for name in names),
+        no_garnishes=no_garnishes,
     )
 
 

@@ -55,12 +55,14 @@ def needs_of(
     stock: Mapping[str, Ingredient],
     recipes: Recipes,
     unmade: Sequence[Order] = (),
+    garnishes_base: Mapping[str, int] | None = None,
 ) -> dict[str, Need]:
     """Returns the needs by ingredient id, for these products and their servings.
 
     Substitutes are allocated as for one large order. Optional ingredients count too, because a host
     shops for garnishes. `stock` must have every ingredient that the recipes name. The `unmade`
-    orders have reserved everything but their optional ingredients.
+    orders have reserved everything but their optional ingredients. `garnishes_base` is the demand,
+    by ingredient id, for garnishes that are in no recipe.
     """
     wants = [
         want
@@ -76,6 +78,7 @@ def needs_of(
         for use in order.optional_uses:
             if use.ingredient_id in demand and stock[use.ingredient_id].tracking == Tracking.EXACT:
                 demand[use.ingredient_id] += order.unserved_count(use.line_index) * use.serving_base
+    demand.update(garnishes_base)
     batches = dict[str, int]()
     # A batch adds to the demand for its components, so they come after it.
     for made_id in reversed(components_first(recipes, list(demand))):

@@ -57,28 +57,35 @@ class CutFruit(msgspec.Struct, frozen=True):
 
 
 def cut_fruits(ingredients: Iterable[IngredientView]) -> list[CutFruit]:
-    named = [
-        (kind.name, kept)
-        for kept in ingredients
-        if kept.house_made is None
-        and (kind := kind_of(kept.ingredient.name)) is not None
-        and kind.base_unit == kept.ingredient.base_unit
-    ]
-    found = list[CutFruit]()
+    ingredients = tuple(ingredients)
+    named, found = _bought_kinds(ingredients), list[CutFruit]()
     for fruit in FRUITS:
         cuts = {
             kept.ingredient.id: fruit.cuts[name]
             for name, kept in named
             if name in fruit.cuts and not is_counted(kept.ingredient)
         }
-        wholes = (
-            CutFruit(fruit, cuts, kept.ingredient.id, size)
-            for name, kept in named
-            if name == fruit.kind and (size := _fruit_size_base(kept, fruit))
-        )
         if cuts:
-            found.append(next(wholes, CutFruit(fruit, cuts)))
+            found.append(CutFruit(fruit, cuts, *whole_fruit(ingredients, fruit)))
     return found
+
+
+def whole_fruit(ingredients: Iterable[IngredientView], fruit: Fruit) -> tuple[str | None, int]:
+    """Returns the `whole_id` and `whole_base` of a `CutFruit`."""
+    for name, kept in _bought_kinds(ingredients):
+        if name == fruit.kind and (size := _fruit_size_base(kept, fruit)):
+            return kept.ingredient.id, size
+    return None, 0
+
+
+def _bought_kinds(ingredients: Iterable[IngredientView]) -> list[tuple[str, IngredientView]]:
+    return [
+        (kind.name, kept)
+        for kept in ingredients
+        if kept.house_made is None
+        and (kind := kind_of(kept.ingredient.name)) is not None
+        and kind.base_unit == kept.ingredient.base_unit
+    ]
 
 
 def _fruit_size_base(kept: IngredientView, fruit: Fruit) -> int:

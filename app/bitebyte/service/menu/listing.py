@@ -6,6 +6,7 @@ from typing import Final, TypeVar
 
 import msgspec
 
+from bitebyte.classics.generic_names import GenericName
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.menu.choices import Groups, ingredients_in
 from bitebyte.domain.menu.kind_lines import as_poured, has_kinds
@@ -42,6 +43,7 @@ class MenuProduct(msgspec.Struct, frozen=True, gc=False):
     choice_texts: tuple[str, ...] = ()
     """The names of the groups, options and ingredients that a guest may see while choosing."""
     label: Label = UNDECLARED
+    generic_names: tuple[GenericName, ...] = ()
 
 
 class MenuSection(msgspec.Struct, frozen=True):
@@ -56,6 +58,7 @@ def build_sections(
     choosable: Choosable | None = None,
     labels: Mapping[str, Label] | None = None,
     heading_of: Callable[[Product], str] = lambda product: product.section,
+    generic_names: Mapping[str, tuple[GenericName, ...]] | None = None,
 ) -> tuple[MenuSection, ...]:
     """Groups products, already in menu order, into sections for that minute of the week."""
     by_id = {ingredient.id: ingredient for ingredient in ingredients}
@@ -63,6 +66,8 @@ def build_sections(
     for product in products:
         label = (labels or {}).get(product.id, UNDECLARED)
         listed = list_product(product, choosable or {}, by_id, minute, label)
+        if generic_names and product.id in generic_names:
+            listed = msgspec.structs.replace(listed, generic_names=generic_names[product.id])
         grouped.setdefault(heading_of(product), []).append(listed)
     return tuple(MenuSection(name, tuple(items)) for name, items in grouped.items())
 

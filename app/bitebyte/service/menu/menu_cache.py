@@ -17,6 +17,7 @@ import msgspec
 
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.optional_fields import trimmed
 from bitebyte.domain.menu.branding import BarLook
@@ -138,9 +139,10 @@ class MenuCache:
             said = (await self._backend.row_or(MenuTranslations(bar_id))).items
             language = (await self._backend.row_or(BarLook(bar_id))).language
             read_garnish = await self.garnishes.reader_for(bar_id, products)
+            kinds = await self._backend.row_or(BarKinds(bar_id))
 
             def prepare() -> MenuSource:
-                ready = prepare_menu(products, names, said, choices, language, read_garnish)
+                ready = prepare_menu(products, names, said, choices, language, read_garnish, kinds)
                 return _source_of(version, ready, names, read_garnish)
 
             return await asyncio.get_running_loop().run_in_executor(self._pool, prepare)
@@ -165,7 +167,7 @@ def _source_of(
     timed = tuple(one for one in ready.products if one.details.hours)
     # Members of different releases must name the same edition while guests see the same menu.
     shown = msgspec.structs.asdict(ready)
-    del shown["alcohol_free_sections"]
+    del shown["alcohol_free_sections"], shown["generic_names"]
     if not ready.moved:
         del shown["moved"]
     digest = digest_of(trimmed(shown), sorted(names.items()))
@@ -194,6 +196,7 @@ async def _listed(
             ready.choosable,
             ready.labels,
             ready.heading_of,
+            ready.generic_names,
         )
     else:
         changed = (source.users[one] for one, _ in levels.items() ^ before.levels.items())

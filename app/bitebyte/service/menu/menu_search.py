@@ -8,6 +8,7 @@ from typing import Final
 import msgspec
 
 from bitebyte.classics.brands import family_names, recognise
+from bitebyte.classics.library import library
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.menu.product import Product
@@ -144,9 +145,24 @@ class MenuSearch:
 
 def _build_index(menu: ReadyMenu) -> SearchIndex:
     return SearchIndex(
-        _texts_of(product, menu.heading_of(product), ingredient_names, menu.translations)
+        _texts_of(
+            product,
+            menu.heading_of(product),
+            (*ingredient_names, *_summary_words(menu, product)),
+            menu.translations,
+        )
         for product, ingredient_names in zip(menu.products, menu.ingredient_names, strict=True)
     )
+
+
+def _summary_words(menu: ReadyMenu, product: Product) -> list[str]:
+    """Returns the kinds that the menu shows in place of bottles, in every language."""
+    return [
+        word
+        for name in menu.generic_names.get(product.id, ())
+        if name.shown != name.bottle
+        for word in library().spellings(name.kind)
+    ]
 
 
 def _texts_of(

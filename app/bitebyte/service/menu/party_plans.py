@@ -44,6 +44,7 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.offload import computed
 from bitebyte.service.kernel.reads import At, ReadIntent
+from bitebyte.service.menu.party_garnishes import UnstockedGarnish, garnish_needs
 
 _DELIVERIES_READ: Final = 200
 """More than the items of a list. An older purchase is still in stock, but no longer listed."""
@@ -90,6 +91,7 @@ class PartyOutlook(msgspec.Struct, frozen=True):
     to_check: tuple[PartyItem, ...] = ()
     """Untracked ingredients that are in stock. Only the host knows whether there is enough."""
     ice_kg: int = 0
+    garnishes: tuple[UnstockedGarnish, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -133,10 +135,15 @@ class PartyPlans:
         stock = {key: one.ingredient for key, one in kept.items()}
         recipes = {key: one.house_made.recipe for key, one in kept.items() if one.house_made}
         lines = len(drinks) * RECIPE_LINES_MAX
-        needs = await computed(lambda: needs_of(to_come, stock, recipes, unmade.items), lines=lines)
+        language = (await self._backend.row_or(BarLook(bar.id))).language
+        garnishes = await asyncio.to_thread(garnish_needs, to_come, kept, language)
+        needs = await computed(
+            lambda: needs_of(to_come, stock, recipes, unmade.items, garnishes.needed_base),
+            lines=lines,
+        )
         shop = _Shop(
             bar,
-            (await self._backend.row_or(BarLook(bar.id))).language,
+            language,
             kept,
             await asyncio.to_thread(cut_fruits, kept.values()),  # It may load the library.
             any_brands([(product, ()) for product in planned], kept.values()),
@@ -160,6 +167,7 @@ class PartyPlans:
                 if key in needs and needs[key].batches
             ),
             to_check=tuple(to_check),
+            garnishes=garnishes.unstocked,
             ice_kg=0
             if lists_ice(stock[key] for key in needs)
             else -(-drink_count // _DRINKS_PER_ICE_KG),

@@ -6,6 +6,8 @@ from typing import Any, TypeVar
 
 import msgspec
 
+from bitebyte.classics.generic_names import GenericName, generic_names
+from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.menu.choices import BarChoices, ingredients_in
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.translations import (
@@ -43,6 +45,8 @@ class ReadyMenu(msgspec.Struct, frozen=True):
     moved: dict[str, MovedDrink] = {}
     """The drinks that guests must not see in those sections, by product id. Each product keeps its
     own `section`, which decides its price and tax."""
+    generic_names: dict[str, tuple[GenericName, ...]] = {}
+    """By product id."""
 
     def heading_of(self, product: Product) -> str:
         """Returns the section in which guests see the product."""
@@ -57,6 +61,7 @@ def prepare_menu(
     choices: BarChoices,
     language: str = "",
     read_garnish: GarnishReader = unmatched,
+    kinds: BarKinds | None = None,
 ) -> ReadyMenu:
     """Prepares the products, which are in menu order. `names` has ingredient names by id, and
     `language` is the one in which the menu is written."""
@@ -115,8 +120,14 @@ def prepare_menu(
     translations = translations_of(chain(sections, *of_products, of_choices, glasses), said)
     if moved:
         translations = {**translations, other: other_translations}
+    stored = {} if kinds is None else kinds.by_bottle()
+    generic = {
+        product.id: intern(found)
+        for product in products
+        if (found := tuple(generic_names(product.recipe, names, stored, language)))
+    }
     return ReadyMenu(
-        products, of_products, translations, choosable, labels, tuple(alcohol_free), moved
+        products, of_products, translations, choosable, labels, tuple(alcohol_free), moved, generic
     )
 
 

@@ -285,3 +285,21 @@ async def test_lists_ask_for_a_kind_unless_another_bottle_covers_it(host: Host) 
 
     await host.plan(product_ids=[any_rum, await host.drink("Havana neat", line)])
     assert await wanted() == [["Havana Club 3"], ["Havana Club 3"]]
+
+
+async def test_party_list_includes_garnishes_that_are_in_no_recipe(host: Host) -> None:
+    await host.ingredient("Limes", "piece")
+    await host.ingredient("Olives", "piece")
+    twist = await host.ingredient("Lemon twist", "piece", "ample")
+    drink = await host.drink("Punch", {"ingredient_id": twist, **amount("1", "piece")})
+    garnish = "Lime wedge, orange twist, lemon twist, olive, Raspberries, none"
+    await host.do("PATCH", f"/products/{drink}", {"garnish": garnish})
+
+    party = await host.plan(product_ids=[drink], guest_count=12, drinks_per_guest=1)
+
+    assert to_ask_for(party["to_buy"]) == ["Limes: 2 piece", "Olives: 12 piece"]
+    assert to_ask_for(party["to_check"]) == ["Lemon: 2 lemon"], "the recipe's twist counts once"
+    assert party["garnishes"] == [
+        {"name": "Orange", "servings": 12, "fruit_count": 2},
+        {"name": "Raspberries", "servings": 12, "fruit_count": None},
+    ]

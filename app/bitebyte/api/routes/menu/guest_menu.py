@@ -35,6 +35,8 @@ from bitebyte.api.schemas.menu.translations import (
     names_answer,
     texts_answer,
 )
+from bitebyte.classics.library import library
+from bitebyte.domain.kernel.languages import LANGUAGES
 from bitebyte.domain.menu.prices import PriceRule, is_party_rule, price_by
 from bitebyte.domain.menu.variants import defaults_of, extra_minor_of
 from bitebyte.service.menu.listing import MenuProduct
@@ -57,6 +59,10 @@ class MenuProductAnswer(ReducedAnswer, LabelAnswer):
     """A product on the menu. `available`: it can be ordered now. `servings_left` is null if none of
     its ingredients is counted. `ingredients` has names only, without stock levels.
 
+    `summary` is `ingredients` with the kind in place of each bottle of which any brand will do.
+    `kinds` has the English kind in place of every recognised bottle, and decides how the drink is
+    drawn. Both are absent if no bottle has a name other than its kind's.
+
     `allergens` and `abv_permille` (tenths of a percent) follow from the ingredients and their
     substitutes. `may_contain` repeats the allergens that only a substitute would bring. If
     `allergens_incomplete` is set, an ingredient has no declaration and others may be present.
@@ -74,6 +80,8 @@ class MenuProductAnswer(ReducedAnswer, LabelAnswer):
     available: bool
     servings_left: int | None
     ingredients: list[str]
+    summary: NotRequired[list[str]]
+    kinds: NotRequired[list[str]]
     eighty_sixed: bool
     glass: str
     tags: list[str]
@@ -94,12 +102,14 @@ class MenuSectionAnswer(TypedDict):
 class MenuAnswer(TypedDict):
     """The menu. `ingredient_translations` lists each translated name once, covering ingredients,
     glasses, choices and the ingredients that choices add. `edition` changes with everything except
-    availability and personal prices; the `menu` topic of `/live` names the current one."""
+    availability and personal prices; the `menu` topic of `/live` names the current one.
+    `summary_translations` covers the kinds in the products' `summary`."""
 
     bar: BarAnswer
     edition: NotRequired[str]
     sections: list[MenuSectionAnswer]
     ingredient_translations: list[TranslatedTextAnswer]
+    summary_translations: NotRequired[list[TranslatedTextAnswer]]
 
 
 @router.on(
@@ -175,7 +185,29 @@ def menu_answer(menu: Menu) -> MenuAnswer:
             ),
             menu.translations,
         ),
+        "summary_translations": _summary_translations(menu),
     }
+
+
+def _summary_translations(menu: Menu) -> list[TranslatedTextAnswer]:
+    kinds = {
+        name.shown: name.kind
+        for section in menu.sections
+        for item in section.products
+        for name in item.generic_names
+        if name.shown != name.bottle
+    }
+    return [
+        {
+            "text": text,
+            "translations": [
+                {"locale": locale, "name": name}
+                for locale in LANGUAGES
+                if (name := library().name_in(locale, kind)) != text
+            ],
+        }
+        for text, kind in kinds.items()
+    ]
 
 
 def menu_product_answer(
@@ -204,6 +236,11 @@ def menu_product_answer(
         "translations": translations_answer(details),
         "image": image_answer(product),
     }
+    if item.generic_names:
+        shown = {name.bottle: name.shown for name in item.generic_names}
+        kinds = {name.bottle: name.kind for name in item.generic_names}
+        answer["summary"] = [shown.get(name, name) for name in item.ingredient_names]
+        answer["kinds"] = [kinds.get(name, name) for name in item.ingredient_names]
     if groups:
         answer["choices"] = {
             "groups": offered_answer(groups, item.offered),

@@ -73,6 +73,15 @@ class PartyBoughtAnswer(PartyItemAnswer):
     delivery_id: str
 
 
+class PartyGarnishAnswer(TypedDict):
+    """A garnish to buy for `servings` drinks that the bar does not count. `fruit_count` is the
+    number of whole limes, lemons or oranges, and null for anything else."""
+
+    name: str
+    servings: int
+    fruit_count: int | None
+
+
 class PartyPlanAnswer(TypedDict):
     """A party, which is planned if it has `product_ids`. `drinks` omits the hidden ones. `to_buy`
     is what the unreserved stock lacks for the servings still to come and for the batches in
@@ -88,6 +97,7 @@ class PartyPlanAnswer(TypedDict):
     bought: list[PartyBoughtAnswer]
     to_make: list[BatchDueAnswer]
     to_check: list[PartyItemAnswer]
+    garnishes: list[PartyGarnishAnswer]
     ice_kg: int
 
 
@@ -135,6 +145,10 @@ def _plan_answer(outlook: PartyOutlook) -> PartyPlanAnswer:
             for one, batches in outlook.to_make
         ],
         "to_check": [_item_answer(one) for one in outlook.to_check],
+        "garnishes": [
+            {"name": name, "servings": servings, "fruit_count": count}
+            for name, servings, count in outlook.garnishes
+        ],
         "ice_kg": outlook.ice_kg,
     }
 

@@ -163,6 +163,7 @@ class ClassicAnswer(TypedDict):
 
     id: str
     name: str
+    aliases: list[str]
     section: str
     uses: list[str]
     missing: list[str]
@@ -174,11 +175,13 @@ class ClassicAnswer(TypedDict):
 
 
 class ClassicLineAnswer(TypedDict):
-    """The amount for one glass. `name` is the bottle that would be poured, or else the kind."""
+    """The amount for one glass. `name` is the bottle that would be poured, or else the kind.
+    `kind` is the id of the kind that the recipe asks for."""
 
     amount: str
     unit: str
     name: str
+    kind: str
     optional: bool
 
 
@@ -443,6 +446,7 @@ def _classic_answer(found: Match, outlook: ShelfOutlook, language: Language) -> 
     answer: ClassicAnswer = {
         "id": classic.name,
         "name": library().name_in(language, classic.name),
+        "aliases": list(classic.aliases),
         "section": library().name_in(language, classic.section),
         "uses": [pour.bottles[0].kind.name for pour in found.pours],
         "missing": [line.kind.name for line in found.missing],
@@ -470,7 +474,15 @@ def _recipe_answer(
         poured = bottles.get(line) or known.name_in(language, line.kind.name)
         entry = line_entry(line, poured, volume_unit)
         amount, unit = str(entry["amount"]), str(entry["unit"])
-        lines.append({"amount": amount, "unit": unit, "name": poured, "optional": line.is_optional})
+        lines.append(
+            {
+                "amount": amount,
+                "unit": unit,
+                "name": poured,
+                "kind": line.kind.name,
+                "optional": line.is_optional,
+            }
+        )
     return {
         "lines": lines,
         "method": known.methods[classic.method][language],
