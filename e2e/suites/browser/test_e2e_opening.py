@@ -348,7 +348,7 @@ def throw_party(host: Person, guest: Person, url: str, artifacts_dir: Path) -> N
     shop_and_pour(host)
 
     page.set_viewport_size(TABLET)
-    page.goto(f"/work/{slug}/shopping")
+    page.goto(f"/work/{slug}/shopping#party")
     expect(page.get_by_test_id("party-size")).to_be_visible()
     check_layout(host, "party-5-tablet")
     choose_action(page, "Change drinks")

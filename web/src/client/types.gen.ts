@@ -898,6 +898,10 @@ export type ChosenAnswer = {
  */
 export type ClassicAnswer = {
     /**
+     * Aliases
+     */
+    aliases: Array<string>;
+    /**
      * Id
      */
     id: string;
@@ -953,12 +957,17 @@ export type ClassicDetailsAnswer = {
  * ClassicLineAnswer
  *
  * The amount for one glass. `name` is the bottle that would be poured, or else the kind.
+ * `kind` is the id of the kind that the recipe asks for.
  */
 export type ClassicLineAnswer = {
     /**
      * Amount
      */
     amount: string;
+    /**
+     * Kind
+     */
+    kind: string;
     /**
      * Name
      */
@@ -3834,6 +3843,7 @@ export type MembershipAnswer = {
  * The menu. `ingredient_translations` lists each translated name once, covering ingredients,
  * glasses, choices and the ingredients that choices add. `edition` changes with everything except
  * availability and personal prices; the `menu` topic of `/live` names the current one.
+ * `summary_translations` covers the kinds in the products' `summary`.
  */
 export type MenuAnswer = {
     bar: BarAnswer;
@@ -3849,6 +3859,10 @@ export type MenuAnswer = {
      * Sections
      */
     sections: Array<MenuSectionAnswer>;
+    /**
+     * Summary Translations
+     */
+    summary_translations?: Array<TranslatedTextAnswer>;
 };
 
 /**
@@ -3893,6 +3907,10 @@ export type MenuOrderRequest = {
  *
  * A product on the menu. `available`: it can be ordered now. `servings_left` is null if none of
  * its ingredients is counted. `ingredients` has names only, without stock levels.
+ *
+ * `summary` is `ingredients` with the kind in place of each bottle of which any brand will do.
+ * `kinds` has the English kind in place of every recognised bottle, and decides how the drink is
+ * drawn. Both are absent if no bottle has a name other than its kind's.
  *
  * `allergens` and `abv_permille` (tenths of a percent) follow from the ingredients and their
  * substitutes. `may_contain` repeats the allergens that only a substitute would bring. If
@@ -3950,6 +3968,10 @@ export type MenuProductAnswer = {
      */
     ingredients: Array<string>;
     /**
+     * Kinds
+     */
+    kinds?: Array<string>;
+    /**
      * May Contain
      */
     may_contain: Array<string>;
@@ -3973,6 +3995,10 @@ export type MenuProductAnswer = {
      * Servings Left
      */
     servings_left: number | null;
+    /**
+     * Summary
+     */
+    summary?: Array<string>;
     /**
      * Tags
      */
@@ -5352,6 +5378,27 @@ export type PartyDrinkAnswer = {
 };
 
 /**
+ * PartyGarnishAnswer
+ *
+ * A garnish to buy for `servings` drinks that the bar does not count. `fruit_count` is the
+ * number of whole limes, lemons or oranges, and null for anything else.
+ */
+export type PartyGarnishAnswer = {
+    /**
+     * Fruit Count
+     */
+    fruit_count: number | null;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Servings
+     */
+    servings: number;
+};
+
+/**
  * PartyItemAnswer
  *
  * A quantity of an ingredient. `packs` and `pack_unit` give it in whole bottles or fruit, and
@@ -5407,6 +5454,10 @@ export type PartyPlanAnswer = {
      * Drinks Per Guest
      */
     drinks_per_guest: number;
+    /**
+     * Garnishes
+     */
+    garnishes: Array<PartyGarnishAnswer>;
     /**
      * Guest Count
      */

@@ -11,6 +11,9 @@ export type PartyPlan = PartyPlanAnswer;
 /** The drinks list starts choosing the party's drinks when its address has this fragment. */
 export const CHOOSE_DRINKS_HASH = "party";
 
+/** The shopping page shows the party's list when its address has this fragment. */
+export const PARTY_LIST_HASH = "party";
+
 export const partyPlanKey = (bar: string) => ["party-plan", bar];
 
 export const isPlanned = (plan: PartyPlan | undefined) => plan !== undefined && plan.product_ids.length > 0;

@@ -10,8 +10,10 @@ export interface Quantity {
 
 const number = localized((locale) => new Intl.NumberFormat(locale, { maximumFractionDigits: 6 }));
 
+export const formatNumber = (value: number) => number().format(value);
+
 /** Translates a unit that is a word. Unit symbols stay unchanged (SI brochure, 5.3). */
-function nameUnit(unit: string, count: number): string {
+export function nameUnit(unit: string, count: number): string {
   const names: Record<string, string> = {
     piece: plural(count, { one: "piece", other: "pieces" }),
     cup: plural(count, { one: "cup", other: "cups" }),
@@ -61,7 +63,7 @@ const PLURALS: Readonly<Record<string, string>> = {
 export function formatQuantity({ amount, unit }: Quantity): string {
   // A metric bottle is a repeating decimal in ounces. Recipe measures, down to eighths, stay exact.
   const value = Number(unit === "oz" && /\.\d{4}/.test(amount) ? round(amount) : amount);
-  return `${number().format(value)} ${nameUnit(unit, value)}`;
+  return `${formatNumber(value)} ${nameUnit(unit, value)}`;
 }
 
 /** Formats a total to two decimals, such as `10.67 oz`. An amount below 1 keeps three digits, so it never shows as 0. */

@@ -5,6 +5,7 @@ import type { ProductAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
 import { useBar } from "~/lib/bar";
 import { orderNamesOf, type OrderNames } from "~/lib/order-names";
+import { usualUnit, type RecipeUnit } from "~/lib/recipe-words";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { saveChange } from "~/lib/save-change";
 
@@ -14,6 +15,7 @@ export interface Recipes {
   products: ReadonlyMap<string, Product>;
   /** Ingredient names by id. */
   names: ReadonlyMap<string, string>;
+  usualUnit?: RecipeUnit | undefined;
 }
 
 const PAGE_SIZE = 200;
@@ -37,6 +39,7 @@ export function useRecipes(bar: string) {
       return {
         products: new Map(products.items.map((product) => [product.id, product])),
         names: new Map(ingredients.map(({ id, name }) => [id, name])),
+        usualUnit: usualUnit(products.items.flatMap(({ recipe }) => recipe)),
       };
     },
   });

@@ -24,9 +24,9 @@ it("scales a recipe to several drinks and lists its substitutes", () => {
     ["mint", "Mint"],
     ["cachaca", "Cachaça"],
   ]);
-  expect(scaledRecipe(recipe, 3, names).map(({ amount, name, detail }) => [amount, name, detail])).toEqual([
+  expect(scaledRecipe(recipe, 3, names, "ml").map(({ amount, name, detail }) => [amount, name, detail])).toEqual([
     ["67.5 ml", "White rum", "substitutes: Cachaça"],
-    ["0.3 pieces", "Lime", ""],
+    ["0.3", "lime", ""],
     ["3 sprigs", "Mint", "as garnish · if available"],
   ]);
 });

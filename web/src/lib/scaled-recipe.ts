@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 import { joinNames } from "~/lib/lists";
-import { formatQuantity } from "~/lib/quantity";
+import { wordLine, type RecipeUnit } from "~/lib/recipe-words";
 import type { Product, Recipes } from "~/lib/recipes";
 
 export interface ScaledLine {
@@ -16,11 +16,12 @@ export function scaledRecipe(
   recipe: Product["recipe"],
   quantity: number,
   names: Recipes["names"],
+  unit: RecipeUnit,
   say = (name: string) => name,
 ): ScaledLine[] {
-  return recipe.map(({ ingredient_id: id, kind, amount, unit, garnish, optional, substitutes }) => {
+  return recipe.map((line) => {
+    const { ingredient_id: id, garnish, optional, substitutes } = line;
     const others = joinNames(substitutes.flatMap((other) => names.get(other) ?? []).map(say));
-    const isSqueezed = kind === "Lime" && ["ml", "cl", "oz"].includes(unit); // The bar counts whole limes.
     const details = [
       garnish ? t`as garnish` : "",
       optional ? t`if available` : "",
@@ -28,8 +29,7 @@ export function scaledRecipe(
     ];
     return {
       id,
-      amount: formatQuantity({ amount: String(Number(amount) * quantity), unit }),
-      name: isSqueezed ? t`Lime juice` : (names.get(id) ?? t`unknown ingredient`),
+      ...wordLine({ ...line, name: names.get(id) ?? t`unknown ingredient` }, quantity, unit, say),
       detail: details.filter((detail) => detail !== "").join(" · "),
     };
   });

@@ -113,13 +113,14 @@ interface MenuTexts {
   bar: BarAnswer;
   /** A menu that was cached by the previous release lacks this field. */
   ingredient_translations?: readonly { text: string; translations: readonly Translation[] }[];
+  summary_translations?: MenuTexts["ingredient_translations"];
 }
 
 /** Creates the translator for a menu. Without a menu, ingredient names stay untranslated. */
 export function menuTranslator(menu: MenuTexts | undefined, page = currentLanguage()): MenuTranslator {
   const menuLanguage = lookOf(menu?.bar).language;
   const ingredients = new Map(
-    (menu?.ingredient_translations ?? []).map(({ text, translations }) => [
+    [...(menu?.summary_translations ?? []), ...(menu?.ingredient_translations ?? [])].map(({ text, translations }) => [
       text,
       nameOf({ name: text, translations }, menuLanguage, page),
     ]),

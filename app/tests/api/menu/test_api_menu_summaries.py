@@ -22,7 +22,7 @@ async def test_menu_names_the_poured_kind_unless_the_recipe_names_a_bottle(http:
     menu = await host.get(f"{bar}/menu?consistency=linearizable")
     (manhattan,), (sour,) = (section["products"] for section in menu["sections"])
     assert manhattan["ingredients"] == ["Rittenhouse", "Carpano Antica", "Angostura"]
-    assert manhattan["summary"] == ["Rye whiskey", "Red vermouth", "Angostura bitters"]
+    assert manhattan["summary"] == ["Rye whiskey", "Red vermouth", "Angostura"]
     assert sour["summary"] == ["Buffalo Trace", "Lemon juice", "Lime juice", "Aquafaba"]
     assert sour["kinds"] == ["Bourbon", "Lemon juice", "Lime juice", "Egg white"]
     translations = {item["text"]: item["translations"] for item in menu["summary_translations"]}

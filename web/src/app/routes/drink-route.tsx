@@ -2,6 +2,7 @@ import { t } from "@lingui/core/macro";
 import { getRouteApi, useNavigate } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 import { OwnersOnly } from "~/app/owners-only";
+import type { Actions } from "~/components/staff/actions";
 import { StaffPage } from "~/components/staff/staff-page";
 import { ArrangeView } from "~/features/menu/drinks/arrange-view";
 import { DrinkEditor } from "~/features/menu/drinks/editor-view";
@@ -53,7 +54,15 @@ function EditorPage({ title, productId }: { title: string; productId?: string })
   const { bar } = barRoute.useParams();
   const navigate = useNavigate();
   return (
-    <OwnersPage title={title}>
+    <OwnersPage
+      title={title}
+      menu={[
+        productId !== undefined && {
+          label: t`Modifiers`,
+          link: { to: "/work/$bar/drinks/$productId/choices", params: { bar, productId } },
+        },
+      ]}
+    >
       <DrinkEditor
         bar={bar}
         productId={productId}
@@ -63,10 +72,14 @@ function EditorPage({ title, productId }: { title: string; productId?: string })
   );
 }
 
-function OwnersPage({ title, children }: { title: string; children: ReactNode }) {
+function OwnersPage({ title, menu, children }: { title: string; menu?: Actions; children: ReactNode }) {
   const { bar } = barRoute.useParams();
   return (
-    <StaffPage title={title} back={{ label: t`All drinks`, link: { to: "/work/$bar/drinks", params: { bar } } }}>
+    <StaffPage
+      title={title}
+      menu={menu}
+      back={{ label: t`All drinks`, link: { to: "/work/$bar/drinks", params: { bar } } }}
+    >
       <OwnersOnly bar={bar}>{children}</OwnersOnly>
     </StaffPage>
   );

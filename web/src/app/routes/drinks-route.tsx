@@ -8,7 +8,9 @@ import { UncountedStock } from "~/features/inventory/stock/shelf/uncounted-stock
 import { useHasDrinks } from "~/features/menu/drinks/api";
 import { ShelfAllergens } from "~/features/inventory/stock/shelf/shelf-allergens";
 import { DrinksView } from "~/features/menu/drinks/drinks-view";
+import { useSelection } from "~/features/menu/drinks/use-selection";
 import { usePartyMode } from "~/lib/bar";
+import { useIsHome } from "~/lib/bar-kind";
 import { useIsOwner } from "~/lib/session";
 
 const route = getRouteApi("/work/$bar");
@@ -18,10 +20,13 @@ export function DrinksRoute() {
   const isOwner = useIsOwner(bar);
   const hasDrinks = useHasDrinks(bar) === true; // The empty state offers its own three actions.
   const isParty = usePartyMode(bar);
+  const isHome = useIsHome(bar);
+  const selection = useSelection();
   const canEdit = isOwner && hasDrinks;
   const params = { bar };
   const menu: Actions = [
     { label: t`What can I make?`, link: { to: "/work/$bar/classics", params } },
+    isHome && { label: t`Select`, onAction: selection.open },
     { label: t`Arrange menu`, link: { to: "/work/$bar/drinks/order", params } },
     !isParty && { label: t`Happy hour and pricing`, link: { to: "/work/$bar/drinks/prices", params } },
     { label: t`Import or export`, link: { to: "/work/$bar/menu", params } },
@@ -36,7 +41,7 @@ export function DrinksRoute() {
     >
       {isOwner && <UncountedStock bar={bar} />}
       {isOwner && <ShelfAllergens bar={bar} isOnlyIfHidden />}
-      <DrinksView bar={bar} isOwner={isOwner} empty={<EmptyBar bar={bar} isOwner={isOwner} />} />
+      <DrinksView bar={bar} isOwner={isOwner} selection={selection} empty={<EmptyBar bar={bar} isOwner={isOwner} />} />
     </StaffPage>
   );
 }

@@ -43,10 +43,10 @@ interface OrderedGlassProps {
 }
 
 function OrderedGlass({ barId, productId, name, level }: OrderedGlassProps) {
-  const ingredients =
-    useSeenMenu(barId)
-      ?.sections.flatMap(({ products }) => products)
-      .find(({ id }) => id === productId)?.ingredients ?? NOTHING;
+  const drink = useSeenMenu(barId)
+    ?.sections.flatMap(({ products }) => products)
+    .find(({ id }) => id === productId);
+  const ingredients = drink?.kinds ?? drink?.ingredients ?? NOTHING;
   return <Glass name={name} ingredients={ingredients} sizePx={176} level={level} isEmpty={level === 0} />;
 }
 

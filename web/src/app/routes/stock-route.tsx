@@ -1,6 +1,5 @@
 import { t } from "@lingui/core/macro";
-import { getRouteApi } from "@tanstack/react-router";
-import { useState } from "react";
+import { getRouteApi, useLocation, useNavigate } from "@tanstack/react-router";
 import { Redirect } from "~/components/redirect";
 import { Loaded } from "~/components/staff/section";
 import { StaffPage } from "~/components/staff/staff-page";
@@ -12,7 +11,7 @@ import { StockPage } from "~/features/inventory/stock/stock-view";
 import { StocktakeView } from "~/features/inventory/stock/stocktake-view";
 import { MenuCardButton } from "~/features/bars/tables/menu-card";
 import { useIsHome } from "~/lib/bar-kind";
-import { isPlanned, usePartyPlan } from "~/lib/party-plan";
+import { isPlanned, PARTY_LIST_HASH, usePartyPlan } from "~/lib/party-plan";
 import { useStockLink } from "~/features/inventory/stock/stock-link";
 
 const route = getRouteApi("/work/$bar");
@@ -43,13 +42,17 @@ export function StocktakeRoute() {
   );
 }
 
-/** Shows the party's shopping list while a party is planned, and otherwise the restocking list. */
+/** Shows what to buy now, or the party's list if the address asks for it. */
 export function ShoppingRoute() {
   const { bar } = route.useParams();
   const query = usePartyPlan(bar);
-  const [isRestocking, setIsRestocking] = useState(false);
+  const wantsParty = useLocation({ select: ({ hash }) => hash === PARTY_LIST_HASH });
+  const navigate = useNavigate();
+  const show = (hash: string) => void navigate({ to: "/work/$bar/shopping", params: { bar }, hash });
   const back = useStockLink(bar);
   const plan = query.data;
+  if (!wantsParty)
+    return <ShoppingPage bar={bar} onShowParty={isPlanned(plan) ? () => show(PARTY_LIST_HASH) : undefined} />;
   // The plan decides which page this is, so the title must not name one before the plan has loaded.
   if (plan === undefined)
     return (
@@ -60,9 +63,8 @@ export function ShoppingRoute() {
       </StaffPage>
     );
   if (!isPlanned(plan)) return <ShoppingPage bar={bar} />;
-  if (isRestocking) return <ShoppingPage bar={bar} onShowParty={() => setIsRestocking(false)} />;
   const card = <MenuCardButton bar={bar} productIds={plan.product_ids} />;
-  return <PartyPage bar={bar} plan={plan} card={card} onShowRestocking={() => setIsRestocking(true)} />;
+  return <PartyPage bar={bar} plan={plan} card={card} onShowRestocking={() => show("")} />;
 }
 
 export function PastStockRoute() {

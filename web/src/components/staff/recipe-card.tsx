@@ -1,11 +1,14 @@
 import { t } from "@lingui/core/macro";
 import type { ReactNode } from "react";
 import { Glass } from "~/components/glass";
+import { Pill } from "~/components/states";
 import { Stepper } from "~/components/stepper";
+import type { RecipeUnit } from "~/lib/recipe-words";
 import { FormFooter } from "./form";
 import { Portrait } from "./portrait";
 import styles from "./recipe-card.module.css";
 import { Hint } from "./section";
+import { UnitChoice } from "./unit-choice";
 
 const GLASSES_MAX = 100; // The API's limit for an order line.
 
@@ -14,7 +17,8 @@ interface RecipeCardProps {
   /** The names that decide how the drink is drawn. */
   ingredients: readonly string[];
   /** The amounts for `count` glasses. */
-  lines: readonly { amount: string; name: string; detail?: string }[];
+  lines: readonly { amount: string; name: string; detail?: string; isMissing?: boolean }[];
+  unit: RecipeUnit;
   count: number;
   action: ReactNode;
   children?: ReactNode;
@@ -22,7 +26,7 @@ interface RecipeCardProps {
 }
 
 /** A recipe for a number of glasses, as the content of a dialog. */
-export function RecipeCard({ drink, ingredients, lines, count, action, children, onCount }: RecipeCardProps) {
+export function RecipeCard({ drink, ingredients, lines, unit, count, action, children, onCount }: RecipeCardProps) {
   const { name, method, glass, garnish } = drink;
   return (
     <div className="stack" data-testid="recipe">
@@ -34,13 +38,15 @@ export function RecipeCard({ drink, ingredients, lines, count, action, children,
           <li key={`${line.name} ${index}`}>
             <strong className="number">{line.amount}</strong>{" "}
             <span>
-              <bdi>{line.name}</bdi> {line.detail && <Hint>{line.detail}</Hint>}
+              <bdi>{line.name}</bdi> {line.isMissing && <Pill tone="warn">{t`Missing`}</Pill>}
+              {line.detail && <Hint>{line.detail}</Hint>}
             </span>
           </li>
         ))}
       </ul>
       {lines.length === 0 && <p>{t`This drink has no recipe yet.`}</p>}
       {method !== "" && <p className={styles.method}>{method}</p>}
+      {lines.length > 0 && <UnitChoice unit={unit} />}
       {children}
       <FormFooter isPinned>
         <div>

@@ -29,9 +29,9 @@ export function MenuPreview({ bar, color }: { bar: Bar; color: string | null }) 
           <strong>{bar.name}</strong>
         </div>
         {section !== undefined && <span className={styles.section}>{section.name}</span>}
-        {section?.products.slice(0, DRINKS_SHOWN).map(({ id, name, price_minor, ingredients }) => (
+        {section?.products.slice(0, DRINKS_SHOWN).map(({ id, name, price_minor, ingredients, kinds }) => (
           <div key={id} className={styles.drink}>
-            <Glass name={name} ingredients={ingredients} sizePx={40} />
+            <Glass name={name} ingredients={kinds ?? ingredients} sizePx={40} />
             <span>{name}</span>
             <span className="number">{formatPrice(price_minor, bar.currency)}</span>
           </div>

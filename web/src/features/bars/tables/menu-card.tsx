@@ -94,7 +94,7 @@ function Card({
               <strong>
                 <bdi>{words.nameOf(drink).text}</bdi> {price > 0 && `· ${formatMoney(price, drink.currency)}`}
               </strong>
-              <span>{drink.ingredients.map((name) => words.ingredient(name).text).join(" · ")}</span>
+              <span>{(drink.summary ?? drink.ingredients).map((name) => words.ingredient(name).text).join(" · ")}</span>
               <small>{describeContents(drink)}</small>
             </li>
           );

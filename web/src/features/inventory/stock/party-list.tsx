@@ -37,7 +37,11 @@ export function PartyList({ bar, plan }: { bar: string; plan: PartyPlan }) {
   const latest = new Map([...plan.bought, ...plan.to_buy].map((item) => [item.ingredient_id, item]));
   const items = [...latest.values()].toSorted((a, b) => nameToBuy(a).localeCompare(nameToBuy(b), formatLocale()));
   const toCheck = plan.to_check.filter((item) => !latest.has(item.ingredient_id));
-  const ice = useIce(bar, plan.ice_kg > 0 ? formatQuantity({ amount: String(plan.ice_kg), unit: "kg" }) : null);
+  const ice = useIce(
+    bar,
+    plan.ice_kg > 0 ? formatQuantity({ amount: String(plan.ice_kg), unit: "kg" }) : null,
+    plan.garnishes,
+  );
   const lines = [
     ...plan.to_buy.map((item) => `${nameToBuy(item)}: ${describeAmount(item)}`),
     ...ice.lines,
@@ -54,7 +58,7 @@ export function PartyList({ bar, plan }: { bar: string; plan: PartyPlan }) {
           plan.to_buy.length > 0
             ? t`Tick an item to put it on the shelf.`
             : ice.lines.length > 0
-              ? t`You only need ice.`
+              ? t`You have all the bottles that you need.`
               : t`Nothing to buy`
         }
         action={lines.length > 0 && <Button onClick={() => setIsSharing(true)}>{t`Share list`}</Button>}

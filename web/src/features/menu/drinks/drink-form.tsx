@@ -7,7 +7,8 @@ import { FieldRow, Form } from "~/components/staff/form";
 import { Notice } from "~/components/states";
 import { SuggestField } from "~/components/suggest-field";
 import { showToast } from "~/components/toasts";
-import { useBar, usePartyMode } from "~/lib/bar";
+import { usePartyMode } from "~/lib/bar";
+import { useIsHome } from "~/lib/bar-kind";
 import { moneyForField } from "~/lib/money";
 import { ApiProblem } from "~/lib/problem";
 import { lastSeen } from "~/lib/save-change";
@@ -35,17 +36,18 @@ interface DrinkFormProps {
 /** The drink editor's form, with field errors and the drink's margin. */
 export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormProps) {
   const { names, products } = kept;
+  const isHome = useIsHome(bar);
   const { draft, edit, forget, isOld, isTouched } = useDraft(`drink.${bar}.${product?.id ?? "new"}`, () => {
     const start =
       product === undefined
-        ? newDrink(kept)
+        ? newDrink(kept, isHome)
         : typedOf(product, names, product.needs_price ? "" : moneyForField(product.price_minor, product.currency));
     return { typed: start, start, opened: product };
   });
   const { typed, start, opened } = draft;
   // A drink without a price stays hidden until it gets one, so it keeps the price field in party mode.
   const hidesPrice = usePartyMode(bar) && opened?.needs_price !== true;
-  const needsPrice = useBar(bar).data?.kind !== "home" && !hidesPrice;
+  const needsPrice = !isHome && !hidesPrice;
   const save = useSaveDrink(bar);
   const news = useReading(bar, typed, names, opened?.id);
   const reading = news?.reading;

@@ -1,27 +1,20 @@
 import { t } from "@lingui/core/macro";
 import { Glass } from "~/components/glass";
-import { ActionMenu } from "~/components/staff/actions";
-import { Hint } from "~/components/staff/section";
 import { Table, type Sorting } from "~/components/staff/table";
-import { Pill } from "~/components/states";
-import { showToast } from "~/components/toasts";
 import { usePartyMode } from "~/lib/bar";
 import { formatLocale } from "~/lib/language";
-import { joinNames } from "~/lib/lists";
 import { formatMoney } from "~/lib/money";
 import { usePartyPlan } from "~/lib/party-plan";
 import { mayChangeDrink } from "~/lib/permissions";
-import { describeError } from "~/lib/problem";
-import { useChangeDrink, type Product, type Report } from "./api";
+import type { Product, Report } from "./api";
+import { DrinkActions, DrinkNotes, DrinkTick } from "./drink-parts";
 import styles from "./drinks.module.css";
-import { useIngredientNames, useKindNames } from "./editor-api";
+import { useRecipeSummary } from "./editor-api";
 import { MenuSwitch, PriceInput } from "./row-controls";
-import { KIND_PREFIX } from "./typed";
 import type { SelectionState } from "./use-selection";
 
 const PICTURE_PX = 36;
 const price = (one: Product) => (one.needs_price ? null : one.price_minor);
-const onError = (error: unknown) => showToast(describeError(error), { isBad: true });
 
 interface DrinksTableProps {
   bar: string;
@@ -40,7 +33,7 @@ export function DrinksTable({ bar, products, report, isOwner, selection, sorting
   const isStatusEditable = mayChangeDrink("status", isOwner) && !isSelecting;
   const isParty = usePartyMode(bar);
   const party = usePartyPlan(bar).data;
-  const names = useIngredientNames(bar);
+  const summarise = useRecipeSummary(bar);
   const reports = new Map(report.products.map((one) => [one.product_id, one]));
   const margin = ({ id }: Product) => reports.get(id)?.margin_minor ?? null;
   const money = (minor: number | null) => minor !== null && formatMoney(minor, report.currency);
@@ -52,7 +45,7 @@ export function DrinksTable({ bar, products, report, isOwner, selection, sorting
       selection={selection}
       isLeftOut={isLeftOut(one)}
       report={reports.get(one.id)}
-      ingredients={one.recipe.flatMap(({ ingredient_id: id }) => names?.get(id) ?? [])}
+      ingredients={summarise(one).kinds}
     />
   );
   const { currency } = report;
@@ -114,79 +107,19 @@ interface DrinkNameProps {
 }
 
 function DrinkName({ bar, product, report, ingredients, isLeftOut, selection }: DrinkNameProps) {
-  const { id, name, image, status, choice_groups: groups = [] } = product;
-  const untracked = joinNames((product.unfinished_lines ?? []).map(({ ingredient }) => ingredient));
+  const { name, image } = product;
   const Wrapper = selection.ids ? "label" : "span";
   return (
     <Wrapper className={styles.drink}>
-      {selection.ids && (
-        <input
-          type="checkbox"
-          className={styles.tick}
-          data-row-target
-          aria-label={name}
-          checked={selection.ids.has(id)}
-          onChange={(event) => selection.set([id], event.currentTarget.checked)}
-        />
-      )}
+      {selection.ids && <DrinkTick product={product} selection={selection} />}
       {image ? (
         <img src={image.small} width={PICTURE_PX} height={PICTURE_PX} loading="lazy" alt="" />
       ) : (
         <Glass name={name} ingredients={ingredients} sizePx={PICTURE_PX} />
       )}
       <span>
-        {name} {status === "hidden" && <Pill tone="plain">{t`Hidden`}</Pill>}{" "}
-        {product.unfinished_lines && <Pill tone="warn">{t`Recipe to finish`}</Pill>}{" "}
-        {product.eighty_sixed && <Pill tone="bad">{t`Sold out`}</Pill>}
-        {product.needs_price && <Hint>{t`Hidden from guests until you set a price.`}</Hint>}
-        {untracked !== "" && <Hint>{t`Not tracked: ${untracked}`}</Hint>}
-        {isLeftOut && <Hint>{t`Not at this party`}</Hint>}
-        {groups.length > 0 && <Hint>{joinNames(groups)}</Hint>}
-        {!!report?.missing.length && <Missing bar={bar} product={product} report={report} />}
+        {name} <DrinkNotes bar={bar} product={product} report={report} isLeftOut={isLeftOut} />
       </span>
     </Wrapper>
   );
-}
-
-function DrinkActions({ bar, product, isOwner }: { bar: string; product: Product; isOwner: boolean }) {
-  const change = useChangeDrink(bar);
-  const { id, name, eighty_sixed: isOff, status } = product;
-  const params = { bar, productId: id };
-  const isArchived = status === "archived";
-  return (
-    <ActionMenu
-      name={name}
-      actions={[
-        mayChangeDrink("eighty_sixed", isOwner) &&
-          !isArchived &&
-          !product.needs_price && {
-            label: isOff ? t`Mark available` : t`Mark sold out`,
-            isDisabled: change.isPending,
-            onAction: () => change.mutate({ product, change: { eighty_sixed: !isOff } }, { onError }),
-          },
-        mayChangeDrink("status", isOwner) &&
-          isArchived && {
-            label: t`Restore`,
-            isDisabled: change.isPending,
-            onAction: () => change.mutate({ product, change: { status: "active" } }, { onError }),
-          },
-        isOwner && { label: t`Edit`, link: { to: "/work/$bar/drinks/$productId", params } },
-        isOwner && { label: t`Modifiers`, link: { to: "/work/$bar/drinks/$productId/choices", params } },
-      ]}
-    />
-  );
-}
-
-/** Names what the drink lacks: the kind, if any brand of it will do. */
-function Missing({ bar, product, report }: { bar: string; product: Product; report: Report["products"][number] }) {
-  const { missing, stand_ins: standIns } = report;
-  const kinds = useKindNames(bar, ({ name }) => name).data;
-  const instead = new Map(standIns.map((one) => [one.missing.ingredient_id, one.instead.name]));
-  const names = missing.map(({ ingredient_id: id, name: bottle }) => {
-    const kind = product.recipe.find((line) => (line.next_ingredient_id ?? line.ingredient_id) === id)?.kind ?? "";
-    const name = kinds?.get(KIND_PREFIX + kind) ?? bottle;
-    const other = instead.get(id);
-    return other === undefined ? name : t`${name} (or ${other})`;
-  });
-  return <Hint>{t`Out of ${joinNames(names)}`}</Hint>;
 }

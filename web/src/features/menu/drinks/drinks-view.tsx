@@ -13,18 +13,21 @@ import { useDrinks, type Moved, type Product, type Report } from "./api";
 import { BulkActions } from "./bulk-actions";
 import { ClassicDetailsOffer } from "./classic-details-offer";
 import { DrinksTable } from "./drinks-table";
+import styles from "./drinks.module.css";
+import { HomeDrinks } from "./home-drinks";
 import { MovedDrinks } from "./moved-drinks";
 import { groupBySection } from "./order";
-import { PartyNotice, PlanPartyButton } from "./party-planning";
+import { PartyButton, PartyNotice, PlanPartyButton } from "./party-planning";
 import { SelectionBar } from "./selection-bar";
 import { useListPlace } from "./use-list-place";
-import { useSelection } from "./use-selection";
+import type { SelectionState } from "./use-selection";
 
 const UNLOCKS_SHOWN_MAX = 3;
 
 interface DrinksViewProps {
   bar: string;
   isOwner: boolean;
+  selection: SelectionState;
   /** The content to show if the bar has no drinks. */
   empty: ReactNode;
 }
@@ -41,47 +44,55 @@ export function DrinksView({ empty, ...props }: DrinksViewProps) {
 function FilteredDrinks({
   bar,
   isOwner,
+  selection,
   products,
   report,
   moved,
 }: Omit<DrinksViewProps, "empty"> & { products: Product[]; report: Report; moved: Moved[] }) {
   const [{ query, filter, sorting }, changeView] = useListPlace(bar);
-  const selection = useSelection();
   const isParty = usePartyMode(bar);
   const isHome = useIsHome(bar);
   const all = groupBySection(products.filter(({ status }) => status !== "archived")).flatMap((one) => one.products);
   const archived = products.filter(({ status }) => status === "archived");
   const makeable = new Set(report.products.filter((one) => one.makeable).map(({ product_id }) => product_id));
   const unavailable = all.filter((one) => !makeable.has(one.id) || one.eighty_sixed || one.status !== "active");
-  const shown = { all, unavailable, archived }[filter].filter(({ name, section }) =>
-    matchesSearch(`${name} ${section}`, query),
-  );
+  const isFound = ({ name, section }: Product) => matchesSearch(`${name} ${section}`, query);
+  const shown = { all, unavailable, archived }[filter].filter(isFound);
   const { ids, close } = selection;
   const selected = [...all, ...archived].filter(({ id }) => ids?.has(id));
   return (
     <>
       <MovedDrinks bar={bar} products={products} moved={moved} />
-      <PartyNotice bar={bar} isOwner={isOwner} selection={selection} />
+      <PartyNotice bar={bar} isOwner={isOwner} />
       {isOwner && <ClassicDetailsOffer bar={bar} />}
-      <FilterBar>
-        <Search label={t`Find a drink`} value={query} onChange={(text) => changeView({ query: text })} />
-        {mayChangeDrink("status", isOwner) && (
-          <Button onClick={ids ? close : selection.open}>{ids ? t`Cancel` : t`Select`}</Button>
-        )}
-        <Segments
-          label={t`Show`}
-          value={filter}
-          onChange={(chosen) => changeView({ filter: chosen })}
-          options={[
-            ["all", t`All`, all.length],
-            ["unavailable", t`Unavailable`, unavailable.length],
-            ["archived", t`Archived`, archived.length],
-          ]}
-        />
-      </FilterBar>
+      <div className={styles.tools}>
+        <FilterBar>
+          <Search label={t`Find a drink`} value={query} onChange={(text) => changeView({ query: text })} />
+          {!(isHome && ids) && <PartyButton bar={bar} isOwner={isOwner} selection={selection} />}
+          {(!isHome || ids) && mayChangeDrink("status", isOwner) && (
+            <Button onClick={ids ? close : selection.open}>{ids ? t`Cancel` : t`Select`}</Button>
+          )}
+          {!isHome && (
+            <Segments
+              label={t`Show`}
+              value={filter}
+              onChange={(chosen) => changeView({ filter: chosen })}
+              options={[
+                ["all", t`All`, all.length],
+                ["unavailable", t`Unavailable`, unavailable.length],
+                ["archived", t`Archived`, archived.length],
+              ]}
+            />
+          )}
+        </FilterBar>
+      </div>
       {isParty && !isHome && <Hint>{t`Party mode is on: drinks are free, and no prices are shown.`}</Hint>}
       {filter === "unavailable" && <Hint>{t`Sold-out drinks stay on the menu but can’t be ordered.`}</Hint>}
-      {shown.length > 0 ? (
+      {shown.length === 0 && <p className="aside">{t`No results.`}</p>}
+      {isHome && (
+        <HomeDrinks {...{ bar, report, isOwner, selection }} products={shown} archived={archived.filter(isFound)} />
+      )}
+      {!isHome && shown.length > 0 && (
         <DrinksTable
           bar={bar}
           products={shown}
@@ -91,12 +102,11 @@ function FilteredDrinks({
           sorting={sorting}
           onSort={(next) => changeView({ sorting: next })}
         />
-      ) : (
-        <p className="aside">{t`No results.`}</p>
       )}
       {ids && (
         <SelectionBar
           count={selected.length}
+
           isAllSelected={shown.length > 0 && shown.every(({ id }) => ids.has(id))}
           onSelectAll={(isSelected) =>
             selection.set(
@@ -117,7 +127,7 @@ function FilteredDrinks({
           )}
         </SelectionBar>
       )}
-      <Unlocks report={report} />
+      {!isHome && <Unlocks report={report} />}
     </>
   );
 }

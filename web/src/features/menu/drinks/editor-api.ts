@@ -67,16 +67,37 @@ export function useKept(bar: string) {
   });
 }
 
+function useKindsOptions(bar: string) {
+  const language = matchLanguage([useLanguage()]);
+  return {
+    queryKey: ["drinks", bar, "kinds", language],
+    queryFn: () => unwrap(listKinds({ path: { bar }, query: { language } })),
+  };
+}
+
+/** Returns a function that gives the `names` of what a recipe asks for, and the `kinds` that decide how it is drawn. */
+export function useRecipeSummary(bar: string) {
+  const bottleNames = useIngredientNames(bar);
+  const kinds = useQuery(useKindsOptions(bar)).data?.kinds ?? [];
+  const kindNames = new Map(kinds.map(({ id, name }) => [id, name]));
+  const kindOfBottle = new Map(kinds.flatMap(({ id, bottles }) => bottles.map((name) => [name, id])));
+  return ({ recipe }: Product) => {
+    const lines = recipe.map(({ kind, ingredient_id: id }) => ({ kind, bottle: bottleNames?.get(id) ?? "" }));
+    return {
+      names: lines.map(({ kind, bottle }) => (kind ? (kindNames.get(kind) ?? kind) : bottle)).filter(Boolean),
+      kinds: lines.map(({ kind, bottle }) => kind ?? kindOfBottle.get(bottle) ?? bottle),
+    };
+  };
+}
+
 /** A kind with no brand in the bar keeps its plain name: nobody asks for "Any mint". */
 const labelKind = ({ name, bottles }: KindAnswer) =>
   bottles.every((bottle) => bottle === name) ? name : nameAny(name);
 
 /** Loads the labels, such as "Any gin", of the kinds that the bar has a bottle of. */
 export function useKindNames(bar: string, label: (kind: KindAnswer) => string = labelKind) {
-  const language = matchLanguage([useLanguage()]);
   return useQuery({
-    queryKey: ["drinks", bar, "kinds", language],
-    queryFn: () => unwrap(listKinds({ path: { bar }, query: { language } })),
+    ...useKindsOptions(bar),
     select: ({ kinds }): Names => {
       const poured = kinds.filter(({ bottles }) => bottles.length > 0);
       return new Map(poured.map((kind) => [KIND_PREFIX + kind.id, label(kind)]));

@@ -36,7 +36,7 @@ export const DrinkRow = memo(function DrinkRow(props: DrinkRowProps) {
   const { barId, drink, InCart, words, isNear, avoided, warnsOfAlcohol, onOpen, onAdd } = props;
   const name = words.nameOf(drink);
   const called = name.text;
-  const ingredients = drink.ingredients.map(words.ingredient);
+  const ingredients = (drink.summary ?? drink.ingredients).map(words.ingredient);
   const of = ingredients[0]?.lang;
   const availability = describeAvailability(drink);
   const warning = [allergyWarning(drink, avoided), warnsOfAlcohol && describeAlcohol(drink.abv_permille)]
@@ -48,7 +48,14 @@ export const DrinkRow = memo(function DrinkRow(props: DrinkRowProps) {
     <div role="listitem" className={styles.row} data-testid="drink" data-available={drink.available}>
       <button type="button" className={styles.open} onClick={() => onOpen(drink)} aria-haspopup="dialog">
         <span className={styles.glass}>
-          {isNear && <Glass name={drink.name} ingredients={drink.ingredients} sizePx={60} isEmpty={!drink.available} />}
+          {isNear && (
+            <Glass
+              name={drink.name}
+              ingredients={drink.kinds ?? drink.ingredients}
+              sizePx={60}
+              isEmpty={!drink.available}
+            />
+          )}
         </span>
         <span className={styles.words}>
           <span className={styles.line}>

@@ -66,7 +66,7 @@ export default function DrinkSheet({ barId, drink: listed, words, onAdd, onClose
         {drink.image === null ? (
           <Glass
             name={drink.name}
-            ingredients={drink.ingredients}
+            ingredients={drink.ingredients.map((own) => listed.kinds?.[listed.ingredients.indexOf(own)] ?? own)}
             sizePx={drink.choices === undefined ? 168 : 96}
             isEmpty={!drink.available}
           />

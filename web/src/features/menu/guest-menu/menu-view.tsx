@@ -110,10 +110,10 @@ export function MenuView({ bar, menu, tableName, InCart, onAdd }: MenuViewProps)
   const addOne = useCallback((drink: Drink) => onAdd(drink, 1, ""), [onAdd]);
   const barId = menu.data?.bar.id ?? "";
   // A change of stock keeps the translator, so that it redraws only the rows that it affects.
-  const [about, texts] = [menu.data?.bar, menu.data?.ingredient_translations];
+  const { bar: about, ingredient_translations: texts, summary_translations: kinds } = menu.data ?? {};
   const words = useMemo(
-    () => menuTranslator(about && { bar: about, ingredient_translations: texts ?? [] }),
-    [about, texts],
+    () => menuTranslator(about && { bar: about, ingredient_translations: texts ?? [], summary_translations: kinds }),
+    [about, texts, kinds],
   );
   const avoided = useAllergies();
   // A string, so that an unchanged result redraws no rows.

@@ -50,7 +50,8 @@ function textsOf(drink: Drink, otherNames: OtherNames): readonly SearchText[] {
   if (ofMenu === undefined) ready.set(otherNames, (ofMenu = new WeakMap()));
   let texts = ofMenu.get(drink);
   if (texts === undefined) {
-    const { name, description, glass, ingredients, tags, translations } = drink;
+    const { name, description, glass, tags, translations } = drink;
+    const ingredients = drink.ingredients.concat(drink.summary ?? []);
     texts = [
       { words: join([name, ...translations.map((said) => said.name)]), weight: NAME },
       { words: join(tasteWords(tags)), weight: TASTE },

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { BothNames } from "~/components/both-names";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
+import { UnitChoice } from "~/components/staff/unit-choice";
 import { ErrorState, Notice, Skeleton } from "~/components/states";
 import { showToast } from "~/components/toasts";
 import { describeChoices, withChoices } from "~/lib/choices";
@@ -10,6 +11,7 @@ import type { OrderNames } from "~/lib/order-names";
 import { describeError } from "~/lib/problem";
 import { describeContents } from "~/lib/label";
 import { mayChangeDrink } from "~/lib/permissions";
+import { useRecipeUnit } from "~/lib/recipe-unit";
 import { useIsOwner } from "~/lib/session";
 import { describeSubstitutions } from "~/lib/substitutions";
 import type { Order } from "./api";
@@ -79,7 +81,7 @@ export function RecipeDialog({ bar, names, lines, first, onClose }: RecipeDialog
             <Recipe
               product={{ ...product, recipe: line.recipe ?? product.recipe }}
               quantity={quantity}
-              ingredients={recipes.data.names}
+              recipes={recipes.data}
               names={names}
             />
             <SellOut bar={bar} product={product} name={name} />
@@ -93,14 +95,18 @@ export function RecipeDialog({ bar, names, lines, first, onClose }: RecipeDialog
 interface RecipeProps {
   product: Product;
   quantity: number;
-  ingredients: Recipes["names"];
+  recipes: Recipes;
   names: OrderNames;
 }
 
-function Recipe({ product, quantity, ingredients, names }: RecipeProps) {
+function Recipe({ product, quantity, recipes, names }: RecipeProps) {
+  const unit = useRecipeUnit(recipes);
   const say = (name: string) => names.ingredient(name).text;
   const { glass, garnish, method } = product;
-  const lines = [...scaledRecipe(product.recipe, quantity, ingredients, say), ...unfinishedLines(product, quantity)];
+  const lines = [
+    ...scaledRecipe(product.recipe, quantity, recipes.names, unit, say),
+    ...unfinishedLines(product, quantity),
+  ];
   return (
     <>
       <ul className={styles.ingredients}>
@@ -118,6 +124,7 @@ function Recipe({ product, quantity, ingredients, names }: RecipeProps) {
       {glass !== "" && <p>{t`Glass: ${glass}`}</p>}
       {garnish && <p>{t`Garnish: ${garnish}`}</p>}
       {method !== "" && <p className={styles.method}>{method}</p>}
+      {lines.length > 0 && <UnitChoice unit={unit} />}
     </>
   );
 }

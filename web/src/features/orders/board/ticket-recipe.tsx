@@ -1,5 +1,6 @@
 import { t } from "@lingui/core/macro";
 import type { OrderNames } from "~/lib/order-names";
+import { useRecipeUnit } from "~/lib/recipe-unit";
 import type { Order } from "./api";
 import { unservedOf } from "./line-edits";
 import type { Recipes } from "~/lib/recipes";
@@ -14,12 +15,13 @@ interface TicketRecipeProps {
 
 /** How to make one serving of a ticket's drink. It is made of spans, because it sits inside a button. */
 export function TicketRecipe({ line, recipes, names }: TicketRecipeProps) {
+  const unit = useRecipeUnit(recipes);
   const product = recipes.products.get(line.product_id);
   if (product === undefined || unservedOf(line) === 0) return null;
   const { glass, garnish, method } = product;
   const say = (name: string) => names.ingredient(name).text;
   const ingredients = [
-    ...scaledRecipe(line.recipe ?? product.recipe, 1, recipes.names, say),
+    ...scaledRecipe(line.recipe ?? product.recipe, 1, recipes.names, unit, say),
     ...unfinishedLines(product, 1),
   ];
   return (
@@ -31,7 +33,7 @@ export function TicketRecipe({ line, recipes, names }: TicketRecipeProps) {
         </span>
       ))}
       {glass !== "" && <small>{t`Glass: ${glass}`}</small>}
-      {garnish && <small>{t`Garnish: ${garnish}`}</small>}
+      {garnish && !ingredients.some(({ name }) => name === garnish) && <small>{t`Garnish: ${garnish}`}</small>}
       {method !== "" && <small>{method}</small>}
     </span>
   );

@@ -61,7 +61,7 @@ export function CartLineRow({
   const chosen = describeChoices(asChosen(drink, line.choices), names);
   return (
     <li className={styles.line} data-testid="cart-line">
-      <Glass name={line.name} ingredients={drink?.ingredients ?? []} sizePx={48} isEmpty={isGone} />
+      <Glass name={line.name} ingredients={drink?.kinds ?? drink?.ingredients ?? []} sizePx={48} isEmpty={isGone} />
       <div className={styles.words}>
         <span className={styles.name}>
           <BothNames name={name} />

@@ -11,6 +11,7 @@ export interface OfferedDrink extends Priced {
   available: boolean;
   /** Null if none of the drink's ingredients has tracked stock. */
   servings_left: number | null;
+  kinds?: readonly string[];
   /** The main ingredient comes first. */
   ingredients: readonly string[];
   allergens: readonly string[];

@@ -92,7 +92,12 @@ export function DrinkGrid({ bar, menu, words, lines, staff, onAdd, onChoose }: D
           onClick={() => tap(drink)}
         >
           {drink.image === null ? (
-            <Glass name={drink.name} ingredients={drink.ingredients} sizePx={PICTURE_PX} isEmpty={!drink.available} />
+            <Glass
+              name={drink.name}
+              ingredients={drink.kinds ?? drink.ingredients}
+              sizePx={PICTURE_PX}
+              isEmpty={!drink.available}
+            />
           ) : (
             <img src={drink.image.small} width={PICTURE_PX} height={PICTURE_PX} loading="lazy" alt="" />
           )}

@@ -6,6 +6,7 @@ import { RecipeCard } from "~/components/staff/recipe-card";
 import { Hint, Loaded } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { isOffered } from "~/lib/choices";
+import { useRecipeUnit } from "~/lib/recipe-unit";
 import { useBoardNames, useRecipes, type Recipes } from "~/lib/recipes";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { scaledRecipe, unfinishedLines, withNextBottles } from "~/lib/scaled-recipe";
@@ -29,6 +30,7 @@ export default function PourRecipe({ bar, productId, pouring, Choices, onClose }
   const [isChoosing, setIsChoosing] = useState(false);
   const [recipes, names, menu] = [useRecipes(bar), useBoardNames(bar), useCounterMenu(bar)];
   useRefreshOn(bar, /^stock\./, ["recipes", bar]); // The stock decides which bottle is poured.
+  const unit = useRecipeUnit(recipes.data);
   const product = recipes.data?.products.get(productId);
   const drink = menu.data?.sections.flatMap(({ products }) => products).find(({ id }) => id === productId);
   const name = names.drink(productId, product?.name ?? t`Recipe`).text;
@@ -45,13 +47,14 @@ export default function PourRecipe({ bar, productId, pouring, Choices, onClose }
     if (product === undefined) return !recipes.isFetching && <p>{t`This drink is no longer on the menu.`}</p>;
     if (isChoosing && drink) return <Choices bar={bar} drink={drink} words={menuTranslator(menu.data)} onDone={pour} />;
     const lines = [
-      ...scaledRecipe(withNextBottles(product.recipe), quantity, ingredients, say),
+      ...scaledRecipe(withNextBottles(product.recipe), quantity, ingredients, unit, say),
       ...unfinishedLines(product, quantity),
     ];
     return (
       <RecipeCard
         drink={{ ...product, name }}
-        ingredients={drink?.ingredients ?? lines.map((line) => line.name)}
+        ingredients={drink?.kinds ?? lines.map((line, index) => product.recipe[index]?.kind ?? line.name)}
+        unit={unit}
         lines={lines.map((line) => ({ amount: line.amount, name: say(line.name), detail: line.detail }))}
         count={quantity}
         onCount={setQuantity}

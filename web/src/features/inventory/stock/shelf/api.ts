@@ -17,9 +17,9 @@ import { statedQuery, type Stated } from "~/lib/imports/mapping";
 import { unwrap } from "~/lib/api";
 import { matchLanguage, useLanguage } from "~/lib/language";
 import { ApiProblem, describeError } from "~/lib/problem";
+import { useRecipeUnit } from "~/lib/recipe-unit";
 import { useRefreshOn } from "~/lib/refresh-on";
-import { useIsOwner, useProfile } from "~/lib/session";
-import { deviceTimezone, guessRegion } from "~/lib/currencies";
+import { useIsOwner } from "~/lib/session";
 import { useStockLevels } from "~/lib/stock-levels";
 
 /** Loads the library, matched against the bar's stock, for an owner. The previous result stays visible while it loads. */
@@ -38,19 +38,16 @@ export function useShelf(bar: string, find = "") {
 
 /** Returns a function that gives the language and unit for new ingredients and recipes. */
 function useHabits() {
-  const { data: owner } = useProfile();
+  const unit = useRecipeUnit();
   const language = matchLanguage([useLanguage()]);
-  return () => {
-    const usesOunces = owner?.units === "oz" || guessRegion(deviceTimezone()) === "US";
-    return { language, volume_unit: usesOunces ? "oz" : "ml" } as const;
-  };
+  return () => ({ language, volume_unit: unit === "oz" ? "oz" : "ml" }) as const;
 }
 
 export function useClassicRecipe(bar: string, id: string) {
-  const habits = useHabits();
+  const language = matchLanguage([useLanguage()]);
   return useQuery({
-    queryKey: ["stock", bar, "classic", id, useLanguage()],
-    queryFn: async () => (await unwrap(getShelf({ path: { bar }, query: { recipe: id, ...habits() } }))).recipe,
+    queryKey: ["stock", bar, "classic", id, language],
+    queryFn: async () => (await unwrap(getShelf({ path: { bar }, query: { recipe: id, language } }))).recipe,
   });
 }
 

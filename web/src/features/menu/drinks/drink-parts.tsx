@@ -1,0 +1,101 @@
+import { t } from "@lingui/core/macro";
+import { ActionMenu } from "~/components/staff/actions";
+import { Hint } from "~/components/staff/section";
+import { Pill } from "~/components/states";
+import { showToast } from "~/components/toasts";
+import { joinNames } from "~/lib/lists";
+import { mayChangeDrink } from "~/lib/permissions";
+import { describeError } from "~/lib/problem";
+import { useChangeDrink, type Product, type Report } from "./api";
+import styles from "./drinks.module.css";
+import { useKindNames } from "./editor-api";
+import { KIND_PREFIX } from "./typed";
+import type { SelectionState } from "./use-selection";
+
+/** The parts of a drink's row that a venue's table and a home bar's list share. */
+
+const onError = (error: unknown) => showToast(describeError(error), { isBad: true });
+
+export function DrinkTick({ product: { id, name }, selection }: { product: Product; selection: SelectionState }) {
+  return (
+    <input
+      type="checkbox"
+      className={styles.tick}
+      data-row-target
+      aria-label={name}
+      checked={selection.ids?.has(id) === true}
+      onChange={(event) => selection.set([id], event.currentTarget.checked)}
+    />
+  );
+}
+
+interface DrinkNotesProps {
+  bar: string;
+  product: Product;
+  report: Report["products"][number] | undefined;
+  isLeftOut: boolean;
+}
+
+export function DrinkNotes({ bar, product, report, isLeftOut }: DrinkNotesProps) {
+  const { status, choice_groups: groups = [] } = product;
+  const untracked = joinNames((product.unfinished_lines ?? []).map(({ ingredient }) => ingredient));
+  return (
+    <>
+      {status === "hidden" && <Pill tone="plain">{t`Hidden`}</Pill>}{" "}
+      {product.unfinished_lines && <Pill tone="warn">{t`Recipe to finish`}</Pill>}{" "}
+      {product.eighty_sixed && <Pill tone="bad">{t`Sold out`}</Pill>}
+      {product.needs_price && <Hint>{t`Hidden from guests until you set a price.`}</Hint>}
+      {untracked !== "" && <Hint>{t`Not tracked: ${untracked}`}</Hint>}
+      {isLeftOut && <Hint>{t`Not at this party`}</Hint>}
+      {groups.length > 0 && <Hint>{joinNames(groups)}</Hint>}
+      {!!report?.missing.length && <Missing bar={bar} product={product} report={report} />}
+    </>
+  );
+}
+
+export function DrinkActions({ bar, product, isOwner }: { bar: string; product: Product; isOwner: boolean }) {
+  const change = useChangeDrink(bar);
+  const { id, name, eighty_sixed: isOff, status } = product;
+  const params = { bar, productId: id };
+  const isArchived = status === "archived";
+  return (
+    <ActionMenu
+      name={name}
+      actions={[
+        mayChangeDrink("eighty_sixed", isOwner) &&
+          !isArchived &&
+          !product.needs_price && {
+            label: isOff ? t`Mark available` : t`Mark sold out`,
+            isDisabled: change.isPending,
+            onAction: () => change.mutate({ product, change: { eighty_sixed: !isOff } }, { onError }),
+          },
+        mayChangeDrink("status", isOwner) &&
+          isArchived && {
+            label: t`Restore`,
+            isDisabled: change.isPending,
+            onAction: () => change.mutate({ product, change: { status: "active" } }, { onError }),
+          },
+        isOwner && { label: t`Edit`, link: { to: "/work/$bar/drinks/$productId", params } },
+        isOwner && { label: t`Modifiers`, link: { to: "/work/$bar/drinks/$productId/choices", params } },
+      ]}
+    />
+  );
+}
+
+/** Names what the drink lacks: the kind, if any brand of it will do. */
+function Missing({ bar, product, report }: { bar: string; product: Product; report: Report["products"][number] }) {
+  const { missing, stand_ins: standIns } = report;
+  const kinds = useKindNames(bar, ({ name }) => name).data;
+  const instead = new Map(standIns.map((one) => [one.missing.ingredient_id, one.instead.name]));
+  const names = missing.map(({ ingredient_id: id, name: bottle }) => {
+    const kind = product.recipe.find((line) => (line.next_ingredient_id ?? line.ingredient_id) === id)?.kind ?? "";
+    const name = kinds?.get(KIND_PREFIX + kind) ?? bottle;
+    const other = instead.get(id);
+    return other === undefined ? name : t`${name} (or ${other})`;
+  });
+  return (
+    <Hint>
+      <strong>{t`Out of ${joinNames(names)}`}</strong>
+    </Hint>
+  );
+}
