@@ -3,7 +3,7 @@
 import enum
 from typing import Annotated, Any, ClassVar
 
-from bitebyte.domain.inventory.ingredient import STOCK_MODEL_LEVEL, Ingredient
+from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, STOCK_MODEL_LEVEL, Ingredient
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.log_order import LogIndex
@@ -93,6 +93,8 @@ class Alert(Entity, frozen=True, array_like=True, gc=False):
     resolved_at_ms: int | None = None
     version: int = 1
     log_index: LogIndex = 0
+    order_id: Annotated[str, Since(SETTLING_LEVEL)] = ""
+    """The order that took the available stock down to the threshold, if any."""
 
     @property
     def key(self) -> Key:

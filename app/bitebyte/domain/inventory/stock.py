@@ -8,12 +8,13 @@ from typing import Any, Final
 
 import msgspec
 
-from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
+from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, Ingredient, Tracking
 from bitebyte.domain.inventory.ledger import Alert, AlertState
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX
 from bitebyte.domain.kernel.results import Applied, Shortage
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.units import format_amount
 from bitebyte.domain.kernel.view import View, find
 
@@ -116,6 +117,15 @@ def open_alert(
         },
     )
     return msgspec.structs.replace(ingredient, open_alert_id=alert.id)
+
+
+def note_alert_cause(
+    changes: Changeset, before: Ingredient, after: Ingredient, order_id: str
+) -> None:
+    """Records the order on the alert that its use of the ingredient has opened, if any."""
+    is_new = before.open_alert_id is None and after.open_alert_id is not None
+    if is_new and after.available < before.available and has_level(changes, SETTLING_LEVEL):
+        changes.put(msgspec.structs.replace(_alert_of(changes, after), order_id=order_id))
 
 
 def _alert_of(changes: Changeset, ingredient: Ingredient) -> Alert:

@@ -124,8 +124,11 @@ def _split(
     if kept := take.quantity_base - sum(quantity for _, quantity in parts):
         yield replace(take, quantity_base=kept)
     start = take.draw.start_base + kept
+    first = (take.draw.moved_from or take.draw.name) if has_level(view, SETTLING_LEVEL) else ""
     for key, quantity in parts:
-        draw = replace(take.draw, name=require(view, Ingredient, key).name, start_base=start)
+        name = require(view, Ingredient, key).name
+        moved_from = "" if name == first else first
+        draw = replace(take.draw, name=name, start_base=start, moved_from=moved_from)
         yield ReservationLine(take.line_index, key, quantity, draw)
         start += quantity
 
@@ -134,10 +137,13 @@ def _joined(takes: Iterable[ReservationLine]) -> list[ReservationLine]:
     """Joins each take to one that it continues, so that repeated moves do not grow the order."""
     joined = list[ReservationLine]()
     for take in takes:
-        if joined and (draw := (last := joined[-1]).draw):
-            following = replace(draw, start_base=draw.start_base + last.quantity_base)
+        if joined and take.draw and (draw := (last := joined[-1]).draw):
+            start, moved_from = draw.start_base + last.quantity_base, take.draw.moved_from
+            following = replace(draw, start_base=start, moved_from=moved_from)
             if take == replace(last, quantity_base=take.quantity_base, draw=following):
-                joined[-1] = replace(last, quantity_base=last.quantity_base + take.quantity_base)
+                draw = replace(draw, moved_from=draw.moved_from or moved_from)
+                quantity = last.quantity_base + take.quantity_base
+                joined[-1] = replace(last, quantity_base=quantity, draw=draw)
                 continue
         joined.append(take)
     return joined

@@ -14,6 +14,7 @@ from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.inventory.stock import (
     EXACT,
     emit_stock_changed,
+    note_alert_cause,
     shortage,
     shortages_of,
 )
@@ -255,9 +256,14 @@ def _substitution(view: View, share: Share) -> Substitution:
     return Substitution(share.ingredient_id, name, instead_of, share.servings)
 
 
-def reserve_draft(changes: Changeset, bar_id: str, draft: Draft, at_ms: int) -> None:
+def reserve_draft(
+    changes: Changeset, bar_id: str, draft: Draft, at_ms: int, order_id: str = ""
+) -> None:
     """Adds what the draft needs to each ingredient's demand, which opens an alert for those that
     fall to their low-stock threshold."""
-    rules = stock_rules(changes, at_ms)
-    changed = [rules.change(one, (), needed) for one, needed in draft.demand if draft.reserves(one)]
+    rules, changed = stock_rules(changes, at_ms), list[Ingredient]()
+    for before, needed in draft.demand:
+        if draft.reserves(before):
+            changed.append(after := rules.change(before, (), needed))
+            note_alert_cause(changes, before, after, order_id)
     emit_stock_changed(changes, bar_id, [one for one in changed if one.tracking == EXACT])

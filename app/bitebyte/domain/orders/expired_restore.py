@@ -136,7 +136,7 @@ def _restore(view: View, command: RestoreOrder, order: Order, draft: Draft) -> A
         charge_guest(changes, restored)
     changes.put(restored)
     emit_order(changes, restored)
-    reserve_draft(changes, order.bar_id, draft, command.at_ms)
+    reserve_draft(changes, order.bar_id, draft, command.at_ms, order.id)
     return put_back_on_tabs(changes, command, restored) or changes.close(restored)
 
 

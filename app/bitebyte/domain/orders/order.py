@@ -5,7 +5,7 @@ from typing import Annotated, Any, ClassVar, Final
 
 import msgspec
 
-from bitebyte.domain.inventory.ingredient import STOCK_MODEL_LEVEL
+from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, STOCK_MODEL_LEVEL
 from bitebyte.domain.inventory.kinds import KINDS_LEVEL
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity, Key
@@ -140,6 +140,8 @@ class Draw(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """The kind that the recipe line asks for, if any."""
     name: str = ""
     """The name of the bottle that meets the kind, for the ticket."""
+    moved_from: Annotated[str, Since(SETTLING_LEVEL)] = ""
+    """The name of a bottle that ran short, in which some of this quantity was first reserved."""
 
     def in_first(self, servings: int, quantity_base: int) -> int:
         """Returns the part of the reserved quantity that goes into the first servings."""

@@ -126,7 +126,7 @@ def _place(
         order = _accept(changes, order)
 
     # 4. Take the reservation from the available stock, and warn of ingredients that are now low.
-    reserve_draft(changes, bar.id, draft, command.at_ms)
+    reserve_draft(changes, bar.id, draft, command.at_ms, order.id)
 
     refusal = put_on_tab(changes, command, order) if account else None
     return refusal or changes.close(order)

@@ -16,7 +16,7 @@ from bitebyte.domain.inventory.counts import (
 )
 from bitebyte.domain.inventory.ingredient import Ingredient, merge_chain
 from bitebyte.domain.inventory.ledger import MovementKind, StockMovement, movement_of
-from bitebyte.domain.inventory.stock import EXACT, emit_stock_changed
+from bitebyte.domain.inventory.stock import EXACT, emit_stock_changed, note_alert_cause
 from bitebyte.domain.inventory.stock_rules import StockRules
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet
@@ -97,6 +97,7 @@ class OrderStock:
         if ingredient.removed_at_ms and not is_tracked:
             needed = 0  # It was removed while the order was open, and its demand went with it.
         after = self.rules.change(ingredient, movements, needed)
+        note_alert_cause(self.changes, ingredient, after, self.order.id)
         if is_tracked:
             self.changed[ingredient_id] = after
 
