@@ -45,6 +45,8 @@ class Label(msgspec.Struct, frozen=True, gc=False):
     """The ABV with the strongest substitutes, or None if unknown. 0 rules out any alcohol."""
     may_have_alcohol: bool = False
     """True if an ingredient is declared to contain alcohol, even if the ABV is unknown."""
+    abv_varies: bool = False
+    """True if the possible bottles differ in strength, so that the ABV is an upper limit."""
 
     def is_free_of(self, allergens: Collection[str]) -> bool:
         """Returns whether the drink is declared free of all these allergens."""
@@ -102,6 +104,7 @@ def label_of(
         is_incomplete,
         strength,
         _any_alcohol(possible, contents),
+        bool(strength) and any(_differs_in_strength(line, contents) for line in recipe),
     )
     return as_unfinished(label, product) if product.details.unfinished_lines else label
 
@@ -235,6 +238,11 @@ def _abv_of(ingredient_id: str, contents: Contents) -> int | None:
 
 def _any_alcohol(ingredient_ids: Collection[str], contents: Contents) -> bool:
     return any(has_alcohol(contents.get(one)) for one in ingredient_ids)
+
+
+def _differs_in_strength(line: RecipeLine, contents: Contents) -> bool:
+    ids = (*_bottles(line), *line.substitute_ids)
+    return len(ids) > 1 and len({_abv_of(key, contents) for key in ids} - {None}) > 1
 
 
 def _strongest(recipe: Recipe, contents: Contents, *, counts_undeclared: bool) -> Recipe:

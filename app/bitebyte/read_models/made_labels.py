@@ -31,7 +31,7 @@ from bitebyte.read_models.garnishes import (
     made_since,
     unmatched,
 )
-from bitebyte.read_models.order_line_labels import label_of_line
+from bitebyte.read_models.order_line_labels import label_of_line, poured_bottle_ids
 
 Revisions = Mapping[tuple[str, int], Recipe]
 """Maps a product's id and recipe version to that recipe."""
@@ -70,7 +70,7 @@ class MadeLabels:
         ends = {x.until_at_ms for one in self._histories for x in (*one.declarations, *one.batches)}
         ends |= {row.removed_at_ms for row in rows.rows.values() if isinstance(row, Ingredient)}
         self._ends = sorted({0, *ends, *(one.forgotten_at_ms for one in self._histories)})
-        self._labels = dict[tuple[OrderLine, int, int], Label]()
+        self._labels = dict[tuple[OrderLine, frozenset[str], int, int], Label]()
 
     def of(self, order: Order, index: int, product: Product, recipe: Recipe) -> Label | None:
         """Returns a line's label, or None if today's values apply. `recipe` is the one as sold."""
@@ -84,22 +84,31 @@ class MadeLabels:
         times += [at_ms - 1 for at_ms in times]
         if phase in HOLDING and order.unserved_count(index):
             times.append(_NOW)
+        label = partial(self._label, line, poured_bottle_ids(order, index), product, recipe)
         return reduce(
             _either,
             (
-                _corrected(
-                    self._label(line, product, recipe, at_ms, at_ms),
-                    self._label(line, product, recipe, at_ms, max(at_ms, closed_ms)),
-                )
+                _corrected(label(at_ms, at_ms), label(at_ms, max(at_ms, closed_ms)))
                 for at_ms in times
             ),
         )
 
     def _label(
-        self, line: OrderLine, product: Product, recipe: Recipe, made_ms: int, known_ms: int
+        self,
+        line: OrderLine,
+        poured_ids: frozenset[str],
+        product: Product,
+        recipe: Recipe,
+        made_ms: int,
+        known_ms: int,
     ) -> Label:
         """Returns the label of a drink made at `made_ms`, by what was known at `known_ms`."""
-        key = (line, bisect_right(self._ends, made_ms), bisect_right(self._ends, known_ms))
+        key = (
+            line,
+            poured_ids,
+            bisect_right(self._ends, made_ms),
+            bisect_right(self._ends, known_ms),
+        )
         if key not in self._labels:
             product = self._product(product, made_ms, known_ms)
             sold_ids = possible_ids((*product.recipe, *recipe))
@@ -115,7 +124,13 @@ class MadeLabels:
             found = contents_in(view, self._bar_id, ids)
             contents = {one: found[its] for one, its in poured.items() if its in found}
             label = label_of_line(
-                line, product, recipe, contents, is_settled=True, read_garnish=read_garnish
+                line,
+                product,
+                recipe,
+                contents,
+                is_settled=True,
+                read_garnish=read_garnish,
+                poured_ids=poured_ids,
             )
             if any(made_ms < x.forgotten_at_ms for x in (self._history(product.id), *histories)):
                 label = replace(label, is_incomplete=True, abv_permille=None)
@@ -204,6 +219,7 @@ def _either(one: Label, other: Label) -> Label:
         one.is_incomplete or other.is_incomplete,
         None if first is None or second is None else max(first, second),
         one.may_have_alcohol or other.may_have_alcohol,
+        one.abv_varies or other.abv_varies,
     )
 
 

@@ -20,7 +20,7 @@ from bitebyte.domain.orders.order import Order, OrderLine
 from bitebyte.read_models.drink_labels import UNDECLARED, Label, possible_ids
 from bitebyte.read_models.garnishes import Garnishes, garnish_ids, made_since
 from bitebyte.read_models.made_labels import MadeLabels
-from bitebyte.read_models.order_line_labels import label_of_line
+from bitebyte.read_models.order_line_labels import label_of_line, poured_bottle_ids
 from bitebyte.service.inventory.ingredient_facts import FOR_CONTENTS, contents_of
 from bitebyte.service.inventory.kept_ids import kept_ids
 from bitebyte.service.kernel.backend import Backend
@@ -39,10 +39,17 @@ def _label(
     recipe: Recipe,
     contents: frozenset[tuple[str, AnyContents]],
     garnishes: Garnishes,
+    poured_ids: frozenset[str],
 ) -> Label:
     """The cache key includes the contents, so a corrected declaration never gets a stale label."""
     return label_of_line(
-        line, product, recipe, dict(contents), is_settled=True, read_garnish=lambda _: garnishes
+        line,
+        product,
+        recipe,
+        dict(contents),
+        is_settled=True,
+        read_garnish=lambda _: garnishes,
+        poured_ids=poured_ids,
     )
 
 
@@ -92,16 +99,15 @@ async def labels_of_orders(
         )
         for bar_id, ids in poured.items()
     }
-    # Even a full board has few distinct lines.
-    different = set(lines)
 
-    def label(line: OrderLine) -> Label:
+    @lru_cache(maxsize=len(lines))  # Even a full board has few distinct lines.
+    def label(line: OrderLine, poured_ids: frozenset[str]) -> Label:
         product, recipe = products.get(line.product_id), recipe_of(line)
         if product is None or recipe is None:
             return UNDECLARED
         ids = possible_ids((*product.recipe, *recipe)) | garnish_ids(garnishes[product.id])
         declared = frozenset((one, contents[one]) for one in ids & contents.keys())
-        return _label(line, product, recipe, declared, garnishes[product.id])
+        return _label(line, product, recipe, declared, garnishes[product.id], poured_ids)
 
     def as_made(order: Order, index: int) -> Label | None:
         line, history = order.lines[index], histories.get(order.bar_id)
@@ -111,13 +117,15 @@ async def labels_of_orders(
         return history.of(order, index, product, recipe)
 
     def work() -> list[tuple[Label, ...]]:
-        labels = {line: label(line) for line in different}
         return [
-            tuple(as_made(order, at) or labels[line] for at, line in enumerate(order.lines))
+            tuple(
+                as_made(order, at) or label(line, poured_bottle_ids(order, at))
+                for at, line in enumerate(order.lines)
+            )
             for order in orders
         ]
 
-    return await computed(work, lines=sum(len(recipe_of(one) or ()) for one in different))
+    return await computed(work, lines=sum(len(recipe_of(one) or ()) for one in set(lines)))
 
 
 async def _made_labels(

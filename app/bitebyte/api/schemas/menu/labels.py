@@ -1,5 +1,7 @@
 """Responses for a drink's allergens and alcohol content, used in menus, quotes and orders."""
 
+from typing import NotRequired
+
 from typing_extensions import TypedDict
 
 from bitebyte.read_models.drink_labels import Label
@@ -9,18 +11,23 @@ class LabelAnswer(TypedDict):
     """`allergens` lists every declared allergen that can be in the glass; `may_contain` repeats
     those that only a substitute would bring. `allergens_incomplete`: some ingredient or substitute
     has no declaration, so an allergen that is not listed may still be present. `abv_permille` is
-    alcohol by volume in tenths of a percent, or null if unknown."""
+    alcohol by volume in tenths of a percent, or null if unknown. `abv_varies` is present if it is
+    an upper limit, because the possible bottles differ in strength."""
 
     abv_permille: int | None
+    abv_varies: NotRequired[bool]
     allergens: list[str]
     may_contain: list[str]
     allergens_incomplete: bool
 
 
 def label_answer(label: Label) -> LabelAnswer:
-    return {
+    answer: LabelAnswer = {
         "abv_permille": label.abv_permille,
         "allergens": list(label.allergens),
         "may_contain": list(label.may_contain),
         "allergens_incomplete": label.is_incomplete,
     }
+    if label.abv_permille and label.abv_varies:
+        answer["abv_varies"] = True
+    return answer
