@@ -55,7 +55,15 @@ from bitebyte.api.routes.notifications import (
     push,
     webhooks,
 )
-from bitebyte.api.routes.orders import customer_rules, edits, history, lifecycle, queue, quotes
+from bitebyte.api.routes.orders import (
+    customer_rules,
+    edits,
+    history,
+    lifecycle,
+    queue,
+    quotes,
+    story,
+)
 from bitebyte.api.routes.sales import counter_sales, register, reports
 from bitebyte.api.schemas.field_errors import values_by_code
 from bitebyte.api.schemas.fields import REQUIRED_MARK
@@ -129,6 +137,7 @@ def build_api(*, is_lazy: bool = False) -> FastAPI:
         alerts,
         products,
         quotes,
+        story,
         imports,
         margins,
         reports,

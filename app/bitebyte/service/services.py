@@ -65,6 +65,7 @@ from bitebyte.service.notifications.webhooks import WebhookEndpoints
 from bitebyte.service.orders.order_edits import OrderEdits
 from bitebyte.service.orders.order_meter import OrderMeter
 from bitebyte.service.orders.order_search import OrderSearch
+from bitebyte.service.orders.order_stories import OrderStories
 from bitebyte.service.orders.orders import Ordering
 from bitebyte.service.orders.placement import OrderPlacement
 from bitebyte.service.orders.queue import Queueing
@@ -150,6 +151,11 @@ class Services:
     def order_search(self) -> OrderSearch:
         """It is not a field, because released programs build `Services` without it."""
         return OrderSearch(self.bars.backend, self.bars, self.ordering)
+
+    @cached_property
+    def order_stories(self) -> OrderStories:
+        """It is not a field, because released programs build `Services` without it."""
+        return OrderStories(self.bars.backend, self.bars, self.ordering, self.tabs)
 
     @cached_property
     def party_plans(self) -> PartyPlans:

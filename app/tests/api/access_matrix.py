@@ -326,6 +326,7 @@ MATRIX: Final[dict[str, Access]] = {
     "list_my_order_bars": Access(SIGNED_IN),
     "list_bar_orders": Access(STAFF),
     "get_order": Access(STAFF | {Who.CUSTOMER}),
+    "get_order_story": Access(STAFF),
     "get_queue": Access(STAFF),
     "list_restorable_orders": Access(STAFF),
     "get_pickup": Access(PUBLIC),

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import asyncpg
+import httpx
 import pytest
 
 from bitebyte.backup import restoration
@@ -36,7 +37,7 @@ from bitebyte_releases.sample import (
     sample_folders,
     stored_kinds,
 )
-from bitebyte_releases.scenario import PASSWORD, look
+from bitebyte_releases.scenario import BAR, PASSWORD, look, sign_in
 from bitebyte_releases.store import (
     CLUSTER_ID,
     OWNER_ID,
@@ -96,8 +97,22 @@ async def test_released_database_opens_with_the_same_state_hashes_and_responses(
         async with opened(dsn, tmp_path, sealing_keys=sample.sealing_keys) as (member, client):
             hashes = await state_hashes(member)
             answers = await look(client)
+            await assert_stories_match_the_ledger(client, dsn, answers[f"olga {BAR}/orders"])
     assert sample.state_hashes.items() <= hashes.items()
     assert_recorded_responses(folder, answers)
+
+
+async def assert_stories_match_the_ledger(client: httpx.AsyncClient, dsn: str, orders: Any) -> None:
+    query = "SELECT coalesce(sum(delta_base), 0) FROM stock_movements WHERE order_id = $1"
+    signs = {"poured": -1, "wasted": -1, "returned": 1, "corrected": 1}
+    headers = await sign_in(client, "olga")
+    assert orders["items"]
+    async with asyncpg.create_pool(dsn, min_size=1) as pool:
+        for order in orders["items"]:
+            story = (await client.get(f"{BAR}/orders/{order['id']}/story", headers=headers)).json()
+            changes = (change for moment in story["timeline"] for change in moment["stock"])
+            told = sum(signs[change["use"]] * change["quantity"]["base"] for change in changes)
+            assert told == await pool.fetchval(query, order["id"])
 
 
 def assert_recorded_responses(folder: Path, answers: dict[str, Any]) -> None:

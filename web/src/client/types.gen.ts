@@ -2914,6 +2914,10 @@ export type KeptOptionAnswer = {
      */
     abv_permille: number | null;
     /**
+     * Abv Varies
+     */
+    abv_varies?: boolean;
+    /**
      * Allergens
      */
     allergens: Array<string>;
@@ -2998,13 +3002,18 @@ export type KindsAnswer = {
  * `allergens` lists every declared allergen that can be in the glass; `may_contain` repeats
  * those that only a substitute would bring. `allergens_incomplete`: some ingredient or substitute
  * has no declaration, so an allergen that is not listed may still be present. `abv_permille` is
- * alcohol by volume in tenths of a percent, or null if unknown.
+ * alcohol by volume in tenths of a percent, or null if unknown. `abv_varies` is present if it is
+ * an upper limit, because the possible bottles differ in strength.
  */
 export type LabelAnswer = {
     /**
      * Abv Permille
      */
     abv_permille: number | null;
+    /**
+     * Abv Varies
+     */
+    abv_varies?: boolean;
     /**
      * Allergens
      */
@@ -3926,6 +3935,10 @@ export type MenuProductAnswer = {
      */
     abv_permille: number | null;
     /**
+     * Abv Varies
+     */
+    abv_varies?: boolean;
+    /**
      * Allergens
      */
     allergens: Array<string>;
@@ -4330,6 +4343,16 @@ export type NamedIngredientAnswer = {
      */
     name: string;
 };
+
+/**
+ * NeedState
+ *
+ * What became of an ingredient. `short`: open orders need more than the bar has. `optional`: it
+ * will be used if available. `not_deducted`: it is untracked, or was optional and had run out.
+ * `called_off`: the order ended with waste, which its timeline lists. `unrecorded`: an earlier
+ * release did not record its use.
+ */
+export type NeedState = 'reserved' | 'short' | 'optional' | 'poured' | 'not_deducted' | 'released' | 'called_off' | 'unrecorded';
 
 /**
  * NewBrowserDestination
@@ -5163,6 +5186,29 @@ export type OrderRequest = {
      * Lines
      */
     lines: Array<OrderLineRequest>;
+};
+
+/**
+ * OrderStoryAnswer
+ *
+ * An order's story. `payment` is null if it was never on a tab, so that none is recorded.
+ * `is_truncated`: the timeline reached its limit of ledger entries, alerts or receipts.
+ */
+export type OrderStoryAnswer = {
+    /**
+     * Is Truncated
+     */
+    is_truncated: boolean;
+    /**
+     * Lines
+     */
+    lines: Array<StoryLineAnswer>;
+    order: OrderAnswer;
+    payment: StoryPaymentAnswer | null;
+    /**
+     * Timeline
+     */
+    timeline: Array<StoryMomentAnswer>;
 };
 
 /**
@@ -6878,6 +6924,10 @@ export type QuoteLineAnswer = {
      */
     abv_permille: number | null;
     /**
+     * Abv Varies
+     */
+    abv_varies?: boolean;
+    /**
      * Allergens
      */
     allergens: Array<string>;
@@ -7253,7 +7303,8 @@ export type ReceiptPage = {
  *
  * A recipe line as entered, with its exact quantity. If it has a `kind`, any bottle of that
  * kind will do. In a product, `next_ingredient_id` is then the one that is poured next, and
- * `ingredient_id` the one to which the unit and the options refer.
+ * `ingredient_id` the one to which the unit and the options refer. In an order,
+ * `ingredient_name` names an ingredient that has been removed, or the one it was merged into.
  */
 export type RecipeLineAnswer = {
     /**
@@ -7276,6 +7327,10 @@ export type RecipeLineAnswer = {
      * Ingredient Id
      */
     ingredient_id: string;
+    /**
+     * Ingredient Name
+     */
+    ingredient_name?: string;
     /**
      * Kind
      */
@@ -8794,6 +8849,13 @@ export type StateAnswer = {
 };
 
 /**
+ * StepKind
+ *
+ * How an order got to a step. `moved` is an ordinary change of status.
+ */
+export type StepKind = 'moved' | 'edited' | 'undone' | 'restored' | 'marked_made';
+
+/**
  * StockAnswer
  *
  * Stock levels: available = on_hand - reserved. `shortfall` is what open orders need and the
@@ -9092,6 +9154,13 @@ export type StockPointAnswer = {
 };
 
 /**
+ * StockUse
+ *
+ * `corrected` offsets another entry, for example because a count had already included it.
+ */
+export type StockUse = 'poured' | 'returned' | 'wasted' | 'corrected';
+
+/**
  * StockUseAnswer
  *
  * opening + received - expected_use - wasted + adjusted + variance = closing.
@@ -9252,6 +9321,255 @@ export type StocktakePage = {
      * Next Cursor
      */
     next_cursor: string | null;
+};
+
+/**
+ * StoryAlertAnswer
+ *
+ * A low-stock alert. Unless `is_caused_by_order`, it was opened at the same time for one of the
+ * order's ingredients, and its cause is not recorded.
+ */
+export type StoryAlertAnswer = {
+    available: QuantityAnswer;
+    /**
+     * Is Caused By Order
+     */
+    is_caused_by_order: boolean;
+    /**
+     * Name
+     */
+    name: string;
+};
+
+/**
+ * StoryChangeAnswer
+ *
+ * The effect of an edit on `quantity` servings of a drink.
+ */
+export type StoryChangeAnswer = {
+    kind: LineChangeKind;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Quantity
+     */
+    quantity: number;
+};
+
+/**
+ * StoryCorrectionAnswer
+ *
+ * A change to the order's charges on a tab. A move has `to_tab_number`.
+ */
+export type StoryCorrectionAnswer = {
+    /**
+     * Actor Name
+     */
+    actor_name: string | null;
+    /**
+     * Amount Minor
+     */
+    amount_minor: number;
+    kind: TabLineKind;
+    /**
+     * Reason
+     */
+    reason: string;
+    /**
+     * To Tab Number
+     */
+    to_tab_number: number | null;
+};
+
+/**
+ * StoryLineAnswer
+ *
+ * The ingredients of the order line at the same position. Untracked ones may be missing unless
+ * `is_recipe_recorded`.
+ */
+export type StoryLineAnswer = {
+    /**
+     * Is Recipe Recorded
+     */
+    is_recipe_recorded: boolean;
+    /**
+     * Needs
+     */
+    needs: Array<StoryNeedAnswer>;
+};
+
+/**
+ * StoryMomentAnswer
+ *
+ * Everything that happened at one time. An `actor_name` is null if no person acted, and empty
+ * if the account was deleted.
+ */
+export type StoryMomentAnswer = {
+    /**
+     * Alerts
+     */
+    alerts: Array<StoryAlertAnswer>;
+    /**
+     * At
+     */
+    at: string;
+    /**
+     * Corrections
+     */
+    corrections: Array<StoryCorrectionAnswer>;
+    /**
+     * Receipts
+     */
+    receipts: Array<StoryReceiptAnswer>;
+    /**
+     * Steps
+     */
+    steps: Array<StoryStepAnswer>;
+    /**
+     * Stock
+     */
+    stock: Array<StoryStockAnswer>;
+};
+
+/**
+ * StoryNeedAnswer
+ *
+ * An ingredient for all servings of a line. `kind` is set if any bottle of that kind would do.
+ * `moved_from` names the bottle that was reserved first, if it ran short and that was recorded.
+ */
+export type StoryNeedAnswer = {
+    /**
+     * Current Name
+     */
+    current_name: string;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Kind
+     */
+    kind: string;
+    /**
+     * Moved From
+     */
+    moved_from: string;
+    /**
+     * Name
+     */
+    name: string;
+    quantity: QuantityAnswer;
+    state: NeedState;
+};
+
+/**
+ * StoryPaymentAnswer
+ *
+ * `credited` is money paid for the order that now counts towards the rest of its tab.
+ */
+export type StoryPaymentAnswer = {
+    /**
+     * Amount Minor
+     */
+    amount_minor: number;
+    /**
+     * State
+     */
+    state: 'due' | 'paid' | 'refund_due' | 'credited' | 'nothing_due';
+    /**
+     * Tabs
+     */
+    tabs: Array<StoryTabAnswer>;
+};
+
+/**
+ * StoryReceiptAnswer
+ *
+ * The part of a receipt that was for this order, without the tip. A refund is negative.
+ */
+export type StoryReceiptAnswer = {
+    /**
+     * Actor Name
+     */
+    actor_name: string | null;
+    /**
+     * Amount Minor
+     */
+    amount_minor: number;
+    method: PaymentMethod;
+    /**
+     * Number
+     */
+    number: number;
+    /**
+     * Reason
+     */
+    reason: string;
+};
+
+/**
+ * StoryStepAnswer
+ *
+ * A step, and the status after it. Only an edit has `changes`.
+ */
+export type StoryStepAnswer = {
+    /**
+     * Actor Name
+     */
+    actor_name: string | null;
+    /**
+     * Changes
+     */
+    changes: Array<StoryChangeAnswer>;
+    kind: StepKind;
+    /**
+     * Reason
+     */
+    reason: string;
+    /**
+     * Status
+     */
+    status: 'placed' | 'accepted' | 'preparing' | 'ready' | 'completed' | 'rejected' | 'cancelled' | 'abandoned' | 'expired';
+};
+
+/**
+ * StoryStockAnswer
+ *
+ * A change in the stock ledger. Only a correction can be negative.
+ */
+export type StoryStockAnswer = {
+    /**
+     * Current Name
+     */
+    current_name: string;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Name
+     */
+    name: string;
+    quantity: QuantityAnswer;
+    use: StockUse;
+};
+
+/**
+ * StoryTabAnswer
+ *
+ * A tab that the order is or was on.
+ */
+export type StoryTabAnswer = {
+    /**
+     * Id
+     */
+    id: string;
+    /**
+     * Number
+     */
+    number: number;
 };
 
 /**
@@ -11118,6 +11436,10 @@ export type VariantAnswer = {
      * Abv Permille
      */
     abv_permille: number | null;
+    /**
+     * Abv Varies
+     */
+    abv_varies?: boolean;
     /**
      * Allergens
      */
@@ -16409,6 +16731,79 @@ export type PlaceOrderResponses = {
 };
 
 export type PlaceOrderResponse = PlaceOrderResponses[keyof PlaceOrderResponses];
+
+export type GetOrderStoryData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+        /**
+         * Order Id
+         *
+         * Id of the order.
+         */
+        order_id: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/orders/{order_id}/story';
+};
+
+export type GetOrderStoryErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type GetOrderStoryError = GetOrderStoryErrors[keyof GetOrderStoryErrors];
+
+export type GetOrderStoryResponses = {
+    /**
+     * The order's story
+     */
+    200: OrderStoryAnswer;
+};
+
+export type GetOrderStoryResponse = GetOrderStoryResponses[keyof GetOrderStoryResponses];
 
 export type GetPartyPlanData = {
     body?: never;

@@ -25,12 +25,12 @@ export function describeLabel(label: Label = { allergens: [] }): string {
 
 const strength = localized((locale) => new Intl.NumberFormat(locale, { style: "percent", maximumFractionDigits: 1 }));
 
-/** Describes the alcohol content, or returns "" if it is unknown. */
-export function describeAlcohol(abvPermille: number | null = null): string {
+/** Describes the alcohol content, or returns "" if it is unknown. If it `varies`, it is an upper limit. */
+export function describeAlcohol(abvPermille: number | null = null, varies = false): string {
   if (abvPermille === null) return "";
   if (abvPermille === 0) return t`Alcohol-free`;
   const percent = formatAbv(abvPermille);
-  return t`${percent} ABV`;
+  return varies ? t`Up to ${percent} ABV` : t`${percent} ABV`;
 }
 
 export function formatAbv(abvPermille: number): string {
@@ -39,5 +39,5 @@ export function formatAbv(abvPermille: number): string {
 
 /** Describes a drink's allergens and alcohol content in one line. */
 export function describeContents(label: Label | undefined): string {
-  return [describeLabel(label), describeAlcohol(label?.abv_permille)].filter(Boolean).join(" · ");
+  return [describeLabel(label), describeAlcohol(label?.abv_permille, label?.abv_varies)].filter(Boolean).join(" · ");
 }

@@ -51,6 +51,7 @@ from bitebyte.repository.reads.order_filter import ALL_ORDERS, OrderFilter, orde
 from bitebyte.repository.reads.reports import CLOCKS_APART_MS_MAX, ReportQueries
 from bitebyte.repository.reads.reversal_queries import NET_MOVEMENTS, ReversalQueries
 from bitebyte.repository.reads.shift_queries import ShiftQueries
+from bitebyte.repository.reads.story_queries import StoryQueries
 from bitebyte.repository.reads.tab_queries import TabQueries
 from bitebyte.repository.reads.word_match import matches_words, word_patterns
 from bitebyte.repository.tables import (
@@ -292,6 +293,7 @@ class Queries:
         self.access = AccessQueries(pool)
         self.audit_search = AuditSearch(pool)
         self.shifts = ShiftQueries(pool)
+        self.stories = StoryQueries(pool)
         self.tabs = TabQueries(pool)
         self.bar_rows = BarRows(pool)
         self.notifying = NotificationQueries(pool)

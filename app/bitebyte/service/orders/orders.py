@@ -1,6 +1,6 @@
 """Reads placed orders and changes their status."""
 
-from collections.abc import Awaitable, Callable, Iterable
+from collections.abc import Awaitable, Callable, Iterable, Mapping
 from dataclasses import dataclass
 from functools import partial
 from typing import Final, Literal
@@ -20,6 +20,7 @@ from bitebyte.repository.reads.order_filter import ALL_ORDERS, OrderFilter
 from bitebyte.repository.types import Page
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.bars.former_staff import check_may_move
+from bitebyte.service.inventory.kept_ids import unlisted_names
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Busy, Denied
@@ -51,6 +52,8 @@ class SeenOrder(msgspec.Struct, frozen=True):
     """One label per order line."""
     is_left_over: bool = False
     tab_label: str = ""
+    unlisted_names: Mapping[str, str] = {}
+    """Names by id for recipe ingredients that have left the stock list."""
 
 
 @dataclass(frozen=True)
@@ -83,6 +86,10 @@ class Ordering:
         labels = await labels_of_orders(self._backend, orders, self._garnishes)
         left_over = await self.left_over_ids(orders)
         tabs = await self.tab_labels(orders)
+        terms = (line.terms for order in orders for line in order.lines)
+        recipes = (sold.recipe or () for sold in terms if not isinstance(sold, int))
+        ids = {part.ingredient_id for recipe in recipes for part in recipe}
+        unlisted = await unlisted_names(self._backend, ids)
         return tuple(
             SeenOrder(
                 order,
@@ -91,6 +98,7 @@ class Ordering:
                 labels=its,
                 is_left_over=order.id in left_over,
                 tab_label=tabs.get(order.id, ""),
+                unlisted_names=unlisted,
             )
             for order, its in zip(orders, labels, strict=True)
         )

@@ -126,7 +126,8 @@ class ProductPatch(DetailsRequest):
 class RecipeLineAnswer(TypedDict):
     """A recipe line as entered, with its exact quantity. If it has a `kind`, any bottle of that
     kind will do. In a product, `next_ingredient_id` is then the one that is poured next, and
-    `ingredient_id` the one to which the unit and the options refer."""
+    `ingredient_id` the one to which the unit and the options refer. In an order,
+    `ingredient_name` names an ingredient that has been removed, or the one it was merged into."""
 
     ingredient_id: str
     amount: str
@@ -138,6 +139,7 @@ class RecipeLineAnswer(TypedDict):
     substitutes: list[str]
     kind: NotRequired[str]
     next_ingredient_id: NotRequired[str]
+    ingredient_name: NotRequired[str]
 
 
 class ProductAnswer(TypedDict):

@@ -466,6 +466,9 @@ def seen_order_answer(seen: SeenOrder) -> OrderAnswer:
     for number, label in enumerate(seen.labels):
         if label.allergens or not label.is_incomplete or label.abv_permille is not None:
             answer["lines"][number]["label"] = label_answer(label)
+    for part in (part for line in answer["lines"] for part in line.get("recipe", ())):
+        if name := seen.unlisted_names.get(part["ingredient_id"]):
+            part["ingredient_name"] = name
     if seen.is_staff:
         answer["customer_name"] = seen.customer_name
     if seen.tab_label:

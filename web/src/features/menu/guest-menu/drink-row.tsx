@@ -39,7 +39,10 @@ export const DrinkRow = memo(function DrinkRow(props: DrinkRowProps) {
   const ingredients = (drink.summary ?? drink.ingredients).map(words.ingredient);
   const of = ingredients[0]?.lang;
   const availability = describeAvailability(drink);
-  const warning = [allergyWarning(drink, avoided), warnsOfAlcohol && describeAlcohol(drink.abv_permille)]
+  const warning = [
+    allergyWarning(drink, avoided),
+    warnsOfAlcohol && describeAlcohol(drink.abv_permille, drink.abv_varies),
+  ]
     .filter(Boolean)
     .join(" · ");
   const groups = joinNames(drink.choices?.groups.map((group) => words.ingredient(group.name).text) ?? []);
