@@ -6,11 +6,12 @@ The menu, search, cart and orders all use `label_of`. No command does, so its ru
 from collections.abc import Collection, Iterable, Mapping
 from fractions import Fraction
 from math import gcd
-from typing import Final, NamedTuple
+from typing import Annotated, Final, NamedTuple
 
 import msgspec
 
 from bitebyte.domain.inventory.batch_contents import Contents, has_alcohol, known_allergens
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.units import UNITS, divide_half_up
 from bitebyte.domain.menu.choices import Groups
 from bitebyte.domain.menu.product import Product, RecipeLine
@@ -45,8 +46,9 @@ class Label(msgspec.Struct, frozen=True, gc=False):
     """The ABV with the strongest substitutes, or None if unknown. 0 rules out any alcohol."""
     may_have_alcohol: bool = False
     """True if an ingredient is declared to contain alcohol, even if the ABV is unknown."""
-    abv_varies: bool = False
-    """True if the possible bottles differ in strength, so that the ABV is an upper limit."""
+    abv_varies: Annotated[bool, Since(17)] = False
+    """True if the possible bottles differ in strength, so that the ABV is an upper limit. It is
+    optional so that other menus keep the edition that earlier releases compute."""
 
     def is_free_of(self, allergens: Collection[str]) -> bool:
         """Returns whether the drink is declared free of all these allergens."""
