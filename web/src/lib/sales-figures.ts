@@ -29,7 +29,7 @@ export function netSalesLines(total: SalesFigures): SalesLine[] {
     { label: t`Comps`, minorOf: deducted("comps_minor") },
     { label: t`Voids`, minorOf: deducted("voids_minor") },
     { label: t`Write-off`, minorOf: deducted("write_offs_minor"), isRare: true },
-    { label: t`Refunds`, minorOf: deducted("refunds_minor") },
+    { label: t`Refunded sales`, minorOf: deducted("refunds_minor") },
     { label: t`Net sales`, minorOf: added("net_sales_minor"), isSum: true },
   ]);
 }

@@ -69,12 +69,14 @@ export function figuresOf(till: TillAnswer, refunds = { tabCount: 0, minor: 0 })
   ];
   const methods = till.methods.map((one) => ({
     label: nameMethod(one.method),
-    note: joinParts(part(t`Tip`, one.tip_minor), part(t`Refunded`, one.refunded_minor)),
+    note: joinParts(part(t`Tip`, one.tip_minor), part(t`Paid back`, one.refunded_minor)),
     minor: one.total_minor,
   }));
   const tabs = [
     ...unlessZero(t`Brought forward`, till.unpaid_before_minor),
-    ...till.tab_lines.flatMap(({ kind, total_minor }) => unlessZero(nameKind(kind), total_minor)),
+    ...till.tab_lines.flatMap(({ kind, total_minor }) =>
+      unlessZero(kind === "refund" ? t`Charges removed by refunds` : nameKind(kind), total_minor),
+    ),
     ...unlessZero(t`Paid`, -totalOf(till.sales)),
     { label: t`Outstanding`, minor: till.unpaid_minor, isSum: true },
   ];
