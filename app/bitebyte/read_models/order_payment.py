@@ -28,7 +28,10 @@ def order_payment(order: Order, tabs: Sequence[Tab]) -> OrderPayment:
     for tab in tabs:
         own = {n: line for n, line in enumerate(tab.lines, 1) if line.order_id == order.id}
         balance, covered = _balance_and_cover(tab, order.id)
-        due += max(0, balance) - covered
+        if balance > covered:
+            # A custom amount pays for no particular order, and only caps what is due for it.
+            spread = sum(own[n].paid.total_minor for n in tab.unpaid() if n in own)
+            due += min(balance - covered + spread, tab.balance_minor)
         credit += max(0, -balance)
         refund += max(0, min(-balance, -tab.balance_minor))
         paid += covered + sum(line.paid.total_minor for line in own.values())

@@ -124,6 +124,36 @@ def test_bartender_merges_comps_splits_and_settles_tabs(evening: TabScenario) ->
     assert bartender.console_errors == []
 
 
+def test_drinks_keep_their_prices_after_a_custom_amount(evening: TabScenario) -> None:
+    evening.enable_tabs()
+    evening.order("guest-0", Negroni=1, Daiquiri=1, Gimlet=1)
+    evening.order("guest-1", Gimlet=1)
+    second, first = evening.request("GET /tabs?consistency=linearizable")["items"]
+    evening.request(f"POST /tabs/{second['id']}/moves", {"to_tab_id": first["id"]})
+    owner = evening.phone("owner", f"{evening.work}/tabs")
+    page, sheet = owner.page, owner.page.get_by_role("dialog")
+    open_tab(page, 1)
+    tap(page, "Settle €42.00", "Custom amount")
+    fill(sheet, "Amount", "8")
+    tap(page, "Take €8.00 in cash", "Done", "Settle €34.00", "By drink", "Increase Negroni")
+    expect_texts(sheet, "€11.50 each", "€10.50 each", "€10.00 each")
+    check_layout(owner, "by-drink")
+    tap(page, "Take €11.50 in cash", "Done")
+
+    choose_action(page, "Comp or void")
+    tap(sheet, "Increase Daiquiri", "Birthday", "Apply adjustment")
+    guest = evening.phone("guest-0", "/orders")
+    tap(guest.page, "Your tab")
+    bill = guest.page.get_by_test_id("bill")
+    expect_texts(bill, "Comp: 1 × Daiquiri -€10.50", "Amount due €12.00", "come to €10.00")
+    expect(bill.get_by_test_id("tab-payment")).to_have_count(2)
+    check_layout(guest, "comp-after-custom-amount")
+
+    choose_action(page, "Split")
+    tap(sheet, "By person", "Split")
+    expect_texts(page.get_by_test_id("bill"), "Amount due €2.00")
+
+
 def test_cart_shows_added_tax_the_deposit_and_the_target_tab(evening: TabScenario) -> None:
     evening.enable_tabs(prices_include_tax=False)
     evening.request("POST /tabs", {"name": "Red hat", "takes_my_orders": True}, by=BARTENDER)

@@ -16,6 +16,10 @@ async def edit_and_refund(ask: Callable[..., Awaitable[Any]], bar: str, order: A
     tab = (await ask("GET", f"{bar}/tabs"))["items"][0]
     card = {"method": "card", "amount_minor": 200, "payments_seen": len(tab["payments"])}
     paid = await post(f"{bar}/tabs/{tab['id']}/payments", "edit-card", **card)
+    # This moves the payment off one charge, with a tax adjustment.
+    lines = [line["number"] for line in tab["lines"] if line["due_minor"] > 0][:1]
+    discount = {"kind": "discount", "amount_minor": 10, "lines": lines, "reason": "Late"}
+    await post(f"{bar}/tabs/{tab['id']}/corrections", "edit-discount", **discount)
     await post(f"{bar}/receipts/{paid['id']}/refunds", "edit-cash", reason="Late", in_cash=True)
 
 

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from bitebyte.domain.bars.membership import is_owner
 from bitebyte.domain.billing.amounts import Amount, TaxRounding, total_of
-from bitebyte.domain.billing.on_account import apply_credit, make_fully_due
+from bitebyte.domain.billing.on_account import apply_credit, cover_in_turn, make_fully_due
 from bitebyte.domain.billing.settings import Deposit
 from bitebyte.domain.billing.tab import ON_ACCOUNT_LEVEL, TAB_LINES_MAX, Tab, TabLine, TabLineKind
 from bitebyte.domain.billing.tab_summary import summarize
@@ -143,6 +143,7 @@ def correct_tab(books: TabWriter, command: CorrectTab) -> Tab:
     is_known = kind in _OF_WHOLE_CHARGES + _OF_WHAT_IS_DUE
     expect(is_known, "/kind", "must be void, treat, discount or write_off")
     expect(command.reason, "/reason", "must say why")
+    was_unpaid = tab.unpaid().keys()
     if kind in _OF_WHAT_IS_DUE or not command.lines:
         tab = apply_credit(books, command.request, tab)
         tab = make_fully_due(books, command.request, tab, command.lines)
@@ -170,7 +171,11 @@ def correct_tab(books: TabWriter, command: CorrectTab) -> Tab:
         expect(not command.amount_minor, "/amount_minor", "is for a discount only")
     said = {"kind": kind, "amount_minor": total_of(amounts), "reason": command.reason}
     audit(books, command, tab, tab.number, **said, lines=name_lines(books, tab, amounts))
-    return books.put_tab(books.corrected(tab, kind, amounts, command.reason))
+    tab = books.put_tab(books.corrected(tab, kind, amounts, command.reason))
+    if kind == TabLineKind.DISCOUNT and was_unpaid - tab.unpaid().keys() - amounts.keys():
+        # Making room for the discount must not leave the other drinks marked as paid.
+        return cover_in_turn(books, command.request, tab, [was_unpaid])
+    return tab
 
 
 HANDLERS: Final = (till_handler(ChargeTab, charge_tab, "staff", reads_tab),)

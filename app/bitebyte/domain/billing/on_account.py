@@ -1,9 +1,10 @@
-"""A custom amount pays for the tab, although its receipt has to spread it over the charges."""
+"""Moves credit and custom amounts between the charges of a tab, before some of them leave it."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from bitebyte.domain.billing.amounts import Amount, total_of
-from bitebyte.domain.billing.payments import PayTab, draft_receipt, issue
+from bitebyte.domain.billing.custom_amounts import ADJUSTMENTS_LEVEL, shift_away, shift_in_turn
+from bitebyte.domain.billing.payments import PayTab, adjust, draft_receipt, issue
 from bitebyte.domain.billing.tab import ON_ACCOUNT_LEVEL, TAB_RECEIPTS_MAX, Tab
 from bitebyte.domain.billing.tab_writer import TabWriter, chosen, tab_full
 from bitebyte.domain.billing.till_requests import TillRequest
@@ -29,30 +30,35 @@ def apply_credit(books: TabWriter, request: TillRequest, tab: Tab) -> Tab:
     Returns the stored tab. Skips a tab with too many receipts, whose way out is a move."""
     if not has_level(books.changes, ON_ACCOUNT_LEVEL) or len(tab.payments) >= TAB_RECEIPTS_MAX:
         return tab
-    amounts = set_off_amounts(tab, credit_of(tab))
-    return _reallocate(books, request, tab, amounts) if amounts else tab
+    return reallocate(books, request, tab, set_off_amounts(tab, credit_of(tab)))
 
 
 def make_fully_due(books: TabWriter, request: TillRequest, tab: Tab, numbers: Sequence[int]) -> Tab:
-    """Moves part payments from these charges to the tab's others, as far as those are unpaid, with
-    a receipt for zero. Returns the stored tab. Raises `Refusal`."""
+    """Moves part payments from these charges to the tab's others, as far as those are unpaid.
+    Returns the stored tab. Raises `Refusal`."""
     if not (numbers and has_level(books.changes, ON_ACCOUNT_LEVEL)):
         return tab
-    unpaid = tab.unpaid()
-    paid = {number: tab.line(number).paid for number in chosen(tab, unpaid, numbers)}
-    others = {number: due for number, due in tab.dues().items() if number not in paid}
-    moved_minor = min(total_of(paid), total_of(others))
-    if moved_minor <= 0:
+    return reallocate(books, request, tab, shift_away(tab, chosen(tab, tab.unpaid(), numbers)))
+
+
+def cover_in_turn(
+    books: TabWriter, request: TillRequest, tab: Tab, groups: Sequence[Iterable[int]]
+) -> Tab:
+    """Lets custom amounts cover one group of charges after another, so that the later groups are
+    due in full. Takes and returns a stored tab. Raises `Refusal`."""
+    if not has_level(books.changes, ADJUSTMENTS_LEVEL):
         return tab
-    if len(tab.payments) >= TAB_RECEIPTS_MAX:
-        raise tab_full()
-    amounts = {number: -part for number, part in tab.share_of(paid, moved_minor).items()}
-    return _reallocate(books, request, tab, amounts | tab.share_of(others, moved_minor))
+    return adjust(books, request, tab, shift_in_turn(tab, groups))
 
 
-def _reallocate(
+def reallocate(
     books: TabWriter, request: TillRequest, tab: Tab, amounts: Mapping[int, Amount]
 ) -> Tab:
+    """Books an adjustment, or below its level a payment of zero. Raises `Refusal`."""
+    if not amounts or has_level(books.changes, ADJUSTMENTS_LEVEL):
+        return adjust(books, request, tab, amounts)
+    if len(tab.payments) >= TAB_RECEIPTS_MAX:
+        raise tab_full()
     payment = zero_payment(books, request, tab)
     issue(books, payment, tab, draft_receipt(books, request, tab, amounts, payment.method))
     return books.tab(tab.id)

@@ -6,6 +6,7 @@ from typing import Any, Final
 from msgspec.structs import replace
 
 from bitebyte.domain.billing.amounts import Amount, round_cash, total_of
+from bitebyte.domain.billing.custom_amounts import ADJUSTMENTS_LEVEL, shift_away
 from bitebyte.domain.billing.receipt_lines import ITEMISING_LEVEL, itemised
 from bitebyte.domain.billing.tab import TAB_PAYMENTS_MAX, TAB_RECEIPTS_MAX, Tab, TabPayment
 from bitebyte.domain.billing.tab_writer import TabWriter, chosen, expect, expect_within, tab_full
@@ -77,6 +78,11 @@ def pay_tab(books: TabWriter, command: PayTab) -> Receipt:
         is_tip_alone or amount_minor != tab.balance_minor
     ):
         raise tab_full()
+    if command.lines and has_level(books.changes, ADJUSTMENTS_LEVEL):
+        dues = chosen(tab, tab.dues(), command.lines)
+        unpaid = [number for number, due in dues.items() if due.total_minor > 0]
+        shifts = shift_away(tab, unpaid, amount_minor - total_of(dues))
+        tab = adjust(books, command.request, tab, shifts)
     covered = covered_by(tab, amount_minor, command.lines)
     expect(covered or is_tip_alone or not tab.lines, "/amount_minor", "must be more than 0")
     is_cash = command.method == PaymentMethod.CASH
@@ -159,13 +165,6 @@ def issue(
     books: TabWriter, command: Command[Any], tab: Tab, receipt: Receipt, refund_of: str = ""
 ) -> Receipt:
     """Stores the receipt and updates the tab, till and audit log. Raises `Refusal` (till_full)."""
-    books.check_turnover()
-    if len(books.till.shift.sales) >= SALES_SUMS_MAX:
-        raise Refusal("till_full", "The taxes were changed too often. Close the till.")
-    lines = list(tab.lines)
-    for paid in receipt.lines:
-        line = tab.line(paid.number)
-        lines[paid.number - 1] = replace(line, paid=line.paid + paid.amount)
     payment = TabPayment(
         receipt.id,
         receipt.number,
@@ -176,15 +175,37 @@ def issue(
         refund_of,
     )
     printed = itemised(tab, receipt) if has_level(books.changes, ITEMISING_LEVEL) else receipt
-    books.changes.put(printed)
-    books.put_tab(replace(tab, lines=tuple(lines), payments=(*tab.payments, payment)))
-    books.put_shift(books.open_shift(receipt.business_day).with_receipt(receipt))
-    told = {"receipt_id": receipt.id, "number": receipt.number, "tab_id": tab.id}
-    books.changes.emit("receipt.issued", books.bar_id, told)
+    _book(books, replace(tab, payments=(*tab.payments, payment)), receipt, printed)
     said = {"method": receipt.method, "amount_minor": receipt.total_minor, "reason": receipt.reason}
     refunded = name_lines(books, tab, (one.number for one in receipt.lines if refund_of))
     audit(books, command, tab, tab.number, receipt=f"#{receipt.number}", **said, lines=refunded)
     return printed
+
+
+def adjust(books: TabWriter, request: TillRequest, tab: Tab, shifts: Mapping[int, Amount]) -> Tab:
+    """Moves money between the charges of a stored tab, and returns it as stored. A receipt records
+    the move, because it can change the tax. Raises `Refusal` (till_full)."""
+    if not shifts:
+        return tab
+    draft = draft_receipt(books, request, tab, shifts, tab.payments[-1].method)
+    receipt = replace(draft, is_adjustment=True)
+    _book(books, tab, receipt, receipt)
+    return books.tab(tab.id)
+
+
+def _book(books: TabWriter, tab: Tab, receipt: Receipt, printed: Receipt) -> None:
+    books.check_turnover()
+    if len(books.till.shift.sales) >= SALES_SUMS_MAX:
+        raise Refusal("till_full", "The taxes were changed too often. Close the till.")
+    lines = list(tab.lines)
+    for paid in receipt.lines:
+        line = tab.line(paid.number)
+        lines[paid.number - 1] = replace(line, paid=line.paid + paid.amount)
+    books.changes.put(printed)
+    books.put_tab(replace(tab, lines=tuple(lines)))
+    books.put_shift(books.open_shift(receipt.business_day).with_receipt(receipt))
+    told = {"receipt_id": receipt.id, "number": receipt.number, "tab_id": tab.id}
+    books.changes.emit("receipt.issued", books.bar_id, told)
 
 
 def find_receipt(books: TabWriter, receipt_id: str) -> Receipt:

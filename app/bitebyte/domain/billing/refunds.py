@@ -7,6 +7,7 @@ from typing import Annotated, Final
 from msgspec.structs import replace
 
 from bitebyte.domain.billing.amounts import NOTHING, Amount, round_cash, total_of
+from bitebyte.domain.billing.custom_amounts import ADJUSTMENTS_LEVEL
 from bitebyte.domain.billing.payments import draft_receipt, find_receipt, issue
 from bitebyte.domain.billing.tab import TAB_LINES_MAX, TAB_RECEIPTS_MAX, Tab, TabLineKind
 from bitebyte.domain.billing.tab_writer import TabWriter, chosen, expect, expect_within, tab_full
@@ -15,6 +16,7 @@ from bitebyte.domain.billing.till_requests import EMPTY_TILL_REQUEST, TillReques
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.results import Refusal
+from bitebyte.domain.kernel.roster import has_level
 
 
 class RefundPayment(Command[Receipt], frozen=True, gc=False, tag="refund_payment", kw_only=True):
@@ -45,10 +47,13 @@ def refund_payment(books: TabWriter, command: RefundPayment) -> Receipt:
     tab = books.tab(payment.tab_id)
     expect(command.reason, "/reason", "must say why")
     left_minor, tip_left_minor = tab.refundable(payment.id)
+    paid = _paid(tab)
+    if not command.lines and has_level(books.changes, ADJUSTMENTS_LEVEL):
+        paid = _sparing_others(tab, payment, command.amount_minor or left_minor)
     if not command.lines and command.amount_minor is None and command.tip_minor is None:
-        amounts, tip_minor = _all_of(tab, payment, left_minor), tip_left_minor
+        amounts, tip_minor = _all_of(tab, payment, paid, left_minor), tip_left_minor
     else:
-        amounts, tip_minor = _part_of(tab, payment, command), command.tip_minor or 0
+        amounts, tip_minor = _part_of(tab, payment, paid, command), command.tip_minor or 0
     back_minor = total_of(amounts) + tip_minor
     if total_of(amounts) > left_minor or tip_minor > tip_left_minor or not back_minor:
         raise _exceeds(payment)
@@ -108,6 +113,19 @@ def _paid(tab: Tab) -> dict[int, Amount]:
     return {n: line.paid for n, line in enumerate(tab.lines, 1) if line.paid.total_minor > 0}
 
 
+def _sparing_others(tab: Tab, payment: Receipt, amount_minor: int) -> dict[int, Amount]:
+    """Returns `_paid` without the charges that other payments settled, if the rest has enough. A
+    custom amount may have moved on from the charges on its receipt."""
+    paid, dues, own = _paid(tab), tab.dues(), payment.amounts()
+    rest = {
+        number: amount
+        for number, amount in paid.items()
+        if number in dues or own.get(number, NOTHING).total_minor >= amount.total_minor
+    }
+    has_credit = any(amount.total_minor < 0 for amount in own.values())
+    return paid if has_credit or total_of(rest) < amount_minor else rest
+
+
 def _own(payment: Receipt, paid: Mapping[int, Amount]) -> dict[int, Amount]:
     """Returns the part of each charge that this payment paid, capped by what is still paid."""
     return {
@@ -117,23 +135,27 @@ def _own(payment: Receipt, paid: Mapping[int, Amount]) -> dict[int, Amount]:
     }
 
 
-def _all_of(tab: Tab, payment: Receipt, left_minor: int) -> dict[int, Amount]:
+def _all_of(
+    tab: Tab, payment: Receipt, paid: Mapping[int, Amount], left_minor: int
+) -> dict[int, Amount]:
     set_off = {number: one for number, one in payment.amounts().items() if one.total_minor < 0}
-    mirrored = _own(payment, _paid(tab)) | set_off
+    mirrored = _own(payment, paid) | set_off
     if left_minor and total_of(mirrored) == left_minor:
         return mirrored
-    return _so_much(tab, payment, _paid(tab), left_minor)
+    return _so_much(tab, payment, paid, left_minor)
 
 
-def _part_of(tab: Tab, payment: Receipt, command: RefundPayment) -> dict[int, Amount]:
+def _part_of(
+    tab: Tab, payment: Receipt, paid: Mapping[int, Amount], command: RefundPayment
+) -> dict[int, Amount]:
     if len(tab.payments) >= TAB_RECEIPTS_MAX or len(tab.lines) > TAB_LINES_MAX:
         raise tab_full()
     expect_within(command.tip_minor or 0, "/tip_minor")
     least_minor = 0 if command.tip_minor else 1
     if command.lines and command.amount_minor is None:
-        return chosen(tab, _own(payment, _paid(tab)), command.lines)
+        return chosen(tab, _own(payment, paid), command.lines)
     expect_within(command.amount_minor or 0, "/amount_minor", least_minor)
-    return _so_much(tab, payment, chosen(tab, _paid(tab), command.lines), command.amount_minor or 0)
+    return _so_much(tab, payment, chosen(tab, paid, command.lines), command.amount_minor or 0)
 
 
 def _so_much(

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from bitebyte.domain.bars.membership import is_member
 from bitebyte.domain.bars.tables import FloorPlan
 from bitebyte.domain.billing.amounts import NOTHING, Amount, total_of
-from bitebyte.domain.billing.on_account import apply_credit, make_fully_due
+from bitebyte.domain.billing.on_account import apply_credit, cover_in_turn, make_fully_due
 from bitebyte.domain.billing.parties import leave_table
 from bitebyte.domain.billing.tab import (
     ORDER_TABS_MAX,
@@ -154,6 +154,9 @@ def move_tab_lines(books: TabWriter, command: MoveTabLines) -> Tab:
     to = books.require_open_tab(command.to_tab_id) if command.to_tab_id else _beside(books, tab)
     tab = apply_credit(books, command.request, tab)
     tab = make_fully_due(books, command.request, tab, command.lines)
+    if not command.lines:
+        # A custom amount stays behind with the oldest drinks, so at most one drink is divided.
+        tab = cover_in_turn(books, command.request, tab, [[number] for number in tab.unpaid()])
     amounts = chosen(tab, tab.unpaid(), command.lines)
     if not command.lines:
         tab, to = replace(tab, merged_into=to.id), _unnumbered(to)
@@ -173,7 +176,10 @@ def split_tab(books: TabWriter, command: SplitTab) -> Tab:
         raise Refusal("tab_changed", "The tab has changed since you read it. Look again.")
     tab = apply_credit(books, command.request, tab)
     balance_minor, first = tab.balance_minor, books.till.tab_number_last + 1
-    tab = _split_evenly(books, tab, command.parts) if command.parts else _by_person(books, tab)
+    if command.parts:
+        tab = _split_evenly(books, tab, command.parts)
+    else:
+        tab = _by_person(books, command.request, tab)
     to = ", ".join(f"#{number}" for number in range(first, books.till.tab_number_last + 1))
     audit(books, command, tab, tab.number, to=to, amount_minor=balance_minor - tab.balance_minor)
     return books.put_tab(tab)
@@ -192,14 +198,22 @@ def _split_evenly(books: TabWriter, tab: Tab, parts: int) -> Tab:
     return _numbered(books, tab, 1, parts)
 
 
-def _by_person(books: TabWriter, tab: Tab) -> Tab:
+def _unpaid_by_person(tab: Tab) -> dict[str, dict[int, Amount]]:
     people = dict[str, dict[int, Amount]]()
     for number, due in tab.unpaid().items():
         people.setdefault(tab.line(number).customer_id, {})[number] = due
+    return people
+
+
+def _by_person(books: TabWriter, request: TillRequest, tab: Tab) -> Tab:
+    people = _unpaid_by_person(tab)
     is_possible = 2 <= len(people) <= SPLIT_PARTS_MAX
     expect(is_possible, "/by", f"needs 2 to {SPLIT_PARTS_MAX} people who owe something")
     # Manual charges belong to no customer, so they stay on the original tab.
-    del people["" if "" in people else next(iter(people))]
+    staying_id = "" if "" in people else next(iter(people))
+    tab = cover_in_turn(books, request, tab, [people.pop(staying_id), *people.values()])
+    people = _unpaid_by_person(tab)
+    people.pop(staying_id, None)
     # The guests' names tell the parts apart, unless the tab has a name of its own.
     count = len(people) + 1 if tab.name else 0
     tab = _numbered(books, tab, 1, count)

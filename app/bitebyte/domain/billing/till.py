@@ -1,7 +1,7 @@
 """The rows for the till, receipts and daily reports. A report is the sum of its receipts."""
 
 import enum
-from typing import ClassVar, Final
+from typing import Annotated, ClassVar, Final
 
 import msgspec
 
@@ -9,6 +9,7 @@ from bitebyte.domain.billing.amounts import NOTHING, Amount, Tax
 from bitebyte.domain.billing.settings import Seller
 from bitebyte.domain.billing.tab import TabLineKind
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.optional_fields import Since
 
 CASH_MOVEMENTS_MAX: Final = 200
 """The limit per shift, since cash movements are stored in the till's row."""
@@ -81,6 +82,8 @@ class Receipt(Entity, frozen=True, array_like=True, gc=False):
     refund_of_number: int = 0
     reason: str = ""
     certification: str = ""
+    is_adjustment: Annotated[bool, Since(17)] = False
+    """Whether it only moves money between the tab's charges. It is not among the tab's payments."""
 
     @property
     def key(self) -> Key:

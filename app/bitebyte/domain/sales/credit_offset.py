@@ -2,8 +2,8 @@
 
 A tab gains credit when a drink is removed that is paid, or that a custom amount was spread over. A
 zero-amount receipt (the *set-off*) moves the sale and its tax to the drinks that the guest is still
-charged for. It is issued when a partly paid drink is comped or voided, and whenever a swap, an
-order or a refund brings the balance to zero, since no payment will follow that could do the same.
+charged for. It is issued when a partly paid drink is removed, and whenever a swap, an order or
+a refund brings the balance to zero, since no payment will follow that could do the same.
 """
 
 from typing import Any, Final
@@ -11,13 +11,14 @@ from typing import Any, Final
 from msgspec.structs import replace
 
 from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.billing.custom_amounts import ADJUSTMENTS_LEVEL
 from bitebyte.domain.billing.manual_charges import CorrectTab
-from bitebyte.domain.billing.on_account import credit_of, set_off_amounts, zero_payment
-from bitebyte.domain.billing.payments import PayTab, draft_receipt, issue, pay_tab
-from bitebyte.domain.billing.tab import ON_ACCOUNT_LEVEL, TAB_RECEIPTS_MAX, Tab
+from bitebyte.domain.billing.on_account import credit_of, reallocate, set_off_amounts, zero_payment
+from bitebyte.domain.billing.payments import PayTab, pay_tab
+from bitebyte.domain.billing.tab import ON_ACCOUNT_LEVEL, Tab
 from bitebyte.domain.billing.tab_storage import find_summary, find_tab, reads_tabs
 from bitebyte.domain.billing.tab_summary import TabSummary
-from bitebyte.domain.billing.tab_writer import TabWriter, expect, tab_full
+from bitebyte.domain.billing.tab_writer import TabWriter, expect
 from bitebyte.domain.billing.till import Receipt
 from bitebyte.domain.billing.till_requests import TillRequest
 from bitebyte.domain.kernel.changeset import Changeset
@@ -34,6 +35,7 @@ from bitebyte.domain.sales.ledger_posting import sales_entries
 SET_OFF_LEVEL: Final = 9
 
 _WRITING_TABS: Final[frozenset[Area]] = frozenset({"tab", "order", "order_transition", "stock"})
+_ENDING_ORDERS: Final[frozenset[Area]] = frozenset({"order_transition", "stock"})
 
 
 def with_set_off(handling: HandlerSpec) -> HandlerSpec:
@@ -44,7 +46,7 @@ def with_set_off(handling: HandlerSpec) -> HandlerSpec:
     def apply(view: View, command: Any) -> Applied[Any]:
         applied = handling.apply(view, command)
         for row in applied.changes:
-            if type(row) is TabSummary and _may_need_set_off(view, command, row):
+            if type(row) is TabSummary and _may_need_set_off(view, command, row, handling.area):
                 applied = _set_off(view, command, applied, row.id)
         return applied
 
@@ -59,21 +61,21 @@ def with_set_off(handling: HandlerSpec) -> HandlerSpec:
     return replace(handling, apply=apply, reads=reads)
 
 
-def _may_need_set_off(view: View, command: Command[Any], tab: TabSummary) -> bool:
+def _may_need_set_off(view: View, command: Command[Any], tab: TabSummary, area: Area) -> bool:
     if not (tab.payment_count and tab.is_open):
         return False
     if not tab.balance_minor:
         return has_level(view, SET_OFF_LEVEL)
+    if area in _ENDING_ORDERS and has_level(view, ADJUSTMENTS_LEVEL):
+        return True
     edits = command.changes if isinstance(command, EditOrder) else ()
     is_void = any(edit.action in {EditAction.VOID, EditAction.SET_QUANTITY} for edit in edits)
     return (is_void or isinstance(command, CorrectTab)) and has_level(view, ON_ACCOUNT_LEVEL)
 
 
-def _pay_from_credit(books: TabWriter, payment: PayTab) -> Receipt:
+def _pay_from_credit(books: TabWriter, payment: PayTab) -> Receipt | Tab:
     """Pays as much of the tab as its credit covers. Raises `Refusal` if that is nothing."""
     tab = books.tab(payment.tab_id)
-    if not tab.balance_minor:
-        return pay_tab(books, payment)
     # A drink that was paid in full keeps its payment for now, because its guest may want that back.
     removed_minor = {line.corrects: -line.amount.total_minor for line in tab.lines}
     credit = {
@@ -81,12 +83,14 @@ def _pay_from_credit(books: TabWriter, payment: PayTab) -> Receipt:
         for number, paid in credit_of(tab).items()
         if paid.total_minor != removed_minor.get(number)
     }
-    amounts = set_off_amounts(tab, credit)
+    if tab.balance_minor:
+        amounts = set_off_amounts(tab, credit)
+    elif credit and has_level(books.changes, ADJUSTMENTS_LEVEL):
+        amounts = tab.dues()
+    else:
+        return pay_tab(books, payment)  # The guest gets a receipt for an exchange of paid drinks.
     expect(amounts, "/tab_id", "must have both credit and unpaid charges")
-    if len(tab.payments) >= TAB_RECEIPTS_MAX:
-        raise tab_full()
-    receipt = draft_receipt(books, payment.request, tab, amounts, payment.method)
-    return issue(books, payment, tab, receipt)
+    return reallocate(books, payment.request, tab, amounts)
 
 
 def _set_off(view: View, command: Command[Any], applied: Applied[Any], tab_id: str) -> Applied[Any]:

@@ -50,9 +50,10 @@ def sales_entries(view: View, command: Any, applied: Applied[Any]) -> Iterator[S
         return _products_by_line_name(require(after, Order, order_id))
 
     amounts = defaultdict[tuple[int, str, str, bool], list[Amount]](list)
+    adjustments = [row for row in applied.changes if isinstance(row, Receipt) and row.is_adjustment]
     for tab in tabs:
         before = find_tab(view, tab.id) if tab.number <= till.tab_number_last else None
-        for number, kind, amount, charge in _postings(after, before, tab):
+        for number, kind, amount, charge in _postings(after, before, tab, adjustments):
             if not amount.total_minor:
                 continue  # A receipt also lists comped drinks, whose orders need not be loaded.
             product_id = ""
@@ -83,7 +84,9 @@ def _products_by_line_name(order: Order) -> dict[str, str]:
     return removed | {line.full_name: line.product_id for line in order.lines}
 
 
-def _postings(after: View, before: Tab | None, tab: Tab) -> Iterator[_Posting]:
+def _postings(
+    after: View, before: Tab | None, tab: Tab, adjustments: list[Receipt]
+) -> Iterator[_Posting]:
     line_count, payment_count = (len(before.lines), len(before.payments)) if before else (0, 0)
     written = tab.lines[line_count:]
     is_on_account = has_level(after, ON_ACCOUNT_LEVEL)
@@ -98,8 +101,8 @@ def _postings(after: View, before: Tab | None, tab: Tab) -> Iterator[_Posting]:
             yield _Posting(0, _CORRECTIONS[line.kind], amount, charge)
     refunded = {line.corrects for line in written if line.kind == TabLineKind.REFUND}
     undone = {line.corrects for line in written if line.kind == TabLineKind.CALLED_OFF}
-    for payment in tab.payments[payment_count:]:
-        receipt = require(after, Receipt, payment.receipt_id)
+    paid = [require(after, Receipt, payment.receipt_id) for payment in tab.payments[payment_count:]]
+    for receipt in [receipt for receipt in adjustments if receipt.tab_id == tab.id] + paid:
         yield from _of_receipt(after, tab, receipt, refunded, undone)
 
 

@@ -5,6 +5,8 @@ from typing import Final
 from msgspec.structs import replace
 
 from bitebyte.domain.bars.membership import BarMember, is_member, refuse_unless_owner
+from bitebyte.domain.billing.custom_amounts import ADJUSTMENTS_LEVEL
+from bitebyte.domain.billing.on_account import make_fully_due
 from bitebyte.domain.billing.payments import find_receipt
 from bitebyte.domain.billing.refunds import RefundPayment, refund_payment
 from bitebyte.domain.billing.tab import OrderTabs, Tab
@@ -25,6 +27,7 @@ from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, with_extra_reads
 from bitebyte.domain.kernel.results import Refusal, Refused
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.orders.guest_orders import give_back_to_guest
 from bitebyte.domain.orders.open_order_limit import uncount_order
@@ -152,6 +155,9 @@ def _refund(books: TabWriter, command: UndoSale) -> list[Receipt]:
         )
         if not _is_only_for(tab, command.order_id):
             # Refund only this order's lines; the tip and the other drinks stay paid.
+            if has_level(books.changes, ADJUSTMENTS_LEVEL):
+                unpaid = [n for n in tab.unpaid() if tab.line(n).order_id == command.order_id]
+                tab = make_fully_due(books, command.request, tab, unpaid)
             paid = _paid_minor(tab, command.order_id)
             amount_minor = min(sum(paid.values()), tab.refundable(receipt_id)[0])
             refund = replace(refund, lines=tuple(paid), amount_minor=amount_minor)

@@ -61,6 +61,8 @@ def local_time(at_ms: int, timezone: str) -> datetime.datetime:
 
 def title_of(receipt: Receipt) -> str:
     """Returns the title. Australia requires tax invoices and adjustment notes to be so labelled."""
+    if receipt.is_adjustment:
+        return "Tax adjustment"
     if receipt.seller.country == "AU" and any(line.taxes for line in receipt.lines):
         return "Adjustment note" if receipt.refund_of_number else "Tax invoice"
     return "Refund" if receipt.refund_of_number else "Receipt"
@@ -109,7 +111,8 @@ def _blocks(receipt: Receipt) -> list[list[tuple[str, int]]]:
         ("Tip", receipt.tip_minor),
         ("Cash rounding", receipt.rounding_minor),
     ]
-    paid = [(f"Total {receipt.currency}, {receipt.method}", receipt.total_minor)]
+    method = "" if receipt.is_adjustment else f", {receipt.method}"
+    paid = [(f"Total {receipt.currency}{method}", receipt.total_minor)]
     if receipt.tendered_minor:
         paid += [("Given", receipt.tendered_minor), ("Change", change_minor)]
     taxes = list[tuple[str, int]]()

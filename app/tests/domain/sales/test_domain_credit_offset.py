@@ -292,7 +292,7 @@ def test_split_by_person_shares_only_what_is_due_on_a_tab_with_credit() -> None:
     scene = cancelled_after_a_custom_amount()
     scene.on(1, ChargeTab, kind="extra", name="Olives", price_minor=25)
     scene.split(0)
-    assert scene.balances == [11, 464]
+    assert scene.balances == [0, 475]
 
 
 def test_refunding_a_voided_drink_that_was_paid_in_full_leaves_the_others_due() -> None:

@@ -59,7 +59,8 @@ def _without_card(text: str) -> str:
 
 class NewPayment(RequestModel):
     """`amount_minor` is deducted from the tab, before tip and rounding; a negative amount pays out
-    deposits. `lines` limits the payment to those charges. `payments_seen` is the length of the
+    deposits. `lines` limits the payment to those charges, which cost their `standing_minor` even
+    after a custom amount, up to the balance. `payments_seen` is the length of the
     tab's `payments` when the money was taken. `tendered_minor` is the cash tendered. `reference` is
     the terminal or bank reference, never a card number. `billed_to` is printed as the buyer."""
 

@@ -46,6 +46,8 @@ class TabLineAnswer(TypedDict):
 
     `price_minor` is the menu price; `total_minor` always includes tax. For a charge,
     `standing_minor` is the amount after corrections, and `due_minor` is that minus `paid_minor`.
+    Those two include a share of any custom amount, for tax only: while `due_minor` is positive,
+    the charge costs `standing_minor`, up to the tab's balance.
     `is_share`: part of a serving. `other_tab_id`: the tab it was moved to or from.
     """
 
@@ -132,11 +134,13 @@ class ReceiptItemAnswer(TypedDict):
 
 class ReceiptAnswer(TypedDict):
     """`amount_minor` is the item prices plus `added_tax_minor`. `total_minor`, the amount paid,
-    adds tip and rounding. All are negative in a refund. `title` is in English."""
+    adds tip and rounding. All are negative in a refund. `title` is in English. `is_adjustment`:
+    no payment, but a move of a custom amount and its tax between the tab's charges."""
 
     id: str
     number: int
     title: str
+    is_adjustment: bool
     refund_of_number: int | None
     report_number: int
     tab_id: str
@@ -263,6 +267,7 @@ def receipt_answer(seen: Seen[Any], one: Receipt | None = None) -> ReceiptAnswer
         "id": receipt.id,
         "number": receipt.number,
         "title": title_of(receipt),
+        "is_adjustment": receipt.is_adjustment,
         "refund_of_number": receipt.refund_of_number or None,
         "report_number": receipt.report_number,
         "tab_id": receipt.tab_id,

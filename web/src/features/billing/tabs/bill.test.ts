@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Tab } from "./api";
-import { billOf, payableOf, removableOf, unpaidLines } from "./bill";
+import { billOf, payableOf, unpaidLines } from "./bill";
 
 it("does not call a drink paid if the rest of it was written off", () => {
   const drink = { kind: "drink", name: "Sour", corrects: null, price_minor: 900, due_minor: 0 };
@@ -22,5 +22,5 @@ it("asks no more for a drink than the tab needs after a partly paid one was canc
   ];
   const tab = { lines, balance_minor: 450 } as Tab;
   expect(unpaidLines(tab).map(({ number }) => number)).toEqual([2, 3]);
-  expect([payableOf(tab, [2]), payableOf(tab, [3]), removableOf(tab, [2])]).toEqual([450, 325, 450]);
+  expect([payableOf(tab, [2]), payableOf(tab, [3])]).toEqual([450, 450]);
 });

@@ -52,21 +52,23 @@ export function dueLines(tab: Pick<Tab, "lines">): Line[] {
   return tab.lines.filter((line) => line.corrects === null && line.due_minor !== 0);
 }
 
-function dueOf(tab: Pick<Tab, "lines">, numbers: readonly number[]): number {
-  return sumOf(tab.lines, (line) => (numbers.includes(line.number) ? line.due_minor : 0));
-}
+/** A charge's price after corrections. A custom amount pays for no particular drink, and so does not lower it. */
+export const priceOf = (line: Line): number => line.standing_minor;
 
 /** Returns the charges that can be paid, moved or taken off. A removed drink only holds credit. */
 export function unpaidLines(tab: Pick<Tab, "lines">): Line[] {
   return dueLines(tab).filter((line) => line.due_minor > 0 || line.kind === "deposit_return");
 }
 
-/** Returns what is due for these lines, but no more than the tab still needs after its credit. */
-export function payableOf(tab: Pick<Tab, "lines">, numbers: readonly number[]): number {
+/** Returns what paying, moving or writing off these lines takes off the tab: their prices, up to the amount due. */
+export function payableOf(tab: Pick<Tab, "lines" | "balance_minor">, numbers: readonly number[]): number {
+  const picked = unpaidLines(tab).filter((line) => numbers.includes(line.number));
+  // Returned deposits that are not picked stay on the tab, and are paid out later.
   const needed = sumOf(dueLines(tab), (line) =>
     line.kind === "deposit_return" && !numbers.includes(line.number) ? 0 : line.due_minor,
   );
-  return Math.min(dueOf(tab, numbers), Math.max(0, needed));
+  const due = sumOf(picked, (line) => line.due_minor);
+  return Math.max(Math.min(due, Math.max(0, needed)), Math.min(sumOf(picked, priceOf), tab.balance_minor));
 }
 
 /** Returns the lines without those that were moved to another tab. All other corrections stay visible. */
@@ -106,13 +108,4 @@ export function billOf(tab: Tab, { isForGuest }: { isForGuest: boolean }): Block
     { label: tab.balance_minor < 0 ? t`Refund due` : t`Amount due`, minor: Math.abs(tab.balance_minor), isSum: true },
   ];
   return [{ rows: items }, { rows: sums }];
-}
-
-/** A line's price, including the share that a custom amount has paid. */
-export const priceOf = (line: Line): number => line.standing_minor;
-
-/** Returns what moving or writing off these lines takes off the tab: their prices, as far as the tab is unpaid. */
-export function removableOf(tab: Tab, numbers: readonly number[]): number {
-  const prices = sumOf(tab.lines, (line) => (numbers.includes(line.number) ? priceOf(line) : 0));
-  return Math.max(payableOf(tab, numbers), Math.min(prices, tab.balance_minor));
 }

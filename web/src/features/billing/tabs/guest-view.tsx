@@ -9,7 +9,7 @@ import { formatMoney } from "~/lib/money";
 import { formatDay } from "~/lib/time";
 import { sumOf } from "./amounts";
 import { useLiveBooks, usePages, useTerms, type Tab, type Terms } from "./api";
-import { billOf, dueLines } from "./bill";
+import { billOf, priceOf, unpaidLines } from "./bill";
 import { AskForBill } from "./bill-requests";
 import { BookingForm } from "./parts/fields";
 import { Figures } from "./parts/figures";
@@ -61,7 +61,7 @@ export function GuestView({ bar }: { bar: string }) {
 function OwnTab({ bar, tab, terms }: OwnTabProps) {
   const [way, setWay] = useState<Way | null>(null);
   const [receiptId, setReceiptId] = useState<string | null>(null);
-  const mineMinor = sumOf(dueLines(tab), (line) => (line.is_mine ? line.due_minor : 0));
+  const mineMinor = sumOf(unpaidLines(tab), (line) => (line.is_mine ? priceOf(line) : 0));
   const amount = formatMoney(mineMinor, tab.currency);
   const { number } = tab;
   return (

@@ -7,7 +7,7 @@ import { Search } from "~/components/staff/filter-bar";
 import { Stepper } from "~/components/stepper";
 import { formatMoney } from "~/lib/money";
 import { useBooking, useOpenTabs, read, type Tab } from "../api";
-import { priceOf, removableOf } from "../bill";
+import { payableOf } from "../bill";
 import { BookingForm, Check, Chips, TextField } from "../parts/fields";
 import { LargeFigure } from "../parts/figures";
 import { LinePicker } from "../parts/line-picker";
@@ -94,8 +94,8 @@ export function SplitForm({ bar, tab, onChanged }: ChangeProps) {
       )}
       {by === "lines" && (
         <>
-          <LinePicker tab={tab} minorOf={priceOf} value={lines} onChange={setLines} />
-          <LargeFigure label={t`New tab`} minor={removableOf(tab, lines)} currency={tab.currency} />
+          <LinePicker tab={tab} value={lines} onChange={setLines} />
+          <LargeFigure label={t`New tab`} minor={payableOf(tab, lines)} currency={tab.currency} />
         </>
       )}
       {by === "person" && <p>{t`Each guest gets a separate tab for their own orders.`}</p>}
@@ -133,7 +133,7 @@ export function MoveForm({ bar, tab, onChanged }: ChangeProps) {
         ]}
         onChange={setPart}
       />
-      {part === "lines" && <LinePicker tab={tab} minorOf={priceOf} value={lines} onChange={setLines} />}
+      {part === "lines" && <LinePicker tab={tab} value={lines} onChange={setLines} />}
       {/* Pressing Enter in the search must not submit the form and merge the tabs. */}
       <div role="presentation" onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}>
         <Search label={t`Name, table or number`} value={search} onChange={setSearch} />

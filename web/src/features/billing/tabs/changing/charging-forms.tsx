@@ -9,7 +9,7 @@ import { formatMoney, moneyForField } from "~/lib/money";
 import { useIsOwner } from "~/lib/session";
 import { parseMoney, sumOf } from "../amounts";
 import { useBooking, type Terms } from "../api";
-import { dueLines, payableOf, priceOf, removableOf } from "../bill";
+import { dueLines, payableOf, priceOf } from "../bill";
 import { BookingForm, Chips, MoneyField, TextField } from "../parts/fields";
 import { LinePicker } from "../parts/line-picker";
 import styles from "../tabs.module.css";
@@ -83,19 +83,31 @@ export function CorrectionForm({ bar, tab, onChanged }: ChangeProps) {
   const amount_minor = kind === "discount" ? parseMoney(amount, tab.currency) : null;
   const body = { kind, reason, amount_minor, lines: part === "all" ? null : lines };
   const booking = useBooking(bar, (headers) => correctTab({ path: { bar, tab_id: tab.id }, headers, body }), onChanged);
-  const goods = dueLines(tab).flatMap((line) => (line.kind !== "deposit" && line.due_minor > 0 ? line.number : []));
-  const dueMinor = part === "all" ? payableOf(tab, goods) : removableOf(tab, lines);
+  const goods = dueLines(tab).filter((line) => line.kind !== "deposit" && line.due_minor > 0);
+  const picked = part === "all" ? goods : tab.lines.filter(({ number }) => lines.includes(number));
+  const payableMinor = payableOf(
+    tab,
+    picked.map(({ number }) => number),
+  );
+  const dueMinor =
+    part === "all"
+      ? Math.min(
+          payableMinor,
+          sumOf(goods, (line) => line.due_minor),
+        )
+      : payableMinor;
   const due = formatMoney(dueMinor, tab.currency);
   const isTooMuch = kind === "discount" && (amount_minor ?? 0) > dueMinor;
   const mayRefund = part === "lines" && (kind === "treat" || kind === "void");
-  const picked = mayRefund ? tab.lines.filter(({ number }) => lines.includes(number)) : [];
-  const refundMinor = picked.some((line) => priceOf(line) > line.due_minor)
-    ? sumOf(picked, priceOf) - tab.balance_minor
-    : 0;
+  const refundMinor =
+    mayRefund && picked.some((line) => priceOf(line) > line.due_minor) ? sumOf(picked, priceOf) - tab.balance_minor : 0;
   const refund = formatMoney(refundMinor, tab.currency);
   const needsOwner = !useIsOwner(bar) && refundMinor > 0;
   const share = (percent: number) =>
-    [moneyForField(Math.round((dueMinor * percent) / 100), tab.currency), formatPercent(percent)] as const;
+    [
+      moneyForField(Math.round((sumOf(picked, priceOf) * percent) / 100), tab.currency),
+      formatPercent(percent),
+    ] as const;
   const reasons = [t`Regular guest`, t`Birthday`, t`Complaint`];
   return (
     <BookingForm
@@ -113,7 +125,7 @@ export function CorrectionForm({ bar, tab, onChanged }: ChangeProps) {
         ]}
         onChange={setPart}
       />
-      {part === "lines" && <LinePicker tab={tab} minorOf={priceOf} value={lines} onChange={setLines} />}
+      {part === "lines" && <LinePicker tab={tab} value={lines} onChange={setLines} />}
       {refundMinor > 0 && (
         <Notice tone="warn">
           {t`This leaves a refund of ${refund} due.`} {needsOwner && t`Only an owner can do that.`}

@@ -3,7 +3,7 @@ import { Hint } from "~/components/staff/section";
 import { Stepper } from "~/components/stepper";
 import { formatMoney } from "~/lib/money";
 import type { Tab } from "../api";
-import { groupLines, unpaidLines, type Line } from "../bill";
+import { groupLines, priceOf, unpaidLines, type Line } from "../bill";
 import styles from "../tabs.module.css";
 import { joinParts, nameItem } from "../words";
 
@@ -11,17 +11,15 @@ interface LinePickerProps {
   tab: Tab;
   /** The lines to choose from. The default is the lines with an amount due. */
   lines?: Line[];
-  /** The amount to show for a line. The default is what is due, or else what was paid. */
+  /** The amount to show for a line. The default is its price. */
   minorOf?(line: Line): number;
   /** The numbers of the selected lines. */
   value: number[];
   onChange(numbers: number[]): void;
 }
 
-const dueOrPaid = (line: Line) => line.due_minor || line.paid_minor;
-
 /** Selects individual servings on a tab, such as two of three Negronis. */
-export function LinePicker({ tab, lines = unpaidLines(tab), minorOf = dueOrPaid, value, onChange }: LinePickerProps) {
+export function LinePicker({ tab, lines = unpaidLines(tab), minorOf = priceOf, value, onChange }: LinePickerProps) {
   return (
     <ul className={styles.list}>
       {groupLines(lines).map((group) => {

@@ -96,7 +96,7 @@ export function withPendingPayments(tab: Tab, payments: readonly Taken[]): Tab {
   const waiting = waitingFor(tab, payments).map(({ body }) => body);
   const dueOf = (numbers: number[]) => sumOf(numbers, (number) => tab.lines[number - 1]?.due_minor ?? 0);
   const paid = new Set(
-    waiting.flatMap(({ lines, amount_minor }) => (lines && dueOf(lines) === amount_minor ? lines : [])),
+    waiting.flatMap(({ lines, amount_minor }) => (lines && dueOf(lines) <= amount_minor ? lines : [])),
   );
   const settle = (line: Tab["lines"][number]) =>
     paid.has(line.number) ? { ...line, due_minor: 0, paid_minor: line.standing_minor } : line;

@@ -6,7 +6,8 @@ import { textRows, unlessZero, type Block } from "../parts/figures";
 import { formatMoment, joinParts, nameItem, nameMethod, nameReceipt, nameTax, numberTab } from "../words";
 
 /** A title that the law of the place prescribes, such as Australia's "Tax invoice", is not translated. */
-export function titleOf({ title, number, refund_of_number }: ReceiptAnswer): string {
+export function titleOf({ title, number, refund_of_number, is_adjustment }: ReceiptAnswer): string {
+  if (is_adjustment) return t`Tax adjustment ${number}`;
   return ["Receipt", "Refund"].includes(title) ? nameReceipt(number, refund_of_number !== null) : `${title} ${number}`;
 }
 
@@ -44,7 +45,11 @@ export function blocksOf(receipt: ReceiptAnswer, timeZone: string): Block[] {
       rows: textRows(when, number !== null && t`Original receipt ${number}`, receipt.billed_to),
     },
     { rows: items },
-    { rows: sums },
+    {
+      rows: receipt.is_adjustment
+        ? textRows(t`An earlier payment now counts towards other items. No money changed hands.`)
+        : sums,
+    },
     {
       rows: receipt.taxes.flatMap((tax) => [
         taxRow(tax, receipt.currency, letterOf(tax)),

@@ -6,7 +6,7 @@ import { FieldRow } from "~/components/staff/form";
 import { Loaded } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { moneyForField } from "~/lib/money";
-import { parseMoney } from "../amounts";
+import { parseMoney, sumOf } from "../amounts";
 import { useBooking, useTab, type Tab } from "../api";
 import { BookingForm, Check, Chips, MoneyField, TextField } from "../parts/fields";
 import { LargeFigure } from "../parts/figures";
@@ -32,19 +32,25 @@ function RefundForm({ bar, receipt, tab, onRefunded }: RefundingProps & { tab: T
   const { refundable_minor = 0, refundable_tip_minor = 0 } =
     tab.payments.find((one) => one.receipt_id === receipt.id) ?? {};
   const owedMinor = Math.min(-tab.balance_minor, refundable_minor);
+  const covered = tab.lines.filter(
+    (line) => line.paid_minor > 0 && receipt.items.some((item) => item.lines.includes(line.number)),
+  );
+  const paid = covered.filter((line) => line.due_minor <= 0);
   const [part, setPart] = useState<"all" | "lines" | "amount">(owedMinor > 0 ? "amount" : "all");
   const [lines, setLines] = useState<number[]>([]);
   const [amount, setAmount] = useState(owedMinor > 0 ? moneyForField(owedMinor, currency) : "");
   const [tip, setTip] = useState("");
   const [reason, setReason] = useState("");
-  const [isOwedAgain, setIsOwedAgain] = useState(false);
+  // A custom amount that goes back is due again, unless the owner chooses to lower the bill instead.
+  const [isOwedAgain, setIsOwedAgain] = useState(tab.balance_minor > 0 && paid.length < covered.length);
   const [isInCash, setIsInCash] = useState(false);
   const typed = { amount_minor: parseMoney(amount, currency) ?? 0, tip_minor: parseMoney(tip, currency) ?? 0 };
+  const pickedMinor = sumOf(paid, (line) => (lines.includes(line.number) ? line.paid_minor : 0));
   const body = {
     reason,
     is_owed_again: isOwedAgain,
     in_cash: isInCash,
-    ...{ all: {}, lines: { lines }, amount: typed }[part],
+    ...{ all: {}, lines: { lines, amount_minor: Math.min(pickedMinor, refundable_minor) }, amount: typed }[part],
   };
   const booking = useBooking(
     bar,
@@ -52,9 +58,6 @@ function RefundForm({ bar, receipt, tab, onRefunded }: RefundingProps & { tab: T
     onRefunded,
   );
   const leftMinor = refundable_minor + refundable_tip_minor;
-  const paid = tab.lines.filter(
-    (line) => line.paid_minor > 0 && receipt.items.some((item) => item.lines.includes(line.number)),
-  );
   const isReady = { all: leftMinor, lines: lines.length, amount: typed.amount_minor + typed.tip_minor }[part] > 0;
   return (
     <BookingForm booking={booking} action={t`Issue refund`} isReady={isReady}>
@@ -68,12 +71,14 @@ function RefundForm({ bar, receipt, tab, onRefunded }: RefundingProps & { tab: T
         value={part}
         options={[
           ["all", t`Full amount`],
-          ["lines", t`By drink`],
+          ...(paid.length > 0 ? [["lines", t`By drink`] as const] : []),
           ["amount", t`Custom amount`],
         ]}
         onChange={setPart}
       />
-      {part === "lines" && <LinePicker tab={tab} lines={paid} value={lines} onChange={setLines} />}
+      {part === "lines" && (
+        <LinePicker tab={tab} lines={paid} minorOf={(line) => line.paid_minor} value={lines} onChange={setLines} />
+      )}
       {part === "amount" && (
         <FieldRow>
           <MoneyField

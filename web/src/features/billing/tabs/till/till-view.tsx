@@ -123,7 +123,7 @@ function Receipts({ bar, clock }: { bar: string; clock: BarClock }) {
             {receipts.map((receipt) => (
               <ListRow
                 key={receipt.id}
-                title={joinParts(titleOf(receipt), nameMethod(receipt.method))}
+                title={joinParts(titleOf(receipt), !receipt.is_adjustment && nameMethod(receipt.method))}
                 detail={joinParts(
                   numberTab(receipt.tab_number),
                   formatMoment(receipt.at, timezoneAt(clock, receipt.at)),
