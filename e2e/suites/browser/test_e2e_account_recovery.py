@@ -96,6 +96,21 @@ def test_command_line_reset_recovers_an_account_without_password_or_second_facto
     assert link.rpartition(".")[2] not in cluster.logs()
 
 
+def test_mistyped_address_is_corrected_without_a_mail_server(
+    person: Person, client: Client
+) -> None:
+    page, mistyped, email = person.page, "ada@exmaple.org", "corrected@example.org"
+    sign_up(client, mistyped)
+    page.goto("/sign-in")
+    submit(page, "Sign in", email=mistyped, password=PASSWORD)
+    page.wait_for_url(lambda url: "/sign-in" not in url)
+    page.goto("/profile")
+    page.get_by_text("Change email address").click()
+    submit(page, "Save email address", new_email=email, email_password=PASSWORD)
+    expect(page.get_by_text(f"Signed in as {email}")).to_be_visible()
+    expect_text_and_check_layout(person, f"sign in with {email}", "corrected-address")
+
+
 def test_admin_reset_link_lifts_the_sign_in_throttle_on_another_node(
     person: Person, client: Client, cluster: Cluster
 ) -> None:

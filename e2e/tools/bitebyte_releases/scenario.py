@@ -453,6 +453,8 @@ class Scenario:
         await self.ask("GET", "/api/v1/me", passed_s=2 * HOUR_S)
         gone = await self._sign_up("Dora", "customer")
         password = {"current_password": PASSWORD}
+        corrected = password | {"email": "dorothy@night-owl.example"}
+        await self.ask("POST", "/api/v1/me/email/change", corrected, token=gone)
         await self.ask("POST", "/api/v1/me/deletion", password, token=gone)
         changed = password | {"new_password": f"{PASSWORD}!"}
         await self.ask("PUT", "/api/v1/me/password", changed, token=self.regular)

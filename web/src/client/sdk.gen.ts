@@ -3241,7 +3241,8 @@ export const getEmail = <ThrowOnError extends boolean = false>(options?: Options
 /**
  * Change your e-mail address
  *
- * Mails a confirmation link to the new address. Nothing changes until you confirm it.
+ * Mails a confirmation link to the new address. Nothing changes until you confirm it. Without a
+ * mail server, the address changes at once and is unverified, or gets 409 `email_taken`.
  */
 export const changeEmail = <ThrowOnError extends boolean = false>(options: Options<ChangeEmailData, ThrowOnError>): RequestResult<ChangeEmailResponses, ChangeEmailErrors, ThrowOnError> => (options.client ?? client).post<ChangeEmailResponses, ChangeEmailErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {

@@ -4397,7 +4397,8 @@ export type NewCashMovement = {
  * NewPayment
  *
  * `amount_minor` is deducted from the tab, before tip and rounding; a negative amount pays out
- * deposits. `lines` limits the payment to those charges. `payments_seen` is the length of the
+ * deposits. `lines` limits the payment to those charges, which cost their `standing_minor` even
+ * after a custom amount, up to the balance. `payments_seen` is the length of the
  * tab's `payments` when the money was taken. `tendered_minor` is the cash tendered. `reference` is
  * the terminal or bank reference, never a card number. `billed_to` is printed as the buyer.
  */
@@ -7130,7 +7131,8 @@ export type RecallRequest = {
  * ReceiptAnswer
  *
  * `amount_minor` is the item prices plus `added_tax_minor`. `total_minor`, the amount paid,
- * adds tip and rounding. All are negative in a refund. `title` is in English.
+ * adds tip and rounding. All are negative in a refund. `title` is in English. `is_adjustment`:
+ * no payment, but a move of a custom amount and its tax between the tab's charges.
  */
 export type ReceiptAnswer = {
     /**
@@ -7173,6 +7175,10 @@ export type ReceiptAnswer = {
      * Id
      */
     id: string;
+    /**
+     * Is Adjustment
+     */
+    is_adjustment: boolean;
     /**
      * Items
      */
@@ -9777,6 +9783,8 @@ export type TabCorrection = {
  *
  * `price_minor` is the menu price; `total_minor` always includes tax. For a charge,
  * `standing_minor` is the amount after corrections, and `due_minor` is that minus `paid_minor`.
+ * Those two include a share of any custom amount, for tax only: while `due_minor` is positive,
+ * the charge costs `standing_minor`, up to the tab's balance.
  * `is_share`: part of a serving. `other_tab_id`: the tab it was moved to or from.
  */
 export type TabLineAnswer = {

@@ -1,11 +1,16 @@
-"""Redeems reset and confirmation links. The state machine ensures that each works only once."""
+"""Redeems reset and confirmation links, each only once, and changes email addresses."""
 
 from typing import Final
 
 from msgspec.structs import replace
 
 from bitebyte.domain.accounts.account import EMAIL_SCOPE, Account
-from bitebyte.domain.accounts.account_links import RESETS, AccountLinks, link_invalid
+from bitebyte.domain.accounts.account_links import (
+    RESETS,
+    AccountLinks,
+    credentials_hash,
+    link_invalid,
+)
 from bitebyte.domain.accounts.installation import record
 from bitebyte.domain.accounts.second_factor import SecondFactor, use_second_factor
 from bitebyte.domain.accounts.sessions import AccountSessions, EndSessions, Session, end_sessions
@@ -15,6 +20,8 @@ from bitebyte.domain.kernel.handlers import OWN_BUSINESS, ReadSet, handles
 from bitebyte.domain.kernel.names import NameClaim, fold, name_holder_id
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View, find, find_or
+
+_EMAIL_TAKEN: Final = ("email_taken", "Another account has this e-mail address.")
 
 
 class ResetPassword(Command[Account], frozen=True, gc=False, tag="reset_password", kw_only=True):
@@ -36,6 +43,14 @@ class ConfirmEmail(Command[Account], frozen=True, gc=False, tag="confirm_email",
     account. Refused: link_invalid, email_taken."""
 
     token_hash: str
+
+
+class ChangeEmail(Command[Account], frozen=True, gc=False, tag="change_email", kw_only=True):
+    """Gives the actor an unverified address, ends their links, and returns the account. Refused:
+    email_taken; password_wrong if the credentials have changed since the password was checked."""
+
+    email: str
+    credentials_hash: str
 
 
 def reset_password(view: View, command: ResetPassword) -> Applied[Account]:
@@ -72,14 +87,37 @@ def confirm_email(view: View, command: ConfirmEmail) -> Applied[Account]:
     changes = Changeset(view, command.id)
     if link.email != account.email:
         if name_holder_id(view, EMAIL_SCOPE, fold(link.email)):
-            return refuse("email_taken", "Another account has this e-mail address.")
-        changes.put(NameClaim(EMAIL_SCOPE, fold(account.email), ""))
-        changes.put(NameClaim(EMAIL_SCOPE, fold(link.email), account.id))
-        account = replace(account, email=link.email, version=account.version + 1)
-        changes.put(account)
+            return refuse(*_EMAIL_TAKEN)
+        account = _set_email(changes, account, link.email)
     left = tuple(one for one in row.live(account, command.at_ms) if one != link)
     changes.put(AccountLinks(account.id, link.email, left))
     return changes.close(account)
+
+
+def change_email(view: View, command: ChangeEmail) -> Applied[Account]:
+    """Repeating the current address changes nothing, so a retry is safe."""
+    account = find(view, Account, command.actor_id)
+    if account is None or credentials_hash(account) != command.credentials_hash:
+        return refuse("password_wrong", "The current password is wrong.")
+    changes = Changeset(view, command.id)
+    if command.email != account.email:
+        if name_holder_id(view, EMAIL_SCOPE, fold(command.email)):
+            return refuse(*_EMAIL_TAKEN)
+        account = _set_email(changes, account, command.email)
+        changes.put(AccountLinks(account.id))
+    return changes.close(account)
+
+
+def _set_email(changes: Changeset, account: Account, email: str) -> Account:
+    changes.put(NameClaim(EMAIL_SCOPE, fold(account.email), ""))
+    changes.put(NameClaim(EMAIL_SCOPE, fold(email), account.id))
+    account = replace(account, email=email, version=account.version + 1)
+    changes.put(account)
+    return account
+
+
+def _reads_change_email(_view: View, command: ChangeEmail) -> ReadSet:
+    yield [Account.at(command.actor_id), NameClaim.at(EMAIL_SCOPE, fold(command.email))]
 
 
 def _reads_reset_password(view: View, command: ResetPassword) -> ReadSet:
@@ -95,9 +133,10 @@ def _reads_confirm_email(view: View, command: ConfirmEmail) -> ReadSet:
 
 
 HANDLERS: Final = tuple(
-    handles(kind, handler, reads=reads, area="account", audit=OWN_BUSINESS, level=8)
-    for kind, handler, reads in (
-        (ResetPassword, reset_password, _reads_reset_password),
-        (ConfirmEmail, confirm_email, _reads_confirm_email),
+    handles(kind, handler, reads=reads, area="account", audit=OWN_BUSINESS, level=level)
+    for kind, handler, reads, level in (
+        (ResetPassword, reset_password, _reads_reset_password, 8),
+        (ConfirmEmail, confirm_email, _reads_confirm_email, 8),
+        (ChangeEmail, change_email, _reads_change_email, 17),
     )
 )

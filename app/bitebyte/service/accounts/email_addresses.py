@@ -11,7 +11,7 @@ import structlog
 
 from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.accounts.account_links import LINK_INVALID, credentials_hash
-from bitebyte.domain.accounts.recovery import ConfirmEmail
+from bitebyte.domain.accounts.recovery import ChangeEmail, ConfirmEmail
 from bitebyte.domain.accounts.recovery_links import IssueMailedLink
 from bitebyte.service.accounts.mailed_links import mail_link
 from bitebyte.service.accounts.mails import account_mail, link_origin
@@ -51,6 +51,18 @@ class EmailAddresses:
         """Mails a verification link to the caller's current address."""
         account = await self._account(caller)
         return await self.send_link(account, account.email)
+
+    async def change(self, caller: Caller, account: Account, email: str) -> int:
+        """Mails a confirmation link, or without a mail server changes the address at once.
+        `account` comes from confirming the password. Raises Denied `email_taken` or
+        `too_many_links`."""
+        if await self._mailer.site_url() is not None:
+            return await self.send_link(account, email)
+        command = ChangeEmail(email=email, credentials_hash=credentials_hash(account))
+        changed = await self._backend.propose(caller, command)
+        if email != account.email:
+            log.info("account.email_changed", account_id=account.id)
+        return changed.index
 
     async def send_link(self, account: Account, email: str) -> int:
         """Mails a link that makes `email` the account's verified address. For a new address,

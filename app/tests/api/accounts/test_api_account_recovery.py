@@ -239,6 +239,20 @@ async def test_email_address_changes_only_when_the_same_account_confirms_it(
     await asyncio.to_thread(smtp.wait_for, old, "Your email address was changed")
 
 
+async def test_email_address_changes_at_once_without_a_mail_server(
+    http: Http, user: Http, administrator: Http
+) -> None:
+    old, new = user.account["email"], f"moved-{new_number()}@example.org"
+    path, change = "/me/email/change", {"email": new.upper(), "current_password": PASSWORD}
+    await user.post(path, change | {"current_password": "wrong"}, status=403)
+    taken = change | {"email": administrator.account["email"].upper()}
+    assert (await user.post(path, taken, status=409))["code"] == "email_taken"
+    for _ in range(2):
+        assert (await user.send("POST", path, change)).status_code == 204
+    assert await (await sign_in(http, new)).get("/me/email") == {"email": new, "is_verified": False}
+    await http.post("/session", {"email": old, "password": PASSWORD}, status=401)
+
+
 async def test_taken_email_address_is_reported_only_at_confirmation(
     user: Http, smtp: SmtpServer, administrator: Http
 ) -> None:

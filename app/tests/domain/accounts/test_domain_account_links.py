@@ -12,7 +12,7 @@ from bitebyte.domain.accounts.account_links import (
     AccountLinks,
     credentials_hash,
 )
-from bitebyte.domain.accounts.recovery import ConfirmEmail, ResetPassword
+from bitebyte.domain.accounts.recovery import ChangeEmail, ConfirmEmail, ResetPassword
 from bitebyte.domain.accounts.recovery_links import GrantReset, IssueMailedLink, WithdrawMailedLink
 from bitebyte.domain.accounts.sessions import ChangePassword
 from bitebyte.domain.commands import AnyCommand
@@ -118,3 +118,21 @@ def test_undelivered_links_are_invalid_and_have_a_separate_short_lived_limit() -
     holder.accepted(holder.issue_link_command("more"))
     links = require(holder.state, AccountLinks, holder.guest_id).links
     assert [link.token_hash for link in links] == ["mailed", "more"]
+
+
+def test_changing_an_address_back_restores_neither_its_verification_nor_its_links() -> None:
+    holder = LinkScene()
+    holder.upgrade()
+    first = holder.account.email
+    holder.accepted(holder.issue_link_command("verify", new_email=first))
+    holder.accepted(holder.confirm_command("verify"))
+    for email in ("new@example.org", first):
+        checked = {
+            "actor_id": holder.guest_id,
+            "credentials_hash": credentials_hash(holder.account),
+        }
+        holder.accept(ChangeEmail, email=email, **checked)
+        overtaken = holder.command(ChangeEmail, email="late@example.org", **checked)
+        assert holder.refused(overtaken).code == "password_wrong"
+    assert require(holder.state, AccountLinks, holder.guest_id).verified_email == ""
+    assert holder.refused(holder.reset_command("mailed")).code == "link_invalid"

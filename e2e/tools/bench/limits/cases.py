@@ -558,6 +558,8 @@ def _recovery(bar: FullBar) -> Steps:
     bar.do(recovery_links.IssueMailedLink, token_hash="e" * 64, **mailed, **of)
     yield bar.say(recovery_links.WithdrawMailedLink, token_hash="e" * 64, **of)
     yield bar.say(recovery.ConfirmEmail, **token)
+    seen = credentials_hash(require(bar.state, accounts.Account, bar.owner_id))
+    yield bar.say(recovery.ChangeEmail, email="newer@example.org", credentials_hash=seen)
     yield bar.say(recovery_links.GrantReset, actor_id="", **of, **token)
     before = bar.state.fork()
     yield (reset := bar.say(recovery.ResetPassword, password_hash=PASSWORD_HASH, **token))

@@ -157,12 +157,13 @@ async def verify_email(request: Request, caller: SignedIn, services: WithService
 async def change_email(
     body: EmailChangeRequest, request: Request, caller: SignedIn, services: WithServices
 ) -> NoContent:
-    """Mails a confirmation link to the new address. Nothing changes until you confirm it."""
+    """Mails a confirmation link to the new address. Nothing changes until you confirm it. Without a
+    mail server, the address changes at once and is unverified, or gets 409 `email_taken`."""
     limit_rate(request, "links")
     account = await services.sessions.confirm_password(
         caller, body.current_password, address=address_of(request)
     )
-    return NoContent(index=await services.email_addresses.send_link(account, body.email))
+    return NoContent(index=await services.email_addresses.change(caller, account, body.email))
 
 
 @router.on("POST /me/email/confirmation", "Confirm an e-mail address", "Your account", 409)

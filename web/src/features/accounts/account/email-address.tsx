@@ -9,17 +9,19 @@ import { fieldError } from "~/lib/field-error";
 import { describeError } from "~/lib/problem";
 import { useChangeEmail, useEmail, useRecoveryOptions, useVerifyEmail } from "./recovery-api";
 
-/** Verifies or changes the account's address. Both need a mail server. */
+/** Verifies or changes the account's address. Without a mail server, a change takes effect at once. */
 export function EmailAddress() {
   const { data } = useEmail();
   const sendsMail = useRecoveryOptions().data?.sends_mail;
   const verify = useVerifyEmail();
-  if (data === undefined || sendsMail !== true) return null;
+  if (data === undefined || sendsMail === undefined) return null;
   const { email } = data;
   return (
     <Section title={t`Email`}>
-      <p>{data.is_verified ? t`${email} is verified.` : t`Verify ${email} to get notifications by email.`}</p>
-      {!data.is_verified && (
+      {sendsMail && (
+        <p>{data.is_verified ? t`${email} is verified.` : t`Verify ${email} to get notifications by email.`}</p>
+      )}
+      {sendsMail && !data.is_verified && (
         <>
           {verify.isSuccess && <LinkSent email={email} />}
           {verify.isError && <Notice tone="bad">{describeError(verify.error)}</Notice>}
@@ -27,7 +29,7 @@ export function EmailAddress() {
         </>
       )}
       <Disclosure title={t`Change email address`}>
-        <ChangeForm key={email} />
+        <ChangeForm key={sendsMail ? email : ""} sendsMail={sendsMail} />
       </Disclosure>
     </Section>
   );
@@ -37,7 +39,7 @@ function LinkSent({ email }: { email: string }) {
   return <Notice tone="good">{t`A confirmation link is on its way to ${email}. It works for an hour.`}</Notice>;
 }
 
-function ChangeForm() {
+function ChangeForm({ sendsMail }: { sendsMail: boolean }) {
   const [email, setEmail] = useState("");
   const [password, setPassword] = useState("");
   const change = useChangeEmail();
@@ -45,7 +47,12 @@ function ChangeForm() {
     change.mutate({ email: email.trim(), current_password: password }, { onSuccess: () => setPassword("") });
   };
   return (
-    <Form submit={t`Send confirmation link`} look="secondary" status={change} onSubmit={submit}>
+    <Form
+      submit={sendsMail ? t`Send confirmation link` : t`Save email address`}
+      look="secondary"
+      status={change}
+      onSubmit={submit}
+    >
       <Field
         label={t`New email address`}
         type="email"
@@ -66,7 +73,12 @@ function ChangeForm() {
         error={fieldError(change.error, "/current_password")}
         onChange={(event) => setPassword(event.currentTarget.value)}
       />
-      {change.isSuccess && <LinkSent email={change.variables.email} />}
+      {change.isSuccess &&
+        (sendsMail ? (
+          <LinkSent email={change.variables.email} />
+        ) : (
+          <Notice tone="good">{t`From now on, sign in with ${{ email: change.variables.email }}.`}</Notice>
+        ))}
     </Form>
   );
 }

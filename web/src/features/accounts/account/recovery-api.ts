@@ -38,7 +38,11 @@ export function useVerifyEmail() {
 }
 
 export function useChangeEmail() {
-  return useMutation({ mutationFn: (body: EmailChangeRequest) => unwrap(changeEmail({ body })) });
+  const queryClient = useQueryClient();
+  return useMutation({
+    mutationFn: (body: EmailChangeRequest) => unwrap(changeEmail({ body })),
+    onSuccess: () => queryClient.invalidateQueries({ queryKey: ["me"] }),
+  });
 }
 
 export function useConfirmEmail() {
