@@ -16,15 +16,13 @@ interface Message extends ToastOptions {
 
 const SHOWN_MS = 5_000; // React Aria pauses the timer while a toast is hovered or focused.
 const WITH_ACTION_SHOWN_MS = 8_000;
-const COUNT_MAX = 3; // Repeated failures must not bury the page under toasts.
 
 function createToasts() {
-  const queue = new ToastQueue<Message>({ maxVisibleToasts: COUNT_MAX });
+  const queue = new ToastQueue<Message>();
   return {
     queue,
     show(message: Message) {
-      const oldest = queue.visibleToasts.at(-1);
-      if (queue.visibleToasts.length === COUNT_MAX && oldest !== undefined) queue.close(oldest.key);
+      for (const { key } of queue.visibleToasts) queue.close(key);
       queue.add(message, { timeout: message.action === undefined ? SHOWN_MS : WITH_ACTION_SHOWN_MS });
     },
   };
@@ -46,7 +44,7 @@ function Shown({ toast }: { toast: ToastQueue<Message>["visibleToasts"][number] 
   const { text, isBad = false, action } = toast.content;
   return (
     <Toast toast={toast} className={`${styles.toast} ${isBad ? styles.bad : ""}`}>
-      <ToastContent className={styles.text ?? ""}>
+      <ToastContent className={styles.text ?? ""} onClick={() => toasts.queue.close(toast.key)}>
         <Icon name={isBad ? "warning" : "check"} sizePx={18} />
         <span>{text}</span>
       </ToastContent>

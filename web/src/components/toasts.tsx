@@ -11,7 +11,7 @@ const loadRegion = () => import("~/components/toast-region");
 const Region = lazy(loadRegion);
 const isNeeded = createStore(false);
 
-/** Shows a message for a few seconds, and announces it to screen readers without moving the focus. */
+/** Shows a message for a few seconds in place of the last one, and announces it without moving the focus. */
 export function showToast(text: string, options: ToastOptions = {}): void {
   isNeeded.set(true);
   void loadRegion().then(({ toasts }) => toasts.show({ text, ...options }));
