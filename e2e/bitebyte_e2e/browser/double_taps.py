@@ -40,10 +40,12 @@ def double_tap(
     *,
     between: Callable[[], object] = lambda: None,
     misses: bool = False,
+    is_late: bool = False,
 ) -> list[str]:
     """Taps twice, as on a slow device: the page gets the second tap only after `between` returns,
     with a timestamp shortly after the first. Returns the second tap's events that the page heard.
-    With `misses`, the first tap lands just left of the control.
+    With `misses`, the first tap lands just left of the control. With `is_late`, the second is
+    too late to be part of a double tap, and is timed just before `between`.
     """
     page = control.page
     control.hover()  # Scrolls to it, and waits until it is still and nothing covers it.
@@ -65,8 +67,9 @@ def double_tap(
 
     first_s = time.time()
     tap(x, y, first_s, 1)
+    second_s = time.time() if is_late else first_s + GAP_S
     between()
     page.evaluate(_LISTEN)
-    tap(x + SLIP_PX, y - SLIP_PX, first_s + GAP_S, 2)
+    tap(x + SLIP_PX, y - SLIP_PX, second_s, 2)
     session.detach()
     return page.evaluate("heardOfSecondTap")

@@ -13,6 +13,7 @@ from playwright.sync_api import Browser, Locator, Page, Route, expect
 from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar, register_customers
 from bitebyte_e2e.api.client import Client, Json
 from bitebyte_e2e.browser.chromium import DESKTOP, PHONE, TABLET, Person
+from bitebyte_e2e.browser.double_taps import double_tap
 from bitebyte_e2e.browser.tab_steps import BARTENDER, tab_scenario, tap
 from bitebyte_e2e.nodes.cluster import Cluster
 
@@ -337,6 +338,26 @@ def test_home_bar_board_scrolls_the_next_ticket_into_view_after_done(
         expect(cards(page)).to_contain_text("Ready for pickup")
         expect(page.get_by_test_id("ticket-recipe")).to_have_count(0)
         expect(page.get_by_role("heading", name="To make 0")).to_be_attached()
+
+
+def test_a_tap_on_a_closing_sheet_does_not_reach_the_board(
+    chromium: Browser, cluster: Cluster, artifacts_dir: Path
+) -> None:
+    with tab_scenario(chromium, cluster.urls["node-1"], artifacts_dir) as evening:
+        evening.request("PATCH ", {"kind": "home"})
+        page = evening.device("owner", evening.work, PHONE).page
+        held: list[Route] = []
+        page.route("**/sales", lambda route: held.append(route), times=1)
+
+        def respond() -> None:
+            while not held:
+                page.evaluate("new Promise(requestAnimationFrame)")
+            held[0].continue_()
+            expect(page.get_by_role("dialog")).to_have_count(0)
+
+        tap(page, "Pour a drink")
+        pour = page.get_by_role("button", name="Pour Negroni", exact=True)
+        assert double_tap(pour, "finger", between=respond, is_late=True) == []
 
 
 def test_two_boards_show_every_order_and_never_a_stale_status_across_a_node_failure(

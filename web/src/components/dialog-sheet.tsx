@@ -1,10 +1,11 @@
 import { t } from "@lingui/core/macro";
-import { useEffect, useRef, type RefObject } from "react";
+import { useEffect, useLayoutEffect, useRef, type RefObject } from "react";
 import { Dialog as AriaDialog } from "react-aria-components/Dialog";
 import { Modal, ModalOverlay } from "react-aria-components/Modal";
 import { AriaLocale } from "~/components/aria-locale";
 import type { DialogProps } from "~/components/dialog";
 import { Icon } from "~/components/icon";
+import { guardClosingSheet } from "~/lib/double-tap";
 import styles from "./dialog.module.css";
 
 /** Returns the focus to the dialog when the focused element is removed or disabled, such as a "Remove photo" button.
@@ -21,6 +22,22 @@ function useFocusKept(sheet: RefObject<HTMLElement | null>): void {
   }, [sheet]);
 }
 
+/** Guards what lies beneath when the sheet closes, unless the user dismissed it with the returned function. */
+function useGuardedClose(sheet: RefObject<HTMLElement | null>, onClose: () => void): () => void {
+  const isDismissed = useRef(false);
+  useLayoutEffect(() => {
+    const guard = () => {
+      const frame = sheet.current?.parentElement;
+      if (frame && !isDismissed.current) guardClosingSheet(frame);
+    };
+    return guard;
+  }, [sheet]);
+  return () => {
+    isDismissed.current = true;
+    onClose();
+  };
+}
+
 interface SheetProps extends DialogProps {
   /** A ref to the overlay. Setting `data-leaving` on it hides the dialog before it is closed. */
   scrim?: RefObject<HTMLDivElement | null>;
@@ -30,14 +47,15 @@ interface SheetProps extends DialogProps {
 export default function DialogSheet({ title, hasHiddenTitle = false, scrim, onClose, children }: SheetProps) {
   const sheet = useRef<HTMLElement>(null);
   useFocusKept(sheet);
+  const dismiss = useGuardedClose(sheet, onClose);
   return (
     <AriaLocale>
-      <ModalOverlay isOpen isDismissable className={styles.scrim ?? ""} ref={scrim} onOpenChange={onClose}>
+      <ModalOverlay isOpen isDismissable className={styles.scrim ?? ""} ref={scrim} onOpenChange={dismiss}>
         <Modal className={styles.dialog ?? ""}>
           <AriaDialog ref={sheet} aria-label={title} className={styles.sheet ?? ""}>
             <header className={styles.header}>
               <h2 className={hasHiddenTitle ? "visually-hidden" : styles.title}>{title}</h2>
-              <button type="button" className={styles.close} aria-label={t`Close`} onClick={onClose}>
+              <button type="button" className={styles.close} aria-label={t`Close`} onClick={dismiss}>
                 <Icon name="close" />
               </button>
             </header>

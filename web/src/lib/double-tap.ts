@@ -72,6 +72,16 @@ function coverZone(tap: Tap): void {
   update();
 }
 
+let closedSheet: Tap | undefined;
+
+/** Briefly ignores taps where a closing sheet was. It may close long after the first tap, when a response arrives. */
+export function guardClosingSheet(target: Element): void {
+  const zone = target.getBoundingClientRect();
+  if (zone.width === 0) return;
+  closedSheet = { x: -1, y: -1, target, zone, untilMs: performance.now() + DOUBLE_TAP_MS };
+  coverZone(closedSheet);
+}
+
 /**
  * Makes a double tap or double click count as one on the whole site, whatever the first tap has put under the finger.
  * A control with `data-repeats` takes both. The guard compares the events' own times, so it also holds on a device that
@@ -86,7 +96,7 @@ export function ignoreSecondTaps(): void {
     const { clientX: x, clientY: y, pointerType } = event;
     // A screen reader's pointer has no size or no type.
     if (event.button !== 0 || event.width === 0 || pointerType === "") return undefined;
-    const first = last && event.timeStamp <= last.untilMs && isInZone(last, event) ? last : undefined;
+    const first = [closedSheet, last].find((tap) => tap && event.timeStamp <= tap.untilMs && isInZone(tap, event));
     const zone = zoneAround(x, y, pointerType === "mouse" ? MOUSE_SLIP_PX : FINGER_SLIP_PX);
     return { tap: { x, y, target, zone, untilMs: Infinity }, first, releasedMs: Infinity };
   };
