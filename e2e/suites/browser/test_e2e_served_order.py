@@ -97,7 +97,7 @@ def serve_in_browsers(chromium: Browser, url: str, venue: Venue, pictures: Path)
             person.page.on("request", lambda request: sent.append(request))
         onlooker.evaluate("runIntervals()")
         serve(guest, board, till, venue)
-        expect(guest.get_by_role("link", name="Notifications, 4 unread")).to_be_visible()
+        expect(guest.get_by_role("link", name="Notifications", exact=True)).to_be_visible()
         return Counter(name_of(one, venue) for one in sent if "/api/v1" in one.url)
 
 

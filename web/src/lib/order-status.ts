@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 import { ORDER_STATES } from "~/client/order-states.gen";
-import type { OrderAnswer } from "~/client/types.gen";
+import type { DrinkChangeAnswer, OrderAnswer } from "~/client/types.gen";
 
 export type OrderStatus = OrderAnswer["status"];
 
@@ -170,4 +170,17 @@ export function isCalledOff(status: OrderStatus): boolean {
 /** A guest can cancel an order until the bartender starts making it. */
 export function isCancellable(status: OrderStatus): boolean {
   return ORDER_STATES[status].phase === "waiting";
+}
+
+export const describeEdited = (number: string) => t`The bar changed order ${number}`;
+
+/** Returns the text for each kind of change that staff can make. `drinks` is a text such as "2 × Negroni". */
+export const changeTexts = (drinks: string): Record<DrinkChangeAnswer["kind"], string> => ({
+  removed: t`Removed: ${drinks}`,
+  added: t`Added: ${drinks}`,
+  replaced: t`Ingredients may have changed: ${drinks}`,
+});
+
+export function describeChanges(changes: readonly DrinkChangeAnswer[]): string {
+  return changes.map(({ kind, name, quantity }) => changeTexts(`${quantity} × ${name}`)[kind]).join(" · ");
 }

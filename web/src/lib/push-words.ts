@@ -5,9 +5,12 @@ export interface PushWords {
   direction: "ltr" | "rtl";
   /** The texts for each order status. `NumberMark` is the placeholder for the order number. */
   news: Readonly<Record<string, { title: string; detail: string }>>;
+  /** The text for each kind of change, with `DrinksMark`. An older page stored none. */
+  changes?: Readonly<Record<string, string>>;
 }
 
 /** The cache name and the URL under which the texts are stored. */
 export type PushWordsPlace = readonly ["push-words", "/push-words"];
 
 export type NumberMark = "{number}";
+export type DrinksMark = "{drinks}";

@@ -21,6 +21,13 @@ it("builds an order notification in the guest's language, with a link to the ord
   expect(options).toMatchObject({ body: "Komm an die Bar.\nNight Owl", lang: "de", tag: "o-7", data: "/orders/o-7" });
 });
 
+it("names the drinks that staff changed", async () => {
+  left = { news: { edited: { title: "Changed", detail: "" } }, changes: { removed: "Removed: {drinks}" } };
+  const changes = [{ kind: "removed", name: "Ca$$is", quantity: 2 }];
+  const [, { body }] = await describeOrderUpdate({ ...news, status: "edited", changes });
+  expect(body).toBe("Removed: 2 × Ca$$is\nNight Owl");
+});
+
 it("falls back to the bar's name and the order number if no text is stored for the status", async () => {
   left = undefined;
   expect((await describeOrderUpdate(news))[0]).toBe("Night Owl");

@@ -1,16 +1,18 @@
-import type { NumberMark, PushWords, PushWordsPlace } from "../lib/push-words";
+import type { DrinksMark, NumberMark, PushWords, PushWordsPlace } from "../lib/push-words";
 
 const [CACHE, ADDRESS]: PushWordsPlace = ["push-words", "/push-words"];
+const DRINKS_MARK: DrinksMark = "{drinks}";
 const NUMBER_MARK: NumberMark = "{number}";
 const ICON = "/icons/192.png";
 
-/** The push message that the server sends when an order's status changes. */
+/** The push message that the server sends when an order's status changes, or with the status `edited`. */
 export interface OrderUpdate {
   type: "order";
   order_id: string;
   number: number;
   status: string;
   bar_name: string;
+  changes?: { kind: string; name: string; quantity: number }[];
 }
 
 /** A push message for staff. The server has already written its text. */
@@ -56,8 +58,12 @@ export async function describeOrderUpdate(news: OrderUpdate): Promise<[title: st
     data: `/orders/${encodeURIComponent(news.order_id)}`,
   };
   if (words === undefined || said === undefined) return [news.bar_name, { ...options, body: `#${number}` }];
+  const changes = news.changes?.map(({ kind, name, quantity }) =>
+    words.changes?.[kind]?.replace(DRINKS_MARK, () => `${quantity} × ${name}`),
+  );
+  const detail = changes?.join("\n") ?? said.detail;
   return [
     said.title.replace(NUMBER_MARK, number),
-    { ...options, body: `${said.detail}\n${news.bar_name}`, lang: words.language, dir: words.direction },
+    { ...options, body: `${detail}\n${news.bar_name}`, lang: words.language, dir: words.direction },
   ];
 }

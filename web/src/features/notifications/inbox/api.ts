@@ -15,7 +15,7 @@ const SHOWN_MAX = 100; // The capacity of an inbox.
 /** Loads the whole inbox, newest first. It makes no request while nobody is signed in. */
 export function useInbox() {
   const account = useAccount();
-  useRefreshOnOwn(/^inbox$/, ["notifications"]);
+  useRefreshOnOwn(/^(inbox|order\.completed)$/, ["notifications"]);
   return useQuery({
     queryKey: ["notifications"],
     queryFn: () => unwrap(listNotifications({ query: { limit: SHOWN_MAX } })),

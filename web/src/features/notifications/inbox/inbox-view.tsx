@@ -2,6 +2,7 @@ import { t } from "@lingui/core/macro";
 import { Button, ButtonLink } from "~/components/button";
 import { EmptyState, ErrorState, Skeleton } from "~/components/states";
 import { showToast } from "~/components/toasts";
+import { describeChanges } from "~/lib/order-status";
 import { describeError } from "~/lib/problem";
 import { guardTaps } from "~/lib/tap-guard";
 import { describeLevel, useAlertedLevels } from "~/lib/stock-levels";
@@ -57,6 +58,7 @@ function Row({ one, now, onRead }: { one: Notification; now: number; onRead(): v
           {!one.is_read && <span className="visually-hidden">{t`Unread:`} </span>}
           {one.kind === "stock.low" ? <StockStatus one={one} /> : describe(one)}
         </strong>
+        {one.changes && <span>{describeChanges(one.changes)}</span>}
         {one.kind.startsWith("order.") && reason !== "" && <span>{t`“${reason}”`}</span>}
         <span className={styles.detail}>{t`${bar}, ${when}`}</span>
       </span>

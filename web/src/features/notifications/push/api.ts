@@ -3,13 +3,14 @@ import { addPushSubscription, removePushSubscription } from "~/client/sdk.gen";
 import type { PushSubscriptionRequest } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import { currentLanguage } from "~/lib/language";
-import { ORDER_STATUSES, statusTexts } from "~/lib/order-status";
+import { changeTexts, describeEdited, ORDER_STATUSES, statusTexts } from "~/lib/order-status";
 import { alertDestinationId, findPushSupport, subscribeBrowser } from "~/lib/push";
-import type { NumberMark, PushWords, PushWordsPlace } from "~/lib/push-words";
+import type { DrinksMark, NumberMark, PushWords, PushWordsPlace } from "~/lib/push-words";
 import { useAccount } from "~/lib/session";
 import { readStored, writeStored } from "~/lib/storage";
 
 const [CACHE, ADDRESS]: PushWordsPlace = ["push-words", "/push-words"];
+const DRINKS_MARK: DrinksMark = "{drinks}";
 const NUMBER_MARK: NumberMark = "{number}";
 
 /** This flag turns order updates off while the subscription stays active for staff alerts. */
@@ -17,12 +18,18 @@ const MUTED = "push.muted";
 
 /** Stores the notification texts in the current language for the service worker. */
 async function storeTextsForWorker(): Promise<void> {
-  const news = ORDER_STATUSES.map((status) => {
+  const news = ORDER_STATUSES.map((status): [string, PushWords["news"][string]] => {
     const { news: describe, detail } = statusTexts(status);
     return [status, { title: describe(NUMBER_MARK), detail }];
   });
+  news.push(["edited", { title: describeEdited(NUMBER_MARK), detail: "" }]);
   const direction = document.documentElement.dir === "rtl" ? "rtl" : "ltr";
-  const words: PushWords = { language: currentLanguage(), direction, news: Object.fromEntries(news) };
+  const words: PushWords = {
+    language: currentLanguage(),
+    direction,
+    news: Object.fromEntries(news),
+    changes: changeTexts(DRINKS_MARK),
+  };
   await (await caches.open(CACHE)).put(ADDRESS, Response.json(words));
 }
 

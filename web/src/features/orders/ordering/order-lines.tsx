@@ -41,9 +41,6 @@ export function OrderLines({ order }: { order: Order }) {
           </li>
         ))}
       </ul>
-      {order.edits?.some(({ kind }) => kind !== "served" && kind !== "remade") && (
-        <p className={styles.receiptNote}>{t`The bar changed this order.`}</p>
-      )}
       <PaymentRow order={order} />
     </section>
   );

@@ -6,20 +6,29 @@ import {
   createRouter,
   RouterProvider,
 } from "@tanstack/react-router";
-import { render, screen } from "@testing-library/react";
+import { act, render, screen, waitFor } from "@testing-library/react";
 import { afterEach, expect, it, vi } from "vitest";
 import { client } from "~/client/client.gen";
 import { endSession, rememberAccount } from "~/lib/account-store";
 import { setAwaitedIds } from "./awaited-orders";
 import { ReadyBanner } from "./ready-banner";
+import { dismissed } from "./ready-signal";
 
 const LINE = { product_id: "sour", name: "Sour", quantity: 1 };
 
 /** Shows the banner to a guest with a nut allergy. The orders are numbered from 1, and changed in that order. */
-function show(path: string, statuses: string[], by = "bar") {
+function show(path: string, statuses: string[], by = "bar", more = {}) {
   const orders = statuses.map((status, index) => {
     const step = { at: new Date(Date.now() + index * 1000).toISOString(), by };
-    return { id: `${index + 1}`, number: index + 1, bar_id: "owl", status, lines: [LINE], history: [step, step] };
+    return {
+      id: `${index + 1}`,
+      number: index + 1,
+      bar_id: "owl",
+      status,
+      lines: [LINE],
+      history: [step, step],
+      ...more,
+    };
   });
   rememberAccount({ id: "ada", email: "", display_name: "Ada", role: "customer", allergens: ["nuts"] });
   setAwaitedIds(orders.map(({ id }) => id));
@@ -39,6 +48,8 @@ function show(path: string, statuses: string[], by = "bar") {
 }
 
 afterEach(() => {
+  vi.useRealTimers();
+  dismissed.set([]);
   endSession();
   client.setConfig({ baseUrl: "" });
   vi.unstubAllGlobals();
@@ -57,4 +68,18 @@ it.each([
 it("warns that a ready drink has one of the guest's allergens", async () => {
   show("/", ["completed"]);
   expect(await screen.findByText("Sour · Contains nuts")).toBeDefined();
+});
+
+it("names the drink that staff removed from a waiting order", async () => {
+  show("/", ["placed"], "customer", { changes: [{ kind: "removed", name: "Negroni", quantity: 1 }] });
+  expect((await screen.findByRole("link")).textContent).toMatch(/changed this order.*Removed: 1 × Negroni/);
+});
+
+it("removes the banner of a served order by itself", async () => {
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+  show("/", ["completed"]);
+  act(() => rememberAccount({ id: "ada", email: "", display_name: "Ada", role: "customer", allergens: [] }));
+  await screen.findByText("Your drink is ready");
+  await act(() => vi.advanceTimersByTimeAsync(8_000));
+  await waitFor(() => expect(screen.queryByRole("link")).toBeNull());
 });

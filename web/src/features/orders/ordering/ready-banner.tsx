@@ -1,12 +1,12 @@
 import { t } from "@lingui/core/macro";
 import { useQuery } from "@tanstack/react-query";
 import { Link, useParams } from "@tanstack/react-router";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { listMyOrders } from "~/client/sdk.gen";
 import { Icon } from "~/components/icon";
 import { unwrap } from "~/lib/api";
 import { useTopic } from "~/lib/live";
-import { hasEnded, isCalledOff, statusTexts } from "~/lib/order-status";
+import { describeChanges, hasEnded, isCalledOff, statusTexts } from "~/lib/order-status";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { useAllergies } from "~/lib/session";
 import { useStore } from "~/lib/store";
@@ -15,9 +15,17 @@ import { awaitedOrders, ownAwaitedIds, setAwaitedIds } from "./awaited-orders";
 import { orderWarnings } from "./order-allergies";
 import { orderOptions, type Order } from "./orders-api";
 import styles from "./ready-banner.module.css";
-import { changedAtMs, dismissed, hasOutcomeToAnnounce, outcomeId, useReadySignal } from "./ready-signal";
+import {
+  changedAtMs,
+  dismissed,
+  hasOutcomeToAnnounce,
+  isChangedAndUnmade,
+  outcomeId,
+  useReadySignal,
+} from "./ready-signal";
 
 const ORDERS_READ_MAX = 10;
+const SERVED_SHOWN_MS = 8_000;
 const QUERY_KEY = ["orders", "latest"];
 const NO_ORDERS: readonly Order[] = [];
 
@@ -49,7 +57,7 @@ function useOtherOrders(shownId: string | undefined): readonly Order[] {
   return enabled ? data.filter(({ id }) => id !== shownId) : NO_ORDERS;
 }
 
-/** Tells a guest that an order is ready or will not be made, the latest first. An order's page has its own status. */
+/** Tells a guest that an order is ready, changed or called off, the latest first. An order's page has its own. */
 export function ReadyBanner() {
   const orders = useOtherOrders(useParams({ strict: false }).orderId);
   const now = useNow(60_000);
@@ -79,21 +87,31 @@ function dockWhenCoveringFocus(banner: HTMLDivElement): () => void {
 }
 
 function Banner({ order }: { order: Order }) {
-  const { id, number, lines, status } = order;
-  const dismiss = () => dismissed.add(outcomeId(order));
-  const isReady = !isCalledOff(status);
+  const { id, number, lines, status, changes } = order;
+  const outcome = outcomeId(order);
+  const dismiss = () => dismissed.add(outcome);
+  const isComing = !isCalledOff(status);
+  const isReady = isComing && !isChangedAndUnmade(order);
   const avoided = useAllergies();
   // A listed order has no labels.
-  const labelled = useQuery({ ...orderOptions(id), staleTime: 0, enabled: isReady && avoided.length > 0 });
-  const warnings = isReady ? orderWarnings(labelled.data, avoided) : [];
+  const labelled = useQuery({ ...orderOptions(id), staleTime: 0, enabled: isComing && avoided.length > 0 });
+  const warnings = isComing ? orderWarnings(labelled.data, avoided) : [];
   const isOneDrink = lines.length === 1 && lines[0]?.quantity === 1;
   const readyText = isOneDrink ? t`Your drink is ready` : t`Your drinks are ready`;
   const tone = isReady && warnings.length === 0 ? "good" : "bad";
+  const otherText = isComing ? t`The bar changed this order.` : statusTexts(status).headline;
+  const leavesByItself = status === "completed" && tone === "good" && !labelled.isLoading;
+  useEffect(() => {
+    if (!leavesByItself) return undefined;
+    const timer = setInterval(() => document.hidden || dismissed.add(outcome), SERVED_SHOWN_MS);
+    return () => clearInterval(timer);
+  }, [leavesByItself, outcome]);
   return (
     <div ref={dockWhenCoveringFocus} className={styles.banner} data-tone={tone} data-testid="ready-banner">
       <Link to="/orders/$orderId" params={{ orderId: id }} onClick={dismiss}>
-        <strong>{isReady ? readyText : statusTexts(status).headline}</strong>
+        <strong>{isReady ? readyText : otherText}</strong>
         <span>{t`Order ${number}`}</span>
+        {isComing && changes && <span>{describeChanges(changes)}</span>}
         {warnings.map((warning) => (
           <b key={warning}>{warning}</b>
         ))}

@@ -8,6 +8,8 @@ import type { Order } from "./orders-api";
 const AT_ONCE_MS = 5_000;
 /** Nobody records when a guest learns that an order has ended, so it is announced for this long. */
 const WAITING_MS = 15 * 60_000;
+/** A drink that was finished at once is soon in the guest's hand. */
+const HANDOVER_MS = 2 * 60_000;
 const IDS_KEPT_MAX = 20;
 const VIBRATION_MS = [200, 100, 200];
 
@@ -19,15 +21,19 @@ export function isFinishedAtOnce({ status, history }: Order): boolean {
 
 export const changedAtMs = ({ history }: Order) => Date.parse(history.at(-1)?.at ?? "");
 
-/** Whether the order is ready, or was recently finished at once or called off by someone else. */
+export const isChangedAndUnmade = ({ status, changes }: Order) =>
+  changes !== undefined && status !== "ready" && !hasEnded(status);
+
+/** Whether the order is ready or changed, or was recently finished at once or called off by someone else. */
 export function hasOutcomeToAnnounce(order: Order, nowMs: number): boolean {
-  if (order.status === "ready") return true;
+  if (order.status === "ready" || isChangedAndUnmade(order)) return true;
   if (order.history.at(-1)?.by === "customer") return false; // This includes staff who rang it up or poured it.
-  return (isFinishedAtOnce(order) || isCalledOff(order.status)) && nowMs - changedAtMs(order) < WAITING_MS;
+  const ageMs = nowMs - changedAtMs(order);
+  return isCalledOff(order.status) ? ageMs < WAITING_MS : isFinishedAtOnce(order) && ageMs < HANDOVER_MS;
 }
 
 export function awaitsPickup(order: Order, nowMs: number): boolean {
-  return hasOutcomeToAnnounce(order, nowMs) && !isCalledOff(order.status);
+  return hasOutcomeToAnnounce(order, nowMs) && !isCalledOff(order.status) && !isChangedAndUnmade(order);
 }
 
 /** Creates a stored list of recent order ids that survives a reload. */
@@ -45,8 +51,13 @@ const signalled = createOrderIds("ready.signalled");
 /** The `outcomeId` of each outcome that the guest has seen. */
 export const dismissed = createOrderIds("ready.dismissed");
 
-/** An order can have two outcomes, such as becoming ready and then being cancelled. */
-export const outcomeId = ({ id, status }: Order) => (isCalledOff(status) ? `${id}:${status}` : id);
+/** An order can have several outcomes, such as becoming ready and then being cancelled. */
+export function outcomeId(order: Order): string {
+  const { id, status, changes } = order;
+  if (isChangedAndUnmade(order)) return `${id}:changed:${changes?.length}`;
+  if (isCalledOff(status)) return `${id}:${status}`;
+  return changes === undefined ? id : `${id}:${changes.length}`;
+}
 
 /** Vibrates and chimes once for each order that becomes ready. An iPhone cannot vibrate for a web page. */
 export function useReadySignal(orders: readonly Order[], nowMs: number): void {

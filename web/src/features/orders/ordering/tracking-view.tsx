@@ -14,12 +14,12 @@ import { GUEST_HEARTBEAT_MS, useIsStale } from "~/lib/use-is-stale";
 import { useOrderAgain } from "./again";
 import { AllergyNotice } from "./order-allergies";
 import { OrderLines } from "./order-lines";
-import { hasEnded, isCancellable, orderStatusTexts } from "~/lib/order-status";
+import { describeChanges, hasEnded, isCancellable, orderStatusTexts } from "~/lib/order-status";
 import { markAwaited } from "./awaited-orders";
 import { OrderSteps } from "./order-steps";
 import { useCancelOrder, useOrder, type Order } from "./orders-api";
 import { PlaceAndTime } from "./place-and-time";
-import { dismissed, isFinishedAtOnce, outcomeId, useReadySignal } from "./ready-signal";
+import { dismissed, isChangedAndUnmade, isFinishedAtOnce, outcomeId, useReadySignal } from "./ready-signal";
 import styles from "./tracking.module.css";
 
 interface DrawingProps {
@@ -75,7 +75,7 @@ function Tracking({
   useReadySignal([order], now);
   useEffect(() => markAwaited(order.id, !hasEnded(order.status)), [order.id, order.status]);
   useEffect(() => {
-    if (hasEnded(order.status)) dismissed.add(outcomeId(order));
+    if (hasEnded(order.status) || isChangedAndUnmade(order)) dismissed.add(outcomeId(order));
   }, [order]);
   const cancel = useCancelOrder();
   const again = useOrderAgain();
@@ -104,6 +104,12 @@ function Tracking({
         <Trans>
           Order <span className="number">{order.number}</span>
         </Trans>
+        {order.table_name && !isHome && (
+          <>
+            {" "}
+            · <span data-testid="order-table">{order.table_name}</span>
+          </>
+        )}
       </p>
       <div
         role="status"
@@ -116,6 +122,11 @@ function Tracking({
         <p>{text.detail}</p>
         {reason !== "" && <p className={styles.reason}>{t`“${reason}”`}</p>}
       </div>
+      {order.changes && (
+        <Notice tone="warn">
+          <strong>{t`The bar changed this order.`}</strong> <p>{describeChanges(order.changes)}</p>
+        </Notice>
+      )}
       <AllergyNotice order={order} />
       {!isStale && <PlaceAndTime order={order} />}
       {(!isOver || order.status === "completed") && <OrderSteps order={order} isHome={isHome} />}
