@@ -140,9 +140,11 @@ function SignOut() {
 export function BoardRoute() {
   const { bar } = route.useParams();
   const isOwner = useIsOwner(bar);
-  const notices = (addUndoStep: AddUndoStep) => (
+  const pour = (addUndoStep: AddUndoStep) => (
+    <PourButton bar={bar} addUndoStep={addUndoStep} Choices={RegisterChoices} />
+  );
+  const notices = (
     <>
-      <PourButton bar={bar} addUndoStep={addUndoStep} Choices={RegisterChoices} />
       <ClockLine />
       {isOwner && <ClusterLine />}
       <BillRequestLinks bar={bar} />
@@ -150,5 +152,5 @@ export function BoardRoute() {
       <LowStockStrip bar={bar} />
     </>
   );
-  return <BoardView bar={bar} notices={notices} />;
+  return <BoardView bar={bar} pour={pour} notices={notices} />;
 }

@@ -1,4 +1,5 @@
 import { t } from "@lingui/core/macro";
+import type { ReactNode } from "react";
 import { guardTaps } from "~/lib/tap-guard";
 import type { Order } from "./api";
 import { emptyTextOf, isIn, titleOf, type Column } from "./columns";
@@ -12,9 +13,11 @@ interface BoardColumnProps {
   board: BoardContext;
   /** The data may be out of date, so the number of orders is unknown. */
   isStale: boolean;
+  /** Shown beside the title. */
+  children: ReactNode;
 }
 
-export function BoardColumn({ column, orders, board, isStale }: BoardColumnProps) {
+export function BoardColumn({ column, orders, board, isStale, children }: BoardColumnProps) {
   // A ticket that is being finished passes through "ready", which would make it jump to the end of a single list.
   const isLeaving = ({ id, status }: Order) => column.phase === "open" && status === "ready" && board.movingIds.has(id);
   const cards = orders.filter((order) => isIn(column, order) && !isLeaving(order));
@@ -26,9 +29,12 @@ export function BoardColumn({ column, orders, board, isStale }: BoardColumnProps
   const title = titleOf(column);
   return (
     <section className={styles.column} aria-label={title} data-testid={`board-column-${column.phase}`}>
-      <h2 className={styles.columnTitle}>
-        {title} <span className={`${styles.count} number`}>{isStale ? "?" : count}</span>
-      </h2>
+      <div className={styles.columnHeader}>
+        <h2 className={styles.columnTitle}>
+          {title} <span className={`${styles.count} number`}>{isStale ? "?" : count}</span>
+        </h2>
+        {children}
+      </div>
       {shown.length === 0 && (
         <p className={styles.empty}>{isStale ? t`Unknown until reconnected.` : emptyTextOf(column)}</p>
       )}

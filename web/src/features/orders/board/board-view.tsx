@@ -23,8 +23,7 @@ import { PausedNotice, useOrderingSwitch } from "./ordering-switch";
 import { OptionsDialog } from "./options-dialog";
 import { useBottleQuestion } from "./other-bottle";
 import { pedalMove } from "./pedal";
-import { nameAction, stillToMake } from "./line-edits";
-import { RemakeDialog } from "./remake-dialog";
+import { stillToMake } from "./line-edits";
 import { findHeldBack } from "./rounds";
 import { useArrivals } from "./use-arrivals";
 import { RecipeDialog, type OpenRecipe } from "./recipe-dialog";
@@ -34,15 +33,23 @@ import { useBatch } from "./use-batch";
 import { useBoardKeys } from "./use-board-keys";
 import { useCancelled, withDeparted } from "./use-cancelled";
 import { useKeptFocus } from "./use-kept-focus";
-import { useMoves, type AddUndoStep } from "./use-moves";
+import { useMoves, type AddUndoStep, type Step } from "./use-moves";
 import { useTickets } from "./use-tickets";
 import styles from "./board.module.css";
 
 const NOTHING: readonly Order[] = [];
 const AGES_MS = 5_000; // Order ages are shown in whole minutes.
 
-/** The live queue: new orders, those in progress, and those ready for pickup. `notices` share one row above it. */
-export function BoardView({ bar, notices }: { bar: string; notices(addUndoStep: AddUndoStep): ReactNode }) {
+interface BoardViewProps {
+  bar: string;
+  /** Renders the button that pours a drink without an order. */
+  pour(addUndoStep: AddUndoStep): ReactNode;
+  /** These share one row above the tickets. */
+  notices: ReactNode;
+}
+
+/** The live queue: new orders, those in progress, and those ready for pickup. */
+export function BoardView({ bar, pour, notices }: BoardViewProps) {
   const orders = useWorkingOrders(bar);
   const isStale = useIsStale(orders, SCREEN_HEARTBEAT_MS);
   useDocumentTitle(t`Orders`);
@@ -50,7 +57,7 @@ export function BoardView({ bar, notices }: { bar: string; notices(addUndoStep: 
   const arrivals = useArrivals(orders.data);
   const now = useNow(AGES_MS);
   const isHome = useIsHome(bar);
-  const { move: moveNow, undo, addStep, news, movingIds } = useMoves(bar, isHome);
+  const { move: moveNow, lastStep, addStep, movingIds } = useMoves(bar, isHome);
   const { move, question } = useBottleQuestion(bar, moveNow);
   const { departed, dismiss } = useCancelled(bar, orders.data, movingIds);
   const { printTicket, printer } = useTickets(bar, orders.data ?? NOTHING);
@@ -60,7 +67,7 @@ export function BoardView({ bar, notices }: { bar: string; notices(addUndoStep: 
   const recipes = useRecipes(bar).data;
   const batch = useBatch(bar, orders.data ?? NOTHING);
   const [recipe, setRecipe] = useState<OpenRecipe | null>(null);
-  const [dialog, setDialog] = useState<"keys" | "options" | "remake" | null>(null);
+  const [dialog, setDialog] = useState<"keys" | "options" | null>(null);
   const [showsTotals, setShowsTotals] = useState(false);
   const ordering = useOrderingSwitch(bar);
   const close = () => setDialog(null);
@@ -94,20 +101,12 @@ export function BoardView({ bar, notices }: { bar: string; notices(addUndoStep: 
   };
   return (
     <Main width="full">
-      <div ref={root} className={styles.page}>
+      <div ref={root} className={styles.page} data-home={isHome}>
         <PageHeader
           title={t`Orders`}
-          primary={
-            <>
-              <p role="status" className={styles.news}>
-                {news}
-              </p>
-              <Button data-key="Backspace" onClick={undo}>{t`Undo`}</Button>
-            </>
-          }
+          primary={isHome ? pour(addStep) : <LastStep step={lastStep} />}
           menu={[
             ordering,
-            { label: nameAction("remake"), onAction: () => setDialog("remake") },
             !isHome && {
               label: t`Pickup screen`,
               link: { to: "/bars/$bar/pickup", params: { bar }, target: "_blank" },
@@ -119,7 +118,8 @@ export function BoardView({ bar, notices }: { bar: string; notices(addUndoStep: 
         <button type="button" hidden aria-label={t`Shortcuts`} data-key="?" onClick={() => setDialog("keys")} />
         <div className={styles.notices}>
           {ordering?.isPaused && <PausedNotice {...ordering} />}
-          {notices(addStep)}
+          {!isHome && pour(addStep)}
+          {notices}
         </div>
         {isStale && (
           <StaleNotice>{t`New orders may be waiting. This board is out of date until it reconnects.`}</StaleNotice>
@@ -164,7 +164,9 @@ export function BoardView({ bar, notices }: { bar: string; notices(addUndoStep: 
             data-wide={isWide}
           >
             {(isHome ? [HOME_COLUMN] : COLUMNS).map((column) => (
-              <BoardColumn key={column.phase} column={column} orders={orders.data} board={board} isStale={isStale} />
+              <BoardColumn key={column.phase} column={column} orders={orders.data} board={board} isStale={isStale}>
+                {isHome && <LastStep step={lastStep} />}
+              </BoardColumn>
             ))}
           </div>
         )}
@@ -172,10 +174,20 @@ export function BoardView({ bar, notices }: { bar: string; notices(addUndoStep: 
         {question}
         {dialog === "keys" && <KeysDialog onClose={close} />}
         {dialog === "options" && <OptionsDialog bar={bar} orders={orders.data ?? NOTHING} onClose={close} />}
-        {dialog === "remake" && <RemakeDialog bar={bar} names={names} onClose={close} />}
         {recipe !== null && <RecipeDialog bar={bar} names={names} {...recipe} onClose={() => setRecipe(null)} />}
       </div>
     </Main>
+  );
+}
+
+function LastStep({ step }: { step: Step | undefined }) {
+  return (
+    <>
+      <p role="status" className={styles.news}>
+        {step?.text}
+      </p>
+      {step?.undo && <Button data-key="Backspace" onClick={step.undo}>{t`Undo`}</Button>}
+    </>
   );
 }
 

@@ -12,8 +12,9 @@ import type { OrderNames } from "~/lib/order-names";
 import { describeError } from "~/lib/problem";
 import type { Disposition, Order } from "./api";
 import { DispositionChoice, REASON_LENGTH_MAX } from "./cancel-form";
-import { useEditOrder } from "./edits-api";
+import { useEditOrder, useIsLabelLoading } from "./edits-api";
 import { actionsFor, describeEdit, nameAction, rangeOf, type Action } from "./line-edits";
+import { ReplacementCheck } from "./replacement-check";
 import { ReplacementFields, type Replacement } from "./replacement-fields";
 import styles from "./dialogs.module.css";
 
@@ -76,6 +77,7 @@ function ActionFields({ order, names, index, line, action, onClose }: ActionFiel
   const [disposition, setDisposition] = useState<Disposition>("release");
   const [reason, setReason] = useState("");
   const edit = useEditOrder(order, onClose);
+  const isLoading = useIsLabelLoading();
   const { phase } = ORDER_STATES[order.status];
   const [name, isSwap] = [nameOf(line, names), action === "swap"];
   const removes = isSwap || action === "void" || quantity < start;
@@ -85,7 +87,7 @@ function ActionFields({ order, names, index, line, action, onClose }: ActionFiel
     action,
     quantity,
     is_wasted: removes && disposition === "waste",
-    replacement: isSwap ? { ...replacement, quantity } : null,
+    replacement: isSwap ? { ...replacement, quantity, ...(line.no_substitutes && { allow_substitutes: false }) } : null,
   };
   return (
     <>
@@ -93,6 +95,9 @@ function ActionFields({ order, names, index, line, action, onClose }: ActionFiel
         <Stepper label={name} value={quantity} {...range} onChange={setQuantity} />
       </div>
       {isSwap && <ReplacementFields bar={order.bar_id} names={names} value={replacement} onChange={setReplacement} />}
+      {change.replacement && !isUnchanged && (
+        <ReplacementCheck bar={order.bar_id} line={line} replacement={change.replacement} />
+      )}
       {removes && phase === "making" && <DispositionChoice value={disposition} onChange={setDisposition} />}
       {(action === "remake" || (removes && phase === "ready")) && <p>{t`The ingredients are recorded as waste.`}</p>}
       {action !== "serve" && (
@@ -108,7 +113,7 @@ function ActionFields({ order, names, index, line, action, onClose }: ActionFiel
         look="primary"
         large
         wide
-        disabled={isUnchanged || edit.isPending}
+        disabled={isUnchanged || isLoading || edit.isPending}
         onClick={() => edit.mutate({ changes: [change], reason })}
       >
         {describeEdit(action, `${quantity} × ${name}`)}

@@ -1,12 +1,10 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { editOrder, getMenu, listBarOrders } from "~/client/sdk.gen";
-import type { OrderEditRequest } from "~/client/types.gen";
+import { useIsFetching, useQuery, useQueryClient } from "@tanstack/react-query";
+import { editOrder, getMenu, quoteOrder } from "~/client/sdk.gen";
+import type { OrderEditRequest, OrderLineRequest } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import { useIdempotentMutation } from "~/lib/idempotent-mutation";
 import { refreshQueries } from "~/lib/refresh-queries";
 import type { Order } from "./api";
-
-const HANDED_OVER_MAX = 30; // Older orders are unlikely to need a remake.
 
 /** Edits this version of the order. An idempotency key makes retries safe. */
 export function useEditOrder({ id, version }: Order, onEdited: (edited: Order) => void) {
@@ -19,16 +17,19 @@ export function useEditOrder({ id, version }: Order, onEdited: (edited: Order) =
   });
 }
 
-/** Loads the newest completed orders again each time they are shown. */
-export function useHandedOver(bar: string) {
-  const query = { status: "completed", limit: HANDED_OVER_MAX };
+/** Loads the label that a replacement would get now. It is never cached, because the bottles change. */
+export function useReplacementLabel(bar: string, replacement: OrderLineRequest) {
+  const lines = [{ ...replacement, note: "" }];
   return useQuery({
-    queryKey: ["handed-over", bar],
-    queryFn: async () => (await unwrap(listBarOrders({ path: { bar }, query }))).items,
+    queryKey: ["replacement-label", bar, lines],
+    queryFn: () => unwrap(quoteOrder({ path: { bar }, body: { lines } })),
+    select: (quote) => quote.lines[0],
     gcTime: 0,
-    refetchOnWindowFocus: false,
   });
 }
+
+/** Whether a replacement's label is still loading. Staff must not confirm it before they can read it. */
+export const useIsLabelLoading = () => useIsFetching({ queryKey: ["replacement-label"] }) > 0;
 
 /** Loads the drinks that a line can be swapped for. Sold-out ones are included: the swap may free their stock. */
 export function useReplacements(bar: string) {

@@ -1,7 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";
-import type { LineEditRequest, OrderLineAnswer as Line } from "~/client/types.gen";
+import type { OrderLineAnswer as Line, OrderLineRequest } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
 import { showFailure } from "~/components/staff/failure-toast";
@@ -10,8 +10,9 @@ import { joinNames } from "~/lib/lists";
 import { describeError } from "~/lib/problem";
 import { levelsQuery, useStockLevels, type Level } from "~/lib/stock-levels";
 import type { Move, Order } from "./api";
-import { useEditOrder } from "./edits-api";
+import { useEditOrder, useIsLabelLoading } from "./edits-api";
 import { unservedOf } from "./line-edits";
+import { ReplacementCheck } from "./replacement-check";
 
 /** Whether the line has unserved drinks that take this bottle as just one of its kind. */
 function drawsFrom(line: Line, bottle: Pick<Level, "ingredient_id">): boolean {
@@ -20,15 +21,14 @@ function drawsFrom(line: Line, bottle: Pick<Level, "ingredient_id">): boolean {
 }
 
 /** Swapping a drink for itself gives it the bottles and the label that a new order would get. */
-function swapForItself(line: Line, index: number): LineEditRequest {
-  const replacement = {
+function sameDrink(line: Line): OrderLineRequest {
+  return {
     product_id: line.product_id,
     quantity: unservedOf(line),
     note: line.note,
     choices: (line.choices ?? []).map(({ group, options }) => ({ group, options: options.map(({ name }) => name) })),
     allow_substitutes: line.substitutions !== undefined,
   };
-  return { line: index, action: "swap", replacement };
 }
 
 /** The ids of the bottles that the order lacks, and takes as just one of their kind. */
@@ -48,7 +48,7 @@ export function OtherBottle({ bar, order }: { bar: string; order: Order }) {
   if (short.length === 0) return null;
   return (
     <>
-      <Button look="quiet" aria-haspopup="dialog" onClick={() => setIsAsking(true)}>{t`Use another bottle`}</Button>
+      <Button aria-haspopup="dialog" onClick={() => setIsAsking(true)}>{t`Use another bottle`}</Button>
       {isAsking && <BottleQuestion order={order} short={short} onClose={() => setIsAsking(false)} />}
     </>
   );
@@ -107,9 +107,13 @@ function BottleQuestion({ order, short, onFinish, onClose }: BottleQuestionProps
     onFinish?.(answered);
   };
   const edit = useEditOrder(order, finish);
-  const changes = order.lines.flatMap((line, index) =>
-    short.some((level) => drawsFrom(line, level)) ? [swapForItself(line, index)] : [],
-  );
+  const isLoading = useIsLabelLoading();
+  const affected = [...order.lines.entries()].filter(([, line]) => short.some((level) => drawsFrom(line, level)));
+  const changes = affected.map(([index, line]) => ({
+    line: index,
+    action: "swap" as const,
+    replacement: sameDrink(line),
+  }));
   const { number } = order;
   const ingredients = joinNames(short.map(({ name }) => name));
   const bottles = joinNames([...new Set(short.flatMap((level) => level.takes_over?.name ?? []))]);
@@ -119,13 +123,16 @@ function BottleQuestion({ order, short, onFinish, onClose }: BottleQuestionProps
         <p>
           <strong>{t`Not enough: ${ingredients}`}</strong>
         </p>
-        <p>{t`Ask the guest first: the drink may be stronger or have other allergens. It is replaced with the one on the menu now.`}</p>
+        {affected.map(([index, line]) => (
+          <ReplacementCheck key={index} bar={order.bar_id} line={line} replacement={sameDrink(line)} />
+        ))}
+        <p>{t`Ask the guest first. The drink is replaced with the one on the menu now.`}</p>
         {edit.isError && <Notice tone="bad">{describeError(edit.error)}</Notice>}
         <Button
           look="primary"
           large
           wide
-          disabled={edit.isPending}
+          disabled={edit.isPending || isLoading}
           onClick={() => edit.mutate({ changes })}
         >{t`Use ${bottles}`}</Button>
         {onFinish && (

@@ -1,5 +1,6 @@
 import { t } from "@lingui/core/macro";
 import type { MouseEvent } from "react";
+import { Glass } from "~/components/glass";
 import { nameAllergen } from "~/lib/allergens";
 import { describeChoices } from "~/lib/choices";
 import { describeLabel, type Label } from "~/lib/label";
@@ -11,6 +12,8 @@ import type { BoardContext } from "./order-card";
 import { describeServing } from "./serving";
 import { TicketRecipe } from "./ticket-recipe";
 import styles from "./card.module.css";
+
+const GLASS_PX = 44;
 
 /**
  * A ticket's drinks as one large button, which opens the recipe of the tapped drink. There is room only for the
@@ -24,21 +27,24 @@ export function TicketDrinks({ order, board }: { order: Order; board: BoardConte
   };
   const isMade = order.status === "ready";
   // Any note may name an allergy, so its ticket keeps the full labels to check it against.
-  const hasShortLabels = isTight && order.lines.every(({ note }) => note === "");
+  const hasShortLabels = isTight && order.lines.every((line) => line.note === "" && !line.no_substitutes);
   const showsServing = !isHome && !isMade && !(isTight && isNew(order));
   return (
     <button type="button" className={styles.drinks} aria-haspopup="dialog" data-key="r" onClick={open}>
       {order.lines.map((line, index) => {
         const { name, note, quantity, served_quantity: served = 0, substitutions, choices, label } = line;
         const serving = showsServing ? describeServing(line, recipes, (one) => names.ingredient(one).text) : "";
+        const count = <span className={`${styles.quantity} number`}>{quantity - served}</span>;
         return (
           <span key={index} className={styles.drink} data-line={index}>
-            <span className={`${styles.quantity} number`}>{quantity - served}</span>{" "}
+            {isHome ? <Glass name={name} ingredients={ingredientsOf(line, recipes)} sizePx={GLASS_PX} /> : count}{" "}
             <span className={styles.words}>
               <span className={styles.name}>
+                {isHome && quantity - served !== 1 && <>{count} × </>}
                 {names.drink(line.product_id, name).text} {hasShortLabels && <ShortLabel label={label} />}
               </span>
               {note !== "" && <strong className={styles.guestNote}>{note}</strong>}
+              {line.no_substitutes && <strong className={styles.note}>{t`No substitutes`}</strong>}
               {describeChoices(choices) !== "" && (
                 <strong className={styles.note}>{describeChoices(choices, names)}</strong>
               )}
@@ -66,6 +72,12 @@ export function TicketDrinks({ order, board }: { order: Order; board: BoardConte
       })}
     </button>
   );
+}
+
+/** Names kinds where it can, because a brand says nothing about a drink's colour. */
+function ingredientsOf(line: Order["lines"][number], recipes: BoardContext["recipes"]): string[] {
+  const recipe = line.recipe ?? recipes?.products.get(line.product_id)?.recipe ?? [];
+  return recipe.map(({ kind, ingredient_id: id }) => kind || (recipes?.names.get(id) ?? ""));
 }
 
 /** Only the allergens' names, for a crowded board. "+?" stands for others that are not declared. */

@@ -60,7 +60,7 @@ export function TicketPrinter({ bar, order, paper, onPrinted }: TicketPrinterPro
       <p className={styles.number}>{order.number}</p>
       <p className={styles.who}>{[destinationOf(order), order.customer_name].filter(Boolean).join(" · ")}</p>
       <ul>
-        {order.lines.map(({ name, note, quantity, substitutions, bottles, choices, label }, index) => (
+        {order.lines.map(({ name, note, quantity, substitutions, bottles, choices, label, no_substitutes }, index) => (
           <li key={index}>
             <strong>{t`${quantity} × ${name}`}</strong>
             {choices !== undefined && <span>{describeChoices(choices)}</span>}
@@ -68,6 +68,7 @@ export function TicketPrinter({ bar, order, paper, onPrinted }: TicketPrinterPro
               <span>{describeSubstitutions(substitutions, quantity)}</span>
             )}
             {bottles !== undefined && <span>{describeBottles(bottles)}</span>}
+            {no_substitutes && <span>{t`No substitutes`}</span>}
             {note !== "" && <span>{note}</span>}
             {servings[index] !== "" && <small>{servings[index]}</small>}
             <small>{describeContents(label)}</small>

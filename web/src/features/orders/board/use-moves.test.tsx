@@ -22,7 +22,7 @@ it("undo reverts the latest pickup first, and then the step before it", async ()
     const [id, action] = new URL(request.url).pathname.split("/").slice(-2);
     asked.push(`${action} ${id} ${request.headers.get("If-Match")}`);
     version += 1;
-    return Response.json({ ...order(id ?? "", "ready"), version });
+    return Response.json({ ...order(id ?? "", id === "e" ? "rejected" : "ready"), version });
   });
   let moves: ReturnType<typeof useMoves> | undefined;
   function Board() {
@@ -49,9 +49,9 @@ it("undo reverts the latest pickup first, and then the step before it", async ()
     'transitions a "4"',
     'transitions b "4"',
   );
-  await does(() => moves?.undo(), 'recall a "6"', 'recall b "7"');
-  await does(() => moves?.undo(), 'recall a "8"');
-  await does(() => moves?.undo());
+  await does(() => moves?.lastStep?.undo?.(), 'recall a "6"', 'recall b "7"');
+  await does(() => moves?.lastStep?.undo?.(), 'recall a "8"');
+  await does(() => moves?.lastStep?.undo?.());
   await does(
     () => moves?.move({ order: order("c", "placed"), to: "completed" }),
     ...[4, 11, 12, 13].map((seen) => `transitions c "${seen}"`),
@@ -60,11 +60,16 @@ it("undo reverts the latest pickup first, and then the step before it", async ()
   // A later pour is undone first. A failed attempt must not let the next tap reach the order.
   const undoPour = vi.fn<() => void>();
   let removePour: (() => void) | undefined;
-  await does(() => (removePour = moves?.addStep(undoPour)));
-  await does(() => moves?.undo());
-  await does(() => moves?.undo());
+  await does(() => (removePour = moves?.addStep({ text: "Poured", undo: undoPour })));
+  await does(() => moves?.lastStep?.undo?.());
+  await does(() => moves?.lastStep?.undo?.());
   expect(undoPour).toHaveBeenCalledTimes(2);
   await does(() => removePour?.());
-  await does(() => moves?.undo(), ...[14, 15, 16].map((seen) => `recall c "${seen}"`));
+  await does(() => moves?.lastStep?.undo?.(), ...[14, 15, 16].map((seen) => `recall c "${seen}"`));
+
+  // A rejection cannot be undone, so no Undo may stand beside it.
+  await does(() => moves?.move({ order: order("d", "preparing"), to: "ready" }), 'transitions d "4"');
+  await does(() => moves?.move({ order: order("e", "placed"), to: "rejected" }), 'transitions e "4"');
+  expect(moves?.lastStep).toEqual({ text: "Order 7: Rejected", undo: null });
   page.unmount();
 });

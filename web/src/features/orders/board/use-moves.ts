@@ -6,10 +6,17 @@ import { statusTexts, statusPath } from "~/lib/order-status";
 import { describeError, isProblem } from "~/lib/problem";
 import { useMoveOrder, useMovingIds, useRecallOrder, type Move, type Order, type Recall } from "./api";
 
+const FAILURES_SHOWN_MAX = 3; // A failed batch must not bury the board under its toast.
 const STEPS_MAX = 20; // The depth of the undo stack. Mistaken taps are noticed quickly.
 
-/** Puts another action, such as a pour, on the undo stack. It stays there until the returned function is called. */
-export type AddUndoStep = (undo: () => void) => () => void;
+/** Something that was done on this page. Its text and its Undo are always shown together. */
+export interface Step {
+  text: string;
+  undo: (() => void) | null;
+}
+
+/** Puts a step, such as a pour, on the undo stack. It stays there until the returned function is called. */
+export type AddUndoStep = (step: Step) => () => void;
 
 /** Advances one order or a batch, reports the result, and provides undo. */
 export function useMoves(bar: string, isHome = false) {
@@ -17,51 +24,39 @@ export function useMoves(bar: string, isHome = false) {
   const { mutateAsync: recallOne } = useRecallOrder(bar);
   const movingIds = useMovingIds(bar);
   /** The undo stack of this page, with the latest step last. */
-  const done = useRef<(Recall[] | (() => void))[]>([]);
+  const [steps, setSteps] = useState<readonly Step[]>([]);
 
   /** Each order's version after an undo. Earlier entries of the undo stack still hold an older version. */
   const recalled = useRef(new Map<string, number>());
-  /** The result of the last step. It is shown beside the orders, because toasts would keep covering tickets. */
-  const [news, setNews] = useState("");
 
-  const undo = async () => {
-    const step = done.current.at(-1);
-    if (typeof step === "function") {
-      step();
-      return;
-    }
-    done.current.pop();
-    if (step === undefined) {
-      setNews(t`Nothing to undo.`);
-      return;
-    }
-    const { moved, failed } = await settle(step, (one) =>
+  const addStep: AddUndoStep = (step) => {
+    setSteps((earlier) => [...earlier, step].slice(-STEPS_MAX));
+    return () => setSteps((all) => all.filter((other) => other !== step));
+  };
+
+  const recall = async (recalls: readonly Recall[]) => {
+    const { moved, failed } = await settle(recalls, (one) =>
       recallOne({ ...one, version: Math.max(one.version, recalled.current.get(one.id) ?? 0) }),
     );
     for (const { id, version } of moved) recalled.current.set(id, version);
-    for (const [{ number }, error] of failed) explain(error, number);
-    if (moved.length > 0) setNews(describeUndone(moved));
+    if (failed.length > 0) showFailures(failed.map(([{ number }, error]) => explain(error, number)));
+    else showToast(describeUndone(moved));
   };
 
   const move = async (...changes: Move[]) => {
     const { moved, failed } = await settle(changes, moveOne);
-    for (const [{ order }, error] of failed) explain(error, order.number);
+    if (failed.length > 0) showFailures(failed.map(([{ order }, error]) => explain(error, order.number)));
     if (moved.length === 0) return;
     const isRecallable = moved.every(({ status }) => ORDER_STATES[status].recall !== null);
     const recalls = moved.map((order) => ({ ...order, steps: countSteps(changes, order.id) }));
-    if (isRecallable) done.current = [...done.current, recalls].slice(-STEPS_MAX);
-    setNews(describeDone(moved, isHome));
-  };
-
-  const addStep: AddUndoStep = (step) => {
-    done.current = [...done.current, step].slice(-STEPS_MAX);
-    setNews("");
-    return () => {
-      done.current = done.current.filter((other) => other !== step);
+    const undo = () => {
+      remove();
+      void recall(recalls);
     };
+    const remove = addStep({ text: describeDone(moved, isHome), undo: isRecallable ? undo : null });
   };
 
-  return { move: (...changes: Move[]) => void move(...changes), undo: () => void undo(), addStep, news, movingIds };
+  return { move: (...changes: Move[]) => void move(...changes), lastStep: steps.at(-1), addStep, movingIds };
 }
 
 /** How many steps Undo takes back. An order that was accepted on the way stays accepted. */
@@ -99,9 +94,11 @@ function describeUndone(moved: readonly Order[]): string {
     : plural(moved.length, { one: "# order moved back.", other: "# orders moved back." });
 }
 
-function explain(error: unknown, number: number): void {
+function explain(error: unknown, number: number): string {
   const isStale = isProblem(error, "stale_version", "invalid_transition");
-  showToast(isStale ? t`Order ${number} was already updated. The board has been refreshed.` : describeError(error), {
-    isBad: true,
-  });
+  return isStale ? t`Order ${number} was already updated. The board has been refreshed.` : describeError(error);
+}
+
+function showFailures(texts: readonly string[]): void {
+  showToast([...new Set(texts)].slice(0, FAILURES_SHOWN_MAX).join(" "), { isBad: true });
 }

@@ -22,13 +22,18 @@ interface Poured {
   removeUndoStep(): void;
 }
 
-/** Lets the board's Undo button reverse a pour. Returns a function that removes the step again. */
-export type AddUndoStep = (undo: () => void) => () => void;
+/** Confirms a pour, with its Undo. Returns a function that removes the confirmation again. */
+export type AddUndoStep = (step: { text: string; undo: (() => void) | null }) => () => void;
+
+const confirmInToast: AddUndoStep = ({ text, undo }) => {
+  showToast(text, undo === null ? {} : { action: { label: t`Undo`, onPress: undo } });
+  return () => {};
+};
 
 export type Pouring = ReturnType<typeof usePour>;
 
 /** Records a free drink as served, for the host or a guest without a phone. A venue that charges uses the register. */
-export function usePour(bar: string, onPoured: () => void, addUndoStep: AddUndoStep = () => () => {}) {
+export function usePour(bar: string, onPoured: () => void, addUndoStep = confirmInToast) {
   const [isOwner, isHome, charges] = [useIsOwner(bar), useIsHome(bar), useCharges(bar)];
   const [last, setLast] = useState<Poured | null>(null);
   const undo = async ({ name, orderId, removeUndoStep }: Poured) => {
@@ -49,11 +54,9 @@ export function usePour(bar: string, onPoured: () => void, addUndoStep: AddUndoS
       book(bar, ringUp({ path: { bar }, headers, body: { lines: [line], is_on_the_house: charges === true } })),
     onSuccess: ({ order_id: orderId }, { name }) => {
       onPoured();
-      const onPress = () => void undo(poured);
-      const poured: Poured = { name, orderId, removeUndoStep: addUndoStep(onPress) };
+      const step = { text: t`Poured: ${name}`, undo: isOwner ? () => void undo(poured) : null };
+      const poured: Poured = { name, orderId, removeUndoStep: addUndoStep(step) };
       setLast(poured);
-      const action = { label: t`Undo`, onPress };
-      showToast(t`Poured: ${name}`, isOwner ? { action } : {});
     },
   });
   const send = (next: Pour) => {
