@@ -66,6 +66,7 @@ _OPEN, _ADD = 0, 1
 
 def tap(page: Page, row: int, button: int) -> None:
     """Taps by coordinates, because Playwright's click runs a hit test on the page's CPU time."""
+    page.locator("[data-tap-cover]").first.wait_for(state="detached")
     page.evaluate(_FIND, [row, button])
     page.evaluate(_REST)
     x, y = page.evaluate(_FIND, [row, button])  # newly rendered rows may have moved it
