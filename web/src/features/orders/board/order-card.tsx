@@ -99,6 +99,7 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
       <button type="button" hidden aria-label={t`Print ticket`} data-key="p" onClick={() => onPrint(order)} />
       {dialog !== null && (
         <OrderDialog
+          bar={board.bar}
           order={order}
           follows={board.heldBack.get(order)?.number}
           names={board.names}

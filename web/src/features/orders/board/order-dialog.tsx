@@ -1,6 +1,6 @@
 import { plural, t } from "@lingui/core/macro";
 import { useState } from "react";
-import { Button } from "~/components/button";
+import { Button, ButtonLink } from "~/components/button";
 import { ConfirmButton } from "~/components/confirm-button";
 import { Dialog } from "~/components/dialog";
 import { formatMoney } from "~/lib/money";
@@ -14,6 +14,7 @@ import { EditForm } from "./edit-form";
 import styles from "./dialogs.module.css";
 
 interface OrderDialogProps {
+  bar: string;
   order: Order;
   /** The number of the guest's earlier order, if the queue holds this one back for it. */
   follows: number | undefined;
@@ -26,7 +27,16 @@ interface OrderDialogProps {
 }
 
 /** The less common actions on an order, with buttons large enough for wet hands. */
-export function OrderDialog({ order, follows, names, startsCancelling, onMove, onPrint, onClose }: OrderDialogProps) {
+export function OrderDialog({
+  bar,
+  order,
+  follows,
+  names,
+  startsCancelling,
+  onMove,
+  onPrint,
+  onClose,
+}: OrderDialogProps) {
   const [isCancelling, setIsCancelling] = useState(startsCancelling);
   const [isEditing, setIsEditing] = useState(false);
   const { number, status, lines } = order;
@@ -66,6 +76,10 @@ export function OrderDialog({ order, follows, names, startsCancelling, onMove, o
             );
           })}
           <Button onClick={() => setIsEditing(true)}>{t`Edit order`}</Button>
+          <ButtonLink
+            to="/work/$bar/orders/$orderId"
+            params={{ bar, orderId: order.id }}
+          >{t`Order details`}</ButtonLink>
           <Button
             onClick={() => {
               onClose();
