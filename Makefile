@@ -118,8 +118,8 @@ reference: .venv/.installed ## Regenerate the configuration, command level and m
 	$(BIN)/python -m bitebyte_operator.metrics.reference_page > docs/reference/metrics-operator.md
 
 .PHONY: pictures
-pictures: setup ## Retake the pictures of the README and the manual from the demo (needs Chromium)
-	@$(BIN)/python -m bitebyte_e2e.manual.pictures
+pictures: setup ## Retake the pictures of the README and the manual from the demo (needs Chromium; ONLY=failover)
+	@$(BIN)/python -m bitebyte_e2e.manual.pictures $(call typed,ONLY,)
 
 .PHONY: dashboards
 dashboards: .venv/.installed ## Regenerate dashboards and alert rules
