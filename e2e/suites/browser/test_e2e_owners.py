@@ -4,10 +4,12 @@ from collections.abc import Iterator
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Protocol
+from urllib.request import urlopen
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from bitebyte.demo.bar_loader import GUEST, MERCHANT
 from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.browser.barcode_video import write_barcode_video
@@ -154,7 +156,6 @@ def test_settings_save_colour_and_translations_and_alerts_report_an_offline_serv
     owner = open_owner_phone("node-1")
     page = owner.page
     page.goto(f"/work/{bar.slug}/settings")
-    expect_text(page, "All 3 servers are online. Any one can fail without stopping orders.")
     page.get_by_label("Colour", exact=True).fill("#1f5f3a")
     page.get_by_role("button", name="Use this colour").click()
     expect_text(page, "Colour saved.")
@@ -175,5 +176,20 @@ def test_settings_save_colour_and_translations_and_alerts_report_an_offline_serv
     page.goto(f"/work/{bar.slug}/alerts")
     expect_text(page, "One of 3 servers has been offline since")
     expect_text(page, "Ordering still works, but don’t turn off another server.")
+    page.get_by_role("link", name="View cluster").click()
+    expect(page.get_by_role("listitem", name="node-3")).to_contain_text("Unreachable")
+    expect(page.get_by_role("link", name="Cluster", exact=True)).to_be_visible()
+    expect_text(page, "Backups are off.")
     cluster.start("node-3")
     cluster.wait_ready("node-3")
+    expect_text(page, "All 3 servers are online. Any one can fail without stopping orders.")
+
+
+def test_an_install_other_than_the_demo_offers_no_login(cluster: Cluster, site_dir: Path) -> None:
+    with urlopen(f"{cluster.urls['node-1']}/sign-in") as response:
+        page = response.read()
+    assert b'id="root"' in page
+    assert b"bitebyte-demo" not in page
+    files = [page, *(path.read_bytes() for path in site_dir.rglob("*") if path.is_file())]
+    for account in (GUEST, MERCHANT):
+        assert not any(account.password.encode() in content for content in files)

@@ -22,6 +22,10 @@ const ReadyBanner = lazyOptional(
   async () => (await withCatalogues(() => import("~/features/orders/ordering/ready-banner"), ["order"])()).ReadyBanner,
 );
 
+const loadDemo = withCatalogues(async () => (await import("~/app/staff-chunks")).staffChunks.demo());
+const DemoBanner = lazyOptional(async () => (await loadDemo()).DemoBanner);
+const demoTag = document.querySelector<HTMLMetaElement>('meta[name="bitebyte-demo"]');
+
 /** Focuses the main content after navigation, so that screen readers and the Tab key start there. */
 function useFocusOnNavigation(): void {
   const router = useRouter();
@@ -61,6 +65,11 @@ export function RootLayout() {
       <a className="skip-link" href="#main">
         {t`Skip to content`}
       </a>
+      {demoTag !== null && (
+        <Suspense>
+          <DemoBanner tag={demoTag} />
+        </Suspense>
+      )}
       <SiteHeader />
       <ShellIfStaff />
       {waiting !== null && (

@@ -1,7 +1,7 @@
 import { createRoute, type AnyRoute } from "@tanstack/react-router";
 import { staffPage } from "~/app/page-loading";
 
-/** Creates the route for the public pickup screen. */
+/** Creates the routes for the public status screens: pickup and cluster. */
 export function createScreenRoutes<Parent extends AnyRoute>(rootRoute: Parent) {
   return [
     createRoute({
@@ -9,5 +9,6 @@ export function createScreenRoutes<Parent extends AnyRoute>(rootRoute: Parent) {
       path: "/bars/$bar/pickup",
       component: staffPage("pickup", "PickupRoute"),
     }),
+    createRoute({ getParentRoute: () => rootRoute, path: "/cluster", component: staffPage("cluster", "ClusterRoute") }),
   ] as const;
 }

@@ -1,9 +1,11 @@
-/** The lazy imports of all staff pages. The bundler adds a dependency list to each import, and this module keeps those
- * lists out of the first view. The service worker caches these pages only for staff. */
+/** The lazy imports of all staff pages and the demo's banner. The bundler adds a dependency list to each import, and this
+ * module keeps those lists out of the first view. The service worker caches these pages only for staff. */
 export const staffChunks = {
   admin: () => import("~/app/routes/admin-route"),
   alerts: () => import("~/app/routes/alerts-route"),
   classics: () => import("~/app/routes/classics-route"),
+  cluster: () => import("~/app/routes/cluster-route"),
+  demo: () => import("~/features/accounts/account/demo-banner"),
   design: () => import("~/app/routes/design-route"),
   drink: () => import("~/app/routes/drink-route"),
   drinks: () => import("~/app/routes/drinks-route"),

@@ -7,8 +7,6 @@ import { DetailsForm } from "~/features/bars/settings/details-form";
 import { RulesView } from "~/features/bars/settings/rules-view";
 import { LookView } from "~/features/bars/settings/look-view";
 import { SettingsView } from "~/features/bars/settings/settings-view";
-import { ClockLine } from "~/features/cluster/status/clock-line";
-import { ClusterPanel } from "~/features/cluster/status/cluster-panel";
 
 const route = getRouteApi("/work/$bar");
 
@@ -21,8 +19,6 @@ export function SettingsRoute() {
         <LookView bar={bar} />
         <SettingsView bar={bar} />
         <RulesView bar={bar} />
-        <ClockLine />
-        <ClusterPanel />
       </OwnersOnly>
     </StaffPage>
   );

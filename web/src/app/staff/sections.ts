@@ -81,6 +81,7 @@ export function sectionsFor({ isOwner, isAdministrator, isHome, charges, hasOpen
         ...when(isOwner && charges, ["/work/$bar/tab-settings", t`Tabs and till`]),
         ...when(isOwner, ["/work/$bar/webhooks", t`Webhooks`], ["/work/$bar/audit", t`Activity log`]),
         ["/work/$bar/notifications", t`Notification settings`],
+        ["/cluster", t`Cluster`],
         ...when(isAdministrator, ["/work/$bar/admin", t`Administration`]),
       ],
       unlisted: ["/work/$bar/translations"],

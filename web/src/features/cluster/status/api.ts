@@ -5,6 +5,7 @@ import { unwrap } from "~/lib/api";
 import { useTopic } from "~/lib/live";
 
 export type Upkeep = UpkeepAnswer;
+export type Redundancy = Pick<Upkeep, "outage" | "may_fail" | "machines">;
 
 type Health = Pick<ClusterAnswer, "upkeep" | "future_log_time">;
 

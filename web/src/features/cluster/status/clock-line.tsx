@@ -2,6 +2,7 @@ import { t } from "@lingui/core/macro";
 import { Notice } from "~/components/states";
 import { barTimeFormat } from "~/lib/time";
 import { useFutureLogTime } from "./api";
+import { ClusterLink } from "./cluster-link";
 import styles from "./cluster.module.css";
 
 const formatDateAndTime = barTimeFormat({ dateStyle: "long", timeStyle: "short" });
@@ -15,7 +16,8 @@ export function ClockLine() {
   return (
     <div className={styles.line} data-testid="clock-line">
       <Notice tone="bad">
-        {t`New orders are dated ${date} and don’t expire, because a server’s clock is or was wrong. Correct the clock, then run “${command}” on the server.`}
+        {t`New orders are dated ${date} and don’t expire, because a server’s clock is or was wrong. Correct the clock, then run “${command}” on the server.`}{" "}
+        <ClusterLink />
       </Notice>
     </div>
   );

@@ -1,7 +1,7 @@
 import { plural, t } from "@lingui/core/macro";
 import { joinNames } from "~/lib/lists";
 import { formatClock, formatDay } from "~/lib/time";
-import type { Upkeep } from "./api";
+import type { Redundancy, Upkeep } from "./api";
 
 const DAY_MS = 86_400_000;
 
@@ -31,7 +31,7 @@ function describeOffline(machines: Upkeep["machines"], nowMs: number): string {
 }
 
 /** Says whether ordering works, and how many more servers can safely go offline. */
-export function describeMachines({ machines, may_fail: mayFail, outage }: Upkeep, nowMs: number): StatusSummary {
+export function describeMachines({ machines, may_fail: mayFail, outage }: Redundancy, nowMs: number): StatusSummary {
   const isWhole = machines.every(({ answers }) => answers);
   if (outage === "volumes_full")
     return { tone: "bad", text: t`Ordering is down because server disks are full. Free up space to resume.` };

@@ -1,0 +1,18 @@
+import { t } from "@lingui/core/macro";
+import { StaffPage } from "~/components/staff/staff-page";
+import { BackupStatus } from "~/features/cluster/status/backup-status";
+import { ClockLine } from "~/features/cluster/status/clock-line";
+import { ClusterView } from "~/features/cluster/status/cluster-view";
+import { useProfile } from "~/lib/session";
+
+/** Like `GET /cluster`, this page needs no session, because nobody can sign in during an outage. */
+export function ClusterRoute() {
+  const bars = useProfile().data?.bars ?? [];
+  return (
+    <StaffPage title={t`Cluster`}>
+      {bars.length > 0 && <ClockLine />}
+      <ClusterView />
+      {bars.some(({ role }) => role === "owner") && <BackupStatus />}
+    </StaffPage>
+  );
+}
