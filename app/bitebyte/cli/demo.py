@@ -11,6 +11,7 @@ from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.home_node import packaged_site
 from bitebyte.demo.cluster_file import NODES_COUNT
 from bitebyte.demo.errors import DemoError
+from bitebyte.demo.keyboard import Keyboard, is_in_background
 from bitebyte.demo.plan import (
     ADMIN_PORT_DEFAULT,
     HTTP_PORT_DEFAULT,
@@ -89,7 +90,8 @@ def demo(
     """Run three nodes with a stocked demo bar on this machine.
 
     Everything listens on 127.0.0.1 only. The first run creates three databases and loads the menu;
-    later runs reuse them. A failed node is restarted after a few seconds. Ctrl-C stops everything.
+    later runs reuse them. A failed node is restarted after a few seconds. In a terminal, the
+    k key kills the leader and measures the failover. Ctrl-C stops everything.
 
     Exit codes: 0 stopped on request; 1 could not run, the reason is on stderr; 2 usage error.
     """
@@ -109,7 +111,7 @@ def demo(
         rules_path=monitoring.resolve() if monitoring else None,
     )
     try:
-        run_demo(options, _screen())
+        run_demo(options, _screen(), _keyboard())
     except DemoError as error:
         fail(str(error))
 
@@ -125,4 +127,11 @@ def _screen() -> Screen:
         sys.stdout,
         is_terminal=sys.stdout.isatty(),
         columns=lambda: shutil.get_terminal_size().columns,
+        is_in_background=lambda: is_in_background(sys.stdout.fileno()),
     )
+
+
+def _keyboard() -> Keyboard | None:
+    # If the output is piped, the keys may be meant for a pager. Standard input may be closed.
+    is_interactive = sys.stdout.isatty() and bool(sys.stdin) and sys.stdin.isatty()
+    return Keyboard(sys.stdin.fileno()) if is_interactive else None

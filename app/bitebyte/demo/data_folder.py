@@ -2,6 +2,7 @@
 
 <data>/demo.lock        held while a demo runs
 <data>/cluster.json     cluster and member ids (cluster_file.py)
+<data>/demo-site/       the site with the demo's logins (site_copy.py)
 <data>/history-clock    exists until the sales history is loaded (history_clock.py)
 <data>/node-N/          the node's PostgreSQL data
 <data>/node-N/node.log  the node's output

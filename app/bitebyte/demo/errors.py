@@ -31,3 +31,7 @@ class NodesNotReady(DemoError):
 
 class BarNotLoaded(DemoError):
     """The public API rejected a request while the demo bar was being loaded."""
+
+
+class FailoverNotMeasured(DemoError):
+    """The failover that the user asked for did not complete. The demo keeps running."""

@@ -8,8 +8,10 @@ import msgspec
 
 from bitebyte.demo.bar_loader import BAR_NAME, BAR_SLUG, GUEST, MERCHANT
 from bitebyte.demo.cluster_view import MemberReport
+from bitebyte.demo.failover import Failover
 from bitebyte.demo.plan import HOST, DemoOptions, NodePlan
 
+KILL_KEY = "k"
 ORDERS_PER_MINUTE = 'sum(rate(bitebyte_orders_total{outcome="accepted"}[1m])) * 60'
 
 
@@ -64,7 +66,13 @@ def status_line(sight: NodeSnapshot) -> StatusLine:
     return StatusLine(text=f"{head}  applied {applied}  lag {lag}  {pid}", gist=gist)
 
 
-def welcome(options: DemoOptions, plans: Sequence[NodePlan], table_path: str | None = None) -> str:
+def welcome(
+    options: DemoOptions,
+    plans: Sequence[NodePlan],
+    table_path: str | None = None,
+    *,
+    has_keyboard: bool = False,
+) -> str:
     """Returns the welcome text: addresses, credentials and things to try."""
     lines = [
         "",
@@ -82,16 +90,32 @@ def welcome(options: DemoOptions, plans: Sequence[NodePlan], table_path: str | N
             f"  The menu: {plans[0].url}/api/v1/bars/{BAR_SLUG}/menu",
             "",
         ]
-    elif table_path is not None:
-        lines += ["  Order from a table, without an account:", f"  {plans[0].url}{table_path}", ""]
+    else:
+        url = plans[0].url
+        lines += [f"  cluster   {url}/cluster", f"  API docs  {url}/api/v1/docs", ""]
+        if table_path is not None:
+            lines += ["  Order from a table, without an account:", f"  {url}{table_path}", ""]
     lines += [
         "  Sales and costs are samples. The allergens are model-labelled: do not rely on them.",
-        "  Try: order as the guest at one node and watch the merchant's board at another. Then",
-        "  kill the leader (kill -9 with the pid shown for it) and keep ordering.",
+        "",
+        f"  Press {KILL_KEY} to kill the leader, and watch another node take over."
+        if has_keyboard
+        else "  Kill the leader (kill -9 with its pid), and watch another node take over.",
         f"  Ctrl-C stops everything; orders are kept in {options.data_dir}.",
         "",
     ]
     return "\n".join(lines)
+
+
+def failover_report(failover: Failover) -> str:
+    """Describes a failover. Orders are compared by id, so that a new one cannot hide a lost one."""
+    before, after = failover.order_ids_before, failover.order_ids_after
+    lost = f"{len(before - after):,} LOST" if before - after else "none lost"
+    return (
+        f"\n  New leader  {failover.leader} (term {failover.term})\n"
+        f"  Failover    {failover.duration_s:.1f} s\n"
+        f"  Orders      {len(before):,} before, {len(after):,} after, {lost}\n"
+    )
 
 
 def how_to_return(plan: NodePlan, other: NodePlan, *, is_listed: bool) -> str:

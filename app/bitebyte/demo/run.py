@@ -1,10 +1,12 @@
 """Runs the demo: starts the nodes, loads the bar, and shows their status until it is stopped."""
 
 import asyncio
+import dataclasses
 import signal
 import sys
 import threading
 from collections.abc import Collection, Sequence
+from functools import partial
 from typing import NamedTuple
 
 from bitebyte.demo import stock_file
@@ -18,12 +20,16 @@ from bitebyte.demo.cluster_view import (
     parse_report,
 )
 from bitebyte.demo.data_folder import hold, read_or_draw_cluster, rotate_log, write_cluster
-from bitebyte.demo.errors import DemoError, NodesNotReady
+from bitebyte.demo.errors import DemoError, FailoverNotMeasured, NodesNotReady
+from bitebyte.demo.failover import Failover, FailoverMeter
 from bitebyte.demo.history import load_history, opening_time_ms
 from bitebyte.demo.history_clock import HistoryClock
+from bitebyte.demo.keyboard import Keyboard
 from bitebyte.demo.messages import (
+    KILL_KEY,
     NodeSnapshot,
     ProcessState,
+    failover_report,
     how_to_return,
     status_line,
     welcome,
@@ -41,6 +47,7 @@ from bitebyte.demo.plan import (
 from bitebyte.demo.ports import check_ports
 from bitebyte.demo.sample_data import load_sample_data, table_path
 from bitebyte.demo.screen import Screen
+from bitebyte.demo.site_copy import copy_site_with_logins
 from bitebyte.demo.supervisor import NodeSupervisor
 from bitebyte.service.kernel.clock import SystemClock
 
@@ -49,6 +56,7 @@ READY_DEADLINE_S = 180.0
 LOAD_DEADLINE_S = 30.0
 """The deadline for one loader request across all nodes, long enough for several elections."""
 LOOK_INTERVAL_S = 1.0
+KEY_INTERVAL_S = 0.1
 LOOK_TIMEOUT_S = 1.5
 """The timeout for polling one node's status."""
 _AS_LOADER = {LOADER_HEADER: "1"}
@@ -71,7 +79,7 @@ class _Answers(NamedTuple):
         return self.why_not_ready is None
 
 
-def run_demo(options: DemoOptions, screen: Screen) -> None:
+def run_demo(options: DemoOptions, screen: Screen, keyboard: Keyboard | None = None) -> None:
     """Runs until Ctrl-C or SIGTERM, or raises DemoError. Either way, all processes are stopped."""
     with hold(options.data_dir):
         cluster = read_or_draw_cluster(options.data_dir)
@@ -80,11 +88,14 @@ def run_demo(options: DemoOptions, screen: Screen) -> None:
             decide_entry(plan, cluster, databases=_databases(plans))
         prometheus = None if options.rules_path is None else find_prometheus()
         check_ports(plans, prometheus_port=options.prometheus_port if prometheus else None)
+        if options.site_dir is not None:
+            site_dir = copy_site_with_logins(options.site_dir, options.data_dir)
+            options = dataclasses.replace(options, site_dir=site_dir)
         clock = HistoryClock(options.data_dir)
         # Only a new cluster can start in the past, because log time never goes back.
         if not _databases(plans) and not cluster.is_bar_loaded:
             clock.set(opening_time_ms(SystemClock().now_ms()))
-        asyncio.run(_Demo(options, screen, cluster, plans, prometheus).run())
+        asyncio.run(_Demo(options, screen, cluster, plans, prometheus, keyboard).run())
 
 
 class _Demo:
@@ -97,14 +108,17 @@ class _Demo:
         cluster: ClusterFile,
         plans: Sequence[NodePlan],
         prometheus: str | None,
+        keyboard: Keyboard | None,
     ) -> None:
         self._options = options
         self._screen = screen
+        self._keyboard = keyboard
         self._cluster = cluster
         self._plans = tuple(plans)
         self._prometheus = prometheus
         self._stopping = asyncio.Event()
         self._threads_stopping = threading.Event()
+        self._meter = FailoverMeter(self._plans, self._threads_stopping)
         self._waiting = set[str]()
         """The names of the nodes for which rejoin instructions have been printed."""
         self._keepers = tuple(
@@ -132,7 +146,7 @@ class _Demo:
                         stopping=self._stopping,
                     )
                     tasks.create_task(looking)
-                tasks.create_task(self._serve())
+                tasks.create_task(self._serve(tasks))
         except ExceptionGroup as group:
             problems, others = group.split(DemoError)
             if problems is None or others is not None:
@@ -140,6 +154,8 @@ class _Demo:
             raise _first(problems) from None
         finally:
             self._threads_stopping.set()
+            if self._keyboard is not None:
+                self._keyboard.restore()
         self._screen.say("All nodes have stopped.")
 
     def _stop(self) -> None:
@@ -162,7 +178,7 @@ class _Demo:
             follows_history_clock=not self._cluster.is_bar_loaded,
         )
 
-    async def _serve(self) -> None:
+    async def _serve(self, tasks: asyncio.TaskGroup) -> None:
         try:
             members = await self._until_ready()
             if self._stopping.is_set():
@@ -172,7 +188,10 @@ class _Demo:
             if self._stopping.is_set():
                 return  # The shutdown caused the error.
             raise
-        self._screen.say(welcome(self._options, members, table))
+        if self._keyboard is not None:
+            self._keyboard.read()  # Discards the keys that were pressed during start-up.
+            tasks.create_task(self._follow_keys(self._keyboard))
+        self._screen.say(welcome(self._options, members, table, has_keyboard=bool(self._keyboard)))
         if self._options.rules_path is not None:
             self._screen.say(where_to_look(self._options, has_prometheus=bool(self._prometheus)))
         while not self._stopping.is_set():
@@ -180,6 +199,37 @@ class _Demo:
             for plan in self._plans:
                 await asyncio.to_thread(rotate_log, plan.log_path)
             await self._pause(LOOK_INTERVAL_S)
+
+    async def _follow_keys(self, keyboard: Keyboard) -> None:
+        while not self._stopping.is_set():
+            # A pasted text that merely contains the key does not count.
+            if set(keyboard.read().lower().strip()) == {KILL_KEY}:
+                try:
+                    report = failover_report(await self._fail_over())
+                except DemoError as error:
+                    report = f"No failover was measured: {error}"
+                keyboard.read()  # An impatient second press must not kill the next leader.
+                if not self._stopping.is_set():
+                    self._screen.say(report)
+            await self._pause(KEY_INTERVAL_S)
+
+    async def _fail_over(self) -> Failover:
+        """Kills the leader as soon as the other two nodes can form a quorum. Raises DemoError."""
+        if not all(answers.is_ready or answers.outside for answers in await self._look()):
+            self._screen.say("Waiting until all three nodes are ready.")
+        if len(await self._until_ready()) < len(self._plans):
+            raise FailoverNotMeasured("all three nodes must be members of the cluster")
+        if self._stopping.is_set():
+            raise FailoverNotMeasured("the demo is being stopped")
+        self._screen.say("Counting the orders.")
+        kill = partial(asyncio.get_running_loop().call_soon_threadsafe, self._kill_leader)
+        return await asyncio.to_thread(self._meter.measure, kill)
+
+    def _kill_leader(self, name: str) -> None:
+        for keeper in self._keepers:
+            if keeper.plan.name == name and not self._stopping.is_set():
+                self._screen.say(f"Killing the leader, {name}.")
+                keeper.kill()
 
     async def _until_ready(self) -> Sequence[NodePlan]:
         """Waits until every member is ready or the demo stops, and returns the members. Nodes that

@@ -13,14 +13,28 @@ class Screen:
     """Writes messages and status lines to a stream.
 
     On a terminal the status lines are redrawn in place. Otherwise a status line is printed only
-    when its gist changes, so that a log stays readable.
+    when its gist changes, so that a log stays readable and a background job does not erase the
+    shell's prompt.
     """
 
-    def __init__(self, out: TextIO, *, is_terminal: bool, columns: Callable[[], int]) -> None:
+    def __init__(
+        self,
+        out: TextIO,
+        *,
+        is_terminal: bool,
+        columns: Callable[[], int],
+        is_in_background: Callable[[], bool] = lambda: False,
+    ) -> None:
         self._out = out
         self._is_terminal = is_terminal
         self._columns = columns
         self._shown: tuple[StatusLine, ...] = ()
+        self._is_in_background = is_in_background
+        self._drawn_count = 0
+
+    @property
+    def _can_redraw(self) -> bool:
+        return self._is_terminal and not self._is_in_background()
 
     def say(self, text: str) -> None:
         """Prints a message above the status lines."""
@@ -31,8 +45,8 @@ class Screen:
 
     def show(self, lines: Sequence[StatusLine]) -> None:
         """Replaces the status lines. Their number and order must stay the same."""
-        if self._is_terminal:
-            self._erase_status()
+        self._erase_status()
+        if self._can_redraw:
             self._shown = tuple(lines)
             self._draw_status()
         else:
@@ -44,13 +58,13 @@ class Screen:
         self._out.flush()
 
     def _erase_status(self) -> None:
-        if self._is_terminal and self._shown:
-            self._out.write(UP.format(len(self._shown)))
-            self._out.write(f"{ERASE_LINE}\n" * len(self._shown))
-            self._out.write(UP.format(len(self._shown)))
+        count, self._drawn_count = self._drawn_count, 0
+        if count and self._can_redraw:
+            self._out.write(UP.format(count) + f"{ERASE_LINE}\n" * count + UP.format(count))
 
     def _draw_status(self) -> None:
-        if self._is_terminal:
+        if self._can_redraw:
+            self._drawn_count = len(self._shown)
             # A line that wrapped would take two rows, and the next redraw would miss one.
             width = max(20, self._columns() - 1)
             self._out.writelines(f"{line.text[:width]}\n" for line in self._shown)

@@ -42,6 +42,7 @@ class NodeSupervisor:
         self._stopping = stopping
         self._delay_s = delay_s
         self._process: asyncio.subprocess.Process | None = None
+        self._was_killed = False
 
     @property
     def pid(self) -> int | None:
@@ -51,8 +52,9 @@ class NodeSupervisor:
         return self._process.pid
 
     def kill(self) -> None:
-        """Kills the node without waiting for a graceful shutdown."""
+        """Kills the node without waiting for a graceful shutdown. This resets its backoff."""
         if self._process is not None and self._process.returncode is None:
+            self._was_killed = True
             self._process.kill()
 
     async def run(self) -> None:
@@ -76,7 +78,8 @@ class NodeSupervisor:
                 await end_process(process)
             if self._stopping.is_set():
                 return
-            failures = 1 if loop.time() - started_at > STEADY_AFTER_S else failures + 1
+            was_steady = self._was_killed or loop.time() - started_at > STEADY_AFTER_S
+            failures = 1 if was_steady else failures + 1
             self._check_hope(process.returncode or 0, failures)
             delay_s = self._delay_s(failures)
             self.state = ProcessState.WAITING
@@ -99,6 +102,7 @@ class NodeSupervisor:
     async def _start(self) -> asyncio.subprocess.Process:
         command = self._command(self.plan)
         self.state = ProcessState.STARTING
+        self._was_killed = False
         try:
             self.plan.data_dir.mkdir(parents=True, exist_ok=True)
             rotate_log(self.plan.log_path)

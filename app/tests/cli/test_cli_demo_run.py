@@ -54,7 +54,7 @@ def test_demo_serves_the_installed_site_outside_a_checkout(
     runs = list[DemoOptions]()
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(demo, "packaged_site", lambda: tmp_path / "installed")
-    monkeypatch.setattr(demo, "run_demo", lambda options, _screen: runs.append(options))
+    monkeypatch.setattr(demo, "run_demo", lambda options, *_: runs.append(options))
     for arguments in ([], ["--site-dir=empty"]):
         assert CliRunner().invoke(app, ["demo", *arguments]).exit_code == 0
     assert [options.site_dir for options in runs] == [tmp_path / "installed", None]

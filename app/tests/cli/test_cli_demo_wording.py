@@ -7,11 +7,13 @@ import msgspec
 
 from bitebyte.demo.bar_loader import GUEST, MERCHANT
 from bitebyte.demo.cluster_view import MemberReport
+from bitebyte.demo.failover import Failover
 from bitebyte.demo.messages import (
     NodeSnapshot,
     ProcessState,
     StatusLine,
     ending,
+    failover_report,
     status_line,
     welcome,
 )
@@ -132,3 +134,27 @@ def test_a_status_line_never_wraps() -> None:
     out = io.StringIO()
     Screen(out, is_terminal=True, columns=lambda: 30).show(lines("x" * 100))
     assert out.getvalue() == "x" * 29 + "\n"
+
+
+def test_the_welcome_has_the_links_and_offers_the_key_only_with_a_keyboard() -> None:
+    options = DemoOptions(data_dir=Path("data"), site_dir=Path("web/dist"))
+    text = welcome(options, [PLAN], has_keyboard=True)
+    for expected in (f"{PLAN.url}/cluster", f"{PLAN.url}/api/v1/docs", "Press k"):
+        assert expected in text
+    assert "Press k" not in welcome(options, [PLAN])
+
+
+def test_a_new_order_does_not_hide_a_lost_one_in_the_failover_report() -> None:
+    before, after = frozenset({"kept", "lost"}), frozenset({"kept", "new"})
+    failover = Failover(
+        leader="node-2", term=3, duration_s=0.84, order_ids_before=before, order_ids_after=after
+    )
+    assert "2 before, 2 after, 1 LOST" in failover_report(failover)
+
+
+def test_a_demo_in_the_background_does_not_move_the_cursor() -> None:
+    out = io.StringIO()
+    screen = Screen(out, is_terminal=True, columns=lambda: 80, is_in_background=lambda: True)
+    for _ in range(2):
+        screen.show([StatusLine(text="node-1", gist="node-1")])
+    assert out.getvalue() == "node-1\n"

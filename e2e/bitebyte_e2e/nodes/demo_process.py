@@ -5,13 +5,22 @@ import shlex
 import signal
 import subprocess
 from collections import Counter
+from collections.abc import Generator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
+from bitebyte.demo.messages import KILL_KEY
+from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.environment import child_environment
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.node_deaths import NATIVE_CRASH, WatchedProcess, last_output, report_death
+from bitebyte_e2e.terminal import AS_CONTROLLING_TERMINAL, Terminal, plain_text
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
+
+WITHOUT_DEMO_BANNER = """document.addEventListener("readystatechange", () =>
+  document.querySelector("meta[name=bitebyte-demo]")?.remove())"""
+"""An init script that makes the demo's pages look and load like those of any other install."""
 
 
 @dataclass(frozen=True)
@@ -23,7 +32,9 @@ class DemoAccount:
 class DemoProcess:
     """One run of the demo. Its output is saved to `output_path`."""
 
-    def __init__(self, line: str, *, data_dir: Path, output: Path) -> None:
+    def __init__(
+        self, line: str, *, data_dir: Path, output: Path, in_terminal: bool = False
+    ) -> None:
         """`line` is the command to run in the repository root. It must set the ports."""
         ports = {name: int(port) for name, port in re.findall(r"--(\w+)-port (\d+)", line)}
         self.data_dir = data_dir
@@ -32,17 +43,20 @@ class DemoProcess:
         self.output_path = output
         self._expected_exits: list[tuple[str, str]] = []
         output.write_bytes(b"")
+        self.terminal = Terminal(output) if in_terminal else None
+        prefix = AS_CONTROLLING_TERMINAL if in_terminal else ()
         self._process = WatchedProcess(
-            [*shlex.split(line), "--data", str(data_dir)],
+            [*prefix, *shlex.split(line), "--data", str(data_dir)],
             name="the demo",
             output=output,
             cwd=REPOSITORY,
             env=child_environment(),
+            **(self.terminal.streams if self.terminal else {}),
         )
 
     @property
     def output(self) -> str:
-        return self.output_path.read_text(errors="replace")
+        return plain_text(self.output_path)
 
     def wait_open(self) -> None:
 
@@ -61,6 +75,23 @@ class DemoProcess:
         found = re.search(rf"^\s*{role}\s+(\S+@\S+)\s+(\S+)\s*$", self.output, re.MULTILINE)
         assert found is not None, f"no sign-in of the {role} in:\n{self.output}"
         return DemoAccount(found[1], found[2])
+
+    @contextmanager
+    def client(self, role: str, url: str) -> Generator[Client]:
+        """Yields a client that is signed in as `guest` or `merchant`."""
+        account = self.account(role)
+        with Client(url) as client:
+            client.sign_in(email=account.email, password=account.password)
+            yield client
+
+    def leader(self) -> tuple[str, str]:
+        """Returns the name and URL of the node that the demo last showed as the leader."""
+        pattern = re.compile(r"^(node-\d)  (\S+)  leader", re.MULTILINE)
+        return wait_until(lambda: pattern.findall(self.output), what="a leader is shown")[-1]
+
+    def press_kill_key(self) -> None:
+        assert self.terminal is not None, "the demo reads keys only in a terminal"
+        self.terminal.type(KILL_KEY)
 
     def node_pids(self, name: str) -> list[int]:
         """Returns every process id that the demo has printed for this node, in order."""
@@ -95,11 +126,15 @@ class DemoProcess:
             except subprocess.TimeoutExpired:
                 self._process.kill()
                 self._process.wait()
+        if self.terminal is not None:
+            self.terminal.close()
         self._report_deaths()
 
     def _report_deaths(self) -> None:
         """Reports the nodes that died unexpectedly. It also reads their logs, because the demo
         does not announce a crash during shutdown."""
+        for name in re.findall(r"Killing the leader, (node-\d)", self.output):
+            self.expect_kill(name)
         exits = Counter(re.findall(r"^(node-\d) (.+); restarting in", self.output, re.MULTILINE))
         deaths = dict((exits - Counter(self._expected_exits)).keys())
         for log in sorted(self.data_dir.glob("node-*/node.log")):

@@ -9,10 +9,12 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
+from playwright.sync_api import expect
 
 from bitebyte.demo.bar_loader import BAR_SLUG, MERCHANT
 from bitebyte_e2e.api.client import Client, Json
 from bitebyte_e2e.api.http_client import is_ready
+from bitebyte_e2e.browser.chromium import DESKTOP, Person, running_chromium
 from bitebyte_e2e.environment import child_environment
 from bitebyte_e2e.manual.runbook_shell import command_from_message, command_from_page, run_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY, commands
@@ -32,8 +34,12 @@ RULES = REPOSITORY / "dashboards" / "rules.yaml"
 
 
 @contextmanager
-def demo(folder: Path, line: str, start: int) -> Iterator[DemoProcess]:
-    running = DemoProcess(line, data_dir=folder / "data", output=folder / f"demo-{start}.out")
+def demo(
+    folder: Path, line: str, start: int, *, in_terminal: bool = False
+) -> Iterator[DemoProcess]:
+    running = DemoProcess(
+        line, data_dir=folder / "data", output=folder / f"demo-{start}.out", in_terminal=in_terminal
+    )
     try:
         yield running
     finally:
@@ -94,6 +100,43 @@ def check_killed_node_restarts(running: DemoProcess) -> None:
     pids = wait_until(lambda: running.node_pids("node-2")[1:], what="its new process is shown")
     assert first not in pids
     assert "node-2 was killed by signal 9" in running.output
+
+
+def fail_over(running: DemoProcess) -> tuple[str, str, str]:
+    """Presses the key, and returns the reported leader, term and orders."""
+    start = len(running.output)
+    running.press_kill_key()
+    report = re.compile(r"New leader +(\S+) \(term (\d+)\)\s+Failover +[\d.]+ s\s+Orders +(.+)\n")
+    return wait_until(lambda: report.findall(running.output, start), what="it reports")[0]
+
+
+def check_logins_and_failovers(running: DemoProcess, folder: Path) -> None:
+    """Follows a newcomer whose page is served by the leader that they kill."""
+    killed, url = running.leader()
+    with running.client("merchant", url) as merchant:
+        count = len(list(merchant.every(f"/bars/{BAR_SLUG}/orders")))
+    with running_chromium() as chromium:
+        person = Person(chromium, url, size=DESKTOP, scheme="dark", screenshots=folder)
+        page = person.page
+        page.goto("/")
+        page.get_by_role("button", name="Sign in as merchant").click()
+        expect(page.get_by_test_id("board-order").first).to_be_visible()
+        page.get_by_role("button", name="Sign in as guest").click()
+        page.wait_for_url(f"**/bars/{BAR_SLUG}")
+        page.get_by_role("link", name="Cluster").click()
+        expect(page.get_by_role("listitem", name=killed)).to_contain_text("This page")
+        expect(page.get_by_role("heading", name="Backups")).to_have_count(0)
+        for _ in range(2):  # The second press comes while the first node is still down.
+            leader, term, orders = fail_over(running)
+            assert orders == f"{count:,} before, {count:,} after, none lost"
+            expect(page.get_by_role("log")).to_contain_text(f"{killed} is unreachable")
+            expect(page.get_by_role("log")).to_contain_text(
+                f"{leader} is the leader in term {term}"
+            )
+            killed = leader
+        person.screenshot("cluster")
+        assert person.loads == 1
+    wait_until(lambda: all(map(is_ready, running.urls)), what="all nodes are back")
 
 
 def check_monitoring(running: DemoProcess) -> None:
@@ -159,6 +202,7 @@ def remove_node_3(running: DemoProcess) -> None:
     wait_until(lambda: REMOVED in running.output, what="node-3 says so")
 
 
+@pytest.mark.usefixtures("site_dir")
 def test_demo_takes_orders_recovers_from_failures_and_keeps_its_data(tmp_path: Path) -> None:
     advised = command_from_message(refusal(tmp_path, taken=1), ".venv/bin/bitebyte demo")
     with demo(tmp_path, f"{advised} --monitoring {RULES}", 1) as running:
@@ -182,7 +226,7 @@ def test_demo_takes_orders_recovers_from_failures_and_keeps_its_data(tmp_path: P
         assert not any(is_ready(url) for url in running.urls)
 
     shutil.rmtree(tmp_path / "data" / "node-2")
-    with demo(tmp_path, advised, 2) as running:
+    with demo(tmp_path, advised, 2, in_terminal=True) as running:
         running.wait_open()
         put_back(running, 2, "replace node-2")
         with Client(running.urls[2]) as guest:
@@ -191,8 +235,13 @@ def test_demo_takes_orders_recovers_from_failures_and_keeps_its_data(tmp_path: P
             assert all(line.pop("label") for line in again["lines"]), "only a read has labels"
             assert again["lines"] == order["lines"]
             assert len(list(guest.every("/bars"))) == 1, "the bar was loaded a second time"
+        check_logins_and_failovers(running, tmp_path)
         remove_node_3(running)
+        running.press_kill_key()
+        wait_until(lambda: "must be members" in running.output, what="the key spares the quorum")
         assert running.interrupt() == 0, running.output
+        assert running.terminal is not None
+        assert running.terminal.is_in_line_mode
 
     with demo(tmp_path, advised, 3) as running:
         running.wait_open()

@@ -18,7 +18,7 @@ from playwright.sync_api import Browser, Page
 
 from bitebyte.demo.bar_loader import BAR_SLUG
 from bitebyte_e2e.browser.chromium import PHONE, running_chromium
-from bitebyte_e2e.nodes.demo_process import DemoProcess
+from bitebyte_e2e.nodes.demo_process import WITHOUT_DEMO_BANNER, DemoProcess
 from bitebyte_e2e.nodes.released_program import REPOSITORY, build_released_site, unpack_release
 from bitebyte_e2e.ports import free_port_block
 
@@ -107,6 +107,7 @@ def open_phone(browser: Browser, demo: DemoProcess, *, is_staff: bool) -> Page:
         timezone_id="Europe/London",
     )
     context.add_init_script(_OBSERVE)
+    context.add_init_script(WITHOUT_DEMO_BANNER)
     page = context.new_page()
     page.goto(PAGES["guest menu"])
     if is_staff:
