@@ -35,6 +35,7 @@ from bitebyte.domain.bars import (
 )
 from bitebyte.domain.billing import (
     cash_drawer,
+    customer_seats,
     manual_charges,
     payment_links,
     payments,
@@ -97,6 +98,7 @@ from bitebyte.domain.orders import (
     recalls,
     stocktake_commands,
     tab_voids,
+    ticket_moves,
     transitions,
 )
 from bitebyte.domain.orders.merging import commands as merging
@@ -123,6 +125,7 @@ _MODULES: Final = (
     (customer_rule_commands,),
     (first_administrator, policies, moderation, bar_deletion),
     (bar_commands, business_day_commands, staff, tables, seating_commands, guest_registration),
+    (customer_seats,),
     (
         ingredient_commands,
         kind_commands,
@@ -149,7 +152,7 @@ _MODULES: Final = (
     ),
     (choice_commands, allergen_commands, price_commands, renames),
     (placement, transitions, recalls, expiry, expired_restore, made_earlier),
-    (edits, tab_voids),
+    (edits, tab_voids, ticket_moves),
     (
         settings_commands,
         tab_commands,

@@ -24,7 +24,8 @@ from bitebyte.domain.bars.guests import Guest
 from bitebyte.domain.bars.membership import BarMember
 from bitebyte.domain.bars.staff import Staff
 from bitebyte.domain.bars.tables import FloorPlan
-from bitebyte.domain.billing.parties import PartyMember, Seating
+from bitebyte.domain.billing.inferred_parties import PartyMember
+from bitebyte.domain.billing.parties import Party, Seating
 from bitebyte.domain.billing.payment_links import PaymentLink
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.billing.tab import OrderTabs, Tab, TabHolder
@@ -374,6 +375,7 @@ TABLES: Final[Mapping[str, Table]] = {
         Table("floor_plans", FloorPlan, key=("bar_id",), uuids=("bar_id",)),
         GUESTS,
         Table("seatings", Seating, key=("table_id",), uuids=("table_id",)),
+        Table("parties", Party, key=("id",), uuids=("id", "bar_id")),
         Table("party_members", PartyMember, key=("guest_id",), uuids=("guest_id", "party_id")),
         AUDIT_EVENTS,
         Table("account_sessions", AccountSessions, key=("account_id",), uuids=("account_id",)),

@@ -94,6 +94,8 @@ MATRIX: Final[dict[str, Access]] = {
     "get_email": Access(SIGNED_IN - {Who.GUEST}, refusals={Who.GUEST: 403}),
     "change_email": Access(SIGNED_IN, WRONG_PASSWORD | {"email": "a@example.org"}, status=403),
     "confirm_email": Access(SIGNED_IN, {"token": "none"}, status=403),
+    "take_seat": Access(SIGNED_IN, {"code": "WRONG"}, status=403),
+    "leave_seat": Access(SIGNED_IN - {Who.GUEST}, refusals={Who.GUEST: 403}),
     "list_favourites": Access(SIGNED_IN),
     "add_favourite": Access(SIGNED_IN),
     "remove_favourite": Access(SIGNED_IN),

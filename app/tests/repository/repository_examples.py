@@ -16,7 +16,8 @@ from bitebyte.domain.bars.membership import BarMember
 from bitebyte.domain.bars.staff import Invitation, Staff
 from bitebyte.domain.bars.tables import FloorPlan, ServiceTable
 from bitebyte.domain.billing.amounts import Amount, Tax
-from bitebyte.domain.billing.parties import PartyMember, Seating
+from bitebyte.domain.billing.inferred_parties import PartyMember
+from bitebyte.domain.billing.parties import Party, Seating
 from bitebyte.domain.billing.payment_links import PaymentLink
 from bitebyte.domain.billing.settings import Seller, TabSettings
 from bitebyte.domain.billing.tab import OrderTabs, Tab, TabHolder, TabLine
@@ -344,6 +345,7 @@ _EXAMPLES: tuple[Entity, ...] = (
     PartyPlan(BAR_ID, (OWNER_ID,), 12, 4, is_menu_on=True, list_started_at_ms=5),
     RegisterLock(BAR_ID, 60, (DeviceUse(OWNER_ID, 5),)),
     Register(BAR_ID, (Cashier(OWNER_ID, "hash", 2, may_close_till=True),), (NEGRONI_ID,)),
+    Party(ORDER_ID, BAR_ID, 1_764_000_000_000, ALERT_ID, (CUSTOMER_ID,)),
     PartyMember(CUSTOMER_ID, BAR_ID),
     AuditEvent(
         ORDER_ID,

@@ -11,6 +11,8 @@ from bitebyte.domain.accounts.account import RegisterAccount
 from bitebyte.domain.apply import apply, needs
 from bitebyte.domain.audit import audited
 from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.bars.guests import PARTIES_LEVEL, Guest
+from bitebyte.domain.billing.tab import Tab
 from bitebyte.domain.billing.tab_summary import TabSummary
 from bitebyte.domain.cluster.membership import SetClusterVersion
 from bitebyte.domain.codec import decode_command, encode_command
@@ -41,6 +43,8 @@ START_MS = 1_764_000_000_000
 DAY = "2025-11-24"
 LOAD_ROUNDS_MAX = 6
 SETTLING_ROUNDS_MAX = 12
+PARTY_UPGRADE_ROUNDS_MAX = 30
+"""The rounds of the one command that stores a party from before `PARTIES_LEVEL`."""
 WHOLE_TAB_ROUNDS_MAX = 3
 """Extra load rounds for commands that need a whole tab: its row, its rounds and their orders."""
 
@@ -63,6 +67,12 @@ class ColdView:
     def rounds_max(self) -> int:
         """Returns the limit on load rounds. It is higher when the whole tab may be needed: to
         offset a tab's payments, or when an edit puts a free order on a tab."""
+        if has_level(self._state, PARTIES_LEVEL) and any(
+            (isinstance(row, Guest) and row.party_id is None)
+            or (isinstance(row, Tab) and row.table_id and not row.party_id)
+            for row in map(self._state.rows.get, self._loaded)
+        ):
+            return PARTY_UPGRADE_ROUNDS_MAX
         may_need_whole_tab = any(
             (isinstance(row, TabSummary) and row.payment_count)
             or (isinstance(row, Order) and not row.total_minor)

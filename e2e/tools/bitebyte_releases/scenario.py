@@ -26,6 +26,7 @@ from bitebyte_releases.owners_settings import (
     tidy_ingredients,
     undo_empty_mark,
 )
+from bitebyte_releases.parties import change_tables
 from bitebyte_releases.register_steps import work_the_register
 
 BAR: Final = "/api/v1/bars/night-owl"
@@ -80,6 +81,7 @@ class Scenario:
         martinis = await self.order("Martini", 2)
         await serve_around_a_delivery(self.ask, BAR, martinis, self.ingredients["Vermouth"])
         await pour_a_kind(self.ask, BAR)
+        await change_tables(self.ask, BAR, self.regular, self.products["Gin & Tonic"])
         await self._account_security()
         await restrict_ordering(self.ask, BAR, self.guest)
         await grant_reset(self.ask, "ada@night-owl.example")

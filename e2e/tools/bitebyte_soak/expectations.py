@@ -23,7 +23,7 @@ _KEPT: Final = {
     "till_reports": (0.001, 10),
     "accounts": (_PER_GUEST, 100),
     "guests": (_PER_GUEST, 200),
-    "party_members": (_PER_GUEST, 100),
+    "parties": (_PER_GUEST, 150),
     "tab_holders": (_PER_GUEST, 150),
 }
 """The maximum (rows, bytes) per order of each table whose rows are never deleted."""

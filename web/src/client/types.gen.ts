@@ -2222,7 +2222,7 @@ export type GuestAnswer = {
 /**
  * GuestLimitsRequest
  *
- * Order limits for guests without an account: per drink in one order, and per evening.
+ * Order limits for table guests: per drink in one order, and per evening.
  */
 export type GuestLimitsRequest = {
     /**
@@ -4928,11 +4928,11 @@ export type OptionSalesAnswer = {
  * OrderAnswer
  *
  * An order. `number` is sequential per bar and day. `customer_name` is visible to staff only,
- * and empty if the account was deleted. `table_name` is present for table guests, and `edits` if
+ * and empty if the account was deleted. `table_name` is the table to serve, if any, and `edits` if
  * staff changed the order. `is_left_over` is present if the order is still open from an earlier
  * business day and over two hours old: it has left the queue until staff close it. For an order
- * without a table, or whose tab is at another table, staff get the table and name of the tab it
- * was placed on as `tab_label`. `changes` is present if edits altered what the guest gets.
+ * that no table guest placed, staff get its table and the name of its tab as
+ * `tab_label`. `changes` is present if edits altered what the guest gets.
  */
 export type OrderAnswer = {
     /**
@@ -5320,6 +5320,18 @@ export type OrderingRulesRequest = {
      * Open Drinks Max
      */
     open_drinks_max?: number | null;
+};
+
+/**
+ * OwnSeatRequest
+ *
+ * The table's code (case-insensitive).
+ */
+export type OwnSeatRequest = {
+    /**
+     * Code
+     */
+    code: string;
 };
 
 /**
@@ -9624,6 +9636,8 @@ export type SuggestedSizeAnswer = {
  * `balance_minor` is total minus paid, negative if the bar owes a refund. `guest_names` lists
  * who ordered the current items. `takes_my_orders`: the caller's next order goes on this tab.
  * `bill_requested_at`: when a guest asked for the bill, while that request is pending.
+ * `is_partial` is present if your drinks were moved to someone else's tab: the lines and amounts
+ * are then only yours, and you cannot pay the tab or read its receipts.
  */
 export type TabAnswer = {
     /**
@@ -9646,6 +9660,10 @@ export type TabAnswer = {
      * Id
      */
     id: string;
+    /**
+     * Is Partial
+     */
+    is_partial?: boolean;
     /**
      * Lines
      */
@@ -23038,6 +23056,103 @@ export type GetTableQrResponses = {
 
 export type GetTableQrResponse = GetTableQrResponses[keyof GetTableQrResponses];
 
+export type TakeSeatData = {
+    body: OwnSeatRequest;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+        /**
+         * Table Id
+         *
+         * Id of the table.
+         */
+        table_id: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/tables/{table_id}/seat';
+};
+
+export type TakeSeatErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * Too many attempts
+     */
+    429: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type TakeSeatError = TakeSeatErrors[keyof TakeSeatErrors];
+
+export type TakeSeatResponses = {
+    /**
+     * You, as a guest
+     */
+    200: GuestAnswer;
+};
+
+export type TakeSeatResponse = TakeSeatResponses[keyof TakeSeatResponses];
+
 export type ListTabsData = {
     body?: never;
     headers?: {
@@ -28385,6 +28500,63 @@ export type RegisterGuestResponses = {
 };
 
 export type RegisterGuestResponse = RegisterGuestResponses[keyof RegisterGuestResponses];
+
+export type LeaveSeatData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/me/seat';
+};
+
+export type LeaveSeatErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type LeaveSeatError = LeaveSeatErrors[keyof LeaveSeatErrors];
+
+export type LeaveSeatResponses = {
+    /**
+     * You are at no table
+     */
+    204: void;
+};
+
+export type LeaveSeatResponse = LeaveSeatResponses[keyof LeaveSeatResponses];
 
 export type OfferSecondFactorData = {
     body: PasswordConfirmation;

@@ -47,6 +47,11 @@ export function rememberScan(scan: Scan): void {
   lastScan.set(scan);
 }
 
+export function forgetScan(): void {
+  writeStored("scan", [Date.now(), null]);
+  lastScan.set(null);
+}
+
 export function useTableName(bar: string, tableId: string | undefined): string | undefined {
   return useQuery({
     queryKey: ["table-name", tableId],

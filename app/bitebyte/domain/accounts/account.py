@@ -46,7 +46,7 @@ class Account(Entity, frozen=True, array_like=True, gc=False):
     allergens: tuple[str, ...] = ()
     """The user's allergies: a subset of `ALLERGENS`, in the same order."""
     seat_bar_id: Annotated[str, Since(16)] = ""
-    """The bar at whose table the user was a guest when they registered."""
+    """The bar at whose table the user last sat, or was a guest when they registered."""
     seated_until_ms: Annotated[int, Since(16)] = 0
     """When that visit ends, or 0 once the user has joined that bar's staff."""
 

@@ -1,14 +1,18 @@
 """Table guests, who join with a table code instead of registering, and whom staff can block."""
 
-from typing import ClassVar, Final
+from typing import Annotated, ClassVar, Final
 
 from bitebyte.domain.accounts.account import Role
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.optional_fields import Since
+
+PARTIES_LEVEL: Final = 17
+"""From this level, parties are stored (`billing/parties.py`)."""
 
 
 class Guest(Entity, frozen=True, array_like=True, gc=False):
-    """A guest who joined with a table code. Each has a passwordless account with the same id, so
-    orders and sessions need no special case."""
+    """The latest visit to a table by the account with the same id. Anyone who joins without an
+    account gets a passwordless one, so orders and sessions need no special case."""
 
     KIND: ClassVar[str] = "guest"
     id: str
@@ -17,10 +21,12 @@ class Guest(Entity, frozen=True, array_like=True, gc=False):
     table_name: str
     display_name: str
     token_hash: str
-    """The token hash of the guest's only session."""
+    """The token hash of the guest's only session, or empty if they sat down signed in."""
     joined_at_ms: int
     quantity_ordered: int = 0
     is_blocked: bool = False
+    party_id: Annotated[str | None, Since(PARTIES_LEVEL)] = None
+    """Empty once the guest has left. None until `billing/party_upgrade.py` has set it."""
 
     @property
     def key(self) -> Key:

@@ -1,33 +1,25 @@
-"""Tracks the party at each table. A party may share a tab, which the next party never sees.
+"""The rows that store parties: people who sit together, and may share a tab.
 
-A party ends when staff clear the table, change its code or move its tab, or when a guest sits down
-after the table's tab was paid or abandoned. A payment on a linked tab, which lines were moved to or
-from, counts too. The party's guests stay signed in and keep their shared tab.
+Each table guest and each tab names its party. A table names the one party that newcomers join. A
+party that has closed to newcomers never reopens, but its own guests can go on ordering.
 """
 
-from collections.abc import Iterable
-from typing import ClassVar, Final
+from typing import Annotated, ClassVar, Final
 
 from msgspec.structs import replace
 
-from bitebyte.domain.billing.tab import SPLIT_PARTS_MAX, Tab, TabHolder, TabLineKind, TabStatus
-from bitebyte.domain.billing.tab_storage import find_tab, reads_tabs
-from bitebyte.domain.billing.tab_summary import TabSummary, summarize
+from bitebyte.domain.bars.guests import PARTIES_LEVEL
+from bitebyte.domain.billing.tab import Tab, TabLineKind, TabStatus
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.entity import Entity, Key
-from bitebyte.domain.kernel.handlers import ReadSet
-from bitebyte.domain.kernel.roster import has_level
-from bitebyte.domain.kernel.view import View, find, find_or, require
+from bitebyte.domain.kernel.optional_fields import Since
+from bitebyte.domain.kernel.view import View, find_or
 
 TABLE_IDLE_MS: Final = 6 * 3600 * 1000
-"""After this long without a charge, a tab counts as abandoned and new guests do not join it."""
+"""After this long without a charge on its shared tab, newcomers no longer join a party."""
 
-LINKED_TABS_LEVEL: Final = 16
-"""From this level, a payment on a linked tab, or moving the tab, also ends the party."""
-LINK_DEPTH_MAX: Final = 2
-"""Reaches a part of a part of a split. Each step costs a round of reads, and a command has five."""
-LINKED_TABS_MAX: Final = SPLIT_PARTS_MAX
-"""Seating a guest reads no more linked tabs than the largest split writes."""
+PARTY_GUESTS_MAX: Final = 500
+"""As many as may use a table's code in a day. Moving a tab rewrites each of its guests."""
 
 
 class Seating(Entity, frozen=True, array_like=True, gc=False):
@@ -43,132 +35,58 @@ class Seating(Entity, frozen=True, array_like=True, gc=False):
     business_day: str = ""
     """The business day that the table's `guest_count` refers to."""
     party_id: str = ""
+    """The table's party below `PARTIES_LEVEL`. It no longer changes from that level on."""
+    open_party_id: Annotated[str | None, Since(PARTIES_LEVEL)] = None
+    """The party that newcomers join, or "". None until `billing/party_upgrade.py` has set it."""
 
     @property
     def key(self) -> Key:
         return Key(self.KIND, (self.table_id,))
 
 
-class PartyMember(Entity, frozen=True, array_like=True, gc=False):
-    """The party that a guest sat down with."""
+class Party(Entity, frozen=True, array_like=True, gc=False):
+    """A party stays at one table. Guests who move form a new party, or join another."""
 
-    KIND: ClassVar[str] = "party_member"
-    guest_id: str
-    party_id: str
+    KIND: ClassVar[str] = "party"
+    id: str
+    bar_id: str
+    seated_at_ms: int
+    tab_id: str = ""
+    """The latest shared tab."""
+    guest_ids: tuple[str, ...] = ()
 
     @property
     def key(self) -> Key:
-        return Key(self.KIND, (self.guest_id,))
+        return Key(self.KIND, (self.id,))
 
 
-def join_party(changes: Changeset, bar_id: str, table_id: str, guest_id: str, at_ms: int) -> None:
-    """Adds the guest to the table's party, or starts a new party if that one has finished."""
-    tab = _tab_of_table(changes, bar_id, table_id)
-    if tab is not None and (_is_finished(tab, at_ms) or _may_be_paid_elsewhere(changes, tab)):
-        end_party(changes, bar_id, table_id)
-    seating = find_or(changes, Seating(table_id))
-    if not seating.party_id:
-        seating = replace(seating, party_id=changes.next_id())
-        changes.put(seating)
-    changes.put(PartyMember(guest_id, seating.party_id))
+def party_id_of(tab: Tab) -> str:
+    """A tab that was opened without a party, as at the counter, is a party of its own."""
+    return tab.party_id or tab.id
 
 
-def end_party(changes: Changeset, bar_id: str, table_id: str) -> None:
-    """Ends the table's party, which keeps its tab. An empty tab stays for the next party."""
-    seating = find_or(changes, Seating(table_id))
-    tab = _tab_of_table(changes, bar_id, table_id)
-    if tab is not None and tab.lines:
-        changes.put(TabHolder(bar_id, table_id))
-        if seating.party_id and tab.is_open:
-            changes.put(TabHolder(bar_id, seating.party_id, tab.id))
-    changes.put(replace(seating, party_id=""))
+def party_of(view: View, tab: Tab) -> Party:
+    party_id = party_id_of(tab)
+    return find_or(view, Party(party_id, tab.bar_id, tab.opened_at_ms, tab_id=party_id))
 
 
-def leave_table(changes: Changeset, tab: Tab) -> None:
-    """Ends the party whose tab is about to move, or the next guests at its table would join it."""
-    if not tab.table_id or not tab.lines or not has_level(changes, LINKED_TABS_LEVEL):
-        return
-    seating = find_or(changes, Seating(tab.table_id))
-    if seating.party_id and find_or(changes, TabHolder(tab.bar_id, tab.table_id)).tab_id == tab.id:
-        changes.put(replace(seating, party_id=""))
-
-
-def shared_holder_id(view: View, table_id: str, guest_id: str) -> str:
-    """Returns the holder of the guest's shared tab: the table, or their party once it has ended.
-    Returns "" for a guest without a party at a table that now tracks parties."""
-    seating = find(view, Seating, table_id)
-    party_id = find_or(view, PartyMember(guest_id, "")).party_id
-    is_at_table = seating is None or (party_id and party_id == seating.party_id)
-    return table_id if is_at_table else party_id
-
-
-def is_abandoned(tab: TabSummary, at_ms: int) -> bool:
-    """Checks whether the tab has charges, but none within the last `TABLE_IDLE_MS`."""
-    return bool(tab.charge_count) and at_ms - tab.charged_at_ms > TABLE_IDLE_MS
-
-
-def reads_party(view: View, bar_id: str, table_id: str, beside: list[Key]) -> ReadSet:
-    """Yields the keys that `end_party` reads, with `beside` in the first round."""
-    holder = TabHolder(bar_id, table_id)
-    yield [*beside, Seating.at(table_id), holder.key]
-    yield from reads_tabs(view, [find_or(view, holder).tab_id])
-
-
-def reads_to_join(view: View, bar_id: str, table_id: str, beside: list[Key]) -> ReadSet:
-    """Yields the keys that `join_party` reads, with `beside` in the first round."""
-    yield from reads_party(view, bar_id, table_id, beside)
-    tab = _tab_of_table(view, bar_id, table_id)
-    if tab is not None and has_level(view, LINKED_TABS_LEVEL):
-        yield from _reads_linked_tabs(view, tab)
-
-
-def _is_finished(tab: Tab, at_ms: int) -> bool:
-    """Checks whether the tab's party has finished. One payment is enough, since strangers must not
-    see its receipt. A zero balance caused only by cancelled orders does not count."""
-    is_corrected = any(line.corrects and line.kind != TabLineKind.CALLED_OFF for line in tab.lines)
-    return (
-        bool(tab.payments)
-        or (is_corrected and not tab.is_open)
-        or is_abandoned(summarize(tab), at_ms)
-    )
-
-
-def _may_be_paid_elsewhere(view: View, tab: Tab) -> bool:
-    """Checks whether a linked tab was paid. If there are too many to read, it assumes so: staff can
-    merge a latecomer's tab, but cannot take back what a stranger has seen."""
-    if not has_level(view, LINKED_TABS_LEVEL):
+def is_open_to_newcomers(view: View, tab: Tab) -> bool:
+    """Checks whether a scan of the tab's table would join the tab's party."""
+    if not tab.table_id:
         return False
-    keys = [key for hop in _reads_linked_tabs(view, tab) for key in hop]
-    linked = [require(view, Tab, *key.parts) for key in keys]
-    has_unread_links = not _linked_keys(linked or [tab]) <= {tab.key, *keys}
-    return has_unread_links or any(map(_is_paid_or_waived, linked))
+    return find_or(view, Seating(tab.table_id)).open_party_id == party_id_of(tab)
 
 
-def _is_paid_or_waived(tab: Tab) -> bool:
-    """Checks whether the tab has a payment, or was settled by a comp, void or the like."""
-    is_waived = any(
-        line.corrects and line.kind not in {TabLineKind.CALLED_OFF, TabLineKind.MOVED}
-        for line in tab.lines
+def set_open_party(changes: Changeset, table_id: str, party_id: str) -> None:
+    """Closes the table's party, and opens this one unless its id is empty."""
+    changes.put(replace(find_or(changes, Seating(table_id)), open_party_id=party_id))
+
+
+def close_party_if_paid(changes: Changeset, tab: Tab) -> None:
+    """One payment is enough, since strangers must not see its receipt. Settling the tab in another
+    way counts too, unless all its orders were merely cancelled."""
+    is_settled_by_staff = tab.status == TabStatus.SETTLED and any(
+        line.corrects and line.kind != TabLineKind.CALLED_OFF for line in tab.lines
     )
-    return bool(tab.payments) or (is_waived and tab.status == TabStatus.SETTLED)
-
-
-def _reads_linked_tabs(view: View, tab: Tab) -> ReadSet:
-    """Yields the keys of the linked tabs, nearest first, up to the limits. Their rounds are not
-    needed, because moves, payments and corrections are always stored in the `Tab` row."""
-    seen, tabs = {tab.key}, [tab]
-    for _ in range(LINK_DEPTH_MAX):
-        keys = _linked_keys(tabs) - seen
-        seen |= keys
-        if not keys or len(seen) - 1 > LINKED_TABS_MAX:
-            return
-        yield [*keys]
-        tabs = [require(view, Tab, *key.parts) for key in keys]
-
-
-def _linked_keys(tabs: Iterable[Tab]) -> set[Key]:
-    return {Tab.at(line.other_tab_id) for tab in tabs for line in tab.lines if line.other_tab_id}
-
-
-def _tab_of_table(view: View, bar_id: str, table_id: str) -> Tab | None:
-    return find_tab(view, find_or(view, TabHolder(bar_id, table_id)).tab_id)
+    if (tab.payments or is_settled_by_staff) and is_open_to_newcomers(changes, tab):
+        set_open_party(changes, tab.table_id, "")

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.accounts.sessions import Session
-from bitebyte.domain.bars.guests import GUEST, Guest
+from bitebyte.domain.bars.guests import GUEST, PARTIES_LEVEL, Guest
 from bitebyte.domain.bars.membership import (
     BarMember,
     bar_not_found,
@@ -28,19 +28,17 @@ from bitebyte.domain.bars.tables import (
     with_new_code,
     with_table,
 )
-from bitebyte.domain.billing.parties import (
-    Seating,
-    end_party,
-    join_party,
-    reads_party,
-    reads_to_join,
-)
+from bitebyte.domain.billing import inferred_parties
+from bitebyte.domain.billing.parties import Seating
+from bitebyte.domain.billing.party_seating import add_guest, close_party_at, reads_open_party
+from bitebyte.domain.billing.tab import TabHolder
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
-from bitebyte.domain.kernel.handlers import ReadSet, handles
+from bitebyte.domain.kernel.handlers import ReadSet, handles, merge_reads
 from bitebyte.domain.kernel.limits import GUESTS_PER_DAY_MAX
 from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Accepted, Applied, FieldError
+from bitebyte.domain.kernel.roster import CLUSTER_KEY, has_level
 from bitebyte.domain.kernel.view import View, find, find_or
 
 PERMANENT_CODE_LENGTH: Final = 8
@@ -82,6 +80,18 @@ class JoinTable(Command[Guest], frozen=True, gc=False, tag="join_table", kw_only
     token_hash: str
     expires_at_ms: int
     locale: str = "en"
+    business_day: str
+    code_salt: str = ""
+
+
+class TakeSeat(Command[Guest], frozen=True, gc=False, tag="take_seat", kw_only=True):
+    """Seats the actor under their own account (`customer_seats.py`). Refusals: as `JoinTable`,
+    account_not_found, account_required, customer_is_staff, guest_blocked."""
+
+    bar_id: str
+    table_id: str
+    code: str
+    expires_at_ms: int
     business_day: str
     code_salt: str = ""
 
@@ -149,12 +159,38 @@ def _clear(
     table = find_table(find_or(changes, FloorPlan(command.bar_id)), command.table_id)
     if table is None:
         return table_not_found()
-    end_party(changes, command.bar_id, table.id)
+    _close_party(changes, command.bar_id, table.id, command.at_ms)
     return table
 
 
+def _close_party(changes: Changeset, bar_id: str, table_id: str, at_ms: int) -> None:
+    if has_level(changes, PARTIES_LEVEL):
+        close_party_at(changes, bar_id, table_id, at_ms)
+    else:
+        inferred_parties.end_party(changes, bar_id, table_id)
+
+
 def join_table(view: View, command: JoinTable) -> Applied[Guest]:
-    """Seats a guest with a new session. An unknown table and a wrong code get the same refusal."""
+    """Seats a guest with a new session."""
+    checked = check_code(view, command)
+    if isinstance(checked, Applied):
+        return checked
+    plan, table, seating = checked
+    changes = Changeset(view, command.id)
+    guest = admit(changes, command, plan, table)
+    changes.put(seating)
+    if has_level(view, PARTIES_LEVEL):
+        guest = add_guest(changes, guest, command.at_ms)
+    else:
+        inferred_parties.join_party(changes, command.bar_id, table.id, guest.id, command.at_ms)
+    return changes.close(guest)
+
+
+def check_code(
+    view: View, command: JoinTable | TakeSeat
+) -> tuple[FloorPlan, ServiceTable, Seating] | Applied[Guest]:
+    """Returns the table's rows as of the command's business day, if it admits another guest. An
+    unknown table and a wrong code get the same refusal."""
     plan = find_or(view, FloorPlan(command.bar_id))
     table = find_table(plan, command.table_id)
     seating = find_or(view, Seating(command.table_id))
@@ -170,11 +206,11 @@ def join_table(view: View, command: JoinTable) -> Applied[Guest]:
             "table_full",
             f"{GUESTS_PER_DAY_MAX} guests have used this code today. Ask the bar for a new one.",
         )
-    changes = Changeset(view, command.id)
-    guest = admit(changes, command, plan, replace(table, guest_count=count))
-    changes.put(replace(seating, business_day=command.business_day))
-    join_party(changes, command.bar_id, table.id, guest.id, command.at_ms)
-    return changes.close(guest)
+    return (
+        plan,
+        replace(table, guest_count=count),
+        replace(seating, business_day=command.business_day),
+    )
 
 
 def send_guest_away(view: View, command: SendGuestAway) -> Applied[Guest]:
@@ -184,7 +220,7 @@ def send_guest_away(view: View, command: SendGuestAway) -> Applied[Guest]:
         return blocked
     guest, changes = blocked.result.answer, Changeset(view, command.id)
     changes.take_over(blocked)
-    end_party(changes, guest.bar_id, guest.table_id)
+    _close_party(changes, guest.bar_id, guest.table_id, command.at_ms)
     return changes.close(guest)
 
 
@@ -256,6 +292,7 @@ def reads_block_guest(view: View, command: SendGuestAway) -> ReadSet:
             BarMember.at(guest.bar_id, command.actor_id),
             BarMember.at(guest.bar_id, guest.id),
             FloorPlan.at(guest.bar_id),
+            Seating.at(guest.table_id),
             Session.at(guest.token_hash),
         ]
 
@@ -264,15 +301,24 @@ def _reads_guest(view: View, command: SendGuestAway) -> ReadSet:
     yield from reads_block_guest(view, command)
     guest = find(view, Guest, command.guest_id)
     if guest is not None:
-        yield from reads_party(view, guest.bar_id, guest.table_id, [])
+        yield from _reads_party(view, command, guest.bar_id, guest.table_id)
 
 
 def _reads_table(view: View, command: ReplaceTableCode | ClearTable | JoinTable) -> ReadSet:
     keys = [FloorPlan.at(command.bar_id)]
-    if isinstance(command, JoinTable):
-        return reads_to_join(view, command.bar_id, command.table_id, keys)
-    keys.append(BarMember.at(command.bar_id, command.actor_id))
-    return reads_party(view, command.bar_id, command.table_id, keys)
+    if not isinstance(command, JoinTable):
+        keys.append(BarMember.at(command.bar_id, command.actor_id))
+    return merge_reads(iter([keys]), _reads_party(view, command, command.bar_id, command.table_id))
+
+
+def _reads_party(view: View, command: Command[Any], bar_id: str, table_id: str) -> ReadSet:
+    yield [CLUSTER_KEY, Seating.at(table_id), TabHolder.at(bar_id, table_id)]
+    if has_level(view, PARTIES_LEVEL):
+        yield from reads_open_party(view, bar_id, table_id, command.at_ms)
+    elif isinstance(command, JoinTable):
+        yield from inferred_parties.reads_to_join(view, bar_id, table_id, [])
+    else:
+        yield from inferred_parties.reads_party(view, bar_id, table_id, [])
 
 
 HANDLERS: Final = (

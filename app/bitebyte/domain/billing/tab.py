@@ -6,6 +6,7 @@ from typing import Annotated, ClassVar, Final
 
 import msgspec
 
+from bitebyte.domain.bars.guests import PARTIES_LEVEL
 from bitebyte.domain.billing.amounts import NOTHING, Amount, Tax, TaxRounding, sum_of, total_of
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.optional_fields import Since
@@ -117,7 +118,7 @@ class Tab(Entity, frozen=True, array_like=True, gc=False):
     table_id: str = ""
     table_name: str = ""
     customer_ids: tuple[str, ...] = ()
-    """The customers who may see the tab: everyone who ordered something that is or was on it."""
+    """Everyone who ordered something that is or was on the tab."""
     status: str = TabStatus.OPEN.value
     lines: tuple[TabLine, ...] = ()
     payments: tuple[TabPayment, ...] = ()
@@ -129,6 +130,10 @@ class Tab(Entity, frozen=True, array_like=True, gc=False):
     split_part_number: Annotated[int, Since(12)] = 0
     """Which of `split_part_count` parts of a split this is, from 1. Both are 0 on other tabs."""
     split_part_count: Annotated[int, Since(12)] = 0
+    party_id: Annotated[str, Since(PARTIES_LEVEL)] = ""
+    """Read it with `parties.party_id_of`."""
+    outsider_ids: Annotated[tuple[str, ...], Since(PARTIES_LEVEL)] = ()
+    """The customers whose drinks were moved here without them (`tab_access.py`)."""
 
     @property
     def key(self) -> Key:
@@ -206,7 +211,8 @@ class Tab(Entity, frozen=True, array_like=True, gc=False):
 
 
 class TabHolder(Entity, frozen=True, array_like=True, gc=False):
-    """Maps an account, table or party to the tab for its next order, while that tab is open."""
+    """Maps an account to the tab for its next order, while that tab is open. Below
+    `PARTIES_LEVEL`, tables and parties are holders too."""
 
     KIND: ClassVar[str] = "tab_holder"
     bar_id: str
@@ -226,6 +232,13 @@ class OrderTabs(Entity, frozen=True, array_like=True, gc=False):
     KIND: ClassVar[str] = "order_tabs"
     order_id: str
     tab_ids: tuple[str, ...] = ()
+    moved_to_id: Annotated[str, Since(PARTIES_LEVEL)] = ""
+    """The tab that the open order last moved to as a whole, if any."""
+
+    @property
+    def ticket_tab_id(self) -> str:
+        """The tab whose table the order is served at."""
+        return self.moved_to_id or self.tab_ids[0]
 
     @property
     def key(self) -> Key:

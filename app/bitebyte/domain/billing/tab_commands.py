@@ -1,16 +1,21 @@
 """Commands that open, move, merge and split tabs, and request their bill. Unpaid amounts move with
 their exact tax, and paid amounts stay with their receipt."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Final
 
 from msgspec.structs import replace
 
+from bitebyte.domain.bars.guests import PARTIES_LEVEL
 from bitebyte.domain.bars.membership import is_member
 from bitebyte.domain.bars.tables import FloorPlan
 from bitebyte.domain.billing.amounts import NOTHING, Amount, total_of
+from bitebyte.domain.billing.inferred_parties import move_table_holder
 from bitebyte.domain.billing.on_account import apply_credit, cover_in_turn, make_fully_due
-from bitebyte.domain.billing.parties import leave_table
+from bitebyte.domain.billing.parties import Seating, party_id_of, party_of
+from bitebyte.domain.billing.party_moves import move_guests, move_to_table, reads_guests
+from bitebyte.domain.billing.party_seating import add_tab, reads_open_party
+from bitebyte.domain.billing.party_upgrade import upgrade_tabs
 from bitebyte.domain.billing.tab import (
     ORDER_TABS_MAX,
     SPLIT_PART_NUMBERS_LEVEL,
@@ -20,7 +25,10 @@ from bitebyte.domain.billing.tab import (
     Tab,
     TabHolder,
     TabLineKind,
+    customers_with,
 )
+from bitebyte.domain.billing.tab_access import reader_ids, with_readers
+from bitebyte.domain.billing.tab_summary import TabSummary
 from bitebyte.domain.billing.tab_writer import (
     TabWriter,
     chosen,
@@ -39,9 +47,10 @@ from bitebyte.domain.billing.till_requests import (
 )
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Key
+from bitebyte.domain.kernel.handlers import ReadSet, with_extra_reads
 from bitebyte.domain.kernel.results import Refusal
-from bitebyte.domain.kernel.roster import has_level
-from bitebyte.domain.kernel.view import find_or, require
+from bitebyte.domain.kernel.roster import CLUSTER_KEY, has_level
+from bitebyte.domain.kernel.view import View, find_or, require
 
 
 class OpenTab(Command[Tab], frozen=True, gc=False, tag="open_tab", kw_only=True):
@@ -105,7 +114,8 @@ def open_tab(books: TabWriter, command: OpenTab) -> Tab:
 
 
 def change_tab(books: TabWriter, command: ChangeTab) -> Tab:
-    """Updates the tab. After a move to another table, it still receives its guests' orders."""
+    """Updates the tab. Its guests move with it to another table."""
+    upgrade_tabs(books.changes, books.bar_id, [command.tab_id], books.at_ms)
     find = books.require_open_tab if command.takes_my_orders else books.tab
     return _describe(books, find(command.tab_id), command)
 
@@ -113,7 +123,7 @@ def change_tab(books: TabWriter, command: ChangeTab) -> Tab:
 def request_bill(books: TabWriter, command: RequestBill) -> Tab:
     """Records or dismisses the request. Repeating either changes nothing."""
     tab = books.tab(command.tab_id)
-    is_guest_asking = books.actor_id in tab.customer_ids and not command.is_dismissal
+    is_guest_asking = books.actor_id in reader_ids(tab) and not command.is_dismissal
     if not (is_guest_asking or is_member(books.changes, books.bar_id, books.actor_id)):
         raise Refusal("tab_not_found", "This tab does not exist.")
     if command.is_dismissal == (tab.bill_requested_at_ms == 0):
@@ -132,10 +142,12 @@ def _describe(books: TabWriter, tab: Tab, command: OpenTab | ChangeTab) -> Tab:
         name = ({"": ""} | {one.id: one.name for one in plan.tables}).get(command.table_id)
         if name is None:
             raise Refusal("table_not_found", "This table does not exist.")
-        leave_table(books.changes, tab)
-        books.hand_over(tab.table_id, tab.id, "")
-        if command.table_id and books.held_by(command.table_id) is None:
-            books.hold(command.table_id, tab.id)
+        if not has_level(books.changes, PARTIES_LEVEL):
+            move_table_holder(books, tab, command.table_id)
+        elif isinstance(command, OpenTab):
+            tab = replace(tab, party_id=add_tab(books.changes, tab, command.table_id))
+        else:
+            tab = replace(tab, party_id=move_to_table(books, tab, command.table_id, name))
         said["table"] = (tab.table_name, name)
         tab = replace(tab, table_id=command.table_id, table_name=name)
     if command.takes_my_orders:
@@ -147,7 +159,8 @@ def _describe(books: TabWriter, tab: Tab, command: OpenTab | ChangeTab) -> Tab:
 
 
 def move_tab_lines(books: TabWriter, command: MoveTabLines) -> Tab:
-    """Moves the lines. After a merge, new orders from the guests and table go to the target."""
+    """Moves the lines. A merge also moves the tab's guests."""
+    upgrade_tabs(books.changes, books.bar_id, [command.tab_id, command.to_tab_id], books.at_ms)
     tab = books.require_open_tab(command.tab_id)
     expect(command.to_tab_id != tab.id, "/to_tab_id", "must be another tab")
     expect(command.to_tab_id or command.lines, "/lines", "must say what goes on the new tab")
@@ -158,19 +171,32 @@ def move_tab_lines(books: TabWriter, command: MoveTabLines) -> Tab:
         # A custom amount stays behind with the oldest drinks, so at most one drink is divided.
         tab = cover_in_turn(books, command.request, tab, [[number] for number in tab.unpaid()])
     amounts = chosen(tab, tab.unpaid(), command.lines)
+    readers = set[str]() if command.to_tab_id else reader_ids(tab)
     if not command.lines:
         tab, to = replace(tab, merged_into=to.id), _unnumbered(to)
         to = replace(to, bill_requested_at_ms=to.bill_requested_at_ms or tab.bill_requested_at_ms)
-        for holder_id in (tab.table_id, *tab.customer_ids):
-            books.hand_over(holder_id, tab.id, to.id)
-    books.put_tab(move_amounts(books, tab, to, amounts))
+        readers = _merge_customers(books, tab, to)
+    books.put_tab(_move(books, tab, to, amounts, readers))
     said = {"to": f"#{to.number}", "amount_minor": total_of(amounts)}
     audit(books, command, tab, tab.number, **said, lines=name_lines(books, tab, amounts))
     return books.tab(to.id)
 
 
+def _merge_customers(books: TabWriter, tab: Tab, to: Tab) -> set[str]:
+    """Redirects the tab's future orders, and returns the customers who now order on `to`."""
+    if has_level(books.changes, PARTIES_LEVEL):
+        move_guests(books, tab, to)
+    else:
+        books.hand_over(tab.table_id, tab.id, to.id)
+    for customer_id in tab.customer_ids:
+        books.hand_over(customer_id, tab.id, to.id)
+    holders = (TabHolder(books.bar_id, one) for one in (*tab.customer_ids, *to.customer_ids))
+    return {one.holder_id for one in holders if find_or(books.changes, one).tab_id == to.id}
+
+
 def split_tab(books: TabWriter, command: SplitTab) -> Tab:
     """Splits the tab. Equal parts differ by at most one minor unit, with larger ones first."""
+    upgrade_tabs(books.changes, books.bar_id, [command.tab_id], books.at_ms)
     tab = books.require_open_tab(command.tab_id)
     if command.expected_version != tab.version:
         raise Refusal("tab_changed", "The tab has changed since you read it. Look again.")
@@ -194,7 +220,7 @@ def _split_evenly(books: TabWriter, tab: Tab, parts: int) -> Tab:
     for part in range(1, parts):
         share = tab.share_of(tab.dues(), each_minor + (part < larger))
         to = _numbered(books, _beside(books, tab), part + 1, parts)
-        tab = move_amounts(books, tab, to, share)
+        tab = _move(books, tab, to, share, reader_ids(tab))
     return _numbered(books, tab, 1, parts)
 
 
@@ -220,7 +246,7 @@ def _by_person(books: TabWriter, request: TillRequest, tab: Tab) -> Tab:
     for number, (customer_id, amounts) in enumerate(people.items(), 2):
         to = _numbered(books, _beside(books, tab), number, count)
         books.hand_over(customer_id, tab.id, to.id)
-        tab = move_amounts(books, tab, to, amounts)
+        tab = _move(books, tab, to, amounts, reader_ids(tab))
     return tab
 
 
@@ -236,7 +262,21 @@ def _unnumbered(tab: Tab) -> Tab:
 
 
 def _beside(books: TabWriter, tab: Tab) -> Tab:
-    return books.new_tab(tab.name, tab.table_id, tab.table_name)
+    party_id = party_id_of(tab) if has_level(books.changes, PARTIES_LEVEL) else ""
+    return books.new_tab(tab.name, tab.table_id, tab.table_name, party_id)
+
+
+def _move(
+    books: TabWriter, tab: Tab, to: Tab, amounts: Mapping[int, Amount], readers: Collection[str]
+) -> Tab:
+    """Runs `move_amounts`. Only `readers`, and a party that shares `to`, get to read all of it."""
+    if has_level(books.changes, PARTIES_LEVEL):
+        allowed = {*readers, *reader_ids(to)}
+        if books.settings.terms.shares_by_table:
+            allowed.update(party_of(books.changes, to).guest_ids)
+        customer_ids = customers_with(to.customer_ids, [*map(tab.line, amounts)])
+        to = with_readers(replace(to, customer_ids=customer_ids), allowed)
+    return move_amounts(books, tab, to, amounts)
 
 
 def move_amounts(books: TabWriter, tab: Tab, to: Tab, amounts: Mapping[int, Amount]) -> Tab:
@@ -252,26 +292,54 @@ def move_amounts(books: TabWriter, tab: Tab, to: Tab, amounts: Mapping[int, Amou
         for number, amount in amounts.items()
     ]
     for order_id in dict.fromkeys(line.order_id for line in lines if line.order_id):
-        tab_ids = require(books.changes, OrderTabs, order_id).tab_ids
-        if to.id not in tab_ids:
-            if len(tab_ids) >= ORDER_TABS_MAX:
+        link = require(books.changes, OrderTabs, order_id)
+        if to.id not in link.tab_ids:
+            if len(link.tab_ids) >= ORDER_TABS_MAX:
                 raise tab_full()
-            books.changes.put(OrderTabs(order_id, (*tab_ids, to.id)))
+            books.changes.put(replace(link, tab_ids=(*link.tab_ids, to.id)))
     books.put_tab(with_charges(to, lines))
     return books.corrected(tab, TabLineKind.MOVED, amounts, "", to.id)
 
 
 def _reads_table(command: OpenTab | ChangeTab) -> list[Key]:
-    return [TabHolder.at(command.request.bar_id, command.table_id or "")]
+    table_id = command.table_id or ""
+    return [TabHolder.at(command.request.bar_id, table_id), Seating.at(table_id)]
 
+
+def _reads_party(view: View, command: OpenTab) -> ReadSet:
+    yield [CLUSTER_KEY]
+    if command.table_id and has_level(view, PARTIES_LEVEL):
+        yield from reads_open_party(view, command.request.bar_id, command.table_id, command.at_ms)
+
+
+def _reads_guests(view: View, command: ChangeTab | MoveTabLines | SplitTab) -> ReadSet:
+    tab_ids = [command.tab_id]
+    if isinstance(command, MoveTabLines) and command.to_tab_id:
+        tab_ids.append(command.to_tab_id)
+    yield [CLUSTER_KEY, *map(Tab.at, tab_ids), *map(TabSummary.at, tab_ids)]
+    if has_level(view, PARTIES_LEVEL):
+        yield from reads_guests(view, command.request.bar_id, tab_ids, command.at_ms)
+
+
+MOVING_HANDLERS: Final = tuple(
+    with_extra_reads(handling, _reads_guests)
+    for handling in (
+        till_handler(
+            ChangeTab, change_tab, "staff", lambda one: reads_tab(one) + _reads_table(one)
+        ),
+        till_handler(
+            MoveTabLines,
+            move_tab_lines,
+            "staff",
+            lambda one: [*reads_tab(one), Tab.at(one.to_tab_id)],
+        ),
+        till_handler(SplitTab, split_tab, "staff", reads_tab),
+    )
+)
+"""`orders/ticket_moves.py` registers these, because they also change orders."""
 
 HANDLERS: Final = (
-    till_handler(OpenTab, open_tab, "staff", _reads_table),
-    till_handler(ChangeTab, change_tab, "staff", lambda one: reads_tab(one) + _reads_table(one)),
-    till_handler(
-        MoveTabLines, move_tab_lines, "staff", lambda one: [*reads_tab(one), Tab.at(one.to_tab_id)]
-    ),
-    till_handler(SplitTab, split_tab, "staff", reads_tab),
+    with_extra_reads(till_handler(OpenTab, open_tab, "staff", _reads_table), _reads_party),
     till_handler(
         RequestBill,
         request_bill,

@@ -10,6 +10,7 @@ from typing import ClassVar, Final
 
 from msgspec.structs import replace
 
+from bitebyte.domain.billing.parties import Seating
 from bitebyte.domain.billing.tab import Tab, TabLine
 from bitebyte.domain.billing.tab_summary import TabSummary, summarize
 from bitebyte.domain.kernel.changeset import Changeset
@@ -85,14 +86,15 @@ def store_round(changes: Changeset, before: TabSummary, lines: Sequence[TabLine]
 
 
 def reads_tabs(view: View, tab_ids: Collection[str], beside: Iterable[Key] = ()) -> ReadSet:
-    """Yields the keys that `find_tab` reads, with `beside` in the first round."""
+    """Yields the keys that `find_tab` and `put_tab` read, with `beside` in the first round."""
     yield [*beside, CLUSTER_KEY, *map(Tab.at, tab_ids), *map(TabSummary.at, tab_ids)]
-    yield [
-        TabRound.at(tab_id, version)
-        for tab_id in tab_ids
-        if (row := find(view, Tab, tab_id)) is not None
-        for version in _later_versions(row, _stored_summary(view, tab_id))
-    ]
+    keys = list[Key]()
+    for row in filter(None, (find(view, Tab, tab_id) for tab_id in tab_ids)):
+        versions = _later_versions(row, _stored_summary(view, row.id))
+        keys += (TabRound.at(row.id, version) for version in versions)
+        if row.table_id:
+            keys.append(Seating.at(row.table_id))
+    yield keys
 
 
 def reads_summaries(view: View, tab_ids: Collection[str]) -> ReadSet:

@@ -41,6 +41,11 @@ class TabSummary(Entity, frozen=True, array_like=True, gc=False):
         """Checks whether a staff member who orders on this tab is ordering for guests."""
         return is_of_others(account_id, self.name, self.table_id, self.customer_ids)
 
+    def is_refund_of_others(self, account_id: str) -> bool:
+        """Checks whether the tab is open only for money that is owed to other customers."""
+        is_refund = self.payment_count > 0 and self.balance_minor <= 0
+        return is_refund and account_id not in self.customer_ids
+
     def with_lines(self, lines: Sequence[TabLine]) -> "TabSummary":
         """Returns the next version of the summary, with these unpaid lines added."""
         rounding = TaxRounding(self.carried)

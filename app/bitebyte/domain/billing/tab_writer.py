@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.membership import is_member
 from bitebyte.domain.billing.amounts import Amount
+from bitebyte.domain.billing.parties import close_party_if_paid
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.billing.tab import (
     AMOUNT_MINOR_MAX,
@@ -159,12 +160,14 @@ class TabWriter:
         if holder.tab_id == from_id:
             self.hold(holder_id, to_id, is_as_staff=holder.is_as_staff)
 
-    def new_tab(self, name: str = "", table_id: str = "", table_name: str = "") -> Tab:
+    def new_tab(
+        self, name: str = "", table_id: str = "", table_name: str = "", party_id: str = ""
+    ) -> Tab:
         """Stores and returns an empty tab with the next tab number."""
         till = self.till
         number = till.tab_number_last + 1
         tab = Tab(self.changes.next_id(), self.bar_id, number, self.bar.currency, self.at_ms)
-        tab = replace(tab, name=name, table_id=table_id, table_name=table_name)
+        tab = replace(tab, name=name, table_id=table_id, table_name=table_name, party_id=party_id)
         store_tab(self.changes, tab)
         count = till.open_tab_count + 1
         self.changes.put(replace(till, tab_number_last=number, open_tab_count=count))
@@ -206,6 +209,7 @@ class TabWriter:
             tab = replace(tab, bill_requested_at_ms=0)
         tab = replace(tab, status=status.value, version=before.version + 1)
         store_tab(self.changes, tab)
+        close_party_if_paid(self.changes, tab)
         self._book(tab, tab.lines[len(before.lines) :], was_open=before.is_open)
         return tab
 

@@ -12,7 +12,6 @@ import msgspec
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.membership import BarMember, bar_not_found, is_member, refuse_unless_owner
 from bitebyte.domain.bars.tables import FloorPlan
-from bitebyte.domain.billing.parties import Seating
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.billing.tab import OrderTabs, Tab, TabHolder
 from bitebyte.domain.billing.tab_storage import find_tab, reads_tabs
@@ -182,5 +181,4 @@ def _reads(view: View, request: TillRequest, actor_id: str, named: list[Key]) ->
     yield [
         *(OrderTabs.at(line.order_id) for tab in tabs for line in tab.lines if line.order_id),
         *(TabHolder.at(bar_id, one) for tab in tabs for one in (tab.table_id, *tab.customer_ids)),
-        *(Seating.at(tab.table_id) for tab in tabs if tab.table_id),
     ]

@@ -50,6 +50,7 @@ ID_FIELDS: Final[Mapping[str, tuple[str, ...]]] = {
     "order_charges": ("order_id",),
     "order_tabs": ("order_id",),
     "ordering_rules": ("bar_id",),
+    "party": ("id", "bar_id"),
     "party_member": ("guest_id", "party_id"),
     "party_plan": ("bar_id",),
     "payment_link": ("id", "bar_id", "tab_id"),

@@ -1,15 +1,18 @@
-"""Ordering limits for table guests."""
+"""The table that a guest's order goes to, and the ordering limits for table guests."""
 
 from typing import Any
 
 import msgspec
 
 from bitebyte.domain.accounts.account import Account
-from bitebyte.domain.bars.guests import Guest
+from bitebyte.domain.bars.guests import GUEST, PARTIES_LEVEL, Guest
 from bitebyte.domain.bars.tables import FloorPlan
+from bitebyte.domain.billing.party_seating import remove_guest
+from bitebyte.domain.billing.party_upgrade import upgrade_guest
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.results import Applied, FieldError
-from bitebyte.domain.kernel.view import View, find, find_or
+from bitebyte.domain.kernel.roster import has_level
+from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.orders.order import Order, OrderLineInput
 
 
@@ -20,6 +23,9 @@ def refuse_guest_order(
     if not account.orders_as_guest(bar_id, at_ms):
         return None
     guest = find(view, Guest, account.id)
+    if guest is None and account.role != GUEST and has_level(view, PARTIES_LEVEL):
+        # The purge of the bar that they visited before had already listed the row.
+        return refuse("guest_not_found", "You are no longer at a table. Scan its code again.")
     assert guest is not None, "a guest's account has a guest"
     if guest.bar_id != bar_id:
         return refuse("guest_elsewhere", "You sit at another bar. Sign in to order here.")
@@ -48,21 +54,48 @@ def refuse_guest_order(
     return None
 
 
+def order_from_table(changes: Changeset, order: Order) -> Order:
+    """Counts a table guest's new order, and returns it with the table of their party."""
+    guest = require(changes, Guest, order.customer_id)
+    if guest.party_id is None:
+        upgrade_guest(changes, guest.id, order.placed_at_ms)
+        guest = require(changes, Guest, guest.id)
+    _count(changes, guest, order, 1)
+    return msgspec.structs.replace(order, table_name=guest.table_name)
+
+
+def end_expired_visit(changes: Changeset, account_id: str) -> None:
+    """Takes a customer out of their last party, whose tab may still be open."""
+    guest = find(changes, Guest, account_id)
+    if guest is not None and guest.party_id:
+        remove_guest(changes, guest)
+
+
 def charge_guest(changes: Changeset, order: Order) -> Order:
     """Counts the drinks towards the guest's limit, and returns the order with its table name."""
-    guest = _count(changes, order, 1)
+    if (guest := visit_of(changes, order)) is None:
+        return order
+    _count(changes, guest, order, 1)
     return msgspec.structs.replace(order, table_name=guest.table_name)
 
 
 def give_back_to_guest(changes: Changeset, order: Order) -> None:
     """Stops counting the order's drinks towards the guest's limit, such as after a cancellation."""
-    _count(changes, order, -1)
+    if guest := visit_of(changes, order):
+        _count(changes, guest, order, -1)
 
 
-def _count(changes: Changeset, order: Order, sign: int) -> Guest:
-    guest = find(changes, Guest, order.customer_id)
-    assert guest is not None, "the order of a guest"
+def visit_of(view: View, order: Order) -> Guest | None:
+    """Returns the visit that an order with a table counts towards. There is none if the table is
+    only that of its tab, or if the customer has since begun another visit."""
+    guest = find(view, Guest, order.customer_id)
+    if guest and guest.bar_id == order.bar_id and guest.joined_at_ms <= order.placed_at_ms:
+        return guest
+    return None if has_level(view, PARTIES_LEVEL) else require(view, Guest, order.customer_id)
+
+
+def _count(changes: Changeset, guest: Guest, order: Order, sign: int) -> None:
     quantity = guest.quantity_ordered + sign * sum(line.quantity for line in order.lines)
-    counted = msgspec.structs.replace(guest, quantity_ordered=quantity)
-    changes.put(counted)
-    return counted
+    if quantity < 0 and has_level(changes, PARTIES_LEVEL):
+        quantity = 0  # The order was placed away from the table, and its tab was moved to one.
+    changes.put(msgspec.structs.replace(guest, quantity_ordered=quantity))

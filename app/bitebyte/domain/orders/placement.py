@@ -37,7 +37,11 @@ from bitebyte.domain.orders.drafts import (
     refuse_lines,
     reserve_draft,
 )
-from bitebyte.domain.orders.guest_orders import charge_guest, refuse_guest_order
+from bitebyte.domain.orders.guest_orders import (
+    end_expired_visit,
+    order_from_table,
+    refuse_guest_order,
+)
 from bitebyte.domain.orders.line_pricing import (
     PRICE_CHANGED,
     LineChoices,
@@ -58,7 +62,7 @@ from bitebyte.domain.orders.order_stock import (
 )
 from bitebyte.domain.orders.placement_reads import reads_to_place
 from bitebyte.domain.orders.status import OrderStatus
-from bitebyte.domain.orders.tab_charges import put_on_tab
+from bitebyte.domain.orders.tab_charges import charge_new_order
 
 
 class PlaceOrder(Command[Order], frozen=True, gc=False, tag="place_order", kw_only=True):
@@ -128,8 +132,7 @@ def _place(
     # 4. Take the reservation from the available stock, and warn of ingredients that are now low.
     reserve_draft(changes, bar.id, draft, command.at_ms, order.id)
 
-    refusal = put_on_tab(changes, command, order) if account else None
-    return refusal or changes.close(order)
+    return charge_new_order(changes, command, order) if account else changes.close(order)
 
 
 def _place_for_customer(view: View, command: PlaceOrder) -> Applied[Order]:
@@ -220,9 +223,12 @@ def _store_order(
         optional_uses=draft.optional_uses,
     )
     if account and account.orders_as_guest(bar.id, at_ms):
-        order = charge_guest(changes, order)
-    elif bar.open_orders_max:
-        order = count_order(changes, order)
+        order = order_from_table(changes, order)
+    else:
+        if account and account.seated_until_ms and account.seat_bar_id == bar.id:
+            end_expired_visit(changes, account.id)
+        if bar.open_orders_max:
+            order = count_order(changes, order)
     note_order(changes, rules, order)
     changes.put(order)
     changes.put(bar)

@@ -4,18 +4,20 @@ from collections.abc import Iterable
 
 from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.bars.bar import Bar
-from bitebyte.domain.bars.guests import Guest
+from bitebyte.domain.bars.guests import GUEST, PARTIES_LEVEL, Guest
 from bitebyte.domain.bars.membership import BarMember
 from bitebyte.domain.bars.tables import FloorPlan
-from bitebyte.domain.billing.parties import PartyMember
+from bitebyte.domain.billing.inferred_parties import PartyMember
+from bitebyte.domain.billing.parties import Party
+from bitebyte.domain.billing.party_upgrade import reads_upgrade, upgrade_guest
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.handlers import ReadSet
-from bitebyte.domain.kernel.roster import CLUSTER_KEY
-from bitebyte.domain.kernel.view import View, find_or
+from bitebyte.domain.kernel.roster import CLUSTER_KEY, has_level
+from bitebyte.domain.kernel.view import View, find, find_or
 from bitebyte.domain.menu.choices import (
     ProductChoices,
     ingredients_of,
@@ -80,8 +82,13 @@ def reads_to_place(
     if of_kinds:
         keys += _label_keys(view, bar_id, of_kinds.values())
     account = view.get(account_key)
-    if isinstance(account, Account) and account.orders_as_guest(bar_id, command.at_ms):
-        keys += [Guest.at(account.id), PartyMember.at(account.id), FloorPlan.at(bar_id)]
+    has_visit = isinstance(account, Account) and (
+        account.role == GUEST or account.seat_bar_id == bar_id
+    )
+    if has_visit:
+        keys += [Guest.at(command.actor_id), FloorPlan.at(bar_id)]
+        if not has_level(view, PARTIES_LEVEL):
+            keys.append(PartyMember.at(command.actor_id))
     bar = view.get(bar_key)
     has_order_limit = isinstance(bar, Bar) and bar.open_orders_max > 0
     if has_order_limit:
@@ -92,8 +99,15 @@ def reads_to_place(
     if isinstance(rules, OrderingRules):
         keys += customer_keys(rules, command.actor_id)
     yield keys
-    has_tabs = view.get(tabs_key) is not None
-    hops: ReadSet = reads_to_put_on(view, bar_id, command.actor_id) if has_tabs else iter(())
+    guest = find(view, Guest, command.actor_id) if has_visit else None
+    if guest is not None and guest.party_id is None:
+        view = yield from reads_upgrade(view, upgrade_guest, guest.id, command.at_ms)
+        guest = find(view, Guest, guest.id)
+    hops: ReadSet = iter(())
+    if view.get(tabs_key) is not None:
+        hops = reads_to_put_on(view, bar_id, command.actor_id, guest)
+    elif guest is not None and guest.party_id:
+        hops = iter([[Party.at(guest.party_id)]])  # An order after the visit ends it.
     if has_order_limit or (isinstance(rules, OrderingRules) and rules.open_drinks_max):
         # Load the orders with the tabs, because a command gets few rounds of reads.
         yield [*counted_order_keys(view, bar_id, command.actor_id), *next(hops, ())]

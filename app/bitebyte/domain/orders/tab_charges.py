@@ -7,12 +7,15 @@ from typing import Any, Final
 
 from msgspec.structs import replace
 
-from bitebyte.domain.bars.guests import Guest
+from bitebyte.domain.bars.guests import PARTIES_LEVEL, Guest
 from bitebyte.domain.bars.membership import BarMember, is_member, is_owner
-from bitebyte.domain.billing import parties
+from bitebyte.domain.bars.tables import FloorPlan, find_table
+from bitebyte.domain.billing import inferred_parties, parties
 from bitebyte.domain.billing.amounts import Amount, TaxRounding, total_of
 from bitebyte.domain.billing.manual_charges import deposit_line, needs_refund
-from bitebyte.domain.billing.parties import PartyMember, Seating, is_abandoned, shared_holder_id
+from bitebyte.domain.billing.parties import Party, Seating
+from bitebyte.domain.billing.party_seating import open_summary
+from bitebyte.domain.billing.party_upgrade import upgrade_guest
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.billing.tab import (
     ON_ACCOUNT_LEVEL,
@@ -23,7 +26,7 @@ from bitebyte.domain.billing.tab import (
     TabLine,
     TabLineKind,
 )
-from bitebyte.domain.billing.tab_storage import reads_summaries, reads_tabs
+from bitebyte.domain.billing.tab_storage import find_summary, reads_summaries, reads_tabs
 from bitebyte.domain.billing.tab_summary import TabSummary
 from bitebyte.domain.billing.tab_writer import TabWriter
 from bitebyte.domain.billing.till import Till
@@ -35,6 +38,7 @@ from bitebyte.domain.kernel.results import Applied, Refusal
 from bitebyte.domain.kernel.roster import CLUSTER_KEY, has_level
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.menu.product import Product
+from bitebyte.domain.orders.guest_orders import visit_of
 from bitebyte.domain.orders.order import Order, OrderLine
 from bitebyte.domain.orders.status import LOST, OrderStatus, Phase
 
@@ -44,11 +48,40 @@ TABLE_IDLE_MS: Final = parties.TABLE_IDLE_MS
 EVER_MADE_LEVEL: Final = 9
 
 
+def charge_new_order(changes: Changeset, command: Command[Any], order: Order) -> Applied[Order]:
+    """Charges a customer's new order if the bar keeps tabs, and returns the command's result."""
+    charged = _charge_customer(changes, command, order)
+    if isinstance(charged, Applied):
+        return charged
+    return changes.close(send_to_table_of(changes, order, charged) if charged else order)
+
+
+def send_to_table_of(changes: Changeset, order: Order, tab_id: str) -> Order:
+    """Gives a new order the table of its tab, unless it was placed from a table."""
+    if order.table_name or not has_level(changes, PARTIES_LEVEL):
+        return order
+    tab = find_summary(changes, tab_id)
+    if tab is None or not tab.table_id:
+        return order
+    if table := find_table(require(changes, FloorPlan, order.bar_id), tab.table_id):
+        order = replace(order, table_name=table.name)
+        changes.put(order)
+    return order
+
+
 def put_on_tab(changes: Changeset, command: Command[Any], order: Order) -> Applied[Any] | None:
     """Charges each serving and its deposits to a tab. Returns a refusal if that is not possible."""
+    if order.table_name:
+        upgrade_guest(changes, order.customer_id, command.at_ms)
+    charged = _charge_customer(changes, command, order)
+    return charged if isinstance(charged, Applied) else None
+
+
+def _charge_customer(changes: Changeset, command: Command[Any], order: Order) -> str | Applied[Any]:
+    """Returns the id of the tab that was charged, "" if there is none, or a refusal."""
     settings = find(changes, TabSettings, order.bar_id)
     if settings is None or not settings.terms.is_on:
-        return None
+        return ""
     books, customer_id = TabWriter(changes, order.bar_id, command), order.customer_id
     try:
         tab_id = charge_order(books, order, partial(_tab_for, books, order), customer_id)
@@ -57,7 +90,7 @@ def put_on_tab(changes: Changeset, command: Command[Any], order: Order) -> Appli
     if tab_id:
         books.hold(customer_id, tab_id, is_as_staff=is_member(changes, order.bar_id, customer_id))
         changes.put(OrderTabs(order.id, (tab_id,)))
-    return None
+    return tab_id
 
 
 def charge_order(
@@ -98,33 +131,31 @@ def _deposits_of(books: TabWriter, line: OrderLine) -> list[TabLine]:
 
 def _tab_for(books: TabWriter, order: Order, count: int) -> str:
     """Returns the id of the guest's own tab, or else their party's tab, or else a new tab."""
-    guest_id = order.customer_id
-    table_id = require(books.changes, Guest, guest_id).table_id if order.table_name else ""
-    is_shared = bool(table_id) and books.settings.terms.shares_by_table
-    shared_id = shared_holder_id(books.changes, table_id, guest_id) if is_shared else ""
-    name = ""
-    for holder_id in (guest_id, shared_id) if shared_id else (guest_id,):
-        tab = books.summary_held_by(holder_id)
-        if tab is not None and (holder_id == guest_id or _may_share(books, tab, guest_id)):
-            if tab.charge_count + count <= TAB_CHARGES_MAX:
-                return tab.id
-            name = tab.name
-    tab = books.new_tab(name, table_id, order.table_name)
-    if shared_id:
-        books.hold(shared_id, tab.id)
+    own = books.summary_held_by(order.customer_id)
+    if own is not None and own.charge_count + count <= TAB_CHARGES_MAX:
+        return own.id
+    name = "" if own is None else own.name
+    guest = visit_of(books.changes, order) if order.table_name else None
+    if guest is None or guest.party_id == "":
+        return books.new_tab(name).id
+    is_shared = books.settings.terms.shares_by_table
+    if is_shared and (shared := _shared_tab(books, guest)):
+        if shared.charge_count + count <= TAB_CHARGES_MAX:
+            return shared.id
+        name = shared.name
+    tab = books.new_tab(name, guest.table_id, guest.table_name, guest.party_id or "")
+    if is_shared and guest.party_id:
+        books.changes.put(replace(require(books.changes, Party, guest.party_id), tab_id=tab.id))
+    elif is_shared:
+        inferred_parties.share_tab(books, guest, tab.id)
     return tab.id
 
 
-def _may_share(books: TabWriter, tab: TabSummary, guest_id: str) -> bool:
-    """Checks whether the guest may join a shared tab. A tab that is open only for a refund belongs
-    to its payers, even if the guest sat down before they paid. Guests without a party are exempt
-    from that rule, to match earlier releases."""
-    if is_abandoned(tab, books.at_ms):
-        return False
-    is_others_refund = (
-        tab.payment_count and guest_id not in tab.customer_ids and tab.balance_minor <= 0
-    )
-    return not is_others_refund or find(books.changes, PartyMember, guest_id) is None
+def _shared_tab(books: TabWriter, guest: Guest) -> TabSummary | None:
+    if guest.party_id is None:
+        return inferred_parties.shared_tab(books, guest)
+    tab = open_summary(books.changes, require(books.changes, Party, guest.party_id).tab_id)
+    return None if tab is None or tab.is_refund_of_others(guest.id) else tab
 
 
 def check_may_credit(books: TabWriter, order: Order) -> None:
@@ -192,17 +223,21 @@ def put_back_on_tabs(
     return None
 
 
-def reads_to_put_on(view: View, bar_id: str, customer_id: str) -> ReadSet:
+def reads_to_put_on(
+    view: View, bar_id: str, customer_id: str, guest: Guest | None = None
+) -> ReadSet:
     """Yields the keys that `put_on_tab` reads. Load the order's rows and `TabSettings` first."""
-    key = Guest.at(customer_id)
-    guest = view.get(key) if view.is_loaded(key) else None
-    holder_ids, keys = [customer_id], [Till.at(bar_id), BarMember.at(bar_id, customer_id)]
-    if isinstance(guest, Guest):
-        holder_ids += [guest.table_id, find_or(view, PartyMember(customer_id, "")).party_id]
+    keys = [Till.at(bar_id), BarMember.at(bar_id, customer_id), FloorPlan.at(bar_id)]
+    holders = [TabHolder.at(bar_id, customer_id)]
+    if guest is not None and guest.party_id:
+        holders.append(Party.at(guest.party_id))
+    elif guest is not None and guest.party_id is None:
+        member = find_or(view, inferred_parties.PartyMember(customer_id, ""))
+        holders += [TabHolder.at(bar_id, one) for one in (guest.table_id, member.party_id)]
         keys.append(Seating.at(guest.table_id))
-    holders = [TabHolder(bar_id, holder_id) for holder_id in holder_ids]
-    yield [*keys, *(holder.key for holder in holders)]
-    yield from reads_summaries(view, {find_or(view, holder).tab_id for holder in holders} - {""})
+    yield keys + holders
+    tab_ids = {row.tab_id for row in map(view.get, holders) if isinstance(row, (TabHolder, Party))}
+    yield from reads_summaries(view, tab_ids - {""})
 
 
 def reads_to_take_off(

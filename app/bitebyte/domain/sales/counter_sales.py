@@ -32,7 +32,7 @@ from bitebyte.domain.orders.line_pricing import LineChoices
 from bitebyte.domain.orders.order import Order, OrderLineInput
 from bitebyte.domain.orders.placement import PlaceOrder, place_at_counter, reads_place_order
 from bitebyte.domain.orders.status import OrderStatus, next_normal_status
-from bitebyte.domain.orders.tab_charges import charge_order
+from bitebyte.domain.orders.tab_charges import charge_order, send_to_table_of
 from bitebyte.domain.orders.transitions import TransitionOrder, transition_order
 
 _ON_THE_HOUSE: Final = PriceRule("On the house", "percent_off", 100)
@@ -118,6 +118,7 @@ def _place_and_charge(books: TabWriter, command: RingUp) -> tuple[Order, str]:
     tab_id = charge_order(books, order, partial(_tab_for, books, command), "")
     if tab_id:
         changes.put(OrderTabs(order.id, (tab_id,)))
+        order = send_to_table_of(changes, order, tab_id)
         if find(changes, TabSettings, books.bar_id) is None:
             changes.put(books.settings)  # Without this row, cancelling would not undo the charge.
     return order, tab_id

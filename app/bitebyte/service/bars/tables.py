@@ -1,4 +1,4 @@
-"""Tables, and the guests who order at them without an account."""
+"""Tables, and the guests who order at them."""
 
 import hmac
 import secrets
@@ -22,12 +22,14 @@ from bitebyte.domain.bars.tables import (
     code_at,
     find_table,
 )
+from bitebyte.domain.billing.customer_seats import LeaveSeat
 from bitebyte.domain.billing.parties import Seating
 from bitebyte.domain.billing.seating_commands import (
     ClearTable,
     JoinTable,
     ReplaceTableCode,
     SendGuestAway,
+    TakeSeat,
 )
 from bitebyte.domain.kernel.preconditions import FieldRead
 from bitebyte.domain.kernel.view import Rows, find_or
@@ -285,19 +287,54 @@ class Tables:
         log.info("guest.seated", account_id=account.id, address=address, table_id=table_id)
         return At(SignedIn(token=token, session=session, account=account), seated.index)
 
-    async def _seat(self, bar: Bar, command: JoinTable, code: str) -> At[Guest]:
+    async def seat_customer(
+        self,
+        caller: Caller,
+        bar_ref: str,
+        intent: ReadIntent,
+        table_id: str,
+        *,
+        code: str,
+        address: str,
+    ) -> At[Guest]:
+        """Seats the caller under their own account, for as long as a guest's session lasts. Raises
+        Denied as `seat` and `TakeSeat` do, or NotYetSupported."""
+        bar, now_ms = (await self._bars.find(bar_ref, intent)).value, self._backend.now_ms()
+        command = TakeSeat(
+            at_ms=now_ms,
+            bar_id=bar.id,
+            table_id=table_id,
+            code="",
+            expires_at_ms=now_ms + SESSION_LIFETIME_MS,
+            business_day="",
+        )
+        async with self._throttle.guarding_table(table_id, code, address):
+            seated = await self._seat(bar, command, code, caller)
+        log.info("guest.seated", account_id=caller.account_id, address=address, table_id=table_id)
+        return seated
+
+    async def leave(self, caller: Caller) -> int:
+        """Ends the caller's visit and returns the log index. Raises Denied as `LeaveSeat` does, or
+        NotYetSupported."""
+        return (await self._backend.propose(caller, LeaveSeat())).index
+
+    async def _seat(
+        self, bar: Bar, command: JoinTable | TakeSeat, code: str, caller: Caller | None = None
+    ) -> At[Guest]:
         """Proposes the command, and checks the code again after a refusal. This member is then up
         to date, and the table's secret may have been changed or merely re-encrypted."""
         proven = await self._proven(bar, command, code)
         try:
-            return await self._backend.propose(None, proven)
+            return await self._backend.propose(caller, proven)
         except Denied:
             again = await self._proven(bar, command, code)
             if again == proven:
                 raise
-        return await self._backend.propose(None, again)
+        return await self._backend.propose(caller, again)
 
-    async def _proven(self, bar: Bar, command: JoinTable, code: str) -> JoinTable:
+    async def _proven(
+        self, bar: Bar, command: JoinTable | TakeSeat, code: str
+    ) -> JoinTable | TakeSeat:
         """If `code` is valid, adds the code that the state machine derives from the stored secret.
         The typed code is never forwarded: anyone who can read the encrypted secret can derive that
         one."""

@@ -1,6 +1,6 @@
 """Authorises reads of tabs, receipts and daily reports, and proposes all commands on them."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Generic, TypeVar
 
@@ -13,6 +13,7 @@ from bitebyte.domain.bars.membership import BarMember
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.billing.settings_commands import SetPaymentProvider
 from bitebyte.domain.billing.tab import OrderTabs, Tab, TabHolder
+from bitebyte.domain.billing.tab_access import as_seen_by, reader_ids
 from bitebyte.domain.billing.tab_commands import RequestBill
 from bitebyte.domain.billing.till import Receipt, Till, TillReport
 from bitebyte.domain.billing.till_requests import TillRequest
@@ -118,8 +119,17 @@ class Tabs:
         return await self.public_settings((await self._as_staff(asking)).id, asking.intent)
 
     async def tab(self, asking: BarRequestContext, tab_id: str) -> At[Seen[Tab]]:
-        """Returns a tab, for staff and for customers who ordered on it."""
+        """Returns a tab, for staff and for customers who may read and pay all of it."""
         return await self.of_tab(asking, Tab, tab_id)
+
+    async def readable_tab(self, asking: BarRequestContext, tab_id: str) -> At[Seen[Tab]]:
+        """Returns as much of a tab as the caller may read."""
+        found = await self._of_tab(asking, Tab, tab_id, lambda tab: tab.customer_ids)
+        if found.value.is_staff:
+            return found
+        return found.to(
+            lambda seen: msgspec.structs.replace(seen, it=as_seen_by(seen.it, seen.viewer_id))
+        )
 
     async def of_order(self, order_id: str) -> list[Tab]:
         """Returns every tab that the order has been on, without authorisation."""
@@ -127,7 +137,16 @@ class Tabs:
         return [tab for one in ids if (tab := await load_tab(self._backend, one)) is not None]
 
     async def of_tab(self, asking: BarRequestContext, kind: type[E], row_id: str) -> At[Seen[E]]:
-        """Returns a tab, or a row with a `tab_id`, if the caller may see that tab."""
+        """Returns a tab, or a row with a `tab_id`, if the caller may read that whole tab."""
+        return await self._of_tab(asking, kind, row_id, reader_ids)
+
+    async def _of_tab(
+        self,
+        asking: BarRequestContext,
+        kind: type[E],
+        row_id: str,
+        customers_of: Callable[[Tab], Container[str]],
+    ) -> At[Seen[E]]:
         caller, intent = asking.caller, asking.intent
         try:
             bar = await self._bars.find(asking.bar_ref, intent)
@@ -142,7 +161,10 @@ class Tabs:
                 break
             row = tab if isinstance(tab, kind) else row
             seen = await self._seen(asking, bar.value, row, [row])
-            if seen.is_staff or await self._own_among(bar.value, caller.account_id, (tab,)):
+            if seen.is_staff or (
+                caller.account_id in customers_of(tab)
+                and await self._own_among(bar.value, caller.account_id, (tab,))
+            ):
                 return At(seen, bar.index)
         raise _not_found(kind)
 
@@ -157,13 +179,16 @@ class Tabs:
     async def own(
         self, asking: BarRequestContext, limit: int, cursor: str | None
     ) -> At[Seen[Page[Tab]]]:
-        """Lists the tabs on which the caller has ordered."""
+        """Lists the tabs that have the caller's drinks, as far as the caller may read them."""
         bar = (await self._bars.find(asking.bar_ref, asking.intent)).value
         index = await self._backend.settle_flushed(asking.intent)
         own_id = asking.caller.account_id
         page = await self._backend.queries.tabs.tabs_of_customer(bar.id, own_id, limit, cursor)
-        page = Page(await self._own_among(bar, own_id, page.items), page.next_cursor)
-        return At(await self._seen(asking, bar, page, page.items), index)
+        tabs = await self._own_among(bar, own_id, page.items)
+        seen = await self._seen(asking, bar, page, tabs)
+        if not seen.is_staff:
+            tabs = tuple(as_seen_by(tab, own_id) for tab in tabs)
+        return At(msgspec.structs.replace(seen, it=Page(tabs, page.next_cursor)), index)
 
     async def receipts(
         self, asking: BarRequestContext, limit: int, cursor: str | None

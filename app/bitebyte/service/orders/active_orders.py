@@ -9,6 +9,7 @@ import msgspec
 from bitebyte.domain.kernel.results import Event
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.status import HOLDING, MADE, Phase, statuses_in
+from bitebyte.domain.orders.ticket_moves import TICKET_MOVED
 from bitebyte.repository.reads.queries import PAGE_ITEMS_MAX
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.reads import ReadIntent
@@ -76,7 +77,8 @@ class ActiveOrderCache:
     def note(self, event: Event) -> None:
         """Must be called with every event of the bar."""
         self._has_stock_changed |= event.kind == "stock.changed"
-        if event.kind.startswith("order.") and len(self._changed_ids) < PAGE_ITEMS_MAX:
+        is_of_order = event.kind.startswith("order.") or event.kind == TICKET_MOVED
+        if is_of_order and len(self._changed_ids) < PAGE_ITEMS_MAX:
             self._changed_ids.add(event.payload["order_id"])
 
     async def read(self) -> ActiveOrders:

@@ -1,26 +1,26 @@
-"""Tells staff where to take an order that has no table, or whose tab has moved."""
+"""Tells staff whose tab an order is on, if no table guest placed it."""
 
 from collections.abc import Iterable
-from typing import Final
 
 from bitebyte.domain.accounts.account import Account
+from bitebyte.domain.bars.guests import PARTIES_LEVEL
 from bitebyte.domain.billing.tab import OrderTabs, Tab
 from bitebyte.domain.billing.tab_summary import TabSummary
 from bitebyte.domain.orders.order import Order
 from bitebyte.service.kernel.backend import Backend
-
-_MERGES_MAX: Final = 16
-"""The longest chain of merges to follow, at one read each. A party rarely has more than two."""
+from bitebyte.service.orders.legacy_tab_labels import legacy_tab_labels
 
 
 async def tab_labels(backend: Backend, orders: Iterable[Order]) -> dict[str, str]:
-    """Returns, by order id, the table and name of the tab that the order was placed on. An unnamed
-    tab goes by its first guest, unless they placed the order. An order from a table gets a label
-    only if its tab is at another table. Labels follow merges, but not splits or moved lines."""
-    by_id = {order.id: order for order in orders}
+    """Returns, by order id, the order's table and the name of its tab. An unnamed tab goes by its
+    first guest, unless they placed the order."""
+    if backend.node.cluster.cluster_version < PARTIES_LEVEL:
+        return await legacy_tab_labels(backend, orders)
+    by_id = {order.id: order for order in await _not_of_table_guests(backend, tuple(orders))}
     links = (await backend.rows([OrderTabs.at(order_id) for order_id in by_id])).values()
-    tab_ids = {link.order_id: link.tab_ids[0] for link in links if isinstance(link, OrderTabs)}
-    rows = await _tab_rows(backend, set(tab_ids.values()))
+    tab_ids = {link.order_id: link.ticket_tab_id for link in links if isinstance(link, OrderTabs)}
+    keys = {kind.at(tab_id) for tab_id in tab_ids.values() for kind in (Tab, TabSummary)}
+    rows = [row for row in (await backend.rows(keys)).values() if isinstance(row, Tab | TabSummary)]
     tabs = {row.id: row for row in rows if isinstance(row, Tab)}
     # A tab's row lacks the guests of its latest rounds, and an old tab has no summary.
     first_guests = {row.id: row.customer_ids[0] for row in rows if row.customer_ids}
@@ -30,37 +30,22 @@ async def tab_labels(backend: Backend, orders: Iterable[Order]) -> dict[str, str
     def label(tab: Tab, order: Order) -> str:
         guest_id = first_guests.get(tab.id, "")
         guest = "" if guest_id == order.customer_id else names.get(guest_id, "")
-        return " · ".join(filter(None, (tab.table_name, tab.name or guest)))
+        return " · ".join(filter(None, (order.table_name or tab.table_name, tab.name or guest)))
 
-    labels = dict[str, str]()
-    for order_id, tab_id in tab_ids.items():
-        if (first := tabs.get(tab_id)) is None:
-            continue
-        order, last = by_id[order_id], _last_tab_with_table(tabs, first)
-        shown = [] if order.table_name else [first]
-        if last.table_name not in ("", order.table_name or first.table_name):
-            shown.append(last)
-        if shown:
-            labels[order_id] = " → ".join(filter(None, (label(tab, order) for tab in shown)))
-    return labels
+    return {
+        order_id: label(tabs[tab_id], by_id[order_id])
+        for order_id, tab_id in tab_ids.items()
+        if tab_id in tabs
+    }
 
 
-async def _tab_rows(backend: Backend, tab_ids: set[str]) -> list[Tab | TabSummary]:
-    """Reads these tabs and those that they were merged into, with their summaries."""
-    rows = list[Tab | TabSummary]()
-    for _ in range(_MERGES_MAX + 1):
-        keys = {kind.at(tab_id) for tab_id in tab_ids for kind in (Tab, TabSummary)}
-        found = await backend.rows(keys)
-        rows += [row for row in found.values() if isinstance(row, Tab | TabSummary)]
-        targets = {row.merged_into for row in rows if isinstance(row, Tab) and row.merged_into}
-        if not (tab_ids := targets - {row.id for row in rows}):
-            break
-    return rows
+async def _not_of_table_guests(backend: Backend, orders: tuple[Order, ...]) -> list[Order]:
+    rows = await backend.rows({Account.at(one.customer_id) for one in orders if one.table_name})
 
+    def is_of_guest(order: Order) -> bool:
+        account = rows.get(Account.at(order.customer_id))
+        return isinstance(account, Account) and account.orders_as_guest(
+            order.bar_id, order.placed_at_ms
+        )
 
-def _last_tab_with_table(tabs: dict[str, Tab], first: Tab) -> Tab:
-    """Follows the merges of `first`, and returns it if none of their targets has a table."""
-    chain = [first]
-    while len(chain) <= _MERGES_MAX and chain[-1].merged_into in tabs:
-        chain.append(tabs[chain[-1].merged_into])
-    return next((tab for tab in reversed(chain) if tab.table_name), first)
+    return [order for order in orders if not (order.table_name and is_of_guest(order))]

@@ -119,6 +119,40 @@ async def test_guests_join_the_tab_that_staff_opened_for_their_table(shared: Sha
     assert (await shared.drink(await shared.seat()))["id"] == opened["id"]
 
 
+async def test_guest_reads_only_their_own_drink_on_another_partys_tab(shared: SharedTable) -> None:
+    counter, ada = shared.counter, await shared.seat()
+    own, other = await shared.drink(ada), await counter.drink()
+    await counter.do(f"POST /tabs/{own['id']}/moves", {"to_tab_id": other["id"], "lines": [1]})
+    path = f"/tabs/{other['id']}"
+    assert await counter.refused(f"GET {path}/transfer", by=ada) == "tab_not_found"
+    await counter.pay(await counter.drink())
+    seen = await counter.do(f"GET {path}", by=ada)
+    assert seen == (await counter.do("GET /my-tabs", by=ada))["items"][0]
+    assert [line["is_mine"] for line in seen["lines"]] == [True]
+    assert (seen["is_partial"], seen["paid_minor"], seen["payments"]) == (True, 900, [])
+    receipt_id = (await counter.again(other))["payments"][0]["receipt_id"]
+    assert await counter.refused(f"GET /receipts/{receipt_id}", by=ada) == "receipt_not_found"
+
+
+async def test_customer_joins_and_leaves_a_party_under_their_own_account(
+    shared: SharedTable,
+) -> None:
+    customer, table = await sign_up(shared.http, "customer"), shared.table
+    tab = await shared.drink(await shared.seat())
+    for _ in range(2):
+        await shared.counter.do(
+            f"PUT /tables/{table['id']}/seat", {"code": table["code"].lower()}, by=customer
+        )
+    assert (await shared.counter.do("GET /tables"))["items"][0]["guest_count"] == 2
+    assert (await customer.get("/me"))["seat"]["table_id"] == table["id"]
+    assert (await shared.drink(customer))["id"] == tab["id"]
+    assert (await customer.send("DELETE", "/me/seat")).status_code == 204
+    assert (await customer.get("/me"))["seat"] is None
+    assert (await shared.drink(customer))["table_id"] is None
+    orders = (await customer.get("/me/orders"))["items"]
+    assert [one.get("table_name") for one in orders] == [None, table["name"]]
+
+
 async def test_permanent_table_code_stops_working_when_replaced_or_its_kind_changes(
     http: Http, scene: BarScene
 ) -> None:

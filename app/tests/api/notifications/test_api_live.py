@@ -56,7 +56,9 @@ async def test_a_ticket_that_staff_enter_names_its_tabs_table_and_guest(scene: B
         assert "tab_label" not in own
         assert entered["tab_label"] == scene.customer.account["display_name"]
         await at.do(f"PATCH /tabs/{tab['id']}", {"name": "Red hat", "table_id": table["id"]})
-        await board.shows(entered["id"], entered | {"tab_label": "Terrace · Red hat"})
+        await board.shows(
+            entered["id"], entered | {"table_name": "Terrace", "tab_label": "Terrace · Red hat"}
+        )
     await at.pay(tab)
     assert (await move(scene.bartender, entered, "preparing"))["tab_label"] == "Terrace · Red hat"
     assert "tab_label" not in await scene.customer.get(f"/orders/{own['id']}")
@@ -75,10 +77,10 @@ async def test_a_table_guests_ticket_follows_their_tab_to_another_table(
         placed = board.items[board.items["sequence"][0]]
         assert "tab_label" not in placed
         await at.do(f"PATCH /tabs/{tab['id']}", {"table_id": terrace["id"]})
-        await board.shows(placed["id"], placed | {"tab_label": "Terrace"})
+        await board.shows(placed["id"], placed | {"table_name": "Terrace"})
     later = await order(guest, at.bar.slug, at.bar.martini)
     seen = await scene.bartender.get(f"/orders/{later['id']}")
-    assert (seen["table_name"], seen["tab_label"]) == ("Window", "Terrace")
+    assert (seen["table_name"], seen.get("tab_label")) == ("Terrace", None)
 
 
 async def test_open_tickets_follow_their_tab_through_merges(scene: BarScene, http: Http) -> None:
@@ -93,8 +95,8 @@ async def test_open_tickets_follow_their_tab_through_merges(scene: BarScene, htt
             target = await at.do("POST /tabs", {"name": "Kira", "table_id": table["id"]})
             await at.do(f"POST /tabs/{tab['id']}/moves", {"to_tab_id": target["id"]})
             tab, label = target, f"{name} · Kira"
-            await board.shows(own["id"], own | {"tab_label": label})
-            await board.shows(entered["id"], entered | {"tab_label": f"Window · Ada → {label}"})
+            await board.shows(own["id"], own | {"table_name": name})
+            await board.shows(entered["id"], entered | {"table_name": name, "tab_label": label})
 
 
 async def test_a_full_board_takes_the_next_order_from_the_database(

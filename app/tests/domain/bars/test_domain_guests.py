@@ -227,7 +227,7 @@ def test_joining_the_staff_ends_a_guests_limits_and_keeps_their_order_and_tab() 
     ada, drink = seat_and_register(scene), scene.product()
     as_guest = scene.order((drink, 1), actor_id=ada)
     hire(scene, ada, scene.bar_id)
-    assert scene.order((drink, 7), actor_id=ada).table_name == ""
+    assert scene.order((drink, 7), actor_id=ada).table_name == "Table 1", "her tab is there"
     assert scene.balances == [8 * 900]
     scene.accepted(scene.transition_command(as_guest.id, "cancelled", actor_id=ada))
     assert scene.balances == [7 * 900]

@@ -1,88 +1,216 @@
-"""Tests whether a newcomer joins a table's tab after lines have moved between tabs."""
+"""Examples of who sits where and pays what. `test_domain_party_model.py` tests them at random."""
 
 import pytest
-from bar_scene import DAY
-from tab_scene import TabScene
+from party_scene import VISIT_MS, PartyScene
 
-from bitebyte.domain.bars.tables import CreateTable, code_at
+from bitebyte.domain.admin.account_deletion import CloseAccount
+from bitebyte.domain.bars.guests import Guest
+from bitebyte.domain.bars.tables import LimitGuests
+from bitebyte.domain.billing import party_moves, party_seating
+from bitebyte.domain.billing.customer_seats import LeaveSeat
 from bitebyte.domain.billing.manual_charges import CorrectTab
-from bitebyte.domain.billing.seating_commands import JoinTable
+from bitebyte.domain.billing.seating_commands import SendGuestAway
 from bitebyte.domain.billing.tab import SPLIT_PARTS_MAX
-from bitebyte.domain.billing.tab_commands import MoveTabLines, OpenTab
+from bitebyte.domain.billing.tab_commands import OpenTab, RequestBill
+from bitebyte.domain.kernel.entity import Tombstone
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
+from bitebyte.domain.kernel.view import require
+from bitebyte.domain.legacy.commands import CreateBar
+
+both_models = pytest.mark.parametrize("level", [16, 17])
 
 
-class PartyScene(TabScene):
-    """Two guests at a table have one drink each on tab 1, which they share."""
+class TwoGuests(PartyScene):
+    """Ada and Ben sit at table 4, and have one drink each. If tabs are shared, that is tab 1."""
 
-    def __init__(self, level: int = LEVEL_NEWEST) -> None:
-        super().__init__(level=level, shares_by_table=True)
-        self.table = self.accept(CreateTable, name="Window", code_key="k").answer.tables[0]
-        self.seat_and_order()
-        self.seat_and_order()
+    def __init__(self, level: int = LEVEL_NEWEST, *, is_shared: bool = True) -> None:
+        super().__init__(level, is_shared=is_shared)
+        self.ada, self.ben = self.scan("4"), self.scan("4")
+        self.served(self.ada)
+        self.served(self.ben)
 
-    def seat_and_order(self) -> str:
-        guest = self.accept(
-            JoinTable,
-            table_id=self.table.id,
-            code=code_at(self.table, self.at_ms),
-            display_name="Ada",
-            token_hash=f"{self.state.applied_index:064x}",
-            expires_at_ms=self.at_ms + 3_600_000,
-            business_day=DAY,
-        ).answer
-        self.drink(730, by=guest.id)
-        return guest.id
+    def served(self, guest_id: str) -> tuple[str, int]:
+        """Orders a drink, and returns its ticket's table and its tab's number."""
+        order = self.drink(730, by=guest_id)
+        (tab,) = (tab for tab in self.tabs if tab.lines and tab.lines[-1].order_id == order.id)
+        return order.table_name, tab.number
 
-    def newcomer_owes_minor(self) -> int:
-        guest_id = self.seat_and_order()
-        (tab,) = (tab for tab in self.tabs if guest_id in tab.customer_ids)
-        return tab.balance_minor
+    def newcomer_tab(self, table: str = "4") -> int:
+        return self.served(self.scan(table))[1]
 
 
-@pytest.mark.parametrize(("level", "owed_minor"), [(15, 1460), (16, 730)])
-@pytest.mark.parametrize("parts", [2, 0], ids=["evenly", "by person"])
-def test_paying_the_second_part_of_a_split_ends_the_party_from_level_16(
-    parts: int, level: int, owed_minor: int
+@both_models
+def test_merging_frees_the_table_and_moves_its_guests(level: int) -> None:
+    scene = TwoGuests(level)
+    scene.move_lines(1, scene.newcomer_tab("5"))
+    scene.upgrade()
+    assert (scene.newcomer_tab("4"), scene.newcomer_tab("5")) == (3, 2)
+    assert scene.served(scene.ada) == ("5", 2)
+
+
+def test_guest_who_has_paid_does_not_order_on_the_party_that_took_their_table() -> None:
+    scene = TwoGuests()
+    scene.pay()
+    scene.move_tab(scene.newcomer_tab("5"), "4")
+    assert scene.served(scene.ada) == scene.served(scene.ben) == ("4", 3)
+    assert scene.newcomer_tab() == 2
+
+
+@both_models
+@pytest.mark.parametrize(("is_shared", "bens_table"), [(True, "6"), (False, "4")])
+def test_guests_stay_at_their_new_table_after_paying(
+    level: int, is_shared: bool, bens_table: str
 ) -> None:
-    scene = PartyScene(level)
+    scene = TwoGuests(level, is_shared=is_shared)
+    scene.move_tab(1, "6")
+    scene.upgrade()
+    scene.pay()
+    assert scene.served(scene.ada)[0] == scene.tabs[-1].table_name == "6"
+    assert scene.served(scene.ben) == (bens_table, 2)
+
+
+def test_guest_from_before_the_upgrade_who_has_not_ordered_follows_a_merge() -> None:
+    scene = TwoGuests(16)
+    waiting = scene.scan("4")
+    scene.upgrade()
+    scene.move_lines(1, scene.newcomer_tab("5"))
+    assert scene.served(waiting) == ("5", 2)
+
+
+@pytest.mark.parametrize(("level", "number"), [(16, 3), (17, 1)])
+def test_paying_for_a_moved_drink_leaves_its_party_open_from_level_17(
+    level: int, number: int
+) -> None:
+    scene = TwoGuests(level)
+    scene.move_lines(1, scene.newcomer_tab("5"), 1)
+    scene.pay(2)
+    assert scene.newcomer_tab() == number
+
+
+def test_guest_cannot_ask_for_the_bill_that_their_drink_was_moved_to() -> None:
+    scene = TwoGuests()
+    scene.move_lines(1, scene.newcomer_tab("5"), 1)
+    assert scene.on(2, RequestBill, actor_id=scene.ada) == "tab_not_found"
+
+
+@pytest.mark.parametrize(("level", "number"), [(15, 1), (16, 3), (17, 3)])
+@pytest.mark.parametrize("parts", [2, 0], ids=["evenly", "by person"])
+def test_paying_the_second_part_of_a_split_closes_the_party_from_level_16(
+    parts: int, level: int, number: int
+) -> None:
+    scene = TwoGuests(level)
     scene.split(parts)
     scene.pay(2)
-    assert scene.newcomer_owes_minor() == owed_minor
+    assert scene.newcomer_tab() == number
 
 
-def test_paying_a_line_that_moved_to_another_tab_ends_the_party() -> None:
-    scene = PartyScene()
-    scene.on(1, MoveTabLines, lines=(1,), to_tab_id=scene.submit(OpenTab, display_name="Bo").id)
+def test_a_split_from_before_the_upgrade_stays_in_its_party() -> None:
+    scene = TwoGuests(16)
+    scene.split(3)
+    scene.upgrade()
+    scene.move_lines(3, 1)
+    assert scene.newcomer_tab() == 1
     scene.pay(2)
-    assert scene.newcomer_owes_minor() == 730
+    assert scene.newcomer_tab() == 4
 
 
-@pytest.mark.parametrize("splits", [2, 3], ids=["within the search limit", "beyond it"])
-def test_paying_a_part_of_a_part_ends_the_party(splits: int) -> None:
-    scene = PartyScene()
+@both_models
+@pytest.mark.parametrize("splits", [2, 3])
+def test_paying_a_part_of_a_part_closes_the_party(level: int, splits: int) -> None:
+    scene = TwoGuests(level)
     for number in range(1, splits + 1):
         scene.split(2, number)
     scene.pay(splits + 1)
-    assert scene.newcomer_owes_minor() == 730
+    assert scene.newcomer_tab() == splits + 2
 
 
-def test_merging_a_partly_paid_tab_does_not_hide_its_payment() -> None:
-    scene = PartyScene()
+@both_models
+def test_merging_a_partly_paid_tab_does_not_hide_its_payment(level: int) -> None:
+    scene = TwoGuests(level)
     scene.pay(amount_minor=100)
-    scene.on(1, MoveTabLines, to_tab_id=scene.submit(OpenTab, display_name="Bo").id)
-    assert scene.newcomer_owes_minor() == 730
+    scene.move_lines(1, scene.submit(OpenTab, display_name="Bo").number)
+    assert scene.newcomer_tab() == 3
 
 
-def test_writing_off_the_second_part_of_a_split_ends_the_party() -> None:
-    scene = PartyScene()
+@both_models
+def test_writing_off_the_second_part_of_a_split_closes_the_party(level: int) -> None:
+    scene = TwoGuests(level)
     scene.split(2)
     scene.on(2, CorrectTab, kind="write_off", reason="Left")
-    assert scene.newcomer_owes_minor() == 730
+    assert scene.newcomer_tab() == 3
 
 
-def test_latecomer_joins_a_tab_that_was_split_or_merged_without_a_payment() -> None:
-    scene = PartyScene()
+@both_models
+def test_latecomer_joins_a_tab_that_was_split_or_merged_without_a_payment(level: int) -> None:
+    scene = TwoGuests(level)
     scene.split(SPLIT_PARTS_MAX)
-    scene.on(2, MoveTabLines, to_tab_id=scene.tabs[0].id)
-    assert scene.seat_and_order() in scene.tabs[0].customer_ids
+    scene.move_lines(2, 1)
+    assert scene.newcomer_tab() == 1
+
+
+def test_a_full_party_takes_nobody_else(monkeypatch: pytest.MonkeyPatch) -> None:
+    for module in (party_seating, party_moves):
+        monkeypatch.setattr(module, "PARTY_GUESTS_MAX", 2)
+    scene = TwoGuests()
+    assert scene.newcomer_tab() == 2
+    assert scene.move_lines(2, 1) == "tab_full"
+    assert scene.move_tab(1, "5").table_name == "5"
+
+
+def test_customers_drink_limit_lasts_the_evening_at_any_table() -> None:
+    scene = TwoGuests()
+    scene.accept(LimitGuests, line_quantity_max=1, guest_quantity_max=1)
+    line = (scene.product(), 1)
+    scene.accepted(scene.seat_command(scene.guest_id, "4"))
+    first = scene.order(line)
+    scene.accept(LeaveSeat, actor_id=scene.guest_id)
+    scene.accepted(scene.seat_command(scene.guest_id, "5"))
+    assert scene.refused(scene.place_command(line)).code == "guest_limit_reached"
+    scene.at_ms += VISIT_MS
+    scene.accepted(scene.seat_command(scene.guest_id, "4"))
+    assert scene.served(scene.guest_id) == ("4", 2)
+    scene.accepted(scene.transition_command(first.id, "rejected", reason="Old"))
+    assert scene.refused(scene.place_command(line)).code == "guest_limit_reached"
+
+
+def test_customer_who_sits_down_at_another_bar_leaves_the_first_party() -> None:
+    scene = TwoGuests()
+    scene.accepted(scene.seat_command(scene.guest_id, "4"))
+    assert scene.served(scene.guest_id) == ("4", 1)
+    other = scene.accept(CreateBar, name="B", slug="other", currency="EUR", timezone="UTC").answer
+    first_id, scene.bar_id = scene.bar_id, other.id
+    scene.accepted(scene.seat_command(scene.guest_id, "Patio"))
+    scene.bar_id = first_id
+    scene.move_tab(1, "6")
+    assert scene.served(scene.guest_id) == ("", 2)
+    scene.bar_id = other.id
+    assert scene.drink(100).table_name == "Patio"
+
+
+def test_staff_unregistered_guests_and_blocked_customers_cannot_take_a_seat() -> None:
+    scene = TwoGuests()
+    scene.accepted(scene.seat_command(scene.guest_id, "4"))
+    scene.accept(SendGuestAway, guest_id=scene.guest_id, code_key="new")
+    people = (scene.merchant_id, scene.ada, scene.guest_id)
+    codes = [scene.refused(scene.seat_command(one, "5")).code for one in people]
+    assert codes == ["customer_is_staff", "account_required", "guest_blocked"]
+    assert scene.refused(scene.command(LeaveSeat, actor_id=scene.guest_id)).code == "guest_blocked"
+
+
+def test_deleting_an_account_erases_its_name_at_the_table() -> None:
+    scene = TwoGuests()
+    scene.accepted(scene.seat_command(scene.guest_id, "4"))
+    scene.served(scene.guest_id)
+    scene.accept(CloseAccount, actor_id=scene.guest_id, verified_password_hash="$argon2id$")
+    scene.move_tab(1, "6")
+    assert require(scene.state, Guest, scene.guest_id).display_name == ""
+
+
+def test_customer_scans_again_if_an_earlier_bars_purge_deleted_their_seat() -> None:
+    scene = TwoGuests()
+    scene.accepted(scene.seat_command(scene.guest_id, "4"))
+    scene.state.store([Tombstone(Guest.at(scene.guest_id))])
+    assert scene.refused(scene.place_command((scene.product(), 1))).code == "guest_not_found"
+    scene.accepted(scene.seat_command(scene.guest_id, "5"))
+    scene.move_tab(1, "6")
+    assert scene.served(scene.guest_id) == ("5", 2)

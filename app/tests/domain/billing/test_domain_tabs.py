@@ -2,18 +2,18 @@
 
 import pytest
 from bar_scene import BarScene
+from party_scene import PartyScene
 from tab_scene import TabScene
 
 from bitebyte.domain.bars.membership import BarMember
 from bitebyte.domain.bars.staff import Staff
-from bitebyte.domain.bars.tables import CreateTable, code_at
 from bitebyte.domain.billing.cash_drawer import CloseTill, OpenTill
 from bitebyte.domain.billing.manual_charges import ChargeTab, CorrectTab
 from bitebyte.domain.billing.settings import Deposit, Terms
 from bitebyte.domain.billing.settings_commands import SetTabTerms
 from bitebyte.domain.billing.tab_commands import ChangeTab, MoveTabLines, OpenTab
 from bitebyte.domain.kernel.limits import IDEMPOTENCY_DELETE_AFTER_MS
-from bitebyte.domain.legacy.commands import ChangeStaff, ExpireOrder, SeatGuest
+from bitebyte.domain.legacy.commands import ChangeStaff, ExpireOrder
 from bitebyte.domain.orders.recalls import RecallOrder
 from bitebyte.domain.orders.tab_charges import TABLE_IDLE_MS
 
@@ -221,23 +221,14 @@ def test_free_drink_opens_no_tab_and_a_full_tab_overflows_to_a_new_one() -> None
     assert scene.balances == [500, 7]
 
 
-def test_guest_at_a_long_idle_table_does_not_inherit_its_unpaid_tab() -> None:
-    scene = TabScene(shares_by_table=True)
-    made = scene.command(CreateTable, name="Window", code_key="key")
-    (table,) = scene.accepted(made).answer.tables
+@pytest.mark.parametrize("level", [16, 17])
+def test_guest_at_a_long_idle_table_does_not_inherit_its_unpaid_tab(level: int) -> None:
+    scene = PartyScene(level)
     for pause_ms in (0, 0, TABLE_IDLE_MS + 1):
         scene.at_ms += pause_ms
         if pause_ms:
             scene.on(1, CorrectTab, kind="discount", amount_minor=100, reason="Looked at next day")
-        seating = scene.command(
-            SeatGuest,
-            table_id=table.id,
-            code=code_at(table, scene.at_ms),
-            display_name="Ada",
-            token_hash=scene.new_id(),
-            expires_at_ms=scene.at_ms + 3_600_000,
-        )
-        scene.drink(900, by=scene.accepted(seating).answer.id)
+        scene.drink(900, by=scene.scan("Window"))
     assert scene.balances == [1700, 900]
 
 

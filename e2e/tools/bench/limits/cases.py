@@ -37,6 +37,7 @@ from bitebyte.domain.bars import (
 from bitebyte.domain.bars.guest_registration import RegisterGuest
 from bitebyte.domain.billing import (
     cash_drawer,
+    customer_seats,
     manual_charges,
     payment_links,
     payments,
@@ -686,6 +687,9 @@ def _people(bar: FullBar) -> Steps:
     seated = bar.state.fork()
     bar.do(membership.SetClusterVersion, level=LEVEL_NEWEST)
     yield bar.say(RegisterGuest, actor_id=guest.id, **bar.account("customer"))
+    yield bar.say(customer_seats.LeaveSeat, actor_id=guest.id)
+    scan = {"code": seat["code"], "code_salt": seat["code_salt"], "business_day": DAY}
+    yield bar.say(seating_commands.TakeSeat, actor_id=guest.id, **of, **scan, **later)
     bar.state = seated
     yield bar.say(seating_commands.SendGuestAway, guest_id=guest.id, code_key="F")
     yield bar.say(seating_commands.ClearTable, **of)

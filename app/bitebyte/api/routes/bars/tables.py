@@ -1,4 +1,4 @@
-"""Routes for tables and their guests, who order without an account."""
+"""Routes for tables and their guests."""
 
 import re
 from typing import Annotated, Final, Literal
@@ -68,7 +68,7 @@ class CodeKindRequest(RequestModel):
 
 
 class GuestLimitsRequest(RequestModel):
-    """Order limits for guests without an account: per drink in one order, and per evening."""
+    """Order limits for table guests: per drink in one order, and per evening."""
 
     line_quantity_max: Annotated[int, Field(ge=1, le=ORDER_LINE_QUANTITY_MAX, examples=[6])]
     guest_quantity_max: Annotated[int, Field(ge=1, le=GUEST_QUANTITY_LIMIT_MAX, examples=[20])]
@@ -79,6 +79,12 @@ class SeatRequest(RequestModel):
 
     code: Annotated[str, Field(max_length=16, examples=["K7PX2M"])]
     display_name: Annotated[Name, Field(examples=["Ada"])]
+
+
+class OwnSeatRequest(RequestModel):
+    """The table's code (case-insensitive)."""
+
+    code: Annotated[str, Field(max_length=16, examples=["K7PX2M"])]
 
 
 class ShortCodeRequest(RequestModel):
@@ -275,11 +281,42 @@ async def sit_down(
         bar,
         intent,
         table_id,
-        code="".join(body.code.split()).upper(),
+        code=_normalized(body.code),
         display_name=body.display_name,
         address=address_of(request),
     )
     return await hand_over_session(request, seated)
+
+
+@router.on(
+    "PUT /bars/{bar}/tables/{table_id}/seat",
+    "Join a table with your account",
+    "You, as a guest",
+    409,
+    429,
+)
+async def take_seat(
+    bar: BarRef,
+    table_id: TableId,
+    body: OwnSeatRequest,
+    request: Request,
+    caller: SignedIn,
+    intent: OwnRead,
+    services: WithServices,
+) -> At[GuestAnswer]:
+    """For 12 hours, your orders at this bar go to the table's party, and the limits for table
+    guests apply. You leave any other table. 403 `table_code_invalid`, `account_required` or
+    `guest_blocked`; 409 `table_full` or `customer_is_staff`."""
+    seated = await services.tables.seat_customer(
+        caller, bar, intent, table_id, code=_normalized(body.code), address=address_of(request)
+    )
+    return seated.to(_guest_answer)
+
+
+@router.on("DELETE /me/seat", "Leave your table", "You are at no table")
+async def leave_seat(caller: SignedIn, services: WithServices) -> NoContent:
+    """Your orders and tabs stay. 403 `account_required` or `guest_blocked`."""
+    return NoContent(index=await services.tables.leave(caller))
 
 
 @router.on("POST /table-links", "Resolve a short link", "The link's table", 403, 404, 429)
@@ -299,7 +336,7 @@ async def resolve_table_link(
 async def limit_guests(
     bar: BarRef, body: GuestLimitsRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[TablePage]:
-    """Owners only. Applies to guests without an account."""
+    """Owners only. Applies to everyone who has joined a table."""
     limited = await services.tables.limit(
         caller,
         bar,
@@ -328,6 +365,10 @@ async def block_guest(
     """Staff only. Signs the guest out on every node and changes the table's code."""
     blocked = await services.tables.block(caller, guest_id)
     return blocked.to(_guest_answer)
+
+
+def _normalized(code: str) -> str:
+    return "".join(code.split()).upper()
 
 
 def _floor_answer(floor: Floor) -> TablePage:

@@ -156,8 +156,8 @@ async def open_tab(
 
 @router.on("GET /bars/{bar}/tabs/{tab_id}", "Get a tab", "The tab", 401)
 async def get_tab(asking: AtBar, tab_id: TabId, services: WithServices) -> At[TabAnswer]:
-    """Available to staff and to anyone who ordered on the tab."""
-    return await shown_tab(await services.tabs.tab(asking, tab_id))
+    """Available to staff and to anyone whose drinks are on the tab; see `is_partial`."""
+    return await shown_tab(await services.tabs.readable_tab(asking, tab_id))
 
 
 @router.on(

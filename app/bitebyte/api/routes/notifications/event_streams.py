@@ -57,9 +57,9 @@ async def stream_bar_events(
     last_event_id_query: LastEventIdQuery = None,
 ) -> Response:
     """Staff receive all events: `order.*`, `stock.*`, `menu.*`, `tab.changed`, `till.changed`,
-    `receipt.issued`, `notification.created`. Guests receive `menu.published` and
-    `tab_settings.changed`, plus `menu.availability_changed` and `pickup.changed` without a payload,
-    each at most once per second."""
+    `ticket.moved` (an order has a new table), `receipt.issued`, `notification.created`. Guests
+    receive `menu.published` and `tab_settings.changed`, plus `menu.availability_changed` and
+    `pickup.changed` without a payload, each at most once per second."""
     services = state.services
     found = await services.bars.find(bar, intent)
     bar_id = found.value.id

@@ -176,11 +176,11 @@ class LineChangeAnswer(TypedDict):
 
 class OrderAnswer(TypedDict):
     """An order. `number` is sequential per bar and day. `customer_name` is visible to staff only,
-    and empty if the account was deleted. `table_name` is present for table guests, and `edits` if
+    and empty if the account was deleted. `table_name` is the table to serve, if any, and `edits` if
     staff changed the order. `is_left_over` is present if the order is still open from an earlier
     business day and over two hours old: it has left the queue until staff close it. For an order
-    without a table, or whose tab is at another table, staff get the table and name of the tab it
-    was placed on as `tab_label`. `changes` is present if edits altered what the guest gets."""
+    that no table guest placed, staff get its table and the name of its tab as
+    `tab_label`. `changes` is present if edits altered what the guest gets."""
 
     id: str
     number: int

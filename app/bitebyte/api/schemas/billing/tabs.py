@@ -1,7 +1,7 @@
 """Responses for tabs and receipts. Names, account ids and reasons are hidden from guests."""
 
 from collections.abc import Iterable
-from typing import Any
+from typing import Any, NotRequired
 
 from msgspec.structs import asdict
 from typing_extensions import TypedDict
@@ -10,6 +10,7 @@ from bitebyte.api.schemas.copying import copy_fields
 from bitebyte.api.schemas.quantities import time_answer
 from bitebyte.domain.billing.amounts import NOTHING, Amount, Tax, sum_by_tax
 from bitebyte.domain.billing.tab import Tab, TabLineKind, TabPayment, TabStatus
+from bitebyte.domain.billing.tab_access import reader_ids
 from bitebyte.domain.billing.till import PaymentMethod, Receipt
 from bitebyte.files.accounting.receipt_text import items_of, title_of
 from bitebyte.service.billing.tabs import Seen
@@ -95,7 +96,9 @@ class SplitPartAnswer(TypedDict):
 class TabAnswer(TypedDict):
     """`balance_minor` is total minus paid, negative if the bar owes a refund. `guest_names` lists
     who ordered the current items. `takes_my_orders`: the caller's next order goes on this tab.
-    `bill_requested_at`: when a guest asked for the bill, while that request is pending."""
+    `bill_requested_at`: when a guest asked for the bill, while that request is pending.
+    `is_partial` is present if your drinks were moved to someone else's tab: the lines and amounts
+    are then only yours, and you cannot pay the tab or read its receipts."""
 
     id: str
     number: int
@@ -117,6 +120,7 @@ class TabAnswer(TypedDict):
     bill_requested_at: str | None
     split_part: SplitPartAnswer | None
     version: int
+    is_partial: NotRequired[bool]
 
 
 class ReceiptItemAnswer(TypedDict):
@@ -188,7 +192,7 @@ def tab_answer(seen: Seen[Any], one: Tab | None = None) -> TabAnswer:
     tab: Tab = one or seen.it
     charges = tab.charges()
     people = dict.fromkeys(tab.line(n).customer_id for n in charges if charges[n].total_minor)
-    return {
+    answer: TabAnswer = {
         "id": tab.id,
         "number": tab.number,
         "status": TabStatus(tab.status),
@@ -215,6 +219,10 @@ def tab_answer(seen: Seen[Any], one: Tab | None = None) -> TabAnswer:
         else None,
         "version": tab.version,
     }
+    if not seen.is_staff and seen.viewer_id not in reader_ids(tab):
+        answer["is_partial"] = True
+        answer["paid_minor"] = answer["total_minor"] - answer["balance_minor"]
+    return answer
 
 
 async def shown_tab(found: At[Seen[Tab]]) -> At[TabAnswer]:

@@ -72,7 +72,8 @@ function OwnTab({ bar, tab, terms }: OwnTabProps) {
       data-testid="bill"
     >
       <Figures blocks={billOf(tab, { isForGuest: true })} currency={tab.currency} />
-      {tab.balance_minor > 0 && (
+      {tab.is_partial && <Hint>{t`These drinks were moved to someone else’s tab.`}</Hint>}
+      {tab.balance_minor > 0 && !tab.is_partial && (
         <>
           {mineMinor > 0 && mineMinor < tab.balance_minor && <p>{t`Your own orders come to ${amount}.`}</p>}
           {terms.provider !== null && (

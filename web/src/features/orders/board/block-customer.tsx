@@ -9,7 +9,7 @@ import { useAccount, useIsOwner } from "~/lib/session";
 import type { Order } from "./api";
 
 /**
- * Lets an owner block a customer. Table guests are blocked on the tables page, which also changes the table's code.
+ * Lets an owner block a customer. Blocking a guest on the tables page also changes the table's code.
  */
 export function BlockCustomer({ order }: { order: Order }) {
   const { bar_id: bar, customer_id, customer_name: name } = order;
@@ -21,7 +21,7 @@ export function BlockCustomer({ order }: { order: Order }) {
     onSuccess: () => queryClient.invalidateQueries({ queryKey: ["ordering-rules"] }),
     onError: (error) => showToast(describeError(error), { isBad: true }),
   });
-  if (!isOwner || isOwnOrder || !name || order.table_name) return null;
+  if (!isOwner || isOwnOrder || !name) return null;
   if (block.isSuccess) return <p role="status">{t`${name} can no longer order here.`}</p>;
   return (
     <ConfirmButton

@@ -4,7 +4,7 @@ import { destinationOf } from "./destination";
 it.each([
   [{ table_name: "Window", tab_label: "" }, "Window"],
   [{ tab_label: "Terrace" }, "Terrace"],
-  [{ table_name: "Window", tab_label: "Terrace" }, "Window → Terrace"],
+  [{ table_name: "Window", tab_label: "Window · Ada" }, "Window · Ada"],
 ])("takes %o to %s", (order, destination) => {
   expect(destinationOf(order)).toBe(destination);
 });

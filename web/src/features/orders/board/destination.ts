@@ -1,6 +1,6 @@
 import type { OrderAnswer } from "~/client/types.gen";
 
-/** Returns where to take an order. It names both tables if they differ, because a merged tab may only say who pays. */
+/** Returns where to take an order. A tab's label begins with the table, if there is one. */
 export function destinationOf(order: Pick<OrderAnswer, "table_name" | "tab_label">): string {
-  return [order.table_name, order.tab_label].filter(Boolean).join(" → ");
+  return order.tab_label || (order.table_name ?? "");
 }

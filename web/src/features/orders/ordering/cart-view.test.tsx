@@ -40,6 +40,7 @@ beforeEach(() => {
   addToCart(bar, line("Negroni"));
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", async (request: Request) => {
+    if (request.url.endsWith("/me")) return Response.json({ ...accountStore.get(), bars: [], seat: null });
     if (!request.url.endsWith("/orders")) return Response.json({ lines: [], shortages: [], ordering_state: "open" });
     keys.push(request.headers.get("Idempotency-Key") ?? "");
     return answer();

@@ -17,16 +17,24 @@ const QUOTED = { allergens: ["eggs"], allergens_incomplete: false, substitutions
 let bar = "";
 /** The last path segment of each write request. */
 let writes: string[] = [];
+/** The table that the server has the account at. */
+let seatedAt: string | null = null;
 let page: ReturnType<typeof visitCart> | undefined;
 
 async function respond(request: Request): Promise<Response> {
   const what = request.url.split("/").at(-1) ?? "";
   if (what === "quotes") return Response.json({ lines: [QUOTED], shortages: [], ordering_state: "open" });
   if (what === "terrace") return Response.json({ name: "Terrace" });
+  if (what === "window") return Response.json({ name: "Window" });
   const account = accountStore.get();
+  const seat = seatedAt && { bar_id: bar, table_id: seatedAt };
   if (request.method === "GET")
-    return Response.json({ ...account, bars: account?.role === "merchant" ? [{ id: bar }] : [] });
+    return Response.json({ ...account, seat, bars: account?.role === "merchant" ? [{ id: bar }] : [] });
   writes.push(what);
+  if (what === "seat") {
+    seatedAt = request.method === "PUT" ? "window" : null;
+    return Response.json({ id: account?.id });
+  }
   const body = (await request.json()) as { code?: string; allergens?: string[] };
   if (what === "me") return Response.json({ ...NOOR, ...body });
   if (what === "orders") return Response.json({ id: "order-7" }, { status: 201 });
@@ -48,6 +56,7 @@ const expectPlaced = () => waitFor(() => expect(page?.address()).toBe("/orders/o
 beforeEach(() => {
   bar = `bar-${Math.random()}`;
   writes = [];
+  seatedAt = null;
   addToCart(bar, { productId: "sour", name: "Pisco Sour", quantity: 1, note: "" });
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", respond);
@@ -78,7 +87,6 @@ it("asks for the current code if the link's has expired, and keeps the order", a
 it.each([
   ["a guest at the same table", NOOR, "window"],
   ["a guest who scanned another table", NOOR, "terrace"],
-  ["a customer", ADA, null],
   ["the host", { ...ADA, role: "merchant" } as const, null],
 ])("keeps the session of %s", async (_, account, tableId) => {
   if (tableId !== null) writeStored("seat", { accountId: account.id, barId: bar, tableId });
@@ -89,10 +97,38 @@ it.each([
 
 it("tells a guest who scanned another table where their drinks go, unless they start again", async () => {
   writeStored("seat", { accountId: NOOR.id, barId: bar, tableId: "terrace" });
+  seatedAt = "terrace";
   open(NOOR);
   await screen.findByText(/still for Terrace/);
   fireEvent.click(screen.getByLabelText(/Start again/));
   await waitFor(() => expect(screen.queryByText(/still for/)).toBeNull());
+});
+
+it("seats a customer as themselves, also at the table of their last visit", async () => {
+  writeStored("seat", { accountId: ADA.id, barId: bar, tableId: "window" });
+  const cart = open(ADA);
+  await cart.has("Ordering for Window");
+  await cart.tap("Place order");
+  await expectPlaced();
+  expect([writes, accountStore.get()?.id]).toEqual([["seat", "orders"], ADA.id]);
+});
+
+it.each([NOOR, ADA])("names the table that staff moved $display_name to, and stays there", async (account) => {
+  writeStored("seat", { accountId: account.id, barId: bar, tableId: "window" });
+  seatedAt = "terrace";
+  const cart = open(account);
+  await cart.has("Ordering for Terrace");
+  await cart.tap("Place order");
+  await expectPlaced();
+  expect(writes).toEqual(["orders"]);
+});
+
+it("lets a customer leave their table", async () => {
+  seatedAt = "terrace";
+  const cart = open(ADA);
+  await cart.tap("Leave table");
+  await waitFor(() => expect(screen.queryByTestId("cart-table")).toBeNull());
+  expect([seatedAt, lastScan.get()]).toEqual([null, null]);
 });
 
 it("joins the table for a guest who comes from another bar", async () => {
@@ -103,9 +139,9 @@ it("joins the table for a guest who comes from another bar", async () => {
 });
 
 it("orders a drink with a saved allergen only after a confirmation, and carries the allergy to the table", async () => {
-  const cart = open({ ...ADA, allergens: ["eggs"] });
+  const cart = open({ ...NOOR, allergens: ["eggs"] });
   await cart.has("Contains eggs");
-  fireEvent.click(screen.getByLabelText(/Order as a guest/));
+  fireEvent.click(screen.getByLabelText(/Start again/));
   await cart.tap("Place order");
   expect((await screen.findByRole("dialog")).textContent).toContain("Pisco Sour · Contains eggs");
   expect(writes).toEqual([]);
@@ -177,7 +213,7 @@ it("does not offer to order again to a guest who returns while joining", async (
 
 it.each([
   ["joining", null],
-  ["the order", ADA],
+  ["the order", NOOR],
 ])("tells a guest who has left the cart that %s was refused", async (_, account) => {
   const cart = open(account);
   if (account === null) await type("Your name", "Noor");

@@ -7,13 +7,13 @@ import { Choice, Field } from "~/components/field";
 import { Notice } from "~/components/states";
 import type { Account } from "~/lib/account-store";
 import { describeError, isProblem } from "~/lib/problem";
-import { useAccount, useProfile } from "~/lib/session";
+import { useAccount } from "~/lib/session";
 import { useStore } from "~/lib/store";
 import { lastScan, useTableName } from "~/lib/visit";
 import { AllergyQuestion, type AllergyWarning } from "./allergy-question";
 import styles from "./cart.module.css";
 import { useFailureToast } from "./failure-toast";
-import { needToJoin, useJoinTable, useSeat } from "./seat";
+import { useJoinTable, useLeaveTable, useSeating } from "./seat";
 
 interface CheckoutProps {
   barId: string;
@@ -52,20 +52,20 @@ export function Checkout({
   const account = useAccount();
   const scanned = useStore(lastScan);
   const scan = scanned?.barId === barId ? scanned : null;
-  const seat = useSeat(account, barId);
-  // A table guest's session is valid at only one bar.
-  const orderer = seat === null || seat.barId === barId ? account : null;
-  const need = scan === null ? "no" : needToJoin(scan, orderer, seat);
+  const { tableId, canOrder, isStaff, need } = useSeating(account, barId, scan);
   const [choice, setChoice] = useState<Identity>("keep");
-  const joining = need === "yes" || (need === "optional" && choice === "join") ? scan : null;
-  const keepsFirstTable = need === "optional" && joining === null && !isHome;
-  const firstTable = useTableName(bar, keepsFirstTable ? seat?.tableId : undefined);
+  const isNewGuest = need === "as-guest" || (need === "optional" && choice === "join");
+  const joining = isNewGuest || (need === "as-self" && (!isHome || needsTable)) ? scan : null;
+  const destinationId = isHome ? undefined : (joining?.tableId ?? tableId);
+  const table = useTableName(bar, destinationId);
+  const firstTable = need === "optional" && joining === null ? table : undefined;
+  const leave = useLeaveTable(barId);
   const [name, setName] = useState(account?.display_name ?? "");
   const [typedCode, setTypedCode] = useState<string | null>(null);
   const [isAsking, setIsAsking] = useState(false);
   const join = useJoinTable();
   const isCodeWrong = isProblem(join.error, "table_code_invalid");
-  const isBusy = isPlacing || join.isPending;
+  const isBusy = isPlacing || join.isPending || leave.isPending;
   const label = isFree ? t({ message: "Place order", context: "free of charge" }) : t`Place order`;
   const signIn = { to: "/sign-in", search: { next: `/bars/${bar}/cart` } } as const;
 
@@ -81,7 +81,7 @@ export function Checkout({
     const tappedAtMs = Date.now();
     // The callbacks of `mutate` would be dropped when the page closes, and the order with them.
     join
-      .mutateAsync({ ...joining, code: typedCode ?? joining.code, name: name.trim() })
+      .mutateAsync({ ...joining, code: typedCode ?? joining.code, name: isNewGuest ? name.trim() : null })
       .then(() => (form.current === null ? onQueue(tappedAtMs) : onPlace()), showFailure);
   };
   const submit = (event: FormEvent) => {
@@ -93,17 +93,19 @@ export function Checkout({
   return (
     <form ref={form} className={styles.checkout} onSubmit={submit}>
       <fieldset className={styles.identity} disabled={isBusy}>
-        {need === "optional" && account !== null && (
-          <IdentityChoice
-            isHome={isHome}
-            barId={barId}
-            needsTable={needsTable}
-            account={account}
-            value={choice}
-            onChange={setChoice}
-          />
+        {destinationId !== undefined && (
+          <div className={styles.table}>
+            <strong data-testid="cart-table">{table !== undefined && t`Ordering for ${table}`}</strong>
+            {!isNewGuest && account?.role !== "guest" && (
+              <Button look="quiet" onClick={() => leave.mutate()}>{t`Leave table`}</Button>
+            )}
+          </div>
         )}
-        {joining !== null && (
+        {leave.isError && <Notice tone="bad">{describeError(leave.error)}</Notice>}
+        {need === "optional" && account !== null && (!isStaff || needsTable) && (
+          <IdentityChoice isHome={isHome} account={account} value={choice} onChange={setChoice} />
+        )}
+        {isNewGuest && (
           <Field
             label={t`Your name`}
             hint={t`We’ll call this name when your drink is ready.`}
@@ -130,7 +132,7 @@ export function Checkout({
             onChange={(event) => setTypedCode(event.currentTarget.value)}
           />
         )}
-        {orderer === null && (
+        {!canOrder && (
           <p className={styles.hint}>
             {scan === null ? (
               t`To order without an account, scan the bar’s QR code.`
@@ -147,18 +149,18 @@ export function Checkout({
         {t`Add more drinks`}
       </ButtonLink>
       <div className={styles.pinned}>
-        {join.isError && <Notice tone="bad">{describeError(join.error)}</Notice>}
+        {join.isError && scan !== null && <Notice tone="bad">{describeError(join.error)}</Notice>}
         {firstTable !== undefined && (
           <Notice tone="warn">{t`This order is still for ${firstTable}. If you’ve moved, tell the staff or start again at this table.`}</Notice>
         )}
         {summary}
-        {orderer === null && scan === null ? (
+        {!canOrder && scan === null ? (
           <ButtonLink look="primary" large wide {...signIn}>
             {t`Sign in and order`}
           </ButtonLink>
         ) : (
           <Button type="submit" look="primary" large wide disabled={isBusy}>
-            {isBusy ? t`Placing your order…` : label}
+            {isPlacing || join.isPending ? t`Placing your order…` : label}
           </Button>
         )}
       </div>
@@ -169,25 +171,15 @@ export function Checkout({
 
 type Identity = "keep" | "join";
 
-interface IdentityChoiceProps extends Pick<CheckoutProps, "barId" | "needsTable" | "isHome"> {
+interface IdentityChoiceProps extends Pick<CheckoutProps, "isHome"> {
   account: Account;
   value: Identity;
   onChange(value: Identity): void;
 }
 
-/** Joining a table replaces this browser's session, so it happens only on request. */
-function IdentityChoice({
-  barId,
-  isHome,
-  needsTable,
-  account: { role, display_name: name },
-  value,
-  onChange,
-}: IdentityChoiceProps) {
-  const profile = useProfile().data;
-  const isStaff = profile?.bars.some(({ id }) => id === barId) ?? role === "merchant";
-  if (isStaff && !needsTable) return null;
-  const isGuest = role === "guest" || profile?.seat?.bar_id === barId;
+/** Joining as a new guest replaces this browser's session, so it happens only on request. */
+function IdentityChoice({ isHome, account: { role, display_name: name }, value, onChange }: IdentityChoiceProps) {
+  const isGuest = role === "guest";
   return (
     <Choice
       legend={isGuest && !isHome ? t`You’ve scanned a different table` : t`Who is ordering?`}

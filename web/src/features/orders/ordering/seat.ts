@@ -1,13 +1,13 @@
-import { useIsMutating, useMutation } from "@tanstack/react-query";
-import { sitDown, updateProfile } from "~/client/sdk.gen";
+import { useIsMutating, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { getProfile, leaveSeat, sitDown, takeSeat, updateProfile } from "~/client/sdk.gen";
 import { accountStore, rememberAccount, type Account } from "~/lib/account-store";
 import { ALLERGENS } from "~/lib/allergens";
 import { unwrap } from "~/lib/api";
 import { openSession } from "~/lib/open-session";
 import { ApiProblem, ConnectionLost } from "~/lib/problem";
-import { useProfile } from "~/lib/session";
+import { profileOptions } from "~/lib/session";
 import { readStored, writeStored } from "~/lib/storage";
-import type { Scan } from "~/lib/visit";
+import { forgetScan, type Scan } from "~/lib/visit";
 
 /** Joining a table. A guest continues only through this browser's session; a name is just what the bar calls out. */
 
@@ -16,21 +16,39 @@ const JOINING = { mutationKey: ["join-table"] };
 const RETRIES_MAX = 8; // With one retry per second, this outlasts a failover.
 const RETRY_DELAY_MS = 1_000;
 
-/** The table that this browser joined, and the guest account that it got there. */
+/** The table that this browser joined, and the account that sat down. Staff may since have moved its tab. */
 export interface Seat {
   accountId: string;
   barId: string;
   tableId: string;
 }
 
-/** Returns a guest's seat, or null if they joined under an earlier release. A guest who has registered can order at any
- * bar, and has a seat at this one for as long as the server says so. */
-export function useSeat(account: Account | null, barId: string): Seat | null {
-  const kept = useProfile().data?.seat;
-  if (account !== null && account.role !== "guest")
-    return kept?.bar_id === barId ? { accountId: account.id, barId, tableId: kept.table_id } : null;
-  const seat = readStored(STORED_AS, (value) => value as Seat | null);
-  return account !== null && seat?.accountId === account.id ? seat : null;
+export interface Seating {
+  /** The table that the server has the account at in this bar. */
+  tableId: string | undefined;
+  /** A table guest's session is valid at only one bar. */
+  canOrder: boolean;
+  isStaff: boolean;
+  /** Whether checkout must join the scanned table. It is `optional` if that would end a session that can order. */
+  need: "no" | "optional" | "as-guest" | "as-self";
+}
+
+export function useSeating(account: Account | null, barId: string, scan: Scan | null): Seating {
+  // Refetched with every cart, because staff may have moved the tab.
+  const profile = useQuery({ ...profileOptions(account), enabled: account !== null, refetchOnMount: "always" }).data;
+  const stored = readStored(STORED_AS, (value) => value as Seat | null);
+  const joined = stored?.accountId === account?.id ? stored : null;
+  const isGuest = account?.role === "guest";
+  const isStaff = profile?.bars.some(({ id }) => id === barId) ?? account?.role === "merchant";
+  const canOrder = account !== null && !(isGuest && joined !== null && joined.barId !== barId);
+  const tableId = profile?.seat?.bar_id === barId ? profile.seat.table_id : undefined;
+  const seating = { tableId, canOrder, isStaff };
+  if (scan === null) return { ...seating, need: "no" };
+  if (!canOrder) return { ...seating, need: "as-guest" };
+  // A scan that was used already must not take a party back to the table that it has left.
+  const isUsed = joined?.tableId === scan.tableId && (isGuest || profile === undefined || tableId !== undefined);
+  if (isUsed || tableId === scan.tableId) return { ...seating, need: "no" };
+  return { ...seating, need: isGuest || isStaff ? "optional" : "as-self" };
 }
 
 export function hasJoinedTable(): boolean {
@@ -41,19 +59,20 @@ export function rememberSeat(seat: Seat): void {
   writeStored(STORED_AS, seat);
 }
 
-/** Whether checkout must join the scanned table. It is `optional` if that would end a session that can order. */
-export function needToJoin(scan: Scan, account: Account | null, seat: Seat | null): "no" | "optional" | "yes" {
-  if (account === null) return "yes";
-  return seat?.tableId === scan.tableId ? "no" : "optional";
-}
-
-/** Signs a new guest in for the evening. They keep the allergies of the session that this replaces. */
+/** Seats the signed-in customer or, given a name, signs a new guest in, who keeps the allergies of the old session. */
 export function useJoinTable() {
+  const queryClient = useQueryClient();
   return useMutation({
     ...JOINING,
-    mutationFn: async ({ barId, tableId, code, name }: Scan & { name: string }) => {
-      const allergens = ALLERGENS.filter((one) => accountStore.get()?.allergens?.includes(one));
+    mutationFn: async ({ barId, tableId, code, name }: Scan & { name: string | null }) => {
       const path = { bar: barId, table_id: tableId };
+      if (name === null) {
+        const { id } = await unwrap(takeSeat({ path, body: { code } }));
+        rememberSeat({ accountId: id, barId, tableId });
+        void queryClient.invalidateQueries({ queryKey: ["me"] });
+        return;
+      }
+      const allergens = ALLERGENS.filter((one) => accountStore.get()?.allergens?.includes(one));
       const account = await openSession(sitDown({ path, body: { code, display_name: name } }));
       rememberSeat({ accountId: account.id, barId, tableId });
       rememberAccount({ ...account, allergens });
@@ -64,6 +83,20 @@ export function useJoinTable() {
       failures < RETRIES_MAX &&
       (error instanceof ConnectionLost || (error instanceof ApiProblem && error.isIndefinite)),
     retryDelay: RETRY_DELAY_MS,
+  });
+}
+
+/** Lets a signed-in customer order without a table again. */
+export function useLeaveTable(barId: string) {
+  const queryClient = useQueryClient();
+  return useMutation({
+    mutationFn: async () => {
+      const { seat } = await unwrap(getProfile({}));
+      if (seat?.bar_id === barId) await unwrap(leaveSeat({}));
+      forgetScan();
+      writeStored(STORED_AS, null);
+      await queryClient.invalidateQueries({ queryKey: ["me"] });
+    },
   });
 }
 

@@ -25,6 +25,7 @@ beforeEach(() => {
   addToCart(bar, line("Negroni"));
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", async (request: Request) => {
+    if (request.url.endsWith("/me")) return Response.json({ ...accountStore.get(), bars: [], seat: null });
     if (request.url.endsWith("/orders")) {
       keys.push(request.headers.get("Idempotency-Key") ?? "");
       return Response.json({ id: "order-7" }, { status: 201 });

@@ -1,0 +1,120 @@
+"""Registered customers at tables. An account has one seat, until it expires or they leave it."""
+
+from typing import Any, Final
+
+from msgspec.structs import replace
+
+from bitebyte.domain.accounts.account import Account, undeleted_account
+from bitebyte.domain.bars.guests import GUEST, PARTIES_LEVEL, Guest
+from bitebyte.domain.bars.membership import BarMember, is_member
+from bitebyte.domain.bars.tables import FloorPlan, with_table
+from bitebyte.domain.billing.parties import Party
+from bitebyte.domain.billing.party_seating import add_guest, reads_open_party, remove_guest
+from bitebyte.domain.billing.seating_commands import TakeSeat, check_code
+from bitebyte.domain.billing.tab import TabHolder
+from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
+from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.handlers import OWN_BUSINESS, ReadSet, handles, merge_reads
+from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.roster import CLUSTER_KEY
+from bitebyte.domain.kernel.view import View, find
+
+
+class LeaveSeat(Command[None], frozen=True, gc=False, tag="leave_seat", kw_only=True):
+    """Ends the actor's visit, if any. Their orders and tabs stay. Refusals: account_not_found,
+    account_required, guest_blocked."""
+
+
+def take_seat(view: View, command: TakeSeat) -> Applied[Guest]:
+    """Scanning one's own table again changes nothing. Changing tables within one evening keeps the
+    count of drinks, and any block."""
+    checked = check_code(view, command)
+    if isinstance(checked, Applied):
+        return checked
+    account = _registered_actor(view, command)
+    if isinstance(account, Applied):
+        return account
+    if is_member(view, command.bar_id, account.id):
+        return refuse("customer_is_staff", "Staff cannot sit at their own bar's tables.")
+    plan, table, seating = checked
+    at_ms, changes = command.at_ms, Changeset(view, command.id)
+    guest = Guest(account.id, plan.bar_id, table.id, table.name, account.display_name, "", at_ms)
+    if before := find(view, Guest, account.id):
+        if account.orders_as_guest(plan.bar_id, at_ms):
+            if before.is_blocked:
+                return _blocked()
+            if before.table_id == table.id:
+                return accept(before)
+        visit_ms = command.expires_at_ms - at_ms
+        if before.bar_id == plan.bar_id and at_ms < before.joined_at_ms + visit_ms:
+            guest = replace(
+                guest, joined_at_ms=before.joined_at_ms, quantity_ordered=before.quantity_ordered
+            )
+        remove_guest(changes, before)
+    changes.put(TabHolder(plan.bar_id, account.id))
+    changes.put(replace(account, seat_bar_id=plan.bar_id, seated_until_ms=command.expires_at_ms))
+    changes.put(with_table(plan, replace(table, guest_count=table.guest_count + 1)))
+    changes.put(seating)
+    return changes.close(add_guest(changes, guest, at_ms))
+
+
+def leave_seat(view: View, command: LeaveSeat) -> Applied[None]:
+    account = _registered_actor(view, command)
+    if isinstance(account, Applied):
+        return account
+    changes = Changeset(view, command.id)
+    if account.orders_as_guest(account.seat_bar_id, command.at_ms):
+        if guest := find(view, Guest, account.id):
+            if guest.is_blocked:
+                return _blocked()
+            remove_guest(changes, guest)
+        changes.put(replace(account, seated_until_ms=command.at_ms))
+    return changes.close(None)
+
+
+def _registered_actor(view: View, command: Command[Any]) -> Account | Applied[Any]:
+    account = undeleted_account(view, command.actor_id)
+    if account is None:
+        return refuse("account_not_found", "This account does not exist.")
+    if account.role == GUEST:
+        return refuse("account_required", "Register first, or ask the staff to move your tab.")
+    return account
+
+
+def _blocked() -> Applied[Any]:
+    return refuse("guest_blocked", "Ordering from this table has ended. Ask at the bar.")
+
+
+def _reads_seat(view: View, command: Command[Any]) -> ReadSet:
+    yield [Account.at(command.actor_id), Guest.at(command.actor_id)]
+    if (guest := find(view, Guest, command.actor_id)) and guest.party_id:
+        yield [Party.at(guest.party_id)]
+
+
+def _reads_take_seat(view: View, command: TakeSeat) -> ReadSet:
+    bar_id = command.bar_id
+    return merge_reads(
+        iter([[CLUSTER_KEY, FloorPlan.at(bar_id), BarMember.at(bar_id, command.actor_id)]]),
+        _reads_seat(view, command),
+        reads_open_party(view, bar_id, command.table_id, command.at_ms),
+    )
+
+
+HANDLERS: Final = (
+    handles(
+        TakeSeat,
+        take_seat,
+        reads=_reads_take_seat,
+        area="table",
+        audit="the list of guests says who came",
+        level=PARTIES_LEVEL,
+    ),
+    handles(
+        LeaveSeat,
+        leave_seat,
+        reads=_reads_seat,
+        area="table",
+        audit=OWN_BUSINESS,
+        level=PARTIES_LEVEL,
+    ),
+)

@@ -1,0 +1,98 @@
+"""People move with their tab. A tab's guests are those whose next order would go on it."""
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from bitebyte.domain.bars.guests import Guest
+from bitebyte.domain.billing.parties import (
+    PARTY_GUESTS_MAX,
+    Party,
+    Seating,
+    is_open_to_newcomers,
+    party_id_of,
+    party_of,
+    set_open_party,
+)
+from bitebyte.domain.billing.party_seating import open_summary
+from bitebyte.domain.billing.party_upgrade import reads_upgrade, upgrade_tabs
+from bitebyte.domain.billing.tab import Tab, TabHolder
+from bitebyte.domain.billing.tab_storage import find_summary, reads_summaries
+from bitebyte.domain.billing.tab_writer import TabWriter
+from bitebyte.domain.kernel.handlers import ReadSet
+from bitebyte.domain.kernel.results import Refusal
+from bitebyte.domain.kernel.view import View, find, find_or, require
+
+
+def move_to_table(books: TabWriter, tab: Tab, table_id: str, table_name: str) -> str:
+    """Makes the tab's guests a new party, which takes the table, and returns its id. Newcomers join
+    that party only if they would have joined the tab before, or it is unpaid and had no table."""
+    changes = books.changes
+    if tab.table_id:
+        is_open = is_open_to_newcomers(changes, tab) and party_of(changes, tab).tab_id == tab.id
+    else:
+        is_open = tab.is_open and not tab.payments
+    party = Party(changes.next_id(), books.bar_id, books.at_ms, tab.id)
+    changes.put(party)
+    moved = replace(tab, party_id=party.id, table_id=table_id, table_name=table_name)
+    move_guests(books, tab, moved)
+    if table_id:
+        set_open_party(changes, table_id, party.id if is_open else "")
+    return party.id
+
+
+def move_guests(books: TabWriter, tab: Tab, to: Tab) -> None:
+    """Moves the tab's guests to the other tab, its party and its table. If that tab has no table,
+    their drinks still go where they sat. Raises `Refusal` (tab_full)."""
+    changes = books.changes
+    source = party_of(changes, tab)
+    guests = _guests_of(changes, source)
+    moving = [one for one in guests if _tab_id_of(books, source, one) == tab.id]
+    staying = tuple(one for one in guests if one not in moving)
+    if source.tab_id == tab.id:
+        source = replace(source, tab_id=to.id if source.id == party_id_of(to) else "")
+    changes.put(replace(source, guest_ids=staying))
+
+    target = party_of(changes, to)
+    if len(target.guest_ids) + len(moving) > PARTY_GUESTS_MAX:
+        raise Refusal("tab_full", f"A party can have {PARTY_GUESTS_MAX} guests.")
+    changes.put(replace(target, guest_ids=(*target.guest_ids, *moving)))
+    table = {"table_id": to.table_id, "table_name": to.table_name} if to.table_id else {}
+    for guest_id in moving:
+        changes.put(replace(guests[guest_id], party_id=target.id, **table))
+        books.hold(guest_id, to.id)
+
+    source = party_of(changes, tab)
+    is_empty = not source.guest_ids and open_summary(changes, source.tab_id) is None
+    if is_empty and is_open_to_newcomers(changes, tab):
+        set_open_party(changes, tab.table_id, "")
+
+
+def reads_guests(view: View, bar_id: str, tab_ids: Sequence[str], at_ms: int) -> ReadSet:
+    """Yields the keys of the tabs' parties and guests. Load the tabs' rows and summaries first."""
+    tabs = [tab for one in tab_ids if (tab := find(view, Tab, one)) and tab.bar_id == bar_id]
+    summaries = filter(None, (find_summary(view, tab.id) for tab in tabs))
+    yield [
+        *(Party.at(party_id_of(tab)) for tab in tabs),
+        *(Seating.at(tab.table_id) for tab in tabs if tab.table_id),
+        *(Guest.at(one) for tab in summaries for one in tab.customer_ids),
+    ]
+    view = yield from reads_upgrade(view, upgrade_tabs, bar_id, tab_ids, at_ms)
+    parties = [party_of(view, require(view, Tab, tab.id)) for tab in tabs]
+    holders = [TabHolder(bar_id, one) for party in parties for one in party.guest_ids]
+    yield [key for holder in holders for key in (holder.key, Guest.at(holder.holder_id))]
+    held = {find_or(view, holder).tab_id for holder in holders}
+    yield from reads_summaries(view, {*held, *(party.tab_id for party in parties)} - {""})
+
+
+def _guests_of(view: View, party: Party) -> dict[str, Guest]:
+    # The purge of a bar that a customer has left can take their seat, but not update the list.
+    rows = (find(view, Guest, guest_id) for guest_id in party.guest_ids)
+    return {guest.id: guest for guest in rows if guest and guest.party_id == party.id}
+
+
+def _tab_id_of(books: TabWriter, party: Party, guest_id: str) -> str:
+    own_id = find_or(books.changes, TabHolder(books.bar_id, guest_id)).tab_id
+    if books.settings.terms.shares_by_table and open_summary(books.changes, own_id) is None:
+        return party.tab_id
+    return own_id

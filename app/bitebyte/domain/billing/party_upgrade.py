@@ -1,0 +1,161 @@
+"""Stores the parties that were inferred below `PARTIES_LEVEL`.
+
+A handler cannot list rows, so each table and guest is converted by the first command that needs it.
+The rows of the old model no longer change, so it does not matter when that happens.
+"""
+
+from collections.abc import Callable, Generator, Iterable, Sequence
+from typing import Concatenate, Final, ParamSpec
+
+from msgspec.structs import replace
+
+from bitebyte.domain.accounts.account import Account
+from bitebyte.domain.bars.guests import PARTIES_LEVEL, Guest
+from bitebyte.domain.billing.inferred_parties import (
+    PartyMember,
+    has_ended,
+    reads_linked_tabs,
+    shared_holder_id,
+)
+from bitebyte.domain.billing.parties import Party, Seating, party_of, set_open_party
+from bitebyte.domain.billing.settings import TabSettings
+from bitebyte.domain.billing.tab import Tab, TabHolder
+from bitebyte.domain.billing.tab_storage import find_summary, find_tab, reads_tabs
+from bitebyte.domain.kernel.changeset import Changeset
+from bitebyte.domain.kernel.entity import Key
+from bitebyte.domain.kernel.roster import has_level
+from bitebyte.domain.kernel.view import NotLoaded, View, find, find_or, require
+
+P = ParamSpec("P")
+
+_MERGES_MAX: Final = 16
+"""The longest chain of merges to follow, at one read each. A party rarely has more than two."""
+
+
+def upgrade_table(changes: Changeset, bar_id: str, table_id: str, at_ms: int) -> None:
+    """Stores the party that a newcomer would have joined, with the parts split from its tab."""
+    seating = find_or(changes, Seating(table_id))
+    if seating.open_party_id is not None:
+        return
+    set_open_party(changes, table_id, "")
+    tab_id = find_or(changes, TabHolder(bar_id, table_id)).tab_id
+    tab = _load_tabs(changes, [tab_id])[0] if tab_id else None
+    if tab is None and seating.party_id:  # Its guests have not ordered yet, or share no tab.
+        changes.put(Party(seating.party_id, bar_id, at_ms))
+        set_open_party(changes, table_id, seating.party_id)
+    if tab is None or tab.table_id != table_id:
+        return
+    party = party_of(changes, tab)
+    changes.put(party)
+    for keys in reads_linked_tabs(changes, tab):
+        for part in _load_tabs(changes, sorted(key.parts[0] for key in keys)):
+            if part.table_id == table_id and part.number > tab.number and not part.party_id:
+                changes.put(replace(part, party_id=party.id))
+    if not has_ended(changes, tab, tab.opened_at_ms):  # Only a scan closes an idle party.
+        set_open_party(changes, table_id, party.id)
+
+
+def upgrade_guest(changes: Changeset, guest_id: str, at_ms: int) -> None:
+    """Converts a guest and the others on their tab, who must move if the party's next tab does."""
+    guest = find(changes, Guest, guest_id)
+    if guest is None or guest.party_id is not None or not has_level(changes, PARTIES_LEVEL):
+        return
+    _load(changes, _guest_keys(guest))
+    _place_guest(changes, guest, at_ms)
+    if tab := _tab_of(changes, guest):
+        upgrade_tabs(changes, guest.bar_id, [tab.id], at_ms)
+
+
+def _place_guest(changes: Changeset, guest: Guest, at_ms: int) -> None:
+    """Puts the guest in the party, and at the table, of the tab that takes their orders."""
+    if not require(changes, Account, guest.id).orders_as_guest(guest.bar_id, at_ms):
+        changes.put(replace(guest, party_id=""))
+        return
+    tab = _tab_of(changes, guest)
+    if tab is not None and tab.table_id:
+        guest = replace(guest, table_id=tab.table_id, table_name=tab.table_name)
+    upgrade_table(changes, guest.bar_id, guest.table_id, at_ms)
+    if tab is None:
+        party = _party_without_tab(changes, guest)
+    else:
+        party = party_of(changes, require(changes, Tab, tab.id))
+    changes.put(replace(party, guest_ids=(*party.guest_ids, guest.id)))
+    changes.put(replace(guest, party_id=party.id))
+
+
+def upgrade_tabs(changes: Changeset, bar_id: str, tab_ids: Sequence[str], at_ms: int) -> None:
+    """Converts the tables and guests of those tabs that exist at this bar."""
+    if not has_level(changes, PARTIES_LEVEL):
+        return
+    for tab_id in filter(None, tab_ids):
+        tab, summary = find(changes, Tab, tab_id), find_summary(changes, tab_id)
+        if tab is None or summary is None or tab.bar_id != bar_id:
+            continue
+        if tab.table_id:
+            upgrade_table(changes, bar_id, tab.table_id, at_ms)
+        _load(changes, map(Guest.at, summary.customer_ids))
+        guests = filter(None, (find(changes, Guest, one) for one in summary.customer_ids))
+        earlier = [guest for guest in guests if guest.party_id is None and guest.bar_id == bar_id]
+        _load(changes, (key for guest in earlier for key in _guest_keys(guest)))
+        for guest in earlier:
+            _place_guest(changes, guest, at_ms)
+
+
+def reads_upgrade(
+    view: View,
+    upgrade: Callable[Concatenate[Changeset, P], None],
+    *args: P.args,
+    **kwargs: P.kwargs,
+) -> Generator[list[Key], None, View]:
+    """Yields the keys that one of this module's functions reads, and returns the state after it."""
+    while True:
+        changes = Changeset(view, "")
+        try:
+            upgrade(changes, *args, **kwargs)
+        except NotLoaded as missing:
+            yield list(missing.keys)
+        else:
+            return changes
+
+
+def _party_without_tab(view: View, guest: Guest) -> Party:
+    party_id = find_or(view, PartyMember(guest.id, guest.id)).party_id
+    return find_or(view, Party(party_id, guest.bar_id, guest.joined_at_ms))
+
+
+def _tab_of(view: View, guest: Guest) -> Tab | None:
+    own = _held_by(view, guest.bar_id, guest.id)
+    if (own and own.is_open) or not find_or(view, TabSettings(guest.bar_id)).terms.shares_by_table:
+        return own
+    holder_id = shared_holder_id(view, guest.table_id, guest.id)
+    return (_held_by(view, guest.bar_id, holder_id) if holder_id else None) or own
+
+
+def _held_by(view: View, bar_id: str, holder_id: str) -> Tab | None:
+    tab, tab_id = None, find_or(view, TabHolder(bar_id, holder_id)).tab_id
+    for _ in range(_MERGES_MAX):
+        if tab_id:
+            tab = require(view, Tab, tab_id)
+            tab_id = tab.merged_into
+    return tab
+
+
+def _guest_keys(guest: Guest) -> list[Key]:
+    return [
+        Account.at(guest.id),
+        PartyMember.at(guest.id),
+        Seating.at(guest.table_id),
+        TabSettings.at(guest.bar_id),
+        *(TabHolder.at(guest.bar_id, one) for one in (guest.id, guest.table_id)),
+    ]
+
+
+def _load_tabs(view: View, tab_ids: Sequence[str]) -> list[Tab]:
+    for keys in reads_tabs(view, tab_ids):
+        _load(view, keys)
+    return [tab for tab_id in tab_ids if (tab := find_tab(view, tab_id))]
+
+
+def _load(view: View, keys: Iterable[Key]) -> None:
+    if missing := [key for key in keys if not view.is_loaded(key)]:
+        raise NotLoaded(missing)

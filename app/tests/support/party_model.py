@@ -1,0 +1,213 @@
+"""An independent model of people, tables and bills. It imports nothing from the product."""
+
+from dataclasses import dataclass, field
+
+HOUR_MS = 3_600_000
+
+
+@dataclass(eq=False)
+class Group:
+    since_ms: int
+    bill: "Bill | None" = None
+
+
+@dataclass(eq=False)
+class Person:
+    id: str
+    table: str = ""
+    group: Group | None = None
+    bill: "Bill | None" = None
+    leaves_at_ms: int | None = None
+
+
+@dataclass(eq=False)
+class Ticket:
+    id: str
+    person: Person | None
+    at_ms: int
+    table: str
+    bill: "Bill"
+    is_served: bool = False
+
+
+@dataclass(eq=False)
+class Bill:
+    table: str
+    group: Group
+    owed: list[Ticket] = field(default_factory=list[Ticket])
+    """One entry for each unpaid drink, or share of one."""
+    ever: set[Ticket] = field(default_factory=set[Ticket])
+    readers: set[Person] = field(default_factory=set[Person])
+    is_open: bool = True
+    has_payment: bool = False
+    is_corrected: bool = False
+
+    @property
+    def people(self) -> set[Person]:
+        return {ticket.person for ticket in self.ever if ticket.person}
+
+    def shown_to(self, person: Person) -> set[Ticket]:
+        return {one for one in self.ever if person in self.readers or one.person is person}
+
+
+class Room:
+    def __init__(self, *, is_shared: bool, now_ms: int) -> None:
+        self.is_shared, self.now_ms = is_shared, now_ms
+        self.people, self.bills, self.tickets = list[Person](), list[Bill](), list[Ticket]()
+        self.welcoming = dict[str, Group]()
+
+    def is_seated(self, person: Person) -> bool:
+        is_over = person.leaves_at_ms is not None and person.leaves_at_ms <= self.now_ms
+        return person.group is not None and not is_over
+
+    def scan(self, person: Person, table: str) -> None:
+        self.leave(person)
+        group = self._group_at(table)
+        if not self._members(group):
+            group.since_ms = self.now_ms
+        person.group, person.table, person.bill = group, table, None
+
+    def leave(self, person: Person) -> None:
+        if person.group:
+            person.group, person.table, person.bill = None, "", None
+
+    def clear(self, table: str) -> None:
+        group = self.welcoming.get(table)
+        if group and (self._members(group) or not group.bill or group.bill.ever):
+            del self.welcoming[table]
+
+    def order(self, order_id: str, person: Person, drinks: int) -> None:
+        if not self.is_seated(person):
+            self.leave(person)
+        bill = self._bill_of(person)
+        if bill is None or not bill.is_open:
+            bill = self._new_bill(person.table, person.group or Group(self.now_ms))
+            if self.is_shared:
+                bill.group.bill = bill
+        person.bill = bill
+        bill.readers.add(person)
+        self.ring(order_id, bill, drinks, person)
+
+    def ring(self, order_id: str, bill: Bill, drinks: int, person: Person | None = None) -> None:
+        table = (person and person.table) or bill.table
+        ticket = Ticket(order_id, person, self.now_ms, table, bill)
+        self.tickets.append(ticket)
+        bill.owed += [ticket] * drinks
+        bill.ever.add(ticket)
+
+    def open(self, table: str) -> None:
+        group = self._group_at(table) if table else Group(self.now_ms)
+        bill = self._new_bill(table, group)
+        if not (group.bill and group.bill.is_open):
+            group.bill = bill
+
+    def pay(self, bill: Bill, *, in_full: bool) -> None:
+        bill.has_payment = True
+        if in_full:
+            bill.owed, bill.is_open = [], False
+        self._close(bill.group)
+
+    def comp(self, bill: Bill) -> None:
+        bill.owed, bill.is_corrected = [], True
+        self._settle_if_empty(bill)
+
+    def reject(self, ticket: Ticket) -> None:
+        ticket.is_served = True
+        for bill in self.bills:
+            if ticket in bill.owed:
+                bill.owed = [one for one in bill.owed if one is not ticket]
+                self._settle_if_empty(bill)
+
+    def move(self, bill: Bill, table: str) -> None:
+        was_welcoming = self.welcoming.get(bill.table) is bill.group and bill.group.bill is bill
+        is_walk_up = not bill.table and bill.is_open and not bill.has_payment
+        group = Group(self.now_ms, bill)
+        self._walk(bill, bill, group, table)
+        bill.group, bill.table = group, table
+        self.welcoming.pop(table, None)
+        if table and (was_welcoming or is_walk_up):
+            self.welcoming[table] = group
+        self._redirect([one for one in self.tickets if one.bill is bill], bill)
+
+    def merge(self, bill: Bill, to: Bill) -> None:
+        walkers = self._walk(bill, to, to.group, to.table)
+        self._carry(bill, to, bill.owed, walkers)
+        self._redirect([one for one in self.tickets if one.bill is bill], to)
+        bill.owed, bill.is_open = [], False
+
+    def move_drinks(self, bill: Bill, drinks: list[Ticket], to: Bill | None) -> Bill:
+        invited = set[Person]() if to else bill.readers
+        to = to or self._new_bill(bill.table, bill.group)
+        self._carry(bill, to, drinks, invited)
+        for drink in drinks:
+            bill.owed.remove(drink)
+        self._redirect([one for one in drinks if one.bill is bill and one not in bill.owed], to)
+        self._settle_if_empty(bill)
+        return to
+
+    def halve(self, bill: Bill) -> None:
+        self._carry(bill, self._new_bill(bill.table, bill.group), bill.owed, bill.readers)
+
+    def split_by_person(self, bill: Bill) -> None:
+        people = list(dict.fromkeys(ticket.person for ticket in bill.owed))
+        people.remove(None if None in people else people[0])
+        for person in filter(None, people):
+            to = self.move_drinks(bill, [one for one in bill.owed if one.person is person], None)
+            if person.bill is bill:
+                person.bill = to
+
+    def _new_bill(self, table: str, group: Group) -> Bill:
+        self.bills.append(Bill(table, group))
+        return self.bills[-1]
+
+    def _members(self, group: Group) -> list[Person]:
+        return [person for person in self.people if person.group is group]
+
+    def _group_at(self, table: str) -> Group:
+        if group := self.welcoming.get(table):
+            times = [one.at_ms for one in group.bill.ever] if group.bill else []
+            if self.now_ms - max([group.since_ms, *times]) > 6 * HOUR_MS:
+                self.clear(table)
+        return self.welcoming.setdefault(table, Group(self.now_ms))
+
+    def _bill_of(self, person: Person) -> Bill | None:
+        if self.is_shared and person.group and not (person.bill and person.bill.is_open):
+            return person.group.bill
+        return person.bill
+
+    def _close(self, group: Group) -> None:
+        self.welcoming = {table: one for table, one in self.welcoming.items() if one is not group}
+
+    def _settle_if_empty(self, bill: Bill) -> None:
+        bill.is_open = bool(bill.owed)
+        if bill.is_corrected and not bill.is_open:
+            self._close(bill.group)
+
+    def _walk(self, bill: Bill, to: Bill, group: Group, table: str) -> set[Person]:
+        left = bill.group
+        walkers = {
+            person
+            for person in self.people
+            if self._bill_of(person) is bill and person.group in (left, None)
+        }
+        for person in walkers:
+            person.bill = to
+            if person.group:
+                person.group, person.table = group, table or person.table
+        if left.bill is bill:
+            left.bill = to if left is group else None
+        if not self._members(left) and not (left.bill and left.bill.is_open):
+            self._close(left)
+        return walkers
+
+    def _carry(self, bill: Bill, to: Bill, drinks: list[Ticket], invited: set[Person]) -> None:
+        bill.is_corrected = True
+        to.owed += drinks
+        to.ever.update(drinks)
+        sharing = self._members(to.group) if self.is_shared else []
+        to.readers |= to.people & {*invited, *sharing}
+
+    def _redirect(self, tickets: list[Ticket], to: Bill) -> None:
+        for ticket in tickets:
+            if not ticket.is_served:
+                ticket.bill, ticket.table = to, to.table or ticket.table
