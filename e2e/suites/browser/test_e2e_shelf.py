@@ -95,7 +95,7 @@ def pour_another_gin(host: Person) -> None:
     expect(page.get_by_text("Pouring order: Tanqueray → Gin")).to_be_visible()
     page.keyboard.press("Escape")
     expect(bottle(page, "Tanqueray")).to_be_focused()
-    page.get_by_role("radio", name="Can make").tap()
+    page.get_by_role("radio", name="Recipes").tap()
     page.get_by_label("Search drinks").fill("negroni")
     page.get_by_role("button", name="Negroni Tanqueray").tap()
     page.get_by_role("button", name="Increase Negroni").tap()

@@ -88,7 +88,7 @@ function Drinks({ bar, pouring, onOpen }: { bar: string; pouring: Pouring; onOpe
               start={
                 <Glass
                   name={drink.name}
-                  ingredients={drink.ingredients}
+                  ingredients={drink.kinds ?? drink.ingredients}
                   sizePx={PICTURE_PX}
                   isEmpty={!drink.available}
                 />

@@ -81,7 +81,7 @@ function Tabs({
   const tabs: [Tab, string][] = [
     ["bottles", t`Bottles`],
     ["add", t`Add`],
-    ["recipes", t`Can make`],
+    ["recipes", t`Recipes`],
     ["purchases", t`One away`],
   ];
   const isForAdding = (which: Tab) => which === "add" || which === "purchases";
