@@ -43,12 +43,16 @@ async def test_tab_moved_to_another_table_keeps_its_guests_and_frees_the_old_tab
 ) -> None:
     at = await open_counter(scene, shares_by_table=True)
     window, terrace = [await set_up_table(scene.merchant, at.bar.slug) for _ in range(2)]
-    ada, stranger, friend = [
-        await sit_down(http, at.bar.slug, t) for t in (window, window, terrace)
-    ]
+    ada, ben = [await sit_down(http, at.bar.slug, window) for _ in range(2)]
     tab = await at.drink(by=ada)
     await at.do(f"PATCH /tabs/{tab['id']}", {"table_id": terrace["id"]})
-    assert [(await at.drink(by=who))["number"] for who in (ada, friend, stranger)] == [1, 1, 2]
+    friend, stranger = [await sit_down(http, at.bar.slug, table) for table in (terrace, window)]
+    assert [(await at.drink(by=who))["number"] for who in (ada, ben, friend, stranger)] == [
+        1,
+        1,
+        1,
+        2,
+    ]
 
 
 async def test_named_tab_receives_the_bartenders_orders_and_a_merged_tab(scene: BarScene) -> None:

@@ -35,6 +35,7 @@ from bitebyte.domain.bars import (
     tables,
 )
 from bitebyte.domain.bars.guest_registration import RegisterGuest
+from bitebyte.domain.bars.guests import PARTIES_LEVEL
 from bitebyte.domain.billing import (
     cash_drawer,
     customer_seats,
@@ -47,6 +48,7 @@ from bitebyte.domain.billing import (
     tab_commands,
 )
 from bitebyte.domain.billing.amounts import Tax
+from bitebyte.domain.billing.parties import PARTY_GUESTS_MAX
 from bitebyte.domain.billing.settings import TAXES_MAX, TaxClass, Terms
 from bitebyte.domain.billing.tab import (
     SPLIT_PARTS_MAX,
@@ -456,6 +458,31 @@ def _tab_of(bar: FullBar, order_id: str) -> Tab:
     return tab
 
 
+def _party(bar: FullBar) -> Steps:
+    """Converts, moves and merges a full party, each of whose guests has an open order."""
+    say = _till(bar)
+    bar.do(membership.SetClusterVersion, level=PARTIES_LEVEL - 1)
+    bar.execute(say(settings_commands.SetTabTerms, terms=Terms(is_on=True, shares_by_table=True)))
+    first, second = (
+        bar.do(tables.CreateTable, name=name, code_key="A").tables[-1] for name in "AB"
+    )
+    seat = {"table_id": first.id, "code": tables.code_at(first, bar.at_ms), "business_day": DAY}
+    orders = list[AnyCommand]()
+    for number in range(PARTY_GUESTS_MAX):
+        session = {"token_hash": f"{number:064x}", "expires_at_ms": 2 * bar.at_ms}
+        guest = bar.do(seating_commands.JoinTable, display_name="Ada", **seat, **session)
+        one = {"lines": (OrderLineInput(bar.product_ids[0], 1),), "actor_id": guest.id}
+        orders.append(bar.say(placement.PlaceOrder, **bar.order() | one))
+    for order in orders[:-1]:
+        bar.execute(order)
+    bar.do(membership.SetClusterVersion, level=LEVEL_NEWEST)
+    yield orders[-1]
+    tab_id = _tab_of(bar, orders[0].id).id
+    yield say(tab_commands.ChangeTab, tab_id=tab_id, table_id=second.id)
+    other = bar.execute(say(tab_commands.OpenTab, table_id=first.id))
+    yield say(tab_commands.MoveTabLines, tab_id=tab_id, to_tab_id=other.id)
+
+
 def _long_tab(bar: FullBar) -> Steps:
     say, each = _till(bar), (TAB_CHARGES_MAX - 1) // limits.ORDER_LINES_MAX
     bar.do(membership.SetClusterVersion, level=LEVEL_NEWEST)
@@ -765,6 +792,7 @@ CASES: Final[dict[str, Callable[[FullBar], Steps]]] = {
     "file of 5,000 drinks": partial(_import, drinks=limits.MENU_FILE_ROWS_MAX),
     "file of 30,000 ingredients": partial(_import, drinks=limits.MENU_FILE_ROWS_MAX, is_new=True),
     "tab of 20,000 lines": _long_tab,
+    "party of 500": _party,
     "tab split in 30": _split,
     "register": _register,
     "edits of an order on 30 tabs": _edits,
