@@ -30,3 +30,8 @@ it("scales a recipe to several drinks and lists its substitutes", () => {
     ["3 sprigs", "Mint", "as garnish · if available"],
   ]);
 });
+
+it("names an ordered ingredient that has left the stock list", () => {
+  const recipe = [line("merged", "50", "ml", { ingredient_name: "Gin" })] as Product["recipe"];
+  expect(scaledRecipe(recipe, 1, new Map(), "ml")[0]?.name).toBe("Gin");
+});
