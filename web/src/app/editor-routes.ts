@@ -1,7 +1,7 @@
 import { createRoute, type AnyRoute } from "@tanstack/react-router";
 import { staffPage } from "~/app/page-loading";
 
-/** Creates the staff routes for editing drinks and prices, and for an ingredient's stock history. */
+/** Creates the staff routes for editing drinks and prices, for an ingredient's stock history and for one order. */
 export function createEditorRoutes<Parent extends AnyRoute>(workBarRoute: Parent) {
   return [
     createRoute({
@@ -33,6 +33,11 @@ export function createEditorRoutes<Parent extends AnyRoute>(workBarRoute: Parent
       getParentRoute: () => workBarRoute,
       path: "/drinks/$productId/choices",
       component: staffPage("drink", "ChoicesRoute"),
+    }),
+    createRoute({
+      getParentRoute: () => workBarRoute,
+      path: "/orders/$orderId",
+      component: staffPage("orderStory", "OrderStoryRoute"),
     }),
   ] as const;
 }

@@ -10,6 +10,7 @@ export const staffChunks = {
   drink: () => import("~/app/routes/drink-route"),
   drinks: () => import("~/app/routes/drinks-route"),
   notificationSettings: () => import("~/app/routes/notification-settings-route"),
+  orderStory: () => import("~/app/routes/order-story-route"),
   pickup: () => import("~/app/routes/pickup-route"),
   reports: () => import("~/app/routes/reports-route"),
   settings: () => import("~/app/routes/settings-route"),

@@ -29,7 +29,12 @@ export function scaledRecipe(
     ];
     return {
       id,
-      ...wordLine({ ...line, name: line.ingredient_name ?? names.get(id) ?? t`unknown ingredient` }, quantity, unit, say),
+      ...wordLine(
+        { ...line, name: line.ingredient_name ?? names.get(id) ?? t`unknown ingredient` },
+        quantity,
+        unit,
+        say,
+      ),
       detail: details.filter((detail) => detail !== "").join(" · "),
     };
   });
