@@ -22,6 +22,8 @@ async def pour_a_kind(ask: Callable[..., Awaitable[Any]], bar: str) -> None:
     for bar_kind, amount in (("home", "0"), ("venue", "700")):
         await ask("PATCH", bar, {"kind": bar_kind})
         await count(ids[0], amount)
+    low = {"low_stock_threshold": {"amount": "650", "unit": "ml"}}  # The order opens an alert.
+    await ask("PATCH", f"/api/v1/ingredients/{ids[0]}", low)
     line = {"ingredient_id": ids[0], "kind": "Pisco", "amount": "50", "unit": "ml"}
     drink = {"name": "Pisco neat", "section": "Spirits", "price_minor": 700, "recipe": [line]}
     lines = [{"product_id": (await ask("POST", f"{bar}/products", drink))["id"], "quantity": 2}]
