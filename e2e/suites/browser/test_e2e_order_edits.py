@@ -61,7 +61,8 @@ def test_a_round_is_edited_served_in_parts_and_refunded_in_cash(
         for status in ("ready", "completed"):
             card.locator(f"[data-step={status}]").click()
         expect(card).to_have_count(0)
-        choose_action(page, "Remake")
+        tap(page, "History")
+        choose_action(page, "Remake", of="Order 1")
         sheet.get_by_role("radio", name="Daiquiri").check()
         finish("Remake 1 × Daiquiri")
 

@@ -86,6 +86,12 @@ const boardRoute = createRoute({
   component: staffPage("work", "BoardRoute"),
 });
 
+const historyRoute = createRoute({
+  getParentRoute: () => workBarRoute,
+  path: "/orders",
+  component: staffPage("history", "HistoryRoute"),
+});
+
 const stockRoute = createRoute({
   getParentRoute: () => workBarRoute,
   path: "/stock",
@@ -204,6 +210,7 @@ const routeTree = rootRoute.addChildren([
   workRoute,
   workBarRoute.addChildren([
     boardRoute,
+    historyRoute,
     stockRoute,
     stocktakeRoute,
     importRoute,

@@ -39,7 +39,7 @@ export function StaffNavigation({ bar }: { bar: string }) {
       {listing !== undefined && listing.pages.length > 1 && (
         <nav aria-label={t`In this section`} className={styles.pages}>
           {listing.pages.map(([to, label]) => (
-            <Link key={to} to={to} params={{ bar }}>
+            <Link key={to} to={to} params={{ bar }} activeOptions={{ exact: to === "/work/$bar" }}>
               {label}
             </Link>
           ))}

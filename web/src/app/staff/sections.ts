@@ -32,7 +32,15 @@ const when = (isShown: boolean, ...pages: StaffPage[]) => (isShown ? pages : [])
 export function sectionsFor({ isOwner, isAdministrator, isHome, charges, hasOpenTabs }: Viewer): Section[] {
   const register = t({ message: "Register", context: "point of sale" });
   const sales: Section = { label: register, icon: "store", pages: when(charges, ["/work/$bar/register", register]) };
-  const orders: Section = { label: t`Orders`, icon: "board", counts: "orders", pages: [["/work/$bar", t`Orders`]] };
+  const orders: Section = {
+    label: t`Orders`,
+    icon: "board",
+    counts: "orders",
+    pages: [
+      ["/work/$bar", t`Queue`],
+      ["/work/$bar/orders", t`History`],
+    ],
+  };
   const tabs: Section = {
     label: t({ message: "Tabs", context: "what guests owe" }),
     icon: "receipt",

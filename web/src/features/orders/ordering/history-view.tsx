@@ -1,7 +1,9 @@
 import { t } from "@lingui/core/macro";
 import { Link } from "@tanstack/react-router";
-import type { ComponentType } from "react";
+import { useState, type ComponentType } from "react";
 import { Button, ButtonLink } from "~/components/button";
+import { FilterForm } from "~/components/filters/filter-form";
+import { useUrlFilters, type Filters } from "~/components/filters/url-filters";
 import { EmptyState, ErrorState, Pill, Skeleton } from "~/components/states";
 import { withChoices } from "~/lib/choices";
 import { joinNames } from "~/lib/lists";
@@ -10,17 +12,19 @@ import { formatRelative, useNow } from "~/lib/time";
 import { hasEnded, orderStatusTexts } from "~/lib/order-status";
 import { useOrderAgain } from "./again";
 import { useMenuNames } from "./menu-names";
-import { useMyOrders, type Order } from "./orders-api";
+import { useMyOrderBars, useMyOrders, type Order } from "./orders-api";
 import styles from "./history.module.css";
 
 /** Lists the account's orders, newest first. `TabLink` links to the guest's tab at the most recent bar. */
 export function HistoryView({ TabLink }: { TabLink: ComponentType<{ barId: string }> }) {
-  const orders = useMyOrders();
+  const [filters, setFilters] = useUrlFilters(["from", "to", "bar", "drink"]);
+  const isFiltered = Object.keys(filters).length > 0;
+  const [isSearching, setIsSearching] = useState(isFiltered);
+  const orders = useMyOrders(filters);
   const now = useNow(30_000);
-  if (orders.isPending) return <Skeleton rows={4} label={t`Loading your orders`} />;
-  if (orders.data === undefined) return <ErrorState error={orders.error} onRetry={() => void orders.refetch()} />;
-  const items = orders.data.pages.flatMap((page) => page.items);
-  if (items.length === 0) {
+  const items = orders.data?.pages.flatMap((page) => page.items) ?? [];
+  const isEmpty = orders.data !== undefined && items.length === 0;
+  if (isEmpty && !isFiltered) {
     return (
       <EmptyState
         title={t`You haven’t ordered yet`}
@@ -37,6 +41,17 @@ export function HistoryView({ TabLink }: { TabLink: ComponentType<{ barId: strin
   return (
     <>
       {items[0] !== undefined && <TabLink barId={items[0].bar_id} />}
+      <details
+        className={styles.filters}
+        open={isSearching || isFiltered}
+        onToggle={(event) => setIsSearching(event.currentTarget.open)}
+      >
+        <summary>{t`Filter`}</summary>
+        {(isSearching || isFiltered) && <HistoryFilters filters={filters} onChange={setFilters} />}
+      </details>
+      {orders.isPending && <Skeleton rows={4} label={t`Loading your orders`} />}
+      {orders.isLoadingError && <ErrorState error={orders.error} onRetry={() => void orders.refetch()} />}
+      {isEmpty && <p role="status">{t`No orders match your filters.`}</p>}
       <ul className={styles.orders}>
         {items.map((order) => (
           <HistoryRow key={order.id} order={order} now={now} />
@@ -48,6 +63,19 @@ export function HistoryView({ TabLink }: { TabLink: ComponentType<{ barId: strin
         </Button>
       )}
     </>
+  );
+}
+
+function HistoryFilters(props: { filters: Filters; onChange(filters: Filters): void }) {
+  const options = useMyOrderBars().map(({ id, name }) => [id, name] as const);
+  return (
+    <FilterForm
+      {...props}
+      fields={[
+        { name: "bar", label: t`Bar`, options },
+        { name: "drink", label: t`Drink` },
+      ]}
+    />
   );
 }
 

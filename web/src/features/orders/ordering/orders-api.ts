@@ -6,8 +6,9 @@ import {
   useQueryClient,
   type InfiniteData,
 } from "@tanstack/react-query";
-import { getOrder, getPlaceInQueue, listMyOrders, moveOrder } from "~/client/sdk.gen";
+import { getOrder, getPlaceInQueue, listMyOrderBars, listMyOrders, moveOrder } from "~/client/sdk.gen";
 import type { OrderAnswer, PlaceAnswer } from "~/client/types.gen";
+import type { Filters } from "~/components/filters/url-filters";
 import { unwrap } from "~/lib/api";
 import { useTopic } from "~/lib/live";
 import { useRefreshOnOwn } from "~/lib/refresh-on";
@@ -77,16 +78,22 @@ export function usePayment({ id }: Order): Payment | undefined {
   return useQuery<Payment | null>({ queryKey: paymentKey(id), queryFn: skipToken }).data ?? undefined;
 }
 
-/** This account's orders, newest first, page by page. */
-export function useMyOrders() {
+/** This account's orders, newest first, page by page. Only the unfiltered list is kept for offline use. */
+export function useMyOrders(filters: Filters) {
+  const isAll = Object.keys(filters).length === 0;
   useRefreshOnOwn(/^order\./, ["orders"]);
   return useInfiniteQuery({
-    queryKey: ["orders"],
-    queryFn: ({ pageParam }) => unwrap(listMyOrders({ query: { limit: 20, cursor: pageParam } })),
+    queryKey: isAll ? ["orders"] : ["orders", filters],
+    queryFn: ({ pageParam }) => unwrap(listMyOrders({ query: { ...filters, limit: 20, cursor: pageParam } })),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: ({ next_cursor }) => next_cursor ?? undefined,
-    meta: { isKept: true },
+    meta: { isKept: isAll },
   });
+}
+
+/** The bars at which this account has ordered. */
+export function useMyOrderBars() {
+  return useQuery({ queryKey: ["orders", "bars"], queryFn: () => unwrap(listMyOrderBars()) }).data?.items ?? [];
 }
 
 /** Cancels an order that staff have not started. */
