@@ -26,6 +26,7 @@ LINES = f"{NAME}\nBcc: {MARK}@example.org\n\t+{MARK}"
 
 TABLES = {
     "export_menu": ["format=csv"],
+    "list_bar_orders": ["format=csv"],
     "get_sales_report": ["format=csv&by=product", "format=csv&by=section"],
     "get_stock_use_report": ["format=csv"],
     "get_waste_report": ["format=csv"],

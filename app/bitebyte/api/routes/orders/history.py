@@ -12,7 +12,6 @@ from bitebyte.api.http.response_types import FileAnswer
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.routes.orders.lifecycle import OrderAnswer, seen_order_answer
-from bitebyte.api.schemas.copying import copy_fields
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
 from bitebyte.domain.orders.status import OrderStatus
 from bitebyte.service.kernel.reads import At
@@ -195,5 +194,5 @@ async def list_my_order_bars(
     """The choices for the `bar` filter of your orders."""
     found = await services.order_search.bars_ordered_at(caller, intent)
     return At(
-        VisitedBars(items=[copy_fields(VisitedBarAnswer, bar) for bar in found.value]), found.index
+        VisitedBars(items=[{"id": bar.id, "name": bar.name} for bar in found.value]), found.index
     )
