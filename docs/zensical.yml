@@ -35,6 +35,7 @@ nav:
   - Running a bar:
       - Getting started: docs/running-a-bar/README.md
       - Orders: docs/running-a-bar/orders.md
+      - Order history: docs/running-a-bar/history.md
       - Register: docs/running-a-bar/register.md
       - Tabs, comps and refunds: docs/running-a-bar/tabs.md
       - Closing the till: docs/running-a-bar/till.md
