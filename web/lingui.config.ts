@@ -19,6 +19,7 @@ const FIRST = [
 const ORDER = [
   "app/require-session.tsx",
   "app/routes/{cart,notifications,orders,short-link}-route.tsx",
+  "components/filters/**",
   "features/notifications/inbox/!(bell).{ts,tsx}",
   "features/orders/ordering/!(cart-bar).{ts,tsx}",
   "features/billing/tabs/ordering-hints.tsx",

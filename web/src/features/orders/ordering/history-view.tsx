@@ -72,7 +72,7 @@ function HistoryFilters(props: { filters: Filters; onChange(filters: Filters): v
     <FilterForm
       {...props}
       fields={[
-        { name: "bar", label: t`Bar`, options },
+        { name: "bar", label: t({ message: "Bar", context: "venue" }), options },
         { name: "drink", label: t`Drink` },
       ]}
     />
