@@ -36,6 +36,7 @@ nav:
       - Getting started: docs/running-a-bar/README.md
       - Orders: docs/running-a-bar/orders.md
       - Order history: docs/running-a-bar/history.md
+      - Order details: docs/running-a-bar/order-details.md
       - Register: docs/running-a-bar/register.md
       - Tabs, comps and refunds: docs/running-a-bar/tabs.md
       - Closing the till: docs/running-a-bar/till.md

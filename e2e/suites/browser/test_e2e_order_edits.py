@@ -55,7 +55,8 @@ def test_a_round_is_edited_served_in_parts_and_refunded_in_cash(
         page.set_viewport_size({"width": 1024, "height": 768})
         begin("Void")
         finish("Void 1 × Negroni", "1 Negroni")
-        expect_texts(summary, "2 ×", "1 served", "Daiquiri", "The bar changed this order.")
+        expect_texts(summary, "2 ×", "1 served", "Daiquiri")
+        expect_texts(guest.page.get_by_role("main"), "Removed: 1 × Negroni", "Added: 1 × Daiquiri")
         guest.screenshot("edit-guest")
         staff.screenshot("edit-board")
         for status in ("ready", "completed"):

@@ -89,7 +89,7 @@ const boardRoute = createRoute({
 const historyRoute = createRoute({
   getParentRoute: () => workBarRoute,
   path: "/orders",
-  component: staffPage("history", "HistoryRoute"),
+  component: staffPage("work", "HistoryRoute"),
 });
 
 const stockRoute = createRoute({

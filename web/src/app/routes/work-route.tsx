@@ -154,3 +154,5 @@ export function BoardRoute() {
   );
   return <BoardView bar={bar} pour={pour} notices={notices} />;
 }
+
+export { HistoryRoute } from "./history-route";
