@@ -4,6 +4,7 @@ import { createEditorRoutes } from "~/app/editor-routes";
 import { NotFound } from "~/app/not-found";
 import { RootLayout } from "~/app/root-layout";
 import { RouteError } from "~/app/route-error";
+import { createOrderRoutes } from "~/app/order-routes";
 import { createOwnerRoutes } from "~/app/owner-routes";
 import { guestPage, staffPage } from "~/app/page-loading";
 import { MenuRoute } from "~/app/routes/menu-route";
@@ -78,18 +79,6 @@ const workBarRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/work/$bar",
   component: staffPage("work", "WorkBarLayout"),
-});
-
-const boardRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/",
-  component: staffPage("work", "BoardRoute"),
-});
-
-const historyRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/orders",
-  component: staffPage("work", "HistoryRoute"),
 });
 
 const stockRoute = createRoute({
@@ -209,8 +198,7 @@ const routeTree = rootRoute.addChildren([
   designRoute,
   workRoute,
   workBarRoute.addChildren([
-    boardRoute,
-    historyRoute,
+    ...createOrderRoutes(workBarRoute),
     stockRoute,
     stocktakeRoute,
     importRoute,
