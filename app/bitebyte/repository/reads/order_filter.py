@@ -16,7 +16,8 @@ _OUTSIDE_NUMBER: Final = r"(?:(?<!\d)|(?!\d))"
 """Matches anywhere except between two digits, so that table 4 is not table 14."""
 
 _ITS_TAB: Final = """
-order_tabs JOIN tabs ON tabs.id = (tab_ids ->> 0)::uuid WHERE order_tabs.order_id = orders.id
+order_tabs JOIN tabs ON tabs.id = coalesce(nullif(moved_to_id, ''), tab_ids ->> 0)::uuid
+WHERE order_tabs.order_id = orders.id
 """
 # Staff place the orders that they enter, so the guest of those is the tab's.
 _GUEST: Final = f"""(

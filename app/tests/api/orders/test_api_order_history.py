@@ -139,3 +139,14 @@ async def test_the_export_has_every_match_as_text_or_is_refused(
     ]
     monkeypatch.setattr(order_search, "EXPORT_BYTES_MAX", 100)
     assert await at.refused("GET /orders?format=csv") == "report_too_large"
+
+
+async def test_an_order_that_moved_is_found_under_its_new_tab(scene: BarScene) -> None:
+    at = await open_counter(scene)
+    old, new = [await at.do("POST /tabs", {"name": name}) for name in ("Kim", "Lee")]
+    lines = [{"product_id": at.bar.martini, "quantity": 1}]
+    await at.do("POST /sales", {"lines": lines, "tab_id": old["id"], "is_served": False})
+
+    await at.do(f"POST /tabs/{old['id']}/moves", {"to_tab_id": new["id"]})
+
+    assert (await numbers(at, "guest=kim"), await numbers(at, "guest=lee")) == ([], [1])
