@@ -180,6 +180,8 @@ def test_settings_save_colour_and_translations_and_alerts_report_an_offline_serv
     expect(page.get_by_role("listitem", name="node-3")).to_contain_text("Unreachable")
     expect(page.get_by_role("link", name="Cluster", exact=True)).to_be_visible()
     expect_text(page, "Backups are off.")
+    owner.screenshot("cluster")
+    assert not owner.overflows_sideways()
     cluster.start("node-3")
     cluster.wait_ready("node-3")
     expect_text(page, "All 3 servers are online. Any one can fail without stopping orders.")

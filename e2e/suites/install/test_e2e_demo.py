@@ -134,7 +134,6 @@ def check_logins_and_failovers(running: DemoProcess, folder: Path) -> None:
                 f"{leader} is the leader in term {term}"
             )
             killed = leader
-        person.screenshot("cluster")
         assert person.loads == 1
     wait_until(lambda: all(map(is_ready, running.urls)), what="all nodes are back")
 

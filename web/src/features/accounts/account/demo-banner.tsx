@@ -1,5 +1,5 @@
 import { t } from "@lingui/core/macro";
-import { Link, useNavigate } from "@tanstack/react-router";
+import { Link, useMatchRoute, useNavigate } from "@tanstack/react-router";
 import { Notice } from "~/components/states";
 import { currentMember } from "~/lib/member";
 import { describeError } from "~/lib/problem";
@@ -21,6 +21,8 @@ export function DemoBanner({ tag }: { tag: HTMLMetaElement }) {
   const { origin } = useStore(currentMember);
   const signIn = useSignIn();
   const navigate = useNavigate();
+  // The register fills the screen, so the banner would push its buttons out of view.
+  if (useMatchRoute()({ to: "/work/$bar/register" }) !== false) return null;
   const login = (label: string, credentials: Credentials, to: "/bars/$bar" | "/work/$bar") =>
     account?.email !== credentials.email && (
       <button
