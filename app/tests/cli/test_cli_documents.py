@@ -11,7 +11,7 @@ from bitebyte.demo.bar_loader import GUEST, MERCHANT
 from bitebyte.demo.plan import HTTP_PORT_DEFAULT
 from bitebyte.domain.kernel.levels import COMMAND_LEVELS
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
-from bitebyte_e2e.manual.pictures import PICTURES, PICTURES_DIR
+from bitebyte_e2e.manual.pictures import NAMES, PICTURES_DIR
 
 ROOT = Path(__file__).parents[3]
 DOCUMENTS = sorted(
@@ -64,7 +64,7 @@ def test_the_documents_show_exactly_the_pictures_that_make_pictures_takes() -> N
             r'(?:!\[[^]]*\]\(|<img src=")([^)"]+)', document.read_text("utf-8")
         )
     }
-    assert shown == {PICTURES_DIR / f"{name}.webp" for name in PICTURES}
+    assert shown == {PICTURES_DIR / f"{name}.webp" for name in NAMES}
     assert shown == set(PICTURES_DIR.iterdir())
 
 

@@ -1,10 +1,13 @@
-"""`make pictures`: retakes every picture in the README and the manual, from a new demo."""
+"""`make pictures`: retakes the pictures in the README and the manual, from a new demo.
+
+`make pictures ONLY="failover board"` retakes only those named.
+"""
 
 import io
 import sys
 import tempfile
-from collections.abc import Callable
-from contextlib import closing
+from collections.abc import Callable, Generator, Sequence
+from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -12,11 +15,11 @@ from PIL import Image
 from playwright.sync_api import Browser, Page, Request, expect
 
 from bitebyte.demo.bar_loader import BAR_SLUG, TIMEZONE
-from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.browser.chromium import DEADLINE_MS, DESKTOP, PHONE, TABLET, running_chromium
 from bitebyte_e2e.browser.site_steps import store_for_site
+from bitebyte_e2e.manual.animation import BOARD_SIZE, CLUSTER_SIZE, record_failover
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
-from bitebyte_e2e.nodes.demo_process import DemoProcess
+from bitebyte_e2e.nodes.demo_process import WITHOUT_DEMO_BANNER, DemoAccount, DemoProcess
 from bitebyte_e2e.ports import free_port_block
 from bitebyte_e2e.waiting import wait_until
 
@@ -69,16 +72,17 @@ PICTURES: Final = {
     "reports": Picture("merchant", DESKTOP, f"{_WORK}/reports", "Negroni"),
     "shelf": Picture("merchant", PHONE, f"{_WORK}/classics", "Green Chartreuse", bar_kind="home"),
 }
-"""The pictures by file name, without `.webp`. Those of a home bar come last: it stays one."""
+"""The pictures by file name, without `.webp`."""
+ANIMATION: Final = "failover"
+NAMES: Final = (*PICTURES, ANIMATION)
+"""The animation comes last, because it clears the board."""
 
 
 def _order_as_guest(demo: DemoProcess) -> dict[str, str]:
     """Places an order and starts preparing it. Returns the ids for `Picture.path`."""
     bar = f"/bars/{BAR_SLUG}"
-    with Client(demo.urls[0]) as guest, Client(demo.urls[0]) as merchant:
-        for client, role in ((guest, "guest"), (merchant, "merchant")):
-            account = demo.account(role)
-            client.sign_in(email=account.email, password=account.password)
+    url = demo.urls[0]
+    with demo.client("guest", url) as guest, demo.client("merchant", url) as merchant:
         drinks = {drink["name"]: drink["id"] for drink in merchant.every(f"{bar}/products")}
         round_ = {"Negroni": 2, "Daiquiri": 1}
         lines = [{"product_id": drinks[name], "quantity": count} for name, count in round_.items()]
@@ -92,29 +96,53 @@ def _order_as_guest(demo: DemoProcess) -> dict[str, str]:
         return {"order": answer.body["id"], "tab": tab["id"]}
 
 
-def _take(browser: Browser, demo: DemoProcess, picture: Picture, ids: dict[str, str]) -> bytes:
-    """Returns a PNG of the visible part of the page."""
-    width, height = picture.size
+@contextmanager
+def _new_page(
+    browser: Browser, url: str, size: tuple[int, int], account: DemoAccount | None
+) -> Generator[Page]:
+    width, height = size
     with browser.new_context(
-        base_url=demo.urls[0],
+        base_url=url,
         viewport={"width": width, "height": height},
-        has_touch=picture.size != DESKTOP,
+        has_touch=size != DESKTOP,
         color_scheme="dark",
         locale="en-GB",
         timezone_id=TIMEZONE,
         reduced_motion="reduce",
     ) as context:
         context.set_default_timeout(DEADLINE_MS)
-        page, account = context.new_page(), demo.account(picture.role)
-        credentials = {"email": account.email, "password": account.password}
-        session = page.request.post("/api/v1/session", data=credentials)
-        store_for_site(page, "account", session.json()["account"])
-        if picture.bar_kind != "venue":
-            owner = {"Authorization": f"Bearer {session.json()['token']}"}
-            change = {"kind": picture.bar_kind}
-            expect(
-                page.request.patch(f"/api/v1/bars/{BAR_SLUG}", data=change, headers=owner)
-            ).to_be_ok()
+        context.add_init_script(WITHOUT_DEMO_BANNER)
+        page = context.new_page()
+        if account is not None:
+            session = page.request.post("/api/v1/session", data=vars(account))
+            store_for_site(page, "account", session.json()["account"])
+        yield page
+
+
+@contextmanager
+def _bar_of_kind(demo: DemoProcess, kind: str) -> Generator[None]:
+    with demo.client("merchant", demo.urls[0]) as owner:
+        owner.expect(200, "PATCH", f"/bars/{BAR_SLUG}", json={"kind": kind})
+        yield
+        owner.expect(200, "PATCH", f"/bars/{BAR_SLUG}", json={"kind": "venue"})
+
+
+def _record(browser: Browser, demo: DemoProcess) -> bytes:
+    _, leader_url = demo.leader()
+    url = next(url for url in demo.urls if url != leader_url)
+    with (
+        _new_page(browser, url, BOARD_SIZE, demo.account("merchant")) as board,
+        _new_page(browser, url, CLUSTER_SIZE, None) as cluster,
+    ):
+        return record_failover(demo, url, board=board, cluster=cluster)
+
+
+def _take(browser: Browser, demo: DemoProcess, picture: Picture, ids: dict[str, str]) -> bytes:
+    """Returns a PNG of the visible part of the page."""
+    with (
+        _bar_of_kind(demo, picture.bar_kind),
+        _new_page(browser, demo.urls[0], picture.size, demo.account(picture.role)) as page,
+    ):
         settle = _watch_requests(page)
         page.goto(picture.path.format(**ids))
         text = page.get_by_role("main").get_by_text(picture.text).filter(visible=True)
@@ -146,7 +174,9 @@ def _watch_requests(page: Page) -> Callable[[], None]:
     return settle
 
 
-def main() -> None:
+def main(names: Sequence[str] = NAMES) -> None:
+    if unknown := sorted({*names} - {*NAMES}):
+        sys.exit(f"Unknown pictures: {', '.join(unknown)}. Choose from {', '.join(NAMES)}.")
     port = free_port_block(9)
     line = (
         f".venv/bin/bitebyte demo --http-port {port} --peer-port {port + 3} --admin-port {port + 6}"
@@ -154,18 +184,26 @@ def main() -> None:
     with (
         tempfile.TemporaryDirectory() as folder,
         closing(
-            DemoProcess(line, data_dir=Path(folder, "data"), output=Path(folder, "demo.out"))
+            DemoProcess(
+                line,
+                data_dir=Path(folder, "data"),
+                output=Path(folder, "demo.out"),
+                in_terminal=True,
+            )
         ) as demo,
         running_chromium() as browser,
     ):
         demo.wait_open()
         ids = _order_as_guest(demo)
-        for name, picture in PICTURES.items():
+        for name in sorted({*names}, key=NAMES.index):
             path = PICTURES_DIR / f"{name}.webp"
-            image = Image.open(io.BytesIO(_take(browser, demo, picture, ids)))
-            image.save(path, quality=WEBP_QUALITY, method=6)
+            if name == ANIMATION:
+                path.write_bytes(_record(browser, demo))
+            else:
+                image = Image.open(io.BytesIO(_take(browser, demo, PICTURES[name], ids)))
+                image.save(path, quality=WEBP_QUALITY, method=6)
             sys.stdout.write(f"{path.relative_to(REPOSITORY)}: {path.stat().st_size // 1000} kB\n")
 
 
 if __name__ == "__main__":
-    main()
+    main(sys.argv[1:] or NAMES)
