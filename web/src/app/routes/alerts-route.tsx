@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { getRouteApi } from "@tanstack/react-router";
 import { StaffPage } from "~/components/staff/staff-page";
 import { AlertsView } from "~/features/inventory/alerts/alerts-view";
-import { ClusterLine } from "~/features/cluster/status/cluster-panel";
+import { ClusterLine } from "~/features/cluster/status/cluster-line";
 import { useIsOwner } from "~/lib/session";
 
 const route = getRouteApi("/work/$bar");

@@ -16,7 +16,7 @@ import { CreateBarForm } from "~/features/bars/setup/create-bar-form";
 import { BoardView } from "~/features/orders/board/board-view";
 import type { AddUndoStep } from "~/features/orders/board/use-moves";
 import { ClockLine } from "~/features/cluster/status/clock-line";
-import { ClusterLine } from "~/features/cluster/status/cluster-panel";
+import { ClusterLine } from "~/features/cluster/status/cluster-line";
 import { BarsToday } from "~/features/bars/own-bars/bars-today";
 import { IdleLock } from "~/features/bars/staff/idle-lock";
 import { BillRequestLinks } from "~/features/billing/tabs/bill-requests";
