@@ -68,12 +68,13 @@ class TabScenario:
         return self.device(who, path, PHONE, scheme)
 
     def device(self, who: str, path: str, size: tuple[int, int], scheme: Scheme = "dark") -> Person:
-        """Opens `path` on a device of this size that is signed in as `who`."""
+        """Opens `path` on a device of this size that is signed in as `who`, unless it is empty."""
         person = Person(
             self._browser, self._url, size=size, scheme=scheme, screenshots=self._pictures
         )
         self._stack.callback(person.close)
-        open_session(person.page, f"{who}@{self.bar.slug}.example")
+        if who:
+            open_session(person.page, f"{who}@{self.bar.slug}.example")
         person.page.goto(path)
         return person
 
