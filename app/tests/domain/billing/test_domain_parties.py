@@ -95,7 +95,7 @@ def test_guest_cannot_ask_for_the_bill_that_their_drink_was_moved_to() -> None:
 
 @pytest.mark.parametrize(("level", "number"), [(15, 1), (16, 3), (17, 3)])
 @pytest.mark.parametrize("parts", [2, 0], ids=["evenly", "by person"])
-def test_paying_the_second_part_of_a_split_closes_the_party_from_level_16(
+def test_paying_the_second_part_of_a_split_ends_the_party_from_level_16(
     parts: int, level: int, number: int
 ) -> None:
     scene = TwoGuests(level)
@@ -116,7 +116,7 @@ def test_a_split_from_before_the_upgrade_stays_in_its_party() -> None:
 
 @both_models
 @pytest.mark.parametrize("splits", [2, 3])
-def test_paying_a_part_of_a_part_closes_the_party(level: int, splits: int) -> None:
+def test_paying_a_part_of_a_part_ends_the_party(level: int, splits: int) -> None:
     scene = TwoGuests(level)
     for number in range(1, splits + 1):
         scene.split(2, number)
@@ -133,7 +133,7 @@ def test_merging_a_partly_paid_tab_does_not_hide_its_payment(level: int) -> None
 
 
 @both_models
-def test_writing_off_the_second_part_of_a_split_closes_the_party(level: int) -> None:
+def test_writing_off_the_second_part_of_a_split_ends_the_party(level: int) -> None:
     scene = TwoGuests(level)
     scene.split(2)
     scene.on(2, CorrectTab, kind="write_off", reason="Left")

@@ -31,10 +31,8 @@ async function respond(request: Request): Promise<Response> {
   if (request.method === "GET")
     return Response.json({ ...account, seat, bars: account?.role === "merchant" ? [{ id: bar }] : [] });
   writes.push(what);
-  if (what === "seat") {
-    seatedAt = request.method === "PUT" ? "window" : null;
-    return Response.json({ id: account?.id });
-  }
+  if (request.method === "DELETE") seatedAt = null;
+  if (what === "seat") return Response.json({ id: account?.id });
   const body = (await request.json()) as { code?: string; allergens?: string[] };
   if (what === "me") return Response.json({ ...NOOR, ...body });
   if (what === "orders") return Response.json({ id: "order-7" }, { status: 201 });
@@ -125,8 +123,7 @@ it.each([NOOR, ADA])("names the table that staff moved $display_name to, and sta
 
 it("lets a customer leave their table", async () => {
   seatedAt = "terrace";
-  const cart = open(ADA);
-  await cart.tap("Leave table");
+  await open(ADA).tap("Leave table");
   await waitFor(() => expect(screen.queryByTestId("cart-table")).toBeNull());
   expect([seatedAt, lastScan.get()]).toEqual([null, null]);
 });
