@@ -33,7 +33,7 @@ _MERGES_MAX: Final = 16
 
 
 def upgrade_table(changes: Changeset, bar_id: str, table_id: str, at_ms: int) -> None:
-    """Stores the party that a newcomer would have joined, with the parts split from its tab."""
+    """Stores the party that a newcomer would have joined, with its guests and split tabs."""
     seating = find_or(changes, Seating(table_id))
     if seating.open_party_id is not None:
         return
@@ -53,6 +53,9 @@ def upgrade_table(changes: Changeset, bar_id: str, table_id: str, at_ms: int) ->
                 changes.put(replace(part, party_id=party.id))
     if not has_ended(changes, tab, tab.opened_at_ms):  # Only a scan closes an idle party.
         set_open_party(changes, table_id, party.id)
+    for guest in _earlier_guests(changes, bar_id, tab.customer_ids):
+        if (own := _tab_of(changes, guest)) and own.table_id == table_id:
+            _place_guest(changes, guest, at_ms)
 
 
 def upgrade_guest(changes: Changeset, guest_id: str, at_ms: int) -> None:
@@ -75,6 +78,8 @@ def _place_guest(changes: Changeset, guest: Guest, at_ms: int) -> None:
     if tab is not None and tab.table_id:
         guest = replace(guest, table_id=tab.table_id, table_name=tab.table_name)
     upgrade_table(changes, guest.bar_id, guest.table_id, at_ms)
+    if require(changes, Guest, guest.id).party_id is not None:
+        return  # The guest was converted with the table.
     if tab is None:
         party = _party_without_tab(changes, guest)
     else:
@@ -93,11 +98,7 @@ def upgrade_tabs(changes: Changeset, bar_id: str, tab_ids: Sequence[str], at_ms:
             continue
         if tab.table_id:
             upgrade_table(changes, bar_id, tab.table_id, at_ms)
-        _load(changes, map(Guest.at, summary.customer_ids))
-        guests = filter(None, (find(changes, Guest, one) for one in summary.customer_ids))
-        earlier = [guest for guest in guests if guest.party_id is None and guest.bar_id == bar_id]
-        _load(changes, (key for guest in earlier for key in _guest_keys(guest)))
-        for guest in earlier:
+        for guest in _earlier_guests(changes, bar_id, summary.customer_ids):
             _place_guest(changes, guest, at_ms)
 
 
@@ -116,6 +117,14 @@ def reads_upgrade(
             yield list(missing.keys)
         else:
             return changes
+
+
+def _earlier_guests(view: View, bar_id: str, account_ids: Sequence[str]) -> list[Guest]:
+    _load(view, map(Guest.at, account_ids))
+    guests = filter(None, (find(view, Guest, one) for one in account_ids))
+    earlier = [guest for guest in guests if guest.party_id is None and guest.bar_id == bar_id]
+    _load(view, (key for guest in earlier for key in _guest_keys(guest)))
+    return earlier
 
 
 def _party_without_tab(view: View, guest: Guest) -> Party:

@@ -69,6 +69,15 @@ def test_guests_stay_at_their_new_table_after_paying(
     assert scene.served(scene.ben) == (bens_table, 2)
 
 
+def test_guest_from_before_the_upgrade_moves_with_their_partys_next_tab() -> None:
+    scene = TwoGuests(16)
+    for line in scene.tabs[0].lines:
+        scene.accepted(scene.transition_command(line.order_id, "rejected", reason="No ice"))
+    scene.upgrade()
+    scene.move_tab(scene.newcomer_tab(), "5")
+    assert scene.served(scene.ada) == ("5", 2)
+
+
 def test_guest_from_before_the_upgrade_who_has_not_ordered_follows_a_merge() -> None:
     scene = TwoGuests(16)
     waiting = scene.scan("4")

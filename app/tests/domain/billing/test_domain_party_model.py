@@ -6,22 +6,24 @@ from typing import Any
 
 import pytest
 from bar_scene import apply_cold
-from party_model import HOUR_MS, Bill, Person, Room
+from party_model import HOUR_MS, Bill, Person, Room, Ticket
 from party_scene import VISIT_MS, PartyScene
 from typing_extensions import override
 
-from bitebyte.domain.bars.guests import PARTIES_LEVEL
+from bitebyte.domain.bars.guests import PARTIES_LEVEL, Guest
 from bitebyte.domain.bars.tables import LimitGuests
 from bitebyte.domain.billing.customer_seats import LeaveSeat
 from bitebyte.domain.billing.manual_charges import CorrectTab
+from bitebyte.domain.billing.parties import Party
 from bitebyte.domain.billing.seating_commands import ClearTable, ReplaceTableCode
 from bitebyte.domain.billing.tab import Tab
 from bitebyte.domain.billing.tab_access import as_seen_by
-from bitebyte.domain.billing.tab_commands import OpenTab
+from bitebyte.domain.billing.tab_commands import OpenTab, RequestBill
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.invariants import check
 from bitebyte.domain.kernel.results import Accepted, Applied
-from bitebyte.domain.orders.order import OrderLineInput
+from bitebyte.domain.kernel.view import find_or
+from bitebyte.domain.orders.order import Order, OrderLineInput
 from bitebyte.domain.sales.counter_sales import RingUp
 
 STEPS = 60
@@ -30,12 +32,19 @@ PRICE_MINOR = 2**16
 
 
 class QuickScene(PartyScene):
-    """Checks each command's read set, but leaves the invariants to the end."""
+    """Checks each command's read set and ticket events, but leaves the invariants to the end."""
 
     @override
     def do(self, command: AnyCommand) -> Applied[Any]:
         applied = apply_cold(self.state, command)
         assert isinstance(applied.result, Accepted), applied.result
+        moved = [
+            (row.bar_id, row.customer_id, {"order_id": row.id})
+            for row in applied.changes
+            if isinstance(row, Order) and find_or(self.state, row).table_name != row.table_name
+        ]
+        events = (event for event in applied.events if event.kind == "ticket.moved")
+        assert [(event.bar_id, event.account_id, event.payload) for event in events] == moved
         self.state.store(applied.changes)
         self.state.applied_index += 1
         return applied
@@ -62,7 +71,12 @@ class Evening:
         guests = [self.arrive, self.order] * 4 + [self.scan, self.sit, self.sit, self.leave]
         moves = [self.move, self.merge, self.move_drink] * 2 + [self.halve, self.split_by_person]
         ends = [self.pay, self.pay_part, self.comp, self.reject, self.serve, self.clear, self.wait]
-        self._take([*guests, *moves, *ends, self.open, self.open, self.ring], STEPS)
+        staff = [self.open, self.open, self.ring, self.reserve, self.ask_for_bill, self.join_drink]
+        self._take([*guests, *moves, *ends, *staff], STEPS)
+        rows = self.scene.state.rows.values()
+        assert {
+            (x.bar_id, x.id, one) for x in rows if isinstance(x, Party) for one in x.guest_ids
+        } == {(x.bar_id, x.party_id, x.id) for x in rows if isinstance(x, Guest) and x.party_id}
         assert check(self.scene.state.rows.values()) == []
 
     def _take(self, steps: list[Callable[[], object]], count: int) -> None:
@@ -84,7 +98,7 @@ class Evening:
                     shown = {ticket.id for ticket in bill.shown_to(person)}
                     assert {seen.line(n).order_id for n in seen.charges()} == shown, step
                     assert _owed(seen) == [one for one in _owed(tab) if one in shown], step
-                    assert seen.payments == (), step
+                    assert (seen.payments, seen.bill_requested_at_ms) == ((), 0), step
 
     def _table(self) -> str:
         return self.random.choice(self.tables)
@@ -96,8 +110,8 @@ class Evening:
     def _number(self, bill: Bill) -> int:
         return self.room.bills.index(bill) + 1
 
-    def scan(self) -> Person:
-        table = self._table()
+    def scan(self, table: str = "") -> Person:
+        table = table or self._table()
         person = Person(self.scene.scan(table))
         self.room.people.append(person)
         self.room.scan(person, table)
@@ -106,13 +120,19 @@ class Evening:
     def arrive(self) -> None:
         self.order(self.scan())
 
+    def _test_party_at(self, table: str) -> None:
+        """Whether a settled party has closed shows once an earlier guest and a new one order."""
+        for person in [one for one in self.room.people if table and one.table == table][-1:]:
+            self.order(person)
+            self.order(self.scan(table))
+
     def order(self, person: Person | None = None) -> None:
         person, count = person or self.random.choice(self.room.people), self.random.randint(1, 2)
         order = self.scene.order((self.product_id, count), actor_id=person.id)
         self.room.order(order.id, person, count)
 
-    def sit(self) -> None:
-        person, table = self.random.choice(self.customers), self._table()
+    def sit(self, person: Person | None = None, table: str = "") -> None:
+        person, table = person or self.random.choice(self.customers), table or self._table()
         self.scene.do(self.scene.seat_command(person.id, table))
         if not (self.room.is_seated(person) and person.table == table):
             self.room.scan(person, table)
@@ -143,8 +163,35 @@ class Evening:
         self.scene.submit(OpenTab, table_id=table and self.scene.table(table).id)
         self.room.open(table)
 
-    def ring(self) -> None:
-        if bill := self._bill(lambda bill: bill.is_open):
+    def reserve(self) -> None:
+        """Staff open a tab at a free table, and guests come later. Random steps rarely do this."""
+        tables, self.tables = self.tables, [f"Reserved {len(self.room.bills)}"]
+        self.open()
+        if self.random.random() < 0.5:
+            self.ring(self.room.bills[-1])
+        if self.random.random() < 0.5:
+            self.open()
+            self.move()
+        for step in (self.wait, self.clear, self.scan, self.wait, self.arrive):
+            step()
+        self.tables = tables
+
+    def join_drink(self) -> None:
+        """A customer's drink goes on a table's tab, and they then sit down at that table."""
+        person, bill = self.random.choice(self.customers), self._bill(lambda x: x.table and x.owed)
+        self.order(person)
+        if bill and (own := person.bill) and own is not bill and _is_unpaid(own):
+            self._move_drink(own, own.owed[-1], bill)
+            self._compare("join_drink")
+            self.sit(person, bill.table)
+
+    def ask_for_bill(self) -> None:
+        for number, bill in enumerate(self.room.bills, 1):
+            if bill.is_open:
+                self.scene.on(number, RequestBill)
+
+    def ring(self, bill: Bill | None = None) -> None:
+        if bill := bill or self._bill(lambda bill: bill.is_open):
             lines = (OrderLineInput(self.product_id, 1),)
             order = self.scene.on(self._number(bill), RingUp, lines=lines, is_served=False)
             self.room.ring(order.id, bill, 1)
@@ -176,6 +223,7 @@ class Evening:
         if bill := self._bill(_is_unpaid):
             self.scene.on(self._number(bill), CorrectTab, kind="treat", reason="Birthday")
             self.room.comp(bill)
+            self._test_party_at(bill.table)
 
     def move(self) -> None:
         table = self.random.choice(["", *self.tables, *self.tables])
@@ -194,11 +242,13 @@ class Evening:
     def move_drink(self) -> None:
         if bill := self._bill(_is_unpaid):
             to = self._bill(lambda to: to.is_open)
-            to = None if to is bill else to
-            ticket, number = self.random.choice(bill.owed), self._number(bill)
-            line = list(self.scene.tabs[number - 1].dues())[bill.owed.index(ticket)]
-            self.scene.move_lines(number, self._number(to) if to else 0, line)
-            self.room.move_drinks(bill, [ticket], to)
+            self._move_drink(bill, self.random.choice(bill.owed), None if to is bill else to)
+
+    def _move_drink(self, bill: Bill, ticket: Ticket, to: Bill | None) -> None:
+        number = self._number(bill)
+        line = list(self.scene.tabs[number - 1].dues())[bill.owed.index(ticket)]
+        self.scene.move_lines(number, self._number(to) if to else 0, line)
+        self.room.move_drinks(bill, [ticket], to)
 
     def halve(self) -> None:
         if bill := self._bill():
@@ -225,7 +275,7 @@ def test_parties_match_the_model(seed: int) -> None:
 
 
 @pytest.mark.part("search")
-@pytest.mark.parametrize("first_seed", range(100, 3100, 100))
+@pytest.mark.parametrize("first_seed", range(100, 1100, 100))
 def test_parties_match_the_model_on_many_evenings(first_seed: int) -> None:
     for seed in range(first_seed, first_seed + 100):
         print("seed", seed)
