@@ -44,6 +44,7 @@ from bitebyte.api.routes.menu import (
     recipe_parsing,
     search,
     shelf,
+    shelf_additions,
     translations,
 )
 from bitebyte.api.routes.notifications import (
@@ -149,6 +150,7 @@ def build_api(*, is_lazy: bool = False) -> FastAPI:
         translations,
         shelf,
         bottle_lists,
+        shelf_additions,
         choices,
         price_rules,
         recipe_parsing,

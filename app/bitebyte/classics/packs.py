@@ -10,6 +10,9 @@ from bitebyte.classics.library import Group, Kind
 from bitebyte.domain.kernel.units import Quantity, format_amount
 
 BOTTLE: Final = "bottle"
+CAN: Final = "can"
+WHOLE: Final = "whole"
+"""The pack of a fruit that is kept in slices or wedges."""
 
 
 class Pack(NamedTuple):
@@ -68,6 +71,11 @@ def usual_pack(kind: Kind, timezone: str) -> Pack | None:
         return None
     size = (timezone.startswith(_AMERICAN_ZONES) and usual.size_in_america) or usual.size
     return Pack(usual.unit, size * _BASE_UNITS, usual.bought)
+
+
+def usual_can(timezone: str) -> int:
+    """Returns the microlitres in a can."""
+    return (355 if timezone.startswith(_AMERICAN_ZONES) else 330) * _BASE_UNITS
 
 
 def squeezed_from(fruit: Kind, juice: Quantity) -> Quantity | None:

@@ -23,6 +23,16 @@ FRUITS: Final = (
     Fruit("Orange", "orange", "Orange", {"Orange wheel": 8, "Orange twist": 8}),
 )
 
+CUTS: Final[Mapping[str, Mapping[str, int]]] = {
+    "cucumber cucumbers Gurke Gurken Salatgurke pepino concombre 黄瓜": {"slice": 30, "peel": 8},
+    "lime Limette Limetten lima": {"slice": 6, "wedge": 8, "twist": 4, "peel": 4},
+    "lemon Zitrone Zitronen limón citron": {"slice": 8, "wedge": 8, "twist": 6, "peel": 6},
+    "orange Orangen naranja grapefruit": {"slice": 8, "wedge": 8, "twist": 8, "peel": 8},
+    "apple Apfel pear Birne Birnen peach Pfirsich": {"slice": 12, "wedge": 8},
+    "pineapple Ananas melon Melone watermelon": {"slice": 10, "wedge": 24, "cube": 60},
+}
+"""How many of each unit a whole fruit gives, by its names. These are model-labelled estimates."""
+
 _FRESH: Final = frozenset(
     {
         *("Lime", "Lime wheel", "Lemon twist", "Lemon wheel"),

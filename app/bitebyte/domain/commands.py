@@ -77,6 +77,7 @@ from bitebyte.domain.menu import (
     price_commands,
     product_commands,
     product_with_ingredients,
+    shelf_additions,
     translations,
 )
 from bitebyte.domain.menu.former_declarations import with_former_declarations
@@ -96,6 +97,7 @@ from bitebyte.domain.orders import (
     made_earlier,
     placement,
     recalls,
+    shelf_undo,
     stocktake_commands,
     tab_voids,
     ticket_moves,
@@ -137,7 +139,7 @@ _MODULES: Final = (
         stocktake_commands,
     ),
     (delivery_commands, reversal_commands, batch_recipe_commands, batch_production),
-    (merging,),
+    (merging, shelf_additions, shelf_undo),
     (
         product_commands,
         product_with_ingredients,

@@ -51,6 +51,7 @@ from bitebyte.service.menu.prices import Prices
 from bitebyte.service.menu.products import Products
 from bitebyte.service.menu.recipe_kinds import RecipeKinds
 from bitebyte.service.menu.recipes import Recipes
+from bitebyte.service.menu.shelf_additions import ShelfAdditions
 from bitebyte.service.menu.shelves import Shelves
 from bitebyte.service.menu.translations import Translations
 from bitebyte.service.notifications.delivery import Courier
@@ -156,6 +157,10 @@ class Services:
     def order_stories(self) -> OrderStories:
         """It is not a field, because released programs build `Services` without it."""
         return OrderStories(self.bars.backend, self.bars, self.ordering, self.tabs)
+
+    @cached_property
+    def shelf_additions(self) -> ShelfAdditions:
+        return ShelfAdditions(self.bars.backend, self.bars, self.shelves)
 
     @cached_property
     def party_plans(self) -> PartyPlans:

@@ -179,6 +179,12 @@ MATRIX: Final[dict[str, Access]] = {
     "get_shelf": Access(OWNER, refusals=BARTENDER_REFUSED),
     "read_bottle_list": Access(OWNER, {}, status=422, refusals=BARTENDER_REFUSED),
     "update_shelf": Access(OWNER, {"add": ["Pisco"]}, refusals=BARTENDER_REFUSED),
+    "add_to_shelf": Access(
+        OWNER, {"items": [{"name": "Bottle {new}"}]}, NEW_KEY, refusals=BARTENDER_REFUSED
+    ),
+    "undo_shelf_addition": Access(
+        OWNER, {"idempotency_key": "unused"}, status=409, refusals=BARTENDER_REFUSED
+    ),
     "add_classics": Access(OWNER, {"drinks": []}, refusals=BARTENDER_REFUSED),
     "read_recipe": Access(
         STAFF, {"price": "9", "recipe": [{"ingredient": "Gin", "amount": "1 cl"}]}
@@ -590,6 +596,7 @@ OWN_ORDER: Final = frozenset(
 
 NEEDS_ROOM: Final = frozenset(
     {
+        "add_to_shelf",
         "commit_menu_import",
         "create_ingredient",
         "create_product",

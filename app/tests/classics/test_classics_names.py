@@ -27,7 +27,11 @@ def test_no_sample_name_is_matched_to_the_wrong_kind_without_asking() -> None:
 
 def test_matcher_accuracy_equals_the_figures_in_the_manual() -> None:
     """If these figures change, update docs/running-a-bar/shelf.md."""
-    assert Counter((row["set"], outcome(row)) for row in NAMES) == {
+    tuned = {row["name"].casefold() for row in NAMES if row["set"] == "tuning"}
+    rows = [row for row in NAMES if row["set"] == "tuning" or row["name"].casefold() not in tuned]
+    held_out = [row for row in rows if row["set"] == "held-out"]
+    print(Counter(outcome(row | {"abv": ""}) for row in held_out), Counter(map(outcome, held_out)))
+    assert Counter((row["set"], outcome(row)) for row in rows) == {
         ("tuning", "right"): 251,
         ("tuning", "asked"): 64,
         ("held-out", "right"): 100,

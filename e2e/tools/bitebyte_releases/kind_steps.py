@@ -44,6 +44,11 @@ async def _recognise_bottles(ask: Callable[..., Awaitable[Any]], bar: str) -> No
     await ask("PATCH", f"/api/v1/ingredients/{unlabelled['id']}", {"name": "Aquavit"})
     bottles = [{"name": "Calvados"}, {"name": "Drambuie", "amount_unknown": True}]
     await ask("PATCH", f"{bar}/shelf", {"bottles": bottles})
+    items = [{"name": "Calvados"}, {"name": "Tanqueray", "amount": "2"}, {"name": "cucumber"}]
+    for mode in ("bought", "counted"):
+        body, key = {"items": items, "mode": mode}, {"Idempotency-Key": f"shelf-{mode}"}
+        await ask("POST", f"{bar}/shelf/additions", body, headers=key)
+        await ask("POST", f"{bar}/shelf/additions/undo", {"idempotency_key": f"shelf-{mode}"})
     line = {"ingredient": "Smirnoff", "amount": "4 cl"}
     await ask(
         "POST", f"{bar}/products", {"name": "Chilled", "section": "Spirits", "recipe": [line]}

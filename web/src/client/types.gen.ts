@@ -69,6 +69,31 @@ export type AddedClassicsAnswer = {
 };
 
 /**
+ * AddedItemAnswer
+ *
+ * `before` is null for a new ingredient. `recorded` is false if no quantity was recorded,
+ * because it is unknown, or the ingredient is untracked or house-made.
+ */
+export type AddedItemAnswer = {
+    after: ShelfStockAnswer;
+    assumed: AssumedSizeAnswer | null;
+    before: ShelfStockAnswer | null;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Name
+     */
+    name: string;
+    pack: UsualPackAnswer | null;
+    /**
+     * Recorded
+     */
+    recorded: boolean;
+};
+
+/**
  * AffectedOrderAnswer
  *
  * An order that has reserved the missing stock.
@@ -169,6 +194,19 @@ export type AliasRequest = {
      * Name
      */
     name: string;
+};
+
+/**
+ * AssumedSizeAnswer
+ *
+ * One `unit`, such as a can, was taken to hold this much.
+ */
+export type AssumedSizeAnswer = {
+    holds: QuantityAnswer;
+    /**
+     * Unit
+     */
+    unit: string;
 };
 
 /**
@@ -1368,6 +1406,10 @@ export type CorrectedLevelAnswer = {
      * State
      */
     state: 'ok' | 'low' | 'out';
+    /**
+     * The pack to offer when tracking starts.
+     */
+    suggested_pack?: UsualPackAnswer | null;
     takes_over: NextBottleAnswer | null;
     /**
      * Tracked
@@ -3274,12 +3316,23 @@ export type LineEditRequest = {
  * `packs` and `size_ml` are null if the list does not give them. `tracked`: the bar already tracks
  * an ingredient of this name. `amount_unknown`: the list gives an amount of no known size, such
  * as `2 jars`; send it along to add the bottle untracked.
+ *
+ * `amount` and `unit` are for an addition to the shelf, which would add to the ingredient named
+ * in `adds_to`. Neither such a row nor fresh `produce` needs a kind or an ABV.
  */
 export type ListedBottleAnswer = {
     /**
      * Abv Permille
      */
     abv_permille: number | null;
+    /**
+     * Adds To
+     */
+    adds_to: string | null;
+    /**
+     * Amount
+     */
+    amount: string | null;
     /**
      * Amount Unknown
      */
@@ -3297,6 +3350,10 @@ export type ListedBottleAnswer = {
      */
     packs: string | null;
     /**
+     * Produce
+     */
+    produce: boolean;
+    /**
      * Row
      */
     row: number;
@@ -3308,6 +3365,10 @@ export type ListedBottleAnswer = {
      * Tracked
      */
     tracked: boolean;
+    /**
+     * Unit
+     */
+    unit: 'bottle' | 'can' | 'pack' | 'ml' | 'g' | 'unknown' | null;
 };
 
 /**
@@ -8333,6 +8394,44 @@ export type SessionAnswer = {
 };
 
 /**
+ * ShelfAdditionAnswer
+ *
+ * One item for each ingredient, in the order of the request.
+ */
+export type ShelfAdditionAnswer = {
+    /**
+     * Items
+     */
+    items: Array<AddedItemAnswer>;
+};
+
+/**
+ * ShelfAdditionRequest
+ *
+ * `bought` adds the amounts to the stock. `counted` replaces the stock of these items.
+ */
+export type ShelfAdditionRequest = {
+    /**
+     * Items
+     */
+    items: Array<ShelfItemRequest>;
+    /**
+     * Language
+     *
+     * Language of new names, unless the bar has set its menu language.
+     */
+    language?: 'en' | 'zh-CN' | 'de' | 'es' | 'fr';
+    /**
+     * Mode
+     */
+    mode?: 'bought' | 'counted';
+    /**
+     * Volume Unit
+     */
+    volume_unit?: 'ml' | 'oz';
+};
+
+/**
  * ShelfAnswer
  *
  * The library, matched against a bar's stock. `purchases` starts with the one that unlocks the
@@ -8400,6 +8499,55 @@ export type ShelfChangeAnswer = {
      * In Stock
      */
     in_stock: Array<string>;
+};
+
+/**
+ * ShelfItemRequest
+ *
+ * An `ingredient_id`, or else a `name`, or else a `kind`. If the bar has no such ingredient, it
+ * is created from `kind` or `group`, `abv_permille` and `allergens`, which are all optional.
+ *
+ * Without a `unit`, `amount` counts bottles or fruit, and defaults to what is usually bought at
+ * once. `size_ml` is the size of one bottle or can. A `pack` is any package of unknown size: a
+ * tracked ingredient gets its usual purchase, and any other stays untracked.
+ */
+export type ShelfItemRequest = {
+    /**
+     * Abv Permille
+     */
+    abv_permille?: number | null;
+    /**
+     * Allergens
+     */
+    allergens?: Array<'celery' | 'crustaceans' | 'eggs' | 'fish' | 'gluten' | 'lupin' | 'milk' | 'molluscs' | 'mustard' | 'nuts' | 'peanuts' | 'sesame' | 'soybeans' | 'sulphites'> | null;
+    /**
+     * Amount
+     */
+    amount?: string | null;
+    /**
+     * Group
+     */
+    group?: 'spirits' | 'liqueurs' | 'wine' | 'mixers' | 'syrups' | 'kitchen' | 'garnishes' | null;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id?: string | null;
+    /**
+     * Kind
+     */
+    kind?: string | null;
+    /**
+     * Name
+     */
+    name?: string | null;
+    /**
+     * Size Ml
+     */
+    size_ml?: number | null;
+    /**
+     * Unit
+     */
+    unit?: 'bottle' | 'can' | 'pack' | 'ml' | 'g' | 'unknown' | null;
 };
 
 /**
@@ -8554,6 +8702,31 @@ export type ShelfRequest = {
      * Volume Unit
      */
     volume_unit?: 'ml' | 'oz';
+};
+
+/**
+ * ShelfStockAnswer
+ *
+ * `available` is null for an untracked ingredient.
+ */
+export type ShelfStockAnswer = {
+    available: QuantityAnswer | null;
+    /**
+     * In Stock
+     */
+    in_stock: boolean;
+};
+
+/**
+ * ShelfUndoRequest
+ *
+ * The `Idempotency-Key` with which the addition was sent.
+ */
+export type ShelfUndoRequest = {
+    /**
+     * Idempotency Key
+     */
+    idempotency_key: string;
 };
 
 /**
@@ -9114,6 +9287,10 @@ export type StockLevelAnswer = {
      * State
      */
     state: 'ok' | 'low' | 'out';
+    /**
+     * The pack to offer when tracking starts.
+     */
+    suggested_pack?: UsualPackAnswer | null;
     takes_over: NextBottleAnswer | null;
     /**
      * Tracked
@@ -20582,6 +20759,158 @@ export type UpdateShelfResponses = {
 };
 
 export type UpdateShelfResponse = UpdateShelfResponses[keyof UpdateShelfResponses];
+
+export type AddToShelfData = {
+    body: ShelfAdditionRequest;
+    headers: {
+        /**
+         * Idempotency-Key
+         *
+         * Required; a UUID is recommended. For 24 hours, a retry by any of the bar's staff with the same key returns the original result.
+         */
+        'Idempotency-Key': string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: never;
+    url: '/api/v1/bars/{bar}/shelf/additions';
+};
+
+export type AddToShelfErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type AddToShelfError = AddToShelfErrors[keyof AddToShelfErrors];
+
+export type AddToShelfResponses = {
+    /**
+     * The stock before and after
+     */
+    200: ShelfAdditionAnswer;
+};
+
+export type AddToShelfResponse = AddToShelfResponses[keyof AddToShelfResponses];
+
+export type UndoShelfAdditionData = {
+    body: ShelfUndoRequest;
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: never;
+    url: '/api/v1/bars/{bar}/shelf/additions/undo';
+};
+
+export type UndoShelfAdditionErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type UndoShelfAdditionError = UndoShelfAdditionErrors[keyof UndoShelfAdditionErrors];
+
+export type UndoShelfAdditionResponses = {
+    /**
+     * What was undone
+     */
+    200: ShelfAdditionAnswer;
+};
+
+export type UndoShelfAdditionResponse = UndoShelfAdditionResponses[keyof UndoShelfAdditionResponses];
 
 export type ReadBottleListData = {
     /**

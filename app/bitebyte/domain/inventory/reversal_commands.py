@@ -204,7 +204,7 @@ def _reverse(
     return reversal
 
 
-def _reads_reverse_stock_entry(view: View, command: ReverseStockEntry) -> ReadSet:
+def reads_reverse_stock_entry(view: View, command: ReverseStockEntry) -> ReadSet:
     keys = [BarMember.at(command.bar_id, command.actor_id)]
     for kind in (StockMovement, StockReversal):
         keys += map(kind.at, command.movement_ids)
@@ -231,7 +231,7 @@ HANDLERS: Final = (
     handles(
         ReverseStockEntry,
         reverse_stock_entry,
-        reads=_reads_reverse_stock_entry,
+        reads=reads_reverse_stock_entry,
         area="stock",
         audit=IN_THE_LEDGER,
         level=REVERSAL_LEVEL,

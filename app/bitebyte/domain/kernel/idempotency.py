@@ -31,8 +31,14 @@ class Repeatable(Protocol):
     def request_hash(self) -> str: ...
 
 
+class Storable(Protocol):
+    """A row, or another struct that can be stored as a result."""
+
+    KIND: ClassVar[str]
+
+
 C = TypeVar("C", bound=Repeatable)
-E = TypeVar("E", bound=Entity)
+E = TypeVar("E", bound=Storable)
 
 BAR_KEYS_LEVEL: Final = 9
 
@@ -47,6 +53,7 @@ _NAMES: Final = {
     "product": "product",
     "delivery": "delivery",
     "ingredient": "ingredient",
+    "shelf_addition": "shelf_addition",
 }
 """The key under which a stored result holds its row, by kind of row."""
 
@@ -64,7 +71,7 @@ class IdempotencyRecord(Entity, frozen=True, array_like=True, gc=False):
 
     KIND: ClassVar[str] = "idempotency"
     account_id: str
-    """An account id or a bar id. A bar's keys start with `"staff "`; clients cannot send spaces."""
+    """An account id or a bar id. A bar's keys contain a space, which clients cannot send."""
     idempotency_key: str
     request_hash: str
     """The hex SHA-256 of the request's method, path and body."""
@@ -83,12 +90,17 @@ def staff_request_hash(own_hash: str, bar_id: str, shared_hash: str) -> str:
     return f"{own_hash}/{bar_id}/{shared_hash}"
 
 
+def staff_key(key: str) -> str:
+    """Returns the key under which a bar stores the result of a staff request."""
+    return f"staff {key}"
+
+
 def _places(command: Repeatable) -> list[_Place]:
     """Returns where the result is stored: under the bar for a shared key, then the account."""
     key, parts = command.idempotency_key, command.request_hash.split("/")
     match parts:
         case [own_hash, bar_id, shared_hash]:
-            return [(bar_id, f"staff {key}", shared_hash), (command.actor_id, key, own_hash)]
+            return [(bar_id, staff_key(key), shared_hash), (command.actor_id, key, own_hash)]
         case _:
             return [(command.actor_id, key, command.request_hash)]
 
@@ -160,7 +172,7 @@ def without_wording(row: Entity) -> Entity:
     return msgspec.structs.replace(row, answer=answer)
 
 
-def _is_of_other_kind(answer: bytes, kind: type[Entity]) -> bool:
+def _is_of_other_kind(answer: bytes, kind: type[Storable]) -> bool:
     return answer.startswith(_ACCEPTED) and _NAMES[kind.KIND] not in _fields.decode(answer)
 
 

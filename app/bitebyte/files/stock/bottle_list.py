@@ -9,9 +9,10 @@ The names need not be known to the bar. Nothing is stored here.
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from fractions import Fraction
 from itertools import islice, pairwise
-from typing import Final
+from typing import Final, Literal
 
 import msgspec
 
@@ -19,6 +20,9 @@ from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
 from bitebyte.domain.kernel.names import TextError, clean_text
 from bitebyte.domain.kernel.units import Quantity, QuantityError, parse_quantity
 from bitebyte.domain.menu.menu_import import ImportRowError
+from bitebyte.files.measures.numbers import NumberError, read_number
+from bitebyte.files.measures.parser import format_amount_of
+from bitebyte.files.measures.tokens import tokenize
 from bitebyte.files.measures.words import AFTER_A_NAME
 from bitebyte.files.menus.details_text import DetailsError, abv_percentages, parse_abv
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber, plain_characters
@@ -83,11 +87,14 @@ _FRACTION_AFTER_NAME: Final = rf"[0-9][¼½¾]|(?:{MIXED_WHOLE_PART}|(?<=\()[0-9
 _DECIMAL: Final = r"[0-9]{1,3}(?:[.,][0-9]+)?|\.[0-9]+"
 _COUNT: Final = rf"({_MIXED}|{_DECIMAL})"
 _UNIT: Final = r"([^\W\d]+)\.?"
+_PIECES: Final = r"pieces?|pcs?|stück|stk"
+_SIX_PACK: Final = re.compile(r"\bsix[ -]?packs?\b(?: of)?", re.I)
 _MARKED_COUNTS: Final = (
     re.compile(rf"^{_COUNT} ?[x×] (?![0-9])", re.I),
     re.compile(rf"^{_COUNT} ?{_UNIT} (?:of |(?-i:de ))?", re.I),
     re.compile(rf" \(?[x×] ?{_COUNT}\)?$", re.I),
     re.compile(rf" \(?(?![0-9]{{3}}){_COUNT} ([^\W\d]+(?:s|en))\)?$", re.I),
+    re.compile(rf" \(?{_COUNT} ?({_PIECES})\.?\)?$", re.I),
     # A whole number before a fraction or a single bottle may be an age: `Havana Club 3 ½`.
     re.compile(rf" \(?({_FRACTION_AFTER_NAME}|\.[0-9]+(?= ))(?: {_UNIT})?\)?$", re.I),
     re.compile(rf" \(?(1) {_UNIT}\)?$"),
@@ -105,6 +112,8 @@ _PART_FIRST: Final = re.compile(rf"({_MIXED}|[0-9][.,](?:5|25|75)) (?=[^\W\d])")
 _BARE_COUNT: Final = re.compile(r"([0-9]{1,2}) (?=[^\W\d])")
 _BRACKETED_COUNT: Final = re.compile(r" ?[(\[]([0-9]{1,2})(?:[)\]]|$)")
 _AMOUNT: Final = re.compile(r"(?:[0-9][0-9.,/ ]*|[0-9]* ?[¼½¾]) ?(?:[^\W\d]+\.?)?")
+_NUMBER_WORDS_MAX: Final = 4
+"""As in `two and a half`."""
 _BOTTLES: Final = frozenset({"bottle", "can"})
 _GROCERY_PACKAGES: Final = phrases(word_list("headers", "grocery_packages"))
 _LINE_FIELDS: Final = ("ingredient", "amount", "unit", "size", "abv")
@@ -115,6 +124,10 @@ _BAG_IN_BOX_BASE: Final = 2_250_000
 """The size from which a box is one container, and no case of bottles."""
 _NO_VOLUME: Final = Quantity("0", "ml", 0, "ul")
 """Stands in for an amount that gives neither bottles nor a volume."""
+
+
+ListUnit = Literal["bottle", "can", "pack", "ml", "g", "unknown"]
+"""`pack` stands for any package whose contents the row does not give."""
 
 
 class ListedBottle(msgspec.Struct, frozen=True):
@@ -140,6 +153,9 @@ class ListedBottle(msgspec.Struct, frozen=True):
     says_carton: bool = False
     amount_unknown: bool = False
     """Whether the row states an amount that gives no `count`, such as `2 jars` or `1 case`."""
+
+    stated: tuple[Fraction, ListUnit] | None = None
+    """The amount in the row's own unit, if it has one. The bar may know that unit's size."""
 
     def name_without_count(self) -> str:
         bare = _bare_count_in(self.name)
@@ -403,11 +419,61 @@ def _convert(count: Fraction, unit: str, packing: Packing) -> QuantityBreakdown:
     return work_out(_NEW_ITEM, count, unit, packing)
 
 
+def split_number_word(name: str) -> tuple[Fraction, str] | None:
+    """Splits `half a dozen eggs` into 6 and `eggs`. The number may also be part of a name."""
+    words = name.split(" ")
+    for end in range(min(len(words) - 1, _NUMBER_WORDS_MAX), 0, -1):
+        tokens = tokenize(" ".join(words[:end]))
+        with suppress(NumberError):
+            number = read_number(tokens, 0)
+            if number is not None and number.is_word and number.end == len(tokens):
+                return number.value, " ".join(words[end:])
+    return None
+
+
+def _with_digits(name: str) -> str:
+    """Writes `two bottles of gin` and `a six-pack` with digits, but leaves `Four Roses` alone."""
+    if six := _SIX_PACK.search(name):
+        before, after = name[: six.start()].strip(), name[six.end() :].strip()
+        if before.isdecimal() or split_number_word(f"{before} packs"):
+            before += " packs"
+        name = f"{before} {after} 6-pack".strip()
+    if (split := split_number_word(name)) is not None:
+        unit, _, rest = split[1].partition(" ")
+        if rest and (_is_package(unit) or is_fixed(unit)):
+            return f"{format_amount_of(split[0])} {split[1]}"
+    return name
+
+
+def _stated(
+    parts: list[QuantityBreakdown], unit: str, packing: Packing
+) -> tuple[Fraction, ListUnit] | None:
+    if len(parts) > 1:
+        return None
+    count = parts[0].count * (parts[0].per_case or 1) if parts else Fraction(1)
+    is_measured = bool(parts) and is_fixed(parts[0].unit)
+    size = read_size("1", parts[0].unit, ".").size if is_measured else packing.size
+    if size and (is_measured or size.base_unit == "mg"):
+        if size.base_unit == "mg":
+            return count * Fraction(size.base, 1_000), "g"
+        return Fraction(parts[0].quantity.base, 1_000), "ml"
+    if parts and parts[0].quantity is _NO_VOLUME:
+        return (count, "pack") if _is_package(parts[0].unit) else None
+    if parts and kind_of(unit) in _BOTTLES:
+        return count, "can" if kind_of(unit) == "can" else "bottle"
+    return None
+
+
 def _count_in(name: str) -> re.Match[str] | None:
     """Finds a count that cannot be part of the name or of a size."""
     for found in filter(None, (pattern.search(name) for pattern in _MARKED_COUNTS)):
-        is_packing = not any(map(str.isnumeric, without_packing(found[0])))  # `6 pack`
-        if found.lastindex == 1 or (_is_package(found[2]) and not is_packing):
+        if found.lastindex == 1:
+            return found
+        # A `6 pack` holds six, but `1 pack` and `2 packs` count packages.
+        counts_packages = found[1] == "1" or found[2].casefold().endswith("s")
+        is_packing = not any(map(str.isnumeric, without_packing(found[0])))
+        is_counted = _is_package(found[2]) or re.fullmatch(_PIECES, found[2], re.I)
+        if is_counted and (counts_packages or not is_packing):
             return found
     return _PART_FIRST.match(name) if without_packing(name)[:1].isnumeric() else None
 
@@ -457,6 +523,7 @@ def _bottle(
     has_abv_column = bool(table.mapping.rows and table.cell("abv", at))
     percentage = table.cell("abv", at) or (stated[0] if stated else "")
     counted = None
+    name = name if amounts.filled(at) else _with_digits(name)
     if not amounts.filled(at) and (counted := _count_in(name)):
         name = name[: counted.start()] + name[counted.end() :]
     try:
@@ -494,4 +561,5 @@ def _bottle(
         count_may_be_name=bare is not None,
         size_is_total=size is None and volume > 0,
         room=rooms.of(at),
+        stated=_stated(parts, unit, packing),
     )

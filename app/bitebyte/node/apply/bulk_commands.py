@@ -31,10 +31,12 @@ from bitebyte.domain.legacy.bottle_commands import ReplaceBottles, SwitchBottles
 from bitebyte.domain.legacy.commands import PlaceChosenOrder
 from bitebyte.domain.menu.import_commands import CommitMenuImport, CommitRecipes
 from bitebyte.domain.menu.product_with_ingredients import SaveProduct
+from bitebyte.domain.menu.shelf_additions import AddToShelf
 from bitebyte.domain.orders.edits import EditOrder
 from bitebyte.domain.orders.merging.commands import MergeIngredient, RemoveIngredient
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.placement import PlaceOrder
+from bitebyte.domain.orders.shelf_undo import UndoShelfAddition
 from bitebyte.domain.orders.stocktake_commands import CountStock
 from bitebyte.domain.renames import EditWithRenames
 from bitebyte.domain.sales.counter_sales import RingUp
@@ -82,6 +84,8 @@ _IS_BULK: Final[Mapping[type, Callable[[Any], bool]]] = {
     SplitTab: lambda _: True,
     CountStock: lambda count: len(count.rejected_order_ids) > REJECTED_ON_LOOP_MAX,
     ReceiveDelivery: lambda delivery: len(delivery.lines) > DELIVERY_LINES_ON_LOOP_MAX,
+    AddToShelf: lambda _: True,
+    UndoShelfAddition: lambda _: True,
     ReverseStockEntry: lambda _: True,
     SaveBatchRecipe: lambda _: True,
     RemoveBatchRecipe: lambda _: True,

@@ -29,13 +29,16 @@ from bitebyte.domain.menu.price_commands import AddToClub, RemoveFromClub, SetPr
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_commands import UpdateProduct
 from bitebyte.domain.menu.product_with_ingredients import SaveProduct
+from bitebyte.domain.menu.shelf_additions import AddToShelf
 from bitebyte.domain.menu.translations import TranslateMenu
 from bitebyte.domain.orders.merging.commands import MergeIngredient, RemoveIngredient
+from bitebyte.domain.orders.shelf_undo import UndoShelfAddition
 from bitebyte.domain.orders.stocktake_commands import CountStock, FinishStocktake, StartStocktake
 from bitebyte.domain.renames import EditWithRenames
 from bitebyte.domain.sales.register_commands import SetRegisterFavourite
 
 _STOCK_ENTRIES: Final = (
+    UndoShelfAddition,
     CountStock,
     FinishStocktake,
     MakeBatch,
@@ -92,6 +95,8 @@ def grown_by(command: Command[Any]) -> tuple[type[Entity], str] | None:
         ):
             return grown_by(inner)
         case SetProductImage(image=None) | SetBarPicture(image=None):
+            return None
+        case AddToShelf(lines=lines) if not any(line.new for line in lines):
             return None
         case _:
             named = [(kind, getattr(command, at)) for at, kind in _SUBJECTS if hasattr(command, at)]

@@ -231,10 +231,10 @@ async def recognise_after(
         for key, kept in (views | new).items()
     ]
     new_names = {key: fold(changed[key].name) for key in new}
-    return await asyncio.to_thread(_recognise, bar, after, new_names)
+    return await asyncio.to_thread(recognise_all, bar, after, new_names)
 
 
-def _recognise(
+def recognise_all(
     bar: Bar, bottles: Collection[IngredientView], new_names: dict[str, str]
 ) -> RecognisedField:
     return tuple(
@@ -265,7 +265,7 @@ async def recognise_bottle(backend: Backend, bar: Bar, new: IngredientView) -> R
     name = await asyncio.to_thread(kind_name_of, new)  # It may load the library.
     ids = [key for kind in kinds if kind.name == name for key in kind.bottle_ids]
     stored = [kept for kept in (await kept_ingredients(backend, ids)).values() if kept.kind]
-    return await asyncio.to_thread(_recognise, bar, [*stored, new], {})
+    return await asyncio.to_thread(recognise_all, bar, [*stored, new], {})
 
 
 async def store_kinds_during_upgrade(

@@ -7,7 +7,7 @@ from typing import Final, Literal
 import msgspec
 
 from bitebyte.classics.library import Kind, library
-from bitebyte.classics.packs import JUICES, Pack, usual_pack
+from bitebyte.classics.packs import JUICES, WHOLE, Pack, usual_pack
 from bitebyte.classics.shelf import identify_ingredient, is_counted
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.count_preconditions import Shown
@@ -37,6 +37,7 @@ from bitebyte.service.inventory.kinds import successors
 from bitebyte.service.inventory.older_levels import correct_with_older_commands
 from bitebyte.service.inventory.recognised_kinds import library_kind, recognise_tracked
 from bitebyte.service.inventory.stock_defaults import default_threshold, own_pack, pack_of
+from bitebyte.service.inventory.suggested_packs import suggested_pack
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import AffectedOrder, Denied
@@ -63,6 +64,7 @@ class StockLevel(msgspec.Struct, frozen=True):
     kind: KindBottles | None = None
     takes_over: Ingredient | None = None
     library_kind: Kind | None = None
+    suggested_pack: Pack | None = None
 
 
 class Corrected(msgspec.Struct, frozen=True):
@@ -208,6 +210,11 @@ class StockLevels:
                 kept.kind,
                 following.get(kept.ingredient.id),
                 _certain_kind_of(kept),
+                suggested_pack(
+                    kept,
+                    bar.timezone,
+                    pour_base=uses.get(kept.ingredient.id, Use()).usual_pour_base,
+                ),
             )
             for kept in views
         ]
@@ -262,13 +269,16 @@ def _command(
     )
     if pack is None or not command.sets_packs:
         return command
-    return msgspec.structs.replace(command, defaults=_defaults(kept, pack, bar))
+    return msgspec.structs.replace(command, defaults=tracking_defaults(kept, pack, bar))
 
 
-def _defaults(kept: IngredientView, pack: Pack, bar: Bar) -> TrackingDefaults:
+def tracking_defaults(kept: IngredientView, pack: Pack, bar: Bar) -> TrackingDefaults:
     ingredient = kept.ingredient
     details = kept.details or IngredientDetails(ingredient.id)
-    threshold = default_threshold(ingredient.name, ingredient.unit, details, bar.timezone)
+    sized = details
+    if own_pack(details) is None and pack != _pack_of(kept, bar):
+        sized = msgspec.structs.replace(details, pack_unit=pack.unit, pack_base=pack.size_base)
+    threshold = default_threshold(ingredient.name, ingredient.unit, sized, bar.timezone)
     return TrackingDefaults(
         conversions=tuple(_usual_conversions(kept, pack, bar)),
         pack_unit=pack.unit if own_pack(details) is None else None,
@@ -280,7 +290,8 @@ def _defaults(kept: IngredientView, pack: Pack, bar: Bar) -> TrackingDefaults:
 
 def _usual_conversions(kept: IngredientView, pack: Pack, bar: Bar) -> list[UnitConversion]:
     base_unit, kind = kept.ingredient.base_unit, shelf_kind_of(kept, bar)
-    if kind is not None and kind.name in JUICES and juice_per_piece(kept) is None:
+    is_squeezed = kind is not None and kind.name in JUICES and pack.unit != WHOLE
+    if kind is not None and is_squeezed and juice_per_piece(kept) is None:
         fruit = usual_pack(library().kinds[JUICES[kind.name]], bar.timezone)
         assert fruit is not None, "a juice is counted in fruit"
         juice = format_amount(fruit.size_base, "ml")
@@ -291,7 +302,7 @@ def _usual_conversions(kept: IngredientView, pack: Pack, bar: Bar) -> list[UnitC
     size = format_amount(pack.size_base, unit)
     return (
         []
-        if pack.unit == unit
+        if pack.unit in UNITS
         else [parse_conversion("1", pack.unit, size, unit, base_unit=base_unit)]
     )
 

@@ -5,9 +5,9 @@ from typing import TypeVar
 
 import msgspec
 
-from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.kernel.idempotency import (
     BAR_KEYS_LEVEL,
+    Storable,
     first_result,
     record_keys,
     staff_request_hash,
@@ -16,7 +16,7 @@ from bitebyte.domain.kernel.results import Accepted
 from bitebyte.domain.kernel.view import Rows
 from bitebyte.service.kernel.backend import Backend, Done
 
-E = TypeVar("E", bound=Entity)
+E = TypeVar("E", bound=Storable)
 
 
 class StaffRequest(msgspec.Struct, frozen=True):

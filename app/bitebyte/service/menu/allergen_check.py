@@ -15,6 +15,7 @@ from bitebyte.read_models.drink_labels import gaps_on_menu
 from bitebyte.read_models.garnishes import GarnishReader, garnish_ids
 from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.inventory.stock_defaults import own_pack
+from bitebyte.service.inventory.suggested_packs import is_produce
 from bitebyte.service.menu.products import SoldProduct
 
 
@@ -52,6 +53,9 @@ def allergen_check(kept: IngredientView, abv_permille: int | None) -> AllergenCh
     name = kept.ingredient.name
     named = recognise(name, abv_permille)
     if named.kind is None or not named.is_exact:
+        # As a liquid, `Pear` may well be a brandy.
+        if kept.ingredient.base_unit != "ul" and not abv_permille and is_produce(name):
+            return AllergenCheck(kept, 0, read_name(name).plain_allergens, has_label=False)
         return AllergenCheck(kept, abv_permille)
     pack = kept.details and own_pack(kept.details)
     has_label = not is_fresh(named.kind, name, pack.unit if pack else "")

@@ -61,7 +61,7 @@ class BottleTotals:
         line = StockLine(bottle.row, item, "", quantity)
         self.doubts.append((line, doubt))
         if doubt.kind == "amount":  # `Campari,700` may be millilitres, but the bottle is there.
-            self.bottles[key] = replace(total, count=None, amount_unknown=True)
+            self.bottles[key] = replace(total, count=None, amount_unknown=True, stated=None)
             return ""
         return describe_doubt(line, doubt, currency="")
 
@@ -77,4 +77,8 @@ def _sum(first: ListedBottle, second: ListedBottle, pack: Pack) -> ListedBottle:
     base = _amount_base(first, pack) + _amount_base(second, pack)
     count = base / (size or pack.size_base) if pack.size_base else first.count
     abv = second.abv_permille if first.abv_permille is None else first.abv_permille
-    return replace(first, count=count, size_base=size, abv_permille=abv)
+    stated = None
+    if first.stated and second.stated and first.size_base == second.size_base:
+        (amount, unit), (more, other_unit) = first.stated, second.stated
+        stated = (amount + more, unit) if unit == other_unit else None
+    return replace(first, count=count, size_base=size, abv_permille=abv, stated=stated)

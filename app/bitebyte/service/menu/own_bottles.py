@@ -28,7 +28,12 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import format_amount
 from bitebyte.domain.menu.menu_import import ImportRowError
-from bitebyte.files.stock.bottle_list import BottleList, ListedBottle, read_bottle_list
+from bitebyte.files.stock.bottle_list import (
+    BottleList,
+    ListedBottle,
+    read_bottle_list,
+    split_number_word,
+)
 from bitebyte.files.stock.plausibility import Doubt
 from bitebyte.files.stock.stock_table import StockLine
 from bitebyte.files.tables.column_mapping import MappingOverrides, MappingReport
@@ -39,7 +44,7 @@ from bitebyte.service.bars.bars import Bars
 from bitebyte.service.file_io.file_thread import FileThread
 from bitebyte.service.file_io.unmapped_table import Unmapped, file_refusal
 from bitebyte.service.file_io.workbooks import WorkbookRefused, plain_cells
-from bitebyte.service.inventory.ingredient_views import IngredientView
+from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
 from bitebyte.service.inventory.ingredients import (
     IngredientUpdate,
     Inventory,
@@ -49,6 +54,7 @@ from bitebyte.service.inventory.ingredients import (
 from bitebyte.service.inventory.name_matches import stored_aliases
 from bitebyte.service.inventory.stock_defaults import own_pack
 from bitebyte.service.inventory.stock_levels import StockLevels
+from bitebyte.service.inventory.suggested_packs import is_beer, is_produce
 from bitebyte.service.inventory.typed_quantities import TypedQuantity
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
@@ -56,6 +62,7 @@ from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.menu.allergen_check import allergen_check
 from bitebyte.service.menu.bottle_totals import BottleTotals
+from bitebyte.service.menu.shelf_matches import ShelfMatcher, is_bottled
 
 _SIZES_BASE: Final = range(1_000, 100_000_001)
 """From a millilitre to a large keg."""
@@ -102,7 +109,10 @@ class Listed(msgspec.Struct, frozen=True):
     abv_permille: int | None
     """This and `kind` are None if the host has to be asked."""
     is_tracked: bool
-    """Whether the bar tracks an ingredient of this name or alias. Adding it changes no level."""
+    """Whether the bar tracks an ingredient of this name or alias. `add` changes no level."""
+    adds_to: Ingredient | None = None
+    """The ingredient that an addition to the shelf would add to."""
+    is_produce: bool = False
 
 
 class ListPreview(msgspec.Struct, frozen=True):
@@ -138,11 +148,15 @@ class OwnBottles:
         tracked = {fold(one.name) for one in kept if is_counted(one)}
         aliases = await self.tracked_aliases(bar.id, kept)
 
+        views = await with_details(self._backend, kept)
+        all_aliases = await self._backend.queries.aliases(bar.id)
+
         def read() -> ListPreview:
+            matcher = ShelfMatcher(views, all_aliases)
             try:
                 usual = usual_code_page(bar.currency, bar.timezone)
                 listed = read_bottle_list(plain_cells(content), usual=usual, stated=stated)
-                return _preview(listed, tracked, aliases, bar, confirmed_rows)
+                return _preview(listed, tracked, aliases, matcher, bar, confirmed_rows)
             except (SheetError, WorkbookRefused) as error:
                 detail = f"This is not a list of bottles: {error}."
                 raise file_refusal(error, detail, str(error)) from None
@@ -264,7 +278,7 @@ def settle_bottles(
     Raises Denied `validation_failed`."""
     settled = dict[str, Settled]()
     for number, bottle in enumerate(bottles):
-        one, key = _settle(bottle, f"/bottles/{number}"), fold(bottle.name)
+        one, key = settle_bottle(bottle, f"/bottles/{number}"), fold(bottle.name)
         if key in settled:
             raise _invalid(f"/bottles/{number}/name", f"must not repeat {bottle.name}")
         if key in kept and kept[key].ingredient.base_unit != one.kind.base_unit:
@@ -276,7 +290,7 @@ def settle_bottles(
     return list(settled.values())
 
 
-def _settle(bottle: OwnBottle, pointer: str) -> Settled:
+def settle_bottle(bottle: OwnBottle, pointer: str) -> Settled:
     abv = bottle.abv_permille
     if bottle.group is not None:
         if bottle.kind is not None:
@@ -342,6 +356,7 @@ def _preview(
     listed: BottleList,
     tracked: set[str],
     aliases: set[str],
+    matcher: ShelfMatcher,
     bar: Bar,
     confirmed_rows: Collection[int],
 ) -> ListPreview:
@@ -352,7 +367,8 @@ def _preview(
     totals, errors = BottleTotals(bar.timezone, confirmed_rows), list(listed.errors)
     notes = list(listed.notes)
     for row in listed.bottles:
-        bottle = _without_count(row) if mapping is None else _with_whole_name(row)
+        bottle = _without_number_word(row)
+        bottle = (_without_count if mapping is None else _with_whole_name)(bottle, matcher)
         bottle = _without_doubtful_abv(_without_trailing_count(bottle))
         found = identify(bottle.name, bottle.abv_permille)
         kind = None if found is None else found.kind
@@ -366,10 +382,15 @@ def _preview(
         named = _named_kind(bottle.name, bottle.abv_permille)
         abv = abv_by_name(bottle.name) if bottle.abv_permille is None else bottle.abv_permille
         is_tracked = key in tracked or name_key(bottle.name) in aliases
-        bottles.append(Listed(bottle, named, abv, is_tracked))
+        bottled = is_bottled(bottle.name, bottle.stated and bottle.stated[1], bottle.size_base)
+        match = matcher.find(bottle.name, is_bottled=bottled)
+        is_fresh_food = not (bottled or abv) and is_produce(bottle.name)
+        bottles.append(
+            Listed(bottle, named, abv, is_tracked, match and match.ingredient, is_fresh_food)
+        )
     untracked = (row.bottle for row in bottles if not row.is_tracked)
     if names := ", ".join(bottle.name for bottle in untracked if bottle.amount_unknown):
-        notes.append(f"stock will not be tracked, because the size or count is unknown: {names}")
+        notes.append(f"the list gives no size or count for: {names}")
     uncounted = (bottle.name for bottle in totals.bottles.values() if bottle.count is None)
     if names := ", ".join(filter(_TRAILING_NUMBER.fullmatch, uncounted)):
         notes.append(f"the number was read as part of the name (write a count like `x2`): {names}")
@@ -377,7 +398,7 @@ def _preview(
     return ListPreview(tuple(bottles), tuple(errors), tuple(notes), mapping, tuple(totals.doubts))
 
 
-def _without_count(bottle: ListedBottle) -> ListedBottle:
+def _without_count(bottle: ListedBottle, matcher: ShelfMatcher) -> ListedBottle:
     """Takes the number in `6 limes` or `Campari (2)` for a count, but leaves the one in `4 Pillars`
     or `Glenfiddich (12)` in the name."""
     if not bottle.count_may_be_name:
@@ -385,16 +406,31 @@ def _without_count(bottle: ListedBottle) -> ListedBottle:
     rest = bottle.name_without_count()
     found = identify(rest, bottle.abv_permille)
     may_be_age = not bottle.name.endswith(rest) and (bottle.count or 0) >= _AGE_MIN
-    if found is None or (may_be_age and found.kind.group == "spirits"):
+    if found is None:
+        is_count = is_produce(rest) or is_beer(rest) or matcher.find(rest, is_bottled=False)
+    else:
+        is_count = not (may_be_age and found.kind.group == "spirits")
+    if not is_count or matcher.named(bottle.name):
         return msgspec.structs.replace(bottle, count=None)
     return msgspec.structs.replace(bottle, name=rest)
 
 
-def _with_whole_name(bottle: ListedBottle) -> ListedBottle:
+def _without_number_word(bottle: ListedBottle) -> ListedBottle:
+    """Takes `two limes` and `a dozen eggs` for counts, but not `Four Roses` or `Three Olives`."""
+    has_amount = bottle.amount_unknown or not (bottle.count is None or bottle.count_may_be_name)
+    if has_amount or (split := split_number_word(bottle.name)) is None:
+        return bottle
+    count, rest = split
+    if not (is_produce(rest)):
+        return bottle
+    return msgspec.structs.replace(bottle, name=rest, count=count, count_may_be_name=False)
+
+
+def _with_whole_name(bottle: ListedBottle, matcher: ShelfMatcher) -> ListedBottle:
     """Keeps the number in a table's name cell, such as `3 Piers Gin`, unless the rest is exactly a
     known product, as in `6 limes`."""
     if not bottle.count_may_be_name or recognise(bottle.name_without_count()).is_exact:
-        return _without_count(bottle)
+        return _without_count(bottle, matcher)
     return msgspec.structs.replace(bottle, count=None)
 
 

@@ -216,7 +216,7 @@ class Shelves:
         find: str,
     ) -> At[ShelfOutlook]:
         """Previews the shelf with these kinds added and removed, without changing anything."""
-        stocked = await self._stocked(caller, bar_ref, intent)
+        stocked = await self.stocked(caller, bar_ref, intent)
         _refuse_unusable(stocked.value, add, remove)
         if find:
             kept = (one for alike in stocked.value.kinds.values() for one in alike)
@@ -232,9 +232,9 @@ class Shelves:
         self, caller: Caller, bar_ref: str, intent: ReadIntent, change: ShelfChange
     ) -> At[ChangedShelf]:
         """Like `change`, but also returns the new ingredients, so that the host can undo it."""
-        before = (await self._stocked(caller, bar_ref, intent)).value
+        before = (await self.stocked(caller, bar_ref, intent)).value
         changed = await self.change(caller, bar_ref, intent, change)
-        after = (await self._stocked(caller, bar_ref, ReadIntent(min_index=changed.index))).value
+        after = (await self.stocked(caller, bar_ref, ReadIntent(min_index=changed.index))).value
         named = [kept for own in change.bottles if (kept := after.folded_names.get(fold(own.name)))]
         made = (name for found in map(library_kind, named) if found for name in found.kind.gives)
         unbranded = [kept for name in (*change.add, *made) for kept in after.kinds.get(name, ())]
@@ -260,7 +260,7 @@ class Shelves:
     async def _change(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, change: ShelfChange
     ) -> At[list[str]]:
-        found = await self._stocked(caller, bar_ref, intent)
+        found = await self.stocked(caller, bar_ref, intent)
         if change.bottles:
             found, change = await self._add_bottles(caller, intent, found, change)
         stocked, index = found.value, found.index
@@ -274,7 +274,7 @@ class Shelves:
             raise _invalid("/levels", f"needs `track`, and {stray[0]} in `add`")
         if change.tracks and change.add:
             self._levels.require_tracking_support()
-        language = await self._menu_language(caller, stocked, intent, change.language)
+        language = await self.menu_language(caller, stocked, intent, change.language)
         touched = {*change.add, *change.remove, *change.barcodes, *change.allergens_checked}
         touched -= _squeezed_from_new_fruit(stocked, change)
         # Run concurrently, so that the commands share log writes.
@@ -319,7 +319,7 @@ class Shelves:
             )
             index = max(index, _last_index(outcomes))
         intent = msgspec.structs.replace(intent, min_index=index)
-        found = await self._stocked(caller, stocked.bar.id, intent)
+        found = await self.stocked(caller, stocked.bar.id, intent)
         made = {
             name for one in bottles if one.bottle.packs_millionths != 0 for name in one.kind.gives
         }
@@ -339,12 +339,12 @@ class Shelves:
     ) -> At[list[str]]:
         """Adds classics to the menu atomically, and returns the names of the new ones. Existing
         products are left unchanged."""
-        found = await self._stocked(caller, bar_ref, intent)
+        found = await self.stocked(caller, bar_ref, intent)
         stocked, known = found.value, library()
         wanted = _makeable(stocked, prices)
         if not wanted:
             return At([], found.index)
-        language = await self._menu_language(caller, stocked, intent, language)
+        language = await self.menu_language(caller, stocked, intent, language)
         is_declared = {
             one.ingredient.name: is_allergen_declared(one)
             for kept in stocked.kinds.values()
@@ -382,7 +382,7 @@ class Shelves:
         )
         return At([one.classic.name for one, _ in wanted], committed.index)
 
-    async def _stocked(self, caller: Caller, bar_ref: str, intent: ReadIntent) -> At[Stocked]:
+    async def stocked(self, caller: Caller, bar_ref: str, intent: ReadIntent) -> At[Stocked]:
         bar = (await self._bars.find_as_owner(caller, bar_ref, intent)).value
         index = await self._backend.settle_flushed(intent)
         products, choices, ingredients = await self._backend.queries.menu_rows(
@@ -408,7 +408,7 @@ class Shelves:
         # In a thread, because the first call reads the library.
         return At(await asyncio.to_thread(group), index)
 
-    async def _menu_language(
+    async def menu_language(
         self, caller: Caller, stocked: Stocked, intent: ReadIntent, spoken: Language
     ) -> Language:
         """Returns the menu's language. A bar with no language or drinks adopts its owner's."""

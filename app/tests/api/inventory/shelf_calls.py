@@ -224,6 +224,21 @@ def tick(turn: Turn) -> Call:
     return Call(partial(model.tick_vermouth, amount=750 * bottles), body)
 
 
+@move("add_to_shelf", 2)
+def shopping(turn: Turn) -> Call:
+    mode, event = turn.random.choice([("bought", model.deliver), ("counted", model.see_level)])
+    packs, goods = turn.random.randint(1, 2), turn.shelf.goods
+    body = {"items": [{"ingredient_id": "{goods}", "amount": str(packs)}], "mode": mode}
+    return Call(partial(event, amount=packs * goods.pack), body, is_named=True)
+
+
+@move("undo_shelf_addition", 2)
+def wrong_shopping(turn: Turn) -> Call:
+    names = [entry.name for entry in turn.shelf.history if entry.name.startswith("add_to_shelf")]
+    name = turn.random.choice(names[-2:])
+    return Call(partial(model.reverse, name=name), {"idempotency_key": name})
+
+
 @move("place_order", 4)
 def order(turn: Turn) -> Call:
     drinks = turn.drinks()

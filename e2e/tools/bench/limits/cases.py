@@ -108,6 +108,7 @@ from bitebyte.domain.menu import (
 from bitebyte.domain.menu.choices import NamedContents
 from bitebyte.domain.menu.menu_import import ImportProduct, ImportRecipeLine, NamedChoices
 from bitebyte.domain.menu.section_renames import Rename
+from bitebyte.domain.menu.shelf_additions import SHELF_LINES_MAX, AddToShelf, NewItem, ShelfLine
 from bitebyte.domain.notifications import (
     destinations,
     inbox,
@@ -132,6 +133,7 @@ from bitebyte.domain.orders import (
 from bitebyte.domain.orders.customer_rules import BLOCKED_CUSTOMERS_MAX, OPEN_DRINKS_MAX_MAX
 from bitebyte.domain.orders.merging import commands as merging
 from bitebyte.domain.orders.order import Order, OrderLineInput
+from bitebyte.domain.orders.shelf_undo import UndoShelfAddition
 from bitebyte.domain.renames import EditWithRenames
 from bitebyte.domain.sales import (
     counter_sales,
@@ -296,6 +298,36 @@ def _delivery(bar: FullBar) -> Steps:
         )
         yield receiving
         yield _reversal(bar, require(bar.state, Delivery, receiving.id))
+
+
+def _shelf_addition(bar: FullBar) -> Steps:
+    """Creates and tracks the most ingredients, and removes them again."""
+    bar.do(membership.SetClusterVersion, level=LEVEL_NEWEST)
+    defaults = level_commands.TrackingDefaults(
+        conversions=(),
+        pack_unit="l",
+        threshold_base=1_000,
+        threshold_amount="1",
+        threshold_unit="ml",
+    )
+    ids, key = tuple(bar.new_id() for _ in range(SHELF_LINES_MAX)), bar.new_id()
+    lines = tuple(
+        ShelfLine(
+            ingredient_id=new_id,
+            quantity_base=1_000,
+            new=NewItem(name=new_id, unit="ml", abv_permille=400),
+            defaults=defaults,
+        )
+        for new_id in ids
+    )
+    yield bar.say(
+        AddToShelf,
+        lines=lines,
+        is_count=False,
+        idempotency_key=key,
+        request_hash=f"own/{bar.id}/shared",
+    )
+    yield bar.say(UndoShelfAddition, idempotency_key=key, ingredient_ids=ids)
 
 
 def _reversal(bar: FullBar, delivery: Delivery) -> AnyCommand:
@@ -785,6 +817,7 @@ CASES: Final[dict[str, Callable[[FullBar], Steps]]] = {
         _settling, size=movable_orders.PAGE_COUNT * movable_orders.PAGE_SIZE_MAX
     ),
     "delivery": _delivery,
+    "shelf": _shelf_addition,
     "house-made ingredients": _batches,
     "merge of 500 drinks and 200 orders": _merge,
     "menu": _menu,

@@ -1,6 +1,6 @@
 """Staff routes for stock levels in bottles and drinks, and for one-tap corrections."""
 
-from typing import Annotated, Final, Literal
+from typing import Annotated, Final, Literal, NotRequired
 
 from fastapi import Query
 from pydantic import AfterValidator, Field
@@ -94,6 +94,11 @@ class StockLevelAnswer(BottleKindAnswer):
     drinks: list[str]
     drink_count: int
     pack: UsualPackAnswer | None
+    suggested_pack: NotRequired[
+        Annotated[
+            UsualPackAnswer | None, Field(description="The pack to offer when tracking starts.")
+        ]
+    ]
     shelf_kind: str | None
     library_kind: str | None
     group: Group | None
@@ -186,6 +191,7 @@ def _level_answer(level: StockLevel) -> StockLevelAnswer:
         "drinks": list(use.drinks[:DRINKS_NAMED_MAX]),
         "drink_count": len(use.drinks),
         "pack": pack_answer(level.pack),
+        "suggested_pack": pack_answer(level.suggested_pack),
         "shelf_kind": None if level.shelf_kind is None else level.shelf_kind.name,
         "library_kind": None if level.library_kind is None else level.library_kind.name,
         "group": None if level.library_kind is None else level.library_kind.group,

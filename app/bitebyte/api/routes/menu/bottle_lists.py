@@ -12,6 +12,7 @@ from bitebyte.api.schemas.inventory.plausibility import ConfirmedRows, DoubtAnsw
 from bitebyte.api.schemas.menu.imports import ImportErrorAnswer, error_answers
 from bitebyte.domain.kernel.units import UNITS
 from bitebyte.files.measures.parser import format_amount_of
+from bitebyte.files.stock.bottle_list import ListUnit
 from bitebyte.service.kernel.reads import At
 from bitebyte.service.menu.own_bottles import Listed, ListPreview
 
@@ -30,7 +31,10 @@ class ListedBottleAnswer(TypedDict):
     """A bottle in the list. If `kind` or `abv_permille` is null, ask the host before adding it.
     `packs` and `size_ml` are null if the list does not give them. `tracked`: the bar already tracks
     an ingredient of this name. `amount_unknown`: the list gives an amount of no known size, such
-    as `2 jars`; send it along to add the bottle untracked."""
+    as `2 jars`; send it along to add the bottle untracked.
+
+    `amount` and `unit` are for an addition to the shelf, which would add to the ingredient named
+    in `adds_to`. Neither such a row nor fresh `produce` needs a kind or an ABV."""
 
     row: int
     name: str
@@ -40,6 +44,10 @@ class ListedBottleAnswer(TypedDict):
     size_ml: int | None
     tracked: bool
     amount_unknown: bool
+    amount: str | None
+    unit: ListUnit | None
+    adds_to: str | None
+    produce: bool
 
 
 class BottleListAnswer(TypedDict):
@@ -71,7 +79,7 @@ async def read_bottle_list(
     stated: StatedMapping,
     confirm: ConfirmedRows,
 ) -> At[BottleListAnswer]:
-    """Owners only. Send the result as `bottles` to `PATCH /bars/{bar}/shelf` to add them. 422
+    """Owners only. Send the result as `items` to `POST /bars/{bar}/shelf/additions`. 422
     with a `mapping` if a required question about a table's columns is open."""
     limit_rate(request, "uploads", caller)
     content = await request.body()
@@ -91,6 +99,7 @@ def _list_answer(preview: ListPreview) -> BottleListAnswer:
 
 def _bottle_answer(listed: Listed) -> ListedBottleAnswer:
     bottle = listed.bottle
+    amount, unit = bottle.stated or (bottle.count, None)
     return {
         "row": bottle.row,
         "name": bottle.name,
@@ -100,4 +109,8 @@ def _bottle_answer(listed: Listed) -> ListedBottleAnswer:
         "size_ml": bottle.size_base and round(bottle.size_base / UNITS["ml"].base_units),
         "tracked": listed.is_tracked,
         "amount_unknown": bottle.amount_unknown,
+        "amount": None if amount is None else format_amount_of(amount),
+        "unit": "unknown" if bottle.amount_unknown and unit is None else unit,
+        "adds_to": listed.adds_to and listed.adds_to.name,
+        "produce": listed.is_produce,
     }

@@ -248,7 +248,7 @@ def _announce(view: View, changes: Changeset, changed: list[Ingredient]) -> None
         publish_menu(changes, bar, positions=0)
 
 
-def _reads(view: View, command: MergeIngredient | RemoveIngredient) -> ReadSet:
+def reads_merge_or_removal(view: View, command: MergeIngredient | RemoveIngredient) -> ReadSet:
     is_merge = isinstance(command, MergeIngredient)
     ids = [command.ingredient_id, *([command.into_id] if is_merge else [])]
     kinds = (Ingredient, IngredientDetails, IngredientBarcodes, IngredientContents)
@@ -281,7 +281,7 @@ HANDLERS: Final = (
     handles(
         MergeIngredient,
         merge_ingredient,
-        reads=_reads,
+        reads=reads_merge_or_removal,
         area="stock",
         audit=Ingredient,
         level=REMOVAL_LEVEL,
@@ -289,7 +289,7 @@ HANDLERS: Final = (
     handles(
         RemoveIngredient,
         remove_ingredient,
-        reads=_reads,
+        reads=reads_merge_or_removal,
         area="stock",
         audit=Ingredient,
         level=REMOVAL_LEVEL,

@@ -1,0 +1,259 @@
+"""Adds purchases to the shelf, or counts them, and creates what the bar lacks, all at once."""
+
+from typing import Any, ClassVar, Final
+
+import msgspec
+from msgspec.structs import replace
+
+from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.bars.membership import BarMember, refuse_unless_owner
+from bitebyte.domain.bars.menu_version import publish_menu
+from bitebyte.domain.inventory.contents import IngredientContents
+from bitebyte.domain.inventory.counts import Count, id_of_count
+from bitebyte.domain.inventory.incoming_stock import add_incoming_stock
+from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, Ingredient, Tracking
+from bitebyte.domain.inventory.ingredient_commands import (
+    CreateIngredient,
+    create_ingredient,
+    ingredient_scope,
+    put_edited_ingredient,
+)
+from bitebyte.domain.inventory.ingredient_details import IngredientDetails, UnitConversion
+from bitebyte.domain.inventory.kind_commands import RecognisedField, put_recognised, recognised_keys
+from bitebyte.domain.inventory.ledger import MovementKind, movement_of
+from bitebyte.domain.inventory.level_commands import (
+    CorrectStockLevel,
+    TrackingDefaults,
+    correct_stock_level,
+)
+from bitebyte.domain.inventory.stock import EXACT, emit_stock_changed, open_alert_keys
+from bitebyte.domain.kernel.changeset import Changeset, refuse
+from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.handlers import IN_THE_LEDGER, ReadSet, handles
+from bitebyte.domain.kernel.idempotency import apply_once, record_keys
+from bitebyte.domain.kernel.limits import QUANTITY_BASE_MAX
+from bitebyte.domain.kernel.names import NameClaim, fold, name_holder_id
+from bitebyte.domain.kernel.results import Applied, Refused
+from bitebyte.domain.kernel.units import MILLIONTHS, UNITS, format_amount
+from bitebyte.domain.kernel.view import View, find, require
+from bitebyte.domain.menu.choice_commands import put_contents_of
+
+SHELF_LINES_MAX: Final = 320
+"""The longest list of bottles, and what can be made from its fruit and sugar."""
+
+
+class NewItem(msgspec.Struct, frozen=True, gc=False, kw_only=True):
+    """An ingredient to create. If its name is taken by then, that ingredient gets the stock."""
+
+    name: str
+    unit: str
+    conversions: tuple[UnitConversion, ...] = ()
+    pack_unit: str | None = None
+    abv_permille: int | None = None
+    allergens: tuple[str, ...] | None = None
+    counts_as: str | None = None
+
+
+class LineDisplay(msgspec.Struct, frozen=True, gc=False, kw_only=True):
+    """How to show a line. The result stores it, so that a retry gets the same response."""
+
+    pack_unit: str = ""
+    pack_base: int = 0
+    packs_bought: int = 1
+    assumed_unit: str = ""
+    """The container whose size, `assumed_base`, neither the request nor the bar has given."""
+    assumed_base: int = 0
+    is_byproduct: bool = False
+    """It is made from another line, as a twist is from a lemon."""
+
+
+class ShelfLine(msgspec.Struct, frozen=True, gc=False, kw_only=True):
+    ingredient_id: str
+    quantity_base: int | None
+    """None if unknown: a tracked level then stays, and anything else is marked as in stock."""
+    new: NewItem | None = None
+    defaults: TrackingDefaults | None = None
+    """Without these, an untracked ingredient stays untracked."""
+    display: LineDisplay = LineDisplay()
+
+
+class AddedLine(msgspec.Struct, frozen=True, gc=False):
+    before: Ingredient | None
+    """None if the addition created it."""
+    after: Ingredient
+    movement_id: str | None
+    display: LineDisplay
+
+
+class ShelfAddition(msgspec.Struct, frozen=True, gc=False):
+    """The result of an addition. It is stored under the idempotency key, where Undo finds it."""
+
+    KIND: ClassVar[str] = "shelf_addition"
+    lines: tuple[AddedLine, ...]
+
+
+class AddToShelf(Command[ShelfAddition], frozen=True, gc=False, tag="add_to_shelf", kw_only=True):
+    """Applies all lines or none, once per idempotency key.
+
+    Refusals: bar_not_found, owner_required, ingredient_not_found, name_taken, invalid_ingredient,
+    invalid_movement, stock_limit_exceeded, idempotency_key_reused.
+    """
+
+    bar_id: str
+    lines: tuple[ShelfLine, ...]
+    is_count: bool
+    """Whether each quantity is all that is there, instead of what was bought."""
+    idempotency_key: str
+    request_hash: str
+    recognised: RecognisedField = ()
+
+
+def add_to_shelf(view: View, command: AddToShelf) -> Applied[ShelfAddition]:
+    return apply_once(view, command, _add, ShelfAddition)
+
+
+def _add(view: View, command: AddToShelf) -> Applied[ShelfAddition]:
+    if refusal := refuse_unless_owner(view, command.bar_id, command.actor_id):
+        return refusal
+    if not 1 <= len(command.lines) <= SHELF_LINES_MAX:
+        return refuse("invalid_movement", f"An addition has 1 to {SHELF_LINES_MAX} items.")
+    changes, added = Changeset(view, command.id), list[AddedLine]()
+    for line in command.lines:
+        outcome = _add_line(changes, command, line)
+        if isinstance(outcome, Refused):
+            return Applied(outcome)
+        added.append(outcome)
+    put_recognised(changes, command.bar_id, command.recognised)
+    if any(line.before is None for line in added):  # A new label can complete a drink's.
+        publish_menu(changes, require(changes, Bar, command.bar_id), positions=0)
+    announce_once(changes, command.bar_id, added)
+    return changes.close(ShelfAddition(tuple(added)))
+
+
+def announce_once(changes: Changeset, bar_id: str, lines: list[AddedLine]) -> None:
+    """Replaces the nested commands' events with one for the stock and one for the menu."""
+    published = [event for event in changes.events if event.kind == "menu.published"]
+    others = (x for x in changes.events if x.kind not in {"stock.changed", "menu.published"})
+    changes.events = [*others, *published[-1:]]
+    emit_stock_changed(changes, bar_id, [require(changes, Ingredient, x.after.id) for x in lines])
+
+
+def take_over(changes: Changeset, applied: Applied[Any]) -> Refused | None:
+    """Stores the changes of a nested command, or returns its refusal."""
+    if isinstance(applied.result, Refused):
+        return applied.result
+    changes.take_over(applied)
+    return None
+
+
+def _target_id(view: View, bar_id: str, line: ShelfLine) -> str:
+    holder_id = line.new and name_holder_id(view, ingredient_scope(bar_id), fold(line.new.name))
+    return holder_id or line.ingredient_id
+
+
+def _add_line(changes: Changeset, command: AddToShelf, line: ShelfLine) -> AddedLine | Refused:
+    target_id, quantity = _target_id(changes, command.bar_id, line), line.quantity_base
+    before = find(changes, Ingredient, target_id)
+    if line.new and (refusal := _create_if_missing(changes, command, line.new, target_id)):
+        return refusal
+    target = find(changes, Ingredient, target_id)
+    if target is None or target.bar_id != command.bar_id:
+        return Refused("ingredient_not_found", "This ingredient does not exist.")
+    if not 0 <= (quantity or 0) <= QUANTITY_BASE_MAX:
+        return Refused("invalid_movement", f"The amount of {target.name} is too large.")
+    movement_id, is_tracked = None, target.tracking == EXACT
+    if quantity == 0 and before is not None and not command.is_count:
+        pass  # Buying none says nothing about what is there.
+    elif quantity is not None and (is_tracked or line.defaults):
+        movement_id = changes.next_id()
+        record = _receive if is_tracked and not command.is_count else _count
+        if refusal := record(changes, replace(command, id=movement_id), line, target):
+            return refusal
+    elif not is_tracked and target.is_out != (quantity == 0):
+        put_edited_ingredient(changes, target, replace(target, is_out=quantity == 0), command.at_ms)
+    return AddedLine(before, require(changes, Ingredient, target_id), movement_id, line.display)
+
+
+def _create_if_missing(
+    changes: Changeset, command: AddToShelf, new: NewItem, ingredient_id: str
+) -> Refused | None:
+    base_unit = UNITS[new.unit].base_unit if new.unit in UNITS else ""
+    if (holder := find(changes, Ingredient, ingredient_id)) is not None:
+        if holder.base_unit == base_unit:
+            return None
+        return Refused("name_taken", f"{new.name} is already kept in {holder.unit}.")
+    creation = CreateIngredient(
+        id=ingredient_id,
+        at_ms=command.at_ms,
+        actor_id=command.actor_id,
+        bar_id=command.bar_id,
+        name=new.name,
+        unit=new.unit,
+        base_unit=base_unit,
+        tracking=Tracking.AMPLE.value,
+        conversions=new.conversions,
+        pack_unit=new.pack_unit,
+    )
+    label = IngredientContents(
+        ingredient_id, command.bar_id, new.abv_permille, new.allergens, new.counts_as
+    )
+    if fault := put_contents_of(changes, label):
+        return Refused("invalid_ingredient", f"{new.name}: `{fault[0]}` {fault[1]}.")
+    return take_over(changes, create_ingredient(changes, creation))
+
+
+def _receive(
+    changes: Changeset, command: AddToShelf, line: ShelfLine, target: Ingredient
+) -> Refused | None:
+    quantity = line.quantity_base or 0
+    typed = {"amount": format_amount(quantity, target.unit), "unit": target.unit}
+    movement = movement_of(command, target, command.id, MovementKind.RECEIVE, quantity, **typed)
+    stored = add_incoming_stock(changes, movement)
+    return stored if isinstance(stored, Refused) else None
+
+
+def _count(
+    changes: Changeset, command: AddToShelf, line: ShelfLine, target: Ingredient
+) -> Refused | None:
+    """Sets the level, which also starts tracking."""
+    count = CorrectStockLevel(
+        id=command.id,
+        at_ms=command.at_ms,
+        actor_id=command.actor_id,
+        ingredient_id=target.id,
+        statement="packs",
+        packs_millionths=MILLIONTHS * (line.quantity_base or 0),
+        pack_base=1,
+        defaults=line.defaults,
+    )
+    return take_over(changes, correct_stock_level(changes, count))
+
+
+def _reads_add_to_shelf(view: View, command: AddToShelf) -> ReadSet:
+    bar_id, scope = command.bar_id, ingredient_scope(command.bar_id)
+    yield [
+        Bar.at(bar_id),
+        BarMember.at(bar_id, command.actor_id),
+        *record_keys(command),
+        *recognised_keys(bar_id, command.recognised),
+        *(NameClaim.at(scope, fold(line.new.name)) for line in command.lines if line.new),
+    ]
+    ids = [_target_id(view, bar_id, line) for line in command.lines]
+    yield [
+        row.at(key) for key in ids for row in (Ingredient, IngredientDetails, IngredientContents)
+    ]
+    found = filter(None, (find(view, Ingredient, key) for key in ids))
+    last_counts = (Count.at(id_of_count(item.id, item.count_number)) for item in found)
+    yield [*last_counts, *open_alert_keys(view, ids)]
+
+
+HANDLERS: Final = (
+    handles(
+        AddToShelf,
+        add_to_shelf,
+        reads=_reads_add_to_shelf,
+        area="stock",
+        audit=IN_THE_LEDGER,
+        level=SETTLING_LEVEL,
+    ),
+)

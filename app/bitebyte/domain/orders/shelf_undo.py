@@ -1,0 +1,140 @@
+"""Takes back an addition to the shelf. Whatever was poured or counted since then stays."""
+
+from typing import Final
+
+from msgspec.structs import replace
+
+from bitebyte.domain.bars.membership import BarMember, refuse_unless_owner
+from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, Ingredient
+from bitebyte.domain.inventory.ingredient_commands import put_edited_ingredient
+from bitebyte.domain.inventory.reversal_commands import (
+    LaterEntries,
+    ReverseStockEntry,
+    reads_reverse_stock_entry,
+    reverse_stock_entry,
+)
+from bitebyte.domain.inventory.stock import EXACT
+from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
+from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.handlers import IN_THE_LEDGER, ReadSet, handles, merge_reads
+from bitebyte.domain.kernel.idempotency import (
+    IdempotencyRecord,
+    encode_answer,
+    kept_row,
+    live_record,
+    staff_key,
+)
+from bitebyte.domain.kernel.preconditions import Unchanged
+from bitebyte.domain.kernel.results import Accepted, Applied, Refused
+from bitebyte.domain.kernel.view import View, require
+from bitebyte.domain.menu.shelf_additions import AddedLine, ShelfAddition, announce_once, take_over
+from bitebyte.domain.orders.merging.commands import (
+    RemoveIngredient,
+    reads_merge_or_removal,
+    remove_ingredient,
+)
+
+
+class UndoShelfAddition(
+    Command[ShelfAddition], frozen=True, gc=False, tag="undo_shelf_addition", kw_only=True
+):
+    """Undoes all lines or none, and returns the addition. A repeat changes nothing.
+
+    Refusals: bar_not_found, owner_required, not_reversible, ingredient_not_found, stale_version,
+    stock_already_used, stock_limit_exceeded.
+    """
+
+    bar_id: str
+    idempotency_key: str
+    """The key of the addition."""
+    ingredient_ids: tuple[str, ...] = ()
+    """The new ingredients that no drink or alias names, and that can therefore be removed."""
+    unchanged: Unchanged = ()
+
+
+def undo_shelf_addition(view: View, command: UndoShelfAddition) -> Applied[ShelfAddition]:
+    if refusal := refuse_unless_owner(view, command.bar_id, command.actor_id):
+        return refusal
+    if (addition := _find_addition(view, command)) is None:
+        return refuse("not_reversible", "Only an addition of the last 24 hours can be undone.")
+    if live_record(view, command.bar_id, _undo_key(command), command.at_ms):
+        return accept(addition)
+    changes = Changeset(view, command.id)
+    for line in reversed(addition.lines):
+        if refusal := _undo_line(changes, command, line):
+            return Applied(refusal)
+    nothing = encode_answer(Accepted(ShelfAddition(())))
+    changes.put(IdempotencyRecord(command.bar_id, _undo_key(command), "", nothing, command.at_ms))
+    announce_once(changes, command.bar_id, list(addition.lines))
+    return changes.close(addition)
+
+
+def _find_addition(view: View, command: UndoShelfAddition) -> ShelfAddition | None:
+    record = live_record(view, command.bar_id, staff_key(command.idempotency_key), command.at_ms)
+    return record and kept_row(record.answer, ShelfAddition)
+
+
+def _undo_key(command: UndoShelfAddition) -> str:
+    return f"undo {command.idempotency_key}"
+
+
+def _undo_line(changes: Changeset, command: UndoShelfAddition, line: AddedLine) -> Refused | None:
+    before, after = line.before, line.after
+    now = require(changes, Ingredient, after.id)
+    is_superseded = now.tracking != after.tracking or now.book > after.book
+    is_superseded |= now.count_number != after.count_number
+    if before is None and after.id in command.ingredient_ids and now.book == after.book:
+        removal = replace(_removal(command, line), id=changes.next_id())
+        # If an order needs it, the ingredient stays and only its stock goes.
+        if take_over(changes, remove_ingredient(changes, removal)) is None:
+            return None
+    if before is not None and before.tracking != EXACT and not is_superseded:
+        if before != after:
+            restored = replace(now, tracking=before.tracking, is_out=before.is_out)
+            put_edited_ingredient(changes, now, restored, command.at_ms)
+    elif line.movement_id is not None:
+        reversal = replace(_reversal(command, line), id=changes.next_id())
+        return take_over(changes, reverse_stock_entry(changes, reversal))
+    elif before is None and not is_superseded:
+        put_edited_ingredient(changes, now, replace(now, is_out=True), command.at_ms)
+    return None
+
+
+def _removal(command: UndoShelfAddition, line: AddedLine) -> RemoveIngredient:
+    return RemoveIngredient(
+        at_ms=command.at_ms, actor_id=command.actor_id, ingredient_id=line.after.id
+    )
+
+
+def _reversal(command: UndoShelfAddition, line: AddedLine) -> ReverseStockEntry:
+    return ReverseStockEntry(
+        at_ms=command.at_ms,
+        actor_id=command.actor_id,
+        bar_id=command.bar_id,
+        delivery_id=None,
+        movement_ids=(line.movement_id,) if line.movement_id else (),
+        later=(LaterEntries(line.after.id),),
+    )
+
+
+def _reads_undo_shelf_addition(view: View, command: UndoShelfAddition) -> ReadSet:
+    keys = (staff_key(command.idempotency_key), _undo_key(command))
+    records = (IdempotencyRecord.at(command.bar_id, key) for key in keys)
+    yield [BarMember.at(command.bar_id, command.actor_id), *records]
+    lines = (_find_addition(view, command) or ShelfAddition(())).lines
+    yield from merge_reads(
+        *(reads_reverse_stock_entry(view, _reversal(command, line)) for line in lines),
+        *(reads_merge_or_removal(view, _removal(command, line)) for line in lines),
+    )
+
+
+HANDLERS: Final = (
+    handles(
+        UndoShelfAddition,
+        undo_shelf_addition,
+        reads=_reads_undo_shelf_addition,
+        area="stock",
+        audit=IN_THE_LEDGER,
+        level=SETTLING_LEVEL,
+    ),
+)

@@ -1,0 +1,106 @@
+"""Adding to the shelf: finds what the bar already has and adds to it, with Undo."""
+
+import asyncio
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import partial
+from itertools import count
+from typing import Final
+
+from bitebyte.classics.menu_file import VolumeUnit
+from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.inventory.aliases import AliasCount
+from bitebyte.domain.inventory.kinds import BarKinds
+from bitebyte.domain.kernel.idempotency import IdempotencyRecord, kept_row, staff_key
+from bitebyte.domain.kernel.ids import derive_id
+from bitebyte.domain.kernel.languages import Language
+from bitebyte.domain.menu.shelf_additions import AddToShelf, ShelfAddition
+from bitebyte.domain.orders.shelf_undo import UndoShelfAddition
+from bitebyte.service.bars.bars import Bars
+from bitebyte.service.inventory.recognised_kinds import recognise_all
+from bitebyte.service.kernel.backend import Backend
+from bitebyte.service.kernel.caller import Caller
+from bitebyte.service.kernel.preconditions import until_unchanged, watch
+from bitebyte.service.kernel.reads import At, Consistency, ReadIntent
+from bitebyte.service.kernel.request_hashes import request_hash
+from bitebyte.service.kernel.staff_idempotency import already_done, staff_request
+from bitebyte.service.menu.shelf_lines import ShelfItem, ShelfPlanner
+from bitebyte.service.menu.shelf_matches import ShelfMatcher
+from bitebyte.service.menu.shelves import Shelves
+
+_LATEST: Final = ReadIntent(Consistency.LINEARIZABLE)
+
+
+@dataclass(frozen=True)
+class ShelfAdditions:
+    """For owners. Raises NotYetSupported, or Denied as the commands are refused."""
+
+    _backend: Backend
+    _bars: Bars
+    _shelves: Shelves
+
+    async def add(
+        self,
+        caller: Caller,
+        bar_ref: str,
+        items: Sequence[ShelfItem],
+        *,
+        is_count: bool,
+        language: Language,
+        volume_unit: VolumeUnit,
+        idempotency_key: str,
+    ) -> At[ShelfAddition]:
+        """Also raises Denied `validation_failed`."""
+        backend = self._backend
+        stocked = (await self._shelves.stocked(caller, bar_ref, _LATEST)).value
+        bar = stocked.bar
+        hash_for = partial(request_hash, target_id=bar.id, typed=(items, is_count))
+        request = staff_request(backend, bar.id, caller.account_id, idempotency_key, hash_for)
+        if done := await already_done(backend, request, ShelfAddition):
+            return done
+        language = await self._shelves.menu_language(caller, stocked, ReadIntent(), language)
+        aliases = await backend.queries.aliases(bar.id)
+        uses_kinds = bar.kind == "home" or bool((await backend.row_or(BarKinds(bar.id))).kinds)
+        first_id = backend.ids.new_id(backend.now_ms())
+        ids = (derive_id(first_id, number) for number in count())
+
+        def plan() -> AddToShelf:
+            matcher = ShelfMatcher(stocked.folded_names.values(), aliases)
+            planner = ShelfPlanner(bar, matcher, language, volume_unit, partial(next, ids))
+            return AddToShelf(
+                bar_id=bar.id,
+                lines=planner.plan(items),
+                is_count=is_count,
+                idempotency_key=request.idempotency_key,
+                request_hash=request.request_hash,
+                recognised=recognise_all(bar, planner.shelf_afterwards(), {}) if uses_kinds else (),
+            )
+
+        return await backend.propose(caller, await asyncio.to_thread(plan))
+
+    async def undo(self, caller: Caller, bar_ref: str, idempotency_key: str) -> At[ShelfAddition]:
+        """Undoes the addition that was sent with this key."""
+        backend, uses = self._backend, self._backend.queries.ingredient_uses
+        bar = (await self._bars.find_as_owner(caller, bar_ref, _LATEST)).value
+        record = await backend.row(IdempotencyRecord, (bar.id, staff_key(idempotency_key)), _LATEST)
+        addition = (record and kept_row(record.answer, ShelfAddition)) or ShelfAddition(())
+        created = [line.after for line in addition.lines if line.before is None]
+
+        async def attempt() -> At[ShelfAddition]:
+            names = ((Bar.at(bar.id), "menu_version"), (AliasCount.at(bar.id), ""))
+            unchanged = await watch(backend, *names) if created else ()
+            await backend.settle_flushed(ReadIntent())
+            unused_ids = [
+                new.id
+                for new in created
+                if not (await uses.product_ids(new, 1) or await uses.aliases(new))
+            ]
+            command = UndoShelfAddition(
+                bar_id=bar.id,
+                idempotency_key=idempotency_key,
+                ingredient_ids=tuple(unused_ids),
+                unchanged=unchanged,
+            )
+            return await backend.propose(caller, command)
+
+        return await until_unchanged(backend, attempt)

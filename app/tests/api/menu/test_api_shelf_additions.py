@@ -1,0 +1,190 @@
+"""Adding something finds what the bar already has, and adds to it."""
+
+import asyncio
+from dataclasses import dataclass
+from typing import Any
+
+import pytest
+from api_scene import Http, new_number, sign_up
+
+LATEST = {"consistency": "linearizable"}
+LISTED = ("name", "kind", "abv_permille", "amount", "unit", "size_ml")
+
+
+@dataclass
+class Home:
+    owner: Http
+    path: str
+
+    async def add(self, *items: Any, key: str = "", status: int = 200, **more: Any) -> Any:
+        headers, body = {"Idempotency-Key": key or str(new_number())}, {"items": items, **more}
+        path = f"{self.path}/shelf/additions"
+        response = await self.owner.post(path, body, headers=headers, status=status)
+        return response.get("items", response)
+
+    async def paste(self, text: str, **more: Any) -> Any:
+        read = await self.owner.post(f"{self.path}/shelf/lists", content=text.encode(), status=200)
+        assert read["errors"] == []
+        return await self.add(*({x: row[x] for x in LISTED} for row in read["bottles"]), **more)
+
+    async def undo(self, key: str, status: int = 200) -> Any:
+        body = {"idempotency_key": key}
+        return await self.owner.post(f"{self.path}/shelf/additions/undo", body, status=status)
+
+    async def by_name(self, resource: str) -> dict[str, Any]:
+        found = await self.owner.get(f"{self.path}/{resource}", params=LATEST)
+        return {row["name"]: row for row in found["items"]}
+
+    async def stock(self) -> dict[str, str]:
+        return {
+            name: level["available"]["amount"] if level["tracked"] else level["state"]
+            for name, level in (await self.by_name("stock-levels")).items()
+        }
+
+    async def drink(self, amount: str, ingredient: str) -> str:
+        recipe = [{"ingredient": ingredient, "amount": amount}]
+        body = {"name": f"No. {new_number()}", "section": "Own", "price": "0", "recipe": recipe}
+        return (await self.owner.post(f"{self.path}/products", body))["id"]
+
+    async def pour(self, drink_id: str) -> None:
+        lines, key = [{"product_id": drink_id, "quantity": 1}], str(new_number())
+        body = {"lines": lines, "is_served": True, "tab_name": "Host"}
+        await self.owner.post(f"{self.path}/sales", body, headers={"Idempotency-Key": key})
+
+
+@pytest.fixture
+async def home(http: Http) -> Home:
+    owner = await sign_up(http, "merchant")
+    body = {"name": f"Home {new_number()}", "currency": "EUR", "timezone": "Europe/Berlin"}
+    return Home(owner, f"/bars/{(await owner.post('/bars', body | {'kind': 'home'}))['slug']}")
+
+
+def summary(item: Any) -> str:
+    left, assumed = item["after"]["available"], item["assumed"]
+    text = f"{item['name']}: " + (f"{left['amount']} {left['unit']}" if left else "untracked")
+    return text + (f", {assumed['unit']} of {assumed['holds']['amount']}" if assumed else "")
+
+
+async def check_lines(home: Home, expected: dict[str, str]) -> None:
+    before, found = await home.stock(), dict[str, str]()
+    for number, line in enumerate(expected):
+        [found[line]] = map(summary, await home.paste(line, key=f"line-{number}"))
+        await home.undo(f"line-{number}")
+    assert found == expected
+    assert await home.stock() == before
+
+
+async def test_shopping_lines_add_to_what_the_bar_has(home: Home) -> None:
+    kinds = ("Lime", "Egg white", "Lemon juice", "Cola")
+    await home.add(*({"kind": kind} for kind in kinds))
+    await home.paste("0 x Tanqueray 1 l\n0 x Espolòn\n2 cans Zirbel 440 ml")
+    expected = {
+        "Espolon": "Espolòn: 700 ml",
+        "Tanqueray gin": "Tanqueray: 1000 ml",
+        "Tanqueray 70 cl": "Tanqueray: 700 ml",
+        "two bottles of gin": "Tanqueray: 2000 ml",
+        "name,amount,unit\nGin,1.4,l": "Tanqueray: 1400 ml",
+        "10 limes": "Lime: 16 piece",
+        "5 Stück Limetten\n1 lime": "Lime: 12 piece",
+        "2 packs limes": "Lime: 18 piece, pack of 6",
+        "1 kg limes": "Lime: 6 piece",
+        "12 eggs": "Egg white: 540 ml",
+        "1 pack eggs": "Egg white: 360 ml, pack of 180",
+        "3 Bio-Zitronen": "Lemon juice: 405 ml",
+        "4 Dosen Cola": "Cola: 2320 ml, can of 330",
+        "2 Zirbel": "Zirbel: 1760 ml",
+        # These have labels of their own.
+        "Beefeater": "Beefeater: 700 ml, bottle of 700",
+        "Gin 57%": "Gin: 700 ml, bottle of 700",
+        "1 bottle lemon juice": "Lemon juice (ml): 250 ml, bottle of 250",
+    }
+    await check_lines(home, expected)
+
+
+async def test_a_new_item_shows_its_assumed_size_or_stays_untracked(home: Home) -> None:
+    expected = {
+        "1 pack eggs": "Egg white: untracked",
+        "ein Dutzend Eier": "Egg white: 360 ml, egg of 30",
+        "4 cans Guinness": "Guinness: 1320 ml, can of 330",
+        "6 bottles beer": "beer: 1980 ml, bottle of 330",
+        "1 Schale Erdbeeren": "Erdbeeren: untracked",
+        "250 g raspberries": "raspberries: 250 g",
+        "zwei Zitronen": "Lemon juice: 90 ml, lemon of 45",
+        "box of 6 eggs": "Egg white: 180 ml, egg of 30",
+        "Limetten 5 Stk.": "Lime: 5 piece",
+        "2 six-packs Heineken": "Heineken: 3960 ml, bottle of 330",
+        "strawberries": "strawberries: untracked",
+        "2 grapefruits": "grapefruits: 2 piece",
+        "Four Roses": "Four Roses: 700 ml, bottle of 700",
+    }
+    await check_lines(home, expected)
+
+
+async def test_produce_is_counted_and_needs_no_label(home: Home) -> None:
+    await home.paste("1 punnet strawberries\n1 cucumber\n3 lemons\n1 bottle lime juice")
+    found = await home.by_name("ingredients")
+    for name in ("strawberries", "cucumber"):
+        assert [found[name][x] for x in ("unit", "abv_permille", "allergens")] == ["piece", 0, []]
+    assert (found["Lemon juice"]["allergens"], found["Lime juice"]["allergens"]) == ([], None)
+    await home.pour(await home.drink("3 slices", "cucumber"))
+    assert (await home.stock())["cucumber"] == "0.9"
+
+
+async def test_a_recipes_new_ingredient_is_counted_as_it_is_bought(home: Home) -> None:
+    await home.drink("3 slices", "cucumber")
+    await home.drink("330 ml", "Tannenzäpfle")
+    levels = await home.by_name("stock-levels")
+    cucumber, beer = levels["cucumber"], levels["Tannenzäpfle"]
+    size_ml = beer["suggested_pack"]["size_base"] / 1000
+    await home.add(
+        {"ingredient_id": cucumber["ingredient_id"], "amount": "1"},
+        {"ingredient_id": beer["ingredient_id"], "amount": "6", "size_ml": size_ml},
+        mode="counted",
+    )
+    levels = await home.by_name("stock-levels")
+    assert [levels[name]["drinks_left"] for name in ("cucumber", "Tannenzäpfle")] == [10, 6]
+
+
+async def test_retries_add_once_and_concurrent_purchases_add_up(home: Home) -> None:
+    limes = {"name": "limes", "amount": "2"}
+    first, retry, _ = await asyncio.gather(
+        home.add(limes, key="k"), home.add(limes, key="k"), home.add({"name": "Limetten"})
+    )
+    assert first == retry == await home.add(limes, key="k")
+    assert await home.stock() == {"Lime": "8", "Lime wheel": "ok"}
+
+
+async def test_undo_keeps_a_later_pour_and_takes_effect_once(home: Home) -> None:
+    await home.paste("Campari")
+    drink_id = await home.drink("50 ml", "Campari")
+    for mode, added, undone in (("bought", "2100", "650"), ("counted", "1400", "600")):
+        await home.paste("2 x Campari", key=mode, mode=mode)
+        assert await home.stock() == {"Campari": added}
+        await home.pour(drink_id)
+        await asyncio.gather(home.undo(mode), home.undo(mode))
+        assert await home.stock() == {"Campari": undone}
+
+
+async def test_undo_is_refused_as_a_whole_if_the_purchase_was_needed(home: Home) -> None:
+    await home.paste("Campari\nAperol", key="k")
+    await home.pour(await home.drink("50 ml", "Campari"))
+    assert (await home.undo("k", status=409))["code"] == "stock_already_used"
+    assert await home.stock() == {"Aperol": "700", "Campari": "650"}
+
+
+async def test_undo_restores_untracked_items_and_removes_a_second_gin(home: Home) -> None:
+    await home.paste("Tanqueray\nmint\n1 case tonic")
+    await home.paste("0 x mint", mode="counted")
+    await home.drink("50 ml", "gin")
+    before = await home.stock()
+    assert before == {"Tanqueray": "700", "Mint": "out", "Tonic water": "ok"}
+    await home.paste("Beefeater\nmint\ntonic", key="k")
+    assert await home.stock() == before | {"Beefeater": "700", "Mint": "ok", "Tonic water": "1000"}
+    await home.undo("k")
+    assert await home.stock() == before
+
+
+async def test_a_refused_item_adds_nothing(home: Home) -> None:
+    for wrong in ({"kind": "Xq"}, {}, {"name": "Cola", "amount": "999999", "size_ml": 100_000}):
+        await home.add({"kind": "Gin"}, wrong, status=422)
+    assert await home.stock() == {}
