@@ -5,6 +5,7 @@ import { Chip, Chips } from "~/components/chips";
 import { Dialog } from "~/components/dialog";
 import { Field } from "~/components/field";
 import { Form } from "~/components/staff/form";
+import { LabelQuestion } from "~/components/staff/label-question";
 import { Disclosure } from "~/components/staff/section";
 import { useUndoToast } from "~/components/staff/undo-toast";
 import { Notice } from "~/components/states";
@@ -13,7 +14,6 @@ import { formatAbv } from "~/lib/label";
 import { joinNames } from "~/lib/lists";
 import { questionsOf, useDeclare, type Unchecked, type Undo } from "./allergens-api";
 import { useShelf } from "./api";
-import { LabelQuestion } from "./label-question";
 
 const NAMES_SHOWN_MAX = 3;
 
