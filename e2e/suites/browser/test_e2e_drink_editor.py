@@ -111,10 +111,11 @@ def test_owner_creates_and_edits_a_drink_and_manages_its_ingredients(
         use_gin.click()
         expect(page.get_by_label("Ingredient 3", exact=True)).to_have_value("Gin")
         page.get_by_role("button", name="Add to menu").click()
-        page.get_by_role("dialog").get_by_label("Campari").select_option(label="½ bottle")
-        page.get_by_role("dialog").get_by_label("Amalfi lemon").select_option(label="Not tracked")
+        for name, amount in (("Campari", "½ bottle"), ("Amalfi lemon", "Not tracked")):
+            entry = page.get_by_role("dialog").get_by_role("group", name=name, exact=True)
+            entry.get_by_label("Amount").select_option(label=amount)
         owner.screenshot("drink-new-ingredients")
-        page.get_by_role("button", name="Start tracking").click()
+        page.get_by_role("dialog").get_by_role("button", name="Save").click()
         expect(page.get_by_test_id("bar-drink").filter(has_text="Enzoni")).to_be_visible()
         order_from_menu(page, bar, "Enzoni")
 

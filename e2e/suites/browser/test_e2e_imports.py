@@ -150,7 +150,8 @@ def test_files_are_mapped_and_imported_on_a_phone(cluster: Cluster, artifacts_di
         expect(page.get_by_test_id("listed-bottles")).to_contain_text("× 3")
         see("Bottles to check (2)", "import-shelf")
         faults += layout_faults(page, SCREENS) + person.small_targets()
-        press("Add 2 bottles")
-        see("2 bottles added.")
+        press("Add 2 items")
+        press("Done")
+        see("2 items updated.")
         assert faults == []
         person.close()

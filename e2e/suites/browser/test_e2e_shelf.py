@@ -50,7 +50,8 @@ def add_own_bottles(host: Person) -> None:
     unknown.get_by_label("Counts as").select_option(label="Another liqueur")
     unknown.get_by_label("ABV (%)").fill("32.94")
     check_layout(host, "1-list-kinds")
-    page.get_by_role("button", name="Add 2 bottles").tap()
+    page.get_by_role("button", name="Add 2 items").tap()
+    page.get_by_role("button", name="Done").tap()
     expect(page.get_by_role("button", name="Aperol 2 bottles")).to_be_visible()
 
 
@@ -69,7 +70,16 @@ def fill_shelf(host: Person) -> None:
     page.get_by_role("button", name="Undo").tap()
     tick_bottles(page, ("Tonic water", "Lime", "Lemon juice", "Red vermouth", "Gin"))
     page.get_by_role("button", name="Gin 1 bottle").tap()
-    page.get_by_role("button", name="½").tap()
+    expect(page.get_by_text("Gin: 1 bottle → 2 bottles")).to_be_visible()
+    page.get_by_role("button", name="Add a list").tap()
+    page.get_by_label("One bottle on each line").fill("½ gin\n1 net lemons\n1 cucumber")
+    page.get_by_role("button", name="Continue").tap()
+    page.get_by_text("Everything I have").tap()
+    check_layout(host, "2-list-mode")
+    page.get_by_role("button", name="Update stock levels").tap()
+    expect(page.get_by_test_id("added-items")).to_contain_text("Assumed: 1 pack = 6 lemons")
+    check_layout(host, "2-list-result")
+    page.get_by_role("button", name="Done").tap()
     expect(page.get_by_role("button", name="Gin ½ bottle")).to_be_visible()
     check_layout(host, "2-ticks")
     add_classics(page)
@@ -129,6 +139,18 @@ def use_stronger_gin(host: Person, client: Client) -> None:
     page.get_by_text("Replaced bottles (2)").tap()
     expect(page.get_by_test_id("level").filter(has_text="Tanqueray")).to_be_visible()
     check_layout(host, "10-replaced")
+
+
+def buy_from_shopping_list(host: Person) -> None:
+    page = host.page
+    page.goto(f"/work/{SLUG}/shopping")
+    page.get_by_role("checkbox", name="Tonic water").tap()
+    page.get_by_role("button", name="Add purchases (1)").tap()
+    page.get_by_role("dialog").locator("button[type=submit]").tap()
+    expect(page.get_by_test_id("added-items")).to_contain_text("0 → 1 bottle")
+    check_layout(host, "11-purchases")
+    page.get_by_role("button", name="Undo").tap()
+    expect(page.get_by_role("checkbox", name="Tonic water")).not_to_be_checked()
 
 
 def test_host_gets_low_stock_warnings_and_corrects_levels_with_single_taps(
@@ -205,4 +227,5 @@ def test_host_gets_low_stock_warnings_and_corrects_levels_with_single_taps(
         client.expect(200, "PATCH", BAR, json={"kind": "home"})
         pour_another_gin(host)
         use_stronger_gin(host, client)
+        buy_from_shopping_list(host)
         assert host.console_errors == []

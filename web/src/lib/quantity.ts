@@ -31,6 +31,8 @@ export function nameUnit(unit: string, count: number): string {
     pinch: plural(count, { one: "pinch", other: "pinches" }),
     bottle: plural(count, { one: "bottle", other: "bottles" }),
     can: plural(count, { one: "can", other: "cans" }),
+    pack: plural(count, { one: "pack", other: "packs" }),
+    whole: plural(count, { one: "whole", other: "whole" }),
     lime: plural(count, { one: "lime", other: "limes" }),
     lemon: plural(count, { one: "lemon", other: "lemons" }),
     orange: plural(count, { one: "orange", other: "oranges" }),

@@ -50,6 +50,7 @@ from bitebyte.service.inventory.recognised_kinds import (
     store_kinds,
 )
 from bitebyte.service.inventory.stock_levels import StockLevels, juice_per_piece
+from bitebyte.service.inventory.suggested_packs import is_produce
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
@@ -71,6 +72,7 @@ from bitebyte.service.menu.own_bottles import (
     settle_bottles,
 )
 from bitebyte.service.menu.products import SoldProduct, with_servings
+from bitebyte.service.menu.shelf_matches import ShelfMatcher
 from bitebyte.service.menu.translations import Translations
 
 ATTEMPTS_MAX: Final = 8
@@ -169,6 +171,9 @@ class ShelfOutlook(msgspec.Struct, frozen=True):
     """True if the search text may mean one of `found`, or a different product."""
     found_bottle: Kind | None = None
     allergens: AllergenQuestions = msgspec.field(default_factory=AllergenQuestions)
+    found_ingredient: IngredientView | None = None
+    """The ingredient that an addition under the search text would add to."""
+    is_found_produce: bool = False
 
 
 class ShelfChange(msgspec.Struct, frozen=True, kw_only=True):
@@ -218,14 +223,22 @@ class Shelves:
         """Previews the shelf with these kinds added and removed, without changing anything."""
         stocked = await self.stocked(caller, bar_ref, intent)
         _refuse_unusable(stocked.value, add, remove)
+        own = None
         if find:
             kept = (one for alike in stocked.value.kinds.values() for one in alike)
             aliases = await self._backend.queries.aliases(stocked.value.bar.id)
+            matcher = await asyncio.to_thread(
+                ShelfMatcher, stocked.value.folded_names.values(), aliases
+            )
+            own = matcher.find(find, is_bottled=False)
             find = NameMatcher(kept, aliases).own_name(find)
         garnishes = self._garnishes or GarnishCache(self._backend)
         read_garnish = await garnishes.reader(stocked.value.bar.id)
         # Each preview takes a few milliseconds, which must not delay orders.
         outlook = await asyncio.to_thread(_outlook, stocked.value, add, remove, find, read_garnish)
+        outlook = msgspec.structs.replace(
+            outlook, found_ingredient=own, is_found_produce=is_produce(find)
+        )
         return At(outlook, stocked.index)
 
     async def change_with_ids(

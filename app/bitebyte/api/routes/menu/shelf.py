@@ -231,6 +231,7 @@ class ShelfAnswer(TypedDict):
     most drinks. `found` lists the ids of the kinds that match `find`, best first.
     `found_uncertain`: `find` may instead name a different product, such as a hard seltzer or a
     flavoured gin. `found_bottle` is the id of its kind if `find` is a bottle's own name.
+    Adding `find` would add to `found_ingredient`. `found_produce`: it is a food without a label.
     `hidden_drink_count` is the number of active drinks that allergy filters hide until `unchecked`
     and `unchecked_garnishes` are declared."""
 
@@ -243,6 +244,8 @@ class ShelfAnswer(TypedDict):
     found: list[str]
     found_uncertain: bool
     found_bottle: str | None
+    found_ingredient: NotRequired[str | None]
+    found_produce: NotRequired[bool]
     recipe: ClassicRecipeAnswer | None
     questions: list[ShelfQuestionAnswer]
 
@@ -297,7 +300,8 @@ async def update_shelf(
     bar: BarRef, body: ShelfRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ShelfChangeAnswer]:
     """Owners only. A new kind becomes an ingredient with its typical strength, untracked without
-    `track`. Not atomic, but safe to repeat. 409 `barcode_taken`."""
+    `track`. Not atomic, but safe to repeat. 409 `barcode_taken`. To restock, use
+    `POST /bars/{bar}/shelf/additions`."""
     barcodes = dict[str, list[str]]()
     for one in body.scanned or ():
         barcodes.setdefault(one.id, []).extend(one.barcodes)
@@ -384,6 +388,8 @@ def _shelf_answer(outlook: ShelfOutlook, language: Language) -> ShelfAnswer:
         "found": [kind.name for kind in outlook.found],
         "found_uncertain": outlook.is_found_uncertain,
         "found_bottle": None if outlook.found_bottle is None else outlook.found_bottle.name,
+        "found_ingredient": outlook.found_ingredient and outlook.found_ingredient.ingredient.name,
+        "found_produce": outlook.is_found_produce,
         "recipe": None,
         "questions": [
             {

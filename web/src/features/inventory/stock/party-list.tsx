@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { receiveDelivery, reverseDelivery, updateIngredient } from "~/client/sdk.gen";
-import type { PartyBoughtAnswer, PartyItemAnswer, PartyPurchaseAnswer } from "~/client/types.gen";
+import type { DeliveryAnswer, PartyBoughtAnswer, PartyItemAnswer, PartyPurchaseAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Check } from "~/components/staff/form";
 import { List, ListRow } from "~/components/staff/list";
@@ -15,7 +15,9 @@ import { partyPlanKey, type PartyPlan } from "~/lib/party-plan";
 import { describeError } from "~/lib/problem";
 import { formatQuantity } from "~/lib/quantity";
 import { useIsOwner } from "~/lib/session";
+import { describeChange } from "~/lib/shelf-additions";
 import { guardTaps } from "~/lib/tap-guard";
+import { additionOf } from "./delivered";
 import { useIce } from "./ice";
 import { ShareList } from "./share-list";
 import { ToMake } from "./shopping-view";
@@ -87,8 +89,8 @@ export function PartyList({ bar, plan }: { bar: string; plan: PartyPlan }) {
   );
 }
 
-/** Receives an item as a delivery, or reverses that. Both can be repeated safely. */
-async function toggle(bar: string, item: Item): Promise<void> {
+/** Receives an item as a delivery, or reverses that. Both can be repeated safely. Returns what a tick has added. */
+async function toggle(bar: string, item: Item): Promise<string> {
   const { ingredient_id, quantity } = item;
   // Reversing a delivery does not mark an untracked ingredient as out again.
   if ("delivery_id" in item && !item.is_tracked)
@@ -101,12 +103,18 @@ async function toggle(bar: string, item: Item): Promise<void> {
           headers: { "Idempotency-Key": item.idempotency_key },
           body: { lines: [{ ingredient_id, amount: quantity.amount, unit: quantity.unit }] },
         });
-  await unwrap<unknown>(call);
+  const result = await unwrap<unknown>(call);
   const garnishIds = "restocked_ids" in item ? item.restocked_ids : [];
   await Promise.all(
     garnishIds.map((id) => unwrap(updateIngredient({ path: { ingredient_id: id }, body: { is_out: false } }))),
   );
   recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
+  if ("delivery_id" in item) return "";
+  // The purchase is saved even if its level cannot be loaded.
+  return additionOf(bar, result as DeliveryAnswer, [ingredient_id]).then(
+    ({ items }) => items.map(describeChange).join(),
+    () => "",
+  );
 }
 
 function Purchase({ bar, item }: { bar: string; item: Item }) {
@@ -125,7 +133,7 @@ function Purchase({ bar, item }: { bar: string; item: Item }) {
       disabled={change.isPending || (isBought && !isOwner)}
       onChange={() => change.mutate(item)}
     >
-      {nameToBuy(item)} <Hint>{describeAmount(item)}</Hint>
+      {nameToBuy(item)} <Hint>{[describeAmount(item), isBought && change.data].filter(Boolean).join(" · ")}</Hint>
       {describeRefill(item) !== "" && <Hint>{describeRefill(item)}</Hint>}
     </Check>
   );

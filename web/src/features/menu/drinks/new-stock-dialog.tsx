@@ -1,50 +1,76 @@
 import { t } from "@lingui/core/macro";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { correctStockLevel, updateIngredient } from "~/client/sdk.gen";
+import { declareContents, getShelf, listStockLevels } from "~/client/sdk.gen";
+import type { DeclarationRequest, ShelfItemRequest, UncheckedAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
-import { Select } from "~/components/field";
-import { Form } from "~/components/staff/form";
-import { Hint } from "~/components/staff/section";
-import { ErrorState, Skeleton } from "~/components/states";
+import { Field, Select } from "~/components/field";
+import { FieldGroup, FieldRow, Form } from "~/components/staff/form";
+import { LabelQuestion } from "~/components/staff/label-question";
+import { Hint, Loaded } from "~/components/staff/section";
 import { unwrap } from "~/lib/api";
-import { describePacks, useStockLevels, type Level, type Pack } from "~/lib/stock-levels";
+import { formatQuantity } from "~/lib/quantity";
+import { refreshMenuAndStock, useAddToShelf } from "~/lib/shelf-additions";
+import { describePacks, type Level, type Pack } from "~/lib/stock-levels";
 
 const UNTRACKED = "untracked";
+const PARTS = [0.25, 0.5, 0.75, 1, 2, 3, 4, 6, 12, 24];
+const PIECES = [1, 2, 3, 4, 6, 8, 12, 24, 50, 100];
 
-/** The default packs for unknown ingredients, by base unit. They can be changed on the ingredient's page. */
-const PLAIN_PACKS: Readonly<Record<string, Pack>> = {
-  ul: { unit: "bottle", size_base: 700_000, count: 1 },
-  mg: { unit: "kg", size_base: 1_000_000, count: 1 },
-  mpc: { unit: "piece", size_base: 1_000, count: 6 },
-};
-const BOTTLE = { amount: "1", unit: "bottle", equals: { amount: "700", unit: "ml" } };
-
-function packOf({ pack, available }: Level): Pack {
-  return pack ?? PLAIN_PACKS[available.base_unit]!;
+/** A new ingredient, with the host's answers so far. */
+interface Entry {
+  level: Level;
+  label: UncheckedAnswer | undefined;
+  amount: string;
+  /** Null if it does not come in bottles. */
+  sizeMl: string | null;
+  abv: string;
+  allergens: readonly string[] | null;
 }
 
-function optionsOf(pack: Pack): (readonly [string, string])[] {
-  const amounts = pack.count > 1 ? [1, 2, 3, 4, 6, 8, 12, 24, 50, 100] : [0.25, 0.5, 0.75, 1, 2, 3, 4, 6, 12];
+async function loadEntries(bar: string, ids: readonly string[]): Promise<Entry[]> {
+  const latest = { path: { bar }, query: { consistency: "linearizable" } } as const;
+  const [levels, shelf] = await Promise.all([unwrap(listStockLevels(latest)), unwrap(getShelf(latest))]);
+  return levels.items
+    .filter((level) => ids.includes(level.ingredient_id))
+    .map((level) => {
+      const pack = level.suggested_pack;
+      const label = shelf.unchecked.find((item) => item.ingredient_id === level.ingredient_id);
+      const isFresh = label?.has_label === false;
+      const permille = label?.abv_permille ?? (isFresh ? 0 : null);
+      return {
+        level,
+        label,
+        amount: "",
+        sizeMl: pack?.unit === "bottle" ? String(pack.size_base / 1000) : null,
+        abv: permille === null ? "" : String(permille / 10),
+        allergens: isFresh ? label.typical_allergens : null,
+      };
+    });
+}
+
+function optionsOf(pack: Pack | null | undefined): (readonly [string, string])[] {
+  const isDivisible = pack?.count === 1 && ["bottle", "kg", "whole"].includes(pack.unit);
   return [
     ["", t`Choose…`],
-    ...amounts.map((packs) => [String(packs), describePacks(packs, pack)] as const),
+    ...(pack
+      ? (isDivisible ? PARTS : PIECES).map((packs) => [String(packs), describePacks(packs, pack)] as const)
+      : []),
     ["0", t`None yet: the drink is sold out`],
     [UNTRACKED, t`Not tracked`],
   ];
 }
 
-/** Setting a level starts tracking, with the usual alert level. Safe to repeat. */
-async function startTracking(level: Level, packs: string): Promise<void> {
-  const path = { ingredient_id: level.ingredient_id };
-  if (level.pack === null) {
-    const { unit } = packOf(level);
-    await unwrap(
-      updateIngredient({ path, body: { pack: { unit }, ...(unit === "bottle" && { conversions: [BOTTLE] }) } }),
-    );
-  }
-  await unwrap(correctStockLevel({ path, body: { packs } }));
+function itemOf({ level, amount, sizeMl }: Entry): ShelfItemRequest {
+  return { ingredient_id: level.ingredient_id, amount, size_ml: sizeMl === null ? null : Number(sizeMl) };
+}
+
+async function saveLabel({ label, abv, allergens }: Entry): Promise<void> {
+  if (label === undefined || (abv === "" && allergens === null)) return;
+  const permille = Math.round(Number(abv) * 10) || Number(Number(abv) > 0); // A trace of alcohol is not 0.
+  const body = { abv_permille: abv === "" ? null : permille, allergens } as DeclarationRequest;
+  await unwrap(declareContents({ path: { ingredient_id: label.ingredient_id }, body }));
 }
 
 interface NewStockDialogProps {
@@ -53,46 +79,96 @@ interface NewStockDialogProps {
   onClose(): void;
 }
 
-/** Asks how much there is of a drink's new ingredients. A guess would invent a bottle, or sell the drink out. */
+/** Asks everything about a drink's new ingredients at once: the amount and, except for fresh produce, the label. */
 export function NewStockDialog({ bar, ingredientIds, onClose }: NewStockDialogProps) {
-  const queryClient = useQueryClient();
-  const [amounts, setAmounts] = useState<Readonly<Record<string, string>>>({});
-  const { data, error, refetch } = useStockLevels(bar);
-  const levels = data?.filter(({ ingredient_id: id }) => ingredientIds.includes(id)) ?? [];
-  const amountOf = ({ ingredient_id: id }: Level) => amounts[id] ?? "";
-  const save = useMutation({
-    mutationFn: async () => {
-      for (const level of levels) if (amountOf(level) !== UNTRACKED) await startTracking(level, amountOf(level));
-    },
-    onSuccess: onClose,
-    onSettled: () => queryClient.invalidateQueries({ queryKey: ["stock", bar] }),
+  const query = useQuery({
+    queryKey: ["new-stock", bar, ingredientIds],
+    queryFn: () => loadEntries(bar, ingredientIds),
   });
   return (
     <Dialog title={t`How much do you have?`} onClose={onClose}>
-      {levels.length > 0 ? (
-        <Form
-          submit={t`Start tracking`}
-          status={save}
-          isDisabled={levels.some((level) => amountOf(level) === "")}
-          actions={<Button look="quiet" onClick={onClose}>{t`Not now`}</Button>}
-          onSubmit={() => save.mutate()}
-        >
-          <Hint>{t`These ingredients are new. Track them to get a warning before they run out.`}</Hint>
-          {levels.map((level) => (
-            <Select
-              key={level.ingredient_id}
-              label={level.name}
-              value={amountOf(level)}
-              options={optionsOf(packOf(level))}
-              onChange={(packs) => setAmounts({ ...amounts, [level.ingredient_id]: packs })}
-            />
-          ))}
-        </Form>
-      ) : error === null ? (
-        <Skeleton rows={2} label={t`Loading menu and stock`} />
-      ) : (
-        <ErrorState error={error} onRetry={() => void refetch()} />
-      )}
+      <Loaded query={query} label={t`Loading menu and stock`}>
+        {(loaded) => <NewStockForm {...{ bar, loaded, onClose }} />}
+      </Loaded>
     </Dialog>
+  );
+}
+
+function NewStockForm({ bar, loaded, onClose }: { bar: string; loaded: Entry[]; onClose(): void }) {
+  const queryClient = useQueryClient();
+  const [entries, setEntries] = useState(loaded);
+  const add = useAddToShelf(bar);
+  const save = useMutation({
+    mutationFn: async () => {
+      await Promise.all(entries.map(saveLabel));
+      const items = entries.filter(({ amount }) => amount !== UNTRACKED).map(itemOf);
+      await (items.length > 0 ? add.mutateAsync({ items, mode: "counted" }) : refreshMenuAndStock(queryClient));
+    },
+    onSuccess: onClose,
+  });
+  return (
+    <Form
+      isPinned
+      submit={t`Save`}
+      status={save}
+      isDisabled={entries.some(({ amount }) => amount === "")}
+      actions={<Button look="quiet" onClick={onClose}>{t`Not now`}</Button>}
+      onSubmit={() => save.mutate()}
+    >
+      <Hint>{t`These ingredients are new. Track them to get a warning before they run out.`}</Hint>
+      {entries.map((entry, place) => (
+        <EntryFields
+          key={entry.level.ingredient_id}
+          entry={entry}
+          onChange={(edits) => setEntries(entries.with(place, { ...entry, ...edits }))}
+        />
+      ))}
+    </Form>
+  );
+}
+
+function EntryFields({ entry, onChange }: { entry: Entry; onChange(edits: Partial<Entry>): void }) {
+  const { name, suggested_pack: pack, available } = entry.level;
+  const hasLabel = entry.label?.has_label === true;
+  const one = formatQuantity({ amount: "1", unit: "whole" });
+  const size = formatQuantity({ amount: String((pack?.size_base ?? 0) / 1000), unit: available.unit });
+  return (
+    <FieldGroup legend={name}>
+      <FieldRow>
+        <Select
+          label={t`Amount`}
+          value={entry.amount}
+          options={optionsOf(pack)}
+          onChange={(amount) => onChange({ amount })}
+        />
+        {entry.sizeMl !== null && entry.amount !== UNTRACKED && (
+          <Field
+            label={t`Bottle size (ml)`}
+            type="number"
+            required
+            min={1}
+            max={100_000}
+            step="any"
+            value={entry.sizeMl}
+            onChange={(event) => onChange({ sizeMl: event.currentTarget.value })}
+          />
+        )}
+        {hasLabel && (
+          <Field
+            label={t`ABV (%)`}
+            type="number"
+            min={0}
+            max={100}
+            step="any"
+            value={entry.abv}
+            onChange={(event) => onChange({ abv: event.currentTarget.value })}
+          />
+        )}
+      </FieldRow>
+      {pack?.unit === "whole" && <Hint>{t`Assumed: ${one} = ${size}`}</Hint>}
+      {hasLabel && (
+        <LabelQuestion name={name} value={entry.allergens} onChange={(allergens) => onChange({ allergens })} />
+      )}
+    </FieldGroup>
   );
 }

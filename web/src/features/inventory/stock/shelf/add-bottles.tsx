@@ -1,4 +1,4 @@
-import { plural, t } from "@lingui/core/macro";
+import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import type { BottleListAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
@@ -6,15 +6,20 @@ import { Dialog } from "~/components/dialog";
 import { Field, TextArea } from "~/components/field";
 import { TableScreen } from "~/components/imports/table-screen";
 import { FieldGroup, Form } from "~/components/staff/form";
+import { LabelQuestion } from "~/components/staff/label-question";
+import { Hint } from "~/components/staff/section";
 import { Notice, Skeleton } from "~/components/states";
 import type { Correctable } from "~/lib/imports/corrections";
 import { isBlocked, mappingOf, NOTHING_STATED, type Mapping, type Stated } from "~/lib/imports/mapping";
 import { ApiProblem, describeError } from "~/lib/problem";
-import { useReadList, useSaveShelf, useShelf } from "./api";
+import { useAddToShelf, type Addition } from "~/lib/shelf-additions";
+import { AddedItems } from "../added-items";
+import { useReadList, useShelf } from "./api";
 import { BottleFields, listChoices, requestOf, type NewBottle } from "./bottle-fields";
 import type { Kind } from "./groups";
 import { ListRemarks } from "./list-remarks";
 import { ListedBottles } from "./listed-bottles";
+import type { Additions } from "./use-additions";
 
 interface AddBottlesProps {
   bar: string;
@@ -24,14 +29,14 @@ interface AddBottlesProps {
   /** The kind that the host has already chosen for that name. */
   kind?: string;
   barcode?: string | undefined;
-  onAdded(names: readonly string[], createdIds: readonly string[]): void;
+  additions: Additions;
   onClose(): void;
 }
 
 /** Adds bottles under their own names, and asks only about those that BiteByte does not know. */
 export function AddBottles({ name, kind, ...props }: AddBottlesProps) {
   return (
-    <Dialog title={name === undefined ? t`Add a list` : t`Add a bottle`} onClose={props.onClose}>
+    <Dialog title={name === undefined ? t`Add a list` : t`Add to shelf`} onClose={props.onClose}>
       {name === undefined ? <BottleList {...props} /> : <OneBottle {...props} name={name} kind={kind} />}
     </Dialog>
   );
@@ -39,52 +44,55 @@ export function AddBottles({ name, kind, ...props }: AddBottlesProps) {
 
 type Props = Omit<AddBottlesProps, "name" | "kind">;
 
-function useAddBottles({ bar, barcode, onAdded, onClose }: Props) {
-  const save = useSaveShelf(bar);
+function useAddBottles({ bar, barcode, additions }: Props, onAdded?: () => void) {
+  const save = useAddToShelf(bar);
   const errorAt = (name: string, field: string) => {
-    const place = save.variables?.change.bottles?.findIndex((bottle) => bottle.name === name);
-    return save.error instanceof ApiProblem ? save.error.messageAt(`/bottles/${place}/${field}`) : undefined;
+    const place = save.variables?.items.findIndex((item) => item.name === name);
+    return save.error instanceof ApiProblem ? save.error.messageAt(`/items/${place}/${field}`) : undefined;
   };
-  const onSubmit = (bottles: NewBottle[]) =>
-    save.mutate(
-      { change: { bottles: bottles.map(requestOf) }, barcode },
-      {
-        onSuccess: ({ created }) => {
-          onAdded(
-            bottles.map(({ name }) => name),
-            created,
-          );
-          onClose();
-        },
-      },
-    );
+  const onSuccess = (addition: Addition) => {
+    additions.record(addition, barcode);
+    onAdded?.();
+  };
+  const onSubmit = (bottles: NewBottle[], mode: "bought" | "counted" = "bought") =>
+    save.mutate({ items: bottles.map(requestOf), mode }, { onSuccess });
   return { status: save, errorAt, onSubmit };
 }
 
 function OneBottle({ name, kind, ...props }: Props & { name: string; kind: string | undefined }) {
   const { data, isPending } = useShelf(props.bar, name);
-  const { status, errorAt, onSubmit } = useAddBottles(props);
+  const { status, errorAt, onSubmit } = useAddBottles(props, props.onClose);
   const [edits, setEdits] = useState<Partial<NewBottle>>({});
   if (isPending) return <Skeleton rows={2} label={t`Loading menu and stock`} />;
-  const choice = kind ?? (data?.found_uncertain ? null : data?.found_bottle) ?? "";
-  const bottle = { name, choice, abv: "", packs: "", sizeMl: null, ...edits };
+  const target = data?.found_ingredient;
+  const isKnown = Boolean(target || data?.found_produce);
+  const choice = isKnown ? "" : (kind ?? (data?.found_uncertain ? null : data?.found_bottle) ?? "");
+  const bottle: NewBottle = { name, choice, abv: "", packs: isKnown ? "1" : "", sizeMl: null, isKnown, ...edits };
   return (
     <Form
       isPinned
-      submit={plural(1, { one: "Add # bottle", other: "Add # bottles" })}
+      submit={t`Add`}
       status={status}
-      isDisabled={bottle.choice === ""}
+      isDisabled={!isKnown && bottle.choice === ""}
       onSubmit={() => onSubmit([bottle])}
     >
       <FieldGroup legend={name}>
+        {target && <Hint>{t`Already on your shelf: ${{ names: target }}`}</Hint>}
         <BottleFields
           requiresAbv
           bottle={bottle}
           kinds={props.kinds}
-          choices={[["", t`Choose…`], ...listChoices(props.kinds)]}
+          choices={isKnown ? [] : [["", t`Choose…`], ...listChoices(props.kinds)]}
           errorAt={(field) => errorAt(name, field)}
           onChange={(changed) => setEdits({ ...edits, ...changed })}
         />
+        {!isKnown && (
+          <LabelQuestion
+            name={name}
+            value={bottle.allergens ?? null}
+            onChange={(allergens) => setEdits({ ...edits, allergens })}
+          />
+        )}
       </FieldGroup>
     </Form>
   );
@@ -114,6 +122,14 @@ function BottleList(props: Props) {
     adding.status.reset();
   };
 
+  const added = adding.status.data;
+  if (added !== undefined) {
+    const onUndone = () => {
+      props.additions.forget(added);
+      adding.status.reset();
+    };
+    return <AddedItems addition={added} onUndone={onUndone} onDone={props.onClose} />;
+  }
   if (read.variables === undefined || (shown === null && mapping === null))
     return (
       <Form
@@ -147,12 +163,7 @@ function BottleList(props: Props) {
         {shown && (
           <ListRemarks list={shown} table={table} onConfirm={(row) => readAs(list, stated, [...confirm, row])} />
         )}
-        <ListedBottles
-          {...adding}
-          kinds={props.kinds}
-          listed={shown?.bottles.filter(({ tracked }) => !tracked) ?? []}
-          isOutdated={read.isPending}
-        />
+        <ListedBottles {...adding} kinds={props.kinds} listed={shown?.bottles ?? []} isOutdated={read.isPending} />
         <Button disabled={adding.status.isPending} onClick={startOver}>
           {list instanceof File ? t`Choose another file` : t`Edit`}
         </Button>

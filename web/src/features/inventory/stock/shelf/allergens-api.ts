@@ -3,7 +3,7 @@ import { createIngredient, declareContents, removeIngredient } from "~/client/sd
 import type { DeclarationRequest, IngredientRequest, ShelfAnswer, UncheckedAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import { recordLogIndex } from "~/lib/bar-news";
-import { refreshMenuAndStock } from "./api";
+import { refreshMenuAndStock } from "~/lib/shelf-additions";
 
 /** A garnish with a `newUnit` is not an ingredient yet, so its name stands in for an id. */
 export type Unchecked = UncheckedAnswer & { newUnit?: string };

@@ -1,5 +1,5 @@
 import { t } from "@lingui/core/macro";
-import { keepPreviousData, useMutation, useQuery, useQueryClient, type QueryClient } from "@tanstack/react-query";
+import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import {
   addClassics,
   declareContents,
@@ -17,9 +17,9 @@ import { statedQuery, type Stated } from "~/lib/imports/mapping";
 import { unwrap } from "~/lib/api";
 import { matchLanguage, useLanguage } from "~/lib/language";
 import { ApiProblem, describeError } from "~/lib/problem";
-import { useRecipeUnit } from "~/lib/recipe-unit";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { useIsOwner } from "~/lib/session";
+import { refreshMenuAndStock, useHabits } from "~/lib/shelf-additions";
 import { useStockLevels } from "~/lib/stock-levels";
 
 /** Loads the library, matched against the bar's stock, for an owner. The previous result stays visible while it loads. */
@@ -34,13 +34,6 @@ export function useShelf(bar: string, find = "") {
     // Searches are not cached, because every keystroke would add an entry.
     ...(find !== "" && { gcTime: 0 }),
   });
-}
-
-/** Returns a function that gives the language and unit for new ingredients and recipes. */
-function useHabits() {
-  const unit = useRecipeUnit();
-  const language = matchLanguage([useLanguage()]);
-  return () => ({ language, volume_unit: unit === "oz" ? "oz" : "ml" }) as const;
 }
 
 export function useClassicRecipe(bar: string, id: string) {
@@ -130,16 +123,13 @@ export async function addBarcode(ingredient_id: string, barcode: string): Promis
   );
 }
 
-/** Saves a change to the shelf. `barcode` goes to the first bottle that it creates. */
+/** Saves a change to the shelf. */
 export function useSaveShelf(bar: string) {
   const queryClient = useQueryClient();
   const habits = useHabits();
   return useMutation({
-    mutationFn: async ({ change, barcode }: { change: ShelfRequest; barcode?: string | undefined }) => {
-      const saved = await unwrap(updateShelf({ path: { bar }, body: { ...change, ...habits() } }));
-      if (barcode !== undefined && saved.created[0] !== undefined) await addBarcode(saved.created[0], barcode);
-      return saved;
-    },
+    mutationFn: ({ change }: { change: ShelfRequest }) =>
+      unwrap(updateShelf({ path: { bar }, body: { ...change, ...habits() } })),
     onSettled: () => refreshMenuAndStock(queryClient),
   });
 }
@@ -166,13 +156,4 @@ export function describeFailure(error: unknown, drinks: readonly ClassicRequest[
       if (message !== undefined) return t`The price “${price ?? ""}” ${message}.`;
     }
   return describeError(error);
-}
-
-/** Refetches the queries that depend on ingredients or drinks. */
-export function refreshMenuAndStock(queryClient: QueryClient): Promise<unknown> {
-  return Promise.all(
-    ["menu", "stock", "drinks", "recipes", "bar", "any-brand"].map((queryKey) =>
-      queryClient.invalidateQueries({ queryKey: [queryKey] }),
-    ),
-  );
 }

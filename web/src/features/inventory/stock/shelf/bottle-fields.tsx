@@ -1,5 +1,5 @@
 import { t } from "@lingui/core/macro";
-import type { BottleRequest } from "~/client/types.gen";
+import type { ShelfItemRequest } from "~/client/types.gen";
 import { Field, Select } from "~/components/field";
 import { FieldRow } from "~/components/staff/form";
 import { sortByName } from "~/lib/formats";
@@ -14,7 +14,10 @@ export interface NewBottle {
   abv: string;
   packs: string;
   sizeMl: number | null;
-  isAmountUnknown?: boolean;
+  unit?: ShelfItemRequest["unit"];
+  allergens?: readonly string[] | null;
+  /** Whether only the amount is needed, because the bar has it already or it is fresh produce. */
+  isKnown?: boolean;
 }
 
 function otherKinds(): [Kind["group"], string][] {
@@ -31,18 +34,18 @@ export function listChoices(kinds: readonly Kind[]): (readonly [string, string])
   return [...otherKinds(), ...sortByName(kinds).map(({ id, name }) => [id, name] as const)];
 }
 
-export function requestOf({ name, choice, abv, packs, sizeMl, isAmountUnknown }: NewBottle): BottleRequest {
+export function requestOf({ name, choice, abv, packs, sizeMl, unit, allergens }: NewBottle): ShelfItemRequest {
   const group = otherKinds().find(([other]) => other === choice)?.[0];
   const permille = Math.round(Number(abv) * 10) || Number(Number(abv) > 0); // A trace of alcohol is not 0.
+  const amount = packs.trim().replace(",", ".") || null;
   return {
     name,
     ...(group === undefined ? { kind: choice || null } : { group }),
     abv_permille: abv === "" ? null : permille,
-    packs: packs.trim().replace(",", ".") || null,
-    size_ml: sizeMl,
-    // A node of an earlier release refuses these fields, so they are sent only if needed.
-    ...((choice === "" || abv === "") && { allow_unknown: true }),
-    ...(isAmountUnknown && { amount_unknown: true }),
+    allergens: (allergens ?? null) as NonNullable<ShelfItemRequest["allergens"]> | null,
+    amount,
+    unit: unit === "unknown" && amount !== null ? null : (unit ?? null),
+    size_ml: unit === "ml" ? null : sizeMl,
   };
 }
 
@@ -62,13 +65,15 @@ export function BottleFields({ bottle, kinds, choices, isShared, requiresAbv, er
   const isWanted = bottle.choice !== LEFT_OUT;
   return (
     <FieldRow>
-      <Select
-        label={t`Counts as`}
-        value={bottle.choice}
-        options={choices}
-        onChange={(choice) => onChange({ choice })}
-      />
-      {isWanted && (
+      {choices.length > 0 && (
+        <Select
+          label={t`Counts as`}
+          value={bottle.choice}
+          options={choices}
+          onChange={(choice) => onChange({ choice })}
+        />
+      )}
+      {isWanted && !bottle.isKnown && (
         <Field
           label={t`ABV (%)`}
           type="number"
@@ -83,11 +88,11 @@ export function BottleFields({ bottle, kinds, choices, isShared, requiresAbv, er
       )}
       {isWanted && !isShared && (pack !== null || bottle.sizeMl !== null) && (
         <Field
-          label={t`How many`}
+          label={bottle.unit === "ml" || bottle.unit === "g" ? `${t`Amount`} (${bottle.unit})` : t`How many`}
           inputMode="decimal"
-          placeholder={bottle.isAmountUnknown ? t`Not tracked` : String(pack?.count ?? 1)}
+          placeholder={bottle.unit === "unknown" ? "" : String(pack?.count ?? 1)}
           value={bottle.packs}
-          error={errorAt?.("packs")}
+          error={errorAt?.("amount")}
           onChange={(event) => onChange({ packs: event.currentTarget.value })}
         />
       )}

@@ -13,7 +13,8 @@ import { unwrap } from "~/lib/api";
 import { sortByName } from "~/lib/formats";
 import { useStockLevels } from "~/lib/stock-levels";
 import type { Ingredient } from "../api";
-import { refreshMenuAndStock, useShelf } from "./api";
+import { refreshMenuAndStock } from "~/lib/shelf-additions";
+import { useShelf } from "./api";
 import styles from "./shelf.module.css";
 
 type Change = SetIngredientKindData["body"];

@@ -5,9 +5,6 @@ import { DoubtsList } from "~/components/imports/doubts-list";
 import { FaultsList } from "~/components/imports/faults-list";
 import { Hint } from "~/components/staff/section";
 import { Notice } from "~/components/states";
-import { joinNames } from "~/lib/lists";
-
-const NAMED_MAX = 8;
 
 /** Shows the lines of a list that will not be added, and how the list was read. */
 export function ListRemarks({
@@ -19,14 +16,10 @@ export function ListRemarks({
   table: Correctable | undefined;
   onConfirm(row: number): void;
 }) {
-  const { bottles, notes, doubts = [] } = list; // A node of an earlier release sends no doubts.
+  const { notes, doubts = [] } = list; // A node of an earlier release sends no doubts.
   // A pasted line can hold several bottles, so the row alone does not identify one.
   const errors = list.errors.filter(
     ({ row, message }) => !doubts.some((doubt) => doubt.row === row && message.startsWith(doubt.name)),
-  );
-  const names = joinNames(
-    bottles.flatMap(({ name, tracked }) => (tracked ? [name] : [])),
-    NAMED_MAX,
   );
   return (
     <>
@@ -37,7 +30,6 @@ export function ListRemarks({
           <FaultsList caption={t`Rows with errors`} faults={errors} table={table} testId="import-errors" />
         </>
       )}
-      {names !== "" && <Hint>{t`Already on your shelf: ${names}`}</Hint>}
       {notes.map((note) => (
         <Hint key={note}>{note}</Hint>
       ))}

@@ -5,7 +5,18 @@ import { ListedBottles } from "./listed-bottles";
 
 test("unknown bottles are added as they are, or with one answer that spares a listed ABV", () => {
   const onSubmit = vi.fn<(bottles: NewBottle[]) => void>();
-  const unknown = { row: 1, kind: null, packs: null, size_ml: null, tracked: false, amount_unknown: false };
+  const unknown = {
+    row: 1,
+    kind: null,
+    packs: null,
+    size_ml: null,
+    tracked: false,
+    amount_unknown: false,
+    amount: null,
+    unit: null,
+    adds_to: null,
+    produce: false,
+  };
   const view = render(
     <ListedBottles
       listed={[
@@ -20,12 +31,10 @@ test("unknown bottles are added as they are, or with one answer that spares a li
     />,
   );
   const submit = () => {
-    fireEvent.click(view.getByRole("button", { name: "Add 2 bottles" }));
+    fireEvent.click(view.getByRole("button", { name: "Add 2 items" }));
     return onSubmit.mock.lastCall?.[0].map(requestOf);
   };
-  expect(submit()).toMatchObject(
-    [null, 380].map((abv_permille) => ({ kind: null, abv_permille, allow_unknown: true })),
-  );
+  expect(submit()).toMatchObject([null, 380].map((abv_permille) => ({ kind: null, abv_permille })));
   fireEvent.change(view.getByLabelText("Counts as"), { target: { value: "liqueurs" } });
   fireEvent.change(view.getByLabelText("ABV (%)"), { target: { value: "30" } });
   expect(submit()).toMatchObject([300, 380].map((abv_permille) => ({ group: "liqueurs", abv_permille })));

@@ -1,12 +1,14 @@
 import { plural, t } from "@lingui/core/macro";
 import { useState } from "react";
 import type { ListedBottleAnswer } from "~/client/types.gen";
+import { Chip, Chips } from "~/components/chips";
 import imports from "~/components/imports/imports.module.css";
 import { FieldGroup, Form } from "~/components/staff/form";
 import { List, ListRow } from "~/components/staff/list";
 import { Hint } from "~/components/staff/section";
 import { describeAlcohol } from "~/lib/label";
 import { joinNames } from "~/lib/lists";
+import { formatQuantity } from "~/lib/quantity";
 import { BottleFields, LEFT_OUT, listChoices, requestOf, type NewBottle } from "./bottle-fields";
 import type { Kind } from "./groups";
 
@@ -21,16 +23,25 @@ interface ListedBottlesProps {
   /** Whether `listed` does not reflect the latest choices for the table. */
   isOutdated: boolean;
   errorAt(name: string, field: string): string | undefined;
-  onSubmit(bottles: NewBottle[]): void;
+  onSubmit(bottles: NewBottle[], mode: "bought" | "counted"): void;
 }
 
-const isUnknown = ({ kind, abv_permille: permille }: ListedBottleAnswer) => kind === null || permille === null;
+const isKnown = ({ adds_to: target, produce }: ListedBottleAnswer) => target !== null || produce;
+const isUnknown = (row: ListedBottleAnswer) => !isKnown(row) && (row.kind === null || row.abv_permille === null);
 
 /** A shared answer never replaces an ABV that the list gives. */
 function bottleOf(listed: ListedBottleAnswer, shared: Partial<NewBottle> = {}): NewBottle {
-  const { name, kind, abv_permille: permille, packs, size_ml: sizeMl, amount_unknown: isAmountUnknown } = listed;
+  const { name, kind, abv_permille: permille, amount, size_ml: sizeMl, unit } = listed;
   const abv = permille === null ? (shared.abv ?? "") : String(permille / 10);
-  return { name, choice: shared.choice ?? kind ?? "", abv, packs: packs ?? "", sizeMl, isAmountUnknown };
+  return {
+    name,
+    choice: shared.choice ?? kind ?? "",
+    abv,
+    packs: amount ?? "",
+    sizeMl,
+    unit,
+    isKnown: isKnown(listed),
+  };
 }
 
 function withEdits(all: Edits, key: string | null, edits: Partial<NewBottle>): Edits {
@@ -42,6 +53,7 @@ export function ListedBottles({ listed, kinds, status, isOutdated, errorAt, onSu
   const [byKind, setByKind] = useState<Edits>(new Map());
   const [byName, setByName] = useState<Edits>(new Map());
   const [opened, setOpened] = useState<string | null>(null);
+  const [isCount, setIsCount] = useState(false);
   if (listed.length === 0) return null;
   const choices = [["", t`Decide later`] as const, [LEFT_OUT, t`Leave out`] as const, ...listChoices(kinds)];
   const nameChoice = (choice: string | null) => (choice ? choices.find(([id]) => id === choice)?.[1] : t`Unknown kind`);
@@ -66,11 +78,14 @@ export function ListedBottles({ listed, kinds, status, isOutdated, errorAt, onSu
       </FieldGroup>
     );
   };
-  const showBottle = (bottle: NewBottle) => {
-    const { name, choice, packs, sizeMl, isAmountUnknown } = bottle;
+  const showBottle = (bottle: NewBottle, place: number) => {
+    const { name, choice, packs, sizeMl, unit } = bottle;
+    const target = choice !== LEFT_OUT && listed[place]?.adds_to;
     const permille = requestOf(bottle).abv_permille ?? null;
-    const facts = [nameChoice(choice), permille !== null && describeAlcohol(permille), sizeMl && `${sizeMl} ml`];
-    const count = packs ? `× ${packs}` : isAmountUnknown && t`Not tracked`;
+    const about = [(choice || !bottle.isKnown) && nameChoice(choice), permille !== null && describeAlcohol(permille)];
+    const facts = [...(target ? [t`Already on your shelf: ${{ names: target }}`] : about), sizeMl && `${sizeMl} ml`];
+    const isMeasured = unit && !["unknown", "bottle"].includes(unit);
+    const count = packs && (isMeasured ? formatQuantity({ amount: packs.replace(",", "."), unit }) : `× ${packs}`);
     return (
       <ListRow
         key={name}
@@ -79,7 +94,7 @@ export function ListedBottles({ listed, kinds, status, isOutdated, errorAt, onSu
         end={choice !== LEFT_OUT && <span className="number">{count}</span>}
         target={{ onAction: () => setOpened(opened === name ? null : name) }}
       >
-        {(opened === name || errorAt(name, "abv_permille") || errorAt(name, "packs")) && (
+        {(opened === name || errorAt(name, "abv_permille") || errorAt(name, "amount")) && (
           <BottleFields
             {...{ bottle, kinds, choices }}
             errorAt={(field) => errorAt(name, field)}
@@ -92,11 +107,31 @@ export function ListedBottles({ listed, kinds, status, isOutdated, errorAt, onSu
   return (
     <Form
       isPinned
-      submit={plural(wanted.length, { one: "Add # bottle", other: "Add # bottles" })}
+      submit={isCount ? t`Update stock levels` : plural(wanted.length, { one: "Add # item", other: "Add # items" })}
       status={status}
       isDisabled={wanted.length === 0 || isOutdated}
-      onSubmit={() => onSubmit(wanted)}
+      onSubmit={() => onSubmit(wanted, isCount ? "counted" : "bought")}
     >
+      {listed.some((row) => row.adds_to !== null) && (
+        <Chips legend={t`What is this list?`}>
+          <Chip
+            type="radio"
+            name="mode"
+            label={t`What I bought`}
+            hint={t`Adds to your stock`}
+            checked={!isCount}
+            onChange={() => setIsCount(false)}
+          />
+          <Chip
+            type="radio"
+            name="mode"
+            label={t`Everything I have`}
+            hint={t`Replaces the amounts of these items`}
+            checked={isCount}
+            onChange={() => setIsCount(true)}
+          />
+        </Chips>
+      )}
       {unknown.length > 0 && (
         <div className={imports.question}>
           <h3>{t`Bottles to check (${unknown.length})`}</h3>

@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { Button } from "~/components/button";
 import { FilterBar } from "~/components/staff/filter-bar";
-import { foldedWords } from "~/lib/fold";
+import { matchesSearch } from "~/lib/fold";
 import type { Level } from "~/lib/stock-levels";
 import { AddBottles } from "./add-bottles";
 import { useFoundKinds } from "./api";
@@ -14,28 +14,22 @@ import { ShelfScan } from "./shelf-scan";
 import styles from "./shelf.module.css";
 import type { Additions } from "./use-additions";
 
-/** Whether each word of the search text starts a word of the name. */
-export function isNameFound(name: string, sought: string): boolean {
-  const [words, typed] = [foldedWords(name), foldedWords(sought)];
-  return typed.length > 0 && typed.every((start) => words.some((word) => word.startsWith(start)));
-}
-
 interface ShelfKindsProps {
   bar: string;
   kinds: readonly Kind[];
   levels: readonly Level[];
   additions: Additions;
   onChoose(kind: Kind, ownName?: string, barcode?: string): void;
-  onOpen(ingredientId: string): void;
 }
 
 /** The library's kinds as bottles that fill when tapped. Only a search or "Show all" moves them. */
-export default function ShelfKinds({ bar, kinds, levels, additions, onChoose, onOpen }: ShelfKindsProps) {
+export default function ShelfKinds({ bar, kinds, levels, additions, onChoose }: ShelfKindsProps) {
   const [sought, setSought] = useState("");
   const [showsAll, setShowsAll] = useState(false);
   const { found, isUncertain, ownName, isDoubtful } = useFoundKinds(bar, sought);
   const [adding, setAdding] = useState<{ name?: string; kind?: string; barcode?: string } | null>(null);
   const typedName = sought.trim();
+  const addMore = (ingredientId: string) => additions.add({ ingredient_id: ingredientId });
   const offer = (kind: Kind) => {
     const { id, name, group } = kind;
     const isBrand = ownName(id) !== undefined || isDoubtful;
@@ -51,7 +45,6 @@ export default function ShelfKinds({ bar, kinds, levels, additions, onChoose, on
         drawing={{ name, kind: id, group, fill }}
         mark={isThere ? "check" : "plus"}
         aria-label={level === undefined ? t`Add to shelf: ${{ names: name }}` : undefined}
-        aria-haspopup={level && "dialog"}
         aria-busy={isPending}
         onClick={() => (isDoubtful ? setAdding({ name: typedName, kind: id }) : onChoose(kind, ownName(id)))}
       >
@@ -61,17 +54,17 @@ export default function ShelfKinds({ bar, kinds, levels, additions, onChoose, on
   };
   // The search for kinds does not know the names that the host has given to bottles.
   const ownBottles = levels.filter(
-    ({ name, library_kind: kind }) => isNameFound(name, sought) && !found?.includes(kind ?? ""),
+    ({ name, library_kind: kind }) => matchesSearch(name, sought) && !found?.includes(kind ?? ""),
   );
   return (
     <>
       <FilterBar>
         <KindSearch value={sought} onChange={setSought} />
-        <ShelfScan {...{ bar, kinds, onChoose, onOpen }} onDoubt={setAdding} />
+        <ShelfScan {...{ bar, kinds, onChoose }} onKnown={addMore} onDoubt={setAdding} />
         <Button aria-haspopup="dialog" onClick={() => setAdding({})}>{t`Add a list`}</Button>
       </FilterBar>
       {adding !== null && (
-        <AddBottles bar={bar} kinds={kinds} {...adding} onAdded={additions.record} onClose={() => setAdding(null)} />
+        <AddBottles bar={bar} kinds={kinds} {...adding} additions={additions} onClose={() => setAdding(null)} />
       )}
       {isUncertain && <UncertainMatch />}
       {found === null ? (
@@ -103,8 +96,8 @@ export default function ShelfKinds({ bar, kinds, levels, additions, onChoose, on
                 <Bottle
                   key={level.ingredient_id}
                   drawing={drawingOf(level)}
-                  aria-haspopup="dialog"
-                  onClick={() => onOpen(level.ingredient_id)}
+                  mark="plus"
+                  onClick={() => addMore(level.ingredient_id)}
                 >
                   <small>{describeFill(level)}</small>
                 </Bottle>
@@ -117,7 +110,7 @@ export default function ShelfKinds({ bar, kinds, levels, additions, onChoose, on
           <Button
             aria-haspopup="dialog"
             onClick={() => setAdding({ name: typedName })}
-          >{t`Add “${typedName}” as a new bottle`}</Button>
+          >{t`Add “${typedName}” to your shelf`}</Button>
         </>
       )}
     </>

@@ -18,11 +18,11 @@ interface ShelfScanProps {
   /** Called for a bottle whose name does not settle what it is. */
   onDoubt(bottle: { name: string; kind: string; barcode: string }): void;
   /** Called if the bar already knows the barcode. */
-  onOpen(ingredientId: string): void;
+  onKnown(ingredientId: string): void;
 }
 
 /** Adds bottles by barcode. The server has no barcode database, so the host identifies each bottle once. */
-export function ShelfScan({ bar, kinds, onChoose, onDoubt, onOpen }: ShelfScanProps) {
+export function ShelfScan({ bar, kinds, onChoose, onDoubt, onKnown }: ShelfScanProps) {
   const [isOpen, setIsOpen] = useState(false);
   const lookUp = useBarcodeHolder(bar);
   const { data: holder, variables: code = "", error } = lookUp;
@@ -44,7 +44,7 @@ export function ShelfScan({ bar, kinds, onChoose, onDoubt, onOpen }: ShelfScanPr
       onSuccess: (known) => {
         if (known === null) return;
         close();
-        onOpen(known.id);
+        onKnown(known.id);
       },
     });
   return (

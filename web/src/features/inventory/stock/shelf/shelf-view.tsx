@@ -2,14 +2,13 @@ import { t } from "@lingui/core/macro";
 import { lazy, Suspense, useState, type ReactNode } from "react";
 import type { ShelfAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
-import { showFailure } from "~/components/staff/failure-toast";
 import { Segments } from "~/components/staff/filter-bar";
 import { FormFooter } from "~/components/staff/form";
 import { Loaded } from "~/components/staff/section";
 import { useIsOwner } from "~/lib/session";
 import { useStockLevels, type Level } from "~/lib/stock-levels";
 import { AddDrinks, unlistedOf } from "./add-drinks";
-import { addBarcode, useShelf } from "./api";
+import { useShelf } from "./api";
 import { Bottles } from "./bottles";
 import { bottleOf, type Kind } from "./groups";
 import { Purchases } from "./purchases";
@@ -66,17 +65,15 @@ function Tabs({
 }: ShelfViewProps & { levels: Level[]; shelf: ShelfAnswer | null }) {
   const [tab, setTab] = useState<Tab>(shelf !== null && levels.length === 0 ? "add" : "bottles");
   const kinds = shelf?.kinds ?? [];
-  const additions = useAdditions(bar, kinds);
+  const additions = useAdditions(bar);
   const { last, undo, pending } = additions;
-  /** Adds a bottle, or opens it if the bar already has it. */
   const choose = (kind: Kind, ownName?: string, barcode?: string) => {
-    const known =
-      ownName === undefined
-        ? (bottleOf(kind, kinds, levels) ?? shelf?.questions.find((asked) => kind.tracked && asked.kind === kind.id))
-        : levels.find(({ name }) => name.toLowerCase() === ownName.toLowerCase());
-    if (known === undefined) return additions.add(kind, ownName, barcode);
-    if (barcode !== undefined) addBarcode(known.ingredient_id, barcode).catch(showFailure);
-    onOpen(known.ingredient_id);
+    if (ownName !== undefined) return additions.add({ kind: kind.id, name: ownName }, barcode);
+    const shown = bottleOf(kind, kinds, levels);
+    // A tracked bottle that may be of this kind needs its ABV first.
+    const unsure = shelf?.questions.find((asked) => kind.tracked && asked.kind === kind.id);
+    if (shown === undefined && unsure !== undefined) return onOpen(unsure.ingredient_id);
+    additions.add({ kind: kind.id, ingredient_id: shown?.ingredient_id ?? null }, barcode);
   };
   const tabs: [Tab, string][] = [
     ["bottles", t`Bottles`],
@@ -105,7 +102,7 @@ function Tabs({
         </>
       )}
       <Suspense>
-        {tab === "add" && <ShelfKinds {...{ bar, kinds, levels, additions, onOpen }} onChoose={choose} />}
+        {tab === "add" && <ShelfKinds {...{ bar, kinds, levels, additions }} onChoose={choose} />}
         {tab === "recipes" && <RecipeBook {...{ bar, shelf, PourSheet, onDone }} />}
       </Suspense>
       {shelf !== null && tab === "purchases" && <Purchases shelf={shelf} onChoose={choose} />}
@@ -114,7 +111,7 @@ function Tabs({
           {/* A toast would cover the next bottle to tap. */}
           <div className={styles.saved}>
             <span role="status">{last?.text ?? t`Tap what you have. Each counts as one full bottle.`}</span>
-            {last !== undefined && last.created.length > 0 && (
+            {last !== undefined && (
               <Button
                 look="quiet"
                 disabled={undo.isPending || pending.length > 0}

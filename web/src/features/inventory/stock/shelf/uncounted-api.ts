@@ -2,7 +2,7 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { listIngredients, updateIngredient } from "~/client/sdk.gen";
 import type { IngredientAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
-import { refreshMenuAndStock } from "./api";
+import { refreshMenuAndStock } from "~/lib/shelf-additions";
 
 const PAGE_SIZE = 200;
 const PAGES_MAX = 10; // 2,000 ingredients.
