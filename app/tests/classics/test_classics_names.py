@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from bitebyte.classics.brands import find_kinds, recognise
+from bitebyte.read_models.search_index import search_words
 
 with (Path(__file__).parent / "names.csv").open(encoding="utf-8") as file:
     NAMES = list(csv.DictReader(file))
@@ -27,17 +28,12 @@ def test_no_sample_name_is_matched_to_the_wrong_kind_without_asking() -> None:
 
 def test_matcher_accuracy_equals_the_figures_in_the_manual() -> None:
     """If these figures change, update docs/running-a-bar/shelf.md."""
-    tuned = {row["name"].casefold() for row in NAMES if row["set"] == "tuning"}
-    rows = [row for row in NAMES if row["set"] == "tuning" or row["name"].casefold() not in tuned]
-    held_out = [row for row in rows if row["set"] == "held-out"]
-    print(Counter(outcome(row | {"abv": ""}) for row in held_out), Counter(map(outcome, held_out)))
-    assert Counter((row["set"], outcome(row)) for row in rows) == {
-        ("tuning", "right"): 251,
-        ("tuning", "asked"): 64,
-        ("held-out", "right"): 100,
-        ("held-out", "asked"): 9,
-        ("held-out", "unknown"): 1,
-    }
+    tuning = [row for row in NAMES if row["set"] == "tuning"]
+    seen = [search_words(row["name"]) for row in tuning]
+    held_out = [row for row in NAMES if search_words(row["name"]) not in seen]
+    assert Counter(map(outcome, tuning)) == {"right": 251, "asked": 64}
+    assert Counter(map(outcome, held_out)) == {"right": 60, "asked": 7, "unknown": 1}
+    assert sum(outcome(row | {"abv": ""}) == "right" for row in held_out) == 55
 
 
 @pytest.mark.parametrize(
