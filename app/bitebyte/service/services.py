@@ -160,7 +160,7 @@ class Services:
 
     @cached_property
     def shelf_additions(self) -> ShelfAdditions:
-        return ShelfAdditions(self.bars.backend, self.bars, self.shelves)
+        return ShelfAdditions(self.bars.backend, self.bars, self.shelves, self.stock_levels)
 
     @cached_property
     def party_plans(self) -> PartyPlans:

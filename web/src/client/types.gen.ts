@@ -8438,6 +8438,7 @@ export type ShelfAdditionRequest = {
  * most drinks. `found` lists the ids of the kinds that match `find`, best first.
  * `found_uncertain`: `find` may instead name a different product, such as a hard seltzer or a
  * flavoured gin. `found_bottle` is the id of its kind if `find` is a bottle's own name.
+ * Adding `find` would add to `found_ingredient`. `found_produce`: it is a food without a label.
  * `hidden_drink_count` is the number of active drinks that allergy filters hide until `unchecked`
  * and `unchecked_garnishes` are declared.
  */
@@ -8454,6 +8455,14 @@ export type ShelfAnswer = {
      * Found Bottle
      */
     found_bottle: string | null;
+    /**
+     * Found Ingredient
+     */
+    found_ingredient?: string | null;
+    /**
+     * Found Produce
+     */
+    found_produce?: boolean;
     /**
      * Found Uncertain
      */

@@ -173,10 +173,16 @@ class StockLevels:
             recognised = await recognise_tracked(backend, bar, kept)
             command = msgspec.structs.replace(command, recognised=recognised)
         done = await backend.propose(caller, command)
-        for movement in (await backend.rows([StockMovement.at(command.id)])).values():
+        await self.count_in_metrics([command.id])
+        return done
+
+    async def count_in_metrics(self, movement_ids: list[str]) -> None:
+        """Counts those of the movements that a command has written."""
+        for movement in (
+            await self._backend.rows(list(map(StockMovement.at, movement_ids)))
+        ).values():
             if isinstance(movement, StockMovement):
                 self._metrics.movements.at(movement.kind).inc()
-        return done
 
     async def _read(
         self, caller: Caller, ingredient_id: str, intent: ReadIntent

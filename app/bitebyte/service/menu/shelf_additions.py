@@ -18,6 +18,7 @@ from bitebyte.domain.menu.shelf_additions import AddToShelf, ShelfAddition
 from bitebyte.domain.orders.shelf_undo import UndoShelfAddition
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.recognised_kinds import recognise_all
+from bitebyte.service.inventory.stock_levels import StockLevels
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.preconditions import until_unchanged, watch
@@ -38,6 +39,7 @@ class ShelfAdditions:
     _backend: Backend
     _bars: Bars
     _shelves: Shelves
+    _levels: StockLevels
 
     async def add(
         self,
@@ -76,7 +78,11 @@ class ShelfAdditions:
                 recognised=recognise_all(bar, planner.shelf_afterwards(), {}) if uses_kinds else (),
             )
 
-        return await backend.propose(caller, await asyncio.to_thread(plan))
+        done = await backend.propose(caller, await asyncio.to_thread(plan))
+        if not done.is_replay:
+            movement_ids = [line.movement_id for line in done.value.lines if line.movement_id]
+            await self._levels.count_in_metrics(movement_ids)
+        return done
 
     async def undo(self, caller: Caller, bar_ref: str, idempotency_key: str) -> At[ShelfAddition]:
         """Undoes the addition that was sent with this key."""

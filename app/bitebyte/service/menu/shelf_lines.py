@@ -7,7 +7,7 @@ from typing import Final
 import msgspec
 from msgspec.structs import replace
 
-from bitebyte.classics.brands import abv_by_name, identify
+from bitebyte.classics.brands import abv_by_name, identify, kind_named
 from bitebyte.classics.library import Group, Kind, library
 from bitebyte.classics.menu_file import VolumeUnit
 from bitebyte.classics.packs import BOTTLE, CAN, JUICES, WHOLE, Pack, usual_can, usual_pack
@@ -111,8 +111,14 @@ class ShelfPlanner:
                 raise _invalid(f"{pointer}/kind", allowed)
             return next(iter(self._matcher.of_kind(kind.name)), None) or self._plain(item, kind)
         found = self._matcher.find(item.name, is_bottled=item.is_bottled)
-        if found and (found is self._matcher.named(item.name) or _agrees(item, found)):
+        if found and _agrees(item, found):
             return found
+        if found and found is self._matcher.named(item.name):
+            # A brand's stored ABV may only be the typical one, but `Gin` can be any gin.
+            abv, declared = item.abv_permille or 0, found.contents and found.contents.abv_permille
+            if kind_named(item.name) is None or abv <= (declared or 0):
+                return found
+            return self._target(replace(item, name=f"{item.name} {abv / 10:g}%"), pointer)
         bottle = OwnBottle(
             name=item.name,
             kind=item.kind,
@@ -275,7 +281,9 @@ def _agrees(item: ShelfItem, kept: IngredientView) -> bool:
         abv_by_name(item.name or ""),
     }
     kinds = {item.kind, kind_name_of(kept)}
-    return has_abv and (item.kind is None or len(kinds) == 1 or kinds in map(set, JUICES.items()))
+    return has_abv and (
+        item.kind is None or len(kinds) == 1 or any(map(kinds.issuperset, JUICES.items()))
+    )
 
 
 def _kind_of(kept: IngredientView) -> Kind | None:

@@ -87,6 +87,8 @@ HARMLESS = frozenset(
         "aliases",
         "order_ids",
         "counts_as",
+        "assumed_unit",
+        "ingredient_ids",
         "named_ids",
         "relatives",
         "into_id",

@@ -78,6 +78,8 @@ async def test_shopping_lines_add_to_what_the_bar_has(home: Home) -> None:
     kinds = ("Lime", "Egg white", "Lemon juice", "Cola")
     await home.add(*({"kind": kind} for kind in kinds))
     await home.paste("0 x Tanqueray 1 l\n0 x Espolòn\n2 cans Zirbel 440 ml")
+    found = await home.owner.get(f"{home.path}/shelf?find=espolon")
+    assert found["found_ingredient"] == "Espolòn"
     expected = {
         "Espolon": "Espolòn: 700 ml",
         "Tanqueray gin": "Tanqueray: 1000 ml",
@@ -121,6 +123,7 @@ async def test_a_new_item_shows_its_assumed_size_or_stays_untracked(home: Home) 
 
 
 async def test_produce_is_counted_and_needs_no_label(home: Home) -> None:
+    assert (await home.owner.get(f"{home.path}/shelf?find=cucumber"))["found_produce"]
     await home.paste("1 punnet strawberries\n1 cucumber\n3 lemons\n1 bottle lime juice")
     found = await home.by_name("ingredients")
     for name in ("strawberries", "cucumber"):
@@ -188,3 +191,9 @@ async def test_a_refused_item_adds_nothing(home: Home) -> None:
     for wrong in ({"kind": "Xq"}, {}, {"name": "Cola", "amount": "999999", "size_ml": 100_000}):
         await home.add({"kind": "Gin"}, wrong, status=422)
     assert await home.stock() == {}
+
+
+async def test_a_stronger_bottle_does_not_get_a_weaker_ones_label(home: Home) -> None:
+    for line in ("gin", "Gin, 57%", "Gin, 57%"):
+        await home.paste(line)
+    assert await home.stock() == {"Gin": "700", "Gin 57%": "1400"}
