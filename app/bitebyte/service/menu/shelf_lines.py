@@ -16,6 +16,7 @@ from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails, parse_conversion
+from bitebyte.domain.inventory.level_commands import TrackingDefaults
 from bitebyte.domain.kernel.languages import Language
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
 from bitebyte.domain.kernel.results import FieldError
@@ -204,13 +205,25 @@ class ShelfPlanner:
         if (earlier := self._lines.get(row.id)) and earlier.quantity_base is not None:
             quantity = earlier.quantity_base + (quantity or 0)
             display = display if display.assumed_unit else earlier.display
-        is_trackable = pack is not None and quantity is not None
         self._lines[row.id] = ShelfLine(
             ingredient_id=row.id,
             quantity_base=quantity,
             new=new,
-            defaults=tracking_defaults(kept, pack, self._bar) if pack and is_trackable else None,
+            defaults=self._defaults(kept, pack, quantity)
+            if pack and quantity is not None
+            else None,
             display=display,
+        )
+
+    def _defaults(self, kept: IngredientView, pack: Pack, quantity: int) -> TrackingDefaults:
+        """A food outside the library has no usual purchase, so this one sets its alert level."""
+        defaults, row = tracking_defaults(kept, pack, self._bar), kept.ingredient
+        if row.base_unit == "ul" or _kind_of(kept) or not quantity:
+            return defaults
+        base = quantity // 4
+        amount = format_amount(base, row.unit)
+        return replace(
+            defaults, threshold_base=base, threshold_amount=amount, threshold_unit=row.unit
         )
 
     def _add_byproducts(self, line: ShelfLine) -> None:

@@ -131,6 +131,7 @@ async def test_produce_is_counted_and_needs_no_label(home: Home) -> None:
     assert (found["Lemon juice"]["allergens"], found["Lime juice"]["allergens"]) == ([], None)
     await home.pour(await home.drink("3 slices", "cucumber"))
     assert (await home.stock())["cucumber"] == "0.9"
+    assert (await home.by_name("stock-levels"))["cucumber"]["state"] == "ok"
 
 
 async def test_a_recipes_new_ingredient_is_counted_as_it_is_bought(home: Home) -> None:
