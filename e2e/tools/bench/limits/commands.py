@@ -100,7 +100,7 @@ async def _apply(bar: FullBar, storage: _Storage, command: AnyCommand) -> None:
         on_events=lambda _: None,
         on_fatal=outcome.set_exception,
         on_halt=outcome.set_exception,
-        seen_keys=SeenKeys(),
+        seen_keys=SeenKeys(is_complete=False),  # The storage has earlier commands' keys.
         conf_state=ConfState(voters=(1,)),
         meter=NodeMeter(),
     )
