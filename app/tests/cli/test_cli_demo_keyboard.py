@@ -28,7 +28,8 @@ while os.getppid() == shell:
 def test_keys_are_read_in_the_foreground_and_left_to_the_shell_otherwise(tmp_path: Path) -> None:
     output, program = tmp_path / "output", tmp_path / "program.py"
     program.write_text(PROGRAM)
-    bash = [*AS_CONTROLLING_TERMINAL, "bash", "--norc", "+o", "history"]
+    # With line editing, the shell would leave line mode itself, and hide a missing check.
+    bash = [*AS_CONTROLLING_TERMINAL, "bash", "--norc", "--noediting", "+o", "history"]
     with closing(Terminal(output)) as terminal, subprocess.Popen(bash, **terminal.streams) as shell:
 
         def type_and_expect(keys: str, shown: str) -> None:
