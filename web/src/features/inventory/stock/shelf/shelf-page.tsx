@@ -26,7 +26,8 @@ export function ShelfPage(props: { bar: string; offers: ReactNode; PourSheet: Po
       title={t`Shelf`}
       menu={[
         { label: t`Shopping list`, link: { to: "/work/$bar/shopping", params } },
-        { label: t`New ingredient`, onAction: () => setIsAdding(true) },
+        // Owners have the Add tab, which also finds what the bar already has.
+        !isOwner && { label: t`New ingredient`, onAction: () => setIsAdding(true) },
         { label: t`Stocktake`, link: { to: "/work/$bar/stocktake", params } },
         { label: t`Stock by date`, link: { to: "/work/$bar/past-stock", params } },
         { label: t`Alerts`, link: { to: "/work/$bar/alerts", params } },
