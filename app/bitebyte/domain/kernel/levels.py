@@ -115,6 +115,8 @@ COMMAND_LEVELS: Final = (
         None,
         "The command that changes stock also moves the open orders and replaces empty bottles."
         " Adding or renaming a bottle stores its kind. Unfinished recipe lines. A purge hides only"
-        " its own bar's missing rows.",
+        " its own bar's missing rows. Stored parties, and seats for customers. Tax adjustments for"
+        " custom amounts. Shelf additions with Undo. Email changes without mail. Orders record"
+        " their alerts, the bottles that ran short and a refusal of substitutes.",
     ),
 )
