@@ -72,6 +72,8 @@ _KEY_UNUSED: Final = format_keys(SealingKeys((_KEY,))).decode()
 _KEY_IN_USE: Final = format_keys(SealingKeys((_KEY,), _KEY)).decode()
 _COMMAND_TAG: Final = re.compile(rb"\xa1c[\xa0-\xbf]([a-z_]+)")
 """Matches a command's tag in msgpack: the key `c` followed by a short string."""
+_SUCCESSORS: Final = {"party_member": "party"}
+"""Entity kinds that no command writes once their successor exists. Older samples cover them."""
 
 
 class Kinds(msgspec.Struct, frozen=True):
@@ -137,8 +139,9 @@ def lacking(known: Kinds, stored: Kinds, folder: Path) -> list[str]:
     older sample is exempt, because it may have been superseded."""
     older = takewhile(lambda other: other != folder, sample_folders())
     recorded = {name for other in older for name in read_sample(other).known.commands}
+    superseded = {old for old, new in _SUCCESSORS.items() if new in stored.entities}
     return sorted(
-        (known.entities - stored.entities)
+        (known.entities - stored.entities - superseded)
         | (known.commands - stored.commands - recorded)
         | (known.events - stored.events)
     )
