@@ -18,6 +18,9 @@ class Person:
     group: Group | None = None
     bill: "Bill | None" = None
     leaves_at_ms: int | None = None
+    last_table: str = ""
+    tickets: list["Ticket"] = field(default_factory=list["Ticket"])
+    """The last ten that they ordered from a table."""
 
 
 @dataclass(eq=False)
@@ -26,7 +29,7 @@ class Ticket:
     person: Person | None
     at_ms: int
     table: str
-    bill: "Bill"
+    bill: "Bill | None"
     is_served: bool = False
 
 
@@ -41,6 +44,7 @@ class Bill:
     is_open: bool = True
     has_payment: bool = False
     is_corrected: bool = False
+    first: Ticket | None = None
 
     @property
     def people(self) -> set[Person]:
@@ -61,13 +65,53 @@ class Room:
         return person.group is not None and not is_over
 
     def scan(self, person: Person, table: str) -> None:
-        self.leave(person)
+        own = self._personal_bill(person)
+        self._stand_up(person)
         group = self._group_at(table)
         if not self._members(group):
             group.since_ms = self.now_ms
-        person.group, person.table, person.bill = group, table, None
+        person.group, person.bill = group, None
+        tickets = self._tickets_with(own) if own and own.table != table else []
+        self._seat(person, table)
+        if own:
+            self._bring(person, own, group)
+            self._redirect(tickets, own)
 
     def leave(self, person: Person) -> None:
+        own = self._personal_bill(person)
+        self._stand_up(person)
+        if own:
+            self._bring(person, own, Group(self.now_ms, own))
+
+    def _personal_bill(self, person: Person) -> Bill | None:
+        bill = person.bill
+        if self.is_shared or not (bill and bill.is_open and bill.first):
+            return None
+        return bill if bill.first.person is person and bill.readers == {person} else None
+
+    def _bring(self, person: Person, bill: Bill, group: Group) -> None:
+        if bill.group.bill is bill:
+            bill.group.bill = None
+        person.bill, bill.group, bill.table = bill, group, person.table
+        if bill.has_payment:
+            self._close(group)
+
+    def _seat(self, person: Person, table: str) -> None:
+        for ticket in person.tickets:
+            if not ticket.is_served and ticket.table == person.last_table:
+                ticket.table = table
+        person.table = person.last_table = table
+
+    def _tickets_with(self, bill: Bill) -> list[Ticket]:
+        taken_away = {
+            ticket
+            for person in self.people
+            for ticket in person.tickets
+            if bill.table and bill.table != ticket.table == person.last_table
+        }
+        return [one for one in self.tickets if one.bill is bill and one not in taken_away]
+
+    def _stand_up(self, person: Person) -> None:
         if person.group:
             person.group, person.table, person.bill = None, "", None
 
@@ -78,7 +122,15 @@ class Room:
 
     def order(self, order_id: str, person: Person, drinks: int) -> None:
         if not self.is_seated(person):
-            self.leave(person)
+            self._stand_up(person)
+        if drinks:
+            self._charge(order_id, person, drinks)
+        else:
+            self.tickets.append(Ticket(order_id, person, self.now_ms, person.table, None))
+        if person.table:
+            person.tickets = [*person.tickets, self.tickets[-1]][-10:]
+
+    def _charge(self, order_id: str, person: Person, drinks: int) -> None:
         bill = self._bill_of(person)
         if bill is None or not bill.is_open:
             bill = self._new_bill(person.table, person.group or Group(self.now_ms))
@@ -94,6 +146,7 @@ class Room:
         self.tickets.append(ticket)
         bill.owed += [ticket] * drinks
         bill.ever.add(ticket)
+        bill.first = bill.first or ticket
 
     def open(self, table: str) -> None:
         group = self._group_at(table) if table else Group(self.now_ms)
@@ -121,18 +174,19 @@ class Room:
     def move(self, bill: Bill, table: str) -> None:
         was_welcoming = self.welcoming.get(bill.table) is bill.group and bill.group.bill is bill
         is_walk_up = not bill.table and bill.is_open and not bill.has_payment
-        group = Group(self.now_ms, bill)
+        group, tickets = Group(self.now_ms, bill), self._tickets_with(bill)
         self._walk(bill, bill, group, table)
         bill.group, bill.table = group, table
         self.welcoming.pop(table, None)
         if table and (was_welcoming or is_walk_up):
             self.welcoming[table] = group
-        self._redirect([one for one in self.tickets if one.bill is bill], bill)
+        self._redirect(tickets, bill)
 
     def merge(self, bill: Bill, to: Bill) -> None:
+        tickets = self._tickets_with(bill)
         walkers = self._walk(bill, to, to.group, to.table)
         self._carry(bill, to, bill.owed, walkers)
-        self._redirect([one for one in self.tickets if one.bill is bill], to)
+        self._redirect(tickets, to)
         bill.owed, bill.is_open = [], False
 
     def move_drinks(self, bill: Bill, drinks: list[Ticket], to: Bill | None) -> Bill:
@@ -153,6 +207,7 @@ class Room:
         people.remove(None if None in people else people[0])
         for person in filter(None, people):
             to = self.move_drinks(bill, [one for one in bill.owed if one.person is person], None)
+            bill.readers.discard(person)
             if person.bill is bill:
                 person.bill = to
 
@@ -193,7 +248,8 @@ class Room:
         for person in walkers:
             person.bill = to
             if person.group:
-                person.group, person.table = group, table or person.table
+                person.group = group
+                self._seat(person, table or person.table)
         if left.bill is bill:
             left.bill = to if left is group else None
         if not self._members(left) and not (left.bill and left.bill.is_open):
@@ -204,6 +260,7 @@ class Room:
         bill.is_corrected = True
         to.owed += drinks
         to.ever.update(drinks)
+        to.first = to.first or next(iter(drinks), None)
         sharing = self._members(to.group) if self.is_shared else []
         to.readers |= to.people & {*invited, *sharing}
 

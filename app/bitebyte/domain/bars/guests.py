@@ -27,6 +27,8 @@ class Guest(Entity, frozen=True, array_like=True, gc=False):
     is_blocked: bool = False
     party_id: Annotated[str | None, Since(PARTIES_LEVEL)] = None
     """Empty once the guest has left. None until `billing/party_upgrade.py` has set it."""
+    order_ids: Annotated[tuple[str, ...], Since(PARTIES_LEVEL)] = ()
+    """The latest orders from a table, whose tickets follow the guest (`orders/ticket_moves.py`)."""
 
     @property
     def key(self) -> Key:

@@ -10,8 +10,10 @@ from bitebyte.domain.bars.membership import BarMember, is_member
 from bitebyte.domain.bars.tables import FloorPlan, with_table
 from bitebyte.domain.billing.parties import Party
 from bitebyte.domain.billing.party_seating import add_guest, reads_open_party, remove_guest
+from bitebyte.domain.billing.personal_tabs import bring_tab, personal_tab, reads_personal_tab
 from bitebyte.domain.billing.seating_commands import TakeSeat, check_code
 from bitebyte.domain.billing.tab import TabHolder
+from bitebyte.domain.billing.tab_writer import TabWriter
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import OWN_BUSINESS, ReadSet, handles, merge_reads
@@ -21,8 +23,8 @@ from bitebyte.domain.kernel.view import View, find
 
 
 class LeaveSeat(Command[None], frozen=True, gc=False, tag="leave_seat", kw_only=True):
-    """Ends the actor's visit, if any. Their orders and tabs stay. Refusals: account_not_found,
-    account_required, guest_blocked."""
+    """Ends the actor's visit, if any. Refusals: account_not_found, account_required,
+    guest_blocked."""
 
 
 def take_seat(view: View, command: TakeSeat) -> Applied[Guest]:
@@ -39,12 +41,16 @@ def take_seat(view: View, command: TakeSeat) -> Applied[Guest]:
     plan, table, seating = checked
     at_ms, changes = command.at_ms, Changeset(view, command.id)
     guest = Guest(account.id, plan.bar_id, table.id, table.name, account.display_name, "", at_ms)
+    books = TabWriter(changes, plan.bar_id, command)
+    tab = personal_tab(books)
     if before := find(view, Guest, account.id):
         if account.orders_as_guest(plan.bar_id, at_ms):
             if before.is_blocked:
                 return _blocked()
             if before.table_id == table.id:
                 return accept(before)
+        if before.bar_id == plan.bar_id:
+            guest = replace(guest, order_ids=before.order_ids)
         visit_ms = command.expires_at_ms - at_ms
         if before.bar_id == plan.bar_id and at_ms < before.joined_at_ms + visit_ms:
             guest = replace(
@@ -55,7 +61,10 @@ def take_seat(view: View, command: TakeSeat) -> Applied[Guest]:
     changes.put(replace(account, seat_bar_id=plan.bar_id, seated_until_ms=command.expires_at_ms))
     changes.put(with_table(plan, replace(table, guest_count=table.guest_count + 1)))
     changes.put(seating)
-    return changes.close(add_guest(changes, guest, at_ms))
+    guest = add_guest(changes, guest, at_ms)
+    if tab:
+        bring_tab(books, tab, guest)
+    return changes.close(guest)
 
 
 def leave_seat(view: View, command: LeaveSeat) -> Applied[None]:
@@ -67,7 +76,11 @@ def leave_seat(view: View, command: LeaveSeat) -> Applied[None]:
         if guest := find(view, Guest, account.id):
             if guest.is_blocked:
                 return _blocked()
+            books = TabWriter(changes, guest.bar_id, command)
+            tab = personal_tab(books)
             remove_guest(changes, guest)
+            if tab:
+                bring_tab(books, tab, None)
         changes.put(replace(account, seated_until_ms=command.at_ms))
     return changes.close(None)
 
@@ -91,28 +104,37 @@ def _reads_seat(view: View, command: Command[Any]) -> ReadSet:
         yield [Party.at(guest.party_id)]
 
 
+def _reads_leave_seat(view: View, command: LeaveSeat) -> ReadSet:
+    yield from _reads_seat(view, command)
+    if guest := find(view, Guest, command.actor_id):
+        yield from reads_personal_tab(view, guest.bar_id, guest.id)
+
+
 def _reads_take_seat(view: View, command: TakeSeat) -> ReadSet:
     bar_id = command.bar_id
     return merge_reads(
         iter([[CLUSTER_KEY, FloorPlan.at(bar_id), BarMember.at(bar_id, command.actor_id)]]),
         _reads_seat(view, command),
+        reads_personal_tab(view, bar_id, command.actor_id),
         reads_open_party(view, bar_id, command.table_id, command.at_ms),
     )
 
 
+TAKE_SEAT_HANDLER: Final = handles(
+    TakeSeat,
+    take_seat,
+    reads=_reads_take_seat,
+    area="table",
+    audit="the list of guests says who came",
+    level=PARTIES_LEVEL,
+)
+"""`orders/ticket_moves.py` registers this, because it also changes orders."""
+
 HANDLERS: Final = (
-    handles(
-        TakeSeat,
-        take_seat,
-        reads=_reads_take_seat,
-        area="table",
-        audit="the list of guests says who came",
-        level=PARTIES_LEVEL,
-    ),
     handles(
         LeaveSeat,
         leave_seat,
-        reads=_reads_seat,
+        reads=_reads_leave_seat,
         area="table",
         audit=OWN_BUSINESS,
         level=PARTIES_LEVEL,

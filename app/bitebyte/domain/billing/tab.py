@@ -133,7 +133,7 @@ class Tab(Entity, frozen=True, array_like=True, gc=False):
     party_id: Annotated[str, Since(PARTIES_LEVEL)] = ""
     """Read it with `parties.party_id_of`."""
     outsider_ids: Annotated[tuple[str, ...], Since(PARTIES_LEVEL)] = ()
-    """The customers whose drinks were moved here without them (`tab_access.py`)."""
+    """The customers who may read only their own lines (`tab_access.py`)."""
 
     @property
     def key(self) -> Key:

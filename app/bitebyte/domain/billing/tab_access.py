@@ -1,14 +1,15 @@
 """Decides how much of a tab a customer may read.
 
 Customers read the whole of a tab that they ordered on, moved to or share with their party, and of
-the parts split from it. On any other tab they are *outsiders*, who read only their own lines.
+the parts split from it, until a split by person takes them off it. On any other tab they are
+*outsiders*, who read only their own lines.
 """
 
 from collections.abc import Collection
 
 from msgspec.structs import replace
 
-from bitebyte.domain.billing.tab import Tab, TabLine
+from bitebyte.domain.billing.tab import Tab, TabLine, TabLineKind
 
 
 def reader_ids(tab: Tab) -> set[str]:
@@ -16,11 +17,13 @@ def reader_ids(tab: Tab) -> set[str]:
     if not tab.outsider_ids:
         return set(tab.customer_ids)
     # An order does not rewrite the tab's row, so it cannot take its customer off that list.
-    ordered_here = {
-        line.customer_id
-        for line in tab.lines
-        if line.customer_id == line.actor_id and not line.other_tab_id
-    }
+    # Moving drinks away rewrites the list, so only the orders since then count.
+    ordered_here = set[str]()
+    for line in tab.lines:
+        if line.kind == TabLineKind.MOVED:
+            ordered_here.clear()
+        elif line.customer_id == line.actor_id and not line.other_tab_id:
+            ordered_here.add(line.customer_id)
     return set(tab.customer_ids) - (set(tab.outsider_ids) - ordered_here)
 
 

@@ -237,6 +237,7 @@ def _by_person(books: TabWriter, request: TillRequest, tab: Tab) -> Tab:
     expect(is_possible, "/by", f"needs 2 to {SPLIT_PARTS_MAX} people who owe something")
     # Manual charges belong to no customer, so they stay on the original tab.
     staying_id = "" if "" in people else next(iter(people))
+    with_receipts = {line.customer_id for line in tab.lines if line.paid.total_minor}
     tab = cover_in_turn(books, request, tab, [people.pop(staying_id), *people.values()])
     people = _unpaid_by_person(tab)
     people.pop(staying_id, None)
@@ -247,6 +248,8 @@ def _by_person(books: TabWriter, request: TillRequest, tab: Tab) -> Tab:
         to = _numbered(books, _beside(books, tab), number, count)
         books.hand_over(customer_id, tab.id, to.id)
         tab = _move(books, tab, to, amounts, reader_ids(tab))
+    if has_level(books.changes, PARTIES_LEVEL):
+        tab = with_readers(tab, reader_ids(tab) - (people.keys() - with_receipts))
     return tab
 
 
@@ -298,6 +301,7 @@ def move_amounts(books: TabWriter, tab: Tab, to: Tab, amounts: Mapping[int, Amou
                 raise tab_full()
             books.changes.put(replace(link, tab_ids=(*link.tab_ids, to.id)))
     books.put_tab(with_charges(to, lines))
+    tab = with_readers(tab, reader_ids(tab))  # `reader_ids` ignores the orders before a move.
     return books.corrected(tab, TabLineKind.MOVED, amounts, "", to.id)
 
 

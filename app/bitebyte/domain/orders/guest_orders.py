@@ -1,6 +1,6 @@
 """The table that a guest's order goes to, and the ordering limits for table guests."""
 
-from typing import Any
+from typing import Any, Final
 
 import msgspec
 
@@ -14,6 +14,9 @@ from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.orders.order import Order, OrderLineInput
+
+GUEST_TICKETS_MAX: Final = 10
+"""Bounded because a move reads these orders for each guest. Older ones still follow their tab."""
 
 
 def refuse_guest_order(
@@ -60,6 +63,9 @@ def order_from_table(changes: Changeset, order: Order) -> Order:
     if guest.party_id is None:
         upgrade_guest(changes, guest.id, order.placed_at_ms)
         guest = require(changes, Guest, guest.id)
+    if guest.party_id:
+        order_ids = (*guest.order_ids, order.id)[-GUEST_TICKETS_MAX:]
+        guest = msgspec.structs.replace(guest, order_ids=order_ids)
     _count(changes, guest, order, 1)
     return msgspec.structs.replace(order, table_name=guest.table_name)
 

@@ -11,6 +11,7 @@ from bitebyte.domain.billing.customer_seats import LeaveSeat
 from bitebyte.domain.billing.manual_charges import CorrectTab
 from bitebyte.domain.billing.seating_commands import SendGuestAway
 from bitebyte.domain.billing.tab import SPLIT_PARTS_MAX
+from bitebyte.domain.billing.tab_access import reader_ids
 from bitebyte.domain.billing.tab_commands import OpenTab, RequestBill
 from bitebyte.domain.kernel.entity import Tombstone
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
@@ -223,3 +224,55 @@ def test_customer_scans_again_if_an_earlier_bars_purge_deleted_their_seat() -> N
     scene.accepted(scene.seat_command(scene.guest_id, "5"))
     scene.move_tab(1, "6")
     assert scene.served(scene.guest_id) == ("5", 2)
+
+
+@pytest.mark.parametrize("is_shared", [True, False])
+def test_splitting_by_person_undoes_the_access_that_a_merge_gave(is_shared: bool) -> None:
+    scene = PartyScene(is_shared=is_shared)
+    ada, ben = scene.scan("4"), scene.scan("5")
+    scene.drink(730, by=ada)
+    scene.drink(730, by=ben)
+    scene.move_lines(1, 2)
+    scene.drink(730, by=ada)
+    scene.split(0, 2)
+    assert [reader_ids(tab) for tab in scene.tabs[1:]] == [{ben}, {ada}]
+
+
+def test_guest_keeps_the_receipt_for_their_drinks_after_a_split_by_person() -> None:
+    scene = TwoGuests()
+    scene.pay(amount_minor=100)
+    scene.split(0)
+    assert reader_ids(scene.tabs[0]) == {scene.ada, scene.ben}
+
+
+@pytest.mark.parametrize("is_shared", [True, False])
+def test_paid_and_free_tickets_follow_their_guest(is_shared: bool) -> None:
+    scene = PartyScene(is_shared=is_shared)
+    ada = scene.scan("4")
+    paid = scene.drink(730, by=ada)
+    scene.pay()
+    orders = [paid, scene.drink(0, by=ada), scene.drink(730, by=ada)]
+    scene.move_tab(2, "6")
+    assert [scene.get_order(order.id).table_name for order in orders] == ["6", "6", "6"]
+
+
+def test_personal_tab_follows_a_customer_from_seat_to_seat() -> None:
+    scene = PartyScene(is_shared=False)
+    orders = [scene.drink(730)]
+    for table in "45":
+        scene.accepted(scene.seat_command(scene.guest_id, table))
+        orders.append(scene.drink(730))
+        assert [tab.table_name for tab in scene.tabs] == [table]
+    scene.accept(LeaveSeat, actor_id=scene.guest_id)
+    orders.append(scene.drink(730))
+    assert [(tab.table_name, tab.balance_minor) for tab in scene.tabs] == [("", 4 * 730)]
+    assert [scene.get_order(order.id).table_name for order in orders] == ["5", "5", "5", ""]
+
+
+def test_ticket_stays_with_a_customer_who_has_left_a_shared_tab() -> None:
+    scene = TwoGuests()
+    scene.accepted(scene.seat_command(scene.guest_id, "4"))
+    order = scene.drink(730)
+    scene.accepted(scene.seat_command(scene.guest_id, "5"))
+    scene.move_tab(1, "6")
+    assert scene.get_order(order.id).table_name == "5"

@@ -61,6 +61,7 @@ class Evening:
         self.room.people += self.customers
         self.tables = ["1", "2"]
         self.product_id = scene.product(price_minor=PRICE_MINOR)
+        self.water_id = scene.product(name="Water", price_minor=0)
         scene.accept(LimitGuests, line_quantity_max=2, guest_quantity_max=1000)
 
     def run(self) -> None:
@@ -68,11 +69,13 @@ class Evening:
         earlier = [self.arrive] * 4 + [self.clear, self.pay_part]
         self._take(earlier + [self.order] * 2, self.random.randrange(12))
         self.scene.upgrade()
+        for person in self.room.people:
+            person.tickets = []  # Release 6 did not record them.
         guests = [self.arrive, self.order] * 4 + [self.scan, self.sit, self.sit, self.leave]
         moves = [self.move, self.merge, self.move_drink] * 2 + [self.halve, self.split_by_person]
         ends = [self.pay, self.pay_part, self.comp, self.reject, self.serve, self.clear, self.wait]
         staff = [self.open, self.open, self.ring, self.reserve, self.ask_for_bill, self.join_drink]
-        self._take([*guests, *moves, *ends, *staff], STEPS)
+        self._take([*guests, self.order_water, *moves, *ends, *staff], STEPS)
         rows = self.scene.state.rows.values()
         assert {
             (x.bar_id, x.id, one) for x in rows if isinstance(x, Party) for one in x.guest_ids
@@ -130,6 +133,10 @@ class Evening:
         person, count = person or self.random.choice(self.room.people), self.random.randint(1, 2)
         order = self.scene.order((self.product_id, count), actor_id=person.id)
         self.room.order(order.id, person, count)
+
+    def order_water(self) -> None:
+        person = self.random.choice(self.room.people)
+        self.room.order(self.scene.order((self.water_id, 1), actor_id=person.id).id, person, 0)
 
     def sit(self, person: Person | None = None, table: str = "") -> None:
         person, table = person or self.random.choice(self.customers), table or self._table()
