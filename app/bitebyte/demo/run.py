@@ -156,6 +156,7 @@ class _Demo:
             self._threads_stopping.set()
             if self._keyboard is not None:
                 self._keyboard.restore()
+        self._screen.show(())
         self._screen.say("All nodes have stopped.")
 
     def _stop(self) -> None:

@@ -44,7 +44,7 @@ class Screen:
         self._out.flush()
 
     def show(self, lines: Sequence[StatusLine]) -> None:
-        """Replaces the status lines. Their number and order must stay the same."""
+        """Replaces the status lines."""
         self._erase_status()
         if self._can_redraw:
             self._shown = tuple(lines)
@@ -67,4 +67,11 @@ class Screen:
             self._drawn_count = len(self._shown)
             # A line that wrapped would take two rows, and the next redraw would miss one.
             width = max(20, self._columns() - 1)
-            self._out.writelines(f"{line.text[:width]}\n" for line in self._shown)
+            self._out.writelines(f"{_fit(line.text, width)}\n" for line in self._shown)
+
+
+def _fit(text: str, width: int) -> str:
+    """Drops whole fields from the end, because part of a pid would name another process."""
+    while len(text) > width and "  " in text:
+        text = text.rpartition("  ")[0]
+    return text[:width]

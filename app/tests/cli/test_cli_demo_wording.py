@@ -158,3 +158,10 @@ def test_a_demo_in_the_background_does_not_move_the_cursor() -> None:
     for _ in range(2):
         screen.show([StatusLine(text="node-1", gist="node-1")])
     assert out.getvalue() == "node-1\n"
+
+
+def test_a_narrow_terminal_never_shows_part_of_a_pid() -> None:
+    out = io.StringIO()
+    screen = Screen(out, is_terminal=True, columns=lambda: 25)
+    screen.show(lines("node-1  leader  pid 4242", "node-2  follower  pid 4243"))
+    assert out.getvalue() == "node-1  leader  pid 4242\nnode-2  follower\n"
