@@ -12,7 +12,7 @@ const WORDS: Readonly<Record<string, () => string>> = {
   batch_limit_reached: () => t`There are too many batch recipes, ingredients or nested levels.`,
   database_unavailable: () => t`The system has a storage problem. Nothing was changed. Try again in a moment.`,
   disposition_required: () => t`This order is in progress. Choose whether its ingredients were wasted or not used.`,
-  email_taken: () => t`An account with this email already exists. Sign in instead.`,
+  email_taken: () => t`An account with this email already exists.`,
   forbidden: () => t`Only staff can do this.`,
   guest_blocked: () => t`You can no longer order here. Please ask at the bar.`,
   guest_elsewhere: () => t`You’re a guest at a different bar. Sign in to order here.`,
