@@ -10,11 +10,10 @@ from msgspec.structs import replace
 
 from bitebyte.domain.bars.guests import PARTIES_LEVEL, Guest
 from bitebyte.domain.billing.customer_seats import TAKE_SEAT_HANDLER
-from bitebyte.domain.billing.personal_tabs import reads_personal_tab
 from bitebyte.domain.billing.seating_commands import TakeSeat
 from bitebyte.domain.billing.tab import OrderTabs, Tab, TabHolder, TabLineKind
 from bitebyte.domain.billing.tab_commands import MOVING_HANDLERS, ChangeTab, MoveTabLines, SplitTab
-from bitebyte.domain.billing.tab_storage import find_tab
+from bitebyte.domain.billing.tab_storage import find_tab, reads_tabs
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.handlers import HandlerSpec, ReadSet, merge_reads
@@ -70,7 +69,9 @@ def _reads_tab_orders(view: View, command: _Move) -> ReadSet:
     """The handlers of the tab commands load these rows themselves."""
     if not isinstance(command, TakeSeat):
         return
-    yield from reads_personal_tab(view, command.bar_id, command.actor_id)
+    holder = TabHolder(command.bar_id, command.actor_id)
+    yield [holder.key]
+    yield from reads_tabs(view, {find_or(view, holder).tab_id} - {""})
     if (tab := _source_tab(view, command)) and tab.is_open:
         order_ids = {line.order_id for line in tab.lines} - {""}
         orders = (kind.at(order_id) for order_id in order_ids for kind in (Order, OrderTabs))
