@@ -4,9 +4,11 @@ from collections.abc import Iterable
 from typing import Final
 
 from bitebyte.domain.accounts.account import Account
+from bitebyte.domain.bars.guests import Guest
 from bitebyte.domain.billing.tab import OrderTabs, Tab
 from bitebyte.domain.billing.tab_summary import TabSummary
 from bitebyte.domain.orders.order import Order
+from bitebyte.domain.orders.status import OPEN, OrderStatus
 from bitebyte.service.kernel.backend import Backend
 
 _MERGES_MAX: Final = 16
@@ -43,6 +45,23 @@ async def legacy_tab_labels(backend: Backend, orders: Iterable[Order]) -> dict[s
         if shown:
             labels[order_id] = " → ".join(filter(None, (label(tab, order) for tab in shown)))
     return labels
+
+
+async def unconverted_tickets(backend: Backend, orders: Iterable[Order]) -> list[Order]:
+    """Returns the open orders whose tab was seated or merged before the upgrade, and has not moved
+    since. Their own `table_name` may be out of date."""
+    by_id = {order.id: order for order in orders if OrderStatus(order.status).phase in OPEN}
+    keys = {Guest.at(order.customer_id) for order in by_id.values() if order.table_name}
+    guests = (await backend.rows(keys)).values()
+    recorded = {order_id for row in guests if isinstance(row, Guest) for order_id in row.order_ids}
+    rows = await backend.rows([OrderTabs.at(order_id) for order_id in by_id.keys() - recorded])
+    links = [row for row in rows.values() if isinstance(row, OrderTabs) and not row.moved_to_id]
+    tab_ids = {
+        tab.id
+        for tab in (await backend.rows({Tab.at(link.ticket_tab_id) for link in links})).values()
+        if isinstance(tab, Tab) and not tab.party_id and (tab.table_id or tab.merged_into)
+    }
+    return [by_id[link.order_id] for link in links if link.ticket_tab_id in tab_ids]
 
 
 async def _tab_rows(backend: Backend, tab_ids: set[str]) -> list[Tab | TabSummary]:
