@@ -72,8 +72,11 @@ class Moment:
     alerts: list[tuple[Alert, bool]] = field(default_factory=list[tuple[Alert, bool]])
     """Each alert, and whether the order is known to have caused it."""
     corrections: list[Correction] = field(default_factory=list[Correction])
-    receipts: list[tuple[Receipt, int]] = field(default_factory=list[tuple[Receipt, int]])
-    """Each payment or refund, and the part of it that was for this order."""
+    receipts: list[tuple[Receipt, int | None]] = field(
+        default_factory=list[tuple[Receipt, int | None]]
+    )
+    """Each payment or refund, and the part of it that was for this order. The part is None if
+    the amount was for no particular drinks, and only spread over several orders for tax."""
 
     @property
     def actor_ids(self) -> set[str]:
@@ -113,9 +116,11 @@ def timeline_of(
         for at_ms, correction in _corrections(tab, charges[tab.id]):
             at(at_ms).corrections.append(correction)
     for receipt in sorted(receipts, key=lambda receipt: receipt.number):
-        own = (line for line in receipt.lines if line.number in charges.get(receipt.tab_id, ()))
+        own = [line for line in receipt.lines if line.number in charges.get(receipt.tab_id, ())]
         if amount_minor := sum(line.amount.total_minor for line in own):
-            at(receipt.at_ms).receipts.append((receipt, amount_minor))
+            has_others = receipt.amount_minor not in (0, amount_minor)
+            is_spread = has_others and any(line.is_share for line in own)
+            at(receipt.at_ms).receipts.append((receipt, None if is_spread else amount_minor))
     return moments
 
 

@@ -9692,6 +9692,7 @@ export type StoryPaymentAnswer = {
  * StoryReceiptAnswer
  *
  * The part of a receipt that was for this order, without the tip. A refund is negative.
+ * `is_for_tab`: the receipt was for no particular drinks, so this is its whole amount.
  */
 export type StoryReceiptAnswer = {
     /**
@@ -9702,6 +9703,10 @@ export type StoryReceiptAnswer = {
      * Amount Minor
      */
     amount_minor: number;
+    /**
+     * Is For Tab
+     */
+    is_for_tab: boolean;
     method: PaymentMethod;
     /**
      * Number

@@ -121,6 +121,16 @@ async def test_story_has_only_its_own_part_of_a_shared_tab(scene: BarScene) -> N
     assert facts(story, "receipts", "method", "amount_minor") == [("card", 900), ("card", -900)]
 
 
+async def test_story_shows_a_custom_amount_as_a_payment_on_the_tab(scene: BarScene) -> None:
+    at = await open_counter(scene)
+    placed, tab = await place(at), await at.drink()
+    await at.pay(tab, amount_minor=500)
+    assert (await story_of(at, placed))["payment"]["amount_minor"] == 900
+    await at.pay(tab, amount_minor=900, lines=[1])
+    story = await story_of(at, placed)
+    assert facts(story, "receipts", "amount_minor", "is_for_tab") == [(500, True), (900, False)]
+
+
 async def test_another_bars_order_is_not_found_through_ones_own_bar(scene: BarScene) -> None:
     placed = await order(scene.customer, scene.bar.slug, scene.bar.gin_and_tonic)
     path = f"/bars/{scene.other_bar.slug}/orders/{placed['id']}/story"

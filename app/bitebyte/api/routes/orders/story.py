@@ -94,11 +94,13 @@ class StoryCorrectionAnswer(StoryActAnswer):
 
 
 class StoryReceiptAnswer(StoryActAnswer):
-    """The part of a receipt that was for this order, without the tip. A refund is negative."""
+    """The part of a receipt that was for this order, without the tip. A refund is negative.
+    `is_for_tab`: the receipt was for no particular drinks, so this is its whole amount."""
 
     number: int
     method: PaymentMethod
     amount_minor: int
+    is_for_tab: bool
 
 
 class StoryMomentAnswer(TypedDict):
@@ -241,10 +243,11 @@ def _correction_answer(story: OrderStory, correction: Correction) -> StoryCorrec
     }
 
 
-def _receipt_answer(story: OrderStory, receipt: Receipt, amount_minor: int) -> StoryReceiptAnswer:
+def _receipt_answer(story: OrderStory, receipt: Receipt, part: int | None) -> StoryReceiptAnswer:
     return {
         **_act_answer(story, receipt.actor_id, receipt.reason),
         "number": receipt.number,
         "method": PaymentMethod(receipt.method),
-        "amount_minor": amount_minor,
+        "amount_minor": receipt.amount_minor if part is None else part,
+        "is_for_tab": part is None,
     }

@@ -72,10 +72,13 @@ export function nameCorrection(correction: StoryCorrectionAnswer, currency: stri
   return [kinds[correction.kind], t`${amount} taken off the tab`].filter(Boolean).join(" · ");
 }
 
-export function nameReceipt({ number, method, amount_minor: minor }: StoryReceiptAnswer, currency: string): string {
+export function nameReceipt(receipt: StoryReceiptAnswer, currency: string): string {
+  const { number, method, amount_minor: minor } = receipt;
   const how = { cash: t`Cash`, card: t`Card`, transfer: t`Transfer`, link: t`Online` }[method];
-  const what = `${minor < 0 ? t`Refunded` : t`Paid`} ${formatMoney(Math.abs(minor), currency)}`;
-  return [what, how, t`Receipt ${number}`].join(" · ");
+  const amount = formatMoney(Math.abs(minor), currency);
+  const forOrder = `${minor < 0 ? t`Refunded` : t`Paid`} ${amount}`;
+  const forTab = minor < 0 ? t`Refunded ${amount} from the tab` : t`Paid ${amount} towards the tab`;
+  return [receipt.is_for_tab ? forTab : forOrder, how, t`Receipt ${number}`].join(" · ");
 }
 
 export function namePayment({ state }: StoryPaymentAnswer): string {
