@@ -49,6 +49,7 @@ export function GuestView({ bar }: { bar: string }) {
             {(all) =>
               all
                 .filter(({ status, payments }) => status !== "merged" || payments.length > 0)
+                .filter((tab) => !tab.is_partial || tab.total_minor !== 0)
                 .map((tab) => <OwnTab key={tab.id} {...{ bar, tab, terms }} />)
             }
           </Paged>

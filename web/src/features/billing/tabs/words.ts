@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 import type { PaymentMethod, TabAnswer, TabLineKind, TaxAnswer } from "~/client/types.gen";
-import { matchesSearch } from "~/lib/fold";
+import { matchesSearch, searchTerms } from "~/lib/fold";
 import { compareNames, localized } from "~/lib/formats";
 import { formatLocale } from "~/lib/language";
 import { joinNames } from "~/lib/lists";
@@ -31,10 +31,20 @@ const askedMs = ({ bill_requested_at: at }: TabAnswer) => (at ? Date.parse(at) :
 // The number is searched separately, so that "table 4" does not find tab 4 at table 5.
 const textsOf = (tab: TabAnswer) => [joinParts(whoseTab(tab), ...tab.guest_names), numberTab(tab.number)];
 
+const numbersIn = (text: string) =>
+  searchTerms(text)
+    .map(Number)
+    .filter((term) => Number.isInteger(term));
+
+/** Searches the name of a tab or table. Numbers must match whole, so that "3" does not find table 13. */
+export function matchesName(name: string, search: string): boolean {
+  return matchesSearch(name, search) && numbersIn(search).every((number) => numbersIn(name).includes(number));
+}
+
 export function findTabs(tabs: TabAnswer[], search: string): TabAnswer[] {
   // Requests for the bill come first, oldest first. Then by name, so that a table's tabs and a split's parts stay together.
   return tabs
-    .filter((tab) => textsOf(tab).some((text) => matchesSearch(text, search)))
+    .filter((tab) => textsOf(tab).some((text) => matchesName(text, search)))
     .toSorted((one, other) => askedMs(one) - askedMs(other) || compareNames(nameTab(one), nameTab(other)));
 }
 

@@ -12,7 +12,7 @@ import { BookingForm, Check, Chips, TextField } from "../parts/fields";
 import { LargeFigure } from "../parts/figures";
 import { LinePicker } from "../parts/line-picker";
 import styles from "../tabs.module.css";
-import { findTabs, nameTab } from "../words";
+import { findTabs, matchesName, nameTab } from "../words";
 
 const PARTS_MAX = 30; // This matches the API's limit.
 
@@ -23,9 +23,13 @@ export interface ChangeProps {
   onChanged(tab: Tab): void;
 }
 
+function useTables(bar: string) {
+  return useQuery({ queryKey: ["tables", bar], queryFn: () => read(bar, listTables) }).data?.items ?? [];
+}
+
 /** Edits a tab's name and table, or creates a tab if `tab` is not given. */
 export function NameForm({ bar, tab, onChanged }: Omit<ChangeProps, "tab"> & { tab?: Tab }) {
-  const tables = useQuery({ queryKey: ["tables", bar], queryFn: () => read(bar, listTables) }).data?.items ?? [];
+  const tables = useTables(bar);
   const [name, setName] = useState(tab?.name ?? "");
   const [tableId, setTableId] = useState(tab?.table_id ?? "");
   const [takesMyOrders, setTakesMyOrders] = useState(tab?.takes_my_orders ?? false);
@@ -103,34 +107,47 @@ export function SplitForm({ bar, tab, onChanged }: ChangeProps) {
   );
 }
 
-/** Moves drinks to another tab. Moving all of them merges the two tabs. */
+/** Lists the tabs that the search finds, with those at the same table as `tab` first. */
+function tabOptions(tab: Tab, others: Tab[], search: string) {
+  const isBeside = (other: Tab) => tab.table_id !== null && other.table_id === tab.table_id;
+  return findTabs(others, search)
+    .toSorted((one, other) => Number(isBeside(other)) - Number(isBeside(one)))
+    .map((other) => [other.id, nameTab(other), formatMoney(other.balance_minor, other.currency)] as const);
+}
+
+/** Moves the tab to another table, or drinks to another tab. Moving all of them merges the two tabs. */
 export function MoveForm({ bar, tab, onChanged }: ChangeProps) {
   const others = (useOpenTabs(bar).data ?? []).filter(({ id }) => id !== tab.id);
+  const tables = useTables(bar).filter(({ id }) => id !== tab.table_id);
   const [to, setTo] = useState("");
   const [search, setSearch] = useState("");
-  const found = findTabs(others, search);
-  const [part, setPart] = useState<"all" | "lines">("all");
+  const [chosen, setPart] = useState<"all" | "lines" | "table">();
+  const part = chosen ?? (others.length > 0 ? "all" : "table");
   const [lines, setLines] = useState<number[]>([]);
-  const body = { to_tab_id: to, lines: part === "all" ? null : lines };
-  const booking = useBooking(
+  const found =
+    part === "table"
+      ? tables.filter(({ name }) => matchesName(name, search)).map(({ id, name }) => [id, name] as const)
+      : tabOptions(tab, others, search);
+  const path = { bar, tab_id: tab.id };
+  const body = { to_tab_id: to, lines: part === "lines" ? lines : null };
+  const booking = useBooking<Tab>(
     bar,
-    (headers) => moveTabLines({ path: { bar, tab_id: tab.id }, headers, body }),
+    (headers) =>
+      part === "table" ? changeTab({ path, body: { table_id: to } }) : moveTabLines({ path, headers, body }),
     onChanged,
   );
-  if (others.length === 0) return <p>{t`There are no other open tabs.`}</p>;
+  if (others.length + tables.length === 0) return <p>{t`There are no other open tabs.`}</p>;
+  const toTable = tables.length > 0 ? [["table", t`Change table`] as const] : [];
   return (
     <BookingForm
       booking={booking}
-      action={part === "all" ? t`Merge tabs` : t`Move drinks`}
-      isReady={found.some(({ id }) => id === to) && body.lines?.length !== 0}
+      action={{ all: t`Merge tabs`, lines: t`Move drinks`, table: t`Move` }[part]}
+      isReady={found.some(([id]) => id === to) && body.lines?.length !== 0}
     >
       <Chips
         label={t`Apply to`}
         value={part}
-        options={[
-          ["all", t`Whole tab`],
-          ["lines", t`By drink`],
-        ]}
+        options={[["all", t`Whole tab`], ["lines", t`By drink`], ...toTable]}
         onChange={setPart}
       />
       {part === "lines" && <LinePicker tab={tab} value={lines} onChange={setLines} />}
@@ -138,14 +155,10 @@ export function MoveForm({ bar, tab, onChanged }: ChangeProps) {
       <div role="presentation" onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}>
         <Search label={t`Name, table or number`} value={search} onChange={setSearch} />
       </div>
-      <Choice
-        legend={t`Move to`}
-        name="to"
-        value={to}
-        options={found.map((one) => [one.id, nameTab(one), formatMoney(one.balance_minor, one.currency)] as const)}
-        onChange={setTo}
-      />
-      {found.length === 0 && <p>{t`No tabs found`}</p>}
+      <div className={styles.destinations}>
+        <Choice legend={t`Move to`} name="to" value={to} options={found} onChange={setTo} />
+      </div>
+      {found.length === 0 && <p>{part === "table" ? t`Table not found.` : t`No tabs found`}</p>}
     </BookingForm>
   );
 }
