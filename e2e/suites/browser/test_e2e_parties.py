@@ -41,6 +41,7 @@ class Floor:
 
     def _check_out(self, guest: Person, table: int, drink: str, name: str = "") -> None:
         page = guest.page
+        expect(page.get_by_test_id("table-name")).to_contain_text(f"Table {table}")
         add_to_order(page, drink)
         page.get_by_role("link", name="View order").click()
         expect(page.get_by_test_id("cart-table")).to_have_text(f"Ordering for Table {table}")
@@ -55,9 +56,10 @@ class Floor:
         self.evening.request(f"POST /tabs/{tab['id']}/payments", payment)
 
     def move_tab(self, number: int, table: int) -> None:
-        sheet = self._action(number, "Name and table")
-        sheet.get_by_role("combobox").select_option(label=f"Table {table}")
-        tap(sheet, "Save")
+        sheet = self._action(number, "Move or merge")
+        tap(sheet, "Change table")
+        sheet.get_by_role("radio", name=f"Table {table}").check()
+        tap(sheet, "Move")
         expect(sheet).to_have_count(0)
 
     def move_to_tab(self, number: int, to: int, drink: str = "") -> None:
@@ -161,6 +163,9 @@ def test_signed_in_customer_leaves_their_table(floor: Floor) -> None:
     guest.screenshot("cart-at-table")
     tap(guest.page, "Leave table")
     expect(guest.page.get_by_test_id("cart-table")).to_have_count(0)
+    while "/tables/" not in guest.page.url:  # Going back to the table's link is not a new scan.
+        guest.page.go_back()
+    guest.page.get_by_role("link", name="View order").click()
     tap(guest.page, "Place order")
     expect(guest.page.get_by_test_id("order-status")).to_be_visible()
     expect(floor.newest_bill(guest, "Gimlet")).not_to_contain_text("Table 4")

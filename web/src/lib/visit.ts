@@ -1,4 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
+import { accountStore } from "~/lib/account-store";
 import type { Allergen } from "~/lib/allergens";
 import { unwrap } from "~/lib/api";
 import { getTableName } from "~/lib/first-calls";
@@ -45,6 +46,15 @@ export function rememberMenu(bar: string): void {
 export function rememberScan(scan: Scan): void {
   writeStored("scan", [Date.now(), scan]);
   lastScan.set(scan);
+}
+
+/** Counts the page's link as a scan once per visit, so that Back or a reload returns nobody to a table that they left. */
+export function scanOnce(scan: Scan): void {
+  const state = history.state as { scannedAtMs?: number } | null;
+  if (accountStore.get() !== null && Date.now() - (state?.scannedAtMs ?? 0) < VISIT_MS) return;
+  rememberScan(scan);
+  // The router wraps `history.replaceState`, and would take the call for a navigation.
+  History.prototype.replaceState.call(history, { ...state, scannedAtMs: Date.now() }, "");
 }
 
 export function forgetScan(): void {

@@ -7,9 +7,10 @@ import type { InCartProps } from "~/features/menu/guest-menu/drink-row";
 import { MenuView } from "~/features/menu/guest-menu/menu-view";
 import type { RequestedChoices } from "~/lib/choices";
 import { useBarLook } from "~/lib/bar-look";
-import { rememberMenu, rememberScan, useTableName } from "~/lib/visit";
+import { rememberMenu, scanOnce, useTableName } from "~/lib/visit";
 import { addToCart, cartOf } from "~/features/orders/ordering/cart";
 import { CartBar } from "~/features/orders/ordering/cart-bar";
+import { useNextTableId } from "~/features/orders/ordering/seating";
 
 /** Shows the drink's quantity in the cart, or a plus icon if it is not in the cart. */
 function InCart({ barId, productId }: InCartProps) {
@@ -29,16 +30,17 @@ function InCart({ barId, productId }: InCartProps) {
 export function MenuRoute() {
   const { bar = "", tableId } = useParams({ strict: false });
   const menu = useMenu(bar);
-  const tableName = useTableName(bar, menu.data?.bar.kind === "venue" ? tableId : undefined);
   useBarLook(menu.data?.bar);
   const barId = menu.data?.bar.id ?? "";
+  const nextTableId = useNextTableId(barId, tableId);
+  const tableName = useTableName(bar, menu.data?.bar.kind === "venue" ? nextTableId : undefined);
   const slug = menu.data?.bar.slug;
   useEffect(() => {
     if (slug === undefined) return undefined;
     rememberMenu(slug);
     if (tableId === undefined) return undefined;
     const scan = () => {
-      if (location.hash !== "#main") rememberScan({ barId, bar: slug, tableId, code: location.hash.slice(1) });
+      if (location.hash !== "#main") scanOnce({ barId, bar: slug, tableId, code: location.hash.slice(1) });
     };
     scan();
     // A new code for the same table changes only the fragment, as the skip link does.

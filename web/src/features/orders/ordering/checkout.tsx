@@ -13,7 +13,8 @@ import { lastScan, useTableName } from "~/lib/visit";
 import { AllergyQuestion, type AllergyWarning } from "./allergy-question";
 import styles from "./cart.module.css";
 import { useFailureToast } from "./failure-toast";
-import { useJoinTable, useLeaveTable, useSeating } from "./seat";
+import { useJoinTable, useLeaveTable } from "./seat";
+import { useSeating } from "./seating";
 
 interface CheckoutProps {
   barId: string;

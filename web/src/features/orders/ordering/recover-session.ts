@@ -2,7 +2,7 @@ import type { GetProfileData, ProfileAnswer } from "~/client/types.gen";
 import { forgetAccount, rememberAccount } from "~/lib/account-store";
 import { fetchFromMember } from "~/lib/member";
 import { rememberMenu, rememberScan } from "~/lib/visit";
-import { rememberSeat } from "./seat";
+import { rememberSeat } from "./seating";
 
 const PROFILE_URL: GetProfileData["url"] = "/api/v1/me";
 /** How long the first render waits for the profile. After that, the site opens signed out until it is reloaded. */

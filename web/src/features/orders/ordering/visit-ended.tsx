@@ -4,7 +4,7 @@ import { ButtonLink } from "~/components/button";
 import { Page } from "~/components/page";
 import { Redirect } from "~/components/redirect";
 import { EmptyState } from "~/components/states";
-import { hasJoinedTable } from "./seat";
+import { hasJoinedTable } from "./seating";
 
 /** Replaces a guest's page once the session has ended. A table guest has no password, so sign-in is only offered. */
 export function VisitEnded() {
