@@ -1,0 +1,32 @@
+import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
+import { act, renderHook, waitFor } from "@testing-library/react";
+import { expect, it, onTestFinished } from "vitest";
+import { accountStore } from "~/lib/account-store";
+import { forgetScan, rememberScan } from "~/lib/visit";
+import { useNextTableId } from "./seating";
+
+it("follows a customer who is moved after scanning the table that they already sat at", async () => {
+  const client = new QueryClient();
+  const seatAt = (table: string | null) =>
+    client.setQueryData(["me", "ada"], { bars: [], seat: table && { bar_id: "bar", table_id: table } });
+  accountStore.set({ id: "ada", email: "ada@example.org", display_name: "Ada", role: "customer" });
+  seatAt(null);
+  const { result, unmount } = renderHook(() => useNextTableId("bar", undefined), {
+    wrapper: ({ children }) => <QueryClientProvider client={client}>{children}</QueryClientProvider>,
+  });
+  onTestFinished(() => {
+    unmount();
+    accountStore.set(null);
+    forgetScan();
+    localStorage.clear();
+  });
+  const scan = (tableId: string) => act(() => rememberScan({ barId: "bar", bar: "bar", tableId, code: "K7PX2M" }));
+
+  seatAt("window");
+  await waitFor(() => expect(result.current).toBe("window"));
+  scan("window");
+  seatAt("terrace");
+  await waitFor(() => expect(result.current).toBe("terrace"));
+  scan("counter");
+  expect(result.current).toBe("counter");
+});
