@@ -18404,6 +18404,12 @@ export type ListReceiptsData = {
     };
     query?: {
         /**
+         * Number
+         *
+         * Filter by the number that a receipt shows.
+         */
+        number?: number | null;
+        /**
          * Consistency
          *
          * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
@@ -23516,6 +23522,12 @@ export type ListTabsData = {
     };
     query?: {
         status?: TabStatus;
+        /**
+         * Number
+         *
+         * Filter by the number that a receipt shows.
+         */
+        number?: number | null;
         /**
          * Consistency
          *

@@ -48,8 +48,12 @@ class TabQueries:
     def __init__(self, pool: asyncpg.Pool) -> None:
         self._pool = pool
 
-    async def tabs(self, bar_id: str, status: str, limit: int, cursor: str | None) -> Page[Tab]:
-        return await self._page(Tab.KIND, bar_id, limit, cursor, "status = $4", status)
+    async def tabs(
+        self, bar_id: str, status: str, limit: int, cursor: str | None, number: int | None = None
+    ) -> Page[Tab]:
+        return await self._page(
+            Tab.KIND, bar_id, limit, cursor, "status = $4", status, number=number
+        )
 
     async def tabs_of_customer(
         self, bar_id: str, customer_id: str, limit: int, cursor: str | None
@@ -57,9 +61,11 @@ class TabQueries:
         """Returns the bar's tabs that the customer may see."""
         return await self._page(Tab.KIND, bar_id, limit, cursor, _OF_CUSTOMER, customer_id)
 
-    async def receipts(self, bar_id: str, limit: int, cursor: str | None) -> Page[Receipt]:
+    async def receipts(
+        self, bar_id: str, limit: int, cursor: str | None, number: int | None = None
+    ) -> Page[Receipt]:
         """Returns the receipts for both payments and refunds."""
-        return await self._page(Receipt.KIND, bar_id, limit, cursor)
+        return await self._page(Receipt.KIND, bar_id, limit, cursor, number=number)
 
     async def reports(self, bar_id: str, limit: int, cursor: str | None) -> Page[TillReport]:
         """Returns the daily reports of closed shifts."""
@@ -85,8 +91,11 @@ class TabQueries:
         limit: int,
         cursor: str | None,
         where: str = "true",
-        *more: str,
+        *more: str | int,
+        number: int | None = None,
     ) -> Page[Any]:
+        if number is not None:
+            where, more = f"{where} AND number = ${4 + len(more)}", (*more, number)
         below = _NUMBER_MAX if cursor is None else decode_cursor(cursor, TimeCursor, kind).at_ms
         rest = f"bar_id = $1 AND number < $2 AND {where} ORDER BY number DESC LIMIT $3"
         rows, line_count = list[Any](), 0

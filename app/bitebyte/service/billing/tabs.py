@@ -169,11 +169,16 @@ class Tabs:
         raise _not_found(kind)
 
     async def page(
-        self, asking: BarRequestContext, status: str, limit: int, cursor: str | None
+        self,
+        asking: BarRequestContext,
+        status: str,
+        limit: int,
+        cursor: str | None,
+        number: int | None = None,
     ) -> At[Seen[Page[Tab]]]:
         bar = await self._as_staff(asking)
         index = await self._backend.settle_flushed(asking.intent)
-        page = await self._backend.queries.tabs.tabs(bar.id, status, limit, cursor)
+        page = await self._backend.queries.tabs.tabs(bar.id, status, limit, cursor, number)
         return At(await self._seen(asking, bar, page, page.items), index)
 
     async def own(
@@ -191,11 +196,11 @@ class Tabs:
         return At(msgspec.structs.replace(seen, it=Page(tabs, page.next_cursor)), index)
 
     async def receipts(
-        self, asking: BarRequestContext, limit: int, cursor: str | None
+        self, asking: BarRequestContext, limit: int, cursor: str | None, number: int | None = None
     ) -> At[Seen[Page[Receipt]]]:
         bar = await self._as_staff(asking)
         index = await self._backend.settle_flushed(asking.intent)
-        page = await self._backend.queries.tabs.receipts(bar.id, limit, cursor)
+        page = await self._backend.queries.tabs.receipts(bar.id, limit, cursor, number)
         return At(await self._seen(asking, bar, page, page.items), index)
 
     async def till(self, asking: BarRequestContext) -> At[Seen[Till]]:

@@ -212,3 +212,13 @@ async def test_a_party_whose_tab_has_moved_shares_no_tab_with_the_next_party(
     strangers = await at.drink(by=await sit_down(http, at.bar.slug, window))
     await at.pay(await at.drink(by=guest))
     assert (await at.drink(by=guest))["id"] not in {moved["id"], strangers["id"]}
+
+
+async def test_receipts_and_settled_tabs_are_found_by_number(scene: BarScene) -> None:
+    at = await open_counter(scene)
+    for _ in range(3):
+        await at.pay(await at.drink())
+    for path in ("/receipts?number=", "/tabs?status=settled&number="):
+        assert [item["number"] for item in (await at.do(f"GET {path}2"))["items"]] == [2]
+        assert (await at.do(f"GET {path}4"))["items"] == []
+        assert await at.refused(f"GET {path}{2**63}") == "validation_failed"

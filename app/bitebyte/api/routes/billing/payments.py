@@ -13,7 +13,16 @@ from bitebyte.api.http.idempotency import RequiredKey
 from bitebyte.api.http.qr_codes import qr_svg
 from bitebyte.api.http.response_types import FileAnswer
 from bitebyte.api.http.routing import Routes
-from bitebyte.api.routes.billing.tabs import AtBar, Count, Lines, Minor, SignedMinor, TabId, Why
+from bitebyte.api.routes.billing.tabs import (
+    AtBar,
+    Count,
+    Lines,
+    Minor,
+    PrintedNumber,
+    SignedMinor,
+    TabId,
+    Why,
+)
 from bitebyte.api.schemas.billing.tabs import ReceiptAnswer, receipt_answer
 from bitebyte.api.schemas.copying import copy_fields
 from bitebyte.api.schemas.fields import Description, Id, Reason, RequestModel
@@ -250,9 +259,11 @@ def _link_answer(link: PaymentLink) -> PaymentLinkAnswer:
 
 
 @router.on("GET /bars/{bar}/receipts", "List receipts", "A page of receipts", 401)
-async def list_receipts(asking: AtBar, page: Paging, services: WithServices) -> At[ReceiptPage]:
+async def list_receipts(
+    asking: AtBar, page: Paging, services: WithServices, number: PrintedNumber = None
+) -> At[ReceiptPage]:
     """Staff only. Covers payments and refunds. Each new receipt emits `receipt.issued`."""
-    found = await services.tabs.receipts(asking, page.limit, page.cursor)
+    found = await services.tabs.receipts(asking, page.limit, page.cursor, number)
     items = [receipt_answer(found.value, one) for one in found.value.it.items]
     return At(ReceiptPage(items=items, next_cursor=found.value.it.next_cursor), found.index)
 

@@ -2,7 +2,7 @@
 
 from typing import Annotated, Literal, Self
 
-from fastapi import Depends, Path
+from fastapi import Depends, Path, Query
 from pydantic import Field, model_validator
 from typing_extensions import TypedDict
 
@@ -40,6 +40,9 @@ async def _asking(bar: BarRef, caller: SignedIn, intent: OwnRead) -> BarRequestC
 
 
 AtBar = Annotated[BarRequestContext, Depends(_asking)]
+PrintedNumber = Annotated[
+    int | None, Query(ge=0, lt=10**15, description="Filter by the number that a receipt shows.")
+]
 TabId = Annotated[Id, Path(description="Id of the tab.")]
 Minor = Annotated[int, Field(ge=0, le=AMOUNT_MINOR_MAX)]
 SignedMinor = Annotated[int, Field(ge=-AMOUNT_MINOR_MAX, le=AMOUNT_MINOR_MAX)]
@@ -128,10 +131,15 @@ def _page(seen: Seen[Page[Tab]]) -> TabPage:
 
 @router.on("GET /bars/{bar}/tabs", "List a bar's tabs", "A page of tabs", 401)
 async def list_tabs(
-    asking: AtBar, page: Paging, services: WithServices, status: TabStatus = TabStatus.OPEN
+    asking: AtBar,
+    page: Paging,
+    services: WithServices,
+    status: TabStatus = TabStatus.OPEN,
+    number: PrintedNumber = None,
 ) -> At[TabPage]:
     """Staff only. The event `tab.changed` signals a change."""
-    return (await services.tabs.page(asking, status.value, page.limit, page.cursor)).to(_page)
+    found = await services.tabs.page(asking, status.value, page.limit, page.cursor, number)
+    return found.to(_page)
 
 
 @router.on("GET /bars/{bar}/my-tabs", "List your tabs at a bar", "A page of tabs", 401)

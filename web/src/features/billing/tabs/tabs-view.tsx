@@ -10,7 +10,7 @@ import { PageHeader } from "~/components/staff/staff-page";
 import { EmptyState, Notice } from "~/components/states";
 import { useOpenTabs, usePages, useTab, useTerms } from "./api";
 import { NameForm } from "./changing/arranging-forms";
-import { Paged } from "./parts/paged";
+import { NumberSearch, Paged } from "./parts/paged";
 import { TabList } from "./tab-list";
 import { TabView, useGoToTab } from "./tab-view";
 import styles from "./tabs.module.css";
@@ -29,6 +29,7 @@ export function TabsView({ bar, tabId }: TabsViewProps) {
   const open = useOpenTabs(bar);
   const [status, setStatus] = useState<"open" | "settled">("open");
   const [search, setSearch] = useState("");
+  const [number, setNumber] = useState<number>();
   const [isOpening, setIsOpening] = useState(false);
   const goToTab = useGoToTab(bar);
   useDocumentTitle(title);
@@ -54,9 +55,10 @@ export function TabsView({ bar, tabId }: TabsViewProps) {
               onChange={setStatus}
             />
             {status === "open" && <Search label={t`Name, table or number`} value={search} onChange={setSearch} />}
+            {status === "settled" && <NumberSearch label={t`Tab number`} value={number} onChange={setNumber} />}
           </FilterBar>
           <div className={styles.rows}>
-            {status === "open" ? <OpenTabs {...{ bar, tabId, search }} /> : <SettledTabs {...{ bar, tabId }} />}
+            {status === "open" ? <OpenTabs {...{ bar, tabId, search }} /> : <SettledTabs {...{ bar, tabId, number }} />}
           </div>
         </div>
         <div className={styles.tabPane}>
@@ -99,11 +101,15 @@ function OpenTabs({ bar, tabId, search }: TabsViewProps & { search: string }) {
   );
 }
 
-function SettledTabs({ bar, tabId }: TabsViewProps) {
-  const query = usePages(bar, "settled", (options) =>
-    listTabs({ ...options, query: { ...options.query, status: "settled" } }),
+function SettledTabs({ bar, tabId, number }: TabsViewProps & { number: number | undefined }) {
+  const query = usePages(bar, `settled${number ?? ""}`, (options) =>
+    listTabs({ ...options, query: { ...options.query, status: "settled", number } }),
   );
-  return <Paged query={query}>{(tabs) => <TabList bar={bar} tabs={tabs} currentId={tabId} />}</Paged>;
+  return (
+    <Paged query={query} number={number}>
+      {(tabs) => <TabList bar={bar} tabs={tabs} currentId={tabId} />}
+    </Paged>
+  );
 }
 
 function SelectedTab({ bar, tabId }: { bar: string; tabId: string }) {

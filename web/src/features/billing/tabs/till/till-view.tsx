@@ -5,7 +5,7 @@ import { getTill, listReceipts, listTillReports } from "~/client/sdk.gen";
 import type { TillReportAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
-import { Segments } from "~/components/staff/filter-bar";
+import { FilterBar, Segments } from "~/components/staff/filter-bar";
 import { List, ListRow } from "~/components/staff/list";
 import { Loaded, Section } from "~/components/staff/section";
 import { StaffPage } from "~/components/staff/staff-page";
@@ -17,7 +17,7 @@ import { useIsOwner } from "~/lib/session";
 import { sumOf } from "../amounts";
 import { read, useOpenTabs, usePages } from "../api";
 import { Figures, Paper } from "../parts/figures";
-import { Paged } from "../parts/paged";
+import { NumberSearch, Paged } from "../parts/paged";
 import { titleOf } from "../paying/receipt";
 import { ReceiptDialog } from "../paying/receipt-dialog";
 import { formatBusinessDay, formatMoment, joinParts, nameMethod, numberTab } from "../words";
@@ -113,11 +113,17 @@ export function TillView({ bar }: { bar: string }) {
 }
 
 function Receipts({ bar, clock }: { bar: string; clock: BarClock }) {
-  const query = usePages(bar, "receipts", (options) => listReceipts(options));
+  const [number, setNumber] = useState<number>();
+  const query = usePages(bar, `receipts${number ?? ""}`, (options) =>
+    listReceipts({ ...options, query: { ...options.query, number } }),
+  );
   const [id, setId] = useState<string | null>(null);
   return (
     <>
-      <Paged query={query}>
+      <FilterBar>
+        <NumberSearch label={t`Receipt number`} value={number} onChange={setNumber} />
+      </FilterBar>
+      <Paged query={query} number={number}>
         {(receipts) => (
           <List>
             {receipts.map((receipt) => (
