@@ -5,6 +5,8 @@ import { accountStore } from "~/lib/account-store";
 import { forgetScan, rememberScan } from "~/lib/visit";
 import { useNextTableId } from "./seating";
 
+const scan = (tableId: string) => act(() => rememberScan({ barId: "bar", bar: "bar", tableId, code: "K7PX2M" }));
+
 it("follows a customer who is moved after scanning the table that they already sat at", async () => {
   const client = new QueryClient();
   const seatAt = (table: string | null) =>
@@ -20,7 +22,6 @@ it("follows a customer who is moved after scanning the table that they already s
     forgetScan();
     localStorage.clear();
   });
-  const scan = (tableId: string) => act(() => rememberScan({ barId: "bar", bar: "bar", tableId, code: "K7PX2M" }));
 
   seatAt("window");
   await waitFor(() => expect(result.current).toBe("window"));
