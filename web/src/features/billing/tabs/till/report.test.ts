@@ -32,3 +32,12 @@ it("says that a daily report's open tabs are net of refunds due", () => {
     { label: "8 tabs, not in net sales", note: "Less any refunds due", minor: 12_700 },
   ]);
 });
+
+it("lists the charges on tabs before the deductions", () => {
+  const lines: TillAnswer["tab_lines"] = [
+    { kind: "called_off", total_minor: -900 },
+    { kind: "extra", total_minor: 500 },
+  ];
+  const labels = figuresOf({ ...TILL, tab_lines: lines }).flatMap(({ rows }) => rows.map(({ label }) => label));
+  expect(labels.join(", ")).toContain("Custom item, Cancelled orders");
+});

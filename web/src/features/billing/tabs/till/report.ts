@@ -72,11 +72,13 @@ export function figuresOf(till: TillAnswer, refunds = { tabCount: 0, minor: 0 })
     note: joinParts(part(t`Tip`, one.tip_minor), part(t`Paid back`, one.refunded_minor)),
     minor: one.total_minor,
   }));
+  const names: Record<string, string> = { refund: t`Charges removed by refunds`, called_off: t`Cancelled orders` };
+  const chargesFirst = till.tab_lines.toSorted(
+    (one, other) => Math.sign(other.total_minor) - Math.sign(one.total_minor),
+  );
   const tabs = [
     ...unlessZero(t`Brought forward`, till.unpaid_before_minor),
-    ...till.tab_lines.flatMap(({ kind, total_minor }) =>
-      unlessZero(kind === "refund" ? t`Charges removed by refunds` : nameKind(kind), total_minor),
-    ),
+    ...chargesFirst.flatMap(({ kind, total_minor }) => unlessZero(names[kind] ?? nameKind(kind), total_minor)),
     ...unlessZero(t`Paid`, -totalOf(till.sales)),
     { label: t`Outstanding`, minor: till.unpaid_minor, isSum: true },
   ];
