@@ -17,6 +17,8 @@ export interface Scan {
   tableId: string;
   /** The table's code, or "" if the link had none. */
   code: string;
+  /** Tells two scans of one table apart. */
+  atMs?: number;
 }
 
 /** The menu filters that a guest relies on all evening. */
@@ -50,11 +52,14 @@ export function rememberScan(scan: Scan): void {
 
 /** Counts the page's link as a scan once per visit, so that Back or a reload returns nobody to a table that they left. */
 export function scanOnce(scan: Scan): void {
-  const state = history.state as { scannedAtMs?: number } | null;
-  if (accountStore.get() !== null && Date.now() - (state?.scannedAtMs ?? 0) < VISIT_MS) return;
-  rememberScan(scan);
+  const state = history.state as { scannedAtMs?: number; isDrinkOpen?: boolean } | null;
+  const atMs = Date.now();
+  // Opening a drink adds a second history entry with the same link.
+  const isCounted = state?.isDrinkOpen || atMs - (state?.scannedAtMs ?? 0) < VISIT_MS;
+  if (isCounted && accountStore.get() !== null) return;
+  rememberScan({ ...scan, atMs });
   // The router wraps `history.replaceState`, and would take the call for a navigation.
-  History.prototype.replaceState.call(history, { ...state, scannedAtMs: Date.now() }, "");
+  History.prototype.replaceState.call(history, { ...state, scannedAtMs: atMs }, "");
 }
 
 export function forgetScan(): void {

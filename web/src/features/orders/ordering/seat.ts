@@ -19,17 +19,17 @@ export function useJoinTable() {
   const queryClient = useQueryClient();
   return useMutation({
     ...JOINING,
-    mutationFn: async ({ barId, tableId, code, name }: Scan & { name: string | null }) => {
+    mutationFn: async ({ barId, tableId, code, atMs, name }: Scan & { name: string | null }) => {
       const path = { bar: barId, table_id: tableId };
       if (name === null) {
         const { id } = await unwrap(takeSeat({ path, body: { code } }));
-        rememberSeat({ accountId: id, barId, tableId });
+        rememberSeat({ accountId: id, barId, tableId, scannedAtMs: atMs });
         void queryClient.invalidateQueries({ queryKey: ["me"] });
         return;
       }
       const allergens = ALLERGENS.filter((one) => accountStore.get()?.allergens?.includes(one));
       const account = await openSession(sitDown({ path, body: { code, display_name: name } }));
-      rememberSeat({ accountId: account.id, barId, tableId });
+      rememberSeat({ accountId: account.id, barId, tableId, scannedAtMs: atMs });
       rememberAccount({ ...account, allergens });
       if (allergens.length > 0) rememberAccount(await unwrap(updateProfile({ body: { allergens } })));
     },

@@ -5,9 +5,10 @@ import { accountStore } from "~/lib/account-store";
 import { forgetScan, rememberScan } from "~/lib/visit";
 import { useNextTableId } from "./seating";
 
-const scan = (tableId: string) => act(() => rememberScan({ barId: "bar", bar: "bar", tableId, code: "K7PX2M" }));
+const scan = (tableId: string, atMs: number) =>
+  act(() => rememberScan({ barId: "bar", bar: "bar", tableId, code: "K7PX2M", atMs }));
 
-it("follows a customer who is moved after scanning the table that they already sat at", async () => {
+it("counts each scan once, even of a customer's current or former table", async () => {
   const client = new QueryClient();
   const seatAt = (table: string | null) =>
     client.setQueryData(["me", "ada"], { bars: [], seat: table && { bar_id: "bar", table_id: table } });
@@ -25,9 +26,9 @@ it("follows a customer who is moved after scanning the table that they already s
 
   seatAt("window");
   await waitFor(() => expect(result.current).toBe("window"));
-  scan("window");
+  scan("window", 1);
   seatAt("terrace");
   await waitFor(() => expect(result.current).toBe("terrace"));
-  scan("counter");
-  expect(result.current).toBe("counter");
+  scan("window", 2);
+  expect(result.current).toBe("window");
 });

@@ -16,6 +16,7 @@ export interface Seat {
   accountId: string;
   barId: string;
   tableId: string;
+  scannedAtMs?: number | undefined;
 }
 
 export interface Seating {
@@ -31,30 +32,30 @@ export interface Seating {
 export function useSeating(account: Account | null, barId: string, scan: Scan | null): Seating {
   // Refetched with every cart, because staff may have moved the tab.
   const profile = useQuery({ ...profileOptions(account), enabled: account !== null, refetchOnMount: "always" }).data;
-  return useSeatingOf(account, profile, barId, scan?.tableId);
+  return useSeatingOf(account, profile, barId, scan);
 }
 
 /** Returns the table that checkout will propose. Staff who try a table's link see that table. */
 export function useNextTableId(barId: string, linkedId: string | undefined): string | undefined {
   const account = useAccount();
-  const scan = useStore(lastScan);
-  const scannedId = scan?.barId === barId ? scan.tableId : undefined;
+  const scanned = useStore(lastScan);
+  const scan = scanned?.barId === barId ? scanned : null;
   const profile = useQuery({
     ...profileOptions(account),
     enabled: account !== null,
     staleTime: Infinity,
     refetchOnMount: ({ state }) => Boolean(state.data?.seat) && "always",
   }).data;
-  const { tableId, isStaff, need } = useSeatingOf(account, profile, barId, scannedId);
+  const { tableId, isStaff, need } = useSeatingOf(account, profile, barId, scan);
   if (isStaff) return linkedId;
-  return need === "as-guest" || need === "as-self" ? scannedId : tableId;
+  return need === "as-guest" || need === "as-self" ? scan?.tableId : tableId;
 }
 
 function useSeatingOf(
   account: Account | null,
   profile: ProfileAnswer | undefined,
   barId: string,
-  scannedId: string | undefined,
+  scan: Scan | null,
 ): Seating {
   const stored = readStored(STORED_AS, (value) => value as Seat | null);
   const joined = stored?.accountId === account?.id ? stored : null;
@@ -65,14 +66,17 @@ function useSeatingOf(
   const accountId = account?.id;
   useEffect(() => {
     // Scanning the table that one already sits at uses the scan up too.
-    if (accountId && tableId && tableId === scannedId) rememberSeat({ accountId, barId, tableId });
-  }, [accountId, barId, tableId, scannedId]);
+    if (accountId && scan && tableId === scan.tableId)
+      rememberSeat({ accountId, barId, tableId, scannedAtMs: scan.atMs });
+  }, [accountId, barId, tableId, scan]);
   const seating = { tableId, canOrder, isStaff };
-  if (scannedId === undefined) return { ...seating, need: "no" };
+  if (scan === null) return { ...seating, need: "no" };
   if (!canOrder) return { ...seating, need: "as-guest" };
   // A scan that was used already must not take a party back to the table that it has left.
-  const isUsed = joined?.tableId === scannedId && (isGuest || profile === undefined || tableId !== undefined);
-  if (isUsed || tableId === scannedId) return { ...seating, need: "no" };
+  const isUsed =
+    joined?.tableId === scan.tableId &&
+    (tableId === undefined ? isGuest || profile === undefined : joined.scannedAtMs === scan.atMs);
+  if (isUsed || tableId === scan.tableId) return { ...seating, need: "no" };
   return { ...seating, need: isGuest || isStaff ? "optional" : "as-self" };
 }
 
