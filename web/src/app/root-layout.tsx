@@ -65,12 +65,12 @@ export function RootLayout() {
       <a className="skip-link" href="#main">
         {t`Skip to content`}
       </a>
+      <SiteHeader />
       {demoTag !== null && (
         <Suspense>
           <DemoBanner tag={demoTag} />
         </Suspense>
       )}
-      <SiteHeader />
       <ShellIfStaff />
       {waiting !== null && (
         <Suspense>
