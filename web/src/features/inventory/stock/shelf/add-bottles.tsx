@@ -5,7 +5,7 @@ import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
 import { Field, TextArea } from "~/components/field";
 import { TableScreen } from "~/components/imports/table-screen";
-import { FieldGroup, Form } from "~/components/staff/form";
+import { Form } from "~/components/staff/form";
 import { LabelQuestion } from "~/components/staff/label-question";
 import { Hint } from "~/components/staff/section";
 import { Notice, Skeleton } from "~/components/states";
@@ -17,6 +17,7 @@ import { AddedItems } from "../added-items";
 import { useReadList, useShelf } from "./api";
 import { BottleFields, listChoices, requestOf, type NewBottle } from "./bottle-fields";
 import type { Kind } from "./groups";
+import { SEARCH_LENGTH_MAX } from "./kind-search";
 import { ListRemarks } from "./list-remarks";
 import { ListedBottles } from "./listed-bottles";
 import type { Additions } from "./use-additions";
@@ -59,8 +60,11 @@ function useAddBottles({ bar, barcode, additions }: Props, onAdded?: () => void)
   return { status: save, errorAt, onSubmit };
 }
 
-function OneBottle({ name, kind, ...props }: Props & { name: string; kind: string | undefined }) {
-  const { data, isPending } = useShelf(props.bar, name);
+function OneBottle({ name: sought, kind, ...props }: Props & { name: string; kind: string | undefined }) {
+  // The search may be only the start of the name.
+  const [typed, setTyped] = useState(sought);
+  const name = typed.trim();
+  const { data, isPending, isPlaceholderData } = useShelf(props.bar, name);
   const { status, errorAt, onSubmit } = useAddBottles(props, props.onClose);
   const [edits, setEdits] = useState<Partial<NewBottle>>({});
   if (isPending) return <Skeleton rows={2} label={t`Loading menu and stock`} />;
@@ -73,27 +77,33 @@ function OneBottle({ name, kind, ...props }: Props & { name: string; kind: strin
       isPinned
       submit={t`Add`}
       status={status}
-      isDisabled={!isKnown && bottle.choice === ""}
+      isDisabled={name === "" || isPlaceholderData || (!isKnown && bottle.choice === "")}
       onSubmit={() => onSubmit([bottle])}
     >
-      <FieldGroup legend={name}>
-        {target && <Hint>{t`Already on your shelf: ${{ names: target }}`}</Hint>}
-        <BottleFields
-          requiresAbv
-          bottle={bottle}
-          kinds={props.kinds}
-          choices={isKnown ? [] : [["", t`Choose…`], ...listChoices(props.kinds)]}
-          errorAt={(field) => errorAt(name, field)}
-          onChange={(changed) => setEdits({ ...edits, ...changed })}
+      <Field
+        label={t`Name`}
+        required
+        maxLength={SEARCH_LENGTH_MAX}
+        value={typed}
+        error={errorAt(name, "name")}
+        onChange={(event) => setTyped(event.currentTarget.value)}
+      />
+      {target && <Hint>{t`Already on your shelf: ${{ names: target }}`}</Hint>}
+      <BottleFields
+        requiresAbv
+        bottle={bottle}
+        kinds={props.kinds}
+        choices={isKnown ? [] : [["", t`Choose…`], ...listChoices(props.kinds)]}
+        errorAt={(field) => errorAt(name, field)}
+        onChange={(changed) => setEdits({ ...edits, ...changed })}
+      />
+      {!isKnown && (
+        <LabelQuestion
+          name={name}
+          value={bottle.allergens ?? null}
+          onChange={(allergens) => setEdits({ ...edits, allergens })}
         />
-        {!isKnown && (
-          <LabelQuestion
-            name={name}
-            value={bottle.allergens ?? null}
-            onChange={(allergens) => setEdits({ ...edits, allergens })}
-          />
-        )}
-      </FieldGroup>
+      )}
     </Form>
   );
 }

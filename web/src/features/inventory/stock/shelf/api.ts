@@ -55,13 +55,15 @@ export function useIsMenuEmpty(bar: string): boolean {
   return isUnused && data === 0;
 }
 
-interface FoundKinds {
+export interface FoundKinds {
   found: readonly string[] | null;
   isUncertain: boolean;
   /** Returns the search text if it is certainly the name of a bottle of this kind. */
   ownName(id: string): string | undefined;
   /** Whether the search names a bottle of uncertain kind. Adding that bottle requires its ABV. */
   isDoubtful: boolean;
+  /** The name of the bar's ingredient that adding the search text would restock. */
+  addsTo: string | null;
 }
 
 /** The ids of the kinds that match a search, best first; null without a search. */
@@ -69,10 +71,16 @@ export function useFoundKinds(bar: string, text: string): FoundKinds {
   const sought = text.trim();
   const { data, isPlaceholderData } = useShelf(bar, sought);
   if (sought === "" || data === undefined || (isPlaceholderData && data.found.length === 0))
-    return { found: null, isUncertain: false, ownName: () => undefined, isDoubtful: false };
+    return { found: null, isUncertain: false, ownName: () => undefined, isDoubtful: false, addsTo: null };
   const { found, found_uncertain: isUncertain, found_bottle: bottle } = data;
   const ownName = (id: string) => (id === bottle && !isUncertain ? sought : undefined);
-  return { found, isUncertain, ownName, isDoubtful: isUncertain && bottle !== null };
+  return {
+    found,
+    isUncertain,
+    ownName,
+    isDoubtful: isUncertain && bottle !== null,
+    addsTo: data.found_ingredient ?? null,
+  };
 }
 
 /** Sends a list of bottles and gets back their kinds. Nothing changes yet. */

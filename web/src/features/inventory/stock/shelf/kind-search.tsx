@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { Search } from "~/components/staff/filter-bar";
 import { Notice } from "~/components/states";
 
-const SEARCH_LENGTH_MAX = 100; // This matches the API's limit.
+export const SEARCH_LENGTH_MAX = 100; // This matches the API's limit.
 
 interface KindSearchProps {
   value: string;

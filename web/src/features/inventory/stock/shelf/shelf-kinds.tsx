@@ -7,7 +7,8 @@ import type { Level } from "~/lib/stock-levels";
 import { AddBottles } from "./add-bottles";
 import { useFoundKinds } from "./api";
 import { describeFill, drawingOf } from "./fill";
-import { bottleOf, nameGroups, type Kind } from "./groups";
+import { nameGroups, type Kind } from "./groups";
+import { offerOf } from "./kind-offer";
 import { KindSearch, UncertainMatch } from "./kind-search";
 import { Bottle, Rack } from "./rack";
 import { ShelfScan } from "./shelf-scan";
@@ -25,17 +26,22 @@ interface ShelfKindsProps {
 /** The library's kinds as bottles that fill when tapped. Only a search or "Show all" moves them. */
 export default function ShelfKinds({ bar, kinds, levels, additions, onChoose }: ShelfKindsProps) {
   const [sought, setSought] = useState("");
+  // Chosen while typing, so that a bottle added since does not move the one that was just tapped.
+  const [ownIds, setOwnIds] = useState<readonly string[]>([]);
+  const search = (text: string) => {
+    setSought(text);
+    setOwnIds(levels.filter(({ name }) => matchesSearch(name, text)).map((level) => level.ingredient_id));
+  };
   const [showsAll, setShowsAll] = useState(false);
-  const { found, isUncertain, ownName, isDoubtful } = useFoundKinds(bar, sought);
+  const result = useFoundKinds(bar, sought);
+  const { found, isUncertain, ownName } = result;
   const [adding, setAdding] = useState<{ name?: string; kind?: string; barcode?: string } | null>(null);
   const typedName = sought.trim();
   const addMore = (ingredientId: string) => additions.add({ ingredient_id: ingredientId });
+  const offerFor = (kind: Kind) => offerOf(kind, kinds, levels, typedName, result);
   const offer = (kind: Kind) => {
-    const { id, name, group } = kind;
-    const isBrand = ownName(id) !== undefined || isDoubtful;
-    const level = isBrand
-      ? levels.find((own) => own.name.toLowerCase() === typedName.toLowerCase())
-      : bottleOf(kind, kinds, levels);
+    const { id, group } = kind;
+    const { name, level, needsDetails } = offerFor(kind);
     const isPending = additions.pending.includes(id);
     const isThere = isPending || (level !== undefined && level.state !== "out");
     const fill = level === undefined ? Number(isPending) : drawingOf(level).fill;
@@ -46,21 +52,21 @@ export default function ShelfKinds({ bar, kinds, levels, additions, onChoose }: 
         mark={isThere ? "check" : "plus"}
         aria-label={level === undefined ? t`Add to shelf: ${{ names: name }}` : undefined}
         aria-busy={isPending}
-        onClick={() => (isDoubtful ? setAdding({ name: typedName, kind: id }) : onChoose(kind, ownName(id)))}
+        onClick={() => (needsDetails ? setAdding({ name: typedName, kind: id }) : onChoose(kind, ownName(id)))}
       >
         <small>{level && describeFill(level)}</small>
       </Bottle>
     );
   };
-  // The search for kinds does not know the names that the host has given to bottles.
-  const ownBottles = levels.filter(
-    ({ name, library_kind: kind }) => matchesSearch(name, sought) && !found?.includes(kind ?? ""),
-  );
+  const ownBottles = levels.filter((level) => ownIds.includes(level.ingredient_id));
+  const otherKinds = (found ?? [])
+    .flatMap((id) => kinds.filter((kind) => kind.id === id))
+    .filter((kind) => !ownIds.includes(offerFor(kind).level?.ingredient_id ?? ""));
   return (
     <>
       <FilterBar>
-        <KindSearch value={sought} onChange={setSought} />
-        <ShelfScan {...{ bar, kinds, onChoose }} onKnown={addMore} onDoubt={setAdding} />
+        <KindSearch value={sought} onChange={search} />
+        <ShelfScan {...{ bar, kinds, levels, onChoose }} onKnown={addMore} onDoubt={setAdding} />
         <Button aria-haspopup="dialog" onClick={() => setAdding({})}>{t`Add a list`}</Button>
       </FilterBar>
       {adding !== null && (
@@ -85,11 +91,6 @@ export default function ShelfKinds({ bar, kinds, levels, additions, onChoose }: 
         </>
       ) : (
         <>
-          {found.length > 0 && (
-            <Rack title={isUncertain ? t`Is it one of these?` : t`Counts as`}>
-              {found.flatMap((id) => kinds.filter((kind) => kind.id === id).map(offer))}
-            </Rack>
-          )}
           {ownBottles.length > 0 && (
             <Rack title={t`Shelf`}>
               {ownBottles.map((level) => (
@@ -102,6 +103,11 @@ export default function ShelfKinds({ bar, kinds, levels, additions, onChoose }: 
                   <small>{describeFill(level)}</small>
                 </Bottle>
               ))}
+            </Rack>
+          )}
+          {otherKinds.length > 0 && (
+            <Rack title={isUncertain || ownBottles.length > 0 ? t`Is it one of these?` : t`Counts as`}>
+              {otherKinds.map(offer)}
             </Rack>
           )}
           {found.length + ownBottles.length === 0 && (

@@ -4,9 +4,11 @@ import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
 import { Notice } from "~/components/states";
 import { ApiProblem, describeError } from "~/lib/problem";
+import type { Level } from "~/lib/stock-levels";
 import { BarcodeEntry } from "../barcode-entry";
 import { useBarcodeHolder, useFoundKinds } from "./api";
 import type { Kind } from "./groups";
+import { offerOf } from "./kind-offer";
 import { KindSearch, UncertainMatch } from "./kind-search";
 
 const SHOWN_MAX = 6; // As many as fit above a phone's keyboard.
@@ -14,6 +16,7 @@ const SHOWN_MAX = 6; // As many as fit above a phone's keyboard.
 interface ShelfScanProps {
   bar: string;
   kinds: readonly Kind[];
+  levels: readonly Level[];
   onChoose(kind: Kind, ownName: string | undefined, barcode: string): void;
   /** Called for a bottle whose name does not settle what it is. */
   onDoubt(bottle: { name: string; kind: string; barcode: string }): void;
@@ -22,7 +25,7 @@ interface ShelfScanProps {
 }
 
 /** Adds bottles by barcode. The server has no barcode database, so the host identifies each bottle once. */
-export function ShelfScan({ bar, kinds, onChoose, onDoubt, onKnown }: ShelfScanProps) {
+export function ShelfScan({ bar, kinds, levels, onChoose, onDoubt, onKnown }: ShelfScanProps) {
   const [isOpen, setIsOpen] = useState(false);
   const lookUp = useBarcodeHolder(bar);
   const { data: holder, variables: code = "", error } = lookUp;
@@ -65,6 +68,7 @@ export function ShelfScan({ bar, kinds, onChoose, onDoubt, onKnown }: ShelfScanP
             <NameBottle
               bar={bar}
               code={unknown}
+              levels={levels}
               kinds={kinds.toSorted((a, b) => Number(a.in_stock) - Number(b.in_stock))}
               onFound={finish}
               onDoubt={ask}
@@ -76,15 +80,16 @@ export function ShelfScan({ bar, kinds, onChoose, onDoubt, onKnown }: ShelfScanP
   );
 }
 
-type NameBottleProps = Pick<ShelfScanProps, "bar" | "kinds"> & {
+type NameBottleProps = Pick<ShelfScanProps, "bar" | "kinds" | "levels"> & {
   code: string;
   onFound(kind: Kind, ownName?: string): void;
   onDoubt(kind: Kind, name: string): void;
 };
 
-function NameBottle({ bar, code, kinds, onFound, onDoubt }: NameBottleProps) {
+function NameBottle({ bar, code, kinds, levels, onFound, onDoubt }: NameBottleProps) {
   const [sought, setSought] = useState("");
-  const { found, isUncertain, ownName, isDoubtful } = useFoundKinds(bar, sought);
+  const result = useFoundKinds(bar, sought);
+  const { found, isUncertain, ownName } = result;
   const offered = found?.flatMap((id) => kinds.filter((kind) => kind.id === id)) ?? kinds;
   return (
     <div className="stack">
@@ -92,14 +97,17 @@ function NameBottle({ bar, code, kinds, onFound, onDoubt }: NameBottleProps) {
       <KindSearch value={sought} onChange={setSought} />
       {isUncertain && <UncertainMatch />}
       <div className="cluster">
-        {offered.slice(0, SHOWN_MAX).map((kind) => (
-          <Button
-            key={kind.id}
-            onClick={() => (isDoubtful ? onDoubt(kind, sought.trim()) : onFound(kind, ownName(kind.id)))}
-          >
-            {kind.name}
-          </Button>
-        ))}
+        {offered.slice(0, SHOWN_MAX).map((kind) => {
+          const { name, needsDetails } = offerOf(kind, kinds, levels, sought, result);
+          return (
+            <Button
+              key={kind.id}
+              onClick={() => (needsDetails ? onDoubt(kind, sought.trim()) : onFound(kind, ownName(kind.id)))}
+            >
+              {name}
+            </Button>
+          );
+        })}
         {offered.length === 0 && <p>{t`No match. Try what the bottle is, such as gin or dark rum.`}</p>}
       </div>
     </div>
