@@ -1,7 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { declareContents, getShelf, listStockLevels } from "~/client/sdk.gen";
+import { declareContents, getShelf, listStockLevels, readBottleList } from "~/client/sdk.gen";
 import type { DeclarationRequest, ShelfItemRequest, UncheckedAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
@@ -29,25 +29,35 @@ interface Entry {
   allergens: readonly string[] | null;
 }
 
+/** Returns the ABV that the shelf would give each of these names, where it is certain of the kind. */
+async function loadTypicalAbvs(bar: string, names: readonly string[]): Promise<Map<string, number | null>> {
+  const headers = { "Content-Type": "application/octet-stream" };
+  const call = readBottleList({ path: { bar }, body: names.join("\n") as never, bodySerializer: null, headers });
+  // Without a suggestion, the field stays empty for the host to fill in.
+  const list = await unwrap(call).catch(() => null);
+  return new Map(list?.bottles.map(({ name, abv_permille: permille }) => [name, permille]));
+}
+
 async function loadEntries(bar: string, ids: readonly string[]): Promise<Entry[]> {
   const latest = { path: { bar }, query: { consistency: "linearizable" } } as const;
   const [levels, shelf] = await Promise.all([unwrap(listStockLevels(latest)), unwrap(getShelf(latest))]);
-  return levels.items
-    .filter((level) => ids.includes(level.ingredient_id))
-    .map((level) => {
-      const pack = level.suggested_pack;
-      const label = shelf.unchecked.find((item) => item.ingredient_id === level.ingredient_id);
-      const isFresh = label?.has_label === false;
-      const permille = label?.abv_permille ?? (isFresh ? 0 : null);
-      return {
-        level,
-        label,
-        amount: "",
-        sizeMl: pack?.unit === "bottle" ? String(pack.size_base / 1000) : null,
-        abv: permille === null ? "" : String(permille / 10),
-        allergens: isFresh ? label.typical_allergens : null,
-      };
-    });
+  const added = levels.items.filter((level) => ids.includes(level.ingredient_id));
+  const names = added.map(({ name }) => name);
+  const typicalAbvs = await loadTypicalAbvs(bar, names);
+  return added.map((level) => {
+    const pack = level.suggested_pack;
+    const label = shelf.unchecked.find((item) => item.ingredient_id === level.ingredient_id);
+    const isFresh = label?.has_label === false;
+    const permille = label?.abv_permille ?? (isFresh ? 0 : typicalAbvs.get(level.name)) ?? null;
+    return {
+      level,
+      label,
+      amount: "",
+      sizeMl: pack?.unit === "bottle" ? String(pack.size_base / 1000) : null,
+      abv: permille === null ? "" : String(permille / 10),
+      allergens: isFresh ? label.typical_allergens : null,
+    };
+  });
 }
 
 function optionsOf(pack: Pack | null | undefined): (readonly [string, string])[] {
@@ -167,7 +177,12 @@ function EntryFields({ entry, onChange }: { entry: Entry; onChange(edits: Partia
       </FieldRow>
       {pack?.unit === "whole" && <Hint>{t`Assumed: ${one} = ${size}`}</Hint>}
       {hasLabel && (
-        <LabelQuestion name={name} value={entry.allergens} onChange={(allergens) => onChange({ allergens })} />
+        <LabelQuestion
+          name={name}
+          value={entry.allergens}
+          typical={entry.label?.typical_allergens}
+          onChange={(allergens) => onChange({ allergens })}
+        />
       )}
     </FieldGroup>
   );
