@@ -76,7 +76,7 @@ export function PartyList({ bar, plan }: { bar: string; plan: PartyPlan }) {
       </Section>
       {plan.to_make.length > 0 && <ToMake bar={bar} due={plan.to_make} />}
       {toCheck.length > 0 && (
-        <Section title={t`Check that you have enough`} hint={t`These are in stock, but their amounts aren’t tracked.`}>
+        <Section title={t`Check that you have enough`}>
           <List>
             {toCheck.map((item) => (
               <ListRow key={item.ingredient_id} title={nameToBuy(item)} end={describeAmount(item)} />
@@ -134,7 +134,7 @@ function Purchase({ bar, item }: { bar: string; item: Item }) {
       onChange={() => change.mutate(item)}
     >
       {nameToBuy(item)} <Hint>{[describeAmount(item), isBought && change.data].filter(Boolean).join(" · ")}</Hint>
-      {describeRefill(item) !== "" && <Hint>{describeRefill(item)}</Hint>}
+      {!isBought && describeRefill(item) !== "" && <Hint>{describeRefill(item)}</Hint>}
     </Check>
   );
 }

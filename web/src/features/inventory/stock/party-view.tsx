@@ -1,5 +1,5 @@
 import { plural, t } from "@lingui/core/macro";
-import { useEffect, useState, type ReactNode } from "react";
+import { useEffect, useLayoutEffect, useState, type ReactNode } from "react";
 import { Button } from "~/components/button";
 import { Field } from "~/components/field";
 import { showFailure } from "~/components/staff/failure-toast";
@@ -32,6 +32,10 @@ export function PartyPage({ bar, plan, card, onShowRestocking }: PartyPageProps)
   const drinks = { to: "/work/$bar/drinks", params: { bar } } as const;
   const hiddenCount = plan.product_ids.length - plan.drinks.length;
   const orderedCount = plan.drinks.reduce((sum, { ordered }) => sum + ordered, 0);
+  // This page's address has a hash, for which the router keeps the previous page's scroll position.
+  useLayoutEffect(() => {
+    scrollTo({ top: 0, behavior: "instant" });
+  }, []);
   return (
     <StaffPage
       title={t`Party`}

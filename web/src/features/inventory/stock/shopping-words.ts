@@ -1,4 +1,5 @@
 import { plural, t } from "@lingui/core/macro";
+import { fold } from "~/lib/fold";
 import { formatQuantity, type Quantity } from "~/lib/quantity";
 import { barTimeFormat } from "~/lib/time";
 
@@ -57,6 +58,6 @@ export const nameToBuy = (item: { name: string; buy_as: string | null }) => item
 /** Names the bottle that a tick refills, if the row asks for any brand. */
 export function describeRefill(item: { name: string; buy_as: string | null; pack_unit: string | null }): string {
   const { name } = item;
-  if (nameToBuy(item) === name || item.pack_unit !== "bottle") return "";
+  if (fold(nameToBuy(item)) === fold(name) || item.pack_unit !== "bottle") return "";
   return t`Tick for ${name}, or add another brand to the shelf.`;
 }
