@@ -233,3 +233,18 @@ def test_two_numbers_side_by_side_make_a_table() -> None:
     listed = read_bottle_list(b"Acme,Peated,12,39.95\nHarbour,Old Oak,15,52.50")
     assert listed.mapping is not None
     assert (len(listed.bottles), listed.errors) == (2, ())
+
+
+@pytest.mark.parametrize("count", ["2x", "2 x", "2×", "x2", "x 2"])
+@pytest.mark.parametrize(
+    "line", ["{} Gin", "Gin {}", "Gin ({})", "Gin, {}", "Gin: {}", "Gin - {}", "Gin 70 cl {}"]
+)
+def test_a_multiplier_is_a_count_on_either_side_of_the_name(line: str, count: str) -> None:
+    [bottle] = read_bottle_list(line.format(count).encode()).bottles
+    assert (bottle.name, bottle.count) == ("Gin", 2)
+
+
+@pytest.mark.parametrize("name", ["Wadworth 6X", "Vodka 5x distilled"])
+def test_an_x_in_a_brand_is_no_multiplier(name: str) -> None:
+    [bottle] = read_bottle_list(name.encode()).bottles
+    assert (bottle.name, bottle.count) == (name, None)

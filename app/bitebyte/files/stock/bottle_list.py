@@ -92,7 +92,9 @@ _SIX_PACK: Final = re.compile(r"\bsix[ -]?packs?\b(?: of)?", re.I)
 _MARKED_COUNTS: Final = (
     re.compile(rf"^{_COUNT} ?[x×] (?![0-9])", re.I),
     re.compile(rf"^{_COUNT} ?{_UNIT} (?:of |(?-i:de ))?", re.I),
-    re.compile(rf" \(?[x×] ?{_COUNT}\)?$", re.I),
+    re.compile(rf"(?: [-–])? \(?[x×] ?{_COUNT}\)?$", re.I),
+    # A capital X at the end belongs to the name: `Wadworth 6X`.
+    re.compile(rf" \(?({_DECIMAL}) ?[x×]\)?$"),
     re.compile(rf" \(?(?![0-9]{{3}}){_COUNT} ([^\W\d]+(?:s|en))\)?$", re.I),
     re.compile(rf" \(?{_COUNT} ?({_PIECES})\.?\)?$", re.I),
     # A whole number before a fraction or a single bottle may be an age: `Havana Club 3 ½`.
@@ -100,6 +102,7 @@ _MARKED_COUNTS: Final = (
     re.compile(rf" \(?(1) {_UNIT}\)?$"),
 )
 """Group 1 is the count. Group 2, if there is one, must be a container."""
+_MULTIPLIER: Final = re.compile(rf"[x×] ?{_COUNT}|{_COUNT} ?[x×]", re.I)
 _LEVEL: Final = re.compile(
     r"(?:^| ?\(| (?:[-–] )?)"
     rf"(?:((?:{_DECIMAL}|{_FRACTION_AFTER_NAME}) ?(?:%|[mc]?l|oz)|{_FRACTION_AFTER_NAME})"
@@ -371,6 +374,8 @@ def _lines(data: bytes, usual: str) -> Iterator[tuple[int, dict[str, str]]]:
                 last["ingredient"] += f" {cell}"
             elif last and (level := fill_level(cell)):
                 last["ingredient"] += f" {level} full"
+            elif last and "amount" not in last and (times := _MULTIPLIER.fullmatch(cell)):
+                last["amount"] = times[1] or times[2]
             elif last and _PERCENT.fullmatch(cell):
                 # A percentage after the ABV is the level of the bottle.
                 has_abv = "abv" in last or _PERCENT.search(last["ingredient"])
