@@ -152,7 +152,7 @@ export function describeCorrected(level: CorrectedLevelAnswer): string {
     numbers.map((number) => `#${number}`),
     5,
   );
-  return t`There isn’t enough ${name} for these open orders: ${orders}. Reject any that you can’t make.`;
+  return t`There isn’t enough ${name} for these open orders: ${orders}.`;
 }
 
 /** Sorts ingredients that have run out first, and the others by how few drinks they have left. */
