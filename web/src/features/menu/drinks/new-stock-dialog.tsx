@@ -166,6 +166,7 @@ function EntryFields({ entry, onChange }: { entry: Entry; onChange(edits: Partia
         {hasLabel && (
           <Field
             label={t`ABV (%)`}
+            hint={t`Enter 0 if it contains no alcohol`}
             type="number"
             min={0}
             max={100}
