@@ -248,3 +248,9 @@ def test_a_multiplier_is_a_count_on_either_side_of_the_name(line: str, count: st
 def test_an_x_in_a_brand_is_no_multiplier(name: str) -> None:
     [bottle] = read_bottle_list(name.encode()).bottles
     assert (bottle.name, bottle.count) == (name, None)
+
+
+def test_a_hosts_own_lines_under_the_shared_lists_title_are_read_as_usual() -> None:
+    lines = b"- Gin: 2x\n- Rum, Campari\n- Cola: 2 cans\n- Mixers: 2 tonic\n3 limes"
+    titled, plain = (read_bottle_list(title + lines) for title in (b"Shopping list\n", b"\n"))
+    assert titled == plain

@@ -43,6 +43,7 @@ from bitebyte.files.stock.amounts import (
 )
 from bitebyte.files.stock.fill_levels import fill_level
 from bitebyte.files.stock.row_amounts import RowAmounts, split_sum
+from bitebyte.files.stock.shared_list import is_shared_list, is_title, read_shared_line
 from bitebyte.files.stock.stock_table import Rooms, read_stock_table
 from bitebyte.files.stock.table_fields import SHELF, names_heading
 from bitebyte.files.tables.cell_kinds import (
@@ -178,7 +179,7 @@ def read_bottle_list(
 ) -> BottleList:
     """Parses text or a workbook's cells. Raises SheetError if the file is no such list."""
     stated = stated or MappingOverrides()
-    table = read_stock_table(data, SHELF, stated, None, usual)
+    table = None if is_shared_list(data) else read_stock_table(data, SHELF, stated, None, usual)
     if table is None or not (stated.columns or _is_table(table)):
         table = _table_of_lines(data, usual, stated, _title_row(table) if table else 0)
     elif _is_heading(table) and not stated.header_row:
@@ -358,9 +359,15 @@ def _lines(data: bytes, usual: str) -> Iterator[tuple[int, dict[str, str]]]:
         except NotText as error:
             raise SheetError(error.line, str(error)) from None
         lines = list(enumerate(text.splitlines(), start=1))
+    is_shared = is_shared_list(data)
     for number, line in lines:
         if len(line) > _LINE_LENGTH_MAX:
             raise SheetError(number, "the line is too long: write one bottle on each line")
+        if is_title(line):
+            continue
+        if is_shared and (shared := read_shared_line(line)):
+            yield number, shared
+            continue
         if names_heading(line.strip()):
             yield number, {"ingredient": line.strip()}
             continue
@@ -464,8 +471,10 @@ def _stated(
         return Fraction(parts[0].quantity.base, 1_000), "ml"
     if parts and parts[0].quantity is _NO_VOLUME:
         return (count, "pack") if _is_package(parts[0].unit) else None
-    if parts and kind_of(unit) in _BOTTLES:
-        return count, "can" if kind_of(unit) == "can" else "bottle"
+    if parts and "can" in {kind_of(unit), parts[0].unit}:
+        return count, "can"
+    if parts and kind_of(unit) == "bottle":
+        return count, "bottle"
     return None
 
 

@@ -94,6 +94,8 @@ async def test_shopping_lines_add_to_what_the_bar_has(home: Home) -> None:
         "1 pack eggs": "Egg white: 360 ml, pack of 180",
         "3 Bio-Zitronen": "Lemon juice: 405 ml",
         "4 Dosen Cola": "Cola: 2320 ml, can of 330",
+        "Cola: 4 cans": "Cola: 2320 ml, can of 330",
+        "Cola: 2 bottles": "Cola: 3000 ml",
         "2 Zirbel": "Zirbel: 1760 ml",
         # These have labels of their own.
         "Beefeater": "Beefeater: 700 ml, bottle of 700",
@@ -198,3 +200,27 @@ async def test_a_stronger_bottle_does_not_get_a_weaker_ones_label(home: Home) ->
     for line in ("gin", "Gin, 57%", "Gin, 57%"):
         await home.paste(line)
     assert await home.stock() == {"Gin": "700", "Gin 57%": "1400"}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Shopping list|Gin: 2\xa0bottles (1.4 l)|Lemon: 7 lemons|Egg white: 2 eggs|Lime: 3 pieces|"
+        "Cola: 1.5 l|Mint: 96 leaves, unless there is enough at home|Olive: to garnish 11 drinks",
+        "Einkaufsliste|Gin: 2 Flaschen (1,4 l)|Zitrone: 7 Zitronen|Eiweiß: 2 Eier|Limette: 3 Stück|"
+        "Cola: 1,5 l|Minze: 96 Blätter, falls nicht genug zu Hause ist|Olive: nach Bedarf",
+        "Lista de compras|Gin: 2 botellas (1,4 l)|Limón: 7 limones|Egg white: 2 huevos|"
+        "Lima: 3 limas|Cola: 1,5 l|Menta: 96 hojas|Olive: para decorar 11 bebidas",
+        "Liste d’achats|Gin: 2 bouteilles (1,4 l)|Citron: 7 citrons|Egg white: 2 œufs|"
+        "Lime: 3 citrons verts|Cola: 1,5 l|Mint : 9 feuilles, s’il n’y en a pas assez à la maison",
+        "采购清单|Gin: 2 瓶 (1.4 升)|柠檬: 7 个柠檬|Egg white: 2 个鸡蛋|青柠: 3 个|Cola: 1.5 升|"
+        "薄荷：96 片（家里够用则不必买）",
+    ],
+    ids=["en", "de", "es", "fr", "zh-CN"],
+)
+async def test_a_shared_shopping_list_can_be_pasted_back(home: Home, text: str) -> None:
+    await home.paste("gin\n1 lemon\n1 lime\n2 eggs\ncola\nmint\nolives")
+    before = await home.stock()
+    await home.paste(text.replace("|", "\n- "))
+    added = {"Gin": "2100", "Lemon juice": "360", "Egg white": "120", "Lime": "4", "Cola": "2500"}
+    assert await home.stock() == before | added
