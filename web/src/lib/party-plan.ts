@@ -9,9 +9,10 @@ import { showPushed } from "~/lib/refresh-queries";
 export type PartyPlan = PartyPlanAnswer;
 
 /** The drinks list starts choosing the party's drinks when its address has this fragment. */
-export const CHOOSE_DRINKS_HASH = "party";
+export const CHOOSE_DRINKS_HASH = "party-drinks";
 
-/** The shopping page shows the party's list when its address has this fragment. */
+/** The shopping page shows the party's list when its address has this fragment. It must differ from the one above,
+ * because the page being left also sees the new address. */
 export const PARTY_LIST_HASH = "party";
 
 export const partyPlanKey = (bar: string) => ["party-plan", bar];
