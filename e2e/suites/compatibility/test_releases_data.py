@@ -205,7 +205,7 @@ async def test_snapshot_of_a_released_version_is_installed(
     await database.snapshots.install(meta, HardState(meta.term, 0, meta.index))
     kinds = {row.KIND async for row in database.state.all_rows()}
     await database.close()
-    assert kinds >= read_sample(folder).known.entities
+    assert kinds >= read_sample(folder).known.written_entities
 
 
 @pytest.mark.parametrize("folder", cases(release_folders()), ids=release_id)

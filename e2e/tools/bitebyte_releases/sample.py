@@ -83,6 +83,11 @@ class Kinds(msgspec.Struct, frozen=True):
     commands: frozenset[str]
     events: frozenset[str]
 
+    @property
+    def written_entities(self) -> frozenset[str]:
+        """The entity kinds that a new bar can have."""
+        return self.entities - {old for old, new in _SUCCESSORS.items() if new in self.entities}
+
 
 class Snapshot(msgspec.Struct, frozen=True):
     """A snapshot in the form in which it is sent to a joining member."""
@@ -139,9 +144,8 @@ def lacking(known: Kinds, stored: Kinds, folder: Path) -> list[str]:
     older sample is exempt, because it may have been superseded."""
     older = takewhile(lambda other: other != folder, sample_folders())
     recorded = {name for other in older for name in read_sample(other).known.commands}
-    superseded = {old for old, new in _SUCCESSORS.items() if new in stored.entities}
     return sorted(
-        (known.entities - stored.entities - superseded)
+        (known.written_entities - stored.entities)
         | (known.commands - stored.commands - recorded)
         | (known.events - stored.events)
     )
