@@ -1,6 +1,7 @@
 import { cleanup, configure } from "@testing-library/react";
 import { i18n } from "@lingui/core";
 import { afterEach, inject } from "vitest";
+import { client } from "~/client/client.gen";
 import { translateProblems } from "~/lib/problem";
 
 declare module "vitest" {
@@ -19,6 +20,8 @@ configure({ asyncUtilTimeout: inject("deadlineMs") });
 
 // Test files share their modules, and an earlier file may have installed a translator.
 translateProblems(() => undefined);
+// It may also have installed the site's own `fetch`, which starts probes after a failed request.
+client.setConfig({ fetch: (...request) => fetch(...request) });
 
 // A component that stays mounted would send its requests to the next test's server.
 afterEach(cleanup);
