@@ -9,6 +9,7 @@ import {
 import { render, screen, waitFor } from "@testing-library/react";
 import { afterEach, expect, it, vi } from "vitest";
 import { client } from "~/client/client.gen";
+import { PARTY_LIST_HASH } from "~/lib/party-plan";
 import { ShoppingRoute } from "./stock-route";
 
 const PLAN = {
@@ -39,7 +40,7 @@ it("never gives a reloaded party page the title of the regular shopping list", a
   const slug = "den";
   const root = createRootRoute();
   const page = createRoute({ getParentRoute: () => root, path: "/work/$bar", component: ShoppingRoute });
-  const history = createMemoryHistory({ initialEntries: [`/work/${slug}`] });
+  const history = createMemoryHistory({ initialEntries: [`/work/${slug}#${PARTY_LIST_HASH}`] });
   render(
     <QueryClientProvider client={new QueryClient()}>
       <RouterProvider router={createRouter({ routeTree: root.addChildren([page]), history })} />
