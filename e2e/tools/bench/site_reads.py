@@ -20,7 +20,7 @@ class Page:
 MENU: Final = Page(
     "/live?topics=me,menu:{slug}&heartbeat_s=10", ("/bars/{slug}/menu", "/me", "/me/favourites")
 )
-CART: Final = Page(MENU.stream, ("/bars/{slug}/tab-terms",))
+CART: Final = Page(MENU.stream, ("/bars/{slug}/tab-terms", "/me"))
 ORDER: Final = Page("/live?topics=me,order:{order}&heartbeat_s=4")
 BOARD: Final = Page("/live?topics=bar:{slug},board:{slug},cluster,me,tabs:{slug}&heartbeat_s=2")
 TABS: Final = Page("/live?topics=bar:{slug},board:{slug},me,tabs:{slug}&heartbeat_s=10")

@@ -8054,6 +8054,10 @@ export type SeatAnswer = {
      * Table Id
      */
     table_id: string;
+    /**
+     * Table Name
+     */
+    table_name: string;
 };
 
 /**

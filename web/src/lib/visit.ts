@@ -3,6 +3,7 @@ import { accountStore } from "~/lib/account-store";
 import type { Allergen } from "~/lib/allergens";
 import { unwrap } from "~/lib/api";
 import { getTableName } from "~/lib/first-calls";
+import { useProfile } from "~/lib/session";
 import { readStored, writeStored } from "~/lib/storage";
 import { createStore } from "~/lib/store";
 
@@ -68,13 +69,16 @@ export function forgetScan(): void {
 }
 
 export function useTableName(bar: string, tableId: string | undefined): string | undefined {
-  return useQuery({
+  const seat = useProfile().data?.seat;
+  const ownName = seat?.table_id === tableId ? seat?.table_name : undefined;
+  const { data } = useQuery({
     queryKey: ["table-name", tableId],
     queryFn: () => unwrap(getTableName({ path: { bar, table_id: tableId ?? "" } })),
-    enabled: tableId !== undefined,
+    enabled: tableId !== undefined && ownName === undefined,
     staleTime: Infinity,
     meta: { isPublic: true },
-  }).data?.name;
+  });
+  return ownName ?? data?.name;
 }
 
 export function rememberDiet({ without, isAlcoholFree }: Diet): void {

@@ -42,6 +42,7 @@ class Seat(msgspec.Struct, frozen=True):
 
     bar: Bar
     table_id: str
+    table_name: str = ""
 
 
 class Profile(msgspec.Struct, frozen=True):
@@ -101,7 +102,7 @@ class Accounts:
         is_seated = account.orders_as_guest(account.seat_bar_id, self._backend.now_ms())
         guest = await self._backend.row(Guest, (account.id,), intent) if is_seated else None
         bar = guest and await self._backend.row(Bar, (guest.bar_id,), intent)
-        seat = guest and bar and Seat(bar, guest.table_id)
+        seat = guest and bar and Seat(bar, guest.table_id, guest.table_name)
         if account.role != Role.MERCHANT:
             index = await self._backend.settle(intent)
             return At(Profile(account, (), has_second_factor, seat), index)

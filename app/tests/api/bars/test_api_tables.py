@@ -49,7 +49,8 @@ async def test_a_guest_who_registers_keeps_their_orders_tab_and_table(
     )
     await guest.post("/me/registration", body, status=200)
     await guest.post("/me/registration", body | {"email": f"x{email}"}, status=404)
-    assert (await guest.get("/me"))["seat"]["table_id"] == table["id"]
+    seat = (await guest.get("/me"))["seat"]
+    assert (seat["table_id"], seat["table_name"]) == (table["id"], table["name"])
     laptop = await sign_in(http, email)
     again = await counter.drink(by=laptop)
     assert (again["id"], again["balance_minor"]) == (tab["id"], 1800)

@@ -131,6 +131,7 @@ class SeatAnswer(TypedDict):
     bar_id: str
     bar: str
     table_id: str
+    table_name: str
 
 
 class ProfileAnswer(AccountAnswer):
@@ -254,7 +255,13 @@ async def get_profile(
             is_administrator=await services.administrators.includes(caller.account_id),
             may_open_bar=await services.policies.may_open_bar(caller.account_id),
             is_pin_session=bool(caller.pin_bar_id),
-            seat=seat and SeatAnswer(bar_id=seat.bar.id, bar=seat.bar.slug, table_id=seat.table_id),
+            seat=seat
+            and SeatAnswer(
+                bar_id=seat.bar.id,
+                bar=seat.bar.slug,
+                table_id=seat.table_id,
+                table_name=seat.table_name,
+            ),
         ),
         profile.index,
     )
