@@ -24,7 +24,7 @@ test("a known kind gets its typical ABV, and its allergens are offered for the h
       <NewStockDialog bar="owl" ingredientIds={["p"]} onClose={() => undefined} />
     </QueryClientProvider>,
   );
-  expect(await view.findByLabelText("ABV (%)", {}, { timeout: 4000 })).toHaveProperty("value", "11");
+  expect(await view.findByLabelText("ABV (%)")).toHaveProperty("value", "11");
   const sulphites = view.getByLabelText(/sulphites/i);
   expect(sulphites).toHaveProperty("checked", false);
   expect(sulphites.closest("details")).toBeNull();
