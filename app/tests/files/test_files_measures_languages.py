@@ -105,9 +105,10 @@ def test_ambiguous_non_english_measure_is_refused(typed: str, ingredient: str, r
 
 LOCALES = Path(__file__).parents[3] / "web" / "src" / "locales"
 LANGUAGES = ("de", "en", "es", "fr", "zh-CN")
-MAY_BE_ASKED = {"bottle", "can", "cup", "scoop"}
-"""Bottles and cans have no fixed size. `Tasse`, `杯` and `勺`, the translations of `cup` and
+MAY_BE_ASKED = {"bottle", "can", "pack", "cup", "scoop"}
+"""Bottles, cans and packs have no fixed size. `Tasse`, `杯` and `勺`, the translations of `cup` and
 `scoop`, are vaguer than the English words."""
+SYNONYMS = {"whole": "piece"}
 OWN_UNITS = {
     "lime": "Lime juice",
     "lemon": "Lemon juice",
@@ -168,7 +169,7 @@ def test_every_translated_unit_name_on_the_site_can_be_parsed(language: str) -> 
                 assert code in MAY_BE_ASKED, form
             else:
                 quantity = read_measure(f"2 {form}").quantity
-                assert quantity.base == parse_quantity("2", code).base, form
+                assert quantity.base == parse_quantity("2", SYNONYMS.get(code, code)).base, form
 
 
 # Lines with an amount and an ingredient
