@@ -19,7 +19,7 @@ Ingredients = Mapping[str, Ingredient]
 
 
 class NeedState(enum.StrEnum):
-    """What became of an ingredient. `short`: open orders need more than the bar has. `optional`: it
+    """The status of an ingredient. `short`: open orders need more than the bar has. `optional`: it
     will be used if available. `not_deducted`: it is untracked, or was optional and had run out.
     `called_off`: the order ended with waste, which its timeline lists. `unrecorded`: an earlier
     release did not record its use."""

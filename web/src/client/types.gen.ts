@@ -4408,7 +4408,7 @@ export type NamedIngredientAnswer = {
 /**
  * NeedState
  *
- * What became of an ingredient. `short`: open orders need more than the bar has. `optional`: it
+ * The status of an ingredient. `short`: open orders need more than the bar has. `optional`: it
  * will be used if available. `not_deducted`: it is untracked, or was optional and had run out.
  * `called_off`: the order ended with waste, which its timeline lists. `unrecorded`: an earlier
  * release did not record its use.

@@ -7,7 +7,7 @@ import { formatClock, formatDay } from "~/lib/time";
 import { nameActor, nameCorrection, nameIngredient, nameReceipt, nameStep, nameUse } from "./words";
 import styles from "./story.module.css";
 
-/** Who did what and when, with the stock and the money that moved. */
+/** Lists an order's steps, stock movements and payments, each with its time and actor. */
 export function Timeline({ story: { timeline, order, is_truncated: isTruncated } }: { story: OrderStoryAnswer }) {
   return (
     <Section title={t`Timeline`}>
