@@ -42,6 +42,11 @@ def explanation(
         ]
     elif (ready := cluster_state.status.condition(READY)) is not None:
         parts.append(ready.message)
+    if (restore := cluster_state.status.restore) is not None:
+        parts.append(f"Restored: {restore}. {restore.warning}".strip())
+    skipped = cluster_state.status.restore_skipped
+    if skipped and not any(skipped in part for part in parts):  # AllReady's message includes it.
+        parts.append(f"Warning: {skipped}")
     if cluster_state.cluster.spec.backup is not None:
         parts.append(f"Last verified backup: {cluster_state.last_verified_backup}")
     return "\n\n".join([*parts, f"Operator: {operator.text}"])

@@ -106,6 +106,20 @@ def test_explain_promises_no_repair_when_no_operator_is_running() -> None:
     assert ADVICE["Repairing"].outlook not in text
 
 
+@pytest.mark.parametrize(
+    ("reason", "message"), [("AllReady", "Ready. Nothing was restored."), ("Repairing", "Busy.")]
+)
+def test_explain_shows_each_restore_warning_once(reason: str, message: str) -> None:
+    restore = {"store": "s3://x", "lineage": "a", "backup": "b", "lastIndex": 9, "lastChange": ""}
+    restore["warning"] = "There may be newer data."
+    shown = cluster_state_with(
+        reason, message, restore=restore, restoreSkipped="Nothing was restored."
+    )
+    text = explanation(shown, ALIVE, None)
+    assert text.count("There may be newer data.") == text.count("Nothing was restored.") == 1
+    assert "Restored: backup b from s3://x, up to entry 9" in text
+
+
 def test_new_request_preserves_pending_requests() -> None:
     barcluster = cluster_state_with(given={FENCE: "owl-1,typo", REPLACE: "71"})
     assert admin_requests.fence(barcluster, "72").annotations == {FENCE: "owl-1,typo,owl-2"}
