@@ -1,5 +1,6 @@
 """The `backup` and `restore` commands. All functions can raise Failure."""
 
+import contextlib
 import re
 from typing import Final
 
@@ -8,10 +9,12 @@ from bitebyte_kubectl.cluster import (
     BARCLUSTERS,
     ClusterState,
     parse_cluster_state,
+    pods_of,
     refresh,
 )
-from bitebyte_kubectl.kubectl import Failure
-from bitebyte_kubectl.submission import Progress, follow, progress_of
+from bitebyte_kubectl.kubectl import CallFailed, Failure
+from bitebyte_kubectl.submission import Pending, Progress, follow, progress_of
+from bitebyte_operator.decide.diagnosis import why_not_running
 from bitebyte_operator.model.admin_requests import TEST_COPY
 from bitebyte_operator.model.status import AVAILABLE
 from bitebyte_operator.resources.naming import Manifest
@@ -88,7 +91,7 @@ def restored_manifest(
 
 
 def restore(source: ClusterState, manifest: Manifest, timeout_s: float) -> str:
-    """Creates the restored cluster and waits until it accepts orders."""
+    """Creates the restored cluster and waits until it accepts orders or keeps failing."""
     kubectl, name = source.kubectl, manifest["metadata"]["name"]
     if kubectl.get(BARCLUSTERS, name) is not None:
         raise Failure(
@@ -106,12 +109,27 @@ def restore(source: ClusterState, manifest: Manifest, timeout_s: float) -> str:
     def poll() -> Progress:
         current = refresh(created)
         if not current.is_true(AVAILABLE):
+            _raise_if_crash_looping(current)
             return progress_of(current)
         text = f"{name} is restored and accepting orders. It has no Ingress and no backups yet."
         return Progress(text, is_done=True)
 
     see = kubectl.line("bar", "explain", name)
-    return follow(source, poll, timeout_s, f"{name} is being restored: {see}")
+    return follow(source, poll, timeout_s, f"The restore continues in the background: {see}")
+
+
+def _raise_if_crash_looping(copy: ClusterState) -> None:
+    """Raises Pending. The status reports even a single crash, after which the retry may succeed, so
+    this reads the pods."""
+    with contextlib.suppress(CallFailed):  # A restore needs no permission to list pods.
+        for pod in pods_of(copy):
+            if pod.waiting_reason == "CrashLoopBackOff":
+                edit = copy.kubectl.line("edit", "barcluster", copy.name)
+                raise Pending(
+                    f"{pod.name} keeps failing: {why_not_running(pod)}.\n"
+                    f"To correct the spec: {edit}\n"
+                    "The pod is restarted automatically"
+                )
 
 
 def _store_of(cluster_state: ClusterState) -> Manifest:

@@ -283,6 +283,32 @@ def test_restore_is_refused_if_volumes_of_an_earlier_cluster_remain(
     assert "volumes from an earlier cluster" in shell.type("kubectl bar restore old -n alone", 1)
 
 
+@pytest.mark.usefixtures("alone")
+@pytest.mark.parametrize("is_looping", [True, False], ids=["crash loop", "first retry"])
+def test_restore_stops_waiting_only_if_its_pod_keeps_failing(
+    shell: Shell, api_server: ApiServer, is_looping: bool
+) -> None:
+    pods, cause = "/api/v1/namespaces/alone/pods", "Choose one with spec.bootstrap.recovery.lineage"
+    labels = {
+        "app.kubernetes.io/name": "bitebyte",
+        "app.kubernetes.io/instance": "copy",
+        "statefulset.kubernetes.io/pod-name": "copy-0",
+    }
+    node = {"name": "node", "image": "bitebyte"}
+    pod = {"metadata": {"name": "copy-0", "labels": labels}, "spec": {"containers": [node]}}
+    api_server.call("POST", pods, pod)
+    crashed = node | {
+        "state": {"waiting": {"reason": "CrashLoopBackOff"}} if is_looping else {"running": {}},
+        "lastState": {"terminated": {"exitCode": 3, "message": cause}},
+    }
+    status = {"status": {"containerStatuses": [crashed]}}
+    api_server.call("PATCH", f"{pods}/copy-0/status", status, content_type=MERGE)
+    output = shell.type("kubectl bar restore copy -n alone --timeout 1s", 3)
+    api_server.call("DELETE", f"{pods}/copy-0")
+    assert ("timed out" in output) != is_looping
+    assert (cause in output) == ("kubectl edit barcluster copy" in output) == is_looping
+
+
 def test_explain_warns_of_a_stale_status_when_the_operator_is_down(
     shell: Shell, api_server: ApiServer, operator: OperatorProcess, machines: FakeKubelets
 ) -> None:
