@@ -11,8 +11,6 @@ from bitebyte.domain.kernel.units import Quantity, format_amount
 
 BOTTLE: Final = "bottle"
 CAN: Final = "can"
-WHOLE: Final = "whole"
-"""The pack of a fruit that is kept in slices or wedges."""
 
 
 class Pack(NamedTuple):

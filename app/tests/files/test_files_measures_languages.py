@@ -108,12 +108,12 @@ LANGUAGES = ("de", "en", "es", "fr", "zh-CN")
 MAY_BE_ASKED = {"bottle", "can", "pack", "cup", "scoop"}
 """Bottles, cans and packs have no fixed size. `Tasse`, `杯` and `勺`, the translations of `cup` and
 `scoop`, are vaguer than the English words."""
-SYNONYMS = {"whole": "piece"}
 OWN_UNITS = {
     "lime": "Lime juice",
     "lemon": "Lemon juice",
     "orange": "Orange juice",
     "egg": "Egg white",
+    "whole": "Cucumber",
 }
 """Maps each unit that needs an ingredient's own conversion to an example ingredient."""
 
@@ -133,11 +133,13 @@ def shown_units(language: str) -> dict[str, list[str]]:
 
 
 def read_in_own_unit(code: str, form: str) -> list[int]:
-    """Reads two units of 35 ml in a recipe and in a stock file, from one cell and from two."""
-    name, conversions = OWN_UNITS[code], (parse_conversion("1", code, "35", "ml", base_unit="ul"),)
+    """Reads two units of 35 ml or slices in a recipe and a stock file, from one cell and two."""
+    stock_unit, base_unit = ("slice", "mpc") if code == "whole" else ("ml", "ul")
+    name = OWN_UNITS[code]
+    conversions = (parse_conversion("1", code, "35", stock_unit, base_unit=base_unit),)
     kept, shelf = (
-        IngredientUnits("ul", conversions),
-        [StockItem("id", name, "ml", "ul", conversions)],
+        IngredientUnits(base_unit, conversions),
+        [StockItem("id", name, stock_unit, base_unit, conversions)],
     )
     cells = ((f"2 {form}", ""), ("2", form))
     found = [read_amount(amount, unit, name, {}, kept).quantity.base for amount, unit in cells]
@@ -169,7 +171,7 @@ def test_every_translated_unit_name_on_the_site_can_be_parsed(language: str) -> 
                 assert code in MAY_BE_ASKED, form
             else:
                 quantity = read_measure(f"2 {form}").quantity
-                assert quantity.base == parse_quantity("2", SYNONYMS.get(code, code)).base, form
+                assert quantity.base == parse_quantity("2", code).base, form
 
 
 # Lines with an amount and an ingredient

@@ -70,6 +70,12 @@ OWN_UNITS: Final = {word: unit for unit, words in _OWN_UNITS.items() for word in
 """The units that the shelf gives a juice or egg white, by their spellings on the site. They are not
 in `MEASURES`, because only the ingredient's own conversion gives them a size."""
 
+WHOLE: Final = "whole"
+"""The pack of a fruit that is kept in slices or wedges."""
+WHOLE_WORDS: Final = frozenset(_words(word_list("measures", "whole")))
+SHELF_UNITS: Final = OWN_UNITS | dict.fromkeys(WHOLE_WORDS, WHOLE)
+"""Every spelling of a unit that the shelf may give an ingredient."""
+
 MEASURES: Final[dict[str, Measure | Unsized]] = (
     {word: Measure("piece") for word in _words(word_list("measures", "counted"))}
     | {word: unsized for unsized, words in _UNSIZED for word in _words(words)}

@@ -1,5 +1,6 @@
 """Amounts in pieces that need the ingredient to be understood: an egg, or a wedge of a fruit."""
 
+from collections.abc import Mapping
 from fractions import Fraction
 from typing import Final
 
@@ -10,11 +11,11 @@ from bitebyte.domain.inventory.ingredient_details import (
     UnitConversion,
     parse_conversion,
 )
-from bitebyte.domain.kernel.units import Quantity, QuantityError, parse_quantity
-from bitebyte.files.measures.known_measures import MEASURES, OWN_UNITS
+from bitebyte.domain.kernel.units import UNITS, Quantity, QuantityError, parse_quantity
+from bitebyte.files.measures.known_measures import MEASURES, OWN_UNITS, WHOLE, WHOLE_WORDS
 from bitebyte.files.measures.parser import Reading, format_amount_of, read_measure
 from bitebyte.files.measures.words import DESCRIPTIONS, JUICE
-from bitebyte.files.tables.headers import phrases, words_of
+from bitebyte.files.tables.headers import UNIT_WORDS, phrases, words_of
 
 _CUT_SHARE: Final = Fraction(1, 8)
 _CUTS: Final = {
@@ -25,6 +26,9 @@ _CITRUS: Final = phrases(
     "orange, oranges, orangen, naranja, naranjas, 橙, 橙子, grapefruit, grapefruits, pomelo,"
     " pomelos, pamplemousse, pamplemousses, 西柚"
 ) | {words_of(name) for name, unit in OWN_UNITS.items() if unit != "egg"}
+_WHOLE: Final = frozenset(map(words_of, WHOLE_WORDS))
+_PARTS: Final = UNIT_WORDS.keys() - phrases("each, ea, unidad, unidades, 个, 根")
+"""The measures that may be less than a fruit. `2 pieces cucumber` are not two cucumbers."""
 
 
 def is_whole_fruit(ingredient: str) -> bool:
@@ -63,6 +67,33 @@ def as_eggs_or_fruit(reading: Reading, ingredient: str, kept: IngredientUnits) -
         return None
     quantity = kept.convert(count, item)
     return quantity and msgspec.structs.replace(reading, quantity=quantity, notes=notes)
+
+
+def counts_whole(quantity: Quantity, wording: str, *, is_garnish: bool) -> bool:
+    """Returns whether a line's pieces are whole ones: `1 whole` or `½ cucumber`, but not `3
+    cucumber slices`. A garnish must say so, because one without an amount is read as 1."""
+    words = words_of(wording)
+    said = {words[at : at + length] for at in range(len(words)) for length in (1, 2)}
+    is_bare = not is_garnish and said.isdisjoint(_PARTS)
+    return quantity.unit == "piece" and (is_bare or not said.isdisjoint(_WHOLE))
+
+
+def in_cuts(
+    reading: Reading, unit: str, kept: IngredientUnits | None, usual_cuts: Mapping[str, int]
+) -> Reading:
+    """Converts whole fruit to the slices or wedges (`unit`) in which it is stocked, by the bar's
+    own size or else the usual one. Any other ingredient's amount is returned unchanged."""
+    is_sized = kept and any(size.unit in {unit, "piece"} for size in kept.conversions)
+    if unit == "piece" or UNITS[unit].base_unit != "mpc" or is_sized:
+        return reading
+    own = kept and kept.convert("1", WHOLE)
+    cuts = Fraction(own.base, UNITS[unit].base_units) if own else Fraction(usual_cuts.get(unit, 0))
+    try:
+        quantity = parse_quantity(format_amount_of(Fraction(reading.quantity.amount) * cuts), unit)
+    except QuantityError:  # No usable size is known, which `whole_piece_notes` reports.
+        return reading
+    note = f"one {WHOLE} is taken as {format_amount_of(cuts)} {unit}"
+    return msgspec.structs.replace(reading, quantity=quantity, notes=(*reading.notes, note))
 
 
 def as_fruit_or_juice(quantity: Quantity, fruit: str) -> Quantity:

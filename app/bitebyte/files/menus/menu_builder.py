@@ -41,7 +41,7 @@ from bitebyte.domain.menu.menu_import import (
 from bitebyte.domain.menu.product_details import DetailsChange
 from bitebyte.files.menus.catalogue import read_status
 from bitebyte.files.menus.choices_text import read_choices, read_contents
-from bitebyte.files.menus.counted_amounts import is_whole_fruit
+from bitebyte.files.menus.counted_amounts import counts_whole, is_whole_fruit
 from bitebyte.files.menus.details_text import DetailsError
 from bitebyte.files.menus.recipe_lines import (
     TYPED_LENGTH_MAX,
@@ -363,6 +363,8 @@ class MenuBuilder:
                 self._unsized[refused.unsized] += 1
             return line
         line.notes = reading.notes
+        wording = f"{line.typed} {bare_name or spelled}"
+        line.counts_whole = counts_whole(reading.quantity, wording, is_garnish=line.is_garnish)
         if kind and fold(kind) != fold(ingredient):
             line.notes = (*line.notes, f"any bottle of {kind} will do")
         line.is_optional = is_optional or reading.is_optional
@@ -648,7 +650,7 @@ class MenuBuilder:
                 unfit = self._dimensions.judge_substitutes(line)
                 if unfit and line.is_spare:
                     line.substitutes, line.notes, unfit = (), (*line.notes, unfit), ""
-                if mismatch := self._dimensions.judge(line):
+                if mismatch := self._dimensions.judge(line, self._kept.get(fold(line.ingredient))):
                     line.reason, line.faulty_column = mismatch, "unit"
                 elif unfit:
                     line.reason = unfit

@@ -24,7 +24,7 @@ from bitebyte.domain.kernel.units import (
 from bitebyte.domain.menu.choices import Groups
 from bitebyte.domain.menu.menu_import import ImportProduct
 from bitebyte.files.measures.ingredient_text import is_placeholder
-from bitebyte.files.measures.known_measures import OWN_UNITS
+from bitebyte.files.measures.known_measures import SHELF_UNITS
 from bitebyte.files.measures.numbers import starts_number
 from bitebyte.files.measures.parser import NO_SIZES, Reading, read_measure
 from bitebyte.files.measures.term import MeasureRefused
@@ -32,6 +32,7 @@ from bitebyte.files.measures.tokens import tokenize
 from bitebyte.files.menus.counted_amounts import (
     as_eggs_or_fruit,
     as_fruit_or_juice,
+    in_cuts,
     is_whole_fruit,
     whole_piece_notes,
     with_cuts,
@@ -109,6 +110,8 @@ class ReadOptions(msgspec.Struct, frozen=True, gc=False):
     """Whether a drink without a price is free, instead of hidden until it gets one."""
     keeps_unfinished: bool = True
     """False until every member of the cluster can store unfinished lines."""
+    cuts_of: Callable[[str], Mapping[str, int]] | None = None
+    """Returns how many of each cut the fruit of this name usually gives."""
 
 
 class LineReading(msgspec.Struct, frozen=True, gc=False):
@@ -149,6 +152,7 @@ class PendingLine(msgspec.Struct, gc=False):
     servings: int = 1
     faulty_column: str = ""
     """The column that `reason` refers to. Empty if the error has already been recorded."""
+    counts_whole: bool = False
 
     @property
     def is_free_text(self) -> bool:
@@ -212,7 +216,7 @@ def read_amount(
 def _in_own_unit(text: str, kept: IngredientUnits) -> Quantity | None:
     """Converts `2 Limetten` or `1/2 egg` if the ingredient has that unit."""
     found = _COUNT_AND_UNIT.fullmatch(text)
-    unit = found and OWN_UNITS.get(found["unit"].casefold())
+    unit = found and SHELF_UNITS.get(found["unit"].casefold())
     if not found or not unit:
         return None
     try:
@@ -257,6 +261,7 @@ class Dimensions:
 
     def __init__(self, options: ReadOptions) -> None:
         self._kept = options.kept_units
+        self._cuts_of = options.cuts_of
         self._described: dict[str, str] = {}
         self._used: dict[str, Counter[str]] = {}
         self._first: dict[tuple[str, str], tuple[str, int]] = {}
@@ -286,7 +291,7 @@ class Dimensions:
                 self._used.setdefault(folded, Counter())[base_unit] += 1
                 self._first.setdefault((folded, base_unit), (line.quantity.unit, line.row))
 
-    def judge(self, line: PendingLine) -> str:
+    def judge(self, line: PendingLine, kept: IngredientUnits | None = None) -> str:
         """Returns an error if the line's dimension is wrong, otherwise "". May add a note."""
         assert line.quantity is not None
         folded = fold(line.ingredient)
@@ -299,6 +304,10 @@ class Dimensions:
             with suppress(MeasureRefused, QuantityError):  # A table holds no conversions.
                 line.quantity = as_fruit_or_juice(line.quantity, line.kind)
                 line.notes = (*line.notes, "converted by the fruit's usual amount of juice")
+        if line.counts_whole:
+            usual_cuts = self._cuts_of(line.ingredient) if self._cuts_of else {}
+            cut = in_cuts(Reading(line.quantity, line.notes), unit, kept, usual_cuts)
+            line.quantity, line.notes = cut.quantity, cut.notes
         quantity = line.quantity
         if UNITS[unit].base_unit != quantity.base_unit:
             dimension = _dimension(unit)

@@ -25,7 +25,7 @@ from bitebyte.domain.kernel.units import (
     parse_millionths,
     parse_quantity,
 )
-from bitebyte.files.measures.known_measures import MEASURES, OWN_UNITS, Measure
+from bitebyte.files.measures.known_measures import MEASURES, SHELF_UNITS, WHOLE, Measure
 from bitebyte.files.measures.numbers import NumberError, read_number
 from bitebyte.files.measures.parser import format_amount_of
 from bitebyte.files.measures.tokens import tokenize
@@ -287,7 +287,7 @@ def quantity_of(item: StockItem, count: Fraction, unit: str, packing: Packing) -
 def work_out(item: StockItem, count: Fraction, unit: str, packing: Packing) -> QuantityBreakdown:
     """Converts `count` of `unit`, which defaults to the ingredient's pack or stock unit. Sizes in
     the row take precedence over those that the bar has stored. Raises QuantityError."""
-    own, code = _own_units(item), OWN_UNITS.get(unit.casefold(), "")
+    own, code = _own_units(item), SHELF_UNITS.get(unit.casefold(), "")
     if code in own and unit.casefold() not in own:
         unit = code
     if is_unspecific(unit) and unit.casefold() not in own:
@@ -339,6 +339,8 @@ def _counted_unit(item: StockItem, count: Fraction, unit: str, packing: Packing)
     is_single = unit and (packing != Packing() or item.base_unit == "mpc")
     if packing.per_case > 1 or (is_part_of_case and not is_single):
         raise CasesOrBottles
+    if pack == WHOLE and item.base_unit == "mpc" and item.unit != "piece":
+        return WHOLE  # A supplier's piece is the fruit, not one of its slices.
     single = single_unit(item)
     is_known = single in _own_units(item) and kind_of(single) in _SINGLES
     return "piece" if item.base_unit == "mpc" or (packing.size and not is_known) else single

@@ -20,6 +20,7 @@ from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
 from bitebyte.domain.kernel.names import TextError, clean_text
 from bitebyte.domain.kernel.units import Quantity, QuantityError, parse_quantity
 from bitebyte.domain.menu.menu_import import ImportRowError
+from bitebyte.files.measures.known_measures import WHOLE_WORDS
 from bitebyte.files.measures.numbers import NumberError, read_number
 from bitebyte.files.measures.parser import format_amount_of
 from bitebyte.files.measures.tokens import tokenize
@@ -408,11 +409,15 @@ def _is_unit(text: str) -> bool:
 
 
 def _is_amount(cell: str) -> bool:
-    return bool(_AMOUNT.fullmatch(cell)) and _is_unit(cell.lstrip("0123456789.,/¼½¾ "))
+    unit = cell.lstrip("0123456789.,/¼½¾ ")
+    if unit.casefold() in WHOLE_WORDS:
+        return unit != cell
+    return bool(_AMOUNT.fullmatch(cell)) and _is_unit(unit)
 
 
 def _convert(count: Fraction, unit: str, packing: Packing) -> QuantityBreakdown:
     """Works out an amount for an ingredient of which the bar knows no sizes yet."""
+    unit = "" if unit.casefold() in WHOLE_WORDS else unit
     size = packing.size if packing.size and packing.size.base_unit == "ul" else None
     if size and kind_of(unit) == "carton" and not packing.per_case:
         return msgspec.structs.replace(_convert(count, "bottle", packing), unit="carton")

@@ -29,6 +29,7 @@ from bitebyte.files.measures.parser import Reading
 from bitebyte.files.menus.counted_amounts import as_eggs_or_fruit
 from bitebyte.files.tables.headers import name_key
 from bitebyte.service.inventory.ingredient_views import IngredientView
+from bitebyte.service.inventory.suggested_packs import product_words
 
 CANDIDATES_MAX: Final = 5
 
@@ -204,7 +205,7 @@ def _has_alcohol(kept: IngredientView) -> bool:
 
 def _sorted_words(name: str) -> tuple[str, ...]:
     """Keeps sizes and strengths, because a bar may stock both `Cola 0.33` and `Cola 0.5`."""
-    words = name_words(name)
+    words = product_words(name)
     kept = without_links(words).difference(name_words(_FRESH))
     return (*sorted(word for word in kept if not word.isdigit()), *filter(str.isdigit, words))
 

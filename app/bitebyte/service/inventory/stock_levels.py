@@ -7,7 +7,7 @@ from typing import Final, Literal
 import msgspec
 
 from bitebyte.classics.library import Kind, library
-from bitebyte.classics.packs import JUICES, WHOLE, Pack, usual_pack
+from bitebyte.classics.packs import JUICES, Pack, usual_pack
 from bitebyte.classics.shelf import identify_ingredient, is_counted
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.count_preconditions import Shown
@@ -27,6 +27,7 @@ from bitebyte.domain.kernel.units import (
     UNITS,
     format_amount,
 )
+from bitebyte.files.measures.known_measures import WHOLE
 from bitebyte.node.types import NotYetSupported
 from bitebyte.read_models.stock_levels import Use, uses_of
 from bitebyte.service.bars.bars import Bars

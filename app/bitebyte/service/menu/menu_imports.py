@@ -61,6 +61,7 @@ from bitebyte.service.inventory.recognised_kinds import (
     store_kinds_during_upgrade,
 )
 from bitebyte.service.inventory.stock_defaults import default_threshold
+from bitebyte.service.inventory.suggested_packs import cuts_of
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
@@ -180,6 +181,7 @@ class MenuImports:
                 spelled_kind=lambda text: asked.name if (asked := kinds.stated(text)) else text,
                 is_example_of=is_example_of,
                 is_home=bar.kind == "home",
+                cuts_of=cuts_of,
                 keeps_unfinished=self._backend.node.cluster.cluster_version >= UNFINISHED_LEVEL,
             )
             parsed = _read(content, bar, options, kept if wants_thresholds else None)

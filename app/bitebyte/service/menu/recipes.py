@@ -27,7 +27,13 @@ from bitebyte.domain.menu.product import RecipeLine
 from bitebyte.domain.menu.product_commands import RecipeLineInput
 from bitebyte.domain.menu.product_with_ingredients import RecipeIngredient
 from bitebyte.files.measures.parser import NO_SIZES, Reading
-from bitebyte.files.menus.counted_amounts import is_whole_fruit, whole_piece_notes, with_cuts
+from bitebyte.files.menus.counted_amounts import (
+    counts_whole,
+    in_cuts,
+    is_whole_fruit,
+    whole_piece_notes,
+    with_cuts,
+)
 from bitebyte.files.menus.recipe_lines import LineRefused, read_amount
 from bitebyte.read_models.servings import sum_minor
 from bitebyte.service.bars.bars import Bars
@@ -41,6 +47,7 @@ from bitebyte.service.inventory.recognised_kinds import (
     AskedKind,
     RecognisedKinds,
 )
+from bitebyte.service.inventory.suggested_packs import cuts_of
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.inventory.typed_quantities import TypedQuantity, convert, convert_for
 from bitebyte.service.kernel.backend import Backend
@@ -252,8 +259,12 @@ class _Page:
             known, ingredient_id = match, match.ingredient.id
         name = entry.ingredient if known is None else known.ingredient.name
         is_new = not ingredient_id
+        stock = self.new.get(fold(name)) if known is None else known.ingredient
         try:
             reading = reading or self._amount(entry, name, known, pointer)
+            wording = f"{entry.amount} {entry.unit} {entry.ingredient}"
+            if stock and counts_whole(reading.quantity, wording, is_garnish=entry.is_garnish):
+                reading = in_cuts(reading, stock.unit, _measures(name, known), cuts_of(name))
             quantity = reading.quantity
             kind = self._kind_of_line(entry, asked, known, quantity, pointer)
             if is_new:
@@ -282,7 +293,7 @@ class _Page:
         poured = next((bottle for bottle in bottles if is_in_stock(bottle.ingredient)), known)
         cost = None if poured is None else cost_of(quantity.base, poured.cost)
         candidates = _candidates(found, reading) if is_new else ()
-        stock = self.new.get(fold(name)) if known is None else known.ingredient
+        stock = stock or self.new.get(fold(name))
         notes = (
             () if stock is None else whole_piece_notes(quantity, name, stock.unit, "at this bar")
         )

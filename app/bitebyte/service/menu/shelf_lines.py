@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from bitebyte.classics.brands import abv_by_name, identify, kind_named
 from bitebyte.classics.library import Group, Kind, library
 from bitebyte.classics.menu_file import VolumeUnit
-from bitebyte.classics.packs import BOTTLE, CAN, JUICES, WHOLE, Pack, usual_can, usual_pack
+from bitebyte.classics.packs import BOTTLE, CAN, JUICES, Pack, usual_can, usual_pack
 from bitebyte.classics.shelf import is_counted
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.contents import IngredientContents
@@ -22,6 +22,7 @@ from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import MILLIONTHS, UNITS, format_amount
 from bitebyte.domain.menu.shelf_additions import LineDisplay, NewItem, ShelfLine
+from bitebyte.files.measures.known_measures import WHOLE
 from bitebyte.files.stock.bottle_list import ListUnit
 from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.inventory.recognised_kinds import kind_name_of

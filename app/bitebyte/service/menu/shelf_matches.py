@@ -17,6 +17,7 @@ from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.inventory.name_matches import stored_aliases
 from bitebyte.service.inventory.recognised_kinds import kind_name_of
 from bitebyte.service.inventory.stock_defaults import own_pack
+from bitebyte.service.inventory.suggested_packs import product_words
 
 
 class ShelfMatcher:
@@ -108,7 +109,7 @@ def _preference(kept: IngredientView) -> tuple[bool, bool, bool, int]:
 
 def _product_key(name: str) -> object:
     """Returns a key that `Espolòn` and `Espolon tequila` share."""
-    found, words = identify(name), name_words(name)
+    found, words = identify(name), product_words(name)
     if found is None:
         return words or name
     spellings = library().spellings(found.kind.name)

@@ -151,6 +151,41 @@ async def test_a_recipes_new_ingredient_is_counted_as_it_is_bought(home: Home) -
     assert [levels[name]["drinks_left"] for name in ("cucumber", "Tannenzäpfle")] == [10, 6]
 
 
+async def sliced_cucumber(home: Home, *, is_tracked: bool) -> None:
+    await home.drink("3 slices", "cucumber")
+    if is_tracked:
+        level = (await home.by_name("stock-levels"))["cucumber"]
+        await home.add({"ingredient_id": level["ingredient_id"], "amount": "1"})
+
+
+@pytest.mark.parametrize("is_tracked", [True, False])
+async def test_a_whole_cucumber_in_a_recipe_is_all_its_slices(home: Home, is_tracked: bool) -> None:
+    await sliced_cucumber(home, is_tracked=is_tracked)
+    slices = {"1 whole": 30, "1/2": 15, "1 ganzes Stück": 30, "半根": 15, "2 pieces": 2}
+    expected = {await home.drink(typed, "cucumber"): count for typed, count in slices.items()}
+    expected[await home.drink("2", "whole cucumbers")] = 60
+    rows = "".join(f"{typed},0,cucumber,{typed}\n" for typed in slices)
+    table = f"product,price,ingredient,amount\n{rows}".encode()
+    preview = await home.owner.post(f"{home.path}/menu-imports", content=table)
+    await home.owner.post(f"{home.path}/menu-imports/{preview['id']}/commit", status=200)
+    found = {
+        key: drink["recipe"][0]["quantity"]["base"] / 1000
+        for name, drink in (await home.by_name("products")).items()
+        for key in (name, drink["id"])
+    }
+    assert {key: found[key] for key in expected | slices} == expected | slices
+    assert list(await home.stock()) == ["cucumber"]
+
+
+async def test_whole_cucumbers_in_a_list_add_their_slices(home: Home) -> None:
+    await sliced_cucumber(home, is_tracked=True)
+    lines = (
+        *("2 cucumbers", "2 whole cucumbers", "cucumber: 2 whole", "cucumber, 2 ganze Stück"),
+        *("Item,Count,Unit\ncucumber,2,whole", "Shopping list\n- cucumber: 2 whole"),
+    )
+    await check_lines(home, dict.fromkeys(lines, "cucumber: 90 slice"))
+
+
 async def test_retries_add_once_and_concurrent_purchases_add_up(home: Home) -> None:
     limes = {"name": "limes", "amount": "2"}
     first, retry, _ = await asyncio.gather(
