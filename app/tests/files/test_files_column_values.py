@@ -244,3 +244,43 @@ def test_symbols_are_no_allergens_and_one_number_is_no_amount_of_a_list(text: st
 def test_size_is_a_header_although_the_next_row_has_no_price_for_it(first: str) -> None:
     parsed = as_suggested(f"Wine,175ml,Bottle⏎{first}⏎Rioja,7,28⏎Merlot,6,24")
     assert prices(parsed) == {"Barolo": 4_000, "Rioja": 700, "Merlot": 600}
+
+
+def test_sentences_under_an_unknown_header_are_not_dropped_without_asking() -> None:
+    text = "Name,Price,Pitch⏎Pils,4,Crisp and very cold.⏎Stout,6,Dark as the night."
+    assert as_suggested(text).products[0].description == "Crisp and very cold."
+    assert prices(menu(text)) == {"Pils": 400, "Stout": 600}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Name,Price,Pitch⏎Pils,4,Crisp lager⏎Stout,6,Dark and dry",
+        "Name,Price,Pitch,SKU,Barcode⏎Pils,4,Crisp and cold.,1,⏎Stout,6,Dark as the night.,2,",
+    ],
+)
+def test_phrases_under_an_unknown_header_are_offered_as_the_description(text: str) -> None:
+    mapping = menu(text).mapping
+    assert mapping is not None
+    assert [(asked.field, asked.numbers) for asked in mapping.questions] == [("description", (3,))]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "name,price,price_per_unit⏎Pils,4,1.33/100ml⏎Pils,6,1.20/100ml",
+        "name,price,price_per_unit⏎Pils,4,8⏎Pils,6,7",
+        "name,price,price_per_litre⏎Pils,4,8⏎Stout,6,12",
+        "Name,Preis,Preis pro 100 ml⏎Pils,4,0.8⏎Stout,6,1.2",
+    ],
+)
+def test_unit_price_is_not_suggested_as_a_size(text: str) -> None:
+    assert required(menu(text)) == []
+
+
+@pytest.mark.parametrize("header", ["Qty,Unit", "Count,Measure", "Count,Sold as", "4,l"])
+def test_units_are_not_taken_as_the_names_of_bottles(header: str) -> None:
+    listed = read_bottle_list(f"{header}\n2,bottles\n3,cans\n1,kg".encode())
+    assert listed.mapping is not None
+    assert listed.bottles == ()
+    assert ("missing", "ingredient") in [(ask.kind, ask.field) for ask in listed.mapping.questions]

@@ -6,6 +6,7 @@ from typing import Final
 from bitebyte.domain.menu.choices import OPTIONS_MAX
 from bitebyte.files.money.prices import is_price, names_currency
 from bitebyte.files.tables.cell_kinds import (
+    has_number,
     is_bare_number,
     is_flag,
     is_measure,
@@ -41,6 +42,10 @@ OPEN_PRICES: Final = phrases(word_list("cells", "open_prices"))
 _LARGE_UNITS: Final = frozenset(word_list("currencies", "large_units").split())
 _MAY_BE_PRICES: Final = frozenset({"", "amount", "value", "total", "measure", "glass"})
 _YEAR: Final = re.compile(r"19[6-9][1-9]|20[0-3][1-9]")
+_UNIT_PRICE: Final = re.compile(
+    r"(?:/|[ _](?:per|pro|je|par|por))[ _]?(?:100[ _]?)?(?:[mc]?l|lit(?:re|er|ro)|k?g|oz)\b", re.I
+)
+"""Matches the header of a price for comparison, such as `Price per litre`."""
 _BETWEEN_PRICES: Final = re.compile(r"[/|]")
 
 
@@ -171,6 +176,7 @@ def ask_about_sizes(mapping: TableMapping) -> None:
             "optional" if price.is_stated else "needs_confirmation",
         )
     more = [one for one in mapping.spare() if one.heading.meaning == "price" and _size_in(one)]
+    more = [column for column in more if not _UNIT_PRICE.search(column.header)]
     if more and not price.is_stated and not mapping.is_export:
         message = f"are {quote_columns(prices + more)} the prices of different sizes?"
         answers = [answer_for(SIZE_PRICE, more), answer_for(IGNORE, more)]
@@ -180,6 +186,7 @@ def ask_about_sizes(mapping: TableMapping) -> None:
             column
             for column in (*mapping.spare(), *mapping.of("description"))
             if not column.is_stated and column.hint != "none"
+            if column.heading.meaning not in {"price", "cost"} or not column.mostly(has_number)
             if all(column.values[first] != column.values[at] for first, at in pairs)
             if column.mostly(lambda cell: is_measure(cell) or is_name(cell) or len(cell) == 1)
             if not column.mostly(str.isdecimal) and not column.mostly(is_prose)

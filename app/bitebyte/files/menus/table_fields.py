@@ -242,7 +242,8 @@ def _description_fit(column: Column) -> float:
         return 0
     if said or column.mostly(is_prose):
         return 0.9 if said else 0.6
-    return 0.3 * (not column.header and filled_share(column) > 0.5)
+    has_phrases = column.mostly(lambda cell: " " in cell and not cell.istitle())
+    return 0.3 * ((has_phrases or not column.header) and filled_share(column) > 0.5)
 
 
 def _method_fit(column: Column) -> float:
@@ -252,7 +253,8 @@ def _method_fit(column: Column) -> float:
 
 def _suggest_texts(mapping: TableMapping) -> None:
     """Offers columns for the section, description and method. The user must answer only if the
-    header hints at a section, or the table's headers are unknown or missing."""
+    header hints at a section, sentences would be lost, or the table's headers are unknown or
+    missing."""
     if not mapping.of("product") or mapping.is_asked("ingredient"):
         return
     is_foreign = not any(one.header and one.heading.name for one in mapping.columns)
@@ -264,7 +266,9 @@ def _suggest_texts(mapping: TableMapping) -> None:
     for field, (column, *_) in best_assignment(mapping, fits, {}).items():
         if not _describes_lines(mapping, column) and not _names_row_kinds(column):
             matters = is_foreign or (field == "section" and _section_fit(column) == 1)
-            if matters or not mapping.is_export:
+            has_sentences = field == "description" and column.mostly(is_prose)
+            matters = matters or (has_sentences and not mapping.is_export)
+            if matters or has_sentences or not mapping.is_export:
                 mapping.suggest(field, [column], "needs_confirmation" if matters else "optional")
 
 

@@ -243,7 +243,8 @@ def _is_table(table: MappedTable) -> bool:
     filled = [column for column in mapping.columns if column.evidence]
     texts = [column for column in filled if column.mostly(_is_own_text)]
     numbers = [column for column in filled if column.mostly(_is_amount)]
-    if len(widths) > 1 and texts and filled[0] in numbers:
+    has_words = texts or any(column.mostly(_is_unit) for column in filled)
+    if len(widths) > 1 and has_words and filled[0] in numbers:
         return True
     kinds = [column for column in texts if all(map(is_poured, column.evidence))]
     if len(widths) > 2 and kinds and any(not any(map(is_poured, one.evidence)) for one in texts):

@@ -7,7 +7,13 @@ from typing import Final
 from msgspec.structs import replace
 
 from bitebyte.files.money.prices import names_currency
-from bitebyte.files.stock.amounts import CASE_SIZES, is_container, is_fixed, without_packing
+from bitebyte.files.stock.amounts import (
+    CASE_SIZES,
+    is_container,
+    is_fixed,
+    is_unspecific,
+    without_packing,
+)
 from bitebyte.files.stock.fill_levels import fill_level
 from bitebyte.files.tables import header_words
 from bitebyte.files.tables.cell_kinds import (
@@ -304,10 +310,11 @@ def _choose_bottle_names(mapping: TableMapping) -> None:
     """A name may be spread over a maker, a label and a style, any of which may be empty."""
     choose_names(mapping, "ingredient")
     _take_brand_as_name(mapping)
-    for column in mapping.free("measure"):  # `Bottle`
+    named = [column for column in mapping.spare() if not column.mostly(_is_stock_unit)]
+    for column in [one for one in mapping.free("measure") if one in named]:  # `Bottle`
         if mapping.is_open("ingredient") and column.heading.is_leading and name_fit(column):
             mapping.assign(column, "ingredient")
-    if mapping.is_open("ingredient") and (likely := list(ranked(mapping.spare(), name_fit))):
+    if mapping.is_open("ingredient") and (likely := list(ranked(named, name_fit))):
         mapping.assign(likely[0], "ingredient")
         if not has_clear_lead(likely):
             confirm_names(mapping, "ingredient", likely)
@@ -328,6 +335,11 @@ def _choose_bottle_names(mapping: TableMapping) -> None:
         is_branded = mapping.of("brand") or "brand" in {name.hint, name.heading.meaning}
         if styles and is_branded and mapping.is_open("variety"):
             mapping.assign(max(styles, key=distinct_share), "variety")
+
+
+def _is_stock_unit(cell: str) -> bool:
+    """Detects `kg` or `bottles`, but not a recipe's measure that is also a name, such as `Eggs`."""
+    return is_fixed(cell) or is_container(cell) or is_unspecific(cell)
 
 
 def _has_words(column: Column) -> bool:
