@@ -6,6 +6,9 @@ from typing import Any
 
 import pytest
 from api_scene import Http, new_number, sign_up
+from msgspec.structs import replace
+
+from bitebyte.main import OpenMember
 
 LATEST = {"consistency": "linearizable"}
 LISTED = ("name", "kind", "abv_permille", "amount", "unit", "size_ml")
@@ -169,7 +172,7 @@ async def test_a_whole_cucumber_in_a_recipe_is_all_its_slices(home: Home, is_tra
     preview = await home.owner.post(f"{home.path}/menu-imports", content=table)
     await home.owner.post(f"{home.path}/menu-imports/{preview['id']}/commit", status=200)
     found = {
-        key: drink["recipe"][0]["quantity"]["base"] / 1000
+        key: drink["recipe"][0]["base"] / 1000
         for name, drink in (await home.by_name("products")).items()
         for key in (name, drink["id"])
     }
@@ -259,3 +262,16 @@ async def test_a_shared_shopping_list_can_be_pasted_back(home: Home, text: str) 
     await home.paste(text.replace("|", "\n- "))
     added = {"Gin": "2100", "Lemon juice": "360", "Egg white": "120", "Lime": "4", "Cola": "2500"}
     assert await home.stock() == before | added
+
+
+async def test_addition_during_an_upgrade_changes_nothing_and_can_be_retried(
+    home: Home, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    older = replace(member.node.cluster, cluster_version=16)
+    with monkeypatch.context() as upgrade:
+        upgrade.setattr(type(member.node), "cluster", older)
+        upgrade.setattr("bitebyte.node.node.LEVEL_WAIT_S_MAX", 0)  # The level will never rise.
+        refused = await home.add({"kind": "Gin"}, key="tap", status=503)
+    assert (refused["code"], await home.stock()) == ("not_yet_supported", {})
+    await home.add({"kind": "Gin"}, key="tap")
+    assert await home.stock() == {"Gin": "700"}
