@@ -61,3 +61,7 @@ def test_host_sees_how_many_drinks_are_hidden_and_answers_for_their_garnishes(
         assert client.expect(200, "GET", search)["items"]
         page.get_by_role("button", name="Undo").tap()
         expect(notice).to_be_visible()
+        page.goto(SHELF)
+        page.get_by_role("radio", name="Add").tap()
+        page.get_by_label("Find a bottle or brand").wait_for()
+        expect(notice).to_be_in_viewport()

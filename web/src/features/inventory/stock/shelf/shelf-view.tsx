@@ -101,6 +101,7 @@ function Tabs({
           {shelf !== null && <TrackingOffer bar={bar} />}
         </>
       )}
+      {tab === "add" && <ShelfAllergens bar={bar} isOnlyIfHidden />}
       <Suspense>
         {tab === "add" && <ShelfKinds {...{ bar, kinds, levels, additions }} onChoose={choose} />}
         {tab === "recipes" && <RecipeBook {...{ bar, shelf, PourSheet, onDone }} />}
