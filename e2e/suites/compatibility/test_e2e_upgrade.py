@@ -2,11 +2,17 @@
 and new members."""
 
 import random
+from collections import Counter
 from pathlib import Path
+from urllib.parse import urlencode
+from uuid import uuid4
 
 import pytest
 
+from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
+from bitebyte_e2e.api.bar import PASSWORD, IngredientPlan, ProductPlan, open_bar
+from bitebyte_e2e.api.client import Client, Json
 from bitebyte_e2e.faults.member_rounds import planned_operation
 from bitebyte_e2e.faults.round_verdict import run_checked_round
 from bitebyte_e2e.nodes import member_commands
@@ -21,6 +27,9 @@ pytestmark = pytest.mark.part("other-upgrades")
 
 ORDERS_MIXED_S = 1.0
 """How long customers order at each mix of versions, in addition to the time that restarts take."""
+
+HOST = "host@home.example"
+HOME_SEARCH = "/bars/at-home/menu/search?limit=200&consistency=linearizable"
 
 
 def upgrade(cluster: Cluster, name: str) -> None:
@@ -38,6 +47,10 @@ def roll_back(cluster: Cluster, name: str) -> None:
     joiner = cluster.start_joiner(f"{name}b")
     wait_until(lambda: cluster.is_admin_api_up(joiner), what="it waits to be added")
     member_commands.replace(cluster, name, joiner)
+
+
+def wait_for_newest_level(cluster: Cluster) -> None:
+    wait_until(lambda: member_commands.level(cluster) == LEVEL_NEWEST, what="the newest level")
 
 
 @pytest.mark.part("cluster", cases=["oldest", "newest"], order=2)
@@ -65,8 +78,131 @@ def test_a_release_is_upgraded_member_by_member_while_customers_order(
         run_checked_round(
             cluster, "upgraded", planned_operation(upgrade_one_by_one), seed, artifacts_dir
         )
-        wait_until(
-            lambda: member_commands.level(cluster) == LEVEL_NEWEST,
-            what="the newest level",
-        )
+        wait_for_newest_level(cluster)
         assert member_commands.verify(cluster)["is_equal"]
+
+
+@pytest.fixture
+def released_cluster(tmp_path, seed):
+    """A cluster that runs the newest release."""
+    program = unpack_release(int(release_folders()[-1].name))
+    with running_cluster(tmp_path, seed=seed, program=program) as cluster:
+        yield cluster
+
+
+@pytest.fixture
+def owner(released_cluster):
+    with Client(next(iter(released_cluster.urls.values()))) as client:
+        yield client
+
+
+def post(client: Client, path: str, body: Json) -> Json:
+    response = client.request("POST", path, json=body, headers={"Idempotency-Key": str(uuid4())})
+    assert response.status < 300, response.content
+    return response.body
+
+
+def test_open_orders_and_tabs_are_served_and_paid_after_an_upgrade_under_load(
+    released_cluster, owner, seed, artifacts_dir
+):
+    gin = IngredientPlan("Gin", "ml", "2000", "10")
+    martini = ProductPlan("Martini", "Short", 900, {"Gin": "50"})
+    bar = open_bar(owner, slug="venue", ingredients=(gin,), products=(martini,))
+    path, orders, guests = "/bars/venue", [], []
+    owner.expect(200, "PUT", f"{path}/tab-settings", json={"is_on": True, "shares_by_table": True})
+    for name in ("Window", "Patio"):
+        table = post(owner, f"{path}/tables", {"name": name})
+        for number in (1, 2):
+            seat = {"code": table["code"], "display_name": f"{name} {number}"}
+            with Client(owner.base_url) as guest:
+                guests.append(post(guest, f"{path}/tables/{table['id']}/guests", seat)["token"])
+
+    def pay_open_tabs(amount_minor=None):
+        for tab in list(owner.every(f"{path}/tabs", consistency="linearizable")):
+            payment = {
+                "method": "card",
+                "amount_minor": amount_minor or tab["balance_minor"],
+                "payments_seen": len(tab["payments"]),
+            }
+            post(owner, f"{path}/tabs/{tab['id']}/payments", payment)
+
+    def order_a_round_and_pay_a_part():
+        lines = [{"product_id": bar.products["Martini"], "quantity": 1}]
+        for token in guests:
+            with Client(owner.base_url, token=token) as guest:
+                orders.append(post(guest, f"{path}/orders", {"lines": lines}))
+        pay_open_tabs(500)
+
+    def upgrade_between_rounds(cluster, workload, _):
+        for name in sorted(cluster.nodes):
+            order_a_round_and_pay_a_part()
+            upgrade(cluster, name)
+            workload.run_for(ORDERS_MIXED_S)
+        wait_for_newest_level(cluster)
+        order_a_round_and_pay_a_part()
+
+    operation = planned_operation(upgrade_between_rounds)
+    run_checked_round(released_cluster, "upgraded-with-tabs", operation, seed, artifacts_dir)
+
+    for token in guests:
+        with Client(owner.base_url, token=token) as guest:
+            (tab,) = guest.every(f"{path}/my-tabs")
+        assert (tab["total_minor"], tab["paid_minor"]) == (8 * 900, 4 * 500)
+    for order in orders:
+        owner.expect(200, "POST", f"/orders/{order['id']}/made", headers={"If-Match": '"1"'})
+    pay_open_tabs()
+    receipts = Counter(receipt["amount_minor"] for receipt in owner.every(f"{path}/receipts"))
+    assert receipts == {500: 8, 8 * 900 - 4 * 500: 2}
+    assert list(owner.every(f"{path}/tabs")) == []
+    stock = owner.expect(200, "GET", f"/ingredients/{bar.ingredients['Gin']}")["stock"]
+    assert (stock["on_hand"]["base"], stock["reserved"]["base"]) == ((2000 - 16 * 50) * 1000, 0)
+    assert member_commands.verify(released_cluster)["is_equal"]
+
+
+def search_menu(url: str, queries: list[str]) -> dict[str, set[str]]:
+    """Returns the names of the drinks that a guest finds with each query."""
+    with Client(url) as guest:
+        pages = (guest.expect(200, "GET", f"{HOME_SEARCH}&{query}") for query in queries)
+        return {
+            query: {drink["name"] for drink in page["items"]}
+            for query, page in zip(queries, pages, strict=True)
+        }
+
+
+@pytest.mark.parametrize(
+    ("language", "is_tracked", "is_checked"),
+    [("en", False, False), ("en", True, True), ("de", False, True)],
+)
+def test_upgrade_hides_no_classic_from_any_filter(
+    released_cluster, owner, language, is_tracked, is_checked
+):
+    path = "/bars/at-home"
+    owner.register(email=HOST, password=PASSWORD, display_name="Host", role="merchant")
+    owner.sign_in(email=HOST, password=PASSWORD)
+    home = {"name": "Home", "slug": "at-home", "kind": "home", "currency": "EUR", "timezone": "UTC"}
+    post(owner, "/bars", home)
+    shelf = owner.expect(200, "GET", f"{path}/shelf")
+    kinds = [kind["id"] for kind in shelf["kinds"]]
+    bottles = {"add": kinds, "track": is_tracked, "language": language}
+    owner.expect(200, "PATCH", f"{path}/shelf", json=bottles)
+    drinks = [{"id": classic["id"], "price_minor": 0} for classic in shelf["classics"]]
+    post(owner, f"{path}/classics", {"drinks": drinks, "language": language})
+    if is_checked:
+        owner.expect(200, "PATCH", f"{path}/shelf", json={"allergens_checked": kinds})
+
+    facets = owner.expect(200, "GET", HOME_SEARCH)["facets"]
+    queries = ["available=true", "alcohol_free=true", "q=no+egg", "q=no+alcohol"]
+    queries += [f"without={allergen}" for allergen in ALLERGENS]
+    for name in ("section", "tag", "glass", "ingredient"):
+        queries += [urlencode({name: facet["value"]}) for facet in facets[name]]
+    before = search_menu(owner.base_url, queries)
+    assert len(before["available=true"]) == len(drinks) >= 150
+    assert not is_checked or all(before.values())
+
+    for name in sorted(released_cluster.nodes):
+        upgrade(released_cluster, name)
+    wait_for_newest_level(released_cluster)
+
+    after = search_menu(owner.base_url, queries)
+    print({query: (len(before[query]), len(after[query])) for query in queries})
+    assert {query: lost for query in queries if (lost := before[query] - after[query])} == {}
