@@ -52,14 +52,22 @@ def cover_in_turn(
 
 
 def reallocate(
-    books: TabWriter, request: TillRequest, tab: Tab, amounts: Mapping[int, Amount]
+    books: TabWriter,
+    request: TillRequest,
+    tab: Tab,
+    amounts: Mapping[int, Amount],
+    payment: PayTab | None = None,
 ) -> Tab:
-    """Books an adjustment, or below its level a payment of zero. Raises `Refusal`."""
+    """Books an adjustment, or below its level a payment of zero. Raises `Refusal`.
+
+    A caller that already has a `zero_payment` must pass it. A second one would use up an id, and
+    the receipt would get a different id than on older members.
+    """
     if not amounts or has_level(books.changes, ADJUSTMENTS_LEVEL):
         return adjust(books, request, tab, amounts)
     if len(tab.payments) >= TAB_RECEIPTS_MAX:
         raise tab_full()
-    payment = zero_payment(books, request, tab)
+    payment = payment or zero_payment(books, request, tab)
     issue(books, payment, tab, draft_receipt(books, request, tab, amounts, payment.method))
     return books.tab(tab.id)
 

@@ -90,7 +90,7 @@ def _pay_from_credit(books: TabWriter, payment: PayTab) -> Receipt | Tab:
     else:
         return pay_tab(books, payment)  # The guest gets a receipt for an exchange of paid drinks.
     expect(amounts, "/tab_id", "must have both credit and unpaid charges")
-    return reallocate(books, payment.request, tab, amounts)
+    return reallocate(books, payment.request, tab, amounts, payment)
 
 
 def _set_off(view: View, command: Command[Any], applied: Applied[Any], tab_id: str) -> Applied[Any]:
