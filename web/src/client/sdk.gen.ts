@@ -3756,8 +3756,8 @@ export const editOrder = <ThrowOnError extends boolean = false>(options: Options
  *
  * Staff only. Completes an order that was made but never marked ready, such as one that
  * `is_left_over`. Its guest is not notified, its tab is unchanged, and stock that was counted
- * after its last status change stays as counted. Drinks added or served after the count are
- * still deducted. 409 `invalid_transition`.
+ * after its last status change stays as counted. Drinks that were added, served or moved to that
+ * bottle since are still deducted. 409 `invalid_transition`.
  */
 export const markOrderMade = <ThrowOnError extends boolean = false>(options: Options<MarkOrderMadeData, ThrowOnError>): RequestResult<MarkOrderMadeResponses, MarkOrderMadeErrors, ThrowOnError> => (options.client ?? client).post<MarkOrderMadeResponses, MarkOrderMadeErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {

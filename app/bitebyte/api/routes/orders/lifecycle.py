@@ -364,8 +364,8 @@ async def mark_order_made(
 ) -> At[OrderAnswer]:
     """Staff only. Completes an order that was made but never marked ready, such as one that
     `is_left_over`. Its guest is not notified, its tab is unchanged, and stock that was counted
-    after its last status change stays as counted. Drinks added or served after the count are
-    still deducted. 409 `invalid_transition`."""
+    after its last status change stays as counted. Drinks that were added, served or moved to that
+    bottle since are still deducted. 409 `invalid_transition`."""
     made = await services.ordering.mark_made(
         caller, order_id, expected_version=version_in(if_match)
     )
