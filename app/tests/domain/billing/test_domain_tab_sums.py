@@ -8,14 +8,12 @@ from random import Random
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from random_tabs import random_tab_operation
 from tab_scene import TabScene
 
 from bitebyte.domain.billing.amounts import PPM, TaxSum, sum_by_tax
-from bitebyte.domain.billing.manual_charges import ChargeTab, CorrectTab
-from bitebyte.domain.billing.payment_links import AddPaymentLink, EndPaymentLink, PaymentLink
 from bitebyte.domain.billing.settings import Deposit
 from bitebyte.domain.billing.tab import Tab
-from bitebyte.domain.billing.tab_commands import MoveTabLines
 from bitebyte.domain.kernel.currencies import EXPONENTS, format_signed
 
 pytestmark = pytest.mark.part("components")
@@ -78,52 +76,9 @@ def test_even_split_parts_differ_by_at_most_a_cent_and_their_receipts_sum_to_the
     assert all(r.total_minor % coin == 0 and 2 * abs(r.rounding_minor) <= coin for r in receipts)
 
 
-def _random_operation(scene: TabScene, random: Random) -> None:
-    """Applies a random operation, which is often refused. The scene checks the invariants."""
-    tab, pick = random.choice(scene.tabs), random.choice
-    some = random.randint(1, max(1, abs(tab.balance_minor)))
-    lines = pick([(), (pick(list(tab.charges())),)])
-    match random.randrange(12):
-        case 0 | 1:
-            price = pick([1, 2, random.randint(3, 2000)])
-            scene.drink(price, pick([1, 3]), pick(["A", "Food"]), pick(["", scene.other_guest_id]))
-        case 2 if order_id := pick(tab.lines).order_id:
-            for to in pick([["cancelled"], ["accepted", "preparing", "ready", "abandoned"]]):
-                scene.do(scene.transition_command(order_id, to))
-        case 3:
-            scene.split(pick([0, 2, 3]), tab.number)
-        case 4:
-            scene.on(
-                tab.number, MoveTabLines, lines=lines, to_tab_id=pick(["", pick(scene.tabs).id])
-            )
-        case 5:
-            kind = pick(["void", "treat", "write_off", "discount"])
-            fields = {"kind": kind, "amount_minor": some * (kind == "discount"), "lines": lines}
-            scene.on(tab.number, CorrectTab, reason="R", **fields)
-        case 6:
-            scene.on(tab.number, ChargeTab, kind="deposit_return", name="Glass")
-        case 7 | 8 if tab.payments:
-            payment = pick(tab.payments)
-            part = pick([None, random.randint(0, abs(payment.amount_minor))])
-            scene.refund(
-                payment.receipt_id,
-                lines=lines,
-                amount_minor=part,
-                is_owed_again=pick([True, False]),
-            )
-        case 9:
-            link = scene.on(tab.number, AddPaymentLink, amount_minor=some)
-            if isinstance(link, PaymentLink):
-                _random_operation(scene, random)
-                assert scene.submit(EndPaymentLink, link_id=link.id, is_paid=True).receipt_id
-        case _:
-            amount = pick([some, tab.balance_minor])
-            scene.pay(tab.number, amount_minor=amount, lines=lines, tip_minor=pick([0, 33]))
-
-
 @settings(max_examples=60, deadline=None)
 @given(rates, st.booleans(), coins, st.randoms(use_true_random=True))
-def test_after_random_operations_every_tab_can_be_settled_and_every_payment_refunded(
+def test_afterrandom_tab_operations_every_tab_can_be_settled_and_every_payment_refunded(
     rates_ppm: list[int], is_included: bool, coin: int, random: Random
 ) -> None:
     glass = (Deposit("Glass", 150, "All", ("A",)),)
@@ -133,7 +88,7 @@ def test_after_random_operations_every_tab_can_be_settled_and_every_payment_refu
     scene.drink(999, 2)
     for _ in range(25):
         before = scene.tabs
-        _random_operation(scene, random)
+        random_tab_operation(scene, random)
         for old, new in zip(before, scene.tabs, strict=False):
             assert [one.amount for one in new.lines[: len(old.lines)]] == [
                 one.amount for one in old.lines

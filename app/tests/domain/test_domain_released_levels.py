@@ -1,0 +1,57 @@
+"""This commit applies released command levels exactly as the newest release does.
+
+Members of both versions apply one log during a rolling upgrade, so any difference splits them.
+"""
+
+import os
+import subprocess
+import sys
+from itertools import zip_longest
+from pathlib import Path
+
+import pytest
+import replay_logs
+from random_evening import Entry, play_evening
+
+from bitebyte.domain.codec import encode_command
+from bitebyte_e2e.nodes.released_program import unpack_release
+from bitebyte_releases.programs import release_folders
+from bitebyte_releases.sample import read_sample
+
+
+def replayed_hashes(program: Path, logs: list[list[Entry]]) -> list[list[str]]:
+    lines = (" ".join(encode_command(entry.command).hex() for entry in log) for log in logs)
+    location, *hashes = subprocess.check_output(
+        [sys.executable, replay_logs.__file__],
+        input="\n".join(lines),
+        env={**os.environ, "PYTHONPATH": str(program / "app")},
+        text=True,
+    ).splitlines()
+    assert Path(location).is_relative_to(program)
+    return [line.split() for line in hashes]
+
+
+@pytest.mark.parametrize(
+    "seeds",
+    [
+        pytest.param(range(24), id="short", marks=pytest.mark.part("components")),
+        pytest.param(range(24, 350), id="long", marks=pytest.mark.part("other-upgrades")),
+    ],
+)
+def test_newest_release_replays_random_evenings_to_the_same_state_hashes(seeds: range) -> None:
+    release = release_folders()[-1]
+    level = read_sample(release).level
+    logs = [play_evening(seed, level) for seed in seeds]
+    replayed = replayed_hashes(unpack_release(int(release.name)), logs)
+
+    differences = list[str]()
+    for seed, log, hashes in zip(seeds, logs, replayed, strict=True):
+        for index, (entry, released_hash) in enumerate(zip_longest(log, hashes), 1):
+            if entry.state_hash != released_hash:
+                differences.append(f"seed {seed}, entry {index}: {entry.command}")
+                break
+    assert not differences, "\n".join([f"Release {release.name} diverges at:", *differences])
+
+    entries = [entry for log in logs for entry in log]
+    accepted = {type(entry.command) for entry in entries if entry.is_accepted}
+    assert accepted == {type(entry.command) for entry in entries}
