@@ -78,7 +78,7 @@ def test_even_split_parts_differ_by_at_most_a_cent_and_their_receipts_sum_to_the
 
 @settings(max_examples=60, deadline=None)
 @given(rates, st.booleans(), coins, st.randoms(use_true_random=True))
-def test_afterrandom_tab_operations_every_tab_can_be_settled_and_every_payment_refunded(
+def test_after_random_operations_every_tab_can_be_settled_and_every_payment_refunded(
     rates_ppm: list[int], is_included: bool, coin: int, random: Random
 ) -> None:
     glass = (Deposit("Glass", 150, "All", ("A",)),)
