@@ -1,5 +1,6 @@
 """Undoes a mistaken sale, reversing its payment, charges, stock and order atomically."""
 
+from fractions import Fraction
 from typing import Final
 
 from msgspec.structs import replace
@@ -135,10 +136,16 @@ def _refund(books: TabWriter, command: UndoSale) -> list[Receipt]:
     if len(payments) > UNDONE_PAYMENTS_MAX:
         raise Refusal("tab_full", "The tab has too many payments. Refund these drinks first.")
 
-    def paid_for_others(payment: tuple[Tab, str]) -> bool:
+    def paid_for_others(payment: tuple[Tab, str]) -> Fraction:
+        """Returns the share that went to other orders. A custom amount lists every drink, so it
+        sorts after a payment for chosen drinks."""
         tab, receipt_id = payment
-        numbers = find_receipt(books, receipt_id).amounts()
-        return all(tab.line(number).order_id != command.order_id for number in numbers)
+        amounts = find_receipt(books, receipt_id).amounts()
+        own = [number for number in amounts if tab.line(number).order_id == command.order_id]
+        if not has_level(books.changes, ADJUSTMENTS_LEVEL):
+            return Fraction(not own)
+        paid = {number: max(amount.total_minor, 0) for number, amount in amounts.items()}
+        return 1 - Fraction(sum(paid[number] for number in own), sum(paid.values()) or 1)
 
     refunds: list[Receipt] = []
     for before, receipt_id in sorted(payments, key=paid_for_others):

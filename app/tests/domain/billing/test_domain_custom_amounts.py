@@ -92,6 +92,24 @@ def test_undoing_a_sale_refunds_only_what_the_tab_cannot_use(
     assert (bar.payments_minor, bar.balances[0]) == (payments_minor, 2150 - sum(payments_minor))
 
 
+@pytest.mark.parametrize(
+    ("custom_minor", "card_minor", "lines", "refunds"),
+    [
+        (500, 1300, (1,), [("card", -1300)]),
+        (1500, 1300, (1,), [("card", -1300)]),
+        (500, 2400, (1, 2), [("card", -1300)]),
+        (3000, 450, (1,), [("card", -450), ("cash", -850)]),
+    ],
+)
+def test_undoing_a_sale_refunds_its_own_payment_before_a_custom_amount(
+    custom_minor, card_minor, lines, refunds
+):
+    bar = PartPaid(custom_minor)
+    bar.pay(amount_minor=card_minor, lines=lines, method="card")
+    bar.submit(UndoSale, order_id=bar.orders[0].id, reason="Wrong drink")
+    assert [(refund.method, refund.amount_minor) for refund in bar.tabs[0].payments[2:]] == refunds
+
+
 @dataclass
 class Drink:
     order_id: str
