@@ -112,7 +112,7 @@ COMMAND_LEVELS: Final = (
     ),
     CommandLevel(
         17,
-        None,
+        7,
         "The command that changes stock also moves the open orders and replaces empty bottles."
         " Adding or renaming a bottle stores its kind. Unfinished recipe lines. A purge hides only"
         " its own bar's missing rows. Stored parties, and seats for customers. Tax adjustments for"
