@@ -75,6 +75,8 @@ class ShelfLine(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     defaults: TrackingDefaults | None = None
     """Without these, an untracked ingredient stays untracked."""
     display: LineDisplay = LineDisplay()
+    stops_tracking: bool = False
+    """Whether a line without a quantity puts an empty, tracked ingredient in stock, untracked."""
 
 
 class AddedLine(msgspec.Struct, frozen=True, gc=False):
@@ -169,6 +171,9 @@ def _add_line(changes: Changeset, command: AddToShelf, line: ShelfLine) -> Added
         record = _receive if is_tracked and not command.is_count else _count
         if refusal := record(changes, replace(command, id=movement_id), line, target):
             return refusal
+    elif is_tracked and line.stops_tracking and not (target.on_hand or target.reserved):
+        untracked = replace(target, tracking=Tracking.AMPLE.value, is_out=False)
+        put_edited_ingredient(changes, target, untracked, command.at_ms)
     elif not is_tracked and target.is_out != (quantity == 0):
         put_edited_ingredient(changes, target, replace(target, is_out=quantity == 0), command.at_ms)
     return AddedLine(before, require(changes, Ingredient, target_id), movement_id, line.display)

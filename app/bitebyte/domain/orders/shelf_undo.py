@@ -88,7 +88,7 @@ def _undo_line(changes: Changeset, command: UndoShelfAddition, line: AddedLine) 
         # If an order needs it, the ingredient stays and only its stock goes.
         if take_over(changes, remove_ingredient(changes, removal)) is None:
             return None
-    if before is not None and before.tracking != EXACT and not is_superseded:
+    if before is not None and {before.tracking, after.tracking} != {EXACT} and not is_superseded:
         if before != after:
             restored = replace(now, tracking=before.tracking, is_out=before.is_out)
             put_edited_ingredient(changes, now, restored, command.at_ms)
