@@ -30,6 +30,8 @@ CUTS: Final[Mapping[str, Mapping[str, int]]] = {
     "orange Orangen naranja grapefruit": {"slice": 8, "wedge": 8, "twist": 8, "peel": 8},
     "apple Apfel pear Birne Birnen peach Pfirsich": {"slice": 12, "wedge": 8},
     "pineapple Ananas melon Melone watermelon": {"slice": 10, "wedge": 24, "cube": 60},
+    "banana Banane Bananen mango mangoes": {"slice": 12},
+    "kiwi jalapeño chilli chillies": {"slice": 8},
 }
 """How many of each unit a whole fruit gives, by its names. These are model-labelled estimates."""
 

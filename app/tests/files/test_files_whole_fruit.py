@@ -45,3 +45,10 @@ def test_piece_in_a_stock_file_is_the_whole_fruit(unit: str, slices: int) -> Non
     table = f"Item,Quantity,Unit\nCucumber,2,{unit}".encode()
     file = read_stock_file(table, "delivery", shelf, MappingOverrides(), currency="EUR")
     assert [line.quantity.base for line in file.lines] == [slices * 1000]
+
+
+def test_measure_beside_a_quantity_is_its_unit() -> None:
+    line = {"quantity": "2", "measure": "wedges", "ingredient": "lime"}
+    data = json.dumps({"name": "Cooler", "ingredients": [line]}).encode()
+    (drink,) = choose_format(data).parse(data, currency="EUR", options=ReadOptions()).products
+    assert drink.lines[0].quantity_base == 250

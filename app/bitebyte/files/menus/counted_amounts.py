@@ -1,7 +1,9 @@
 """Amounts in pieces that need the ingredient to be understood: an egg, or a wedge of a fruit."""
 
 from collections.abc import Mapping
+from contextlib import suppress
 from fractions import Fraction
+from itertools import takewhile
 from typing import Final
 
 import msgspec
@@ -12,10 +14,11 @@ from bitebyte.domain.inventory.ingredient_details import (
     parse_conversion,
 )
 from bitebyte.domain.kernel.units import UNITS, Quantity, QuantityError, parse_quantity
-from bitebyte.files.measures.known_measures import MEASURES, OWN_UNITS, WHOLE, WHOLE_WORDS
+from bitebyte.files.measures.known_measures import MEASURES, OWN_UNITS, WHOLE, WHOLE_WORDS, juice_ml
 from bitebyte.files.measures.parser import Reading, format_amount_of, read_measure
+from bitebyte.files.measures.term import MeasureRefused
 from bitebyte.files.measures.words import DESCRIPTIONS, JUICE
-from bitebyte.files.tables.headers import UNIT_WORDS, phrases, words_of
+from bitebyte.files.tables.headers import UNIT_WORDS, kind_of, phrases, words_of
 
 _CUT_SHARE: Final = Fraction(1, 8)
 _CUTS: Final = {
@@ -29,6 +32,8 @@ _CITRUS: Final = phrases(
 _WHOLE: Final = frozenset(map(words_of, WHOLE_WORDS))
 _PARTS: Final = UNIT_WORDS.keys() - phrases("each, ea, unidad, unidades, 个, 根")
 """The measures that may be less than a fruit. `2 pieces cucumber` are not two cucumbers."""
+_LIKE_CUTS: Final = {"chunk": ("cube", "wedge", "slice"), "spear": ("wedge", "slice")}
+"""Cuts that are no unit, and the units that are nearest in size."""
 
 
 def is_whole_fruit(ingredient: str) -> bool:
@@ -50,6 +55,13 @@ def with_cuts(
     if unit != "piece" or not is_whole_fruit(ingredient):
         return own
     return tuple((_CUTS | {conversion.unit: conversion for conversion in own}).values())
+
+
+def juice_conversions(ingredient: str) -> tuple[UnitConversion, ...] | None:
+    """Returns the conversion by which the shelf takes lime juice out of limes, if this is one."""
+    if OWN_UNITS.get(ingredient.casefold()) != "lime":
+        return None
+    return (parse_conversion(str(juice_ml("lime")), "ml", "1", "piece", base_unit="mpc"),)
 
 
 def as_eggs_or_fruit(reading: Reading, ingredient: str, kept: IngredientUnits) -> Reading | None:
@@ -76,6 +88,36 @@ def counts_whole(quantity: Quantity, wording: str, *, is_garnish: bool) -> bool:
     said = {words[at : at + length] for at in range(len(words)) for length in (1, 2)}
     is_bare = not is_garnish and said.isdisjoint(_PARTS)
     return quantity.unit == "piece" and (is_bare or not said.isdisjoint(_WHOLE))
+
+
+def as_named_cut(
+    reading: Reading, wording: str, name: str, kept: IngredientUnits | None, *, is_garnish: bool
+) -> Reading:
+    """Reads the pieces in `2 lime wedges` as that cut of the ingredient `name`, if the cut has a
+    size. A garnish that is only named is one slice."""
+    typed = reading.quantity
+    if kept is None or kept.base_unit != "mpc" or typed.unit != "piece":
+        return reading
+    words = list(takewhile(lambda word: word not in {"cut", "in", "into"}, words_of(wording)))
+    if "piece" in words or any((word,) in _WHOLE for word in words):
+        return reading
+    words = [word for word in words if word not in words_of(name)]
+    cuts = [cut for word in words for cut in _LIKE_CUTS.get(word.rstrip("s"), (kind_of(word),))]
+    cuts += ["slice"] * (is_garnish and typed.amount == "1" and not set(cuts) & UNITS.keys())
+    sized = {size.unit for size in kept.conversions} & {*_CUTS, "cube"}
+    quantity = next((kept.convert(typed.amount, cut) for cut in cuts if cut in sized), None)
+    if sized and words[-1:] == ["quarters"]:
+        quantity = kept.convert(format_amount_of(Fraction(typed.amount) / 4), "piece")
+    return msgspec.structs.replace(reading, quantity=quantity or typed)
+
+
+def as_squeezed(quantity: Quantity, text: str, fruit: str, kept: IngredientUnits) -> Quantity:
+    """States `juice of 1` as a volume if that takes the same stock, so that it dilutes a drink."""
+    if quantity.unit == "piece" and not JUICE.isdisjoint(words_of(text)):
+        with suppress(MeasureRefused, QuantityError):
+            juice = kept.convert(as_fruit_or_juice(quantity, fruit).amount, "ml")
+            return juice if juice and juice.base == quantity.base else quantity
+    return quantity
 
 
 def in_cuts(

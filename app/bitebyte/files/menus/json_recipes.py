@@ -243,6 +243,8 @@ def _mixed_line(fields: Object, names: dict[str, str]) -> ForeignLine | str:
     amount, most = _any_of(fields, _AMOUNTS), _text(fields.get("amount_max"))
     code = _text(fields.get("unitCode"))
     unit = _any_of(fields, _UNIT_KEYS) or _UNIT_CODES.get(code, code)
+    if not unit and (measure := _text(fields.get("measure"))).casefold() in MEASURES:
+        amount, unit = _any_of(fields | {"measure": ""}, _AMOUNTS), measure
     for key in _AMOUNTS_IN:
         if not amount and (amount := _any_of(fields, (key, f"amount_{key}", f"quantity_{key}"))):
             unit = key

@@ -41,7 +41,7 @@ from bitebyte.domain.menu.menu_import import (
 from bitebyte.domain.menu.product_details import DetailsChange
 from bitebyte.files.menus.catalogue import read_status
 from bitebyte.files.menus.choices_text import read_choices, read_contents
-from bitebyte.files.menus.counted_amounts import counts_whole, is_whole_fruit
+from bitebyte.files.menus.counted_amounts import as_named_cut, counts_whole, juice_conversions
 from bitebyte.files.menus.details_text import DetailsError
 from bitebyte.files.menus.recipe_lines import (
     TYPED_LENGTH_MAX,
@@ -51,6 +51,9 @@ from bitebyte.files.menus.recipe_lines import (
     LineRefused,
     PendingLine,
     ReadOptions,
+    is_ice,
+    is_never_stocked,
+    is_whole_fruit,
     read_amount,
     typed_text,
 )
@@ -364,6 +367,7 @@ class MenuBuilder:
             return line
         line.notes = reading.notes
         wording = f"{line.typed} {bare_name or spelled}"
+        reading = as_named_cut(reading, wording, line.ingredient, kept, is_garnish=line.is_garnish)
         line.counts_whole = counts_whole(reading.quantity, wording, is_garnish=line.is_garnish)
         if kind and fold(kind) != fold(ingredient):
             line.notes = (*line.notes, f"any bottle of {kind} will do")
@@ -373,12 +377,35 @@ class MenuBuilder:
             line.notes = (*line.notes, "optional, as its name says")
         if name is None:
             line.reason = "the name of the ingredient cannot be used"
+        elif line.is_free_text and is_ice(name) and self._is_assumed(name):
+            line.reason = "ice is assumed, and does not count towards the drink's volume"
         elif servings > 1:
             line.quantity = per_serving(reading.quantity, servings)
             line.notes = (*line.notes, f"divided by the recipe's {servings} servings")
         else:
             line.quantity = reading.quantity
         return line
+
+    def _is_assumed(self, name: str) -> bool:
+        """Returns whether this is ice or water, and a home bar does not keep it."""
+        is_kept = fold(name) in self._options.kept_units or fold(name) in self._ingredient_rows
+        return self._options.is_home and not is_kept and is_never_stocked(name)
+
+    def _assumed_ingredients(self, products: list[ImportProduct]) -> list[ImportIngredient]:
+        """Returns the new ice and water of mixed drinks as untracked, and declares the water."""
+        lines = (line for drink in products if len(drink.lines) > 1 for line in drink.lines)
+        found = {fold(line.ingredient): line for line in lines if self._is_assumed(line.ingredient)}
+        declared = {fold(contents.ingredient) for contents in self._contents}
+        for folded, line in found.items():
+            if folded not in declared and not is_ice(folded):
+                self._contents.append(NamedContents(line.ingredient, 0, ()))
+        untracked = (Tracking.AMPLE.value, None, None, None)
+        return [
+            ImportIngredient(
+                line.ingredient, KNOWN_UNITS[line.base_unit], line.base_unit, *untracked
+            )
+            for line in found.values()
+        ]
 
     def _is_example(self, name: str, bare_name: str) -> bool:
         options = self._options
@@ -594,15 +621,18 @@ class MenuBuilder:
         )
         base_units = {one.ingredient: one.base_unit for drink in products for one in drink.lines}
         known = {*self._options.kept_units, *self._ingredient_rows}
-        implied = implied_ingredients(products, choices, known)
+        implied = self._assumed_ingredients(products)
+        known.update(fold(assumed.name) for assumed in implied)
+        implied += implied_ingredients(products, choices, known)
         # A table can declare an ingredient whose only drink was deleted or skipped.
         known.update(fold(one.name) for one in implied)
         for line in (line for drink in products for line in drink.lines):
             for name in (line.ingredient, *line.substitutes):
-                is_cut = line.base_unit == "mpc" and line.unit != "piece"
+                juice = juice_conversions(name) if self._options.is_home else None
+                is_cut = line.base_unit == "mpc" and (line.unit != "piece" or juice)
                 if is_cut and fold(name) not in known and is_whole_fruit(name):
                     whole = ("piece", "mpc", Tracking.EXACT.value, None, None, None)
-                    implied.append(ImportIngredient(name, *whole))
+                    implied.append(ImportIngredient(name, *whole, juice))
                 known.add(fold(name))
         return ParsedMenu(
             tuple(products),

@@ -32,6 +32,7 @@ from bitebyte.files.measures.tokens import tokenize
 from bitebyte.files.menus.counted_amounts import (
     as_eggs_or_fruit,
     as_fruit_or_juice,
+    as_squeezed,
     in_cuts,
     is_whole_fruit,
     whole_piece_notes,
@@ -49,7 +50,8 @@ _COUNT_AND_UNIT: Final = re.compile(r"(?P<count>[0-9.,/ ¼½¾]++)(?P<unit>.+)")
 TYPED_LENGTH_MAX: Final = 80
 """The most characters of an amount's original text that are kept for display."""
 
-_NEVER_STOCKED: Final = phrases(word_list("cells", "never_stocked"))
+_ICE: Final = phrases(word_list("cells", "ice"))
+_NEVER_STOCKED: Final = _ICE | phrases(word_list("cells", "water"))
 
 
 class KeptLine(msgspec.Struct, frozen=True, gc=False):
@@ -210,6 +212,7 @@ def read_amount(
     quantity = kept.convert(reading.quantity.amount, "fl oz" if is_fluid else reading.quantity.unit)
     if quantity is None:
         return as_eggs_or_fruit(reading, ingredient, kept) or reading
+    quantity = as_squeezed(quantity, typed_text(amount, unit), ingredient, kept)
     return msgspec.structs.replace(reading, quantity=quantity)
 
 
@@ -250,6 +253,10 @@ def typed_text(amount: str, unit: str) -> str:
 def is_never_stocked(ingredient: str) -> bool:
     """Returns whether this is ice or water, which a complete recipe may list with no amount."""
     return words_of(ingredient) in _NEVER_STOCKED
+
+
+def is_ice(ingredient: str) -> bool:
+    return words_of(ingredient) in _ICE
 
 
 class Dimensions:

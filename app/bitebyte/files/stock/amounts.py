@@ -109,6 +109,8 @@ class StockItem(msgspec.Struct, frozen=True):
     is_counted: bool = True
     aliases: tuple[str, ...] = ()
     usual: StockBaseline = StockBaseline()
+    usual_cuts: int = 0
+    """How many of `unit` a whole one usually gives, for a fruit that is kept in slices."""
 
 
 class Packing(msgspec.Struct, frozen=True):
@@ -290,6 +292,11 @@ def work_out(item: StockItem, count: Fraction, unit: str, packing: Packing) -> Q
     own, code = _own_units(item), SHELF_UNITS.get(unit.casefold(), "")
     if code in own and unit.casefold() not in own:
         unit = code
+    counts_fruit = code == WHOLE or (unit and is_unspecific(unit))
+    if counts_fruit and item.usual_cuts and not own and packing == Packing():
+        whole = _convert(item, Fraction(item.usual_cuts), item.unit)
+        total = _convert(item, count * item.usual_cuts, item.unit)
+        return QuantityBreakdown(count, WHOLE, 0, whole, total)
     if is_unspecific(unit) and unit.casefold() not in own:
         unit = _counted_unit(item, count, unit, packing)
     kind, size, per_case = kind_of(unit), packing.size, 0

@@ -6,6 +6,7 @@ from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.aliases import AliasCount
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.kernel.units import UNITS
 from bitebyte.domain.menu.import_commands import COMMITTED, wanted_ingredients
 from bitebyte.domain.menu.menu_import import MenuImport
 from bitebyte.domain.orders.merging.commands import (
@@ -16,6 +17,7 @@ from bitebyte.domain.orders.merging.commands import (
 )
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
+from bitebyte.service.inventory.typed_quantities import TypedQuantity, convert_for
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
@@ -38,6 +40,24 @@ async def refuse_outdated_import(backend: Backend, upload: MenuImport) -> None:
         if name := next((one for one in gone if fold(one) in wanted), None):
             detail = f"{name} has been merged or removed since the upload. Upload the file again."
             raise Denied("import_has_errors", detail)
+
+
+async def _refuse_cuts_as_whole_fruit(backend: Backend, source: Ingredient, into_id: str) -> None:
+    """A merge keeps base quantities, so each of the source's slices would become a whole fruit."""
+    target = await backend.row(Ingredient, (into_id,), _LATEST)
+    if target is None or target.bar_id != source.bar_id or source.unit == "piece":
+        return
+    if source.base_unit == target.base_unit == "mpc":
+        before, after = (
+            convert_for(kept.ingredient, kept.details, TypedQuantity("1", source.unit)).base
+            for kept in await with_details(backend, (source, target))
+        )
+        if after < before == UNITS[source.unit].base_units:
+            raise Denied(
+                "unit_mismatch",
+                f"Each {source.unit} of {source.name} would become a whole {target.name}."
+                f" Use {target.name} in its recipes instead, and then remove it.",
+            )
 
 
 class IngredientMerges:
@@ -83,6 +103,8 @@ class IngredientMerges:
                     unchanged=unchanged,
                 )
                 return await backend.propose(caller, removal)
+            if product_ids or one.on_hand:
+                await _refuse_cuts_as_whole_fruit(backend, one, into_id)
             at_ms = backend.now_ms()
             merge = MergeIngredient(
                 ingredient_id=one.id,

@@ -5,6 +5,7 @@ words in another order or spelling. Any other name is matched by its kind (`clas
 """
 
 import functools
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from typing import Final, NamedTuple
@@ -34,6 +35,7 @@ from bitebyte.service.inventory.suggested_packs import product_words
 CANDIDATES_MAX: Final = 5
 
 _FRESH: Final = "fresh freshly squeezed"
+_CUT: Final = re.compile(r" (?:slice|wheel|wedge|twist|ribbon|chunk|spear)s?$", re.IGNORECASE)
 
 
 class NameMatch(msgspec.Struct, frozen=True):
@@ -106,6 +108,7 @@ class NameMatcher:
         alike = [one for kind in kinds for one in self._by_kind.get(kind.name, ())]
         certain = same or [one for one in alike if _counts_as(name, found.kind, one)]
         similar = certain or alike or self._misspelled(words) or self._stand_ins(kinds)
+        similar = similar or self._by_words.get(_sorted_words(_CUT.sub("", name)), [])
         ranked = {one.kept.ingredient.id: one.kept for one in (*similar, *alike)}
         return Found(tuple(ranked.values())[:CANDIDATES_MAX], is_certain=len(certain) == 1)
 

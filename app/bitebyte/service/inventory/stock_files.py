@@ -30,6 +30,7 @@ from bitebyte.service.inventory.ingredient_views import (
     with_details,
 )
 from bitebyte.service.inventory.name_matches import NameMatch, NameMatcher, stored_aliases
+from bitebyte.service.inventory.suggested_packs import cuts_of
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.inventory.typed_quantities import convert_for
 from bitebyte.service.inventory.usual_stock import recent_deliveries, usual_stock
@@ -190,4 +191,5 @@ def _item(kept: IngredientView, usual: StockBaseline, aliases: dict[str, str]) -
         is_counted=ingredient.tracking == Tracking.EXACT.value,
         aliases=tuple(name for name, holder_id in aliases.items() if holder_id == ingredient.id),
         usual=usual,
+        usual_cuts=cuts_of(ingredient.name).get(ingredient.unit, 0),
     )

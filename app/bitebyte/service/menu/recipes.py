@@ -28,6 +28,7 @@ from bitebyte.domain.menu.product_commands import RecipeLineInput
 from bitebyte.domain.menu.product_with_ingredients import RecipeIngredient
 from bitebyte.files.measures.parser import NO_SIZES, Reading
 from bitebyte.files.menus.counted_amounts import (
+    as_named_cut,
     counts_whole,
     in_cuts,
     is_whole_fruit,
@@ -263,8 +264,10 @@ class _Page:
         try:
             reading = reading or self._amount(entry, name, known, pointer)
             wording = f"{entry.amount} {entry.unit} {entry.ingredient}"
+            units = _measures(name, known)
+            reading = as_named_cut(reading, wording, name, units, is_garnish=entry.is_garnish)
             if stock and counts_whole(reading.quantity, wording, is_garnish=entry.is_garnish):
-                reading = in_cuts(reading, stock.unit, _measures(name, known), cuts_of(name))
+                reading = in_cuts(reading, stock.unit, units, cuts_of(name))
             quantity = reading.quantity
             kind = self._kind_of_line(entry, asked, known, quantity, pointer)
             if is_new:

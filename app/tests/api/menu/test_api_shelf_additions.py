@@ -1,6 +1,7 @@
 """Adding something finds what the bar already has, and adds to it."""
 
 import asyncio
+import json
 from dataclasses import dataclass
 from typing import Any
 
@@ -275,3 +276,98 @@ async def test_addition_during_an_upgrade_changes_nothing_and_can_be_retried(
     assert (refused["code"], await home.stock()) == ("not_yet_supported", {})
     await home.add({"kind": "Gin"}, key="tap")
     assert await home.stock() == {"Gin": "700"}
+
+
+async def import_drink(home: Home, *lines: str) -> Any:
+    """Imports a recipe, accepting every match, and returns the drink."""
+    name, path = f"No. {new_number()}", f"{home.path}/menu-imports"
+    file = json.dumps({"@type": "Recipe", "name": name, "recipeIngredient": lines}).encode()
+    for match in (await home.owner.post(path, content=file))["matches"]:
+        alias = {key: match[key] for key in ("name", "ingredient_id")}
+        assert (await home.owner.send("PUT", f"{home.path}/ingredient-aliases", alias)).is_success
+    preview = await home.owner.post(path, content=file)
+    await home.owner.post(f"{path}/{preview['id']}/commit", status=200)
+    return (await home.by_name("products"))[name]
+
+
+async def test_a_cut_takes_a_part_of_a_fruit_that_is_counted_whole(home: Home) -> None:
+    await home.paste("6 limes\n2 cucumber\n2 pineapple\n4 banana\n5 carrots")
+    before = await home.stock()
+    expected = {
+        "2 lime wedges": 250,
+        "2 lime quarters": 500,
+        "1 lime, cut into wedges": 1000,
+        "3 cucumber slices": 100,
+        "Cucumber, to garnish": 33,
+        "1/2 lime, for garnish": 500,
+        "6 chunks pineapple": 100,
+        "3 slices banana": 250,
+        "2 carrots": 2000,
+    }
+    found = {line: (await import_drink(home, line))["recipe"][0]["base"] for line in expected}
+    assert (found, await home.stock()) == (expected, before)
+    (juice,) = (await import_drink(home, "Juice of 1 lime"))["recipe"]
+    assert (juice["amount"], juice["unit"], juice["base"]) == ("30", "ml", 1000)
+
+
+async def test_ice_and_water_do_not_sell_out_an_imported_drink(home: Home) -> None:
+    await home.paste("Gin, 40%")
+    drink = await import_drink(home, "50 ml gin", "1 cup ice", "4 ice cubes", "50 ml hot water")
+    await home.pour(drink["id"])
+    (section,) = (await home.owner.get(f"{home.path}/menu", params=LATEST))["sections"]
+    assert section["products"][0]["abv_permille"] == 200
+
+
+async def test_purchases_stock_the_ingredients_that_an_import_created(home: Home) -> None:
+    lines = ("8 mint leaves", "1 egg white", "1/2 lemon", "15 ml simple syrup", "4 strawberries")
+    drink, bought = await import_drink(home, *lines), "mint\nsimple syrup\n500 g strawberries"
+    before = await home.stock()
+    await home.paste(bought, key="mistake")
+    await home.undo("mistake")
+    assert await home.stock() == before
+    await home.paste(f"{bought}\n6 eggs\n4 lemons")
+    await home.pour(drink["id"])
+    await home.paste("1 kg lemons")
+    after = await home.stock()
+    assert (after["Egg white"], after["Lemon"]) == ("5", "3.5")
+
+
+async def test_a_purchase_is_converted_to_the_ingredients_own_unit(home: Home) -> None:
+    rows = "Sour,Lime,30,ml,Lime\nSour,Egg white,1,egg,Egg white"
+    table = f"product,ingredient,amount,unit,ingredient_kind\n{rows}".encode()
+    preview = await home.owner.post(f"{home.path}/menu-imports", content=table)
+    await home.owner.post(f"{home.path}/menu-imports/{preview['id']}/commit", status=200)
+    added = await home.paste("6 limes\n6 eggs")
+    assert [item["after"]["available"]["amount"] for item in added] == ["180", "6"]
+
+
+async def test_undo_tracks_again_while_an_order_is_open(home: Home) -> None:
+    lines = [{"product_id": (await import_drink(home, "15 ml simple syrup"))["id"], "quantity": 1}]
+    await home.paste("simple syrup", key="syrup")
+    path = f"{home.path}/orders"
+    order = await home.owner.post(path, {"lines": lines}, headers={"Idempotency-Key": "first"})
+    await home.undo("syrup")
+    await home.owner.post(path, {"lines": lines}, headers={"Idempotency-Key": "next"}, status=409)
+    path, any_version = f"/orders/{order['id']}/transitions", {"If-Match": "*"}
+    await home.owner.post(path, {"to": "cancelled"}, headers=any_version, status=200)
+    assert await home.stock() == {"Simple syrup": "0"}
+
+
+async def test_imported_limes_give_juice(home: Home) -> None:
+    await import_drink(home, "1 lime")
+    await home.paste("6 limes\nwhite rum\nsugar")
+    shelf = await home.owner.get(f"{home.path}/shelf", params=LATEST)
+    assert "Daiquiri" in [classic["name"] for classic in shelf["classics"]]
+
+
+async def test_deliveries_and_merges_tell_slices_from_whole_fruit(home: Home) -> None:
+    sliced = (await import_drink(home, "3 slices cucumber"))["recipe"][0]["ingredient_id"]
+    path, table = (
+        f"{home.path}/stock-files?kind=delivery",
+        b"Item,Qty,Unit,Unit cost\nCucumber,3,each,1",
+    )
+    (line,) = (await home.owner.post(path, content=table, status=200))["lines"]
+    assert (line["quantity"]["amount"], line["cost_minor"]) == ("90", 300)
+    (whole,) = await home.paste("5 Gurken")
+    path, body = f"/ingredients/{sliced}/merge", {"into_id": whole["ingredient_id"]}
+    assert (await home.owner.post(path, body, status=422))["code"] == "unit_mismatch"
