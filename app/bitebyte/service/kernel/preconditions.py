@@ -27,9 +27,13 @@ def checks_lookups(backend: Backend) -> bool:
 
 
 async def until_unchanged(
-    backend: Backend, attempt: Callable[[], Awaitable[T]], *, has_callers_version: bool = False
+    backend: Backend,
+    attempt: Callable[[], Awaitable[T]],
+    *,
+    has_callers_version: bool = False,
+    stale_code: str = "stale_version",
 ) -> T:
-    """Repeats `attempt` while it is refused with `stale_version`, and raises Busy if it always is.
+    """Repeats `attempt` while it is refused with `stale_code`, and raises Busy if it always is.
     With `has_callers_version`, a refusal that names a version is raised. Calls must not nest."""
 
     async def unless_stale() -> tuple[T] | None:
@@ -37,7 +41,7 @@ async def until_unchanged(
             return (await attempt(),)
         except Denied as denied:
             is_callers = has_callers_version and denied.current_version is not None
-            if denied.code != "stale_version" or is_callers:
+            if denied.code != stale_code or is_callers:
                 raise
             return None
 

@@ -54,31 +54,38 @@ class ShelfAdditions:
     ) -> At[ShelfAddition]:
         """Also raises Denied `validation_failed`."""
         backend = self._backend
-        stocked = (await self._shelves.stocked(caller, bar_ref, _LATEST)).value
-        bar = stocked.bar
-        hash_for = partial(request_hash, target_id=bar.id, typed=(items, is_count))
-        request = staff_request(backend, bar.id, caller.account_id, idempotency_key, hash_for)
-        if done := await already_done(backend, request, ShelfAddition):
-            return done
-        language = await self._shelves.menu_language(caller, stocked, ReadIntent(), language)
-        aliases = await backend.queries.aliases(bar.id)
-        uses_kinds = bar.kind == "home" or bool((await backend.row_or(BarKinds(bar.id))).kinds)
-        first_id = backend.ids.new_id(backend.now_ms())
-        ids = (derive_id(first_id, number) for number in count())
 
-        def plan() -> AddToShelf:
-            matcher = ShelfMatcher(stocked.folded_names.values(), aliases)
-            planner = ShelfPlanner(bar, matcher, language, volume_unit, partial(next, ids))
-            return AddToShelf(
-                bar_id=bar.id,
-                lines=planner.plan(items),
-                is_count=is_count,
-                idempotency_key=request.idempotency_key,
-                request_hash=request.request_hash,
-                recognised=recognise_all(bar, planner.shelf_afterwards(), {}) if uses_kinds else (),
-            )
+        async def attempt() -> At[ShelfAddition]:
+            stocked = (await self._shelves.stocked(caller, bar_ref, _LATEST)).value
+            bar = stocked.bar
+            hash_for = partial(request_hash, target_id=bar.id, typed=(items, is_count))
+            request = staff_request(backend, bar.id, caller.account_id, idempotency_key, hash_for)
+            if done := await already_done(backend, request, ShelfAddition):
+                return done
+            names_in = await self._shelves.menu_language(caller, stocked, ReadIntent(), language)
+            aliases = await backend.queries.aliases(bar.id)
+            uses_kinds = bar.kind == "home" or bool((await backend.row_or(BarKinds(bar.id))).kinds)
+            first_id = backend.ids.new_id(backend.now_ms())
+            ids = (derive_id(first_id, number) for number in count())
 
-        done = await backend.propose(caller, await asyncio.to_thread(plan))
+            def plan() -> AddToShelf:
+                matcher = ShelfMatcher(stocked.folded_names.values(), aliases)
+                planner = ShelfPlanner(bar, matcher, names_in, volume_unit, partial(next, ids))
+                return AddToShelf(
+                    bar_id=bar.id,
+                    lines=planner.plan(items),
+                    is_count=is_count,
+                    idempotency_key=request.idempotency_key,
+                    request_hash=request.request_hash,
+                    recognised=recognise_all(bar, planner.shelf_afterwards(), {})
+                    if uses_kinds
+                    else (),
+                )
+
+            return await backend.propose(caller, await asyncio.to_thread(plan))
+
+        # The plan names only ingredients that exist, so a missing one was removed meanwhile.
+        done = await until_unchanged(backend, attempt, stale_code="ingredient_not_found")
         if not done.is_replay:
             movement_ids = [line.movement_id for line in done.value.lines if line.movement_id]
             await self._levels.count_in_metrics(movement_ids)
