@@ -10,6 +10,7 @@ from api_scene import Http, new_number, sign_up
 from msgspec.structs import replace
 
 from bitebyte.main import OpenMember
+from bitebyte.service.menu.shelves import Shelves
 
 LATEST = {"consistency": "linearizable"}
 LISTED = ("name", "kind", "abv_permille", "amount", "unit", "size_ml")
@@ -371,3 +372,19 @@ async def test_deliveries_and_merges_tell_slices_from_whole_fruit(home: Home) ->
     (whole,) = await home.paste("5 Gurken")
     path, body = f"/ingredients/{sliced}/merge", {"into_id": whole["ingredient_id"]}
     assert (await home.owner.post(path, body, status=422))["code"] == "unit_mismatch"
+
+
+async def test_addition_succeeds_if_an_undo_removes_what_it_had_read(
+    home: Home, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await home.add({"kind": "Lime"}, key="mistake")
+    read = Shelves.stocked
+
+    async def read_then_undo(*arguments: Any) -> Any:
+        shelf = await read(*arguments)
+        await home.undo("mistake")
+        return shelf
+
+    monkeypatch.setattr(Shelves, "stocked", read_then_undo)
+    await home.add({"kind": "Lime", "amount": "2"})
+    assert (await home.stock())["Lime"] == "2"
