@@ -21,7 +21,6 @@ from bitebyte.service.inventory.recognised_kinds import recognise_all
 from bitebyte.service.inventory.stock_levels import StockLevels
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
-from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.preconditions import until_unchanged, watch
 from bitebyte.service.kernel.reads import At, Consistency, ReadIntent
 from bitebyte.service.kernel.request_hashes import request_hash
@@ -54,35 +53,6 @@ class ShelfAdditions:
         idempotency_key: str,
     ) -> At[ShelfAddition]:
         """Also raises Denied `validation_failed`."""
-        attempt = partial(
-            self._plan_and_add,
-            caller,
-            bar_ref,
-            items,
-            is_count=is_count,
-            language=language,
-            volume_unit=volume_unit,
-            idempotency_key=idempotency_key,
-        )
-        try:
-            return await attempt()
-        except Denied as denied:
-            if denied.code != "ingredient_not_found":
-                raise
-        # A concurrent Undo or merge removed an ingredient of the plan, so nothing was added.
-        return await attempt()
-
-    async def _plan_and_add(
-        self,
-        caller: Caller,
-        bar_ref: str,
-        items: Sequence[ShelfItem],
-        *,
-        is_count: bool,
-        language: Language,
-        volume_unit: VolumeUnit,
-        idempotency_key: str,
-    ) -> At[ShelfAddition]:
         backend = self._backend
 
         async def attempt() -> At[ShelfAddition]:
