@@ -113,7 +113,7 @@ class ShelfPlanner:
                 raise _invalid(f"{pointer}/kind", allowed)
             return next(iter(self._matcher.of_kind(kind.name)), None) or self._plain(item, kind)
         found = self._matcher.find(item.name, is_bottled=item.is_bottled)
-        if found and (_agrees(item, found) or self._is_only_kept_whole(item, found)):
+        if found and _agrees(item, found):
             return found
         if found and found is self._matcher.named(item.name):
             # A brand's stored ABV may only be the typical one, but `Gin` can be any gin.
@@ -137,13 +137,6 @@ class ShelfPlanner:
             kind = Kind("", "kitchen", "g" if item.unit == "g" else "piece", 0)
             settled = replace(settled, kind=kind)
         return self._create(item, settled)
-
-    def _is_only_kept_whole(self, item: ShelfItem, kept: IngredientView) -> bool:
-        """Detects eggs or lemons that a recipe created in pieces, while their kind is a volume."""
-        kind = library().kinds.get(item.kind or "")
-        if kind is None or item.is_bottled or self._matcher.of_kind(kind.name):
-            return False
-        return is_counted_whole(kind) and kept.ingredient.unit == "piece"
 
     def _plain(self, item: ShelfItem, kind: Kind) -> IngredientView:
         """Uses the library's name, so that `limes` and `Limetten` cannot both be created."""

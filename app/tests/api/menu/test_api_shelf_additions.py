@@ -320,17 +320,22 @@ async def test_ice_and_water_do_not_sell_out_an_imported_drink(home: Home) -> No
 
 
 async def test_purchases_stock_the_ingredients_that_an_import_created(home: Home) -> None:
-    lines = ("8 mint leaves", "1 egg white", "1/2 lemon", "15 ml simple syrup", "4 strawberries")
+    lines = ("8 mint leaves", "1 kiwi", "15 ml simple syrup", "4 strawberries")
     drink, bought = await import_drink(home, *lines), "mint\nsimple syrup\n500 g strawberries"
     before = await home.stock()
     await home.paste(bought, key="mistake")
     await home.undo("mistake")
     assert await home.stock() == before
-    await home.paste(f"{bought}\n6 eggs\n4 lemons")
+    await home.paste(f"{bought}\n4 kiwi")
     await home.pour(drink["id"])
-    await home.paste("1 kg lemons")
-    after = await home.stock()
-    assert (after["Egg white"], after["Lemon"]) == ("5", "3.5")
+    await home.paste("1 kg kiwi")
+    assert (await home.stock())["Kiwi"] == "3"
+
+
+async def test_bought_lemons_reach_the_classics_after_an_import(home: Home) -> None:
+    await import_drink(home, "1/2 lemon")
+    await home.paste("4 lemons")
+    assert (await home.stock())["Lemon juice"] == "180"
 
 
 async def test_a_purchase_is_converted_to_the_ingredients_own_unit(home: Home) -> None:
