@@ -45,6 +45,9 @@ async def _recognise_bottles(ask: Callable[..., Awaitable[Any]], bar: str) -> No
     bottles = [{"name": "Calvados"}, {"name": "Drambuie", "amount_unknown": True}]
     await ask("PATCH", f"{bar}/shelf", {"bottles": bottles})
     items = [{"name": "Calvados"}, {"name": "Tanqueray", "amount": "2"}, {"name": "cucumber"}]
+    # Basil is tracked and empty, and a purchase of it has no amount.
+    await ask("POST", f"{bar}/ingredients", {"name": "Basil", "unit": "piece"})
+    items.append({"name": "Basil"})
     for mode in ("bought", "counted"):
         body, key = {"items": items, "mode": mode}, {"Idempotency-Key": f"shelf-{mode}"}
         await ask("POST", f"{bar}/shelf/additions", body, headers=key)
