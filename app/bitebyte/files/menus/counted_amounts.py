@@ -1,5 +1,6 @@
 """Amounts in pieces that need the ingredient to be understood: an egg, or a wedge of a fruit."""
 
+import re
 from collections.abc import Mapping
 from contextlib import suppress
 from fractions import Fraction
@@ -34,6 +35,7 @@ _PARTS: Final = UNIT_WORDS.keys() - phrases("each, ea, unidad, unidades, ф╕к, ца
 """The measures that may be less than a fruit. `2 pieces cucumber` are not two cucumbers."""
 _LIKE_CUTS: Final = {"chunk": ("cube", "wedge", "slice"), "spear": ("wedge", "slice")}
 """Cuts that are no unit, and the units that are nearest in size."""
+_CUT_REMARK: Final = re.compile(r"\(((?:wedge|slice|wheel|twist|peel)s?)\)|\b(zest)", re.IGNORECASE)
 
 
 def is_whole_fruit(ingredient: str) -> bool:
@@ -90,6 +92,14 @@ def counts_whole(quantity: Quantity, wording: str, *, is_garnish: bool) -> bool:
     return quantity.unit == "piece" and (is_bare or not said.isdisjoint(_WHOLE))
 
 
+def with_cut(ingredient: str, text: str) -> str:
+    """Restores a remark in the line's `text` that says which part of a fruit is used."""
+    remark = _CUT_REMARK.search(text)
+    if remark is None or remark[0] in ingredient:
+        return ingredient
+    return f"{ingredient} ({remark[1] or remark[2]})"
+
+
 def as_named_cut(
     reading: Reading, wording: str, name: str, kept: IngredientUnits | None, *, is_garnish: bool
 ) -> Reading:
@@ -136,6 +146,20 @@ def in_cuts(
         return reading
     note = f"one {WHOLE} is taken as {format_amount_of(cuts)} {unit}"
     return msgspec.structs.replace(reading, quantity=quantity, notes=(*reading.notes, note))
+
+
+def as_part_of_fruit(
+    quantity: Quantity, unit: str, usual_cuts: Mapping[str, int]
+) -> Quantity | None:
+    """Converts a cut that would otherwise use up a whole fruit, which is stocked in `unit`. Returns
+    None if the cut has no usual size either. Any other amount is returned unchanged."""
+    is_cut = quantity.base_unit == "mpc" and quantity.unit != "piece"
+    if not (usual_cuts and unit == "piece" and is_cut) or quantity.base != _plain_base(quantity):
+        return quantity
+    if per_fruit := usual_cuts.get(quantity.unit):
+        with suppress(QuantityError):
+            return parse_quantity(format_amount_of(Fraction(quantity.amount) / per_fruit), unit)
+    return None
 
 
 def as_fruit_or_juice(quantity: Quantity, fruit: str) -> Quantity:

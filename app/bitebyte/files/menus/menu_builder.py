@@ -41,11 +41,17 @@ from bitebyte.domain.menu.menu_import import (
 from bitebyte.domain.menu.product_details import DetailsChange
 from bitebyte.files.menus.catalogue import read_status
 from bitebyte.files.menus.choices_text import read_choices, read_contents
-from bitebyte.files.menus.counted_amounts import as_named_cut, counts_whole, juice_conversions
+from bitebyte.files.menus.counted_amounts import (
+    as_named_cut,
+    counts_whole,
+    juice_conversions,
+    with_cut,
+)
 from bitebyte.files.menus.details_text import DetailsError
 from bitebyte.files.menus.recipe_lines import (
     TYPED_LENGTH_MAX,
     Dimensions,
+    FreshLine,
     KeptLine,
     LineReading,
     LineRefused,
@@ -328,8 +334,13 @@ class MenuBuilder:
         """
         if text and len(ingredient) > NAME_LENGTH_MAX:
             ingredient = f"{ingredient[: NAME_LENGTH_MAX - 1]}…"
-        spelled = ingredient
-        if bare_name and self._is_example(ingredient, bare_name):
+        spelled, written, fresh = ingredient, typed_text(amount, unit), None
+        substitutes = None if substitutes is None else tuple(substitutes)
+        if (text or is_spare) and not (kind or substitutes):
+            fresh = self._as_fresh(with_cut(ingredient, text), written, is_garnish=bool(is_garnish))
+        if fresh:
+            ingredient, amount, unit = fresh.ingredient, fresh.amount, ""
+        elif bare_name and self._is_example(ingredient, bare_name):
             ingredient = bare_name
         if name := self.name("ingredient", ingredient):
             name, kind = self._bottle_and_kind(name, amount, unit, kind)
@@ -341,7 +352,7 @@ class MenuBuilder:
             product_number=self._product_number,
             product=self._product_title,
             ingredient=name or printable(ingredient.strip()[:NAME_LENGTH_MAX]),
-            typed=printable(typed_text(amount, unit)[:TYPED_LENGTH_MAX]),
+            typed=printable(written[:TYPED_LENGTH_MAX]),
             is_optional=is_optional,
             is_garnish=today.is_garnish if is_garnish is None else is_garnish,
             substitutes=tuple(
@@ -351,7 +362,7 @@ class MenuBuilder:
             ),
             is_spare=is_spare,
             kind=kind or "",
-            wording=(typed_text(amount, unit), spelled, text),
+            wording=(written, spelled, text),
             servings=servings,
         )
         self._lines.append(line)
@@ -385,6 +396,17 @@ class MenuBuilder:
         else:
             line.quantity = reading.quantity
         return line
+
+    def _as_fresh(self, name: str, amount: str, *, is_garnish: bool) -> FreshLine | None:
+        """Restates a line of produce, unless the file defines the ingredient itself."""
+        restate = self._options.restate_fresh if len(name) <= NAME_LENGTH_MAX else None
+        fresh = restate(name, amount, is_garnish) if restate else None
+        if fresh is None or self._ingredient_rows.keys() & {fold(name), fold(fresh.ingredient)}:
+            return None
+        contents = NamedContents(fresh.ingredient, 0, fresh.allergens)
+        if fresh.allergens and contents not in self._contents:
+            self._contents.append(contents)
+        return fresh
 
     def _is_assumed(self, name: str) -> bool:
         """Returns whether this is ice or water, and a home bar does not keep it."""

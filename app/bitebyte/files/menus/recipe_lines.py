@@ -32,6 +32,7 @@ from bitebyte.files.measures.tokens import tokenize
 from bitebyte.files.menus.counted_amounts import (
     as_eggs_or_fruit,
     as_fruit_or_juice,
+    as_part_of_fruit,
     as_squeezed,
     in_cuts,
     is_whole_fruit,
@@ -69,6 +70,15 @@ class LineKind(msgspec.Struct, frozen=True, gc=False):
     name: str
     base_unit: str
     bottle: str
+
+
+class FreshLine(msgspec.Struct, frozen=True, gc=False):
+    """A line of fresh produce, in the name and measure of the shelf."""
+
+    ingredient: str
+    amount: str
+    allergens: tuple[str, ...] = ()
+    """The allergens to declare, if the ingredient is new."""
 
 
 class ReadOptions(msgspec.Struct, frozen=True, gc=False):
@@ -114,6 +124,8 @@ class ReadOptions(msgspec.Struct, frozen=True, gc=False):
     """False until every member of the cluster can store unfinished lines."""
     cuts_of: Callable[[str], Mapping[str, int]] | None = None
     """Returns how many of each cut the fruit of this name usually gives."""
+    restate_fresh: Callable[[str, str, bool], FreshLine | None] | None = None
+    """Restates a free-text line, given its name, its amount and whether it is a garnish."""
 
 
 class LineReading(msgspec.Struct, frozen=True, gc=False):
@@ -269,6 +281,7 @@ class Dimensions:
     def __init__(self, options: ReadOptions) -> None:
         self._kept = options.kept_units
         self._cuts_of = options.cuts_of
+        self._is_home = options.is_home
         self._described: dict[str, str] = {}
         self._used: dict[str, Counter[str]] = {}
         self._first: dict[tuple[str, str], tuple[str, int]] = {}
@@ -315,6 +328,14 @@ class Dimensions:
             usual_cuts = self._cuts_of(line.ingredient) if self._cuts_of else {}
             cut = in_cuts(Reading(line.quantity, line.notes), unit, kept, usual_cuts)
             line.quantity, line.notes = cut.quantity, cut.notes
+        elif self._is_home and self._cuts_of and (line.is_free_text or line.is_spare):
+            part = as_part_of_fruit(line.quantity, unit, self._cuts_of(line.ingredient))
+            if part is None:
+                return (
+                    f"{line.ingredient!r} is counted whole {where}, and a {line.quantity.unit} of"
+                    " it has no known size. Write a part, such as 0.125"
+                )
+            line.quantity = part
         quantity = line.quantity
         if UNITS[unit].base_unit != quantity.base_unit:
             dimension = _dimension(unit)

@@ -111,6 +111,7 @@ class StockItem(msgspec.Struct, frozen=True):
     usual: StockBaseline = StockBaseline()
     usual_cuts: int = 0
     """How many of `unit` a whole one usually gives, for a fruit that is kept in slices."""
+    is_fruit: bool = False
 
 
 class Packing(msgspec.Struct, frozen=True):
@@ -302,6 +303,11 @@ def work_out(item: StockItem, count: Fraction, unit: str, packing: Packing) -> Q
     kind, size, per_case = kind_of(unit), packing.size, 0
     if size and item.base_unit == "mpc":
         size = None if size.base_unit == "ul" or size.base < _PIECE_MG_MAX else size
+    is_bag_of_fruit = kind == "bag" and item.is_fruit and item.base_unit == "mpc"
+    if is_bag_of_fruit and not size and kind not in map(kind_of, own):
+        if not packing.per_case:
+            raise QuantityError("unit", "must say how many are in a bag: `pack of 6`")
+        unit = kind = "pack"
     stored, case = _holds(item, unit), _holds(item, "case")
     size_base = size and _convert(item, Fraction(size.amount), size.unit).base
     if is_fixed(unit):

@@ -89,7 +89,8 @@ _FRACTION_AFTER_NAME: Final = rf"[0-9][¼½¾]|(?:{MIXED_WHOLE_PART}|(?<=\()[0-9
 _DECIMAL: Final = r"[0-9]{1,3}(?:[.,][0-9]+)?|\.[0-9]+"
 _COUNT: Final = rf"({_MIXED}|{_DECIMAL})"
 _UNIT: Final = r"([^\W\d]+)\.?"
-_PIECES: Final = r"pieces?|pcs?|stück|stk"
+_PIECES: Final = r"pieces?|pcs?|stück|stk|个|根"
+_ENDS_IN_PIECES: Final = re.compile(rf"(?:{_PIECES})\.?$", re.I)
 _SIX_PACK: Final = re.compile(r"\bsix[ -]?packs?\b(?: of)?", re.I)
 _MARKED_COUNTS: Final = (
     re.compile(rf"^{_COUNT} ?[x×] (?![0-9])", re.I),
@@ -161,6 +162,7 @@ class ListedBottle(msgspec.Struct, frozen=True):
 
     stated: tuple[Fraction, ListUnit] | None = None
     """The amount in the row's own unit, if it has one. The bar may know that unit's size."""
+    says_pieces: bool = False
 
     def name_without_count(self) -> str:
         bare = _bare_count_in(self.name)
@@ -565,6 +567,7 @@ def _bottle(
         name = _PERCENT.sub(" ", name)
     name = clean_text(" ".join(name.split()), length_max=NAME_LENGTH_MAX)
     bare = None if parts and not (level and amount_unknown) else _bare_count_in(name)
+    amount_texts = (unit, *(column.values[at] for column in amounts.filled(at)))
     units = (kind_of(unit), *(part.unit for part in parts))
     return ListedBottle(
         table.rows[at].number,
@@ -573,6 +576,7 @@ def _bottle(
         size or volume or None,
         parse_abv(abv) if abv else None,
         says_bottle=not _BOTTLES.isdisjoint(units),
+        says_pieces=any(map(_ENDS_IN_PIECES.search, amount_texts)),
         says_can="can" in units,
         says_carton=any(part.unit == "carton" and not part.per_case for part in parts),
         amount_unknown=amount_unknown,

@@ -1,7 +1,9 @@
 """Merges and removes ingredients."""
 
+from collections.abc import Iterable
 from typing import Final
 
+from bitebyte.classics.shelf import is_counted
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.aliases import AliasCount
 from bitebyte.domain.inventory.ingredient import Ingredient
@@ -9,6 +11,7 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.units import UNITS
 from bitebyte.domain.menu.import_commands import COMMITTED, wanted_ingredients
 from bitebyte.domain.menu.menu_import import MenuImport
+from bitebyte.domain.menu.product import Product
 from bitebyte.domain.orders.merging.commands import (
     MERGED_DRINKS_MAX,
     MERGED_ORDERS_MAX,
@@ -42,12 +45,23 @@ async def refuse_outdated_import(backend: Backend, upload: MenuImport) -> None:
             raise Denied("import_has_errors", detail)
 
 
+async def _counts_cuts(backend: Backend, source: Ingredient, product_ids: Iterable[str]) -> bool:
+    """Returns False if recipes use it as a whole fruit despite its unit, as in `0.125 wedge`."""
+    rows = await backend.rows([Product.at(key) for key in product_ids])
+    recipes = (row.recipe for row in rows.values() if isinstance(row, Product))
+    lines = [line for recipe in recipes for line in recipe if source.id in line.ingredient_ids]
+    if not lines:
+        return is_counted(source) and source.on_hand > 0
+    whole_base = UNITS["piece"].base_units
+    return any(line.unit != "piece" and line.quantity_base >= whole_base for line in lines)
+
+
 async def _refuse_cuts_as_whole_fruit(backend: Backend, source: Ingredient, into_id: str) -> None:
     """A merge keeps base quantities, so each of the source's slices would become a whole fruit."""
     target = await backend.row(Ingredient, (into_id,), _LATEST)
     if target is None or target.bar_id != source.bar_id or source.unit == "piece":
         return
-    if source.base_unit == target.base_unit == "mpc":
+    if source.base_unit == target.base_unit == "mpc" and is_counted(target):
         before, after = (
             convert_for(kept.ingredient, kept.details, TypedQuantity("1", source.unit)).base
             for kept in await with_details(backend, (source, target))
@@ -103,7 +117,7 @@ class IngredientMerges:
                     unchanged=unchanged,
                 )
                 return await backend.propose(caller, removal)
-            if product_ids or one.on_hand:
+            if one.base_unit == "mpc" and await _counts_cuts(backend, one, product_ids):
                 await _refuse_cuts_as_whole_fruit(backend, one, into_id)
             at_ms = backend.now_ms()
             merge = MergeIngredient(

@@ -192,4 +192,5 @@ def _item(kept: IngredientView, usual: StockBaseline, aliases: dict[str, str]) -
         aliases=tuple(name for name, holder_id in aliases.items() if holder_id == ingredient.id),
         usual=usual,
         usual_cuts=cuts_of(ingredient.name).get(ingredient.unit, 0),
+        is_fruit=bool(cuts_of(ingredient.name)),
     )

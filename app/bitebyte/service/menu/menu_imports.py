@@ -69,6 +69,7 @@ from bitebyte.service.kernel.offload import computed
 from bitebyte.service.kernel.preconditions import until_unchanged
 from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.kernel.renames import watch_menu, with_section_renames
+from bitebyte.service.menu.fresh_lines import FreshLines
 from bitebyte.service.menu.previewed_menu import PreviewedMenu, previewed_menu
 
 IMPORT_BYTES_MAX: Final = 6 * MIB
@@ -162,6 +163,7 @@ class MenuImports:
         def read() -> tuple[ParsedMenu, CreateMenuImport, tuple[NameMatch, ...], tuple[str, ...]]:
             matcher, today = NameMatcher(described, aliases), menu_of_today(products, kept)
             kinds = RecognisedKinds(bar, described)
+            fresh = FreshLines(described, aliases) if bar.kind == "home" else None
             options = ReadOptions(
                 sizes,
                 {fold(ingredient.name): ingredient.unit for ingredient in kept},
@@ -182,6 +184,7 @@ class MenuImports:
                 is_example_of=is_example_of,
                 is_home=bar.kind == "home",
                 cuts_of=cuts_of,
+                restate_fresh=cache(fresh.restate) if fresh else None,
                 keeps_unfinished=self._backend.node.cluster.cluster_version >= UNFINISHED_LEVEL,
             )
             parsed = _read(content, bar, options, kept if wants_thresholds else None)

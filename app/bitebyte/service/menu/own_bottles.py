@@ -373,6 +373,8 @@ def _preview(
         found = identify(bottle.name, bottle.abv_permille)
         kind = None if found is None else found.kind
         bottle = _without_unknown_amount(bottle, kind, bar)
+        if _counts_unknown_pieces(bottle, matcher):
+            bottle = msgspec.structs.replace(bottle, count=None, amount_unknown=True)
         if fault := _fault_of(bottle):
             errors.append(ImportRowError(bottle.row, "", f"{bottle.name}: {fault}"))
         elif reason := totals.add_row(_in_usual_packs(bottle, kind, bar), kind):
@@ -481,6 +483,15 @@ def _without_unknown_amount(bottle: ListedBottle, kind: Kind | None, bar: Bar) -
     if bottle.count == 0:
         return msgspec.structs.replace(bottle, size_base=size)
     return msgspec.structs.replace(bottle, count=None, size_base=size, amount_unknown=True)
+
+
+def _counts_unknown_pieces(bottle: ListedBottle, matcher: ShelfMatcher) -> bool:
+    """Detects `5 pieces` of something that nothing shows to be a drink or a known food."""
+    if not (bottle.says_pieces and bottle.count) or bottle.size_base or bottle.abv_permille:
+        return False
+    name, found = bottle.name, recognise(bottle.name)
+    is_known = found.match or found.candidates or is_beer(name) or is_produce(name)
+    return not (is_known or matcher.find(name, is_bottled=False))
 
 
 def _is_measurable(bottle: ListedBottle, kind: Kind | None, bar: Bar) -> bool:

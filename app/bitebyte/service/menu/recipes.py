@@ -29,6 +29,7 @@ from bitebyte.domain.menu.product_with_ingredients import RecipeIngredient
 from bitebyte.files.measures.parser import NO_SIZES, Reading
 from bitebyte.files.menus.counted_amounts import (
     as_named_cut,
+    as_part_of_fruit,
     counts_whole,
     in_cuts,
     is_whole_fruit,
@@ -55,6 +56,7 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At, ReadIntent
+from bitebyte.service.menu.fresh_lines import FreshLines
 from bitebyte.service.menu.margins import terms_of
 
 _STOCK_UNITS = frozenset({"ml", "cl", "l", "oz", "g", "kg"})
@@ -167,6 +169,10 @@ class Recipes:
     ) -> ReadRecipe:
         """Parses each line into an exact quantity or an error. Unknown ingredient ids are left for
         the domain to refuse. `current` is the recipe that this one replaces."""
+        bar = await self._backend.row(Bar, (bar_id,), ReadIntent())
+        is_home = bar is not None and bar.kind == "home"
+        if is_home and any(map(_is_free_text, recipe)):
+            recipe = await asyncio.to_thread(_restated, recipe, *await self._stocked(bar_id))
         names = {
             name for entry in recipe for name in (entry.ingredient, *entry.substitutes) if name
         }
@@ -194,6 +200,7 @@ class Recipes:
             found,
             kinds,
             {line.ingredient_id: line.kind for line in current},
+            is_home=is_home,
         )
         lines = tuple(page.read(number, entry) for number, entry in enumerate(recipe))
         return ReadRecipe(lines, tuple(page.new.values()), tuple(page.refusals))
@@ -205,14 +212,37 @@ class Recipes:
         bar = await self._backend.row(Bar, (bar_id,), ReadIntent())
         if bar is None:
             raise Denied("bar_not_found", "This bar does not exist.")
-        await self._backend.settle_flushed(ReadIntent())
-        ingredients = await self._backend.queries.ingredients_all(bar_id)
-        kept = await with_details(self._backend, ingredients)
-        matcher = NameMatcher(kept, await self._backend.queries.aliases(bar_id))
+        kept, aliases = await self._stocked(bar_id)
+        matcher = NameMatcher(kept, aliases)
         # In a thread, because matching a large bar for the first time would delay orders.
         return await asyncio.to_thread(
             lambda: ({name: matcher.find(name) for name in names}, RecognisedKinds(bar, kept))
         )
+
+    async def _stocked(self, bar_id: str) -> tuple[Collection[IngredientView], dict[str, str]]:
+        """Returns the bar's ingredients and aliases."""
+        await self._backend.settle_flushed(ReadIntent())
+        ingredients = await self._backend.queries.ingredients_all(bar_id)
+        kept = await with_details(self._backend, ingredients)
+        return kept, await self._backend.queries.aliases(bar_id)
+
+
+def _is_free_text(entry: RecipeEntry) -> bool:
+    has_substitutes = entry.substitutes or entry.substitute_ids
+    return not (entry.ingredient_id or entry.unit or entry.kind or has_substitutes)
+
+
+def _restated(
+    recipe: tuple[RecipeEntry, ...], kept: Collection[IngredientView], aliases: dict[str, str]
+) -> tuple[RecipeEntry, ...]:
+    restate = FreshLines(kept, aliases).restate
+    return tuple(
+        msgspec.structs.replace(entry, ingredient=fresh.ingredient, amount=fresh.amount)
+        if _is_free_text(entry)
+        and (fresh := restate(entry.ingredient, entry.amount, entry.is_garnish))
+        else entry
+        for entry in recipe
+    )
 
 
 class _Page:
@@ -226,7 +256,10 @@ class _Page:
         found: dict[str, Found],
         kinds: RecognisedKinds | None,
         current_kinds: dict[str, str],
+        *,
+        is_home: bool,
     ) -> None:
+        self._is_home = is_home
         self._kinds = kinds
         self._current_kinds = current_kinds
         """The kind of each line of the current recipe, by ingredient id."""
@@ -269,6 +302,8 @@ class _Page:
             if stock and counts_whole(reading.quantity, wording, is_garnish=entry.is_garnish):
                 reading = in_cuts(reading, stock.unit, units, cuts_of(name))
             quantity = reading.quantity
+            if stock and self._is_home and _is_free_text(entry):
+                quantity = as_part_of_fruit(quantity, stock.unit, cuts_of(name)) or quantity
             kind = self._kind_of_line(entry, asked, known, quantity, pointer)
             if is_new:
                 ingredient_id = self._make(name, quantity, f"{pointer}/amount")

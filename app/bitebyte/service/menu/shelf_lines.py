@@ -214,9 +214,13 @@ class ShelfPlanner:
             if pack and quantity is not None
             else None,
             display=display,
-            # An import tracks all that it creates, even mint, of which no purchase has an amount.
-            stops_tracking=self._bar.kind == "home" and not own and kept.house_made is None,
+            stops_tracking=self._may_stop_tracking(kept),
         )
+
+    def _may_stop_tracking(self, kept: IngredientView) -> bool:
+        """An import tracks all that it creates, even mint, of which no purchase has an amount."""
+        has_pack = kept.details and own_pack(kept.details)
+        return self._bar.kind == "home" and not has_pack and kept.house_made is None
 
     def _defaults(self, kept: IngredientView, pack: Pack, quantity: int) -> TrackingDefaults:
         """A food outside the library has no usual purchase, so this one sets its alert level."""
@@ -229,6 +233,12 @@ class ShelfPlanner:
             defaults, threshold_base=base, threshold_amount=amount, threshold_unit=row.unit
         )
 
+    def _awaits_purchase(self, kept: IngredientView) -> bool:
+        """Returns whether this is a plain kind as an import leaves it: empty and never counted."""
+        row = kept.ingredient
+        is_empty = is_counted(row) and not (row.on_hand or row.counted_at_ms)
+        return is_empty and self._may_stop_tracking(kept) and kind_named(row.name) is not None
+
     def _add_byproducts(self, line: ShelfLine) -> None:
         """Puts what is made from a purchase in stock too, such as syrup from sugar."""
         source = self._matcher.by_id[line.ingredient_id]
@@ -237,6 +247,11 @@ class ShelfPlanner:
             return
         for name in kind.gives:
             made = self._matcher.of_kind(name)
+            if made and all(map(self._awaits_purchase, made)):
+                key, display = made[0].ingredient.id, LineDisplay(is_byproduct=True)
+                marked = ShelfLine(ingredient_id=key, quantity_base=None, display=display)
+                self._lines.setdefault(key, replace(marked, stops_tracking=True))
+                continue
             is_squeezed = JUICES.get(kind.name) == name
             if is_squeezed and (line.defaults or is_counted(source.ingredient)):
                 continue  # Its juice comes out of the counted fruit.

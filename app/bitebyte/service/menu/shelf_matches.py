@@ -50,7 +50,7 @@ class ShelfMatcher:
         """`is_bottled` tells bought juice, which may have sulphites, from fruit to squeeze."""
         kind = plain_kind(name, is_bottled=is_bottled)
         named = self.named(name) or self._by_product.get(_product_key(name))
-        if named and not (is_bottled and _is_whole_fruit(named)):
+        if named and not (is_bottled and is_bought_whole(named)):
             return named
         if kind is None:
             return None
@@ -59,7 +59,7 @@ class ShelfMatcher:
             for pair in JUICES.items():
                 if kind.name in pair:
                     alike += (kept for other in pair for kept in self.of_kind(other))
-            alike = [kept for kept in alike if _is_whole_fruit(kept) != is_bottled]
+            alike = [kept for kept in alike if is_bought_whole(kept) != is_bottled]
         return next(iter(alike), None)
 
 
@@ -86,7 +86,7 @@ def is_counted_whole(kind: Kind) -> bool:
     return pack is not None and pack.unit != BOTTLE
 
 
-def _is_whole_fruit(kept: IngredientView) -> bool:
+def is_bought_whole(kept: IngredientView) -> bool:
     kind = library().kinds.get(kind_name_of(kept))
     if kind is None or not is_counted_whole(kind):
         return False

@@ -332,12 +332,6 @@ async def test_purchases_stock_the_ingredients_that_an_import_created(home: Home
     assert (await home.stock())["Kiwi"] == "3"
 
 
-async def test_bought_lemons_reach_the_classics_after_an_import(home: Home) -> None:
-    await import_drink(home, "1/2 lemon")
-    await home.paste("4 lemons")
-    assert (await home.stock())["Lemon juice"] == "180"
-
-
 async def test_a_purchase_is_converted_to_the_ingredients_own_unit(home: Home) -> None:
     rows = "Sour,Lime,30,ml,Lime\nSour,Egg white,1,egg,Egg white"
     table = f"product,ingredient,amount,unit,ingredient_kind\n{rows}".encode()
@@ -393,3 +387,88 @@ async def test_addition_succeeds_if_an_undo_removes_what_it_had_read(
     monkeypatch.setattr(Shelves, "stocked", read_then_undo)
     await home.add({"kind": "Lime", "amount": "2"})
     assert (await home.stock())["Lime"] == "2"
+
+
+async def import_file(home: Home, content: bytes) -> None:
+    preview = await home.owner.post(f"{home.path}/menu-imports", content=content)
+    await home.owner.post(f"{home.path}/menu-imports/{preview['id']}/commit", status=200)
+
+
+@pytest.mark.parametrize("steps", ["buy import", "import buy", "buy edit", "edit buy"])
+@pytest.mark.parametrize(
+    ("amount", "name", "bought", "share", "classic"),
+    [
+        ("30 ml", "lime juice", "6 limes", 1 / 6, "Daiquiri"),
+        ("2", "lime wedges", "6 limes", 1 / 24, "Daiquiri"),
+        ("2", "lime (wedges)", "6 limes", 1 / 24, "Daiquiri"),
+        ("1/2", "lemon", "4 lemons", 1 / 8, "Whiskey Sour"),
+        ("1", "egg white", "6 eggs\nlemons\ngin\nraspberry syrup", 1 / 6, "Clover Club"),
+        ("8", "mint leaves", "mint", None, "Mint Julep"),
+        ("3", "cucumber slices", "2 cucumbers", 1 / 20, None),
+        ("3 slices", "cucumber", "2 cucumbers", 1 / 20, None),
+    ],
+)
+async def test_a_recipe_takes_its_share_of_a_purchase_in_either_order(
+    home: Home, steps: str, amount: str, name: str, bought: str, share: Any, classic: Any
+) -> None:
+    for step in steps.split():
+        if step == "buy":
+            await home.paste(f"{bought}\nwhite rum\nbourbon\nsugar")
+        elif step == "edit":
+            await home.drink(amount, name)
+        else:
+            recipe = {"@type": "Recipe", "name": "Own", "recipeIngredient": [f"{amount} {name}"]}
+            await import_file(home, json.dumps(recipe).encode())
+    (section,) = (await home.owner.get(f"{home.path}/menu", params=LATEST))["sections"]
+    (drink,), before = section["products"], await home.stock()
+    await home.pour(drink["id"])
+    changed = (await home.stock()).items() - before.items()
+    used = [1 - float(left) / float(before[key]) for key, left in changed]
+    assert used == pytest.approx([share] if share else [])
+    if name == "egg white" and steps == "edit buy":  # The editor declares nothing.
+        assert drink["allergens_incomplete"]
+    elif name == "egg white":
+        assert drink["allergens"] == ["eggs"]
+    shelf = await home.owner.get(f"{home.path}/shelf", params=LATEST)
+    assert classic in [None, *(row["name"] for row in shelf["classics"] if not row["missing"])]
+
+
+@pytest.mark.parametrize("buys_first", [True, False])
+async def test_sugar_stocks_the_cubes_of_an_imported_drink(home: Home, buys_first: bool) -> None:
+    lines = ("Bourbon,60,ml", "Sugar cube,1,piece", "Angostura bitters,2,dash")
+    rows = "".join(f"Old Fashioned,{line},{line.split(',')[0]}\n" for line in lines)
+    table = f"product,ingredient,amount,unit,ingredient_kind\n{rows}".encode()
+    steps = [home.paste("bourbon\nsugar\nAngostura bitters"), import_file(home, table)]
+    for step in steps if buys_first else reversed(steps):
+        await step
+    await home.pour((await home.by_name("products"))["Old Fashioned"]["id"])
+    assert (await home.stock())["Bourbon"] == "640"
+
+
+async def test_a_name_that_may_add_an_allergen_is_not_matched(home: Home) -> None:
+    await home.paste("bourbon\nolives\n6 lemons\n6 limes")
+    lines = ["20 ml bourbon cream", "2 blue cheese olives", "1 tsp lemon curd", "2 candied limes"]
+    file = json.dumps({"@type": "Recipe", "name": "Own", "recipeIngredient": lines}).encode()
+    preview = await home.owner.post(f"{home.path}/menu-imports", content=file)
+    assert len(preview["new_ingredients"]) == len(lines)
+
+
+async def test_an_unknown_size_is_not_guessed(home: Home) -> None:
+    await home.paste("青柠 6个\n2 pineapple\nBeetroot, 5 pieces\nGin, 2 pieces")
+    stock = await home.stock()
+    assert (stock["Lime"], stock["Gin"], stock["Beetroot"].isdigit()) == ("6", "1400", False)
+    drink = await import_drink(home, "50 ml gin", "2 leaves pineapple")
+    assert (len(drink["recipe"]), len(drink["unfinished_lines"])) == (1, 1)
+    table = b"Item,Qty,Unit\nLime,2,bag\npineapple,2,pack of 6"
+    read = await home.owner.post(
+        f"{home.path}/stock-files?kind=delivery", content=table, status=200
+    )
+    assert "how many are in a bag" in read["errors"][0]["message"]
+    assert [line["quantity"]["amount"] for line in read["lines"]] == ["12"]
+
+
+async def test_slices_that_recipes_use_as_whole_fruit_can_be_merged(home: Home) -> None:
+    sliced = (await import_drink(home, "0.1 slice cucumber"))["recipe"][0]["ingredient_id"]
+    (whole,) = await home.paste("5 Gurken")
+    body = {"into_id": whole["ingredient_id"]}
+    await home.owner.post(f"/ingredients/{sliced}/merge", body, status=200)
