@@ -18,6 +18,8 @@ from bitebyte_e2e.nodes.released_program import unpack_release
 from bitebyte_releases.programs import release_folders
 from bitebyte_releases.sample import read_sample
 
+pytestmark = pytest.mark.part("components")
+
 
 def replayed_hashes(program: Path, logs: list[list[Entry]]) -> list[list[str]]:
     lines = (" ".join(encode_command(entry.command).hex() for entry in log) for log in logs)
@@ -31,13 +33,8 @@ def replayed_hashes(program: Path, logs: list[list[Entry]]) -> list[list[str]]:
     return [line.split() for line in hashes]
 
 
-@pytest.mark.parametrize(
-    "seeds",
-    [
-        pytest.param(range(24), id="short", marks=pytest.mark.part("components")),
-        pytest.param(range(24, 350), id="long", marks=pytest.mark.part("other-upgrades")),
-    ],
-)
+@pytest.mark.part("other-upgrades", cases=["long"])
+@pytest.mark.parametrize("seeds", [range(24), range(24, 350)], ids=["short", "long"])
 def test_newest_release_replays_random_evenings_to_the_same_state_hashes(seeds: range) -> None:
     release = release_folders()[-1]
     level = read_sample(release).level
