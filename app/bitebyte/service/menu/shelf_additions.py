@@ -19,7 +19,7 @@ from bitebyte.domain.orders.shelf_undo import UndoShelfAddition
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.recognised_kinds import recognise_all
 from bitebyte.service.inventory.stock_levels import StockLevels
-from bitebyte.service.kernel.backend import Backend
+from bitebyte.service.kernel.backend import Backend, Done
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.preconditions import until_unchanged, watch
 from bitebyte.service.kernel.reads import At, Consistency, ReadIntent
@@ -55,7 +55,7 @@ class ShelfAdditions:
         """Also raises Denied `validation_failed`."""
         backend = self._backend
 
-        async def attempt() -> At[ShelfAddition]:
+        async def attempt() -> Done[ShelfAddition]:
             stocked = (await self._shelves.stocked(caller, bar_ref, _LATEST)).value
             bar = stocked.bar
             hash_for = partial(request_hash, target_id=bar.id, typed=(items, is_count))
