@@ -19,7 +19,7 @@ def state_hashes(log: str) -> list[str]:
         for command in log.split():
             state.execute(decode_command(bytes.fromhex(command)))
             hashes.append(state.state_hash.hex())
-    except Exception:
+    except Exception:  # Any failure is a divergence, which the missing hashes report.
         logging.getLogger(__name__).exception("entry %d cannot be applied", len(hashes) + 1)
     return hashes
 
