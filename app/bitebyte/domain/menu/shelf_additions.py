@@ -35,7 +35,7 @@ from bitebyte.domain.kernel.limits import QUANTITY_BASE_MAX
 from bitebyte.domain.kernel.names import NameClaim, fold, name_holder_id
 from bitebyte.domain.kernel.results import Applied, Refused
 from bitebyte.domain.kernel.units import MILLIONTHS, UNITS, format_amount
-from bitebyte.domain.kernel.view import View, find, require
+from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.menu.choice_commands import put_contents_of
 
 SHELF_LINES_MAX: Final = 320
@@ -77,6 +77,8 @@ class ShelfLine(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     display: LineDisplay = LineDisplay()
     stops_tracking: bool = False
     """Whether a line without a quantity puts an empty, tracked ingredient in stock, untracked."""
+    produce_allergens: tuple[str, ...] | None = None
+    """For food without a label. It is declared if the ingredient is empty and undeclared."""
 
 
 class AddedLine(msgspec.Struct, frozen=True, gc=False):
@@ -126,7 +128,9 @@ def _add(view: View, command: AddToShelf) -> Applied[ShelfAddition]:
             return Applied(outcome)
         added.append(outcome)
     put_recognised(changes, command.bar_id, command.recognised)
-    if any(line.before is None for line in added):  # A new label can complete a drink's.
+    has_produce = any(line.produce_allergens is not None for line in command.lines)
+    # A new label can complete a drink's.
+    if has_produce or any(line.before is None for line in added):
         publish_menu(changes, require(changes, Bar, command.bar_id), positions=0)
     announce_once(changes, command.bar_id, added)
     return changes.close(ShelfAddition(tuple(added)))
@@ -163,6 +167,8 @@ def _add_line(changes: Changeset, command: AddToShelf, line: ShelfLine) -> Added
         return Refused("ingredient_not_found", "This ingredient does not exist.")
     if not 0 <= (quantity or 0) <= QUANTITY_BASE_MAX:
         return Refused("invalid_movement", f"The amount of {target.name} is too large.")
+    if refusal := _declare_produce(changes, line, target):
+        return refusal
     movement_id, is_tracked = None, target.tracking == EXACT
     if quantity == 0 and before is not None and not command.is_count:
         pass  # Buying none says nothing about what is there.
@@ -202,9 +208,22 @@ def _create_if_missing(
     label = IngredientContents(
         ingredient_id, command.bar_id, new.abv_permille, new.allergens, new.counts_as
     )
-    if fault := put_contents_of(changes, label):
-        return Refused("invalid_ingredient", f"{new.name}: `{fault[0]}` {fault[1]}.")
-    return take_over(changes, create_ingredient(changes, creation))
+    refusal = _declare(changes, new.name, label)
+    return refusal or take_over(changes, create_ingredient(changes, creation))
+
+
+def _declare_produce(changes: Changeset, line: ShelfLine, target: Ingredient) -> Refused | None:
+    label = find_or(changes, IngredientContents(target.id, target.bar_id))
+    # Earlier stock may be another product, such as bottled juice with sulphites.
+    if line.produce_allergens is None or label.allergens is not None or target.on_hand:
+        return None
+    label = replace(label, abv_permille=label.abv_permille or 0, allergens=line.produce_allergens)
+    return _declare(changes, target.name, label)
+
+
+def _declare(changes: Changeset, name: str, label: IngredientContents) -> Refused | None:
+    fault = put_contents_of(changes, label)
+    return fault and Refused("invalid_ingredient", f"{name}: `{fault[0]}` {fault[1]}.")
 
 
 def _receive(

@@ -36,6 +36,7 @@ from bitebyte.service.menu.shelf_matches import (
     ShelfMatcher,
     is_bottled,
     is_counted_whole,
+    names_whole_ones,
     plain_kind,
 )
 
@@ -64,6 +65,10 @@ class ShelfItem(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def is_bottled(self) -> bool:
         return is_bottled(self.name or "", self.unit, self.size_base)
+
+    @property
+    def counts_whole_ones(self) -> bool:
+        return not self.is_liquid and names_whole_ones(self.name or "")
 
 
 class ShelfPlanner:
@@ -140,7 +145,10 @@ class ShelfPlanner:
 
     def _plain(self, item: ShelfItem, kind: Kind) -> IngredientView:
         """Uses the library's name, so that `limes` and `Limetten` cannot both be created."""
-        bottle = OwnBottle(name=library().name_in(self._language, kind.name))
+        name = library().name_in(self._language, kind.name)
+        if item.name and item.counts_whole_ones and self._matcher.named(name):
+            name = item.name  # Bottled juice has the library's name.
+        bottle = OwnBottle(name=name)
         return self._create(item, Settled(bottle, kind, kind.abv_permille))
 
     def _create(self, item: ShelfItem, settled: Settled) -> IngredientView:
@@ -215,6 +223,7 @@ class ShelfPlanner:
             else None,
             display=display,
             stops_tracking=self._may_stop_tracking(kept),
+            produce_allergens=None if quantity == 0 else _produce_allergens(item, kept, pack),
         )
 
     def _may_stop_tracking(self, kept: IngredientView) -> bool:
@@ -237,7 +246,8 @@ class ShelfPlanner:
         """Returns whether this is a plain kind as an import leaves it: empty and never counted."""
         row = kept.ingredient
         is_empty = is_counted(row) and not (row.on_hand or row.counted_at_ms)
-        return is_empty and self._may_stop_tracking(kept) and kind_named(row.name) is not None
+        is_plain = plain_kind(row.name, is_bottled=False) is not None
+        return is_empty and is_plain and self._may_stop_tracking(kept)
 
     def _add_byproducts(self, line: ShelfLine) -> None:
         """Puts what is made from a purchase in stock too, such as syrup from sugar."""
@@ -248,19 +258,42 @@ class ShelfPlanner:
         for name in kind.gives:
             made = self._matcher.of_kind(name)
             if made and all(map(self._awaits_purchase, made)):
-                key, display = made[0].ingredient.id, LineDisplay(is_byproduct=True)
-                marked = ShelfLine(ingredient_id=key, quantity_base=None, display=display)
-                self._lines.setdefault(key, replace(marked, stops_tracking=True))
+                for kept in made:
+                    self._add_byproduct(kept)
                 continue
             is_squeezed = JUICES.get(kind.name) == name
             if is_squeezed and (line.defaults or is_counted(source.ingredient)):
                 continue  # Its juice comes out of the counted fruit.
             if any(is_counted(kept.ingredient) or kept.house_made for kept in made):
                 continue
-            key = (made or [self._plain(ShelfItem(), library().kinds[name])])[0].ingredient.id
-            display, new = LineDisplay(is_byproduct=True), self._new.get(key)
-            marked = ShelfLine(ingredient_id=key, quantity_base=None, new=new, display=display)
-            self._lines.setdefault(key, marked)
+            self._add_byproduct((made or [self._plain(ShelfItem(), library().kinds[name])])[0])
+
+    def _add_byproduct(self, kept: IngredientView) -> None:
+        key = kept.ingredient.id
+        line = ShelfLine(
+            ingredient_id=key,
+            quantity_base=None,
+            new=self._new.get(key),
+            display=LineDisplay(is_byproduct=True),
+            stops_tracking=self._awaits_purchase(kept),
+            produce_allergens=_produce_allergens(ShelfItem(), kept, None),
+        )
+        self._lines.setdefault(key, line)
+
+
+def _produce_allergens(
+    item: ShelfItem, kept: IngredientView, pack: Pack | None
+) -> tuple[str, ...] | None:
+    """Returns what `_create` would have declared, had a recipe not created the ingredient first."""
+    label = kept.contents
+    if label and (label.allergens is not None or label.abv_permille):
+        return None
+    may_be_liqueur = kept.ingredient.base_unit == "ul" and not _kind_of(kept)  # `15 ml blackberry`
+    if kept.house_made or item.abv_permille or item.is_bottled or may_be_liqueur:
+        return None
+    details = _details_of(kept.ingredient, pack) if pack else kept.details
+    check = allergen_check(replace(kept, details=details), 0)
+    return None if check.has_label else item.allergens or check.typical_allergens
 
 
 def _measure(
@@ -283,23 +316,22 @@ def _measure(
         return round(count * item.size_base), None
     if pack is None or (item.unit == "pack" and not is_counted(row)):
         return None, None
-    assumed = None
+    assumed, kind = None, _kind_of(kept)
+    usual = kind and usual_pack(kind, timezone)
     if item.unit == "pack":
         assumed = Pack("pack", (item.size_base or pack.size_base) * pack.bought)
     elif item.unit == CAN and pack.unit != CAN:
         assumed = Pack(CAN, min(usual_can(timezone), pack.size_base))
     elif item.amount_millionths is None:
-        if row.base_unit == "ul" or _kind_of(kept):
+        if row.base_unit == "ul" or kind:
             count *= pack.bought
-        elif not is_counted(row):
+        elif not is_counted(row) or (item.name and not (kept.details and own_pack(kept.details))):
             return None, None  # Nothing says how many `strawberries` are.
-    elif item.name and pack.unit not in {BOTTLE, CAN, WHOLE}:
+    elif item.name and (pack.unit not in {BOTTLE, CAN, WHOLE} or item.counts_whole_ones):
         # `10 limes` are ten fruits, even if the bar buys them by the crate.
-        kind = _kind_of(kept)
-        single = kind and usual_pack(kind, timezone)
         if row.base_unit == "mg":
             return None, None
-        assumed = single if single and single.unit != pack.unit else None
+        assumed = usual if usual and usual.unit != pack.unit else None
     return round(count * (assumed or pack).size_base), assumed
 
 

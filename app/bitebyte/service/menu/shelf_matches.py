@@ -49,7 +49,10 @@ class ShelfMatcher:
     def find(self, name: str, *, is_bottled: bool) -> IngredientView | None:
         """`is_bottled` tells bought juice, which may have sulphites, from fruit to squeeze."""
         kind = plain_kind(name, is_bottled=is_bottled)
-        named = self.named(name) or self._by_product.get(_product_key(name))
+        product = self._by_product.get(_product_key(name))
+        if product and not is_bottled and names_whole_ones(name) and _is_in_bottles(product):
+            product = None
+        named = self.named(name) or product
         if named and not (is_bottled and is_bought_whole(named)):
             return named
         if kind is None:
@@ -84,6 +87,20 @@ def is_counted_whole(kind: Kind) -> bool:
     """Returns whether the kind is usually bought as fruit or eggs."""
     pack = usual_pack(kind, "")
     return pack is not None and pack.unit != BOTTLE
+
+
+def names_whole_ones(name: str) -> bool:
+    """Returns True for `lemons` and `eggs`, but not for their kinds, which may come in bottles."""
+    kind = plain_kind(name, is_bottled=False)
+    if kind is None or kind.base_unit != "ul" or not is_counted_whole(kind):
+        return False
+    words = set(name_words(name))
+    return not any(words.issuperset(name_words(text)) for text in library().spellings(kind.name))
+
+
+def _is_in_bottles(kept: IngredientView) -> bool:
+    own = kept.details and own_pack(kept.details)
+    return own is not None and own.unit in {BOTTLE, CAN}
 
 
 def is_bought_whole(kept: IngredientView) -> bool:
