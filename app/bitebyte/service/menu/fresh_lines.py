@@ -23,9 +23,10 @@ from bitebyte.files.tables import headers
 from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.inventory.name_matches import is_measured_in
 from bitebyte.service.inventory.suggested_packs import cuts_of, is_produce
-from bitebyte.service.menu.shelf_matches import ShelfMatcher, is_bought_whole
+from bitebyte.service.menu.shelf_matches import ShelfMatcher, is_bought_whole, names_whole_ones
 
 _LAST_WORD: Final = re.compile(r"(.*\w) \(?(\w+)\)?")
+_QUALITIES: Final = frozenset({"fresh", "small", "medium", "large"})
 
 
 class FreshLines:
@@ -69,26 +70,39 @@ class FreshLines:
             count = Fraction(typed.amount)
             if (cut or typed.unit) == "wedge" and (wedges := cuts_of(food).get("wedge")):
                 count /= wedges
+            elif garnish := self._garnish_of(food, kind, cut or typed.unit):
+                return FreshLine(garnish, typed.amount)
             elif cut or not counts_whole(typed, amount, is_garnish=False):
                 return None
             return None if is_garnish else self._by_volume(food, kind, count)
         amount = f"{typed.amount} {cut}" if cut else amount
         if kept and kept.ingredient.base_unit == "mpc" and _is_plain(kept.ingredient.name):
             return FreshLine(kept.ingredient.name, amount)
-        return FreshLine(food, amount) if kept is None and cut in cuts_of(food) else None
+        return FreshLine(food, amount) if kept is None and cut else None
+
+    def _garnish_of(self, food: str, fruit: Kind, cut: str) -> str | None:
+        """Returns the ingredient for a slice or twist of a fruit that the shelf keeps as juice."""
+        pack, named = usual_pack(fruit, ""), self._shelf.named(food)
+        kind = pack and kind_of(f"{pack.unit} {cut}")
+        if not kind or kind.name not in fruit.gives or (named and cuts_of(named.ingredient.name)):
+            return None
+        names = (kept.ingredient.name for kept in self._shelf.of_kind(kind.name))
+        return next(filter(_is_plain, names), kind.name)
 
     def _by_volume(self, food: str, kind: Kind, count: Fraction) -> FreshLine | None:
         """Restates a count of lemons or egg whites, which the shelf keeps by volume."""
         pack = usual_pack(kind, "")
-        if pack is None or not (kind_named(food) or cuts_of(food)):  # A whole egg has a yolk too.
+        if pack is None:
             return None
         volume = f"{format_amount_of(count * pack.size_base / 1_000)} ml"
         spellings = library().spellings(kind.name)
         name = next((text for text in spellings if food.casefold() in text.casefold()), kind.name)
-        kept = self._shelf.named(food) or self._shelf.find(name, is_bottled=False)
+        kept = self._shelf.find(food, is_bottled=False)
         if kept is None:
-            has_bottles = self._shelf.of_kind(kind.name)
-            return None if has_bottles else FreshLine(name, volume, kind.allergens or ())
+            is_whole_egg = names_whole_ones(food) and not cuts_of(food)  # It has a yolk too.
+            if is_whole_egg or self._shelf.of_kind(kind.name):
+                return None
+            return FreshLine(name, volume, kind.allergens or ())
         if kept.ingredient.base_unit != "ul" or not is_bought_whole(kept):
             return None
         is_sized = kept.details and any(size.unit == pack.unit for size in kept.details.conversions)
@@ -113,5 +127,9 @@ def _is_plain(name: str) -> bool:
         return is_produce(name)
     kind = found.kind
     spellings = (*library().spellings(kind.name), *kind.aliases)
-    words = tuple(word for word in name_words(name) if word != "fresh")
-    return kind.group == "kitchen" and is_fresh(kind, name) and words in map(name_words, spellings)
+    words = tuple(word for word in name_words(name) if word not in _QUALITIES)
+    return (
+        kind.group in {"kitchen", "garnishes"}
+        and is_fresh(kind, name)
+        and words in map(name_words, spellings)
+    )

@@ -3,6 +3,7 @@
 import asyncio
 import json
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 import pytest
@@ -425,9 +426,7 @@ async def test_a_recipe_takes_its_share_of_a_purchase_in_either_order(
     changed = (await home.stock()).items() - before.items()
     used = [1 - float(left) / float(before[key]) for key, left in changed]
     assert used == pytest.approx([share] if share else [])
-    if name == "egg white" and steps == "edit buy":  # The editor declares nothing.
-        assert drink["allergens_incomplete"]
-    elif name == "egg white":
+    if name == "egg white":
         assert drink["allergens"] == ["eggs"]
     shelf = await home.owner.get(f"{home.path}/shelf", params=LATEST)
     assert classic in [None, *(row["name"] for row in shelf["classics"] if not row["missing"])]
@@ -472,3 +471,54 @@ async def test_slices_that_recipes_use_as_whole_fruit_can_be_merged(home: Home) 
     (whole,) = await home.paste("5 Gurken")
     body = {"into_id": whole["ingredient_id"]}
     await home.owner.post(f"/ingredients/{sliced}/merge", body, status=200)
+
+
+async def test_a_purchase_declares_produce_that_a_recipe_created(home: Home) -> None:
+    await import_drink(home, "15 ml egg white", "25 ml lemon juice", "1 stalk celery", "5 ml gin")
+    await home.drink("8 leaves", "Mint")
+    mint = (await home.by_name("ingredients"))["Mint"]["id"]
+    own = {"allergens": ["sesame"], "abv_permille": 0}
+    assert (await home.owner.send("PUT", f"/ingredients/{mint}/contents", own)).is_success
+    await home.paste("6 eggs\n4 lemons\ncelery\nmint\ngin")
+    expected = {"Egg white": ["eggs"], "Lemon juice": [], "Celery": ["celery"]}
+    expected |= {"Mint": ["sesame"], "Gin": None}
+    found = await home.by_name("ingredients")
+    assert {name: found[name]["allergens"] for name in expected} == expected
+
+
+@pytest.mark.parametrize(("name", "bought"), [("lemon juice", "4 lemons"), ("egg white", "6 eggs")])
+async def test_fruit_and_eggs_are_not_counted_as_bottles(
+    home: Home, name: str, bought: str
+) -> None:
+    async def buy(text: str) -> tuple[str, str]:
+        (item,) = await home.paste(text)
+        return item["ingredient_id"], item["after"]["available"]["amount"]
+
+    (bottle, _), (whole, amount) = await buy(f"{name} 500 ml"), await buy(bought)
+    assert amount == "180"
+    assert [await buy(bought), await buy(name)] == [(whole, "360"), (bottle, "1000")]
+    await home.owner.post(f"/ingredients/{whole}/merge", {"into_id": bottle}, status=200)
+    assert await buy(bought) == (bottle, "1540")
+
+
+@pytest.mark.parametrize("buys_first", [True, False])
+async def test_groceries_cover_the_cuts_and_herbs_of_a_recipe(home: Home, buys_first: bool) -> None:
+    lines = ["1 slice lemon", "1 twist lemon", "1 orange peel", "1 stalk celery", "5 raspberries"]
+    lines += ["8 mint leaves", "1 mint sprig", "1 large egg white"]
+    file = json.dumps({"@type": "Recipe", "name": "Own", "recipeIngredient": lines}).encode()
+    bought = "4 lemons\n2 oranges\ncelery\nraspberries\nmint\n6 eggs"
+    steps = [partial(home.paste, bought), partial(import_file, home, file)]
+    for step in steps if buys_first else reversed(steps):
+        await step()
+    (section,) = (await home.owner.get(f"{home.path}/menu", params=LATEST))["sections"]
+    (drink,) = section["products"]
+    assert (drink["servings_left"], sorted(drink["allergens"])) == (6, ["celery", "eggs"])
+    assert not drink["allergens_incomplete"]
+
+
+async def test_a_table_finds_produce_by_the_name_that_it_was_bought_under(home: Home) -> None:
+    await home.paste("4 lemons\n6 eggs\nmint leaves")
+    before, rows = await home.stock(), "Own,lemon,1/2\nOwn,eggs,2\nOwn,mint leaves,8"
+    await import_file(home, f"product,ingredient,amount\n{rows}".encode())
+    await home.pour((await home.by_name("products"))["Own"]["id"])
+    assert await home.stock() == before | {"Lemon juice": "157.5", "Egg white": "120"}
