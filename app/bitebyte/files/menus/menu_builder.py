@@ -336,13 +336,8 @@ class MenuBuilder:
             ingredient = f"{ingredient[: NAME_LENGTH_MAX - 1]}…"
         spelled, written, fresh = ingredient, typed_text(amount, unit), None
         substitutes = None if substitutes is None else tuple(substitutes)
-        if not (kind or substitutes):
-            fresh = self._as_fresh(
-                with_cut(ingredient, text),
-                written,
-                is_garnish=bool(is_garnish),
-                may_create=bool(text or is_spare),
-            )
+        if (text or is_spare) and not (kind or substitutes):
+            fresh = self._as_fresh(with_cut(ingredient, text), written, is_garnish=bool(is_garnish))
         if fresh:
             ingredient, amount, unit = fresh.ingredient, fresh.amount, ""
         elif bare_name and self._is_example(ingredient, bare_name):
@@ -402,16 +397,11 @@ class MenuBuilder:
             line.quantity = reading.quantity
         return line
 
-    def _as_fresh(
-        self, name: str, amount: str, *, is_garnish: bool, may_create: bool
-    ) -> FreshLine | None:
+    def _as_fresh(self, name: str, amount: str, *, is_garnish: bool) -> FreshLine | None:
         """Restates a line of produce, unless the file defines the ingredient itself."""
         restate = self._options.restate_fresh if len(name) <= NAME_LENGTH_MAX else None
         fresh = restate(name, amount, is_garnish) if restate else None
         if fresh is None or self._ingredient_rows.keys() & {fold(name), fold(fresh.ingredient)}:
-            return None
-        kept = self._options.kept_units
-        if not may_create and (fold(name) in kept or fold(fresh.ingredient) not in kept):
             return None
         contents = NamedContents(fresh.ingredient, 0, fresh.allergens)
         if fresh.allergens and contents not in self._contents:
