@@ -325,7 +325,7 @@ def _measure(
     elif item.amount_millionths is None:
         if row.base_unit == "ul" or kind:
             count *= pack.bought
-        elif not is_counted(row) or (item.name and not (kept.details and own_pack(kept.details))):
+        elif not is_counted(row) or (item.name and _is_bought_loose(kept, pack)):
             return None, None  # Nothing says how many `strawberries` are.
     elif item.name and (pack.unit not in {BOTTLE, CAN, WHOLE} or item.counts_whole_ones):
         # `10 limes` are ten fruits, even if the bar buys them by the crate.
@@ -333,6 +333,14 @@ def _measure(
             return None, None
         assumed = usual if usual and usual.unit != pack.unit else None
     return round(count * (assumed or pack).size_base), assumed
+
+
+def _is_bought_loose(kept: IngredientView, pack: Pack) -> bool:
+    """Returns whether `pack` is only a berry or a pinch, which nobody buys singly."""
+    row = kept.ingredient
+    if pack.unit != row.unit or (kept.details and own_pack(kept.details)):
+        return False
+    return row.base_unit == "mpc" and (row.unit != "piece" or is_produce(row.name))
 
 
 def _agrees(item: ShelfItem, kept: IngredientView) -> bool:

@@ -516,9 +516,17 @@ async def test_groceries_cover_the_cuts_and_herbs_of_a_recipe(home: Home, buys_f
     assert not drink["allergens_incomplete"]
 
 
-async def test_a_table_finds_produce_by_the_name_that_it_was_bought_under(home: Home) -> None:
+async def test_a_recipe_finds_produce_by_the_name_that_it_was_bought_under(home: Home) -> None:
     await home.paste("4 lemons\n6 eggs\nmint leaves")
-    before, rows = await home.stock(), "Own,lemon,1/2\nOwn,eggs,2\nOwn,mint leaves,8"
-    await import_file(home, f"product,ingredient,amount\n{rows}".encode())
+    before = await home.stock()
+    await import_file(home, b'name,ingredients\nOwn,"1/2 lemon, 2 eggs, 8 mint leaves"')
     await home.pour((await home.by_name("products"))["Own"]["id"])
     assert await home.stock() == before | {"Lemon juice": "157.5", "Egg white": "120"}
+
+
+async def test_a_bare_name_adds_one_bottle_but_not_one_pinch(home: Home) -> None:
+    await import_file(home, b"product,ingredient,amount,unit\nOwn,Corona,1,piece\nOwn,Salt,1,pinch")
+    assert [*map(summary, await home.paste("Corona\nsalt"))] == [
+        "Corona: 1 piece",
+        "Salt: untracked",
+    ]
