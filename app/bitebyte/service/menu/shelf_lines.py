@@ -284,14 +284,15 @@ class ShelfPlanner:
 def _produce_allergens(
     item: ShelfItem, kept: IngredientView, pack: Pack | None
 ) -> tuple[str, ...] | None:
-    """Returns what `_create` would have declared, had a recipe not created the ingredient first."""
+    """Returns the allergens to declare for food without a label that a recipe has created."""
     label = kept.contents
     if label and (label.allergens is not None or label.abv_permille):
         return None
     may_be_liqueur = kept.ingredient.base_unit == "ul" and not _kind_of(kept)  # `15 ml blackberry`
     if kept.house_made or item.abv_permille or item.is_bottled or may_be_liqueur:
         return None
-    details = _details_of(kept.ingredient, pack) if pack else kept.details
+    names_fruit = cuts_of(item.name or "")  # `lemon juice` may be bottled, with sulphites.
+    details = _details_of(kept.ingredient, pack) if names_fruit else kept.details
     check = allergen_check(replace(kept, details=details), 0)
     return None if check.has_label else item.allergens or check.typical_allergens
 

@@ -476,12 +476,13 @@ async def test_slices_that_recipes_use_as_whole_fruit_can_be_merged(home: Home) 
 async def test_a_purchase_declares_produce_that_a_recipe_created(home: Home) -> None:
     await import_drink(home, "15 ml egg white", "25 ml lemon juice", "1 stalk celery", "5 ml gin")
     await home.drink("8 leaves", "Mint")
+    await home.drink("20 ml", "Lime juice")
     mint = (await home.by_name("ingredients"))["Mint"]["id"]
     own = {"allergens": ["sesame"], "abv_permille": 0}
     assert (await home.owner.send("PUT", f"/ingredients/{mint}/contents", own)).is_success
-    await home.paste("6 eggs\n4 lemons\ncelery\nmint\ngin")
+    await home.paste("6 eggs\n4 lemons\ncelery\nmint\ngin\nlime juice")
     expected = {"Egg white": ["eggs"], "Lemon juice": [], "Celery": ["celery"]}
-    expected |= {"Mint": ["sesame"], "Gin": None}
+    expected |= {"Mint": ["sesame"], "Gin": None, "Lime juice": None}
     found = await home.by_name("ingredients")
     assert {name: found[name]["allergens"] for name in expected} == expected
 
