@@ -8,6 +8,7 @@ from uvicorn.protocols.http.flow_control import FlowControl
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol, RequestResponseCycle
 
 from bitebyte.api.http.admission_control import CONNECTION_STATE
+from bitebyte.api.http.errors import problem_of_status
 from bitebyte.api.http.event_stream import SEND_AT_ONCE
 from bitebyte.api.wire.idle_connections import IDLE_S_MAX, IdleConnections, has_unread
 from bitebyte.api.wire.write_coalescing import CoalescingTransport
@@ -163,6 +164,16 @@ class BoundedProtocol(HttpToolsProtocol):
         super().on_message_complete()
 
     # Called by uvicorn.
+
+    def send_400_response(self, msg: str) -> None:
+        """Sends the problem document that the API promises, instead of uvicorn's plain text. It has
+        no request id, because the request never reached the application."""
+        refusal = problem_of_status(400, msg, {"connection": "close"}, request_id="")
+        length = (b"content-length", b"%d" % len(refusal.body))
+        headers = (*self.server_state.default_headers, *refusal.headers, length)
+        head = b"".join(b"%b: %b\r\n" % header for header in headers)
+        self.transport.write(b"HTTP/1.1 400 Bad Request\r\n%b\r\n%b" % (head, refusal.body))
+        self.transport.close()
 
     def on_response_complete(self) -> None:
         del self._unanswered[:1]

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import json
 from urllib.parse import urlsplit
 
 import pytest
@@ -37,6 +38,9 @@ async def test_ambiguous_or_oversized_request_is_refused_and_closes_the_connecti
     writer.close()
     assert said.startswith((b"HTTP/1.1 400 ", b"HTTP/1.1 431 ")), said[:200]
     assert said.count(b"HTTP/1.1 ") == 1, said
+    head, _, body = said.partition(b"\r\n\r\n")
+    assert b"content-type: application/problem+json" in head
+    assert json.loads(body)["code"] == "bad_request"
 
 
 async def test_endless_header_closes_the_connection(base_url: str) -> None:
