@@ -88,6 +88,7 @@ HARMLESS = frozenset(
         "order_ids",
         "counts_as",
         "assumed_unit",
+        "produce_allergens",  # A label of food, not the allergies of a guest.
         "ingredient_ids",
         "named_ids",
         "relatives",
