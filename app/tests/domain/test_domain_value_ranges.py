@@ -248,3 +248,9 @@ def test_a_count_that_would_overflow_the_variance_is_refused_and_changes_nothing
     rows = dict(scene.state.rows)
     assert scene.refused(count(0)).code == "out_of_range"
     assert scene.state.rows == rows
+
+
+def test_an_order_whose_business_day_would_not_fit_its_index_is_refused() -> None:
+    scene = BarScene()
+    command = scene.place_command((scene.product(), 1), business_day=INCOMPRESSIBLE)
+    assert scene.refused(command).code == "out_of_range"

@@ -116,6 +116,7 @@ INDEXED_TEXTS: Final[Mapping[str, tuple[str, ...]]] = {
     "failed_attempts": ("mark_prefix",),
     "ingredient": ("name",),
     "name_claim": ("name",),
+    "order": ("business_day",),
     "receipt": ("business_day",),
     "sales_entry": ("business_day",),
     "session": ("token_hash",),
