@@ -8,7 +8,6 @@ from unittest import mock
 import httpx
 
 from bitebyte.domain.admin.staff_revocation import RevokeLapsedAccess
-from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.main import OpenMember
 from bitebyte.node.apply import applier
 from bitebyte.service.admin.housekeeping import ACCOUNT_SESSION_KEPT_MS
@@ -25,9 +24,6 @@ async def inject_faults(member: OpenMember, client: httpx.AsyncClient, clock: Ha
     """Injects the faults at a separate bar, and restores the clock afterwards."""
     account = {"email": "mia@night-owl.example", "password": PASSWORD, "display_name": "Mia"}
     (await client.post("/api/v1/accounts", json=account | {"role": "merchant"})).raise_for_status()
-    async with asyncio.timeout(DEADLINE_S):
-        while member.node.cluster.cluster_version < LEVEL_NEWEST:
-            await asyncio.sleep(0.05)
     await set_up_and_delete_a_bar(member, PASSWORD)
     await verify_and_reset(member, client, "mia")
     await _void_an_entry(member, client)

@@ -1,5 +1,6 @@
 """Runs an in-process member on a manual clock, and dumps and restores its database."""
 
+import asyncio
 import contextlib
 import subprocess
 from collections.abc import AsyncGenerator, Generator
@@ -14,6 +15,7 @@ from bitebyte.api.admin.administration import administration_router
 from bitebyte.api.admin.app import create_admin_app
 from bitebyte.api.admin.password_resets import password_resets_router
 from bitebyte.config import Member, load_node_config
+from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.main import OpenMember, open_member
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.postgres.launch import find_launch
@@ -62,7 +64,8 @@ async def opened(
     identity: Identity = IDENTITY,
     ntfy_server: str = "off",
 ) -> AsyncGenerator[tuple[OpenMember, httpx.AsyncClient]]:
-    """Starts a leading member, and yields it with a client for its public and admin APIs."""
+    """Starts a leading member at the newest command level, and yields it with a client for its
+    public and admin APIs."""
     dsn_file = folder / "dsn"
     dsn_file.write_text(dsn)
     keys_file = folder / KEYS_FILE
@@ -82,6 +85,10 @@ async def opened(
     async with open_member(config, webhook_pace=PROMPT) as member:
         watch_member(member.node)
         await member.node.read_barrier(timeout_s=DEADLINE_S)
+        # The leader raises the level on a timer, and responds by the older rules until then.
+        async with asyncio.timeout(DEADLINE_S):
+            while member.node.cluster.cluster_version < LEVEL_NEWEST:
+                await asyncio.sleep(0.05)
         admin = create_admin_app(
             member.node,
             member.database.log,
