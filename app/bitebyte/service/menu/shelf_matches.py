@@ -53,7 +53,7 @@ class ShelfMatcher:
         if product and not is_bottled and names_whole_ones(name) and _is_in_bottles(product):
             product = None
         named = self.named(name) or product
-        if named and not (is_bottled and is_bought_whole(named)):
+        if named and not (is_bottled and _excludes_bottles(named)):
             return named
         if kind is None:
             return None
@@ -68,7 +68,7 @@ class ShelfMatcher:
 
 def is_bottled(name: str, unit: str | None, size_base: int | None) -> bool:
     """Returns whether a purchase is a packaged liquid: a carton of juice, not a net of lemons."""
-    if size_base is not None or unit in {BOTTLE, CAN, "ml"}:
+    if size_base is not None or unit in {BOTTLE, CAN, "ml"} or _names_citrus_juice(name):
         return True
     found = identify(name) if unit == "pack" else None
     return found is not None and found.kind.base_unit == "ul" and not is_fresh(found.kind, name)
@@ -96,6 +96,21 @@ def names_whole_ones(name: str) -> bool:
         return False
     words = set(name_words(name))
     return not any(words.issuperset(name_words(text)) for text in library().spellings(kind.name))
+
+
+def _names_citrus_juice(name: str) -> bool:
+    kind = plain_kind(name, is_bottled=False)
+    if kind is None or not is_counted_whole(kind):
+        return False
+    return not (is_fresh(kind, name) or names_whole_ones(name))
+
+
+def _excludes_bottles(kept: IngredientView) -> bool:
+    """Returns whether a bottle that is added to this would get the label of fresh produce."""
+    name = kept.ingredient.name
+    is_declared = kept.contents is not None and kept.contents.allergens is not None
+    takes_bottles = _names_citrus_juice(name) and not (is_declared and kind_named(name))
+    return is_bought_whole(kept) and not takes_bottles
 
 
 def _is_in_bottles(kept: IngredientView) -> bool:

@@ -72,7 +72,7 @@ from bitebyte.service.menu.own_bottles import (
     settle_bottles,
 )
 from bitebyte.service.menu.products import SoldProduct, with_servings
-from bitebyte.service.menu.shelf_matches import ShelfMatcher
+from bitebyte.service.menu.shelf_matches import ShelfMatcher, is_bottled
 from bitebyte.service.menu.translations import Translations
 
 ATTEMPTS_MAX: Final = 8
@@ -230,7 +230,7 @@ class Shelves:
             matcher = await asyncio.to_thread(
                 ShelfMatcher, stocked.value.folded_names.values(), aliases
             )
-            own = matcher.find(find, is_bottled=False)
+            own = matcher.find(find, is_bottled=is_bottled(find, None, None))
             find = NameMatcher(kept, aliases).own_name(find)
         garnishes = self._garnishes or GarnishCache(self._backend)
         read_garnish = await garnishes.reader(stocked.value.bar.id)

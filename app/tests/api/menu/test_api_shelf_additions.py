@@ -531,3 +531,23 @@ async def test_a_bare_name_adds_one_bottle_but_not_one_pinch(home: Home) -> None
         "Corona: 1 piece",
         "Salt: untracked",
     ]
+
+
+async def test_listed_juice_is_a_bottle_with_its_own_label(home: Home) -> None:
+    await home.paste("4 lemons\n6 limes")
+    fruit = await home.stock()
+    for _ in range(2):
+        await home.paste("lemon juice\n2 x Limettensaft\nTesco lime juice\nReaLemon lemon juice")
+    bottles = {"Lemon juice (ml)": "500", "Lime juice": "1000"}
+    bottles |= {"Tesco lime juice": "500", "ReaLemon lemon juice": "500"}
+    assert await home.stock() == fruit | bottles
+    found = await home.by_name("ingredients")
+    assert {name for name in found if found[name]["allergens"] is None} == set(bottles)
+    search = await home.owner.get(f"{home.path}/shelf?find=lemon+juice")
+    assert search["found_ingredient"] == "Lemon juice (ml)"
+
+
+async def test_bottled_juice_stocks_the_juice_that_a_recipe_created(home: Home) -> None:
+    await import_drink(home, "25 ml lemon juice", "25 ml lime juice")
+    await home.paste("lemon juice\nlime juice 200 ml")
+    assert await home.stock() == {"Lemon juice": "250", "Lime juice": "200"}
