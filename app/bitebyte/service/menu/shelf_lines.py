@@ -256,14 +256,14 @@ class ShelfPlanner:
         if kind is None or line.display.pack_unit in {BOTTLE, CAN}:
             return
         for name in kind.gives:
+            is_squeezed = JUICES.get(kind.name) == name
+            if is_squeezed and (line.defaults or is_counted(source.ingredient)):
+                continue  # Its juice comes out of the counted fruit.
             made = self._matcher.of_kind(name)
             if made and all(map(self._awaits_purchase, made)):
                 for kept in made:
                     self._add_byproduct(kept)
                 continue
-            is_squeezed = JUICES.get(kind.name) == name
-            if is_squeezed and (line.defaults or is_counted(source.ingredient)):
-                continue  # Its juice comes out of the counted fruit.
             if any(is_counted(kept.ingredient) or kept.house_made for kept in made):
                 continue
             self._add_byproduct((made or [self._plain(ShelfItem(), library().kinds[name])])[0])

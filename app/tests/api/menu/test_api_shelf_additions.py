@@ -551,3 +551,12 @@ async def test_bottled_juice_stocks_the_juice_that_a_recipe_created(home: Home) 
     await import_drink(home, "25 ml lemon juice", "25 ml lime juice")
     await home.paste("lemon juice\nlime juice 200 ml")
     assert await home.stock() == {"Lemon juice": "250", "Lime juice": "200"}
+
+
+async def test_counted_limes_do_not_give_unlimited_juice(home: Home) -> None:
+    drink = await import_drink(home, "30 ml lime juice", "1 lime wedge")
+    await home.paste("6 limes")
+    assert (await home.stock())["Lime juice"] == "0"
+    await home.add({"kind": "Lime juice"})
+    await home.pour(drink["id"])
+    assert await home.stock() == {"Lime": "5.875", "Lime juice": "150", "Lime wheel": "ok"}
