@@ -48,8 +48,9 @@ async def _recognise_bottles(ask: Callable[..., Awaitable[Any]], bar: str) -> No
     # Basil is tracked and empty, and a purchase of it has no amount.
     await ask("POST", f"{bar}/ingredients", {"name": "Basil", "unit": "piece"})
     items.append({"name": "Basil"})
+    mezcal = {"name": "Mezcal", "abv_permille": 460}  # It was created without an ABV.
     for mode in ("bought", "counted"):
-        body, key = {"items": items, "mode": mode}, {"Idempotency-Key": f"shelf-{mode}"}
+        body, key = {"items": [*items, mezcal], "mode": mode}, {"Idempotency-Key": f"shelf-{mode}"}
         await ask("POST", f"{bar}/shelf/additions", body, headers=key)
         await ask("POST", f"{bar}/shelf/additions/undo", {"idempotency_key": f"shelf-{mode}"})
     line = {"ingredient": "Smirnoff", "amount": "4 cl"}

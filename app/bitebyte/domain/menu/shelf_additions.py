@@ -79,6 +79,8 @@ class ShelfLine(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     """Whether a line without a quantity puts an empty, tracked ingredient in stock, untracked."""
     produce_allergens: tuple[str, ...] | None = None
     """For food without a label. It is declared if the ingredient is empty and undeclared."""
+    abv_permille: int | None = None
+    """It is declared if the ingredient is empty and has no ABV."""
 
 
 class AddedLine(msgspec.Struct, frozen=True, gc=False):
@@ -128,9 +130,12 @@ def _add(view: View, command: AddToShelf) -> Applied[ShelfAddition]:
             return Applied(outcome)
         added.append(outcome)
     put_recognised(changes, command.bar_id, command.recognised)
-    has_produce = any(line.produce_allergens is not None for line in command.lines)
+    has_label = any(
+        line.produce_allergens is not None or line.abv_permille is not None
+        for line in command.lines
+    )
     # A new label can complete a drink's.
-    if has_produce or any(line.before is None for line in added):
+    if has_label or any(line.before is None for line in added):
         publish_menu(changes, require(changes, Bar, command.bar_id), positions=0)
     announce_once(changes, command.bar_id, added)
     return changes.close(ShelfAddition(tuple(added)))
@@ -167,7 +172,7 @@ def _add_line(changes: Changeset, command: AddToShelf, line: ShelfLine) -> Added
         return Refused("ingredient_not_found", "This ingredient does not exist.")
     if not 0 <= (quantity or 0) <= QUANTITY_BASE_MAX:
         return Refused("invalid_movement", f"The amount of {target.name} is too large.")
-    if refusal := _declare_produce(changes, line, target):
+    if refusal := _complete_label(changes, line, target):
         return refusal
     movement_id, is_tracked = None, target.tracking == EXACT
     if quantity == 0 and before is not None and not command.is_count:
@@ -212,12 +217,15 @@ def _create_if_missing(
     return refusal or take_over(changes, create_ingredient(changes, creation))
 
 
-def _declare_produce(changes: Changeset, line: ShelfLine, target: Ingredient) -> Refused | None:
+def _complete_label(changes: Changeset, line: ShelfLine, target: Ingredient) -> Refused | None:
     label = find_or(changes, IngredientContents(target.id, target.bar_id))
     # Earlier stock may be another product, such as bottled juice with sulphites.
-    if line.produce_allergens is None or label.allergens is not None or target.on_hand:
+    if target.on_hand:
         return None
-    label = replace(label, abv_permille=label.abv_permille or 0, allergens=line.produce_allergens)
+    abv = line.abv_permille if label.abv_permille is None else label.abv_permille
+    label = replace(label, abv_permille=abv)
+    if line.produce_allergens is not None and label.allergens is None:
+        label = replace(label, abv_permille=abv or 0, allergens=line.produce_allergens)
     return _declare(changes, target.name, label)
 
 

@@ -98,12 +98,9 @@ class ShelfPlanner:
         return tuple(self._lines.values())
 
     def shelf_afterwards(self) -> list[IngredientView]:
-        """Returns all ingredients, tracked as they will be."""
-        tracked = {key for key, line in self._lines.items() if line.defaults}
+        """Returns all ingredients, with the tracking and ABV that they will have."""
         return [
-            replace(kept, ingredient=replace(kept.ingredient, tracking=Tracking.EXACT.value))
-            if key in tracked
-            else kept
+            _after_line(kept, self._lines[key]) if key in self._lines else kept
             for key, kept in self._matcher.by_id.items()
         ]
 
@@ -214,6 +211,7 @@ class ShelfPlanner:
         if (earlier := self._lines.get(row.id)) and earlier.quantity_base is not None:
             quantity = earlier.quantity_base + (quantity or 0)
             display = display if display.assumed_unit else earlier.display
+        strengths = () if new else (_missing_abv(item, kept), earlier and earlier.abv_permille)
         self._lines[row.id] = ShelfLine(
             ingredient_id=row.id,
             quantity_base=quantity,
@@ -224,6 +222,7 @@ class ShelfPlanner:
             display=display,
             stops_tracking=self._may_stop_tracking(kept),
             produce_allergens=None if quantity == 0 else _produce_allergens(item, kept, pack),
+            abv_permille=max((abv for abv in strengths if abv is not None), default=None),
         )
 
     def _may_stop_tracking(self, kept: IngredientView) -> bool:
@@ -279,6 +278,28 @@ class ShelfPlanner:
             produce_allergens=_produce_allergens(ShelfItem(), kept, None),
         )
         self._lines.setdefault(key, line)
+
+
+def _after_line(kept: IngredientView, line: ShelfLine) -> IngredientView:
+    row = kept.ingredient
+    if line.abv_permille is not None:
+        label = kept.contents or IngredientContents(row.id, row.bar_id)
+        kept = replace(kept, contents=replace(label, abv_permille=line.abv_permille))
+    if line.defaults:
+        kept = replace(kept, ingredient=replace(row, tracking=Tracking.EXACT.value))
+    return kept
+
+
+def _missing_abv(item: ShelfItem, kept: IngredientView) -> int | None:
+    """Returns the ABV to declare for a bottle that has none, as when a recipe has created it."""
+    if kept.house_made or (kept.contents and kept.contents.abv_permille is not None):
+        return None
+    # A list's preview fills in the ABV of the listed name, which may only be the bottle's kind.
+    if item.abv_permille not in {None, abv_by_name(item.name or "")}:
+        kind = _kind_of(kept)
+        # Drinks that ask for gin must not become alcohol-free, because real gin adds to this too.
+        return None if kind and kind.abv_permille and not item.abv_permille else item.abv_permille
+    return abv_by_name(kept.ingredient.name) if _kind_of(kept) else None
 
 
 def _produce_allergens(

@@ -560,3 +560,22 @@ async def test_counted_limes_do_not_give_unlimited_juice(home: Home) -> None:
     await home.add({"kind": "Lime juice"})
     await home.pour(drink["id"])
     assert await home.stock() == {"Lime": "5.875", "Lime juice": "150", "Lime wheel": "ok"}
+
+
+@pytest.mark.parametrize("is_imported", [True, False])
+async def test_a_purchase_gives_its_abv_to_a_recipes_bottle(home: Home, is_imported: bool) -> None:
+    expected = {"Gin": 470, "Vodka": 400, "Orange juice": 0, "Tonic water": 0, "Ginger beer": 0}
+    expected |= {"Zirbel": 350, "Campari": 210, "Enzian": None, "Blackberry": None}
+    for name in expected:
+        await (import_drink(home, f"20 ml {name}") if is_imported else home.drink("20 ml", name))
+    ids = {name: row["id"] for name, row in (await home.by_name("ingredients")).items()}
+    path, own = f"/ingredients/{ids['Campari']}/contents", {"abv_permille": 210, "allergens": None}
+    assert (await home.owner.send("PUT", path, own)).is_success
+    await home.paste("Gin, 47%\n1 l orange juice\nZirbel, 35%\nCampari\nEnzian")
+    await home.add({"kind": "Tonic water"}, {"ingredient_id": ids["Vodka"]}, {"name": "Blackberry"})
+    await home.add({"name": "Ginger beer", "abv_permille": 0})
+    found = await home.by_name("ingredients")
+    assert {name: row["abv_permille"] for name, row in found.items()} == expected
+    assert {row["allergens"] for row in found.values()} == {None}
+    menu = await home.owner.get(f"{home.path}/menu/search", params=LATEST | {"alcohol_free": True})
+    assert len(menu["items"]) == 3
