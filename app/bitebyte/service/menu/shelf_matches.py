@@ -108,9 +108,9 @@ def _names_citrus_juice(name: str) -> bool:
 def _excludes_bottles(kept: IngredientView) -> bool:
     """Returns whether a bottle that is added to this would get the label of fresh produce."""
     name = kept.ingredient.name
-    is_declared = kept.contents is not None and kept.contents.allergens is not None
-    takes_bottles = _names_citrus_juice(name) and not (is_declared and kind_named(name))
-    return is_bought_whole(kept) and not takes_bottles
+    # Release 6 counted a brand of juice in lemons, unless it was given a size.
+    is_brand = _names_citrus_juice(name) and kind_named(name) is None
+    return is_bought_whole(kept) and not is_brand
 
 
 def _is_in_bottles(kept: IngredientView) -> bool:

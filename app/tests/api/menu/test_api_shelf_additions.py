@@ -547,10 +547,13 @@ async def test_listed_juice_is_a_bottle_with_its_own_label(home: Home) -> None:
     assert search["found_ingredient"] == "Lemon juice (ml)"
 
 
-async def test_bottled_juice_stocks_the_juice_that_a_recipe_created(home: Home) -> None:
-    await import_drink(home, "25 ml lemon juice", "25 ml lime juice")
-    await home.paste("lemon juice\nlime juice 200 ml")
-    assert await home.stock() == {"Lemon juice": "250", "Lime juice": "200"}
+async def test_fruit_does_not_declare_the_bottled_juice_of_a_recipe(home: Home) -> None:
+    await import_drink(home, "25 ml lemon juice", "10 ml lime juice")
+    await home.paste("lemon juice\n4 lemons\nlime juice")
+    found = await home.by_name("ingredients")
+    assert [found[name]["allergens"] for name in ("Lemon juice", "Lemon juice (ml)")] == [[], None]
+    (section,) = (await home.owner.get(f"{home.path}/menu", params=LATEST))["sections"]
+    assert section["products"][0]["servings_left"] == (180 + 250) // 25
 
 
 async def test_counted_limes_do_not_give_unlimited_juice(home: Home) -> None:
