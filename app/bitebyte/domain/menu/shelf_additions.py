@@ -80,7 +80,7 @@ class ShelfLine(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     produce_allergens: tuple[str, ...] | None = None
     """For food without a label. It is declared if the ingredient is empty and undeclared."""
     abv_permille: int | None = None
-    """It is declared if the ingredient is empty and has no ABV."""
+    """It is declared if the ingredient has none."""
 
 
 class AddedLine(msgspec.Struct, frozen=True, gc=False):
@@ -89,6 +89,8 @@ class AddedLine(msgspec.Struct, frozen=True, gc=False):
     after: Ingredient
     movement_id: str | None
     display: LineDisplay
+    abv_permille: int | None = None
+    """The ABV that the addition gave to a bottle that had none."""
 
 
 class ShelfAddition(msgspec.Struct, frozen=True, gc=False):
@@ -172,6 +174,7 @@ def _add_line(changes: Changeset, command: AddToShelf, line: ShelfLine) -> Added
         return Refused("ingredient_not_found", "This ingredient does not exist.")
     if not 0 <= (quantity or 0) <= QUANTITY_BASE_MAX:
         return Refused("invalid_movement", f"The amount of {target.name} is too large.")
+    lacked_abv = stored_label(changes, target).abv_permille is None
     if refusal := _complete_label(changes, line, target):
         return refusal
     movement_id, is_tracked = None, target.tracking == EXACT
@@ -187,7 +190,9 @@ def _add_line(changes: Changeset, command: AddToShelf, line: ShelfLine) -> Added
         put_edited_ingredient(changes, target, untracked, command.at_ms)
     elif not is_tracked and target.is_out != (quantity == 0):
         put_edited_ingredient(changes, target, replace(target, is_out=quantity == 0), command.at_ms)
-    return AddedLine(before, require(changes, Ingredient, target_id), movement_id, line.display)
+    after, is_bottle = require(changes, Ingredient, target_id), line.produce_allergens is None
+    abv = stored_label(changes, after).abv_permille if lacked_abv and is_bottle else None
+    return AddedLine(before, after, movement_id, line.display, abv)
 
 
 def _create_if_missing(
@@ -217,14 +222,16 @@ def _create_if_missing(
     return refusal or take_over(changes, create_ingredient(changes, creation))
 
 
+def stored_label(view: View, ingredient: Ingredient) -> IngredientContents:
+    return find_or(view, IngredientContents(ingredient.id, ingredient.bar_id))
+
+
 def _complete_label(changes: Changeset, line: ShelfLine, target: Ingredient) -> Refused | None:
-    label = find_or(changes, IngredientContents(target.id, target.bar_id))
-    # Earlier stock may be another product, such as bottled juice with sulphites.
-    if target.on_hand:
-        return None
+    label = stored_label(changes, target)
     abv = line.abv_permille if label.abv_permille is None else label.abv_permille
     label = replace(label, abv_permille=abv)
-    if line.produce_allergens is not None and label.allergens is None:
+    # Earlier stock may be another product, such as bottled juice with sulphites.
+    if line.produce_allergens is not None and label.allergens is None and not target.on_hand:
         label = replace(label, abv_permille=abv or 0, allergens=line.produce_allergens)
     return _declare(changes, target.name, label)
 

@@ -4,7 +4,9 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.membership import BarMember, refuse_unless_owner
+from bitebyte.domain.bars.menu_version import publish_menu
 from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, Ingredient
 from bitebyte.domain.inventory.ingredient_commands import put_edited_ingredient
 from bitebyte.domain.inventory.reversal_commands import (
@@ -27,7 +29,13 @@ from bitebyte.domain.kernel.idempotency import (
 from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Accepted, Applied, Refused
 from bitebyte.domain.kernel.view import View, require
-from bitebyte.domain.menu.shelf_additions import AddedLine, ShelfAddition, announce_once, take_over
+from bitebyte.domain.menu.shelf_additions import (
+    AddedLine,
+    ShelfAddition,
+    announce_once,
+    stored_label,
+    take_over,
+)
 from bitebyte.domain.orders.merging.commands import (
     RemoveIngredient,
     reads_merge_or_removal,
@@ -83,6 +91,8 @@ def _undo_line(changes: Changeset, command: UndoShelfAddition, line: AddedLine) 
     now = require(changes, Ingredient, after.id)
     is_superseded = now.tracking != after.tracking or now.book > after.book
     is_superseded |= now.count_number != after.count_number
+    if line.abv_permille is not None and not is_superseded:
+        _clear_abv(changes, line)
     if before is None and after.id in command.ingredient_ids and now.book == after.book:
         removal = replace(_removal(command, line), id=changes.next_id())
         # If an order needs it, the ingredient stays and only its stock goes.
@@ -98,6 +108,13 @@ def _undo_line(changes: Changeset, command: UndoShelfAddition, line: AddedLine) 
     elif before is None and not is_superseded:
         put_edited_ingredient(changes, now, replace(now, is_out=True), command.at_ms)
     return None
+
+
+def _clear_abv(changes: Changeset, line: AddedLine) -> None:
+    label = stored_label(changes, line.after)
+    if label.abv_permille == line.abv_permille:  # Otherwise the host has corrected it.
+        changes.put(replace(label, abv_permille=None))
+        publish_menu(changes, require(changes, Bar, label.bar_id), positions=0)
 
 
 def _removal(command: UndoShelfAddition, line: AddedLine) -> RemoveIngredient:

@@ -582,3 +582,20 @@ async def test_a_purchase_gives_its_abv_to_a_recipes_bottle(home: Home, is_impor
     assert {row["allergens"] for row in found.values()} == {None}
     menu = await home.owner.get(f"{home.path}/menu/search", params=LATEST | {"alcohol_free": True})
     assert len(menu["items"]) == 3
+
+
+@pytest.mark.parametrize("is_imported", [True, False])
+async def test_undo_takes_back_the_abv_that_a_purchase_gave(home: Home, is_imported: bool) -> None:
+    async def strength() -> int | None:
+        (section,) = (await home.owner.get(f"{home.path}/menu", params=LATEST))["sections"]
+        return section["products"][0]["abv_permille"]
+
+    await (import_drink(home, "50 ml gin") if is_imported else home.drink("50 ml", "gin"))
+    await home.paste("Gin, 57%", key="mistake")
+    assert await strength() == 570
+    await home.undo("mistake")
+    assert await strength() is None
+    await home.paste("Gin, 40%", key="first")
+    await home.paste("gin")
+    await home.undo("first")
+    assert await strength() == 400
