@@ -93,6 +93,8 @@ def label_of(
     if is_incomplete:
         allergens.update(product.details.allergens)
     strength = _strength(product, recipe, contents)
+    if strength is None and any(line.kind for line in recipe):
+        strength = _strength(product, tuple(map(_with_poured_bottle, recipe)), contents)
     if strength is not None and any(line.substitute_ids or line.kind for line in recipe):
         strongest = _strongest(recipe, contents, counts_undeclared=strength == 0)
         strength = _strength(product, strongest, contents)
@@ -207,6 +209,13 @@ def possible_ids(recipe: Recipe) -> set[str]:
 
 def _bottles(line: RecipeLine) -> tuple[str, ...]:
     return line.bottle_ids or (line.ingredient_id,)
+
+
+def _with_poured_bottle(line: RecipeLine) -> RecipeLine:
+    """A line keeps naming its first bottle after another has replaced it."""
+    if line.ingredient_id in (bottles := _bottles(line)):
+        return line
+    return msgspec.structs.replace(line, ingredient_id=bottles[0])
 
 
 def _bottle_ids(recipe: Recipe) -> set[str]:

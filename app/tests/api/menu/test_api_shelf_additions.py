@@ -599,3 +599,12 @@ async def test_undo_takes_back_the_abv_that_a_purchase_gave(home: Home, is_impor
     await home.paste("gin")
     await home.undo("first")
     assert await strength() == 400
+
+
+@pytest.mark.parametrize("is_imported", [True, False])
+async def test_a_drink_has_the_abv_of_the_brand_bought_later(home: Home, is_imported: bool) -> None:
+    for name in ("gin", "tonic water"):
+        await (import_drink(home, f"50 ml {name}") if is_imported else home.drink("50 ml", name))
+    await home.paste("Tanqueray, 47%\nSchweppes tonic water")
+    (section,) = (await home.owner.get(f"{home.path}/menu", params=LATEST))["sections"]
+    assert {drink["abv_permille"] for drink in section["products"]} == {470, 0}
