@@ -5,6 +5,7 @@ import contextlib
 import dataclasses
 import json
 import re
+import time
 from collections import Counter
 from collections.abc import AsyncGenerator, Iterator
 from functools import lru_cache, partial
@@ -24,6 +25,9 @@ from bitebyte_releases.store import CLUSTER_ID, OWNER_ID
 
 ADMINISTRATOR: Final = "administrator"
 CALLERS: Final = (*Who, ADMINISTRATOR)
+TIMEZONE: Final = "Asia/Singapore" if time.gmtime().tm_hour < 12 else "Europe/Paris"
+"""The scene's next business day is at least three hours away here. The listed corrections are
+those of a single day: release 4 reports no sales for a new day that has only a charge."""
 
 _GENERATED: Final = re.compile(
     r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
@@ -107,7 +111,8 @@ class Server:
 
     async def set_scene(self) -> None:
         """Creates new accounts and bars, which no earlier request has changed."""
-        self.scene = scene = await self.stack.enter_async_context(stocked(self.spec.url))
+        opening = stocked(self.spec.url, timezone=TIMEZONE)
+        self.scene = scene = await self.stack.enter_async_context(opening)
         more = {"link_id": UNKNOWN_ID, "email": scene.other_customer.account["email"]}
         self.ids = self.things = await make_things(scene, self.spec.url) | more
         anonymous = Http(scene.merchant.client)

@@ -5,6 +5,7 @@ import asyncio
 import contextlib
 import io
 import re
+import time
 from collections.abc import AsyncGenerator, Awaitable, Callable, Iterator
 from pathlib import Path
 from typing import Any, Final, NamedTuple, TypeVar
@@ -21,6 +22,7 @@ from smtp_server import SmtpServer, smtp_server
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.repository.state.applied_entries import kept_in
 from bitebyte_e2e.nodes.released_program import unpack_release
+from bitebyte_e2e.waiting import wait_until
 from bitebyte_releases.corrections import assert_only_corrections, compared_folders
 from bitebyte_releases.programs import kept, release_id
 from bitebyte_releases.sample import read_sample, rewind
@@ -36,6 +38,10 @@ ENDS_THE_SCENE: Final = ("join_staff", "register_guest", "end_all_sessions", "si
 NO_STATE: Final = re.compile(r"/bars|/cluster|/push-key|.*/(qr|file|export)")
 """Reads that span earlier scenes, describe the node, or return a file."""
 PERSONAL: Final = ("/me", "/notifications", "/session")
+PERIOD_S: Final = 30 * 60
+"""Reports count by the hour and the business day, and the scenes' days begin on a half hour."""
+STEP_S_MAX: Final = 30
+"""Several times as long as setting both scenes, the longest step."""
 
 
 class Request(NamedTuple):
@@ -83,6 +89,13 @@ def writes(smtp: SmtpServer) -> Iterator[Request]:
             yield Request(name, f"{name} {label}", access)
 
 
+async def wait_if_period_ends_soon() -> None:
+    """Keeps the next step within one hour and business day, because the nodes use real clocks."""
+    await asyncio.to_thread(
+        wait_until, lambda: -time.time() % PERIOD_S > STEP_S_MAX, what="the next half hour"
+    )
+
+
 class Comparison:
     """Runs each step on the release and on this commit, and collects the differences."""
 
@@ -101,6 +114,7 @@ class Comparison:
     async def _on_both(self, step: Callable[[Server], Awaitable[T]]) -> list[T]:
         self._steps += 1
         results = list[T]()
+        await wait_if_period_ends_soon()
         for server in self._servers:
             with numbers_from(100 * self._steps):
                 results.append(await step(server))
@@ -141,6 +155,7 @@ class Comparison:
 
     async def _compare_state(self, cause: str, caller: str, written_path: str) -> None:
         reads = list(self._reads(caller, written_path))
+        await wait_if_period_ends_soon()
         old, new = await asyncio.gather(*(self._read(server, reads) for server in self._servers))
         for (_, path), before, now in zip(reads, old, new, strict=True):
             fresh = set(differences(f"GET {path}", before, now)) - self._known

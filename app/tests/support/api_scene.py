@@ -10,6 +10,7 @@ from unittest import mock
 import httpx
 
 PASSWORD = "a long enough pass phrase"
+TIMEZONE = "Europe/Paris"
 ADDRESS_HEADER = "x-test-device-address"
 """`api_member.serving` uses this header as the client's IP address. Real source addresses would
 not work on macOS, whose loopback interface has only 127.0.0.1."""
@@ -124,11 +125,11 @@ async def sign_in(http: Http, email: str, password: str = PASSWORD, **fields: st
     return signed_in
 
 
-async def open_bar(merchant: Http, *, gin_ml: int = 10_000) -> Bar:
+async def open_bar(merchant: Http, *, gin_ml: int = 10_000, timezone: str = TIMEZONE) -> Bar:
     """Creates a bar with two drinks: a gin and tonic (50 ml of gin) and a martini (60 ml)."""
     slug = f"bar-{new_number()}"
     bar = await merchant.post(
-        "/bars", {"name": "Night Owl", "slug": slug, "currency": "EUR", "timezone": "Europe/Paris"}
+        "/bars", {"name": "Night Owl", "slug": slug, "currency": "EUR", "timezone": timezone}
     )
     gin = await merchant.post(
         f"/bars/{slug}/ingredients",
@@ -235,7 +236,7 @@ async def advance(who: Http, placed: Any, *statuses: str, **fields: Any) -> Any:
 
 
 @contextlib.asynccontextmanager
-async def stocked(base_url: str) -> AsyncGenerator[BarScene]:
+async def stocked(base_url: str, *, timezone: str = TIMEZONE) -> AsyncGenerator[BarScene]:
     """Creates a stocked bar with a merchant, a bartender and a seated guest, a second merchant
     with another bar, and two customers."""
     async with device(base_url) as client:
@@ -243,7 +244,7 @@ async def stocked(base_url: str) -> AsyncGenerator[BarScene]:
         merchant = await sign_up(http, "merchant")
         other_merchant = await sign_up(http, "merchant")
         bartender = await sign_up(http, "customer")
-        bar = await open_bar(merchant)
+        bar = await open_bar(merchant, timezone=timezone)
         await hire(merchant, bar.slug, bartender)
         yield BarScene(
             bar=bar,
