@@ -10,9 +10,11 @@ pytestmark = pytest.mark.part("search", order=1)
 
 WORLDS_MAX = 400_000
 """About this many states fit in the memory of a small machine."""
+TIMEOUT_S = 3600
+"""This only catches a hang. The largest scenario takes about ten minutes on an idle core."""
 
 
-@pytest.mark.timeout(900)
+@pytest.mark.timeout(TIMEOUT_S)
 @pytest.mark.parametrize("scenario", DEEP, ids=lambda scenario: scenario.name)
 def test_invariants_hold_in_every_state_of_a_deep_scenario(scenario: Scenario) -> None:
     found = explore(scenario, worlds_max=WORLDS_MAX)

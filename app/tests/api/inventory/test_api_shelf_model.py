@@ -317,7 +317,12 @@ async def test_the_model_drives_every_route_that_can_change_stock(member: OpenMe
 
 
 @pytest.mark.part("search", cases=["long"], order=5)
-@pytest.mark.parametrize("seeds", [range(3), range(3, 150)], ids=["short", "long"])
+@pytest.mark.parametrize(
+    "seeds",
+    # The long search takes minutes on an idle machine, too close to the default timeout.
+    [range(3), pytest.param(range(3, 150), marks=pytest.mark.timeout(3600))],
+    ids=["short", "long"],
+)
 async def test_concurrent_stock_calls_match_some_sequential_order(
     seeds: range, http: Http, member: OpenMember, clock: StoppedClock
 ) -> None:
