@@ -57,6 +57,19 @@ async def _recognise_bottles(ask: Callable[..., Awaitable[Any]], bar: str) -> No
     await ask(
         "POST", f"{bar}/products", {"name": "Chilled", "section": "Spirits", "recipe": [line]}
     )
+    await _replace_placeholder(ask, bar)
     drink = {"name": "Nightcap", "recipe": ["4 cl Disaronno"]}
     uploaded = await ask("POST", f"{bar}/menu-imports", drink)
     await ask("POST", f"{bar}/menu-imports/{uploaded['id']}/commit")
+
+
+async def _replace_placeholder(ask: Callable[..., Awaitable[Any]], bar: str) -> None:
+    """Buys a brand for a recipe's plain bottle and then that bottle, and undoes both."""
+    recipe = [{"ingredient": "Absinthe", "amount": "4 cl"}]
+    await ask("POST", f"{bar}/products", {"name": "Drip", "section": "Spirits", "recipe": recipe})
+    items = {"brand": {"name": "La Fée", "kind": "Absinthe"}, "plain": {"name": "Absinthe"}}
+    for key, item in items.items():
+        headers = {"Idempotency-Key": key}
+        await ask("POST", f"{bar}/shelf/additions", {"items": [item]}, headers=headers)
+    for key in reversed(items):
+        await ask("POST", f"{bar}/shelf/additions/undo", {"idempotency_key": key})

@@ -47,7 +47,7 @@ class BottleChange(msgspec.Struct, frozen=True, gc=False):
 
 class RecognisedBottle(BottleChange, frozen=True, gc=False):
     """Gives a bottle the kind that its name suggests. Without a `kind`, it keeps a placeholder
-    that such a bottle replaces."""
+    that such a bottle replaces, or pours one again that the bar has now stocked."""
 
     new_name: str = ""
     """The folded name of a bottle that the command creates. Its `ingredient_id` is empty."""
@@ -100,7 +100,8 @@ def put_recognised(
         if bottle and not bottle.removed_at_ms and (key in known) != bool(change.kind):
             due.append(replace(change, ingredient_id=bottle.id))
             bottles.append(bottle)
-    if any(change.kind for change in due) and put_kinds(changes, bar_id, due) is None:
+    is_due = any(change.kind or change.is_kept is False for change in due)
+    if is_due and put_kinds(changes, bar_id, due) is None:
         emit_stock_changed(changes, bar_id, bottles)
         publish_menu(changes, require(changes, Bar, bar_id), positions=0)
 

@@ -59,6 +59,10 @@ class BarKinds(Entity, frozen=True, array_like=True, gc=False):
         return {bottle_id: kind for kind in self.kinds for bottle_id in kind.bottle_ids}
 
     @property
+    def kept_ids(self) -> set[str]:
+        return {bottle_id for kind in self.kinds for bottle_id in kind.kept_ids}
+
+    @property
     def replaced_ids(self) -> set[str]:
         return {bottle_id for kind in self.kinds for bottle_id in kind.replaced_ids}
 

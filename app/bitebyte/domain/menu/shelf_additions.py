@@ -20,6 +20,7 @@ from bitebyte.domain.inventory.ingredient_commands import (
 )
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails, UnitConversion
 from bitebyte.domain.inventory.kind_commands import RecognisedField, put_recognised, recognised_keys
+from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.inventory.ledger import MovementKind, movement_of
 from bitebyte.domain.inventory.level_commands import (
     CorrectStockLevel,
@@ -93,11 +94,13 @@ class AddedLine(msgspec.Struct, frozen=True, gc=False):
     """The ABV that the addition gave to a bottle that had none."""
 
 
-class ShelfAddition(msgspec.Struct, frozen=True, gc=False):
+class ShelfAddition(msgspec.Struct, frozen=True, gc=False, omit_defaults=True):
     """The result of an addition. It is stored under the idempotency key, where Undo finds it."""
 
     KIND: ClassVar[str] = "shelf_addition"
     lines: tuple[AddedLine, ...]
+    placeholder_ids: tuple[str, ...] = ()
+    """The placeholders that the addition has kept, or poured again."""
 
 
 class AddToShelf(Command[ShelfAddition], frozen=True, gc=False, tag="add_to_shelf", kw_only=True):
@@ -131,7 +134,7 @@ def _add(view: View, command: AddToShelf) -> Applied[ShelfAddition]:
         if isinstance(outcome, Refused):
             return Applied(outcome)
         added.append(outcome)
-    put_recognised(changes, command.bar_id, command.recognised)
+    placeholder_ids = _put_kinds(changes, command)
     has_label = any(
         line.produce_allergens is not None or line.abv_permille is not None
         for line in command.lines
@@ -140,7 +143,17 @@ def _add(view: View, command: AddToShelf) -> Applied[ShelfAddition]:
     if has_label or any(line.before is None for line in added):
         publish_menu(changes, require(changes, Bar, command.bar_id), positions=0)
     announce_once(changes, command.bar_id, added)
-    return changes.close(ShelfAddition(tuple(added)))
+    return changes.close(ShelfAddition(tuple(added), placeholder_ids))
+
+
+def _put_kinds(changes: Changeset, command: AddToShelf) -> tuple[str, ...]:
+    """Stores the recognised kinds, and returns the placeholders that this has changed."""
+    if not command.recognised:
+        return ()
+    before = find_or(changes, BarKinds(command.bar_id))
+    put_recognised(changes, command.bar_id, command.recognised)
+    changed_ids = before.kept_ids ^ find_or(changes, BarKinds(command.bar_id)).kept_ids
+    return tuple(sorted(changed_ids.intersection(before.by_bottle())))
 
 
 def announce_once(changes: Changeset, bar_id: str, lines: list[AddedLine]) -> None:

@@ -9,6 +9,8 @@ from bitebyte.domain.bars.membership import BarMember, refuse_unless_owner
 from bitebyte.domain.bars.menu_version import publish_menu
 from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, Ingredient
 from bitebyte.domain.inventory.ingredient_commands import put_edited_ingredient
+from bitebyte.domain.inventory.kind_commands import BottleChange, put_kinds
+from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.inventory.reversal_commands import (
     LaterEntries,
     ReverseStockEntry,
@@ -28,7 +30,7 @@ from bitebyte.domain.kernel.idempotency import (
 )
 from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Accepted, Applied, Refused
-from bitebyte.domain.kernel.view import View, require
+from bitebyte.domain.kernel.view import View, find_or, require
 from bitebyte.domain.menu.shelf_additions import (
     AddedLine,
     ShelfAddition,
@@ -71,6 +73,8 @@ def undo_shelf_addition(view: View, command: UndoShelfAddition) -> Applied[Shelf
     for line in reversed(addition.lines):
         if refusal := _undo_line(changes, command, line):
             return Applied(refusal)
+    for placeholder_id in addition.placeholder_ids:
+        _restore_placeholder(changes, command.bar_id, placeholder_id)
     nothing = encode_answer(Accepted(ShelfAddition(())))
     changes.put(IdempotencyRecord(command.bar_id, _undo_key(command), "", nothing, command.at_ms))
     announce_once(changes, command.bar_id, list(addition.lines))
@@ -110,6 +114,16 @@ def _undo_line(changes: Changeset, command: UndoShelfAddition, line: AddedLine) 
     return None
 
 
+def _restore_placeholder(changes: Changeset, bar_id: str, placeholder_id: str) -> None:
+    """Pours an untracked placeholder only if its kind has no other bottle to pour."""
+    kind = find_or(changes, BarKinds(bar_id)).kind_of(placeholder_id)
+    if kind is None or require(changes, Ingredient, placeholder_id).tracking == EXACT:
+        return
+    is_kept = any(key != placeholder_id for key in kind.shared_ids)
+    if put_kinds(changes, bar_id, [BottleChange(placeholder_id, is_kept=is_kept)]) is None:
+        publish_menu(changes, require(changes, Bar, bar_id), positions=0)
+
+
 def _clear_abv(changes: Changeset, line: AddedLine) -> None:
     label = stored_label(changes, line.after)
     if label.abv_permille == line.abv_permille:  # Otherwise the host has corrected it.
@@ -138,7 +152,10 @@ def _reads_undo_shelf_addition(view: View, command: UndoShelfAddition) -> ReadSe
     keys = (staff_key(command.idempotency_key), _undo_key(command))
     records = (IdempotencyRecord.at(command.bar_id, key) for key in keys)
     yield [BarMember.at(command.bar_id, command.actor_id), *records]
-    lines = (_find_addition(view, command) or ShelfAddition(())).lines
+    addition = _find_addition(view, command) or ShelfAddition(())
+    if placeholders := list(map(Ingredient.at, addition.placeholder_ids)):
+        yield [Bar.at(command.bar_id), BarKinds.at(command.bar_id), *placeholders]
+    lines = addition.lines
     yield from merge_reads(
         *(reads_reverse_stock_entry(view, _reversal(command, line)) for line in lines),
         *(reads_merge_or_removal(view, _removal(command, line)) for line in lines),

@@ -43,6 +43,7 @@ from bitebyte.service.inventory.kinds import set_kinds, spelled_kind
 from bitebyte.service.inventory.recognised_kinds import (
     recognise_after,
     recognise_bottle,
+    recognise_tracked,
     store_kinds,
     store_kinds_during_upgrade,
 )
@@ -232,6 +233,11 @@ class Inventory:
             bar_id = (await self._own(caller, ingredient_id, intent)).bar_id
             if (await self._backend.row_or(BarKinds(bar_id))).kind_of(ingredient_id) is None:
                 recognised = await recognise_after(self._backend, caller, bar_id, command)
+                command = msgspec.structs.replace(command, recognised=recognised)
+            elif update.tracking == Tracking.EXACT:
+                kept = (await self.ingredient(caller, ingredient_id, intent)).value
+                bar = (await self._bars.find_as_staff(caller, bar_id, intent)).value
+                recognised = await recognise_tracked(self._backend, bar, kept)
                 command = msgspec.structs.replace(command, recognised=recognised)
         updated = await self._save(caller, command, update.barcodes)
         return At(await self._with_details(updated.value), updated.index)

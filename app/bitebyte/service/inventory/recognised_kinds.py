@@ -5,7 +5,7 @@ bottle. A venue stores those of a kind from the time that a recipe or the owner 
 """
 
 import asyncio
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from itertools import chain
 from typing import NamedTuple, TypeVar
 
@@ -248,8 +248,21 @@ def recognise_all(
     )
 
 
+def recognise_stocked(bar: Bar, bottles: Iterable[IngredientView]) -> RecognisedField:
+    """Pours kept placeholders again, for the command that buys or starts tracking these bottles.
+    A brand stays kept, because that may be the host's choice."""
+    return tuple(
+        RecognisedBottle(kept.ingredient.id, is_kept=False)
+        for kept in bottles
+        if bar.kind == "home" and kept.kind and kept.ingredient.id in kept.kind.kept_ids
+        if not is_counted(kept.ingredient) and kept.house_made is None and _is_unbranded(kept)
+    )
+
+
 async def recognise_tracked(backend: Backend, bar: Bar, new: IngredientView) -> RecognisedField:
     """Returns the kind for the command that starts tracking the bottle."""
+    if new.kind is not None and backend.node.cluster.cluster_version >= SETTLING_LEVEL:
+        return await asyncio.to_thread(recognise_stocked, bar, [new])
     tracked = msgspec.structs.replace(new.ingredient, tracking=Tracking.EXACT.value)
     return await recognise_bottle(backend, bar, msgspec.structs.replace(new, ingredient=tracked))
 

@@ -17,7 +17,7 @@ from bitebyte.domain.kernel.languages import Language
 from bitebyte.domain.menu.shelf_additions import AddToShelf, ShelfAddition
 from bitebyte.domain.orders.shelf_undo import UndoShelfAddition
 from bitebyte.service.bars.bars import Bars
-from bitebyte.service.inventory.recognised_kinds import recognise_all
+from bitebyte.service.inventory.recognised_kinds import recognise_all, recognise_stocked
 from bitebyte.service.inventory.stock_levels import StockLevels
 from bitebyte.service.kernel.backend import Backend, Done
 from bitebyte.service.kernel.caller import Caller
@@ -77,7 +77,8 @@ class ShelfAdditions:
                     is_count=is_count,
                     idempotency_key=request.idempotency_key,
                     request_hash=request.request_hash,
-                    recognised=recognise_all(bar, planner.shelf_afterwards(), {})
+                    recognised=recognise_stocked(bar, planner.bought())
+                    + recognise_all(bar, planner.shelf_afterwards(), {})
                     if uses_kinds
                     else (),
                 )

@@ -104,6 +104,14 @@ class ShelfPlanner:
             for key, kept in self._matcher.by_id.items()
         ]
 
+    def bought(self) -> list[IngredientView]:
+        """Returns the ingredients that the items put in stock, as they are before that."""
+        return [
+            self._matcher.by_id[key]
+            for key, line in self._lines.items()
+            if line.quantity_base != 0 and not line.display.is_byproduct
+        ]
+
     def _target(self, item: ShelfItem, pointer: str) -> IngredientView:
         if item.ingredient_id is not None:
             if kept := self._matcher.by_id.get(item.ingredient_id):

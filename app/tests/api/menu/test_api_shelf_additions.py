@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 import pytest
-from api_scene import Http, new_number, sign_up
+from api_scene import Http, new_number, receive, sign_up
 from msgspec.structs import replace
 
 from bitebyte.main import OpenMember
@@ -608,3 +608,50 @@ async def test_a_drink_has_the_abv_of_the_brand_bought_later(home: Home, is_impo
     await home.paste("Tanqueray, 47%\nSchweppes tonic water")
     (section,) = (await home.owner.get(f"{home.path}/menu", params=LATEST))["sections"]
     assert {drink["abv_permille"] for drink in section["products"]} == {470, 0}
+
+
+async def servings_left(home: Home) -> int | None:
+    (section,) = (await home.owner.get(f"{home.path}/menu", params=LATEST))["sections"]
+    (drink,) = section["products"]
+    return drink["servings_left"] if drink["available"] else 0
+
+
+@pytest.mark.parametrize("way", ["list", "tap", "level", "editor"])
+async def test_a_recipes_plain_bottle_is_poured_once_it_is_stocked(home: Home, way: str) -> None:
+    await home.drink("50 ml", "gin")
+    await home.paste("Roku")
+    gin = (await home.by_name("ingredients"))["gin"]["id"]
+    if way == "list":
+        await home.paste("gin")
+    elif way == "tap":
+        await home.add({"ingredient_id": gin})
+    elif way == "level":
+        key = {"Idempotency-Key": str(new_number())}
+        await home.owner.post(f"/ingredients/{gin}/level", {"packs": "1"}, headers=key, status=200)
+    else:
+        await home.owner.send("PATCH", f"/ingredients/{gin}", {"tracking": "exact"})
+        await receive(home.owner, home.path.removeprefix("/bars/"), gin, 700)
+    assert await servings_left(home) == 28
+
+
+async def test_undo_decides_again_whether_a_recipes_plain_bottle_is_poured(home: Home) -> None:
+    await home.drink("50 ml", "gin")
+    await home.paste("Roku", key="brand")
+    for bought, servings in (("gin", 28), ("2 packs gin", None)):
+        await home.paste(bought, key=f"plain-{servings}")
+        assert await servings_left(home) == servings
+        await home.undo(f"plain-{servings}")
+        assert await servings_left(home) == 14
+    await home.undo("brand")
+    assert await servings_left(home) is None
+
+
+async def test_a_purchase_leaves_a_bottle_that_the_host_keeps(home: Home) -> None:
+    await home.drink("50 ml", "Hibiki")
+    await home.paste("gin")
+    for name in ("Hibiki", "Gin"):
+        path = f"/ingredients/{(await home.by_name('ingredients'))[name]['id']}/kind"
+        body = {"kind": "Gin" if name == "Gin" else "Scotch", "is_kept": True}
+        assert (await home.owner.send("PATCH", path, body)).is_success
+    await home.paste("Hibiki\ngin")
+    assert {row["is_kept"] for row in (await home.by_name("ingredients")).values()} == {True}

@@ -12,8 +12,9 @@ const NAMED_MAX = 4;
 export function TrackingOffer({ bar }: { bar: string }) {
   const levels = useStockLevels(bar).data ?? [];
   const save = useSaveShelf(bar);
+  // A kept bottle may be only a recipe's name for a brand that the host has bought since.
   const untracked = levels.filter(
-    ({ tracked, state, shelf_kind: kind }) => !tracked && state === "ok" && kind !== null,
+    ({ tracked, state, shelf_kind: kind, is_kept: isKept }) => !tracked && !isKept && state === "ok" && kind !== null,
   );
   if (untracked.length === 0) return null;
   const add = [...new Set(untracked.flatMap(({ shelf_kind: kind }) => kind ?? []))];
