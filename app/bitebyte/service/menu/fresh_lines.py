@@ -23,7 +23,12 @@ from bitebyte.files.tables import headers
 from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.inventory.name_matches import is_measured_in
 from bitebyte.service.inventory.suggested_packs import cuts_of, is_produce
-from bitebyte.service.menu.shelf_matches import ShelfMatcher, is_bought_whole, names_whole_ones
+from bitebyte.service.menu.shelf_matches import (
+    ShelfMatcher,
+    is_bought_whole,
+    kind_of_pieces,
+    names_whole_ones,
+)
 
 _LAST_WORD: Final = re.compile(r"(.*\w) \(?(\w+)\)?")
 _QUALITIES: Final = frozenset({"fresh", "small", "medium", "large"})
@@ -103,6 +108,8 @@ class FreshLines:
             if is_whole_egg or self._shelf.of_kind(kind.name):
                 return None
             return FreshLine(name, volume, kind.allergens or ())
+        if kind_of_pieces(kept) and kept.ingredient.unit == "piece":
+            return FreshLine(kept.ingredient.name, format_amount_of(count))
         if kept.ingredient.base_unit != "ul" or not is_bought_whole(kept):
             return None
         is_sized = kept.details and any(size.unit == pack.unit for size in kept.details.conversions)

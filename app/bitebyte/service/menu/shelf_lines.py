@@ -36,6 +36,7 @@ from bitebyte.service.menu.shelf_matches import (
     ShelfMatcher,
     is_bottled,
     is_counted_whole,
+    kind_of_pieces,
     names_whole_ones,
     plain_kind,
 )
@@ -381,7 +382,7 @@ def _agrees(item: ShelfItem, kept: IngredientView) -> bool:
         declared,
         abv_by_name(item.name or ""),
     }
-    kinds = {item.kind, kind_name_of(kept)}
+    kinds = {item.kind, kind_name_of(kept) or kind_of_pieces(kept)}
     return has_abv and (
         item.kind is None or len(kinds) == 1 or any(map(kinds.issuperset, JUICES.items()))
     )

@@ -27,6 +27,7 @@ class ShelfMatcher:
         self.by_id = dict[str, IngredientView]()
         self._by_name = dict[str, IngredientView]()
         self._by_product = dict[object, IngredientView]()
+        self._in_pieces = dict[str, IngredientView]()
         self._by_kind = dict[str, list[IngredientView]]()
         for view in sorted(kept, key=_preference):
             self.add(view)
@@ -37,7 +38,10 @@ class ShelfMatcher:
     def add(self, kept: IngredientView) -> None:
         name = kept.ingredient.name
         self.by_id[kept.ingredient.id] = self._by_name[name_key(name)] = kept
-        self._by_product.setdefault(_product_key(name), kept)
+        if kind_name := kind_of_pieces(kept):
+            self._in_pieces.setdefault(kind_name, kept)
+        else:
+            self._by_product.setdefault(_product_key(name), kept)
         self._by_kind.setdefault(kind_name_of(kept), []).append(kept)
 
     def named(self, name: str) -> IngredientView | None:
@@ -63,6 +67,8 @@ class ShelfMatcher:
                 if kind.name in pair:
                     alike += (kept for other in pair for kept in self.of_kind(other))
             alike = [kept for kept in alike if is_bought_whole(kept) != is_bottled]
+        if not (alike or is_bottled) and names_whole_ones(name):
+            return self._in_pieces.get(kind.name)
         return next(iter(alike), None)
 
 
@@ -96,6 +102,14 @@ def names_whole_ones(name: str) -> bool:
         return False
     words = set(name_words(name))
     return not any(words.issuperset(name_words(text)) for text in library().spellings(kind.name))
+
+
+def kind_of_pieces(kept: IngredientView) -> str:
+    """Returns the kind that lemons or eggs would have by volume, if they are counted, or ""."""
+    name = kept.ingredient.name
+    is_whole = kept.ingredient.base_unit == "mpc" and names_whole_ones(name)
+    kind = plain_kind(name, is_bottled=False) if is_whole else None
+    return "" if kind is None else kind.name
 
 
 def _names_citrus_juice(name: str) -> bool:

@@ -655,3 +655,19 @@ async def test_a_purchase_leaves_a_bottle_that_the_host_keeps(home: Home) -> Non
         assert (await home.owner.send("PATCH", path, body)).is_success
     await home.paste("Hibiki\ngin")
     assert {row["is_kept"] for row in (await home.by_name("ingredients")).values()} == {True}
+
+
+@pytest.mark.parametrize(("egg", "lemon"), [("Egg", "Lemon"), ("Eier", "Zitrone")])
+async def test_eggs_and_lemons_stock_the_pieces_of_a_table(
+    home: Home, egg: str, lemon: str
+) -> None:
+    table = f"product,ingredient,amount,unit\nFlip,{egg},1,\nFlip,{lemon},0.5,"
+    await import_file(home, table.encode())
+    bought = b"6 eggs\n4 lemons\negg white 500 ml\nlemon juice"
+    read = await home.owner.post(f"{home.path}/shelf/lists", content=bought, status=200)
+    assert [row["adds_to"] for row in read["bottles"]] == [egg, lemon, None, None]
+    await home.paste("6 eggs\n4 lemons")
+    await home.pour((await home.by_name("products"))["Flip"]["id"])
+    await home.pour(await home.drink("2", "lemons"))
+    assert await home.stock() == {egg: "5", lemon: "1.5"}
+    assert (await home.by_name("ingredients"))[egg]["allergens"] == ["eggs"]
