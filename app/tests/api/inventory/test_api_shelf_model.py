@@ -36,6 +36,7 @@ from stock_routes import routes_that_change_stock
 from bitebyte.domain.orders.transitions import ExpireUnclaimedOrder
 from bitebyte.main import OpenMember
 from bitebyte.service.kernel.errors import Denied
+from bitebyte_e2e.waiting import DEADLINE_S
 
 __all__ = ["member_at_night"]
 
@@ -320,7 +321,7 @@ async def test_the_model_drives_every_route_that_can_change_stock(member: OpenMe
 @pytest.mark.parametrize(
     "seeds",
     # The long search takes minutes on an idle machine, too close to the default timeout.
-    [range(3), pytest.param(range(3, 150), marks=pytest.mark.timeout(3600))],
+    [range(3), pytest.param(range(3, 150), marks=pytest.mark.timeout(12 * DEADLINE_S))],
     ids=["short", "long"],
 )
 async def test_concurrent_stock_calls_match_some_sequential_order(
