@@ -90,8 +90,9 @@ async def test_operator_stops_writing_when_it_loses_the_lease_during_a_step(
 
 async def test_deleted_cluster_leaves_no_metrics(operator: ControllerScene) -> None:
     await operator.work_until(lambda: ("GET", PATH) in operator.server.calls)
-    await operator.controller.stop()
-    assert "night-owl" not in operator.metrics.exposition()[0].decode()
+    # The series exist from before that request until the operator has read its response.
+    await operator.work_until(lambda: b"night-owl" not in operator.metrics.exposition()[0])
+    assert not operator.server.writes
 
 
 PATH = "apis/bitebyte.io/v1alpha1/namespaces/bars/barclusters/night-owl"
