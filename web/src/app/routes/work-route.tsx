@@ -106,7 +106,8 @@ function StaffOnly() {
         <StaffNavigation bar={bar} />
         <OutboxStrip bar={bar} />
         {!isAtRegister && <UnsentStrip bar={bar} />}
-        <Outlet />
+        {/* The key keeps unsaved input from following a switch to another bar. */}
+        <Outlet key={bar} />
       </>
     );
     if (!is_pin_session) return pages;

@@ -1,5 +1,4 @@
 import { t } from "@lingui/core/macro";
-import { useState } from "react";
 import { Button } from "~/components/button";
 import { Chip } from "~/components/chips";
 import { ConfirmButton } from "~/components/confirm-button";
@@ -12,13 +11,18 @@ import { ALLERGENS, type Allergen, nameAllergen } from "~/lib/allergens";
 import { describeError } from "~/lib/problem";
 import type { Account } from "~/lib/account-store";
 import { fieldError } from "~/lib/field-error";
+import { useEdited } from "~/lib/form-state";
 import { useSaveAllergies, useRename, useSignOut } from "./api";
 
 export function ProfileForm({ account }: { account: Account }) {
-  const [displayName, setDisplayName] = useState(account.display_name);
+  const [displayName, setDisplayName, resetName] = useEdited(account.display_name);
   const rename = useRename();
   const signOut = useSignOut();
   const name = displayName.trim();
+  const onSuccess = () => {
+    resetName();
+    showToast(t`Name saved.`);
+  };
   const identity =
     account.email === ""
       ? t`Signed in as ${account.display_name} for tonight.`
@@ -52,7 +56,7 @@ export function ProfileForm({ account }: { account: Account }) {
           submit={t`Save name`}
           status={rename}
           isDisabled={name === "" || name === account.display_name}
-          onSubmit={() => rename.mutate(name, { onSuccess: () => showToast(t`Name saved.`) })}
+          onSubmit={() => rename.mutate(name, { onSuccess })}
         >
           <Field
             label={t`Your name`}

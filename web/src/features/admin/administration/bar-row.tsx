@@ -1,10 +1,10 @@
 import { t } from "@lingui/core/macro";
-import { useState } from "react";
 import { deleteManagedBar, updateManagedBar } from "~/client/sdk.gen";
 import type { ManagedBarAnswer, ManagedBarRequest } from "~/client/types.gen";
 import { ListRow } from "~/components/staff/list";
 import { Pill } from "~/components/states";
 import { unwrap } from "~/lib/api";
+import { useEdited } from "~/lib/form-state";
 import { localized } from "~/lib/formats";
 import { downloadBar, useChange } from "./api";
 import { QuotaField } from "./settings-form";
@@ -15,7 +15,7 @@ export function BarRow({ bar, defaultQuota }: { bar: ManagedBarAnswer; defaultQu
   const usedMib = bar.storage_bytes / 2 ** 20;
   const quota = bar.storage_mib_max || defaultQuota;
   const path = { bar: bar.id };
-  const [typedQuota, setTypedQuota] = useState(bar.storage_mib_max);
+  const [typedQuota, setTypedQuota, resetQuota] = useEdited(bar.storage_mib_max);
   const change = useChange("bars", (body: ManagedBarRequest) => unwrap(updateManagedBar({ path, body })));
   const remove = useChange("bars", () => unwrap(deleteManagedBar({ path })));
   const download = useChange("exports", downloadBar);
@@ -53,7 +53,7 @@ export function BarRow({ bar, defaultQuota }: { bar: ManagedBarAnswer; defaultQu
               />
             ),
           },
-          onAction: () => change.mutate({ storage_mib_max: typedQuota }),
+          onAction: () => change.mutate({ storage_mib_max: typedQuota }, { onSuccess: resetQuota }),
         },
         {
           ...(bar.is_suspended

@@ -67,8 +67,12 @@ interface NamesFormProps {
 function NamesForm({ bar, locale, texts, items }: NamesFormProps) {
   const [typed, setTyped] = useState<Names>({});
   const save = useSaveTranslations(bar);
-  // Sort the rows only once, so that a row does not move while the user types in it.
-  const [rows] = useState(() => missingFirst(texts, (text) => nameIn(items, text, locale) !== ""));
+  // Sort by the translations that the form opened with, so that saving moves no row.
+  const [openedItems] = useState(items);
+  const rows = useMemo(
+    () => missingFirst(texts, (text) => nameIn(openedItems, text, locale) !== ""),
+    [texts, openedItems, locale],
+  );
   // Use `hasOwn`, because a name such as "constructor" is a property of every object.
   const shown = (text: string) => (Object.hasOwn(typed, text) ? typed[text] : nameIn(items, text, locale));
   const missing = rows.filter((text) => shown(text) === "").length;

@@ -7,6 +7,7 @@ import { Segments } from "~/components/staff/filter-bar";
 import { Check, FieldGroup, Form } from "~/components/staff/form";
 import { showToast } from "~/components/toasts";
 import { useCountGuard } from "~/lib/count-guard";
+import { useEdited } from "~/lib/form-state";
 import { ChangedMeanwhile, describeError } from "~/lib/problem";
 import { lastSeen } from "~/lib/save-change";
 import {
@@ -52,9 +53,9 @@ interface TypedMovement {
  * order and only if edited. A part that was saved is not sent again when a later one fails.
  */
 export function IngredientForm({ bar, ingredient, currency, isOwner, onDone }: IngredientFormProps) {
-  // The form keeps the ingredient as it was when opened, and ignores live updates.
-  const [details, setDetails] = useState(() => ({ opened: ingredient, typed: detailsOf(ingredient, currency) }));
-  const [contents, setContents] = useState<{ opened: Ingredient; typed?: Contents }>({ opened: ingredient });
+  // Each part keeps the ingredient as it was at its first edit, to detect a concurrent change on saving.
+  const [details, setDetails] = useEdited({ opened: ingredient, typed: detailsOf(ingredient, currency) });
+  const [contents, setContents] = useEdited<{ opened: Ingredient; typed?: Contents }>({ opened: ingredient });
   const [movement, setMovement] = useState<TypedMovement>({
     kind: "receive",
     amount: "",

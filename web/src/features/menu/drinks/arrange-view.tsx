@@ -1,5 +1,5 @@
 import { t } from "@lingui/core/macro";
-import { useId, useRef, useState } from "react";
+import { useId, useRef } from "react";
 import { Button, ButtonLink } from "~/components/button";
 import { Input } from "~/components/field";
 import { Form } from "~/components/staff/form";
@@ -7,6 +7,7 @@ import { List, ListRow } from "~/components/staff/list";
 import { Hint } from "~/components/staff/section";
 import { EmptyState, ErrorState, Skeleton } from "~/components/states";
 import { showToast } from "~/components/toasts";
+import { useEdited } from "~/lib/form-state";
 import { useArrange, useDrinks, type Product } from "./api";
 import styles from "./drinks.module.css";
 import { arrangedSections, groupBySection, moveProduct, moveSection, renameSection, type SectionOf } from "./order";
@@ -39,8 +40,7 @@ export function ArrangeView({ bar, onSaved }: ArrangeViewProps) {
 }
 
 function Arranging({ bar, products, onSaved }: ArrangeViewProps & { products: Product[] }) {
-  // Copy the menu once, so that live updates do not move rows during editing.
-  const [sections, setSections] = useState(() => groupBySection(products));
+  const [sections, setSections] = useEdited(groupBySection(products));
   const arrange = useArrange(bar);
   const save = () =>
     arrange.mutate(arrangedSections(sections), {

@@ -47,6 +47,8 @@ export function useDraft(name: string, begin: () => Draft) {
     /** Whether the draft was restored from an earlier visit. */
     isOld: stored !== null && isTouched,
     edit: (part: Partial<TypedDrink>) => keep({ ...latest.current, typed: { ...latest.current.typed, ...part } }),
+    /** Removes the draft from the browser, and leaves the form as it is. */
+    removeStored: () => writeStored(name, null),
     forget: () => keep(begin()),
   };
 }

@@ -37,18 +37,21 @@ interface DrinkFormProps {
 export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormProps) {
   const { names, products } = kept;
   const isHome = useIsHome(bar);
-  const { draft, edit, forget, isOld, isTouched } = useDraft(`drink.${bar}.${product?.id ?? "new"}`, () => {
-    const start =
-      product === undefined
-        ? newDrink(kept, isHome)
-        : typedOf(product, names, product.needs_price ? "" : moneyForField(product.price_minor, product.currency));
-    return { typed: start, start, opened: product };
-  });
+  const { draft, edit, forget, removeStored, isOld, isTouched } = useDraft(
+    `drink.${bar}.${product?.id ?? "new"}`,
+    () => {
+      const start =
+        product === undefined
+          ? newDrink(kept, isHome)
+          : typedOf(product, names, product.needs_price ? "" : moneyForField(product.price_minor, product.currency));
+      return { typed: start, start, opened: product };
+    },
+  );
   const { typed, start, opened } = draft;
   // A drink without a price stays hidden until it gets one, so it keeps the price field in party mode.
   const hidesPrice = usePartyMode(bar) && opened?.needs_price !== true;
   const needsPrice = !isHome && !hidesPrice;
-  const save = useSaveDrink(bar);
+  const save = useSaveDrink(bar, removeStored);
   const news = useReading(bar, typed, names, opened?.id);
   const reading = news?.reading;
   const currency = reading?.currency ?? opened?.currency;

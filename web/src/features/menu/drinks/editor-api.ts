@@ -59,6 +59,7 @@ export function useIngredientNames(bar: string): Names | undefined {
 export function useKept(bar: string) {
   return useQuery({
     queryKey: ["drinks", bar, "kept"],
+    refetchOnMount: "always",
     queryFn: async (): Promise<Kept> => {
       const [names, products] = await Promise.all([readNames(bar), unwrap(listProducts({ path: { bar } }))]);
       const { items, alcohol_free_sections: alcoholFreeSections = [], moved = [] } = products;
@@ -165,7 +166,8 @@ interface Saving {
   change?: { known: Product; patch: DrinkChange } | undefined;
 }
 
-export function useSaveDrink(bar: string) {
+/** Saves a drink. `onStored` runs as soon as the server confirms, even if the user has left the form. */
+export function useSaveDrink(bar: string, onStored: () => void) {
   const queryClient = useQueryClient();
   return useIdempotentMutation({
     mutationFn: async ({ typed, names, change }: Saving, headers): Promise<Product> => {
@@ -193,6 +195,7 @@ export function useSaveDrink(bar: string) {
         },
       );
     },
+    onSuccess: onStored,
     onSettled: () => queryClient.invalidateQueries({ queryKey: ["drinks", bar] }),
   });
 }

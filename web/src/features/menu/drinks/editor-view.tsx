@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Button } from "~/components/button";
 import { EmptyState, ErrorState, Skeleton } from "~/components/states";
 import { useBar } from "~/lib/bar";
+import { useHasOpened } from "~/lib/form-state";
 import type { Product } from "./api";
 import { DetailsDialog } from "./details-dialog";
 import { DrinkForm } from "./drink-form";
@@ -22,10 +23,9 @@ export function DrinkEditor({ bar, productId, onSaved }: EditorProps) {
   const kinds = useKindNames(bar);
   const isBarLoading = useBar(bar).isLoading; // The bar's kind decides a new drink's section.
   const [added, setAdded] = useState<{ saved: Product; ids: string[] } | null>(null);
-  // The form copies the drink once, so it must not start from a copy that an edit in the list has outdated.
-  const isOutdated = kept.isFetching && !kept.isFetchedAfterMount;
-  if (kept.isPending || kinds.isPending || isBarLoading || isOutdated)
-    return <Skeleton rows={5} label={t`Loading menu and stock`} />;
+  // The form copies the drink once, so it must not start from the cache.
+  const hasOpened = useHasOpened(!kept.isFetching && !kinds.isPending && !isBarLoading);
+  if (kept.isPending || !hasOpened) return <Skeleton rows={5} label={t`Loading menu and stock`} />;
   if (kept.data === undefined) return <ErrorState error={kept.error} onRetry={() => void kept.refetch()} />;
   const product = kept.data.products.find(({ id }) => id === productId);
   if (productId !== undefined && product === undefined)

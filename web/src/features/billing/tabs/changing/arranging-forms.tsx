@@ -5,6 +5,7 @@ import { changeTab, listTables, moveTabLines, openTab, splitTab } from "~/client
 import { Choice, Select } from "~/components/field";
 import { Search } from "~/components/staff/filter-bar";
 import { Stepper } from "~/components/stepper";
+import { useEdited } from "~/lib/form-state";
 import { formatMoney } from "~/lib/money";
 import { useBooking, useOpenTabs, read, type Tab } from "../api";
 import { payableOf } from "../bill";
@@ -30,9 +31,9 @@ function useTables(bar: string) {
 /** Edits a tab's name and table, or creates a tab if `tab` is not given. */
 export function NameForm({ bar, tab, onChanged }: Omit<ChangeProps, "tab"> & { tab?: Tab }) {
   const tables = useTables(bar);
-  const [name, setName] = useState(tab?.name ?? "");
-  const [tableId, setTableId] = useState(tab?.table_id ?? "");
-  const [takesMyOrders, setTakesMyOrders] = useState(tab?.takes_my_orders ?? false);
+  const [name, setName] = useEdited(tab?.name ?? "");
+  const [tableId, setTableId] = useEdited(tab?.table_id ?? "");
+  const [takesMyOrders, setTakesMyOrders] = useEdited(tab?.takes_my_orders ?? false);
   const body = { name: name.trim() || null, table_id: tableId || null, takes_my_orders: takesMyOrders };
   const booking = useBooking<Tab>(
     bar,

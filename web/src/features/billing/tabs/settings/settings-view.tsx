@@ -1,22 +1,26 @@
 import { t } from "@lingui/core/macro";
-import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { getTabSettings, setTabSettings } from "~/client/sdk.gen";
 import type { TabSettingsAnswer } from "~/client/types.gen";
 import { TextArea } from "~/components/field";
 import { Hint, Loaded, Section } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { showToast } from "~/components/toasts";
+import { unwrap } from "~/lib/api";
+import { useEdited } from "~/lib/form-state";
 import { ApiProblem } from "~/lib/problem";
-import { read, useBooking } from "../api";
+import { lastSeen, saveChange } from "~/lib/save-change";
+import { book, read, refreshBilling } from "../api";
 import { BookingForm, Check, MoneyField, TextField } from "../parts/fields";
 import { draftOf, requestOf, type Draft, type DraftProps } from "./draft";
 import { ProviderForm } from "./provider-form";
 import { DepositFields, TaxFields } from "./rule-fields";
 
+const queryKeyOf = (bar: string) => ["tabs", bar, "settings"];
+
 /** The billing settings. A bar that has never used tabs sees only the switch that enables them. */
 export function TabSettingsView({ bar, currency }: { bar: string; currency: string }) {
-  const query = useQuery({ queryKey: ["tabs", bar, "settings"], queryFn: () => read(bar, getTabSettings), gcTime: 0 });
+  const query = useQuery({ queryKey: queryKeyOf(bar), queryFn: () => read(bar, getTabSettings), gcTime: 0 });
   return (
     <Loaded query={query} label={t`Loading`}>
       {(settings) => (
@@ -24,7 +28,7 @@ export function TabSettingsView({ bar, currency }: { bar: string; currency: stri
           {settings.is_on && settings.needs_certified_device && (
             <Notice tone="warn">{t`Your country requires a certified till or fiscal device. BiteByte is neither, so record your sales on one as well and check with your accountant.`}</Notice>
           )}
-          <SettingsForm key={settings.version} {...{ bar, currency, settings }} />
+          <SettingsForm {...{ bar, currency, settings }} />
           {settings.is_on && <ProviderForm bar={bar} isConnected={settings.provider !== null} />}
         </div>
       )}
@@ -32,18 +36,29 @@ export function TabSettingsView({ bar, currency }: { bar: string; currency: stri
   );
 }
 
-function onSaved(): void {
-  showToast(t`Saved.`);
-  scrollTo(0, 0); // The legal notice is at the top of the page.
-}
-
 function SettingsForm({ bar, currency, settings }: { bar: string; currency: string; settings: TabSettingsAnswer }) {
-  const [draft, setDraft] = useState(() => draftOf(settings, currency));
+  const queryClient = useQueryClient();
+  const [{ opened, draft }, edit] = useEdited({ opened: settings, draft: draftOf(settings, currency) });
   // Hidden fields are not validated, so changes to them are not saved.
-  const body = requestOf(draft.is_on ? draft : { ...draftOf(settings, currency), is_on: false }, currency);
-  const headers = settings.version > 0 ? { "If-Match": `"${settings.version}"` } : {};
-  const booking = useBooking(bar, () => setTabSettings({ path: { bar }, headers, body }), onSaved);
-  const onChange = (change: Partial<Draft>) => setDraft({ ...draft, ...change });
+  const request = requestOf(draft.is_on ? draft : { ...draftOf(settings, currency), is_on: false }, currency);
+  const path = { bar };
+  const save = useMutation({
+    mutationFn: (known: TabSettingsAnswer) =>
+      saveChange(known, request, {
+        read: () => unwrap(getTabSettings({ path, query: { consistency: "linearizable" } })),
+        write: (body, version) =>
+          book(bar, setTabSettings({ path, headers: version > 0 ? { "If-Match": `"${version}"` } : {}, body })),
+      }),
+    onSuccess: (saved) => {
+      queryClient.setQueryData(queryKeyOf(bar), saved);
+      showToast(t`Saved.`);
+      scrollTo(0, 0); // The legal notice is at the top of the page.
+    },
+    onSettled: () => refreshBilling(queryClient, bar),
+  });
+  const onSuccess = (saved: TabSettingsAnswer) => edit({ opened: saved, draft: draftOf(saved, currency) });
+  const booking = { ...save, mutate: () => save.mutate(lastSeen(opened, save.error), { onSuccess }) };
+  const onChange = (change: Partial<Draft>) => edit({ opened, draft: { ...draft, ...change } });
   const faultAt = (pointer: string) =>
     booking.error instanceof ApiProblem ? booking.error.messageAt(pointer) : undefined;
   const fields = { bar, currency, draft, onChange, faultAt };

@@ -6,6 +6,7 @@ import { Form } from "~/components/staff/form";
 import { Hint } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { useCountGuard } from "~/lib/count-guard";
+import { useEdited } from "~/lib/form-state";
 import { formatMoney, moneyForField } from "~/lib/money";
 import { useStore } from "~/lib/store";
 import { parseMoney } from "../amounts";
@@ -24,7 +25,7 @@ interface DrawerProps<Answer = TillAnswer> {
 }
 
 export function FloatForm({ bar, till: { carried_minor, currency }, onBooked }: DrawerProps) {
-  const [float, setFloat] = useState(carried_minor === 0 ? "" : moneyForField(carried_minor, currency));
+  const [float, setFloat] = useEdited(carried_minor === 0 ? "" : moneyForField(carried_minor, currency));
   const body = { float_minor: parseMoney(float, currency) ?? 0 };
   const booking = useBooking(bar, (headers) => openTill({ path: { bar }, headers, body }), onBooked);
   return (
