@@ -259,7 +259,7 @@ MATRIX: Final[dict[str, Access]] = {
         refusals=BARTENDER_REFUSED,
     ),
     "remove_batch_recipe": Access(OWNER, refusals=BARTENDER_REFUSED),
-    "make_batch": Access(STAFF, {"batches": "none"}, NEW_KEY, status=422),
+    "make_batch": Access(STAFF, {"made": {"amount": "1", "unit": "none"}}, NEW_KEY, status=422),
     "list_stocktakes": Access(STAFF),
     "read_stock_file": Access(STAFF, {}, status=422),  # a JSON body is not a spreadsheet
     "check_stock_lines": Access(

@@ -1,6 +1,7 @@
 """Generates request bodies that match a route's schema, with boundary values."""
 
 import random
+from collections.abc import Iterator
 from typing import Any, Final
 
 from api_operations import DOCUMENT
@@ -80,3 +81,28 @@ class Extremes:
         longest = pick(FILLERS) * schema.get("maxLength", 300)
         usual = (*_BY_NAME.get(name, ()), *schema.get("examples", ()))
         return pick(usual if usual and self._chance.random() < 0.9 else (*TEXTS, longest, longest))
+
+
+def bodies_with_amount(
+    schema: dict[str, Any], usual: Any, typed: str, ids: dict[str, str], pointer: str = ""
+) -> Iterator[tuple[str, bool, Any]]:
+    """Yields a copy of the `usual` body for each amount field, with `typed` in it. Each comes after
+    the field's pointer, and whether it takes only a number, unlike a recipe's amount."""
+    if "$ref" in schema:
+        schema = DOCUMENT["components"]["schemas"][schema["$ref"].split("/")[-1]]
+    is_number = "22.5" in schema.get("examples", ())
+    if schema.get("type") == "string" and (is_number or pointer.endswith("/amount")):
+        yield pointer, is_number, typed
+    for option in schema.get("anyOf", ()):
+        yield from bodies_with_amount(option, usual, typed, ids, pointer)
+    if "items" in schema:
+        first = usual[0] if usual else None
+        for *field, item in bodies_with_amount(schema["items"], first, typed, ids, f"{pointer}/0"):
+            yield *field, [item]
+    fields = schema.get("properties", {})
+    plain = {"amount": "1", "unit": "ml", "id": "Gin", "name": "Gin"} | ids
+    others = usual or {name: plain[name] for name in fields if name in plain}
+    for name, part in fields.items():
+        bodies = bodies_with_amount(part, others.get(name), typed, ids, f"{pointer}/{name}")
+        for *field, value in bodies:
+            yield *field, others | {name: value}

@@ -285,9 +285,9 @@ async def test_transition_requires_a_valid_and_current_if_match_header(
 
 @pytest.mark.parametrize(
     ("amount", "unit"),
-    [("0", "ml"), ("-1", "ml"), ("1e3", "ml"), ("0.0000001", "ml"), ("9" * 20, "ml"), ("1,5", "ml"),
+    [("0", "ml"), ("-1", "ml"), ("1e3", "ml"), ("0.0000001", "ml"), ("9" * 20, "ml"),
      (" ", "ml"), ("١", "ml"), ("1", "shot"), ("1", "bottle"), ("1", ""), ("1", "g"),
-     ("Infinity", "ml")],
+     ("Infinity", "ml"), ("1,500", "ml")],
 )  # fmt: skip
 async def test_stock_movement_with_an_invalid_amount_or_unit_is_refused(
     amount: str, unit: str, scene: BarScene, names: dict[str, str]

@@ -5,13 +5,14 @@ database, and other routes read what they stored.
 """
 
 import random
+from itertools import product
 from typing import Any
 
 import pytest
 from access_matrix import MATRIX
-from api_operations import OPERATIONS, filled, make_things
+from api_operations import DOCUMENT, OPERATIONS, body_schema, filled, make_things
 from api_scene import new_number, stocked
-from extreme_bodies import Extremes
+from extreme_bodies import Extremes, bodies_with_amount
 from parsers import SEEDS
 
 from bitebyte.main import OpenMember
@@ -70,3 +71,31 @@ async def test_boundary_values_never_cause_a_500_or_crash_the_member(
         # A busy machine may return 503 above, so the flush is what proves that the member is alive.
         await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
     assert taken >= 20, "too few bodies were accepted for a useful test"
+
+
+NUMBERS = (".5", "1/2", "1,5", "½")
+NOT_NUMBERS = ("two", "")
+
+
+async def test_every_amount_field_reads_what_people_type_or_is_named_in_the_error(
+    base_url: str,
+) -> None:
+    tried = set[str]()
+    async with stocked(base_url) as scene:
+        ids = await make_things(scene, base_url)
+        for name, typed in product(TRIED, (*NUMBERS, *NOT_NUMBERS, "-1", "9" * 13)):
+            operation = OPERATIONS[name]
+            schema = body_schema(DOCUMENT, operation.described)
+            usual = filled(MATRIX[name].body, ids | {"new": str(new_number())})
+            for pointer, is_number, body in bodies_with_amount(schema, usual, typed, ids):
+                headers = {"Idempotency-Key": f"typed-{new_number()}", "If-Match": "*"}
+                path = filled(operation.path, ids)
+                answer = await scene.merchant.send(operation.method, path, body, headers=headers)
+                about = (name, pointer, typed, answer.text)
+                assert answer.status_code != 500, about
+                if is_number and typed in NUMBERS + NOT_NUMBERS:
+                    errors = answer.json().get("errors", ())
+                    is_named = pointer in {error["pointer"] for error in errors}
+                    assert is_named == (typed in NOT_NUMBERS), about
+                    tried.add(name)
+    assert tried >= {"add_to_shelf", "count_stock", "make_batch", "receive_delivery"}

@@ -29,8 +29,10 @@ from bitebyte.domain.codec import CodecError
 from bitebyte.domain.inventory.barcodes import BarcodeError, parse_barcode
 from bitebyte.domain.kernel.limits import MENU_FILE_BYTES_MAX
 from bitebyte.domain.kernel.names import TextError, clean_email, clean_slug, clean_text
+from bitebyte.domain.kernel.units import QuantityError
 from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.measures.parser import MeasureRefused, parse_stated_sizes, read_measure
+from bitebyte.files.measures.typed_amounts import as_decimal
 from bitebyte.files.menus.format_detection import choose_format
 from bitebyte.files.menus.menu_builder import ParsedMenu
 from bitebyte.files.menus.recipe_lines import ReadOptions
@@ -184,6 +186,7 @@ PARSERS: Final[dict[str, Parser]] = {
         *("1 1/2 oz (45 ml)", "2-3 dashes", "juice of ½", "1,5 cl", "两盎司半", "2 x 33cl"),
         refusal=MeasureRefused,
     ),
+    "number": _of_field(as_decimal, "1 1/2", "-,5", "2½", refusal=QuantityError),
     "sizes": _of_field(parse_stated_sizes, "shot:4 cl; part:1 oz", refusal=MeasureRefused),
     "recipe_line": _of_field(
         split_ingredient, "• 2 oz/60 ml rum (optional), to top", "金酒 45毫升"

@@ -21,8 +21,10 @@ from bitebyte.domain.kernel.limits import (
     SECTION_LENGTH_MAX,
 )
 from bitebyte.domain.kernel.names import clean_email, clean_slug, clean_text
+from bitebyte.domain.kernel.units import parse_millionths
 from bitebyte.domain.menu.branding import is_color
 from bitebyte.domain.menu.choices import CHOICE_NAME_LENGTH_MAX
+from bitebyte.files.measures.typed_amounts import as_decimal
 
 INPUT_CHARACTERS_MAX: Final = 10_000
 """Longer text is rejected before any validator scans it."""
@@ -128,6 +130,11 @@ def _password(text: str) -> str:
     return text
 
 
+def _not_negative(text: str) -> str:
+    parse_millionths(text)
+    return text
+
+
 def _bounded(characters_max: int) -> Any:
     """Documents the limit that applies after cleaning, and rejects oversized input before that."""
     return Field(max_length=INPUT_CHARACTERS_MAX, json_schema_extra={"maxLength": characters_max})
@@ -201,16 +208,18 @@ Currency = Annotated[
     AfterValidator(_currency),
 ]
 PriceMinor = Annotated[int, Field(ge=0, le=PRICE_MINOR_MAX)]
-Amount = Annotated[
+SignedAmount = Annotated[
     str,
     Field(
         min_length=1,
         max_length=32,
-        description="A decimal number as text, at most six decimals.",
-        examples=["45", "22.5"],
-        json_schema_extra={"pattern": r"^[+-]?\d+(\.\d{1,6})?$"},
+        description="A number as text: a fraction, or at most six decimals after a point or comma.",
+        examples=["45", "22.5", "1/2"],
     ),
+    AfterValidator(as_decimal),
 ]
+Amount = Annotated[SignedAmount, AfterValidator(_not_negative)]
+"""Routes receive a plain decimal, for which `parse_millionths` cannot fail."""
 UnitName = Annotated[
     str, Field(min_length=1, max_length=16, description="`ml`, `cl`, `oz`, `dash`, `piece`, ...")
 ]

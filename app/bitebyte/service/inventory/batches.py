@@ -10,8 +10,7 @@ from bitebyte.domain.inventory.batch_recipe import BatchLine
 from bitebyte.domain.inventory.batch_recipe_commands import RemoveBatchRecipe, SaveBatchRecipe
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ledger import StockMovement
-from bitebyte.domain.kernel.results import FieldError
-from bitebyte.domain.kernel.units import QuantityError, parse_millionths
+from bitebyte.domain.kernel.units import parse_millionths
 from bitebyte.service.inventory.ingredient_views import (
     IngredientView,
     kept_ingredients,
@@ -22,7 +21,6 @@ from bitebyte.service.inventory.ingredients import Inventory, Recorded
 from bitebyte.service.inventory.typed_quantities import TypedQuantity, convert_for
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
-from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.kernel.request_hashes import request_hash
 from bitebyte.service.kernel.staff_idempotency import already_done, staff_request
@@ -103,14 +101,9 @@ class Batches:
         request = staff_request(self._backend, bar_id, caller.account_id, idempotency_key, hash_for)
         if (done := await already_done(self._backend, request, StockMovement)) is not None:
             return done.to(recorded)
-        try:
-            batches_millionths = parse_millionths(batches)
-        except QuantityError as error:
-            fault = FieldError("/batches", str(error))
-            raise Denied("validation_failed", "An amount is not valid.", errors=(fault,)) from None
         command = MakeBatch(
             ingredient_id=ingredient_id,
-            batches_millionths=batches_millionths,
+            batches_millionths=parse_millionths(batches),
             made_base=None if made is None else _line(kept, made, "/made").quantity_base,
             expected_version=expected_version,
             idempotency_key=idempotency_key,

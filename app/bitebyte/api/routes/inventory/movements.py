@@ -10,7 +10,7 @@ from bitebyte.api.http.idempotency import OptionalKey
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.schemas.copying import copy_fields
-from bitebyte.api.schemas.fields import Amount, Id, Reason, UnitName
+from bitebyte.api.schemas.fields import Id, Reason, SignedAmount, UnitName
 from bitebyte.api.schemas.inventory.count_preconditions import AllowShortfall, CountPreconditions
 from bitebyte.api.schemas.quantities import (
     DISPLAY_UNITS,
@@ -37,7 +37,7 @@ class MovementRequest(CountPreconditions):
 
     ingredient_id: Id
     kind: TypedKind
-    amount: Amount
+    amount: SignedAmount
     unit: UnitName
     reason: Reason = ""
     allow_shortfall: AllowShortfall = False

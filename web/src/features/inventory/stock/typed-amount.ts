@@ -1,17 +1,25 @@
 import { t } from "@lingui/core/macro";
 
-const DECIMAL = String.raw`\d+([.,]\d{1,6})?`;
-const GROUPED = String.raw`[1-9]\d{0,2}[.,]\d{3}$`;
+// Single digits only, because `11/2` may be a mistyped 1 1/2.
+const FRACTION = String.raw`(\d+ )?\d/([1-9]|10)|(\d+ ?)?[¼-¾⅐-⅞]`;
+const NUMBER = String.raw` *(\d+|\d*[.,]\d{1,6}|${FRACTION}) *`;
+const GROUPED = String.raw` *[1-9]\d{0,2}[.,]\d{3} *$`;
 
-/** Input props for an amount with a decimal point or comma. `1,500` ml or g is rejected, as it would mean 1.5. */
+/** Input props for a decimal or a fraction. `1,500` ml or g is rejected, as it would mean 1.5. */
 export function amountInput(unit = "") {
   return {
     inputMode: "decimal",
     autoComplete: "off",
-    pattern: ["ml", "g"].includes(unit) ? `(?!${GROUPED})${DECIMAL}` : DECIMAL,
+    pattern: ["ml", "g"].includes(unit) ? `(?!${GROUPED})${NUMBER}` : NUMBER,
     title: t`Enter a number without thousands separators.`,
   } as const;
 }
 
-/** Converts a typed amount to the API's format. */
-export const readAmount = (typed: string) => typed.trim().replace(",", ".");
+/** Converts a typed amount to a decimal, for previews and offline counts. The server refuses what is not a number. */
+export function readAmount(typed: string): string {
+  const text = typed.trim();
+  if (!new RegExp(`^(${FRACTION})$`, "u").test(text)) return text.replace(",", ".").replace(/^\./, "0.");
+  const spelled = text.replace(/\D$/u, (sign) => ` ${sign.normalize("NFKC")}`);
+  const [under = 1, over = 0, whole = 0] = spelled.split(/\D+/).map(Number).toReversed();
+  return String(Number((whole + over / under).toFixed(6)));
+}

@@ -37,7 +37,7 @@ export function listChoices(kinds: readonly Kind[]): (readonly [string, string])
 export function requestOf({ name, choice, abv, packs, sizeMl, unit, allergens }: NewBottle): ShelfItemRequest {
   const group = otherKinds().find(([other]) => other === choice)?.[0];
   const permille = Math.round(Number(abv) * 10) || Number(Number(abv) > 0); // A trace of alcohol is not 0.
-  const amount = packs.trim().replace(",", ".") || null;
+  const amount = packs.trim() || null;
   return {
     name,
     ...(group === undefined ? { kind: choice || null } : { group }),

@@ -9,6 +9,7 @@ import { Hint } from "~/components/staff/section";
 import { describeAlcohol } from "~/lib/label";
 import { joinNames } from "~/lib/lists";
 import { formatQuantity } from "~/lib/quantity";
+import { readAmount } from "../typed-amount";
 import { BottleFields, LEFT_OUT, listChoices, requestOf, type NewBottle } from "./bottle-fields";
 import type { Kind } from "./groups";
 
@@ -84,8 +85,9 @@ export function ListedBottles({ listed, kinds, status, isOutdated, errorAt, onSu
     const permille = requestOf(bottle).abv_permille ?? null;
     const about = [(choice || !bottle.isKnown) && nameChoice(choice), permille !== null && describeAlcohol(permille)];
     const facts = [...(target ? [t`Already on your shelf: ${{ names: target }}`] : about), sizeMl && `${sizeMl} ml`];
-    const isMeasured = unit && !["unknown", "bottle"].includes(unit);
-    const count = packs && (isMeasured ? formatQuantity({ amount: packs.replace(",", "."), unit }) : `× ${packs}`);
+    const amount = readAmount(packs);
+    const isMeasured = unit && Number.isFinite(Number(amount)) && !["unknown", "bottle"].includes(unit);
+    const count = packs && (isMeasured ? formatQuantity({ amount, unit }) : `× ${packs}`);
     return (
       <ListRow
         key={name}
