@@ -57,6 +57,7 @@ _UNLOGGED_FIELDS: Final = (
     "corrected_at",
     "count_number",
     "overdrawn",
+    "was_stocked",
     "pours",
     "log_index",
     "position",

@@ -16,7 +16,9 @@ from bitebyte.domain.legacy.ledger_ties import ledger_ties
 from bitebyte.domain.legacy.order_stock import LegacyOrderStock
 from bitebyte.domain.legacy.stock import (
     LegacyStockRules,
+    unnumbered_count_at_ms,
     with_superseded_flags,
+    with_upgraded_stock,
     without_missing_stock,
 )
 from bitebyte.domain.legacy.unsettled_stock import UnsettledStock
@@ -39,14 +41,16 @@ __all__ = [
     "record_empty_mark",
     "stock_on_sale",
     "stock_rules",
+    "unnumbered_count_at_ms",
     "with_superseded_flags",
+    "with_upgraded_stock",
 ]
 
 
 def stock_rules(changes: Changeset, at_ms: int) -> StockRules:
     if has_level(changes, STOCK_MODEL_LEVEL):
-        return StockRules(changes, at_ms, without_missing_stock)
-    return LegacyStockRules(changes, at_ms)
+        return StockRules(changes, at_ms, without_missing_stock, unnumbered_count_at_ms)
+    return LegacyStockRules(changes, at_ms, count_zero_at_ms=unnumbered_count_at_ms)
 
 
 def order_rules(view: View) -> type[OrderStock]:

@@ -26,6 +26,7 @@ from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_commands import put_edited_ingredient, refuse_stale
 from bitebyte.domain.inventory.label_history import LABEL_HISTORY_LEVEL, FormerBatch, LabelHistory
 from bitebyte.domain.inventory.stock import EXACT, emit_stock_changed
+from bitebyte.domain.inventory.stock_history import has_stock_history
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
@@ -33,6 +34,7 @@ from bitebyte.domain.kernel.limits import QUANTITY_BASE_MAX
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.roster import CLUSTER_KEY, has_level
 from bitebyte.domain.kernel.view import View, find, find_or, require
+from bitebyte.domain.stock_model import unnumbered_count_at_ms
 
 EARLIER_RECIPES_LEVEL: Final = 9
 """The command level from which stock records the recipes that it was made with."""
@@ -82,7 +84,8 @@ def _may_predate_recipe(view: View, made: Ingredient) -> bool:
     if has_stock(made) or not has_level(view, LABEL_HISTORY_LEVEL):
         return has_stock(made)
     had_recipe = bool(find_or(view, LabelHistory(made.id, made.bar_id)).batches)
-    return had_recipe or made.is_out or bool(made.counted_at_ms) or made.open_alert_id is not None
+    had_stock = has_stock_history(view, made) or unnumbered_count_at_ms(made) > 0
+    return had_recipe or had_stock or made.is_out or made.open_alert_id is not None
 
 
 def restocked(

@@ -19,6 +19,9 @@ STOCK_MODEL_LEVEL: Final = 16
 SETTLING_LEVEL: Final = 17
 """The command level from which every command also moves the open orders (`orders/settling.py`)."""
 
+STOCK_HISTORY_LEVEL: Final = 18
+"""The command level from which an ingredient stores whether it has ever been stocked."""
+
 
 class Tracking(enum.StrEnum):
     """How precisely an ingredient's stock is tracked."""
@@ -61,7 +64,8 @@ class Ingredient(Entity, frozen=True, array_like=True, gc=False):
     shortfall: Annotated[int, Since(SHORTFALL_LEVEL)] = 0
     """The quantity that open orders need beyond `on_hand`. Incoming stock covers it first."""
     counted_at_ms: Annotated[int, Since(SHORTFALL_LEVEL)] = 0
-    """Only `legacy` uses this and the next two fields. It is when the level was last counted."""
+    """The time of the last count below `STOCK_MODEL_LEVEL`. Later counts leave it unchanged, so
+    only `legacy` may read this and the next two fields."""
     last_correction: Annotated[str, Since(SHORTFALL_LEVEL)] = ""
     corrected_at_ms: Annotated[int, Since(SHORTFALL_LEVEL)] = 0
     removed_at_ms: Annotated[int, Since(REMOVAL_LEVEL)] = 0
@@ -80,6 +84,9 @@ class Ingredient(Entity, frozen=True, array_like=True, gc=False):
     is_never_named: Annotated[bool, Since(SETTLING_LEVEL)] = False
     """No drink or option has asked for it by name. This is known only for an ingredient that a
     home bar has added since `SETTLING_LEVEL`."""
+    was_stocked: Annotated[bool | None, Since(STOCK_HISTORY_LEVEL)] = None
+    """Whether it has ever held stock or been counted. None if it is older than this field: see
+    `stock_history.py`."""
 
     @property
     def key(self) -> Key:

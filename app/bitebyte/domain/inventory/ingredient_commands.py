@@ -5,7 +5,12 @@ from typing import Annotated, Any, Final
 import msgspec
 
 from bitebyte.domain.bars.membership import BarMember, bar_not_found, is_member
-from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL, Ingredient, Tracking
+from bitebyte.domain.inventory.ingredient import (
+    SHORTFALL_LEVEL,
+    STOCK_HISTORY_LEVEL,
+    Ingredient,
+    Tracking,
+)
 from bitebyte.domain.inventory.ingredient_details import (
     IngredientDetails,
     UnitConversion,
@@ -25,7 +30,7 @@ from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.units import UNITS, QuantityError, find_unit
 from bitebyte.domain.kernel.view import View, find, find_or
-from bitebyte.domain.stock_model import stock_rules
+from bitebyte.domain.stock_model import stock_rules, with_upgraded_stock
 
 
 class CreateIngredient(
@@ -114,6 +119,7 @@ def new_ingredient(
         is_out=False,
         open_alert_id=None,
         created_at_ms=at_ms,
+        was_stocked=False if has_level(changes, STOCK_HISTORY_LEVEL) else None,
     )
     changes.put(ingredient)
     changes.put(NameClaim(ingredient_scope(bar_id), fold(name), ingredient.id))
@@ -322,15 +328,7 @@ def put_edited_ingredient(
     """Stores an edited ingredient with the next version. The alert is re-evaluated only if its
     inputs changed, so that renaming a never-stocked ingredient does not raise an alert."""
     if before.tracking != after.tracking:
-        real = stock_rules(changes, at_ms).opened(before)
-        after = msgspec.structs.replace(
-            after,
-            on_hand=real.on_hand,
-            reserved=real.reserved,
-            shortfall=real.shortfall,
-            counted_at_ms=real.counted_at_ms,
-            open_alert_id=real.open_alert_id,
-        )
+        after = with_upgraded_stock(after, stock_rules(changes, at_ms).opened(before))
     if (before.tracking, before.is_out, before.threshold_base) != (
         after.tracking,
         after.is_out,

@@ -41,8 +41,16 @@ class StockRules:
     """Stores movements, levels and alerts. Methods return the ingredient as stored, and the caller
     emits `stock.changed` once for its whole command."""
 
-    def __init__(self, changes: Changeset, at_ms: int, upgrade: Upgrade | None = None) -> None:
+    def __init__(
+        self,
+        changes: Changeset,
+        at_ms: int,
+        upgrade: Upgrade | None = None,
+        count_zero_at_ms: Callable[[Ingredient], int] = lambda _: 0,
+    ) -> None:
         self.changes, self.at_ms, self._upgrade = changes, at_ms, upgrade
+        self.count_zero_at_ms = count_zero_at_ms
+        """Returns the time of an ingredient's count 0, which an earlier release made, or 0."""
 
     def change(
         self, ingredient: Ingredient, movements: Sequence[StockMovement] = (), needed: int = 0
@@ -137,7 +145,7 @@ class StockRules:
         if removed.open_alert_id is not None:
             removed = resolve_alert(self.changes, removed, self.at_ms)
         if before.book and before.tracking != EXACT:
-            removed = self._drop_figure(command, removed, reason)
+            removed = self.drop_figure(command, removed, reason)
         elif before.book:
             moved = self._entry(command, before, -before.book, reason)
             self.changes.put(replace(moved, count_number=before.count_number))
@@ -149,7 +157,7 @@ class StockRules:
         """Adds the stock and demand of a retired ingredient. `merged` is the edited target."""
         reason, movements = f"Merged from {source.name}", list[StockMovement]()
         if merged.tracking != target.tracking and target.book:  # That figure is out of date.
-            merged = self._drop_figure(command, merged, reason)
+            merged = self.drop_figure(command, merged, reason)
         retired = require(self.changes, Ingredient, source.id)
         merged = replace(merged, merged_count_number=merged.count_number)
         self.changes.put(replace(retired, merged_count_number=merged.count_number))
@@ -169,9 +177,10 @@ class StockRules:
         row_id, kind = self.changes.next_id(), MovementKind.ADJUST
         return movement_of(command, ingredient, row_id, kind, delta_base, **typed, reason=reason)
 
-    def _drop_figure(
-        self, command: Command[Any], ingredient: Ingredient, reason: str
+    def drop_figure(
+        self, command: Command[Any], ingredient: Ingredient, reason: str = ""
     ) -> Ingredient:
+        """Clears an untracked ingredient's outdated figure, as an adjustment and not a variance."""
         held = replace(ingredient, held_count_number=ingredient.count_number + 1)
         return self.count(held, self._entry(command, held, -held.on_hand, reason))
 
@@ -226,6 +235,8 @@ class StockRules:
             shortfall=max(demand - on_hand, 0),
             is_out=before.is_out and not (on_hand and before.tracking == EXACT),
         )
+        if after.was_stocked is False and (book or after.count_number):
+            after = replace(after, was_stocked=True)
         return put_with_alert(self.changes, before, after, self.at_ms)
 
 

@@ -119,4 +119,10 @@ COMMAND_LEVELS: Final = (
         " custom amounts. Shelf additions with Undo. Email changes without mail. Orders record"
         " their alerts, the bottles that ran short and a refusal of substitutes.",
     ),
+    CommandLevel(
+        18,
+        None,
+        "Ingredients record whether they have ever been stocked. A purchase that starts tracking is"
+        " always a receipt, which Undo reverses. Undo keeps a bottle that was counted since.",
+    ),
 )

@@ -218,6 +218,23 @@ def without_missing_stock(changes: Changeset, ingredient: Ingredient, at_ms: int
     return ingredient
 
 
+def with_upgraded_stock(edited: Ingredient, real: Ingredient) -> Ingredient:
+    """Returns the edited ingredient with the stock that `without_missing_stock` left in `real`."""
+    return msgspec.structs.replace(
+        edited,
+        on_hand=real.on_hand,
+        reserved=real.reserved,
+        shortfall=real.shortfall,
+        counted_at_ms=real.counted_at_ms,
+        open_alert_id=real.open_alert_id,
+    )
+
+
+def unnumbered_count_at_ms(ingredient: Ingredient) -> int:
+    """Returns the time of the last count that has no `Count` row, or 0."""
+    return ingredient.counted_at_ms
+
+
 def _keeping_reservations(
     changes: Changeset,
     ingredient: Ingredient,

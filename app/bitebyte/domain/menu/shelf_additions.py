@@ -11,7 +11,12 @@ from bitebyte.domain.bars.menu_version import publish_menu
 from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.counts import Count, id_of_count
 from bitebyte.domain.inventory.incoming_stock import add_incoming_stock
-from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, Ingredient, Tracking
+from bitebyte.domain.inventory.ingredient import (
+    SETTLING_LEVEL,
+    STOCK_HISTORY_LEVEL,
+    Ingredient,
+    Tracking,
+)
 from bitebyte.domain.inventory.ingredient_commands import (
     CreateIngredient,
     create_ingredient,
@@ -28,6 +33,7 @@ from bitebyte.domain.inventory.level_commands import (
     correct_stock_level,
 )
 from bitebyte.domain.inventory.stock import EXACT, emit_stock_changed, open_alert_keys
+from bitebyte.domain.inventory.stock_history import has_stock_history
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import IN_THE_LEDGER, ReadSet, handles
@@ -35,9 +41,11 @@ from bitebyte.domain.kernel.idempotency import apply_once, record_keys
 from bitebyte.domain.kernel.limits import QUANTITY_BASE_MAX
 from bitebyte.domain.kernel.names import NameClaim, fold, name_holder_id
 from bitebyte.domain.kernel.results import Applied, Refused
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.units import MILLIONTHS, UNITS, format_amount
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.menu.choice_commands import put_contents_of
+from bitebyte.domain.stock_model import stock_rules
 
 SHELF_LINES_MAX: Final = 320
 """The longest list of bottles, and what can be made from its fruit and sugar."""
@@ -187,6 +195,12 @@ def _add_line(changes: Changeset, command: AddToShelf, line: ShelfLine) -> Added
         return Refused("ingredient_not_found", "This ingredient does not exist.")
     if not 0 <= (quantity or 0) <= QUANTITY_BASE_MAX:
         return Refused("invalid_movement", f"The amount of {target.name} is too large.")
+    if (
+        line.display.is_byproduct
+        and target.tracking == EXACT
+        and has_stock_history(changes, target)
+    ):
+        return AddedLine(before, target, None, line.display)  # Sugar does not refill a syrup.
     lacked_abv = stored_label(changes, target).abv_permille is None
     if refusal := _complete_label(changes, line, target):
         return refusal
@@ -268,6 +282,8 @@ def _count(
     changes: Changeset, command: AddToShelf, line: ShelfLine, target: Ingredient
 ) -> Refused | None:
     """Sets the level, which also starts tracking."""
+    if not command.is_count and target.book and has_level(changes, STOCK_HISTORY_LEVEL):
+        stock_rules(changes, command.at_ms).drop_figure(command, target)
     count = CorrectStockLevel(
         id=command.id,
         at_ms=command.at_ms,

@@ -194,7 +194,7 @@ class OrderStock:
         return counts_after(self.changes, pour.origin_id, pour.count_number or 0)
 
     def _count_number_at(self, ingredient: Ingredient, at_ms: int) -> int:
-        if at_ms <= ingredient.counted_at_ms:
+        if at_ms <= self.rules.count_zero_at_ms(ingredient):
             return BEFORE_OPENING
         number = ingredient.count_number
         while (last := find_count(self.changes, ingredient.id, number)) and last.at_ms >= at_ms:

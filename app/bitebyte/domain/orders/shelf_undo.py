@@ -7,7 +7,8 @@ from msgspec.structs import replace
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.membership import BarMember, refuse_unless_owner
 from bitebyte.domain.bars.menu_version import publish_menu
-from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, Ingredient
+from bitebyte.domain.inventory.counts import counts_after, reads_counts_after
+from bitebyte.domain.inventory.ingredient import SETTLING_LEVEL, STOCK_HISTORY_LEVEL, Ingredient
 from bitebyte.domain.inventory.ingredient_commands import put_edited_ingredient
 from bitebyte.domain.inventory.kind_commands import BottleChange, put_kinds
 from bitebyte.domain.inventory.kinds import BarKinds
@@ -30,6 +31,7 @@ from bitebyte.domain.kernel.idempotency import (
 )
 from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Accepted, Applied, Refused
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find_or, require
 from bitebyte.domain.menu.shelf_additions import (
     AddedLine,
@@ -43,6 +45,7 @@ from bitebyte.domain.orders.merging.commands import (
     reads_merge_or_removal,
     remove_ingredient,
 )
+from bitebyte.domain.stock_model import stock_rules
 
 
 class UndoShelfAddition(
@@ -93,25 +96,56 @@ def _undo_key(command: UndoShelfAddition) -> str:
 def _undo_line(changes: Changeset, command: UndoShelfAddition, line: AddedLine) -> Refused | None:
     before, after = line.before, line.after
     now = require(changes, Ingredient, after.id)
-    is_superseded = now.tracking != after.tracking or now.book > after.book
-    is_superseded |= now.count_number != after.count_number
+    is_current = has_level(changes, STOCK_HISTORY_LEVEL)
+    is_counted = now.count_number != after.count_number
+    if is_current and is_counted:  # Those counts may have been undone.
+        is_counted = any(counts_after(changes, after.id, after.count_number))
+    is_superseded = is_counted or now.tracking != after.tracking or now.book > after.book
     if line.abv_permille is not None and not is_superseded:
         _clear_abv(changes, line)
-    if before is None and after.id in command.ingredient_ids and now.book == after.book:
-        removal = replace(_removal(command, line), id=changes.next_id())
-        # If an order needs it, the ingredient stays and only its stock goes.
-        if take_over(changes, remove_ingredient(changes, removal)) is None:
-            return None
+    is_untouched = now.book == after.book and not (is_current and is_counted)
+    is_unused = before is None and after.id in command.ingredient_ids and is_untouched
+    # If an order needs it, the ingredient stays and only its stock goes.
+    if is_unused and _remove(changes, command, line, reverses=is_current):
+        return None
     if before is not None and {before.tracking, after.tracking} != {EXACT} and not is_superseded:
         if before != after:
             restored = replace(now, tracking=before.tracking, is_out=before.is_out)
-            put_edited_ingredient(changes, now, restored, command.at_ms)
-    elif line.movement_id is not None:
-        reversal = replace(_reversal(command, line), id=changes.next_id())
-        return take_over(changes, reverse_stock_entry(changes, reversal))
-    elif before is None and not is_superseded:
+            now = put_edited_ingredient(changes, now, restored, command.at_ms)
+        if not is_current:
+            return None
+        if line.movement_id and not is_untouched:  # The pours came out of the untracked stock.
+            stock_rules(changes, command.at_ms).drop_figure(command, now)
+    elif before is None and line.movement_id is None and not is_superseded:
         put_edited_ingredient(changes, now, replace(now, is_out=True), command.at_ms)
-    return None
+    refusal = _reverse(changes, command, line)
+    if before is not None and before.was_stocked is False and line.movement_id and is_untouched:
+        changes.put(replace(require(changes, Ingredient, after.id), was_stocked=False))
+    return refusal
+
+
+def _remove(
+    changes: Changeset, command: UndoShelfAddition, line: AddedLine, *, reverses: bool
+) -> bool:
+    """Removes a new ingredient and returns True, or changes nothing if it is in use."""
+    removal = replace(_removal(command, line), id=changes.next_id())
+    removed = remove_ingredient(changes, removal)
+    if reverses and not isinstance(removed.result, Refused):
+        # Otherwise reports would show a purchase and a write-off. Without its threshold, the
+        # emptied ingredient raises no alert.
+        row = require(changes, Ingredient, line.after.id)
+        changes.put(replace(row, threshold_base=None, threshold_amount=None, threshold_unit=None))
+        _reverse(changes, command, line)
+        removed = remove_ingredient(changes, removal)
+    return take_over(changes, removed) is None
+
+
+def _reverse(changes: Changeset, command: UndoShelfAddition, line: AddedLine) -> Refused | None:
+    """Reverses the line's ledger entry, if it has one that still stands."""
+    if line.movement_id is None:
+        return None
+    reversal = replace(_reversal(command, line), id=changes.next_id())
+    return take_over(changes, reverse_stock_entry(changes, reversal))
 
 
 def _restore_placeholder(changes: Changeset, bar_id: str, placeholder_id: str) -> None:
@@ -157,6 +191,7 @@ def _reads_undo_shelf_addition(view: View, command: UndoShelfAddition) -> ReadSe
         yield [Bar.at(command.bar_id), BarKinds.at(command.bar_id), *placeholders]
     lines = addition.lines
     yield from merge_reads(
+        reads_counts_after(view, ((line.after.id, line.after.count_number) for line in lines)),
         *(reads_reverse_stock_entry(view, _reversal(command, line)) for line in lines),
         *(reads_merge_or_removal(view, _removal(command, line)) for line in lines),
     )

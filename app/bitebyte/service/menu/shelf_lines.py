@@ -17,8 +17,9 @@ from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails, parse_conversion
 from bitebyte.domain.inventory.level_commands import TrackingDefaults
+from bitebyte.domain.inventory.stock import in_unit
 from bitebyte.domain.kernel.languages import Language
-from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
+from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX, QUANTITY_BASE_MAX
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import MILLIONTHS, UNITS, format_amount
 from bitebyte.domain.menu.shelf_additions import LineDisplay, NewItem, ShelfLine
@@ -90,9 +91,13 @@ class ShelfPlanner:
         self._lines = dict[str, ShelfLine]()
 
     def plan(self, items: Sequence[ShelfItem]) -> tuple[ShelfLine, ...]:
-        """Raises Denied `validation_failed`."""
+        """Raises Denied `validation_failed` or `invalid_movement`."""
         for number, item in enumerate(items):
-            self._add(item, self._target(item, f"/items/{number}"))
+            target = self._target(item, f"/items/{number}")
+            self._add(item, target)
+            row = target.ingredient
+            if (self._lines[row.id].quantity_base or 0) > QUANTITY_BASE_MAX:
+                raise _too_large(f"/items/{number}/amount", row)
         for line in list(self._lines.values()):
             if line.quantity_base != 0:
                 self._add_byproducts(line)
@@ -251,9 +256,10 @@ class ShelfPlanner:
         )
 
     def _awaits_purchase(self, kept: IngredientView) -> bool:
-        """Returns whether this is a plain kind as an import leaves it: empty and never counted."""
+        """Returns whether this is a plain kind as an import leaves it: empty and never stocked.
+        The command checks that again, also for an ingredient that has no `was_stocked`."""
         row = kept.ingredient
-        is_empty = is_counted(row) and not (row.on_hand or row.counted_at_ms)
+        is_empty = is_counted(row) and not (row.on_hand or row.was_stocked)
         is_plain = plain_kind(row.name, is_bottled=False) is not None
         return is_empty and is_plain and self._may_stop_tracking(kept)
 
@@ -424,6 +430,11 @@ def _unsaved_ingredient(ingredient_id: str, bar_id: str, name: str, unit: str) -
         open_alert_id=None,
         created_at_ms=0,
     )
+
+
+def _too_large(pointer: str, row: Ingredient) -> Denied:
+    error = FieldError(pointer, f"must add up to at most {in_unit(row, QUANTITY_BASE_MAX)}")
+    return Denied("invalid_movement", f"The amount of {row.name} is too large.", errors=(error,))
 
 
 def _invalid(pointer: str, allowed: str) -> Denied:

@@ -671,3 +671,75 @@ async def test_eggs_and_lemons_stock_the_pieces_of_a_table(
     await home.pour(await home.drink("2", "lemons"))
     assert await home.stock() == {egg: "5", lemon: "1.5"}
     assert (await home.by_name("ingredients"))[egg]["allergens"] == ["eggs"]
+
+
+async def stock_use(home: Home) -> dict[str, int]:
+    """Returns the report's figures for the only ingredient, in ml and without zeros."""
+    (row,) = (await home.owner.get(f"{home.path}/reports/stock-use", params=LATEST))["items"]
+    quantities = {name: value for name, value in row.items() if isinstance(value, dict)}
+    return {name: value["base"] // 1000 for name, value in quantities.items() if value["base"]}
+
+
+@pytest.mark.parametrize("poured", [{}, {"expected_use": 50, "adjusted": 50}])
+async def test_undo_takes_back_the_purchase_that_started_tracking(
+    home: Home, poured: dict[str, int]
+) -> None:
+    drink_id = await home.drink("50 ml", "gin")
+    before = await home.stock()
+    await home.paste("3 x gin", key="mistake")
+    if poured:
+        await home.pour(drink_id)
+    await home.undo("mistake")
+    assert await home.stock() == before
+    await home.paste("gin")
+    assert await stock_use(home) == {"received": 700, "closing": 700} | poured
+
+
+async def test_a_purchase_that_restarts_tracking_is_no_variance(home: Home) -> None:
+    (gin,) = await home.paste("3 x gin")
+    await home.owner.send("PATCH", f"/ingredients/{gin['ingredient_id']}", {"tracking": "ample"})
+    await home.paste("gin")
+    assert await stock_use(home) == {"received": 2800, "adjusted": -2100, "closing": 700}
+
+
+async def test_undo_keeps_a_later_count_unless_that_was_undone(home: Home) -> None:
+    for name in ("Campari", "Aperol"):
+        await home.paste(name, key=name)
+        await home.paste(name, key=f"count-{name}", mode="counted")
+    for key in ("Campari", "count-Aperol", "Aperol"):
+        await home.undo(key)
+    assert await home.stock() == {"Campari": "700"}
+    assert await stock_use(home) == {"opening": 700, "closing": 700}
+    assert (await home.owner.get(f"{home.path}/alerts"))["items"] == []
+
+
+@pytest.mark.parametrize(("way", "syrup"), [("count", "0"), ("pour", "0"), ("undo", "ok")])
+async def test_sugar_stocks_a_tracked_syrup_only_if_it_never_had_stock(
+    home: Home, way: str, syrup: str
+) -> None:
+    drink = await import_drink(home, "20 ml Sugar syrup")
+    item = {"ingredient_id": drink["recipe"][0]["ingredient_id"], "amount": "20", "unit": "ml"}
+    if way == "count":
+        await home.add(item | {"amount": "0"}, mode="counted")
+    else:
+        await home.add(item, key="syrup")
+        await (home.pour(drink["id"]) if way == "pour" else home.undo("syrup"))
+    await home.paste("sugar")
+    assert (await home.stock())["Sugar syrup"] == syrup
+
+
+async def test_an_amount_can_be_a_fraction_and_an_excess_names_its_item(home: Home) -> None:
+    await home.add({"kind": "Gin", "amount": "1/2"})
+    huge = {"name": "Cola", "amount": "999999999999", "size_ml": 100_000}
+    (error,) = (await home.add({"kind": "Gin"}, huge, status=422))["errors"]
+    assert error["pointer"] == "/items/1/amount"
+    assert await home.stock() == {"Gin": "350"}
+
+
+async def test_undo_after_a_merge_changes_nothing(home: Home) -> None:
+    await home.drink("50 ml", "gin")
+    (gin,), (roku,) = await home.paste("gin", key="k"), await home.paste("Roku")
+    into = {"into_id": roku["ingredient_id"]}
+    await home.owner.post(f"/ingredients/{gin['ingredient_id']}/merge", into, status=200)
+    await home.undo("k", status=404)
+    assert await home.stock() == {"Roku": "1400"}

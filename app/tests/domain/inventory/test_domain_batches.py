@@ -331,6 +331,19 @@ def test_stock_is_undeclared_before_its_first_recipe_and_after_its_removal(bar: 
     assert bar.contents(syrup).allergens is None
 
 
+@pytest.mark.parametrize(("amount", "allergens"), [("", ()), ("200", None)])
+def test_stock_that_ran_out_before_the_first_recipe_stays_undeclared(
+    amount: str, allergens: tuple[()] | None
+) -> None:
+    bar = BatchScene()
+    bar.at_level(LEVEL_NEWEST)
+    syrup = bar.ingredient("Syrup")
+    for kind in ("count", "waste") if amount else ():  # Reversing the waste would bring it back.
+        bar.accepted(bar.movement(syrup, kind, amount))
+    bar.accepted(bar.save_recipe_command(syrup, 100, {bar.bought("Sugar", 0): 50}))
+    assert bar.contents(syrup).allergens == allergens
+
+
 class NutSyrup(BatchScene):
     """A bar whose only batch of a 20% ABV nut syrup is reserved for an order of two drinks."""
 
