@@ -37,8 +37,17 @@ class _Page(msgspec.Struct, frozen=True):
     next_cursor: str | None
 
 
+class _Variance(msgspec.Struct, frozen=True):
+    base: int
+
+
+class _Line(msgspec.Struct, frozen=True):
+    variance: _Variance
+
+
 class _Stocktake(msgspec.Struct, frozen=True):
     id: str
+    lines: tuple[_Line, ...] = ()
 
 
 def stocktake(
@@ -107,8 +116,7 @@ def stocktake(
         return
     if content is None and not typer.confirm("Update stock levels?", err=True):
         fail("stock was not changed")
-    _commit(merchant, counts)
-    off = sum(not count.is_as_expected for count in counts)
+    off = sum(line.variance.base != 0 for line in _commit(merchant, counts).lines)
     typer.echo(f"{len(counts):,} counted at {merchant.bar.name}; {off:,} with a variance.")
 
 
@@ -189,7 +197,7 @@ def record_pieces(merchant: Merchant, pieces: dict[str, int]) -> None:
     typer.echo(f"Recorded the stock of {len(counts):,} of {len(pieces):,} items.")
 
 
-def _commit(merchant: Merchant, counts: Sequence[Count]) -> None:
+def _commit(merchant: Merchant, counts: Sequence[Count]) -> _Stocktake:
     """Applies all counts atomically and at most once."""
     started = accepted(merchant.ask("POST", "/bars/{bar}/stocktakes"), "start a stocktake")
     stocktake = msgspec.convert(started.body, type=_Stocktake)
@@ -218,6 +226,7 @@ def _commit(merchant: Merchant, counts: Sequence[Count]) -> None:
     accepted(counted, "update stock levels")
     if short:
         typer.echo(f"Too little is left for all of these open orders: {short}.", err=True)
+    return msgspec.convert(counted.body, type=_Stocktake)
 
 
 def _orders(answer: Answer) -> str:

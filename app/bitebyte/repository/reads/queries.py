@@ -47,6 +47,7 @@ from bitebyte.repository.reads.inbox import (
 from bitebyte.repository.reads.ingredient_uses import IngredientUses
 from bitebyte.repository.reads.log_order import compared_with, order_by
 from bitebyte.repository.reads.notification_queries import NotificationQueries
+from bitebyte.repository.reads.opening_counts import OpeningCountQueries
 from bitebyte.repository.reads.order_filter import ALL_ORDERS, OrderFilter, order_condition
 from bitebyte.repository.reads.reports import CLOCKS_APART_MS_MAX, ReportQueries
 from bitebyte.repository.reads.reversal_queries import NET_MOVEMENTS, ReversalQueries
@@ -300,6 +301,7 @@ class Queries:
         self.future_rows = FutureRows(pool)
         self.reports = ReportQueries(pool)
         self.ingredient_uses = IngredientUses(pool)
+        self.opening_counts = OpeningCountQueries(pool)
         self.reversals = ReversalQueries(pool)
 
     async def bars(self, limit: int, cursor: str | None = None) -> Page[Bar]:

@@ -22,6 +22,7 @@ from bitebyte.domain.orders.status import HOLDING, MADE, SOLD, OrderStatus, stat
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.errors import ReportTooLarge
 from bitebyte.repository.reads.open_tab_sales import OPEN_TAB_SALES, OpenTabRow
+from bitebyte.repository.reads.opening_counts import OPENING_COUNTS
 from bitebyte.repository.reads.reversal_queries import NET_MOVEMENTS
 from bitebyte.repository.reads.sales_ledger import BY_DAY_AND_PRODUCT, BY_REPORT_AND_DAY, LedgerRow
 from bitebyte.repository.reads.takings import TAKINGS, TakingsRow
@@ -153,7 +154,7 @@ GROUP BY 1, 2
 """
 # The ledger records a pour when the drink is made, before anyone knows whether it will be sold.
 _BY_OUTCOME: Final = f"""
-SELECT ingredient_id, at_ms, delta_base, rounding,
+SELECT ingredient_id, at_ms, delta_base, rounding, movement_id,
        CASE WHEN unsold.id IS NULL THEN kind ELSE 'waste' END AS kind,
        CASE WHEN unsold.id IS NULL THEN reason ELSE '{UNCOLLECTED_REASON}' END AS reason
 FROM ({NET_MOVEMENTS}) AS booked
@@ -161,6 +162,15 @@ LEFT JOIN (
     SELECT id FROM orders
     WHERE bar_id = $1 AND status = ANY ('{{{",".join(statuses_in(MADE - SOLD))}}}')
 ) AS unsold ON unsold.id = order_id AND kind = 'consume'
+"""
+# The opening stock is what the period's movements leave unexplained, so its counts move nothing.
+_AFTER_OPENING: Final = f"""
+SELECT ingredient_id, at_ms, kind, CASE WHEN is_opening THEN 0 ELSE delta_base END AS delta_base,
+       CASE WHEN is_opening THEN 0 ELSE rounding END AS rounding
+FROM (
+    SELECT *, kind = 'count' AND at_ms < $3 AND movement_id IN ({OPENING_COUNTS}) AS is_opening
+    FROM ({_BY_OUTCOME}) AS by_outcome WHERE at_ms >= $2 OFFSET 0  -- Evaluates `is_opening` once.
+) AS marked
 """
 _STOCK_USE: Final = f"""
 SELECT ingredients.id::text AS ingredient_id, name, unit, base_unit,
@@ -184,7 +194,7 @@ LEFT JOIN (
            count(*) FILTER (WHERE at_ms < $3 AND kind = 'count') AS counts,
            array_agg(ARRAY[at_ms, rounding - delta_base])
                FILTER (WHERE at_ms < $3 AND kind = 'count') AS missing
-    FROM ({_BY_OUTCOME}) AS net_movements WHERE at_ms >= $2 GROUP BY ingredient_id
+    FROM ({_AFTER_OPENING}) AS net_movements GROUP BY ingredient_id
 ) AS moved ON moved.ingredient_id = ingredients.id
 WHERE bar_id = $1 AND created_at_ms < $3
 AND ((tracking = 'exact' AND removed_at_ms = 0) OR moved.ingredient_id IS NOT NULL)

@@ -16,7 +16,8 @@ from bitebyte.repository.tables import DELIVERIES, STOCK_REVERSALS
 
 NET_MOVEMENTS: Final = """
 SELECT booked.ingredient_id, booked.order_id, kind, reason, booked.at_ms, net.delta_base,
-       CASE WHEN abs(net.delta_base) < net.precision_base THEN net.delta_base ELSE 0 END AS rounding
+       CASE WHEN abs(net.delta_base) < net.precision_base THEN net.delta_base ELSE 0 END
+           AS rounding, booked.id AS movement_id
 FROM stock_movements AS booked
 LEFT JOIN counts ON counts.bar_id = $1 AND counts.movement_id = booked.id
 LEFT JOIN (
@@ -31,7 +32,8 @@ WHERE booked.bar_id = $1 AND booked.count_id = '' AND booked.id NOT IN (
     SELECT unnest(ARRAY[movement_id, reversing_id]) FROM stock_reversals WHERE bar_id = $1
 )
 UNION ALL
-SELECT past.ingredient_id, past.order_id, past.kind, past.reason, counted.at_ms, past.delta_base, 0
+SELECT past.ingredient_id, past.order_id, past.kind, past.reason, counted.at_ms, past.delta_base, 0,
+       past.id
 FROM stock_movements AS past JOIN stock_movements AS counted
 ON counted.id = nullif(past.count_id, '')::uuid
 WHERE past.bar_id = $1 AND past.count_id <> '' AND past.kind <> 'adjust'

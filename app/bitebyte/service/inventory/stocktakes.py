@@ -81,7 +81,8 @@ class Stocktakes:
         kept = await kept_ingredients(self._backend, ids)
         since_ms = min((one.started_at_ms for one in page.items), default=self._backend.now_ms())
         costs = await costs_since(self._backend, bar.value.id, since_ms)
-        items = tuple(CountedStock(stocktake, kept, costs) for stocktake in page.items)
+        shown = await self._without_opening_stock(bar.value.id, *page.items)
+        items = tuple(CountedStock(stocktake, kept, costs) for stocktake in shown)
         return At(Page(items, page.next_cursor), index)
 
     async def one(self, caller: Caller, stocktake_id: str, intent: ReadIntent) -> At[CountedStock]:
@@ -149,7 +150,22 @@ class Stocktakes:
     async def _with_names(self, stocktake: Stocktake) -> CountedStock:
         ids = {line.ingredient_id for line in stocktake.lines}
         costs = await costs_since(self._backend, stocktake.bar_id, stocktake.started_at_ms)
-        return CountedStock(stocktake, await kept_ingredients(self._backend, ids), costs)
+        (shown,) = await self._without_opening_stock(stocktake.bar_id, stocktake)
+        return CountedStock(shown, await kept_ingredients(self._backend, ids), costs)
+
+    async def _without_opening_stock(self, bar_id: str, *stocktakes: Stocktake) -> list[Stocktake]:
+        """Takes opening stock out of the lines' variances. The stocktakes must be flushed."""
+        ids = [stocktake.id for stocktake in stocktakes]
+        variances = await self._backend.queries.opening_counts.variances(bar_id, ids)
+
+        def shown(stocktake: Stocktake, line: StocktakeLine) -> StocktakeLine:
+            variance = variances.get((stocktake.id, line.ingredient_id), line.variance_base)
+            return msgspec.structs.replace(line, variance_base=variance)
+
+        return [
+            msgspec.structs.replace(taken, lines=tuple(shown(taken, line) for line in taken.lines))
+            for taken in stocktakes
+        ]
 
 
 def _converted(

@@ -175,6 +175,7 @@ class StockUseAnswer(TypedDict):
     `expected_use` is theoretical usage from the recipes of sales and batches, and `received`
     includes the yield of batches. `variance` is the difference found by stocktakes: negative for
     shrinkage, null without a count. `variance_cost_minor` values the shrinkage at its cost then.
+    A count of an ingredient that has had no stock is part of `opening`, and has no variance.
     """
 
     ingredient_id: str
