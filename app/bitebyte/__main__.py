@@ -10,11 +10,12 @@ def main() -> None:
     gc.disable()
     from bitebyte.cli import build_app
     from bitebyte.cli.ca_bundle import trusting_ca_bundle
+    from bitebyte.cli.stop_signals import stopping_on_hangup
 
     app = build_app(sys.argv[1:])
     gc.freeze()
     gc.enable()
-    with trusting_ca_bundle():
+    with stopping_on_hangup(), trusting_ca_bundle():
         app()
 
 

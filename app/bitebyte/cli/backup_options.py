@@ -1,6 +1,5 @@
 """Options and helpers that the backup commands share: the store, the database and errors."""
 
-import asyncio
 import contextlib
 import os
 import tempfile
@@ -16,6 +15,7 @@ from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.home_options import data_folder
 from bitebyte.cli.outcome import print_json
 from bitebyte.cli.passwords import read_password
+from bitebyte.cli.stop_signals import run_cancelling_on_sigterm
 from bitebyte.home.backups import read_backups
 from bitebyte.home.folder import FolderError, database_dir
 
@@ -198,11 +198,8 @@ def run_backup_command(work: Callable[[], Awaitable[None]], *, as_json: bool) ->
     processors = [structlog.processors.add_log_level, renderer]
     structlog.configure(processors=processors, wrapper_class=quiet)
 
-    async def run() -> None:
-        await work()
-
     try:
-        asyncio.run(run())
+        run_cancelling_on_sigterm(work())
     except (BackupError, RepositoryError, NodeError, FolderError, OSError) as error:
         if as_json:
             told = {"outcome": "refused", "code": type(error).__name__, "detail": str(error)}

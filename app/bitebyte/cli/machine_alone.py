@@ -1,6 +1,5 @@
 """`bitebyte machine alone`: recovers a home install from permanent quorum loss."""
 
-import asyncio
 import shlex
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Final
@@ -13,6 +12,7 @@ from bitebyte.cli.errors import fail
 from bitebyte.cli.home_options import Data, data_folder
 from bitebyte.cli.machine import machine
 from bitebyte.cli.running_bar import own_command
+from bitebyte.cli.stop_signals import run_cancelling_on_sigterm
 from bitebyte.home.backups import read_backups
 from bitebyte.home.folder import (
     FolderError,
@@ -86,7 +86,9 @@ def alone(
                 fail(f"no bar found in {folder}; choose another folder with --data")
             known = read_backups(folder)
             backups = GivenStore(store or (known.store if known else None), password_file, folder)
-            typer.echo(asyncio.run(_go_on(folder, identity, confirm, backups, options)))
+            typer.echo(
+                run_cancelling_on_sigterm(_go_on(folder, identity, confirm, backups, options))
+            )
     except (FolderError, RepositoryError, OSError) as error:
         fail(str(error))
 

@@ -1,6 +1,5 @@
 """`bitebyte recover`: forms a new cluster from one stopped member after permanent quorum loss."""
 
-import asyncio
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Annotated, Any
@@ -12,6 +11,7 @@ from bitebyte.cli.admin_client import AsJson
 from bitebyte.cli.backup_options import PasswordFile, Store
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.outcome import print_json
+from bitebyte.cli.stop_signals import run_cancelling_on_sigterm
 
 DataDir = Annotated[
     Path | None,
@@ -83,7 +83,7 @@ def recover(
             await server.stop()
 
     try:
-        asyncio.run(with_server())
+        run_cancelling_on_sigterm(with_server())
     except (RepositoryError, OSError, UnicodeDecodeError) as error:
         if as_json:
             print_json({"outcome": "refused", "code": type(error).__name__, "detail": str(error)})

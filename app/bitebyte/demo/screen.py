@@ -1,5 +1,6 @@
 """Terminal output: scrolling messages, with live status lines below them."""
 
+import contextlib
 from collections.abc import Callable, Sequence
 from typing import TextIO
 
@@ -14,7 +15,7 @@ class Screen:
 
     On a terminal the status lines are redrawn in place. Otherwise a status line is printed only
     when its gist changes, so that a log stays readable and a background job does not erase the
-    shell's prompt.
+    shell's prompt. Output to a closed terminal or pipe is dropped, so it cannot abort a shutdown.
     """
 
     def __init__(
@@ -39,9 +40,9 @@ class Screen:
     def say(self, text: str) -> None:
         """Prints a message above the status lines."""
         self._erase_status()
-        self._out.write(text + "\n")
+        self._write(text + "\n")
         self._draw_status()
-        self._out.flush()
+        self._flush()
 
     def show(self, lines: Sequence[StatusLine]) -> None:
         """Replaces the status lines."""
@@ -53,21 +54,29 @@ class Screen:
             known = {line.gist for line in self._shown}
             for line in lines:
                 if line.gist not in known:
-                    self._out.write(line.text + "\n")
+                    self._write(line.text + "\n")
             self._shown = tuple(lines)
-        self._out.flush()
+        self._flush()
+
+    def _write(self, text: str) -> None:
+        with contextlib.suppress(OSError):
+            self._out.write(text)
+
+    def _flush(self) -> None:
+        with contextlib.suppress(OSError):
+            self._out.flush()
 
     def _erase_status(self) -> None:
         count, self._drawn_count = self._drawn_count, 0
         if count and self._can_redraw:
-            self._out.write(UP.format(count) + f"{ERASE_LINE}\n" * count + UP.format(count))
+            self._write(UP.format(count) + f"{ERASE_LINE}\n" * count + UP.format(count))
 
     def _draw_status(self) -> None:
         if self._can_redraw:
             self._drawn_count = len(self._shown)
             # A line that wrapped would take two rows, and the next redraw would miss one.
             width = max(20, self._columns() - 1)
-            self._out.writelines(f"{_fit(line.text, width)}\n" for line in self._shown)
+            self._write("".join(f"{_fit(line.text, width)}\n" for line in self._shown))
 
 
 def _fit(text: str, width: int) -> str:

@@ -58,11 +58,31 @@ class NodeSupervisor:
             self._process.kill()
 
     async def run(self) -> None:
-        """Keeps the node running, and returns once the demo has stopped and the node has exited.
+        """Keeps the node running, and returns once the demo has stopped and the node and its
+        database have exited.
 
         Raises NodeRefused if the node cannot start, or DatabaseVanished from the `command`
         callback.
         """
+        try:
+            await self._keep_running()
+        finally:
+            await self._stop_database()
+
+    async def _stop_database(self) -> None:
+        """Without a parent-death signal, a killed node leaves its database running."""
+        if not self.plan.database_marker_path.exists():
+            return
+        # Imported lazily, because the command line starts without the database driver.
+        from bitebyte.repository.errors import RepositoryError
+        from bitebyte.repository.postgres.embedded import stop_orphaned_server
+
+        try:
+            await stop_orphaned_server(self.plan.data_dir, STOP_DEADLINE_S)
+        except (RepositoryError, OSError) as error:
+            self._say(f"The database of {self.plan.name} was not stopped: {error}.")
+
+    async def _keep_running(self) -> None:
         failures = 0
         loop = asyncio.get_running_loop()
         while not self._stopping.is_set():

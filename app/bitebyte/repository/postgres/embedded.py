@@ -226,6 +226,16 @@ async def server_of(data_dir: Path) -> AsyncGenerator[str]:
         await server.stop()
 
 
+async def stop_orphaned_server(data_dir: Path, timeout_s: float) -> None:
+    """Stops the server that a killed node has left on `data_dir`, if any. Raises
+    EmbeddedPostgresError, also if a node is using the directory."""
+    data_dir, lock_fd = _lock_data_dir(data_dir)
+    try:
+        await _stop_former_server(data_dir / "postgres", timeout_s)
+    finally:
+        os.close(lock_fd)
+
+
 def find_damage(data_dir: Path) -> str | None:
     """Describes the corruption that kept the server from starting. Returns None if the cause is
     something else or cannot be determined. Blocks."""
