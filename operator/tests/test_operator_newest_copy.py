@@ -12,6 +12,7 @@ from decide_builders import (
     decided,
     in_progress,
     message,
+    name,
     observation,
     pod,
     previous_status,
@@ -21,6 +22,8 @@ from decide_builders import (
     voter,
     voters,
 )
+from hypothesis import given
+from hypothesis import strategies as st
 from msgspec.structs import replace
 
 from bitebyte.backup import copies as original
@@ -50,10 +53,11 @@ EMPTY = [pod(n, id=f"90{n}", state="outsider", ready=False, answers=True) for n 
 REAPPLIED = previous_status(initialized=False, bootstrap=None, operation=in_progress("Create"))
 
 
-def survivor(**facts: object) -> Pod:
-    found = pod(0, ready=False, answers=True)
+def survivor(ordinal: int = 0, **facts: object) -> Pod:
+    found = pod(ordinal, ready=False, answers=True)
     assert found.identity is not None
-    return replace(found, identity=replace(found.identity, last_term=2, last_index=2691, **facts))
+    facts = {"last_term": 2, "last_index": 2691} | facts
+    return replace(found, identity=replace(found.identity, **facts))
 
 
 def archive(index: int) -> tuple[Copy]:
@@ -89,6 +93,46 @@ def test_confirmed_offer_promises_the_newest_copy(
     assert isinstance(step, LatchRecovery)
     assert step.recovery.archive_index == promised
     assert not isinstance(outage(archive(3000), offer.token).step, LatchRecovery)
+
+
+LOG_ENDS = st.tuples(st.integers(1, 2), st.integers(1, 6))
+STORE_VIEWS = st.sampled_from(
+    [None, (), (Copy(kind="archive", place="s3://x", problem="403"),), *map(archive, (2, 5, 9))]
+)
+
+
+@given(st.dictionaries(LOG_ENDS, STORE_VIEWS, min_size=2, max_size=2))
+def test_recovery_uses_the_store_as_the_member_with_the_newest_log_sees_it(
+    views: dict[tuple[int, int], tuple[Copy, ...] | None],
+) -> None:
+    """Of five members, two survive, two have lost their disks and one does not respond."""
+    pods = [
+        survivor(ordinal, last_term=term, last_index=index, archives=view, applied_at=UNTIL)
+        for ordinal, ((term, index), view) in enumerate(views.items())
+    ]
+    pods += [pod(n, id=f"90{n}", state="outsider", ready=False, answers=True) for n in (2, 3)]
+    seen = observation([*pods, pod(4, ready=False)], NO_LEADER)
+
+    def confirm(token: str) -> Decision:
+        cluster = replace(barcluster(5, backup=STORE), orders=AdminRequests(recover=token))
+        return decided(cluster, seen, previous_status(voters=5))
+
+    log_end, offer = max(views), confirm("").status.recovery_offer
+    if (view := views[log_end]) is None:
+        assert offer is None
+        return
+    assert offer is not None
+    assert [(copy.kind, copy.place, copy.last_change) for copy in offer.copies] == [
+        ("volume", name(0), UNTIL),
+        ("volume", name(1), UNTIL),
+        ("volume", name(4), ""),
+        *(("archive", copy.place, "") for copy in view),
+    ]
+    step = confirm(offer.token).step
+    assert isinstance(step, LatchRecovery)
+    assert step.recovery.survivor == name(list(views).index(log_end))
+    ahead = [copy.last_index for copy in view if (copy.last_term, copy.last_index) > log_end]
+    assert step.recovery.archive_index == max(ahead, default=0)
 
 
 def test_nothing_is_offered_until_the_store_has_been_read() -> None:

@@ -21,7 +21,7 @@ def outages(draw: st.DrawFn) -> dict[Copy, int]:
             kind="volume", place=str(name), lineage="a", last_term=terms[held - 1], last_index=last
         )
         copies[volume] = held
-    for held in draw(st.lists(ends, max_size=1)):
+    for held in draw(st.lists(ends, max_size=2)):
         archive = Copy(
             kind="archive", place="store", lineage="a", last_term=terms[held - 1], last_index=held
         )

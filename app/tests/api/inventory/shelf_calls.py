@@ -7,7 +7,7 @@ from random import Random
 from typing import Any, Final, NamedTuple
 
 import shelf_model as model
-from shelf_model import FORWARD, UNMADE, Shelf, Ticket
+from shelf_model import FORWARD, UNMADE, Shelf, Shown, Ticket
 
 
 class Call(NamedTuple):
@@ -53,6 +53,11 @@ class Turn:
             raise IndexError("it is sold out")
         return drinks
 
+    def shown(self) -> Shown:
+        """Picks the preconditions that a screen sends."""
+        pick = self.random.choice
+        return Shown(pick([None, self.shelf.count_number]), pick([None, None, self.shelf.held]))
+
     def pours(self, least: int, most: int) -> int:
         return self.random.randint(least, most) * self.shelf.goods.pour
 
@@ -79,22 +84,34 @@ def move(route: str, weight: int = 1) -> Callable[[Callable[[Turn], Call]], Move
 
 @move("correct_stock_level", 3)
 def new_bottle(turn: Turn) -> Call:
-    return _tap(turn, model.open_new, "new_bottle")
+    return tap("new_bottle", turn.shown())
 
 
 @move("correct_stock_level", 3)
 def some_left(turn: Turn) -> Call:
-    return _tap(turn, model.see_some_left, "some_left")
+    return tap("some_left", turn.shown())
 
 
-def _tap(turn: Turn, event: Callable[..., model.After], correction: str) -> Call:
-    shown = turn.random.choice([None, turn.shelf.count_number])
-    return Call(partial(event, shown=shown), {"correction": correction, "if_count_number": shown})
+TAPS: Final[dict[str, Callable[..., model.After]]] = {
+    "new_bottle": model.open_new,
+    "some_left": model.see_some_left,
+    "empty": partial(model.count_unless_changed, amount=0),
+}
+
+
+def tap(correction: str, shown: Shown, *, is_named: bool = False) -> Call:
+    body = {"correction": correction, **_preconditions(shown)}
+    return Call(partial(TAPS[correction], shown=shown), body, is_named=is_named)
+
+
+def _preconditions(shown: Shown) -> dict[str, int | None]:
+    on_hand_base = None if shown.held is None else int(shown.held * 1000)
+    return {"if_count_number": shown.count_number, "if_on_hand_base": on_hand_base}
 
 
 @move("correct_stock_level", 3)
-def empty(_: Turn) -> Call:
-    return Call(partial(model.see_level, amount=0), {"correction": "empty"}, is_named=True)
+def empty(turn: Turn) -> Call:
+    return tap("empty", turn.shown(), is_named=True)
 
 
 @move("correct_stock_level", 2)
@@ -193,9 +210,9 @@ def stocktake(turn: Turn) -> Call:
 
 @move("count_stock")
 def stocktake_on_the_site(turn: Turn) -> Call:
-    amount, shown = turn.pours(0, 6), turn.shelf.held
-    line = {**turn.typed(amount), "if_on_hand_base": int(shown * 1000)}
-    event = partial(model.count_unless_sold, amount=amount, shown=shown)
+    amount, shown = turn.pours(0, 6), Shown(held=turn.shelf.held)
+    line = {**turn.typed(amount), **_preconditions(shown)}
+    event = partial(model.count_unless_changed, amount=amount, shown=shown)
     return Call(event, {"counts": [line], "allow_shortfall": True})
 
 

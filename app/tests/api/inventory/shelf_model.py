@@ -153,6 +153,16 @@ class Shelf:
         return replace(self, history=(*self.history, Entry("change", amount, name)))
 
 
+class Shown(NamedTuple):
+    """The figures on a screen, which a request sends as its preconditions. None is not sent."""
+
+    count_number: int | None = None
+    held: Amount | None = None
+
+    def matches(self, shelf: Shelf) -> bool:
+        return self.count_number in (None, shelf.count_number) and self.held in (None, shelf.held)
+
+
 After = Shelf | None
 Event = Callable[[Shelf], After]
 
@@ -231,8 +241,8 @@ def count(shelf: Shelf, amount: int, precision: int = 0) -> After:
     return see_level(shelf, amount, precision=precision) if amount >= shelf.set_aside else REFUSED
 
 
-def count_unless_sold(shelf: Shelf, amount: int, shown: Amount) -> After:
-    return see_level(shelf, amount) if shelf.held == shown else REFUSED
+def count_unless_changed(shelf: Shelf, amount: int, shown: Shown, name: str = "") -> After:
+    return see_level(shelf, amount, name) if shown.matches(shelf) else REFUSED
 
 
 def count_tenths(shelf: Shelf, tenths: int) -> After:
@@ -251,31 +261,29 @@ def count_and_reject(shelf: Shelf, amount: int, name: str) -> After:
     return rejected and count(rejected, amount)
 
 
-def open_new(shelf: Shelf, shown: int | None = None) -> After:
+def open_new(shelf: Shelf, shown: Shown, name: str = "") -> After:
     """A new bottle replaces the old bottle's unreserved stock. New fruit adds to the stock."""
     goods = shelf.goods
     if goods.bought == 1:
-        return _at_least(shelf, goods.pack, "new bottle", shown)
-    is_current = shown in (None, shelf.count_number)
-    return shelf.changed(goods.bought * goods.pack) if is_current else REFUSED
+        return _at_least(shelf, goods.pack, "new bottle", shown, name)
+    return shelf.changed(goods.bought * goods.pack) if shown.matches(shelf) else REFUSED
 
 
-def see_some_left(shelf: Shelf, shown: int | None = None) -> After:
+def see_some_left(shelf: Shelf, shown: Shown, name: str = "") -> After:
     goods = shelf.goods
     least = max(Fraction(goods.pack * goods.bought, 4), goods.pour)
-    return _at_least(shelf, least, "some left", shown)
+    return _at_least(shelf, least, "some left", shown, name)
 
 
-def _at_least(shelf: Shelf, amount: Amount, said: str, shown: int | None) -> After:
-    """`shown` is the count number on the screen, if the request says so."""
-    if shown != shelf.count_number and shelf.last_said == said:
+def _at_least(shelf: Shelf, amount: Amount, said: str, shown: Shown, name: str) -> After:
+    if shown.count_number != shelf.count_number and shelf.last_said == said:
         return shelf
-    if shown not in (None, shelf.count_number):
+    if not shown.matches(shelf):
         return REFUSED
     if amount <= shelf.on_sale:
         return shelf
     more = {"has_variance": said != "new bottle", "holds_orders": shelf.set_aside > 0}
-    return see_level(shelf, shelf.set_aside + amount, said=said, **more)
+    return see_level(shelf, shelf.set_aside + amount, name, said, **more)
 
 
 def make_batch(shelf: Shelf) -> After:

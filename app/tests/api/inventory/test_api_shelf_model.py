@@ -19,7 +19,7 @@ from api_operations import OPERATIONS, filled
 from api_scene import Http, hire, new_number, order, sign_up
 from menu_steps import put
 from night_clock import NightClock, member_at_night
-from shelf_calls import BATCH, BEFORE_UPGRADE, MOVES, Call, Turn, cancel, soda, step_forward
+from shelf_calls import BATCH, BEFORE_UPGRADE, MOVES, Call, Turn, cancel, soda, step_forward, tap
 from shelf_model import (
     UNMADE,
     Amount,
@@ -27,8 +27,11 @@ from shelf_model import (
     Entry,
     Goods,
     Shelf,
+    Shown,
     Ticket,
     explanations,
+    reverse,
+    spill,
     upgraded,
 )
 from stock_routes import routes_that_change_stock
@@ -339,6 +342,36 @@ async def test_concurrent_stock_calls_match_some_sequential_order(
         accepted |= evening.accepted
     # A short run may happen to refuse every call of a rare route.
     assert len(seeds) < 100 or accepted == {one.route for one in MOVES}
+
+
+@pytest.mark.parametrize("correction", ["new_bottle", "some_left"])
+async def test_taps_from_current_and_outdated_screens_match_the_model(
+    correction: str, http: Http, member: OpenMember, clock: StoppedClock
+) -> None:
+    """Sends the sequences that a short random run rarely reaches."""
+    evening = await open_evening(0, http, member, clock)
+
+    async def send(call: Call, route: str = "correct_stock_level") -> str:
+        request = evening.request(route, call)
+        await evening.send_concurrently([request])
+        return request.name
+
+    await send(tap("empty", Shown(count_number=0)))
+    for shown in (Shown(count_number=1), Shown(held=0), Shown()):
+        for _ in range(2):  # After Undo, the same tap is no longer a repeat.
+            name = await send(tap(correction, shown, is_named=True))
+            if evening.shelf.held:
+                await send(Call(partial(reverse, name=name), None, name), "reverse_stock_movement")
+
+    outdated = Shown(evening.shelf.count_number, held=0)
+    await send(tap(correction, outdated))
+    waste = {"kind": "waste", **evening.turn.typed(GIN.pour)}
+    await send(Call(partial(spill, name="", amount=GIN.pour), waste), "record_stock_movement")
+    for shown in (Shown(held=0), Shown(count_number=0)):
+        await send(tap("empty", shown))
+        assert evening.story[-1].endswith("409 stock_changed")
+    for shown in (outdated, Shown(), Shown(evening.shelf.count_number, evening.shelf.held)):
+        await send(tap(correction, shown))
 
 
 async def test_late_response_offers_its_own_count_to_undo_and_not_a_later_one(

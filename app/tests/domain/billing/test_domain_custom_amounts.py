@@ -69,6 +69,15 @@ def test_split_by_person_and_merge_divide_one_drink_at_most(
     assert [line.amount.total_minor for line in target.lines] == due_minor
 
 
+def test_merge_covers_a_charge_of_one_cent_in_its_turn() -> None:
+    bar = TabScene(190_000)
+    for price_minor in (1, 1000):
+        bar.drink(price_minor)
+    bar.pay(amount_minor=500)
+    target = bar.on(1, MoveTabLines, to_tab_id=bar.submit(OpenTab).id)
+    assert [line.amount.total_minor for line in target.lines] == [501]
+
+
 def test_guest_sees_a_comp_and_no_payment_of_zero() -> None:
     bar = PartPaid()
     bar.on(1, CorrectTab, kind="treat", reason="Birthday", lines=(1,))
@@ -132,6 +141,13 @@ class Ledger:
     def due_minor(self) -> int:
         return sum(drink.price_minor for drink in self.unpaid.values()) - sum(self.custom.values())
 
+    @property
+    def adjusted_minor(self) -> int:
+        """The money that all tax adjustments so far have moved."""
+        receipts = (row for row in self.bar.state.rows.values() if isinstance(row, Receipt))
+        lines = (line for receipt in receipts if receipt.is_adjustment for line in receipt.lines)
+        return sum(max(line.amount.total_minor, 0) for line in lines)
+
     def order(self) -> None:
         section, rate_ppm = self.random.choice([("A", 190_000), ("Food", 70_000)])
         price = self.random.randint(300, 1500)
@@ -159,8 +175,17 @@ class Ledger:
         else:
             self._remove(action, number)
 
+    def pay_below_price(self, number: int, beyond_due_minor: int) -> None:
+        """Only what is paid beyond a drink's due displaces its share of the custom amounts."""
+        tab, adjusted_minor = self.bar.tabs[0], self.adjusted_minor
+        amount_minor = tab.dues()[number].total_minor + beyond_due_minor
+        assert self.bar.pay(amount_minor=amount_minor, lines=(number,)).amount_minor == amount_minor
+        assert self.adjusted_minor - adjusted_minor == max(beyond_due_minor, 0)
+        assert (number in self.bar.tabs[0].dues()) == (beyond_due_minor < 0)
+
     def _remove(self, action: str, number: int) -> None:
         bar, drink = self.bar, self.unpaid.pop(number)
+        adjusted_minor = self.adjusted_minor + bar.tabs[0].line(number).paid.total_minor
         if action == "pay":
             bar.pay(amount_minor=drink.price_minor, lines=(number,))
         elif action == "move":
@@ -173,6 +198,7 @@ class Ledger:
             bar.on(1, CorrectTab, kind=action, reason="Sorry", lines=(number,))
             self.taken_off["comp" if action == "treat" else action] += drink.price_minor
             drink.price_minor = 0
+        assert self.adjusted_minor == adjusted_minor, "exactly the drink's share must move"
 
 
 @pytest.mark.parametrize("seed", range(12))
@@ -191,6 +217,11 @@ def test_tab_till_and_reports_agree_with_a_paper_ledger(seed: int) -> None:
         assert prices == {number: drink.price_minor for number, drink in ledger.unpaid.items()}
         assert tab.balance_minor == ledger.due_minor
         assert all(payment.amount_minor for payment in tab.payments)
+    ledger.order()
+    ledger.pay_custom_amount()
+    number = max(ledger.unpaid)
+    share_minor = bar.tabs[0].line(number).paid.total_minor
+    ledger.pay_below_price(number, (-1, 0, 1, share_minor // 2)[seed % 4])
     bar.pay()
     assert all(bar.state.rows[receipt.key] == receipt for receipt in issued)
 
