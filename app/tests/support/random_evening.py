@@ -23,19 +23,23 @@ from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
 from bitebyte.domain.inventory.kind_commands import BottleChange, SetKinds
 from bitebyte.domain.inventory.kinds import KINDS_LEVEL
 from bitebyte.domain.inventory.ledger import StockMovement
-from bitebyte.domain.inventory.level_commands import CorrectStockLevel
+from bitebyte.domain.inventory.level_commands import CorrectStockLevel, TrackingDefaults
 from bitebyte.domain.inventory.reversal_commands import LaterEntries, ReverseStockEntry
 from bitebyte.domain.inventory.stocktake import Stocktake
+from bitebyte.domain.kernel.idempotency import staff_request_hash
 from bitebyte.domain.kernel.results import Accepted, Applied
 from bitebyte.domain.kernel.roster import cluster_level, has_level
 from bitebyte.domain.legacy.bottle_commands import ReplaceBottles, SwitchBottles
+from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_commands import RecipeLineInput, UpdateProduct
+from bitebyte.domain.menu.shelf_additions import AddToShelf, LineDisplay, NewItem, ShelfLine
 from bitebyte.domain.orders.edits import EditAction, EditOrder, LineEdit
 from bitebyte.domain.orders.expired_restore import RestoreOrder
 from bitebyte.domain.orders.made_earlier import MarkOrderMade
 from bitebyte.domain.orders.merging.commands import MergeIngredient
 from bitebyte.domain.orders.order import Order, OrderLineInput, ReservationState
 from bitebyte.domain.orders.recalls import RecallOrder
+from bitebyte.domain.orders.shelf_undo import UndoShelfAddition
 from bitebyte.domain.orders.status import RECALLS, next_normal_status
 from bitebyte.domain.orders.stocktake_commands import (
     CountStock,
@@ -49,7 +53,7 @@ from bitebyte.domain.sales.sale_reversal import UndoSale
 
 T = TypeVar("T")
 
-STEP_COUNT = 80
+STEP_COUNT = 92
 LEVEL_MIN = 7
 """The first level at which guests join tables as they do today."""
 HOUR_MS = 3_600_000
@@ -70,9 +74,16 @@ def play_evening(seed: int, level: int) -> list[Entry]:
     """Returns the log of an evening at this level. An odd seed starts lower and upgrades to it."""
     random = Random(seed)
     evening = _Evening(random, random.randrange(LEVEL_MIN, level) if seed % 2 else level)
-    areas = (evening.sell, evening.change_order, evening.change_stock, evening.bill, evening.seat)
+    areas = (
+        evening.sell,
+        evening.change_order,
+        evening.change_stock,
+        evening.bill,
+        evening.seat,
+        evening.shop,
+    )
     # Uneven weights let an evening reach the rarer states of one area.
-    weights = [weight * random.choice([1, 4]) for weight in (2, 4, 3, 3, 1)]
+    weights = [weight * random.choice([1, 4]) for weight in (2, 4, 3, 3, 1, 2)]
     for step, act in enumerate(random.choices(areas, weights, k=STEP_COUNT)):
         if step == STEP_COUNT // 2:
             evening.upgrade(level)
@@ -296,6 +307,45 @@ class _Evening(PartyScene):
             for order_id in open_ids[-3:]:
                 self.attempt(SwitchBottles, order_id=order_id)
             self.attempt(ReplaceBottles, relatives=(("Gin", "Rum"),), named_ids=(other_id,))
+
+    def shop(self) -> None:
+        additions = [entry.command for entry in self.log if isinstance(entry.command, AddToShelf)]
+        if additions and self.random.randrange(3) == 0:
+            named = {line.ingredient_id for drink in self.rows(Product) for line in drink.recipe}
+            named |= {
+                key
+                for drink in self.rows(Product)
+                for line in drink.recipe
+                for key in line.substitute_ids
+            }
+            self.attempt(
+                UndoShelfAddition,
+                idempotency_key=self.pick(*additions[-2:]).idempotency_key,
+                ingredient_ids=tuple(key for key in self.bottle_ids()[3:] if key not in named),
+            )
+            return
+        quantity = self.pick(None, None, 0, 700_000, 700_000)
+        line = ShelfLine(
+            ingredient_id=self.new_id(),
+            new=NewItem(name=self.pick(*"AEEF"), unit="ml"),
+            quantity_base=quantity,
+            defaults=TrackingDefaults(
+                conversions=(),
+                pack_unit=None,
+                threshold_base=100_000,
+                threshold_amount="100",
+                threshold_unit="ml",
+            ),
+            display=LineDisplay(is_byproduct=quantity is None and self.flip()),
+            stops_tracking=self.flip(),
+        )
+        self.attempt(
+            AddToShelf,
+            lines=(line,),
+            is_count=self.flip(),
+            idempotency_key=self.new_id(),
+            request_hash=staff_request_hash("own", self.bar_id, "shared"),
+        )
 
     def bill(self) -> None:
         unpaid = [tab for tab in self.tabs if tab.unpaid()]
