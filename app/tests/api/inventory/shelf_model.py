@@ -276,7 +276,8 @@ def see_some_left(shelf: Shelf, shown: Shown, name: str = "") -> After:
 
 
 def _at_least(shelf: Shelf, amount: Amount, said: str, shown: Shown, name: str) -> After:
-    if shown.count_number != shelf.count_number and shelf.last_said == said:
+    may_repeat = shown.count_number is None or shown.count_number < shelf.count_number
+    if may_repeat and shelf.last_said == said:
         return shelf
     if not shown.matches(shelf):
         return REFUSED
