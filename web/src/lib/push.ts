@@ -8,6 +8,7 @@ export type PushSupport = "possible" | "after_installing" | "refused" | "needs_h
 /** Detects push support. iOS and iPadOS provide `PushManager` only to sites that were added to the home screen. */
 export function findPushSupport(): PushSupport {
   if ("serviceWorker" in navigator && "PushManager" in window && "Notification" in window)
+    // oxlint-disable-next-line baseline-js/use-baseline -- Detected above.
     return Notification.permission === "denied" ? "refused" : "possible";
   const isApple = "standalone" in navigator && navigator.standalone === false;
   if (!window.isSecureContext) return "needs_https";

@@ -79,6 +79,7 @@ function CodeAndLink({ bar, table, readAt, origin }: InvitationProps & { origin:
   const link = linkOf(origin, bar, table);
   const canShare = "share" in navigator; // Only over HTTPS, and not in every desktop browser.
   const share = () =>
+    // oxlint-disable-next-line baseline-js/use-baseline -- Guarded by `canShare`.
     navigator.share({ title: name, text: t`Order your drinks at ${name}`, url: link }).catch((error: unknown) => {
       const isDismissed = error instanceof DOMException && error.name === "AbortError";
       if (!isDismissed) showToast(t`Sharing didn’t work. Copy the link instead.`, { isBad: true });

@@ -26,6 +26,7 @@ export function ShareList({ lines, onClose }: { lines: readonly string[]; onClos
         <div className="cluster">
           {"share" in navigator && (
             // The promise rejects when the user closes the share sheet.
+            // oxlint-disable-next-line baseline-js/use-baseline -- Detected above.
             <Button look="primary" onClick={() => void navigator.share({ text }).catch(() => undefined)}>
               {t`Share…`}
             </Button>

@@ -30,7 +30,7 @@ async function storeTextsForWorker(): Promise<void> {
     news: Object.fromEntries(news),
     changes: changeTexts(DRINKS_MARK),
   };
-  await (await caches.open(CACHE)).put(ADDRESS, Response.json(words));
+  await (await caches.open(CACHE)).put(ADDRESS, new Response(JSON.stringify(words)));
 }
 
 async function register(subscription: PushSubscription): Promise<string> {

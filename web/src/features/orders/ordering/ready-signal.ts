@@ -70,6 +70,7 @@ export function useReadySignal(orders: readonly Order[], nowMs: number): void {
     playChime();
     // Before the first touch, the browser refuses and logs an error.
     const isAllowed = !("userActivation" in navigator) || navigator.userActivation.hasBeenActive;
+    // oxlint-disable-next-line baseline-js/use-baseline -- Detected before the call.
     if (isAllowed && "vibrate" in navigator) navigator.vibrate(VIBRATION_MS);
   }, [orders, nowMs]);
 }
