@@ -1,4 +1,15 @@
 import { useEffect } from "react";
+import { createStore, useStore } from "~/lib/store";
+
+/** The browser releases the lock when the page is hidden, and Safari grants the first one only during a gesture. */
+const RETRY_EVENTS = ["visibilitychange", "pointerup", "click", "keydown"];
+
+const heldCount = createStore(0);
+
+/** Whether the browser is keeping the screen on right now. */
+export function useIsAwake(): boolean {
+  return useStore(heldCount) > 0;
+}
 
 /** Whether the Wake Lock API is available. Browsers provide it only over HTTPS or on localhost. */
 export function canStayAwake(): boolean {
@@ -10,22 +21,26 @@ export function useWakeLock(isOn: boolean): void {
   useEffect(() => {
     if (!isOn || !canStayAwake()) return undefined;
     let lock: WakeLockSentinel | undefined;
-    let hasEnded = false;
+    const stop = new AbortController();
+    const isNeeded = () => !stop.signal.aborted && (lock === undefined || lock.released);
     const request = async () => {
-      if (document.hidden) return;
+      if (document.hidden || !isNeeded()) return;
       try {
-        lock = await navigator.wakeLock.request("screen");
-        if (hasEnded) void lock.release();
+        // oxlint-disable-next-line baseline-js/use-baseline -- Guarded by `canStayAwake`.
+        const granted = await navigator.wakeLock.request("screen");
+        if (!isNeeded()) return await granted.release();
+        lock = granted;
+        heldCount.set(heldCount.get() + 1);
+        granted.addEventListener("release", () => heldCount.set(heldCount.get() - 1), { once: true });
       } catch {
-        // The device refused, probably to save battery. The hook retries when the page next becomes visible.
+        // The device wants a gesture, or is saving battery.
       }
     };
-    const onVisibility = () => void request(); // The browser releases the lock when the page is hidden.
     void request();
-    document.addEventListener("visibilitychange", onVisibility);
+    for (const type of RETRY_EVENTS)
+      document.addEventListener(type, () => void request(), { capture: true, signal: stop.signal });
     return () => {
-      hasEnded = true;
-      document.removeEventListener("visibilitychange", onVisibility);
+      stop.abort();
       void lock?.release();
     };
   }, [isOn]);

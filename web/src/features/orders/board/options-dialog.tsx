@@ -3,7 +3,7 @@ import { Dialog } from "~/components/dialog";
 import { Select } from "~/components/field";
 import { playChime } from "~/lib/chime";
 import { useIsOwner } from "~/lib/session";
-import { canStayAwake } from "~/lib/wake-lock";
+import { canStayAwake, useIsAwake } from "~/lib/wake-lock";
 import type { Order } from "./api";
 import { changeDeviceSettings, parseSettings, useDeviceSettings } from "./device-settings";
 import { OrderingRules } from "./ordering-rules";
@@ -13,6 +13,7 @@ import { TicketOptions } from "./ticket-options";
 import styles from "./dialogs.module.css";
 
 function whyScreenSleeps(): string {
+  if (canStayAwake()) return t`Not active: the screen may turn off. Tap the screen, or turn off battery saving.`;
   return isSecureContext ? t`Not available in this browser.` : t`Requires a secure (HTTPS) connection.`;
 }
 
@@ -25,6 +26,7 @@ interface OptionsDialogProps {
 /** The board's settings, for this device and for the whole bar. */
 export function OptionsDialog({ bar, orders, onClose }: OptionsDialogProps) {
   const { density, hasKeys, chimes, staysAwake } = useDeviceSettings();
+  const isRefused = !useIsAwake() && staysAwake;
   const isOwner = useIsOwner(bar);
   return (
     <Dialog title={t`Board options`} onClose={onClose}>
@@ -59,7 +61,7 @@ export function OptionsDialog({ bar, orders, onClose }: OptionsDialogProps) {
         />
         <Switch
           label={t`Keep screen on`}
-          hint={canStayAwake() ? undefined : whyScreenSleeps()}
+          hint={canStayAwake() && !isRefused ? undefined : whyScreenSleeps()}
           isOn={staysAwake && canStayAwake()}
           isDisabled={!canStayAwake()}
           onChange={(isOn) => changeDeviceSettings({ staysAwake: isOn })}
