@@ -44,6 +44,8 @@ class MenuProduct(msgspec.Struct, frozen=True, gc=False):
     """The names of the groups, options and ingredients that a guest may see while choosing."""
     label: Label = UNDECLARED
     generic_names: tuple[GenericName, ...] = ()
+    is_outside_hours: bool = False
+    """True if the serving hours are the only reason why the product is unavailable."""
 
 
 class MenuSection(msgspec.Struct, frozen=True):
@@ -131,13 +133,22 @@ def with_availability(
     entry: MenuProduct, choosable: Choosable, stock: Mapping[str, Ingredient], minute: int
 ) -> MenuProduct:
     """Returns the entry with the fields that depend on stock levels and the time."""
+    entry = _with_stock(entry, choosable, stock)
+    is_outside = entry.is_available and not is_served_at(entry.product.details, minute)
+    return msgspec.structs.replace(
+        entry, is_available=entry.is_available and not is_outside, is_outside_hours=is_outside
+    )
+
+
+def _with_stock(
+    entry: MenuProduct, choosable: Choosable, stock: Mapping[str, Ingredient]
+) -> MenuProduct:
     product, replace = entry.product, msgspec.structs.replace
     if has_kinds(product.recipe):
         entry = replace(entry, ingredient_names=_ingredient_names(product, stock))
     servings = orderable_servings(product, stock)
-    is_served = not product.is_eighty_sixed and is_served_at(product.details, minute)
     if not entry.groups:
-        is_available = servings.is_makeable and is_served
+        is_available = servings.is_makeable and not product.is_eighty_sixed
         return replace(entry, servings_left=servings.left, is_available=is_available)
     offer = OptionSearch(*choosable[product.id], stock)
     offered = offer.options()
@@ -147,7 +158,7 @@ def with_availability(
     return replace(
         entry,
         servings_left=None if needs_choice else servings.left,
-        is_available=is_served,
+        is_available=not product.is_eighty_sixed,
         offered=tuple(sorted(offered)),
         needs_choice=needs_choice,
     )

@@ -207,6 +207,7 @@ async def _listed(
     sections = await searched(work, (ready.choosable[one] for one in ready.choosable.keys() & ids))
     shown = [
         (one.servings_left, one.is_available, one.offered, one.needs_choice)
+        + (("outside_hours",) if one.is_outside_hours else ())
         for section in sections
         for one in section.products
     ]

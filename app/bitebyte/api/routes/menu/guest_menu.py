@@ -69,7 +69,8 @@ class MenuProductAnswer(ReducedAnswer, LabelAnswer):
 
     `price_minor` is the caller's current price; `price_rule` and `regular_price_minor` are present
     if it is discounted. A drink with `choices` is described with its defaults, and is available if
-    any combination can be made.
+    any combination can be made. `outside_hours` is present if only its serving `hours` make a drink
+    unavailable.
     """
 
     id: str
@@ -86,6 +87,7 @@ class MenuProductAnswer(ReducedAnswer, LabelAnswer):
     glass: str
     tags: list[str]
     hours: list[HoursAnswer]
+    outside_hours: NotRequired[bool]
     translations: list[TranslationAnswer]
     image: ImageAnswer | None
     choices: NotRequired[MenuChoicesAnswer]
@@ -236,6 +238,8 @@ def menu_product_answer(
         "translations": translations_answer(details),
         "image": image_answer(product),
     }
+    if item.is_outside_hours:
+        answer["outside_hours"] = True
     if item.generic_names:
         shown = {name.bottle: name.shown for name in item.generic_names}
         kinds = {name.bottle: name.kind for name in item.generic_names}

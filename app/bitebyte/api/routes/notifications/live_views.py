@@ -139,6 +139,8 @@ def _limits_of(item: MenuProduct) -> dict[str, Any]:
     if left is not None and left >= ORDER_LINE_QUANTITY_MAX:
         left = None
     limits = _limits(item.is_available, left, item.needs_choice)
+    if item.is_outside_hours:
+        limits = {**limits, "outside_hours": True}
     if item.groups and (out := [one for one in places_of(item.groups) if one not in item.offered]):
         return {**limits, "sold_out_options": out}
     return limits

@@ -6,6 +6,7 @@ import { showToast } from "~/components/toasts";
 import { joinNames } from "~/lib/lists";
 import { mayChangeDrink } from "~/lib/permissions";
 import { describeError } from "~/lib/problem";
+import { describeServingHours } from "~/lib/serving-hours";
 import { useChangeDrink, type Product, type Report } from "./api";
 import styles from "./drinks.module.css";
 import { useKindNames } from "./editor-api";
@@ -46,6 +47,7 @@ export function DrinkNotes({ bar, product, report, isLeftOut }: DrinkNotesProps)
       {product.eighty_sixed && <Pill tone="bad">{t`Sold out`}</Pill>}
       {product.needs_price && <Hint>{t`Hidden from guests until you set a price.`}</Hint>}
       {untracked !== "" && <Hint>{t`Not tracked: ${untracked}`}</Hint>}
+      {product.hours.length > 0 && <Hint>{describeServingHours(product.hours)}</Hint>}
       {isLeftOut && <Hint>{t`Not at this party`}</Hint>}
       {groups.length > 0 && <Hint>{joinNames(groups)}</Hint>}
       {!!report?.missing.length && <Missing bar={bar} product={product} report={report} />}

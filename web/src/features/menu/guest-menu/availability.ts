@@ -3,6 +3,7 @@ import type { MenuAnswer, MenuProductAnswer, OfferedGroupAnswer } from "~/client
 /** The limits on ordering a drink: its availability, remaining servings and sold-out options. */
 export interface Limits {
   available?: false;
+  outside_hours?: true;
   servings_left?: number;
   needs_choice?: true;
   /** Pairs of group index and option index. */
@@ -23,6 +24,7 @@ function limit(drink: MenuProductAnswer, limits: Limits = {}): MenuProductAnswer
   return {
     ...drink,
     available: limits.available ?? true,
+    outside_hours: limits.outside_hours,
     servings_left: limits.servings_left ?? ((before ?? 0) < PLENTY ? null : before),
     ...(choices && {
       choices: {

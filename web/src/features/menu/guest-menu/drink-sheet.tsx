@@ -157,8 +157,8 @@ function Facts({ drink, words }: { drink: Drink; words: MenuTranslator }) {
   );
 }
 
-function describeAbsence({ eighty_sixed: isOff, servings_left: left }: Drink): string {
-  if (isOff) return t`Temporarily unavailable.`;
-  if (left !== 0 && left !== null) return t`Not served at this time of day.`;
+function describeAbsence(drink: Drink): string {
+  if (drink.eighty_sixed) return t`Temporarily unavailable.`;
+  if (drink.outside_hours) return t`Not served right now.`;
   return t`An ingredient has run out. This drink will be back once the bar restocks.`;
 }

@@ -1,5 +1,6 @@
 import { t } from "@lingui/core/macro";
-import type { MenuAnswer, MenuProductAnswer as Drink } from "~/client/types.gen";
+import type { MenuAnswer } from "~/client/types.gen";
+import { describeOffHours, type Availability } from "~/lib/serving-hours";
 import type { Diet } from "~/lib/visit";
 
 export type Sections = MenuAnswer["sections"];
@@ -44,9 +45,9 @@ export function unexpectedlyAlcoholic(sections: Sections): string[] {
 
 const SERVINGS_SHOWN_MAX = 5;
 
-/** Returns a drink's stock label for guests, or null. The number of servings is shown only when few are left. */
-export function describeAvailability(drink: Pick<Drink, "available" | "servings_left">): string | null {
-  if (!drink.available) return t`Sold out`;
+/** Returns a drink's availability for guests, or null. The number of servings is shown only when few are left. */
+export function describeAvailability(drink: Availability): string | null {
+  if (!drink.available) return describeOffHours(drink) ?? t`Sold out`;
   const servings = drink.servings_left;
   return typeof servings === "number" && servings <= SERVINGS_SHOWN_MAX ? t`Only ${servings} left` : null;
 }

@@ -9,6 +9,7 @@ import { Glass } from "~/components/glass";
 import { Stepper } from "~/components/stepper";
 import { formatPrice } from "~/lib/money";
 import type { OrderNames } from "~/lib/order-names";
+import { describeOffHours } from "~/lib/serving-hours";
 import { LINE_QUANTITY_MAX, type CartLine } from "./cart";
 import styles from "./cart.module.css";
 import type { OfferedDrink } from "./ways-out";
@@ -35,7 +36,7 @@ interface CartLineRowProps {
 /** Returns the one reason why the line cannot be ordered, or nothing if it can. */
 function describeProblem(line: CartLine, drink: OfferedDrink | undefined, lacking: readonly string[]): string {
   if (drink === undefined) return t`No longer on the menu`;
-  if (!drink.available) return t`Just sold out`;
+  if (!drink.available) return describeOffHours(drink) ?? t`Just sold out`;
   if (!isOffered(drink, line.choices)) return t`This combination is unavailable`;
   return lacking.length > 0 ? t`Not enough ${joinNames(lacking)}` : "";
 }

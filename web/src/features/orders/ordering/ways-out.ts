@@ -1,16 +1,14 @@
 import { allergyWarning } from "~/lib/allergens";
 import { isOffered, type Priced } from "~/lib/choices";
+import type { Availability } from "~/lib/serving-hours";
 import type { CartLine } from "./cart";
 
 /** A drink as it is listed on the menu. */
-export interface OfferedDrink extends Priced {
+export interface OfferedDrink extends Priced, Availability {
   id: string;
   name: string;
   section: string;
   currency: string;
-  available: boolean;
-  /** Null if none of the drink's ingredients has tracked stock. */
-  servings_left: number | null;
   kinds?: readonly string[];
   /** The main ingredient comes first. */
   ingredients: readonly string[];

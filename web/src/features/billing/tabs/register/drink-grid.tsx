@@ -13,6 +13,7 @@ import { matchesSearch, searchKey } from "~/lib/fold";
 import { formatMoney } from "~/lib/money";
 import { describeError } from "~/lib/problem";
 import { useChangeRegister, useRegisterSetup } from "~/lib/register-setup";
+import { describeOffHours } from "~/lib/serving-hours";
 import { guardTaps } from "~/lib/tap-guard";
 import type { MenuTranslator } from "~/lib/translations";
 import { sumOf } from "../amounts";
@@ -102,7 +103,11 @@ export function DrinkGrid({ bar, menu, words, lines, staff, onAdd, onChoose }: D
             <img src={drink.image.small} width={PICTURE_PX} height={PICTURE_PX} loading="lazy" alt="" />
           )}
           {count > 0 && <b>{count} ×</b>} <strong>{name}</strong>{" "}
-          <small>{drink.available ? formatMoney(drink.price_minor, drink.currency) : t`Unavailable`}</small>
+          <small>
+            {drink.available
+              ? formatMoney(drink.price_minor, drink.currency)
+              : (describeOffHours(drink) ?? t`Unavailable`)}
+          </small>
         </button>
         {!isMarking && drink.available && (drink.choices?.groups.length ?? 0) > 0 && (
           <button

@@ -10,6 +10,7 @@ import { Loaded } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { isOffered } from "~/lib/choices";
 import { matchesSearch } from "~/lib/fold";
+import { describeOffHours } from "~/lib/serving-hours";
 import { menuTranslator } from "~/lib/translations";
 import { useCounterMenu } from "./api";
 import type { PourRecipeProps } from "./pour-recipe";
@@ -84,7 +85,7 @@ function Drinks({ bar, pouring, onOpen }: { bar: string; pouring: Pouring; onOpe
             <ListRow
               key={drink.id}
               title={words.nameOf(drink).text}
-              detail={!drink.available && t`Unavailable`}
+              detail={!drink.available && (describeOffHours(drink) ?? t`Unavailable`)}
               start={
                 <Glass
                   name={drink.name}

@@ -4,6 +4,7 @@ import type { MenuProductAnswer } from "~/client/types.gen";
 import { Stepper } from "~/components/stepper";
 import { asChosen, describeChoices, priceOf } from "~/lib/choices";
 import { formatMoney } from "~/lib/money";
+import { describeOffHours } from "~/lib/serving-hours";
 import type { MenuTranslator } from "~/lib/translations";
 import { joinParts } from "../words";
 import styles from "./register.module.css";
@@ -32,7 +33,7 @@ export function TicketLine({ line, drink, words, onQuantity, onEdit }: TicketLin
         <small>
           {joinParts(
             price,
-            drink?.available === false && t`Unavailable`,
+            drink?.available === false && (describeOffHours(drink) ?? t`Unavailable`),
             describeChoices(asChosen(drink, line.choices), words),
             line.note,
           )}
