@@ -22,6 +22,8 @@ configure({ asyncUtilTimeout: inject("deadlineMs") });
 translateProblems(() => undefined);
 // It may also have installed the site's own `fetch`, which starts probes after a failed request.
 client.setConfig({ fetch: (...request) => fetch(...request) });
+// It may also have stored an account.
+localStorage.clear();
 
 // A component that stays mounted would send its requests to the next test's server.
 afterEach(cleanup);

@@ -34,7 +34,18 @@ function parseAccount(value: unknown): Account | null {
   return typeof account?.id === "string" && typeof account.display_name === "string" ? (account as Account) : null;
 }
 
-export const accountStore = createStore<Account | null>(readStored(STORED_AS, parseAccount));
+/** Reads the account in local storage, which another tab may have changed since this page loaded. */
+export const storedAccount = () => readStored(STORED_AS, parseAccount);
+
+export const accountStore = createStore(storedAccount());
+
+const handovers = createStore({});
+
+/** Registers a function that deletes personal data when the device passes to another person. */
+export const onHandover = handovers.subscribe;
+
+/** Announces a sign-out or a switch of staff. An expired session is no handover, because its user may still be here. */
+export const handOverDevice = () => handovers.set({});
 
 export function rememberAccount({ id, email, display_name, role, allergens }: Account): void {
   const kept = { id, email, display_name, role, allergens };

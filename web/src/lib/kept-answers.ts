@@ -1,5 +1,5 @@
 import { hashKey, onlineManager, type Query, type QueryClient, type QueryKey } from "@tanstack/react-query";
-import { accountStore } from "~/lib/account-store";
+import { accountStore, storedAccount } from "~/lib/account-store";
 import { lastHeartbeatAt } from "~/lib/live-stream";
 import { readStored, writeStored } from "~/lib/storage";
 
@@ -39,11 +39,6 @@ function readAnswers(name: string, accountId: string | null): KeptAnswer[] {
   return kept?.accountId === accountId ? kept.answers : [];
 }
 
-/** Returns the account id in local storage, which the next page load will use. */
-function storedAccountId(): string | null {
-  return readStored("account", (value) => (value as { id?: string } | null)?.id ?? null);
-}
-
 /** Returns the newest responses that fit within the count and size limits. */
 function selectAnswers(answers: readonly KeptAnswer[]): KeptAnswer[] {
   let chars = 0;
@@ -59,7 +54,7 @@ function selectAnswers(answers: readonly KeptAnswer[]): KeptAnswer[] {
 }
 
 function write(queryClient: QueryClient, name: string): void {
-  const accountId = name === OWN ? storedAccountId() : null;
+  const accountId = name === OWN ? (storedAccount()?.id ?? null) : null;
   if (name === OWN && (accountId === null || accountId !== accountStore.get()?.id)) return;
   const fresh = queryClient
     .getQueryCache()

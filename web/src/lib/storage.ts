@@ -20,12 +20,12 @@ export function onStoredElsewhere(name: string, listener: () => void, signal?: A
   addEventListener("storage", onStorage, signal && { signal });
 }
 
-/** Whether local storage is accessible and holds any value. */
-export function hasStorage(): boolean {
+/** Lists the stored names that begin with `start`. There are none if local storage is blocked. */
+export function storedNames(start: string): string[] {
   try {
-    return localStorage.length > 0;
+    return Object.keys(localStorage).flatMap((key) => (key.startsWith(PREFIX + start) ? key.slice(PREFIX.length) : []));
   } catch {
-    return false;
+    return [];
   }
 }
 

@@ -1,5 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
-import { accountStore } from "~/lib/account-store";
+import { accountStore, onHandover } from "~/lib/account-store";
 import type { Allergen } from "~/lib/allergens";
 import { unwrap } from "~/lib/api";
 import { getTableName } from "~/lib/first-calls";
@@ -29,6 +29,8 @@ export interface Diet {
   isAlcoholFree: boolean;
 }
 
+const NO_DIET: Diet = { without: [], isAlcoholFree: false };
+
 function readRecent<T>(name: string): T | null {
   return readStored(name, (kept) => {
     const [atMs, value] = kept as [number, T];
@@ -39,7 +41,11 @@ function readRecent<T>(name: string): T | null {
 /** The slug of the bar that the Menu tab leads to. */
 export const lastMenu = createStore(readRecent<string>("menu"));
 export const lastScan = createStore(readRecent<Scan>("scan"));
-export const lastDiet = createStore(readRecent<Diet>("diet") ?? { without: [], isAlcoholFree: false });
+export const lastDiet = createStore(readRecent<Diet>("diet") ?? NO_DIET);
+onHandover(() => {
+  writeStored("diet", null);
+  lastDiet.set(NO_DIET);
+});
 
 export function rememberMenu(bar: string): void {
   writeStored("menu", [Date.now(), bar]);

@@ -4,7 +4,7 @@ import { LANGUAGES } from "~/client/languages.gen";
 import { getProfile, registerAccount, registerGuest, signIn as createSession, updateProfile } from "~/client/sdk.gen";
 import type { AccountAnswer } from "~/client/types.gen";
 import { showToast } from "~/components/toasts";
-import { accountStore, endSession, forgetAccount, rememberAccount } from "~/lib/account-store";
+import { accountStore, endSession, forgetAccount, handOverDevice, rememberAccount } from "~/lib/account-store";
 import { ALLERGENS, type Allergen } from "~/lib/allergens";
 import { unwrap } from "~/lib/api";
 import { currentLanguage } from "~/lib/language";
@@ -75,6 +75,7 @@ export function useRegister() {
 export function useSignOut() {
   return useMutation({
     mutationFn: closeSession,
+    onMutate: handOverDevice,
     // A full page load clears the account's data from memory.
     onSuccess: () => {
       forgetAccount();

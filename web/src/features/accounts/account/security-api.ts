@@ -10,7 +10,7 @@ import {
   offerSecondFactor,
 } from "~/client/sdk.gen";
 import type { OpenSessionAnswer, PasswordChange } from "~/client/types.gen";
-import { forgetAccount } from "~/lib/account-store";
+import { forgetAccount, handOverDevice } from "~/lib/account-store";
 import { unwrap } from "~/lib/api";
 import { currentMember } from "~/lib/member";
 
@@ -31,6 +31,7 @@ export function useEndSession() {
 }
 
 function leave(): void {
+  handOverDevice();
   forgetAccount();
   location.assign(`${currentMember.get().origin}/`);
 }

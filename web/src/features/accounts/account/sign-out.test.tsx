@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { client } from "~/client/client.gen";
 import { accountStore, endSession, rememberAccount } from "~/lib/account-store";
 import { writeStored } from "~/lib/storage";
+import { rememberDiet } from "~/lib/visit";
 import { useSignOut } from "./api";
 import { RETRY_DELAY_MS } from "./sign-out";
 
@@ -16,6 +17,7 @@ beforeEach(async () => {
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", node.mockReset().mockRejectedValue(new TypeError("no network")));
   rememberAccount(ADA);
+  rememberDiet({ without: ["milk"], isAlcoholFree: true });
   writeStored("answers.own", { accountId: ADA.id, answers: [] });
   const queryClient = new QueryClient();
   const { result } = renderHook(useSignOut, {

@@ -6,7 +6,7 @@ import type { CashierAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Field } from "~/components/field";
 import { Notice } from "~/components/states";
-import { accountStore, rememberAccount } from "~/lib/account-store";
+import { accountStore, handOverDevice, rememberAccount } from "~/lib/account-store";
 import { unwrap } from "~/lib/api";
 import { describeError, isProblem } from "~/lib/problem";
 import styles from "./staff.module.css";
@@ -34,6 +34,7 @@ export function PinPad({ bar, cashier, onRefused, onDone }: PinPadProps) {
       // Another account starts with an empty cache. The same account must refetch, because its new session has a
       // different scope and idle time.
       if (account.id === accountStore.get()?.id) void queryClient.invalidateQueries();
+      else handOverDevice();
       rememberAccount(account);
     },
     onError: (refusal) => {

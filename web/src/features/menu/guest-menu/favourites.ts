@@ -1,6 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
+import { onHandover } from "~/lib/account-store";
 import { listFavourites } from "~/lib/first-calls";
 import { unwrap } from "~/lib/api";
 import { currentLanguage } from "~/lib/language";
@@ -25,6 +26,7 @@ keptFavourites.subscribe(() => {
   const ids = keptFavourites.get();
   writeStored(STORED_AS, ids.length === 0 ? null : ids);
 });
+onHandover(() => keptFavourites.set([]));
 
 /** Adds or removes a favourite on this device. */
 export function keepFavourite(id: string, isFavourite: boolean): void {

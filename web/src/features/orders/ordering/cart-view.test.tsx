@@ -1,7 +1,8 @@
-import { waitFor } from "@testing-library/react";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { fireEvent, screen, waitFor } from "@testing-library/react";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { client } from "~/client/client.gen";
-import { accountStore } from "~/lib/account-store";
+import { accountStore, endSession } from "~/lib/account-store";
+import { lastScan } from "~/lib/visit";
 import { addToCart, beginSubmission, cartOf } from "./cart";
 import { visitCart } from "./cart-visit";
 
@@ -40,7 +41,8 @@ beforeEach(() => {
   addToCart(bar, line("Negroni"));
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", async (request: Request) => {
-    if (request.url.endsWith("/me")) return Response.json({ ...accountStore.get(), bars: [], seat: null });
+    if (request.url.endsWith("/me")) return Response.json({ ...accountStore.get(), bars: [{ id: bar }], seat: null });
+    if (request.url.endsWith("/guests")) return Response.json({ account: { ...ADA, id: "noor", role: "guest" } });
     if (!request.url.endsWith("/orders")) return Response.json({ lines: [], shortages: [], ordering_state: "open" });
     keys.push(request.headers.get("Idempotency-Key") ?? "");
     return answer();
@@ -51,7 +53,7 @@ afterEach(() => {
   page?.close();
   client.setConfig({ baseUrl: "" });
   vi.unstubAllGlobals();
-  accountStore.set(null);
+  endSession();
   document.body.replaceChildren();
 });
 
@@ -131,4 +133,30 @@ it("resends an order with the same idempotency key after the guest signs in agai
   page.go("/bars/bar/cart");
   await waitFor(() => expect(page?.address()).toBe("/orders/order-7"));
   expect(keys).toEqual([key, key]);
+});
+
+it("does not retry an order under the session of the next person", async () => {
+  answer = async () => {
+    answer = accept;
+    accountStore.set({ ...ADA, id: "bob" });
+    throw new TypeError("no network");
+  };
+  page = visitCart(bar);
+  await page.tap("Place order");
+  await page.has("Your order is empty");
+  accountStore.set(ADA);
+  expect(keys).toEqual([cartOf(bar).get().submission?.key]);
+});
+
+it("keeps the cart of a staff member who orders as a table guest instead", async () => {
+  lastScan.set({ barId: bar, bar: "bar", tableId: "window", code: "K7PX2M" });
+  onTestFinished(() => lastScan.set(null));
+  accountStore.set({ ...ADA, role: "merchant" });
+  answer = async () => Response.json({ code: "table_or_membership_required" }, { status: 403 });
+  page = visitCart(bar);
+  await page.tap("Place order");
+  fireEvent.click(await screen.findByLabelText(/Order as a guest/));
+  await page.tap("Place order");
+  await waitFor(() => expect(keys).toHaveLength(2));
+  expect([accountStore.get()?.id, cartOf(bar).get().lines]).toEqual(["noor", [line("Negroni")]]);
 });

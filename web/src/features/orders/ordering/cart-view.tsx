@@ -1,9 +1,8 @@
 import { t } from "@lingui/core/macro";
 import { useNavigate } from "@tanstack/react-router";
 import { useEffect, useRef } from "react";
-import { ButtonLink } from "~/components/button";
 import { OutageNotice } from "~/components/outage-notice";
-import { EmptyState, Notice, Skeleton } from "~/components/states";
+import { Notice, Skeleton } from "~/components/states";
 import { priceOf } from "~/lib/choices";
 import { allergyWarning } from "~/lib/allergens";
 import { describeContents } from "~/lib/label";
@@ -16,6 +15,7 @@ import { checkLine, describeRetry, labelOf } from "./cart-facts";
 import { CartLineRow } from "./cart-line-row";
 import { allowSubstitutes, countInCart, keyOfLine, replaceDrink, setQuantity, useCart, type CartLine } from "./cart";
 import { Checkout } from "./checkout";
+import { EmptyCart } from "./empty-cart";
 import { usePlaceOrder } from "./place-order";
 import { useQuote } from "./quote";
 import { useIsJoining } from "./seat";
@@ -75,20 +75,7 @@ export function CartView({ barId, bar, offered, names, currency, isHome = false 
   }, [isShort]);
 
   if (placed !== undefined) return <Skeleton rows={2} label={t`Order placed`} />;
-  if (lines.length === 0) {
-    return (
-      <EmptyState
-        title={t`Your order is empty`}
-        action={
-          <ButtonLink look="primary" to="/bars/$bar" params={{ bar }}>
-            {t`Browse menu`}
-          </ButtonLink>
-        }
-      >
-        <p>{t`Tap + next to a drink to add it.`}</p>
-      </EmptyState>
-    );
-  }
+  if (lines.length === 0) return <EmptyCart barId={barId} bar={bar} />;
 
   const change = (index: number, quantity: number) => {
     reset();

@@ -1,5 +1,5 @@
-import { beforeEach, describe, expect, it } from "vitest";
-import { accountStore } from "~/lib/account-store";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { accountStore, endSession, type Account } from "~/lib/account-store";
 import {
   addToCart,
   allowSubstitutes,
@@ -13,11 +13,14 @@ import {
 } from "./cart";
 
 const line = (name: string, quantity = 1, note = "") => ({ productId: `id-${name}`, name, quantity, note });
+const ADA: Account = { id: "ada", email: "", display_name: "Ada", role: "customer" };
 let bar = "";
 
 beforeEach(() => {
   bar = `bar-${Math.random()}`;
 });
+
+afterEach(endSession);
 
 describe("the cart", () => {
   it("merges the same drink with the same note into one line", () => {
@@ -38,7 +41,7 @@ describe("the cart", () => {
   it("disallows substitutes by default for a guest with allergies", () => {
     accountStore.set({ id: "ada", email: "", display_name: "Ada", role: "customer", allergens: ["milk"] });
     addToCart(bar, line("Flip"));
-    accountStore.set(null);
+    accountStore.set(ADA);
     addToCart(bar, line("Negroni"));
     const asked = () =>
       cartOf(bar)

@@ -1,7 +1,7 @@
 import type { RequestedChoices } from "~/lib/choices";
-import { accountStore } from "~/lib/account-store";
+import { accountStore, onHandover } from "~/lib/account-store";
 import { createIdempotencyKey } from "~/lib/idempotency";
-import { hasStorage, onStoredElsewhere, readStored, writeStored } from "~/lib/storage";
+import { onStoredElsewhere, readStored, storedNames, writeStored } from "~/lib/storage";
 import { createStore, useStore, type Store } from "~/lib/store";
 
 /** A line of a guest's cart at one bar. The cart is stored only in this browser and survives a reload. */
@@ -81,25 +81,65 @@ function parseCart(value: unknown): Cart | null {
   return { lines, submission: parseSubmission(stored?.submission) };
 }
 
-const storedName = (barId: string) => `cart.${barId}`;
+/** Each account has its own carts. Visitors and table guests, who cannot sign in again, use the anonymous ones. */
+function ownName(anonymousName: string): string {
+  const account = accountStore.get();
+  return account === null || account.role === "guest" ? anonymousName : `${anonymousName}@${account.id}`;
+}
 
-/** Returns the bar's cart, which all tabs of this browser share. */
-export function cartOf(barId: string): Store<Cart> {
-  let cart = carts.get(barId);
+const isAnonymous = (name: string) => !name.includes("@");
+const readCart = (name: string) => readStored(name, parseCart) ?? EMPTY;
+const cartNames = () => [...carts.keys(), ...storedNames("cart.")];
+
+function cartNamed(name: string): Store<Cart> {
+  let cart = carts.get(name);
   if (cart === undefined) {
-    const stored = storedName(barId);
-    const created = createStore(readStored(stored, parseCart) ?? EMPTY);
-    created.subscribe(() => writeStored(stored, created.get() === EMPTY ? null : created.get()));
-    onStoredElsewhere(stored, () => created.set(readStored(stored, parseCart) ?? EMPTY));
-    carts.set(barId, created);
+    const created = createStore(readCart(name));
+    created.subscribe(() => writeStored(name, created.get() === EMPTY ? null : created.get()));
+    onStoredElsewhere(name, () => created.set(readCart(name)));
+    carts.set(name, created);
     cart = created;
   }
   return cart;
 }
 
+/** Returns the current user's cart at the bar, which all tabs of this browser share. */
+export function cartOf(barId: string): Store<Cart> {
+  return cartNamed(ownName(`cart.${barId}`));
+}
+
 export function useCart(barId: string): Cart {
+  useStore(accountStore);
   return useStore(cartOf(barId));
 }
+
+/** Returns the carts at the bar that belong to accounts, whether or not they are signed in. */
+export function accountCarts(barId: string): Cart[] {
+  return storedNames(`cart.${barId}@`).map(readCart);
+}
+
+/** Empties one cart into another, unless both have a submission. A line that is in both counts once. */
+export function moveCart(from: Store<Cart>, to: Store<Cart>): void {
+  const { lines, submission } = from.get();
+  const target = to.get();
+  if (from === to || lines.length === 0 || (submission && target.submission)) return;
+  const others = target.lines.filter((line) => !lines.some((moved) => isSame(moved, line)));
+  to.set({ lines: [...lines, ...others].slice(0, LINES_MAX), submission: submission ?? target.submission });
+  from.set(EMPTY);
+}
+
+function adoptAnonymousCarts(): void {
+  for (const name of cartNames().filter(isAnonymous)) moveCart(cartNamed(name), cartNamed(ownName(name)));
+}
+
+adoptAnonymousCarts(); // Older releases stored every cart anonymously.
+accountStore.subscribe(adoptAnonymousCarts);
+
+onHandover(() => {
+  // An unconfirmed order keeps its idempotency key until its account returns.
+  for (const name of cartNames())
+    if (isAnonymous(name) || cartNamed(name).get().submission === null) cartNamed(name).set(EMPTY);
+});
 
 /** Returns a key that is equal for lines with the same drink, note and choices. */
 export function keyOfLine({ productId, note, choices = [] }: CartLine): string {
@@ -183,7 +223,7 @@ export function beginSubmission(barId: string, terms: Terms = {}): Submission {
 export function releaseSubmission(barId: string, key: string, agreedMinor?: number): void {
   const cart = cartOf(barId);
   // A suspended tab may have missed changes from other tabs, so read the storage again.
-  if (hasStorage()) cart.set(readStored(storedName(barId), parseCart) ?? EMPTY);
+  if (storedNames("").length > 0) cart.set(readCart(ownName(`cart.${barId}`)));
   const { lines, submission } = cart.get();
   if (submission?.key !== key || submission.isWaiting !== true) return;
   const accountId = accountStore.get()?.id ?? "";
@@ -210,7 +250,8 @@ export function resendPolicy(
  * since then stay.
  */
 export function endSubmission(barId: string, { key, lines: sent }: Submission, isRefused: boolean): void {
-  const cart = cartOf(barId);
+  // The response may arrive after the sender's session has ended.
+  const cart = [...carts.values()].find((known) => known.get().submission?.key === key) ?? cartOf(barId);
   const { lines, submission } = cart.get();
   if (submission?.key !== key) return; // Another page has already ended this submission.
   const rest = isRefused

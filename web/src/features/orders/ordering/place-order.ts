@@ -1,8 +1,9 @@
+import { t } from "@lingui/core/macro";
 import { onlineManager, useMutation, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { placeOrder } from "~/client/sdk.gen";
 import type { OrderAnswer } from "~/client/types.gen";
-import { accountStore } from "~/lib/account-store";
+import { accountStore, storedAccount } from "~/lib/account-store";
 import { unwrap } from "~/lib/api";
 import { classifyFailure } from "~/lib/failure";
 import { ApiProblem, ConnectionLost } from "~/lib/problem";
@@ -57,7 +58,10 @@ export async function sendUntilDefinite<T>(
   }
 }
 
-function send(barId: string, { key, lines, totalMinor }: Submission): Promise<OrderAnswer> {
+async function send(barId: string, { key, lines, totalMinor, accountId }: Submission): Promise<OrderAnswer> {
+  // Under another account's session, the server would take a retry for a new order.
+  if ((storedAccount() ?? accountStore.get())?.id !== accountId)
+    throw new ApiProblem(401, "not_authenticated", t`Your session has ended`, [], {});
   return unwrap(
     placeOrder({
       path: { bar: barId },
@@ -99,6 +103,7 @@ export function usePlaceOrder(barId: string) {
     },
     onSuccess: (order, { submission }) => {
       endSubmission(barId, submission, false);
+      if (submission.accountId !== accountStore.get()?.id) return;
       queryClient.setQueryData(["order", order.id], { ...order, lacksLabels: true });
       void queryClient.invalidateQueries({ queryKey: ["orders"] });
     },

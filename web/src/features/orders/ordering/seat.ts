@@ -6,6 +6,7 @@ import { unwrap } from "~/lib/api";
 import { openSession } from "~/lib/open-session";
 import { ApiProblem, ConnectionLost } from "~/lib/problem";
 import { forgetScan, type Scan } from "~/lib/visit";
+import { cartOf, moveCart } from "./cart";
 import { rememberSeat } from "./seating";
 
 /** Joining a table. A guest continues only through this browser's session; a name is just what the bar calls out. */
@@ -14,7 +15,7 @@ const JOINING = { mutationKey: ["join-table"] };
 const RETRIES_MAX = 8; // With one retry per second, this outlasts a failover.
 const RETRY_DELAY_MS = 1_000;
 
-/** Seats the signed-in customer or, given a name, signs a new guest in, who keeps the allergies of the old session. */
+/** Seats the signed-in customer or, given a name, signs a new guest in, who keeps the cart and the allergies. */
 export function useJoinTable() {
   const queryClient = useQueryClient();
   return useMutation({
@@ -28,9 +29,11 @@ export function useJoinTable() {
         return;
       }
       const allergens = ALLERGENS.filter((one) => accountStore.get()?.allergens?.includes(one));
+      const cart = cartOf(barId);
       const account = await openSession(sitDown({ path, body: { code, display_name: name } }));
       rememberSeat({ accountId: account.id, barId, tableId, scannedAtMs: atMs });
       rememberAccount({ ...account, allergens });
+      moveCart(cart, cartOf(barId));
       if (allergens.length > 0) rememberAccount(await unwrap(updateProfile({ body: { allergens } })));
     },
     // A guest whose response was lost has no orders and no tab, so joining again is harmless.

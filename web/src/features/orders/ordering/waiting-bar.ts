@@ -1,3 +1,4 @@
+import { onHandover } from "~/lib/account-store";
 import { readStored, writeStored } from "~/lib/storage";
 import { createStore } from "~/lib/store";
 
@@ -17,3 +18,4 @@ function parse(value: unknown): WaitingBar | null {
 
 export const waitingBar = createStore(readStored(STORED_AS, parse));
 waitingBar.subscribe(() => writeStored(STORED_AS, waitingBar.get()));
+onHandover(() => waitingBar.set(null));

@@ -82,7 +82,10 @@ it("asks before sending a queued order whose price has changed", async () => {
 it("does not send a queued order that another tab has cancelled", async () => {
   await orderOffline();
   page = visitCart(bar);
-  localStorage.setItem(`bitebyte.cart.${bar}`, JSON.stringify({ lines: [line("Martini")], submission: null }));
+  localStorage.setItem(
+    `bitebyte.cart.${bar}@${ADA.id}`,
+    JSON.stringify({ lines: [line("Martini")], submission: null }),
+  );
   void comeBack();
   await page.has("Place order");
   expect(cartOf(bar).get().lines).toEqual([line("Martini")]);

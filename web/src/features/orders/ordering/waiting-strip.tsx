@@ -3,8 +3,9 @@ import { Link, useMatchRoute, useNavigate } from "@tanstack/react-router";
 import { useEffect } from "react";
 import { Icon } from "~/components/icon";
 import { showToast } from "~/components/toasts";
+import { useAccount } from "~/lib/session";
 import { markAwaited } from "./awaited-orders";
-import { useCart } from "./cart";
+import { accountCarts, useCart } from "./cart";
 import { usePlaceOrder } from "./place-order";
 import { waitingBar, type WaitingBar } from "./waiting-bar";
 import { useWaitingOrder } from "./waiting-order";
@@ -21,7 +22,8 @@ function Strip({ barId, bar }: WaitingBar) {
   const { waiting, doubt } = useWaitingOrder(barId);
   const { sending, placed } = usePlaceOrder(barId);
   const navigate = useNavigate();
-  const isOver = submission === null && sending === null;
+  const needsSignIn = useAccount() === null && accountCarts(barId).some((cart) => cart.submission?.isWaiting);
+  const isOver = submission === null && sending === null && !needsSignIn;
   useEffect(() => {
     if (placed === undefined) return;
     const { id: orderId, number } = placed;
@@ -35,9 +37,11 @@ function Strip({ barId, bar }: WaitingBar) {
   }, [isOver]);
   return (
     <div role="status">
-      {waiting !== null && (
+      {(waiting !== null || needsSignIn) && (
         <Link to="/bars/$bar/cart" params={{ bar }} className={styles.strip} data-testid="waiting-strip">
-          {doubt === null ? t`Your order is waiting for a connection` : t`Your order hasn’t been sent. Tap to review`}
+          {doubt === null && !needsSignIn
+            ? t`Your order is waiting for a connection`
+            : t`Your order hasn’t been sent. Tap to review`}
           <Icon name="arrow" />
         </Link>
       )}
