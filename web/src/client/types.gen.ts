@@ -503,7 +503,7 @@ export type BatchLineRequest = {
     /**
      * Amount
      *
-     * A decimal number as text, at most six decimals.
+     * A number as text: a fraction, or at most six decimals after a point or comma.
      */
     amount: string;
     /**
@@ -579,7 +579,7 @@ export type BatchRequest = {
     /**
      * Batches
      *
-     * A decimal number as text, at most six decimals.
+     * A number as text: a fraction, or at most six decimals after a point or comma.
      */
     batches?: string;
     made?: QuantityRequest | null;
@@ -1307,7 +1307,7 @@ export type ConversionRequest = {
     /**
      * Amount
      *
-     * A decimal number as text, at most six decimals.
+     * A number as text: a fraction, or at most six decimals after a point or comma.
      */
     amount?: string;
     equals: QuantityRequest;
@@ -3988,7 +3988,8 @@ export type MenuOrderRequest = {
  *
  * `price_minor` is the caller's current price; `price_rule` and `regular_price_minor` are present
  * if it is discounted. A drink with `choices` is described with its defaults, and is available if
- * any combination can be made.
+ * any combination can be made. `outside_hours` is present if only its serving `hours` make a drink
+ * unavailable.
  */
 export type MenuProductAnswer = {
     /**
@@ -4053,6 +4054,10 @@ export type MenuProductAnswer = {
      * Name
      */
     name: string;
+    /**
+     * Outside Hours
+     */
+    outside_hours?: boolean;
     /**
      * Price Minor
      */
@@ -4297,7 +4302,7 @@ export type MovementRequest = {
     /**
      * Amount
      *
-     * A decimal number as text, at most six decimals.
+     * A number as text: a fraction, or at most six decimals after a point or comma.
      */
     amount: string;
     /**
@@ -4883,7 +4888,7 @@ export type OpeningLevelRequest = {
     /**
      * Packs
      *
-     * A decimal number as text, at most six decimals.
+     * A number as text: a fraction, or at most six decimals after a point or comma.
      */
     packs: string;
 };
@@ -6913,7 +6918,7 @@ export type QuantityRequest = {
     /**
      * Amount
      *
-     * A decimal number as text, at most six decimals.
+     * A number as text: a fraction, or at most six decimals after a point or comma.
      */
     amount: string;
     /**
@@ -9376,6 +9381,7 @@ export type StockUse = 'poured' | 'returned' | 'wasted' | 'corrected';
  * `expected_use` is theoretical usage from the recipes of sales and batches, and `received`
  * includes the yield of batches. `variance` is the difference found by stocktakes: negative for
  * shrinkage, null without a count. `variance_cost_minor` values the shrinkage at its cost then.
+ * A count of an ingredient that has had no stock is part of `opening`, and has no variance.
  */
 export type StockUseAnswer = {
     adjusted: QuantityAnswer;

@@ -1,8 +1,8 @@
 import { t } from "@lingui/core/macro";
 
 // Single digits only, because `11/2` may be a mistyped 1 1/2.
-const FRACTION = String.raw`(\d+ )?\d/([1-9]|10)|(\d+ ?)?[¼-¾⅐-⅞]`;
-const NUMBER = String.raw` *(\d+|\d*[.,]\d{1,6}|${FRACTION}) *`;
+const FRACTION = String.raw`(\d+ )?\d/(10|[1-9])|(\d+ ?)?[¼-¾⅐-⅞]`;
+const NUMBER = String.raw` *(${FRACTION}|\d*[.,]\d{1,6}|\d+) *`;
 const GROUPED = String.raw` *[1-9]\d{0,2}[.,]\d{3} *$`;
 
 /** Input props for a decimal or a fraction. `1,500` ml or g is rejected, as it would mean 1.5. */
