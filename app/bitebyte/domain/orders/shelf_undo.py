@@ -72,15 +72,17 @@ def undo_shelf_addition(view: View, command: UndoShelfAddition) -> Applied[Shelf
         return refuse("not_reversible", "Only an addition of the last 24 hours can be undone.")
     if live_record(view, command.bar_id, _undo_key(command), command.at_ms):
         return accept(addition)
-    changes = Changeset(view, command.id)
-    for line in reversed(addition.lines):
-        if refusal := _undo_line(changes, command, line):
+    changes, lines = Changeset(view, command.id), list(addition.lines)
+    if is_current := has_level(view, STOCK_HISTORY_LEVEL):
+        lines = list(filter(_had_effect, lines))  # Another Undo may have removed the others.
+    for line in reversed(lines):
+        if refusal := _undo_line(changes, command, line, is_current=is_current):
             return Applied(refusal)
     for placeholder_id in addition.placeholder_ids:
         _restore_placeholder(changes, command.bar_id, placeholder_id)
     nothing = encode_answer(Accepted(ShelfAddition(())))
     changes.put(IdempotencyRecord(command.bar_id, _undo_key(command), "", nothing, command.at_ms))
-    announce_once(changes, command.bar_id, list(addition.lines))
+    announce_once(changes, command.bar_id, lines)
     return changes.close(addition)
 
 
@@ -93,10 +95,16 @@ def _undo_key(command: UndoShelfAddition) -> str:
     return f"undo {command.idempotency_key}"
 
 
-def _undo_line(changes: Changeset, command: UndoShelfAddition, line: AddedLine) -> Refused | None:
+def _had_effect(line: AddedLine) -> bool:
+    return line.before != line.after or line.abv_permille is not None
+
+
+def _undo_line(
+    changes: Changeset, command: UndoShelfAddition, line: AddedLine, *, is_current: bool
+) -> Refused | None:
+    """`is_current` is False below `STOCK_HISTORY_LEVEL`, whose logs must replay unchanged."""
     before, after = line.before, line.after
     now = require(changes, Ingredient, after.id)
-    is_current = has_level(changes, STOCK_HISTORY_LEVEL)
     is_counted = now.count_number != after.count_number
     if is_current and is_counted:  # Those counts may have been undone.
         is_counted = any(counts_after(changes, after.id, after.count_number))

@@ -743,3 +743,11 @@ async def test_undo_after_a_merge_changes_nothing(home: Home) -> None:
     await home.owner.post(f"/ingredients/{gin['ingredient_id']}/merge", into, status=200)
     await home.undo("k", status=404)
     assert await home.stock() == {"Roku": "1400"}
+
+
+async def test_two_purchases_of_fruit_can_be_undone_oldest_first(home: Home) -> None:
+    for key in ("first", "second"):
+        await home.paste("6 limes", key=key)
+    for key in ("first", "second"):
+        await home.undo(key)
+    assert await home.stock() == {"Lime": "0"}
