@@ -9,9 +9,13 @@ export type Bar = BarAnswer;
 export type PictureRole = "logo" | "photograph";
 export type TranslatedText = TranslatedTextAnswer;
 
-/** Loads the bar's menu as guests see it. */
+/** Loads the bar's menu as guests see it. No event refreshes it, so every page reads it again. */
 export function useGuestMenu(bar: string) {
-  return useQuery({ queryKey: ["settings", bar, "menu"], queryFn: () => unwrap(getMenu({ path: { bar } })) });
+  return useQuery({
+    queryKey: ["settings", bar, "menu"],
+    queryFn: () => unwrap(getMenu({ path: { bar } })),
+    staleTime: 0,
+  });
 }
 
 /** Sets one of the bar's pictures from a file, or removes it if the file is null. */

@@ -39,7 +39,7 @@ export function useOrderAgain() {
   const navigate = useNavigate();
   return useMutation({
     mutationFn: async (order: Order) => {
-      const menu = await queryClient.fetchQuery(menuOfBar(order.bar_id));
+      const menu = await queryClient.fetchQuery({ ...menuOfBar(order.bar_id), staleTime: 0 });
       return { order, slug: menu.bar.slug, ...splitByAvailability(order, menu) };
     },
     onSuccess: ({ order, slug, offered, missing }) => {
