@@ -98,8 +98,8 @@ def running_chromium(*more_flags: str, is_full: bool = False) -> Generator[Brows
 
 
 class Person:
-    """A user's device: one browser profile with one tab. Polling is disabled, so only the event
-    stream updates its pages."""
+    """A user's device: one browser profile with one tab. Unless `has_real_timers` is set,
+    polling is disabled, so only the event stream updates its pages."""
 
     def __init__(
         self,
@@ -109,6 +109,7 @@ class Person:
         size: tuple[int, int],
         scheme: Scheme,
         screenshots: Path,
+        has_real_timers: bool = False,
     ) -> None:
         self._context: BrowserContext = browser.new_context(
             base_url=base_url,
@@ -121,7 +122,8 @@ class Person:
             reduced_motion="reduce",
         )
         self._context.set_default_timeout(DEADLINE_MS)
-        self._context.add_init_script(WITHOUT_SLOW_TIMERS)
+        if not has_real_timers:
+            self._context.add_init_script(WITHOUT_SLOW_TIMERS)
         self._screenshots = screenshots
         self._prefix = f"{'phone' if size == PHONE else 'desktop'}-{scheme}"
         self.page: Page = self._context.new_page()

@@ -15,6 +15,12 @@ def every_route(site_dir: Path, known: Mapping[str, str]) -> list[str]:
     `site_dir` is the built site, next to its source. Raises KeyError if `known` lacks a
     parameter.
     """
+    routes = route_patterns(site_dir)
+    return [re.sub(r"\$(\w+)", lambda name: known[name[1]], route) for route in routes]
+
+
+def route_patterns(site_dir: Path) -> list[str]:
+    """Returns every route as the router declares it, such as `/work/$bar/stock`."""
     app = site_dir.parent / "src/app"
     files = [app / "router.tsx", *sorted(app.glob("*-routes.ts"))]
     source = "".join(file.read_text() for file in files)
@@ -23,4 +29,4 @@ def every_route(site_dir: Path, known: Mapping[str, str]) -> list[str]:
         for parent, path in _ROUTE.findall(source)
     ]
     assert len(routes) >= ROUTES_MIN, f"only {len(routes)} routes in {files}"
-    return [re.sub(r"\$(\w+)", lambda name: known[name[1]], route) for route in routes]
+    return routes

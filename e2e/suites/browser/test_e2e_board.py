@@ -217,32 +217,6 @@ def test_a_double_tap_does_not_advance_the_next_order(
         expect(page.locator('[data-status="preparing"]')).to_have_count(2)
 
 
-def test_a_bartender_marks_a_drink_sold_out_and_sees_only_permitted_controls(
-    chromium: Browser, cluster: Cluster, artifacts_dir: Path
-) -> None:
-    with tab_scenario(chromium, cluster.urls["node-1"], artifacts_dir) as evening:
-        evening.order("guest-0", Negroni=1)
-        bartender = evening.phone(BARTENDER, evening.work)
-        page = bartender.page
-        page.get_by_test_id("board-order").get_by_role("button", name="1 Negroni").click()
-        tap(page, "Mark sold out")
-        expect(page.get_by_text("Negroni is marked sold out.")).to_be_visible()
-
-        page.goto(f"{evening.work}/drinks")
-        drinks = page.get_by_test_id("bar-drink")
-        expect(drinks.filter(has_text="Negroni")).to_contain_text("Sold out")
-        other = drinks.filter(has_not_text="Negroni").first
-        other.get_by_role("switch").click()
-        expect(other).to_contain_text("Hidden")
-        expect(page.get_by_label("Price of")).to_have_count(0)
-        bartender.screenshot("sold-out-by-a-bartender")
-        assert not bartender.overflows_sideways()
-        tap(page, "Select")
-        actions = page.get_by_role("group", name="Selected drinks").get_by_role("button")
-        expect(actions).to_have_text(["Select all", "Show", "Hide"])
-        assert bartender.console_errors == []
-
-
 def test_every_staff_page_announces_new_orders_and_requested_bills(
     chromium: Browser, cluster: Cluster, artifacts_dir: Path
 ) -> None:

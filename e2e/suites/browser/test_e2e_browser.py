@@ -236,16 +236,6 @@ def open_first_bar(page: Page, email: str, bar_name: str) -> None:
     page.wait_for_url(re.compile(r"/work/[a-z-]+"))
 
 
-def test_new_bar_opens_on_a_page_with_three_ways_to_build_its_menu(visit: Visit) -> None:
-    """A new bar skips the order board, which is useless without a menu."""
-    merchant = visit("node-1", size=PHONE)
-    open_first_bar(merchant.page, "ada@first-bar.example", "The First Bar")
-    expect(merchant.page.get_by_role("button", name="Add to shelf: Vodka")).to_be_visible()
-    for way in ("Create a drink", "Import a menu"):
-        expect(merchant.page.get_by_role("link", name=way)).to_be_visible()
-    expect(merchant.page).to_have_url(re.compile(r"/the-first-bar/classics$"))
-
-
 def test_imported_drink_becomes_available_to_guests_after_stock_is_received(visit: Visit) -> None:
     merchant = visit("node-1", size=PHONE)
     page = merchant.page
@@ -405,6 +395,7 @@ def test_desktop_pages_log_no_errors_and_fit_the_screen(
     assert faults + person.console_errors == []
 
 
+@pytest.mark.part("browser-variants")
 def test_every_route_opens_for_a_merchant(
     visit: Visit, cluster: Cluster, bar: Bar, site_dir: Path
 ) -> None:

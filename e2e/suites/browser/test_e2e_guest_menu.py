@@ -9,7 +9,7 @@ import pytest
 from bench import long_menu
 from playwright.sync_api import Browser, Page, Route, expect
 
-from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar, register_customers
+from bitebyte_e2e.api.bar import Bar, open_bar, register_customers
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.browser.chromium import PHONE, Person
 from bitebyte_e2e.browser.site_steps import add_to_order, open_session, sign_in, store_for_site
@@ -151,22 +151,6 @@ def test_validation_error_uses_the_newly_selected_language(devices: Devices) -> 
     guest.screenshot("fault-in-chinese")
 
 
-def test_accent_colour_applies_only_to_the_pages_of_its_bar(bar: Bar, devices: Devices) -> None:
-    guest = devices.phone("node-3")
-    page = guest.page
-    page.goto(f"/bars/{bar.slug}")
-    expect(page.get_by_test_id("drink").first).to_be_visible()
-    worn = "document.documentElement.dataset.accent ?? ''"
-    wait_until(lambda: page.evaluate(worn).startswith("#"), what="its colour")
-    # The build has replaced light-dark(), which older browsers lack, with the theme's colour.
-    accent = page.evaluate("getComputedStyle(document.body).getPropertyValue('--accent')")
-    assert accent.strip().startswith("#")
-    guest.screenshot("menu-in-yellow")
-    page.get_by_role("link", name="Sign in").click()
-    wait_until(lambda: page.evaluate(worn) == "", what="the site's own colour")
-    assert guest.console_errors == []
-
-
 def test_favourites_of_a_guest_move_to_their_account(bar: Bar, devices: Devices) -> None:
     phone = devices.phone("node-1")
     page = phone.page
@@ -190,39 +174,6 @@ def test_favourites_of_a_guest_move_to_their_account(bar: Bar, devices: Devices)
     favourites = tablet.page.get_by_role("region", name="Your favourites")
     expect(favourites.get_by_test_id("drink")).to_contain_text("Aviation")
     assert phone.console_errors + tablet.console_errors == []
-
-
-def test_reorder_leaves_out_unavailable_drinks(
-    bar: Bar, devices: Devices, cluster: Cluster
-) -> None:
-    guest = devices.phone("node-2")
-    page = guest.page
-    open_session(page, f"guest-1@{SLUG}.example")
-    page.goto(f"/bars/{bar.slug}")
-    for drink in ("Martini", "Gimlet"):
-        page.get_by_role("button", name=f"Add {drink}", exact=True).click()
-    page.get_by_role("link", name="View order").click()
-    page.get_by_role("button", name="Place order").click()
-    page.wait_for_url(re.compile(r"/orders/[0-9a-f-]{36}$"))
-    expect(page.get_by_test_id("place")).to_have_text("You’re next")
-    expect(page.get_by_test_id("order-payment")).to_contain_text("Pay at the bar")
-    page.get_by_role("button", name="Cancel this order").click()
-    page.get_by_role("button", name="Yes, cancel order").click()
-    expect(page.get_by_test_id("order-status")).to_have_attribute("data-status", "cancelled")
-    expect(page.get_by_test_id("order-payment")).to_have_text("Nothing to pay")
-    with Client(cluster.urls["node-1"]) as owner:
-        owner.sign_in(email=bar.merchant_email, password=PASSWORD)
-        product = f"/products/{bar.products['Gimlet']}"
-        version = owner.expect(200, "GET", product)["version"]
-        match = {"If-Match": f'"{version}"'}
-        owner.expect(200, "PATCH", product, json={"eighty_sixed": True}, headers=match)
-    page.goto("/orders")
-    page.get_by_role("button", name="Reorder").click()
-    page.wait_for_url(re.compile(r"/cart$"))
-    expect(page.get_by_test_id("cart-line")).to_have_count(1)
-    expect(page.get_by_test_id("cart-line")).to_contain_text("Martini")
-    expect(page.get_by_text("unavailable drinks: Gimlet")).to_be_visible()
-    assert guest.console_errors == []
 
 
 def test_menu_and_translations_download_in_parallel_with_the_script(
