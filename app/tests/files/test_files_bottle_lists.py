@@ -137,6 +137,8 @@ def test_headings_are_rooms_but_similar_names_are_bottles() -> None:
         ("Vodka 1 1/2 left", "Vodka", 1.5),
         ("Vodka 3 1/2 bottles", "Vodka", 3.5),
         ("Vodka .5 bottles", "Vodka", 0.5),
+        (".5 Campari", "Campari", 0.5),
+        ("Campari, .5", "Campari", 0.5),
         ("2 cans of Cola", "Cola", 2),
         ("2 cases Cola 6 x 1 l", "Cola", 12),
         ("6 x Cola 4 x 200 ml", "Cola", 24),

@@ -114,10 +114,10 @@ _LEVEL: Final = re.compile(
     re.I,
 )
 """Matches what is left in a bottle, which is neither its ABV nor its size: `50% full`."""
-_PART_FIRST: Final = re.compile(rf"({_MIXED}|[0-9][.,](?:5|25|75)) (?=[^\W\d])")
+_PART_FIRST: Final = re.compile(rf"({_MIXED}|(?:[0-9][.,]|\.)(?:5|25|75)) (?=[^\W\d])")
 _BARE_COUNT: Final = re.compile(r"([0-9]{1,2}) (?=[^\W\d])")
 _BRACKETED_COUNT: Final = re.compile(r" ?[(\[]([0-9]{1,2})(?:[)\]]|$)")
-_AMOUNT: Final = re.compile(r"(?:[0-9][0-9.,/ ]*|[0-9]* ?[¼½¾]) ?(?:[^\W\d]+\.?)?")
+_AMOUNT: Final = re.compile(r"(?:\.?[0-9][0-9.,/ ]*|[0-9]* ?[¼½¾]) ?(?:[^\W\d]+\.?)?")
 _NUMBER_WORDS_MAX: Final = 4
 """As in `two and a half`."""
 _BOTTLES: Final = frozenset({"bottle", "can"})
@@ -497,7 +497,7 @@ def _count_in(name: str) -> re.Match[str] | None:
         is_counted = _is_package(found[2]) or re.fullmatch(_PIECES, found[2], re.I)
         if is_counted and (counts_packages or not is_packing):
             return found
-    return _PART_FIRST.match(name) if without_packing(name)[:1].isnumeric() else None
+    return _PART_FIRST.match(name) if without_packing(name).lstrip(".")[:1].isnumeric() else None
 
 
 def _bare_count_in(name: str) -> re.Match[str] | None:
