@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { endSession, handOverDevice, rememberAccount, type Account } from "~/lib/account-store";
 import { storedNames, writeStored } from "~/lib/storage";
 import { addToCart, beginSubmission, cartOf, endSubmission } from "./cart";
+import { waitingBar } from "./waiting-bar";
 
 let bar = "";
 const line = (name: string) => ({ productId: name, name, quantity: 1, note: "" });
@@ -66,6 +67,15 @@ it("keeps an unconfirmed order for its account across a sign-out, until the resp
   endSubmission(bar, sent, false);
   signIn("ada");
   expect(cart()).toEqual(EMPTY);
+});
+
+it("still points to an order that was queued offline after a sign-out", () => {
+  signIn("ada");
+  add("Negroni");
+  beginSubmission(bar, { isWaiting: true });
+  waitingBar.set({ barId: bar, bar });
+  signOut();
+  expect(waitingBar.get()?.barId).toBe(bar);
 });
 
 it("takes over the cart and unconfirmed order that an older release stored", () => {

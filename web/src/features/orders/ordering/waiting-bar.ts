@@ -1,4 +1,3 @@
-import { onHandover } from "~/lib/account-store";
 import { readStored, writeStored } from "~/lib/storage";
 import { createStore } from "~/lib/store";
 
@@ -18,4 +17,3 @@ function parse(value: unknown): WaitingBar | null {
 
 export const waitingBar = createStore(readStored(STORED_AS, parse));
 waitingBar.subscribe(() => writeStored(STORED_AS, waitingBar.get()));
-onHandover(() => waitingBar.set(null));
