@@ -48,6 +48,7 @@ def node_url(tmp_path: Path, clock: HistoryClock) -> Generator[str]:
         member_id=random.getrandbits(62) + 1,
         http_port=free_port(),
         peer_port=free_port(),
+        admin_port=free_port(),
         data_dir=tmp_path / "node-1",
     )
     plan.data_dir.mkdir()
