@@ -50,8 +50,10 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
   );
   if (current === undefined) return null;
 
-  const isByPacks = current.pack !== null; // An amount typed before the pack size was set must be entered again.
-  const typed = kept !== undefined && "full" in kept.seen === isByPacks ? kept.seen : undefined;
+  const isByPacks = current.pack !== null;
+  // An amount that was typed before the pack size was set stays until it is cleared.
+  const isUsable = (seen: Seen) => ("full" in seen ? isByPacks : !isByPacks || seen.amount !== "");
+  const typed = kept !== undefined && isUsable(kept.seen) ? kept.seen : undefined;
   const next = nextUncounted(shelf, current.id, isDone);
   const isSettled = isDone(current.id) && kept?.state !== "typed";
   const goOn = () => {

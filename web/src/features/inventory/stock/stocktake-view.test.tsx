@@ -8,6 +8,7 @@ import { writeKeptCounts } from "./kept-counts";
 import { StocktakeView } from "./stocktake-view";
 
 let onHand = "500";
+let pack: object | null = null;
 let lines: object[] = [];
 let isReachable = true;
 let finishedAt: string | null = null;
@@ -20,7 +21,7 @@ async function answer(request: Request | string): Promise<Response> {
   if (typeof request === "string") return new Response(new ReadableStream()); // An event stream that stays silent.
   const quantity = { amount: onHand, unit: "ml", base: Number(onHand) * 1000, base_unit: "ul" };
   const stock = { on_hand: quantity, shortfall: { ...quantity, amount: "0", base: 0 } };
-  const ingredient = { id: "2", name: "Gin", unit: "ml", tracking: "exact", pack: null, stock };
+  const ingredient = { id: "2", name: "Gin", unit: "ml", tracking: "exact", pack, stock };
   if (request.method === "POST") {
     if (!isReachable) throw new TypeError("no network");
     if (request.url.endsWith("/stock-checks")) return Response.json({ doubts: [] });
@@ -62,6 +63,7 @@ function openPage() {
 
 beforeEach(() => {
   onHand = "500";
+  pack = null;
   lines = [];
   isReachable = true;
   finishedAt = null;
@@ -206,5 +208,17 @@ it.each(["1,500", "4006381333931", ""])("does not save a count of “%s” ml as
   page.press("Save");
   await waitFor(() => expect(counted).toHaveBeenCalled());
   expect(counted.mock.calls[0]).toMatchObject([{ counts: [{ amount: "1500" }] }]);
+  page.close();
+});
+
+it("saves an amount that was typed before the bottle size was chosen", async () => {
+  const page = openPage();
+  await page.type("450");
+  pack = { unit: "bottle", holds: { amount: "700", unit: "ml", base: 700_000 } };
+  await page.queryClient.invalidateQueries();
+  await waitFor(() => expect(page.place.textContent).not.toContain("Bottle size"));
+  page.press("Save");
+  await waitFor(() => expect(counted).toHaveBeenCalled());
+  expect(counted.mock.calls[0]).toMatchObject([{ counts: [{ amount: "450", unit: "ml" }] }]);
   page.close();
 });
