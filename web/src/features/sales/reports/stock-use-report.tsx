@@ -85,7 +85,7 @@ function listColumns(currency: string, words: KindWords): Column<StockUse>[] {
     {
       label: `${words.variance} (${currency})`,
       value: ({ variance_cost_minor: minor }) => (minor === null ? null : -Number(moneyForField(minor, currency))),
-      show: ({ variance_cost_minor: minor }) => (minor === null ? "–" : formatMoney(-minor, currency)),
+      show: ({ variance_cost_minor: minor }) => (minor === null ? "–" : formatMoney(-minor || 0, currency)),
     },
   ];
 }
