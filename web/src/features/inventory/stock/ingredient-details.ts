@@ -15,6 +15,7 @@ export interface Details extends About {
   alertUnit: string;
   packUnit: string;
   packSize: string;
+  packSizeUnit: string;
   packPrice: string;
 }
 
@@ -29,8 +30,15 @@ export function detailsOf(ingredient: Ingredient, currency: string): Details {
     alertUnit: alert?.unit ?? unit,
     packUnit: pack?.unit ?? "",
     packSize: pack?.holds.amount ?? "",
+    packSizeUnit: unit,
     packPrice: typeof pack?.price_minor === "number" ? moneyForField(pack.price_minor, currency) : "",
   };
+}
+
+/** Applies edits. An empty pack size follows the stock unit, and a filled one keeps its own. */
+export function editDetails(typed: Details, edits: Partial<Details>): Details {
+  const edited = { ...typed, ...edits };
+  return edits.unit !== undefined && edited.packSize === "" ? { ...edited, packSizeUnit: edits.unit } : edited;
 }
 
 /** The patch for the settings that were edited since the form showed `opened`. `seen` is the latest known state. */
@@ -39,7 +47,12 @@ export function changedDetails(opened: Ingredient, seen: Ingredient, typed: Deta
   const { unit, tracking, is_out, alertUnit } = typed;
   const amount = readAmount(typed.alertAmount);
   const hasNewAlert = amount !== before.alertAmount || (amount !== "" && alertUnit !== before.alertUnit);
-  const pack = { unit: typed.packUnit.trim(), holds: readAmount(typed.packSize), price: typed.packPrice.trim() };
+  const pack = {
+    unit: typed.packUnit.trim(),
+    holds: readAmount(typed.packSize),
+    holdsUnit: typed.packSizeUnit,
+    price: typed.packPrice.trim(),
+  };
   return {
     ...changesOf(opened, { name: typed.name.trim(), unit, tracking, ...(tracking !== "exact" && { is_out }) }),
     ...(tracking === "exact" && hasNewAlert && { low_stock_threshold: amount ? { amount, unit: alertUnit } : null }),

@@ -109,8 +109,8 @@ export function PackFields({ opened, typed, error, currency, onChange }: FieldsP
         onChange={(event) => onChange({ packUnit: event.currentTarget.value })}
       />
       <Field
-        label={t`Pack size (${opened.unit})`}
-        {...amountInput(opened.unit)}
+        label={t`Pack size (${typed.packSizeUnit})`}
+        {...amountInput(typed.packSizeUnit)}
         required={typed.packUnit.trim() !== "" && !isOwnUnit}
         value={isOwnUnit ? "1" : typed.packSize}
         disabled={isOwnUnit}

@@ -122,3 +122,23 @@ it("saves all edits with one button, and retries only the request that failed", 
     movement,
   ]);
 });
+
+it.each([
+  ["", "l"],
+  ["700", "ml"],
+])("after a change to litres, a pack size of “%s” is edited in %s", async (before, unit) => {
+  const saved = vi.fn();
+  client.setConfig({ baseUrl: "http://bar.test" });
+  vi.stubGlobal("fetch", async (request: Request) => {
+    if (request.method === "PATCH") saved(await request.json());
+    return Response.json(GIN);
+  });
+  openForm();
+  fireEvent.input(screen.getByLabelText("Purchase unit"), { target: { value: "bottle" } });
+  fireEvent.input(screen.getByLabelText("Pack size (ml)"), { target: { value: before } });
+  fireEvent.change(screen.getByLabelText("Stock unit"), { target: { value: "l" } });
+  fireEvent.input(screen.getByLabelText(`Pack size (${unit})`), { target: { value: "2" } });
+  fireEvent.click(screen.getByText("Save"));
+  await waitFor(() => expect(saved).toHaveBeenCalled());
+  expect(saved.mock.calls[0]).toMatchObject([{ unit: "l", conversions: [{ equals: { amount: "2", unit } }] }]);
+});
