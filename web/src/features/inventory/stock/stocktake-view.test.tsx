@@ -50,8 +50,7 @@ function openPage() {
   const field = () => place.querySelector("input");
   const type = async (value: string) => {
     await waitFor(() => expect(field()).not.toBeNull());
-    const input = field();
-    if (input !== null) fireEvent.input(input, { target: { value } });
+    fireEvent.input(field() as HTMLInputElement, { target: { value } });
   };
   const press = (name: string) => {
     const button = [...place.querySelectorAll("button")].find(({ textContent }) => textContent === name);
@@ -206,8 +205,7 @@ it.each(["1,500", "4006381333931", ""])("does not save a count of “%s” ml as
   page.press("Save");
   await page.type("1500");
   page.press("Save");
-  await waitFor(() => expect(counted).toHaveBeenCalled());
-  expect(counted.mock.calls[0]).toMatchObject([{ counts: [{ amount: "1500" }] }]);
+  await waitFor(() => expect(counted.mock.calls[0]).toMatchObject([{ counts: [{ amount: "1500" }] }]));
   page.close();
 });
 
@@ -218,7 +216,6 @@ it("saves an amount that was typed before the bottle size was chosen", async () 
   await page.queryClient.invalidateQueries();
   await waitFor(() => expect(page.place.textContent).not.toContain("Bottle size"));
   page.press("Save");
-  await waitFor(() => expect(counted).toHaveBeenCalled());
-  expect(counted.mock.calls[0]).toMatchObject([{ counts: [{ amount: "450", unit: "ml" }] }]);
+  await waitFor(() => expect(counted.mock.calls[0]).toMatchObject([{ counts: [{ amount: "450", unit: "ml" }] }]));
   page.close();
 });
