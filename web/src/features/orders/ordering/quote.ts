@@ -12,10 +12,11 @@ const REFRESH_MS = 20_000; // Other guests' orders change the stock.
  */
 export function useQuote(barId: string, lines: readonly CartLine[], isAsked: boolean, menu: object) {
   const wanted = lines.map(toRequest);
+  const enabled = isAsked && wanted.length > 0;
   const quote = useQuery({
     queryKey: ["quote", barId, wanted],
     queryFn: () => unwrap(quoteOrder({ path: { bar: barId }, body: { lines: wanted } })),
-    enabled: isAsked && wanted.length > 0,
+    enabled,
     placeholderData: keepPreviousData,
     refetchInterval: REFRESH_MS,
     meta: { isPublic: true },
@@ -25,7 +26,7 @@ export function useQuote(barId: string, lines: readonly CartLine[], isAsked: boo
   useEffect(() => {
     if (quotedMenu.current === menu) return;
     quotedMenu.current = menu;
-    if (isAsked) void refetch();
-  }, [menu, isAsked, refetch]);
+    if (enabled) void refetch();
+  }, [menu, enabled, refetch]);
   return quote;
 }
