@@ -7,7 +7,7 @@ export const RECIPE_UNITS = ["ml", "cl", "oz"] as const;
 export type RecipeUnit = (typeof RECIPE_UNITS)[number];
 
 /** The server's bar measures. Spoons, dashes and drops are the same for every reader, and are not converted. */
-const ML_PER_UNIT = { ml: 1, cl: 10, dl: 100, l: 1000, oz: 30, cup: 240 };
+export const ML_PER_UNIT = { ml: 1, cl: 10, dl: 100, l: 1000, oz: 30, cup: 240 };
 const ML_PER_TSP = 5;
 const ML_PER_DROP = 0.05;
 const SMALL_VOLUMES = new Set(["tsp", "tbsp", "barspoon", "dash", "drop"]);

@@ -1,6 +1,7 @@
 import type { DeclarationRequest } from "~/client/types.gen";
 import { ALLERGENS } from "~/lib/allergens";
 import { moneyForField } from "~/lib/money";
+import { ML_PER_UNIT } from "~/lib/recipe-words";
 import { changesOf } from "~/lib/save-change";
 import type { Ingredient, IngredientChange } from "./api";
 import { changedPack } from "./pack";
@@ -35,10 +36,14 @@ export function detailsOf(ingredient: Ingredient, currency: string): Details {
   };
 }
 
-/** Applies edits. An empty pack size follows the stock unit, and a filled one keeps its own. */
-export function editDetails(typed: Details, edits: Partial<Details>): Details {
-  const edited = { ...typed, ...edits };
-  return edits.unit !== undefined && edited.packSize === "" ? { ...edited, packSizeUnit: edits.unit } : edited;
+/** Counted units are left out, because their sizes depend on the ingredient. */
+const UNIT_SIZES: Readonly<Record<string, number>> = { ...ML_PER_UNIT, g: 1, kg: 1000 };
+
+/** Converts an amount to the chosen stock unit, if possible. The result is rounded, so it is only for display. */
+export function inStockUnit(amount: string, unit: string, stockUnit: string) {
+  const value = (Number(readAmount(amount)) * (UNIT_SIZES[unit] ?? NaN)) / (UNIT_SIZES[stockUnit] ?? NaN);
+  if (unit === stockUnit || Number.isNaN(value)) return { amount, unit };
+  return { amount: amount && String(Number(value.toFixed(value < 10 ? 4 : 2))), unit: stockUnit };
 }
 
 /** The patch for the settings that were edited since the form showed `opened`. `seen` is the latest known state. */

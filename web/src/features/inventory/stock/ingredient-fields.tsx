@@ -6,7 +6,7 @@ import { Hint } from "~/components/staff/section";
 import { ALLERGENS, nameAllergen } from "~/lib/allergens";
 import { fieldError } from "~/lib/field-error";
 import type { Ingredient } from "./api";
-import { NO_ALLERGENS, type About, type Contents, type Details } from "./ingredient-details";
+import { inStockUnit, NO_ALLERGENS, type About, type Contents, type Details } from "./ingredient-details";
 import { describeIngredient } from "./level";
 import { amountInput } from "./typed-amount";
 
@@ -96,6 +96,9 @@ export function AlertFields({ opened, typed, error, onChange }: FieldsProps<Deta
 
 export function PackFields({ opened, typed, error, currency, onChange }: FieldsProps<Details> & { currency: string }) {
   const isOwnUnit = typed.packUnit.trim() === opened.unit;
+  const size = isOwnUnit
+    ? { amount: "1", unit: opened.unit }
+    : inStockUnit(typed.packSize, typed.packSizeUnit, typed.unit);
   return (
     <FieldRow>
       <Field
@@ -109,12 +112,12 @@ export function PackFields({ opened, typed, error, currency, onChange }: FieldsP
         onChange={(event) => onChange({ packUnit: event.currentTarget.value })}
       />
       <Field
-        label={t`Pack size (${typed.packSizeUnit})`}
-        {...amountInput(typed.packSizeUnit)}
+        label={t`Pack size (${size.unit})`}
+        {...amountInput(size.unit)}
         required={typed.packUnit.trim() !== "" && !isOwnUnit}
-        value={isOwnUnit ? "1" : typed.packSize}
+        value={size.amount}
         disabled={isOwnUnit}
-        onChange={(event) => onChange({ packSize: event.currentTarget.value })}
+        onChange={(event) => onChange({ packSize: event.currentTarget.value, packSizeUnit: size.unit })}
       />
       <Field
         label={t`Pack cost (${currency})`}

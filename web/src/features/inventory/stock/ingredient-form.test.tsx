@@ -124,21 +124,27 @@ it("saves all edits with one button, and retries only the request that failed", 
 });
 
 it.each([
-  ["", "l"],
-  ["700", "ml"],
-])("after a change to litres, a pack size of “%s” is edited in %s", async (before, unit) => {
-  const saved = vi.fn();
-  client.setConfig({ baseUrl: "http://bar.test" });
-  vi.stubGlobal("fetch", async (request: Request) => {
-    if (request.method === "PATCH") saved(await request.json());
-    return Response.json(GIN);
-  });
-  openForm();
-  fireEvent.input(screen.getByLabelText("Purchase unit"), { target: { value: "bottle" } });
-  fireEvent.input(screen.getByLabelText("Pack size (ml)"), { target: { value: before } });
-  fireEvent.change(screen.getByLabelText("Stock unit"), { target: { value: "l" } });
-  fireEvent.input(screen.getByLabelText(`Pack size (${unit})`), { target: { value: "2" } });
-  fireEvent.click(screen.getByText("Save"));
-  await waitFor(() => expect(saved).toHaveBeenCalled());
-  expect(saved.mock.calls[0]).toMatchObject([{ unit: "l", conversions: [{ equals: { amount: "2", unit } }] }]);
-});
+  ["", "", "2", { amount: "2", unit: "l" }],
+  ["700", "0.7", "2", { amount: "2", unit: "l" }],
+  ["700", "0.7", null, { amount: "700", unit: "ml" }],
+])(
+  "after a change to litres, a pack size of “%s” shows as “%s”; typing %s saves %o",
+  async (ml, shown, value, equals) => {
+    const saved = vi.fn();
+    client.setConfig({ baseUrl: "http://bar.test" });
+    vi.stubGlobal("fetch", async (request: Request) => {
+      if (request.method === "PATCH") saved(await request.json());
+      return Response.json(GIN);
+    });
+    openForm();
+    fireEvent.input(screen.getByLabelText("Purchase unit"), { target: { value: "bottle" } });
+    fireEvent.input(screen.getByLabelText("Pack size (ml)"), { target: { value: ml } });
+    fireEvent.change(screen.getByLabelText("Stock unit"), { target: { value: "l" } });
+    const size = screen.getByLabelText<HTMLInputElement>("Pack size (l)");
+    expect(size.value).toBe(shown);
+    if (value !== null) fireEvent.input(size, { target: { value } });
+    fireEvent.click(screen.getByText("Save"));
+    await waitFor(() => expect(saved).toHaveBeenCalled());
+    expect(saved.mock.calls[0]).toMatchObject([{ unit: "l", conversions: [{ equals }] }]);
+  },
+);

@@ -23,7 +23,6 @@ import {
   contentsOf,
   declarationOf,
   detailsOf,
-  editDetails,
   type Contents,
   type Details,
 } from "./ingredient-details";
@@ -106,7 +105,7 @@ export function IngredientForm({ bar, ingredient, currency, isOwner, onDone }: I
   const errorOf = ({ error }: { error: unknown }) => (error === save.error ? error : null);
   const theirs = errorOf(declare);
   const typedContents = contents.typed ?? contentsOf(contents.opened);
-  const edit = (edits: Partial<Details>) => setDetails({ ...details, typed: editDetails(details.typed, edits) });
+  const edit = (edits: Partial<Details>) => setDetails({ ...details, typed: { ...details.typed, ...edits } });
   const fields = { ...details, error: errorOf(change), onChange: edit };
   return (
     <Form
