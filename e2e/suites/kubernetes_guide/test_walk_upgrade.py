@@ -43,6 +43,7 @@ class Release(NamedTuple):
 RELEASES = {
     "release-6": Release("1fbc7981", "0.6.20270102024840_g1fbc798", "With Helm", "you@example.com"),
     "release-7": Release("263aa463", "0.7.20270103101818_g263aa46", "With Helm", "you@example.com"),
+    "release-8": Release("e5373d6d", "0.8.20270104144434_ge5373d6", "With Helm", "you@example.com"),
     "release-5": Release("7422fba5", "0.2.20270101024059_g7422fba", "With Helm", "you@example.com"),
     "release-4": Release("d14b47f8", "0.2.20261230122256_gd14b47f", "With Helm", "you@example.com"),
     "release-3": Release("6f848107", "0.2.0", "With Helm", "you@example.com"),
