@@ -124,4 +124,9 @@ COMMAND_LEVELS: Final = (
         " off theirs. Orders record their moves between tables. A site records that it has had a"
         " public URL.",
     ),
+    CommandLevel(
+        19,
+        None,
+        "A drink records the foods that its method names and that are not in it.",
+    ),
 )
