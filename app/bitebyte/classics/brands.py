@@ -48,6 +48,8 @@ _SIZE: Final = re.compile(
 )
 _PERCENT: Final = re.compile(r"(?<![0-9])([0-9]{1,3})(?:[.,]([0-9]+))? ?[%\u00b0]")
 _PROOF: Final = re.compile(r"\b([0-9]{2,3})[ -]?proof\b", re.I)
+_ZERO: Final = re.compile(r"(?<![0-9.,])0(?:[.,]0+)?(?![.,]?[0-9])")
+"""A zero without a percent sign, as in `Gordon's 0.0`, but not in `Vodka 2.0` or `0.7`."""
 _GLUED_AGE: Final = re.compile(r"(?<=[0-9])(?:yo?|yrs?)\b", re.I)
 
 _MAYBE_ALCOHOLIC: Final = "seltzer beer 啤"
@@ -165,10 +167,22 @@ def is_maker(name: str) -> bool:
 
 
 def says_alcohol_free(name: str) -> bool:
+    """Returns whether a name or a short phrase calls its product alcohol-free. A stated strength
+    decides. `Gluten-free vodka` and `Virgin Islands rum` say nothing about alcohol."""
     stated = _stated_abv_permille(name)
     if stated is not None:
         return stated <= _ALCOHOL_FREE_PERMILLE_MAX
-    return not vocabulary().alcohol_free.isdisjoint(_words(name))
+    known, words = vocabulary(), _words(name)
+    spans = _spans(words)
+    if unrelated := known.not_about_alcohol.intersection(spans):
+        places = {spans[span] + at for span in unrelated for at in range(len(span))}
+        words = tuple("" if at in places else word for at, word in enumerate(words))
+        spans = _spans(words)
+    return (
+        _ZERO.search(name) is not None
+        or not known.alcohol_free_phrases.isdisjoint(spans)
+        or not known.alcohol_free_endings.isdisjoint(words[-1:])
+    )
 
 
 def family_names(kind: Kind) -> tuple[str, ...]:
@@ -236,13 +250,17 @@ def _words(name: str) -> Words:
     )
 
 
-def _label(words: Words) -> _Label:
-    known = vocabulary()
-    spans = {
+def _spans(words: Words) -> dict[Words, int]:
+    """Returns each run of words, and where it first starts."""
+    return {
         words[start : start + length]: start
         for start in reversed(range(len(words)))
         for length in range(1, min(len(words) - start, _PHRASE_WORDS_MAX) + 1)
     }
+
+
+def _label(words: Words) -> _Label:
+    known, spans = vocabulary(), _spans(words)
     families = [
         family
         for span in spans

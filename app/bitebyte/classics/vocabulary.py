@@ -63,6 +63,7 @@ class Vocabulary(NamedTuple):
     telling: frozenset[str]
     """The words that identify a product, as opposed to a brand. Includes forms and flavours."""
     alcohol_free: frozenset[str]
+    """The `alcohol_free_phrases` that are a single word."""
     strength_marks: frozenset[Words]
     syrup_makers: frozenset[Words]
     soft_brands: frozenset[Words]
@@ -75,6 +76,9 @@ class Vocabulary(NamedTuple):
     grocers: frozenset[Words] = frozenset()
     nicknames: Mapping[str, str] = {}
     recipe_kinds: Mapping[str, str] = {}
+    alcohol_free_phrases: frozenset[Words] = frozenset()
+    alcohol_free_endings: frozenset[str] = frozenset()
+    not_about_alcohol: frozenset[Words] = frozenset()
 
 
 def name_words(text: str) -> Words:
@@ -113,10 +117,12 @@ def vocabulary() -> Vocabulary:
         own_words[kind.name] = frozenset(name_words(" ".join((*names, *family.names, sort))))
         qualifiers[kind.name] = _listed(",".join((*kind.qualifiers, family.qualifiers)))
     neutral = _LINKS.union(name_words(data["neutral"]), name_words(data["filler"]))
-    forms, flavours, variants, alcohol_free = (
+    forms, flavours, variants, endings = (
         frozenset(name_words(data[key]))
-        for key in ("forms", "flavours", "variants", "alcohol_free")
+        for key in ("forms", "flavours", "variants", "alcohol_free_endings")
     )
+    alcohol_free_phrases = _listed(data["alcohol_free"])
+    alcohol_free = frozenset(words[0] for words in alcohol_free_phrases if len(words) == 1)
     named = " ".join(name for kind in known.kinds for name in known.spellings(kind))
     # A single Chinese character is ambiguous, because brand names use the same characters.
     of_kinds = {word for word in name_words(named) if len(word) > 1}
@@ -139,7 +145,7 @@ def vocabulary() -> Vocabulary:
         forms,
         flavours,
         name_words(data["flavour_endings"]),
-        (forms | flavours | variants | alcohol_free | of_kinds) - neutral,
+        (forms | flavours | variants | alcohol_free | endings | of_kinds) - neutral,
         alcohol_free,
         _listed(data["strength_marks"]),
         _listed(data["syrup_makers"]),
@@ -153,6 +159,9 @@ def vocabulary() -> Vocabulary:
         nicknames=data["nicknames"],
         recipe_kinds=data["recipe_kinds"],
         grocers=_listed(data["grocers"]),
+        alcohol_free_phrases=alcohol_free_phrases,
+        alcohol_free_endings=endings,
+        not_about_alcohol=_listed(data["not_about_alcohol"]),
     )
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte.classics.brands import find_kinds, recognise
+from bitebyte.classics.brands import find_kinds, recognise, says_alcohol_free
 from bitebyte.read_models.search_index import search_words
 
 with (Path(__file__).parent / "names.csv").open(encoding="utf-8") as file:
@@ -64,3 +64,33 @@ def test_ambiguous_name_returns_candidates_instead_of_a_match(name: str, candida
 )
 def test_search_matches_word_prefixes_but_not_substrings(text: str, kinds: list[str]) -> None:
     assert [kind.name for kind in find_kinds(text)] == kinds
+
+
+ALCOHOL_FREE = """
+alcohol-free gin|Alcohol Free Rum|non-alcoholic beer|Nonalcoholic wine|non alc aperitif|NA beer
+N/A lager|AF gin|no alcohol cider|Gordon's 0.0|Tanqueray 0.0%|Guinness 0|Jever 0,0|Adnams 0.5%
+Heineken Zero|Seedlip|zero-proof whiskey|Lyre's Dry London|Ritual Tequila Alternative
+gin alternative|rum substitute|Clean G|virgin mojito mix|spirit-free gin|alcohol-removed wine
+de-alcoholised Riesling|Kirin Free|Beck's Blue|gluten-free alcohol-free beer
+zero sugar Heineken 0.0|alkoholfreies Bier|Sekt (alkoholfrei)|Mahou Sin|mit alkoholfreiem Sekt
+Gin ohne Alkohol|cerveza sin alcohol|vino desalcoholizado|bière sans alcool|vin désalcoolisé
+birra analcolica|gin senza alcol|无酒精啤酒|无醇葡萄酒|Martini Vibrante|Nozeco
+Crodino"""
+NOT_ALCOHOL_FREE = """
+San Matias tequila|San Miguel|Vin Santo|Virgin Islands rum|Deanston Virgin Oak
+Virginia Gentleman|extra virgin olive oil gin|gluten-free vodka|Vodka, gluten free
+sugar-free amaretto|Baileys dairy free|additive-free tequila|Free Range cider|duty free gin
+Prosecco zero dosage|Champagne Dosage Zéro|Cava Brut Zero|Franciacorta dosaggio zero
+Smirnoff Zero Sugar|Sub Zero vodka|Zero vodka 40%|Original Sin|Sin City whiskey
+cerveza sin gluten|bière sans gluten|vin sans sulfites|non-vintage Champagne
+non chill filtered Scotch|Low Gap whiskey|low-alcohol beer|Clean Slate Riesling|Vodka 2.0
+Oettinger 5,0|Gin 0.7|Rum 1.0 l|Absolut 100|Monkey 47|Bacardi 10|substitute rum
+glutenfreies Bier|无糖伏特加|gin|alcoholic ginger beer|with alcohol"""
+
+
+def test_only_a_name_that_is_about_alcohol_says_alcohol_free() -> None:
+    free, others = (
+        text.strip().replace("\n", "|").split("|") for text in (ALCOHOL_FREE, NOT_ALCOHOL_FREE)
+    )
+    assert [name for name in free if not says_alcohol_free(name)] == []
+    assert [name for name in others if says_alcohol_free(name)] == []

@@ -12,7 +12,14 @@ from typing import Final, NamedTuple
 
 import msgspec
 
-from bitebyte.classics.brands import identify, kind_named, kind_of, may_stand_for, says_alcohol_free
+from bitebyte.classics.brands import (
+    identify,
+    kind_named,
+    kind_of,
+    may_stand_for,
+    recognise,
+    says_alcohol_free,
+)
 from bitebyte.classics.library import library
 from bitebyte.classics.packs import BOTTLE, CAN
 from bitebyte.classics.produce import is_fresh
@@ -21,8 +28,10 @@ from bitebyte.classics.shelf import is_counted, is_in_stock
 from bitebyte.classics.vocabulary import name_words, vocabulary
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.aliases import RECIPE_ALIAS_PREFIX
+from bitebyte.domain.inventory.batch_contents import has_alcohol
 from bitebyte.domain.inventory.fruit import FRUIT_OF_KIND, Yield
 from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.kind_links import FAMILIES
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.units import Quantity
 from bitebyte.files.measures.parser import Reading
@@ -311,7 +320,17 @@ def _abv_of(view: IngredientView) -> int | None:
 
 
 def _has_alcohol(view: IngredientView) -> bool:
-    return bool(_abv_of(view)) and not says_alcohol_free(view.ingredient.name)
+    """Returns whether the bottle may have alcohol. Without a declared ABV its kind decides, or
+    else any kind that its name suggests: `Rhubarb gin` is not Gin, but is as strong."""
+    name = view.ingredient.name
+    if says_alcohol_free(name):
+        return False
+    if has_alcohol(view.contents):
+        return True
+    if (abv := _abv_of(view)) is not None:
+        return abv > 0
+    kinds = (*recognise(kind_name_of(view)).candidates, *recognise(name).candidates)
+    return kind_name_of(view) in FAMILIES or any(kind.abv_permille for kind in kinds)
 
 
 def _has_fresh_label(view: IngredientView) -> bool:

@@ -57,3 +57,23 @@ def test_spirit_is_not_suggested_for_an_alcohol_free_product() -> None:
     matches = matcher("Tanqueray, Cola").match((name, "") for name in names)
     offered = [one.ingredient and one.ingredient.name for one in matches]
     assert offered == [None, None, None, "Tanqueray", "Cola"]
+
+
+@pytest.mark.parametrize(
+    ("stocked", "alcohol_free", "other"),
+    [
+        ("Tequila", "tequila sin alcohol", "San Matias tequila"),
+        ("Rum", "virgin rum", "Virgin Islands rum"),
+        ("Vodka", "alcohol-free vodka", "gluten-free vodka"),
+        ("Prosecco", "Prosecco zero", "Prosecco zero dosage"),
+        ("Bourbon", "zero-proof whiskey", "San Juan whiskey"),
+        ("Heineken", "Heineken Zero", "Heineken gluten-free"),
+        ("Rhubarb gin", "alcohol-free rhubarb gin", "sugar-free rhubarb gin"),
+    ],
+)
+def test_bottle_without_a_declared_abv_is_withheld_only_from_an_alcohol_free_name(
+    stocked: str, alcohol_free: str, other: str
+) -> None:
+    bar = matcher(stocked)
+    assert not bar.find(alcohol_free).candidates
+    assert [view.ingredient.name for view in bar.find(other).candidates] == [stocked]
