@@ -14,9 +14,9 @@ from bitebyte.read_models.search_index import QUERY_WORDS_MAX, search_words
 
 Phrase = tuple[str, ...]
 
-_ALCOHOL: Final = "alcohol"
-_NAMES: Final = {
-    _ALCOHOL: "alcohol, alcoholic, booze, alkohol, alcool, 酒精, 醇",
+ALCOHOL: Final = "alcohol"
+ALLERGEN_NAMES: Final = {
+    ALCOHOL: "alcohol, alcoholic, booze, alkohol, alcool, 酒精, 醇",
     "celery": "celery, sellerie, apio, céleri, 芹菜",
     "crustaceans": "crustaceans, crustacean, krebstiere, crustáceos, crustacés, 甲壳类",
     "eggs": "eggs, egg, egg white, ei, eier, eiweiß, huevo, huevos, œuf, œufs, oeuf, oeufs, 蛋, "
@@ -42,13 +42,15 @@ def _phrases(texts: str) -> list[Phrase]:
     return [tuple(search_words(text)) for text in texts.split(",")]
 
 
-_MEANINGS: Final = {phrase: name for name, texts in _NAMES.items() for phrase in _phrases(texts)}
-_BEFORE: Final = frozenset(
+_MEANINGS: Final = {
+    phrase: name for name, texts in ALLERGEN_NAMES.items() for phrase in _phrases(texts)
+}
+NEGATIONS_BEFORE: Final = frozenset(
     _phrases(
         "no, non, not, without, zero, ohne, kein, keine, keinen, sin, sans, 无, 不含, 不要, 不加"
     )
 )
-_AFTER: Final = ("free", "frei", "freie", "freier", "freies", "less")
+NEGATIONS_AFTER: Final = ("free", "frei", "freie", "freier", "freies", "less")
 _ALCOHOL_FREE: Final = frozenset({"mocktail", "mocktails", "nonalcoholic"})
 _JOINING: Final = frozenset({"and", "or", "und", "oder", "y", "o", "ni", "et", "ou", "和", "或"})
 _ALLERGY: Final = re.compile(r"(?:al+erg|intoleran)\w*|过 敏")
@@ -83,10 +85,10 @@ def parse_search_query(
     rest, meant, ingredients = list[str](), list[str](), list[str]()
     is_listing, at = False, 0
     while at < len(words):
-        negation = next((n for n in (2, 1) if tuple(words[at : at + n]) in _BEFORE), 0)
+        negation = next((n for n in (2, 1) if tuple(words[at : at + n]) in NEGATIONS_BEFORE), 0)
         start = at + (negation or int(is_listing and words[at] in _JOINING))
         meaning, end = _meaning_at(words, start)
-        is_suffixed = end < len(words) and words[end] in _AFTER
+        is_suffixed = end < len(words) and words[end] in NEGATIONS_AFTER
         if meaning and (negation or is_listing or is_suffixed or allergy_count):
             meant.append(meaning)
             is_listing, at = not is_suffixed, end + is_suffixed
@@ -102,8 +104,8 @@ def parse_search_query(
         return ParsedQuery(query)
     return ParsedQuery(
         " ".join(rest),
-        tuple(one for one in meant if one != _ALCOHOL),
-        _ALCOHOL in meant,
+        tuple(one for one in meant if one != ALCOHOL),
+        ALCOHOL in meant,
         tuple(ingredients[:QUERY_WORDS_MAX]),
     )
 
@@ -111,9 +113,9 @@ def parse_search_query(
 def _unglued(word: str) -> Iterator[str]:
     """Splits off a negating suffix: `alkoholfrei` becomes `alkohol`, `frei`."""
     if word in _ALCOHOL_FREE:
-        yield from (_ALCOHOL, "free")
+        yield from (ALCOHOL, "free")
         return
-    for suffix in _AFTER:
+    for suffix in NEGATIONS_AFTER:
         if word.endswith(suffix) and (word.removesuffix(suffix),) in _MEANINGS:
             yield from (word.removesuffix(suffix), suffix)
             return
