@@ -10,6 +10,7 @@ from bitebyte.domain.inventory.batch_contents import Contents, has_alcohol
 from bitebyte.domain.kernel.languages import Language
 from bitebyte.domain.menu.choices import Groups, ingredients_of
 from bitebyte.domain.menu.product import Product
+from bitebyte.read_models.mentions import Mentions
 from bitebyte.read_models.search_index import fold_for_search
 
 OTHER_DRINKS: Final[Mapping[Language, str]] = {
@@ -74,7 +75,12 @@ def promises_no_alcohol(heading: str) -> bool:
 
 
 def reason_to_move(
-    product: Product, groups: Groups, contents: Contents, names: Mapping[str, str], heading: str
+    product: Product,
+    groups: Groups,
+    contents: Contents,
+    names: Mapping[str, str],
+    heading: str,
+    mentions: Mentions = (),
 ) -> MovedDrink | None:
     """Returns why the drink belongs under `heading`, or None if no variant of it has alcohol.
 
@@ -89,6 +95,7 @@ def reason_to_move(
         elif declared is None or declared.abv_permille is None:
             unknown.append(names.get(ingredient_id, ""))
     unknown += (line.ingredient for line in product.details.unfinished_lines)
+    with_alcohol += {mention.food.name for mention in mentions if mention.has_alcohol}
     stated = product.details.abv_permille
     is_alcoholic = bool(with_alcohol or stated)
     if not is_alcoholic and not unknown and (product.recipe or stated == 0):

@@ -32,6 +32,10 @@ from bitebyte.read_models.garnishes import (
     served_with,
     unmatched,
 )
+from bitebyte.read_models.mentions import Mention, Mentions
+
+LOW_ALCOHOL_PERMILLE_MAX: Final = 12
+"""Up to this ABV, the EU's limit for unlabelled drinks, a guest takes a drink to be harmless."""
 
 
 class Label(msgspec.Struct, frozen=True, gc=False):
@@ -73,13 +77,15 @@ def label_of(
     contents: Contents,
     pending_ids: Collection[str] = (),
     read_garnish: GarnishReader = unmatched,
+    mentions: Mentions = (),
 ) -> Label:
     """Returns the label of the product made with `recipe`, including garnishes, substitutes and
     every bottle of a kind.
 
     `pending_ids` are ingredients that may still be added. Allergens declared on the product add to
     those of its ingredients; they are a complete declaration only if the product has no recipe.
-    `contents` must include the ingredients that `read_garnish` finds.
+    `contents` must include the ingredients that `read_garnish` finds. The label makes no claim that
+    one of the `mentions` contradicts.
     """
     possible = _labelled_ids(recipe, pending_ids)
     garnishes = list(served_with(product.recipe, read_garnish(product.details.garnish)))
@@ -90,8 +96,6 @@ def label_of(
     has_gaps = any(_gaps(possible, garnishes, contents))
     allergens = certain.union(*(known_allergens(contents.get(one)) for one in possible))
     is_incomplete = has_gaps or not (product.recipe or product.details.allergens)
-    if is_incomplete:
-        allergens.update(product.details.allergens)
     strength = _strength(product, recipe, contents)
     if strength is None and any(line.kind for line in recipe):
         strength = _strength(product, tuple(map(_with_poured_bottle, recipe)), contents)
@@ -110,7 +114,66 @@ def label_of(
         _any_alcohol(possible, contents),
         bool(strength) and any(_differs_in_strength(line, contents) for line in recipe),
     )
-    return as_unfinished(label, product) if product.details.unfinished_lines else label
+    if product.details.unfinished_lines:
+        label = as_unfinished(label, product)
+    return _withheld(label, mentions) if mentions else label
+
+
+def _withheld(label: Label, mentions: Mentions) -> Label:
+    doubts = [_doubt(label, mention) for mention in mentions]
+    if any(doubt.allergens for doubt in doubts):
+        label = msgspec.structs.replace(label, is_incomplete=True)
+    if any(doubt.has_alcohol for doubt in doubts):
+        label = msgspec.structs.replace(label, abv_permille=None, abv_varies=False)
+    return label
+
+
+def _doubt(label: Label, mention: Mention) -> Mention:
+    """Narrows the mention to what the label rules out. An undeclared line rules out nothing, and
+    may be the very food that is meant."""
+    certain = set(label.allergens).difference(label.may_contain)
+    is_low = label.abv_permille is not None and label.abv_permille <= LOW_ALCOHOL_PERMILLE_MAX
+    return Mention(
+        mention.food,
+        mention.has_alcohol and is_low,
+        () if label.is_incomplete else tuple(x for x in mention.allergens if x not in certain),
+    )
+
+
+def doubts_on_menu(
+    product: Product,
+    groups: Groups,
+    contents: Contents,
+    read_garnish: GarnishReader,
+    mentions: Mentions,
+) -> Mentions:
+    """Returns the mentions that contradict the label, as listed or without the lines that options
+    and substitutes can take away: a toastie's cheese does not cover its butter."""
+    if not mentions:
+        return ()
+    replaceable_ids = {
+        change.ingredient
+        for group in groups
+        for option in group.options
+        for change in option.changes
+        if change.kind in {"remove", "replace"}
+    }
+    fixed = tuple(
+        line
+        for line in product.recipe
+        if line.ingredient_id not in replaceable_ids and not line.substitute_ids
+    )
+    labels = (
+        label_as_chosen(product, groups, defaults_of(groups), contents, read_garnish),
+        label_of(product, fixed, contents, (), read_garnish),
+    )
+    doubts = list[Mention]()
+    for mention in mentions:
+        listed, bare = (_doubt(label, mention) for label in labels)
+        allergens = tuple(sorted({*listed.allergens, *bare.allergens}))
+        if allergens or listed.has_alcohol or bare.has_alcohol:
+            doubts.append(Mention(mention.food, listed.has_alcohol or bare.has_alcohol, allergens))
+    return tuple(doubts)
 
 
 def as_unfinished(label: Label, product: Product) -> Label:
@@ -118,7 +181,6 @@ def as_unfinished(label: Label, product: Product) -> Label:
     above 0 still holds."""
     return msgspec.structs.replace(
         label,
-        allergens=tuple(sorted({*label.allergens, *product.details.allergens})),
         is_incomplete=True,
         abv_permille=(product.details.abv_permille and label.abv_permille) or None,
     )
@@ -130,11 +192,12 @@ def label_as_chosen(
     selection: Selection,
     contents: Contents,
     read_garnish: GarnishReader = unmatched,
+    mentions: Mentions = (),
 ) -> Label:
     """Returns the label for the selected options. Where a required choice is still open, every
     option counts: tonic with a choice of spirit is not alcohol-free."""
     recipe, pending_ids = _recipe_as_chosen(product, groups, selection), _pending(groups, selection)
-    return label_of(product, recipe, contents, pending_ids, read_garnish=read_garnish)
+    return label_of(product, recipe, contents, pending_ids, read_garnish, mentions)
 
 
 def gaps_on_menu(
@@ -169,10 +232,14 @@ def _pending(groups: Groups, selection: Selection) -> set[str]:
 
 
 def made_by(
-    product: Product, recipe: Recipe, contents: Contents, read_garnish: GarnishReader = unmatched
+    product: Product,
+    recipe: Recipe,
+    contents: Contents,
+    read_garnish: GarnishReader = unmatched,
+    mentions: Mentions = (),
 ) -> Product:
     """Returns a copy of the product with this recipe and its label. The price is unchanged."""
-    label = label_of(product, recipe, contents, read_garnish=read_garnish)
+    label = label_of(product, recipe, contents, (), read_garnish, mentions)
     details = msgspec.structs.replace(
         product.details, abv_permille=label.abv_permille, allergens=label.allergens
     )
@@ -188,13 +255,17 @@ def _recipe_as_chosen(product: Product, groups: Groups, selection: Selection) ->
 
 
 def with_default_options(
-    product: Product, groups: Groups, contents: Contents, read_garnish: GarnishReader = unmatched
+    product: Product,
+    groups: Groups,
+    contents: Contents,
+    read_garnish: GarnishReader = unmatched,
+    mentions: Mentions = (),
 ) -> Product:
     """Returns the product as made with its default options."""
-    if not groups and not contents and not product.details.unfinished_lines:
+    if not groups and not contents and not mentions and not product.details.unfinished_lines:
         return product
     recipe = _recipe_as_chosen(product, groups, defaults_of(groups))
-    return made_by(product, recipe, contents, read_garnish)
+    return made_by(product, recipe, contents, read_garnish, mentions)
 
 
 def has_undeclared(product: Product, recipe: Recipe, contents: Contents) -> bool:
@@ -231,16 +302,10 @@ def _allergens_in(ingredient_id: str, contents: Contents) -> tuple[str, ...] | N
 
 
 def _allergens(product: Product, recipe: Recipe, contents: Contents) -> tuple[str, ...]:
-    """Returns the recipe's allergens. One declared on the product is dropped only if a removed
-    ingredient contains it and all remaining ingredients are declared."""
-    kinds = {line.kind for line in recipe if line.kind}  # Another brand removes nothing.
-    before = {line.ingredient_id for line in product.recipe if line.kind not in kinds}
-    after = _bottle_ids(recipe)
-    allergens = set(product.details.allergens)
-    if all(_allergens_in(one, contents) is not None for one in after):
-        allergens.difference_update(*(_allergens_in(one, contents) or () for one in before - after))
-    allergens.update(*(known_allergens(contents.get(one)) for one in after))
-    return tuple(sorted(allergens))
+    """Returns the recipe's allergens, and the product's additional ones. No option removes those:
+    they stand for something that the recipe does not list."""
+    declared = (known_allergens(contents.get(key)) for key in _bottle_ids(recipe))
+    return tuple(sorted(set(product.details.allergens).union(*declared)))
 
 
 def _abv_of(ingredient_id: str, contents: Contents) -> int | None:

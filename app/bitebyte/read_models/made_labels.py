@@ -31,7 +31,12 @@ from bitebyte.read_models.garnishes import (
     made_since,
     unmatched,
 )
-from bitebyte.read_models.order_line_labels import label_of_line, poured_bottle_ids
+from bitebyte.read_models.mentions import MentionReader, no_mentions
+from bitebyte.read_models.order_line_labels import (
+    label_of_line,
+    mentions_of_line,
+    poured_bottle_ids,
+)
 
 Revisions = Mapping[tuple[str, int], Recipe]
 """Maps a product's id and recipe version to that recipe."""
@@ -62,9 +67,14 @@ class MadeLabels:
     and history of everything that the drinks contain or have contained."""
 
     def __init__(
-        self, bar_id: str, rows: Rows, revisions: Revisions, read_garnish: GarnishReader = unmatched
+        self,
+        bar_id: str,
+        rows: Rows,
+        revisions: Revisions,
+        read_garnish: GarnishReader = unmatched,
+        read_mentions: MentionReader = no_mentions,
     ) -> None:
-        self._read_garnish = read_garnish
+        self._read_garnish, self._read_mentions = read_garnish, read_mentions
         self._bar_id, self._rows, self._revisions = bar_id, rows, revisions
         self._histories = [row for row in rows.rows.values() if isinstance(row, LabelHistory)]
         ends = {x.until_at_ms for one in self._histories for x in (*one.declarations, *one.batches)}
@@ -131,6 +141,7 @@ class MadeLabels:
                 is_settled=True,
                 read_garnish=read_garnish,
                 poured_ids=poured_ids,
+                mentions=mentions_of_line(line, product, recipe, self._read_mentions),
             )
             if any(made_ms < x.forgotten_at_ms for x in (self._history(product.id), *histories)):
                 label = replace(label, is_incomplete=True, abv_permille=None)
@@ -152,7 +163,8 @@ class MadeLabels:
         return ingredient_id
 
     def _product(self, product: Product, made_ms: int, known_ms: int) -> Product:
-        """A later garnish, or a declaration about a later recipe, does not correct this drink."""
+        """A later garnish or method does not correct this drink, nor does a declaration about a
+        later recipe."""
         details = product.details
         today = FormerDeclaration(
             _NOW + 1,
@@ -160,21 +172,25 @@ class MadeLabels:
             details.allergens,
             product.recipe_version,
             details.garnish,
+            details.method,
         )
         values = (*self._history(product.id).declarations, today)
         then, *later = _ending_after(values, made_ms)
         garnish = next(one.garnish for one in (then, *later) if one.garnish is not None)
+        method = next(x.method for x in (then, *later) if x.method is not None)
         for one in later:
             if then.until_at_ms <= known_ms and one.recipe_version == then.recipe_version:
                 then = one
         return replace(
             product,
             recipe=self._revisions.get((product.id, then.recipe_version), product.recipe),
+            recipe_version=then.recipe_version,
             details=replace(
                 details,
                 abv_permille=then.abv_permille,
                 allergens=then.allergens or (),
                 garnish=garnish,
+                method=method,
             ),
         )
 

@@ -8,6 +8,7 @@ from bitebyte.domain.menu.variants import Recipe
 from bitebyte.domain.orders.order import LineChangeKind, Order, OrderLine, ReservationState
 from bitebyte.read_models.drink_labels import Label, as_unfinished, label_of, possible_ids
 from bitebyte.read_models.garnishes import GarnishReader, unmatched
+from bitebyte.read_models.mentions import MentionReader, Mentions
 
 
 def label_of_line(
@@ -19,6 +20,7 @@ def label_of_line(
     is_settled: bool,
     read_garnish: GarnishReader = unmatched,
     poured_ids: frozenset[str] = frozenset(),
+    mentions: Mentions = (),
 ) -> Label:
     """Returns the line's label. `recipe` already includes the line's choices.
 
@@ -35,10 +37,11 @@ def label_of_line(
         else msgspec.structs.replace(one, ingredient_id=ids[0], substitute_ids=ids[1:])
         for one, ids in zip(recipe, poured, strict=True)
     )
-    label = label_of(product, taken, contents, (), read_garnish)
+    label = label_of(product, taken, contents, (), read_garnish, mentions)
     certain = label.allergens
     if poured_ids:
-        as_poured = label_of(product, tuple(_narrowed(x, poured_ids) for x in taken), contents)
+        narrowed = tuple(_narrowed(x, poured_ids) for x in taken)
+        as_poured = label_of(product, narrowed, contents, mentions=mentions)
         label = msgspec.structs.replace(
             label, abv_permille=as_poured.abv_permille, abv_varies=as_poured.abv_varies
         )
@@ -47,11 +50,20 @@ def label_of_line(
             msgspec.structs.replace(now, substitute_ids=(*one.poured_ids, *one.substitute_ids))
             for one, now in zip(recipe, taken, strict=True)
         )
-        label = label_of(product, possible, contents, (), read_garnish)
+        label = label_of(product, possible, contents, (), read_garnish, mentions)
     may_contain = tuple(one for one in label.allergens if one not in certain)
     if 0 < line.recipe_version <= product.details.unfinished_version_last:
         label = as_unfinished(label, product)
     return msgspec.structs.replace(label, may_contain=may_contain)
+
+
+def mentions_of_line(
+    line: OrderLine, product: Product, recipe: Recipe, read_mentions: MentionReader
+) -> Mentions:
+    """A line that the recipe gained after the sale is not in this drink, so it covers nothing."""
+    if line.recipe_version != product.recipe_version:
+        product = msgspec.structs.replace(product, recipe=recipe)
+    return read_mentions(product)
 
 
 def poured_bottle_ids(order: Order, index: int) -> frozenset[str]:

@@ -21,6 +21,7 @@ from bitebyte.domain.orders.line_pricing import LineChoices, Sale, sales_of
 from bitebyte.domain.orders.order import OrderLine, OrderLineInput
 from bitebyte.read_models.drink_labels import Label, possible_ids
 from bitebyte.read_models.garnishes import GarnishReader, garnish_ids, unmatched
+from bitebyte.read_models.mentions import MentionReader, no_mentions
 from bitebyte.read_models.order_line_labels import label_of_line
 
 
@@ -47,6 +48,7 @@ def quote_order(
     choices: LineChoices = (),
     rules: tuple[PriceRule, ...] = (),
     read_garnish: GarnishReader = unmatched,
+    read_mentions: MentionReader = no_mentions,
 ) -> Quote | Refused:
     """Returns a quote for the cart, or a refusal: invalid_order, product_not_available or
     choice_not_available."""
@@ -61,7 +63,7 @@ def quote_order(
         return sales.result
     draft, shortages = draft_within_stock(view, lines, sales)
     labels = tuple(
-        _label(view, *of_one, read_garnish)
+        _label(view, *of_one, read_garnish, read_mentions)
         for of_one in zip(products, sales, draft.lines, lines, strict=True)
     )
     return Quote(
@@ -85,6 +87,7 @@ def _label(
     line: OrderLine,
     wanted: OrderLineInput,
     read_garnish: GarnishReader,
+    read_mentions: MentionReader,
 ) -> Label:
     recipe = sale.product.recipe
     ids = possible_ids((*product.recipe, *recipe))
@@ -92,7 +95,13 @@ def _label(
     contents = contents_in(view, product.bar_id, ids)
     is_settled = wanted.allows_substitutes is False
     return label_of_line(
-        line, product, recipe, contents, is_settled=is_settled, read_garnish=read_garnish
+        line,
+        product,
+        recipe,
+        contents,
+        is_settled=is_settled,
+        read_garnish=read_garnish,
+        mentions=read_mentions(product),
     )
 
 

@@ -23,6 +23,7 @@ from bitebyte.api.schemas.fields import INPUT_CHARACTERS_MAX
 from bitebyte.api.wire.http_protocol import HEAD_BYTES_MAX
 from bitebyte.backup import formats
 from bitebyte.backup.errors import BackupDamaged, BackupTooNew
+from bitebyte.classics.foods import FoodFinder
 from bitebyte.cli.stocktake_sheet import Measured, ShelfIngredient, Stock, read_sheet
 from bitebyte.domain.bars.tables import CreateTable
 from bitebyte.domain.codec import CodecError
@@ -199,6 +200,9 @@ PARSERS: Final[dict[str, Parser]] = {
     "email": _of_field(clean_email, "ada@example.org", refusal=TextError),
     "slug": _of_field(clean_slug, "night-owl", refusal=TextError),
     "iban": _of_field(clean_iban, "DE89 3704 0044 0532 0130 00", refusal=ValueError),
+    "method": _of_field(
+        lambda text: list(FoodFinder({}).in_text(text)), "Shake the egg, top with 0.0 gin. 加蛋清"
+    ),
     "search": _of_field(search_words, "Piña colada 莫吉托"),
     "url": _of_field(
         PublicClient().parse,  # only checks the syntax and opens no connection

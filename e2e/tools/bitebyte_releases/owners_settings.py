@@ -44,6 +44,15 @@ async def finish_recipe(ask: Ask, bar: str) -> None:
     )
 
 
+async def answer_mention(ask: Ask, bar: str) -> None:
+    """Says that a food in a method is not in the drink. The first method becomes a former one."""
+    body = {"name": "Chaser", "section": "Soft", "price_minor": 300, "method": "Pour."}
+    drink = await ask("POST", f"{bar}/products", body)
+    food = {"name": "rum", "quote": "Goes with rum."}
+    answer = {"method": food["quote"], "not_in_drink": [food]}
+    await ask("PATCH", f"/api/v1/products/{drink['id']}", answer)
+
+
 async def undo_empty_mark(ask: Ask, bar: str, ingredient_id: str) -> None:
     """Counts with a precondition, marks the ingredient as empty and reverses that."""
     path = f"/api/v1/ingredients/{ingredient_id}"

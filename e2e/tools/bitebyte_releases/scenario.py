@@ -20,6 +20,7 @@ from bitebyte_releases.order_edits import (
     serve_around_a_delivery,
 )
 from bitebyte_releases.owners_settings import (
+    answer_mention,
     finish_recipe,
     grant_reset,
     restrict_ordering,
@@ -250,6 +251,7 @@ class Scenario:
         await undo_empty_mark(self.ask, BAR, pisco["id"])
         await tidy_ingredients(self.ask, BAR)
         await finish_recipe(self.ask, BAR)
+        await answer_mention(self.ask, BAR)
 
     async def _tables(self) -> None:
         limits = {"line_quantity_max": 4, "guest_quantity_max": 8}

@@ -4127,6 +4127,30 @@ export type MembershipAnswer = {
 };
 
 /**
+ * MentionAnswer
+ *
+ * A food, with the alcohol and allergens that the drink's label would otherwise rule out.
+ */
+export type MentionAnswer = {
+    /**
+     * Allergens
+     */
+    allergens: Array<string>;
+    /**
+     * Has Alcohol
+     */
+    has_alcohol: boolean;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Quote
+     */
+    quote: string;
+};
+
+/**
  * MenuAnswer
  *
  * The menu. `ingredient_translations` lists each translated name once, covering ingredients,
@@ -6651,6 +6675,10 @@ export type ProductAnswer = {
      */
     needs_price: boolean;
     /**
+     * Not In Drink
+     */
+    not_in_drink?: Array<QuotedFoodAnswer>;
+    /**
      * Price Minor
      */
     price_minor: number;
@@ -6784,6 +6812,10 @@ export type ProductPatch = {
      */
     name?: string | null;
     /**
+     * Not In Drink
+     */
+    not_in_drink?: Array<QuotedFoodRequest> | null;
+    /**
      * Price
      */
     price?: string | null;
@@ -6909,6 +6941,10 @@ export type ProductRequest = {
      * Name
      */
     name: string;
+    /**
+     * Not In Drink
+     */
+    not_in_drink?: Array<QuotedFoodRequest> | null;
     /**
      * Price
      */
@@ -7439,6 +7475,38 @@ export type QuoteLineAnswer = {
      * Unit Price Minor
      */
     unit_price_minor: number;
+};
+
+/**
+ * QuotedFoodAnswer
+ *
+ * A food as a method or garnish names it, and the sentence that does.
+ */
+export type QuotedFoodAnswer = {
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Quote
+     */
+    quote: string;
+};
+
+/**
+ * QuotedFoodRequest
+ *
+ * A food's `name` and `quote`, exactly as the shelf's `unchecked_mentions` gives them.
+ */
+export type QuotedFoodRequest = {
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Quote
+     */
+    quote: string;
 };
 
 /**
@@ -8837,7 +8905,7 @@ export type ShelfAdditionRequest = {
  * flavoured gin. `found_bottle` is the id of its kind if `find` is a bottle's own name.
  * Adding `find` would add to `found_ingredient`. `found_produce`: it is a food without a label.
  * `hidden_drink_count` is the number of active drinks that allergy filters hide until `unchecked`
- * and `unchecked_garnishes` are declared.
+ * and `unchecked_garnishes` are declared. `unchecked_mentions` is omitted if it is empty.
  */
 export type ShelfAnswer = {
     /**
@@ -8889,6 +8957,10 @@ export type ShelfAnswer = {
      * Unchecked Garnishes
      */
     unchecked_garnishes: Array<UncheckedGarnishAnswer>;
+    /**
+     * Unchecked Mentions
+     */
+    unchecked_mentions?: Array<UncheckedMentionsAnswer>;
 };
 
 /**
@@ -11885,6 +11957,36 @@ export type UncheckedGarnishAnswer = {
      * Unit
      */
     unit: string;
+};
+
+/**
+ * UncheckedMentionsAnswer
+ *
+ * An active drink whose method or garnish names foods that its lines do not cover. It is not
+ * alcohol-free or not fully declared until each is a recipe line, or is added to the product's
+ * `not_in_drink`. That list and `version` are the product's.
+ */
+export type UncheckedMentionsAnswer = {
+    /**
+     * Mentions
+     */
+    mentions: Array<MentionAnswer>;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Not In Drink
+     */
+    not_in_drink: Array<QuotedFoodAnswer>;
+    /**
+     * Product Id
+     */
+    product_id: string;
+    /**
+     * Version
+     */
+    version: number;
 };
 
 /**

@@ -16,6 +16,7 @@ LABEL_HISTORY_LEVEL: Final = 11
 """The command level from which labels have a history, and edits keep those of sold-out stock."""
 
 FORMER_GARNISH_LEVEL: Final = 16
+FORMER_METHOD_LEVEL: Final = 19
 
 FORMER_VALUES_MAX: Final = 10
 """The most replaced values of each kind that are kept. An older drink counts as undeclared."""
@@ -31,6 +32,8 @@ class FormerDeclaration(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """The recipe that a product's declaration was about."""
     garnish: Annotated[str | None, Since(FORMER_GARNISH_LEVEL)] = None
     """A product's garnish text, or None if it was not recorded."""
+    method: Annotated[str | None, Since(FORMER_METHOD_LEVEL)] = None
+    """A product's method, or None if it was not recorded."""
 
 
 class FormerBatch(msgspec.Struct, frozen=True, array_like=True, gc=False):

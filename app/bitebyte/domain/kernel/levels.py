@@ -127,6 +127,6 @@ COMMAND_LEVELS: Final = (
     CommandLevel(
         19,
         None,
-        "A drink records the foods that its method names and that are not in it.",
+        "A drink records its former methods, and the foods that it only mentions.",
     ),
 )

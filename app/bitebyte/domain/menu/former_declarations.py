@@ -9,6 +9,7 @@ from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.label_history import (
     FORMER_GARNISH_LEVEL,
+    FORMER_METHOD_LEVEL,
     LABEL_HISTORY_LEVEL,
     FormerDeclaration,
     LabelHistory,
@@ -72,6 +73,12 @@ def _replaced(
 def _declared_on(view: View, product: Product, until_at_ms: int) -> FormerDeclaration:
     details = product.details
     garnish = details.garnish if has_level(view, FORMER_GARNISH_LEVEL) else None
+    method = details.method if has_level(view, FORMER_METHOD_LEVEL) else None
     return FormerDeclaration(
-        until_at_ms, details.abv_permille, details.allergens, product.recipe_version, garnish
+        until_at_ms,
+        details.abv_permille,
+        details.allergens,
+        product.recipe_version,
+        garnish,
+        method,
     )

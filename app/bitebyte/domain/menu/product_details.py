@@ -18,7 +18,10 @@ WORDS_LENGTH_MAX: Final = 80
 METHOD_LENGTH_MAX: Final = 2_000
 UNFINISHED_LEVEL: Final = 17
 GARNISH_LEVEL: Final = 12
+MENTIONS_LEVEL: Final = 19
 ABV_PERMILLE_MAX: Final = 1_000
+NOT_IN_DRINK_MAX: Final = 50
+QUOTE_LENGTH_MAX: Final = 200
 
 DAY_MINUTES: Final = 24 * 60
 WEEK_MINUTES: Final = 7 * DAY_MINUTES
@@ -66,6 +69,13 @@ class UnfinishedLine(msgspec.Struct, frozen=True, array_like=True, gc=False):
         return f"{self.amount} {self.ingredient}" if self.amount else self.ingredient
 
 
+class QuotedFood(msgspec.Struct, frozen=True, array_like=True, gc=False):
+    """A food as a drink's method or garnish names it, and the sentence that does."""
+
+    name: str
+    quote: str
+
+
 class ProductDetails(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """A product's optional details. The encoding is positional, so add new fields at the end."""
 
@@ -83,6 +93,8 @@ class ProductDetails(msgspec.Struct, frozen=True, array_like=True, gc=False):
     unfinished_lines: Annotated[tuple[UnfinishedLine, ...], Since(UNFINISHED_LEVEL)] = ()
     unfinished_version_last: Annotated[int, Since(UNFINISHED_LEVEL)] = 0
     """The newest replaced recipe version that had unfinished lines. Its orders stay undeclared."""
+    not_in_drink: Annotated[tuple[QuotedFood, ...], Since(MENTIONS_LEVEL)] = ()
+    """The foods that are only mentioned, as the owner has said. Each lasts as long as its quote."""
 
 
 NO_DETAILS: Final = ProductDetails()
@@ -101,6 +113,7 @@ class DetailsChange(msgspec.Struct, frozen=True, gc=False, kw_only=True, omit_de
     hours: tuple[WeeklyHours, ...] | None = None
     garnish: Annotated[str | None, Since(GARNISH_LEVEL)] = None
     unfinished_lines: Annotated[tuple[UnfinishedLine, ...] | None, Since(UNFINISHED_LEVEL)] = None
+    not_in_drink: Annotated[tuple[QuotedFood, ...] | None, Since(MENTIONS_LEVEL)] = None
 
 
 def change_details(before: ProductDetails, change: DetailsChange | None) -> ProductDetails:
@@ -113,7 +126,10 @@ def change_details(before: ProductDetails, change: DetailsChange | None) -> Prod
     }
     if change.clears_abv:
         changed["abv_permille"] = None
-    return msgspec.structs.replace(before, **changed)
+    after = msgspec.structs.replace(before, **changed)
+    texts = (after.method, after.garnish)
+    still_quoted = (food for food in after.not_in_drink if any(food.quote in x for x in texts))
+    return msgspec.structs.replace(after, not_in_drink=tuple(still_quoted))
 
 
 def details_error(details: ProductDetails) -> tuple[str, str] | None:
@@ -130,6 +146,8 @@ def details_error(details: ProductDetails) -> tuple[str, str] | None:
         return ("translations", f"must be at most {TRANSLATIONS_MAX}, one for a language")
     if len(details.unfinished_lines) > RECIPE_LINES_MAX:
         return ("unfinished_lines", f"must be at most {RECIPE_LINES_MAX}")
+    if len(details.not_in_drink) > NOT_IN_DRINK_MAX:
+        return ("not_in_drink", f"must be at most {NOT_IN_DRINK_MAX}")
     if len(details.hours) > HOURS_MAX:
         return ("hours", f"must be at most {HOURS_MAX} spans")
     for span in details.hours:

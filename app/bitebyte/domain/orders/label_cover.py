@@ -22,8 +22,8 @@ from bitebyte.domain.orders.order import LabelCover, LineTerms, Order
 
 
 def cover_of(view: View, product: Product, *, is_varied: bool) -> LabelCover:
-    """Returns the drink's cover now. Options may have removed an allergen that the product itself
-    declares, so those count only unless it `is_varied`."""
+    """Returns the drink's cover now. The product's own allergens count only unless it `is_varied`,
+    which is stricter than the label, but is how released logs replay."""
     house_made = find_or(view, BatchRecipes(product.bar_id)).by_id()
     allergens, is_incomplete = set(() if is_varied else product.details.allergens), False
     strongest = dict[str, int]()

@@ -12,8 +12,10 @@ from bitebyte.classics.produce import SQUEEZED_FROM, is_fresh
 from bitebyte.classics.shelf import is_in_stock, is_typical
 from bitebyte.classics.vocabulary import Words
 from bitebyte.domain.inventory.batch_recipe import ids_within
-from bitebyte.read_models.drink_labels import gaps_on_menu
+from bitebyte.domain.menu.product import Product
+from bitebyte.read_models.drink_labels import doubts_on_menu, gaps_on_menu
 from bitebyte.read_models.garnishes import GarnishReader, garnish_ids
+from bitebyte.read_models.mentions import MentionReader, Mentions, no_mentions
 from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.inventory.stock_defaults import own_pack
 from bitebyte.service.inventory.suggested_packs import is_produce
@@ -39,6 +41,13 @@ class GarnishCheck(msgspec.Struct, frozen=True):
     typical_allergens: tuple[str, ...] | None
 
 
+class MentionCheck(msgspec.Struct, frozen=True):
+    """A drink whose method or garnish names foods that its label would rule out."""
+
+    product: Product
+    mentions: Mentions
+
+
 class AllergenQuestions(msgspec.Struct, frozen=True):
     ingredients: tuple[AllergenCheck, ...] = ()
     garnishes: tuple[GarnishCheck, ...] = ()
@@ -46,6 +55,7 @@ class AllergenQuestions(msgspec.Struct, frozen=True):
     """The number of drinks that allergy filters hide until these are answered."""
     of_classics: dict[str, GarnishCheck] = {}
     """The questions that adding a classic would raise, by the English name of its garnish."""
+    mentions: tuple[MentionCheck, ...] = ()
 
 
 def allergen_check(kept: IngredientView, abv_permille: int | None) -> AllergenCheck:
@@ -96,6 +106,7 @@ def allergen_questions(
     ingredients: Collection[IngredientView],
     drinks: Iterable[SoldProduct],
     read_garnish: GarnishReader,
+    read_mentions: MentionReader = no_mentions,
 ) -> AllergenQuestions:
     """Asks about the stock, and about all else that the label of an available drink lacks, such as
     a substitute that has run out. Each garnish is asked once, however the drinks spell it."""
@@ -106,7 +117,7 @@ def allergen_questions(
     # Labels do not match an ingredient that has only a name, but it must not be added twice.
     read_any = GarnishMatcher((kept.ingredient for kept in ingredients), contents).read
     needed_ids, garnishes = set[str](), dict[str | Words, GarnishCheck]()
-    lacking = list[set[str | Words]]()
+    lacking, mentions = list[set[str | Words]](), list[MentionCheck]()
     for drink in drinks:
         ids, unknown = gaps_on_menu(drink.product, drink.groups, contents, read_garnish)
         new = dict[str | Words, GarnishCheck]()
@@ -116,6 +127,9 @@ def allergen_questions(
             else:
                 new[garnish.kind or read_name(garnish.name).food] = _garnish_check(garnish.name)
         ids = ids_within(batches, ids)
+        named = read_mentions(drink.product)
+        if doubts := doubts_on_menu(drink.product, drink.groups, contents, read_garnish, named):
+            mentions.append(MentionCheck(drink.product, doubts))
         lacking.append({*ids, *new})
         garnishes = new | garnishes
         if drink.servings.is_makeable:
@@ -134,6 +148,7 @@ def allergen_questions(
         tuple(sorted(garnishes.values(), key=lambda check: check.name)),
         sum(not asked.isdisjoint(gaps) for gaps in lacking),
         of_classics,
+        tuple(mentions),
     )
 
 

@@ -39,6 +39,7 @@ from bitebyte.files.menus.details_text import DetailsError
 from bitebyte.read_models.drink_labels import UNDECLARED, Label, label_as_chosen, made_by
 from bitebyte.read_models.garnishes import GarnishReader, garnish_ids
 from bitebyte.read_models.ingredient_names import names_for_guests
+from bitebyte.read_models.mentions import Mentions
 from bitebyte.read_models.option_availability import OptionSearch
 from bitebyte.read_models.servings import cost_minor_of
 from bitebyte.service.bars.bars import Bars
@@ -99,6 +100,7 @@ class _Drink:
     contents: Contents
     costs: dict[str, UnitCost]
     read_garnish: GarnishReader
+    mentions: Mentions
 
     def offer(self) -> OptionSearch:
         return OptionSearch(self.product, self.groups, self.stock)
@@ -110,10 +112,11 @@ class _Drink:
             self.product.recipe if recipe is None else recipe,
             self.contents,
             self.read_garnish,
+            self.mentions,
         )
         made = as_poured(made, self.stock.get)
         label = label_as_chosen(
-            self.product, self.groups, selection, self.contents, self.read_garnish
+            self.product, self.groups, selection, self.contents, self.read_garnish, self.mentions
         )
         servings = self.offer().servings(selection)
         return Variant(
@@ -239,7 +242,7 @@ class Choices:
         groups = await self._products.groups_of(product.id)
         bar_id, ids = product.bar_id, set(ingredients_of(product, groups))
         garnishes = self._garnishes or GarnishCache(self._backend)
-        read_garnish = await garnishes.reader_for(bar_id, (product,))
+        read_garnish, read_mentions, _ = await garnishes.readers_for(bar_id, (product,))
         ids |= garnish_ids(read_garnish(product.details.garnish))
         rows = await rows_within(self._backend, bar_id, ids, (*FOR_CONTENTS, *FOR_COSTS))
         return _Drink(
@@ -249,4 +252,5 @@ class Choices:
             contents_in(rows, bar_id, ids),
             costs_in(rows, bar_id, ids),
             read_garnish,
+            read_mentions(product),
         )

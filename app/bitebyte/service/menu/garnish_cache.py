@@ -1,4 +1,5 @@
-"""Keeps each bar's garnish matcher, so that the label of a cart or an order costs no query."""
+"""Keeps each bar's matchers for garnishes and methods, so that the label of a cart or an order
+costs no query."""
 
 import asyncio
 from collections.abc import Collection, Iterable
@@ -6,12 +7,14 @@ from typing import Final, NamedTuple
 from weakref import WeakValueDictionary
 
 from bitebyte.classics.garnishes import GarnishMatcher, published
+from bitebyte.classics.mentions import MentionMatcher
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.menu.product import Product
 from bitebyte.read_models.garnishes import GarnishReader, unmatched
+from bitebyte.read_models.mentions import MentionReader, no_mentions
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.reads import ReadIntent
 from bitebyte.service.menu.bar_cache import BarCache
@@ -21,11 +24,20 @@ _INGREDIENTS_CACHED_MAX: Final = 50_000
 """Further bars are cached up to this total. An ingredient takes under 1 KiB."""
 
 
+class TextReaders(NamedTuple):
+    """The readers of a drink's texts, for one state of the bar's ingredients."""
+
+    read_garnish: GarnishReader = unmatched
+    read_mentions: MentionReader = no_mentions
+    names_hash: int = 0
+    """Changes when an ingredient is renamed."""
+
+
 class _Cached(NamedTuple):
     menu_version: int
     names: dict[Key, str]
     """Renaming an ingredient does not increment the menu's version."""
-    matcher: GarnishMatcher
+    readers: TextReaders
 
 
 class GarnishCache:
@@ -39,14 +51,20 @@ class GarnishCache:
         self._updating = WeakValueDictionary[str, asyncio.Lock]()
 
     async def reader_for(self, bar_id: str, products: Iterable[Product]) -> GarnishReader:
-        """Like `reader`, but reads nothing if none of the products has a garnish."""
-        has_garnish = any(product.details.garnish for product in products)
-        return await self.reader(bar_id) if has_garnish else unmatched
+        return (await self.readers_for(bar_id, products)).read_garnish
 
     async def reader(self, bar_id: str) -> GarnishReader:
+        return (await self.readers(bar_id)).read_garnish
+
+    async def readers_for(self, bar_id: str, products: Iterable[Product]) -> TextReaders:
+        """Like `readers`, but reads nothing if none of the products has a garnish or a method."""
+        has_text = any(product.details.garnish or product.details.method for product in products)
+        return await self.readers(bar_id) if has_text else TextReaders()
+
+    async def readers(self, bar_id: str) -> TextReaders:
         bar = (await self._backend.rows((Bar.at(bar_id),))).get(Bar.at(bar_id))
         if not isinstance(bar, Bar):
-            return unmatched
+            return TextReaders()
         async with self._updating.setdefault(bar_id, asyncio.Lock()):
             cached = self._bars.get(bar_id)
             if (
@@ -56,19 +74,28 @@ class GarnishCache:
             ):
                 cached = await self._load(bar)
             self._bars.put(bar_id, cached, size=len(cached.names) or 1)
-            return cached.matcher.read
+            return cached.readers
 
     async def _load(self, bar: Bar) -> _Cached:
         queries = self._backend.queries
         if await queries.menu_version(bar.id) < bar.menu_version:
             await self._backend.settle_flushed(ReadIntent())
-        contents = (await queries.choices(bar.id)).contents
+        choices = await queries.choices(bar.id)
+        contents = choices.contents
         kinds = await self._backend.row_or(BarKinds(bar.id))
         ever = await queries.ingredients_all(bar.id, with_removed=True)
         # Read them again from the node, because the database may lack a new name.
         current = await self._ingredients([item.key for item in published(ever, contents, kinds)])
-        matcher = await asyncio.to_thread(GarnishMatcher, current.values(), contents, kinds)
-        return _Cached(bar.menu_version, _names(current), matcher)
+        names = _names(current)
+
+        def build() -> TextReaders:
+            return TextReaders(
+                GarnishMatcher(current.values(), contents, kinds).read,
+                MentionMatcher(current.values(), contents, choices.groups, kinds).read,
+                hash(frozenset(names.items())),
+            )
+
+        return _Cached(bar.menu_version, names, await asyncio.to_thread(build))
 
     async def _ingredients(self, keys: Collection[Key]) -> dict[Key, Ingredient]:
         rows = await self._backend.rows(keys)

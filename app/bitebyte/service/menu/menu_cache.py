@@ -27,7 +27,7 @@ from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import is_served_at
 from bitebyte.domain.menu.translations import MenuTranslations
-from bitebyte.read_models.garnishes import Garnishes, GarnishReader
+from bitebyte.read_models.garnishes import Garnishes
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.menu.bar_cache import BarCache
@@ -63,7 +63,10 @@ class MenuSource(msgspec.Struct, frozen=True):
     """The products that have serving hours."""
     digest: bytes
     garnishes: dict[str, Garnishes] = {}
-    """The reading of each garnish text, which renaming any ingredient can change."""
+    """Unused. A released struct keeps its fields."""
+    names_hash: int = 0
+    """That of the `TextReaders`, or 0 if no drink has a text to read. Renaming any ingredient can
+    change what a garnish or method means."""
 
     def is_current(self, bar: Bar, stock: dict[str, Ingredient]) -> bool:
         # Renaming an ingredient does not increment the menu's version.
@@ -115,17 +118,16 @@ class MenuCache:
             await self._backend.settle_flushed(ReadIntent())
         source = await self._load(bar.id) if before is None else before.source
         stock = await self._stock(source.names)
-        if not source.is_current(bar, stock) or await self._garnishes_differ(bar, source):
+        if not source.is_current(bar, stock) or await self._readings_differ(bar, source):
             await self._backend.settle_flushed(ReadIntent())
             source, before = await self._load(bar.id), None
             stock = await self._stock(source.names)
         return await _listed(source, stock, minute, before)
 
-    async def _garnishes_differ(self, bar: Bar, source: MenuSource) -> bool:
-        if not source.garnishes:
+    async def _readings_differ(self, bar: Bar, source: MenuSource) -> bool:
+        if not source.names_hash:
             return False
-        read_garnish = await self.garnishes.reader(bar.id)
-        return any(read_garnish(text) != before for text, before in source.garnishes.items())
+        return source.names_hash != (await self.garnishes.readers(bar.id)).names_hash
 
     async def _load(self, bar_id: str) -> MenuSource:
         queries = self._backend.queries
@@ -138,12 +140,21 @@ class MenuCache:
             names = {one.id: one.name for one in ingredients}
             said = (await self._backend.row_or(MenuTranslations(bar_id))).items
             language = (await self._backend.row_or(BarLook(bar_id))).language
-            read_garnish = await self.garnishes.reader_for(bar_id, products)
+            readers = await self.garnishes.readers_for(bar_id, products)
             kinds = await self._backend.row_or(BarKinds(bar_id))
 
             def prepare() -> MenuSource:
-                ready = prepare_menu(products, names, said, choices, language, read_garnish, kinds)
-                return _source_of(version, ready, names, read_garnish)
+                ready = prepare_menu(
+                    products,
+                    names,
+                    said,
+                    choices,
+                    language,
+                    readers.read_garnish,
+                    kinds,
+                    readers.read_mentions,
+                )
+                return _source_of(version, ready, names, readers.names_hash)
 
             return await asyncio.get_running_loop().run_in_executor(self._pool, prepare)
 
@@ -156,7 +167,7 @@ class MenuCache:
 
 
 def _source_of(
-    version: int, ready: ReadyMenu, all_names: dict[str, str], read_garnish: GarnishReader
+    version: int, ready: ReadyMenu, all_names: dict[str, str], names_hash: int
 ) -> MenuSource:
     using = defaultdict[str, list[str]](list)
     for product in ready.products:
@@ -171,9 +182,7 @@ def _source_of(
     if not ready.moved:
         del shown["moved"]
     digest = digest_of(trimmed(shown), sorted(names.items()))
-    texts = {product.details.garnish for product in ready.products} - {""}
-    garnishes = {text: read_garnish(text) for text in texts}
-    return MenuSource(version, ready, names, users, timed, digest, garnishes)
+    return MenuSource(version, ready, names, users, timed, digest, names_hash=names_hash)
 
 
 async def _listed(

@@ -3,6 +3,7 @@
 import msgspec
 
 from bitebyte.classics.garnishes import GarnishMatcher, published
+from bitebyte.classics.mentions import MentionMatcher
 from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.translations import TranslatedText
 from bitebyte.files.menus.import_preview import MenuPreview
@@ -30,8 +31,18 @@ def previewed_menu(
     shown = tuple(filter(plan.is_on_menu, active))
     names = {ingredient.id: ingredient.name for ingredient in preview.ingredients}
     contents = preview.choices.contents
-    garnishes = GarnishMatcher(published(preview.ingredients, contents), contents)
-    ready = prepare_menu(shown, names, translations, preview.choices, language, garnishes.read)
+    labelled = published(preview.ingredients, contents)
+    garnishes = GarnishMatcher(labelled, contents)
+    mentions = MentionMatcher(labelled, contents, preview.choices.groups)
+    ready = prepare_menu(
+        shown,
+        names,
+        translations,
+        preview.choices,
+        language,
+        garnishes.read,
+        read_mentions=mentions.read,
+    )
     sections = build_sections(
         ready.products,
         preview.ingredients,

@@ -26,6 +26,7 @@ from bitebyte.read_models.alcohol_free_sections import (
 from bitebyte.read_models.drink_labels import Label, label_as_chosen, with_default_options
 from bitebyte.read_models.garnishes import GarnishReader, unmatched
 from bitebyte.read_models.ingredient_names import names_for_guests
+from bitebyte.read_models.mentions import MentionReader, no_mentions
 from bitebyte.service.menu.listing import Choosable
 
 H = TypeVar("H", bound=Hashable)
@@ -62,6 +63,7 @@ def prepare_menu(
     language: str = "",
     read_garnish: GarnishReader = unmatched,
     kinds: BarKinds | None = None,
+    read_mentions: MentionReader = no_mentions,
 ) -> ReadyMenu:
     """Prepares the products, which are in menu order. `names` has ingredient names by id, and
     `language` is the one in which the menu is written."""
@@ -72,11 +74,16 @@ def prepare_menu(
         if _promises_no_alcohol(section, sections)
     )
     other, other_translations = _other_drinks(language, said)
+    mentions = {product.id: read_mentions(product) for product in products}
     moved = {
         one.id: reason
         for one in products
         if one.section in alcohol_free
-        and (reason := reason_to_move(one, choices.of(one.id), choices.contents, names, other))
+        and (
+            reason := reason_to_move(
+                one, choices.of(one.id), choices.contents, names, other, mentions[one.id]
+            )
+        )
     }
     intern = _Interner()
     choosable = {
@@ -95,12 +102,17 @@ def prepare_menu(
                 defaults_of(choices.of(one.id)),
                 choices.contents,
                 read_garnish,
+                mentions[one.id],
             )
         )
         for one in products
     }
     products = tuple(
-        intern(with_default_options(one, choices.of(one.id), choices.contents, read_garnish))
+        intern(
+            with_default_options(
+                one, choices.of(one.id), choices.contents, read_garnish, mentions[one.id]
+            )
+        )
         for one in products
     )
     of_products = tuple(

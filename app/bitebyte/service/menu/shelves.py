@@ -40,7 +40,6 @@ from bitebyte.domain.menu.product_details import GARNISH_LEVEL
 from bitebyte.domain.menu.translations import NameTranslation, TranslatedText
 from bitebyte.files.tables.headers import name_key
 from bitebyte.read_models.drink_labels import Label
-from bitebyte.read_models.garnishes import GarnishReader
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.bottle_kinds import is_counted_whole, kind_name_of, library_kind
 from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
@@ -62,7 +61,7 @@ from bitebyte.service.menu.allergen_check import (
     unchecked,
 )
 from bitebyte.service.menu.branding import BarLooks
-from bitebyte.service.menu.garnish_cache import GarnishCache
+from bitebyte.service.menu.garnish_cache import GarnishCache, TextReaders
 from bitebyte.service.menu.menu_imports import MenuImports
 from bitebyte.service.menu.own_bottles import (
     OwnBottle,
@@ -238,9 +237,9 @@ class Shelves:
             if (named := resolver.named(find)) and kind_name_of(named):
                 find = named.ingredient.name
         garnishes = self._garnishes or GarnishCache(self._backend)
-        read_garnish = await garnishes.reader(stocked.value.bar.id)
+        readers = await garnishes.readers(stocked.value.bar.id)
         # Each preview takes a few milliseconds, which must not delay orders.
-        outlook = await asyncio.to_thread(_outlook, stocked.value, add, remove, find, read_garnish)
+        outlook = await asyncio.to_thread(_outlook, stocked.value, add, remove, find, readers)
         outlook = msgspec.structs.replace(
             outlook, found_ingredient=own, is_found_produce=is_produce(find)
         )
@@ -685,7 +684,7 @@ def _outlook(
     add: Sequence[str],
     remove: Sequence[str],
     find: str,
-    read_garnish: GarnishReader,
+    readers: TextReaders,
 ) -> ShelfOutlook:
     known = library()
     shelf = {name: [Bottle(known.kinds[name], name)] for name in add} | stocked.shelf()
@@ -708,7 +707,12 @@ def _outlook(
         tuple(find_kinds(find)),
         bool(found.candidates) or (bottle is not None and not found.is_exact),
         bottle,
-        allergen_questions(stocked.folded_names.values(), stocked.drinks, read_garnish),
+        allergen_questions(
+            stocked.folded_names.values(),
+            stocked.drinks,
+            readers.read_garnish,
+            readers.read_mentions,
+        ),
     )
 
 

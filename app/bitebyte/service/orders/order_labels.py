@@ -20,7 +20,12 @@ from bitebyte.domain.orders.order import Order, OrderLine
 from bitebyte.read_models.drink_labels import UNDECLARED, Label, possible_ids
 from bitebyte.read_models.garnishes import Garnishes, garnish_ids, made_since
 from bitebyte.read_models.made_labels import MadeLabels
-from bitebyte.read_models.order_line_labels import label_of_line, poured_bottle_ids
+from bitebyte.read_models.mentions import MentionReader, Mentions
+from bitebyte.read_models.order_line_labels import (
+    label_of_line,
+    mentions_of_line,
+    poured_bottle_ids,
+)
 from bitebyte.service.inventory.ingredient_facts import FOR_CONTENTS, contents_of
 from bitebyte.service.inventory.kept_ids import kept_ids
 from bitebyte.service.kernel.backend import Backend
@@ -40,6 +45,7 @@ def _label(
     contents: frozenset[tuple[str, AnyContents]],
     garnishes: Garnishes,
     poured_ids: frozenset[str],
+    mentions: Mentions,
 ) -> Label:
     """The cache key includes the contents, so a corrected declaration never gets a stale label."""
     return label_of_line(
@@ -50,6 +56,7 @@ def _label(
         is_settled=True,
         read_garnish=lambda _: garnishes,
         poured_ids=poured_ids,
+        mentions=mentions,
     )
 
 
@@ -81,10 +88,11 @@ async def labels_of_orders(
         if (product := products.get(line.product_id)) is not None:
             poured[product.bar_id] |= possible_ids((*product.recipe, *(recipe_of(line) or ())))
     contents, garnishes = dict[str, AnyContents](), dict[str, Garnishes]()
+    mention_readers = dict[str, MentionReader]()
     cache = cache or GarnishCache(backend)
     for bar_id, ids in poured.items():
         of_bar = [product for product in products.values() if product.bar_id == bar_id]
-        read_garnish = await cache.reader_for(bar_id, of_bar)
+        read_garnish, mention_readers[bar_id], _ = await cache.readers_for(bar_id, of_bar)
         for product in of_bar:
             garnishes[product.id] = read_garnish(product.details.garnish)
             ids.update(garnish_ids(made_since(garnishes[product.id])))
@@ -107,7 +115,8 @@ async def labels_of_orders(
             return UNDECLARED
         ids = possible_ids((*product.recipe, *recipe)) | garnish_ids(garnishes[product.id])
         declared = frozenset((one, contents[one]) for one in ids & contents.keys())
-        return _label(line, product, recipe, declared, garnishes[product.id], poured_ids)
+        mentions = mentions_of_line(line, product, recipe, mention_readers[product.bar_id])
+        return _label(line, product, recipe, declared, garnishes[product.id], poured_ids, mentions)
 
     def as_made(order: Order, index: int) -> Label | None:
         line, history = order.lines[index], histories.get(order.bar_id)
@@ -172,4 +181,5 @@ async def _made_labels(
         return None
     keys = {kind.at(one) for one in loaded for kind in FOR_CONTENTS}
     rows.store((await backend.rows(keys)).values())
-    return MadeLabels(bar_id, rows, revisions, await cache.reader(bar_id))
+    readers = await cache.readers(bar_id)
+    return MadeLabels(bar_id, rows, revisions, readers.read_garnish, readers.read_mentions)

@@ -69,7 +69,7 @@ class Quoting:
         poured, kinds = set[str](), find_or(state, BarKinds(bar.id))
         products = list(filter(None, (find(state, Product, one) for one in ids)))
         garnishes = self._garnishes or GarnishCache(self._backend)
-        read_garnish = await garnishes.reader_for(bar.id, products)
+        read_garnish, read_mentions, _ = await garnishes.readers_for(bar.id, products)
         for product in products:
             poured |= garnish_ids(read_garnish(product.details.garnish))
             groups = find_or(state, ProductChoices(product.id, bar.id)).groups
@@ -86,6 +86,7 @@ class Quoting:
             choices=choices,
             rules=rules,
             read_garnish=read_garnish,
+            read_mentions=read_mentions,
         )
         size = sum(_recipe_lines_max(state, line.product_id) for line in lines)
         return await computed(work, lines=size)

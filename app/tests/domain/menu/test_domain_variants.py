@@ -155,7 +155,7 @@ def test_percent_discount_rounds_in_the_guests_favour() -> None:
         (RecipeChange("remove", EGG), "", (320, (), False)),
         (RecipeChange("replace", EGG, MILK), "", (160, ("milk",), False)),
         (RecipeChange("scale", "", percent=200), GIN, (160, ("eggs",), True)),
-        (RecipeChange("remove", EGG), GIN, (None, ("eggs",), True)),
+        (RecipeChange("remove", EGG), GIN, (None, (), True)),
         (adds(RUM), RUM, (None, ("eggs",), True)),
     ],
 )
@@ -164,11 +164,23 @@ def test_variant_abv_and_allergens_follow_the_declared_ingredients(
 ) -> None:
     said = {GIN: (400, ()), EGG: (0, ("eggs",)), MILK: (0, ("milk",))}
     contents = {one: IngredientContents(one, "", *said[one]) for one in said.keys() - {unsaid}}
-    drink = replace(SOUR, details=ProductDetails(abv_permille=160, allergens=("eggs",)))
+    drink = replace(SOUR, details=ProductDetails(abv_permille=160))
     recipe = recipe_with(drink.recipe, [Option("O", changes=(change,))])
     assert recipe is not None
     made = made_by(drink, recipe, contents).details
     assert (made.abv_permille, made.allergens, has_undeclared(drink, recipe, contents)) == facts
+
+
+@pytest.mark.parametrize(
+    "change", [RecipeChange("remove", EGG), RecipeChange("replace", EGG, MILK)]
+)
+def test_no_option_removes_an_additional_allergen(change: RecipeChange) -> None:
+    said = {GIN: (400, ()), EGG: (0, ("eggs",)), MILK: (0, ())}
+    contents = {key: IngredientContents(key, "", *said[key]) for key in said}
+    drink = replace(SOUR, details=ProductDetails(allergens=("eggs",)))
+    recipe = recipe_with(drink.recipe, [Option("O", changes=(change,))])
+    assert recipe is not None
+    assert made_by(drink, recipe, contents).details.allergens == ("eggs",)
 
 
 def declared(strengths: dict[str, int]) -> dict[str, IngredientContents]:

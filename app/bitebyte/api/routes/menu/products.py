@@ -21,6 +21,7 @@ from bitebyte.api.schemas.fields import (
     Section,
     UnitName,
 )
+from bitebyte.api.schemas.menu.mentions import QuotedFoodAnswer, quoted_answer
 from bitebyte.api.schemas.menu.product_details import (
     DetailsRequest,
     HoursAnswer,
@@ -169,6 +170,7 @@ class ProductAnswer(TypedDict):
     image: ImageAnswer | None
     recipe: list[RecipeLineAnswer]
     unfinished_lines: NotRequired[list[UnfinishedLineAnswer]]
+    not_in_drink: NotRequired[list[QuotedFoodAnswer]]
     choice_groups: NotRequired[list[str]]
     """The names of the product's choice groups, if it has any."""
     recipe_version: int
@@ -319,6 +321,8 @@ def product_answer(sold: SoldProduct) -> ProductAnswer:
             line["next_ingredient_id"] = next_id
     if details.unfinished_lines:
         answer["unfinished_lines"] = list(map(unfinished_answer, details.unfinished_lines))
+    if details.not_in_drink:
+        answer["not_in_drink"] = list(map(quoted_answer, details.not_in_drink))
     if sold.groups:
         answer["choice_groups"] = [group.name for group in sold.groups]
     return answer

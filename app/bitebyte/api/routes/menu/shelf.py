@@ -12,6 +12,7 @@ from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.routes.inventory.ingredients import Barcodes
 from bitebyte.api.routes.inventory.stock_levels import Packs, UsualPackAnswer, pack_answer
 from bitebyte.api.schemas.fields import Name, PriceMinor, RequestModel
+from bitebyte.api.schemas.menu.mentions import UncheckedMentionsAnswer, mentions_answer
 from bitebyte.api.schemas.prices import Price, price_of
 from bitebyte.classics.library import Group, Kind, library
 from bitebyte.classics.menu_file import VolumeUnit, line_entry
@@ -236,13 +237,14 @@ class ShelfAnswer(TypedDict):
     flavoured gin. `found_bottle` is the id of its kind if `find` is a bottle's own name.
     Adding `find` would add to `found_ingredient`. `found_produce`: it is a food without a label.
     `hidden_drink_count` is the number of active drinks that allergy filters hide until `unchecked`
-    and `unchecked_garnishes` are declared."""
+    and `unchecked_garnishes` are declared. `unchecked_mentions` is omitted if it is empty."""
 
     kinds: list[ShelfKindAnswer]
     classics: list[ClassicAnswer]
     purchases: list[ShelfPurchaseAnswer]
     unchecked: list[UncheckedAnswer]
     unchecked_garnishes: list[UncheckedGarnishAnswer]
+    unchecked_mentions: NotRequired[list[UncheckedMentionsAnswer]]
     hidden_drink_count: int
     found: list[str]
     found_uncertain: bool
@@ -378,7 +380,7 @@ def _price(drink: ClassicRequest, number: int) -> int | str:
 
 
 def _shelf_answer(outlook: ShelfOutlook, language: Language) -> ShelfAnswer:
-    return {
+    answer: ShelfAnswer = {
         "kinds": [_kind_answer(one, outlook.stocked, language) for one in library().kinds.values()],
         "classics": [_classic_answer(one, outlook, language) for one in outlook.matches],
         "purchases": [
@@ -404,6 +406,9 @@ def _shelf_answer(outlook: ShelfOutlook, language: Language) -> ShelfAnswer:
             for one in outlook.stocked.questions
         ],
     }
+    if outlook.allergens.mentions:
+        answer["unchecked_mentions"] = list(map(mentions_answer, outlook.allergens.mentions))
+    return answer
 
 
 def _unchecked_answer(check: AllergenCheck) -> UncheckedAnswer:

@@ -2,10 +2,12 @@
 
 from typing import Annotated, Literal
 
+from msgspec.structs import replace
 from pydantic import Field
 from typing_extensions import TypedDict
 
 from bitebyte.api.schemas.fields import Name, RequestModel
+from bitebyte.api.schemas.menu.mentions import NotInDrink
 from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX, NAME_LENGTH_MAX, RECIPE_LINES_MAX
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.menu.product import Product
@@ -19,6 +21,7 @@ from bitebyte.domain.menu.product_details import (
     WORDS_LENGTH_MAX,
     DetailsChange,
     ProductDetails,
+    QuotedFood,
     UnfinishedLine,
 )
 from bitebyte.domain.menu.product_image import ImageRef
@@ -108,6 +111,7 @@ class DetailsRequest(RequestModel):
     unfinished_lines: (
         Annotated[list[UnfinishedLineRequest], Field(max_length=RECIPE_LINES_MAX)] | None
     ) = None
+    not_in_drink: NotInDrink | None = None
 
     def details(self) -> DetailsChange | None:
         """Returns the requested change, or None. Raises Denied `validation_failed`."""
@@ -138,6 +142,9 @@ class DetailsRequest(RequestModel):
                 "A product detail is not valid.",
                 errors=(FieldError(f"/{error.field}", str(error)),),
             ) from None
+        if self.not_in_drink is not None:
+            foods = dict.fromkeys(QuotedFood(food.name, food.quote) for food in self.not_in_drink)
+            change = replace(change, not_in_drink=tuple(foods))
         return None if change == DetailsChange() else change
 
 

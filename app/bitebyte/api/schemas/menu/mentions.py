@@ -1,0 +1,73 @@
+"""Requests and responses for the foods that a drink's method or garnish names beyond its lines."""
+
+from typing import Annotated
+
+from pydantic import Field
+from typing_extensions import TypedDict
+
+from bitebyte.api.schemas.fields import RequestModel
+from bitebyte.domain.menu.product_details import NOT_IN_DRINK_MAX, QUOTE_LENGTH_MAX, QuotedFood
+from bitebyte.service.menu.allergen_check import MentionCheck
+
+Quote = Annotated[str, Field(min_length=1, max_length=QUOTE_LENGTH_MAX)]
+
+
+class QuotedFoodRequest(RequestModel):
+    """A food's `name` and `quote`, exactly as the shelf's `unchecked_mentions` gives them."""
+
+    name: Quote
+    quote: Quote
+
+
+NotInDrink = Annotated[
+    list[QuotedFoodRequest],
+    Field(
+        max_length=NOT_IN_DRINK_MAX,
+        description="The foods that the method or garnish only mentions. Replaces the whole list. "
+        "An entry is dropped as soon as neither text contains its quote.",
+    ),
+]
+
+
+class QuotedFoodAnswer(TypedDict):
+    """A food as a method or garnish names it, and the sentence that does."""
+
+    name: str
+    quote: str
+
+
+class MentionAnswer(QuotedFoodAnswer):
+    """A food, with the alcohol and allergens that the drink's label would otherwise rule out."""
+
+    has_alcohol: bool
+    allergens: list[str]
+
+
+class UncheckedMentionsAnswer(TypedDict):
+    """An active drink whose method or garnish names foods that its lines do not cover. It is not
+    alcohol-free or not fully declared until each is a recipe line, or is added to the product's
+    `not_in_drink`. That list and `version` are the product's."""
+
+    product_id: str
+    name: str
+    version: int
+    mentions: list[MentionAnswer]
+    not_in_drink: list[QuotedFoodAnswer]
+
+
+def quoted_answer(food: QuotedFood) -> QuotedFoodAnswer:
+    return {"name": food.name, "quote": food.quote}
+
+
+def mentions_answer(check: MentionCheck) -> UncheckedMentionsAnswer:
+    product = check.product
+    return {
+        "product_id": product.id,
+        "name": product.name,
+        "version": product.version,
+        "mentions": [
+            {**quoted_answer(food), "has_alcohol": has_alcohol, "allergens": list(allergens)}
+            for food, has_alcohol, allergens in check.mentions
+        ],
+        "not_in_drink": list(map(quoted_answer, product.details.not_in_drink)),
+    }

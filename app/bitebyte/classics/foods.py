@@ -1,0 +1,246 @@
+"""Finds the foods that running text names, with the alcohol and allergens that they usually have.
+
+Unlike an ingredient's name, a sentence has many unknown words, so names match only whole and in
+order, and the longest one wins.
+"""
+
+import functools
+import re
+import tomllib
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from importlib import resources
+from typing import Any, Final, NamedTuple
+
+from bitebyte.classics.brands import says_alcohol_free
+from bitebyte.classics.library import Kind, library
+from bitebyte.classics.vocabulary import Words, name_words, vocabulary
+from bitebyte.read_models.search_exclusions import (
+    ALCOHOL,
+    ALLERGEN_NAMES,
+    NEGATIONS_AFTER,
+    NEGATIONS_BEFORE,
+)
+
+_WORDS_CACHED_MAX: Final = 8_192
+"""Methods repeat a few hundred words, and every menu edit reads all of them again."""
+_NAME_WORDS_MAX: Final = 8
+_ABSENT_WORDS_MAX: Final = 4
+
+_CHINESE: Final = "\u3400-\u9fff"
+_WORD: Final = re.compile(rf"[{_CHINESE}]|[^\W_{_CHINESE}]+(?:['\u2019][^\W_{_CHINESE}]+)?")
+_CLAUSE: Final = re.compile(
+    r"(?:(?! - )[^.,;:!?()/\n\u2013\u2014\u3001\u3002\uff01\uff0c\uff1b]|(?<=\d)[.,](?=\d))+"
+)
+_ALCOHOL_FREE_BEFORE_MAX: Final = 3
+_ALCOHOL_FREE_AFTER_MAX: Final = 2
+"""How many words around a drink can call it alcohol-free, as in `gin sans alcool`."""
+
+
+class Food(NamedTuple):
+    """What a name stands for."""
+
+    keys: frozenset[str]
+    """Equal for names of the same thing: a kind, a family, an ingredient's id, or the words."""
+    has_alcohol: bool = False
+    allergens: tuple[str, ...] = ()
+
+
+class NamedFood(NamedTuple):
+    """A food at its place in a text."""
+
+    food: Food
+    words: Words
+    start: int
+    end: int
+    is_definite: bool
+    """The text says `the milk`, which refers to something that the reader already has."""
+
+
+class _Word(NamedTuple):
+    text: str
+    start: int
+    end: int
+
+
+class _Lists(NamedTuple):
+    """The lists of `foods.toml`."""
+
+    foods: Mapping[Words, Food]
+    common_words: frozenset[Words]
+    equipment: frozenset[Words]
+    absent_before: frozenset[Words]
+    absent_after: frozenset[Words]
+    compound_parts: Mapping[str, Food]
+
+
+def with_families(keys: Collection[str]) -> frozenset[str]:
+    """Adds the family of each kind, because a method may call a line's bourbon `whiskey`."""
+    families = vocabulary().families
+    return frozenset(keys).union(_key_of(families[key].names[0]) for key in keys if key in families)
+
+
+class FoodFinder:
+    """Knows the library's foods and a bar's `own`, which take precedence."""
+
+    def __init__(self, own: Mapping[Words, Food]) -> None:
+        self._own = own
+        self._first_words = _first_words() | {words[0] for words in own if words}
+
+    def in_name(self, name: str) -> list[Food]:
+        """Returns the library's foods in an ingredient's name, even in `alcohol-free gin`. In `rum
+        syrup`, the rum is only a flavour."""
+        texts, forms = name_words(name), vocabulary().forms
+        return [food for food, _, after in self._runs(texts, {}) if forms.isdisjoint(texts[after:])]
+
+    def in_text(self, text: str) -> Iterator[NamedFood]:
+        """Yields the foods of a text, except where it denies them or names their glass."""
+        for clause in _CLAUSE.finditer(text):
+            words = [
+                _Word(part, *found.span())
+                for found in _WORD.finditer(text, *clause.span())
+                for part in _parts(found[0])
+            ]
+            texts = tuple(word.text for word in words)
+            for food, first, after in self._runs(texts, self._own):
+                start, end = words[first].start, words[after - 1].end
+                if _is_absent(texts, first, after) or _is_common_word(text[start:end]):
+                    continue
+                if food.has_alcohol and _is_alcohol_free(text, words, first, after):
+                    food = food._replace(has_alcohol=False)
+                is_definite = first > 0 and texts[first - 1] in _articles()
+                yield NamedFood(food, texts[first:after], start, end, is_definite)
+
+    def _runs(self, texts: Words, own: Mapping[Words, Food]) -> Iterator[tuple[Food, int, int]]:
+        """Yields each food with the index of its first word and the index after its last."""
+        known, first = _lists().foods, 0
+        while first < len(texts):
+            food, after = _compound(texts[first]), first + 1
+            if texts[first] in self._first_words:
+                for end in range(min(first + _NAME_WORDS_MAX, len(texts)), first, -1):
+                    if found := own.get(texts[first:end]) or known.get(texts[first:end]):
+                        food, after = found, end
+                        break
+            if food is not None:
+                yield food, first, after
+            first = after
+
+
+def usual_food(name: str) -> Food | None:
+    """Returns the library's food of exactly this name."""
+    return _lists().foods.get(name_words(name))
+
+
+def _is_absent(texts: Words, first: int, after: int) -> bool:
+    lists, rest = _lists(), texts[after:]
+    # In `a wine or highball glass`, both words describe the glass.
+    is_glass = rest[:1] in lists.equipment or (rest[:1] == ("or",) and rest[2:3] in lists.equipment)
+    return (
+        is_glass
+        or rest[:1] in lists.absent_after
+        or any(
+            texts[start:first] in lists.absent_before for start in range(first)[-_ABSENT_WORDS_MAX:]
+        )
+    )
+
+
+def _is_common_word(written: str) -> bool:
+    # Comparable words have no plural, which is all that tells `bitters` from `bitter`.
+    return name_words(written) in _lists().common_words and not written.casefold().endswith("ers")
+
+
+def _is_alcohol_free(text: str, words: Sequence[_Word], first: int, after: int) -> bool:
+    """Only the food's own phrase counts: `Prosecco or alcohol-free wine` may have alcohol."""
+    start, end = first, after
+    while (
+        start > max(first - _ALCOHOL_FREE_BEFORE_MAX, 0) and words[start - 1].text not in _joints()
+    ):
+        start -= 1
+    while (
+        end < min(after + _ALCOHOL_FREE_AFTER_MAX, len(words)) and words[end].text not in _joints()
+    ):
+        end += 1
+    return says_alcohol_free(text[words[start].start : words[end - 1].end])
+
+
+@functools.lru_cache(maxsize=_WORDS_CACHED_MAX)
+def _parts(word: str) -> Words:
+    return name_words(word)
+
+
+@functools.lru_cache(maxsize=_WORDS_CACHED_MAX)
+def _compound(word: str) -> Food | None:
+    return next((food for part, food in _lists().compound_parts.items() if part in word), None)
+
+
+@functools.cache
+def _articles() -> frozenset[str]:
+    return frozenset(name_words("the your der die das den dem el la los las le les"))
+
+
+@functools.cache
+def _joints() -> frozenset[str]:
+    joints = (
+        "and or with for to into in if then und oder mit für y o con para et ou avec pour 或 和"
+    )
+    return frozenset(name_words(joints))
+
+
+@functools.cache
+def _first_words() -> frozenset[str]:
+    return frozenset(words[0] for words in _lists().foods)
+
+
+@functools.cache
+def _lists() -> _Lists:
+    path = resources.files("bitebyte.classics").joinpath("foods.toml")
+    data: dict[str, Any] = tomllib.loads(path.read_text(encoding="utf-8"))
+    foods = dict[Words, Food]()
+    listed: list[tuple[str, str]] = [
+        *ALLERGEN_NAMES.items(),
+        *data["foods"].items(),
+        ("", data["harmless"]),
+    ]
+    for contents, names in listed:
+        parts = set(contents.split("+")) - {""}
+        for words in _listed(names):
+            keys = frozenset({" ".join(words)})
+            foods[words] = Food(keys, ALCOHOL in parts, tuple(sorted(parts - {ALCOHOL})))
+    for words, food in _kind_foods():
+        keys = food.keys | foods.get(words, food).keys
+        foods[words] = food._replace(keys=keys)
+    return _Lists(
+        foods,
+        _listed(data["common_words"]),
+        _listed(data["equipment"]),
+        _listed(f"{data['absent_before']},{data['equipment_for']}")
+        | {name_words(" ".join(phrase)) for phrase in NEGATIONS_BEFORE},
+        _listed(",".join((data["absent_after"], *NEGATIONS_AFTER))),
+        {part: foods[(part,)] for (part,) in sorted(_listed(data["compound_parts"]))},
+    )
+
+
+def _kind_foods() -> Iterator[tuple[Words, Food]]:
+    """Yields the library's names. A kind's own name comes after its family's, and replaces it."""
+    known, kinds = vocabulary(), library().kinds
+    for words, family in known.family_names.items():
+        yield words, _shared_by(_key_of(family.names[0]), [kinds[name] for name in family.kinds])
+    for phrases in known.phrases.values():
+        for phrase in phrases:
+            yield phrase.words, _shared_by(phrase.kind.name, [phrase.kind])
+
+
+def _shared_by(key: str, kinds: Collection[Kind]) -> Food:
+    allergens = frozenset[str].intersection(*(frozenset(kind.allergens or ()) for kind in kinds))
+    return Food(
+        frozenset({key}),
+        all(kind.abv_permille for kind in kinds),
+        tuple(sorted(allergens)),
+    )
+
+
+def _key_of(name: str) -> str:
+    return " ".join(name_words(name))
+
+
+def _listed(text: str) -> frozenset[Words]:
+    return frozenset(filter(None, map(name_words, text.split(","))))

@@ -1,0 +1,151 @@
+"""Finds the alcohol and allergens that a drink's method or garnish names, and its lines do not."""
+
+import functools
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Final
+
+from bitebyte.classics.brands import recognise, split_name
+from bitebyte.classics.foods import Food, FoodFinder, NamedFood, usual_food, with_families
+from bitebyte.classics.library import library
+from bitebyte.classics.vocabulary import Words
+from bitebyte.domain.inventory.batch_contents import (
+    AnyContents,
+    Contents,
+    has_alcohol,
+    known_allergens,
+)
+from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.kinds import BarKinds
+from bitebyte.domain.menu.choices import Groups, ingredients_in
+from bitebyte.domain.menu.product import Product
+from bitebyte.domain.menu.product_details import QUOTE_LENGTH_MAX, QuotedFood
+from bitebyte.read_models.mentions import Mention, Mentions
+
+_NAMES_CACHED_MAX: Final = 4_096
+"""A large bar has 300 ingredients, and every menu edit reads all of them again."""
+_TEXTS_CACHED_MAX: Final = 8_192
+"""Each drink has a method and a garnish, which every label of it reads."""
+
+_SENTENCE_END: Final = re.compile(r"[.!?](?=\s)|[\n\u3002\uff01]")
+
+
+class MentionMatcher:
+    """Reads the drinks of one bar. `groups` has their choices, by product id."""
+
+    def __init__(
+        self,
+        ingredients: Iterable[Ingredient],
+        contents: Contents,
+        groups: Mapping[str, Groups],
+        kinds: BarKinds | None = None,
+    ) -> None:
+        self._groups, self._names = groups, {item.id: item for item in ingredients}
+        self._stored = {} if kinds is None else kinds.by_bottle()
+        own = dict[Words, Food]()
+        for item in self._names.values():
+            if not item.removed_at_ms:
+                words = split_name(item.name)[0]
+                food = _own_food(item.name, self._own_keys(item), contents.get(item.id))
+                own[words] = _either(food, own.get(words, food))
+        self._finder = FoodFinder(own)
+        self._foods_in = functools.lru_cache(maxsize=_TEXTS_CACHED_MAX)(self._find)
+        self._keys_of = functools.lru_cache(maxsize=len(self._names))(self._keys)
+
+    def read(self, product: Product) -> Mentions:
+        """Returns the foods that mean none of the drink's ingredients, substitutes or options,
+        and that the owner has not answered."""
+        details = product.details
+        in_method, in_garnish = self._foods_in(details.method), self._foods_in(details.garnish)
+        if not in_method and not in_garnish:
+            return ()
+        ids = ingredients_in(self._groups.get(product.id, ()))
+        ids += (
+            key for line in product.recipe for key in (line.ingredient_id, *line.substitute_ids)
+        )
+        listed = set[str]().union(
+            *(self._keys_of(key) for key in ids if key in self._names),
+            with_families([line.kind for line in product.recipe]),
+        )
+        # A garnish has its own allergen declaration, but does not count towards the ABV.
+        garnished = set[str]().union(*(named.food.keys for named in in_garnish))
+        mentions = dict[QuotedFood, Mention]()
+        for text, found in ((details.method, in_method), (details.garnish, in_garnish)):
+            for named in found:
+                food = named.food
+                allergens = food.allergens if garnished.isdisjoint(food.keys) else ()
+                if not _is_listed(named, listed) and (food.has_alcohol or allergens):
+                    quoted = _quoted(text, named)
+                    mentions[quoted] = Mention(quoted, food.has_alcohol, allergens)
+        return tuple(found for key, found in mentions.items() if key not in details.not_in_drink)
+
+    def _find(self, text: str) -> tuple[NamedFood, ...]:
+        # A classic's method suits many drinks, so its `wine or liqueur` only refers to the lines.
+        for translations in library().methods.values():
+            for method in translations.values():
+                text = text.replace(method, "." * len(method))
+        found = self._finder.in_text(text)
+        return tuple(named for named in found if named.food.has_alcohol or named.food.allergens)
+
+    def _own_keys(self, item: Ingredient) -> frozenset[str]:
+        kind = self._stored.get(item.id) or recognise(item.name).kind
+        return frozenset({item.id} if kind is None else {item.id, kind.name})
+
+    def _keys(self, ingredient_id: str) -> frozenset[str]:
+        """Returns the keys of every name by which a method may refer to the ingredient."""
+        item = self._names[ingredient_id]
+        keys = self._own_keys(item).union(*(food.keys for food in self._finder.in_name(item.name)))
+        return with_families(keys).union(map(_definite, split_name(item.name)[0]))
+
+
+def _own_food(name: str, keys: frozenset[str], declared: AnyContents | None) -> Food:
+    """The bar's declaration replaces what is usual for the name."""
+    usual = usual_food(name) or _named_by(name)
+    is_abv_open = declared is None or declared.abv_permille is None
+    are_allergens_open = declared is None or declared.allergens is None
+    allergens = {*known_allergens(declared), *(usual.allergens if are_allergens_open else ())}
+    return Food(
+        keys | usual.keys,
+        has_alcohol(declared) or (is_abv_open and usual.has_alcohol),
+        tuple(sorted(allergens)),
+    )
+
+
+@functools.lru_cache(maxsize=_NAMES_CACHED_MAX)
+def _named_by(name: str) -> Food:
+    found = (named.food for named in FoodFinder({}).in_text(name))
+    return functools.reduce(_either, found, Food(frozenset()))
+
+
+def _either(food: Food, other: Food) -> Food:
+    return Food(
+        food.keys | other.keys,
+        food.has_alcohol or other.has_alcohol,
+        tuple(sorted({*food.allergens, *other.allergens})),
+    )
+
+
+def _definite(word: str) -> str:
+    return f"the {word}"
+
+
+def _is_listed(named: NamedFood, keys: set[str]) -> bool:
+    """`The milk` can be a line's oat milk, but `cream` alone is not its coconut cream."""
+    if named.is_definite and keys.issuperset(map(_definite, named.words)):
+        return True
+    return not keys.isdisjoint(named.food.keys)
+
+
+def _quoted(text: str, named: NamedFood) -> QuotedFood:
+    """Returns the food with its sentence, or the part of a long one that surrounds it."""
+    name = text[named.start : named.end][:QUOTE_LENGTH_MAX]
+    ends = [0, *_sentence_ends(text), len(text)]
+    start = max(end for end in ends if end <= named.start)
+    end = min(end for end in ends if end >= named.end)
+    if end - start > QUOTE_LENGTH_MAX:
+        start = max(start, named.start - (QUOTE_LENGTH_MAX - len(name)) // 2)
+    return QuotedFood(name, text[start : min(end, start + QUOTE_LENGTH_MAX)].strip())
+
+
+def _sentence_ends(text: str) -> Iterator[int]:
+    return (found.end() for found in _SENTENCE_END.finditer(text))

@@ -1,0 +1,25 @@
+"""The foods that a drink's method or garnish names beyond its lines, as labels use them.
+`classics.mentions` finds them."""
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from bitebyte.domain.menu.product import Product
+from bitebyte.domain.menu.product_details import QuotedFood
+
+
+class Mention(NamedTuple):
+    """A food that may be in the drink, with what it would add."""
+
+    food: QuotedFood
+    has_alcohol: bool
+    allergens: tuple[str, ...]
+
+
+Mentions = tuple[Mention, ...]
+MentionReader = Callable[[Product], Mentions]
+
+
+def no_mentions(_: Product) -> Mentions:
+    """The reader for drinks without a method or garnish."""
+    return ()

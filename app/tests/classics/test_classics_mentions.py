@@ -1,0 +1,210 @@
+"""Tests what a method or garnish withholds from a label. The expected values are model-labelled."""
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+from msgspec.structs import replace
+
+from bitebyte.classics.garnishes import GarnishMatcher
+from bitebyte.classics.library import library
+from bitebyte.classics.mentions import MentionMatcher
+from bitebyte.domain.inventory.contents import IngredientContents
+from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.menu.choices import ChoiceGroup, Option, RecipeChange
+from bitebyte.domain.menu.product import Product, RecipeLine
+from bitebyte.domain.menu.product_details import DetailsChange, ProductDetails, change_details
+from bitebyte.domain.menu.variants import recipe_with
+from bitebyte.read_models.alcohol_free_sections import reason_to_move
+from bitebyte.read_models.drink_labels import doubts_on_menu, label_of
+
+JAR = Ingredient("", "", "", "ml", "ul", "ample", 0, 0, None, None, None, False, None, 0)
+STOCK = {
+    "Lemon juice": (0, ()),
+    "Soda": (0, ()),
+    "Gin": (400, ()),
+    "Dark rum": (400, ()),
+    "Quillon Reserve": (450, ()),
+    "Alcohol-free gin": (0, ()),
+    "Rum syrup": (0, ()),
+    "Coconut cream": (0, ()),
+    "Rice milk": (0, ()),
+    "Cheese": (0, ("milk",)),
+    "House foam": (0, ("eggs",)),
+    "Orgeat": (0, ()),
+    "Mystery": (None, None),
+}
+CONTENTS = {name: IngredientContents(name, "", *said) for name, said in STOCK.items()}
+INGREDIENTS = [replace(JAR, id=name, name=name) for name in STOCK]
+read_garnish = GarnishMatcher(INGREDIENTS, CONTENTS).read
+
+
+def drink(*lines, **details):
+    recipe = tuple(RecipeLine(name, "30", "ml", 30_000) for name in ("Lemon juice", *lines))
+    return Product(
+        "d", "", "Sour", "", 0, "", 0, recipe, 1, "active", 0, details=ProductDetails(**details)
+    )
+
+
+def mentions(product, groups=()):
+    return MentionMatcher(INGREDIENTS, CONTENTS, {product.id: groups}).read(product)
+
+
+def label(product, groups=(), options=()):
+    recipe = recipe_with(product.recipe, options)
+    return label_of(product, recipe, CONTENTS, (), read_garnish, mentions(product, groups))
+
+
+def doubts(product, groups=()):
+    return doubts_on_menu(product, groups, CONTENTS, read_garnish, mentions(product, groups))
+
+
+def asked(product, groups=()):
+    return [doubt.food.name for doubt in doubts(product, groups)]
+
+
+@pytest.mark.parametrize(
+    ("method", "name", "has_alcohol", "has_allergen"),
+    [
+        ("Shake and top with Prosecco", "Prosecco", True, True),
+        ("Rim with crushed pistachios", "pistachios", False, True),
+        ("dry shake with an egg white", "egg white", False, True),
+        ("Finish with 2 dashes of bitters.", "bitters", True, False),
+        ("Float a little Quillon Reserve", "Quillon Reserve", True, False),
+        ("Spoon over house foam", "house foam", False, True),
+        ("Top with alcohol-free beer", "beer", False, True),
+        ("Top with gluten-free vodka", "vodka", True, False),
+        ("Add rum or alcohol-free syrup", "rum", True, False),
+        ("No ice, whisky on top", "whisky", True, False),
+        ("Serve in a wine glass and add a glass of red wine", "red wine", True, True),
+        ("Add a peanut butter cup", "peanut butter", False, True),
+        ("Mit Sekt auffüllen", "Sekt", True, True),
+        ("Mit Mandelsplittern bestreuen", "Mandelsplittern", False, True),
+        ("Añadir un chorrito de ron", "ron", True, False),
+        ("Ajouter un blanc d'œuf", "blanc d'œuf", False, True),
+        ("加入蛋清摇匀", "蛋清", False, True),
+    ],
+)
+def test_a_food_that_no_line_has_withholds_its_label(method, name, has_alcohol, has_allergen):
+    product = drink("Soda", method=method)
+    found = label(product)
+    assert (found.abv_permille, found.is_incomplete) == (None if has_alcohol else 0, has_allergen)
+    assert asked(product) == [name]
+    moved = reason_to_move(product, (), CONTENTS, {}, "Other", mentions(product))
+    assert (moved and moved.with_alcohol) == ((name,) if has_alcohol else None)
+
+
+@pytest.mark.parametrize(
+    ("method", "line"),
+    [
+        ("Strain into a chilled champagne flute, or a wine or highball glass", "Soda"),
+        ("Top with ginger beer, root beer or cream soda, and grate nutmeg on it", "Soda"),
+        ("Creamy and a little bitter, with no egg. Dairy-free, without alcohol.", "Soda"),
+        ("Use soda instead of vodka. Add coconut milk and butterfly pea tea.", "Soda"),
+        ("Im Weinglas mit Muskatnuss servieren, ohne Ei", "Soda"),
+        ("Servir en una copa de vino con un colador fino", "Soda"),
+        ("Add a spoon of orgeat", "Soda"),
+        ("Stir gin and lemon", "Alcohol-free gin"),
+        ("Steam the milk", "Rice milk"),
+        ("Float dark rum", "Gin"),
+        ("Butter the dish", "Cheese"),
+        ("Shake the egg with whisky", "Mystery"),
+    ],
+)
+def test_a_method_that_adds_nothing_to_the_label_asks_nothing(method, line):
+    assert label(drink(line, method=method)) == label(drink(line))
+    assert asked(drink(line, method=method)) == []
+
+
+@pytest.mark.parametrize(
+    ("method", "line"),
+    [
+        ("Float rum", "Rum syrup"),
+        ("Add cream", "Coconut cream"),
+        ("Add sloe gin", "Alcohol-free gin"),
+    ],
+)
+def test_a_line_with_a_similar_name_covers_nothing(method, line):
+    assert len(asked(drink(line, method=method))) == 1
+
+
+def test_no_classics_method_names_a_food():
+    for translations in library().methods.values():
+        for method in translations.values():
+            assert mentions(drink(method=method)) == ()
+
+
+def test_alcohol_in_a_garnish_counts_and_its_allergens_are_not_asked_twice():
+    for details in ({}, {"abv_permille": 0}):
+        assert label(drink(garnish="dark rum", **details)).abv_permille is None
+    assert asked(drink(garnish="dark rum")) == ["dark rum"]
+    assert asked(drink(garnish="Almonds", method="Sprinkle with almonds")) == []
+
+
+def test_a_dash_of_alcohol_does_not_cover_a_pour():
+    product = drink("Soda", method="Top with gin")
+    product = replace(product, recipe=(*product.recipe, RecipeLine("Dark rum", "1", "ml", 1_000)))
+    assert (label(product).abv_permille, asked(product)) == (None, ["gin"])
+
+
+def test_a_line_that_an_option_removes_covers_only_its_own_name():
+    without = Option("No cheese", changes=(RecipeChange("remove", "Cheese"),))
+    groups = (ChoiceGroup("Extras", 0, 1, (without,)),)
+    assert asked(drink("Cheese", method="Melt cheese on top"), groups) == []
+    toastie = drink("Cheese", method="Butter both sides")
+    assert not label(toastie, groups).is_incomplete
+    assert label(toastie, groups, [without]).is_incomplete
+    assert asked(toastie, groups) == ["Butter"]
+    assert asked(drink("Cheese", method="Butter both sides", allergens=("milk",)), groups) == []
+
+
+def test_an_answer_lasts_as_long_as_its_sentence():
+    product = drink(method="Shake. Good before a gin.")
+    answer = DetailsChange(not_in_drink=tuple(doubt.food for doubt in doubts(product)))
+    details = change_details(product.details, answer)
+    for method, expected in (("Stir. Good before a gin.", []), ("Shake. Top with gin.", ["gin"])):
+        edited = change_details(details, DetailsChange(method=method))
+        assert asked(replace(product, details=edited)) == expected
+        assert len(edited.not_in_drink) == 1 - len(expected)
+
+
+FOODS = {
+    "vodka": (True, set()),
+    "Champagne": (True, {"sulphites"}),
+    "stout": (True, {"gluten"}),
+    "toasted hazelnuts": (False, {"nuts"}),
+    "whipped cream": (False, {"milk"}),
+    "an egg yolk": (False, {"eggs"}),
+    "mint": (False, set()),
+}
+FRAMES = ("Top with {}.", "then add {}\n", "{}, to taste; ", "Stir " + "slowly " * 40 + "with {} ")
+
+
+@given(
+    st.lists(
+        st.sampled_from(sorted(STOCK.keys() - {"Lemon juice", "Coconut cream"})),
+        unique=True,
+        max_size=3,
+    ),
+    st.lists(st.tuples(st.sampled_from(FRAMES), st.sampled_from(sorted(FOODS))), max_size=3),
+    st.sets(st.sampled_from(["milk", "celery"])),
+    st.booleans(),
+)
+def test_no_label_rules_out_what_the_drink_names_and_one_answer_restores_it(
+    lines, steps, additional, removes
+):
+    method = " ".join(frame.format(food) for frame, food in steps)
+    product = drink(*lines, method=method, allergens=tuple(sorted(additional)))
+    removals = tuple(Option(name, changes=(RecipeChange("remove", name),)) for name in lines)
+    groups, options = (ChoiceGroup("Without", 0, 3, removals),), removals[:1] if removes else ()
+    found = label(product, groups, options)
+    assert additional <= set(found.allergens)
+    for _, food in steps:
+        has_alcohol, allergens = FOODS[food]
+        assert not (has_alcohol and found.abv_permille == 0)
+        assert not (allergens and found.is_free_of(allergens))
+
+    answer = DetailsChange(not_in_drink=tuple(doubt.food for doubt in doubts(product, groups)))
+    answered = replace(product, details=change_details(product.details, answer))
+    silent = replace(product, details=replace(product.details, method=""))
+    assert label(answered, groups, options) == label(silent, groups, options)
+    assert asked(answered, groups) == []
