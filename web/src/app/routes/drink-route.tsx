@@ -19,7 +19,10 @@ export function NewDrinkRoute() {
 
 export function DrinkRoute() {
   const { productId } = drinkRoute.useParams();
-  return <EditorPage title={t`Edit drink`} productId={productId} />;
+  // The route declares no search parameters, because its definition is part of the guests' first download.
+  const { add }: { add?: unknown } = drinkRoute.useSearch();
+  const adding = Array.isArray(add) ? add.filter((name) => typeof name === "string") : undefined;
+  return <EditorPage title={t`Edit drink`} productId={productId} adding={adding} />;
 }
 
 export function ArrangeRoute() {
@@ -50,7 +53,15 @@ export function PricesRoute() {
   );
 }
 
-function EditorPage({ title, productId }: { title: string; productId?: string }) {
+function EditorPage({
+  title,
+  productId,
+  adding,
+}: {
+  title: string;
+  productId?: string;
+  adding?: string[] | undefined;
+}) {
   const { bar } = barRoute.useParams();
   const navigate = useNavigate();
   return (
@@ -66,6 +77,7 @@ function EditorPage({ title, productId }: { title: string; productId?: string })
       <DrinkEditor
         bar={bar}
         productId={productId}
+        adding={adding}
         onSaved={() => void navigate({ to: "/work/$bar/drinks", params: { bar } })}
       />
     </OwnersPage>

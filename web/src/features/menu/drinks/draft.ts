@@ -29,10 +29,14 @@ function withServing({ typed, start, opened }: Draft): Draft {
 
 const isChanged = ({ typed, start }: Draft) => typed !== start && JSON.stringify(typed) !== JSON.stringify(start);
 
-/** Stores a form's unsaved input in the browser, because a phone may discard the page when its user switches apps. */
-export function useDraft(name: string, begin: () => Draft) {
+/** Stores a form's unsaved input in the browser, because a phone may discard the page when its user switches apps.
+ * `prefill` edits the input that the form opens with. */
+export function useDraft(name: string, begin: () => Draft, prefill = (typed: TypedDrink) => typed) {
   const [stored] = useState(() => readStored(name, parseDraft));
-  const [draft, setDraft] = useState(() => stored ?? begin());
+  const [draft, setDraft] = useState(() => {
+    const first = stored ?? begin();
+    return { ...first, typed: prefill(first.typed) };
+  });
   const latest = useRef(draft);
   const isTouched = isChanged(draft);
   const keep = (next: Draft) => {

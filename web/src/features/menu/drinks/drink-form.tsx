@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { useState, type ReactNode } from "react";
 import { barcodeDoubt, priceDoubt } from "~/components/amount-check";
 import { Button } from "~/components/button";
-import { Choice, Field, TextArea } from "~/components/field";
+import { Field, TextArea } from "~/components/field";
 import { FieldRow, Form } from "~/components/staff/form";
 import { Notice } from "~/components/states";
 import { SuggestField } from "~/components/suggest-field";
@@ -24,19 +24,31 @@ import { PasteRecipe, Unplaced } from "./paste-recipe";
 import { RecipeHistory } from "./recipe-history";
 import { RecipeFields, type LineNews } from "./recipe-fields";
 import { ServingFields } from "./serving-fields";
-import { changedDrink, filledLines, isUnfinished, knownSection, typedOf, typedRecipe, type TypedLine } from "./typed";
+import {
+  changedDrink,
+  filledLines,
+  isUnfinished,
+  knownSection,
+  typedOf,
+  typedRecipe,
+  withIngredients,
+  type TypedLine,
+} from "./typed";
+import { VisibilityField } from "./visibility-field";
 
 interface DrinkFormProps {
   bar: string;
   kept: Kept;
   product: Product | undefined;
+  /** Ingredients to start new lines with. */
+  adding?: readonly string[] | undefined;
   onSaved(product: Product): void;
   /** Shown above the save button. */
   children: ReactNode;
 }
 
 /** The drink editor's form, with field errors and the drink's margin. */
-export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormProps) {
+export function DrinkForm({ bar, kept, product, adding, onSaved, children }: DrinkFormProps) {
   const { names, products } = kept;
   const isHome = useIsHome(bar);
   const { draft, edit, forget, removeStored, isOld, isTouched } = useDraft(
@@ -48,6 +60,7 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
           : typedOf(product, names, product.needs_price ? "" : moneyForField(product.price_minor, product.currency));
       return { typed: start, start, opened: product };
     },
+    (typed) => withIngredients(typed, adding),
   );
   const { typed, start, opened } = draft;
   // A drink without a price stays hidden until it gets one, so it keeps the price field in party mode.
@@ -186,19 +199,7 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
         error={problem?.messageAt("/description")}
         onChange={(event) => edit({ description: event.currentTarget.value })}
       />
-      {opened !== undefined && (
-        <Choice
-          legend={t`Visibility`}
-          name="status"
-          value={typed.status}
-          onChange={(status) => edit({ status })}
-          options={[
-            ["active", t`Visible`],
-            ["hidden", t`Hidden`],
-            ["archived", t`Archived`],
-          ]}
-        />
-      )}
+      {opened !== undefined && <VisibilityField status={typed.status} onChange={(status) => edit({ status })} />}
       {reading !== undefined && !hidesPrice && !typed.lines.some(isUnfinished) && (
         <Earnings bar={bar} reading={reading} />
       )}

@@ -14,11 +14,13 @@ interface EditorProps {
   bar: string;
   /** The drink to edit. Omit it to create a new drink. */
   productId?: string | undefined;
+  /** Ingredients to start new lines with. */
+  adding?: readonly string[] | undefined;
   onSaved(product: Product): void;
 }
 
 /** The editor for a drink's name, price and recipe. */
-export function DrinkEditor({ bar, productId, onSaved }: EditorProps) {
+export function DrinkEditor({ bar, productId, adding, onSaved }: EditorProps) {
   const kept = useKept(bar);
   const kinds = useKindNames(bar);
   const spirits = useAnySpirits(bar);
@@ -40,7 +42,14 @@ export function DrinkEditor({ bar, productId, onSaved }: EditorProps) {
   );
   const names = new Map([...kept.data.names, ...asked, ...(kinds.data ?? []), ...(spirits ?? [])]);
   return (
-    <DrinkForm key={productId} bar={bar} kept={{ ...kept.data, names }} product={product} onSaved={onSaved}>
+    <DrinkForm
+      key={productId}
+      bar={bar}
+      kept={{ ...kept.data, names }}
+      product={product}
+      adding={adding}
+      onSaved={onSaved}
+    >
       {product !== undefined && <More bar={bar} product={product} />}
     </DrinkForm>
   );

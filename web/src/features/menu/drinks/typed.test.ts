@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Product } from "./api";
-import { blankLine, changedDrink, drinkRequest, typedOf, withBlankLine } from "./typed";
+import { BLANK, blankLine, changedDrink, drinkRequest, typedOf, withBlankLine, withIngredients } from "./typed";
 
 const names = new Map([
   ["g", "Gin"],
@@ -92,4 +92,10 @@ it("shows a kind by its label, and sends a typed label as the kind", () => {
     ["g", "Gin"],
     [undefined, "Gin"],
   ]);
+});
+
+it("starts a line for each named ingredient that the form lacks", () => {
+  const typed = { ...BLANK, lines: [{ ...blankLine(), amount: "30", ingredient: "Gin" }, blankLine()] };
+  const { lines } = withIngredients(typed, ["gin", "Prosecco"]);
+  expect(lines.map(({ ingredient }) => ingredient)).toEqual(["Gin", "Prosecco", ""]);
 });

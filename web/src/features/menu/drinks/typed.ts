@@ -89,6 +89,15 @@ export function withBlankLine(lines: readonly TypedLine[]): TypedLine[] {
   return last !== undefined && isBlank(last) ? [...lines] : [...lines, blankLine()];
 }
 
+/** Starts a line for each of these ingredients that the form lacks. */
+export function withIngredients(typed: TypedDrink, ingredients: readonly string[] = []): TypedDrink {
+  const lacking = ingredients.filter((name) => !typed.lines.some(({ ingredient }) => fold(ingredient) === fold(name)));
+  if (lacking.length === 0) return typed;
+  const filled = withBlankLine(typed.lines).slice(0, -1);
+  const started = lacking.map((ingredient) => Object.assign(blankLine(), { ingredient }));
+  return { ...typed, lines: withBlankLine([...filled, ...started]) };
+}
+
 export const BLANK: Omit<TypedDrink, "lines"> = {
   name: "",
   section: "",

@@ -1,4 +1,4 @@
-import type { IngredientAnswer, ShelfAnswer } from "~/client/types.gen";
+import type { IngredientAnswer, ShelfAnswer, UncheckedMentionsAnswer } from "~/client/types.gen";
 import { isOnShelf, type Level } from "~/lib/stock-levels";
 import { keyOfLink, type LinkQuestion } from "../links/api";
 import { labelsOf, type Unchecked } from "./labels-api";
@@ -18,6 +18,8 @@ export interface Questions {
   /** Untracked bottles that have a usual size. */
   untracked: Level[];
   labels: Unchecked[];
+  /** Drinks whose method or garnish names alcohol or an allergen that their lines lack. */
+  mentions: UncheckedMentionsAnswer[];
   strengths: StrengthQuestion[];
   /** Ingredients that only recipes name: not checked, or to buy although a bottle may be meant. */
   names: Level[];
@@ -39,6 +41,7 @@ export function findQuestions(sources: Sources): Questions {
     uncounted: findUncounted(sources),
     untracked: levels.filter((level) => isTrackable(level) && !dismissed.includes(level.ingredient_id)),
     labels: labelsOf(shelf),
+    mentions: shelf.unchecked_mentions ?? [],
     strengths: findStrengths(sources),
     names: levels.filter(
       (level) => level.assumed && isOnShelf(level) && (level.state !== "out" || linkedIds.has(level.ingredient_id)),
@@ -48,10 +51,18 @@ export function findQuestions(sources: Sources): Questions {
 }
 
 /** Returns the number of rows in the list. Uncounted stock, untracked bottles and fresh produce take one each. */
-export function countQuestions({ uncounted, untracked, labels, strengths, names, repairs }: Questions): number {
+export function countQuestions({
+  uncounted,
+  untracked,
+  labels,
+  mentions,
+  strengths,
+  names,
+  repairs,
+}: Questions): number {
   const labelled = labels.filter((item) => item.has_label);
   const shared = [uncounted.length, untracked.length, labels.length - labelled.length].filter(Boolean);
-  return shared.length + labelled.length + strengths.length + names.length + repairs.length;
+  return shared.length + labelled.length + mentions.length + strengths.length + names.length + repairs.length;
 }
 
 function isTrackable({ tracked, is_kept: isKept, assumed, state, shelf_kind: kind }: Level): boolean {

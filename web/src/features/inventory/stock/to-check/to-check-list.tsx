@@ -7,6 +7,7 @@ import { AssumedNames } from "../links/assumed-names";
 import { Repairs } from "../links/repairs";
 import type { Kind } from "../shelf/groups";
 import { ConfirmLabels, Labels } from "./labels";
+import { Mentions } from "./mentions";
 import type { Questions } from "./questions";
 import { Strengths } from "./strengths";
 import { UncountedStock } from "./uncounted-stock";
@@ -32,6 +33,7 @@ export default function ToCheckList({ bar, questions, kinds, dismiss, onClose }:
       <div className="stack">
         <UncountedStock {...{ bar, uncounted, untracked, dismiss }} />
         <Labels bar={bar} labels={labels} />
+        <Mentions bar={bar} questions={questions.mentions} />
         <Strengths bar={bar} questions={strengths} kinds={kinds} />
         <AssumedNames
           bar={bar}

@@ -4,7 +4,9 @@ import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/re
 import type { ReactNode } from "react";
 import { afterEach, expect, it, vi } from "vitest";
 import { client } from "~/client/client.gen";
+import type { QuotedFoodAnswer as Food } from "~/client/types.gen";
 import { LabelStep } from "./labels";
+import { Mentions } from "./mentions";
 import { countQuestions, findQuestions, type Sources } from "./questions";
 import { UncountedStock } from "./uncounted-stock";
 
@@ -21,7 +23,7 @@ function show(content: ReactNode) {
   const written: Record<string, unknown> = {};
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", async (request: Request) => {
-    const id = /ingredients\/(\w+)/.exec(request.url)?.[1];
+    const id = /(?:ingredients|products)\/(\w+)/.exec(request.url)?.[1];
     if (id !== undefined) written[id] = await request.json();
     return Response.json({ version: 2, items: [], next_cursor: null });
   });
@@ -132,4 +134,14 @@ it("saves a corrected strength without declaring allergens that were not confirm
   fireEvent.change(screen.getByLabelText("ABV (%)"), { target: { value: "37.5" } });
   tap("Save");
   await waitFor(() => expect(written).toEqual({ Gin: { abv_permille: 375, allergens: null } }));
+});
+
+it("asks once about a drink's foods, and keeps the earlier answers", async () => {
+  const [earlier, gin] = ["rum", "gin"].map((name) => ({ name, quote: `Or use ${name}.` })) as [Food, Food];
+  const mentions = [{ ...gin, has_alcohol: true, allergens: [] }];
+  const fizz = { product_id: "fizz", name: "Fizz", version: 1, mentions, not_in_drink: [earlier] };
+  expect(countQuestions(ask({ shelf: { unchecked_mentions: [fizz] } }))).toBe(1);
+  const written = show(<Mentions bar="owl" questions={[fizz]} />);
+  tap("Not in the drink");
+  await waitFor(() => expect(written).toEqual({ fizz: { not_in_drink: [earlier, gin] } }));
 });

@@ -14,7 +14,7 @@ const ToCheckList = lazy(() => import("./to-check-list"));
 
 interface ToCheckProps {
   bar: string;
-  /** Shows the line only while allergy filters hide drinks, where it would otherwise appear between two taps. */
+  /** Shows the line only while labels are incomplete, where it would otherwise appear between two taps. */
   isOnlyIfHidden?: boolean;
 }
 
@@ -33,13 +33,16 @@ function OwnersLine({ bar, isOnlyIfHidden }: ToCheckProps) {
   const [count, hiddenCount] = [countQuestions(questions), shelf.hidden_drink_count];
   if (isOpen && count === 0) setIsOpen(false);
   if (count === 0) return null;
+  const mentionCount = questions.mentions.length;
   const effect =
     hiddenCount > 0
       ? plural(hiddenCount, { one: "Allergy filters hide # drink.", other: "Allergy filters hide # drinks." })
-      : questions.uncounted.length > 0 && t`Uncounted stock shows as sold out.`;
+      : mentionCount > 0
+        ? plural(mentionCount, { one: "# drink’s label is incomplete.", other: "# drinks’ labels are incomplete." })
+        : questions.uncounted.length > 0 && t`Uncounted stock shows as sold out.`;
   return (
     <>
-      {(hiddenCount > 0 || !isOnlyIfHidden) && (
+      {(hiddenCount + mentionCount > 0 || !isOnlyIfHidden) && (
         <button
           type="button"
           className={styles.line}

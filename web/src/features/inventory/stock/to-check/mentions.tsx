@@ -1,0 +1,86 @@
+import { t } from "@lingui/core/macro";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { updateProduct } from "~/client/sdk.gen";
+import type { QuotedFoodAnswer, UncheckedMentionsAnswer } from "~/client/types.gen";
+import { Button, ButtonLink } from "~/components/button";
+import { showFailure } from "~/components/staff/failure-toast";
+import { List, ListRow } from "~/components/staff/list";
+import { Hint, Section } from "~/components/staff/section";
+import { useUndoToast } from "~/components/staff/undo-toast";
+import { unwrap } from "~/lib/api";
+import { recordLogIndex } from "~/lib/bar-news";
+import { fold } from "~/lib/fold";
+import { joinNames } from "~/lib/lists";
+import { refreshMenuAndStock } from "~/lib/shelf-additions";
+
+interface MentionsProps {
+  bar: string;
+  questions: readonly UncheckedMentionsAnswer[];
+}
+
+/** Asks about each drink whose method or garnish names alcohol or an allergen that its lines lack. */
+export function Mentions({ bar, questions }: MentionsProps) {
+  if (questions.length === 0) return null;
+  return (
+    <Section
+      title={t`Named, but not in the recipe`}
+      hint={t`Until you answer, these drinks are not shown as alcohol-free or as fully declared.`}
+    >
+      <List>
+        {questions.map((question) => (
+          <MentionRow key={question.product_id} bar={bar} question={question} />
+        ))}
+      </List>
+    </Section>
+  );
+}
+
+function MentionRow({ bar, question }: { bar: string; question: UncheckedMentionsAnswer }) {
+  const { product_id: productId, name: drink, mentions, not_in_drink: answered } = question;
+  const queryClient = useQueryClient();
+  const confirm = useUndoToast(bar);
+  const save = useMutation({
+    mutationFn: async ({ version, foods }: { version: number; foods: QuotedFoodAnswer[] }) => {
+      const call = updateProduct({
+        path: { product_id: productId },
+        headers: { "If-Match": `"${version}"` },
+        body: { not_in_drink: foods },
+      });
+      const saved = await unwrap(call);
+      recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
+      return saved.version;
+    },
+    onSettled: () => refreshMenuAndStock(queryClient),
+  });
+  const names = [...new Map(mentions.map(({ name }) => [fold(name), name])).values()];
+  const foods = joinNames(names);
+  const title = t`${drink}: does it contain ${foods}?`;
+  // The row is gone by the time the shelf has reloaded, so the callbacks of `mutate` would not run.
+  const deny = () =>
+    void save
+      .mutateAsync({
+        version: question.version,
+        foods: [...answered, ...mentions.map(({ name, quote }) => ({ name, quote }))],
+      })
+      .then(
+        (version) => confirm(t`${question.name}: saved.`, () => save.mutateAsync({ version, foods: answered })),
+        showFailure,
+      );
+  return (
+    <ListRow title={title}>
+      <div className="stack">
+        {[...new Set(mentions.map(({ quote }) => quote))].map((quote) => (
+          <Hint key={quote}>
+            <q>{quote}</q>
+          </Hint>
+        ))}
+        <div role="group" aria-label={title} className="cluster">
+          <ButtonLink to="/work/$bar/drinks/$productId" params={{ bar, productId }} search={{ add: names } as never}>
+            {t`Add as a line`}
+          </ButtonLink>
+          <Button disabled={save.isPending} onClick={deny}>{t`Not in the drink`}</Button>
+        </div>
+      </div>
+    </ListRow>
+  );
+}
