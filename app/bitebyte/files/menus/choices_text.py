@@ -27,6 +27,7 @@ from bitebyte.domain.menu.choices import (
 from bitebyte.domain.menu.menu_import import ImportKind
 from bitebyte.domain.menu.product_details import ProductDetails, details_error
 from bitebyte.files.measures.parser import NO_SIZES
+from bitebyte.files.menus.allergen_cells import listed_allergens
 from bitebyte.files.menus.details_text import DetailsError, convert_fields
 from bitebyte.files.menus.recipe_lines import Dimensions, LineRefused, read_amount
 from bitebyte.files.money.prices import PriceError, parse_price
@@ -134,12 +135,11 @@ def read_choices(
 def read_contents(ingredient: str, written: Any) -> NamedContents:
     """Parses an ingredient's ABV and allergens. Raises DetailsError."""
     said = convert_fields({"contents": written}, _Ingredient).contents
-    fault = details_error(
-        ProductDetails(abv_permille=said.abv_permille, allergens=said.allergens or ())
-    )
+    allergens = said.allergens and listed_allergens(said.allergens)
+    fault = details_error(ProductDetails(abv_permille=said.abv_permille, allergens=allergens or ()))
     if fault is not None:
         raise DetailsError(f"contents/{fault[0]}", fault[1])
-    return NamedContents(ingredient, said.abv_permille, said.allergens)
+    return NamedContents(ingredient, said.abv_permille, allergens)
 
 
 def write_contents(contents: AnyContents | None) -> dict[str, Any]:

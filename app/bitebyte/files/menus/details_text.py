@@ -31,6 +31,7 @@ from bitebyte.domain.menu.product_details import (
     change_details,
     details_error,
 )
+from bitebyte.files.menus.allergen_cells import listed_allergens
 from bitebyte.files.money.decimal_numbers import plain_characters, without_exponent
 from bitebyte.files.tables.corrections import list_items
 
@@ -108,7 +109,7 @@ def read_details(fields: dict[str, Any]) -> DetailsChange | None:
         abv_permille=document.abv_permille,
         clears_abv="abv_permille" in said and document.abv_permille is None,
         tags=document.tags,
-        allergens=document.allergens,
+        allergens=document.allergens and listed_allergens(document.allergens),
         hours=_each(document.hours, msgspec.structs.astuple),
         translations=_each(document.translations, msgspec.structs.astuple),
     )

@@ -1,8 +1,10 @@
 """Finds the columns of a menu table that say what is for sale and which allergens it has."""
 
+from collections.abc import Container
 from typing import Final
 
 from bitebyte.domain.kernel.allergens import ALLERGENS
+from bitebyte.files.menus.allergen_cells import allergen_terms, meaning_of_negation
 from bitebyte.files.tables import header_words
 from bitebyte.files.tables.cell_kinds import is_amount, is_flag, is_flag_word
 from bitebyte.files.tables.column_fit import holds_numbers
@@ -13,8 +15,7 @@ from bitebyte.files.tables.column_mapping import (
     answer_for,
     quote_columns,
 )
-from bitebyte.files.tables.columns import FLAGS, ON_SALE
-from bitebyte.files.tables.corrections import list_items
+from bitebyte.files.tables.columns import FLAGS, NO_ALLERGENS, ON_SALE
 from bitebyte.files.tables.headers import allergen_in, phrases, read_heading, words_of
 from bitebyte.files.vocabulary import word_list
 
@@ -82,9 +83,13 @@ def marks_allergen(cell: str) -> bool:
 
 
 def marked_allergens(columns: list[Column], at: int) -> list[str]:
-    """Returns a row's allergens. A cell may name one more, as `soy` does under `Milk`."""
+    """Returns a row's allergens. A cell may name more, as `soy` does under `Milk`."""
     marked = (column for column in columns if marks_allergen(column.values[at]))
-    return [name for one in marked for name in (one.unit, allergen_in(one.values[at])) if name]
+    return [name for one in marked for name in (one.unit, *_named_allergens(one.values[at]))]
+
+
+def _named_allergens(cell: str) -> list[str]:
+    return [term for term in allergen_terms(cell) if term in ALLERGENS]
 
 
 def ask_about_flags(mapping: TableMapping) -> None:
@@ -125,26 +130,54 @@ def _ask_about_values(mapping: TableMapping) -> None:
         mapping.ask_meanings(column, field, unknown, "available", "hidden")
     for column in (*mapping.of("optional"), *mapping.of("garnish"), *mapping.of("allergen")):
         words = (cell for cell in column.filled if cell.casefold() not in FLAGS)
-        unknown = (cell for cell in words if not column.unit or allergen_in(cell) != column.unit)
+        # An answer replaces the cell, which would lose the allergens that it names.
+        unknown = (cell for cell in words if not (column.unit and _named_allergens(cell)))
         mapping.ask_meanings(column, column.field, unknown, "yes", "no")
+    for column in mapping.of("allergen"):
+        _ask_about_terms(mapping, column, set(filter(_named_allergens, set(column.filled))), FLAGS)
     for column in mapping.of("allergens"):
-        unknown = (item for item in list_items(";".join(column.filled)) if item not in ALLERGENS)
-        mapping.ask_meanings(
-            column,
-            column.field,
-            unknown,
-            *ALLERGENS,
-            _SHELLFISH,
-            "",
-            scope="~",
-            likely=_likely_allergen,
+        _ask_about_terms(mapping, column, set(column.filled), ())
+    for column in mapping.of("contents_allergens"):
+        lists = {cell for cell in column.filled if cell.casefold() != NO_ALLERGENS}
+        _ask_about_terms(mapping, column, lists, ())
+
+
+def _ask_about_terms(
+    mapping: TableMapping, column: Column, cells: set[str], known: Container[str]
+) -> None:
+    """Rewrites these cells as lists of their terms, with the user's answers, and asks about each
+    term that is neither an allergen nor `known`. An answer about a whole item, such as `g m`, has
+    been applied to the rows already."""
+    answers = {
+        term: meaning
+        for (number, term), answer in mapping.item_answers.items()
+        if number == column.number and term not in ALLERGENS
+        if set(meaning := allergen_terms(answer)) <= set(ALLERGENS)
+    }
+    lists = {
+        cell: dict.fromkeys(
+            meant for term in allergen_terms(cell) for meant in answers.get(term, [term])
         )
+        for cell in cells
+    }
+    terms = dict.fromkeys(term for cell in column.values for term in lists.get(cell, ()))
+    column.values = ["; ".join(lists.get(cell, [cell])) for cell in column.values]
+    mapping.ask_meanings(
+        column,
+        "allergens",
+        (term for term in terms if term not in ALLERGENS and term not in known),
+        *ALLERGENS,
+        _SHELLFISH,
+        "",
+        scope="~",
+        likely=_likely_allergen,
+    )
 
 
 def _likely_allergen(word: str) -> str | None:
     if not marks_allergen(word):
         return ""
-    return _SHELLFISH if word == "shellfish" else allergen_in(word) or None
+    return _SHELLFISH if word == "shellfish" else meaning_of_negation(word)
 
 
 def _ask_about_ignored(mapping: TableMapping) -> None:

@@ -7,25 +7,22 @@ They are rows of their own, because a substitute or an option's ingredient has n
 empty cell means undeclared, and `none` means no allergens.
 """
 
-from typing import Final
-
 from bitebyte.domain.inventory.batch_contents import AnyContents
 from bitebyte.files.menus.choices_text import write_contents
 from bitebyte.files.menus.details_text import abv_cell, abv_percentages, parse_abv
 from bitebyte.files.menus.menu_builder import MenuBuilder
-from bitebyte.files.tables.columns import CONTENTS_COLUMNS
+from bitebyte.files.tables.columns import CONTENTS_COLUMNS, NO_ALLERGENS
 from bitebyte.files.tables.corrections import list_items
 from bitebyte.files.tables.mapped_table import MappedTable
 
 _NAME, _ABV, _ALLERGENS = CONTENTS_COLUMNS
-_NONE: Final = "none"
 
 
 def contents_row(ingredient: str, contents: AnyContents | None) -> dict[str, str]:
     """Returns the row's cells by column, or {} if nothing is declared."""
     if contents is None or not write_contents(contents):
         return {}
-    allergens = "" if contents.allergens is None else "; ".join(contents.allergens) or _NONE
+    allergens = "" if contents.allergens is None else "; ".join(contents.allergens) or NO_ALLERGENS
     return {_NAME: ingredient, _ABV: abv_cell(contents.abv_permille), _ALLERGENS: allergens}
 
 
@@ -43,7 +40,7 @@ def read_contents_rows(reader: MenuBuilder, table: MappedTable, *, is_workbook: 
         if not (name or abv or listed) or (ingredient := reader.name(_NAME, name)) is None:
             continue
         allergens = list_items(listed)
-        declared = [] if allergens == [_NONE] else allergens or None
+        declared = [] if allergens == [NO_ALLERGENS] else allergens or None
         with reader.reporting(_ABV):
             abv_permille = parse_abv(abv) if abv else None
             reader.contents(ingredient, {"abv_permille": abv_permille, "allergens": declared})

@@ -7,7 +7,7 @@ header names. Any remaining ambiguity becomes a question, whose answers are mapp
 can send with the next upload.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cached_property
 from typing import Final, Literal
 
@@ -259,6 +259,8 @@ class TableMapping:
         self.rows: Sequence[Row] = ()
         """The corrected data rows."""
         self.source = TableSource()
+        self.item_answers: Mapping[tuple[int, str], str] = {}
+        """The user's `item_corrections`, for a field that splits its lists further."""
         self._units = UNIT_WORDS | {words_of(unit): unit for unit in units}
         self.is_export = any(column.heading.meaning == "handle" for column in columns) or (
             len({column.heading.meaning for column in columns} & _OF_EXPORTS) > 1
@@ -548,10 +550,15 @@ _BY_LOCATION: Final = frozenset({"price", "stock", "count", "available"})
 
 
 def map_columns(
-    layout: Layout, columns: list[Column], stated: MappingOverrides, units: Iterable[str] = ()
+    layout: Layout,
+    columns: list[Column],
+    stated: MappingOverrides,
+    units: Iterable[str] = (),
+    item_answers: Mapping[tuple[int, str], str] | None = None,
 ) -> TableMapping:
     """Maps a table's columns. `units` are the bar's custom units. Raises MappingError."""
     mapping = TableMapping(layout, columns, units)
+    mapping.item_answers = item_answers or {}
     for statement in stated.columns:
         _state(mapping, statement)
     for field in layout.fields:

@@ -15,6 +15,8 @@ COLUMNS: Final[tuple[str, ...]] = (
     "optional",
 )
 CONTENTS_COLUMNS: Final = ("contents_of", "contents_abv", "contents_allergens")
+NO_ALLERGENS: Final = "none"
+"""Declares in `contents_allergens` that an ingredient has none."""
 MORE_COLUMNS: Final[tuple[str, ...]] = (
     "glass", "method", "abv", "tags", "allergens", "hours", "garnish", "substitutes", "choices",
     "garnish_text", "menu_status", "ingredient_kind", *CONTENTS_COLUMNS,

@@ -27,6 +27,15 @@ def list_items(cell: str) -> list[str]:
     return [item.strip().casefold() for item in _SEPARATOR.split(cell) if item.strip()]
 
 
+def item_corrections(statements: Sequence[str]) -> dict[tuple[int, str], str]:
+    """Returns the first `~` correction of each folded item, by column number and item."""
+    return {
+        (int(found[1]), found[2][1:].strip().casefold()): found[3].strip()
+        for found in filter(None, map(CORRECTION.fullmatch, reversed(statements)))
+        if found[2][0] == "~"
+    }
+
+
 def correct_rows(
     sheet: Sheet, rows: list[Row], width: int, statements: Sequence[str]
 ) -> tuple[Sheet, list[Row]]:

@@ -35,7 +35,7 @@ from bitebyte.files.tables.column_mapping import (
     new_column,
 )
 from bitebyte.files.tables.columns import TOTALS
-from bitebyte.files.tables.corrections import CORRECTION, correct_rows
+from bitebyte.files.tables.corrections import CORRECTION, correct_rows, item_corrections
 from bitebyte.files.tables.csv_reader import read_text
 from bitebyte.files.tables.data_rows import data_rows
 from bitebyte.files.tables.formula_escaping import unescape_cell
@@ -261,7 +261,7 @@ def read_table(
     if not header.number:
         notes.append("the table has no header row: check the columns")
         _guess_headings(columns, layout)
-    mapping = map_columns(layout, columns, mapped, units)
+    mapping = map_columns(layout, columns, mapped, units, item_corrections(stated.columns))
     mapping.rows, mapping.source = rows, source
     if found.rivals:
         mapping.questions.insert(0, _sheet_question(found, sheets, layout))
