@@ -79,8 +79,8 @@ async def _replace_placeholder(ask: Callable[..., Awaitable[Any]], bar: str) -> 
 async def _serve_assumed_names(ask: Callable[..., Awaitable[Any]], bar: str) -> None:
     """Sells a drink whose names are served by another kind, by fruit, and by a linked bottle."""
 
-    async def add(key: str, mode: str, *items: dict[str, str]) -> Any:
-        body, headers = {"items": items, "mode": mode}, {"Idempotency-Key": key}
+    async def add(key: str, mode: str, *items: dict[str, str], **more: bool) -> Any:
+        body, headers = {"items": items, "mode": mode, **more}, {"Idempotency-Key": key}
         return (await ask("POST", f"{bar}/shelf/additions", body, headers=headers))["items"]
 
     names = ("rum", "grapefruit juice", "falernum")
@@ -99,7 +99,7 @@ async def _serve_assumed_names(ask: Callable[..., Awaitable[Any]], bar: str) -> 
     await ask("POST", f"{bar}/menu-imports/{uploaded['id']}/commit")
     saved = await ask("POST", f"{bar}/products", drink)
     falernum = {"ingredient_id": saved["recipe"][2]["ingredient_id"]}
-    await add("to-buy", "to_buy", falernum)
+    await add("to-buy", "to_buy", falernum, only_assumed=True)
     bought = await add(
         "swizzle",
         "bought",

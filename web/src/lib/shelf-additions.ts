@@ -52,7 +52,7 @@ export function useUndoAddition(bar: string) {
   };
 }
 
-interface Adding extends Pick<ShelfAdditionRequest, "items" | "mode"> {
+interface Adding extends Pick<ShelfAdditionRequest, "items" | "mode" | "only_assumed"> {
   /** The idempotency key, if several devices share one. */
   key?: string | undefined;
 }

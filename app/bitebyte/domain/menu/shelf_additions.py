@@ -44,12 +44,16 @@ from bitebyte.domain.kernel.idempotency import apply_once, record_keys
 from bitebyte.domain.kernel.limits import QUANTITY_BASE_MAX
 from bitebyte.domain.kernel.names import NameClaim, fold, name_holder_id
 from bitebyte.domain.kernel.optional_fields import Since
+from bitebyte.domain.kernel.preconditions import FieldRead
 from bitebyte.domain.kernel.results import Applied, Refused
 from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.units import MILLIONTHS, UNITS, format_amount
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.menu.choice_commands import put_contents_of
 from bitebyte.domain.stock_model import stock_rules
+
+STOCK_ANSWERS_LEVEL: Final = 19
+"""The command level from which an addition can require that its ingredients are still assumed."""
 
 SHELF_LINES_MAX: Final = 320
 """The longest list of bottles, and what can be made from its fruit and sugar."""
@@ -123,7 +127,7 @@ class AddToShelf(Command[ShelfAddition], frozen=True, gc=False, tag="add_to_shel
     """Applies all lines or none, once per idempotency key.
 
     Refusals: bar_not_found, owner_required, ingredient_not_found, name_taken, invalid_ingredient,
-    invalid_movement, stock_limit_exceeded, idempotency_key_reused.
+    invalid_movement, stock_limit_exceeded, idempotency_key_reused, stale_version.
     """
 
     bar_id: str
@@ -133,6 +137,7 @@ class AddToShelf(Command[ShelfAddition], frozen=True, gc=False, tag="add_to_shel
     idempotency_key: str
     request_hash: str
     recognised: RecognisedField = ()
+    unchanged: Annotated[tuple[FieldRead, ...], Since(STOCK_ANSWERS_LEVEL)] = ()
 
 
 def add_to_shelf(view: View, command: AddToShelf) -> Applied[ShelfAddition]:

@@ -32,16 +32,18 @@ async def until_unchanged(
     *,
     has_callers_version: bool = False,
     stale_code: str = "stale_version",
+    also_stale: tuple[str, ...] = (),
 ) -> T:
-    """Repeats `attempt` while it is refused with `stale_code`, and raises Busy if it always is.
-    With `has_callers_version`, a refusal that names a version is raised. Calls must not nest."""
+    """Repeats `attempt` while it is refused with `stale_code` or one of `also_stale`, and raises
+    Busy if it always is. With `has_callers_version`, a refusal that names a version is raised.
+    Calls must not nest."""
 
     async def unless_stale() -> tuple[T] | None:
         try:
             return (await attempt(),)
         except Denied as denied:
             is_callers = has_callers_version and denied.current_version is not None
-            if denied.code != stale_code or is_callers:
+            if denied.code not in (stale_code, *also_stale) or is_callers:
                 raise
             return None
 

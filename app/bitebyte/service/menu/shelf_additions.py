@@ -8,13 +8,16 @@ from itertools import count
 from typing import Final
 
 from bitebyte.classics.menu_file import VolumeUnit
+from bitebyte.classics.shelf import is_counted
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.aliases import AliasCount
+from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord, kept_row, staff_key
 from bitebyte.domain.kernel.ids import derive_id
 from bitebyte.domain.kernel.languages import Language
-from bitebyte.domain.menu.shelf_additions import AddToShelf, ShelfAddition
+from bitebyte.domain.kernel.preconditions import FieldRead
+from bitebyte.domain.menu.shelf_additions import STOCK_ANSWERS_LEVEL, AddToShelf, ShelfAddition
 from bitebyte.domain.orders.shelf_undo import UndoShelfAddition
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.recognised_kinds import RecognisedKinds
@@ -52,17 +55,20 @@ class ShelfAdditions:
         volume_unit: VolumeUnit,
         idempotency_key: str,
         is_to_buy: bool = False,
+        only_assumed: bool = False,
     ) -> At[ShelfAddition]:
-        """With `is_to_buy`, the items go on the shopping list instead. Also raises
-        Denied `validation_failed`."""
+        """With `is_to_buy`, the items go on the shopping list instead. With `only_assumed`, an item
+        is left out unless its `ingredient_id` is still assumed. Also raises Denied
+        `validation_failed`."""
         backend = self._backend
+        typed = (items, "to_buy" if is_to_buy else is_count)
+        typed = (*typed, "only_assumed") if only_assumed else typed
 
         async def attempt() -> Done[ShelfAddition]:
-            stocked = (await self._shelves.stocked(caller, bar_ref, _LATEST)).value
-            bar = stocked.bar
-            hash_for = partial(
-                request_hash, target_id=bar.id, typed=(items, "to_buy" if is_to_buy else is_count)
-            )
+            unchanged = await self._watch_assumed(items) if only_assumed else ()
+            read = await self._shelves.stocked(caller, bar_ref, _LATEST)
+            stocked, bar = read.value, read.value.bar
+            hash_for = partial(request_hash, target_id=bar.id, typed=typed)
             request = staff_request(backend, bar.id, caller.account_id, idempotency_key, hash_for)
             if done := await already_done(backend, request, ShelfAddition):
                 return done
@@ -76,24 +82,37 @@ class ShelfAdditions:
             def plan() -> AddToShelf:
                 views = stocked.folded_names.values()
                 resolver = Resolver(RecognisedKinds(bar, views, level), aliases)
+                wanted = _still_assumed(items, resolver) if only_assumed else items
                 planner = ShelfPlanner(bar, resolver, names_in, volume_unit, partial(next, ids))
                 return AddToShelf(
                     bar_id=bar.id,
-                    lines=planner.plan_to_buy(items) if is_to_buy else planner.plan(items),
+                    lines=planner.plan_to_buy(wanted) if is_to_buy else planner.plan(wanted),
                     is_count=is_count or (is_to_buy and not resolver.kinds.stores_assumed),
                     idempotency_key=request.idempotency_key,
                     request_hash=request.request_hash,
                     recognised=planner.recognised(views, level) if uses_kinds else (),
+                    unchanged=unchanged,
                 )
 
-            return await backend.propose(caller, await asyncio.to_thread(plan))
+            command = await asyncio.to_thread(plan)
+            if only_assumed and not command.lines:
+                return Done(ShelfAddition(()), read.index)
+            return await backend.propose(caller, command)
 
         # The plan names only ingredients that exist, so a missing one was removed meanwhile.
-        done = await until_unchanged(backend, attempt, stale_code="ingredient_not_found")
+        done = await until_unchanged(backend, attempt, also_stale=("ingredient_not_found",))
         if not done.is_replay:
             movement_ids = [line.movement_id for line in done.value.lines if line.movement_id]
             await self._levels.count_in_metrics(movement_ids)
         return done
+
+    async def _watch_assumed(self, items: Sequence[ShelfItem]) -> tuple[FieldRead, ...]:
+        """Older members cannot check this, so until they are upgraded only the read decides."""
+        if self._backend.node.cluster.cluster_version < STOCK_ANSWERS_LEVEL:
+            return ()
+        keys = {Ingredient.at(item.ingredient_id) for item in items if item.ingredient_id}
+        fields = ((key, name) for key in keys for name in ("is_assumed", "tracking"))
+        return await watch(self._backend, *fields)
 
     async def undo(self, caller: Caller, bar_ref: str, idempotency_key: str) -> At[ShelfAddition]:
         """Undoes the addition that was sent with this key."""
@@ -121,3 +140,13 @@ class ShelfAdditions:
             return await backend.propose(caller, command)
 
         return await until_unchanged(backend, attempt)
+
+
+def _still_assumed(items: Sequence[ShelfItem], resolver: Resolver) -> list[ShelfItem]:
+    """Below `ASSUMED_LEVEL` no name is stored as assumed, so any untracked one counts."""
+    return [
+        item
+        for item in items
+        if (view := resolver.by_id.get(item.ingredient_id or ""))
+        if view.is_assumed or not (resolver.kinds.stores_assumed or is_counted(view.ingredient))
+    ]

@@ -234,6 +234,53 @@ async def test_addition_during_an_upgrade_changes_nothing_and_can_be_retried(
     assert await home.stock() == {"Gin": "700"}
 
 
+async def test_a_stock_answer_applies_only_to_what_is_still_assumed(
+    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for kind in ("home", "venue"):
+        bar = await new_bar(await sign_up(http, "merchant"), kind)
+        names = ("Mirto", "Zirbel", "Suze", "Cynar")
+        for name in names:
+            await bar.drink("30 ml", name)
+        levels = await bar.by_name("stock-levels")
+        mirto, zirbel, suze, cynar = (
+            {"ingredient_id": levels[name]["ingredient_id"], "amount": "1", "size_ml": 500}
+            for name in names
+        )
+        answer = partial(bar.add, mode="counted", only_assumed=True)
+        await bar.add(mirto | {"unit": "unknown"}, zirbel | {"amount": "2"})
+        assert await answer(mirto, zirbel) == []
+        assert [item["name"] for item in await answer(mirto, suze, zirbel)] == ["Suze"]
+        await answer({"name": "Cynar"}, status=422)
+
+        async def overtaken(command: Any, bar: Home = bar, item: Any = cynar, **more: Any) -> Any:
+            monkeypatch.undo()
+            await bar.add(item | {"unit": "unknown"})
+            return await member.node.propose(command, **more)
+
+        monkeypatch.setattr(member.node, "propose", overtaken)
+        assert await answer(cynar) == []
+        assert await bar.stock() == {"Mirto": "ok", "Zirbel": "1000", "Suze": "500", "Cynar": "ok"}
+
+
+@pytest.mark.parametrize("level", [17, 18])
+async def test_a_stock_answer_applies_to_a_new_name_during_an_upgrade(
+    home: Home, member: OpenMember, monkeypatch: pytest.MonkeyPatch, level: int
+) -> None:
+    await home.add({"kind": "Gin"})
+    older = replace(member.node.cluster, cluster_version=level)
+    with monkeypatch.context() as upgrade:
+        upgrade.setattr(type(member.node), "cluster", older)
+        upgrade.setattr("bitebyte.node.node.LEVEL_WAIT_S_MAX", 0)
+        await home.drink("30 ml", "Mirto")
+        items = (
+            {"ingredient_id": row["id"], "amount": "1", "size_ml": 500}
+            for row in (await home.by_name("ingredients")).values()
+        )
+        await home.add(*items, mode="counted", only_assumed=True)
+    assert await home.stock() == {"Gin": "700", "Mirto": "500"}
+
+
 async def test_need_to_buy_takes_a_drink_off_sale_during_the_upgrade_from_release_7(
     home: Home, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:

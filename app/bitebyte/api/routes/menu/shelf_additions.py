@@ -1,8 +1,8 @@
 """Owner routes that add purchases to the shelf, and undo that."""
 
-from typing import Annotated, Literal, get_args
+from typing import Annotated, Literal, Self, get_args
 
-from pydantic import Field
+from pydantic import Field, model_validator
 from typing_extensions import TypedDict
 
 from bitebyte.api.http.deps import SignedIn, WithServices
@@ -52,12 +52,21 @@ class ShelfItemRequest(RequestModel):
 
 class ShelfAdditionRequest(RequestModel):
     """`bought` adds the amounts to the stock. `counted` replaces the stock of these items.
-    `to_buy` puts those that are assumed, empty or new on the shopping list, without an alert."""
+    `to_buy` puts those that are assumed, empty or new on the shopping list, without an alert.
+    `only_assumed` leaves out each item whose `ingredient_id` is no longer assumed, so that an old
+    answer about a recipe's new name cannot change stock that has been confirmed since."""
 
     items: Annotated[list[ShelfItemRequest], Field(min_length=1, max_length=ITEMS_MAX)]
     mode: Literal["bought", "counted", "to_buy"] = "bought"
     language: MenuLanguage = "en"
     volume_unit: VolumeUnit = "ml"
+    only_assumed: bool = False
+
+    @model_validator(mode="after")
+    def _assumed_items_have_ids(self) -> Self:
+        if self.only_assumed and any(item.ingredient_id is None for item in self.items):
+            raise ValueError("`only_assumed` needs an `ingredient_id` in every item")
+        return self
 
 
 class ShelfUndoRequest(RequestModel):
@@ -117,6 +126,7 @@ async def add_to_shelf(
         list(map(_shelf_item, body.items)),
         is_count=body.mode == "counted",
         is_to_buy=body.mode == "to_buy",
+        only_assumed=body.only_assumed,
         language=body.language,
         volume_unit=body.volume_unit,
         idempotency_key=idempotency_key,

@@ -8,26 +8,21 @@ const HAVE: StockAnswer = { mode: "counted", amount: "0.5", sizeMl: "750" };
 
 function send(...answers: [id: string, stock?: StockAnswer][]) {
   const levels = [
-    ...["mezcal", "mint", "fino"].map((id) => ({ ingredient_id: id, assumed: true, tracked: false })),
-    { ingredient_id: "gin", assumed: false, tracked: true },
-    { ingredient_id: "rum", assumed: false, tracked: false },
+    ...["mezcal", "mint", "fino"].map((id) => ({ ingredient_id: id, assumed: true, is_replaced: false })),
+    { ingredient_id: "gin", assumed: true, is_replaced: true },
   ];
   const lines = answers.map(([, stock]) => ({ ...blankLine(), stock }));
   const saved = answers.map(([ingredient_id]) => ({ ingredient_id }));
   return additionsOf(lines, saved as Product["recipe"], levels as Level[]);
 }
 
-it("sends one addition for each mode, and each ingredient once", () => {
+it("sends one addition for each mode, each ingredient once, and only for what is still assumed", () => {
   expect(send(["mezcal", HAVE], ["fino", { ...HAVE, mode: "to_buy" }], ["mezcal", HAVE], ["mint"])).toEqual([
-    { mode: "counted", items: [{ ingredient_id: "mezcal", amount: "0.5", size_ml: 750 }] },
-    { mode: "to_buy", items: [{ ingredient_id: "fino" }] },
+    { mode: "counted", only_assumed: true, items: [{ ingredient_id: "mezcal", amount: "0.5", size_ml: 750 }] },
+    { mode: "to_buy", only_assumed: true, items: [{ ingredient_id: "fino" }] },
   ]);
 });
 
-it("sends the answer about a name that a cluster being upgraded cannot mark as assumed", () => {
-  expect(send(["rum", HAVE])).toHaveLength(1);
-});
-
-it("drops a draft's answer about an ingredient that was bought since", () => {
+it("drops a draft's answer about a name that a bottle has replaced since", () => {
   expect(send(["gin", HAVE])).toEqual([]);
 });

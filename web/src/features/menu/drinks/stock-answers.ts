@@ -15,17 +15,15 @@ function itemOf(ingredient_id: string, { mode, amount, sizeMl }: StockAnswer): S
   return { ingredient_id, amount, size_ml: sizeMl === null ? null : Number(sizeMl) };
 }
 
-/** Returns the additions for the answered lines. A draft's answer must not replace stock that was bought since. */
+/** Returns the additions for the answered lines. A draft may be old, so they apply only to what is still assumed. */
 export function additionsOf(lines: readonly TypedLine[], saved: Product["recipe"], levels: readonly Level[]) {
-  const answers = levels
-    // During an upgrade from release 7, a new name may be only untracked.
-    .filter((level) => (level.assumed || !level.tracked) && isOnShelf(level))
-    .flatMap(({ ingredient_id: id }) => {
-      const answer = lines.find((line, place) => line.stock && saved[place]?.ingredient_id === id)?.stock;
-      return answer ? { mode: answer.mode, item: itemOf(id, answer) } : [];
-    });
+  const answers = levels.filter(isOnShelf).flatMap(({ ingredient_id: id }) => {
+    const answer = lines.find((line, place) => line.stock && saved[place]?.ingredient_id === id)?.stock;
+    return answer ? { mode: answer.mode, item: itemOf(id, answer) } : [];
+  });
   return [...new Set(answers.map(({ mode }) => mode))].map((mode) => ({
     mode,
+    only_assumed: true,
     items: answers.filter((answer) => answer.mode === mode).map(({ item }) => item),
   }));
 }
