@@ -1,6 +1,8 @@
 """Order edits by staff: change a quantity, or swap, void, serve or remake drinks."""
 
 import enum
+from collections import Counter
+from collections.abc import Sequence
 from typing import Any, Final, TypeVar, cast
 
 import msgspec
@@ -24,7 +26,7 @@ from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, merge_reads, with_extra_reads
 from bitebyte.domain.kernel.limits import ORDER_LINE_QUANTITY_MAX, ORDER_STEPS_MAX
-from bitebyte.domain.kernel.results import Applied, Refusal
+from bitebyte.domain.kernel.results import Applied, Refusal, Shortage
 from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.menu.choices import Choice
@@ -37,7 +39,7 @@ from bitebyte.domain.orders.drafts import draft_within_stock, products_on_menu, 
 from bitebyte.domain.orders.expired_restore import draft_again
 from bitebyte.domain.orders.line_pricing import rules_in_force, sales_of
 from bitebyte.domain.orders.order import LineChangeKind, Order, OrderLineInput
-from bitebyte.domain.orders.order_stock import insufficient_stock
+from bitebyte.domain.orders.order_stock import by_ingredient, insufficient_stock
 from bitebyte.domain.orders.placement import PlaceOrder, reads_place_order
 from bitebyte.domain.orders.portions import resized
 from bitebyte.domain.orders.serving_charges import ChargeRef
@@ -52,6 +54,8 @@ from bitebyte.domain.orders.transitions import (
 T = TypeVar("T")
 
 EDITS_LEVEL: Final = 8
+BOTTLE_SWAP_LEVEL: Final = 19
+"""The command level from which a drink gets another bottle although it lacks something else too."""
 EDIT_ADDITIONS_MAX: Final = 10
 """The most lines that one edit may swap or increase. Each scans the stock and the order's tabs."""
 
@@ -181,9 +185,12 @@ def _edit_line(
         if edit.action == EditAction.SERVE:
             amendment.serve(line, count)
             return
+        released = Counter[str]()
+        for key, quantity in () if edit.is_wasted else line.takes(line.sold.quantity - count):
+            released[key] += quantity
         voided = _void(books, amendment, edit, count)
         if edit.replacement is not None:
-            _swap_in(amendment, edit, count, voided, f"{at}/replacement", minute)
+            _swap_in(amendment, edit, count, voided, released, f"{at}/replacement", minute)
 
 
 def _void(books: TabWriter, amendment: Amendment, edit: LineEdit, count: int) -> list[ChargeRef]:
@@ -208,7 +215,13 @@ def _increase(amendment: Amendment, line: AmendedLine, count: int) -> None:
 
 
 def _swap_in(
-    amendment: Amendment, edit: LineEdit, count: int, voided: list[ChargeRef], at: str, minute: int
+    amendment: Amendment,
+    edit: LineEdit,
+    count: int,
+    voided: list[ChargeRef],
+    released: Counter[str],
+    at: str,
+    minute: int,
 ) -> None:
     """Adds the replacement at the customer's current price. Staff prices are not passed on."""
     assert edit.replacement is not None
@@ -221,10 +234,27 @@ def _swap_in(
     sales = _checked(sales_of(view, products, (edit.choices,), rules), at)
     has_allergies = bool(require(view, Account, order.customer_id).allergens)
     draft, shortages = draft_within_stock(view, lines, sales, avoids_allergens=has_allergies)
-    if shortages:
+    needed = by_ingredient(draft.reservation)
+    if shortages and not (
+        same and _ends_a_shortage(amendment.changes, released, needed, shortages)
+    ):
         raise Refusal.of(Applied(insufficient_stock(shortages)))
     sold = replace(draft.lines[0], no_substitutes=order.lines[edit.line].no_substitutes)
     amendment.add(sold, draft.reservation, voided, draft.optional_uses)
+
+
+def _ends_a_shortage(
+    view: View, released: Counter[str], needed: Counter[str], shortages: Sequence[Shortage]
+) -> bool:
+    """Checks whether a swap takes a drink off one short bottle, and needs no more than before of
+    what is still short. If that were refused, making the drink would deduct the wrong bottle."""
+    still_short = {shortage.ingredient_id for shortage in shortages}
+    relieved = (released - needed).keys() - still_short
+    return (
+        has_level(view, BOTTLE_SWAP_LEVEL)
+        and all(needed[key] <= released[key] for key in still_short)
+        and any(require(view, Ingredient, key).missing for key in relieved)
+    )
 
 
 def _with_current_bottles(view: View, order: Order, edit: LineEdit) -> Product | None:

@@ -449,6 +449,78 @@ async def test_order_from_before_the_party_menu_can_use_another_bottle(http: Htt
     assert await host.on_hand("Roku") == "650"
 
 
+async def short_of_gin(http: Http, larios_ml: int, *lines: dict[str, Any]) -> tuple[Host, Any]:
+    """Returns an order that this much Larios is left for. Roku has nuts, and enough for one drink.
+    Neat is 40 ml of any gin, Named is 40 ml of Larios, and Bitter adds 20 ml of Campari to Neat."""
+    host = await new_host(http)
+    bottles = [{"name": name, "allergens": []} for name in ("Larios", "Campari")]
+    await host.send("POST", f"{host.path}/shelf/additions", {"items": bottles})
+    gin, campari = (
+        {"ingredient": x, "amount": y} for x, y in (("gin", "4 cl"), ("Campari", "2 cl"))
+    )
+    named = {"ingredient": "Larios", "amount": "4 cl", "kind": ""}
+    recipes = {"Neat": [gin], "Named": [named], "Bitter": [gin, campari]}
+    ids = {name: (await host.add_drink(name, *parts))["id"] for name, parts in recipes.items()}
+    wanted = [{"quantity": 1} | line | {"product_id": ids[line["product_id"]]} for line in lines]
+    placed = await host.send("POST", f"{host.path}/orders", {"lines": wanted})
+    roku = {"name": "Roku", "abv_permille": 570, "allergens": ["nuts"]}
+    await host.send("POST", f"{host.path}/shelf/additions", {"items": [roku]})
+    await host.count("Roku", 40)
+    await host.count("Larios", larios_ml)
+    return host, placed
+
+
+async def lacking(host: Host) -> dict[str, list[tuple[int, int]]]:
+    queue = await host.http.get(f"{host.path}/queue?consistency=linearizable")
+    return {
+        bottle["name"]: [(drinks["line"], drinks["quantity"]) for drinks in bottle["drinks"]]
+        for bottle in next(iter(queue.get("shortfalls", {}).values()), ())
+    }
+
+
+async def swap_one(host: Host, placed: Any, line: int) -> Any:
+    """Sends what Use another bottle sends for one drink."""
+    drink = {"product_id": placed["lines"][line]["product_id"], "quantity": 1}
+    change = {"line": line, "action": "swap", "quantity": 1, "replacement": drink}
+    headers = {"If-Match": "*", "Idempotency-Key": f"key-{new_number()}"}
+    path = f"/orders/{placed['id']}/edits"
+    return (await host.http.send("POST", path, {"changes": [change]}, headers=headers)).json()
+
+
+@pytest.mark.parametrize(
+    ("lines", "short_line"),
+    [
+        ([{"product_id": "Neat", "quantity": 2}], 0),
+        ([{"product_id": "Neat"}, {"product_id": "Bitter"}], 1),
+        ([{"product_id": "Neat"}, {"product_id": "Named"}], 0),
+        ([{"product_id": "Bitter"}, {"product_id": "Neat", "allow_substitutes": False}], 0),
+    ],
+)
+async def test_only_the_drink_that_lacks_its_bottle_needs_another(
+    http: Http, lines: list[dict[str, Any]], short_line: int
+) -> None:
+    host, placed = await short_of_gin(http, 40, *lines)
+    assert await lacking(host) == {"Larios": [(short_line, 1)]}
+    edited = await swap_one(host, placed, short_line)
+    name = placed["lines"][short_line]["name"]
+    assert edited["changes"] == [{"kind": "replaced", "name": name, "quantity": 1}]
+    assert await lacking(host) == {}
+    await host.serve(placed)
+    assert (await host.on_hand("Larios"), await host.on_hand("Roku")) == ("0", "0")
+    made = (await host.http.get(f"/orders/{placed['id']}"))["lines"]
+    gins = [(line["quantity"], line.get("label", {}).get("allergens", [])) for line in made]
+    assert gins == [(1, []), (1, ["nuts"])]
+
+
+async def test_drinks_that_lack_different_bottles_are_swapped_one_by_one(http: Http) -> None:
+    host, placed = await short_of_gin(http, 0, *[{"product_id": "Bitter"}] * 2)
+    await host.count("Campari", 20)
+    assert await lacking(host) == {"Larios": [(0, 1), (1, 1)], "Campari": [(1, 1)]}
+    edited = await swap_one(host, placed, 0)
+    assert await lacking(host) == {"Larios": [(0, 1)], "Campari": [(1, 1)]}
+    assert (await swap_one(host, edited, 0))["code"] == "insufficient_stock"  # No gin is left.
+
+
 async def gin_host(http: Http, larios_ml: int, roku_ml: int) -> Host:
     """Returns a host whose drink Neat is 40 ml of any gin, Larios first."""
     host = await new_host(http)

@@ -1,6 +1,7 @@
 """Tests recipe lines that ask for a kind, from the order to the pour."""
 
 from random import Random
+from typing import Any
 
 import pytest
 from bar_scene import takes
@@ -9,6 +10,7 @@ from gin_scene import MADE, GinScene
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.bar_commands import EditBar
 from bitebyte.domain.inventory.contents import IngredientContents
+from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kind_commands import BottleChange, SetKinds
 from bitebyte.domain.inventory.kinds import KIND_BOTTLES_MAX, KINDS_LEVEL
 from bitebyte.domain.kernel.preconditions import field_read
@@ -17,7 +19,7 @@ from bitebyte.domain.kernel.view import require
 from bitebyte.domain.legacy.bottle_commands import ReplaceBottles
 from bitebyte.domain.menu.choice_commands import SetChoices
 from bitebyte.domain.menu.choices import Choice, ChoiceGroup, Option, RecipeChange
-from bitebyte.domain.orders.edits import EditOrder, LineEdit
+from bitebyte.domain.orders.edits import BOTTLE_SWAP_LEVEL, EditOrder, LineEdit
 from bitebyte.domain.orders.expired_restore import RestoreOrder
 from bitebyte.domain.orders.merging.commands import MergeIngredient, RemoveIngredient
 from bitebyte.domain.orders.order import OrderLineInput
@@ -156,6 +158,31 @@ def test_a_swap_is_not_blocked_by_the_shortfall_that_it_ends() -> None:
     changes = (LineEdit(0, "swap", replacement=OrderLineInput(bar.shot, 1)),)
     bar.submit(EditOrder, order_id=order.id, changes=changes, expected_version=None)
     assert bar.gins() == [(0, 0), (50, 50)]
+
+
+@pytest.mark.parametrize("level", [BOTTLE_SWAP_LEVEL - 1, BOTTLE_SWAP_LEVEL])
+def test_a_drink_that_also_lacks_something_else_gets_another_bottle_from_level_19(
+    level: int,
+) -> None:
+    bar = GinScene(a=50, b=100, level=level)
+    campari = bar.ingredient("Campari", "30")
+    negroni = bar.product(takes(bar.a, "50", kind="Gin"), takes(campari, "30"))
+    bar.declare(bar.a, 400, ())
+    bar.declare(bar.b, 400, ())
+    order = bar.order((negroni, 1))
+    bar.declare(bar.b, 400, ("nuts",))
+    bar.count(bar.a, 0)
+    bar.count(campari, 0)
+
+    def swap() -> Any:
+        edit = LineEdit(0, "swap", replacement=OrderLineInput(negroni, 1))
+        return bar.submit(EditOrder, order_id=order.id, changes=(edit,), expected_version=None)
+
+    if level == BOTTLE_SWAP_LEVEL:
+        swap()
+        assert bar.gins() == [(0, 0), (100, 50)]
+    assert swap() == "insufficient_stock"  # At level 19, it would help no more.
+    assert require(bar.state, Ingredient, campari).missing == 30_000
 
 
 def test_a_remake_and_a_restored_order_use_the_next_bottle() -> None:

@@ -209,7 +209,7 @@ class BoardView(View):
         shortfalls = await self._services.queueing.shortfalls(queue)
         return {
             "sequence": list(orders),
-            **({"shortfalls": shortfalls_answer(shortfalls)} if shortfalls else {}),
+            **({"shortfalls": shortfalls_answer(shortfalls, queue)} if shortfalls else {}),
             "expires_at": {one: time_answer(at_ms) for one, at_ms in deadlines.items()},
             **{one.id: answer for one, answer in self._shown.items()},
         }

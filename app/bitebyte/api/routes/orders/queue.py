@@ -11,17 +11,28 @@ from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.routes.orders.lifecycle import OrderAnswer, OrderId, seen_order_answer
 from bitebyte.api.schemas.quantities import time_answer
 from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.orders.order import Order
 from bitebyte.read_models.order_queue import Place
+from bitebyte.read_models.shortfalls import short_drinks
 from bitebyte.service.kernel.reads import At
 
 router = Routes("orders")
 
 
+class LackingDrinksAnswer(TypedDict):
+    """The last `quantity` drinks of the order's line with index `line`, from 0."""
+
+    line: int
+    quantity: int
+
+
 class LackingIngredientAnswer(TypedDict):
-    """An ingredient of which too little is left for an order."""
+    """An ingredient of which too little is left for an order. There is enough for all but its
+    `drinks`, which a member of release 8 or earlier does not list."""
 
     ingredient_id: str
     name: str
+    drinks: NotRequired[list[LackingDrinksAnswer]]
 
 
 class QueueAnswer(TypedDict):
@@ -84,7 +95,8 @@ async def get_queue(
     if deadlines := found.value.expires_at_ms:
         answer["expires_at"] = {one: time_answer(at_ms) for one, at_ms in deadlines.items()}
     if found.value.shortfalls:
-        answer["shortfalls"] = shortfalls_answer(found.value.shortfalls)
+        queue = [seen.order for seen in found.value.orders]
+        answer["shortfalls"] = shortfalls_answer(found.value.shortfalls, queue)
     return At(answer, found.index)
 
 
@@ -123,10 +135,18 @@ async def get_place_in_queue(
 
 
 def shortfalls_answer(
-    shortfalls: Mapping[str, Sequence[Ingredient]],
+    shortfalls: Mapping[str, Sequence[Ingredient]], queue: Sequence[Order] = ()
 ) -> dict[str, list[LackingIngredientAnswer]]:
+    drinks = short_drinks(queue, shortfalls)
+
+    def answer_for(order_id: str, ingredient: Ingredient) -> LackingIngredientAnswer:
+        answer: LackingIngredientAnswer = {"ingredient_id": ingredient.id, "name": ingredient.name}
+        if lines := drinks.get((order_id, ingredient.id)):
+            answer["drinks"] = [{"line": line, "quantity": count} for line, count in lines.items()]
+        return answer
+
     return {
-        order_id: [{"ingredient_id": one.id, "name": one.name} for one in lacking]
+        order_id: [answer_for(order_id, ingredient) for ingredient in lacking]
         for order_id, lacking in shortfalls.items()
     }
 

@@ -1,11 +1,12 @@
 import { t } from "@lingui/core/macro";
 import { useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";
-import type { OrderLineAnswer as Line, OrderLineRequest } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
 import { showFailure } from "~/components/staff/failure-toast";
+import { Check } from "~/components/staff/form";
 import { Notice } from "~/components/states";
+import { Stepper } from "~/components/stepper";
 import { joinNames } from "~/lib/lists";
 import { describeError } from "~/lib/problem";
 import { levelsQuery, useStockLevels, type Level } from "~/lib/stock-levels";
@@ -13,43 +14,21 @@ import type { Move, Order } from "./api";
 import { useEditOrder, useIsLabelLoading } from "./edits-api";
 import { unservedOf } from "./line-edits";
 import { ReplacementCheck } from "./replacement-check";
-
-/** Whether the line has unserved drinks that take this bottle as just one of its kind. */
-function drawsFrom(line: Line, bottle: Pick<Level, "ingredient_id">): boolean {
-  const parts = [...(line.recipe ?? []), ...(line.bottles ?? [])];
-  return unservedOf(line) > 0 && parts.some((part) => part.kind && part.ingredient_id === bottle.ingredient_id);
-}
-
-/** Swapping a drink for itself gives it the bottles and the label that a new order would get. */
-function sameDrink(line: Line): OrderLineRequest {
-  return {
-    product_id: line.product_id,
-    quantity: unservedOf(line),
-    note: line.note,
-    choices: (line.choices ?? []).map(({ group, options }) => ({ group, options: options.map(({ name }) => name) })),
-    allow_substitutes: line.substitutions !== undefined,
-  };
-}
-
-/** The ids of the bottles that the order lacks, and takes as just one of their kind. */
-function lackingIds({ lacks = [], lines }: Order): string[] {
-  return lacks.filter((bottle) => lines.some((line) => drawsFrom(line, bottle))).map((bottle) => bottle.ingredient_id);
-}
-
-function replaceableIn(order: Order, levels: readonly Level[]): Level[] {
-  const ids = lackingIds(order);
-  return levels.filter((level) => level.takes_over !== null && ids.includes(level.ingredient_id));
-}
+import { lackingIds, replaceableIn, sameDrink, shortDrinks, type ShortDrink } from "./short-drinks";
+import styles from "./dialogs.module.css";
 
 /** Lets staff move a short order to a bottle that its label does not cover, which never happens by itself. */
 export function OtherBottle({ bar, order }: { bar: string; order: Order }) {
   const [isAsking, setIsAsking] = useState(false);
   const short = replaceableIn(order, useStockLevels(bar).data ?? []);
   if (short.length === 0) return null;
+  // An edit renumbers the lines, so a new version starts the question again.
   return (
     <>
       <Button aria-haspopup="dialog" onClick={() => setIsAsking(true)}>{t`Use another bottle`}</Button>
-      {isAsking && <BottleQuestion order={order} short={short} onClose={() => setIsAsking(false)} />}
+      {isAsking && (
+        <BottleQuestion key={order.version} order={order} short={short} onClose={() => setIsAsking(false)} />
+      )}
     </>
   );
 }
@@ -101,30 +80,53 @@ interface BottleQuestionProps {
   onClose(): void;
 }
 
-function BottleQuestion({ order, short, onFinish, onClose }: BottleQuestionProps) {
+function BottleQuestion({ order, short: levels, onFinish, onClose }: BottleQuestionProps) {
+  const drinks = shortDrinks(order, levels);
+  /** The counts that staff have changed, by line. */
+  const [counts, setCounts] = useState<ReadonlyMap<number, number>>(new Map());
+  const countOf = ({ index, lacking }: ShortDrink) => counts.get(index) ?? lacking;
+  const chosen = drinks.filter((drink) => countOf(drink) > 0);
   const finish = (answered: Order) => {
     onClose();
     onFinish?.(answered);
   };
-  const edit = useEditOrder(order, finish);
+  // Finishing an order that may still be short would deduct the bottle that it lacks.
+  const isSettled = drinks.every((drink) => countOf(drink) >= drink.lacking);
+  const edit = useEditOrder(order, isSettled ? finish : onClose);
   const isLoading = useIsLabelLoading();
-  const affected = [...order.lines.entries()].filter(([, line]) => short.some((level) => drawsFrom(line, level)));
-  const changes = affected.map(([index, line]) => ({
-    line: index,
+  const changes = chosen.map((drink) => ({
+    line: drink.index,
     action: "swap" as const,
-    replacement: sameDrink(line),
+    quantity: countOf(drink),
+    replacement: sameDrink(drink.line, countOf(drink)),
   }));
   const { number } = order;
-  const ingredients = joinNames(short.map(({ name }) => name));
-  const bottles = joinNames([...new Set(short.flatMap((level) => level.takes_over?.name ?? []))]);
+  const ingredients = joinNames([...new Set(drinks.flatMap(({ short }) => short.map(({ name }) => name)))]);
+  const bottles = nextBottles(chosen.length > 0 ? chosen : drinks);
+  const hasChoice = drinks.length > 1 || drinks.some(({ line }) => unservedOf(line) > 1);
   return (
     <Dialog title={t`Which bottle for order ${number}?`} onClose={onClose}>
       <div className="stack">
         <p>
           <strong>{t`Not enough: ${ingredients}`}</strong>
         </p>
-        {affected.map(([index, line]) => (
-          <ReplacementCheck key={index} bar={order.bar_id} line={line} replacement={sameDrink(line)} />
+        {drinks.map((drink) => (
+          <div key={drink.index} className={styles.swap}>
+            {hasChoice && (
+              <DrinkChoice
+                drink={drink}
+                count={countOf(drink)}
+                onChange={(count) => setCounts(new Map(counts).set(drink.index, count))}
+              />
+            )}
+            {countOf(drink) > 0 && (
+              <ReplacementCheck
+                bar={order.bar_id}
+                line={drink.line}
+                replacement={sameDrink(drink.line, countOf(drink))}
+              />
+            )}
+          </div>
         ))}
         <p>{t`Ask the guest first. The drink is replaced with the one on the menu now.`}</p>
         {edit.isError && <Notice tone="bad">{describeError(edit.error)}</Notice>}
@@ -132,7 +134,7 @@ function BottleQuestion({ order, short, onFinish, onClose }: BottleQuestionProps
           look="primary"
           large
           wide
-          disabled={edit.isPending || isLoading}
+          disabled={edit.isPending || isLoading || chosen.length === 0}
           onClick={() => edit.mutate({ changes })}
         >{t`Use ${bottles}`}</Button>
         {onFinish && (
@@ -144,5 +146,24 @@ function BottleQuestion({ order, short, onFinish, onClose }: BottleQuestionProps
         )}
       </div>
     </Dialog>
+  );
+}
+
+const nextBottles = (drinks: readonly ShortDrink[]) =>
+  joinNames([...new Set(drinks.flatMap(({ short }) => short.flatMap((level) => level.takes_over?.name ?? [])))]);
+
+/** Chooses how many of a line's drinks get the other bottle. */
+function DrinkChoice({ drink, count, onChange }: { drink: ShortDrink; count: number; onChange(count: number): void }) {
+  const { line, lacking } = drink;
+  const { name } = line;
+  const [bottles, unserved] = [nextBottles([drink]), unservedOf(line)];
+  return (
+    <div className={styles.swapChoice}>
+      <Check checked={count > 0} onChange={({ target }) => onChange(target.checked ? Math.max(lacking, 1) : 0)}>
+        <strong>{t`${name} with ${bottles}`}</strong>
+        {count > 0 && unserved > 1 && <> · {t`${count} of ${unserved}`}</>}
+      </Check>
+      {count > 0 && unserved > 1 && <Stepper label={name} value={count} min={1} max={unserved} onChange={onChange} />}
+    </div>
   );
 }
