@@ -68,9 +68,9 @@ def meaning_of_negation(term: str) -> str | None:
 
 
 def _terms_of(item: str) -> list[str]:
-    if item in ALLERGENS or item in _PLACEHOLDERS or len(item) > _ITEM_LENGTH_MAX:
-        return [item]
     text = _RANGE.sub(_numbers_between, item)
+    if item in ALLERGENS or item in _PLACEHOLDERS or len(text) > _ITEM_LENGTH_MAX:
+        return [item]
     found = _with_negations(_phrases_of(text))
     has_name = any(phrase.role == "name" for phrase in found)
     terms = [
