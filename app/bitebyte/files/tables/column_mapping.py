@@ -7,7 +7,7 @@ header names. Any remaining ambiguity becomes a question, whose answers are mapp
 can send with the next upload.
 """
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import cached_property
 from typing import Final, Literal
 
@@ -259,7 +259,7 @@ class TableMapping:
         self.rows: Sequence[Row] = ()
         """The corrected data rows."""
         self.source = TableSource()
-        self.item_answers: Mapping[tuple[int, str], str] = {}
+        self.item_answers: dict[tuple[int, str], str] = {}
         """The user's `item_corrections`, for a field that splits its lists further."""
         self._units = UNIT_WORDS | {words_of(unit): unit for unit in units}
         self.is_export = any(column.heading.meaning == "handle" for column in columns) or (
@@ -554,7 +554,7 @@ def map_columns(
     columns: list[Column],
     stated: MappingOverrides,
     units: Iterable[str] = (),
-    item_answers: Mapping[tuple[int, str], str] | None = None,
+    item_answers: dict[tuple[int, str], str] | None = None,
 ) -> TableMapping:
     """Maps a table's columns. `units` are the bar's custom units. Raises MappingError."""
     mapping = TableMapping(layout, columns, units)

@@ -253,7 +253,7 @@ async def test_shelf_list_accepts_a_keg_and_the_stock_for_a_party(owner: Http, b
 async def test_corrected_preview_shows_the_menu_that_guests_get(owner: Http, bar: Bar) -> None:
     table = (
         "Category,Name,Price,Allergens\nSoft drinks,Cola,3,\n"
-        'Food,Pie,l2,"Dairy, Gluten"\n,Tart,4,dairy\n,Roast,,\n'
+        'Food,Pie,l2,"G, Gluten"\n,Tart,4,g eggs\n,Roast,,\n'
     )
     first = await owner.post(f"/bars/{bar.slug}/menu-imports", content=table.encode())
     (asked,) = first["mapping"]["questions"]
