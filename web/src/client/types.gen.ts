@@ -3190,11 +3190,32 @@ export type LabelAnswer = {
 };
 
 /**
+ * LackingDrinksAnswer
+ *
+ * The last `quantity` drinks of the order's line with index `line`, from 0.
+ */
+export type LackingDrinksAnswer = {
+    /**
+     * Line
+     */
+    line: number;
+    /**
+     * Quantity
+     */
+    quantity: number;
+};
+
+/**
  * LackingIngredientAnswer
  *
- * An ingredient of which too little is left for an order.
+ * An ingredient of which too little is left for an order. There is enough for all but its
+ * `drinks`, which a member of release 8 or earlier does not list.
  */
 export type LackingIngredientAnswer = {
+    /**
+     * Drinks
+     */
+    drinks?: Array<LackingDrinksAnswer>;
     /**
      * Ingredient Id
      */
@@ -8874,6 +8895,8 @@ export type ShelfAdditionAnswer = {
  *
  * `bought` adds the amounts to the stock. `counted` replaces the stock of these items.
  * `to_buy` puts those that are assumed, empty or new on the shopping list, without an alert.
+ * `only_assumed` leaves out each item whose `ingredient_id` is no longer assumed, so that an old
+ * answer about a recipe's new name cannot change stock that has been confirmed since.
  */
 export type ShelfAdditionRequest = {
     /**
@@ -8890,6 +8913,10 @@ export type ShelfAdditionRequest = {
      * Mode
      */
     mode?: 'bought' | 'counted' | 'to_buy';
+    /**
+     * Only Assumed
+     */
+    only_assumed?: boolean;
     /**
      * Volume Unit
      */
