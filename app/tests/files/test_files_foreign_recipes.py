@@ -186,7 +186,7 @@ def test_bar_assistant_recipe_is_imported_with_substitutes_and_details(content: 
     assert details is not None
     assert (details.glass, details.method, details.abv_permille, details.tags) == (
         "Rocks",
-        "Stir",
+        f"Stir\n{NEGRONI['instructions']}",
         246,
         ("Bitter", "Classic"),
     )
@@ -360,3 +360,21 @@ def test_garnish_that_is_too_long_for_a_recipe_line_is_kept_for_the_label():
     garnish = "A few toasted almonds, crushed and sprinkled on top"
     (drink,) = read(NEGRONI | {"garnish": garnish}).products
     assert drink.details.garnish == garnish
+
+
+STEPS = ["Shake the juice and the syrup hard with plenty of ice, and strain.", "Top with Prosecco."]
+HOW_TO = [{"@type": "HowToStep", "name": "Step", "text": step} for step in STEPS]
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        DAIQUIRI | {"recipeInstructions": HOW_TO},
+        DAIQUIRI | {"recipeInstructions": [{"name": "The drink", "itemListElement": HOW_TO}]},
+        {"name": "Fizz", "ingredients": ["30 ml lemon juice"], "directions": STEPS},
+        COCKTAILDB["drinks"][0] | {"strInstructions": "\r\n".join(STEPS)},
+    ],
+)
+def test_steps_become_the_method_because_the_label_depends_on_them(content: Any) -> None:
+    (product,) = read(content).products
+    assert product.details.method == "\n".join(STEPS)

@@ -18,7 +18,6 @@ from typing import Any, Final, cast
 from msgspec.structs import replace
 
 from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX
-from bitebyte.domain.menu.product_details import WORDS_LENGTH_MAX
 from bitebyte.files.measures.ingredient_text import is_recipe_line, with_remark
 from bitebyte.files.measures.known_measures import MEASURES
 from bitebyte.files.menus.external_recipes import ForeignLine, ForeignRecipe
@@ -36,6 +35,7 @@ _UNIT_CODES: Final = word_table("recipes", "unit_codes")
 _AMOUNTS_IN: Final = ("ml", "cl", "oz", "g")
 _READ_KEYS: Final = ("price", "currency", "section", "garnish", "abv")
 _SERVINGS: Final = frozenset(word_list("recipes", "servings").split())
+_METHOD_KEYS: Final = tuple(word_list("recipes", "methods").split())
 _METADATA: Final = frozenset(word_list("recipes", "metadata").split())
 
 Object = dict[str, Any]
@@ -145,7 +145,13 @@ def _is_of_allergens(key: str, value: Any) -> bool:
 
 def _ignored_keys(fields: Object) -> tuple[str, ...]:
     """Returns the keys of the filled fields that are neither read nor only for their program."""
-    read = {_lines_key(fields), *servings_in(fields), *sale_flags_in(fields), *_READ_KEYS}
+    read = {
+        _lines_key(fields),
+        *servings_in(fields),
+        *sale_flags_in(fields),
+        *_READ_KEYS,
+        *_METHOD_KEYS,
+    }
     return tuple(
         key
         for key, value in fields.items()
@@ -242,7 +248,7 @@ def _schema_org(fields: Object) -> ForeignRecipe:
         lines=tuple(lines),
         section=_first(fields.get("recipeCategory")),
         description=_text(fields.get("description")),
-        method=_first(fields.get("cookingMethod")),
+        method=_method(fields),
         tags=_words(fields.get("keywords")),
         allergen_keys=allergen_keys_in(fields),
         servings=_servings(fields),
@@ -259,7 +265,7 @@ def _cocktaildb(fields: Object) -> ForeignRecipe:
         lines=tuple(ForeignLine(*pair) for pair in pairs if any(pair)),
         section=_text(fields.get("strCategory")),
         glass=_text(fields.get("strGlass")),
-        method=_short(fields.get("strInstructions")),
+        method=_method(fields),
         tags=_words(fields.get("strTags")),
     )
 
@@ -276,7 +282,7 @@ def _mixed(fields: Object, names: dict[str, str]) -> ForeignRecipe:
         description=_text(fields.get("description")),
         garnish=_text(fields.get("garnish")),
         glass=_text(fields.get("glass")),
-        method=_text(fields.get("method")) or _short(fields.get("instructions")),
+        method=_method(fields),
         tags=_words(fields.get("tags")),
         abv=_text(fields.get("abv")),
         allergen_keys=allergen_keys_in(fields),
@@ -359,7 +365,20 @@ def _words(value: Any) -> tuple[str, ...]:
     )
 
 
-def _short(value: Any) -> str:
-    """Returns the text if it is short enough for a method; full instructions are dropped."""
-    text = _text(value)
-    return text if len(text) <= WORDS_LENGTH_MAX else ""
+def _method(fields: Object) -> str:
+    """Returns the technique and all steps, one per line. A drink's label depends on them."""
+    steps = list[str]()
+    stack = [fields.get(key) for key in reversed(_METHOD_KEYS)]
+    while stack:
+        item = stack.pop()
+        if isinstance(item, list):
+            stack += reversed(cast("list[Any]", item))
+        elif isinstance(item, dict):
+            parts = map(cast("Object", item).get, _OF_A_STEP)
+            stack.append(next(filter(None, parts), None))
+        elif isinstance(item, str):
+            steps.append(item.strip())
+    return "\n".join(filter(None, steps))
+
+
+_OF_A_STEP: Final = ("itemListElement", "steps", "text", "instruction", "description", "name")
