@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { endSession, handOverDevice, rememberAccount, type Account } from "~/lib/account-store";
 import { storedNames, writeStored } from "~/lib/storage";
-import { addToCart, beginSubmission, cartOf, endSubmission } from "./cart";
+import { addToCart, cartOf } from "./cart";
+import { beginSubmission, endSubmission } from "./submission";
 import { waitingBar } from "./waiting-bar";
 
 let bar = "";

@@ -3,7 +3,8 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { client } from "~/client/client.gen";
 import { accountStore, endSession } from "~/lib/account-store";
 import { lastScan } from "~/lib/visit";
-import { addToCart, beginSubmission, cartOf } from "./cart";
+import { addToCart, cartOf } from "./cart";
+import { beginSubmission } from "./submission";
 import { visitCart } from "./cart-visit";
 
 const MINUTE_MS = 60_000;

@@ -1,16 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { accountStore, endSession, type Account } from "~/lib/account-store";
-import {
-  addToCart,
-  allowSubstitutes,
-  beginSubmission,
-  cartOf,
-  countInCart,
-  endSubmission,
-  setQuantity,
-  toRequest,
-  resendPolicy,
-} from "./cart";
+import { addToCart, cartOf, countInCart } from "./cart";
+import { allowSubstitutes, setQuantity, toRequest } from "./cart-lines";
+import { beginSubmission, endSubmission, resendPolicy } from "./submission";
 
 const line = (name: string, quantity = 1, note = "") => ({ productId: `id-${name}`, name, quantity, note });
 const ADA: Account = { id: "ada", email: "", display_name: "Ada", role: "customer" };

@@ -1,6 +1,5 @@
 import type { RequestedChoices } from "~/lib/choices";
 import { accountStore, onHandover } from "~/lib/account-store";
-import { createIdempotencyKey } from "~/lib/idempotency";
 import { onStoredElsewhere, readStored, storedNames, writeStored } from "~/lib/storage";
 import { createStore, useStore, type Store } from "~/lib/store";
 
@@ -41,9 +40,7 @@ export interface Cart {
 
 export const LINE_QUANTITY_MAX = 100; // These limits match the API's.
 export const LINES_MAX = 50;
-const AUTO_RESEND_MS_MAX = 2 * 60_000; // Covers a failover or reload. Later, the guest may have ordered in person.
-const RESEND_MS_MAX = 23 * 3_600_000; // The server keeps a key for 24 hours; this allows for clock skew.
-const EMPTY: Cart = { lines: [], submission: null };
+export const EMPTY: Cart = { lines: [], submission: null };
 
 const carts = new Map<string, Store<Cart>>();
 
@@ -108,6 +105,16 @@ export function cartOf(barId: string): Store<Cart> {
   return cartNamed(ownName(`cart.${barId}`));
 }
 
+/** Like `cartOf`, but reads the storage again, because a suspended tab may have missed changes from other tabs. */
+export function rereadCart(barId: string): Store<Cart> {
+  const cart = cartOf(barId);
+  if (storedNames("").length > 0) cart.set(readCart(ownName(`cart.${barId}`)));
+  return cart;
+}
+
+/** Returns the carts that this page has opened, of any bar and account. */
+export const openedCarts = () => [...carts.values()];
+
 export function useCart(barId: string): Cart {
   useStore(accountStore);
   return useStore(cartOf(barId));
@@ -146,7 +153,7 @@ export function keyOfLine({ productId, note, choices = [] }: CartLine): string {
   return JSON.stringify([productId, note, choices]);
 }
 
-function isSame(one: CartLine, other: CartLine): boolean {
+export function isSame(one: CartLine, other: CartLine): boolean {
   return keyOfLine(one) === keyOfLine(other);
 }
 
@@ -164,103 +171,6 @@ export function addToCart(barId: string, line: CartLine): void {
   }
   const quantity = Math.min(LINE_QUANTITY_MAX, found.quantity + line.quantity);
   cart.set({ lines: lines.with(index, { ...found, quantity }), submission });
-}
-
-/** Sets a line's quantity. Zero removes the line. */
-export function setQuantity(barId: string, index: number, quantity: number): void {
-  const cart = cartOf(barId);
-  const { lines, submission } = cart.get();
-  const line = lines[index];
-  if (line === undefined) return;
-  cart.set({ lines: quantity < 1 ? lines.toSpliced(index, 1) : lines.with(index, { ...line, quantity }), submission });
-}
-
-/** Replaces a line's drink, and keeps its quantity and note. */
-export function replaceDrink(barId: string, index: number, productId: string, name: string): void {
-  const cart = cartOf(barId);
-  const { lines, submission } = cart.get();
-  const line = lines[index];
-  if (line !== undefined)
-    cart.set({ lines: lines.with(index, { ...line, productId, name, choices: undefined }), submission });
-}
-
-/** Sets whether the bar may use substitutes for a line's ingredients that have run out. */
-export function allowSubstitutes(barId: string, index: number, isAllowed: boolean): void {
-  const cart = cartOf(barId);
-  const { lines, submission } = cart.get();
-  const line = lines[index];
-  if (line !== undefined) cart.set({ lines: lines.with(index, { ...line, noSubstitutes: !isAllowed }), submission });
-}
-
-/** Converts a cart line to the API's request format. */
-export function toRequest({ productId, quantity, note, noSubstitutes, choices }: CartLine) {
-  return {
-    product_id: productId,
-    quantity,
-    note,
-    ...(choices === undefined ? {} : { choices: [...choices] }),
-    ...(noSubstitutes === undefined ? {} : { allow_substitutes: !noSubstitutes }),
-  };
-}
-
-type Terms = Partial<Pick<Submission, "totalMinor" | "isWaiting" | "lines" | "sentAtMs">>;
-
-/** Snapshots the cart as a submission with a new idempotency key, or returns the submission in flight. */
-export function beginSubmission(barId: string, terms: Terms = {}): Submission {
-  const cart = cartOf(barId);
-  const { lines, submission } = cart.get();
-  if (submission !== null) return submission;
-  const accountId = accountStore.get()?.id ?? "";
-  const begun = { key: createIdempotencyKey(), lines, sentAtMs: Date.now(), accountId, ...terms };
-  cart.set({ lines, submission: begun });
-  return begun;
-}
-
-/**
- * Releases an order that was queued offline. From now on it counts as sent and keeps its key, even if this page closes.
- * Does nothing if another tab has already sent or cancelled it.
- */
-export function releaseSubmission(barId: string, key: string, agreedMinor?: number): void {
-  const cart = cartOf(barId);
-  // A suspended tab may have missed changes from other tabs, so read the storage again.
-  if (storedNames("").length > 0) cart.set(readCart(ownName(`cart.${barId}`)));
-  const { lines, submission } = cart.get();
-  if (submission?.key !== key || submission.isWaiting !== true) return;
-  const accountId = accountStore.get()?.id ?? "";
-  const totalMinor = agreedMinor ?? submission.totalMinor;
-  cart.set({ lines, submission: { key, lines: submission.lines, sentAtMs: Date.now(), accountId, totalMinor } });
-}
-
-/**
- * Decides how an unconfirmed submission may be resent: automatically, after a tap, or never, because the server would
- * treat it as a new order. A signed-out guest may still sign in again and resend it.
- */
-export function resendPolicy(
-  { sentAtMs, accountId }: Submission,
-  askerId: string | undefined,
-  nowMs: number,
-): "alone" | "by_tap" | "never" {
-  const ageMs = Math.abs(nowMs - sentAtMs); // A clock set back must not make an old order look recent.
-  if (ageMs > RESEND_MS_MAX || (askerId !== undefined && askerId !== accountId)) return "never";
-  return askerId !== undefined && ageMs <= AUTO_RESEND_MS_MAX ? "alone" : "by_tap";
-}
-
-/**
- * Ends a submission. A refusal leaves the cart unchanged. Otherwise the submitted drinks are removed, and drinks added
- * since then stay.
- */
-export function endSubmission(barId: string, { key, lines: sent }: Submission, isRefused: boolean): void {
-  // The response may arrive after the sender's session has ended.
-  const cart = [...carts.values()].find((known) => known.get().submission?.key === key) ?? cartOf(barId);
-  const { lines, submission } = cart.get();
-  if (submission?.key !== key) return; // Another page has already ended this submission.
-  const rest = isRefused
-    ? lines
-    : lines.flatMap((line) => {
-        const quantity = line.quantity - (sent.find((one) => isSame(one, line))?.quantity ?? 0);
-        return quantity < 1 ? [] : [{ ...line, quantity }];
-      });
-  cart.set(rest.length === 0 ? EMPTY : { lines: rest, submission: null });
 }
 
 export function countInCart({ lines }: Pick<Cart, "lines">): number {

@@ -7,7 +7,9 @@ import { accountStore, storedAccount } from "~/lib/account-store";
 import { unwrap } from "~/lib/api";
 import { classifyFailure } from "~/lib/failure";
 import { ApiProblem, ConnectionLost } from "~/lib/problem";
-import { beginSubmission, cartOf, endSubmission, toRequest, useCart, resendPolicy, type Submission } from "./cart";
+import { cartOf, useCart, type Submission } from "./cart";
+import { toRequest } from "./cart-lines";
+import { beginSubmission, endSubmission, resendPolicy } from "./submission";
 import { useFailureToast } from "./failure-toast";
 
 const ATTEMPTS_MAX = 20; // With the delays below, this lasts about a minute, longer than any failover.

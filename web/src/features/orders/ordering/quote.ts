@@ -2,7 +2,8 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
 import { quoteOrder } from "~/client/sdk.gen";
 import { unwrap } from "~/lib/api";
-import { toRequest, type CartLine } from "./cart";
+import type { CartLine } from "./cart";
+import { toRequest } from "./cart-lines";
 
 const REFRESH_MS = 20_000; // Other guests' orders change the stock.
 

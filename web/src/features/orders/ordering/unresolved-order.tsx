@@ -6,7 +6,8 @@ import { ConfirmButton } from "~/components/confirm-button";
 import { Notice } from "~/components/states";
 import { useAccount } from "~/lib/session";
 import { useNow } from "~/lib/time";
-import { endSubmission, resendPolicy, type Submission } from "./cart";
+import type { Submission } from "./cart";
+import { endSubmission, resendPolicy } from "./submission";
 import styles from "./cart.module.css";
 
 interface UnresolvedOrderProps {

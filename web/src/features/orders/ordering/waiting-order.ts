@@ -6,7 +6,9 @@ import { unwrap } from "~/lib/api";
 import { useIsOnline } from "~/lib/connection";
 import { useAccount } from "~/lib/session";
 import { useNow } from "~/lib/time";
-import { beginSubmission, cartOf, releaseSubmission, toRequest, useCart, type Submission } from "./cart";
+import { cartOf, useCart, type Submission } from "./cart";
+import { toRequest } from "./cart-lines";
+import { beginSubmission, releaseSubmission } from "./submission";
 import { waitingBar, type WaitingBar } from "./waiting-bar";
 
 /** An order queued offline is sent without confirmation until it is this old. */
