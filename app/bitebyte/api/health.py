@@ -62,6 +62,8 @@ def _reasons(node: Node) -> list[str]:
         return [DATABASE_LOST]
     if node.is_database_refusing:
         return ["its database refuses connections"]
+    if node.is_database_stalled:
+        return ["its database is not responding"]
     if node.is_leaving:
         return ["stopping"]
     if (halt := node.halting.own) is not None:

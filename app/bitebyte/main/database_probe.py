@@ -35,7 +35,11 @@ async def wait_until_restart_is_due(node: Node, dsn: str, *, is_embedded: bool) 
     failures = 0
     while True:
         await asyncio.sleep(AGAIN_S if failures else INTERVAL_S)
-        error = await find_refusal(dsn)
+        # An idle member has no other request that would reveal a frozen server.
+        with node.database_silence.waiting():
+            error = await find_refusal(dsn)
+        if error is None:
+            node.database_silence.note_response()
         failures = 0 if error is None else failures + 1
         is_refusing = failures >= FAILURES_UNTIL_UNREADY
         if is_refusing and not node.is_database_refusing:

@@ -64,6 +64,7 @@ class Node:
         self.keeper = loop.keeper
         self.clocks = loop.keeper.clocks
         self.traffic = loop.traffic
+        self.database_silence = loop.applier.database_silence
         self.link_events = loop.link_events
         """This and the next two attributes are the callbacks for the peer links."""
         self.receive = loop.receive
@@ -332,8 +333,13 @@ class Node:
     @property
     def sends_clients_on(self) -> bool:
         """Whether clients should choose a node again before their next request, because this one is
-        stopping, is full or has just lost leadership."""
-        return self.is_leaving or self.is_left_behind or self._loop.leadership.was_lost_lately
+        stopping, is full, is stalled or has just lost leadership."""
+        return (
+            self.is_leaving
+            or self.is_left_behind
+            or self.is_database_stalled
+            or self._loop.leadership.was_lost_lately
+        )
 
     @property
     def leader_id(self) -> int:
@@ -397,6 +403,13 @@ class Node:
         )
 
     @property
+    def is_database_stalled(self) -> bool:
+        """Whether a log write has hung, or the database has been silent, for longer than a disk
+        pauses in normal use. The member still hears its leader, but can apply no new order."""
+        ticks_max = self.options.disk_stall_timeouts * self.options.election_ticks
+        return self._loop.raw.is_disk_stalled or self.database_silence.ticks >= ticks_max
+
+    @property
     def can_serve_reads(self) -> bool:
         """Whether the node is a running member with a readable, though possibly stale, state."""
         return (
@@ -415,6 +428,7 @@ class Node:
         lag = self.lag_entries
         return (
             self.can_serve_reads
+            and not self.is_database_stalled
             and not self.halting.is_left_behind
             and not (self.has_lost_rows and self._loop.raw.role != Role.LEADER)
             and self.leader_contact_age_s <= contact_s_max

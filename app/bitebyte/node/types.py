@@ -177,8 +177,9 @@ class NodeOptions(msgspec.Struct, frozen=True, kw_only=True):
     election_ticks: int = 6
     heartbeat_ticks: int = 1
     disk_stall_timeouts: int = 4
-    """A leader hands over after its disk has stalled for this many election timeouts, or 2.4 s. An
-    SD card pauses for a second or two in normal use, and a command times out after five."""
+    """A leader hands over after its disk has stalled for this many election timeouts, or 2.4 s, and
+    any member stops being ready. An SD card pauses for a second or two in normal use, and a command
+    times out after five."""
     housekeeping_ticks: int = 5
     """The interval between status reports to peers, and between checks for expired proposals."""
     level_known: int = LEVEL_NEWEST

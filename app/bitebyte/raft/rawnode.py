@@ -319,6 +319,11 @@ class RawNode:
         """Ticks since the leader was heard; on a leader, since a quorum was last found active."""
         return self.core.leader_contact_age_ticks
 
+    @property
+    def is_disk_stalled(self) -> bool:
+        """Whether a local log write has been in flight for at least `disk_stall_ticks`."""
+        return self.core.is_disk_stalled
+
     def best_successor(self, among: Collection[int] | None = None) -> int:
         """Returns the best voter to transfer leadership to, limited to `among` if given. Returns
         NONE_ID if this member is not the leader or no such voter is reachable."""

@@ -79,3 +79,18 @@ async def test_node_is_unready_while_an_external_database_refuses_connections(
         await until_unready_for(node, REFUSES)
         way.open()
         await node.until_ready()
+
+
+async def test_idle_node_is_unready_while_its_database_is_frozen(folder: Path) -> None:
+    data_dir = folder / "data"
+    options: dict[str, Any] = joining(folder, "node-1", "", data_dir=data_dir)
+    del options["database_dsn_file"]
+    async with serving(**options) as node:
+        await found_cluster(node)
+        postmaster = postmaster_of(data_dir)
+        os.kill(postmaster, signal.SIGSTOP)
+        try:
+            await until_unready_for(node, ["its database is not responding"])
+        finally:
+            os.kill(postmaster, signal.SIGCONT)
+        await node.until_ready()

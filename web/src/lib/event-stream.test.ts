@@ -87,3 +87,13 @@ describe("the event stream client", () => {
     expect(requests).toHaveLength(1);
   });
 });
+
+it("tries each open connection at once if a node's database hangs, and only then waits", async () => {
+  const stop = new AbortController();
+  const fetch = vi.fn(async () => Response.json({ code: "database_unavailable" }, { status: 503 }));
+  vi.stubGlobal("fetch", fetch);
+  const handlers = { onEvent: vi.fn(), onOpen: vi.fn(), onLost: () => stop.abort(), onUnauthorized: vi.fn() };
+  await followEventStream("/api/v1/live", handlers, { signal: stop.signal, credentials: "omit" });
+  vi.unstubAllGlobals();
+  expect(fetch).toHaveBeenCalledTimes(7);
+});

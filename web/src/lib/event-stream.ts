@@ -19,6 +19,9 @@ export interface StreamHandlers {
 const SILENCE_MS_MAX = 25_000; // Two heartbeat intervals of 10 s, plus a margin.
 const DELAY_MS_DEFAULT = 1_000;
 const DELAY_MS_MAX = 3_000;
+/** Behind a TCP load balancer, each of a browser's six open connections may still lead to a node whose database hangs.
+ * That node closes them one refusal at a time, so this many refusals are retried without a delay. */
+const PROMPT_RETRIES_MAX = 6;
 
 export interface ParsedFrame {
   kind: string;
@@ -95,6 +98,7 @@ export async function followEventStream(
   let lastEventId: string | undefined;
   let baseDelayMs = DELAY_MS_DEFAULT;
   let failures = 0;
+  let promptRetries = 0;
 
   const read = async (response: Response, onSign: () => void): Promise<void> => {
     const parse = createFrameParser();
@@ -136,12 +140,17 @@ export async function followEventStream(
         response.headers.get("content-type")?.startsWith("application/problem+json") === true
       )
         return;
+      const code = response.status === 503 ? parseData(await response.text()).code : undefined;
       // A node without a leader cannot check sessions, so a signed-in page gets a 503 instead of the event.
-      if (response.status === 503 && parseData(await response.text()).code === "no_leader")
-        handlers.onEvent({ kind: "no_leader", data: {} });
+      if (code === "no_leader") handlers.onEvent({ kind: "no_leader", data: {} });
+      if (code === "database_unavailable" && promptRetries < PROMPT_RETRIES_MAX) {
+        promptRetries += 1;
+        continue;
+      }
       if (response.ok && response.body !== null) {
         handlers.onOpen();
         failures = 0;
+        promptRetries = 0;
         await read(response, () => {
           clearTimeout(silence);
           silence = setTimeout(stop, SILENCE_MS_MAX);

@@ -23,6 +23,7 @@ from bitebyte.api.http.rate_limits import STREAMS_PER_ADDRESS_MAX
 from bitebyte.api.http.request_meter import IS_STREAM
 from bitebyte.api.http.view_hub import ViewHub
 from bitebyte.node.types import EventsExpired, NodeError
+from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Busy, Denied
 from bitebyte.service.notifications.events import Audience, Events, seen_by
@@ -266,8 +267,8 @@ class OpenStreams:
 
 
 class EventStream(Response):
-    """A streaming response that lasts until its viewer disconnects, loses access or falls
-    behind."""
+    """A streaming response that lasts until its viewer disconnects, loses access or falls behind,
+    or until the node's database stalls."""
 
     media_type = "text/event-stream"
 
@@ -282,6 +283,8 @@ class EventStream(Response):
         # Staff count separately, so that guests on the bar's Wi-Fi cannot lock out its board.
         self._source = None if source is None else (source, viewer.audience.viewer == "staff")
         streams.admit(self._source)
+        if viewer.services.events.is_stalled:
+            raise DatabaseUnavailable("the database has stalled")
         super().__init__(
             headers={"BiteByte-Index": str(viewer.services.events.newest_index), **UNBUFFERED}
         )
@@ -390,6 +393,10 @@ class StreamBody(ABC):
             self._wake()
 
     def _look(self) -> None:
+        if self._events.is_stalled:
+            # Behind a proxy, only a new connection takes the client to a member that is working.
+            self._drop()
+            return
         if not all(map(Viewer.is_allowed_at_once, self._viewers)):
             self._is_in_doubt = True
             self._wake()

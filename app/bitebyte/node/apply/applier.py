@@ -44,6 +44,7 @@ from bitebyte.node.apply.identity_map import ROWS_PER_OTHER_KIND_MAX, IdentityMa
 from bitebyte.node.apply.index_waiters import IndexWaiters
 from bitebyte.node.apply.read_ahead import rows_to_read
 from bitebyte.node.apply.voids import AppliedVoidedEntry, Voids
+from bitebyte.node.database_silence import DatabaseSilence
 from bitebyte.node.envelope import UnknownEntry, command_in, decode_envelope
 from bitebyte.node.load_detector import LoadDetector
 from bitebyte.node.meter import NodeMeter
@@ -158,6 +159,7 @@ class Applier:
     ) -> None:
         self._loop = asyncio.get_running_loop()
         self._meter = meter
+        self.database_silence = DatabaseSilence()
         self._member_id = member_id
         self._pumped_s = 0.0
         self.pace = LoadDetector(self._loop.time)
@@ -250,10 +252,12 @@ class Applier:
         in_memory = self.rows  # a snapshot install may replace `self.rows` during the load
         ticket = in_memory.begin_load(missing)
         try:
-            found = await self._storage.load(missing)
+            with self.database_silence.waiting():
+                found = await self._storage.load(missing)
         except BaseException:
             in_memory.abandon_load(ticket)
             raise
+        self.database_silence.note_response()
         in_memory.end_load(ticket, found)
         return found
 

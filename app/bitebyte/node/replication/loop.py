@@ -295,6 +295,7 @@ class NodeLoop:
         now_s = loop.time()
         self.barriers.tick(now_s)
         self.applier.look_for_void()
+        self.applier.database_silence.tick()
         if self._tick_count % self.options.housekeeping_ticks == 0:
             self.proposals.expire(now_s)
             self.keeper.keep(applied_term=self._applied_term)
@@ -459,6 +460,8 @@ class NodeLoop:
                 self._links.send(peer_id, messages)
 
     def _on_durable(self, appends: Sequence[StorageAppend]) -> None:
+        if appends[-1].entries:  # An append without entries may not have reached the database.
+            self.applier.database_silence.note_response()
         self.meter.note_durable(appends)
         if self.traces is not None:
             self.traces.note_durable(appends)

@@ -142,6 +142,11 @@ class Events:
         return self._backend.node.is_caught_up
 
     @property
+    def is_stalled(self) -> bool:
+        """Whether this node's database hangs, so that its streams would miss new events."""
+        return self._backend.node.is_database_stalled
+
+    @property
     def has_leader(self) -> bool:
         return self._backend.node.has_leader
 

@@ -1,17 +1,32 @@
 """Tests `GET /live`: its access rules, and that snapshots plus updates equal a normal read."""
 
+import asyncio
+from typing import Any
 from unittest.mock import Mock
 
 import pytest
-from api_scene import BarScene, Http, hire, open_bar, order, receive, sign_in, sign_up, sit_down
+from api_scene import (
+    BarScene,
+    Http,
+    hire,
+    open_bar,
+    order,
+    receive,
+    sign_in,
+    sign_up,
+    sit_down,
+    try_order,
+)
 from counter_steps import SWITCH, martinis, with_pin
 from menu_steps import declare
 from stream_steps import follow, move, watch
 from tab_counter import open_counter
 
 from bitebyte.api.routes.notifications import live_views
+from bitebyte.main import OpenMember
 from bitebyte.service.notifications.events import Events
 from bitebyte.service.orders import active_orders, deadlines
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 @pytest.fixture(autouse=True)
@@ -331,3 +346,29 @@ async def test_a_node_that_is_cut_off_sends_no_heartbeat(
         assert not answers
         monkeypatch.setattr(Events, "is_current", False)
         await stream.until("not_ready")
+
+
+async def test_a_node_whose_log_write_hangs_ends_and_refuses_streams_until_it_recovers(
+    scene: BarScene, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    append, is_thawed = member.database.log.append, asyncio.Event()
+
+    async def frozen(appends: Any) -> None:
+        await is_thawed.wait()
+        await append(appends)
+
+    owner, bar = scene.merchant, await open_bar(scene.merchant)
+    async with follow(owner, f"board:{bar.slug}") as board:
+        monkeypatch.setattr(member.database.log, "append", frozen)
+        placing = asyncio.create_task(try_order(scene.customer, bar.slug, bar.martini))
+        try:
+            await board.stream.ends()
+            assert not member.node.is_caught_up
+            refused = await owner.send("GET", f"/live?topics=board:{bar.slug}")
+            assert (refused.status_code, refused.json()["code"]) == (503, "database_unavailable")
+        finally:
+            is_thawed.set()
+            await placing
+    await member.node.read_barrier(timeout_s=DEADLINE_S)
+    async with follow(owner, f"board:{bar.slug}") as board:
+        assert len(board.items["sequence"]) == 1
