@@ -3,6 +3,7 @@ import { getQueue, moveOrder } from "~/client/sdk.gen";
 import type { OrderAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import { readWithMinIndex } from "~/lib/bar-news";
+import { changeOrderStatus } from "~/lib/order-change";
 import { useRefreshOn } from "~/lib/refresh-on";
 
 /** Loads the orders in preparation, and marks one of them as ready. */
@@ -18,8 +19,8 @@ export function useOrdersInProgress(bar: string, onError: (error: Error) => void
     },
   });
   const markReady = useMutation({
-    mutationFn: ({ id, version }: OrderAnswer) =>
-      unwrap(moveOrder({ path: { order_id: id }, headers: { "If-Match": `"${version}"` }, body: { to: "ready" } })),
+    mutationFn: (order: OrderAnswer) =>
+      changeOrderStatus(bar, order, "ready", (request) => moveOrder({ ...request, body: { to: "ready" } })),
     onError,
     onSettled: () => queryClient.invalidateQueries({ queryKey: ["stock", bar] }),
   });

@@ -1,4 +1,5 @@
 import { useMutation, useMutationState, useQuery, useQueryClient, type QueryClient } from "@tanstack/react-query";
+import { ORDER_STATES } from "~/client/order-states.gen";
 import {
   getOrder,
   getQueue,
@@ -12,6 +13,7 @@ import type { LackingIngredientAnswer, OrderAnswer, QueueAnswer } from "~/client
 import { collectPages, unwrap } from "~/lib/api";
 import { recordLogIndex, readWithMinIndex } from "~/lib/bar-news";
 import { useTopic } from "~/lib/live";
+import { changeOrderStatus } from "~/lib/order-change";
 import { hasEnded, statusPath } from "~/lib/order-status";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { refreshQueries, showPushed } from "~/lib/refresh-queries";
@@ -106,23 +108,17 @@ export interface Move {
   disposition?: Disposition;
 }
 
-/** Returns the changed order and records the response's log index, so that later reads include the change. */
-async function changed(bar: string, call: ReturnType<typeof moveOrder>): Promise<Order> {
-  const order = await unwrap(call);
-  recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
+/** Like `changeOrderStatus`, and shows the result until the stream has caught up. */
+async function changed(...change: Parameters<typeof changeOrderStatus>): Promise<Order> {
+  const order = await changeOrderStatus(...change);
   ahead.set(order.id, order);
   return order;
 }
 
 async function move(bar: string, { order, to, reason = "", disposition }: Move): Promise<Order> {
   const step = (from: Order, status: Order["status"]) =>
-    changed(
-      bar,
-      moveOrder({
-        path: { order_id: from.id },
-        headers: { "If-Match": `"${from.version}"` },
-        body: { to: status, reason, ...(disposition === undefined ? {} : { disposition }) },
-      }),
+    changed(bar, from, status, (request) =>
+      moveOrder({ ...request, body: { to: status, reason, ...(disposition === undefined ? {} : { disposition }) } }),
     );
   // One tap may take several steps. If one fails, the ticket stays on the board and the next tap continues.
   let current = order;
@@ -157,12 +153,12 @@ export function useMoveOrder(bar: string) {
   });
 }
 
-export type Recall = Pick<Order, "id" | "number" | "version"> & { steps: number };
+export type Recall = Pick<Order, "id" | "number" | "version" | "status"> & { steps: number };
 
-async function recall(bar: string, { id, version, steps, number }: Recall): Promise<Order> {
-  const headers = { "If-Match": `"${version}"` };
-  const order = await changed(bar, recallOrder({ path: { order_id: id }, headers, body: {} }));
-  return steps > 1 ? recall(bar, { id, number, version: order.version, steps: steps - 1 }) : order;
+async function recall(bar: string, undone: Recall): Promise<Order> {
+  const to = ORDER_STATES[undone.status].recall;
+  const order = await changed(bar, undone, to, (request) => recallOrder({ ...request, body: {} }));
+  return undone.steps > 1 ? recall(bar, { ...order, steps: undone.steps - 1 }) : order;
 }
 
 /** Undoes an order's last status changes, even after pickup. Fails if the order has changed since. */
@@ -192,8 +188,7 @@ export function useRestorableOrders(bar: string) {
 export function useRestoreOrder(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({
-    mutationFn: ({ id, version }: Order) =>
-      changed(bar, restoreOrder({ path: { order_id: id }, headers: { "If-Match": `"${version}"` } })),
+    mutationFn: (order: Order) => changed(bar, order, "accepted", (request) => restoreOrder(request)),
     onSettled: () => {
       void refreshQueries(queryClient, ["board", bar]);
       void refreshQueries(queryClient, ["restorable", bar]);

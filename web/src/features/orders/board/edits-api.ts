@@ -4,6 +4,7 @@ import type { OrderEditRequest, OrderLineRequest } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import { useIdempotentMutation } from "~/lib/idempotent-mutation";
 import { refreshQueries } from "~/lib/refresh-queries";
+import { resendThroughFailover } from "~/lib/resend";
 import type { Order } from "./api";
 
 /** Edits this version of the order. An idempotency key makes retries safe. */
@@ -11,7 +12,9 @@ export function useEditOrder({ id, version }: Order, onEdited: (edited: Order) =
   const queryClient = useQueryClient();
   return useIdempotentMutation({
     mutationFn: (body: OrderEditRequest, headers) =>
-      unwrap(editOrder({ path: { order_id: id }, headers: { ...headers, "If-Match": `"${version}"` }, body })),
+      resendThroughFailover(() =>
+        unwrap(editOrder({ path: { order_id: id }, headers: { ...headers, "If-Match": `"${version}"` }, body })),
+      ),
     onSuccess: onEdited,
     onSettled: () => void refreshQueries(queryClient, ["board"]),
   });

@@ -3,7 +3,8 @@ import { useEffect, useRef } from "react";
 import { listBarOrders, markOrderMade, moveOrder } from "~/client/sdk.gen";
 import type { OrderAnswer as Order } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
-import { recordLogIndex, readWithMinIndex } from "~/lib/bar-news";
+import { readWithMinIndex } from "~/lib/bar-news";
+import { changeOrderStatus } from "~/lib/order-change";
 import { cancellationStatus } from "~/lib/order-status";
 import { isProblem } from "~/lib/problem";
 import { useRefreshOn } from "~/lib/refresh-on";
@@ -44,21 +45,16 @@ export interface Answer {
   isYes: boolean;
 }
 
-function close({ id, status, version }: Order, isYes: boolean): ReturnType<typeof moveOrder> {
-  const request = { path: { order_id: id }, headers: { "If-Match": `"${version}"` } };
-  if (status === "ready") return moveOrder({ ...request, body: { to: isYes ? "completed" : "abandoned" } });
-  if (isYes) return markOrderMade(request);
-  return moveOrder({ ...request, body: { to: cancellationStatus(status), disposition: "release" } });
+function close(bar: string, order: Order, isYes: boolean): Promise<Order> {
+  const move = (body: { to: Order["status"]; disposition?: "release" }) =>
+    changeOrderStatus(bar, order, body.to, (request) => moveOrder({ ...request, body }));
+  if (order.status === "ready") return move({ to: isYes ? "completed" : "abandoned" });
+  if (isYes) return changeOrderStatus(bar, order, "completed", (request) => markOrderMade(request));
+  return move({ to: cancellationStatus(order.status), disposition: "release" });
 }
 
 async function closeAll(bar: string, { orders, isYes }: Answer): Promise<void> {
-  const outcomes = await Promise.allSettled(
-    orders.map(async (order) => {
-      const call = close(order, isYes);
-      await unwrap(call);
-      recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
-    }),
-  );
+  const outcomes = await Promise.allSettled(orders.map((order) => close(bar, order, isYes)));
   // A stale version means that a colleague or an earlier tap has answered. The refreshed list shows what is left.
   for (const outcome of outcomes)
     if (outcome.status === "rejected" && !isProblem(outcome.reason, "stale_version")) throw outcome.reason;
