@@ -263,6 +263,17 @@ def test_search_in_a_scrolled_long_menu_shows_the_best_match_at_the_top(long_pag
     found = long_page.locator("[aria-label='Search results']").get_by_test_id("drink")
     expect(found.first).to_contain_text("Gin")
     expect(found.first).to_be_in_viewport(ratio=1)
+
+    long_page.get_by_role("button", name="Filter").click()
+    long_page.get_by_role("button", name="Available now").click()
+    found.first.locator("button").last.click()
+    long_page.get_by_text("View order").click()
+    expect(long_page.get_by_test_id("cart-line")).to_have_count(1)
+    long_page.go_back()
+    expect(search).to_have_value("gin")
+    expect(long_page.get_by_role("button", name="Filter (1)")).to_be_visible()
+    expect(found.first.locator("button").last).to_have_text("1")
+
     search.fill("xyzzy")
     long_page.get_by_text("Show full menu").click()
     expect(search).to_have_value("")

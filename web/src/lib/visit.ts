@@ -4,7 +4,7 @@ import type { Allergen } from "~/lib/allergens";
 import { unwrap } from "~/lib/api";
 import { getTableName } from "~/lib/first-calls";
 import { useProfile } from "~/lib/session";
-import { readStored, writeStored } from "~/lib/storage";
+import { onStoredElsewhere, readStored, writeStored } from "~/lib/storage";
 import { createStore } from "~/lib/store";
 
 /** Remembers the menu, table link and dietary filters that this browser used last. None of them creates a session. */
@@ -42,6 +42,8 @@ function readRecent<T>(name: string): T | null {
 export const lastMenu = createStore(readRecent<string>("menu"));
 export const lastScan = createStore(readRecent<Scan>("scan"));
 export const lastDiet = createStore(readRecent<Diet>("diet") ?? NO_DIET);
+// A sign-out in another tab must not leave this one with the last person's allergies.
+onStoredElsewhere("diet", () => lastDiet.set(readRecent<Diet>("diet") ?? NO_DIET));
 onHandover(() => {
   writeStored("diet", null);
   lastDiet.set(NO_DIET);

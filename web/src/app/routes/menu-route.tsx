@@ -60,7 +60,7 @@ export function MenuRoute() {
   );
   return (
     <Main width="wide">
-      <MenuView bar={bar} menu={menu} tableName={tableName} InCart={InCart} onAdd={onAdd} />
+      <MenuView key={bar} bar={bar} menu={menu} tableName={tableName} InCart={InCart} onAdd={onAdd} />
       <CartBar barId={barId} bar={bar} />
     </Main>
   );

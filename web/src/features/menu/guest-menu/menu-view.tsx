@@ -17,7 +17,6 @@ import { Button } from "~/components/button";
 import type { RequestedChoices } from "~/lib/choices";
 import { useAllergies } from "~/lib/session";
 import { menuTranslator } from "~/lib/translations";
-import { lastDiet, rememberDiet } from "~/lib/visit";
 import type { Drink, Menu, useMenu } from "./api";
 import { DrinkRow, type InCartProps } from "./drink-row";
 import {
@@ -35,6 +34,7 @@ import { Hero } from "./hero";
 import { SearchField } from "./search-field";
 import { SectionNav } from "./section-nav";
 import { useOpenDrink } from "./use-open-drink";
+import { useSearch } from "./use-search";
 import { WholeMenu } from "./whole-menu";
 import styles from "./menu.module.css";
 
@@ -94,7 +94,7 @@ function useTopOnSearch(search: Search) {
 
 /** The menu of a bar: sections, search, and a sheet for each drink. */
 export function MenuView({ bar, menu, tableName, InCart, onAdd }: MenuViewProps) {
-  const [typed, setSearch] = useState<Search>({ ...WHOLE_MENU, ...lastDiet.get() });
+  const { search: typed, setWords, setSearch } = useSearch(bar);
   const search = useDeferredValue(typed); // Update the filter controls before the list.
   const top = useTopOnSearch(search);
   const field = useRef<HTMLInputElement>(null);
@@ -156,13 +156,9 @@ export function MenuView({ bar, menu, tableName, InCart, onAdd }: MenuViewProps)
   }
   const isWhole = isWholeMenu(search);
   const filterCount = countFilters(typed);
-  const filter = (next: Search) => {
-    rememberDiet(next);
-    setSearch(next);
-  };
   const showAll = () => {
     if (field.current !== null) field.current.value = "";
-    filter(WHOLE_MENU);
+    setSearch(WHOLE_MENU);
   };
 
   return (
@@ -173,9 +169,10 @@ export function MenuView({ bar, menu, tableName, InCart, onAdd }: MenuViewProps)
           <div className={styles.looking}>
             <SearchField
               ref={field}
+              initialWords={typed.words}
               onWords={(now) =>
                 startTransition(() => {
-                  setSearch((old) => ({ ...old, words: now }));
+                  setWords(now);
                   if (mentionsAllergy(now)) setIsChoosing(true);
                 })
               }
@@ -186,7 +183,7 @@ export function MenuView({ bar, menu, tableName, InCart, onAdd }: MenuViewProps)
           </div>
           {isChoosing && (
             <Suspense>
-              <Filters bar={bar} menu={menu.data} search={typed} onChange={filter} />
+              <Filters bar={bar} menu={menu.data} search={typed} onChange={setSearch} />
             </Suspense>
           )}
           {isWhole && <SectionNav sections={shown} words={words} />}

@@ -1,17 +1,19 @@
 import { t } from "@lingui/core/macro";
-import type { Ref } from "react";
+import { useState, type Ref } from "react";
 import { Icon } from "~/components/icon";
 import { afterPaint } from "~/lib/after-paint";
 import styles from "./menu.module.css";
 
 interface SearchFieldProps {
   ref: Ref<HTMLInputElement>;
+  initialWords: string;
   /** Called with the field's text after it has been painted. */
   onWords(words: string): void;
 }
 
 /** An uncontrolled search input, so that each keystroke appears before the results are rendered. */
-export function SearchField({ ref, onWords }: SearchFieldProps) {
+export function SearchField({ ref, initialWords, onWords }: SearchFieldProps) {
+  const [defaultValue] = useState(initialWords); // A later value would be written to the field during typing.
   return (
     <search className={styles.search}>
       <Icon name="search" />
@@ -20,6 +22,7 @@ export function SearchField({ ref, onWords }: SearchFieldProps) {
         type="search"
         aria-label={t`Search the menu`}
         placeholder={t`Drink or ingredient`}
+        defaultValue={defaultValue}
         maxLength={100}
         onChange={({ currentTarget }) => afterPaint(() => onWords(currentTarget.value))}
       />

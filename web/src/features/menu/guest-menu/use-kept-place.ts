@@ -18,7 +18,8 @@ export function useRestoredScroll(): void {
     const frame = requestAnimationFrame(() => {
       const group = scrollY > 0 && left?.menu === menu && groups()[left.index];
       if (!group) return;
-      jumpTo(group.closest("section[data-index]"), () => {
+      // A group of search results is in no section.
+      jumpTo(group.closest("section[data-index]") ?? group, () => {
         if (group.isConnected) scrollBy({ top: group.getBoundingClientRect().top - left.top, behavior: "instant" });
       });
     });
@@ -28,12 +29,7 @@ export function useRestoredScroll(): void {
       const [group] = [2, 1.4].flatMap(
         (part) => document.elementFromPoint(innerWidth / 2, innerHeight / part)?.closest(GROUP) ?? [],
       );
-      // Search results are gone on return.
-      const isOfMenu = group?.closest("section[data-index]");
-      kept =
-        group && isOfMenu
-          ? { menu, index: groups().indexOf(group), top: group.getBoundingClientRect().top }
-          : undefined;
+      kept = group && { menu, index: groups().indexOf(group), top: group.getBoundingClientRect().top };
     };
   }, []);
 }
