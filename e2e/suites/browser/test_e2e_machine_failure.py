@@ -140,6 +140,17 @@ class Devices:
         wait_until(lambda: page.evaluate(HAS_CACHED_SITE, is_visitor), what="a cached site")
         return person
 
+    def open_without_cache(self, url: str, path: str) -> Person:
+        """Opens the page on a phone that never gets as far as caching the rest of the site."""
+        person = Person(
+            self._browser, url, size=PHONE, scheme="dark", screenshots=self._screenshots
+        )
+        self._stack.callback(person.close)
+        person.page.route("**/files.json", lambda route: route.abort())
+        with person.page.expect_request("**/files.json"):
+            person.page.goto(path)
+        return person
+
 
 @pytest.fixture
 def devices(home: HomeBar, artifacts_dir: Path) -> Iterator[Devices]:
@@ -184,7 +195,11 @@ def test_open_pages_fail_over_without_a_reload_when_their_machine_is_lost(
     home.counter.type("bitebyte member transfer counter")
     home.wait_resolved([home.counter])
 
+    latecomer = devices.open_without_cache(url, f"{menu}/tables/{home.table_id}#code")
+    add_to_order(latecomer.page, "Gimlet")
+
     order_id = order_while_the_leader_goes_silent(home, guest.page, board.page)
+    continue_on_another_machine(home, latecomer.page)
     card = board.page.locator(f'[data-order-id="{order_id}"]')
     card.get_by_role("button", name=re.compile("^Start")).click()
     expect_status(guest.page, "preparing")
@@ -245,6 +260,16 @@ def order_while_the_leader_goes_silent(home: HomeBar, guest: Page, board: Page) 
     assert stream.headers["last-event-id"]
     print(f"the board has moved after {(stream.timing['startTime'] - pulled_ms) / 1000:.1f} s")
     return order_id
+
+
+def continue_on_another_machine(home: HomeBar, page: Page) -> None:
+    """A first scan lacks the cart's code, so it reopens elsewhere, with its table and drinks."""
+    elsewhere = "|".join(re.escape(machine.url) for machine in home.others)
+    expect(page).to_have_url(re.compile(f"^({elsewhere})/bars/{SLUG}$"))
+    page.get_by_role("link", name="View order").click()
+    expect(page.get_by_test_id("cart-line")).to_contain_text("Gimlet")
+    expect(page.get_by_label("Your name")).to_be_visible()
+    page.close()
 
 
 def sign_in_and_order(page: Page) -> None:

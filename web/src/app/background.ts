@@ -1,4 +1,5 @@
 import type { QueryClient } from "@tanstack/react-query";
+import { linkWithVisit, resumeCarriedVisit } from "~/app/carried-visit";
 import { router } from "~/app/router";
 import { prepareDialogs } from "~/components/dialog";
 import { startFailover } from "~/lib/failover/failover";
@@ -14,7 +15,10 @@ const PRELOAD_DELAY_MS = 1_000; // The rest of the menu has rendered by then.
 export function startBackground(queryClient: QueryClient): void {
   startLive();
   const tag = findMembersTag();
-  if (tag !== null) startFailover(tag, router);
+  if (tag !== null) {
+    resumeCarriedVisit(router.history);
+    startFailover(tag, router, (origin) => location.replace(origin + linkWithVisit(location)));
+  }
   onLanguageChosen(prepareProblems);
   setTimeout(prepareRest, PRELOAD_DELAY_MS);
   workOffline(queryClient);

@@ -21,7 +21,7 @@ function start(): void {
   const tag = document.createElement("meta");
   tag.content = `${location.origin} ${SECOND} ${THIRD}`;
   tag.dataset.cluster = "7";
-  stop = startFailover(tag, router);
+  stop = startFailover(tag, router, () => undefined);
 }
 
 /** Opens a live stream until the end of the test, and waits until just after one of its heartbeats. */

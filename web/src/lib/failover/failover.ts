@@ -17,8 +17,16 @@ const HEARTBEAT_MS = 1_000; // With the 1.5 s response timeout, the page moves a
  * returns. It waits this many heartbeats for its own member, and then moves so that the user can sign in again. */
 const DEFERRED_MOVES_MAX = 3;
 
-/** Starts monitoring the members listed in `tag` (see `findMembersTag`). Returns a stop function. */
-export function startFailover(tag: HTMLMetaElement, router: Pick<AnyRouter, "subscribe">): () => void {
+/**
+ * Starts monitoring the members listed in `tag` (see `findMembersTag`). Returns a stop function.
+ *
+ * `reopenAt` loads the site from another member, for a visitor whose own member failed before the site was cached.
+ */
+export function startFailover(
+  tag: HTMLMetaElement,
+  router: Pick<AnyRouter, "subscribe">,
+  reopenAt: (origin: string) => void,
+): () => void {
   const session = new CarriedSession();
   const siteFiles = new SiteCacher();
   const home = homeMember(session);
@@ -31,6 +39,8 @@ export function startFailover(tag: HTMLMetaElement, router: Pick<AnyRouter, "sub
   const moveTo = (member: WatchedMember) => {
     current = member;
     currentMember.set(member);
+    // Only the page's own member can supply the missing code. An account stays, because a new origin would sign it out.
+    if (member !== home && !siteFiles.hasGuestFiles && accountStore.get() === null) reopenAt(member.origin);
     setTimeout(() => reportReachable("answers")); // Runs after the requests aborted by the move have failed.
   };
   const prepare = () => {

@@ -35,8 +35,14 @@ export class SiteCacher {
   #cached = new Set<string>();
   #wantsWholeSite = false;
   #completed: string | undefined;
+  #hasCachedGuestFiles = false;
   #isCaching = false;
   #createdAt = performance.now();
+
+  /** Whether this visit or an earlier one has cached all the guest pages. */
+  get hasGuestFiles(): boolean {
+    return this.#hasCachedGuestFiles || readStored(STORED_AS, String)?.startsWith(`${BUILD} `) === true;
+  }
 
   /** Whether the page at `path` was left out. */
   hasSkipped(path: string): boolean {
@@ -53,19 +59,25 @@ export class SiteCacher {
     this.#isCaching = true;
     try {
       const { guest, staff, languages } = (await (await fetch(FILES_URL)).json()) as SiteFiles;
-      for (const file of [...guest, ...(languages?.[currentLanguage()] ?? []), ...(part === WHOLE_SITE ? staff : [])]) {
-        if (this.#cached.has(file)) continue;
-        const response = await fetch(file, { priority: "low" });
-        await response.blob();
-        if (!response.ok) return;
-        this.#cached.add(file);
-      }
+      await this.#fetchMissing([...guest, ...(languages?.[currentLanguage()] ?? [])]);
+      this.#hasCachedGuestFiles = true;
+      if (part === WHOLE_SITE) await this.#fetchMissing(staff);
       this.#completed = part;
       writeStored(STORED_AS, name);
     } catch {
       // The member is unreachable. The next call continues.
     } finally {
       this.#isCaching = false;
+    }
+  }
+
+  async #fetchMissing(files: readonly string[]): Promise<void> {
+    for (const file of files) {
+      if (this.#cached.has(file)) continue;
+      const response = await fetch(file, { priority: "low" });
+      await response.blob();
+      if (!response.ok) throw new Error(`${file} is not available.`);
+      this.#cached.add(file);
     }
   }
 }

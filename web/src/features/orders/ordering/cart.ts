@@ -44,7 +44,7 @@ export const EMPTY: Cart = { lines: [], submission: null };
 
 const carts = new Map<string, Store<Cart>>();
 
-function parseLines(value: unknown): CartLine[] | null {
+export function parseLines(value: unknown): CartLine[] | null {
   if (!Array.isArray(value)) return null;
   const lines = value as Partial<CartLine>[];
   const isSound = lines.every(
