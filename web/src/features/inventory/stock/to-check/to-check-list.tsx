@@ -32,8 +32,8 @@ export default function ToCheckList({ bar, questions, kinds, dismiss, onClose }:
     <Dialog title={t`To check`} onClose={onClose}>
       <div className="stack">
         <UncountedStock {...{ bar, uncounted, untracked, dismiss }} />
-        <Labels bar={bar} labels={labels} />
         <Mentions bar={bar} questions={questions.mentions} />
+        <Labels bar={bar} labels={labels} />
         <Strengths bar={bar} questions={strengths} kinds={kinds} />
         <AssumedNames
           bar={bar}
