@@ -148,6 +148,18 @@ def abv_by_name(name: str) -> int | None:
     return found.match.abv_permille if is_known else None
 
 
+def states_abv(name: str, abv_permille: int | None) -> bool:
+    """Returns whether the name itself gives this strength, as a percentage or a proof."""
+    return abv_permille is not None and _stated_abv_permille(name) == abv_permille
+
+
+def is_usual_abv(name: str, abv_permille: int | None) -> bool:
+    """Returns whether this is a strength above 0 that the name gives only through its kind."""
+    if not abv_permille or states_abv(name, abv_permille):
+        return False
+    return abv_permille == abv_by_name(name)
+
+
 def may_stand_for(name: str, abv_permille: int) -> bool:
     """Returns whether the name may take over the allergens and ABV of a bottle of its kind."""
     return recognise(name).is_exact and _stated_abv_permille(name) in (None, abv_permille)

@@ -53,6 +53,8 @@ class Label(msgspec.Struct, frozen=True, gc=False):
     abv_varies: Annotated[bool, Since(17)] = False
     """True if the possible bottles differ in strength, so that the ABV is an upper limit. It is
     optional so that other menus keep the edition that earlier releases compute."""
+    abv_is_estimate: Annotated[bool, Since(19)] = False
+    """True if the ABV rests on a bottle's strength that is only the usual one of its kind."""
 
     def is_free_of(self, allergens: Collection[str]) -> bool:
         """Returns whether the drink is declared free of all these allergens."""
@@ -113,6 +115,7 @@ def label_of(
         strength,
         _any_alcohol(possible, contents),
         bool(strength) and any(_differs_in_strength(line, contents) for line in recipe),
+        abv_is_estimate=_rests_on_estimate(strength, product, recipe, contents),
     )
     if product.details.unfinished_lines:
         label = as_unfinished(label, product)
@@ -314,6 +317,17 @@ def _abv_of(ingredient_id: str, contents: Contents) -> int | None:
 
 def _any_alcohol(ingredient_ids: Collection[str], contents: Contents) -> bool:
     return any(has_alcohol(contents.get(one)) for one in ingredient_ids)
+
+
+def _rests_on_estimate(
+    strength: int | None, product: Product, recipe: Recipe, contents: Contents
+) -> bool:
+    """The ABV that the bar has stated for the drink is no estimate until it is scaled."""
+    stated = product.details.abv_permille
+    if not strength or strength == stated:
+        return False
+    ids = _labelled_ids(recipe, _ids(product.recipe) if stated else ())
+    return any(contents[key].abv_is_estimate for key in ids if key in contents)
 
 
 def _differs_in_strength(line: RecipeLine, contents: Contents) -> bool:

@@ -217,7 +217,14 @@ class MadeLabels:
             its = one if kept_id in house_made else self._history(kept_id)
             today = find_or(self._rows, IngredientContents(its.subject_id, its.bar_id))
             said = next(iter(_ending_after(its.declarations, at_ms)), today)
-            yield IngredientContents(one.subject_id, one.bar_id, said.abv_permille, said.allergens)
+            yield IngredientContents(
+                one.subject_id,
+                one.bar_id,
+                said.abv_permille,
+                said.allergens,
+                None,
+                said.abv_is_estimate,
+            )
 
 
 def _ending_after(values: Sequence[FormerDeclaration], at_ms: int) -> list[FormerDeclaration]:
@@ -236,6 +243,7 @@ def _either(one: Label, other: Label) -> Label:
         None if first is None or second is None else max(first, second),
         one.may_have_alcohol or other.may_have_alcohol,
         one.abv_varies or other.abv_varies,
+        abv_is_estimate=one.abv_is_estimate or other.abv_is_estimate,
     )
 
 

@@ -43,7 +43,10 @@ def label_of_line(
         narrowed = tuple(_narrowed(x, poured_ids) for x in taken)
         as_poured = label_of(product, narrowed, contents, mentions=mentions)
         label = msgspec.structs.replace(
-            label, abv_permille=as_poured.abv_permille, abv_varies=as_poured.abv_varies
+            label,
+            abv_permille=as_poured.abv_permille,
+            abv_varies=as_poured.abv_varies,
+            abv_is_estimate=as_poured.abv_is_estimate,
         )
     if not is_settled:
         possible = tuple(

@@ -113,6 +113,11 @@ def pour_another_gin(host: Person) -> None:
     bottle(page, "Tanqueray").press("Enter")
     page.get_by_role("button", name="Pour first").press("Enter")
     expect(page.get_by_text("Pouring order: Tanqueray → Gin")).to_be_visible()
+    expect(page.get_by_text("· about 42% ABV")).to_be_visible()
+    page.get_by_role("button", name="Edit label").tap()
+    page.get_by_label("ABV (%)").fill("42")  # The usual figure, but now the bottle's own.
+    page.get_by_role("button", name="Save").tap()
+    expect(page.get_by_text("· 42% ABV")).to_be_visible()
     page.keyboard.press("Escape")
     expect(bottle(page, "Tanqueray")).to_be_focused()
     page.get_by_role("radio", name="Recipes").tap()

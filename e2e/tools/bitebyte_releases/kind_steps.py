@@ -53,6 +53,7 @@ async def _recognise_bottles(ask: Callable[..., Awaitable[Any]], bar: str) -> No
         body, key = {"items": [*items, mezcal], "mode": mode}, {"Idempotency-Key": f"shelf-{mode}"}
         await ask("POST", f"{bar}/shelf/additions", body, headers=key)
         await ask("POST", f"{bar}/shelf/additions/undo", {"idempotency_key": f"shelf-{mode}"})
+    await _replace_estimate(ask, bar)
     line = {"ingredient": "Smirnoff", "amount": "4 cl"}
     await ask(
         "POST", f"{bar}/products", {"name": "Chilled", "section": "Spirits", "recipe": [line]}
@@ -62,6 +63,14 @@ async def _recognise_bottles(ask: Callable[..., Awaitable[Any]], bar: str) -> No
     drink = {"name": "Nightcap", "recipe": ["4 cl Disaronno"]}
     uploaded = await ask("POST", f"{bar}/menu-imports", drink)
     await ask("POST", f"{bar}/menu-imports/{uploaded['id']}/commit")
+
+
+async def _replace_estimate(ask: Callable[..., Awaitable[Any]], bar: str) -> None:
+    """Replaces a kind's usual strength with the bottle's own, and takes that back."""
+    for key, item in (("usual", {}), ("own", {"abv_permille": 500})):
+        body = {"items": [{"name": "Rittenhouse Rye", **item}]}
+        await ask("POST", f"{bar}/shelf/additions", body, headers={"Idempotency-Key": f"abv-{key}"})
+    await ask("POST", f"{bar}/shelf/additions/undo", {"idempotency_key": "abv-own"})
 
 
 async def _replace_placeholder(ask: Callable[..., Awaitable[Any]], bar: str) -> None:

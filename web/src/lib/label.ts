@@ -26,18 +26,22 @@ export function describeLabel(label: Label = { allergens: [] }): string {
 const strength = localized((locale) => new Intl.NumberFormat(locale, { style: "percent", maximumFractionDigits: 1 }));
 
 /** Describes the alcohol content, or returns "" if it is unknown. If it `varies`, it is an upper limit. */
-export function describeAlcohol(abvPermille: number | null = null, varies = false): string {
+export function describeAlcohol(abvPermille: number | null = null, varies?: boolean, isEstimate?: boolean): string {
   if (abvPermille === null) return "";
   if (abvPermille === 0) return t`Alcohol-free`;
-  const percent = formatAbv(abvPermille);
+  const percent = formatAbv(abvPermille, isEstimate);
   return varies ? t`Up to ${percent} ABV` : t`${percent} ABV`;
 }
 
-export function formatAbv(abvPermille: number): string {
-  return strength().format(abvPermille / 1000);
+/** An estimate has no decimals, unless it would round to 0. */
+export function formatAbv(abvPermille: number, isEstimate?: boolean): string {
+  const percent = strength().format((isEstimate && Math.round(abvPermille / 10) / 100) || abvPermille / 1000);
+  return isEstimate ? t`about ${percent}` : percent;
 }
 
 /** Describes a drink's allergens and alcohol content in one line. */
 export function describeContents(label: Label | undefined): string {
-  return [describeLabel(label), describeAlcohol(label?.abv_permille, label?.abv_varies)].filter(Boolean).join(" · ");
+  return [describeLabel(label), describeAlcohol(label?.abv_permille, label?.abv_varies, label?.abv_is_estimate)]
+    .filter(Boolean)
+    .join(" · ");
 }

@@ -21,6 +21,7 @@ class BatchContents(msgspec.Struct, frozen=True, gc=False):
     allergens: tuple[str, ...] | None
     known_allergens: tuple[str, ...]
     has_alcohol: bool
+    abv_is_estimate: bool = False
 
 
 AnyContents = IngredientContents | BatchContents
@@ -71,5 +72,9 @@ def _combined(
     is_alcoholic = strength.permille > 0 or any(map(has_alcohol, (own, *parts)))
     is_known = strength.is_known and (strength.permille > 0 or not is_alcoholic)
     return BatchContents(
-        strength.permille if is_known else None, known if is_complete else None, known, is_alcoholic
+        strength.permille if is_known else None,
+        known if is_complete else None,
+        known,
+        is_alcoholic,
+        is_known and strength.is_estimate,
     )

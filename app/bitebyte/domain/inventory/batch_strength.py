@@ -16,6 +16,7 @@ class Strength(NamedTuple):
 
     permille: int
     is_known: bool
+    is_estimate: bool = False
 
 
 _UNKNOWN: Final = Strength(0, is_known=False)
@@ -60,7 +61,7 @@ class BatchStrengths:
         if not suspects and not strength.permille:
             return _ALCOHOL_FREE
         # Edits below command level 9 kept the ingredients of earlier batches, but not the amounts.
-        return Strength(strength.permille, strength.is_known and suspects <= found.keys())
+        return strength._replace(is_known=strength.is_known and suspects <= found.keys())
 
     def _within(
         self,
@@ -88,11 +89,12 @@ class BatchStrengths:
         """Returns a batch's strength. It is known only if every component's strength is known and
         all alcohol is measured by volume."""
         alcohol = volume = 0
-        is_known, has_alcohol = bool(recipe.lines), False
+        is_known, has_alcohol, is_estimate = bool(recipe.lines), False, False
         for line in recipe.lines:
             part, is_liquid = strength_of(line.ingredient_id), self._is_liquid(line.ingredient_id)
             is_known = is_known and part.is_known and (is_liquid or not part.permille)
             has_alcohol = has_alcohol or part.permille > 0
+            is_estimate = is_estimate or part.is_estimate
             if is_liquid:
                 alcohol += line.quantity_base * part.permille
                 volume += line.quantity_base
@@ -102,7 +104,7 @@ class BatchStrengths:
             return Strength(1, is_known=False)
         # Sugar can raise the yield above the liquid volume, but straining does not raise the ABV.
         permille = divide_half_up(alcohol, max(volume, recipe.makes.quantity_base))
-        return Strength(max(permille, 1), is_known)
+        return Strength(max(permille, 1), is_known, is_estimate)
 
     def _with_declaration(self, made_id: str, derived: Strength) -> Strength:
         """Returns the declared strength, unless the components show that it is too low."""
@@ -113,7 +115,7 @@ class BatchStrengths:
         said = find(self._view, IngredientContents, ingredient_id)
         if said is None or said.abv_permille is None:
             return _UNKNOWN
-        return Strength(said.abv_permille, is_known=True)
+        return Strength(said.abv_permille, is_known=True, is_estimate=said.abv_is_estimate)
 
     def _is_liquid(self, ingredient_id: str) -> bool:
         ingredient = find(self._view, Ingredient, ingredient_id)
@@ -121,4 +123,8 @@ class BatchStrengths:
 
 
 def _strongest(batches: Collection[Strength]) -> Strength:
-    return Strength(max(one.permille for one in batches), all(one.is_known for one in batches))
+    return Strength(
+        max(one.permille for one in batches),
+        all(one.is_known for one in batches),
+        any(one.is_estimate for one in batches),
+    )

@@ -9,6 +9,7 @@ import msgspec
 from msgspec.structs import replace
 
 from bitebyte.domain.inventory.batch_recipe import BatchRecipe
+from bitebyte.domain.inventory.contents import ESTIMATES_LEVEL
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.optional_fields import Since
 
@@ -34,6 +35,7 @@ class FormerDeclaration(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """A product's garnish text, or None if it was not recorded."""
     method: Annotated[str | None, Since(FORMER_METHOD_LEVEL)] = None
     """A product's method, or None if it was not recorded."""
+    abv_is_estimate: Annotated[bool, Since(ESTIMATES_LEVEL)] = False
 
 
 class FormerBatch(msgspec.Struct, frozen=True, array_like=True, gc=False):

@@ -129,6 +129,7 @@ COMMAND_LEVELS: Final = (
         None,
         "A drink records its former methods, and the foods that it only mentions."
         " A drink gets another bottle although it lacks something else too. A shelf addition can"
-        " require that its ingredients are still assumed.",
+        " require that its ingredients are still assumed."
+        " An ingredient records that its ABV is only an estimate.",
     ),
 )

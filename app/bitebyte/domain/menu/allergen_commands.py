@@ -7,7 +7,7 @@ import msgspec
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.membership import BarMember, is_member, refuse_unless_owner
 from bitebyte.domain.bars.menu_version import publish_menu
-from bitebyte.domain.inventory.contents import IngredientContents
+from bitebyte.domain.inventory.contents import ESTIMATES_LEVEL, IngredientContents
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_commands import refuse_stale
 from bitebyte.domain.inventory.kind_commands import RecognisedField, put_recognised, recognised_keys
@@ -17,8 +17,8 @@ from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.results import Applied, FieldError
-from bitebyte.domain.kernel.view import View, find, require
-from bitebyte.domain.menu.choice_commands import put_contents_of
+from bitebyte.domain.kernel.view import View, find, find_or, require
+from bitebyte.domain.menu.choice_commands import is_still_estimate, put_contents_of
 
 
 class DeclareContents(
@@ -34,6 +34,8 @@ class DeclareContents(
     counts_as: Annotated[str | None, Since(11)] = None
     """None keeps the kind that was chosen before."""
     recognised: RecognisedField = ()
+    abv_is_estimate: Annotated[bool | None, Since(ESTIMATES_LEVEL)] = None
+    """None leaves it to `is_still_estimate`."""
 
 
 def declare_contents(view: View, command: DeclareContents) -> Applied[Ingredient]:
@@ -46,10 +48,19 @@ def declare_contents(view: View, command: DeclareContents) -> Applied[Ingredient
     if refusal is not None:
         return refusal
     changes = Changeset(view, command.id)
+    is_estimate = command.abv_is_estimate
+    if is_estimate is None:
+        declared = find_or(view, IngredientContents(before.id, before.bar_id))
+        is_estimate = is_still_estimate(declared, command.abv_permille)
     fault = put_contents_of(
         changes,
         IngredientContents(
-            before.id, before.bar_id, command.abv_permille, command.allergens, command.counts_as
+            before.id,
+            before.bar_id,
+            command.abv_permille,
+            command.allergens,
+            command.counts_as,
+            is_estimate,
         ),
     )
     if fault is not None:

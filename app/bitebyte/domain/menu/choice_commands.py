@@ -100,12 +100,25 @@ def put_contents(
         ingredient_id = name_holder_id(changes, ingredient_scope(bar_id), fold(said.ingredient))
         if not ingredient_id:
             return FieldError(f"/contents/{number}/ingredient", _UNKNOWN)
+        before = find_or(changes, IngredientContents(ingredient_id, bar_id))
+        abv, is_estimate = said.abv_permille, said.abv_is_estimate
+        if is_estimate and before.own_abv_permille:
+            abv, is_estimate = before.own_abv_permille, False  # An older export knows less.
+        elif is_estimate is None:
+            is_estimate = is_still_estimate(before, abv)
         fault = put_contents_of(
-            changes, IngredientContents(ingredient_id, bar_id, said.abv_permille, said.allergens)
+            changes,
+            IngredientContents(ingredient_id, bar_id, abv, said.allergens, None, is_estimate),
         )
         if fault is not None:
             return FieldError(f"/contents/{number}/{fault[0]}", fault[1])
     return None
+
+
+def is_still_estimate(before: IngredientContents, abv_permille: int | None) -> bool:
+    """Decides for a declaration that does not say whether its ABV is an estimate. A new figure is
+    the bottle's own, but repeating an estimate does not confirm it."""
+    return before.abv_is_estimate and abv_permille == before.abv_permille
 
 
 def put_contents_of(changes: Changeset, said: IngredientContents) -> tuple[str, str] | None:
@@ -117,7 +130,12 @@ def put_contents_of(changes: Changeset, said: IngredientContents) -> tuple[str, 
         allergens = said.allergens and tuple(sorted(set(said.allergens)))
         before = find_or(changes, IngredientContents(said.ingredient_id, said.bar_id))
         counts_as = before.counts_as if said.counts_as is None else said.counts_as
-        after = msgspec.structs.replace(said, allergens=allergens, counts_as=counts_as)
+        after = msgspec.structs.replace(
+            said,
+            allergens=allergens,
+            counts_as=counts_as,
+            abv_is_estimate=said.abv_is_estimate and bool(said.abv_permille),
+        )
         if after != before:
             changes.put(after)
     return fault

@@ -4,13 +4,14 @@ Orders and menu files both identify groups and options by name (docs/internals/d
 """
 
 from collections.abc import Callable, Iterable, Mapping
-from typing import ClassVar, Final, Literal
+from typing import Annotated, ClassVar, Final, Literal
 
 import msgspec
 
 from bitebyte.domain.inventory.batch_contents import Contents
-from bitebyte.domain.inventory.contents import IngredientContents
+from bitebyte.domain.inventory.contents import ESTIMATES_LEVEL, IngredientContents
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.menu.product import Product
 
 GROUPS_MAX: Final = 6
@@ -110,6 +111,8 @@ class NamedContents(msgspec.Struct, frozen=True, array_like=True, gc=False):
     ingredient: str
     abv_permille: int | None
     allergens: tuple[str, ...] | None
+    abv_is_estimate: Annotated[bool | None, Since(ESTIMATES_LEVEL)] = None
+    """None leaves it to `is_still_estimate`."""
 
 
 def ingredients_in(groups: Iterable[ChoiceGroup]) -> list[str]:
@@ -146,3 +149,10 @@ def with_ingredients(groups: Groups, call: Callable[[str], str]) -> Groups:
         return replace(option, changes=tuple(changes))
 
     return tuple(replace(group, options=tuple(map(called, group.options))) for group in groups)
+
+
+def contents_at_level(contents: Iterable[NamedContents], level: int) -> tuple[NamedContents, ...]:
+    """Returns the declarations as a cluster at this command level can store them."""
+    if level >= ESTIMATES_LEVEL:
+        return tuple(contents)
+    return tuple(msgspec.structs.replace(said, abv_is_estimate=None) for said in contents)

@@ -66,7 +66,12 @@ def _replaced(
         elif isinstance(row, IngredientContents) and row.ingredient_id not in new_ids:
             before = find_or(view, IngredientContents(row.ingredient_id, row.bar_id))
             if before != row:
-                former = FormerDeclaration(at_ms, before.abv_permille, before.allergens)
+                former = FormerDeclaration(
+                    at_ms,
+                    before.abv_permille,
+                    before.allergens,
+                    abv_is_estimate=before.abv_is_estimate,
+                )
                 yield LabelHistory(row.ingredient_id, row.bar_id), former
 
 

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.membership import BarMember, refuse_unless_owner
 from bitebyte.domain.bars.menu_version import publish_menu
-from bitebyte.domain.inventory.contents import IngredientContents
+from bitebyte.domain.inventory.contents import ESTIMATES_LEVEL, IngredientContents
 from bitebyte.domain.inventory.counts import Count, id_of_count
 from bitebyte.domain.inventory.incoming_stock import add_incoming_stock
 from bitebyte.domain.inventory.ingredient import (
@@ -69,6 +69,7 @@ class NewItem(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     abv_permille: int | None = None
     allergens: tuple[str, ...] | None = None
     counts_as: str | None = None
+    abv_is_estimate: Annotated[bool, Since(ESTIMATES_LEVEL)] = False
 
 
 class LineDisplay(msgspec.Struct, frozen=True, gc=False, kw_only=True):
@@ -97,9 +98,10 @@ class ShelfLine(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     produce_allergens: tuple[str, ...] | None = None
     """For food without a label. It is declared if the ingredient is empty and undeclared."""
     abv_permille: int | None = None
-    """It is declared if the ingredient has none."""
+    """It is declared if the ingredient has none. The bottle's own also replaces an estimate."""
     is_to_buy: Annotated[bool, Since(ASSUMED_LEVEL)] = False
     """Puts it on the shopping list instead, unless the bar is known to have some."""
+    abv_is_estimate: Annotated[bool, Since(ESTIMATES_LEVEL)] = False
 
 
 class AddedLine(msgspec.Struct, frozen=True, gc=False):
@@ -109,9 +111,12 @@ class AddedLine(msgspec.Struct, frozen=True, gc=False):
     movement_id: str | None
     display: LineDisplay
     abv_permille: int | None = None
-    """The ABV that the addition gave to a bottle that had none."""
+    """The ABV that the addition gave to a bottle that had none, or only an estimate."""
     details_before: Annotated[IngredientDetails | None, Since(ASSUMED_LEVEL)] = None
     """The sizes of an assumed ingredient, to which the addition may have given a pack."""
+    abv_is_estimate: Annotated[bool, Since(ESTIMATES_LEVEL)] = False
+    estimate_before_permille: Annotated[int | None, Since(ESTIMATES_LEVEL)] = None
+    """The estimate that `abv_permille` replaced."""
 
 
 class ShelfAddition(msgspec.Struct, frozen=True, gc=False, omit_defaults=True):
@@ -227,7 +232,7 @@ def _add_line(changes: Changeset, command: AddToShelf, line: ShelfLine) -> Added
     ):
         return AddedLine(before, target, None, line.display)  # Sugar does not refill a syrup.
     details = find_or(changes, IngredientDetails(target_id)) if target.is_assumed else None
-    lacked_abv = stored_label(changes, target).abv_permille is None
+    label_before = stored_label(changes, target)
     if refusal := _complete_label(changes, line, target):
         return refusal
     movement_id, is_tracked = None, target.tracking == EXACT
@@ -250,8 +255,15 @@ def _add_line(changes: Changeset, command: AddToShelf, line: ShelfLine) -> Added
     elif not is_tracked:
         mark_untracked(changes, target, command.at_ms, is_out=quantity == 0)
     after, is_bottle = require(changes, Ingredient, target_id), line.produce_allergens is None
-    abv = stored_label(changes, after).abv_permille if lacked_abv and is_bottle else None
-    return AddedLine(before, after, movement_id, line.display, abv, details)
+    added = AddedLine(before, after, movement_id, line.display, details_before=details)
+    if not (is_bottle and _takes_abv(label_before, line)):
+        return added
+    return replace(
+        added,
+        abv_permille=line.abv_permille,
+        abv_is_estimate=line.abv_is_estimate,
+        estimate_before_permille=label_before.abv_permille,
+    )
 
 
 def _create_if_missing(
@@ -275,7 +287,12 @@ def _create_if_missing(
         pack_unit=new.pack_unit,
     )
     label = IngredientContents(
-        ingredient_id, command.bar_id, new.abv_permille, new.allergens, new.counts_as
+        ingredient_id,
+        command.bar_id,
+        new.abv_permille,
+        new.allergens,
+        new.counts_as,
+        new.abv_is_estimate,
     )
     refusal = _declare(changes, new.name, label)
     return refusal or take_over(changes, create_ingredient(changes, creation))
@@ -285,13 +302,21 @@ def stored_label(view: View, ingredient: Ingredient) -> IngredientContents:
     return find_or(view, IngredientContents(ingredient.id, ingredient.bar_id))
 
 
+def _takes_abv(label: IngredientContents, line: ShelfLine) -> bool:
+    if label.abv_is_estimate:
+        return bool(line.abv_permille) and not line.abv_is_estimate
+    return label.abv_permille is None
+
+
 def _complete_label(changes: Changeset, line: ShelfLine, target: Ingredient) -> Refused | None:
     label = stored_label(changes, target)
-    abv = line.abv_permille if label.abv_permille is None else label.abv_permille
-    label = replace(label, abv_permille=abv)
+    if _takes_abv(label, line):
+        label = replace(label, abv_permille=line.abv_permille, abv_is_estimate=line.abv_is_estimate)
     # Earlier stock may be another product, such as bottled juice with sulphites.
     if line.produce_allergens is not None and label.allergens is None and not target.on_hand:
-        label = replace(label, abv_permille=abv or 0, allergens=line.produce_allergens)
+        label = replace(
+            label, abv_permille=label.abv_permille or 0, allergens=line.produce_allergens
+        )
     return _declare(changes, target.name, label)
 
 

@@ -117,7 +117,7 @@ def _undo_line(
         is_counted = any(counts_after(changes, after.id, after.count_number))
     is_superseded = is_counted or now.tracking != after.tracking or now.book > after.book
     if line.abv_permille is not None and not is_superseded:
-        _clear_abv(changes, line)
+        _restore_abv(changes, line)
     is_untouched = now.book == after.book and not (is_current and is_counted)
     is_unused = before is None and after.id in command.ingredient_ids and is_untouched
     # If an order needs it, the ingredient stays and only its stock goes.
@@ -202,10 +202,12 @@ def _restore_placeholder(changes: Changeset, bar_id: str, placeholder_id: str) -
         publish_menu(changes, require(changes, Bar, bar_id), positions=0)
 
 
-def _clear_abv(changes: Changeset, line: AddedLine) -> None:
+def _restore_abv(changes: Changeset, line: AddedLine) -> None:
     label = stored_label(changes, line.after)
-    if label.abv_permille == line.abv_permille:  # Otherwise the host has corrected it.
-        changes.put(replace(label, abv_permille=None))
+    # Otherwise the host has corrected or confirmed it.
+    if (label.abv_permille, label.abv_is_estimate) == (line.abv_permille, line.abv_is_estimate):
+        estimate = line.estimate_before_permille
+        changes.put(replace(label, abv_permille=estimate, abv_is_estimate=estimate is not None))
         publish_menu(changes, require(changes, Bar, label.bar_id), positions=0)
 
 

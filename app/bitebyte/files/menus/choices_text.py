@@ -73,6 +73,7 @@ class _Product(_Written, frozen=True):
 class _Contents(_Written, frozen=True):
     abv_permille: int | None = None
     allergens: tuple[str, ...] | None = None
+    abv_is_estimate: bool = False
 
 
 class _Ingredient(_Written, frozen=True):
@@ -139,7 +140,8 @@ def read_contents(ingredient: str, written: Any) -> NamedContents:
     fault = details_error(ProductDetails(abv_permille=said.abv_permille, allergens=allergens or ()))
     if fault is not None:
         raise DetailsError(f"contents/{fault[0]}", fault[1])
-    return NamedContents(ingredient, said.abv_permille, allergens)
+    is_estimate = said.abv_is_estimate if said.abv_permille else None
+    return NamedContents(ingredient, said.abv_permille, allergens, is_estimate)
 
 
 def write_contents(contents: AnyContents | None) -> dict[str, Any]:
@@ -148,7 +150,8 @@ def write_contents(contents: AnyContents | None) -> dict[str, Any]:
         return {}
     if isinstance(contents, BatchContents) and contents.allergens is None:
         return {}  # Importing null would erase a declaration made in addition to the recipe.
-    return msgspec.to_builtins(_Ingredient(_Contents(contents.abv_permille, contents.allergens)))
+    written = _Contents(contents.abv_permille, contents.allergens, contents.abv_is_estimate)
+    return msgspec.to_builtins(_Ingredient(written))
 
 
 def write_choices(groups: Groups) -> Any:

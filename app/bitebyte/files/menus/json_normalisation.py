@@ -144,6 +144,7 @@ _FORMS: Final[dict[str, Callable[[Any], Any]]] = {
     "abv_permille": _as_integer,
     **dict.fromkeys(("min", "max", "percent"), _as_integer),
     "default": _as_flag,
+    "abv_is_estimate": _as_flag,
     "optional": _as_flag,
     "garnish": _as_flag,
     "currency": _as_currency,

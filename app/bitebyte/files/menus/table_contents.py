@@ -2,10 +2,14 @@
 
     contents_of,contents_abv,contents_allergens
     Amaretto,28,nuts
+    Gin,about 40,none
 
 They are rows of their own, because a substitute or an option's ingredient has no recipe line. An
-empty cell means undeclared, and `none` means no allergens.
+empty cell means undeclared, and `none` means no allergens. `about` marks an estimate.
 """
+
+import re
+from typing import Final
 
 from bitebyte.domain.inventory.batch_contents import AnyContents
 from bitebyte.files.menus.choices_text import write_contents
@@ -16,6 +20,7 @@ from bitebyte.files.tables.corrections import list_items
 from bitebyte.files.tables.mapped_table import MappedTable
 
 _NAME, _ABV, _ALLERGENS = CONTENTS_COLUMNS
+_ABOUT: Final = re.compile(r"(?:about|approx\.?|ca\.?|~) ?(?=[0-9])", re.I)
 
 
 def contents_row(ingredient: str, contents: AnyContents | None) -> dict[str, str]:
@@ -23,7 +28,10 @@ def contents_row(ingredient: str, contents: AnyContents | None) -> dict[str, str
     if contents is None or not write_contents(contents):
         return {}
     allergens = "" if contents.allergens is None else "; ".join(contents.allergens) or NO_ALLERGENS
-    return {_NAME: ingredient, _ABV: abv_cell(contents.abv_permille), _ALLERGENS: allergens}
+    abv = abv_cell(contents.abv_permille)
+    if contents.abv_is_estimate:
+        abv = f"about {abv}"
+    return {_NAME: ingredient, _ABV: abv, _ALLERGENS: allergens}
 
 
 def read_contents_rows(reader: MenuBuilder, table: MappedTable, *, is_workbook: bool) -> None:
@@ -42,5 +50,11 @@ def read_contents_rows(reader: MenuBuilder, table: MappedTable, *, is_workbook: 
         allergens = list_items(listed)
         declared = [] if allergens == [NO_ALLERGENS] else allergens or None
         with reader.reporting(_ABV):
-            abv_permille = parse_abv(abv) if abv else None
-            reader.contents(ingredient, {"abv_permille": abv_permille, "allergens": declared})
+            about = _ABOUT.match(abv)
+            figure = abv[about.end() :] if about else abv
+            written = {
+                "abv_permille": parse_abv(figure) if figure else None,
+                "abv_is_estimate": about is not None,
+                "allergens": declared,
+            }
+            reader.contents(ingredient, written)

@@ -11,7 +11,7 @@ from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.barcode_commands import SaveIngredient
 from bitebyte.domain.inventory.barcodes import barcode_scope, stored_forms
-from bitebyte.domain.inventory.contents import IngredientContents
+from bitebyte.domain.inventory.contents import ESTIMATES_LEVEL, IngredientContents
 from bitebyte.domain.inventory.count_preconditions import AllowsShortfall, ShownField
 from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL, Ingredient, Tracking
 from bitebyte.domain.inventory.ingredient_commands import (
@@ -265,8 +265,11 @@ class Inventory:
         expected_version: int | None,
         counts_as: str | None = None,
         stores_kind: bool = False,
+        abv_is_estimate: bool | None = None,
     ) -> At[IngredientView]:
         """Raises Denied `ingredient_not_found`, `owner_required` or `stale_version`."""
+        if self._backend.node.cluster.cluster_version < ESTIMATES_LEVEL:
+            abv_is_estimate = None
         recognised = ()
         if stores_kind:
             kept = (await kept_ingredients(self._backend, [ingredient_id]))[ingredient_id]
@@ -287,6 +290,7 @@ class Inventory:
                 expected_version=expected_version,
                 counts_as=counts_as,
                 recognised=recognised,
+                abv_is_estimate=abv_is_estimate,
             ),
         )
         return At(await self._with_details(declared.value), declared.index)

@@ -14,6 +14,7 @@ from bitebyte.classics.brands import kind_named
 from bitebyte.classics.product_names import base_unit_of_kind, read_product
 from bitebyte.classics.shelf import is_counted, is_in_stock
 from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.inventory.contents import ESTIMATES_LEVEL
 from bitebyte.domain.inventory.fruit import FRUIT_OF_KIND, WholeFruit, as_whole_fruit
 from bitebyte.domain.inventory.ingredient import ASSUMED_LEVEL
 from bitebyte.domain.inventory.kind_commands import (
@@ -52,6 +53,7 @@ class RecognisedKinds:
         asked: Mapping[str, str] | None = None,
     ) -> None:
         self.is_home, self.stores_assumed = bar.kind == "home", level >= ASSUMED_LEVEL
+        self.stores_estimates = level >= ESTIMATES_LEVEL
         self.is_served = self.is_home and self.stores_assumed
         """Whether orders pour the kinds and the fruit that serve the one that a line asks for."""
         self._unmarked_ids = {

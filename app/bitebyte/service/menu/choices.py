@@ -16,6 +16,7 @@ from bitebyte.domain.menu.choices import (
     Choice,
     Groups,
     NamedContents,
+    contents_at_level,
     ingredients_of,
     with_ingredients,
 )
@@ -173,7 +174,7 @@ class Choices:
             SetChoices(
                 product_id=product_id,
                 groups=groups,
-                contents=contents,
+                contents=contents_at_level(contents, self._backend.node.cluster.cluster_version),
                 expected_version=expected_version,
             ),
         )
@@ -220,7 +221,12 @@ class Choices:
         await self._backend.settle_flushed(intent)
         said = (await self._backend.queries.choices(product.bar_id)).declared
         contents = tuple(
-            NamedContents(one.name, said[one.id].abv_permille, said[one.id].allergens)
+            NamedContents(
+                one.name,
+                said[one.id].abv_permille,
+                said[one.id].allergens,
+                said[one.id].abv_is_estimate,
+            )
             for one in await self._backend.queries.ingredients_all(product.bar_id)
             if one.id in said
         )

@@ -19,7 +19,7 @@ from bitebyte.domain.kernel.preconditions import digest_of
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import UNITS, Quantity
 from bitebyte.domain.menu.branding import BarLook
-from bitebyte.domain.menu.choices import BarChoices, Groups, with_ingredients
+from bitebyte.domain.menu.choices import BarChoices, Groups, contents_at_level, with_ingredients
 from bitebyte.domain.menu.import_commands import (
     CreateMenuImport,
     commit_kind,
@@ -197,7 +197,7 @@ class MenuImports:
             soft = maybe_alcohol_free(parsed, products)
             if confirms_alcohol_free:
                 parsed = as_alcohol_free(parsed, frozenset(soft))
-            command = _fitting(_creating(bar.id, parsed))
+            command = _fitting(_creating(bar.id, parsed, level))
             return parsed, command, names.matches(parsed), soft
 
         parsed, command, matches, soft = await self._thread.run(caller, read)
@@ -428,7 +428,7 @@ def menu_of_today(
     }
 
 
-def _creating(bar_id: str, parsed: ParsedMenu) -> CreateMenuImport:
+def _creating(bar_id: str, parsed: ParsedMenu, level: int) -> CreateMenuImport:
     return CreateMenuImport(
         bar_id=bar_id,
         products=parsed.products,
@@ -436,7 +436,7 @@ def _creating(bar_id: str, parsed: ParsedMenu) -> CreateMenuImport:
         errors=parsed.errors,
         error_count=parsed.error_count,
         choices=parsed.choices,
-        contents=parsed.contents,
+        contents=contents_at_level(parsed.contents, level),
     )
 
 

@@ -14,6 +14,7 @@ from bitebyte.classics.brands import (
     identify,
     is_maker,
     is_plain_name,
+    is_usual_abv,
     kind_of,
     recognise,
 )
@@ -66,7 +67,7 @@ from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.menu.allergen_check import allergen_check
 from bitebyte.service.menu.bottle_totals import BottleTotals
-from bitebyte.service.menu.purchased_products import resolve_purchase
+from bitebyte.service.menu.purchased_products import is_estimate, resolve_purchase
 
 _SIZES_BASE: Final = range(1_000, 100_000_001)
 """From a millilitre to a large keg."""
@@ -89,6 +90,8 @@ class OwnBottle(msgspec.Struct, frozen=True, kw_only=True):
     """Leaves the bottle untracked, unless `packs_millionths` is given."""
     allows_unknown: bool = False
     """Whether the host may give its kind and ABV later."""
+    abv_is_estimate: bool | None = None
+    """What the request says about `abv_permille`, if anything."""
 
 
 class Settled(msgspec.Struct, frozen=True):
@@ -103,6 +106,12 @@ class Settled(msgspec.Struct, frozen=True):
     @property
     def kind_name(self) -> str:
         return "" if self.bottle.group or self.is_kind_open else self.kind.name
+
+    @property
+    def abv_is_estimate(self) -> bool:
+        bottle = self.bottle
+        said = None if bottle.abv_permille is None else bottle.abv_is_estimate
+        return is_estimate(bottle.name, self.abv_permille, said=said)
 
 
 class Listed(msgspec.Struct, frozen=True):
@@ -119,6 +128,8 @@ class Listed(msgspec.Struct, frozen=True):
     is_produce: bool = False
     candidates: tuple[Ingredient, ...] = ()
     """The ingredients that a new one may duplicate."""
+    abv_is_estimate: bool | None = None
+    """None until the cluster can store it."""
 
 
 class ListPreview(msgspec.Struct, frozen=True):
@@ -245,12 +256,16 @@ class OwnBottles:
     ) -> At[IngredientView]:
         """Declares the ABV, the allergens of produce, and the kind unless the name gives it."""
         said, abv = kept.contents, settled.abv_permille
-        if said is not None and said.abv_permille is not None:
-            abv = said.abv_permille if settled.bottle.abv_permille is None else abv
+        is_usual = settled.abv_is_estimate
+        is_given = settled.bottle.abv_permille is not None and not settled.bottle.abv_is_estimate
+        if said is not None and said.abv_permille is not None and not is_given:
+            abv, is_usual = said.abv_permille, said.abv_is_estimate
+        elif said is not None and said.abv_permille == abv and not said.abv_is_estimate:
+            is_usual = False
         found = (identify(kept.ingredient.name, abv), identify_ingredient(kept.ingredient, said))
         by_name, today = ("" if one is None else one.kind.name for one in found)
         is_implied = by_name == settled.kind_name and (said is None or today == by_name)
-        if is_implied and said is not None and said.abv_permille == abv:
+        if is_implied and said and (said.abv_permille, said.abv_is_estimate) == (abv, is_usual):
             return At(kept, 0)
         allergens = None if said is None else said.allergens
         if allergens is None and is_implied and not (check := allergen_check(kept, abv)).has_label:
@@ -263,6 +278,7 @@ class OwnBottles:
             expected_version=kept.ingredient.version,
             counts_as=None if is_implied else settled.kind_name,
             stores_kind=stores_kind,
+            abv_is_estimate=is_usual,
         )
 
 
@@ -398,6 +414,7 @@ def _preview(
     for key, bottle in totals.bottles.items():
         named = _named_kind(bottle.name, bottle.abv_permille)
         abv = default_abv(bottle.name) if bottle.abv_permille is None else bottle.abv_permille
+        is_usual = bottle.abv_permille is None and is_usual_abv(bottle.name, abv)
         is_tracked = key in tracked or name_key(bottle.name) in aliases
         bottled = is_bottled(bottle.name, bottle.stated and bottle.stated[1], bottle.size_base)
         _, (match, _, likely) = resolve_purchase(
@@ -414,6 +431,7 @@ def _preview(
                 match and match.ingredient,
                 is_fresh_food,
                 candidates,
+                is_usual if resolver.kinds.stores_estimates else None,
             )
         )
     untracked = (row.bottle for row in bottles if not row.is_tracked)

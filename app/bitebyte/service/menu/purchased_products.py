@@ -1,6 +1,6 @@
 """Applies what the host has said about a purchase, its kind and strength, to its name."""
 
-from bitebyte.classics.brands import identify, kind_named
+from bitebyte.classics.brands import identify, is_usual_abv, kind_named
 from bitebyte.classics.product_names import default_abv, read_product
 from bitebyte.service.inventory.bottle_kinds import kind_name_of
 from bitebyte.service.inventory.ingredient_views import IngredientView
@@ -24,6 +24,12 @@ def resolve_purchase(
     if not abv or kind_named(name) is None or is_weaker:
         return name, found
     return resolve_purchase(resolver, f"{name} {abv / 10:g}%", kind, abv, is_bottled=is_bottled)
+
+
+def is_estimate(name: str, abv: int | None, *, said: bool | None) -> bool:
+    """Returns whether a purchase's ABV is only the usual one of its kind. If the request has not
+    `said`, the usual figure is taken for one, because a list's preview fills it in."""
+    return is_usual_abv(name, abv) if said is None else said and bool(abv)
 
 
 def _agrees(name: str, kind: str | None, abv: int | None, view: IngredientView) -> bool:

@@ -2,19 +2,19 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from fractions import Fraction
-from typing import Final
+from typing import Annotated, Final
 
 import msgspec
 from msgspec.structs import replace
 
-from bitebyte.classics.brands import abv_by_name, identify, kind_named
+from bitebyte.classics.brands import abv_by_name, identify, kind_named, states_abv
 from bitebyte.classics.library import Group, Kind, library
 from bitebyte.classics.menu_file import VolumeUnit
 from bitebyte.classics.packs import BOTTLE, CAN, JUICES, Pack, usual_can, usual_pack
 from bitebyte.classics.product_names import counts_fruit, is_called_soft, read_product
 from bitebyte.classics.shelf import is_counted
 from bitebyte.domain.bars.bar import Bar
-from bitebyte.domain.inventory.contents import IngredientContents
+from bitebyte.domain.inventory.contents import ESTIMATES_LEVEL, IngredientContents
 from bitebyte.domain.inventory.fruit import FRUIT_OF_KIND
 from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails, parse_conversion
@@ -24,6 +24,7 @@ from bitebyte.domain.inventory.level_commands import TrackingDefaults
 from bitebyte.domain.inventory.stock import in_unit
 from bitebyte.domain.kernel.languages import Language
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX, QUANTITY_BASE_MAX
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import MILLIONTHS, UNITS, format_amount
 from bitebyte.domain.menu.shelf_additions import LineDisplay, NewItem, ShelfLine
@@ -46,7 +47,7 @@ from bitebyte.service.inventory.usual_conversions import is_pantry
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.menu.allergen_check import allergen_check
 from bitebyte.service.menu.own_bottles import OwnBottle, Settled, settle_bottle
-from bitebyte.service.menu.purchased_products import resolve_purchase
+from bitebyte.service.menu.purchased_products import is_estimate, resolve_purchase
 
 _FIXED: Final = frozenset({"ml", "g"})
 _LOOSE: Final = frozenset({"leaf", "sprig", "pinch"})
@@ -73,6 +74,16 @@ class ShelfItem(msgspec.Struct, frozen=True, kw_only=True):
     amount_millionths: int | None = None
     unit: ListUnit | None = None
     size_base: int | None = None
+    abv_is_estimate: Annotated[bool | None, Since(ESTIMATES_LEVEL)] = None
+    """Optional, so that a retry during an upgrade has the same request hash on every node."""
+
+    @property
+    def own_abv_permille(self) -> int | None:
+        """The strength that the host, the list or the name has given for this very bottle."""
+        name, abv = self.name or self.kind or "", self.abv_permille
+        if abv is None:
+            return read_product(name).abv_permille
+        return None if is_estimate(name, abv, said=self.abv_is_estimate) else abv
 
     @property
     def is_liquid(self) -> bool:
@@ -252,9 +263,30 @@ class ShelfPlanner:
             abv_permille=contents.abv_permille,
             allergens=contents.allergens,
             counts_as=counts_as,
+            abv_is_estimate=self._is_estimate(contents.abv_permille, item, name),
         )
         self._resolver.add(view := replace(view, contents=contents))
         return view
+
+    def _is_estimate(self, abv: int | None, item: ShelfItem, name: str) -> bool:
+        """Returns whether neither the item nor the ingredient's name has given this strength."""
+        is_own = abv == item.own_abv_permille or states_abv(name, abv)
+        return self._resolver.kinds.stores_estimates and bool(abv) and not is_own
+
+    def _strength(self, item: ShelfItem, view: IngredientView) -> tuple[int | None, bool]:
+        """Returns the ABV for the line of an existing ingredient, and whether it is an estimate.
+        If it is listed twice, the bottle's own comes first, and then the higher."""
+        row, abv = view.ingredient, _missing_abv(item, view)
+        if view.contents and view.contents.abv_is_estimate and not view.house_made:
+            # The strength of a plain `gin` says nothing about the Tanqueray that it adds to.
+            is_named = item.ingredient_id or self._resolver.stocked_as(item.name or "") is view
+            is_same = is_named or read_product(item.name or "").own_words
+            own, kind = item.own_abv_permille, _kind_of(view)
+            abv = own if own and is_same and (kind is None or identify(kind.name, own)) else None
+        found = [(abv, self._is_estimate(abv, item, row.name))]
+        if earlier := self._lines.get(row.id):
+            found.append((earlier.abv_permille, earlier.abv_is_estimate))
+        return max(found, key=lambda x: (bool(x[0]), x[0] is not None, not x[1], x[0] or 0))
 
     def _first_pack(self, item: ShelfItem, view: IngredientView, kind: Kind | None) -> Pack | None:
         """Returns the pack for an ingredient that has none of its own."""
@@ -288,7 +320,7 @@ class ShelfPlanner:
         if (earlier := self._lines.get(row.id)) and earlier.quantity_base is not None:
             quantity = earlier.quantity_base + (quantity or 0)
             display = display if display.assumed_unit else earlier.display
-        strengths = () if new else (_missing_abv(item, view), earlier and earlier.abv_permille)
+        abv, is_usual = (None, False) if new else self._strength(item, view)
         self._lines[row.id] = ShelfLine(
             ingredient_id=row.id,
             quantity_base=quantity,
@@ -299,7 +331,8 @@ class ShelfPlanner:
             display=display,
             stops_tracking=self._may_stop_tracking(view),
             produce_allergens=None if quantity == 0 else _produce_allergens(item, view, pack),
-            abv_permille=max((abv for abv in strengths if abv is not None), default=None),
+            abv_permille=abv,
+            abv_is_estimate=is_usual,
         )
 
     def _may_stop_tracking(self, view: IngredientView) -> bool:

@@ -12,7 +12,7 @@ from typing import Final
 
 import msgspec
 
-from bitebyte.classics.brands import find_kinds, kind_of, recognise
+from bitebyte.classics.brands import find_kinds, kind_of, recognise, states_abv
 from bitebyte.classics.library import Kind, Line, library
 from bitebyte.classics.menu_file import VolumeUnit, drink_entry, menu_entry
 from bitebyte.classics.packs import JUICES, usual_pack
@@ -111,6 +111,7 @@ class Stocked(msgspec.Struct, frozen=True):
     fruit: Mapping[str, Sequence[tuple[IngredientView, WholeFruit]]] = {}
     """The whole fruit from which the classics can take each further kind."""
     is_served: bool = False
+    stores_estimates: bool = False
 
     def blocking_question(self, kind_name: str) -> ShelfQuestion | None:
         """Returns the question to answer before this kind can be ticked. If a tracked ingredient
@@ -565,6 +566,7 @@ class Shelves:
         allergens = check.typical_allergens if is_confirmed else before[1]
         if (abv, allergens) == before:
             return 0
+        is_estimate = not states_abv(kept.ingredient.name, abv) if before[0] is None else None
         declared = await self._inventory.declare_contents(
             caller,
             kept.ingredient.id,
@@ -572,6 +574,7 @@ class Shelves:
             allergens=allergens,
             expected_version=kept.ingredient.version,
             stores_kind=stores_kind,
+            abv_is_estimate=is_estimate,
         )
         return declared.index
 
@@ -663,6 +666,7 @@ def _stocked_with(
         poured,
         fruit=fruit,
         is_served=recognised.is_served,
+        stores_estimates=recognised.stores_estimates,
     )
 
 

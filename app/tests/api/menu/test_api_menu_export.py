@@ -102,7 +102,7 @@ CATALOGUE = {
             "pack": {"unit": "bottle", "price_minor": 2000},
             "contents": {"abv_permille": 415, "allergens": []},
         },
-        {"name": "Vodka", "unit": "ml", "contents": {"abv_permille": 400}},
+        {"name": "Vodka", "unit": "ml", "contents": {"abv_permille": 400, "abv_is_estimate": True}},
         {"name": "Orgeat", "unit": "ml", "contents": {"abv_permille": 5, "allergens": ["nuts"]}},
         {
             "name": "Egg",

@@ -211,6 +211,16 @@ def test_batch_abv_is_diluted_by_the_yield_and_never_rounded_to_zero(
     assert bar.contents(liqueur).abv_permille == abv
 
 
+def test_batch_abv_is_an_estimate_while_that_of_a_component_is(bar: BatchScene) -> None:
+    bar.upgrade()
+    vodka = bar.ingredient("Vodka", "1000", unit="ml")
+    mix = bar.house_made("Mix", 200, {bar.house_made("Punch", 100, {vodka: 50}): 100})
+    for is_estimate in (True, False):
+        label = {"abv_permille": 400, "allergens": (), "abv_is_estimate": is_estimate}
+        bar.accept(DeclareContents, ingredient_id=vodka, **label)
+        assert bar.contents(mix).abv_is_estimate == is_estimate
+
+
 def test_stock_keeps_the_allergens_of_the_recipe_it_was_made_with(bar: BatchScene) -> None:
     almonds, seeds = bar.bought("Almonds", 0, "nuts"), bar.bought("Seeds", 0)
     orgeat = bar.house_made("Orgeat", 100, {almonds: 50})

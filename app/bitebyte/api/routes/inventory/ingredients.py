@@ -1,6 +1,6 @@
 """Staff routes for ingredients and their stock levels."""
 
-from typing import Annotated, Final, Literal
+from typing import Annotated, Final, Literal, NotRequired
 
 from fastapi import Path, Query
 from pydantic import AfterValidator, Field
@@ -13,6 +13,7 @@ from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.schemas.copying import copy_fields
 from bitebyte.api.schemas.fields import Amount, Id, Name, PriceMinor, RequestModel, UnitName
 from bitebyte.api.schemas.inventory.batches import BatchRecipeAnswer, batch_recipe_answer
+from bitebyte.api.schemas.inventory.estimates import estimate_answer
 from bitebyte.api.schemas.menu.product_details import AllergenName
 from bitebyte.api.schemas.prices import Price, price_of
 from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer, time_answer
@@ -146,9 +147,12 @@ class IngredientPatch(RequestModel):
 
 class DeclarationRequest(RequestModel):
     """Null means not declared. An empty `allergens` list declares that there are none.
-    `abv_permille` is alcohol by volume in tenths of a percent."""
+    `abv_permille` is alcohol by volume in tenths of a percent. `abv_is_estimate` says whether it is
+    only the usual one of the kind. Without it, a changed figure is the bottle's own, and an
+    unchanged estimate stays one."""
 
     abv_permille: Annotated[int, Field(ge=0, le=ABV_PERMILLE_MAX)] | None
+    abv_is_estimate: bool | None = None
     allergens: Annotated[list[AllergenName], Field(max_length=len(ALLERGENS))] | None
 
 
@@ -205,6 +209,7 @@ class IngredientAnswer(BottleKindAnswer):
     """An ingredient and its stock. `barcodes` have 8, 13 or 14 digits: a UPC-A has a 0 in front.
     `allergens` and `abv_permille` are null until they are declared. For a house-made ingredient
     they are derived from `batch_recipe`, and null while a component is undeclared.
+    `abv_is_estimate` is present if the ABV is only the usual one of its kind.
     One with `removed_at` was removed, or merged into `merged_into_id`, and is in no list. Each
     count increments `count_number`."""
 
@@ -222,6 +227,7 @@ class IngredientAnswer(BottleKindAnswer):
     pack: PackAnswer | None
     barcodes: list[str]
     abv_permille: int | None
+    abv_is_estimate: NotRequired[bool]
     allergens: list[str] | None
     batch_recipe: BatchRecipeAnswer | None
     open_alert_id: str | None
@@ -369,6 +375,7 @@ async def declare_contents(
         abv_permille=body.abv_permille,
         allergens=None if body.allergens is None else tuple(body.allergens),
         expected_version=expected_version,
+        abv_is_estimate=body.abv_is_estimate,
     )
     return (await services.inventory.with_declared_kind(caller, declared)).to(ingredient_answer)
 
@@ -439,6 +446,7 @@ def ingredient_answer(kept: IngredientView) -> IngredientAnswer:
         ],
         "pack": None if kept.details is None else _pack_answer(kept.details, ingredient),
         "abv_permille": None if kept.contents is None else kept.contents.abv_permille,
+        **estimate_answer(kept.contents and kept.contents.abv_is_estimate),
         "allergens": None if allergens is None else list(allergens),
         "batch_recipe": None
         if kept.house_made is None

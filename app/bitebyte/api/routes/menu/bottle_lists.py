@@ -1,5 +1,7 @@
 """The owner route that parses a list of bottles for the shelf."""
 
+from typing import NotRequired
+
 from fastapi import Request
 from typing_extensions import TypedDict
 
@@ -42,12 +44,16 @@ class ListedBottleAnswer(TypedDict):
     as `2 jars`; send it along to add the bottle untracked.
 
     `amount` and `unit` are for an addition to the shelf, which would add to the ingredient named
-    in `adds_to`. Neither such a row nor fresh `produce` needs a kind or an ABV."""
+    in `adds_to`. Neither such a row nor fresh `produce` needs a kind or an ABV.
+
+    `abv_is_estimate`: the ABV is only the usual one of the kind. Send it along. It is absent until
+    every member is upgraded to store it."""
 
     row: int
     name: str
     kind: str | None
     abv_permille: int | None
+    abv_is_estimate: NotRequired[bool]
     packs: str | None
     size_ml: int | None
     tracked: bool
@@ -112,7 +118,7 @@ def _list_answer(preview: ListPreview) -> BottleListAnswer:
 def _bottle_answer(listed: Listed) -> ListedBottleAnswer:
     bottle = listed.bottle
     amount, unit = bottle.stated or (bottle.count, None)
-    return {
+    answer: ListedBottleAnswer = {
         "row": bottle.row,
         "name": bottle.name,
         "kind": None if listed.kind is None else listed.kind.name,
@@ -128,3 +134,6 @@ def _bottle_answer(listed: Listed) -> ListedBottleAnswer:
         "candidates": [{"ingredient_id": row.id, "name": row.name} for row in listed.candidates],
         "produce": listed.is_produce,
     }
+    if listed.abv_is_estimate is not None:
+        answer["abv_is_estimate"] = listed.abv_is_estimate
+    return answer

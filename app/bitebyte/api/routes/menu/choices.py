@@ -13,6 +13,7 @@ from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.routes.menu.products import ProductId, RecipeAmount
 from bitebyte.api.schemas.fields import Id, Name, RequestModel, ShortName, UnitName
+from bitebyte.api.schemas.inventory.estimates import estimate_answer
 from bitebyte.api.schemas.menu.choices import (
     ChoiceRequest,
     OfferedGroupAnswer,
@@ -87,11 +88,12 @@ class ContentsRequest(RequestModel):
 
     ingredient: Name
     abv_permille: Annotated[int, Field(ge=0, le=ABV_PERMILLE_MAX)] | None = None
+    abv_is_estimate: bool | None = None
     allergens: Annotated[list[AllergenName], Field(max_length=len(ALLERGENS))] | None = None
 
     def parsed(self) -> NamedContents:
         allergens = None if self.allergens is None else tuple(self.allergens)
-        return NamedContents(self.ingredient, self.abv_permille, allergens)
+        return NamedContents(self.ingredient, self.abv_permille, allergens, self.abv_is_estimate)
 
 
 class ChoicesRequest(RequestModel):
@@ -148,6 +150,7 @@ class ContentsAnswer(TypedDict):
 
     ingredient: str
     abv_permille: int | None
+    abv_is_estimate: NotRequired[bool]
     allergens: list[str] | None
 
 
@@ -287,6 +290,7 @@ def _choices_answer(kept: KeptChoices) -> ChoicesAnswer:
             {
                 "ingredient": said.ingredient,
                 "abv_permille": said.abv_permille,
+                **estimate_answer(said.abv_is_estimate),
                 "allergens": None if said.allergens is None else list(said.allergens),
             }
             for said in kept.contents

@@ -12,8 +12,10 @@ from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.routes.inventory.ingredients import Barcodes
 from bitebyte.api.routes.inventory.stock_levels import Packs, UsualPackAnswer, pack_answer
 from bitebyte.api.schemas.fields import Name, PriceMinor, RequestModel
+from bitebyte.api.schemas.inventory.estimates import estimate_answer
 from bitebyte.api.schemas.menu.mentions import UncheckedMentionsAnswer, mentions_answer
 from bitebyte.api.schemas.prices import Price, price_of
+from bitebyte.classics.brands import is_usual_abv
 from bitebyte.classics.library import Group, Kind, library
 from bitebyte.classics.menu_file import VolumeUnit, line_entry
 from bitebyte.classics.packs import usual_pack
@@ -72,12 +74,14 @@ class BottleRequest(RequestModel):
     one is used, and its level stays as it is if it is tracked.
 
     With `allow_unknown`, only `name` is required. A missing ABV stays undeclared. The bottle counts
-    as no kind if its kind is unknown, or is alcohol-free while its ABV is unknown."""
+    as no kind if its kind is unknown, or is alcohol-free while its ABV is unknown.
+    `abv_is_estimate` is as in an addition to the shelf."""
 
     name: Name
     kind: Name | None = None
     group: Group | None = None
     abv_permille: Annotated[int, Field(ge=0, le=ABV_PERMILLE_MAX)] | None = None
+    abv_is_estimate: bool | None = None
     packs: Packs | None = None
     size_ml: Annotated[int, Field(ge=1, le=100_000)] | None = None
     amount_unknown: bool = False
@@ -219,7 +223,8 @@ class UncheckedAnswer(TypedDict):
     label of an available drink, whose allergens are not declared. Declare them with
     `PUT /ingredients/{ingredient_id}/contents`. `typical_allergens` is model-labelled, and null if
     the library has no suggestion. `has_label` is false for fresh produce. `typical_abv_permille` is
-    the ABV that its name suggests."""
+    the ABV that its name suggests. `abv_is_estimate` is present if `abv_permille`, or else that
+    suggestion, is only the usual one of its kind."""
 
     ingredient_id: str
     name: str
@@ -228,6 +233,7 @@ class UncheckedAnswer(TypedDict):
     typical_allergens: list[str] | None
     has_label: bool
     typical_abv_permille: NotRequired[int | None]
+    abv_is_estimate: NotRequired[bool]
 
 
 class ShelfAnswer(TypedDict):
@@ -237,7 +243,8 @@ class ShelfAnswer(TypedDict):
     flavoured gin. `found_bottle` is the id of its kind if `find` is a bottle's own name.
     Adding `find` would add to `found_ingredient`. `found_produce`: it is a food without a label.
     `hidden_drink_count` is the number of active drinks that allergy filters hide until `unchecked`
-    and `unchecked_garnishes` are declared. `unchecked_mentions` is omitted if it is empty."""
+    and `unchecked_garnishes` are declared. `unchecked_mentions` is omitted if it is empty.
+    `stores_estimates`: every member is upgraded to accept `abv_is_estimate` in a request."""
 
     kinds: list[ShelfKindAnswer]
     classics: list[ClassicAnswer]
@@ -253,6 +260,7 @@ class ShelfAnswer(TypedDict):
     found_produce: NotRequired[bool]
     recipe: ClassicRecipeAnswer | None
     questions: list[ShelfQuestionAnswer]
+    stores_estimates: NotRequired[bool]
 
 
 class ShelfChangeAnswer(TypedDict):
@@ -357,6 +365,7 @@ def _own_bottle(bottle: BottleRequest) -> OwnBottle:
         group=bottle.group,
         amount_unknown=bottle.amount_unknown,
         abv_permille=bottle.abv_permille,
+        abv_is_estimate=bottle.abv_is_estimate,
         packs_millionths=None if bottle.packs is None else parse_millionths(bottle.packs),
         size_base=None if bottle.size_ml is None else bottle.size_ml * UNITS["ml"].base_units,
         allows_unknown=bottle.allow_unknown,
@@ -387,7 +396,10 @@ def _shelf_answer(outlook: ShelfOutlook, language: Language) -> ShelfAnswer:
             {"id": one.kind.name, "unlocks": [classic.name for classic in one.unlocks]}
             for one in outlook.purchases
         ],
-        "unchecked": list(map(_unchecked_answer, outlook.allergens.ingredients)),
+        "unchecked": [
+            _unchecked_answer(check, outlook.stocked) for check in outlook.allergens.ingredients
+        ],
+        "stores_estimates": outlook.stocked.stores_estimates,
         "unchecked_garnishes": list(map(_garnish_answer, outlook.allergens.garnishes)),
         "hidden_drink_count": outlook.allergens.hidden_count,
         "found": [kind.name for kind in outlook.found],
@@ -411,8 +423,13 @@ def _shelf_answer(outlook: ShelfOutlook, language: Language) -> ShelfAnswer:
     return answer
 
 
-def _unchecked_answer(check: AllergenCheck) -> UncheckedAnswer:
+def _unchecked_answer(check: AllergenCheck, stocked: Stocked) -> UncheckedAnswer:
     ingredient, allergens = check.kept.ingredient, check.typical_allergens
+    typical = default_abv(ingredient.name)
+    if check.abv_permille is None:
+        is_estimate = stocked.stores_estimates and is_usual_abv(ingredient.name, typical)
+    else:
+        is_estimate = check.kept.contents and check.kept.contents.abv_is_estimate
     return {
         "ingredient_id": ingredient.id,
         "name": ingredient.name,
@@ -420,7 +437,8 @@ def _unchecked_answer(check: AllergenCheck) -> UncheckedAnswer:
         "abv_permille": check.abv_permille,
         "typical_allergens": None if allergens is None else list(allergens),
         "has_label": check.has_label,
-        "typical_abv_permille": default_abv(ingredient.name),
+        "typical_abv_permille": typical,
+        **estimate_answer(is_estimate),
     }
 
 

@@ -32,6 +32,9 @@ router = Routes("menu")
 class ShelfItemRequest(RequestModel):
     """An `ingredient_id`, or else a `name`, or else a `kind`. If the bar has no such ingredient, it
     is created from `kind` or `group`, `abv_permille` and `allergens`, which are all optional.
+    `abv_is_estimate` says whether the ABV is only the usual one of the kind. Without it, the figure
+    that the name's kind usually has is an estimate, and any other is the bottle's own. The bottle's
+    own also replaces an estimate that the bar has.
 
     Without a `unit`, `amount` counts bottles or fruit, and defaults to what is usually bought at
     once. `size_ml` is the size of one bottle or can. A `pack` is any package of unknown size: a
@@ -42,6 +45,7 @@ class ShelfItemRequest(RequestModel):
     kind: Name | None = None
     group: Group | None = None
     abv_permille: Annotated[int, Field(ge=0, le=ABV_PERMILLE_MAX)] | None = None
+    abv_is_estimate: bool | None = None
     allergens: (
         Annotated[list[AllergenName], Field(max_length=len(get_args(AllergenName)))] | None
     ) = None
@@ -151,6 +155,7 @@ def _shelf_item(item: ShelfItemRequest) -> ShelfItem:
         kind=item.kind,
         group=item.group,
         abv_permille=item.abv_permille,
+        abv_is_estimate=item.abv_is_estimate,
         allergens=None if item.allergens is None else tuple(item.allergens),
         amount_millionths=None if item.amount is None else parse_millionths(item.amount),
         unit=item.unit,

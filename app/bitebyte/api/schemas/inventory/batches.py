@@ -1,7 +1,10 @@
 """Responses for the recipe of a house-made ingredient."""
 
+from typing import NotRequired
+
 from typing_extensions import TypedDict
 
+from bitebyte.api.schemas.inventory.estimates import estimate_answer
 from bitebyte.api.schemas.quantities import QuantityAnswer
 from bitebyte.domain.inventory.batch_contents import has_alcohol, known_allergens
 from bitebyte.domain.inventory.batch_recipe import BatchLine
@@ -22,6 +25,7 @@ class DeclarationAnswer(TypedDict):
     """The contents declared for the ingredient itself, in addition to those of its components."""
 
     abv_permille: int | None
+    abv_is_estimate: NotRequired[bool]
     allergens: list[str] | None
 
 
@@ -59,6 +63,7 @@ def batch_recipe_answer(kept: IngredientView, made: HouseMade) -> BatchRecipeAns
         "has_alcohol": has_alcohol(kept.contents),
         "declared": {
             "abv_permille": own.abv_permille,
+            **estimate_answer(own.abv_is_estimate),
             "allergens": None if own.allergens is None else list(own.allergens),
         },
         "earlier_ingredient_ids": list(made.earlier_ids),

@@ -12,10 +12,12 @@ class LabelAnswer(TypedDict):
     those that only a substitute would bring. `allergens_incomplete`: some ingredient or substitute
     has no declaration, so an allergen that is not listed may still be present. `abv_permille` is
     alcohol by volume in tenths of a percent, or null if unknown. `abv_varies` is present if it is
-    an upper limit, because the possible bottles differ in strength."""
+    an upper limit, because the possible bottles differ in strength. `abv_is_estimate` is present if
+    it rests on a bottle's strength that is only the usual one of its kind."""
 
     abv_permille: int | None
     abv_varies: NotRequired[bool]
+    abv_is_estimate: NotRequired[bool]
     allergens: list[str]
     may_contain: list[str]
     allergens_incomplete: bool
@@ -30,4 +32,6 @@ def label_answer(label: Label) -> LabelAnswer:
     }
     if label.abv_permille and label.abv_varies:
         answer["abv_varies"] = True
+    if label.abv_permille and label.abv_is_estimate:
+        answer["abv_is_estimate"] = True
     return answer

@@ -148,20 +148,29 @@ def _merge_declarations(changes: Changeset, pair: Pair, recipes: Recipes) -> App
     abv = max((its.abv_permille for _, its in said if its.abv_permille is not None), default=None)
     if not abv and any(its.abv_permille is None for _, its in bought):
         abv = None
+    is_estimate = bool(abv) and all(its.own_abv_permille != abv for _, its in said)
     kind = theirs.counts_as if own.counts_as is None else own.counts_as
-    put_contents_of(changes, IngredientContents(target.id, target.bar_id, abv, allergens, kind))
+    put_contents_of(
+        changes, IngredientContents(target.id, target.bar_id, abv, allergens, kind, is_estimate)
+    )
     # An open order with an older recipe still gets its label from the source.
     if source.id in recipes or target.id in recipes:
         abv = allergens = None
-    put_contents_of(changes, IngredientContents(source.id, source.bar_id, abv, allergens))
+    put_contents_of(
+        changes, IngredientContents(source.id, source.bar_id, abv, allergens, None, is_estimate)
+    )
     return None
 
 
 def _completed(label: IngredientContents, other: IngredientContents) -> IngredientContents:
-    """Fills the gaps in the label of a mere name or a duplicate, which adds no other product."""
+    """Fills the gaps in the label of a mere name or a duplicate, which adds no other product.
+    An estimate is a gap too, if the other has a strength of its own."""
+    has_gap = label.abv_permille is None or (label.abv_is_estimate and other.own_abv_permille)
+    strength = other if has_gap else label
     return replace(
         label,
-        abv_permille=other.abv_permille if label.abv_permille is None else label.abv_permille,
+        abv_permille=strength.abv_permille,
+        abv_is_estimate=strength.abv_is_estimate,
         allergens=other.allergens if label.allergens is None else label.allergens,
     )
 

@@ -70,20 +70,25 @@ export const NO_ALLERGENS = "none";
 /** The form state of an ingredient's alcohol and allergens. If nothing is marked, the allergens are undeclared. */
 export interface Contents {
   abv: string;
+  /** The kind's usual ABV, which applies while `abv` is empty. */
+  estimatePermille?: number;
   marked: readonly string[];
 }
 
 export function contentsOf(ingredient: Ingredient): Contents {
-  const { abv_permille: permille = null, allergens } = ingredient.batch_recipe?.declared ?? ingredient;
-  return {
-    abv: permille === null ? "" : String(permille / 10),
-    marked: allergens?.length === 0 ? [NO_ALLERGENS] : (allergens ?? []),
-  };
+  const declared = ingredient.batch_recipe?.declared ?? ingredient;
+  const { abv_permille: permille = null, allergens } = declared;
+  const marked = allergens?.length === 0 ? [NO_ALLERGENS] : (allergens ?? []);
+  if (permille === null) return { abv: "", marked };
+  return declared.abv_is_estimate
+    ? { abv: "", estimatePermille: permille, marked }
+    : { abv: String(permille / 10), marked };
 }
 
-export function declarationOf({ abv, marked }: Contents): DeclarationRequest {
+export function declarationOf({ abv, estimatePermille, marked }: Contents): DeclarationRequest {
   return {
-    abv_permille: abv === "" ? null : Math.round(Number(abv) * 10),
+    abv_permille: abv === "" ? (estimatePermille ?? null) : Math.round(Number(abv) * 10),
+    ...(estimatePermille !== undefined && { abv_is_estimate: abv === "" }),
     allergens: marked.length === 0 ? null : ALLERGENS.filter((one) => marked.includes(one)),
   };
 }

@@ -5,6 +5,7 @@ import { FieldRow } from "~/components/staff/form";
 import { Hint } from "~/components/staff/section";
 import { ALLERGENS, nameAllergen } from "~/lib/allergens";
 import { fieldError } from "~/lib/field-error";
+import { estimateProps } from "./abv-estimate";
 import type { Ingredient } from "./api";
 import { inStockUnit, NO_ALLERGENS, type About, type Contents, type Details } from "./ingredient-details";
 import { describeIngredient } from "./level";
@@ -157,6 +158,7 @@ export function ContentsFields({ opened, typed, onChange }: FieldsProps<Contents
       <Field
         label={t`ABV (%)`}
         hint={t`Enter 0 if it contains no alcohol`}
+        {...(typed.estimatePermille !== undefined && estimateProps(typed.estimatePermille))}
         type="number"
         min={0}
         max={100}

@@ -57,7 +57,12 @@ export function countDrinksLeft({ tracking, stock }: Pick<Ingredient, "tracking"
   return tracking === "exact" && pourBase ? Math.max(0, Math.floor(stock.available.base / pourBase)) : null;
 }
 
-export function describeIngredient({ allergens, abv_permille, batch_recipe }: Ingredient): string {
+export function describeIngredient({
+  allergens,
+  abv_permille,
+  abv_is_estimate = false,
+  batch_recipe,
+}: Ingredient): string {
   const known = batch_recipe?.known_allergens ?? allergens ?? [];
-  return describeContents({ allergens: known, allergens_incomplete: !allergens, abv_permille });
+  return describeContents({ allergens: known, allergens_incomplete: !allergens, abv_permille, abv_is_estimate });
 }

@@ -41,7 +41,7 @@ export const DrinkRow = memo(function DrinkRow(props: DrinkRowProps) {
   const availability = describeAvailability(drink);
   const warning = [
     allergyWarning(drink, avoided),
-    warnsOfAlcohol && describeAlcohol(drink.abv_permille, drink.abv_varies),
+    warnsOfAlcohol && describeAlcohol(drink.abv_permille, drink.abv_varies, drink.abv_is_estimate),
   ]
     .filter(Boolean)
     .join(" · ");

@@ -148,7 +148,11 @@ function describeHindrance({ lacking }: Choosing, words: MenuTranslator): string
 function Facts({ drink, words }: { drink: Drink; words: MenuTranslator }) {
   const { abv_permille: abv, abv_varies: varies, allergens, tags } = drink;
   const glass = words.ingredient(drink.glass).text;
-  const facts = [describeAlcohol(abv, varies), glass === "" ? "" : t`Served in: ${glass}`, ...tags.map(nameTag)];
+  const facts = [
+    describeAlcohol(abv, varies, drink.abv_is_estimate),
+    glass === "" ? "" : t`Served in: ${glass}`,
+    ...tags.map(nameTag),
+  ];
   return (
     <>
       <p>{facts.filter(Boolean).join(" · ")}</p>

@@ -46,7 +46,7 @@ export function useChoosing(barId: string, drink: Drink, initial?: RequestedChoi
     price: priceOf(drink, wanted),
     drink: {
       ...drink,
-      ...(shown && { abv_varies: false, ...shown }),
+      ...(shown && { abv_varies: false, abv_is_estimate: false, ...shown }),
       ...(isUnknown && { abv_permille: null, allergens_incomplete: true }),
       available: drink.available,
     },

@@ -62,7 +62,17 @@ function OneBottle({ name: sought, kind, ...props }: Props & { name: string; kin
   const isKnown = Boolean(target || data?.found_produce);
   const choice = isKnown ? "" : (kind ?? (data?.found_uncertain ? null : data?.found_bottle) ?? "");
   const abv = isFood(choice, props.kinds) ? "0" : "";
-  const bottle: NewBottle = { name, choice, abv, packs: isKnown ? "1" : "", sizeMl: null, isKnown, ...edits };
+  const isAbvEstimate = data?.stores_estimates ? false : undefined;
+  const bottle: NewBottle = {
+    name,
+    choice,
+    abv,
+    isAbvEstimate,
+    packs: isKnown ? "1" : "",
+    sizeMl: null,
+    isKnown,
+    ...edits,
+  };
   return (
     <Form
       isPinned

@@ -100,17 +100,27 @@ export function useReadList(bar: string) {
   });
 }
 
+export interface StrengthAnswer {
+  permille: number | null;
+  isEstimate?: boolean;
+  kind?: string | undefined;
+}
+
 /** Declares an ingredient's ABV and keeps its allergens. Null withdraws it. `kind` also sets what it counts as. */
 export function useDeclareStrength(ingredientId: string) {
   const queryClient = useQueryClient();
   const path = { ingredient_id: ingredientId };
   return useMutation({
-    mutationFn: async ({ permille, kind }: { permille: number | null; kind?: string | undefined }) => {
+    mutationFn: async ({ permille, isEstimate, kind }: StrengthAnswer) => {
       // The kind goes first, because the server may refuse it, and the ABV closes the question.
       if (kind !== undefined) await unwrap(setIngredientKind({ path, body: { kind } }));
       const now = await unwrap(getIngredient({ path, query: { consistency: "linearizable" } }));
       const { allergens } = now.batch_recipe?.declared ?? now;
-      const body = { abv_permille: permille, allergens } as DeclarationRequest;
+      const body = {
+        abv_permille: permille,
+        ...(isEstimate && { abv_is_estimate: true }),
+        allergens,
+      } as DeclarationRequest;
       await unwrap(declareContents({ path, headers: { "If-Match": `"${now.version}"` }, body }));
     },
     onSettled: () => refreshMenuAndStock(queryClient),

@@ -3,6 +3,7 @@ import type { ShelfItemRequest } from "~/client/types.gen";
 import { Field, Select } from "~/components/field";
 import { FieldRow } from "~/components/staff/form";
 import { sortByName } from "~/lib/formats";
+import { estimateProps } from "../abv-estimate";
 import type { Kind } from "./groups";
 
 export const LEFT_OUT = "-";
@@ -12,6 +13,8 @@ export interface NewBottle {
   name: string;
   choice: string;
   abv: string;
+  /** Whether `abv` is only the kind's usual one. Undefined during an upgrade, when an older node would refuse it. */
+  isAbvEstimate?: boolean | undefined;
   packs: string;
   sizeMl: number | null;
   unit?: ShelfItemRequest["unit"];
@@ -48,12 +51,13 @@ export function permilleOf(abv: string): number {
 }
 
 export function requestOf(bottle: NewBottle): ShelfItemRequest {
-  const { name, choice, abv, packs, sizeMl, unit, allergens, ingredientId } = bottle;
+  const { name, choice, abv, isAbvEstimate, packs, sizeMl, unit, allergens, ingredientId } = bottle;
   const group = otherKinds().find(([other]) => other === choice)?.[0];
   const amount = packs.trim() || null;
   const description = {
     ...(group === undefined ? { kind: choice || null } : { group }),
     abv_permille: abv === "" ? null : permilleOf(abv),
+    ...(isAbvEstimate !== undefined && { abv_is_estimate: isAbvEstimate }),
     allergens: (allergens ?? null) as NonNullable<ShelfItemRequest["allergens"]> | null,
   };
   return {
@@ -97,9 +101,12 @@ export function BottleFields({ bottle, kinds, choices, isShared, requiresAbv, er
           min={0}
           max={100}
           step="any"
-          value={bottle.abv}
+          value={bottle.isAbvEstimate ? "" : bottle.abv}
+          {...(bottle.isAbvEstimate && estimateProps(permilleOf(bottle.abv)))}
           error={errorAt?.("abv_permille")}
-          onChange={(event) => onChange({ abv: event.currentTarget.value })}
+          onChange={(event) =>
+            onChange({ abv: event.currentTarget.value, ...(bottle.isAbvEstimate && { isAbvEstimate: false }) })
+          }
         />
       )}
       {isWanted && !isShared && (pack !== null || bottle.sizeMl !== null) && (

@@ -41,6 +41,7 @@ function bottleOf(listed: ListedBottleAnswer, shared: Partial<NewBottle> = {}): 
     name,
     choice: shared.choice ?? kind ?? "",
     abv,
+    isAbvEstimate: listed.abv_is_estimate,
     packs: amount ?? "",
     sizeMl,
     unit,
@@ -95,7 +96,10 @@ export function ListedBottles({ listed, kinds, levels, status, isOutdated, error
     const edit = (edits: Partial<NewBottle>) => setByName(withEdits(byName, name, edits));
     const target = choice !== LEFT_OUT && (levels.find((own) => own.ingredient_id === ingredientId)?.name ?? matchName);
     const permille = requestOf(bottle).abv_permille ?? null;
-    const about = [(choice || !bottle.isKnown) && nameChoice(choice), permille !== null && describeAlcohol(permille)];
+    const about = [
+      (choice || !bottle.isKnown) && nameChoice(choice),
+      permille !== null && describeAlcohol(permille, false, bottle.isAbvEstimate),
+    ];
     const facts = [...(target ? [describeMatch(target, levels)] : about), sizeMl && `${sizeMl} ml`];
     const amount = readAmount(packs);
     const isMeasured = unit && Number.isFinite(Number(amount)) && !["unknown", "bottle"].includes(unit);

@@ -123,7 +123,9 @@ function ClassicRecipe({ bar, shelf, classic, unit }: ClassicRecipeProps) {
   const [count, setCount] = useState(1);
   const { typical_allergens: allergens, typical_abv_permille: abv } = classic;
   // Warnings only: the library never says that a drink is free of anything.
-  const typical = [describeAlcohol(abv), describeAllergens(allergens, allergens)].filter(Boolean).join(" · ");
+  const typical = [describeAlcohol(abv, false, true), describeAllergens(allergens, allergens)]
+    .filter(Boolean)
+    .join(" · ");
   return (
     <Loaded query={useClassicRecipe(bar, classic.id)} label={t`Loading recipe`}>
       {(recipe) =>

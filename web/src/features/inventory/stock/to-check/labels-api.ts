@@ -10,7 +10,8 @@ export type Unchecked = UncheckedAnswer & { newUnit?: string; isAbvSuggested?: b
 
 interface Declaration {
   item: Unchecked;
-  abv: number | null;
+  /** The ABV that the host has entered, in permille. Null leaves the item's as it is. */
+  typedAbv: number | null;
   allergens: readonly string[] | null;
 }
 
@@ -23,11 +24,18 @@ export function labelsOf(shelf: ShelfAnswer, adding: readonly { id: string }[] =
   );
   const byName = new Map<string, Unchecked>();
   for (const { unit: newUnit, ...garnish } of garnishes)
-    byName.set(garnish.name, { ...garnish, ingredient_id: garnish.name, version: 0, has_label: true, newUnit });
+    byName.set(garnish.name, {
+      ...garnish,
+      ingredient_id: garnish.name,
+      version: 0,
+      has_label: true,
+      newUnit,
+      ...(shelf.stores_estimates && { abv_is_estimate: true }),
+    });
   return [...shelf.unchecked.map(withUsualAbv), ...byName.values()];
 }
 
-/** An import declares no ABV, so confirming a label confirms the usual one too. */
+/** An import declares no ABV, so confirming a label stores the usual one as an estimate. */
 function withUsualAbv(item: UncheckedAnswer): Unchecked {
   const usual = item.typical_abv_permille ?? null;
   return item.abv_permille === null && usual !== null ? { ...item, abv_permille: usual, isAbvSuggested: true } : item;
@@ -35,12 +43,17 @@ function withUsualAbv(item: UncheckedAnswer): Unchecked {
 
 export type Undo = () => Promise<unknown>;
 
+function withTypedAbv(item: Unchecked, permille: number | null): Unchecked {
+  if (permille === null) return item;
+  return { ...item, abv_permille: permille, ...(item.abv_is_estimate && { abv_is_estimate: false }) };
+}
+
 /** Declares a label, and returns the ingredient's new version. */
 async function saveLabel(bar: string, item: Unchecked, allergens: readonly string[] | null): Promise<number> {
   const call = declareContents({
     path: { ingredient_id: item.ingredient_id },
     headers: { "If-Match": `"${item.version}"` },
-    body: { abv_permille: item.abv_permille, allergens } as DeclarationRequest,
+    body: { abv_permille: item.abv_permille, abv_is_estimate: item.abv_is_estimate, allergens } as DeclarationRequest,
   });
   const { version } = await unwrap(call);
   recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
@@ -60,9 +73,10 @@ export function useDeclare(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({
     mutationFn: async (declarations: readonly Declaration[]): Promise<Undo> => {
-      const saves = declarations.map(async ({ item, abv, allergens }): Promise<Undo> => {
-        if (item.newUnit !== undefined) return saveGarnish(bar, { ...item, abv_permille: abv }, allergens);
-        const version = await saveLabel(bar, { ...item, abv_permille: abv }, allergens);
+      const saves = declarations.map(async ({ item, typedAbv, allergens }): Promise<Undo> => {
+        const answered = withTypedAbv(item, typedAbv);
+        if (item.newUnit !== undefined) return saveGarnish(bar, answered, allergens);
+        const version = await saveLabel(bar, answered, allergens);
         return () => saveLabel(bar, { ...item, version, ...(item.isAbvSuggested && { abv_permille: null }) }, null);
       });
       // Wait for every save before reporting a failure, so that the refreshed list has only what is left.

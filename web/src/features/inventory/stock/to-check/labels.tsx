@@ -12,6 +12,7 @@ import { useUndoToast } from "~/components/staff/undo-toast";
 import { ALLERGENS, describeAllergens } from "~/lib/allergens";
 import { formatAbv } from "~/lib/label";
 import { joinNames } from "~/lib/lists";
+import { estimateProps } from "../abv-estimate";
 import { permilleOf } from "../shelf/bottle-fields";
 import { useDeclare, type Unchecked, type Undo } from "./labels-api";
 
@@ -72,7 +73,7 @@ interface ConfirmLabelsProps extends LabelsProps {
 /** A button that declares the usual allergens of these labels. */
 export function ConfirmLabels({ bar, labels, look = "secondary", children, onSaved }: ConfirmLabelsProps) {
   const declare = useDeclare(bar);
-  const declarations = labels.map((item) => ({ item, abv: item.abv_permille, allergens: item.typical_allergens }));
+  const declarations = labels.map((item) => ({ item, typedAbv: null, allergens: item.typical_allergens }));
   // The button is gone by the time the shelf has reloaded, so the callbacks of `mutate` would not run.
   const save = () =>
     labels.length === 0 ? onSaved(async () => {}) : void declare.mutateAsync(declarations).then(onSaved, showFailure);
@@ -103,7 +104,7 @@ function LabelRow({ bar, item }: { bar: string; item: Unchecked }) {
   return (
     <ListRow
       // The host also checks the ABV, which may be the kind's usual one and not the brand's.
-      title={abv ? `${name} ${formatAbv(abv)}` : name}
+      title={abv ? `${name} ${formatAbv(abv, item.abv_is_estimate)}` : name}
       detail={usual !== null && (describeAllergens(usual, ALLERGENS) || t`No allergens`)}
       target={{ onAction: toggle }}
       end={!isOpen && button}
@@ -116,16 +117,17 @@ function LabelRow({ bar, item }: { bar: string; item: Unchecked }) {
 /** Takes a label that differs from the usual one. A corrected ABV alone declares no allergens. */
 function LabelForm({ bar, item, onSaved }: { bar: string; item: Unchecked; onSaved(undo: Undo): void }) {
   const [allergens, setAllergens] = useState<readonly string[] | null>(null);
-  const [typedAbv, setTypedAbv] = useState<string | null>(null);
+  const [abv, setAbv] = useState<string | null>(null);
   const declare = useDeclare(bar);
-  const abv = typedAbv ? permilleOf(typedAbv) : item.abv_permille;
+  const typedAbv = abv ? permilleOf(abv) : null;
+  const isAbvNew = typedAbv !== null && (item.abv_is_estimate || typedAbv !== item.abv_permille);
   return (
     <Form
       submit={t`Save`}
       look="secondary"
-      isDisabled={declare.isPending || (allergens === null && abv === item.abv_permille)}
+      isDisabled={declare.isPending || (allergens === null && !isAbvNew)}
       onClick={(event) => event.stopPropagation()} // A tap beside a field must not close the row.
-      onSubmit={() => void declare.mutateAsync([{ item, abv, allergens }]).then(onSaved, showFailure)}
+      onSubmit={() => void declare.mutateAsync([{ item, typedAbv, allergens }]).then(onSaved, showFailure)}
     >
       <LabelQuestion name={item.name} value={allergens} typical={item.typical_allergens} onChange={setAllergens} />
       {!!item.abv_permille && (
@@ -135,8 +137,9 @@ function LabelForm({ bar, item, onSaved }: { bar: string; item: Unchecked; onSav
           min={0}
           max={100}
           step="any"
-          value={typedAbv ?? String(item.abv_permille / 10)}
-          onChange={(event) => setTypedAbv(event.currentTarget.value)}
+          value={abv ?? (item.abv_is_estimate ? "" : String(item.abv_permille / 10))}
+          {...(item.abv_is_estimate && estimateProps(item.abv_permille))}
+          onChange={(event) => setAbv(event.currentTarget.value)}
         />
       )}
     </Form>

@@ -8,7 +8,7 @@ export interface StrengthQuestion {
   id: string;
   name: string;
   /** The kind that the name may mean, with its usual ABV. Null if the kind is unknown. */
-  usual: { kind: string; abvPermille: number } | null;
+  usual: { kind: string; abvPermille: number; isEstimate: boolean } | null;
 }
 
 /** Everything that an owner has yet to answer about the menu and the stock. */
@@ -83,7 +83,11 @@ function findStrengths({ shelf, levels, ingredients }: Sources): StrengthQuestio
   const uncertain = shelf.questions.map(({ ingredient_id: id, name, kind, typical_abv_permille: abvPermille }) => ({
     id,
     name,
-    usual: { kind: shelf.kinds.find((known) => known.id === kind)?.name ?? kind, abvPermille },
+    usual: {
+      kind: shelf.kinds.find((known) => known.id === kind)?.name ?? kind,
+      abvPermille,
+      isEstimate: shelf.stores_estimates === true,
+    },
   }));
   const skippedIds = new Set([
     ...uncertain.map(({ id }) => id),

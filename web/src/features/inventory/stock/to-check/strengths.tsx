@@ -8,7 +8,7 @@ import { List, ListRow } from "~/components/staff/list";
 import { Section } from "~/components/staff/section";
 import { useUndoToast } from "~/components/staff/undo-toast";
 import { describeAlcohol } from "~/lib/label";
-import { useDeclareStrength } from "../shelf/api";
+import { useDeclareStrength, type StrengthAnswer } from "../shelf/api";
 import { isFood, listChoices, permilleOf } from "../shelf/bottle-fields";
 import type { Kind } from "../shelf/groups";
 import type { StrengthQuestion } from "./questions";
@@ -43,7 +43,7 @@ function StrengthRow({ bar, kinds, question }: Omit<StrengthsProps, "questions">
   const kind = kinds.find((known) => known.id === choice)?.id;
   const asksAbv = !isFood(choice, kinds);
   // The row is gone by the time the shelf has reloaded, so the callbacks of `mutate` would not run.
-  const save = (answer: { permille: number; kind?: string | undefined }) =>
+  const save = (answer: StrengthAnswer) =>
     void declare
       .mutateAsync(answer)
       .then(
@@ -56,14 +56,21 @@ function StrengthRow({ bar, kinds, question }: Omit<StrengthsProps, "questions">
     usual === null ? (
       <Button onClick={toggle}>{t`Choose its kind`}</Button>
     ) : (
-      <Button disabled={declare.isPending} onClick={() => save({ permille: usual.abvPermille })}>
+      <Button
+        disabled={declare.isPending}
+        onClick={() => save({ permille: usual.abvPermille, isEstimate: usual.isEstimate })}
+      >
         {t({ message: "Matches", context: "the label on a bottle" })}
       </Button>
     );
   return (
     <ListRow
       title={name}
-      detail={usual === null ? t`Unknown kind` : `${usual.kind} · ${describeAlcohol(usual.abvPermille)}`}
+      detail={
+        usual === null
+          ? t`Unknown kind`
+          : `${usual.kind} · ${describeAlcohol(usual.abvPermille, false, usual.isEstimate)}`
+      }
       target={{ onAction: toggle }}
       end={!isOpen && button}
     >

@@ -145,3 +145,20 @@ it("asks once about a drink's foods, and keeps the earlier answers", async () =>
   tap("Not in the drink");
   await waitFor(() => expect(written).toEqual({ fizz: { not_in_drink: [earlier, gin] } }));
 });
+
+const estimated = (name: string) => ({ ...label(name, [], 400), abv_is_estimate: true });
+
+it("keeps an estimate when its allergens are confirmed, until the host enters a figure, even the same", async () => {
+  const labels = ["Gin", "Rum"].map(estimated);
+  const written = show(<LabelStep bar="owl" labels={labels} onContinue={() => {}} onClose={() => {}} />);
+  tap(/^Gin about 40%/);
+  fireEvent.change(screen.getByLabelText("ABV (%)"), { target: { value: "40" } });
+  tap("Save");
+  tap("Matches");
+  await waitFor(() =>
+    expect(written).toEqual({
+      Gin: { abv_permille: 400, abv_is_estimate: false, allergens: null },
+      Rum: { abv_permille: 400, abv_is_estimate: true, allergens: [] },
+    }),
+  );
+});
