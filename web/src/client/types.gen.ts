@@ -667,8 +667,13 @@ export type BottleListAnswer = {
  *
  * With `allow_unknown`, only `name` is required. A missing ABV stays undeclared. The bottle counts
  * as no kind if its kind is unknown, or is alcohol-free while its ABV is unknown.
+ * `abv_is_estimate` is as in an addition to the shelf.
  */
 export type BottleRequest = {
+    /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean | null;
     /**
      * Abv Permille
      */
@@ -1253,6 +1258,10 @@ export type Consistency = 'linearizable' | 'session' | 'stale';
  */
 export type ContentsAnswer = {
     /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean;
+    /**
      * Abv Permille
      */
     abv_permille: number | null;
@@ -1272,6 +1281,10 @@ export type ContentsAnswer = {
  * An ingredient's contents, shared by all drinks. Null means unknown.
  */
 export type ContentsRequest = {
+    /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean | null;
     /**
      * Abv Permille
      */
@@ -1696,6 +1709,10 @@ export type DayTotalAnswer = {
  */
 export type DeclarationAnswer = {
     /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean;
+    /**
      * Abv Permille
      */
     abv_permille: number | null;
@@ -1709,9 +1726,15 @@ export type DeclarationAnswer = {
  * DeclarationRequest
  *
  * Null means not declared. An empty `allergens` list declares that there are none.
- * `abv_permille` is alcohol by volume in tenths of a percent.
+ * `abv_permille` is alcohol by volume in tenths of a percent. `abv_is_estimate` says whether it is
+ * only the usual one of the kind. Without it, a changed figure is the bottle's own, and an
+ * unchanged estimate stays one.
  */
 export type DeclarationRequest = {
+    /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean | null;
     /**
      * Abv Permille
      */
@@ -2750,10 +2773,15 @@ export type IncompleteRecipeAnswer = {
  * An ingredient and its stock. `barcodes` have 8, 13 or 14 digits: a UPC-A has a 0 in front.
  * `allergens` and `abv_permille` are null until they are declared. For a house-made ingredient
  * they are derived from `batch_recipe`, and null while a component is undeclared.
+ * `abv_is_estimate` is present if the ABV is only the usual one of its kind.
  * One with `removed_at` was removed, or merged into `merged_into_id`, and is in no list. Each
  * count increments `count_number`.
  */
 export type IngredientAnswer = {
+    /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean;
     /**
      * Abv Permille
      */
@@ -3067,6 +3095,10 @@ export type KeptGroupAnswer = {
  */
 export type KeptOptionAnswer = {
     /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean;
+    /**
      * Abv Permille
      */
     abv_permille: number | null;
@@ -3164,9 +3196,14 @@ export type KindsAnswer = {
  * those that only a substitute would bring. `allergens_incomplete`: some ingredient or substitute
  * has no declaration, so an allergen that is not listed may still be present. `abv_permille` is
  * alcohol by volume in tenths of a percent, or null if unknown. `abv_varies` is present if it is
- * an upper limit, because the possible bottles differ in strength.
+ * an upper limit, because the possible bottles differ in strength. `abv_is_estimate` is present if
+ * it rests on a bottle's strength that is only the usual one of its kind.
  */
 export type LabelAnswer = {
+    /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean;
     /**
      * Abv Permille
      */
@@ -3546,8 +3583,15 @@ export type LinkQuestionList = {
  *
  * `amount` and `unit` are for an addition to the shelf, which would add to the ingredient named
  * in `adds_to`. Neither such a row nor fresh `produce` needs a kind or an ABV.
+ *
+ * `abv_is_estimate`: the ABV is only the usual one of the kind. Send it along. It is absent until
+ * every member is upgraded to store it.
  */
 export type ListedBottleAnswer = {
+    /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean;
     /**
      * Abv Permille
      */
@@ -4256,6 +4300,10 @@ export type MenuOrderRequest = {
  * unavailable.
  */
 export type MenuProductAnswer = {
+    /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean;
     /**
      * Abv Permille
      */
@@ -7437,6 +7485,10 @@ export type QuoteAnswer = {
  */
 export type QuoteLineAnswer = {
     /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean;
+    /**
      * Abv Permille
      */
     abv_permille: number | null;
@@ -8933,6 +8985,7 @@ export type ShelfAdditionRequest = {
  * Adding `find` would add to `found_ingredient`. `found_produce`: it is a food without a label.
  * `hidden_drink_count` is the number of active drinks that allergy filters hide until `unchecked`
  * and `unchecked_garnishes` are declared. `unchecked_mentions` is omitted if it is empty.
+ * `stores_estimates`: every member is upgraded to accept `abv_is_estimate` in a request.
  */
 export type ShelfAnswer = {
     /**
@@ -8977,6 +9030,10 @@ export type ShelfAnswer = {
     questions: Array<ShelfQuestionAnswer>;
     recipe: ClassicRecipeAnswer | null;
     /**
+     * Stores Estimates
+     */
+    stores_estimates?: boolean;
+    /**
      * Unchecked
      */
     unchecked: Array<UncheckedAnswer>;
@@ -9011,12 +9068,19 @@ export type ShelfChangeAnswer = {
  *
  * An `ingredient_id`, or else a `name`, or else a `kind`. If the bar has no such ingredient, it
  * is created from `kind` or `group`, `abv_permille` and `allergens`, which are all optional.
+ * `abv_is_estimate` says whether the ABV is only the usual one of the kind. Without it, the figure
+ * that the name's kind usually has is an estimate, and any other is the bottle's own. The bottle's
+ * own also replaces an estimate that the bar has.
  *
  * Without a `unit`, `amount` counts bottles or fruit, and defaults to what is usually bought at
  * once. `size_ml` is the size of one bottle or can. A `pack` is any package of unknown size: a
  * tracked ingredient gets its usual purchase, and any other stays untracked.
  */
 export type ShelfItemRequest = {
+    /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean | null;
     /**
      * Abv Permille
      */
@@ -11928,9 +11992,14 @@ export type TranslationsRequest = {
  * label of an available drink, whose allergens are not declared. Declare them with
  * `PUT /ingredients/{ingredient_id}/contents`. `typical_allergens` is model-labelled, and null if
  * the library has no suggestion. `has_label` is false for fresh produce. `typical_abv_permille` is
- * the ABV that its name suggests.
+ * the ABV that its name suggests. `abv_is_estimate` is present if `abv_permille`, or else that
+ * suggestion, is only the usual one of its kind.
  */
 export type UncheckedAnswer = {
+    /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean;
     /**
      * Abv Permille
      */
@@ -12216,6 +12285,10 @@ export type UsualPackAnswer = {
  * `allergens_incomplete`: an ingredient has undeclared allergens, so ask the bar.
  */
 export type VariantAnswer = {
+    /**
+     * Abv Is Estimate
+     */
+    abv_is_estimate?: boolean;
     /**
      * Abv Permille
      */
