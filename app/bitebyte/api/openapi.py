@@ -26,6 +26,7 @@ from bitebyte.api.routes.inventory import (
     stock_levels,
     stock_outlook,
     stocktakes,
+    threshold_offers,
 )
 from bitebyte.api.routes.menu import (
     arrangement,
@@ -162,6 +163,7 @@ def build_api(*, is_lazy: bool = False) -> FastAPI:
         stock_outlook,
         stock_levels,
         alerts,
+        threshold_offers,
         products,
         quotes,
         story,

@@ -349,6 +349,7 @@ def _upload(
     more: list[tuple[str, str]],
 ) -> Preview:
     options = {"sizes": sizes, "faulty": "leave_out" if leaves_out_faulty else "refuse"}
+    options["default_thresholds"] = "true"
     query = urlencode([*(options | ({"encoding": encoding} if encoding else {})).items(), *more])
     # Every format is sent as CSV, because the node detects the real one from the content.
     answer = merchant.ask("POST", f"/bars/{{bar}}/menu-imports?{query}", csv=content)

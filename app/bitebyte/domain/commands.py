@@ -78,6 +78,7 @@ from bitebyte.domain.menu import (
     product_commands,
     product_with_ingredients,
     shelf_additions,
+    threshold_commands,
     translations,
 )
 from bitebyte.domain.menu.former_declarations import with_former_declarations
@@ -152,7 +153,7 @@ _MODULES: Final = (
         favourite_commands,
         party_plan,
     ),
-    (choice_commands, allergen_commands, price_commands, renames),
+    (choice_commands, allergen_commands, price_commands, renames, threshold_commands),
     (placement, transitions, recalls, expiry, expired_restore, made_earlier),
     (edits, tab_voids, ticket_moves),
     (

@@ -50,9 +50,10 @@ def state_of(ingredient: Ingredient, use: Use) -> StockState:
 
 
 def drinks_left(ingredient: Ingredient, use: Use) -> int | None:
-    """Estimates from the median pour. Returns None for an untracked or unused ingredient."""
+    """Estimates from the pour that an automatic threshold follows, or else from the median pour.
+    Returns None for an untracked or unused ingredient."""
     if ingredient.tracking != Tracking.EXACT or not use.drinks:
         return None
     if ingredient.available < use.smallest_pour_base:
         return 0
-    return max(ingredient.available // use.usual_pour_base, 1)
+    return max(ingredient.available // (ingredient.threshold_pour_base or use.usual_pour_base), 1)

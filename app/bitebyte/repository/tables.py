@@ -67,6 +67,7 @@ from bitebyte.domain.menu.choices import (
 )
 from bitebyte.domain.menu.favourites import Favourites
 from bitebyte.domain.menu.menu_import import ImportChoices, MenuImport
+from bitebyte.domain.menu.menu_pours import MenuPours
 from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.prices import Club, PriceRules
 from bitebyte.domain.menu.product import Product, RecipeRevision
@@ -449,6 +450,7 @@ TABLES: Final[Mapping[str, Table]] = {
             delete_after_ms=PUSH_SUBSCRIPTION_DELETE_AFTER_MS,
         ),
         Table("bar_kinds", BarKinds, key=("bar_id",), uuids=("bar_id",)),
+        Table("menu_pours", MenuPours, key=("bar_id",), uuids=("bar_id",)),
         Table("movable_orders", MovableOrders, key=("bar_id", "page"), uuids=("bar_id",)),
         Table("party_plans", PartyPlan, key=("bar_id",), uuids=("bar_id",)),
         Table("register_locks", RegisterLock, key=("bar_id",), uuids=("bar_id",)),

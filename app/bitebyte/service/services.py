@@ -34,6 +34,7 @@ from bitebyte.service.inventory.stock_files import StockFiles
 from bitebyte.service.inventory.stock_levels import StockLevels
 from bitebyte.service.inventory.stock_outlook import StockOutlook
 from bitebyte.service.inventory.stocktakes import Stocktakes
+from bitebyte.service.inventory.threshold_offers import ThresholdOffers
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.tokens import TokenSource
 from bitebyte.service.menu.branding import BarLooks
@@ -167,6 +168,10 @@ class Services:
     @property
     def shelf_links(self) -> ShelfLinks:
         return ShelfLinks(self.bars.backend, self.bars, self.merges, self.products)
+
+    @property
+    def threshold_offers(self) -> ThresholdOffers:
+        return ThresholdOffers(self.bars.backend, self.bars)
 
     @cached_property
     def party_plans(self) -> PartyPlans:

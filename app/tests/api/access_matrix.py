@@ -284,6 +284,12 @@ MATRIX: Final[dict[str, Access]] = {
     "get_shopping_list": Access(STAFF),
     "list_alerts": Access(STAFF),
     "acknowledge_alert": Access(STAFF),
+    "list_threshold_offers": Access(STAFF),
+    "answer_threshold_offers": Access(
+        OWNER,
+        {"items": [{"ingredient_id": "{ingredient_id}", "is_automatic": True}]},
+        refusals=BARTENDER_REFUSED,
+    ),
     # Notifications
     "list_notifications": Access(SIGNED_IN),
     "read_all_notifications": Access(SIGNED_IN),

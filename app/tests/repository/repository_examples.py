@@ -70,6 +70,7 @@ from bitebyte.domain.menu.menu_import import (
     MenuImport,
     NamedChoices,
 )
+from bitebyte.domain.menu.menu_pours import DrinkPours, MenuPours
 from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.prices import Club, PriceRule, PriceRules
 from bitebyte.domain.menu.product import Product, RecipeLine, RecipeRevision
@@ -388,6 +389,7 @@ _EXAMPLES: tuple[Entity, ...] = (
     LedgerTie(ORDER_ID, BAR_ID, 2),
     Count(ALERT_ID, BAR_ID, BAR_ID, 2, ORDER_ID, 1_764_000_000_000, 500, -200, 70, OWNER_ID),
     AliasCount(BAR_ID, 1),
+    MenuPours(BAR_ID, (DrinkPours(ORDER_ID, (RecipeLine(GIN_ID, "5", "cl", 50_000),)),), True),
     MovableOrders(BAR_ID, "7", (ListedOrder(ORDER_ID, 1_764_000_000_000, 3),), 14_400_000),
     BarKinds(
         BAR_ID, (KindBottles("Gin", "ul", (GIN_ID, ORDER_ID), (ORDER_ID,), (GIN_ID,), "Genever"),)

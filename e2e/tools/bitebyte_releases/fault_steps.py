@@ -8,6 +8,7 @@ from unittest import mock
 import httpx
 
 from bitebyte.domain.admin.staff_revocation import RevokeLapsedAccess
+from bitebyte.domain.menu.threshold_commands import ListMenuPours
 from bitebyte.main import OpenMember
 from bitebyte.node.apply import applier
 from bitebyte.service.admin.housekeeping import ACCOUNT_SESSION_KEPT_MS
@@ -53,6 +54,9 @@ async def _reset_a_wrong_clock(
     # The leader proposes this command only to clean up after a member of release 2.
     command = RevokeLapsedAccess(id=bar["id"], actor_id="", at_ms=clock.at_ms, bar_id=bar["id"])
     await member.node.propose(command, timeout_s=DEADLINE_S)
+    # It proposes this one only for a bar from before release 9.
+    listing = ListMenuPours(id=bar["id"], at_ms=clock.at_ms, bar_id=bar["id"], product_ids=())
+    await member.node.propose(listing, timeout_s=DEADLINE_S)
     async with asyncio.timeout(DEADLINE_S):
         while await member.database.queries.access.expired_sessions(
             of_guests_before_ms=clock.at_ms, of_accounts_before_ms=clock.at_ms, limit=1

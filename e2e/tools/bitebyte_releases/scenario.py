@@ -29,6 +29,7 @@ from bitebyte_releases.owners_settings import (
 )
 from bitebyte_releases.parties import change_tables
 from bitebyte_releases.register_steps import work_the_register
+from bitebyte_releases.threshold_steps import follow_the_pours
 
 BAR: Final = "/api/v1/bars/night-owl"
 BUSY_BAR: Final = "/api/v1/bars/corner"
@@ -82,6 +83,7 @@ class Scenario:
         martinis = await self.order("Martini", 2)
         await serve_around_a_delivery(self.ask, BAR, martinis, self.ingredients["Vermouth"])
         await pour_a_kind(self.ask, BAR)
+        await follow_the_pours(self.ask, BAR)
         await change_tables(self.ask, BAR, self.regular, self.products["Gin & Tonic"])
         await self._account_security()
         await restrict_ordering(self.ask, BAR, self.guest)

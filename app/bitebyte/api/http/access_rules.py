@@ -41,7 +41,7 @@ _PIN_WORKS_WITH: Final = frozenset(
     ingredients menu menu-export menu-imports menu-order my-tabs ordering-rules orders payment-links
     pickup pictures price-rules products queue quotes receipts recipe-readings register reports
     restorable-orders sales shelf shopping-list stock stock-files stock-forecast stock-movements
-    stocktakes tab-terms tables tabs till translations variants
+    stocktakes tab-terms tables tabs threshold-offers till translations variants
     """.split()  # noqa: SIM905  One to a line would fill a page.
 )
 _PIN_READS: Final = frozenset({"invitations", "staff", "tab-settings"})

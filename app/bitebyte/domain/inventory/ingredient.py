@@ -2,7 +2,7 @@
 
 import enum
 from collections.abc import Collection
-from typing import Annotated, ClassVar, Final
+from typing import Annotated, ClassVar, Final, Literal
 
 from msgspec.structs import replace
 
@@ -24,6 +24,11 @@ SETTLING_LEVEL: Final = 17
 
 ASSUMED_LEVEL: Final = 18
 """The command level from which an ingredient can be assumed, and kinds serve each other."""
+
+AUTOMATIC_THRESHOLDS_LEVEL: Final = 19
+"""The command level from which a low-stock threshold can follow the menu's pours."""
+
+ThresholdSource = Literal["", "none", "automatic", "owner"]
 
 
 class Tracking(enum.StrEnum):
@@ -94,6 +99,13 @@ class Ingredient(Entity, frozen=True, array_like=True, gc=False):
     is_assumed: Annotated[bool | None, Since(ASSUMED_LEVEL)] = None
     """A recipe has named it, and nobody has bought, counted or confirmed it. None if it is older
     than this field and has not been marked yet."""
+    threshold_source: Annotated[ThresholdSource, Since(AUTOMATIC_THRESHOLDS_LEVEL)] = ""
+    """`owner` if staff have entered or removed the threshold, and `none` if it was created without
+    one. Empty if it is older than this field, so that nobody knows who chose it."""
+    unused_threshold_base: Annotated[int | None, Since(AUTOMATIC_THRESHOLDS_LEVEL)] = None
+    """The automatic threshold while no drink on the menu uses the ingredient."""
+    threshold_pour_base: Annotated[int, Since(AUTOMATIC_THRESHOLDS_LEVEL)] = 0
+    """The pour of which the automatic threshold is a multiple, or 0."""
 
     @property
     def key(self) -> Key:

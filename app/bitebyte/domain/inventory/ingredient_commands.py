@@ -7,6 +7,7 @@ import msgspec
 from bitebyte.domain.bars.membership import BarMember, bar_not_found, is_member
 from bitebyte.domain.inventory.ingredient import (
     ASSUMED_LEVEL,
+    AUTOMATIC_THRESHOLDS_LEVEL,
     SHORTFALL_LEVEL,
     Ingredient,
     Tracking,
@@ -19,6 +20,15 @@ from bitebyte.domain.inventory.ingredient_details import (
 )
 from bitebyte.domain.inventory.kind_commands import RecognisedField, put_recognised, recognised_keys
 from bitebyte.domain.inventory.stock import EXACT, emit_stock_changed, open_alert_keys, settle_alert
+from bitebyte.domain.inventory.thresholds import (
+    ChosenSource,
+    Threshold,
+    as_automatic,
+    as_owner_set,
+    threshold_of,
+    with_default,
+    with_entered,
+)
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
@@ -50,6 +60,8 @@ class CreateIngredient(
     pack_unit: str | None = None
     pack_price_minor: int | None = None
     recognised: RecognisedField = ()
+    is_automatic_threshold: Annotated[bool, Since(AUTOMATIC_THRESHOLDS_LEVEL)] = False
+    """The threshold follows the pours. The given one applies while there are none."""
 
 
 class UpdateIngredient(
@@ -78,8 +90,10 @@ class UpdateIngredient(
     pack_price_minor: int | None = None
     clears_pack: bool = False
     is_default_threshold: Annotated[bool, Since(SHORTFALL_LEVEL)] = False
-    """The threshold applies only if the ingredient has none."""
+    """The threshold applies only if the ingredient has none, and is then automatic."""
     recognised: RecognisedField = ()
+    threshold_source: Annotated[ChosenSource | None, Since(AUTOMATIC_THRESHOLDS_LEVEL)] = None
+    """With `automatic`, the given threshold applies while no drink uses the ingredient."""
 
 
 TRACKINGS: Final = frozenset(tracking.value for tracking in Tracking)
@@ -102,6 +116,7 @@ def new_ingredient(
     threshold: tuple[int | None, str | None, str | None],
     at_ms: int,
     is_assumed: bool = False,
+    is_automatic_threshold: bool = False,
 ) -> Ingredient:
     """Stores a new, empty ingredient and claims its name. It opens no low-stock alert."""
     threshold_base, threshold_amount, threshold_unit = threshold
@@ -123,6 +138,13 @@ def new_ingredient(
     )
     if has_level(changes, ASSUMED_LEVEL):
         ingredient = msgspec.structs.replace(ingredient, was_stocked=False, is_assumed=is_assumed)
+    if has_level(changes, AUTOMATIC_THRESHOLDS_LEVEL):
+        if is_automatic_threshold:
+            ingredient = as_automatic(ingredient, threshold_base)
+        elif threshold_base is None:
+            ingredient = msgspec.structs.replace(ingredient, threshold_source="none")
+        else:
+            ingredient = as_owner_set(ingredient)
     changes.put(ingredient)
     changes.put(NameClaim(ingredient_scope(bar_id), fold(name), ingredient.id))
     return ingredient
@@ -152,6 +174,7 @@ def create_ingredient(view: View, command: CreateIngredient) -> Applied[Ingredie
         tracking=command.tracking,
         threshold=(command.threshold_base, command.threshold_amount, command.threshold_unit),
         at_ms=command.at_ms,
+        is_automatic_threshold=command.is_automatic_threshold,
     )
     nothing = IngredientDetails(ingredient.id)
     refusal = _redescribe_details(changes, ingredient, nothing, command, clears_pack=False)
@@ -230,13 +253,18 @@ def update_ingredient(view: View, command: UpdateIngredient) -> Applied[Ingredie
         changes, ingredient_scope(before.bar_id), before.name, command.name, before.id
     ):
         return _name_taken(command.name)
+    if has_level(view, AUTOMATIC_THRESHOLDS_LEVEL):
+        after = _with_threshold_edit(command, before)
+        threshold = threshold_of(after)
+    else:
+        after, threshold = before, _updated_threshold(command, before)
     after = redescribe(
-        before,
+        after,
         name=command.name,
         unit=None if command.unit is None else find_unit(command.unit).code,
         tracking=command.tracking,
         is_out=command.is_out,
-        threshold=_updated_threshold(command, before),
+        threshold=threshold,
     )
     says_in_stock = command.is_out is False or (before.tracking == EXACT and not after.is_out)
     if says_in_stock and after.tracking != EXACT:
@@ -277,7 +305,14 @@ def _refuse_update(command: UpdateIngredient, before: Ingredient) -> Applied[Any
     return None
 
 
-Threshold = tuple[int | None, str | None, str | None]
+def _with_threshold_edit(command: UpdateIngredient, before: Ingredient) -> Ingredient:
+    if command.threshold_source == "automatic":
+        return as_automatic(before, command.threshold_base)
+    if command.is_default_threshold and not command.clears_threshold:
+        after = with_default(before, command.threshold_base)
+    else:
+        after = with_entered(before, _updated_threshold(command, before))
+    return as_owner_set(after) if command.threshold_source == "owner" else after
 
 
 def _updated_threshold(command: UpdateIngredient, before: Ingredient) -> Threshold:

@@ -175,10 +175,12 @@ def defaults_edit(
         conversions=tuple(conversions.values()),
         pack_unit=defaults.pack_unit if details.pack_unit is None else None,
     )
-    if ingredient.threshold_base is not None:
+    source = ingredient.threshold_source
+    if source == "owner" or (ingredient.threshold_base is not None and source != "automatic"):
         return edit
     return msgspec.structs.replace(
         edit,
+        is_default_threshold=True,
         threshold_base=defaults.threshold_base,
         threshold_amount=defaults.threshold_amount,
         threshold_unit=defaults.threshold_unit,

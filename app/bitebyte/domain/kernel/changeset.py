@@ -42,6 +42,10 @@ class Changeset:
         """Inserts or replaces a row. A row that is put twice keeps its first position."""
         self._rows[row.key] = row
 
+    def discard(self, key: Key) -> None:
+        """Takes back a pending row."""
+        del self._rows[key]
+
     def next_id(self) -> str:
         """Returns the id for the next new row, derived from the command's id."""
         new_id = derive_id(self._command_id, self._id_count)

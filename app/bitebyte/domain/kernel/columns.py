@@ -43,6 +43,7 @@ ID_FIELDS: Final[Mapping[str, tuple[str, ...]]] = {
     "ledger_tie": ("entry_id", "ingredient_id"),
     "ledger_version": ("ingredient_id",),
     "menu_import": ("id", "bar_id", "created_by"),
+    "menu_pours": ("bar_id",),
     "menu_translations": ("bar_id",),
     "movable_orders": ("bar_id",),
     "open_orders": ("bar_id", "customer_id"),

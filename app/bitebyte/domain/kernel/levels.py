@@ -130,6 +130,7 @@ COMMAND_LEVELS: Final = (
         "A drink records its former methods, and the foods that it only mentions."
         " A drink gets another bottle although it lacks something else too. A shelf addition can"
         " require that its ingredients are still assumed."
-        " An ingredient records that its ABV is only an estimate.",
+        " An ingredient records that its ABV is only an estimate."
+        " Low-stock thresholds follow the menu's pours, unless the owner has set them.",
     ),
 )

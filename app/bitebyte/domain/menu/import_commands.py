@@ -13,7 +13,7 @@ from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.membership import BarMember, refuse_unless_owner
 from bitebyte.domain.bars.menu_version import publish_menu
 from bitebyte.domain.inventory.contents import IngredientContents
-from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
+from bitebyte.domain.inventory.ingredient import AUTOMATIC_THRESHOLDS_LEVEL, Ingredient, Tracking
 from bitebyte.domain.inventory.ingredient_commands import (
     TRACKINGS,
     ingredient_scope,
@@ -31,6 +31,7 @@ from bitebyte.domain.inventory.kind_commands import (
 )
 from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.inventory.stock import open_alert_keys
+from bitebyte.domain.inventory.thresholds import threshold_of, with_imported
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
@@ -39,6 +40,7 @@ from bitebyte.domain.kernel.names import NameClaim, fold, holder_ids, name_holde
 from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.units import KNOWN_UNITS, UNITS, QuantityError
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.menu.choices import (
@@ -328,12 +330,17 @@ def _take_over_ingredient(
             threshold=threshold,
             at_ms=at_ms,
             is_assumed=wanted.is_assumed or wanted.tracking == Tracking.EXACT,
+            is_automatic_threshold=wanted.is_automatic_threshold,
         )
         _put_details(changes, IngredientDetails(created.id), wanted)
         return created.id
     if is_described:
+        after = before
+        if has_level(changes, AUTOMATIC_THRESHOLDS_LEVEL):
+            after = with_imported(before, threshold, is_automatic=wanted.is_automatic_threshold)
+            threshold = threshold_of(after)
         after = redescribe(
-            before,
+            after,
             name=wanted.name,
             unit=wanted.unit,
             tracking=wanted.tracking,

@@ -4,7 +4,7 @@ from typing import Annotated, ClassVar, Final, Literal
 
 import msgspec
 
-from bitebyte.domain.inventory.ingredient import ASSUMED_LEVEL
+from bitebyte.domain.inventory.ingredient import ASSUMED_LEVEL, AUTOMATIC_THRESHOLDS_LEVEL
 from bitebyte.domain.inventory.ingredient_details import UnitConversion
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.optional_fields import Since
@@ -80,6 +80,8 @@ class ImportIngredient(msgspec.Struct, frozen=True, array_like=True, gc=False):
     kind: Annotated[ImportKind | None, Since(16)] = None
     is_assumed: Annotated[bool, Since(ASSUMED_LEVEL)] = False
     """Applies if it is new. A tracked one always starts as assumed, because it has no stock."""
+    is_automatic_threshold: Annotated[bool, Since(AUTOMATIC_THRESHOLDS_LEVEL)] = False
+    """The threshold follows the pours. The given one applies while there are none."""
 
 
 class ImportRowError(msgspec.Struct, frozen=True, array_like=True, gc=False):

@@ -145,6 +145,7 @@ def _keep(changes: Changeset, command: SaveProduct, wanted: RecipeIngredient) ->
         threshold=(None, None, None),
         at_ms=command.at_ms,
         is_assumed=wanted.is_assumed,
+        is_automatic_threshold=True,
     ).id
 
 

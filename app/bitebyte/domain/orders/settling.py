@@ -17,7 +17,11 @@ from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.batch_recipe import BatchRecipes
 from bitebyte.domain.inventory.bottle_replacement import relink_bottles, replace_empty_bottles
 from bitebyte.domain.inventory.contents import IngredientContents
-from bitebyte.domain.inventory.ingredient import Ingredient, load_ingredients
+from bitebyte.domain.inventory.ingredient import (
+    AUTOMATIC_THRESHOLDS_LEVEL,
+    Ingredient,
+    load_ingredients,
+)
 from bitebyte.domain.inventory.kind_links import needs_linking
 from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.inventory.stock import emit_stock_changed
@@ -27,8 +31,11 @@ from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.kernel.handlers import merge_reads
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord
 from bitebyte.domain.kernel.results import Accepted, Applied
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find_or, load_all, require
+from bitebyte.domain.menu.automatic_thresholds import follow_pours
 from bitebyte.domain.menu.choices import ProductChoices
+from bitebyte.domain.menu.menu_pours import MenuPours
 from bitebyte.domain.menu.named_bottles import note_named_bottles, note_new_bottles
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.substitutes import draw_from
@@ -56,6 +63,7 @@ _WATCHED: Final = (
     BatchRecipes,
     Product,
     ProductChoices,
+    MenuPours,
 )
 
 
@@ -66,8 +74,8 @@ class LongSettling(Exception):
 def settle(
     view: View, command: Command[Any], applied: Applied[Any], *, is_on_loop: bool = False
 ) -> Applied[Any]:
-    """Returns a handler's result with the moves and replacements that follow from it. `view` is the
-    state before the command. Raises NotLoaded, and LongSettling only if `is_on_loop`."""
+    """Returns a handler's result with the moves, replacements and thresholds that follow from it.
+    `view` is the state before the command. Raises NotLoaded, and LongSettling if `is_on_loop`."""
     result = applied.result
     if not isinstance(result, Accepted) or result.is_replay:
         return applied
@@ -107,6 +115,12 @@ class _Settling:
 
     def run(self, rows: Sequence[Entity]) -> None:
         """`rows` are those that the handler has changed."""
+        self._settle_stock(rows)
+        if has_level(self._before, AUTOMATIC_THRESHOLDS_LEVEL):
+            at_ms = self._command.at_ms
+            follow_pours(self._before, self._changes, self._bar_id, rows, at_ms, self._check_size)
+
+    def _settle_stock(self, rows: Sequence[Entity]) -> None:
         changes, bar_id, at_ms = self._changes, self._bar_id, self._command.at_ms
         orders = [row for row in rows if isinstance(row, Order)]
         keys = [Bar.at(bar_id), BarKinds.at(bar_id), *(empty_page_of(x).key for x in orders)]

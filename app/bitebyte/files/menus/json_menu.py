@@ -2,7 +2,7 @@
 
     {"format": "bitebyte-menu", "version": 1, "currency": "EUR",
      "ingredients": [{"name", "unit", "tracking", "kind", "is_kept", "preference", "assumed",
-                      "low_stock_threshold": {"amount", "unit"} | null,
+                      "low_stock_threshold": {"amount", "unit"} | null, "automatic_threshold",
                       "conversions": [{"amount", "unit", "equals": {"amount", "unit"}}],
                       "pack": {"unit", "price_minor"} | null}],
      "sections": [{"name", "products": [{"name", "description", "price_minor",
@@ -15,6 +15,7 @@ also accept anything that `measures` parses.
 
 These fields are optional: `ingredients`, `tracking` (default exact), `low_stock_threshold` (default
 none), `conversions` and `pack` (the bar's values are kept), `description`, `recipe` and `optional`.
+`automatic_threshold` repeats an automatic threshold as text, so that an edit to it can be told.
 Duplicate fields, NaN, Infinity, and unknown fields that hold a list or object are errors.
 """
 
@@ -193,6 +194,7 @@ def _read_ingredient(reader: MenuBuilder, item: Any) -> None:
         allowed=(
             "tracking",
             "low_stock_threshold",
+            "automatic_threshold",
             "conversions",
             "pack",
             "contents",
@@ -221,6 +223,9 @@ def _read_ingredient(reader: MenuBuilder, item: Any) -> None:
     pack = _read_pack(reader, fields.get("pack"), unit.base_unit, conversions or ())
     if not isinstance(fields.get("assumed", False), bool):
         reader.fault("assumed", "must be true or false")
+    automatic = fields.get("automatic_threshold")
+    if not isinstance(automatic, str | None):
+        reader.fault("automatic_threshold", "must be text, as in an export")
     kind = None
     with reader.reporting():
         kind = read_kind(fields, lambda text: reader.kind("kind", text))
@@ -238,6 +243,7 @@ def _read_ingredient(reader: MenuBuilder, item: Any) -> None:
                 *pack,
                 kind,
                 fields.get("assumed") is True,
+                automatic == _threshold_text(*threshold[1:]),
             )
         )
 
@@ -304,6 +310,10 @@ def _read_threshold(
             found = in_fixed_unit(found, unit.code)
             return found.base, found.amount, found.unit
     return None, None, None
+
+
+def _threshold_text(amount: str | None, unit: str | None) -> str:
+    return "none" if amount is None else f"{amount} {unit}"
 
 
 @contextmanager
@@ -557,6 +567,9 @@ def _ingredient_document(ingredient: Ingredient, details: IngredientDetails | No
         "tracking": ingredient.tracking,
         "low_stock_threshold": threshold,
     }
+    if ingredient.threshold_source == "automatic":
+        shown = ingredient.threshold_amount, ingredient.threshold_unit
+        document["automatic_threshold"] = _threshold_text(*shown)
     if details is not None and details.conversions:
         document["conversions"] = [
             {

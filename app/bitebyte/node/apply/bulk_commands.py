@@ -32,6 +32,7 @@ from bitebyte.domain.legacy.commands import PlaceChosenOrder
 from bitebyte.domain.menu.import_commands import CommitMenuImport, CommitRecipes
 from bitebyte.domain.menu.product_with_ingredients import SaveProduct
 from bitebyte.domain.menu.shelf_additions import AddToShelf
+from bitebyte.domain.menu.threshold_commands import ChooseThresholds, ListMenuPours
 from bitebyte.domain.orders.edits import EditOrder
 from bitebyte.domain.orders.merging.commands import MergeIngredient, RemoveIngredient
 from bitebyte.domain.orders.order import Order
@@ -95,6 +96,8 @@ _IS_BULK: Final[Mapping[type, Callable[[Any], bool]]] = {
     CommitMenuImport: lambda _: True,
     EditWithRenames: lambda _: True,
     CommitRecipes: lambda _: True,
+    ListMenuPours: lambda _: True,
+    ChooseThresholds: lambda _: True,
 }
 
 _thread: Final = ThreadPoolExecutor(1, thread_name_prefix="apply")

@@ -7,6 +7,7 @@ stable under inserts, and follows the log. A malformed id matches nothing.
 
 from collections.abc import Callable, Collection, Sequence
 from typing import Any, Final
+from uuid import UUID
 
 import asyncpg
 
@@ -181,6 +182,10 @@ _CONTENTS: Final = (
     f"SELECT {INGREDIENT_CONTENTS.select_list} FROM ingredient_contents WHERE bar_id = $1"
 )
 _BAR_KINDS: Final = f"SELECT {TABLES[BarKinds.KIND].select_list} FROM bar_kinds WHERE bar_id = $1"
+_BARS_WITHOUT_POURS: Final = """
+SELECT id::text FROM bars
+WHERE id > $1 AND NOT EXISTS (SELECT FROM menu_pours WHERE bar_id = bars.id AND is_complete)
+ORDER BY id LIMIT $2"""
 _BATCH_RECIPES: Final = f"SELECT {BATCH_RECIPES.select_list} FROM batch_recipes WHERE bar_id = $1"
 _ALIASES: Final = """
 SELECT scope, name, holder_id FROM name_claims WHERE scope = $2
@@ -410,6 +415,12 @@ class Queries:
         rows = await self._all(TABLES[BarKinds.KIND], _BAR_KINDS, (bar_id,))
         kinds = rows[0] if rows else BarKinds(bar_id)
         return tuple(with_bottles(product, kinds) for product in products)
+
+    async def bars_without_pours(self, after_id: str | None, limit: int) -> list[str]:
+        """Returns the next ids of the bars whose `MenuPours` are incomplete."""
+        with reaching_the_database():
+            rows = await self._pool.fetch(_BARS_WITHOUT_POURS, after_id or UUID(int=0), limit)
+        return [row[0] for row in rows]
 
     async def recipe_revisions(self, product_id: str) -> tuple[RecipeRevision, ...]:
         """Returns the product's last 200 recipes, newest first."""

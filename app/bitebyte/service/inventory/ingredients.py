@@ -13,7 +13,12 @@ from bitebyte.domain.inventory.barcode_commands import SaveIngredient
 from bitebyte.domain.inventory.barcodes import barcode_scope, stored_forms
 from bitebyte.domain.inventory.contents import ESTIMATES_LEVEL, IngredientContents
 from bitebyte.domain.inventory.count_preconditions import AllowsShortfall, ShownField
-from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL, Ingredient, Tracking
+from bitebyte.domain.inventory.ingredient import (
+    AUTOMATIC_THRESHOLDS_LEVEL,
+    SHORTFALL_LEVEL,
+    Ingredient,
+    Tracking,
+)
 from bitebyte.domain.inventory.ingredient_commands import (
     CreateIngredient,
     UpdateIngredient,
@@ -29,6 +34,7 @@ from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.inventory.ledger import MovementKind, StockMovement
 from bitebyte.domain.inventory.movement_commands import RecordStockMovement
 from bitebyte.domain.inventory.pack_counts import PACK_COUNTS_LEVEL, typed_precision
+from bitebyte.domain.inventory.thresholds import ChosenSource
 from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.domain.kernel.units import QuantityError
 from bitebyte.domain.menu.allergen_commands import DeclareContents
@@ -103,6 +109,8 @@ class IngredientUpdate(msgspec.Struct, frozen=True, kw_only=True):
     """Sets the default threshold if the ingredient is tracked and would have none."""
     stores_kind: bool = False
     """Also stores the kind that its name gives it, if it has none."""
+    threshold_source: ChosenSource | None = None
+    """Lets the threshold follow the pours, or fixes it."""
 
 
 class NewMovement(msgspec.Struct, frozen=True, kw_only=True):
@@ -160,7 +168,8 @@ class Inventory:
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
         sizes = with_usual_bottle(name, kept_in.base_unit, own or (), bar.value.timezone)
         limit = threshold and convert_threshold(threshold, kept_in.unit, sizes)
-        if wants_threshold and limit is None and tracking == Tracking.EXACT:
+        is_default = wants_threshold and limit is None and tracking == Tracking.EXACT
+        if is_default:
             details = IngredientDetails("", own or ())
             limit = default_threshold(name, kept_in.unit, details, bar.value.timezone)
         command = CreateIngredient(
@@ -175,6 +184,8 @@ class Inventory:
             conversions=own,
             pack_unit=None if pack is None else pack.unit,
             pack_price_minor=_pack_price(pack, bar.value.currency),
+            is_automatic_threshold=is_default
+            and self._backend.node.cluster.cluster_version >= AUTOMATIC_THRESHOLDS_LEVEL,
         )
         if stores_kind:
             row = replace(
@@ -202,6 +213,7 @@ class Inventory:
             or update.conversions is not None
             or update.pack is not None
             or update.wants_threshold
+            or update.threshold_source == "automatic"
         ):
             before = await self._own(caller, ingredient_id, intent)
             bar = await self._backend.row(Bar, (before.bar_id,), intent)
@@ -214,7 +226,8 @@ class Inventory:
             limit = update.threshold and convert_threshold(update.threshold, before.unit, sizes)
             has_none = limit is None and (is_upgraded or before.threshold_base is None)
             is_tracked = (update.tracking or before.tracking) == Tracking.EXACT
-            if update.wants_threshold and has_none and is_tracked:
+            wants_default = update.wants_threshold and has_none and is_tracked
+            if wants_default or update.threshold_source == "automatic":
                 limit = default_threshold(before.name, before.unit, details, bar.timezone)
         pack_unit = None if update.pack is None else update.pack.unit
         if update.pack is None and not update.clears_pack and not is_upgraded:
@@ -236,6 +249,7 @@ class Inventory:
             pack_price_minor=pack_price,
             clears_pack=update.clears_pack,
             is_default_threshold=is_upgraded and limit is not None and not update.threshold,
+            threshold_source=update.threshold_source,
         )
         if update.stores_kind:
             view = (await self.ingredient(caller, ingredient_id, intent)).value

@@ -39,6 +39,7 @@ async def correct_with_older_commands(
         recorded = await backend.propose(caller, _correction(command, ingredient))
     elif command.sets_packs:
         edit = defaults_edit(command, ingredient, details)
+        edit = replace(edit, is_default_threshold=False)  # Too new for this level.
         await backend.propose(caller, _keeping_pack(edit, details))
         try:
             recorded = await backend.propose(caller, _opening_stock(command, ingredient))

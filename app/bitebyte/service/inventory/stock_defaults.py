@@ -75,9 +75,9 @@ def default_threshold(
     timezone: str,
     kind: Kind | None = None,
 ) -> Quantity:
-    """Returns an alert level that leaves about three drinks: a quarter of what is bought at once,
-    or half for a mixer. It is rounded up to a whole `unit`, the ingredient's stock unit. `kind`
-    overrules the one that the name gives."""
+    """Returns the alert level of an ingredient that no drink uses: a quarter of what is bought at
+    once, or half for a mixer. It is rounded up to a whole `unit`, the ingredient's stock unit.
+    `kind` overrules the one that the name gives."""
     base_unit = UNITS[unit].base_unit
     pack, kind = pack_of(name, base_unit, details, timezone), kind or _kind_of(name, base_unit)
     if pack is None:

@@ -137,6 +137,9 @@ class StockLevels:
         count_id = id_of_count(after.id, after.count_number)  # Undo must not get a later count.
         if kept.kind and (after.missing or not after.stocked):  # Another may have taken over.
             after = await self._backend.row_or(after)
+        elif after.threshold_source == "automatic":  # The stored result predates its threshold.
+            settled = await self._backend.row_or(after)
+            after = settled if settled.available == after.available else after
         (level,) = await self._levels(bar, [after])
         orders = await orders_holding(self._backend, bar.id, {after.id}) if after.missing else ()
         last = await self._backend.row(Count, (count_id,), ReadIntent())

@@ -10,7 +10,7 @@ import msgspec
 from bitebyte.classics.brands import is_example_of
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.codec import encode_command
-from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
+from bitebyte.domain.inventory.ingredient import AUTOMATIC_THRESHOLDS_LEVEL, Ingredient, Tracking
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails, pack_to_repeat
 from bitebyte.domain.inventory.kind_commands import SetKinds
 from bitebyte.domain.inventory.kinds import BarKinds
@@ -29,6 +29,7 @@ from bitebyte.domain.menu.import_commands import (
 from bitebyte.domain.menu.menu_import import (
     UNPRICED,
     ImportChoices,
+    ImportIngredient,
     ImportProduct,
     ImportRecipeLine,
     ImportRowError,
@@ -193,7 +194,8 @@ class MenuImports:
             )
             parsed = names.with_those_at_hand(_read(content, bar, options))
             if wants_thresholds:
-                parsed = _with_thresholds(parsed, set(options.kept_units), bar.timezone)
+                parsed = _with_new_as_automatic(parsed, set(options.kept_units))
+            parsed = _with_default_thresholds(parsed, bar.timezone, level)
             soft = maybe_alcohol_free(parsed, products)
             if confirms_alcohol_free:
                 parsed = as_alcohol_free(parsed, frozenset(soft))
@@ -339,21 +341,39 @@ def _read(content: bytes, bar: Bar, options: ReadOptions) -> ParsedMenu:
     return parsed
 
 
-def _with_thresholds(parsed: ParsedMenu, known: set[str], timezone: str) -> ParsedMenu:
+def _with_new_as_automatic(parsed: ParsedMenu, known: set[str]) -> ParsedMenu:
+    """Marks the new tracked ingredients for which the file has no threshold."""
     described = {fold(one.name): one for one in parsed.ingredients}
     draft = MenuImport("", "", "", 0, parsed.products, parsed.ingredients, ())
     for folded, one in wanted_ingredients(draft).items():
         lacks_threshold = one.tracking == Tracking.EXACT and one.threshold_base is None
         if lacks_threshold and folded not in known and one.unit in UNITS:
-            details = IngredientDetails("", one.conversions or ())
-            threshold = default_threshold(one.name, one.unit, details, timezone)
-            described[folded] = msgspec.structs.replace(
-                one,
-                threshold_base=threshold.base,
-                threshold_amount=threshold.amount,
-                threshold_unit=threshold.unit,
-            )
+            described[folded] = msgspec.structs.replace(one, is_automatic_threshold=True)
     return msgspec.structs.replace(parsed, ingredients=tuple(described.values()))
+
+
+def _with_default_thresholds(parsed: ParsedMenu, timezone: str, level: int) -> ParsedMenu:
+    """Gives the automatic ingredients the threshold that applies while no drink uses them. During
+    an upgrade, that is a fixed threshold, unless the file has one."""
+    is_supported = level >= AUTOMATIC_THRESHOLDS_LEVEL
+
+    def with_default(wanted: ImportIngredient) -> ImportIngredient:
+        if not wanted.is_automatic_threshold:
+            return wanted
+        wanted = msgspec.structs.replace(wanted, is_automatic_threshold=is_supported)
+        if wanted.tracking != Tracking.EXACT or (wanted.threshold_amount and not is_supported):
+            return wanted
+        details = IngredientDetails("", wanted.conversions or ())
+        threshold = default_threshold(wanted.name, wanted.unit, details, timezone)
+        return msgspec.structs.replace(
+            wanted,
+            threshold_base=threshold.base,
+            threshold_amount=threshold.amount,
+            threshold_unit=threshold.unit,
+        )
+
+    ingredients = tuple(map(with_default, parsed.ingredients))
+    return msgspec.structs.replace(parsed, ingredients=ingredients)
 
 
 def lines_of(menu_import: MenuImport) -> tuple[LineReading, ...]:

@@ -85,8 +85,8 @@ async def test_shelf_stays_untracked_until_tracking_is_requested(http: Http) -> 
         *filter(None, (one["shelf_kind"] for one in (await shelf.levels()).values()))
     )
     assert await shelf.stock() == {
-        "Gin": ("700", "175"),
-        "Tonic water": ("1000", "500"),
+        "Gin": ("700", "300"),
+        "Tonic water": ("1000", "900"),
         "Mint": None,
     }
 
@@ -96,6 +96,7 @@ async def test_every_classic_can_be_made_from_a_tracked_shelf(http: Http) -> Non
     await shelf.select(*library().kinds, volume_unit="oz")
     drinks = await shelf.offer(*library().classics, volume_unit="oz")
     assert [name for name, one in drinks.items() if not one["available"]] == []
+    await shelf.owner.send("PATCH", shelf.path, {"kind": "home"})  # A venue needs more of some.
     assert await shelf.levels(alerted="true") == {}
 
 
@@ -159,7 +160,7 @@ async def test_new_bottle_covers_the_shortfall_of_open_orders(http: Http) -> Non
         assert level["shortfall"]["amount"] == ("300" if waiting else "0")
         shortfalls = (await shelf.owner.get(f"{shelf.path}/queue")).get("shortfalls", {})
         assert [one["name"] for (one,) in shortfalls.values()] == ["Gin"] * len(waiting)
-    assert (await shelf.stock())["Gin"] == ("700", "175")
+    assert (await shelf.stock())["Gin"] == ("700", "360")
 
 
 async def test_tracked_shelf_change_is_refused_entirely_during_an_upgrade(
@@ -236,7 +237,7 @@ async def test_new_ingredients_get_an_alert_level_on_request(http: Http) -> None
         "Tanqueray": ("0", "175"),
         "Cola": ("0", None),
         "Rum": ("0", "18"),
-        "Shrub": ("0", "175"),
+        "Shrub": ("0", "120"),
     }
 
 

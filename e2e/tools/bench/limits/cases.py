@@ -103,6 +103,7 @@ from bitebyte.domain.menu import (
     product_commands,
     product_image,
     product_with_ingredients,
+    threshold_commands,
     translations,
 )
 from bitebyte.domain.menu.choices import NamedContents
@@ -466,6 +467,13 @@ def _import(bar: FullBar, drinks: int, *, is_new: bool = False) -> Steps:
         sections=tuple(Rename(text("", 80), plan.name) for plan in plans),
     )
     bar.do(membership.SetClusterVersion, level=LEVEL_NEWEST)
+    yield bar.say(threshold_commands.ListMenuPours, product_ids=ids)
+    poured_ids = [key.parts[0] for key in bar.state.rows if key.kind == "ingredient"]
+    answers = tuple(
+        threshold_commands.ThresholdChoice(key, is_automatic=True)
+        for key in poured_ids[: threshold_commands.THRESHOLD_CHOICES_MAX]
+    )
+    yield bar.say(threshold_commands.ChooseThresholds, choices=answers)
     many = ids[: bulk_commands.BULK_PRODUCTS_MAX]
     yield bar.say(bulk_commands.UpdateProducts, product_ids=many, section=text("Moved", 80))
     suggested = tuple(

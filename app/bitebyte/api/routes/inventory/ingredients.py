@@ -3,7 +3,7 @@
 from typing import Annotated, Final, Literal, NotRequired
 
 from fastapi import Path, Query
-from pydantic import AfterValidator, Field
+from pydantic import AfterValidator, Field, ValidationInfo, field_validator
 from typing_extensions import TypedDict
 
 from bitebyte.api.http.deps import OwnRead, Paging, SignedIn, WithServices
@@ -26,6 +26,7 @@ from bitebyte.domain.inventory.ingredient_details import (
 )
 from bitebyte.domain.inventory.kind_commands import BottleChange
 from bitebyte.domain.inventory.kinds import BAR_BOTTLES_MAX, KindBottles
+from bitebyte.domain.inventory.thresholds import ChosenSource
 from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.domain.menu.product_details import ABV_PERMILLE_MAX
 from bitebyte.service.inventory.ingredient_views import IngredientView
@@ -113,7 +114,7 @@ Barcodes = Annotated[
 
 DefaultThreshold = Annotated[
     bool,
-    Field(description="Give a tracked ingredient that has no threshold one of about three drinks."),
+    Field(description="Give a tracked ingredient that has no threshold an automatic one."),
 ]
 
 
@@ -143,6 +144,22 @@ class IngredientPatch(RequestModel):
     pack: PackRequest | None = None
     barcodes: Barcodes | None = None
     default_threshold: DefaultThreshold = False
+    threshold_source: Annotated[
+        ChosenSource | None,
+        Field(
+            description="`automatic` lets the threshold follow the menu's pours, and `owner` fixes"
+            " it. Changing `low_stock_threshold` fixes it too."
+        ),
+    ] = None
+
+    @field_validator("threshold_source")
+    @classmethod
+    def _has_no_own_threshold(
+        cls, source: ChosenSource | None, info: ValidationInfo
+    ) -> ChosenSource | None:
+        if source == "automatic" and info.data.get("low_stock_threshold") is not None:
+            raise ValueError("cannot be `automatic` together with a `low_stock_threshold`")
+        return source
 
 
 class DeclarationRequest(RequestModel):
@@ -211,7 +228,7 @@ class IngredientAnswer(BottleKindAnswer):
     they are derived from `batch_recipe`, and null while a component is undeclared.
     `abv_is_estimate` is present if the ABV is only the usual one of its kind.
     One with `removed_at` was removed, or merged into `merged_into_id`, and is in no list. Each
-    count increments `count_number`."""
+    count increments `count_number`. `threshold_source` is null if nobody has chosen one."""
 
     id: str
     bar_id: str
@@ -222,6 +239,7 @@ class IngredientAnswer(BottleKindAnswer):
     is_out: bool
     is_low: bool
     low_stock_threshold: QuantityAnswer | None
+    threshold_source: ChosenSource | None
     stock: StockAnswer
     conversions: list[ConversionAnswer]
     pack: PackAnswer | None
@@ -348,6 +366,7 @@ async def update_ingredient(
             barcodes=None if body.barcodes is None else tuple(body.barcodes),
             wants_threshold=body.default_threshold,
             stores_kind=True,
+            threshold_source=body.threshold_source,
         ),
     )
     return (await services.inventory.with_kind(caller, updated)).to(ingredient_answer)
@@ -414,7 +433,7 @@ def ingredient_answer(kept: IngredientView) -> IngredientAnswer:
     """Returns the ingredient with quantities in its display unit."""
     ingredient = kept.ingredient
     base_unit, unit = ingredient.base_unit, ingredient.unit
-    threshold = ingredient.threshold_base
+    threshold, source = ingredient.threshold_base, ingredient.threshold_source
     allergens = None if kept.contents is None else kept.contents.allergens
     return {
         **copy_fields(IngredientAnswer, ingredient, kept),
@@ -425,6 +444,7 @@ def ingredient_answer(kept: IngredientView) -> IngredientAnswer:
         "low_stock_threshold": None
         if threshold is None
         else quantity_answer(threshold, base_unit, ingredient.threshold_unit or unit),
+        "threshold_source": source if source in ("automatic", "owner") else None,
         "stock": {
             "on_hand": quantity_answer(ingredient.on_hand, base_unit, unit),
             "reserved": quantity_answer(ingredient.reserved, base_unit, unit),

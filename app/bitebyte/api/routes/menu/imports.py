@@ -144,7 +144,7 @@ async def upload_menu(
         Query(description="IANA name of a CSV file's encoding, if it cannot be detected."),
     ] = None,
     default_thresholds: Annotated[
-        bool, Query(description="Give new tracked ingredients a threshold of about three drinks.")
+        bool, Query(description="Give new tracked ingredients an automatic threshold.")
     ] = False,
     alcohol_free: Annotated[
         bool,

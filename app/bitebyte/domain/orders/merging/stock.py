@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from bitebyte.domain.inventory.costs import cost_as_bought
 from bitebyte.domain.inventory.delivery import PurchasePrice
-from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.ingredient import AUTOMATIC_THRESHOLDS_LEVEL, Ingredient
 from bitebyte.domain.inventory.ingredient_details import (
     CONVERSIONS_MAX,
     IngredientDetails,
@@ -15,8 +15,10 @@ from bitebyte.domain.inventory.ingredient_details import (
     convert_typed,
 )
 from bitebyte.domain.inventory.stock import EXACT, settle_alert
+from bitebyte.domain.inventory.thresholds import with_merged
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.units import QuantityError, format_amount
 from bitebyte.domain.kernel.view import View, find_or
 from bitebyte.domain.orders.merging.pair import Pair
@@ -48,7 +50,9 @@ def merge_stock(changes: Changeset, command: Command[Any], pair: Pair) -> Ingred
         is_out=target.is_out and not has_some,
         version=target.version + 1,
     )
-    if target.threshold_base is None and source.threshold_base is not None:
+    if has_level(changes, AUTOMATIC_THRESHOLDS_LEVEL):
+        merged = with_merged(merged, source)
+    elif target.threshold_base is None and source.threshold_base is not None:
         merged = replace(
             merged,
             threshold_base=source.threshold_base,

@@ -1,0 +1,128 @@
+"""The recipes on a bar's menu, in one row, because a handler cannot list drinks."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from typing import ClassVar
+
+import msgspec
+from msgspec.structs import replace
+
+from bitebyte.domain.inventory.kinds import BarKinds, without
+from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.view import View, find, find_or, load_all
+from bitebyte.domain.menu.choices import Groups, ProductChoices
+from bitebyte.domain.menu.line_sources import with_sources
+from bitebyte.domain.menu.product import Product, ProductStatus, RecipeLine
+from bitebyte.domain.menu.variants import (
+    Recipe,
+    chosen_in,
+    defaults_of,
+    options_of,
+    places_of,
+    recipe_with,
+)
+
+
+class DrinkPours(msgspec.Struct, frozen=True, array_like=True, gc=False):
+    """What one serving of a drink takes."""
+
+    product_id: str
+    recipe: tuple[RecipeLine, ...]
+    """With the default options applied."""
+    alternatives: tuple[RecipeLine, ...] = ()
+    """The further ingredients that other options bring in, such as a choice of mixers."""
+
+
+class MenuPours(Entity, frozen=True, array_like=True, gc=False):
+    """Has an entry for each drink that is on the menu and takes any stock."""
+
+    KIND: ClassVar[str] = "menu_pours"
+    bar_id: str
+    drinks: tuple[DrinkPours, ...] = ()
+    is_complete: bool = False
+    """False until `ListMenuPours` has added the drinks from before this row's command level."""
+
+    @property
+    def key(self) -> Key:
+        return Key(self.KIND, (self.bar_id,))
+
+    @property
+    def line_count(self) -> int:
+        return sum(len(drink.recipe) + len(drink.alternatives) for drink in self.drinks)
+
+
+def with_drinks(view: View, pours: MenuPours, product_ids: Iterable[str]) -> MenuPours:
+    """Returns the row with the current entries of these drinks. Raises NotLoaded."""
+    product_ids = list(dict.fromkeys(product_ids))
+    load_all(view, [row.at(key) for key in product_ids for row in (Product, ProductChoices)])
+    drinks = {drink.product_id: drink for drink in pours.drinks}
+    for product_id in product_ids:
+        product = find(view, Product, product_id)
+        groups = find_or(view, ProductChoices(product_id, pours.bar_id)).groups
+        is_listed = product is not None and product.bar_id == pours.bar_id
+        if product and is_listed and (drink := _pours_of(product, groups)):
+            drinks[product_id] = drink
+        else:
+            drinks.pop(product_id, None)
+    return replace(pours, drinks=tuple(drinks.values()))
+
+
+def _pours_of(product: Product, groups: Groups) -> DrinkPours | None:
+    if product.status != ProductStatus.ACTIVE:
+        return None
+    usual = recipe_with(product.recipe, options_of(groups, defaults_of(groups)))
+    recipe = product.recipe if usual is None else usual
+    usual_ids = {line.ingredient_id for line in recipe}
+    others = (x for x in _lines_of_options(product, groups) if x.ingredient_id not in usual_ids)
+    alternatives = tuple(dict.fromkeys(others))
+    return DrinkPours(product.id, recipe, alternatives) if recipe or alternatives else None
+
+
+def _lines_of_options(product: Product, groups: Groups) -> Iterator[RecipeLine]:
+    """Yields the lines of each recipe that differs from the default by one choice of ingredient."""
+    defaults = defaults_of(groups)
+    for at, number in places_of(groups):
+        kinds = {change.kind for change in groups[at].options[number].changes}
+        has_default_to_undo = bool(chosen_in(defaults, at))
+        if (at, number) not in defaults and (kinds & {"add", "replace"} or has_default_to_undo):
+            selection = (defaults - chosen_in(defaults, at)) | {(at, number)}
+            yield from recipe_with(product.recipe, options_of(groups, selection)) or ()
+
+
+def largest_pours(pours: MenuPours, kinds: BarKinds) -> dict[str, int]:
+    """Returns the most that one drink takes of each ingredient, in base units, by ingredient id.
+
+    A line counts for every ingredient that can meet it: each bottle of its kind, whole fruit that
+    is squeezed for it, and its substitutes. The components of a batch are not poured.
+    """
+    kinds, doses = _restocked(kinds), dict[RecipeLine, dict[str, int]]()
+    servings = set[Recipe]()
+    for drink in pours.drinks:
+        servings.update((drink.recipe, *((line,) for line in drink.alternatives)))
+    largest = dict[str, int]()
+    for serving in servings:
+        taken = Counter[str]()
+        for line in serving:
+            if line not in doses:
+                doses[line] = _doses_of(with_sources(line, kinds) if line.kind else line)
+            taken.update(doses[line])
+        for ingredient_id, quantity in taken.items():
+            largest[ingredient_id] = max(largest.get(ingredient_id, 0), quantity)
+    return largest
+
+
+def _doses_of(line: RecipeLine) -> dict[str, int]:
+    return {key: line.dose_of(key)[0] for key in (*line.poured_ids, *line.substitute_ids)}
+
+
+def _restocked(kinds: BarKinds) -> BarKinds:
+    """An empty bottle is poured again once it is restocked, so it keeps its threshold."""
+    restocked = (
+        replace(
+            kind,
+            bottle_ids=(*without(kind.bottle_ids, kind.replaced_ids), *kind.replaced_ids),
+            replaced_ids=(),
+        )
+        for kind in kinds.kinds
+    )
+    return replace(kinds, kinds=tuple(restocked))

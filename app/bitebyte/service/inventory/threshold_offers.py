@@ -1,0 +1,100 @@
+"""Offers automatic low-stock thresholds for the ingredients from before an upgrade."""
+
+import asyncio
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+import msgspec
+
+from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
+from bitebyte.domain.inventory.kinds import BarKinds
+from bitebyte.domain.menu.automatic_thresholds import automatic_threshold
+from bitebyte.domain.menu.menu_pours import MenuPours, largest_pours
+from bitebyte.domain.menu.threshold_commands import (
+    THRESHOLD_CHOICES_MAX,
+    ChooseThresholds,
+    ThresholdChoice,
+)
+from bitebyte.service.bars.bars import Bars
+from bitebyte.service.inventory.bottle_kinds import library_kind
+from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
+from bitebyte.service.inventory.stock_defaults import default_threshold
+from bitebyte.service.kernel.backend import Backend
+from bitebyte.service.kernel.caller import Caller
+from bitebyte.service.kernel.reads import At, ReadIntent
+
+
+class ThresholdOffer(msgspec.Struct, frozen=True):
+    ingredient: Ingredient
+    automatic_base: int
+    is_default: bool
+    """It has no threshold, or one that an earlier release would have given it."""
+
+
+@dataclass(frozen=True)
+class ThresholdOffers:
+    _backend: Backend
+    _bars: Bars
+
+    async def of_bar(
+        self, caller: Caller, bar_ref: str, intent: ReadIntent
+    ) -> At[list[ThresholdOffer]]:
+        """Lists the undecided ingredients that drinks use, by name. Raises Denied
+        `bar_not_found`."""
+        bar = (await self._bars.find_as_staff(caller, bar_ref, intent)).value
+        index = await self._backend.settle_flushed(intent)
+        pours = await self._backend.row_or(MenuPours(bar.id))
+        views = await self._undecided(bar) if pours.is_complete else ()
+        if not views:
+            return At([], index)
+        kinds = await self._backend.row_or(BarKinds(bar.id))
+        return At(await asyncio.to_thread(_offers, bar, views, pours, kinds), index)
+
+    async def choose(
+        self, caller: Caller, bar_ref: str, intent: ReadIntent, is_automatic: Mapping[str, bool]
+    ) -> At[list[ThresholdOffer]]:
+        """Stores the answers, by ingredient id, and returns the remaining offers. Raises Denied
+        `bar_not_found`, `owner_required` or `ingredient_not_found`."""
+        bar = (await self._bars.find_as_staff(caller, bar_ref, intent)).value
+        await self._backend.settle_flushed(intent)
+        views = await self._undecided(bar)
+        unused = await asyncio.to_thread(
+            lambda: {view.ingredient.id: _defaults(view, bar)[0] for view in views}
+        )
+        choices = tuple(
+            ThresholdChoice(*pair, unused.get(pair[0])) for pair in is_automatic.items()
+        )
+        done = await self._backend.propose(caller, ChooseThresholds(bar_id=bar.id, choices=choices))
+        return await self.of_bar(caller, bar.id, ReadIntent(min_index=done.index))
+
+    async def _undecided(self, bar: Bar) -> tuple[IngredientView, ...]:
+        rows = await self._backend.queries.ingredients_all(bar.id)
+        older = [row for row in rows if row.tracking == Tracking.EXACT and not row.threshold_source]
+        return await with_details(self._backend, older)
+
+
+def _offers(
+    bar: Bar, views: Sequence[IngredientView], pours: MenuPours, kinds: BarKinds
+) -> list[ThresholdOffer]:
+    largest = largest_pours(pours, kinds)
+    used = [view for view in views if view.ingredient.id in largest]
+    return [
+        ThresholdOffer(
+            view.ingredient,
+            automatic_threshold(bar, largest[view.ingredient.id]),
+            view.ingredient.threshold_base in {None, *_defaults(view, bar)},
+        )
+        for view in used[:THRESHOLD_CHOICES_MAX]
+    ]
+
+
+def _defaults(view: IngredientView, bar: Bar) -> list[int]:
+    """Returns the default for its pack and kind, then those from before either was known."""
+    name, unit = view.ingredient.name, view.ingredient.unit
+    kind = found.kind if (found := library_kind(view)) else None
+    known = ((name, view.details, kind), (name, view.details, None), (name, None, None))
+    return [
+        default_threshold(called, unit, details, bar.timezone, of_kind).base
+        for called, details, of_kind in known
+    ]
