@@ -28,7 +28,7 @@ _MENU_COLUMNS = (
 class StockItem:
     """An ingredient's opening stock and sample cost. Amounts are decimal strings in `unit`.
 
-    `threshold` and `stock` are empty unless the ingredient is tracked exactly.
+    `stock` is empty unless the ingredient is tracked exactly. An empty `threshold` is automatic.
     """
 
     row: int

@@ -18,6 +18,7 @@ from bitebyte.files.menus.json_menu import parse_json
 from bitebyte.files.menus.table_menu import parse_csv
 
 SERVINGS_MIN = 20
+PEACH = "White peach purée"
 
 
 def menu_rows() -> list[dict[str, str]]:
@@ -134,11 +135,11 @@ def test_recipes_and_stock_measure_an_ingredient_in_the_same_dimension() -> None
         assert needed.base_unit == kept.base_unit, f"{row['product']}: {row['ingredient']}"
 
 
-def test_the_stock_serves_every_drink_twenty_times() -> None:
+def test_the_stock_serves_every_drink_but_the_bellini_twenty_times() -> None:
     stock = stock_by_name()
     for row in menu_rows():
         item = stock[row["ingredient"]]
-        if item.tracking != "exact":
+        if item.tracking != "exact" or item.ingredient == PEACH:
             continue
         needed = parse_quantity(row["amount"], row["unit"]).base * SERVINGS_MIN
         assert parse_quantity(item.stock, item.unit).base >= needed, (
@@ -146,20 +147,10 @@ def test_the_stock_serves_every_drink_twenty_times() -> None:
         )
 
 
-def test_only_exact_ingredients_have_a_stock_and_they_open_above_their_threshold() -> None:
+def test_only_exact_ingredients_have_a_stock() -> None:
     for item in parse_stock(stock_csv()):
         if item.tracking == "exact":
-            stock, threshold = (
-                parse_quantity(item.stock, item.unit),
-                parse_quantity(item.threshold, item.unit),
-            )
-            assert 0 < threshold.base < stock.base, item.ingredient
+            assert parse_quantity(item.stock, item.unit).base > 0, item.ingredient
         else:
             assert item.tracking in ("ample", "binary"), item.ingredient
             assert (item.stock, item.threshold) == ("", ""), item.ingredient
-
-
-def test_a_few_bellinis_are_enough_to_see_a_low_stock_alert() -> None:
-    peach = stock_by_name()["White peach purée"]
-    above = parse_quantity(peach.stock, "ml").base - parse_quantity(peach.threshold, "ml").base
-    assert above <= 2 * parse_quantity("50", "ml").base

@@ -130,6 +130,8 @@ def assert_bar_matches_demo_files(api: PublicApi) -> None:
         if item.threshold:
             assert isinstance(threshold, dict)
             assert threshold["base"] == parse_quantity(item.threshold, item.unit).base
+        elif item.tracking == "exact":
+            assert shown["threshold_source"] == "automatic", item.ingredient
         else:
             assert threshold is None
     movements = items(api, f"/bars/{BAR_SLUG}/stock-movements")
@@ -141,7 +143,9 @@ def assert_bar_matches_demo_files(api: PublicApi) -> None:
     drinks = [drink for section in sections for drink in section["products"]]
     assert len(drinks) == menu_csv().count(b".00,") + menu_csv().count(b".50,")
     assert all(drink["available"] for drink in drinks)
-    assert all(drink["servings_left"] is None or drink["servings_left"] >= 20 for drink in drinks)
+    left = {drink["name"]: drink["servings_left"] for drink in drinks}
+    assert left.pop("Bellini") == 5
+    assert all(servings is None or servings >= 20 for servings in left.values())
     for drink in drinks:
         assert {one["locale"] for one in drink["translations"]} == {*LANGUAGES}, drink["name"]
     assert all(section["translations"] for section in sections)
@@ -163,6 +167,20 @@ def assert_search_handles_allergens_and_negation(api: PublicApi) -> None:
     dry = found("", "&section=Without%20Alcohol")
     assert len(dry) == 6
     assert found("No alcohol") == found("mocktails") == found("", "&alcohol_free=true") == dry
+
+
+def assert_low_bottles_alert_three_drinks_ahead(api: PublicApi) -> None:
+    """The history leaves one bottle low, and the manual's two Bellinis add another."""
+    bar = f"/bars/{BAR_SLUG}"
+    sections: Any = api.request("GET", f"{bar}/menu").field("sections")
+    [bellini] = (x for section in sections for x in section["products"] if x["name"] == "Bellini")
+    order = {"lines": [{"product_id": bellini["id"], "quantity": 2}]}
+    placed = api.request("POST", f"{bar}/orders", json=order, idempotency_key="two-bellinis")
+    assert placed.status == 201, placed.text
+    path = f"{bar}/stock-levels?alerted=true&consistency=linearizable"
+    levels: Any = api.request("GET", path).field("items")
+    left = {level["name"]: level["drinks_left"] for level in levels}
+    assert left == {LOW_INGREDIENT: 3, "White peach purée": 3}
 
 
 def report(api: PublicApi, name: str) -> Any:
@@ -203,6 +221,7 @@ def assert_every_report_has_data(api: PublicApi) -> None:
     assert len(items(api, f"/bars/{BAR_SLUG}/deliveries")) == len(DELIVERY_DAYS_AGO)
     ingredients = items(api, f"/bars/{BAR_SLUG}/ingredients")
     assert [one["name"] for one in ingredients if one["is_low"]] == [LOW_INGREDIENT]
+    assert_low_bottles_alert_three_drinks_ahead(api)
 
 
 def assert_sample_orders_are_loaded(api: PublicApi, *, since_ms: int) -> None:
