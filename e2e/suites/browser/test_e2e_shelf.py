@@ -215,16 +215,25 @@ def test_host_gets_low_stock_warnings_and_corrects_levels_with_single_taps(
         order(client, "Gin and Tonic", 4)
         expect(strip).to_contain_text("Gin is low: about 2 more drinks. Affects Negroni, ")
         expect(strip).to_contain_text("Also: Tonic water")
-        assert ticket.evaluate(TOP) == top
         check_layout(host, "3-board")
+        assert ticket.evaluate(TOP) == top
+        assert strip.evaluate("element => element.getBoundingClientRect().bottom") <= top
+        stock = client.expect(200, "GET", f"{BAR}/stock-movements?consistency=linearizable")
+        strip.get_by_role("button", name="Got it").tap()
+        expect(strip).to_contain_text("Tonic water is low")
+        assert client.expect(200, "GET", f"{BAR}/stock-movements?consistency=linearizable") == stock
         order(client, "Negroni", 4)
         expect(strip).to_contain_text("Gin has run out.")
+        check_layout(host, "3-board-out")
 
         page.goto("/notifications")
         expect(page.get_by_text("Gin has run out. Affects Negroni")).to_be_visible()
         page.get_by_role("link", name="View alerts").first.tap()
+        expect(correction(page, "Tonic water", "It’s empty")).to_be_visible()
+        expect(correction(page, "Tonic water", "There is still some")).to_be_hidden()
         correction(page, "Tonic water", "It’s empty").tap()
         expect(page.get_by_text("for these open orders: #2.")).to_be_visible()
+        expect(correction(page, "Tonic water", "There is still some")).to_be_visible()
         check_layout(host, "4-alerts")
         page.get_by_role("button", name="Undo").tap()
         correction(page, "Tonic water", "It’s empty").tap()

@@ -11,7 +11,7 @@ type Correction = NonNullable<LevelChange["correction"]>;
 
 /** Returns the corrections that apply to this stock level, with their labels. */
 function listCorrections(level: Level, emptiesSpares: boolean): [Correction, string][] {
-  const { tracked, state, pack, available, marked_empty: isMarkedEmpty } = level;
+  const { tracked, pack, available, marked_empty: isMarkedEmpty } = level;
   if (!tracked) return [isMarkedEmpty ? ["new_bottle", t`Back in stock`] : ["empty", t`It’s empty`]];
   const offered: [Correction, string][] = [];
   const count = pack?.count ?? 1;
@@ -19,7 +19,8 @@ function listCorrections(level: Level, emptiesSpares: boolean): [Correction, str
   if (count > 1) offered.push(["new_bottle", t`Bought ${count} more`]);
   else if (pack !== null && available.base < purchaseBase)
     offered.push(["new_bottle", pack.unit === "bottle" ? t`Opened a new bottle` : t`Opened a new pack`]);
-  if (state !== "ok") offered.push(["some_left", t`There is still some`]);
+  // It raises the level, so beside a remainder it would invent stock that the books do not dispute.
+  if (available.base === 0 || isMarkedEmpty) offered.push(["some_left", t`There is still some`]);
   if (isMarkedEmpty) return offered;
   // "It's empty" sounds like one bottle, so it must not write off the spare ones.
   if (available.base <= purchaseBase) offered.push(["empty", t`It’s empty`]);

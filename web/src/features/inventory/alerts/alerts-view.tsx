@@ -1,14 +1,12 @@
 import { t } from "@lingui/core/macro";
-import { Button } from "~/components/button";
 import { Corrections } from "~/components/staff/corrections";
 import { List, ListRow } from "~/components/staff/list";
 import { Disclosure, Loaded } from "~/components/staff/section";
 import { EmptyState, Pill } from "~/components/states";
-import { showToast } from "~/components/toasts";
-import { describeError } from "~/lib/problem";
 import { byUrgency, describeAffected, describeState, useAlertedLevels, type Level } from "~/lib/stock-levels";
 import { formatRelative, useNow } from "~/lib/time";
-import { useAcknowledge, usePastAlerts } from "./api";
+import { usePastAlerts } from "./api";
+import { GotIt } from "./got-it";
 
 /** The current shortages, most urgent first, and past alerts. */
 export function AlertsView({ bar }: { bar: string }) {
@@ -51,25 +49,14 @@ export function AlertsView({ bar }: { bar: string }) {
 }
 
 function AlertRow({ bar, level }: { bar: string; level: Level }) {
-  const acknowledge = useAcknowledge(bar);
-  const { alert, name } = level;
   return (
     <ListRow
       data-testid="alert"
       title={describeState(level)}
       detail={describeAffected(level)}
       end={
-        alert?.state === "open" ? (
-          <Button
-            look="quiet"
-            aria-description={name}
-            disabled={acknowledge.isPending}
-            onClick={() =>
-              acknowledge.mutate(alert, { onError: (error) => showToast(describeError(error), { isBad: true }) })
-            }
-          >
-            {t`Got it`}
-          </Button>
+        level.alert?.state === "open" ? (
+          <GotIt bar={bar} alert={level.alert} look="quiet" />
         ) : (
           <Pill tone="plain">{t`Seen`}</Pill>
         )

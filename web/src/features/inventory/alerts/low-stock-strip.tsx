@@ -4,6 +4,7 @@ import { Corrections } from "~/components/staff/corrections";
 import { joinNames } from "~/lib/lists";
 import { byUrgency, describeAffected, describeState, useAlertedLevels, type Level } from "~/lib/stock-levels";
 import { guardTaps } from "~/lib/tap-guard";
+import { GotIt } from "./got-it";
 import styles from "./low-stock.module.css";
 
 const OTHERS_NAMED_MAX = 2;
@@ -13,7 +14,7 @@ function needsAttention({ alert, state, marked_empty: isMarkedEmpty, drink_count
   return alert?.state === "open" || (state === "out" && !isMarkedEmpty && drinkCount > 0);
 }
 
-/** The board's most urgent shortage with its corrections, and the names of the others. */
+/** The board's most urgent shortage with its answers, and the names of the others. */
 export function LowStockStrip({ bar }: { bar: string }) {
   const [first, ...others] = (useAlertedLevels(bar).data ?? []).filter(needsAttention).toSorted(byUrgency);
   if (first === undefined) return null;
@@ -37,6 +38,7 @@ export function LowStockStrip({ bar }: { bar: string }) {
         <span className={styles.all}>{others.length > 0 ? t`All ${{ count: others.length + 1 }}` : t`Details`}</span>
       </ButtonLink>
       <Corrections key={first.ingredient_id} bar={bar} level={first} />
+      {first.state === "low" && first.alert && <GotIt key={first.alert.id} bar={bar} alert={first.alert} />}
     </section>
   );
 }

@@ -117,6 +117,7 @@ export interface IngredientChange {
   unit?: string;
   tracking?: Ingredient["tracking"];
   low_stock_threshold?: { amount: string; unit: string } | null;
+  threshold_source?: "automatic" | "owner";
   is_out?: boolean;
   conversions?: { amount: string; unit: string; equals: { amount: string; unit: string } }[];
   pack?: { unit: string; price?: string } | null;
@@ -137,7 +138,7 @@ export function useChangeIngredient(bar: string) {
   });
 }
 
-/** Gives a tracked ingredient the usual alert level, unless it has one. */
+/** Gives a tracked ingredient an automatic alert level, unless it has one. */
 export function useDefaultThreshold(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({

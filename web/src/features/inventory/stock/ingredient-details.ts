@@ -14,6 +14,7 @@ export interface Details extends About {
   is_out: boolean;
   alertAmount: string;
   alertUnit: string;
+  isAlertAutomatic: boolean;
   packUnit: string;
   packSize: string;
   packSizeUnit: string;
@@ -29,6 +30,7 @@ export function detailsOf(ingredient: Ingredient, currency: string): Details {
     is_out,
     alertAmount: alert?.amount ?? "",
     alertUnit: alert?.unit ?? unit,
+    isAlertAutomatic: ingredient.threshold_source === "automatic",
     packUnit: pack?.unit ?? "",
     packSize: pack?.holds.amount ?? "",
     packSizeUnit: unit,
@@ -46,12 +48,21 @@ export function inStockUnit(amount: string, unit: string, stockUnit: string) {
   return { amount: amount && String(Number(value.toFixed(value < 10 ? 4 : 2))), unit: stockUnit };
 }
 
+/** An alert level that was not touched is not sent, so an automatic one stays automatic. */
+function changedAlert(before: Details, typed: Details): Omit<IngredientChange, "ingredient"> {
+  if (typed.isAlertAutomatic) return before.isAlertAutomatic ? {} : { threshold_source: "automatic" };
+  const [amount, unit] = [readAmount(typed.alertAmount), typed.alertUnit];
+  const hasNewAlert = amount !== before.alertAmount || (amount !== "" && unit !== before.alertUnit);
+  return {
+    ...(hasNewAlert && { low_stock_threshold: amount ? { amount, unit } : null }),
+    ...(before.isAlertAutomatic && { threshold_source: "owner" }),
+  };
+}
+
 /** The patch for the settings that were edited since the form showed `opened`. `seen` is the latest known state. */
 export function changedDetails(opened: Ingredient, seen: Ingredient, typed: Details, currency: string) {
   const before = detailsOf(opened, currency);
-  const { unit, tracking, is_out, alertUnit } = typed;
-  const amount = readAmount(typed.alertAmount);
-  const hasNewAlert = amount !== before.alertAmount || (amount !== "" && alertUnit !== before.alertUnit);
+  const { unit, tracking, is_out } = typed;
   const pack = {
     unit: typed.packUnit.trim(),
     holds: readAmount(typed.packSize),
@@ -60,7 +71,7 @@ export function changedDetails(opened: Ingredient, seen: Ingredient, typed: Deta
   };
   return {
     ...changesOf(opened, { name: typed.name.trim(), unit, tracking, ...(tracking !== "exact" && { is_out }) }),
-    ...(tracking === "exact" && hasNewAlert && { low_stock_threshold: amount ? { amount, unit: alertUnit } : null }),
+    ...(tracking === "exact" && changedAlert(before, typed)),
     ...changedPack(opened, seen, pack, before.packPrice),
   } satisfies Omit<IngredientChange, "ingredient">;
 }

@@ -1,7 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { ManyOf } from "~/components/chips";
 import { Choice, Field, Select } from "~/components/field";
-import { FieldRow } from "~/components/staff/form";
+import { Check, FieldRow } from "~/components/staff/form";
 import { Hint } from "~/components/staff/section";
 import { ALLERGENS, nameAllergen } from "~/lib/allergens";
 import { fieldError } from "~/lib/field-error";
@@ -73,25 +73,36 @@ export function AlertFields({ opened, typed, error, onChange }: FieldsProps<Deta
   const newPack = typed.packSize.trim() && typed.packUnit.trim(); // It is saved together with the alert.
   const own = opened.conversions.map((conversion) => conversion.unit);
   const units = new Set([opened.unit, unit, ...own, ...(newPack ? [newPack] : [])]);
+  // The level that the owner returns to is known only once it is saved.
+  const isPending = typed.isAlertAutomatic && (opened.threshold_source !== "automatic" || opened.tracking !== "exact");
+  const setAutomatic = (isAlertAutomatic: boolean) => {
+    const saved = opened.low_stock_threshold;
+    onChange({ isAlertAutomatic, alertAmount: saved?.amount ?? "", alertUnit: saved?.unit ?? opened.unit });
+  };
   return (
-    <FieldRow>
-      <Field
-        label={t`Low-stock alert at (${unit})`}
-        {...amountInput(unit)}
-        placeholder={t`No alert`}
-        value={typed.alertAmount}
-        error={fieldError(error, "/low_stock_threshold/amount")}
-        onChange={(event) => onChange({ alertAmount: event.currentTarget.value })}
-      />
-      {units.size > 1 && (
-        <Select
-          label={t`Alert unit`}
-          value={unit}
-          options={asOptions(units)}
-          onChange={(alertUnit) => onChange({ alertUnit })}
+    <>
+      <FieldRow>
+        <Field
+          label={t`Low-stock alert at (${unit})`}
+          {...amountInput(unit)}
+          placeholder={isPending ? t`Automatic` : t`No alert`}
+          value={isPending ? "" : typed.alertAmount}
+          error={fieldError(error, "/low_stock_threshold/amount")}
+          onChange={(event) => onChange({ alertAmount: event.currentTarget.value, isAlertAutomatic: false })}
         />
-      )}
-    </FieldRow>
+        {units.size > 1 && (
+          <Select
+            label={t`Alert unit`}
+            value={unit}
+            options={asOptions(units)}
+            onChange={(alertUnit) => onChange({ alertUnit, isAlertAutomatic: false })}
+          />
+        )}
+      </FieldRow>
+      <Check checked={typed.isAlertAutomatic} onChange={(event) => setAutomatic(event.currentTarget.checked)}>
+        {t`Set it automatically, from the largest pour on the menu`}
+      </Check>
+    </>
   );
 }
 

@@ -89,7 +89,8 @@ export function IngredientForm({ bar, ingredient, currency, isOwner, onDone }: I
       }
       if (isMoving) await record.mutateAsync({ ingredient, kind, ...quantity, reason: movement.reason.trim() });
       // Set the alert level after the movement, or the empty stock would raise an alert.
-      if (isTracked && !wasTracked && details.typed.alertAmount === "") await defaultThreshold.mutateAsync(ingredient);
+      const hasNoLevel = details.typed.alertAmount === "" && details.opened.threshold_source !== "owner";
+      if (isTracked && !wasTracked && hasNoLevel) await defaultThreshold.mutateAsync(ingredient);
     },
     onSuccess: () => {
       showToast(t`${details.typed.name}: saved.`);

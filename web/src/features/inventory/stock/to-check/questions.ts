@@ -1,4 +1,4 @@
-import type { IngredientAnswer, ShelfAnswer, UncheckedMentionsAnswer } from "~/client/types.gen";
+import type { IngredientAnswer, ShelfAnswer, ThresholdOfferAnswer, UncheckedMentionsAnswer } from "~/client/types.gen";
 import { isOnShelf, type Level } from "~/lib/stock-levels";
 import { keyOfLink, type LinkQuestion } from "../links/api";
 import { labelsOf, type Unchecked } from "./labels-api";
@@ -24,6 +24,8 @@ export interface Questions {
   /** Ingredients that only recipes name: not checked, or to buy although a bottle may be meant. */
   names: Level[];
   repairs: LinkQuestion[];
+  /** Alert levels from before they followed the pours. They share one row. */
+  alertLevels: readonly ThresholdOfferAnswer[];
 }
 
 export interface Sources {
@@ -32,6 +34,7 @@ export interface Sources {
   ingredients: readonly IngredientAnswer[];
   links: readonly LinkQuestion[];
   dismissed: readonly unknown[];
+  alertLevels?: readonly ThresholdOfferAnswer[] | undefined;
 }
 
 export function findQuestions(sources: Sources): Questions {
@@ -47,6 +50,7 @@ export function findQuestions(sources: Sources): Questions {
       (level) => level.assumed && isOnShelf(level) && (level.state !== "out" || linkedIds.has(level.ingredient_id)),
     ),
     repairs: links.filter((link) => link.type !== "use" && !dismissed.includes(keyOfLink(link))),
+    alertLevels: sources.alertLevels ?? [],
   };
 }
 
@@ -59,9 +63,10 @@ export function countQuestions({
   strengths,
   names,
   repairs,
+  alertLevels,
 }: Questions): number {
   const labelled = labels.filter((item) => item.has_label);
-  const shared = [uncounted.length, untracked.length, labels.length - labelled.length].filter(Boolean);
+  const shared = [uncounted.length, untracked.length, labels.length - labelled.length, alertLevels.length].filter(Boolean);
   return shared.length + labelled.length + mentions.length + strengths.length + names.length + repairs.length;
 }
 

@@ -6,6 +6,7 @@ import { useUndoToast } from "~/components/staff/undo-toast";
 import { AssumedNames } from "../links/assumed-names";
 import { Repairs } from "../links/repairs";
 import type { Kind } from "../shelf/groups";
+import { AlertLevels } from "./alert-levels";
 import { ConfirmLabels, Labels } from "./labels";
 import { Mentions } from "./mentions";
 import type { Questions } from "./questions";
@@ -45,6 +46,7 @@ export default function ToCheckList({ bar, questions, kinds, dismiss, onClose }:
           levels={names}
           onOpen={setOpenId}
         />
+        <AlertLevels bar={bar} offers={questions.alertLevels} />
         <Repairs bar={bar} questions={repairs} dismiss={dismiss} />
         {usual.some((item) => item.has_label) && (
           <FormFooter isPinned>

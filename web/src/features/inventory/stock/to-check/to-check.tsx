@@ -5,6 +5,7 @@ import { useIsOwner } from "~/lib/session";
 import { useStockLevels } from "~/lib/stock-levels";
 import { useLinkQuestions } from "../links/api";
 import { useShelf } from "../shelf/api";
+import { useThresholdOffers } from "./alert-levels-api";
 import { useDismissals } from "./dismissals";
 import { countQuestions, findQuestions } from "./questions";
 import styles from "./to-check.module.css";
@@ -28,8 +29,9 @@ function OwnersLine({ bar, isOnlyIfHidden }: ToCheckProps) {
   const [shelf, levels, ingredients] = [useShelf(bar).data, useStockLevels(bar).data, useDeclaredIngredients(bar).data];
   const links = useLinkQuestions(bar);
   const { dismissed, dismiss } = useDismissals(bar);
+  const alertLevels = useThresholdOffers(bar, ingredients);
   if (shelf === undefined || levels === undefined || ingredients === undefined) return null;
-  const questions = findQuestions({ shelf, levels, ingredients, links, dismissed });
+  const questions = findQuestions({ shelf, levels, ingredients, links, dismissed, alertLevels });
   const [count, hiddenCount] = [countQuestions(questions), shelf.hidden_drink_count];
   if (isOpen && count === 0) setIsOpen(false);
   if (count === 0) return null;
