@@ -66,7 +66,9 @@ export function countQuestions({
   alertLevels,
 }: Questions): number {
   const labelled = labels.filter((item) => item.has_label);
-  const shared = [uncounted.length, untracked.length, labels.length - labelled.length, alertLevels.length].filter(Boolean);
+  const shared = [uncounted.length, untracked.length, labels.length - labelled.length, alertLevels.length].filter(
+    Boolean,
+  );
   return shared.length + labelled.length + mentions.length + strengths.length + names.length + repairs.length;
 }
 
