@@ -221,7 +221,6 @@ def assert_every_report_has_data(api: PublicApi) -> None:
     assert len(items(api, f"/bars/{BAR_SLUG}/deliveries")) == len(DELIVERY_DAYS_AGO)
     ingredients = items(api, f"/bars/{BAR_SLUG}/ingredients")
     assert [one["name"] for one in ingredients if one["is_low"]] == [LOW_INGREDIENT]
-    assert_low_bottles_alert_three_drinks_ahead(api)
 
 
 def assert_sample_orders_are_loaded(api: PublicApi, *, since_ms: int) -> None:
@@ -276,3 +275,4 @@ def test_interrupted_demo_load_resumes_and_creates_no_duplicates(
     for _ in range(2):
         load_sample_data(api, now_ms=SystemClock().now_ms())
         assert_sample_orders_are_loaded(api, since_ms=now_ms)
+    assert_low_bottles_alert_three_drinks_ahead(api)
