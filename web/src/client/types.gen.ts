@@ -2775,7 +2775,7 @@ export type IncompleteRecipeAnswer = {
  * they are derived from `batch_recipe`, and null while a component is undeclared.
  * `abv_is_estimate` is present if the ABV is only the usual one of its kind.
  * One with `removed_at` was removed, or merged into `merged_into_id`, and is in no list. Each
- * count increments `count_number`.
+ * count increments `count_number`. `threshold_source` is null if nobody has chosen one.
  */
 export type IngredientAnswer = {
     /**
@@ -2867,6 +2867,10 @@ export type IngredientAnswer = {
     removed_at: string | null;
     stock: StockAnswer;
     /**
+     * Threshold Source
+     */
+    threshold_source: 'automatic' | 'owner' | null;
+    /**
      * Tracking
      */
     tracking: 'exact' | 'ample' | 'binary';
@@ -2934,7 +2938,7 @@ export type IngredientPatch = {
     /**
      * Default Threshold
      *
-     * Give a tracked ingredient that has no threshold one of about three drinks.
+     * Give a tracked ingredient that has no threshold an automatic one.
      */
     default_threshold?: boolean;
     /**
@@ -2947,6 +2951,12 @@ export type IngredientPatch = {
      */
     name?: string | null;
     pack?: PackRequest | null;
+    /**
+     * Threshold Source
+     *
+     * `automatic` lets the threshold follow the menu's pours, and `owner` fixes it. Changing `low_stock_threshold` fixes it too.
+     */
+    threshold_source?: 'automatic' | 'owner' | null;
     /**
      * Tracking
      */
@@ -2974,7 +2984,7 @@ export type IngredientRequest = {
     /**
      * Default Threshold
      *
-     * Give a tracked ingredient that has no threshold one of about three drinks.
+     * Give a tracked ingredient that has no threshold an automatic one.
      */
     default_threshold?: boolean;
     low_stock_threshold?: QuantityRequest | null;
@@ -11190,6 +11200,68 @@ export type TaxSumAnswer = {
 };
 
 /**
+ * ThresholdChoiceRequest
+ *
+ * If `is_automatic` is false, the current threshold becomes the owner's.
+ */
+export type ThresholdChoiceRequest = {
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Is Automatic
+     */
+    is_automatic: boolean;
+};
+
+/**
+ * ThresholdChoicesRequest
+ *
+ * The answers to some or all of the offers.
+ */
+export type ThresholdChoicesRequest = {
+    /**
+     * Items
+     */
+    items: Array<ThresholdChoiceRequest>;
+};
+
+/**
+ * ThresholdOfferAnswer
+ *
+ * `is_default` is false if the current threshold looks like one that staff have entered.
+ */
+export type ThresholdOfferAnswer = {
+    automatic: QuantityAnswer;
+    current: QuantityAnswer | null;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Is Default
+     */
+    is_default: boolean;
+    /**
+     * Name
+     */
+    name: string;
+};
+
+/**
+ * ThresholdOfferList
+ *
+ * Offers, by name.
+ */
+export type ThresholdOfferList = {
+    /**
+     * Items
+     */
+    items: Array<ThresholdOfferAnswer>;
+};
+
+/**
  * TiedClassicsAnswer
  *
  * The names of a home bar's classics whose recipes name only particular bottles, or ask for a
@@ -16674,7 +16746,7 @@ export type UploadMenuData = {
         /**
          * Default Thresholds
          *
-         * Give new tracked ingredients a threshold of about three drinks.
+         * Give new tracked ingredients an automatic threshold.
          */
         default_thresholds?: boolean;
         /**
@@ -25764,6 +25836,156 @@ export type GetTabTransferQrResponses = {
 };
 
 export type GetTabTransferQrResponse = GetTabTransferQrResponses[keyof GetTabTransferQrResponses];
+
+export type ListThresholdOffersData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/threshold-offers';
+};
+
+export type ListThresholdOffersErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ListThresholdOffersError = ListThresholdOffersErrors[keyof ListThresholdOffersErrors];
+
+export type ListThresholdOffersResponses = {
+    /**
+     * The offers, by name
+     */
+    200: ThresholdOfferList;
+};
+
+export type ListThresholdOffersResponse = ListThresholdOffersResponses[keyof ListThresholdOffersResponses];
+
+export type AnswerThresholdOffersData = {
+    body: ThresholdChoicesRequest;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/threshold-offers';
+};
+
+export type AnswerThresholdOffersErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type AnswerThresholdOffersError = AnswerThresholdOffersErrors[keyof AnswerThresholdOffersErrors];
+
+export type AnswerThresholdOffersResponses = {
+    /**
+     * The other offers
+     */
+    200: ThresholdOfferList;
+};
+
+export type AnswerThresholdOffersResponse = AnswerThresholdOffersResponses[keyof AnswerThresholdOffersResponses];
 
 export type GetTillData = {
     body?: never;
