@@ -188,6 +188,8 @@ async def test_export_keeps_the_kind(http: Http, file_format: str) -> None:
     await host.send("PATCH", f"{await host.bottle('Roku')}/kind", {"preference": 1})
     lines = ({"ingredient": name, "amount": "2 cl"} for name in ("gin", "Larios"))
     await host.add_drink("Two gins", *lines)
+    for name in ("Larios", "Roku"):  # An automatic alert level would be higher at the venue.
+        await host.send("PATCH", await host.bottle(name), {"threshold_source": "owner"})
     path = f"menu-export?format={file_format}"
     exported = (await host.http.send("GET", f"{host.path}/{path}")).content
     for bar in (host, other):
