@@ -31,8 +31,7 @@ _WORD: Final = re.compile(rf"[{_CHINESE}]|[^\W_{_CHINESE}]+(?:['\u2019][^\W_{_CH
 _CLAUSE: Final = re.compile(
     r"(?:(?! - )[^.,;:!?()/\n\u2013\u2014\u3001\u3002\uff01\uff0c\uff1b]|(?<=\d)[.,](?=\d))+"
 )
-_ALCOHOL_FREE_BEFORE_MAX: Final = 3
-_ALCOHOL_FREE_AFTER_MAX: Final = 2
+_ALCOHOL_FREE_WORDS_MAX: Final = 3
 """How many words around a drink can call it alcohol-free, as in `gin sans alcool`."""
 
 
@@ -149,17 +148,16 @@ def _is_common_word(written: str) -> bool:
 
 
 def _is_alcohol_free(text: str, words: Sequence[_Word], first: int, after: int) -> bool:
-    """Only the food's own phrase counts: `Prosecco or alcohol-free wine` may have alcohol."""
-    start, end = first, after
-    while (
-        start > max(first - _ALCOHOL_FREE_BEFORE_MAX, 0) and words[start - 1].text not in _joints()
-    ):
-        start -= 1
-    while (
-        end < min(after + _ALCOHOL_FREE_AFTER_MAX, len(words)) and words[end].text not in _joints()
-    ):
-        end += 1
-    return says_alcohol_free(text[words[start].start : words[end - 1].end])
+    """Only a mark next to the drink counts: `for a virgin version skip rum` has none."""
+
+    def says_so(run: Sequence[_Word]) -> bool:
+        return bool(run) and says_alcohol_free(text[run[0].start : run[-1].end])
+
+    before = words[max(first - _ALCOHOL_FREE_WORDS_MAX, 0) : first]
+    behind = words[after : after + _ALCOHOL_FREE_WORDS_MAX]
+    return (says_so(before) and not says_so(before[:-1])) or (
+        says_so(behind) and not says_so(behind[1:])
+    )
 
 
 @functools.lru_cache(maxsize=_WORDS_CACHED_MAX)
@@ -175,14 +173,6 @@ def _compound(word: str) -> Food | None:
 @functools.cache
 def _articles() -> frozenset[str]:
     return frozenset(name_words("the your der die das den dem el la los las le les"))
-
-
-@functools.cache
-def _joints() -> frozenset[str]:
-    joints = (
-        "and or with for to into in if then und oder mit für y o con para et ou avec pour 或 和"
-    )
-    return frozenset(name_words(joints))
 
 
 @functools.cache

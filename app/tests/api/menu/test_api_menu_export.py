@@ -39,6 +39,7 @@ IN_NO_FILE = {
     "Product.recipe.bottle_ids",  # Only orders store them.
     "Product.recipe.doses",
     "Product.details.unfinished_version_last",  # Only past orders need it.
+    "Product.details.not_in_drink",  # The other bar's owner is asked again.
 }
 
 NOT_IN_TABLES = {
