@@ -1,6 +1,7 @@
 """`bitebyte serve`: runs a home install and serves it to the local network."""
 
 import contextlib
+import os
 import socket
 import sys
 import threading
@@ -134,7 +135,7 @@ def serve(
             if bar or email or is_new:
                 opening = _ask(bar, currency, email, password_file, kind)
             # Do not prompt in a script that passes all answers as options.
-            is_interactive = is_new and sys.stdin.isatty() and not (bar and email)
+            is_interactive = is_new and _can_prompt() and not (bar and email)
             if is_new:
                 _see_to_backups(folder, may_ask=is_interactive)
             is_private = is_interactive or (is_new and is_in_container())
@@ -144,6 +145,11 @@ def serve(
         fail(str(error), exit_code=EXIT_REMOVED)
     except FolderError as error:
         fail(str(error))
+
+
+def _can_prompt() -> bool:
+    """A container's terminal may have nobody at it, as with `docker run -dit` or `tty: true`."""
+    return sys.stdin.isatty() and not is_in_container()
 
 
 def _see_to_backups(folder: Path, *, may_ask: bool) -> None:
@@ -161,7 +167,7 @@ def _ask(
     kind: BarKind | None,
 ) -> FirstBarSetup | None:
     """Collects the details of the first bar and owner. None leaves their creation to the site."""
-    can_ask = sys.stdin.isatty()
+    can_ask = _can_prompt()
     if bar is None and email is None and not can_ask:
         return None
     is_script = bool(bar and email)
@@ -173,6 +179,11 @@ def _ask(
     if not is_script:
         question = "Currency (it cannot be changed later)"
         currency = typer.prompt(question, default=currency, value_proc=_parse_currency)
+    if not (can_ask or password_file or os.environ.get(PASSWORD_VARIABLE)):
+        fail(
+            f"cannot prompt for the password here: set {PASSWORD_VARIABLE} or --password-file",
+            exit_code=USAGE,
+        )
     password = read_password(password_file, is_new=True, fault_of=partial(_password_fault, email))
     if kind is None:
         is_home = not is_script and typer.confirm(IS_HOME_BAR, default=True)

@@ -124,6 +124,27 @@ def test_the_first_start_asks_again_for_an_invalid_answer(
 
 
 @pytest.mark.parametrize(
+    ("options", "exit_code", "said"),
+    [
+        ([], 0, "Backups are off"),
+        (["--bar=Attic"], 2, "must be set together"),
+        (["--bar=Attic", "--email=ada@example.org"], 2, "BITEBYTE_PASSWORD"),
+    ],
+)
+def test_a_container_never_prompts_although_it_has_a_terminal(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, options: list[str], exit_code: int, said: str
+) -> None:
+    terminal = Mock(**{"stdin.isatty.return_value": True})
+    monkeypatch.setattr("bitebyte.cli.serve.sys", terminal)
+    monkeypatch.setattr("bitebyte.cli.passwords.sys", terminal)
+    monkeypatch.setattr("bitebyte.cli.serve.Greeter", Mock(side_effect=SystemExit(0)))
+    monkeypatch.delenv("BITEBYTE_PASSWORD", raising=False)
+    monkeypatch.setenv("BITEBYTE_CONTAINER", "1")
+    told = CliRunner().invoke(app, ["serve", f"--data={tmp_path}", *options])
+    assert (told.exit_code, said in told.output) == (exit_code, True), told.output
+
+
+@pytest.mark.parametrize(
     ("is_terminal", "variable", "log_format"),
     [(True, None, "brief"), (False, None, "json"), (True, "json", "json")],
 )

@@ -1,6 +1,7 @@
 """The embedded PostgreSQL has safe settings, stops with its node, and restarts after any crash."""
 
 import asyncio
+import errno
 import os
 import shutil
 import signal
@@ -18,7 +19,7 @@ from bitebyte.repository.database import Database
 from bitebyte.repository.errors import EmbeddedPostgresError
 from bitebyte.repository.postgres import embedded
 from bitebyte.repository.postgres import upgrade as postgres_upgrade
-from bitebyte.repository.postgres.embedded import EmbeddedPostgres
+from bitebyte.repository.postgres.embedded import EmbeddedPostgres, server_of
 from bitebyte.repository.postgres.launch import Launch, find_launch
 from bitebyte.repository.postgres.settings import build_postgresql_conf
 from bitebyte_e2e.manual.runbook_shell import command_from_message
@@ -220,6 +221,47 @@ async def test_a_path_too_long_for_a_socket_gets_a_private_directory(data_dir: P
     assert os.path.dirname(socket_dir) == tempfile.gettempdir()
     assert stat.S_IMODE(os.stat(socket_dir).st_mode) == 0o700
     os.rmdir(socket_dir)
+
+
+async def test_socket_moves_out_of_a_file_system_that_cannot_hold_one(
+    data_dir: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """On virtiofs, chmod fails for sockets. A container's temporary folder is on that mount too."""
+    chmod = os.chmod
+
+    def chmod_on_virtiofs(path: Path, mode: int, **options: bool) -> None:
+        if Path(path).is_relative_to(data_dir) and Path(path).is_socket():
+            raise OSError(errno.EINVAL, os.strerror(errno.EINVAL))
+        chmod(path, mode, **options)
+
+    (data_dir / "tmp").mkdir()
+    monkeypatch.setattr(tempfile, "tempdir", str(data_dir / "tmp"))
+    monkeypatch.setattr(os, "chmod", chmod_on_virtiofs)
+
+    server = await EmbeddedPostgres.start(data_dir)
+    socket_dir = Path(str(await query(server, "SHOW unix_socket_directories")))
+    async with server_of(data_dir) as dsn_for_a_backup:
+        await server.stop()
+
+    assert not socket_dir.is_relative_to(data_dir)
+    assert stat.S_IMODE(os.stat(socket_dir).st_mode) == 0o700
+    assert dsn_for_a_backup == server.dsn
+    os.rmdir(socket_dir)
+
+
+async def test_a_copy_without_its_empty_folders_starts(data_dir: Path) -> None:
+    for folder, _, _ in os.walk(data_dir, topdown=False):
+        if not os.listdir(folder):
+            os.rmdir(folder)
+
+    server = await EmbeddedPostgres.start(data_dir)
+    try:
+        await query(server, "CREATE TABLE kept AS SELECT 1")
+        await query(server, "CHECKPOINT")
+    finally:
+        await server.stop()
+
+    assert "No such file" not in (data_dir / "postgres.log").read_text()
 
 
 async def test_stale_socket_lock_file_does_not_block_a_start(data_dir: Path) -> None:

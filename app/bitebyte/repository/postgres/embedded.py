@@ -6,7 +6,7 @@ The data directory contains:
     postgres/                 the cluster, created once by initdb with data checksums;
                               upgrade.py lists the folders that a major upgrade adds
     postgres.damaged-NNNNNN/  quarantined databases (quarantine.py)
-    postgres-socket/          the Unix socket, mode 0700 (elsewhere if the path is too long)
+    postgres-socket/          the Unix socket, mode 0700 (or elsewhere: see socket_dir.py)
     postgres.log              the server's log, up to LOG_BYTES_MAX, plus one older copy
 
 On Linux the server exits with the process that started it, because the kernel sends it SIGINT (fast
@@ -17,13 +17,10 @@ any earlier server and waits until it has exited.
 import asyncio
 import contextlib
 import fcntl
-import hashlib
 import os
 import shutil
 import signal
-import stat
 import subprocess
-import sys
 import tempfile
 import time
 from collections.abc import AsyncGenerator, Generator
@@ -44,6 +41,7 @@ from bitebyte.repository.postgres.settings import (
     WAL_SEGMENT_MIB,
     build_postgresql_conf,
 )
+from bitebyte.repository.postgres.socket_dir import prepare_socket_dir, running_socket_dir
 from bitebyte.repository.postgres.upgrade import (
     finish_upgrade,
     forget_earlier,
@@ -57,9 +55,24 @@ LOG_CHECK_INTERVAL_S: Final = 30.0
 
 _USER: Final = "bitebyte"
 _DATABASE: Final = "postgres"
-_SOCKET_NAME: Final = ".s.PGSQL.5432"
-_SOCKET_PATH_BYTES_MAX: Final = 107 if sys.platform == "linux" else 103
-"""The size of sockaddr_un.sun_path, less its final NUL."""
+_EMPTY_FOLDERS: Final = (
+    "pg_commit_ts",
+    "pg_dynshmem",
+    "pg_logical",
+    "pg_logical/mappings",
+    "pg_logical/snapshots",
+    "pg_notify",
+    "pg_replslot",
+    "pg_serial",
+    "pg_snapshots",
+    "pg_stat",
+    "pg_stat_tmp",
+    "pg_subtrans",
+    "pg_tblspc",
+    "pg_twophase",
+)
+"""The folders that PostgreSQL needs, but in which this server stores nothing that it cannot
+rebuild. Any other missing folder is damage."""
 _INITDB_TIMEOUT_S: Final = 60.0
 _POLL_INTERVAL_S: Final = 0.02
 _EXCERPT_CHARACTERS_MAX: Final = 600
@@ -138,11 +151,19 @@ class EmbeddedPostgres:
                 _make_cluster(launch, data_dir, pg_data)
             found = _major_version_of(pg_data)
             launch.hand_over(pg_data)
+            socket_dir = prepare_socket_dir(launch, data_dir)
             if found == MAJOR_VERSION:
+                _restore_empty_folders(launch, pg_data)
                 forget_earlier(launch, pg_data)
             else:
-                upgrade(launch, pg_data, found=found, wanted=MAJOR_VERSION, lock_fd=lock_fd)
-            socket_dir = _prepare_socket_dir(launch, data_dir)
+                upgrade(
+                    launch,
+                    pg_data,
+                    found=found,
+                    wanted=MAJOR_VERSION,
+                    lock_fd=lock_fd,
+                    temporary_dir=None if socket_dir.parent == data_dir else socket_dir.parent,
+                )
             _write_settings(pg_data, socket_dir, connections_max)
             log_path = data_dir / "postgres.log"
             _bound_log(log_path)
@@ -218,7 +239,7 @@ async def server_of(data_dir: Path) -> AsyncGenerator[str]:
     try:
         server = await EmbeddedPostgres.start(data_dir)
     except DataDirInUse:
-        yield _running_dsn(data_dir)
+        yield _dsn_at(running_socket_dir(data_dir), _DATABASE)
         return
     try:
         yield server.dsn
@@ -263,11 +284,6 @@ def _at_rest(data_dir: Path) -> Generator[None]:
         yield
     finally:
         os.close(lock_fd)
-
-
-def _running_dsn(data_dir: Path) -> str:
-    data_dir = data_dir.absolute()
-    return _dsn_at(_socket_dir_of(data_dir, _owner_uid(find_launch(data_dir))), _DATABASE)
 
 
 def _dsn_at(socket_dir: Path, database: str) -> str:
@@ -384,45 +400,12 @@ def _major_version_of(pg_data: Path) -> str:
     return found
 
 
-def _owner_uid(launch: Launch) -> int:
-    return os.geteuid() if launch.owner is None else launch.owner[0]
-
-
-def _socket_dir_of(data_dir: Path, owner_uid: int) -> Path:
-    """Returns the socket directory: a temporary one if the usual path would be too long."""
-    socket_dir = data_dir / "postgres-socket"
-    if len(os.fsencode(socket_dir / _SOCKET_NAME)) <= _SOCKET_PATH_BYTES_MAX:
-        return socket_dir
-    digest = hashlib.sha256(os.fsencode(data_dir)).hexdigest()[:16]
-    return Path(tempfile.gettempdir()) / f"bitebyte-{owner_uid}-{digest}"
-
-
-def _prepare_socket_dir(launch: Launch, data_dir: Path) -> Path:
-    """Creates and returns the socket directory, owned by the server's user with mode 0700."""
-    owner_uid = _owner_uid(launch)
-    socket_dir = _socket_dir_of(data_dir, owner_uid)
-    if socket_dir.parent == data_dir and socket_dir.exists():
-        shutil.rmtree(socket_dir, ignore_errors=True)  # stale, and may have another owner
-    try:
-        socket_dir.mkdir(mode=0o700)
-        launch.hand_over(socket_dir)
-    except FileExistsError:
-        # Any user could have created this path first in the system's temporary directory.
-        found = socket_dir.lstat()
-        if not stat.S_ISDIR(found.st_mode) or found.st_uid != owner_uid:
-            raise EmbeddedPostgresError(
-                f"{socket_dir} belongs to somebody else: remove it, or use a data directory"
-                " with a shorter path"
-            ) from None
-        socket_dir.chmod(0o700)
-        # The socket is stale, but PostgreSQL would trust the pid in its lock file.
-        for leftover in socket_dir.glob(f"{_SOCKET_NAME}*"):
-            leftover.unlink()
-    except OSError as error:
-        raise EmbeddedPostgresError(
-            f"cannot create the PostgreSQL socket directory {socket_dir}: {error.strerror}"
-        ) from error
-    return socket_dir
+def _restore_empty_folders(launch: Launch, pg_data: Path) -> None:
+    """Many ways to copy a folder, such as cloud storage and some archivers, drop empty ones."""
+    for name in _EMPTY_FOLDERS:
+        with contextlib.suppress(OSError):  # It exists, or PostgreSQL will report the cause.
+            (pg_data / name).mkdir(mode=0o700)
+            launch.hand_over(pg_data / name)
 
 
 def _write_settings(pg_data: Path, socket_dir: Path, connections_max: int) -> None:

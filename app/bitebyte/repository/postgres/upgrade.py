@@ -55,12 +55,21 @@ def forget_earlier(launch: Launch, pg_data: Path) -> None:
         mark.unlink()
 
 
-def upgrade(launch: Launch, pg_data: Path, *, found: str, wanted: str, lock_fd: int) -> None:
+def upgrade(
+    launch: Launch,
+    pg_data: Path,
+    *,
+    found: str,
+    wanted: str,
+    lock_fd: int,
+    temporary_dir: Path | None = None,
+) -> None:
     """Upgrades `pg_data` from major version `found` to `wanted`.
 
     Blocks while the database is copied. The child processes inherit `lock_fd`, so the data
     directory stays locked even if this process is killed. On failure the database is unchanged and
-    EmbeddedPostgresError gives the fix.
+    EmbeddedPostgresError gives the fix. The servers' sockets go to `temporary_dir`, by default the
+    system's.
     """
     old_programs = _find_programs(pg_data, found, wanted)
     making, earlier = pg_data.with_name(_MAKING), pg_data.with_name(_EARLIER)
@@ -80,6 +89,9 @@ def upgrade(launch: Launch, pg_data: Path, *, found: str, wanted: str, lock_fd: 
     launch.hand_over(making)
     log_path = pg_data.with_name("postgres-upgrade.log")
     arguments = (str(old_programs), str(pg_data), str(making), str(hba_file))
+    environment = {**os.environ, "PATH": f"{launch.bin_dir}:{os.environ.get('PATH', os.defpath)}"}
+    if temporary_dir is not None:
+        environment["TMPDIR"] = str(temporary_dir)
     with log_path.open("wb") as log:
         # The script must outlive us, even on Ctrl-C, or it would leave its servers running.
         process = subprocess.Popen(
@@ -88,7 +100,7 @@ def upgrade(launch: Launch, pg_data: Path, *, found: str, wanted: str, lock_fd: 
             stdout=log,
             stderr=log,
             cwd="/",
-            env={**os.environ, "PATH": f"{launch.bin_dir}:{os.environ.get('PATH', os.defpath)}"},
+            env=environment,
             process_group=0,
             pass_fds=(lock_fd,),
         )
