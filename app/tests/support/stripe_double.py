@@ -1,4 +1,7 @@
-"""A fake of Stripe's Checkout Sessions API on loopback, written from Stripe's API reference."""
+"""A fake of Stripe's Checkout Sessions API on loopback, written from Stripe's API reference.
+
+It acts as an account with Managed Payments on by default, which its owner cannot turn off.
+"""
 
 import asyncio
 import json
@@ -9,6 +12,8 @@ from typing import Any
 from urllib.parse import parse_qsl
 
 SECRET = "rk_test_double"
+API_VERSION = "2026-12-16.endive"
+"""The version of stripe-python 17.2.0, whose `SessionCreateParams` has all of these parameters."""
 _PRICE = "line_items[0][price_data]"
 _REQUIRED = {
     "mode",
@@ -16,6 +21,13 @@ _REQUIRED = {
     "line_items[0][quantity]",
     f"{_PRICE}[currency]",
     f"{_PRICE}[product_data][name]",
+}
+_KNOWN = _REQUIRED | {
+    "allowed_payment_method_types[0]",
+    "cancel_url",
+    "expires_at",
+    "managed_payments[enabled]",
+    f"{_PRICE}[unit_amount]",
 }
 
 
@@ -40,7 +52,9 @@ class StripeDouble:
             headers = {name.lower(): value for name, value in (x.split(": ", 1) for x in lines)}
             body = await reader.readexactly(int(headers.get("content-length", 0)))
             status, told = 401, {"error": {"message": f"Invalid: {headers['authorization']}"}}
-            if headers["authorization"] == f"Bearer {SECRET}":
+            if headers["stripe-version"] != API_VERSION:
+                status, told = 400, {"error": {"message": "This API version is not supported."}}
+            elif headers["authorization"] == f"Bearer {SECRET}":
                 status, told = self._route(target.rsplit(" ", 1)[0], dict(parse_qsl(body.decode())))
             writer.write(f"HTTP/1.1 {status} Told\r\n\r\n{json.dumps(told)}".encode())
             await writer.drain()
@@ -58,6 +72,10 @@ class StripeDouble:
                 one for one in self.sessions if target == f"GET /v1/checkout/sessions/{one['id']}"
             ]
             return (200, found[0]) if found else (404, {"error": {"code": "resource_missing"}})
+        if unknown := form.keys() - _KNOWN:
+            return 400, {"error": {"message": f"Received unknown parameter: {min(unknown)}"}}
+        if form.get("managed_payments[enabled]") != "false":
+            return 400, {"error": {"message": "Managed Payments is enabled by default."}}
         amount, lifetime_s = (
             int(form[f"{_PRICE}[unit_amount]"]),
             int(form["expires_at"]) - time.time(),

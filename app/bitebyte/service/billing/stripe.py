@@ -14,7 +14,8 @@ from bitebyte.service.billing.payment_provider import Charge, Checkout, Provider
 from bitebyte.service.outbound.public_client import PublicClient
 
 API_URL: Final = "https://api.stripe.com"
-_API_VERSION: Final = "2024-06-20"
+_API_VERSION: Final = "2026-12-16.endive"
+"""Check every parameter against Stripe's SDK when changing this: versions remove some."""
 
 _HUNDREDTHS: Final = {"ISK": 10_000, "MGA": 1}
 """Hundredths of Stripe's unit per ISO 4217 minor unit, if not 100 (docs.stripe.com/currencies)."""
@@ -69,7 +70,9 @@ class Stripe:
             )
         form = {
             "mode": "payment",
-            "payment_method_types[0]": "card",
+            # New accounts can default to Managed Payments, which makes Stripe the seller.
+            "managed_payments[enabled]": "false",
+            "allowed_payment_method_types[0]": "card",
             "line_items[0][quantity]": 1,
             "line_items[0][price_data][currency]": charge.currency.lower(),
             "line_items[0][price_data][unit_amount]": amount,
