@@ -152,6 +152,15 @@ async def test_an_unencrypted_scheme_needs_a_private_alert_host(
     assert headers["to"] == f"http://nas.local:8123{target}"
 
 
+async def test_home_assistant_on_port_80_reaches_a_phone(service: Receiver) -> None:
+    """Without `:80`, Apprise would use port 8123."""
+    url = "hassio://homeassistant.local:80/head.claims.signature?to=mobile_app_adas_iphone"
+    job = Job(False, (), url, "Stock", "Low", private_hosts=("homeassistant.local:80",))
+    assert (await asyncio.to_thread(apprise_process.carry_out, job)).error == ""
+    ((headers, _),) = service.received
+    assert headers["to"].endswith("/api/services/notify/mobile_app_adas_iphone")
+
+
 async def test_url_check_refuses_undeliverable_urls_without_sending(service: Receiver) -> None:
     plain = service.url.replace("http", "ntfy")
     assert "must use ntfys://" in (await send(plain, "")).error
