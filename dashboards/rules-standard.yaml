@@ -454,9 +454,14 @@ groups:
       runbook_url: docs/runbooks/BarAbsent.md
   - alert: RaftNoLeader
     expr: (last_over_time((max by (namespace, barcluster) (bitebyte_raft_has_leader{job="bitebyte"}))[12m:15s])
-      == 0 and on (namespace, barcluster) up{job="bitebyte"}) unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h])
-      unless last_over_time(barcluster:bitebyte_exists:group[3m]) unless on () (up{job="bitebyte",namespace=~".+"}
-      unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m]) == 1))
+      == 0 and on (namespace, barcluster) up{job="bitebyte"} unless on (namespace, barcluster) (last_over_time((label_replace(label_replace(max
+      by (resource_namespace, resource_name) (bitebyte_barcluster_condition{job="bitebyte-operator",condition="Initialized"}),
+      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[12m:15s])
+      < 1 or label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_barcluster_deletion_timestamp_seconds{job="bitebyte-operator"}),
+      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)")))
+      unless on (namespace, barcluster) (last_over_time(barcluster:bitebyte_exists:group[7h]) unless last_over_time(barcluster:bitebyte_exists:group[3m])
+      unless on () (up{job="bitebyte",namespace=~".+"} unless on () last_over_time(bitebyte_operator_is_leader{job="bitebyte-operator"}[3m])
+      == 1))
     for: 1m
     labels:
       severity: critical

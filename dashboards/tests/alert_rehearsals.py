@@ -201,6 +201,27 @@ CLUSTER = (
     ),
     Rehearsal(
         alert="RaftNoLeader",
+        about="a restore fails, and its pod outlasts the deleted BarCluster",
+        series={
+            'up{instance="node-1"}': f"{level((1, 1), (0, 6))} {gone(15)}",
+            'bitebyte_raft_has_leader{instance="node-1"}': f"{level((0, 1))} {gone(21)}",
+            CONDITION % "Initialized": f"{level((0, 4))} {gone(18)}",
+        },
+        quiet_at=(1, 3, 5, 6, 7, 13, 17, 21),
+    ),
+    Rehearsal(
+        alert="RaftNoLeader",
+        about="a cluster is deleted with its data, and its last member is slow to stop",
+        series={
+            'up{instance="node-1"}': f"{level((1, 9))} {gone(5)}",
+            'bitebyte_raft_has_leader{instance="node-1"}': f"{level((1, 5), (0, 4))} {gone(5)}",
+            CONDITION % "Initialized": f"{level((1, 9))} {gone(5)}",
+            DELETION: f"{gone(5)} {level((300, 4))} {gone(5)}",
+        },
+        quiet_at=(6, 8, 9, 13),
+    ),
+    Rehearsal(
+        alert="RaftNoLeader",
         about="an election of half a minute, then a lost majority",
         series={
             'up{instance="node-1"}': level((1, 22)),

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 from alert_rehearsals import REHEARSALS
-from rehearsal import level, promtool, rules_for
+from operator_rehearsals import CONDITION, DELETION
+from rehearsal import Rehearsal, gone, level, promtool, rules_for
 
 from bitebyte_monitoring.alerts import ALERTS
 from bitebyte_monitoring.files import REPOSITORY, generated_files
@@ -55,6 +56,27 @@ def test_alerts_fire_and_resolve_as_their_scenarios_specify(tmp_path: Path) -> N
         (tmp_path / f"rules-{number}.json").write_text(json.dumps(rehearsal.rules()))
         (tmp_path / f"test-{number}.json").write_text(json.dumps(document))
     promtool("test", "rules", *sorted(tmp_path.glob("test-*")))
+
+
+def test_deleted_cluster_does_not_mute_a_new_one_with_its_name(tmp_path: Path) -> None:
+    """The outage tests cannot use this scenario: they remove the members' series together with the
+    operator's."""
+    rehearsal = Rehearsal(
+        alert="RaftNoLeader",
+        about="a deleted cluster is restored under the same name, then loses its majority",
+        series={
+            'up{instance="node-1"}': level((1, 10)),
+            'bitebyte_raft_has_leader{instance="node-1"}': level((0, 4), (1, 2), (0, 4)),
+            CONDITION % "Initialized": level((1, 2), (0, 2), (1, 6)),
+            DELETION: f"{level((1, 2))} {gone(8)}",
+        },
+        quiet_at=(1, 3, 5),
+        fires_at=(8,),
+    )
+    document = {"rule_files": ["rules.json"], "tests": [rehearsal.as_test()]}
+    (tmp_path / "rules.json").write_text(json.dumps(rehearsal.rules()))
+    (tmp_path / "test.json").write_text(json.dumps(document))
+    promtool("test", "rules", tmp_path / "test.json")
 
 
 @pytest.mark.parametrize(

@@ -35,9 +35,13 @@ _SILENT: Final = (
 )
 """Prometheus does not scrape a pod that has no address because it waits for a machine or a volume.
 If all pods are waiting, only the operator can report the outage."""
-_COMING_OR_GOING: Final = (
+_NOT_FORMED: Final = (
     f"{held(of_barcluster('bitebyte_barcluster_condition', condition='Initialized'))} < 1"
-    f" or {held(of_barcluster('bitebyte_barcluster_deletion_timestamp_seconds'))}"
+)
+"""Held, because the pods of a deleted BarCluster outlast its series."""
+_DELETING: Final = of_barcluster("bitebyte_barcluster_deletion_timestamp_seconds")
+_COMING_OR_GOING: Final = (
+    f"{_NOT_FORMED} or {held(_DELETING)}"
     f" or {held(of_barcluster('bitebyte_barcluster_phase', phase='~Hibernated|Waking'))} == 1"
 )
 _RUNNING: Final = (
@@ -82,7 +86,8 @@ CLUSTER_GROUP: Final = Group(
             name="RaftNoLeader",
             severity=Severity.PAGE,
             expr=held(f"max by ({CLUSTER}) (bitebyte_raft_has_leader{{{_OWN}}})")
-            + f" == 0 and on ({CLUSTER}) {_UP}",
+            + f" == 0 and on ({CLUSTER}) {_UP}"
+            + f" unless on ({CLUSTER}) ({_NOT_FORMED} or {_DELETING})",
             wait="1m",
             summary="Cluster has no leader: guests cannot order",
             description="No reachable member reports a leader. A majority of the members are "
