@@ -5,6 +5,7 @@ from typing import Final
 import msgspec
 
 from bitebyte_kubectl.kubectl import Failure, Kubectl
+from bitebyte_operator.decide.backup_health import backups_off_message
 from bitebyte_operator.model import BarCluster, MemberRecord, Pod, StatusRecord
 from bitebyte_operator.parsing import UnreadableBarCluster, read_cluster, read_pod
 from bitebyte_operator.resources.naming import Manifest, Naming
@@ -48,6 +49,13 @@ class ClusterState(msgspec.Struct, frozen=True):
         if window is None:
             return "none known"
         return f"{to_text(window.first_s)} to {to_text(window.last_s)}"
+
+    @property
+    def backups_off_warning(self) -> str:
+        """A warning if the cluster has made backups but no longer has a store, or else ""."""
+        if self.cluster.spec.backup is not None or self.status.own_backup is None:
+            return ""
+        return f"Warning: {backups_off_message(self.status.own_backup)}"
 
     def is_true(self, condition_type: str) -> bool:
         """Returns whether the condition is true for the current spec."""

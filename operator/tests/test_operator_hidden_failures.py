@@ -64,6 +64,29 @@ def with_backups(before: Decision | None = None, *, new: bool = True, **health: 
     return decided(BACKED_UP, observation(seen), before and before.status)
 
 
+def test_turning_backups_off_warns_once_and_stays_on_both_screens() -> None:
+    off = decided(status=with_backups(made_at_ms=MADE_AT_MS).status)
+    later = decided(status=off.status)
+    assert (warnings_of(off), warnings_of(later)) == (["BackupsTurnedOff"], [])
+    for screen in screens(barcluster(), later):
+        assert "Warning: Backups are turned off" in screen
+        assert "s3://bucket/owl" in screen
+    on_again = with_backups(later, made_at_ms=MADE_AT_MS)
+    assert "turned off" not in "".join(screens(BACKED_UP, on_again))
+
+
+def test_turning_off_backups_that_never_worked_warns_too() -> None:
+    off = decided(status=with_backups(problem="unreachable").status)
+    assert "BackupsTurnedOff" in warnings_of(off)
+
+
+def test_cluster_that_never_had_backups_says_so_without_a_warning() -> None:
+    assert not warnings_of(settled())
+    for screen in screens(barcluster(), settled()):
+        assert "Backups: none" in screen
+        assert "turned off" not in screen
+
+
 @pytest.mark.parametrize("health", [{"made_at_ms": MADE_AT_MS}, {"problem": "store_taken"}])
 def test_backup_verdict_names_the_store_in_use_until_a_new_store_is_rolled_out(
     health: dict[str, Any],

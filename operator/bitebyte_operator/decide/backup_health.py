@@ -9,7 +9,7 @@ from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import ConditionState, Degradation
 from bitebyte_operator.model.cluster import BackupSpec
 from bitebyte_operator.model.observed import BackupHealth, Identity
-from bitebyte_operator.model.status import BACKED_UP
+from bitebyte_operator.model.status import BACKED_UP, OwnBackup
 
 FAILURE_REASONS: Final = frozenset(
     {
@@ -60,6 +60,16 @@ def backup_degradations(situation: Situation) -> Iterator[Degradation]:
     found = backed_up(situation)
     if found is not None and found.status == "False":
         yield Degradation(reason=found.reason, message=found.message, is_obstacle=False)
+
+
+def backups_off_message(earlier: OwnBackup | None) -> str:
+    """Returns the warning for a cluster whose spec no longer has a backup store."""
+    kept = f" Earlier backups remain in {earlier.store}." if earlier is not None else ""
+    return (
+        f"Backups are turned off, because spec.backup was removed.{kept} If that was not "
+        "intended, set it again. A Helm upgrade without --reset-then-reuse-values drops every "
+        "value that it does not repeat."
+    )
 
 
 def last_verified_backup_s(situation: Situation) -> float | None:

@@ -3,9 +3,10 @@
 from collections.abc import Iterator
 from typing import Final
 
+from bitebyte_operator.decide.backup_health import backups_off_message
 from bitebyte_operator.decide.conditions import OPERATION_REASONS
 from bitebyte_operator.model import Event, StatusRecord
-from bitebyte_operator.model.status import AVAILABLE, DEGRADED, INITIALIZED, PROGRESSING
+from bitebyte_operator.model.status import AVAILABLE, BACKED_UP, DEGRADED, INITIALIZED, PROGRESSING
 
 REPORTED_ELSEWHERE: Final = {
     AVAILABLE: {"NotInitialized", "PlannedDowntime", "Hibernated", "Waking", "Recovering"},
@@ -28,6 +29,7 @@ def events_between(old: StatusRecord, new: StatusRecord) -> tuple[Event, ...]:
     return (
         *_condition_events(old, new),
         *_restore_events(old, new),
+        *_backup_events(old, new),
         *_leader_events(old, new),
         *_operation_events(old, new),
         *_placement_events(old, new),
@@ -41,6 +43,11 @@ def _restore_events(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
         yield Event("Warning" if new.restore.warning else "Normal", "Restored", text)
     if new.restore_skipped and new.restore_skipped != old.restore_skipped:
         yield Event("Warning", "RestoreSkipped", new.restore_skipped)
+
+
+def _backup_events(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
+    if old.condition(BACKED_UP) is not None and new.condition(BACKED_UP) is None:
+        yield Event("Warning", "BackupsTurnedOff", backups_off_message(new.own_backup))
 
 
 def _placement_events(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
