@@ -51,6 +51,23 @@ class ClusterState(msgspec.Struct, frozen=True):
         return f"{to_text(window.first_s)} to {to_text(window.last_s)}"
 
     @property
+    def is_losing_data(self) -> bool:
+        """Whether the BarCluster is being deleted and the operator will delete its PVCs."""
+        cluster = self.cluster
+        is_held = cluster.deletion_requested_s is not None and cluster.has_finalizer
+        return is_held and cluster.spec.deletion_policy == "Delete"
+
+    @property
+    def deletion_notice(self) -> str:
+        """What a pending deletion removes, or "". It does not rely on the status, which stays
+        healthy while no operator is running."""
+        if self.cluster.deletion_requested_s is None:
+            return ""
+        if self.is_losing_data:
+            return f"{self.name} is being deleted, with all of its data."
+        return f"{self.name} is being deleted. Its volumes are retained."
+
+    @property
     def backups_off_warning(self) -> str:
         """A warning if the cluster has made backups but no longer has a store, or else ""."""
         if self.cluster.spec.backup is not None or self.status.own_backup is None:

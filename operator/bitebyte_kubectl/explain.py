@@ -32,13 +32,17 @@ def explanation(
 ) -> str:
     """Returns the explanation. `pods`, or None if unreadable, are used to detect a stale status."""
     stale_points = list(_staleness_points(cluster_state, operator, pods))
-    points = [*stale_points, *_condition_points(cluster_state)]
+    deletion_points = list(_deletion_points(cluster_state))
+    points = [*deletion_points, *stale_points, *_condition_points(cluster_state)]
     for what, undo in pending_requests(cluster_state):
         points.append(_Point(f"Pending request: {what}.", remedy=f"To cancel '{what}':\n  {undo}"))
-    parts = [_headline(cluster_state, may_be_stale=bool(stale_points))]
+    parts = [
+        cluster_state.deletion_notice,
+        _headline(cluster_state, may_be_stale=bool(stale_points)),
+    ]
     if points:
         # Do not predict the operator's actions while it is not running.
-        outlook_points = stale_points if operator.is_alive is False else points
+        outlook_points = [*deletion_points, *stale_points] if operator.is_alive is False else points
         parts += [
             _section("Why", (one.why for one in points)),
             _section("What happens next", (one.outlook for one in outlook_points)),
@@ -56,7 +60,7 @@ def explanation(
         parts.append(f"Recovery window: {cluster_state.recovery_window}")
     else:
         parts.append(cluster_state.backups_off_warning or "Backups: none")
-    return "\n\n".join([*parts, f"Operator: {operator.text}"])
+    return "\n\n".join(filter(None, [*parts, f"Operator: {operator.text}"]))
 
 
 def _headline(cluster_state: ClusterState, *, may_be_stale: bool) -> str:
@@ -90,6 +94,26 @@ def _section(title: str, texts: Iterable[str]) -> str:
     return "\n".join([title, *(f"  - {textwrap.indent(text, '    ').lstrip()}" for text in shown)])
 
 
+def _deletion_points(cluster_state: ClusterState) -> Iterator[_Point]:
+    if not cluster_state.is_losing_data:
+        return
+    name, cluster = cluster_state.name, cluster_state.cluster
+    # The PVCs that remain after scaling down are not in the status.
+    claims = ", ".join(map(cluster.claim_name, range(cluster.spec.replicas)))
+    # Always a patch: after `helm uninstall` there is no release to upgrade.
+    patch = '{"spec":{"deletionPolicy":"Retain"}}'
+    retain = cluster_state.kubectl.line(
+        "patch", f"barcluster/{name}", "--type", "merge", "--patch", patch
+    )
+    yield _Point(
+        "The BarCluster was deleted, and its deletionPolicy is Delete.",
+        f"As soon as an operator is running, it stops the members and deletes their PVCs ({claims}"
+        ") and any left from scaling down.",
+        "The deletion cannot be cancelled. To keep the PVCs that are not deleted yet, so that a "
+        f"new BarCluster with this name resumes from them, run this now:\n  {retain}",
+    )
+
+
 def _staleness_points(
     cluster_state: ClusterState, operator: OperatorLiveness, pods: tuple[Pod, ...] | None
 ) -> Iterator[_Point]:
@@ -97,12 +121,15 @@ def _staleness_points(
     signs = list(_staleness_signs(cluster_state, pods))
     if operator.is_alive is False:
         see = operator_kubectl.line("describe", "deployments,pods", "--selector", OPERATORS)
+        remedy = "Bring the operator back first."
+        if cluster_state.is_losing_data:
+            remedy = "Decide about the data before you bring the operator back."
         yield _Point(
             "No operator is running: its Lease is not being renewed.",
             "Members keep electing leaders and serving guests. Repairs, changes and status "
             "updates stop until an operator is back; a standby takes over within 20 s, and an "
             "operator in another namespace within about two minutes.",
-            f"Bring the operator back first. To see why it is down:\n  {see}",
+            f"{remedy} To see why it is down:\n  {see}",
         )
         yield from map(_Point, signs)
     elif not cluster_state.status.conditions:
@@ -128,7 +155,8 @@ def _staleness_points(
 
 
 def _staleness_signs(cluster_state: ClusterState, pods: tuple[Pod, ...] | None) -> Iterator[str]:
-    if not cluster_state.is_observed:
+    # A deletion also raises the generation.
+    if not cluster_state.is_observed and not cluster_state.deletion_notice:
         yield "The spec has changed since the last reconciliation."
     if pods is None:
         return

@@ -42,7 +42,12 @@ def format_status(cluster_state: ClusterState, operator: OperatorLiveness) -> st
         title = "Waiting for quorum:" if is_blocked else "In progress:"
         what = status.operation.type if is_blocked else status.operation.message
         rows.append((title, f"{what} (since {since})"))
-    parts = [table(rows), format_members(cluster_state), cluster_state.backups_off_warning]
+    parts = [
+        cluster_state.deletion_notice,
+        table(rows),
+        format_members(cluster_state),
+        cluster_state.backups_off_warning,
+    ]
     if status.placement_warning and leader is not None:
         parts.append(f"Warning: {status.placement_warning}")
     if status.restore is not None and status.restore.warning:

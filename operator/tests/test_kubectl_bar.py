@@ -17,6 +17,7 @@ from bitebyte_kubectl.explain import explanation
 from bitebyte_kubectl.kubectl import Failure, Kubectl
 from bitebyte_kubectl.main import run
 from bitebyte_kubectl.operator_liveness import OperatorLiveness
+from bitebyte_kubectl.status_tables import format_status
 from bitebyte_kubectl.submission import progress_of
 from bitebyte_kubectl.support_bundle import redacted
 from bitebyte_operator import decide
@@ -104,6 +105,27 @@ def test_explain_promises_no_repair_when_no_operator_is_running() -> None:
         None,
     )
     assert ADVICE["Repairing"].outlook not in text
+
+
+@pytest.mark.parametrize("is_alive", [True, False, None])
+def test_explain_and_status_say_what_a_deletion_destroys(is_alive: bool | None) -> None:
+    cluster = barcluster(deleted=True, deletionPolicy="Delete", generation=8)
+    shown = ClusterState(Kubectl((), "bars"), {}, cluster, decided().status)
+    operator = OperatorLiveness("operators", is_alive=is_alive, text="")
+    text = explanation(shown, operator, None)
+    assert text.startswith("night-owl is being deleted, with all of its data.")
+    assert "data-night-owl-0, data-night-owl-1, data-night-owl-2" in text
+    assert """--patch '{"spec":{"deletionPolicy":"Retain"}}'""" in text
+    assert "Bring the operator back first" not in text
+    assert "being deleted, with all of its data" in format_status(shown, operator)
+
+
+def test_explain_says_that_a_deletion_retains_the_volumes() -> None:
+    cluster = barcluster(deleted=True, finalizer=True)
+    shown = ClusterState(Kubectl((), "bars"), {}, cluster, decided().status)
+    text = explanation(shown, OperatorLiveness("operators", is_alive=False, text=""), None)
+    assert text.startswith("night-owl is being deleted. Its volumes are retained.")
+    assert "Bring the operator back" in text
 
 
 @pytest.mark.parametrize(
