@@ -167,6 +167,12 @@ ADVICE: Final[dict[str, Advice]] = {
         "Fix or revert the spec. To see why the pod is failing:",
         "describe",
     ),
+    "VersionTooOld": Advice(
+        "The member cannot recover with this version. The operator updates its pod once the spec "
+        "has a newer image.",
+        "Upgrade the spec again. To return to the older version, restore a backup from before the "
+        "upgrade into a new cluster.",
+    ),
     "VolumeDeleted": Advice(
         "The member loses its data when its pod stops.",
         "Follow the message above before anything restarts, then check the status again.",

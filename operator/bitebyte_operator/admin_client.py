@@ -109,6 +109,7 @@ class _MemberResponse(msgspec.Struct):
     version: str | None = None
     wants_vote: bool = False
     replaces: str | None = None
+    level: int | None = None
 
 
 class _MembersResponse(msgspec.Struct):
@@ -117,6 +118,7 @@ class _MembersResponse(msgspec.Struct):
     leader_id: str | None
     answered_by: str
     members: tuple[_MemberResponse, ...]
+    cluster_version: int = 0
 
 
 class _CertificateResponse(msgspec.Struct):
@@ -220,6 +222,7 @@ class AdminClient:
             leader_id=response.leader_id,
             term=response.term,
             members=_members_in(response),
+            level=response.cluster_version,
         )
 
     async def bootstrap(self, pod: PodAddress, *, cluster_id: str, member_id: str) -> None:
@@ -357,6 +360,7 @@ def _members_in(response: _MembersResponse) -> tuple[Member, ...]:
             version=member.version or "",
             wants_vote=member.wants_vote,
             replaces=member.replaces or "",
+            level=member.level,
         )
         for member in response.members
         if member.state in _MEMBER_STATES

@@ -95,6 +95,7 @@ def test_confirmed_members_succeeds_only_on_the_leader(
 
     assert confirmed.leader_id == "7"
     assert [(member.id, member.state) for member in confirmed.members] == [("7", "voter")]
+    assert (confirmed.level, confirmed.members[0].level) == (1, 1)
 
     bar.nodes["bar-1"] = FakeNode("bar-1", "42", "bar-1:7080", "8", is_up=True)
     bar.states["8"], bar.leader_id = "voter", "8"

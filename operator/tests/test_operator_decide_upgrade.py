@@ -140,9 +140,9 @@ def test_rollout_stops_at_the_first_failing_pod_and_gives_the_remedy() -> None:
     assert reasons(decision)[DEGRADED] == ("True", "RolloutFailed")
     assert message(decision, DEGRADED) == (
         "night-owl-2 was updated but is not becoming ready: its image cannot be pulled"
-        " (ImagePullBackOff: bar:2). The rollout has stopped. A member that has already migrated"
-        " its database must roll forward or rejoin with an empty database. Otherwise, fix or"
-        " revert the spec, and night-owl-2 follows by itself."
+        " (ImagePullBackOff: bar:2). The rollout has stopped. If a newer version has migrated its"
+        " database, roll forward to that version: an empty database does not help once every member"
+        " has run it. Otherwise, fix or revert the spec, and night-owl-2 follows by itself."
     )
     assert reasons(decision)["Available"] == ("True", "LeaderElected")
 

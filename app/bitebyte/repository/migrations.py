@@ -90,7 +90,8 @@ def _check_applied(applied: Sequence[tuple[int, str, str]], migrations: Sequence
     if applied and applied[-1][0] > known:
         raise SchemaTooNew(
             f"the database has schema version {applied[-1][0]}, this program knows {known}: start "
-            "the newer program that wrote it, or rejoin the member with an empty database"
+            "the newer program that wrote it. Only if some member has never run that program can "
+            "you rejoin the member with an empty database instead"
         )
     for (version, name, checksum), migration in zip(applied, migrations, strict=False):
         if (version, checksum) != (migration.version, migration.checksum):

@@ -180,6 +180,7 @@ class FakeCluster:
                     "lag": 0 if one.is_up else 10,
                     "version": VERSION,
                     "wants_vote": True,
+                    "level": 1,
                     "replaces": self.replacing.get(one.member_id),
                 }
                 for name, _, one in sorted(known, key=lambda each: each[:2])

@@ -68,6 +68,7 @@ REASONS_NEEDING_INTERVENTION: Final = frozenset(
         "SettingsRejected",
         "SetupFailed",
         "UnknownMember",
+        "VersionTooOld",
         "VolumeCannotGrow",
         "VolumeDeleted",
         "VolumeFull",

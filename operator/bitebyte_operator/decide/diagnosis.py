@@ -67,6 +67,7 @@ def degradations(
     `operation` is restarting or removing it."""
     return (
         *_conflict_degradations(situation),
+        *_old_version_degradations(situation),
         *halt_degradations(situation),
         *_membership_degradations(situation, operation),
         *deleted_volume_degradations(situation),
@@ -153,6 +154,26 @@ def _conflict_degradations(situation: Situation) -> Iterator[Degradation]:
                 f"{remedies.recreate_volume(situation.desired, claim.ordinal)}",
                 member=situation.desired.pod_name(claim.ordinal),
             )
+
+
+def _old_version_degradations(situation: Situation) -> Iterator[Degradation]:
+    """Reports members that a rollback has left unable to follow the leader. One with an outdated
+    template is about to get another version."""
+    confirmed = situation.confirmed
+    if confirmed is None:
+        return
+    for member in filter(situation.is_too_old, confirmed.members):
+        pod = situation.pod_of(member)
+        if pod is None or pod.is_deleting or situation.is_outdated(pod):
+            continue
+        yield Degradation(
+            reason="VersionTooOld",
+            message=f"{member.name} runs version {member.version}, which supports command level "
+            f"{member.level}, but the cluster is at level {confirmed.level}. It refuses snapshots "
+            "and log entries with newer data, and cannot be promoted to voter. Roll forward: set "
+            "spec.image to the newer version again. A new volume does not help.",
+            member=member.name,
+        )
 
 
 def _stuck_step_degradations(situation: Situation) -> Iterator[Degradation]:
@@ -366,7 +387,10 @@ def _lost_voter_message(member: Member, situation: Situation, operation: Operati
         and not is_expired(operation, situation)
     )
     successor = situation.successors.get(member.id)
-    is_moving = successor.is_healthy if successor else not situation.observed.stuck_steps
+    if successor is None:
+        is_moving = not situation.observed.stuck_steps
+    else:
+        is_moving = successor.is_healthy and not situation.is_too_old(successor)
     if is_own_repair and is_moving:
         return f"{lost} The operator is replacing it from the healthy members."
     return f"{lost} It is waiting to be replaced."
@@ -417,8 +441,8 @@ def _failed_rollout_message(pod: Pod, situation: Situation) -> str:
         )
     elif not situation.is_settings_change:
         remedy = (
-            "A member that has already migrated its database must roll forward or rejoin with an "
-            "empty database. Otherwise, fix or revert the spec"
+            "If a newer version has migrated its database, roll forward to that version: an empty "
+            "database does not help once every member has run it. Otherwise, fix or revert the spec"
         )
     return (
         f"{with_reason(subject, why)} The rollout has stopped. {remedy}, and "

@@ -120,6 +120,8 @@ def await_the_successor(situation: Situation) -> Verdict | None:
         message = with_reason(f"Waiting for {successor.name} to respond", why_not_running(pod))
     elif not situation.is_healthy(successor):
         message = unreachable_learner_message(successor)
+    elif situation.is_too_old(successor):
+        message = f"{successor.name} needs a newer version to replace lost member {lost.id}."
     plan = _repair(successor.name, message, successor.id)
     return Verdict(step=Wait(message), plan=plan)
 
@@ -131,7 +133,7 @@ def _repair(member: str, message: str, member_id: str) -> Plan:
 def remake_sick_outdated_pods(situation: Situation) -> Verdict | None:
     """Recreates unhealthy, outdated pods first, so that reverting a bad spec fixes them."""
     for pod in situation.outdated_pods:
-        if situation.is_pod_unhealthy(pod) and _may_recreate(pod, situation):
+        if _is_sick(pod, situation) and _may_recreate(pod, situation):
             member = situation.member_of(pod)
             plan = Plan(
                 type="Upgrade",
@@ -148,6 +150,13 @@ def remake_sick_outdated_pods(situation: Situation) -> Verdict | None:
             )
             return Verdict(step=step, plan=plan)
     return None
+
+
+def _is_sick(pod: Pod, situation: Situation) -> bool:
+    """A learner that is too old responds, but a repair would wait for its promotion for ever."""
+    member = situation.member_of(pod)
+    is_stuck = member is not None and member.state == "learner" and situation.is_too_old(member)
+    return is_stuck or situation.is_pod_unhealthy(pod)
 
 
 def _may_recreate(pod: Pod, situation: Situation) -> bool:

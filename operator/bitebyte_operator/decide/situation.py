@@ -232,6 +232,13 @@ class Situation:
         """Returns whether the leader can reach the member."""
         return member.is_healthy or self.is_leader(member)
 
+    def is_too_old(self, member: Member) -> bool:
+        """Returns whether the member runs a version below the cluster's command level. The level
+        of an unreachable member may date from before its restart."""
+        if self.confirmed is None or member.level is None or not member.is_healthy:
+            return False
+        return member.level < self.confirmed.level
+
     def unready_reasons(self, member: Member) -> tuple[str, ...]:
         """Returns why a running voter says that it is not ready. A member that has only just been
         promoted, or is stopping, is not expected to be."""

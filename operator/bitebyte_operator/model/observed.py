@@ -353,6 +353,8 @@ class Member(msgspec.Struct, frozen=True, kw_only=True):
     wants_vote: bool = False
     replaces: str = ""
     """The id of the member that is removed when this one is promoted, or empty."""
+    level: int | None = None
+    """The highest command level that its version supports, or None if it has not reported one."""
 
 
 class ConfirmedMembers(msgspec.Struct, frozen=True, kw_only=True):
@@ -362,6 +364,8 @@ class ConfirmedMembers(msgspec.Struct, frozen=True, kw_only=True):
     leader_id: str
     term: int
     members: tuple[Member, ...]
+    level: int = 0
+    """The cluster's command level, which never goes down."""
 
 
 class MembershipUnknown(msgspec.Struct, frozen=True, kw_only=True):
