@@ -10,7 +10,7 @@ from typing import Final
 
 import structlog
 
-from bitebyte_operator.kube import Kube, KubeError, KubeNotFound
+from bitebyte_operator.kube import Kube, KubeError, KubeForbidden, KubeNotFound
 
 log = structlog.get_logger()
 
@@ -62,14 +62,19 @@ class CrdCheck:
         await asyncio.Event().wait()
 
     async def _is_missing(self) -> bool:
-        try:
-            await self._kube.list("BarCluster", self._namespaces[0], selector=MATCHES_NOTHING)
-        except KubeError as error:
-            return isinstance(error, KubeNotFound)
+        for namespace in self._namespaces:
+            try:
+                await self._kube.list("BarCluster", namespace, selector=MATCHES_NOTHING)
+            except KubeForbidden:  # A deleted namespace says nothing about the CRD.
+                continue
+            except KubeError as error:
+                return isinstance(error, KubeNotFound)
+            break
         return False
 
     async def _has_clusters(self) -> bool:
         for namespace in self._namespaces:
-            if await self._kube.list("BarCluster", namespace, selector=""):
-                return True
+            with contextlib.suppress(KubeForbidden):
+                if await self._kube.list("BarCluster", namespace, selector=""):
+                    return True
         return False

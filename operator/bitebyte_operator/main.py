@@ -24,6 +24,7 @@ from bitebyte_operator.kube import Kube
 from bitebyte_operator.lease import Lease, LeaseLost
 from bitebyte_operator.logs import configure_logs
 from bitebyte_operator.metrics import Metrics
+from bitebyte_operator.namespace_access import NamespaceAccess
 from bitebyte_operator.resources import OperatorEnvironment
 from bitebyte_operator.settings import Settings, SettingsProblems, read_settings
 from bitebyte_operator.tracing import Tracer, note_call
@@ -111,16 +112,17 @@ async def serve(settings: Settings, tracer: Tracer) -> int:
     controller = Controller(context)
     backups = BackupRunner(kube, context.events, context.utc_now, context.environment)
     crd = CrdCheck(kube, settings.watch_namespaces)
+    access = NamespaceAccess(kube, settings.watch_namespaces, metrics)
     health = Health(
         why_not_alive=lambda: controller.liveness_error,
-        why_not_ready=lambda: crd.problem or _readiness_error(lease),
+        why_not_ready=lambda: access.problem or crd.problem or _readiness_error(lease),
     )
     try:
         async with serving_health(
             health, metrics, host=settings.http_host, port=settings.http_port
         ):
             log.info("operator.started", holder=settings.holder)
-            return await _lead(settings, login, controller, backups, crd, lease, metrics, stop)
+            return await _lead(login, controller, backups, crd, access, lease, metrics, stop)
     finally:
         await lease_kube.close()
         await kube.close()
@@ -128,17 +130,17 @@ async def serve(settings: Settings, tracer: Tracer) -> int:
 
 
 async def _lead(
-    settings: Settings,
     login: Login,
     controller: Controller,
     backups: BackupRunner,
     crd: CrdCheck,
+    access: NamespaceAccess,
     lease: Lease,
     metrics: Metrics,
     stop: asyncio.Event,
 ) -> int:
     stopping = asyncio.create_task(stop.wait())
-    acquiring = asyncio.create_task(_acquire(lease, crd))
+    acquiring = asyncio.create_task(_acquire(lease, crd, access))
     await asyncio.wait((stopping, acquiring), return_when=asyncio.FIRST_COMPLETED)
     if not acquiring.done():
         await _cancel(acquiring)
@@ -146,14 +148,18 @@ async def _lead(
     acquiring.result()
     metrics.record_leadership(is_leader=True)
     keeping = asyncio.create_task(lease.keep())
-    backing_up = asyncio.create_task(backups.run(settings.watch_namespaces))
-    watching = asyncio.create_task(
-        watch(login, controller, metrics, settings.watch_namespaces, stop, crd.note_watch_event)
-    )
-    guarding = asyncio.create_task(crd.guard())
-    await asyncio.wait((stopping, keeping, watching, guarding), return_when=asyncio.FIRST_COMPLETED)
-    ended = guarding if guarding.done() else watching
-    guarding.cancel()
+    backing_up = asyncio.create_task(backups.run(access.configured))
+
+    async def watch_allowed_namespaces() -> None:
+        # Chosen only now, because a standby may have waited for months.
+        await watch(login, controller, metrics, await access.choose(), stop, crd.note_watch_event)
+
+    watching = asyncio.create_task(watch_allowed_namespaces())
+    guards = (asyncio.create_task(crd.guard()), asyncio.create_task(access.guard()))
+    await asyncio.wait((stopping, keeping, watching, *guards), return_when=asyncio.FIRST_COMPLETED)
+    ended = next((guard for guard in guards if guard.done()), watching)
+    for guard in guards:
+        guard.cancel()
     metrics.record_leadership(is_leader=False)
     await _cancel(backing_up)
     if keeping.done():
@@ -172,8 +178,10 @@ async def _lead(
     return 0 if is_stop_requested else FAILED
 
 
-async def _acquire(lease: Lease, crd: CrdCheck) -> None:
-    """Waits for the CRD first, so that an operator that cannot work does not hold the Lease."""
+async def _acquire(lease: Lease, crd: CrdCheck, access: NamespaceAccess) -> None:
+    """Waits for a namespace and the CRD first, so that an operator that cannot work does not hold
+    the Lease."""
+    await access.wait_for_any()
     await crd.wait_until_served()
     await lease.acquire()
 

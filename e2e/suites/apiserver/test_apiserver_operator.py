@@ -387,6 +387,35 @@ def test_volumes_are_retained_unless_the_deletion_policy_is_delete(
         )
 
 
+def test_deleted_namespace_is_skipped_and_reported_until_it_is_back(
+    api_server: ApiServer, operator_kubeconfig: Path, logs: Path
+) -> None:
+    """A deleted namespace takes the operator's Role with it, so every request there gets 403."""
+    skipped = "bitebyte_operator_skipped_namespaces"
+    with (
+        FakeKubelets(api_server, "default", "stays", network=9).running() as machines,
+        running_operator(operator_kubeconfig, logs, watch_namespaces="closed,default") as operator,
+    ):
+        create(api_server, "stays", replicas=1)
+        wait_until_ready(api_server, machines, "stays", voters=1)
+        assert operator.metric(skipped) == 1
+        lines = logs.read_text().splitlines()
+        (report,) = (
+            line for line in lines if "namespaces/closed" in line and "barclusters" in line
+        )
+        assert "operator.namespace_skipped" in report
+        delete(api_server, "stays")
+
+        api_server.call("POST", "/api/v1/namespaces", {"metadata": {"name": "closed"}})
+        rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces"
+        for kind in ("roles", "rolebindings"):
+            granted = api_server.call("GET", f"{rbac}/default/{kind}/bitebyte-operator")
+            granted["metadata"] = {"name": "bitebyte-operator"}
+            api_server.call("POST", f"{rbac}/closed/{kind}", granted)
+        wait_until(lambda: operator.process.poll() is not None, what="it exits to be restarted")
+        assert "namespace closed can be watched again" in logs.read_text()
+
+
 def writes_of_operator(audit: AuditLog) -> list[str]:
     """Returns the operator's writes since the last call, except those to its Lease."""
     account = "system:serviceaccount:operators:"

@@ -100,6 +100,11 @@ WATCH_LAST_EVENT: Final = gauge(
     "Time of the last watch event. An old value is normal when nothing changes; use "
     "`bitebyte_operator_watch_lag_seconds` to detect a stalled watch.",
 )
+SKIPPED_NAMESPACES: Final = gauge(
+    "bitebyte_operator_skipped_namespaces",
+    "Namespaces in `watchNamespaces` that the active operator skips, because they are deleted or "
+    "lack its Role. It logs their names as `operator.namespace_skipped`.",
+)
 
 # Per-BarCluster metrics --------------------------------------------------------------------------
 
@@ -187,6 +192,7 @@ CATALOGUE: Final[tuple[Metric, ...]] = (
     API_REQUEST_DURATION,
     WATCH_EVENTS,
     WATCH_LAST_EVENT,
+    SKIPPED_NAMESPACES,
     RECONCILES,
     RECONCILE_START,
     LAST_SUCCESS,

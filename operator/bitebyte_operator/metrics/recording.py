@@ -51,6 +51,9 @@ class Metrics:
     def record_leadership(self, *, is_leader: bool) -> None:
         self._gauge(catalogue.IS_LEADER).set(is_leader)
 
+    def record_skipped_namespaces(self, count: int) -> None:
+        self._gauge(catalogue.SKIPPED_NAMESPACES).set(count)
+
     def count_call(self, verb: str, outcome: str, duration_s: float) -> None:
         """Records one API server request."""
         self._counter(catalogue.API_REQUESTS, verb, outcome).inc()
