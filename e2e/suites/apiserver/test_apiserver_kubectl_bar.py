@@ -321,6 +321,23 @@ def test_restore_stops_waiting_only_if_its_pod_keeps_failing(
     assert (cause in output) == ("kubectl edit barcluster copy" in output) == is_looping
 
 
+@pytest.mark.usefixtures("alone")
+def test_explain_suggests_a_working_command_to_keep_a_deleted_clusters_volumes(
+    shell: Shell, api_server: ApiServer
+) -> None:
+    path = f"{ALONE}/barclusters/night-owl"
+    held = {"metadata": {"finalizers": ["bitebyte.io/operator"]}}
+    api_server.call(
+        "PATCH", path, held | {"spec": {"deletionPolicy": "Delete"}}, content_type=MERGE
+    )
+    api_server.call("DELETE", path)
+    told = shell.type("kubectl bar explain --namespace alone")
+    assert told.startswith("night-owl is being deleted, with all of its data.")
+    shell.paste(told, "patch")
+    assert "Its volumes are retained." in shell.type("kubectl bar explain --namespace alone")
+    api_server.call("PATCH", path, {"metadata": {"finalizers": None}}, content_type=MERGE)
+
+
 def test_explain_warns_of_a_stale_status_when_the_operator_is_down(
     shell: Shell, api_server: ApiServer, operator: OperatorProcess, machines: FakeKubelets
 ) -> None:
