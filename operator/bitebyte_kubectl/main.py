@@ -24,6 +24,8 @@ from bitebyte_kubectl.status_tables import format_members, format_offer, format_
 from bitebyte_kubectl.submission import Pending, submit
 from bitebyte_kubectl.support_bundle import write_report
 from bitebyte_operator import __version__
+from bitebyte_operator.resources.naming import Manifest
+from bitebyte_operator.timestamps import to_seconds
 
 FAILED: Final = 1
 PENDING: Final = 3
@@ -140,12 +142,38 @@ def _restore(cluster_state: ClusterState, arguments: Arguments) -> str:
         lineage=arguments.lineage,
         allow_partial=arguments.allow_partial,
     )
+    if arguments.dry_run:
+        _check_recovery_window(cluster_state, manifest["spec"]["bootstrap"]["recovery"])
     print(f"Warning: {backups.RESTORE_WARNING}", file=sys.stderr)
     if warning := backups.lineage_warning(cluster_state, manifest):
         print(f"Warning: {warning}", file=sys.stderr)
     if arguments.dry_run:
         return _serialize(manifest, "yaml")
     return backups.restore(cluster_state, manifest, arguments.timeout)
+
+
+def _check_recovery_window(source: ClusterState, recovery: Manifest) -> None:
+    """Raises Failure if the target time is outside the window. The window says nothing about a
+    named backup, or about another store or lineage."""
+    window, own = source.status.recovery_window, source.status.own_backup
+    if window is None or own is None or "until" not in recovery:
+        return
+    chosen = (recovery["backup"], recovery["store"], recovery.get("lineage"))
+    if chosen != ("newest", window.store, own.lineage):
+        return
+    until_s = to_seconds(recovery["until"])
+    if window.first_s <= until_s <= window.last_s:
+        return
+    advice = (
+        "To see older backups and gaps, run `bitebyte backup list` in a member's pod."
+        if until_s < window.first_s
+        else "Its end is the last archived change, and may lag by a minute. To restore everything, "
+        "omit --until."
+    )
+    raise Failure(
+        f"--until {recovery['until']} is outside the recovery window of {source.name}, "
+        f"{source.recovery_window}. {advice}"
+    )
 
 
 def _member_command(make: Callable[[ClusterState, str], admin_requests.AdminRequest]) -> Command:
@@ -334,7 +362,9 @@ def _add_restore_flags(parser: argparse.ArgumentParser) -> None:
         help="if the archived log has a gap or is damaged, restore what precedes it",
     )
     parser.add_argument(
-        "--dry-run", action="store_true", help="print the BarCluster without creating it"
+        "--dry-run",
+        action="store_true",
+        help="check --until, and print the BarCluster without creating it",
     )
 
 

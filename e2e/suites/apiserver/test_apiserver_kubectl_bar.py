@@ -274,6 +274,14 @@ def test_restore_creates_a_new_cluster_from_a_backup(shell: Shell, api_server: A
     record_backup(api_server)
     newest = shell.type("kubectl bar restore copy --from night-owl -n alone --dry-run")
     assert OWN_BACKUP["lineage"] in newest
+    window = {"store": STORE["store"], "firstTime": "2026-12-01T05:00:00Z", "lastTime": MOMENT}
+    status = {"status": {"recoveryWindow": window}}
+    api_server.call("PATCH", f"{ALONE}/barclusters/night-owl/status", status, content_type=MERGE)
+    dry_run = "kubectl bar restore copy -n alone --dry-run --until"
+    for outside in ("2026-12-01T05:59:59+01:00", "2026-12-23T20:30:01Z"):
+        assert "outside the recovery window" in shell.type(f"{dry_run} {outside}", 1)
+    shell.type(f"{dry_run} {MOMENT}")
+    shell.type(f"{dry_run} 2026-11-01T00:00:00Z --lineage 0000000000000008")
     assert "another name" in shell.type("kubectl bar restore night-owl -n alone", 1)
     shell.paste(shell.type("kubectl bar restore copy --backup none -n alone", 1), "get")
 
