@@ -4,7 +4,7 @@ import contextlib
 import itertools
 from collections.abc import Sequence
 from datetime import UTC, datetime
-from typing import Any
+from typing import Any, Final
 
 import msgspec
 
@@ -27,6 +27,9 @@ from bitebyte.backup.formats import (
 from bitebyte.backup.lineages import Lineage, reach, unbroken
 from bitebyte.backup.reading import missing_entries, newest_time_ms
 from bitebyte.backup.store import BackupStore
+
+_EMPTY_ENTRIES_MAX: Final = 1000
+"""How far back to search for a command. Each restart or election adds an entry without one."""
 
 
 class Gap(msgspec.Struct, frozen=True):
@@ -165,8 +168,7 @@ async def summarize(store: BackupStore, lineage: Lineage) -> Summary:
 async def last_change_ms(store: BackupStore, lineage: Lineage) -> int:
     """Returns the time of the lineage's newest command or, if that is lost, when it was stored."""
     index = lineage.last_index
-    last = await store.segments(lineage.cluster_id, index - 1)
-    times = [0] + [await _segment_time_ms(store, name) for name in last]
+    times = [await _last_command_ms(store, lineage.cluster_id, index)]
     if not any(times) and lineage.head is not None and lineage.head.index == index:
         times.append(lineage.head.at_ms)
     if not any(times) and lineage.finished:
@@ -174,6 +176,19 @@ async def last_change_ms(store: BackupStore, lineage: Lineage) -> int:
         manifest = await _manifest(store, name)
         times.append((manifest and manifest.log_time_ms) or name.made_at_s * 1000)
     return max(times)
+
+
+async def _last_command_ms(store: BackupStore, cluster_id: int, index: int) -> int:
+    """Returns the time of the last command up to `index`, or 0 if it is lost or there is none."""
+    segments = await store.segments(cluster_id, max(0, index - _EMPTY_ENTRIES_MAX))
+    for name in sorted(segments, key=lambda name: name.last_index, reverse=True):
+        if name.last_index < index:
+            break
+        with contextlib.suppress(BackupDamaged, BackupTooNew):  # another segment may overlap it
+            if at_ms := newest_time_ms(decode_segment(await store.read(name.path), name), name):
+                return at_ms
+            index = min(index, name.first_index - 1)
+    return 0
 
 
 async def find_gaps(store: BackupStore, lineage: Lineage) -> tuple[tuple[Gap, ...], Gap | None]:

@@ -7,7 +7,7 @@ from typing import Final
 import msgspec
 
 from bitebyte.backup.formats import BackupName, SegmentName
-from bitebyte.backup.inspection import last_change_ms, read_lineage
+from bitebyte.backup.inspection import Gap, find_gaps, last_change_ms, read_lineage
 from bitebyte.backup.lineages import Lineage, reach
 from bitebyte.backup.store import BackupStore
 
@@ -42,6 +42,16 @@ async def read_window(store: BackupStore, cluster_id: int) -> RecoveryWindow:
             break
         first_ms = earlier_ms
     return RecoveryWindow(first_ms, last_ms)
+
+
+async def read_last_gap(store: BackupStore, cluster_id: int, window: RecoveryWindow) -> Gap | None:
+    """Returns the newest gap before the window, until retention deletes the backups before it.
+    Lists the cluster's whole log. Raises BackupError."""
+    lineage = await read_lineage(store, cluster_id)
+    # A later backup may just be ahead of the log.
+    earlier = tuple(one for one in lineage.backups if one.name.made_at_s * 1000 <= window.first_ms)
+    covered, _ = await find_gaps(store, msgspec.structs.replace(lineage, backups=earlier))
+    return covered[-1] if covered else None
 
 
 async def _first_ms(store: BackupStore, lineage: Lineage) -> int | None:

@@ -20,6 +20,7 @@ from bitebyte.backup.errors import (
     WrongPassword,
 )
 from bitebyte.backup.formats import BackupName, FoundBackup
+from bitebyte.backup.inspection import Gap
 from bitebyte.backup.key_archive import archive_keys
 from bitebyte.backup.name_archive import archive_local_name
 from bitebyte.backup.ownership import claim_store
@@ -77,7 +78,13 @@ class BackupStatusPublisher:
         last_s = max(self._known.last_restorable_s, math.ceil(at_ms / 1000))
         self._tell(msgspec.structs.replace(self._known, last_restorable_s=last_s))
 
+    def note_gap(self, gap: Gap | None) -> None:
+        """Records the newest gap in the log that a later backup covers."""
+        gap_s = (0, 0) if gap is None else (gap.from_ms // 1000, gap.to_ms // 1000)
+        self._tell(msgspec.structs.replace(self._known, gap_s=gap_s))
+
     def forget_window(self) -> None:
+        self.note_gap(None)
         self._tell(msgspec.structs.replace(self._known, first_restorable_s=0, last_restorable_s=0))
 
     def note_reach(self, *, is_unreachable: bool) -> None:

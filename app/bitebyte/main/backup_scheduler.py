@@ -14,12 +14,13 @@ from typing import Final, TypeVar
 
 import structlog
 
+from bitebyte.backup.archive_duty import ArchiveDuty, ClusterLogs, VoterLog
 from bitebyte.backup.creation import record_origin
 from bitebyte.backup.errors import StoreReplaced, StoreUnavailable
 from bitebyte.backup.formats import BackupName, lineage_id
 from bitebyte.backup.inspection import Health, read_health
 from bitebyte.backup.log_archive import LogArchive
-from bitebyte.backup.recovery_window import read_window
+from bitebyte.backup.recovery_window import read_last_gap, read_window
 from bitebyte.backup.requests import BackupRequests
 from bitebyte.backup.schedule import (
     ENTRIES_BETWEEN_MAX,
@@ -44,14 +45,13 @@ SHARING_EVERY_S: Final = 30.0
 """The interval between looks for other clusters in the store. Each costs a listing."""
 STANDBY_SHARING_EVERY_S: Final = 120.0
 """The same for the other members, one of which may be the only machine with the backup disk."""
-SUBSTITUTE_LOG_AFTER_S: Final = 60.0
-"""A standby member takes over when entries have gone unarchived for this long."""
-STAND_IN_S: Final = 3600.0
-"""How long a standby then keeps archiving. It may be the only machine with the backup disk."""
 SUBSTITUTE_AFTER: Final = timedelta(minutes=30)
 """The next member in rank makes a backup that is this much overdue."""
 FAILED_PAUSE_S: Final = 3600.0
 """The delay before a failed backup is retried. Log archiving continues meanwhile."""
+REPAIR_PAUSE_S: Final = 10.0
+"""Damage is repaired by a new backup at once. If it recurs, this pause doubles each time, up to
+FAILED_PAUSE_S."""
 REOPEN_AFTER_S: Final = 15.0
 """The delay before another attempt to open the store, which costs a second of CPU time."""
 
@@ -191,35 +191,50 @@ class LogArchiveDuty:
         self, store: BackupStore, dsn: str, node: Node, news: BackupStatusPublisher
     ) -> None:
         self._archive = LogArchive(BackupSource(dsn), store, node.identity.cluster_id)
+        self._duty = ArchiveDuty(self._archive)
         self._node = node
         self._news = news
-        self._next_look_s = self._stands_in_until_s = 0.0
-        self._seen_index = 0
         self.has_gap = False
-        """Whether entries were compacted before being archived. Only a new backup covers them."""
+        """Whether entries were skipped since the store's health was last read."""
 
     def is_on_duty(self, turn: int) -> bool:
-        """Returns whether this member is responsible for archiving."""
-        return turn == 0 or time.monotonic() < self._stands_in_until_s
+        """Returns whether this member is responsible for the archive's health."""
+        return turn == 0 or self._duty.is_on_duty
 
     async def look(self, turn: int) -> None:
         """Archives if this member is on duty, or takes over if the archive has fallen behind."""
-        if self.is_on_duty(turn):
-            await self._copy()
-        elif time.monotonic() >= self._next_look_s:
-            self._next_look_s = time.monotonic() + SUBSTITUTE_LOG_AFTER_S
-            if await self._archive.look() < self._seen_index:
-                self._stands_in_until_s = time.monotonic() + STAND_IN_S
-                await self._copy()
-            self._seen_index = self._node.applied_index
-
-    async def _copy(self) -> None:
-        began_s = time.time()
+        del turn  # the rank among the members that hold the next entry counts instead
+        if not await self._duty.decide(self._logs(), time.monotonic()):
+            return
+        began_s, index = time.time(), self._archive.index
         await self._node.progress.wait_flushed(self._node.applied_index, timeout_s=LOG_EVERY_S)
-        archived = await self._archive.copy()
-        self.has_gap |= archived.has_gap
+        archived = await self._duty.copy()
+        if archived is None:
+            return
+        if archived.has_gap:
+            log.warning("backup.log_gap", after_index=index)
+        # A log that begins after the first backup has a gap too, which only the listing shows.
+        self.has_gap |= archived.has_gap or index == 0 < archived.index
         self._news.note_log(began_s)
         self._news.note_restorable(self._archive.last_change_ms)
+
+    def _logs(self) -> ClusterLogs:
+        node = self._node
+        own_id, healthy_ids = node.identity.member_id, node.healthy_ids()
+
+        def voter_log(member_id: int) -> VoterLog:
+            report = node.keeper.last_report_of(member_id)
+            if report is None:
+                return VoterLog(member_id, first_index=0, is_available=False)
+            has_store = report.backups is not None and not report.backups.is_unreachable
+            return VoterLog(member_id, report.first_index, has_store and member_id in healthy_ids)
+
+        return ClusterLogs(
+            own=VoterLog(own_id, node.keeper.own_report(None).first_index, is_available=True),
+            others=[voter_log(voter) for voter in node.conf_state.voters if voter != own_id],
+            leader_id=node.leader_id,
+            applied_index=node.applied_index,
+        )
 
 
 class SharingDuty:
@@ -268,24 +283,51 @@ class DailyBackups:
         self._window_basis: tuple[tuple[BackupName, ...], BackupName | None] = ((), None)
         """The store's verified backups, and our damaged one, when the window was last read."""
         self._began_s = time.monotonic()
-        self._next_list_s = self._next_backup_s = 0.0
+        self._next_list_s = self._next_backup_s = self._next_repair_s = 0.0
+        self._repair_pause_s = REPAIR_PAUSE_S
+        self._reported_s = (0, 0)
+        """The times of the newest and the damaged backup, as all members last reported them."""
 
     async def look(self, turn: int) -> None:
         """Makes a backup if one is due for a member of rank `turn`."""
         now_s = time.monotonic()
-        if now_s >= self._next_list_s or self._listed_count != self._maker.made_count:
-            self._listed_count, self._next_list_s = self._maker.made_count, 0.0
+        if self._has_store_changed() or now_s >= self._next_list_s:
+            self._next_list_s = 0.0
             await self._read_store()
             self._next_list_s = now_s + (CHECK_EVERY_S if self._is_damaged else LIST_EVERY_S)
-        if now_s >= self._next_backup_s and self._is_due(turn):
-            self._next_backup_s = now_s + FAILED_PAUSE_S
-            self._copies.has_gap = False
-            self._next_list_s = 0.0
-            await self._maker.make()
+        if self._is_damaged and self._copies.is_on_duty(turn) and now_s >= self._next_repair_s:
+            self._postpone_next_repair(now_s)
+        elif now_s < self._next_backup_s or not self._is_due(turn):
+            return
+        self._next_backup_s = now_s + FAILED_PAUSE_S
+        self._next_list_s = 0.0
+        await self._maker.make()
+
+    def _has_store_changed(self) -> bool:
+        """Returns whether, since the last call, any member has reported a backup or damage, or this
+        one has skipped entries."""
+        report = self._node.keeper.backups()
+        reported_s = (0, 0) if report is None else (report.made_at_s, report.damaged_at_s)
+        has_changed = (
+            self._copies.has_gap
+            or self._listed_count != self._maker.made_count
+            or self._reported_s != reported_s
+        )
+        self._copies.has_gap = False
+        self._listed_count, self._reported_s = self._maker.made_count, reported_s
+        return has_changed
+
+    def _postpone_next_repair(self, now_s: float) -> None:
+        if now_s >= self._next_repair_s + FAILED_PAUSE_S:
+            self._repair_pause_s = REPAIR_PAUSE_S
+        self._next_repair_s = now_s + self._repair_pause_s
+        self._repair_pause_s = min(2 * self._repair_pause_s, FAILED_PAUSE_S)
 
     async def _read_store(self) -> None:
         cluster_id = self._node.identity.cluster_id
         health = await read_health(self._store, cluster_id, now_s=int(time.time()))
+        if health.damaged is not None and not self._is_damaged:
+            log.warning("backup.damaged", backup=health.damaged.id)
         self._newest, self._is_damaged = health.newest, health.damaged is not None
         self._maker.news.note_made(health.newest.made_at_s if health.newest else 0)
         self._maker.news.note_damaged(health.damaged.made_at_s if health.damaged else 0)
@@ -295,20 +337,18 @@ class DailyBackups:
         """Lists the whole log, and therefore only when the backups have changed."""
         basis = (health.verified, health.damaged)
         if basis != self._window_basis:
-            window = await read_window(self._store, self._node.identity.cluster_id)
+            cluster_id = self._node.identity.cluster_id
+            window = await read_window(self._store, cluster_id)
+            self._maker.news.note_gap(await read_last_gap(self._store, cluster_id, window))
             self._maker.news.note_first_restorable(window.first_ms)
             self._maker.news.note_restorable(window.last_ms)
             self._window_basis = basis
 
     def _is_due(self, turn: int) -> bool:
         newest = self._newest
-        if self._is_damaged and self._copies.is_on_duty(turn):
-            return True
         if newest is None:
             return time.monotonic() >= self._began_s + (turn * SUBSTITUTE_AFTER).total_seconds()
-        if turn == 0 and (
-            self._copies.has_gap or self._node.applied_index - newest.index > ENTRIES_BETWEEN_MAX
-        ):
+        if turn == 0 and self._node.applied_index - newest.index > ENTRIES_BETWEEN_MAX:
             return True
         now = datetime.fromtimestamp(time.time()).astimezone() - turn * SUBSTITUTE_AFTER
         made_at = datetime.fromtimestamp(newest.made_at_s).astimezone()

@@ -81,6 +81,8 @@ class BackupReport(msgspec.Struct, frozen=True):
     """The start of the recovery window."""
     last_restorable_s: int = 0
     """The time of the newest archived change, rounded up so that a restore includes it."""
+    gap_s: tuple[int, int] = (0, 0)
+    """The start and end of the newest period before the recovery window that the log lacks."""
 
 
 class HaltReport(msgspec.Struct, frozen=True):
@@ -124,6 +126,8 @@ class StatusReport(msgspec.Struct, frozen=True, tag="s", tag_field="f"):
     site_origins: tuple[tuple[int, tuple[str, ...]], ...] = ()
     """Pairs of a member id and that member's browser origins, including the sender's own."""
     halt: HaltReport | None = None
+    first_index: int = 0
+    """The index of the oldest entry in the sender's log. Older releases report 0."""
 
 
 class SnapshotBegin(msgspec.Struct, frozen=True, tag="sb", tag_field="f"):

@@ -3,6 +3,8 @@
 from pathlib import Path
 
 import pytest
+from msgspec.structs import replace
+from node_commands import register
 from obstore.store import LocalStore
 
 from bitebyte.backup.cipher import Cipher
@@ -13,14 +15,17 @@ from bitebyte.backup.formats import (
     Origin,
     SegmentName,
     encode,
+    encode_segment,
     head_path,
     lineage_id,
     origin_path,
 )
 from bitebyte.backup.reading import RestoreTarget
-from bitebyte.backup.recovery_window import RecoveryWindow, read_window
+from bitebyte.backup.recovery_window import RecoveryWindow, read_last_gap, read_window
 from bitebyte.backup.restoration import choose_backups
 from bitebyte.backup.store import BackupStore
+from bitebyte.node.envelope import encode_envelope
+from bitebyte.raft.types import Entry
 
 OWN, OTHER = 1, 2
 VERIFIED = "manifest verified"
@@ -55,6 +60,8 @@ async def test_window_begins_at_the_oldest_verified_backup_with_an_unbroken_log(
     await store.write(head_path(OWN), encode(Head(index=30, at_ms=30_000)))
     expected = RecoveryWindow(first_s * 1000, 30_000) if first_s else RecoveryWindow()
     assert await read_window(store, OWN) == expected
+    gap = await read_last_gap(store, OWN, expected)
+    assert (gap and (gap.from_ms, gap.to_ms)) == ((10_000, 20_000) if len(segments) > 1 else None)
 
 
 @pytest.mark.parametrize(
@@ -81,3 +88,21 @@ async def test_window_reaches_back_into_the_lineage_that_was_restored(
     assert window == RecoveryWindow(first_s * 1000, own_backup_s * 1000)
     [chosen] = await choose_backups(store, None, RestoreTarget(window.first_ms), lineage_id(OWN))
     assert chosen.made_at_s == first_s
+
+
+@pytest.mark.parametrize("head_index", [12, 13], ids=["head is being written", "head is current"])
+async def test_window_ends_at_the_last_command_however_many_restarts_follow(
+    head_index: int, tmp_path: Path
+) -> None:
+    """Each restart archives a segment that holds only the new leader's empty entry."""
+    (tmp_path / HEADER_PATH).write_text("{}")
+    store = BackupStore(LocalStore(tmp_path), str(tmp_path), Cipher.draw())
+    backup = BackupName(10, 10, OWN)
+    await store.write(backup.manifest_path, b"")
+    await store.write(backup.verified_path, b"")
+    command = encode_envelope(1, 1, replace(register("ada@example.org"), at_ms=20_000))
+    for entry in (Entry(1, 11, command), Entry(2, 12, b""), Entry(3, 13, b"")):
+        name = SegmentName(OWN, entry.index, entry.index)
+        await store.write(name.path, encode_segment(OWN, (entry,)))
+    await store.write(head_path(OWN), encode(Head(index=head_index, at_ms=90_000)))
+    assert await read_window(store, OWN) == RecoveryWindow(10_000, 20_000)

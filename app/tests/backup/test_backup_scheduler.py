@@ -149,10 +149,19 @@ async def test_missing_disk_changed_password_and_log_damage_are_reported(
         await until(lambda: _copied_index(plan.place) >= applied.index, "the log to be copied")
         max(disk.glob("*/log/0*")).unlink()
         await until(lambda: problem() == "damaged", "the gap to be found")
+        await until(lambda: kept.made == 3 and problem() is None, "a backup that covers the gap")
+        newest = (await (await BackupStore.open(plan.place, PASSWORD)).backups())[-1].name
+        applied = await node.propose(register("eve@example.org"), timeout_s=DEADLINE_S)
+        await until(lambda: _copied_index(plan.place) >= applied.index, "archiving to continue")
+        await until(lambda: _window(node)[0] == newest.made_at_s, "the window to follow the gap")
+        window = json.loads(bytes(identity_answer(node).body))["recovery_window"]
+        assert 0 < window["gap_from_s"] <= window["gap_to_s"]
+
         await kept.stop()
+        max(disk.glob("*/log/0*")).unlink()
         await kept.start()
         await until(lambda: _copied_index(plan.place) >= applied.index, "it to be copied again")
-        await until(lambda: problem() is None, "the warning to end")
+        await until(lambda: problem() is None, "no warning to remain")
     finally:
         await kept.stop()
         await cluster.stop_all()

@@ -65,4 +65,10 @@ def identity_answer(
 def _recovery_window(backups: BackupReport | None) -> dict[str, int] | None:
     if backups is None or not backups.first_restorable_s:
         return None
-    return {"first_s": backups.first_restorable_s, "last_s": backups.last_restorable_s}
+    gap_from_s, gap_to_s = backups.gap_s
+    return {
+        "first_s": backups.first_restorable_s,
+        "last_s": backups.last_restorable_s,
+        "gap_from_s": gap_from_s,
+        "gap_to_s": gap_to_s,
+    }

@@ -164,6 +164,7 @@ class ClusterState:
             wall_ms=0 if self.clocks.own_ms is None else self.clocks.own_ms(),
             site_origins=self.site_origins.told(),
             halt=self._applier.halt,
+            first_index=self._raw.first_index,
         )
 
     # Peer reports ---------------------------------------------------------------------------
@@ -264,6 +265,7 @@ class ClusterState:
             # Retention moves the start forward, and some members learn of that later.
             first_restorable_s=max((one.first_restorable_s for one in live), default=0),
             last_restorable_s=max(one.last_restorable_s for one in known),
+            gap_s=max((one.gap_s for one in live), default=(0, 0)),
         )
 
     def commit_index_of(self, member_id: int) -> int | None:
