@@ -39,8 +39,7 @@ export function Labels({ bar, labels }: LabelsProps) {
     produce.map(({ name }) => name),
     PRODUCE_NAMED_MAX,
   );
-  const hint =
-    labelled.some(hasUsual) && `${describeAllergenSource()} ${t`Tap a name if its label says something else.`}`;
+  const hint = labelled.some(hasUsual) && `${describeAllergenSource()} ${t`Tap one to correct it.`}`;
   return (
     <Section title={t`Allergens`} hint={hint}>
       <List>
