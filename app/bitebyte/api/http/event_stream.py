@@ -40,6 +40,15 @@ PERMISSION_CHECK_S: Final = 0.8
 """A revoked session or permission ends its streams within a second, including the check itself,
 which reads a few rows in memory."""
 
+WEBKIT_FLUSH_ROUNDS: Final = 2
+"""The rounds after a frame in which WebKit gets an empty comment. From Safari 26.4, a chunk that
+arrives while the page is busy can be withheld until the next one (bugs.webkit.org, 322545). The
+first round may follow so closely that its comment is withheld too."""
+
+_WEBKIT: Final = b"AppleWebKit/6"
+"""Part of the User-Agent of Safari and of every browser on iOS. Chromium's has 537."""
+_FLUSH: Final = Frame(b":\n\n")
+
 ROUND_STREAMS_MAX: Final = 250
 """The streams checked per event loop iteration: about a millisecond."""
 
@@ -304,6 +313,8 @@ class EventStream(Response):
         )
         if not scope.get("bitebyte.is_head"):
             stream = self._body(scope.get(SEND_AT_ONCE))
+            if _WEBKIT in dict(scope["headers"]).get(b"user-agent", b""):
+                stream.flush_rounds = WEBKIT_FLUSH_ROUNDS
             await self._streams.run(stream.serve(self._after_index, receive, send), self._source)
         with contextlib.suppress(OSError):
             await send({"type": "http.response.body", "body": b"", "more_body": False})
@@ -330,6 +341,9 @@ class StreamBody(ABC):
         self._is_sending = False
         self._is_in_doubt = True  # Start in doubt, so that no route can skip the first check.
         self._silent_rounds = 0
+        self.flush_rounds = 0
+        """The rounds after each frame that must send something, so that the client reads it."""
+        self._flush_rounds_left = 0
         self._writer: asyncio.Task[Any] | None = None
         self._helpers: list[asyncio.Task[None]] = []
         self._error: BaseException | None = None
@@ -390,6 +404,7 @@ class StreamBody(ABC):
             self._has_overflowed = True
         else:
             self._queue.append(frame)
+            self._flush_rounds_left = self.flush_rounds
             self._wake()
 
     def _look(self) -> None:
@@ -406,7 +421,12 @@ class StreamBody(ABC):
             if silent_s >= SEND_TIMEOUT_S:
                 self._drop()
         elif not self._queue:
+            flush_rounds_left = self._flush_rounds_left
             self._keep_alive(silent_s + PERMISSION_CHECK_S)
+            if flush_rounds_left and not self._queue:
+                self.put(_FLUSH)
+            # A round's own frame travels alone, so it needs no flush.
+            self._flush_rounds_left = max(0, flush_rounds_left - 1)
 
     def _wake(self) -> None:
         if self._woken is not None and not self._is_waiting_its_turn:

@@ -63,9 +63,12 @@ class Screen:
 
 
 @contextlib.asynccontextmanager
-async def board(member: OpenMember, scene: BarScene, after: str = "") -> AsyncGenerator[Screen]:
+async def board(
+    member: OpenMember, scene: BarScene, after: str = "", *, browser: str = ""
+) -> AsyncGenerator[Screen]:
     screen = Screen()
     headers = {b"authorization": f"Bearer {scene.merchant.token}", b"last-event-id": after}
+    headers[b"user-agent"] = browser
     scope = {
         "type": "http",
         "method": "GET",
@@ -143,6 +146,22 @@ async def test_idle_stream_sends_its_position_and_ends_if_the_client_stops_readi
         assert screen.text.count("event: ") == 1
         screen.reads.clear()
         await until(lambda: not member.app.stream_count, "it is dropped")
+
+
+async def test_only_webkit_gets_comments_that_push_out_the_last_chunk_of_a_burst(
+    member: OpenMember, scene: BarScene
+) -> None:
+    iphone = "Mozilla/5.0 (iPhone) AppleWebKit/605.1.15 Version/26.4 Mobile/15E148 Safari/604.1"
+    android = "Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 Chrome/140.0 Safari/537.36"
+    async with (
+        board(member, scene, browser=iphone) as safari,
+        board(member, scene, browser=android) as chrome,
+    ):
+        placed = await ordered(scene, 1)
+        await until(lambda: safari.orders == chrome.orders == placed, "both are told")
+        await until(lambda: safari.writes[-2:] == [":\n\n"] * 2, "two comments follow")
+    assert ":\n\n" * 3 not in safari.text
+    assert ":\n\n" not in chrome.writes
 
 
 async def test_resumed_guest_stream_gets_hints_for_missed_and_later_changes(
