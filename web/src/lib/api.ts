@@ -3,9 +3,7 @@ import { readCredentialsMode, endSession } from "~/lib/account-store";
 import { reportReachable, reportUnreachable } from "~/lib/connection";
 import { createIdempotencyKey } from "~/lib/idempotency";
 import { fetchFromMember } from "~/lib/member";
-import { ConnectionLost, isProblem, parseProblem } from "~/lib/problem";
-
-const GATEWAY_STATUSES = new Set([502, 504]); // An ingress returns these when the node is down.
+import { ConnectionLost, isGatewayStatus, isProblem, parseProblem } from "~/lib/problem";
 
 /**
  * Sets the W3C `traceparent` header, and leaves the sampling decision to the node. The parent id is the second half of
@@ -30,7 +28,7 @@ async function fetchAndReport(request: RequestInfo | URL, init?: RequestInit): P
     if (!(error instanceof DOMException && error.name === "AbortError")) reportUnreachable("answers");
     throw error;
   }
-  if (GATEWAY_STATUSES.has(response.status)) reportUnreachable("answers");
+  if (isGatewayStatus(response.status)) reportUnreachable("answers");
   else reportReachable("answers");
   return response;
 }

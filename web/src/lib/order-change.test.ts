@@ -7,7 +7,7 @@ import { changeOrderStatus } from "~/lib/order-change";
 import { ConnectionLost, type ApiProblem } from "~/lib/problem";
 import { RESEND_MS_MAX } from "~/lib/resend";
 
-type Fate = "request lost" | "response lost" | "no leader";
+type Fate = "request lost" | "response lost" | "no leader" | "tunnel down";
 
 /** The server's order, and what happens to the next requests for a change. */
 let order: { id: string; status: string; version: number; history: { actor_id: string }[] };
@@ -24,6 +24,7 @@ async function server(request: Request): Promise<Response> {
   const fate = fates.shift();
   if (fate === "request lost") throw new TypeError("refused");
   if (fate === "no leader") return Response.json({ code: "no_leader" }, { status: 503 });
+  if (fate === "tunnel down") return new Response("error code: 1033", { status: 530 });
   if (request.headers.get("If-Match") !== `"${order.version}"`)
     return Response.json({ code: "stale_version" }, { status: 412 });
   step("preparing", ANN.id);
@@ -60,7 +61,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it.each<Fate[]>([["request lost", "request lost", "no leader"], ["response lost"]])(
+it.each<Fate[]>([["request lost", "request lost", "no leader"], ["response lost"], ["tunnel down"]])(
   "applies a step once and reports success after: %s",
   async (...interruptions) => {
     fates = interruptions;

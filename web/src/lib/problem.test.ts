@@ -28,8 +28,12 @@ describe("a problem document", () => {
     expect(quoteLiterals("a ` alone stays")).toBe("a ` alone stays");
   });
 
-  it("falls back to a message with the status code for a proxy's HTML page", () => {
-    expect(describeError(parseProblem(502, "<html>"))).toContain("502");
+  it.each([
+    [502, "<html>", "Can’t connect to the bar right now."],
+    [530, { title: "Error 1033: Cloudflare Tunnel error", status: 530 }, "Can’t connect to the bar right now."],
+    [403, "<html>", "Something went wrong. Try reloading the page."],
+  ])("shows neither the status nor the text of a proxy's %i response", (status, body, message) => {
+    expect(describeError(parseProblem(status, body))).toBe(message);
   });
 });
 

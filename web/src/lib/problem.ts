@@ -80,14 +80,19 @@ export function parseFieldProblems(value: unknown): FieldProblem[] {
   );
 }
 
-/** Parses a problem document. Any other body, such as a proxy's error page, gets a generic message. */
+/** Whether a proxy says that it cannot reach a node. Cloudflare uses 520 to 530, as when a tunnel is down. */
+export function isGatewayStatus(status: number): boolean {
+  return status === 502 || status === 504 || status >= 520;
+}
+
+/** Parses a problem document. Any other body, and a proxy's own problem document, gets a generic message. */
 export function parseProblem(status: number, body: unknown, headers?: Headers): ApiProblem {
-  const document = isRecord(body) ? body : {};
+  const document = isRecord(body) && !isGatewayStatus(status) ? body : {};
   const text = [document.detail, document.title].find((part) => typeof part === "string" && part !== "");
   return new ApiProblem(
     status,
     typeof document.code === "string" ? document.code : `http_${status}`,
-    typeof text === "string" ? quoteLiterals(text) : t`The server returned an error (${status}).`,
+    typeof text === "string" ? quoteLiterals(text) : describeError(status > 500 ? new ConnectionLost() : undefined),
     parseFieldProblems(document.errors),
     document,
     1_000 * (Number(headers?.get("Retry-After")) || 0),

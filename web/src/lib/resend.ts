@@ -1,16 +1,17 @@
 import { accountStore } from "~/lib/account-store";
-import { ConnectionLost, isProblem } from "~/lib/problem";
+import { ApiProblem, ConnectionLost, isGatewayStatus, isProblem } from "~/lib/problem";
 
 /** Outlasts a failover. After that, the user may have moved on, and must see the failure instead of a late change. */
 export const RESEND_MS_MAX = 10_000;
 const PAUSE_MS = 400;
 
 /** The errors of a member that has failed or lost its leader, and those of a proxy in front of it. */
-const FAILOVER_CODES = ["outcome_unknown", "no_leader", "database_unavailable", "http_502", "http_503", "http_504"];
+const FAILOVER_CODES = ["outcome_unknown", "no_leader", "database_unavailable", "http_503"];
 
 function isInterrupted(error: unknown): boolean {
   // No other member can help a device that knows that it is offline.
-  return error instanceof ConnectionLost ? navigator.onLine : isProblem(error, ...FAILOVER_CODES);
+  if (error instanceof ConnectionLost) return navigator.onLine;
+  return isProblem(error, ...FAILOVER_CODES) || (error instanceof ApiProblem && isGatewayStatus(error.status));
 }
 
 /**

@@ -121,9 +121,12 @@ it("does not download a file that is already cached", async () => {
   await cacheFiles(build("one"), ["/assets/cart-one.js"]);
 });
 
-it.each([404, 502, 503, 504])("opens the cached page when a proxy without a node responds with %i", async (status) => {
-  serve("one");
-  await install("one");
-  vi.stubGlobal("fetch", async () => new Response("no backend", { status }));
-  expect(await textOf(servePage(build("one"), new Request(`${BAR}/orders`)))).toContain("index-one");
-});
+it.each([404, 502, 503, 504, 520, 524, 530])(
+  "opens the cached page when a proxy without a node responds with %i",
+  async (status) => {
+    serve("one");
+    await install("one");
+    vi.stubGlobal("fetch", async () => new Response("no backend", { status }));
+    expect(await textOf(servePage(build("one"), new Request(`${BAR}/orders`)))).toContain("index-one");
+  },
+);

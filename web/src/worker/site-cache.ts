@@ -8,8 +8,6 @@
 const CACHE_PREFIX = "site-";
 const BUILDS_MAX = 3; // A page that stays open through more updates than this asks the user to reload.
 const RESPONSE_MS_MAX = 4_000; // A network that needs longer for a 1 KB page counts as offline.
-// An ingress returns these when the node is down. A node serves the page at any path, so a 404 is a proxy's too.
-const GATEWAY_STATUSES = new Set([404, 502, 503, 504]);
 const PAGE = "/";
 
 export interface Build {
@@ -61,5 +59,6 @@ export async function servePage(build: Build, request: Request): Promise<Respons
   if (kept === undefined) return answer;
   const late = new Promise<undefined>((resolve) => void setTimeout(resolve, RESPONSE_MS_MAX));
   const first = await Promise.race([answer.catch(() => undefined), late]);
-  return first === undefined || GATEWAY_STATUSES.has(first.status) ? kept : first;
+  // Proxies have many 5xx statuses for a node that is down. A node serves the page at any path, so a 404 is theirs too.
+  return first === undefined || first.status === 404 || first.status > 500 ? kept : first;
 }
