@@ -2,6 +2,7 @@ import type { QueryClient } from "@tanstack/react-query";
 import { linkWithVisit, resumeCarriedVisit } from "~/app/carried-visit";
 import { router } from "~/app/router";
 import { prepareDialogs } from "~/components/dialog";
+import { ignoreSecondTaps } from "~/lib/double-tap";
 import { startFailover } from "~/lib/failover/failover";
 import { loadCatalogue, onLanguageChosen, withCatalogues } from "~/lib/language";
 import { startLive } from "~/lib/live-stream";
@@ -13,6 +14,7 @@ const PRELOAD_DELAY_MS = 1_000; // The rest of the menu has rendered by then.
 
 /** Starts what the first view does not need: the live stream, browser failover, offline support and preloading. */
 export function startBackground(queryClient: QueryClient): void {
+  ignoreSecondTaps();
   startLive();
   const tag = findMembersTag();
   if (tag !== null) {

@@ -9,7 +9,6 @@ import { hasUnknownSession } from "~/lib/account-store";
 import { firstPaint } from "~/lib/after-paint";
 import { configureClient } from "~/lib/api";
 import { followNetwork } from "~/lib/connection";
-import { ignoreSecondTaps } from "~/lib/double-tap";
 import { startLanguage } from "~/lib/language";
 import { followers } from "~/lib/live";
 import { batchQueryUpdates } from "~/lib/query-batching";
@@ -20,7 +19,6 @@ import "~/styles/base.css";
 export async function startSite(): Promise<void> {
   configureClient();
   followNetwork();
-  ignoreSecondTaps();
   const root = document.getElementById("root");
   if (root === null) throw new Error("index.html has no #root");
   if (hasUnknownSession())

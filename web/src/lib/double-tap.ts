@@ -85,7 +85,7 @@ export function guardClosingSheet(target: Element): void {
 /**
  * Makes a double tap or double click count as one on the whole site, whatever the first tap has put under the finger.
  * A control with `data-repeats` takes both. The guard compares the events' own times, so it also holds on a device that
- * handles them late. Keys, and clicks from assistive technology, are not taps. Called once, at the start.
+ * handles them late. Keys, and clicks from assistive technology, are not taps. Called once, after the first paint.
  */
 export function ignoreSecondTaps(): void {
   let last: Tap | undefined;
