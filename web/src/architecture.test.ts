@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { describe, expect, it } from "vitest";
+import { LANGUAGES } from "~/client/languages.gen";
 
 const root = import.meta.dirname;
 
@@ -65,6 +66,11 @@ describe("the site's architecture", () => {
     );
     const files = [...scripts, "../index.html", "../public/theme.js"];
     expect(files.filter((path) => tooNew.test(readFileSync(join(root, path), "utf8")))).toEqual([]);
+  });
+
+  it("translates the message of a failed start into every language", () => {
+    const script = readFileSync(join(root, "../public/theme.js"), "utf8");
+    expect(LANGUAGES.filter((language) => !script.includes(` ${language.split("-")[0]}: [`))).toEqual([]);
   });
 
   it.each([

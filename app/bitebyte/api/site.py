@@ -20,7 +20,7 @@ from bitebyte.api.http.compression import Coding, accepts_encoding
 from bitebyte.api.http.cors import LinkOrigins, MemberOrigins
 from bitebyte.api.http.entity_tags import etag_matches
 from bitebyte.api.http.errors import problem
-from bitebyte.api.http.headers import POLICY_HEADER, Header, content_security_policy
+from bitebyte.api.http.headers import POLICY_HEADER, Header, content_security_policy, is_webkit
 from bitebyte.api.http.middleware import send_problem
 
 FILES_MAX: Final = 500
@@ -140,8 +140,13 @@ class Site:
         accepted = headers.get(b"accept-language", b"")[:LANGUAGE_BYTES_MAX].decode("latin-1")
         languages = [*re.findall(r"(?:^|,) *([a-z]+)", accepted), "en"]
         messages = next(filter(None, map(self._menu_messages.get, languages)), None)
-        tags = f'<link rel="preload" as="fetch" crossorigin href="/api/v1/bars/{menu[1]}/menu" />'
-        return tags + (f'<link rel="modulepreload" href="{messages}" />' if messages else "")
+        tags = f'<link rel="modulepreload" href="{messages}" />' if messages else ""
+        if is_webkit(headers):
+            # It would ignore the menu's preload. One without `crossorigin` it would use, but again
+            # after every reload, even if it is outdated or an error.
+            return tags
+        menu_url = f"/api/v1/bars/{menu[1]}/menu"
+        return f'<link rel="preload" as="fetch" crossorigin href="{menu_url}" />{tags}'
 
     def _page(self, headers: list[Header]) -> SiteFile:
         page, pages = self._files["/index.html"], self._pages

@@ -13,6 +13,7 @@ from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.browser.chromium import DESKTOP, PHONE
 from bitebyte_e2e.browser.webdrivers import ENGINES, Device
 from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.servers.tunnel import Tunnel, tunnel_to
 
 pytestmark = [pytest.mark.part("browser", order=10), pytest.mark.shared_cluster]
 
@@ -28,23 +29,48 @@ def status(name: str) -> str:
 
 
 @pytest.fixture
+def tunnel(cluster: Cluster) -> Iterator[Tunnel]:
+    with tunnel_to(cluster.urls["node-1"]) as running:
+        yield running
+
+
+@pytest.fixture
 def devices(
-    engine: str, cluster: Cluster, tmp_path: Path, artifacts_dir: Path
+    engine: str, cluster: Cluster, tunnel: Tunnel, tmp_path: Path, artifacts_dir: Path
 ) -> Iterator[list[Device]]:
     """Opens a guest's and a bartender's browser at different nodes, and saves a final screenshot
     of each."""
     with ExitStack() as stack:
         opened = []
-        for name, node, size in (("guest", "node-1", PHONE), ("board", "node-2", DESKTOP)):
+        for name, url, size in (
+            ("guest", tunnel.url, PHONE),
+            ("board", cluster.urls["node-2"], DESKTOP),
+        ):
             driver = stack.enter_context(ENGINES[engine](tmp_path / name))
             stack.callback(driver.save_screenshot, artifacts_dir / f"{engine}-{name}.png")
-            opened.append(Device(driver, cluster.urls[node], size))
+            opened.append(Device(driver, url, size))
         yield opened
+
+
+def scan_despite_failed_downloads(guest: Device, tunnel: Tunnel, path: str) -> None:
+    """Each file that the start needs is in turn the first to fail. WebKit would remember a failed
+    `modulepreload` across reloads (bugs.webkit.org, 270357)."""
+    files = ["/assets/index-", "/assets/base-", "/assets/first-"]
+    tunnel.failing = set(files)
+    guest.open(path)
+    for file in files:
+        guest.see("//html[@data-start-failed]//p[contains(., 'Check your connection')]")
+        guest.driver.execute_script("document.body.id = 'before'")
+        tunnel.failing.remove(file)
+        tunnel.paths.clear()
+        guest.tap(button("Try again"))
+        guest.see("//body[not(@id)]")
+    guest.see(button("Add Negroni"))
 
 
 @pytest.mark.parametrize("engine", ENGINES)
 def test_a_table_guest_orders_and_the_board_serves(
-    engine: str, devices: list[Device], cluster: Cluster, tmp_path: Path
+    engine: str, devices: list[Device], cluster: Cluster, tunnel: Tunnel, tmp_path: Path
 ) -> None:
     with Client(cluster.urls["node-1"]) as owner:
         bar = open_bar(owner, slug=engine)
@@ -58,7 +84,9 @@ def test_a_table_guest_orders_and_the_board_serves(
     board.see("//*[@data-testid='board']")
     board.stop_polling()
 
-    guest.open(f"/bars/{bar.slug}/tables/{table['id']}#{table['code']}")
+    scan = f"/bars/{bar.slug}/tables/{table['id']}#{table['code']}"
+    scan_despite_failed_downloads(guest, tunnel, scan)
+    assert tunnel.paths.count(f"/api/v1/bars/{bar.slug}/menu") == 1
     guest.tap(button("Add Negroni"))
     guest.tap("//a[contains(., 'View order')]")
     guest.fill("Your name", "Noor")

@@ -19,6 +19,7 @@ from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
 from bitebyte.api.http.event_hub import EventHub, Frame, Group, encode_event
+from bitebyte.api.http.headers import is_webkit
 from bitebyte.api.http.rate_limits import STREAMS_PER_ADDRESS_MAX
 from bitebyte.api.http.request_meter import IS_STREAM
 from bitebyte.api.http.view_hub import ViewHub
@@ -45,8 +46,6 @@ WEBKIT_FLUSH_ROUNDS: Final = 2
 arrives while the page is busy can be withheld until the next one (bugs.webkit.org, 322545). The
 first round may follow so closely that its comment is withheld too."""
 
-_WEBKIT: Final = b"AppleWebKit/6"
-"""Part of the User-Agent of Safari and of every browser on iOS. Chromium's has 537."""
 _FLUSH: Final = Frame(b":\n\n")
 
 ROUND_STREAMS_MAX: Final = 250
@@ -313,7 +312,7 @@ class EventStream(Response):
         )
         if not scope.get("bitebyte.is_head"):
             stream = self._body(scope.get(SEND_AT_ONCE))
-            if _WEBKIT in dict(scope["headers"]).get(b"user-agent", b""):
+            if is_webkit(dict(scope["headers"])):
                 stream.flush_rounds = WEBKIT_FLUSH_ROUNDS
             await self._streams.run(stream.serve(self._after_index, receive, send), self._source)
         with contextlib.suppress(OSError):

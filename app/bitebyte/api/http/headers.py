@@ -37,3 +37,8 @@ HSTS: Final[Header] = (
 def common_headers(*, is_secure: bool) -> tuple[Header, ...]:
     """Returns the headers of every response. HSTS is included only if browsers use HTTPS."""
     return (*SECURITY_HEADERS, HSTS) if is_secure else SECURITY_HEADERS
+
+
+def is_webkit(request_headers: dict[bytes, bytes]) -> bool:
+    """Returns whether the client is Safari or any browser on iOS. Chromium claims version 537."""
+    return b"AppleWebKit/6" in request_headers.get(b"user-agent", b"")
