@@ -51,6 +51,7 @@ _MARK_NEXT = """([overlays, buttons, seen]) => {
   return null;
 }"""
 _IS_STILL = """() => document.querySelector("main") !== null && window.requestsOpen === 0
+  && window.hasTapGuard
   && (location.pathname === "/design" || document.querySelector("[class*=skeleton]") === null)"""
 _COUNT_REQUESTS = """window.requestsOpen = 0;
 const fetchUncounted = fetch;
@@ -58,6 +59,12 @@ window.fetch = (...request) => {
   requestsOpen += 1;
   return fetchUncounted(...request).finally(() => (requestsOpen -= 1));
 };"""
+_NOTICE_GUARD = """const listenUnnoticed = addEventListener;
+window.addEventListener = (type, ...rest) => {
+  window.hasTapGuard ||= type === "mousedown";
+  listenUnnoticed(type, ...rest);
+};"""
+"""The guard starts after the first paint. Only it listens for `mousedown` on the window."""
 
 
 @pytest.mark.part("double-taps", cases=["mouse"])
@@ -160,6 +167,7 @@ def test_no_button_on_any_page_lets_a_second_tap_through(
         )
         page = person.page
         page.add_init_script(_COUNT_REQUESTS)
+        page.add_init_script(_NOTICE_GUARD)
         if who != "nobody":
             open_session(page, busy.emails[who])
         page.goto(f"/bars/{busy.bar.slug}")
