@@ -67,3 +67,13 @@ def test_window_outlasts_the_leader_but_not_a_change_of_store() -> None:
     rolling = observation([replace(pod, backup_store="s3://bucket/owl") for pod in seen(NOW).pods])
     for observed in (leaderless, rolling):
         assert decided(moved, observed, before.status).status.recovery_window is None
+
+
+def test_a_gap_that_a_later_backup_covers_is_named() -> None:
+    window = WindowReport(first_s=FIRST_S, last_s=NOW, gap_from_s=FIRST_S - 9, gap_to_s=FIRST_S)
+    members = [
+        replace(pod, identity=replace(pod.identity, recovery_window=window))
+        for pod in seen(NOW).pods
+    ]
+    backed_up = decided(BACKED_UP, observation(members)).status.condition("BackedUp")
+    assert f"no time from {to_text(FIRST_S - 9)} to {to_text(FIRST_S)}" in backed_up.message

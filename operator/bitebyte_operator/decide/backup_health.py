@@ -10,6 +10,7 @@ from bitebyte_operator.decide.verdict import ConditionState, Degradation
 from bitebyte_operator.model.cluster import BackupSpec
 from bitebyte_operator.model.observed import BackupHealth, Identity
 from bitebyte_operator.model.status import BACKED_UP, OwnBackup
+from bitebyte_operator.timestamps import to_text
 
 FAILURE_REASONS: Final = frozenset(
     {
@@ -41,8 +42,9 @@ def backed_up(situation: Situation) -> ConditionState | None:
         # The message may end with a command, which runs to the end of its line.
         return ConditionState("False", failure.reason, f"{failure.message}\n{pending}".strip())
     if health is not None and health.made_at_ms:
-        text = f"{store} has a verified backup, and the log archive is up to date. {pending}"
-        return ConditionState("True", "BackupVerified", text.strip())
+        text = f"{store} has a verified backup, and the log archive is up to date."
+        sentences = (text, _gap_message(situation), pending)
+        return ConditionState("True", "BackupVerified", " ".join(filter(None, sentences)))
     known = situation.status.condition(BACKED_UP)
     # Restarted members have not tried the store yet, so only a verified backup ends a failure.
     is_expected = health is not None or (situation.leader is None and not situation.is_hibernated)
@@ -92,6 +94,15 @@ def _reported(situation: Situation) -> BackupHealth | None:
 def _leader_identity(situation: Situation) -> Identity | None:
     pod = situation.pod_of(situation.leader) if situation.leader is not None else None
     return None if pod is None else pod.identity
+
+
+def _gap_message(situation: Situation) -> str:
+    leader = _leader_identity(situation)
+    window = None if leader is None else leader.recovery_window
+    if window is None or not window.gap_to_s:
+        return ""
+    period = f"from {to_text(window.gap_from_s)} to {to_text(window.gap_to_s)}"
+    return f"The log has a gap, so no time {period} can be restored."
 
 
 def _failure(

@@ -153,6 +153,9 @@ class WindowReport(msgspec.Struct, frozen=True, kw_only=True):
 
     first_s: int
     last_s: int
+    gap_from_s: int = 0
+    gap_to_s: int = 0
+    """The newest earlier period that the log lacks. Both are 0 if there is none."""
 
 
 class EncryptionHealth(msgspec.Struct, frozen=True, kw_only=True):
