@@ -30,6 +30,7 @@ from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_commands import UpdateProduct
 from bitebyte.domain.menu.product_with_ingredients import SaveProduct
 from bitebyte.domain.menu.shelf_additions import AddToShelf
+from bitebyte.domain.menu.threshold_commands import ChooseThresholds, ListMenuPours
 from bitebyte.domain.menu.translations import TranslateMenu
 from bitebyte.domain.orders.merging.commands import MergeIngredient, RemoveIngredient
 from bitebyte.domain.orders.shelf_undo import UndoShelfAddition
@@ -53,9 +54,11 @@ _EDITS: Final = (
     AddToClub,
     ArrangeMenu,
     ChangeBarLook,
+    ChooseThresholds,
     DeclareContents,
     FillInDetails,
     LayOutMenu,
+    ListMenuPours,
     MergeIngredient,
     PlanParty,
     RemoveBatchRecipe,
