@@ -270,7 +270,7 @@ def test_host_gets_low_stock_warnings_and_corrects_levels_with_single_taps(
         page.get_by_role("dialog").get_by_role("button", name="Reject order 2").tap()
         expect(short).to_be_hidden()
         page.goto("/notifications")
-        expect(page.get_by_text("Gin was low and has been restocked.")).to_be_visible()
+        expect(page.get_by_text("Gin is no longer low.")).to_be_visible()
         client.expect(200, "PATCH", BAR, json={"kind": "home"})
         pour_another_gin(host)
         use_stronger_gin(host, client)

@@ -79,7 +79,7 @@ function StockStatus({ one }: { one: Notification }) {
   if (levels === undefined) return describe(one);
   const level = levels.find(({ alert }) => alert?.id === one.id);
   const name = one.subject_name;
-  return level === undefined ? t`${name} was low and has been restocked.` : describeLevel(level);
+  return level === undefined ? t`${name} is no longer low.` : describeLevel(level);
 }
 
 /** A link to the page that the notification is about. */
