@@ -76,6 +76,7 @@ def asked(product, groups=()):
         ("Add rum or alcohol-free syrup", "rum", True, False),
         ("Or make it less virgin by adding rum", "rum", True, False),
         ("Top with vodka unless alcohol-free", "vodka", True, False),
+        ("Top with fizz", "fizz", True, False),
         ("No ice, whisky on top", "whisky", True, False),
         ("Serve in a wine glass and add a glass of red wine", "red wine", True, True),
         ("Add a peanut butter cup", "peanut butter", False, True),

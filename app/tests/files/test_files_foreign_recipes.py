@@ -378,3 +378,10 @@ HOW_TO = [{"@type": "HowToStep", "name": "Step", "text": step} for step in STEPS
 def test_steps_become_the_method_because_the_label_depends_on_them(content: Any) -> None:
     (product,) = read(content).products
     assert product.details.method == "\n".join(STEPS)
+
+
+@pytest.mark.parametrize("header", ["Instructions", "Directions"])
+def test_a_tables_steps_become_the_method_without_a_question(header: str) -> None:
+    table = f"Name,Ingredients,{header}\nSunny,100 ml orange juice,Top with Prosecco.\n"
+    (product,) = read(table.encode()).products
+    assert product.details.method == "Top with Prosecco."

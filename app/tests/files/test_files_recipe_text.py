@@ -37,9 +37,9 @@ TEXTS: dict[str, tuple[str, list[dict[str, Any]], list[str]]] = {
         "Jump to Recipe / Harbour / 4.8 from 23 votes / Serves 2 / Ingredients / 1x2x / ▢ / 2 oz"
         " / gin / ▢ / 1 oz / lime / For the syrup: / 1 cup sugar / Instructions / Shake with ice."
         " / Notes / 2 oz mezcal works too / https://example.org/harbour",
-        [HARBOUR | {"method": "Shake with ice.", "servings": ("Serves 2",),
-                    "unread_keys": ("For the syrup",)}],
-        ["Jump to Recipe", "4.8 from 23 votes", "1x2x", "For the syrup:", "1 cup sugar", "Notes",
+        [HARBOUR | {"method": "Shake with ice.\nFor the syrup:\n1 cup sugar",
+                    "servings": ("Serves 2",), "unread_keys": ("For the syrup",)}],
+        ["Jump to Recipe", "4.8 from 23 votes", "1x2x", "Notes",
          "2 oz mezcal works too", "https://example.org/harbour"],
     ),
     "markdown": (
@@ -86,8 +86,8 @@ TEXTS: dict[str, tuple[str, list[dict[str, Any]], list[str]]] = {
     ),
     "a part under its own heading": (
         "## Harbour / 2 oz gin / 1 oz lime / ### Foam / 1 oz aquafaba",
-        [HARBOUR | {"unread_keys": ("Foam",)}],
-        ["### Foam", "1 oz aquafaba"],
+        [HARBOUR | {"method": "Foam\n1 oz aquafaba", "unread_keys": ("Foam",)}],
+        [],
     ),
     "no names": (
         "2 oz gin / 1 oz lime / Shake /  / 2 oz rum",

@@ -261,6 +261,9 @@ class _Draft:
         self._fields = defaultdict[Label, list[str]](list)
         self._unread: list[str] = []
         """The parts that were not read although they may hold ingredients."""
+        self._part_lines: list[TextLine] = []
+        """The lines of those parts. They end the method, where labels notice their foods."""
+        self._is_in_part = False
         self._allergen_keys: list[str] = []
         self._open: TextLine | None = None
         """The label whose text is on the following lines."""
@@ -297,9 +300,12 @@ class _Draft:
             elif fold(line.text) in map(fold, self._fields["name"]) and not self._listed:
                 self.numbers.update(line.numbers)
             elif line.look == "preparation" or _is_marked_name(line):
-                self._open, self._is_aside = None, True
-                if _names_part(line):
+                self._open, self._is_aside, self._is_in_part = None, True, _names_part(line)
+                if self._is_in_part:
                     self._unread.append(line.text.rstrip(":"))
+                    self._part_lines.append(line)
+            elif self._is_aside and self._is_in_part and line.look != "other":
+                self._part_lines.append(line)
             elif not self._is_aside:
                 field = self._field_of(line, is_list_below=bool(measured) and at < measured[-1])
                 self._read_text(field, line)
@@ -311,7 +317,7 @@ class _Draft:
         if not line.text:
             if self._open and self._open.label == label and self._last[1] is self._open:
                 line = replace(line, numbers=(self._open.numbers[0], *line.numbers))
-            self._open, self._is_aside = line, label == "other"
+            self._open, self._is_aside, self._is_in_part = line, label == "other", False
         elif label != "other":
             self._open, self._is_aside = (None if label != "servings" else self._open), False
             self._put(label, line, line.text)
@@ -395,7 +401,9 @@ class _Draft:
         return True
 
     def finish(self, section: str) -> ForeignRecipe:
-        fields = self._fields
+        fields, self._open = self._fields, None
+        for line in self._part_lines:
+            self._put("method", line, line.text)
         return ForeignRecipe(
             name="".join(fields["name"]),
             lines=tuple(fields["lines"]),

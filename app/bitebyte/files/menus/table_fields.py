@@ -186,10 +186,19 @@ def _choose_by_headers(mapping: TableMapping) -> None:
                 mapping.ask_whether("ingredient", column, "description")
     for name in ("currency", "hours", *_PLAIN):
         mapping.choose(name, fits=lambda one: is_used(one) and not is_price_of_size(one))
+    _choose_steps(mapping)
     mapping.choose("garnish_text", fits=_names_garnishes)
     mapping.choose("abv", fits=lambda one: describes_drink(one) and _may_be_strengths(one))
     if mapping.of("ingredient"):
         choose_amounts(mapping)
+
+
+def _choose_steps(mapping: TableMapping) -> None:
+    """Takes a column such as `Instructions` as the method without asking. If it were left out, a
+    label would rule out the foods that it names."""
+    steps = [column for column in mapping.spare() if column.hint == "method"]
+    if len(steps) == 1 and mapping.is_open("method") and _method_fit(steps[0]):
+        mapping.assign(steps[0], "method")
 
 
 def _suggest_by_values(mapping: TableMapping) -> None:
