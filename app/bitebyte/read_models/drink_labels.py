@@ -85,9 +85,9 @@ def label_of(
     every bottle of a kind.
 
     `pending_ids` are ingredients that may still be added. Allergens declared on the product add to
-    those of its ingredients; they are a complete declaration only if the product has no recipe.
-    `contents` must include the ingredients that `read_garnish` finds. The label makes no claim that
-    one of the `mentions` contradicts.
+    those of its ingredients; they are a complete declaration only if the product has no recipe and
+    they are not partial. `contents` must include the ingredients that `read_garnish` finds. The
+    label makes no claim that one of the `mentions` contradicts.
     """
     possible = _labelled_ids(recipe, pending_ids)
     garnishes = list(served_with(product.recipe, read_garnish(product.details.garnish)))
@@ -97,7 +97,7 @@ def label_of(
     )
     has_gaps = any(_gaps(possible, garnishes, contents))
     allergens = certain.union(*(known_allergens(contents.get(one)) for one in possible))
-    is_incomplete = has_gaps or not (product.recipe or product.details.allergens)
+    is_incomplete = has_gaps or not (product.recipe or product.details.lists_all_allergens)
     strength = _strength(product, recipe, contents)
     if strength is None and any(line.kind for line in recipe):
         strength = _strength(product, tuple(map(_with_poured_bottle, recipe)), contents)

@@ -173,6 +173,7 @@ class MadeLabels:
             product.recipe_version,
             details.garnish,
             details.method,
+            has_partial_allergens=details.has_partial_allergens,
         )
         values = (*self._history(product.id).declarations, today)
         then, *later = _ending_after(values, made_ms)
@@ -189,6 +190,7 @@ class MadeLabels:
                 details,
                 abv_permille=then.abv_permille,
                 allergens=then.allergens or (),
+                has_partial_allergens=then.has_partial_allergens,
                 garnish=garnish,
                 method=method,
             ),

@@ -53,6 +53,17 @@ async def answer_mention(ask: Ask, bar: str) -> None:
     await ask("PATCH", f"/api/v1/products/{drink['id']}", answer)
 
 
+async def declare_one_allergen(ask: Ask, bar: str) -> None:
+    """Imports a partial list of allergens, and adds to it with a yes/no column."""
+    csv = {"Content-Type": "text/csv"}
+    for table in (
+        "Name,Price,Allergens\nPecan pie,4,nuts; incomplete",
+        "Name,Price,Sesame\nPecan pie,4,yes",
+    ):
+        uploaded = await ask("POST", f"{bar}/menu-imports", table, headers=csv)
+        await ask("POST", f"{bar}/menu-imports/{uploaded['id']}/commit")
+
+
 async def undo_empty_mark(ask: Ask, bar: str, ingredient_id: str) -> None:
     """Counts with a precondition, marks the ingredient as empty and reverses that."""
     path = f"/api/v1/ingredients/{ingredient_id}"

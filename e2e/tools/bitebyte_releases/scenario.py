@@ -21,6 +21,7 @@ from bitebyte_releases.order_edits import (
 )
 from bitebyte_releases.owners_settings import (
     answer_mention,
+    declare_one_allergen,
     finish_recipe,
     grant_reset,
     restrict_ordering,
@@ -254,6 +255,7 @@ class Scenario:
         await tidy_ingredients(self.ask, BAR)
         await finish_recipe(self.ask, BAR)
         await answer_mention(self.ask, BAR)
+        await declare_one_allergen(self.ask, BAR)
 
     async def _tables(self) -> None:
         limits = {"line_quantity_max": 4, "guest_quantity_max": 8}

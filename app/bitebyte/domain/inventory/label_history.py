@@ -36,6 +36,7 @@ class FormerDeclaration(msgspec.Struct, frozen=True, array_like=True, gc=False):
     method: Annotated[str | None, Since(FORMER_METHOD_LEVEL)] = None
     """A product's method, or None if it was not recorded."""
     abv_is_estimate: Annotated[bool, Since(ESTIMATES_LEVEL)] = False
+    has_partial_allergens: Annotated[bool, Since(19)] = False
 
 
 class FormerBatch(msgspec.Struct, frozen=True, array_like=True, gc=False):

@@ -86,4 +86,5 @@ def _declared_on(view: View, product: Product, until_at_ms: int) -> FormerDeclar
         product.recipe_version,
         garnish,
         method,
+        has_partial_allergens=details.has_partial_allergens,
     )

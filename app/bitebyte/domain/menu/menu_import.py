@@ -9,7 +9,12 @@ from bitebyte.domain.inventory.ingredient_details import UnitConversion
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.menu.choices import ChoiceGroup, NamedContents
-from bitebyte.domain.menu.product_details import UNFINISHED_LEVEL, DetailsChange, UnfinishedLine
+from bitebyte.domain.menu.product_details import (
+    PARTIAL_ALLERGENS_LEVEL,
+    UNFINISHED_LEVEL,
+    DetailsChange,
+    UnfinishedLine,
+)
 
 UNPRICED: Final = -1
 """The price of a product that has none in the file. Only `CommitRecipes` accepts it."""
@@ -53,6 +58,16 @@ class ImportProduct(msgspec.Struct, frozen=True, array_like=True, gc=False):
     status: Annotated[ImportStatus, Since(16)] = ""
     unfinished_lines: Annotated[tuple[UnfinishedLine, ...], Since(UNFINISHED_LEVEL)] = ()
     """The rest of the recipe, which is kept or replaced together with `lines`."""
+
+
+def product_at_level(product: ImportProduct, level: int) -> ImportProduct:
+    """Returns the product as a cluster at this command level can store it."""
+    if level >= PARTIAL_ALLERGENS_LEVEL or product.details is None:
+        return product
+    details = msgspec.structs.replace(
+        product.details, has_partial_allergens=False, allergen_scope=None
+    )
+    return msgspec.structs.replace(product, details=details)
 
 
 class ImportKind(msgspec.Struct, frozen=True, array_like=True, gc=False):

@@ -19,6 +19,7 @@ METHOD_LENGTH_MAX: Final = 2_000
 UNFINISHED_LEVEL: Final = 17
 GARNISH_LEVEL: Final = 12
 MENTIONS_LEVEL: Final = 19
+PARTIAL_ALLERGENS_LEVEL: Final = 19
 ABV_PERMILLE_MAX: Final = 1_000
 NOT_IN_DRINK_MAX: Final = 50
 QUOTE_LENGTH_MAX: Final = 200
@@ -95,6 +96,12 @@ class ProductDetails(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """The newest replaced recipe version that had unfinished lines. Its orders stay undeclared."""
     not_in_drink: Annotated[tuple[QuotedFood, ...], Since(MENTIONS_LEVEL)] = ()
     """The foods that are only mentioned, as the owner has said. Each lasts as long as its quote."""
+    has_partial_allergens: Annotated[bool, Since(PARTIAL_ALLERGENS_LEVEL)] = False
+    """True if `allergens` lists some, and nobody has said whether the product has the others."""
+
+    @property
+    def lists_all_allergens(self) -> bool:
+        return bool(self.allergens) and not self.has_partial_allergens
 
 
 NO_DETAILS: Final = ProductDetails()
@@ -114,6 +121,10 @@ class DetailsChange(msgspec.Struct, frozen=True, gc=False, kw_only=True, omit_de
     garnish: Annotated[str | None, Since(GARNISH_LEVEL)] = None
     unfinished_lines: Annotated[tuple[UnfinishedLine, ...] | None, Since(UNFINISHED_LEVEL)] = None
     not_in_drink: Annotated[tuple[QuotedFood, ...] | None, Since(MENTIONS_LEVEL)] = None
+    has_partial_allergens: Annotated[bool, Since(PARTIAL_ALLERGENS_LEVEL)] = False
+    """Applies only together with `allergens`, which are otherwise a complete list."""
+    allergen_scope: Annotated[tuple[str, ...] | None, Since(PARTIAL_ALLERGENS_LEVEL)] = None
+    """If set, `allergens` replaces only these. The list stays as complete as it was."""
 
 
 def change_details(before: ProductDetails, change: DetailsChange | None) -> ProductDetails:
@@ -126,10 +137,26 @@ def change_details(before: ProductDetails, change: DetailsChange | None) -> Prod
     }
     if change.clears_abv:
         changed["abv_permille"] = None
+    changed["allergens"], changed["has_partial_allergens"] = _changed_allergens(before, change)
     after = msgspec.structs.replace(before, **changed)
     texts = (after.method, after.garnish)
     still_quoted = (food for food in after.not_in_drink if any(food.quote in x for x in texts))
     return msgspec.structs.replace(after, not_in_drink=tuple(still_quoted))
+
+
+def _changed_allergens(
+    before: ProductDetails, change: DetailsChange
+) -> tuple[tuple[str, ...], bool]:
+    """Returns the allergens after the change, and whether they are partial."""
+    if change.allergens is None:
+        return before.allergens, before.has_partial_allergens
+    allergens, is_partial = change.allergens, change.has_partial_allergens
+    if change.allergen_scope is not None:
+        removed = set(change.allergen_scope).difference(allergens)
+        remaining = (allergen for allergen in before.allergens if allergen not in removed)
+        allergens = tuple(dict.fromkeys((*remaining, *allergens)))
+        is_partial = is_partial or not before.lists_all_allergens
+    return allergens, is_partial and bool(allergens)
 
 
 def details_error(details: ProductDetails) -> tuple[str, str] | None:

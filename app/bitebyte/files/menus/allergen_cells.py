@@ -17,6 +17,9 @@ from bitebyte.files.tables.corrections import list_items
 from bitebyte.files.tables.headers import Words, phrases, words_of
 from bitebyte.files.vocabulary import word_list, word_table
 
+INCOMPLETE: Final = "incomplete"
+"""Marks a product's list as partial. It is an item of the list, so no reader can overlook it."""
+
 _Role = Literal["name", "link", "choice", "no_before", "no_after", "unknown"]
 
 _LISTS: Final = word_table("cells", "allergen_lists")

@@ -31,7 +31,7 @@ from bitebyte.domain.menu.product_details import (
     change_details,
     details_error,
 )
-from bitebyte.files.menus.allergen_cells import listed_allergens
+from bitebyte.files.menus.allergen_cells import INCOMPLETE, listed_allergens
 from bitebyte.files.money.decimal_numbers import plain_characters, without_exponent
 from bitebyte.files.tables.corrections import list_items
 
@@ -102,17 +102,27 @@ def read_details(fields: dict[str, Any]) -> DetailsChange | None:
     if not said:
         return None
     document = convert_fields(said, _Document)
-    return details_change(
+    allergens = document.allergens and listed_allergens(document.allergens)
+    change = details_change(
         glass=document.glass,
         method=document.method,
         garnish=document.garnish,
         abv_permille=document.abv_permille,
         clears_abv="abv_permille" in said and document.abv_permille is None,
         tags=document.tags,
-        allergens=document.allergens and listed_allergens(document.allergens),
+        allergens=_without_mark(allergens),
         hours=_each(document.hours, msgspec.structs.astuple),
         translations=_each(document.translations, msgspec.structs.astuple),
     )
+    return msgspec.structs.replace(change, has_partial_allergens=INCOMPLETE in (allergens or ()))
+
+
+def _without_mark(items: Sequence[str] | None) -> tuple[str, ...] | None:
+    return None if items is None else tuple(item for item in items if item != INCOMPLETE)
+
+
+def _allergen_items(details: ProductDetails) -> tuple[str, ...]:
+    return (*details.allergens, INCOMPLETE) if details.has_partial_allergens else details.allergens
 
 
 def details_change(
@@ -154,7 +164,7 @@ def write_details(details: ProductDetails) -> dict[str, Any]:
         "garnish": details.garnish,
         "abv_permille": details.abv_permille,
         "tags": list(details.tags),
-        "allergens": list(details.allergens),
+        "allergens": list(_allergen_items(details)),
         "hours": [
             _Hours(days_of(span), clock_of(span.from_minute), clock_of(span.until_minute))
             for span in details.hours
@@ -171,12 +181,15 @@ def days_of(span: WeeklyHours) -> list[str]:
     return [DAYS[day] for day in span.days]
 
 
-def read_cells(cells: dict[str, str]) -> DetailsChange | None:
+def read_cells(
+    cells: dict[str, str], allergen_scope: tuple[str, ...] | None = None
+) -> DetailsChange | None:
     """Parses a product's detail cells, keyed by column; returns None if there are no such columns.
     An empty cell clears the detail. Raises DetailsError."""
     if not cells:
         return None
     abv = cells.get("abv", "").strip()
+    allergens = list_items(cells["allergens"]) if "allergens" in cells else None
     return _checked(
         DetailsChange(
             glass=_text("glass", _unwrapped(cells.get("glass")), WORDS_LENGTH_MAX),
@@ -185,7 +198,9 @@ def read_cells(cells: dict[str, str]) -> DetailsChange | None:
             abv_permille=parse_abv(abv) if abv else None,
             clears_abv="abv" in cells and not abv,
             tags=_each(_parts(cells.get("tags")), parse_tag),
-            allergens=tuple(list_items(cells["allergens"])) if "allergens" in cells else None,
+            allergens=_without_mark(allergens),
+            has_partial_allergens=INCOMPLETE in (allergens or ()),
+            allergen_scope=allergen_scope,
             hours=_each(_parts(cells.get("hours")), _parse_span),
         )
     )
@@ -199,7 +214,7 @@ def write_cells(details: ProductDetails) -> dict[str, str]:
         "garnish_text": details.garnish,
         "abv": abv_cell(details.abv_permille),
         "tags": "; ".join(details.tags),
-        "allergens": "; ".join(details.allergens),
+        "allergens": "; ".join(_allergen_items(details)),
         "hours": "; ".join(
             f"{' '.join(days_of(span))} {clock_of(span.from_minute)}-{clock_of(span.until_minute)}"
             for span in details.hours

@@ -4,7 +4,7 @@ from collections.abc import Container
 from typing import Final
 
 from bitebyte.domain.kernel.allergens import ALLERGENS
-from bitebyte.files.menus.allergen_cells import allergen_terms, meaning_of_negation
+from bitebyte.files.menus.allergen_cells import INCOMPLETE, allergen_terms, meaning_of_negation
 from bitebyte.files.tables import header_words
 from bitebyte.files.tables.cell_kinds import is_amount, is_flag, is_flag_word
 from bitebyte.files.tables.column_fit import holds_numbers
@@ -88,6 +88,12 @@ def marked_allergens(columns: list[Column], at: int) -> list[str]:
     return [name for one in marked for name in (one.unit, *_named_allergens(one.values[at]))]
 
 
+def allergen_scope(columns: list[Column]) -> tuple[str, ...] | None:
+    """Returns the allergens that these yes/no columns cover, or None if they cover all."""
+    covered = {allergen for column in columns for allergen in allergen_terms(column.unit)}
+    return None if covered.issuperset(ALLERGENS) else tuple(sorted(covered))
+
+
 def _named_allergens(cell: str) -> list[str]:
     return [term for term in allergen_terms(cell) if term in ALLERGENS]
 
@@ -136,7 +142,7 @@ def _ask_about_values(mapping: TableMapping) -> None:
     for column in mapping.of("allergen"):
         _ask_about_terms(mapping, column, set(filter(_named_allergens, set(column.filled))), FLAGS)
     for column in mapping.of("allergens"):
-        _ask_about_terms(mapping, column, set(column.filled), ())
+        _ask_about_terms(mapping, column, set(column.filled), (INCOMPLETE,))
     for column in mapping.of("contents_allergens"):
         lists = {cell for cell in column.filled if cell.casefold() != NO_ALLERGENS}
         _ask_about_terms(mapping, column, lists, ())

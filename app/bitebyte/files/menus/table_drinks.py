@@ -166,7 +166,7 @@ class DrinkReader:
                 dict.fromkeys(row.get(name) for row in rows if row.get(name))
             )
         with self._reader.reporting():
-            return read_cells(cells)
+            return read_cells(cells, rows[0].allergen_scope)
         return None
 
     def _sizes(

@@ -26,7 +26,7 @@ from bitebyte.files.entry_ledger import Reason
 from bitebyte.files.measures.ingredient_text import split_ingredient, split_list
 from bitebyte.files.menus.details_text import DETAIL_COLUMNS
 from bitebyte.files.menus.external_recipes import plain_text
-from bitebyte.files.menus.flag_columns import marked_allergens
+from bitebyte.files.menus.flag_columns import allergen_scope, marked_allergens
 from bitebyte.files.menus.recipe_columns import (
     ingredient_in_header,
     marks_ingredients,
@@ -84,6 +84,8 @@ class MenuRow(msgspec.Struct):
     is_on_sale: bool | None
     """None if the row does not specify it."""
     faults: list[tuple[str, str]]
+    allergen_scope: tuple[str, ...] | None = None
+    """The only allergens that the row says anything about, unless it declares all."""
 
     def get(self, field: str) -> str:
         return self.cells.get(field, "")
@@ -301,7 +303,9 @@ class _Rows:
                     cells[column.field] = before or text
                 if column.number - 1 in row.dates and column.field in _NAMES:
                     faults.append((column.field, _DATE))
-            if any(self._table.has_cell(column, at) for column in self._of["allergen"]):
+            scope = None
+            if flags := [one for one in self._of["allergen"] if self._table.has_cell(one, at)]:
+                scope = None if "allergens" in cells else allergen_scope(flags)
                 marked = marked_allergens(self._of["allergen"], at)
                 listed = (*list_items(cells.get("allergens", "")), *marked)
                 cells["allergens"] = "; ".join(dict.fromkeys(listed))
@@ -316,7 +320,9 @@ class _Rows:
                     row.number, f"the file has more than {MENU_FILE_ROWS_MAX} recipe lines or sizes"
                 )
             is_on_sale = self._is_on_sale(at, faults)
-            yield MenuRow(row.number, cells, self._size(at), prices, lines, is_on_sale, faults)
+            yield MenuRow(
+                row.number, cells, self._size(at), prices, lines, is_on_sale, faults, scope
+            )
 
     def _text(self, column: Column, at: int) -> str:
         value = column.values[at]

@@ -34,6 +34,7 @@ from bitebyte.domain.menu.menu_import import (
     ImportRecipeLine,
     ImportRowError,
     MenuImport,
+    product_at_level,
 )
 from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.product import Product, ProductStatus
@@ -451,7 +452,7 @@ def menu_of_today(
 def _creating(bar_id: str, parsed: ParsedMenu, level: int) -> CreateMenuImport:
     return CreateMenuImport(
         bar_id=bar_id,
-        products=parsed.products,
+        products=tuple(product_at_level(product, level) for product in parsed.products),
         ingredients=parsed.ingredients,
         errors=parsed.errors,
         error_count=parsed.error_count,

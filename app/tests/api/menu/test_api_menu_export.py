@@ -91,6 +91,7 @@ UNFINISHED = drink(
         {"ingredient": "Cocoa", "amount": "a whiff", "optional": True, "garnish": True},
     ],
 )
+PIE = {"name": "Pie", "price_minor": 400, "allergens": ["nuts", "incomplete"]}
 CATALOGUE = {
     "ingredients": [
         {
@@ -118,6 +119,7 @@ CATALOGUE = {
             "products": [drink("Secret", price_minor=700), drink("Old", price_minor=0)],
         },
         {"name": "Sours", "products": [SOUR]},
+        {"name": "Food", "products": [PIE]},
         {"name": "Short", "products": [drink("Neat", price_minor=500), UNFINISHED]},
     ],
 }

@@ -513,3 +513,14 @@ def test_drink_older_than_the_declaration_history_is_undeclared() -> None:
     for abv in range(FORMER_VALUES_MAX + 1):
         bar.declare(bar.liqueur, abv)
         assert bar.drink_label() == (NUTS if abv < FORMER_VALUES_MAX else (None, None))
+
+
+def test_served_dish_keeps_its_partial_list_of_allergens() -> None:
+    bar = NutSyrup()
+    bar.drink = bar.product()
+    partial = DetailsChange(allergens=("nuts",), has_partial_allergens=True)
+    bar.accept(UpdateProduct, product_id=bar.drink, details=partial)
+    bar.order_id = bar.order((bar.drink, 1)).id
+    bar.move(bar.order_id, "accepted", "preparing", "ready", "completed")
+    bar.accept(UpdateProduct, product_id=bar.drink, details=DetailsChange(allergens=("nuts",)))
+    assert bar.drink_label() == (None, None)

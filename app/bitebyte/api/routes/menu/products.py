@@ -171,6 +171,8 @@ class ProductAnswer(TypedDict):
     recipe: list[RecipeLineAnswer]
     unfinished_lines: NotRequired[list[UnfinishedLineAnswer]]
     not_in_drink: NotRequired[list[QuotedFoodAnswer]]
+    allergens_partial: NotRequired[bool]
+    """True if an import declared only some allergens. Sending `allergens` completes the list."""
     choice_groups: NotRequired[list[str]]
     """The names of the product's choice groups, if it has any."""
     recipe_version: int
@@ -323,6 +325,8 @@ def product_answer(sold: SoldProduct) -> ProductAnswer:
         answer["unfinished_lines"] = list(map(unfinished_answer, details.unfinished_lines))
     if details.not_in_drink:
         answer["not_in_drink"] = list(map(quoted_answer, details.not_in_drink))
+    if details.has_partial_allergens:
+        answer["allergens_partial"] = True
     if sold.groups:
         answer["choice_groups"] = [group.name for group in sold.groups]
     return answer

@@ -139,3 +139,18 @@ it("closes without saving if nothing was changed", async () => {
   expect(onClose).toHaveBeenCalled();
   expect(stored.version).toBe(1);
 });
+
+it.each([true, false])("completes a partial list of allergens only if confirmed: %s", async (isConfirmed) => {
+  stored = { ...OPENED, allergens_partial: true };
+  const sent: unknown[] = [];
+  vi.stubGlobal("fetch", async (request: Request) => {
+    sent.push(await request.clone().json());
+    return answer(request);
+  });
+  const dialog = await open();
+  void dialog.type("ABV (%)", "0");
+  if (isConfirmed) void dialog.tick("It has no other allergens");
+  void dialog.submit();
+  await waitFor(() => expect(onClose).toHaveBeenCalled());
+  expect(sent).toEqual([isConfirmed ? { abv_permille: 0, allergens: ["eggs"] } : { abv_permille: 0 }]);
+});

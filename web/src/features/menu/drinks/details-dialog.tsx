@@ -5,7 +5,7 @@ import { ConfirmButton } from "~/components/confirm-button";
 import { Dialog } from "~/components/dialog";
 import { Field } from "~/components/field";
 import { FileField } from "~/components/file-field";
-import { Form } from "~/components/staff/form";
+import { Check, Form } from "~/components/staff/form";
 import { Hint } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { showToast } from "~/components/toasts";
@@ -31,8 +31,9 @@ export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
   const problem = change.error instanceof ApiProblem ? change.error : undefined;
   const theirs = change.error instanceof ChangedMeanwhile ? change.error : undefined;
 
+  const changed = changedDetails(opened, typed);
+
   const submit = () => {
-    const changed = changedDetails(opened, typed);
     if (Object.keys(changed).length === 0) return onClose();
     change.mutate(
       { product: lastSeen(opened, theirs), change: changed },
@@ -84,6 +85,21 @@ export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
           options={ALLERGENS.map((one) => [one, nameAllergen(one)] as const)}
           onChange={(allergens) => edit({ allergens })}
         />
+        {opened.allergens_partial === true && opened.recipe.length === 0 && (
+          // Any saved list is a complete one, so an edit of the allergens ticks this too.
+          <Check
+            checked={changed.allergens !== undefined}
+            onChange={(event) =>
+              edit(
+                event.currentTarget.checked
+                  ? { isConfirmed: true }
+                  : { isConfirmed: false, allergens: opened.allergens },
+              )
+            }
+          >
+            {t`It has no other allergens`}
+          </Check>
+        )}
         <Hint>{t`Allergens follow from the ingredients: declare them on each ingredient. Add only what the recipe doesn’t show.`}</Hint>
       </Form>
     </Dialog>

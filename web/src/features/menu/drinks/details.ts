@@ -10,6 +10,8 @@ export interface Details {
   /** The alcohol by volume, in percent. */
   abv: string;
   allergens: readonly string[];
+  /** Whether to send the allergens even if they are unchanged, which completes a partial list. */
+  isConfirmed?: boolean;
 }
 
 export function detailsOf({ abv_permille: permille, allergens }: Product): Details {
@@ -26,7 +28,9 @@ function toRequest({ abv, allergens }: Details) {
 
 /** Returns the fields that were edited since the form was filled from `product`. */
 export function changedDetails(product: Product, typed: Details): ProductPatch {
-  return changesOf(toRequest(detailsOf(product)), toRequest(typed));
+  const wanted = toRequest(typed);
+  const changed = changesOf(toRequest(detailsOf(product)), wanted);
+  return typed.isConfirmed === true ? { ...changed, allergens: wanted.allergens } : changed;
 }
 
 /** Describes the drink's value for each given API field, as in "Allergens: nuts". */
