@@ -6701,6 +6701,10 @@ export type ProductAnswer = {
      */
     allergens: Array<string>;
     /**
+     * Allergens Partial
+     */
+    allergens_partial?: boolean;
+    /**
      * Bar Id
      */
     bar_id: string;
