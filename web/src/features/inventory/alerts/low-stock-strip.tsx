@@ -1,4 +1,5 @@
 import { t } from "@lingui/core/macro";
+import { Link } from "@tanstack/react-router";
 import { ButtonLink } from "~/components/button";
 import { Corrections } from "~/components/staff/corrections";
 import { joinNames } from "~/lib/lists";
@@ -31,7 +32,11 @@ export function LowStockStrip({ bar }: { bar: string }) {
       data-has-others={others.length > 0}
     >
       <p role="status">
-        <strong>{describeState(first)}</strong> <span className={styles.affected}>{describeAffected(first)}</span>
+        <Link className={styles.text} to="/work/$bar/alerts" params={{ bar }}>
+          <span>
+            <strong>{describeState(first)}</strong> <span className={styles.affected}>{describeAffected(first)}</span>
+          </span>
+        </Link>
       </p>
       <ButtonLink look="quiet" to="/work/$bar/alerts" params={{ bar }}>
         {others.length > 0 && <span className={styles.others}>{t`Also: ${names}`}</span>}
