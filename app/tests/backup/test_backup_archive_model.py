@@ -73,7 +73,7 @@ class Cluster:
         self.leader_id = founder_id
         self.members = [Member(self, founder_id)]
 
-    def join(self, member_id: int) -> Member:
+    def add_member(self, member_id: int) -> Member:
         self.index += 2
         self.members.append(Member(self, member_id))
         return self.members[-1]
@@ -113,7 +113,7 @@ def _disturb(cluster: Cluster, chance: random.Random) -> None:
     if event in ("replace", "remove") and is_dispensable:
         cluster.members = others
     if event in ("join", "replace") and len(cluster.members) < 5:
-        cluster.join(chance.getrandbits(62)).reports_first_index = chance.random() < 0.8
+        cluster.add_member(chance.getrandbits(62)).reports_first_index = chance.random() < 0.8
     if event == "restart" and member.is_up:
         member.restart(down_s=chance.choice((0, 10, 40)))
     if event == "elect":
@@ -127,7 +127,7 @@ async def test_archive_has_no_gap_after_joins_replacements_and_restarts(seed: in
     chance = random.Random(seed)
     cluster = Cluster(chance.getrandbits(62))
     for _ in range(2):
-        cluster.join(chance.getrandbits(62))
+        cluster.add_member(chance.getrandbits(62))
     for _ in range(100):
         cluster.now_s += ROUND_S
         for member in chance.sample(cluster.members, len(cluster.members)):
@@ -143,9 +143,9 @@ async def test_archive_has_no_gap_after_joins_replacements_and_restarts(seed: in
 
 async def test_joiner_takes_over_without_a_pause_and_standbys_rarely_list_the_store() -> None:
     cluster = Cluster(founder_id=5)
-    cluster.join(6)
+    cluster.add_member(6)
     await cluster.run(20)
-    joiner = cluster.join(1)
+    joiner = cluster.add_member(1)
     await cluster.run(ROUND_S)
     assert cluster.unbroken_index == cluster.index
     await cluster.run(ROUND_S)
@@ -158,7 +158,7 @@ async def test_joiner_takes_over_without_a_pause_and_standbys_rarely_list_the_st
 async def test_gap_is_reported_at_once_if_no_voter_holds_the_next_entry() -> None:
     cluster = Cluster(founder_id=5)
     await cluster.run(20)
-    cluster.members = [cluster.join(6)]
+    cluster.members = [cluster.add_member(6)]
     assert await cluster.run(ROUND_S) == [Archived(cluster.index, has_gap=True)]
 
 
@@ -166,7 +166,7 @@ async def test_joiner_waits_a_limited_time_for_a_holder_that_never_archives() ->
     cluster = Cluster(founder_id=5)
     await cluster.run(20)
     cluster.members[0].restart(down_s=86_400)
-    cluster.join(6)
+    cluster.add_member(6)
     assert await cluster.run(HANDOVER_S_MAX) == []
     assert await cluster.run(ROUND_S) == [Archived(cluster.index, has_gap=True)]
 
@@ -174,7 +174,7 @@ async def test_joiner_waits_a_limited_time_for_a_holder_that_never_archives() ->
 async def test_gap_that_a_joiner_of_release_8_leaves_is_filled() -> None:
     cluster = Cluster(founder_id=5)
     await cluster.run(20)
-    old = cluster.join(1)
+    old = cluster.add_member(1)
     old.reports_first_index = False
     cluster.index += 1
     await cluster.store.write(SegmentName(CLUSTER_ID, old.first_index, cluster.index).path, b"")
