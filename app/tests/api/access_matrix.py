@@ -477,8 +477,8 @@ CASES: Final[dict[str, dict[str, Access]]] = {
         ),
         "name": _owners({"name": "Renamed {new}"}, "drink", version=2),
         "not_in_drink": _owners(
-            {"method": "Not gin.", "not_in_drink": [{"name": "gin", "quote": "Not gin."}]},
-            "drink",
+            {"not_in_drink": [{"name": "gin", "quote": "Not gin."}]},
+            "drink that mentions gin",
             not_in_drink=[{"name": "gin"}],
         ),
         "price": _owners({"price": "2.50"}, "drink", price_minor=250),

@@ -155,8 +155,8 @@ async def _bar(scene: BarScene) -> dict[str, str]:
     return {"bar": bar.slug}
 
 
-async def _drink(scene: BarScene) -> dict[str, str]:
-    drink = {"name": f"Drink {new_number()}", "section": "Short", "price_minor": 100}
+async def _drink(scene: BarScene, **details: str) -> dict[str, str]:
+    drink = {"name": f"Drink {new_number()}", "section": "Short", "price_minor": 100, **details}
     return {"product_id": (await Counter(scene, scene.bar).do("POST /products", drink))["id"]}
 
 
@@ -205,6 +205,7 @@ GIVEN: dict[str, Callable[[BarScene], Awaitable[dict[str, str]]]] = {
     "": _nothing,
     "bar": _bar,
     "drink": _drink,
+    "drink that mentions gin": partial(_drink, method="Not gin."),
     "placed order": partial(_order, ()),
     "ready order": partial(_order, ("accepted", "preparing", "ready")),
     "tab": _tab,
