@@ -59,7 +59,7 @@ class ClusterState(msgspec.Struct, frozen=True):
 
     @property
     def deletion_notice(self) -> str:
-        """What a pending deletion removes, or "". It does not rely on the status, which stays
+        """Describes a pending deletion, or returns "". It does not rely on the status, which stays
         healthy while no operator is running."""
         if self.cluster.deletion_requested_s is None:
             return ""

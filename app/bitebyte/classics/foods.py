@@ -36,7 +36,7 @@ _ALCOHOL_FREE_WORDS_MAX: Final = 3
 
 
 class Food(NamedTuple):
-    """What a name stands for."""
+    """A food or drink, with its alcohol and allergens."""
 
     keys: frozenset[str]
     """Equal for names of the same thing: a kind, a family, an ingredient's id, or the words."""

@@ -24,7 +24,7 @@ from bitebyte.domain.menu.variants import (
 
 
 class DrinkPours(msgspec.Struct, frozen=True, array_like=True, gc=False):
-    """What one serving of a drink takes."""
+    """The pours in one serving of a drink."""
 
     product_id: str
     recipe: tuple[RecipeLine, ...]

@@ -91,7 +91,7 @@ class OwnBottle(msgspec.Struct, frozen=True, kw_only=True):
     allows_unknown: bool = False
     """Whether the host may give its kind and ABV later."""
     abv_is_estimate: bool | None = None
-    """What the request says about `abv_permille`, if anything."""
+    """Whether `abv_permille` is an estimate, or None if the request does not say."""
 
 
 class Settled(msgspec.Struct, frozen=True):
