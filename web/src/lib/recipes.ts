@@ -23,27 +23,25 @@ const PAGE_SIZE = 200;
 const PAGES_MAX = 10; // 2,000 ingredients.
 const FRESH_MS = 5 * 60_000; // A fallback in case the stream's change events do not arrive.
 
+export async function readRecipes(bar: string): Promise<Recipes> {
+  const [products, ingredients] = await Promise.all([
+    unwrap(listProducts({ path: { bar } })),
+    collectPages(
+      (cursor) => unwrap(listIngredients({ path: { bar }, query: { limit: PAGE_SIZE, cursor } })),
+      PAGES_MAX,
+    ),
+  ]);
+  return {
+    products: new Map(products.items.map((product) => [product.id, product])),
+    names: new Map(ingredients.map(({ id, name }) => [id, name])),
+    usualUnit: usualUnit(products.items.flatMap(({ recipe }) => recipe)),
+  };
+}
+
 /** Loads the bar's recipes, and reloads them on menu events. */
 export function useRecipes(bar: string) {
   useRefreshOn(bar, /^menu\./, ["recipes", bar]);
-  return useQuery({
-    queryKey: ["recipes", bar],
-    staleTime: FRESH_MS,
-    queryFn: async (): Promise<Recipes> => {
-      const [products, ingredients] = await Promise.all([
-        unwrap(listProducts({ path: { bar } })),
-        collectPages(
-          (cursor) => unwrap(listIngredients({ path: { bar }, query: { limit: PAGE_SIZE, cursor } })),
-          PAGES_MAX,
-        ),
-      ]);
-      return {
-        products: new Map(products.items.map((product) => [product.id, product])),
-        names: new Map(ingredients.map(({ id, name }) => [id, name])),
-        usualUnit: usualUnit(products.items.flatMap(({ recipe }) => recipe)),
-      };
-    },
-  });
+  return useQuery({ queryKey: ["recipes", bar], staleTime: FRESH_MS, queryFn: () => readRecipes(bar) });
 }
 
 /** Returns drink and ingredient names in the user's language, where the bar has translated them. */

@@ -17,7 +17,8 @@ import type { ClassicRequest, DeclarationRequest } from "~/client/types.gen";
 import { statedQuery, type Stated } from "~/lib/imports/mapping";
 import { unwrap } from "~/lib/api";
 import { matchLanguage, useLanguage } from "~/lib/language";
-import { ApiProblem, describeError, isProblem } from "~/lib/problem";
+import { withOlderMember } from "~/lib/newer-route";
+import { ApiProblem, describeError } from "~/lib/problem";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { useIsOwner } from "~/lib/session";
 import { refreshMenuAndStock, useHabits } from "~/lib/shelf-additions";
@@ -41,11 +42,7 @@ export function useShelfSearch(bar: string, find: string) {
     queryKey: ["stock", bar, "shelf", "search", find],
     queryFn: ({ signal }) => {
       const request = { path: { bar }, query: { find }, signal };
-      return unwrap(searchShelf(request)).catch((error: unknown) => {
-        // During an upgrade, a member that has not been restarted yet lacks the route.
-        if (!isProblem(error, "not_found")) throw error;
-        return unwrap(getShelf(request));
-      });
+      return withOlderMember(unwrap(searchShelf(request)), () => unwrap(getShelf(request)));
     },
     enabled: find !== "",
     placeholderData: keepPreviousData,

@@ -43,7 +43,7 @@ type RankingProps = PurchasesProps & { book: Book; all: BookPurchaseAnswer[] };
 function Ranking({ bar, shelf, book, all, additions, onChoose }: RankingProps) {
   const [showsAll, setShowsAll] = useState(false);
   const { entries, names } = useBookEntries(bar, book, shelf);
-  const drinkNames = new Map(entries.map(({ id, name }) => [id, name]));
+  const drinkNames = new Map(entries.flatMap(({ id, recordId, name }) => [id, recordId].map((key) => [key, name])));
   const show = ({ id, name: known, ingredient_id: bottleId, unlocks }: BookPurchaseAnswer) => {
     const kind = shelf.kinds.find((other) => other.id === id);
     const name = kind ? known : names.ingredient(known).text;
