@@ -2,8 +2,8 @@ import { expect, it, vi } from "vitest";
 import { sendWithNewerField } from "./newer-field";
 import { ApiProblem } from "./problem";
 
-const refusal = (pointer: string) =>
-  new ApiProblem(422, "validation_failed", "", [{ pointer, message: "unknown field" }], {});
+const refusal = (pointer: string, message = "unknown field") =>
+  new ApiProblem(422, "validation_failed", "", [{ pointer, message }], {});
 
 it("sends a request again without the field that an older member refuses", async () => {
   const send = vi.fn<(body: object) => Promise<string>>();
@@ -12,8 +12,11 @@ it("sends a request again without the field that an older member refuses", async
   expect(JSON.stringify(send.mock.lastCall)).toBe('[{"older":1}]');
 });
 
-it("reports any other refusal", async () => {
-  const send = vi.fn<(body: object) => Promise<string>>().mockRejectedValue(refusal("/older"));
-  await expect(sendWithNewerField({ older: 1, newer: true }, "newer", send)).rejects.toBeInstanceOf(ApiProblem);
-  expect(send).toHaveBeenCalledOnce();
-});
+it.each([refusal("/older"), refusal("/newer", "must be true or false")])(
+  "reports any other refusal",
+  async (problem) => {
+    const send = vi.fn<(body: object) => Promise<string>>().mockRejectedValue(problem);
+    await expect(sendWithNewerField({ older: 1, newer: true }, "newer", send)).rejects.toBeInstanceOf(ApiProblem);
+    expect(send).toHaveBeenCalledOnce();
+  },
+);

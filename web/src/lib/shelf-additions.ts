@@ -9,6 +9,7 @@ import { isFinalRefusal } from "~/lib/failure";
 import { createIdempotencyKey } from "~/lib/idempotency";
 import { matchLanguage, useLanguage } from "~/lib/language";
 import { joinNames } from "~/lib/lists";
+import { sendWithNewerField } from "~/lib/newer-field";
 import { formatRounded, nameUnit } from "~/lib/quantity";
 import { useRecipeUnit } from "~/lib/recipe-unit";
 import { asSold } from "~/lib/recipe-words";
@@ -69,13 +70,16 @@ export function useAddToShelf(bar: string) {
       const request = JSON.stringify(body);
       const key = sharedKey ?? keys.current.get(request) ?? createIdempotencyKey();
       keys.current.set(request, key);
-      const call = addToShelf({ path, headers: { "Idempotency-Key": key }, body: { ...body, ...habits() } });
-      const { items } = await unwrap(call).catch((error: unknown) => {
+      const { items } = await sendWithNewerField({ ...body, ...habits() }, "only_assumed", async (sent) => {
+        const call = addToShelf({ path, headers: { "Idempotency-Key": key }, body: sent });
+        const added = await unwrap(call);
+        recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
+        return added;
+      }).catch((error: unknown) => {
         if (isFinalRefusal(error)) keys.current.delete(request);
         throw error;
       });
       keys.current.delete(request);
-      recordLogIndex(bar, (await call).response?.headers.get("BiteByte-Index"));
       const names = joinNames(items.map(({ name }) => name));
       const text = body.mode === "to_buy" ? t`On your shopping list: ${names}` : summarize(items);
       return { items, text, undo: () => undo(key) };

@@ -1,16 +1,6 @@
 import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import {
-  createProduct,
-  getProduct,
-  getShelf,
-  listIngredients,
-  listKinds,
-  listProducts,
-  listRecipes,
-  readRecipe,
-  updateProduct,
-} from "~/client/sdk.gen";
+import { getProduct, getShelf, listIngredients, listKinds, listProducts, listRecipes } from "~/client/sdk.gen";
 import type { KindAnswer, ReadingAnswer, ReadingRequest } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
 import { fold } from "~/lib/fold";
@@ -32,6 +22,7 @@ import {
   type Names,
   type TypedDrink,
 } from "./typed";
+import { createDrink, readDrink, updateDrink } from "./recipe-requests";
 import { sizesRequest, withBlanksAs } from "./typed-sizes";
 
 export type Reading = ReadingAnswer;
@@ -153,7 +144,7 @@ export function useReading(bar: string, typed: TypedDrink, names: Names, product
     queryKey: ["reading", bar, asked],
     queryFn: async () => {
       const { body, keys } = JSON.parse(asked) as { body: ReadingRequest; keys: number[] };
-      const { errors, ...reading } = await unwrap(readRecipe({ path: { bar }, body }));
+      const { errors, ...reading } = await readDrink(bar, body);
       return {
         reading: {
           ...reading,
@@ -199,7 +190,7 @@ export function useSaveDrink(bar: string, onStored: () => void) {
         // A cluster that is being upgraded refuses newer fields, even empty ones.
         const { garnish, source, unfinished_lines: _none, ...drink } = drinkRequest(typed, names);
         const body = { ...drink, ...(garnish && { garnish }), ...(source && { source }) };
-        return unwrap(createProduct({ path: { bar }, headers, body }));
+        return createDrink(bar, headers, body);
       }
       const path = { product_id: change.known.id };
       const { price, ...patch } = change.patch;
@@ -210,12 +201,10 @@ export function useSaveDrink(bar: string, onStored: () => void) {
         {
           read: () => unwrap(getProduct({ path, query: { consistency: "linearizable" } })),
           write: ({ price_minor: text, ...body }, version) =>
-            unwrap(
-              updateProduct({
-                path,
-                headers: { "If-Match": `"${version}"`, "Idempotency-Key": keyOf(headers["Idempotency-Key"], version) },
-                body: { ...body, ...(text !== undefined && { price: text }) },
-              }),
+            updateDrink(
+              change.known.id,
+              { "If-Match": `"${version}"`, "Idempotency-Key": keyOf(headers["Idempotency-Key"], version) },
+              { ...body, ...(text !== undefined && { price: text }) },
             ),
         },
       );

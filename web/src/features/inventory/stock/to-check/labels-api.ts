@@ -3,6 +3,7 @@ import { declareContents } from "~/client/sdk.gen";
 import type { DeclarationRequest, ShelfAnswer, UncheckedAnswer, UncheckedGarnishAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import { recordLogIndex } from "~/lib/bar-news";
+import { ApiProblem } from "~/lib/problem";
 import { refreshMenuAndStock, useAddToShelf, type ShelfItem } from "~/lib/shelf-additions";
 
 /** A garnish with a `newUnit` is not an ingredient yet, so its name stands in for an id. */
@@ -86,6 +87,12 @@ function toGarnishItem({ item, typedAbv, allergens }: Declaration): ShelfItem {
 export function useDeclare(bar: string) {
   const queryClient = useQueryClient();
   const add = useAddToShelf(bar);
+  const addGarnishes = (items: ShelfItem[]) =>
+    add.mutateAsync({ items, mode: "garnish" }).catch((error: unknown) => {
+      // During an upgrade, a member that has not been restarted yet lacks this mode.
+      if (!(error instanceof ApiProblem) || error.messageAt("/mode") === undefined) throw error;
+      return add.mutateAsync({ items, mode: "to_buy" });
+    });
   return useMutation({
     mutationFn: async (declarations: readonly Declaration[]): Promise<Undo> => {
       const stocked = declarations.filter(({ item }) => item.newUnit === undefined);
@@ -94,7 +101,7 @@ export function useDeclare(bar: string) {
         return () => saveLabel(bar, { ...item, version, ...(item.isAbvSuggested && { abv_permille: null }) }, null);
       });
       const items = declarations.filter(({ item }) => item.newUnit !== undefined).map(toGarnishItem);
-      if (items.length > 0) saves.push(add.mutateAsync({ items, mode: "garnish" }).then((added) => () => added.undo()));
+      if (items.length > 0) saves.push(addGarnishes(items).then((added) => () => added.undo()));
       // Wait for every save before reporting a failure, so that the refreshed list has only what is left.
       await Promise.allSettled(saves);
       const undos = await Promise.all(saves);
