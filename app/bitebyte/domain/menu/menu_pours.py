@@ -26,7 +26,7 @@ from bitebyte.domain.menu.variants import (
 )
 
 SERVING_UL_MAX: Final = 600_000
-"""A little more than a pint. A larger size, such as a bottle of wine or a jug, is shared."""
+"""A little more than a pint. More than that, such as a bottle of wine or a punch, is shared."""
 
 
 class DrinkPours(msgspec.Struct, frozen=True, array_like=True, gc=False):
@@ -120,13 +120,18 @@ def largest_pours(pours: MenuPours, kinds: BarKinds) -> dict[str, int]:
     """Returns the most that one drink takes of each ingredient, in base units, by ingredient id.
 
     A line counts for every ingredient that can meet it: each bottle of its kind, whole fruit that
-    is squeezed for it, and its substitutes. The components of a batch are not poured.
+    is squeezed for it, and its substitutes. The components of a batch are not poured. A shared
+    drink counts only for what no other drink uses, or one punch would make full bottles low.
     """
-    kinds, doses = _restocked(kinds), dict[RecipeLine, dict[str, int]]()
-    servings = set[Recipe]()
+    kinds, servings = _restocked(kinds), set[Recipe]()
     for drink in pours.drinks:
         servings.update((drink.recipe, *((line,) for line in drink.alternatives)))
-    largest = dict[str, int]()
+    shared = {serving for serving in servings if serving_base(serving, "ul") > SERVING_UL_MAX}
+    return _largest_doses(shared, kinds) | _largest_doses(servings - shared, kinds)
+
+
+def _largest_doses(servings: Iterable[Recipe], kinds: BarKinds) -> dict[str, int]:
+    largest, doses = dict[str, int](), dict[RecipeLine, dict[str, int]]()
     for serving in servings:
         taken = Counter[str]()
         for line in serving:

@@ -119,6 +119,14 @@ def test_substitutes_chosen_mixers_and_squeezed_fruit_count_as_poured():
     assert list(map(bar.level, (gin, vodka, tonic, juice, lime))) == [150, 150, 360, 45, 1.5]
 
 
+def test_shared_drink_sets_the_level_only_of_what_no_single_drink_uses():
+    bar = Home()
+    rum, peach = bar.bottle("Rum"), bar.bottle("Peach liqueur")
+    bar.product(takes(rum, "60"))
+    bar.product(takes(rum, "500"), takes(peach, "120"), name="Punch")
+    assert (bar.level(rum), bar.get_alert(rum), bar.level(peach)) == (180, None, 360)
+
+
 def test_merge_keeps_the_level_that_the_owner_set():
     bar = Home()
     gin, twin = bar.bottle("Gin"), bar.bottle("Twin")
