@@ -13,10 +13,12 @@ yes                    answers the shelf's first question
 counts Roku | genever   says what a bottle counts as; so do `instead`, `make-do` and `never`
 take-back              undoes the last of those
 to-check               shows the ranked questions
+usual                  lists the bottles that have a usual answer
 accept                 accepts all usual answers; `take-back` undoes that
 answer Roku | gin      answers a bottle's question with this kind, or `-` for none, and no allergens
 order [2]              makes each drink, twice
 place [2]              orders each drink that is on sale, and leaves the orders open
+place-strict           orders each drink with No substitutes
 serve                  serves the open orders, and shows what their tickets lacked
 ticket                 shows the bottles on the open orders' tickets
 guests                 shows the ingredients that guests see
@@ -188,6 +190,9 @@ class Story:
             response = await self.home.owner.send("POST", path, {"items": items}, headers=headers)
             assert response.is_success, response.text
 
+    async def _usual(self, _: str) -> list[str]:
+        return [x["name"] for x in await self._bottle_questions() if x["is_usual"]] or ["nothing"]
+
     async def _accept(self, _: str) -> None:
         await self._send_answers([x for x in await self._bottle_questions() if x["is_usual"]])
 
@@ -247,6 +252,11 @@ class Story:
     async def _place(self, quantity: str) -> None:
         for drink in (await self.home.by_name("products")).values():
             await self._try("orders", drink["id"], int(quantity or 1))
+
+    async def _place_strict(self, _: str) -> None:
+        for drink in (await self.home.by_name("products")).values():
+            line = {"product_id": drink["id"], "quantity": 1, "allow_substitutes": False}
+            await self._post("orders", {"lines": [line]})
 
     async def serve_open_orders(self) -> list[Served]:
         """Serves the open orders, oldest first."""
