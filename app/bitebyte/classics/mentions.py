@@ -1,4 +1,4 @@
-"""Finds the alcohol and allergens that a drink's method or garnish names, and its lines do not."""
+"""Finds the alcohol and allergens that a drink's texts name, and its lines do not."""
 
 import functools
 import re
@@ -8,6 +8,7 @@ from typing import Final
 from bitebyte.classics.brands import recognise, split_name
 from bitebyte.classics.foods import Food, FoodFinder, NamedFood, usual_food, with_families
 from bitebyte.classics.library import library
+from bitebyte.classics.line_name import read_line_name
 from bitebyte.classics.vocabulary import Words
 from bitebyte.domain.inventory.batch_contents import (
     AnyContents,
@@ -18,7 +19,7 @@ from bitebyte.domain.inventory.batch_contents import (
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.menu.choices import Groups, ingredients_in
-from bitebyte.domain.menu.product import Product
+from bitebyte.domain.menu.product import Product, written_texts
 from bitebyte.domain.menu.product_details import QUOTE_LENGTH_MAX, QuotedFood
 from bitebyte.read_models.mentions import Mention, Mentions
 
@@ -50,6 +51,7 @@ class MentionMatcher:
                 own[words] = _either(food, own.get(words, food))
         self._finder = FoodFinder(own)
         self._foods_in = functools.lru_cache(maxsize=_TEXTS_CACHED_MAX)(self._find)
+        self._foods_in_remark = functools.lru_cache(maxsize=_TEXTS_CACHED_MAX)(self._find_in_remark)
         self._keys_of = functools.lru_cache(maxsize=len(self._names))(self._keys)
 
     def read(self, product: Product) -> Mentions:
@@ -57,7 +59,9 @@ class MentionMatcher:
         and that the owner has not answered."""
         details = product.details
         in_method, in_garnish = self._foods_in(details.method), self._foods_in(details.garnish)
-        if not in_method and not in_garnish:
+        texts = [(details.method, in_method), (details.garnish, in_garnish)]
+        texts += ((text, self._foods_in_remark(text)) for text in written_texts(product.recipe))
+        if not any(found for _, found in texts):
             return ()
         ids = ingredients_in(self._groups.get(product.id, ()))
         ids += (
@@ -66,11 +70,12 @@ class MentionMatcher:
         listed = set[str]().union(
             *(self._keys_of(key) for key in ids if key in self._names),
             with_families([line.kind for line in product.recipe]),
+            *(with_families(line.wording.alternatives) for line in product.recipe if line.wording),
         )
         # A garnish has its own allergen declaration, but does not count towards the ABV.
         garnished = set[str]().union(*(named.food.keys for named in in_garnish))
         mentions = dict[QuotedFood, Mention]()
-        for text, found in ((details.method, in_method), (details.garnish, in_garnish)):
+        for text, found in texts:
             for named in found:
                 food = named.food
                 allergens = food.allergens if garnished.isdisjoint(food.keys) else ()
@@ -86,6 +91,12 @@ class MentionMatcher:
                 text = text.replace(method, "." * len(method))
         found = self._finder.in_text(text)
         return tuple(named for named in found if named.food.has_alcohol or named.food.allergens)
+
+    def _find_in_remark(self, line_text: str) -> tuple[NamedFood, ...]:
+        """A ticket shows a line's remark, so `or orgeat if you have it` may well be poured."""
+        note = read_line_name(line_text).note
+        found = self._find(line_text) if note else ()
+        return tuple(named for named in found if line_text[named.start : named.end] in note)
 
     def _own_keys(self, item: Ingredient) -> frozenset[str]:
         kind = self._stored.get(item.id) or recognise(item.name).kind

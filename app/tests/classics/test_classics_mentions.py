@@ -11,7 +11,7 @@ from bitebyte.classics.mentions import MentionMatcher
 from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.menu.choices import ChoiceGroup, Option, RecipeChange
-from bitebyte.domain.menu.product import Product, RecipeLine
+from bitebyte.domain.menu.product import Product, RecipeLine, Wording
 from bitebyte.domain.menu.product_details import DetailsChange, ProductDetails, change_details
 from bitebyte.domain.menu.variants import recipe_with
 from bitebyte.read_models.alcohol_free_sections import reason_to_move
@@ -161,6 +161,23 @@ def test_a_line_that_an_option_removes_covers_only_its_own_name():
     assert label(toastie, groups, [without]).is_incomplete
     assert asked(toastie, groups) == ["Butter"]
     assert asked(drink("Cheese", method="Butter both sides", allergens=("milk",)), groups) == []
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("soda (or amaretto if you like)", ["amaretto"]),
+        ("soda, or milk for a creamier drink", ["milk"]),
+        ("soda (if you have no tonic)", []),
+        ("soda or gin, chilled", []),
+    ],
+)
+def test_a_lines_remark_counts_like_the_method(text, expected):
+    line = RecipeLine("Soda", "30", "ml", 30_000, wording=Wording(text))
+    product = replace(drink(), recipe=(line,))
+    assert asked(product) == expected
+    answer = DetailsChange(not_in_drink=tuple(doubt.food for doubt in doubts(product)))
+    assert asked(replace(product, details=change_details(product.details, answer, [text]))) == []
 
 
 def test_an_answer_lasts_as_long_as_its_sentence():

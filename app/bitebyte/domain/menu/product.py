@@ -1,7 +1,8 @@
 """The rows for products and their recipes."""
 
 import enum
-from typing import Annotated, ClassVar, Final
+from collections.abc import Iterable
+from typing import Annotated, ClassVar, Final, Protocol
 
 import msgspec
 from msgspec.structs import replace
@@ -35,6 +36,16 @@ class Wording(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """A brand. The kind's bottles whose names have its words are poured first."""
     alternatives: tuple[str, ...] = ()
     """The kinds that are poured after the line's own, as vodka is for `gin or vodka`."""
+
+
+class _Worded(Protocol):
+    @property
+    def wording(self) -> Wording | None: ...
+
+
+def written_texts(lines: Iterable[_Worded]) -> list[str]:
+    """Returns the names that a recipe's lines keep as they were written."""
+    return [line.wording.text for line in lines if line.wording and line.wording.text]
 
 
 class RecipeLine(msgspec.Struct, frozen=True, array_like=True, gc=False):

@@ -37,6 +37,7 @@ from bitebyte.domain.menu.product import (
     RecipeLine,
     RecipeRevision,
     Wording,
+    written_texts,
 )
 from bitebyte.domain.menu.product_details import (
     NO_DETAILS,
@@ -115,7 +116,7 @@ def create_product(view: View, command: CreateProduct) -> Applied[Product]:
         return _invalid_product("/price_minor", f"must be 0 to {PRICE_MINOR_MAX}")
     if name_holder_id(view, product_scope(command.bar_id), fold(command.name)):
         return _name_taken(command.name)
-    details = change_details(NO_DETAILS, command.details)
+    details = change_details(NO_DETAILS, command.details, written_texts(command.recipe))
     refusal = _refuse_recipe(view, command.bar_id, command.recipe) or _refuse_details(details)
     if refusal is not None:
         return refusal
@@ -253,7 +254,8 @@ def revise(
     has_new_recipe = recipe is not None and without_bottles(recipe) != without_bottles(
         before.recipe
     )
-    revised = change_details(before.details, details)
+    texts = written_texts(before.recipe if recipe is None else recipe)
+    revised = change_details(before.details, details, texts)
     has_new_version = has_new_recipe or revised.unfinished_lines != before.details.unfinished_lines
     if has_new_version and before.details.unfinished_lines:
         revised = msgspec.structs.replace(revised, unfinished_version_last=before.recipe_version)
@@ -295,7 +297,8 @@ def _refuse_update(view: View, command: UpdateProduct, before: Product) -> Appli
         and command.price_minor is None
     ):
         return _invalid_product("/price_minor", "must be said before the drink can be sold")
-    refusal = _refuse_details(change_details(before.details, command.details))
+    texts = written_texts(before.recipe if command.recipe is None else command.recipe)
+    refusal = _refuse_details(change_details(before.details, command.details, texts))
     if refusal is None and command.recipe is not None:
         return _refuse_recipe(view, before.bar_id, command.recipe)
     return refusal

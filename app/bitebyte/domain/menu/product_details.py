@@ -1,5 +1,6 @@
 """Optional product details: glass, garnish, method, ABV, tags, allergens, translations, hours."""
 
+from collections.abc import Iterable
 from typing import Annotated, Final
 
 import msgspec
@@ -136,7 +137,11 @@ class DetailsChange(msgspec.Struct, frozen=True, gc=False, kw_only=True, omit_de
     photo_credit: Annotated[str | None, Since(BOOK_LEVEL)] = None
 
 
-def change_details(before: ProductDetails, change: DetailsChange | None) -> ProductDetails:
+def change_details(
+    before: ProductDetails, change: DetailsChange | None, line_texts: Iterable[str] = ()
+) -> ProductDetails:
+    """An answer in `not_in_drink` lasts while the method, the garnish or one of the recipe's
+    `line_texts` has its quote."""
     if change is None:
         return before
     changed = {
@@ -148,7 +153,7 @@ def change_details(before: ProductDetails, change: DetailsChange | None) -> Prod
         changed["abv_permille"] = None
     changed["allergens"], changed["has_partial_allergens"] = _changed_allergens(before, change)
     after = msgspec.structs.replace(before, **changed)
-    texts = (after.method, after.garnish)
+    texts = (after.method, after.garnish, *line_texts)
     still_quoted = (food for food in after.not_in_drink if any(food.quote in x for x in texts))
     return msgspec.structs.replace(after, not_in_drink=tuple(still_quoted))
 

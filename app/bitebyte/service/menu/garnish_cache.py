@@ -12,7 +12,7 @@ from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.kernel.entity import Key
-from bitebyte.domain.menu.product import Product
+from bitebyte.domain.menu.product import Product, written_texts
 from bitebyte.read_models.garnishes import GarnishReader, unmatched
 from bitebyte.read_models.mentions import MentionReader, no_mentions
 from bitebyte.service.kernel.backend import Backend
@@ -57,8 +57,11 @@ class GarnishCache:
         return (await self.readers(bar_id)).read_garnish
 
     async def readers_for(self, bar_id: str, products: Iterable[Product]) -> TextReaders:
-        """Like `readers`, but reads nothing if none of the products has a garnish or a method."""
-        has_text = any(product.details.garnish or product.details.method for product in products)
+        """Like `readers`, but reads nothing if none of the products has any such text."""
+        has_text = any(
+            product.details.garnish or product.details.method or written_texts(product.recipe)
+            for product in products
+        )
         return await self.readers(bar_id) if has_text else TextReaders()
 
     async def readers(self, bar_id: str) -> TextReaders:
