@@ -52,7 +52,10 @@ class BottleQuestion(NamedTuple):
     @property
     def is_usual(self) -> bool:
         """Whether the catalogue has a whole answer, which the host can accept with the others."""
-        return bool(self.hidden_ids) and not self.asks_kind and self.label.allergens is not None
+        declared, label = self.view.contents, self.label
+        has_allergens = declared is not None and declared.allergens is not None
+        lacking = label.abv_permille if has_allergens else label.allergens
+        return bool(self.hidden_ids) and not self.asks_kind and lacking is not None
 
 
 def is_owned(view: IngredientView) -> bool:

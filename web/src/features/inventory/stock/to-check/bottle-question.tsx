@@ -31,6 +31,8 @@ function describeBottle(bottle: BottleQuestionAnswer): string {
     .join(" · ");
 }
 
+const nameLacking = (bottle: BottleQuestionAnswer) => (bottle.is_declared ? t`Enter ABV` : t`Enter allergens`);
+
 /** A bottle's one question: what it counts as, how strong it is, and what its label lists. */
 export function BottleQuestion({ bar, bottle, hiddenCount, dismiss }: BottleQuestionProps) {
   const [isOpen, setIsOpen] = useState(false);
@@ -49,7 +51,7 @@ export function BottleQuestion({ bar, bottle, hiddenCount, dismiss }: BottleQues
         {t({ message: "Matches", context: "the label on a bottle" })}
       </Button>
     ) : (
-      <Button onClick={toggle}>{asksKind ? t`Counts as…` : t`Enter allergens`}</Button>
+      <Button onClick={toggle}>{asksKind ? t`Counts as…` : nameLacking(bottle)}</Button>
     );
   const effect = hiddenCount > 0 && plural(hiddenCount, { one: "in # drink", other: "in # drinks" });
   return (
