@@ -10,14 +10,15 @@ import { useUndoToast } from "./undo-toast";
 type Correction = NonNullable<LevelChange["correction"]>;
 
 /** Returns the corrections that apply to this stock level, with their labels. */
-function listCorrections(level: Level, emptiesSpares: boolean): [Correction, string][] {
+export function listCorrections(level: Level, emptiesSpares: boolean): [Correction, string][] {
   const { tracked, pack, available, marked_empty: isMarkedEmpty } = level;
   if (!tracked) return [isMarkedEmpty ? ["new_bottle", t`Back in stock`] : ["empty", t`It’s empty`]];
   const offered: [Correction, string][] = [];
   const count = pack?.count ?? 1;
   const purchaseBase = pack === null ? Infinity : pack.size_base * count;
   if (count > 1) offered.push(["new_bottle", t`Bought ${count} more`]);
-  else if (pack !== null && available.base < purchaseBase)
+  // With more than this on the books, the bottle that was just opened is probably the recorded one.
+  else if (pack !== null && available.base < purchaseBase / 2)
     offered.push(["new_bottle", pack.unit === "bottle" ? t`Opened a new bottle` : t`Opened a new pack`]);
   // It raises the level, so beside a remainder it would invent stock that the books do not dispute.
   if (available.base === 0 || isMarkedEmpty) offered.push(["some_left", t`There is still some`]);
