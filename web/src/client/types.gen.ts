@@ -6451,7 +6451,7 @@ export type OrderHistoryAnswer = {
  *
  * An order line as sold. `substitutions` and `choices` are present if any apply; `price_rule`
  * and `regular_price_minor` if it was discounted. `recipe` (staff only) describes one serving if
- * choices changed it or it asks for a kind.
+ * choices changed it, it asks for a kind, or the recipe was edited while the order is open.
  * `label` gives allergens and alcohol by the bar's current declarations. It is
  * absent if nothing is declared, and when placing an order or listing your own.
  * `served_quantity` is present while an open order has servings that were handed over early.

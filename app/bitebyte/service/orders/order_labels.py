@@ -114,6 +114,20 @@ async def labels_of_orders(
     return await computed(work, lines=sum(len(recipe_of(one) or ()) for one in set(lines)))
 
 
+async def former_recipes(
+    backend: Backend, orders: Sequence[Order]
+) -> dict[tuple[str, int], Recipe]:
+    """Returns the recipes that open orders were sold with and that have been edited since, by
+    product id and version. A ticket must show the recipe that its label and stock follow."""
+    lines = [line for order in orders if not order.was_made for line in order.lines]
+    rows = await backend.rows({Product.at(line.product_id) for line in lines})
+    current = {row.id: row.recipe_version for row in rows.values() if isinstance(row, Product)}
+    edited = [line for line in lines if line.recipe_version < current.get(line.product_id, 0)]
+    recipes = await _read_recipes(backend, (), edited)
+    keys = {(line.product_id, line.recipe_version) for line in edited}
+    return {key: recipes[key] for key in keys if key in recipes}
+
+
 def _recipe_as_sold(recipes: Mapping[tuple[str, int], Recipe], line: OrderLine) -> Recipe | None:
     if not isinstance(line.terms, int) and line.terms.recipe is not None:
         return line.terms.recipe

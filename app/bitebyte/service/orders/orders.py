@@ -9,6 +9,7 @@ import msgspec
 
 from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL
+from bitebyte.domain.menu.variants import Recipe
 from bitebyte.domain.orders.expired_restore import RestoreOrder
 from bitebyte.domain.orders.made_earlier import MarkOrderMade
 from bitebyte.domain.orders.order import Order
@@ -32,7 +33,7 @@ from bitebyte.service.orders.left_over import (
     predates_queue,
     read_queue_start_ms,
 )
-from bitebyte.service.orders.order_labels import labels_of_orders
+from bitebyte.service.orders.order_labels import former_recipes, labels_of_orders
 from bitebyte.service.orders.order_meter import OrderMeter
 from bitebyte.service.orders.tab_labels import tab_labels
 
@@ -54,6 +55,8 @@ class SeenOrder(msgspec.Struct, frozen=True):
     tab_label: str = ""
     unlisted_names: Mapping[str, str] = {}
     """Names by id for recipe ingredients that have left the stock list."""
+    former_recipes: Mapping[tuple[str, int], Recipe] = {}
+    """The recipes that were edited after the sale, by product id and version."""
 
 
 @dataclass(frozen=True)
@@ -87,8 +90,9 @@ class Ordering:
         left_over = await self.left_over_ids(orders)
         tabs = await self.tab_labels(orders)
         terms = (line.terms for order in orders for line in order.lines)
-        recipes = (sold.recipe or () for sold in terms if not isinstance(sold, int))
-        ids = {part.ingredient_id for recipe in recipes for part in recipe}
+        recipes = [sold.recipe or () for sold in terms if not isinstance(sold, int)]
+        former = await former_recipes(self._backend, orders)
+        ids = {part.ingredient_id for recipe in (*recipes, *former.values()) for part in recipe}
         unlisted = await unlisted_names(self._backend, ids)
         return tuple(
             SeenOrder(
@@ -99,6 +103,7 @@ class Ordering:
                 is_left_over=order.id in left_over,
                 tab_label=tabs.get(order.id, ""),
                 unlisted_names=unlisted,
+                former_recipes={} if order.was_made else former,
             )
             for order, its in zip(orders, labels, strict=True)
         )

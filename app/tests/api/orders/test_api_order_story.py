@@ -175,3 +175,15 @@ async def test_a_recalled_ticket_names_an_ingredient_that_was_merged(scene: BarS
     await change(at, f"POST /ingredients/{at.bar.gin}/merge", {"into_id": navy})
     (line,) = (await scene.bartender.get(f"/orders/{placed['id']}"))["lines"]
     assert line["recipe"][0]["ingredient_name"] == "Navy"
+
+
+async def test_open_ticket_keeps_the_recipe_that_was_ordered(scene: BarScene) -> None:
+    at = await open_counter(scene)
+    await set_recipe(at, amount="40")
+    await place(at)
+    await set_recipe(at, amount="60")
+    await place(at)
+    queue = await at.do("GET /queue?consistency=linearizable", by=at.scene.bartender)
+    earlier, later = (item["lines"][0] for item in queue["items"])
+    assert [line["amount"] for line in earlier["recipe"]] == ["40"]
+    assert "recipe" not in later

@@ -135,7 +135,7 @@ class PouredBottleAnswer(TypedDict):
 class OrderLineAnswer(TermsAnswer):
     """An order line as sold. `substitutions` and `choices` are present if any apply; `price_rule`
     and `regular_price_minor` if it was discounted. `recipe` (staff only) describes one serving if
-    choices changed it or it asks for a kind.
+    choices changed it, it asks for a kind, or the recipe was edited while the order is open.
     `label` gives allergens and alcohol by the bar's current declarations. It is
     absent if nothing is declared, and when placing an order or listing your own.
     `served_quantity` is present while an open order has servings that were handed over early.
@@ -471,6 +471,10 @@ def seen_order_answer(seen: SeenOrder) -> OrderAnswer:
     for number, label in enumerate(seen.labels):
         if label.allergens or not label.is_incomplete or label.abv_permille is not None:
             answer["lines"][number]["label"] = label_answer(label)
+    for sold, line in zip(seen.order.lines, answer["lines"], strict=True):
+        recipe = seen.former_recipes.get((sold.product_id, sold.recipe_version))
+        if recipe is not None and "recipe" not in line:
+            line["recipe"] = list(map(recipe_line_answer, recipe))
     for part in (part for line in answer["lines"] for part in line.get("recipe", ())):
         if name := seen.unlisted_names.get(part["ingredient_id"]):
             part["ingredient_name"] = name
