@@ -126,7 +126,7 @@ COMMAND_LEVELS: Final = (
     ),
     CommandLevel(
         19,
-        None,
+        9,
         "A drink records its former methods, and the foods that it only mentions."
         " A drink gets another bottle although it lacks something else too. A shelf addition can"
         " require that its ingredients are still assumed."
