@@ -19,6 +19,7 @@ from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.main import OpenMember, open_member
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.postgres.launch import find_launch
+from bitebyte.repository.state.store import APPLIED_ENTRIES_KEPT
 from bitebyte.repository.types import Identity
 from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.outbound.retry_policy import RetryPolicy
@@ -130,7 +131,8 @@ async def restore(server: EmbeddedPostgres, database: str, dump: str) -> str:
 async def state_hashes(member: OpenMember) -> dict[int, str]:
     """Returns the state hash after each entry that has been applied so far."""
     await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
-    hashes = await member.database.state.hashes(member.node.applied_index)
+    # The leader may be applying commands of its own, so any smaller count could miss the oldest.
+    hashes = await member.database.state.hashes(APPLIED_ENTRIES_KEPT)
     return {index: state_hash.hex() for index, state_hash in hashes}
 
 
