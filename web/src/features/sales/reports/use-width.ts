@@ -5,6 +5,8 @@ export function useWidth(): [ref: (element: HTMLElement | null) => (() => void) 
   const [width, setWidth] = useState(0);
   const ref = useCallback((element: HTMLElement | null) => {
     if (element === null) return undefined;
+    // The observer reports only after the first frame, which would show a chart without any width.
+    setWidth(element.clientWidth);
     const observer = new ResizeObserver(([entry]) => setWidth(Math.floor(entry?.contentRect.width ?? 0)));
     observer.observe(element);
     return () => observer.disconnect();
