@@ -18,6 +18,7 @@ from bitebyte.domain.menu.line_sources import first_choice_missed, poured_from
 from bitebyte.domain.menu.product import Dose, RecipeLine
 from bitebyte.domain.menu.substitutes import FreeStock, draw_from
 from bitebyte.domain.orders.label_cover import (
+    accepted_ids,
     bottle_keys,
     covered_recipe,
     current_bottle_ids,
@@ -103,7 +104,8 @@ class OtherBottles:
                 dose = sold.dose_of(bottle_id)
                 if now.doses and dose[1] != require(self._view, Ingredient, bottle_id).base_unit:
                     continue
-                alike = (key for key in self._accepted_ids(line, now) if now.dose_of(key) == dose)
+                accepted = accepted_ids(self._view, self._bar_id, line, now, bottle_id)
+                alike = (key for key in accepted if now.dose_of(key) == dose)
                 parts = draw_from(self.free, alike, quantity)
                 ids = dict.fromkeys((*sold.poured_ids, *(key for key, _ in parts)))
                 new = (
@@ -114,14 +116,6 @@ class OtherBottles:
                 recipe[at] = replace(sold, bottle_ids=tuple(ids), doses=(*sold.doses, *new))
                 return replace(line, terms=replace(terms, recipe=tuple(recipe))), parts
         return line, []
-
-    def _accepted_ids(self, line: OrderLine, wanted: RecipeLine) -> Iterable[str]:
-        """A guest who wants no substitutes gets another brand, but no alternative or stand-in."""
-        if not line.no_substitutes:
-            return wanted.poured_ids
-        kinds = find_or(self._view, BarKinds(self._bar_id))
-        missed = {key: first_choice_missed(wanted, key, kinds) for key in wanted.poured_ids}
-        return (key for key, name in missed.items() if name != wanted.kind)
 
     def _pours(self, sold: RecipeLine, bottle_id: str) -> bool:
         """Checks whether a bottle that is reserved for the line meets it without substitution. A

@@ -15,10 +15,10 @@ from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.view import View, find, find_or
-from bitebyte.domain.menu.line_sources import with_sources
+from bitebyte.domain.menu.line_sources import first_choice_missed, with_sources
 from bitebyte.domain.menu.product import Product, RecipeLine
 from bitebyte.domain.menu.variants import Recipe
-from bitebyte.domain.orders.order import LabelCover, LineTerms, Order
+from bitebyte.domain.orders.order import LabelCover, LineTerms, Order, OrderLine
 
 
 def cover_of(view: View, product: Product, *, is_varied: bool) -> LabelCover:
@@ -67,6 +67,22 @@ def covered_recipe(view: View, bar_id: str, terms: LineTerms) -> Recipe:
         return replace(now, bottle_ids=tuple(x for x in now.poured_ids if is_covered(line, x)))
 
     return tuple(narrowed(line) if line.kind else line for line in recipe)
+
+
+def accepted_ids(
+    view: View, bar_id: str, line: OrderLine, wanted: RecipeLine, reserved_id: str
+) -> tuple[str, ...]:
+    """Returns the bottles of `wanted` that the guest accepts in place of the reserved one. A guest
+    who wants no substitutes gets another brand, but no other alternative or stand-in."""
+    if not line.no_substitutes:
+        return wanted.poured_ids
+    kinds = find_or(view, BarKinds(bar_id))
+    brand_ids = own.bottle_ids if (own := kinds.kind_of(reserved_id)) else ()
+    return tuple(
+        key
+        for key in wanted.poured_ids
+        if key in brand_ids or first_choice_missed(wanted, key, kinds) != wanted.kind
+    )
 
 
 def kind_keys(bar_id: str) -> list[Key]:

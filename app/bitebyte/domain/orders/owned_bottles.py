@@ -20,7 +20,7 @@ from bitebyte.domain.kernel.view import View, find_or, require
 from bitebyte.domain.menu.line_sources import first_choice_missed, with_sources
 from bitebyte.domain.menu.product import Dose, RecipeLine
 from bitebyte.domain.menu.substitutes import FreeStock, draw_from, measured_alike
-from bitebyte.domain.orders.label_cover import covered_recipe
+from bitebyte.domain.orders.label_cover import accepted_ids, covered_recipe
 from bitebyte.domain.orders.order import (
     LineTerms,
     OptionalUse,
@@ -92,7 +92,7 @@ class _Plan:
         terms, wanted = self.lines[index].kind_terms, unserved_base(take, self._order.served[index])
         if not (draw and terms and wanted) or (at := _required_at(terms, take)) < 0:
             return [take]
-        now = self._real_sources(terms, at, take.ingredient_id)
+        now = self._real_sources(index, at, take.ingredient_id)
         kept = take.quantity_base - wanted
         start = draw.start_base + kept
         groups = measured_alike(now) if now.bottle_ids else []
@@ -128,7 +128,7 @@ class _Plan:
         at = _optional_at(self.lines, use)
         if terms is None or at < 0:
             return use
-        now = self._real_sources(terms, at, use.ingredient_id)
+        now = self._real_sources(use.line_index, at, use.ingredient_id)
         if not now.poured_ids:
             return use
         key = next((key for key in now.poured_ids if self._free[key] != 0), now.first_id)
@@ -136,9 +136,13 @@ class _Plan:
         self._relabel(use.line_index, at, sold)
         return replace(use, ingredient_id=key, serving_base=sold.quantity_base)
 
-    def _real_sources(self, terms: LineTerms, at: int, unowned_id: str) -> RecipeLine:
-        """Returns the recipe line with the real bottles that the label covers. An incomplete label
-        promised nothing about the allergens of an undeclared name, so it covers any."""
+    def _real_sources(self, index: int, at: int, unowned_id: str) -> RecipeLine:
+        """Returns the recipe line with the real bottles that the label covers and the guest
+        accepts. An incomplete label promised nothing about the allergens of an undeclared name, so
+        it covers any."""
+        line = self.lines[index]
+        terms = line.kind_terms
+        assert terms is not None
         view, bar_id, cover = self._view, self._order.bar_id, terms.cover
         if cover and cover.is_incomplete:
             declared = find_or(view, IngredientContents(unowned_id, bar_id)).allergens
@@ -146,7 +150,8 @@ class _Plan:
             cover = replace(cover, allergens=(*cover.allergens, *more))
         sold = (terms.recipe or ())[at]
         (now,) = covered_recipe(view, bar_id, replace(terms, recipe=(sold,), cover=cover))
-        rows = (require(view, Ingredient, key) for key in now.poured_ids)
+        ids = accepted_ids(view, bar_id, line, now, unowned_id)
+        rows = (require(view, Ingredient, key) for key in ids)
         real_ids = tuple(row.id for row in rows if not (row.is_assumed or row.removed_at_ms))
         return replace(now, bottle_ids=real_ids)
 
