@@ -16,7 +16,7 @@ from playwright.sync_api import (
     sync_playwright,
 )
 
-from bitebyte_e2e.waiting import DEADLINE_S
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 PHONE = (390, 844)
 TABLET = (1024, 768)
@@ -53,6 +53,11 @@ _SMALL_TARGETS = """(minimum) => [...document.querySelectorAll("button, select, 
   .map(([control, box]) => `${control.tagName.toLowerCase()}`
     + ` "${control.ariaLabel ?? control.textContent ?? control.getAttribute("name")}"`
     + ` ${Math.round(box.width)}×${Math.round(box.height)}`)"""
+
+_IS_WORKER_SETTLED = """async () => {
+  const { installing, waiting, active } = (await navigator.serviceWorker?.getRegistration()) ?? {};
+  return !installing && !waiting && active?.state !== "activating";
+}"""
 
 
 class ChromiumMissing(AssertionError):
@@ -95,6 +100,12 @@ def running_chromium(*more_flags: str, is_full: bool = False) -> Generator[Brows
             yield browser
         finally:
             browser.close()
+
+
+def wait_for_worker(page: Page) -> None:
+    """Waits until no service worker is replacing another, as one does after a change of language.
+    A page load at that moment can hang for good, but only while Playwright is attached."""
+    wait_until(lambda: page.evaluate(_IS_WORKER_SETTLED), what="the new service worker")
 
 
 class Person:

@@ -10,7 +10,7 @@ from playwright.sync_api import Page
 from playwright.sync_api import TimeoutError as PlaywrightTimeoutError
 
 from bitebyte_e2e.browser.busy_bar import BusyBar
-from bitebyte_e2e.browser.chromium import Person, Scheme
+from bitebyte_e2e.browser.chromium import Person, Scheme, wait_for_worker
 from bitebyte_e2e.browser.layout import Screen, layout_faults
 from bitebyte_e2e.browser.site_routes import every_route
 
@@ -122,9 +122,11 @@ class SiteWalker:
     def set_language(self, language: str) -> None:
         """Stores the device's language, which may be the pseudo-locale `en-XB`, and reloads the
         site."""
+        wait_for_worker(self.page)
         self.page.goto("/")
         chosen = json.dumps(language)
         self.page.evaluate("(chosen) => localStorage.setItem('bitebyte.language', chosen)", chosen)
+        wait_for_worker(self.page)
         self.page.goto("/")
         self.page.wait_for_function(_IS_THERE)
 

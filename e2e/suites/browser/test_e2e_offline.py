@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Page, Route, expect
 
 from bitebyte_e2e.api.bar import Bar, open_bar, register_customers
 from bitebyte_e2e.api.client import Client
-from bitebyte_e2e.browser.chromium import PHONE, Person, running_chromium
+from bitebyte_e2e.browser.chromium import PHONE, Person, running_chromium, wait_for_worker
 from bitebyte_e2e.browser.site_steps import add_to_order, open_session, order_id_of
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import wait_until
@@ -111,6 +111,7 @@ def test_a_guest_keeps_only_the_chosen_languages_for_offline_use(guest: Person, 
     wait_until(lambda: page.evaluate(KEPT_LANGUAGES) == ["en"], what="English alone")
     page.get_by_label("Language").select_option("de")
     wait_until(lambda: page.evaluate(KEPT_LANGUAGES) == ["de", "en"], what="German too")
+    wait_for_worker(page)
     page.context.set_offline(True)
 
     page.get_by_label("Sprache").select_option("fr")
