@@ -54,9 +54,10 @@ _SMALL_TARGETS = """(minimum) => [...document.querySelectorAll("button, select, 
     + ` "${control.ariaLabel ?? control.textContent ?? control.getAttribute("name")}"`
     + ` ${Math.round(box.width)}×${Math.round(box.height)}`)"""
 
-_IS_WORKER_SETTLED = """async () => {
-  const { installing, waiting, active } = (await navigator.serviceWorker?.getRegistration()) ?? {};
-  return !installing && !waiting && active?.state !== "activating";
+_UNSETTLED_WORKER_SCOPE = """async () => {
+  const found = await navigator.serviceWorker?.getRegistration();
+  const isChanging = found?.installing || found?.waiting || found?.active?.state === "activating";
+  return isChanging ? found.scope : null;
 }"""
 
 
@@ -105,7 +106,17 @@ def running_chromium(*more_flags: str, is_full: bool = False) -> Generator[Brows
 def wait_for_worker(page: Page) -> None:
     """Waits until no service worker is replacing another, as one does after a change of language.
     A page load at that moment can hang for good, but only while Playwright is attached."""
-    wait_until(lambda: page.evaluate(_IS_WORKER_SETTLED), what="the new service worker")
+    devtools = page.context.new_cdp_session(page)
+    devtools.send("ServiceWorker.enable")
+
+    def is_settled() -> bool:
+        if scope := page.evaluate(_UNSETTLED_WORKER_SCOPE):
+            # A request during the handover revives the old worker, which then stays for minutes.
+            devtools.send("ServiceWorker.skipWaiting", {"scopeURL": scope})
+        return not scope
+
+    wait_until(is_settled, what="the new service worker")
+    devtools.detach()
 
 
 class Person:
