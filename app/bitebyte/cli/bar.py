@@ -1,7 +1,6 @@
 """`bitebyte bar`: bulk operations for merchants, through any node's public API."""
 
 import os
-from collections.abc import Iterable
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -9,10 +8,8 @@ import typer
 
 from bitebyte.cli.admin_client import check_url
 from bitebyte.cli.api_key import FILE_VARIABLE, KEY_VARIABLE, URL_VARIABLE, warn_if_unencrypted
-from bitebyte.cli.bar_alias import alias
-from bitebyte.cli.bar_delivery import delivery
 from bitebyte.cli.bar_menu import export_menu, import_menu
-from bitebyte.cli.bar_stocktake import stocktake
+from bitebyte.cli.bar_stock import alias, delivery, stocktake
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.merchant_session import (
     MerchantSession,
@@ -87,7 +84,7 @@ def sign_in(
         fail(f"--url: at most {URLS_MAX} addresses are allowed", exit_code=USAGE)
     for one in urls:
         check_url(one, "--url")
-    warn_if_readable(urls)
+    warn_if_unencrypted(urls, "password")
     api = open_api(urls)
     body = {"email": email, "password": read_password(password_file)}
     answer = ask(api, "POST", "/session", json=body)
@@ -119,11 +116,6 @@ def sign_out(session: SignInFile = None) -> None:
         accepted(answer, "sign out")
     path.unlink(missing_ok=True)
     typer.echo("Signed out.")
-
-
-def warn_if_readable(urls: Iterable[str]) -> None:
-    """Warns about each URL to which the password would cross the network unencrypted."""
-    warn_if_unencrypted(urls, "password")
 
 
 def _one_time_code() -> str:

@@ -8,43 +8,28 @@ from collections import Counter
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Annotated, Final, Literal
-from urllib.parse import urlencode
 
-import msgspec
 import typer
 
-from bitebyte.cli.bar_stocktake import record_pieces
-from bitebyte.cli.column_mappings import (
+from bitebyte.cli.bar_stock import record_opening_stock
+from bitebyte.cli.errors import fail
+from bitebyte.cli.file_previews import (
     Columns,
     Decimal,
+    Encoding,
     HeaderRow,
     SheetNumber,
-    ShownMapping,
-    mapping_lines,
-    mapping_query,
+    bad_rows,
+    describe_error,
+    read_upload,
+    reading_lines,
+    upload_file,
 )
-from bitebyte.cli.errors import fail
-from bitebyte.cli.merchant_session import (
-    BarSlug,
-    Encoding,
-    Merchant,
-    SignInFile,
-    accepted,
-    describe_refusal,
-    open_merchant,
-)
-from bitebyte.cli.recipe_archives import (
-    WantedPhoto,
-    open_collection,
-    recipes_only,
-    upload_photos,
-)
-from bitebyte.cli.stock_preview import NameMatch, match_lines
-from bitebyte.cli.uploads import read_upload
+from bitebyte.cli.merchant_session import BarSlug, SignInFile, accepted, open_merchant
+from bitebyte.cli.recipe_archives import open_collection, recipes_only, upload_photos
 from bitebyte.demo.api_client import Unreachable
-from bitebyte.domain.kernel.limits import MENU_FILE_BYTES_MAX
 from bitebyte.files.tables.csv_writer import with_bom
-from bitebyte.files.text.code_pages import CodePage
+lazy from bitebyte.api.schemas.menu.imports import ImportAnswer, UnsizedMeasureAnswer
 
 _MARKS: Final = {"new": "+", "changed": "~"}
 
@@ -59,116 +44,6 @@ _OMISSIONS: Final = {
     "notes": "your ratings and notes (use --format json without --on-menu)",
     "batch_recipes": "batch recipes and the allergens derived from them (a backup has them)",
 }
-
-
-class Fault(msgspec.Struct, frozen=True):
-    """An error in one row of the file."""
-
-    row: int
-    column: str
-    message: str
-
-
-class Line(msgspec.Struct, frozen=True):
-    """A recipe line as the node parsed it."""
-
-    product: str
-    ingredient: str
-    reading: str | None
-    notes: tuple[str, ...]
-    row: int | None
-    reason: str | None = None
-
-
-class Size(msgspec.Struct, frozen=True):
-    """A typical size for a measure, offered as a suggestion."""
-
-    amount: str
-    unit: str
-
-
-class Unsized(msgspec.Struct, frozen=True):
-    """A measure, such as a shot, whose size the bar has yet to define."""
-
-    measure: str
-    lines: int
-    suggestion: Size | None
-
-
-class FieldChange(msgspec.Struct, frozen=True):
-    field: str
-    before: str
-    after: str
-
-
-class Change(msgspec.Struct, frozen=True):
-    """The effect that the import would have on one drink."""
-
-    product: str
-    section: str
-    change: Literal["new", "changed", "unchanged", "not_in_file"]
-    fields: tuple[FieldChange, ...]
-
-
-class Incomplete(msgspec.Struct, frozen=True):
-    """A drink whose recipe could only be partly parsed."""
-
-    product: str
-    reasons: tuple[str, ...]
-    confirmed: bool
-
-
-class Pieces(msgspec.Struct, frozen=True):
-    """A piece count from the file's stock column."""
-
-    ingredient: str
-    pieces: int
-
-
-class SoldOut(msgspec.Struct, frozen=True):
-    """A drink that cannot be made from the stock on hand."""
-
-    product: str
-    missing: tuple[str, ...]
-
-
-class Unfinished(msgspec.Struct, frozen=True):
-    product: str
-    lines: tuple[str, ...]
-
-
-class EntryCounts(msgspec.Struct, frozen=True):
-    items: int
-    items_left_out: int
-
-
-class Namesake(msgspec.Struct, frozen=True):
-    product: str
-    replaced: bool
-
-
-class Preview(msgspec.Struct, frozen=True):
-    """The fields of the node's import preview that the command uses."""
-
-    id: str
-    errors: tuple[Fault, ...]
-    lines: tuple[Line, ...]
-    unsized: tuple[Unsized, ...]
-    changes: tuple[Change, ...]
-    left_out: tuple[Fault, ...]
-    products_left_out: tuple[str, ...]
-    notes: tuple[str, ...] = ()
-    without_price: tuple[str, ...] = ()
-    mapping: ShownMapping | None = None
-    incomplete: tuple[Incomplete, ...] = ()
-    namesakes: tuple[Namesake, ...] = ()
-    stock: tuple[Pieces, ...] = ()
-    matches: tuple[NameMatch, ...] = ()
-    sold_out: tuple[SoldOut, ...] = ()
-    maybe_alcohol_free: tuple[str, ...] = ()
-    unfinished: tuple[Unfinished, ...] = ()
-    entries: EntryCounts | None = None
-    photos: tuple[WantedPhoto, ...] = ()
 
 
 def import_menu(
@@ -246,54 +121,40 @@ def import_menu(
     unknown, or photos are still to upload (safe to retry).
     """
     title = f"{len(more_files) + 1} files" if more_files else str(file)
-    more = mapping_query(column, decimal, sheet_number, header_row)
-    more += [("confirm", name) for name in confirm or ()]
-    more += [("replace", name) for name in replace or ()]
-    if alcohol_free:
-        more.append(("alcohol_free", "true"))
+    query = {
+        "column": column,
+        "decimal": decimal,
+        "sheet": sheet_number,
+        "header_row": header_row,
+        "encoding": encoding,
+        "sizes": sizes,
+        "faulty": "leave_out" if leave_out else "refuse",
+        "confirm": confirm,
+        "replace": replace,
+        "alcohol_free": alcohol_free,
+    }
     with open_collection([file, *(more_files or ())]) as files:
-        content = file_content(file) if files is None else recipes_only(files, title)
         if files is None:
-            more.append(("file_name", file.name.encode(errors="replace").decode()))
+            content = read_upload(file)
+            query["file_name"] = file.name.encode(errors="replace").decode()
+        else:
+            content = recipes_only(files, title)
         merchant = open_merchant(session, bar)
-        preview = _upload(
-            merchant,
-            title,
-            content,
-            sizes=sizes,
-            leaves_out_faulty=leave_out,
-            encoding=encoding,
-            more=more,
-        )
-        _show(preview, title, is_complete=dry_run, is_alcohol_free=alcohol_free)
+        preview: ImportAnswer = upload_file(merchant, "menu-imports", title, content, query)
+        for line in _preview_lines(preview, is_complete=dry_run, is_alcohol_free=alcohol_free):
+            typer.echo(line)
+        if preview["errors"]:
+            fail(f"{title} has {bad_rows(len(preview['errors']))}; the menu was not changed")
         if dry_run:
             typer.echo("Nothing was changed: this was a dry run.")
             return
-        path = f"/bars/{{bar}}/menu-imports/{preview.id}/commit"
+        path = f"/bars/{{bar}}/menu-imports/{preview['id']}/commit"
         accepted(merchant.ask("POST", path, decides=True), f"import {title}")
         typer.echo(f"Imported {title} into the menu of {merchant.bar.name}.")
-        if preview.stock:
-            record_pieces(merchant, {one.ingredient: one.pieces for one in preview.stock})
-        if files and preview.photos:
-            upload_photos(merchant, files, preview.photos)
-
-
-def _show(preview: Preview, title: str, *, is_complete: bool, is_alcohol_free: bool) -> None:
-    """Prints the preview, and exits if it has errors."""
-    for line in preview_lines(preview, is_complete=is_complete):
-        typer.echo(line)
-    if preview.photos:
-        typer.echo(f"Photos to upload: {len(preview.photos):,}")
-    if kept := [drink.product for drink in preview.namesakes if not drink.replaced]:
-        typer.echo(f"? Your own recipe stays, unless you add --replace: {', '.join(kept)}")
-    if preview.maybe_alcohol_free:
-        names = ", ".join(preview.maybe_alcohol_free)
-        unconfirmed = "? Listed under Other drinks, unless you add --alcohol-free"
-        typer.echo(f"{'Alcohol-free' if is_alcohol_free else unconfirmed}: {names}")
-    if preview.errors:
-        count = len(preview.errors)
-        rows = "a bad row" if count == 1 else f"{count:,} bad rows"
-        fail(f"{title} has {rows}; the menu was not changed")
+        if preview["stock"]:
+            record_opening_stock(merchant, preview["stock"])
+        if files and preview["photos"]:
+            upload_photos(merchant, files, preview["photos"])
 
 
 def export_menu(
@@ -349,107 +210,72 @@ def export_menu(
             fail(f"{output}: {error.strerror}")
 
 
-def preview_lines(preview: Preview, *, is_complete: bool) -> Iterable[str]:
+def _preview_lines(
+    preview: ImportAnswer, *, is_complete: bool, is_alcohol_free: bool
+) -> Iterable[str]:
     """Formats the preview. `is_complete` adds the column mapping and the recipe lines' notes."""
-    if (entries := preview.entries) and entries.items_left_out:
-        total = entries.items + entries.items_left_out
-        yield f"{entries.items} of {total} drinks; {entries.items_left_out} left out"
-    if preview.mapping is not None:
-        yield from mapping_lines(preview.mapping, is_complete=is_complete)
-    yield from (f"? {note}" for note in preview.notes)
-    yield from match_lines(preview.matches)
-    for fault in preview.errors:
-        yield f"! {_place(fault)}: {fault.message}"
-    for measure in preview.unsized:
-        yield f"! {_unsized(measure)}"
-    for fault in preview.left_out:
-        yield f"- left out, {_place(fault)}: {fault.message}"
+    if (entries := preview["entries"]) and (missing := entries["items_left_out"]):
+        yield f"{entries['items']} of {entries['items'] + missing} drinks; {missing} left out"
+    yield from reading_lines(preview, shows_columns=is_complete)
+    yield from (f"! {describe_error(error)}" for error in preview["errors"])
+    yield from (f"! {_unsized(measure)}" for measure in preview["unsized"])
+    yield from (f"- left out, {describe_error(error)}" for error in preview["left_out"])
     yield from _incomplete_recipes(preview)
     if is_complete:
         yield from _recipe_line_notes(preview)
-    for short in preview.sold_out:
-        yield f"? {short.product} will be sold out: not enough {', '.join(short.missing)}"
-    yield from _changed_products(preview)
-    if preview.without_price:
-        names = ", ".join(preview.without_price)
+    for drink in preview["sold_out"]:
+        yield f"? {drink['product']} will be sold out: not enough {', '.join(drink['missing'])}"
+    yield from _changes(preview)
+    if names := ", ".join(preview["without_price"]):
         yield f"Hidden from the menu until an owner sets a price: {names}"
-    counts = Counter(change.change for change in preview.changes)
+    if preview["photos"]:
+        yield f"Photos to upload: {len(preview['photos']):,}"
+    # A node of release 9 reports no namesakes.
+    if kept := [x["product"] for x in preview.get("namesakes", ()) if not x["replaced"]]:
+        yield f"? Your own recipe stays, unless you add --replace: {', '.join(kept)}"
+    if names := ", ".join(preview["maybe_alcohol_free"]):
+        unconfirmed = "? Listed under Other drinks, unless you add --alcohol-free"
+        yield f"{'Alcohol-free' if is_alcohol_free else unconfirmed}: {names}"
+
+
+def _incomplete_recipes(preview: ImportAnswer) -> Iterable[str]:
+    for drink in preview["incomplete"]:
+        if not drink["confirmed"]:
+            yield f"! {drink['product']} is incomplete: {'; '.join(drink['reasons'])}"
+            yield f"    --confirm {shlex.quote(drink['product'])}"
+    unfinished = {drink["product"]: drink["lines"] for drink in preview["unfinished"]}
+    for name, lines in unfinished.items():
+        yield f"? {name} has recipe lines to finish: {'; '.join(lines)}"
+    for line in (line for line in preview["lines"] if line["reading"] is None):
+        if line["product"] in unfinished:
+            yield f"    row {line['row']}, {line['ingredient']}: {line['reason']}"
+        elif not preview["errors"] and not preview["left_out"]:
+            yield f"- {line['product']} without {line['ingredient']}: {line['reason']}"
+
+
+def _recipe_line_notes(preview: ImportAnswer) -> Iterable[str]:
+    for line in preview["lines"]:
+        if line["notes"] and line["reading"] is not None:
+            place = f"row {line['row']}, " if line["row"] else ""
+            yield f"? {place}{line['product']}, {line['ingredient']}: {line['reading']}"
+            yield from (f"    {note}" for note in line["notes"])
+
+
+def _changes(preview: ImportAnswer) -> Iterable[str]:
+    for change in preview["changes"]:
+        if change["change"] in _MARKS:
+            yield f"{_MARKS[change['change']]} {change['product']} ({change['section']})"
+        for field in change["fields"] if change["change"] == "changed" else ():
+            yield f"    {field['field']}: {field['before'] or '-'} → {field['after'] or '-'}"
+    counts = Counter(change["change"] for change in preview["changes"])
     yield (
         f"{counts['new']} new, {counts['changed']} changed, {counts['unchanged']} unchanged; "
         f"{counts['not_in_file']} not in the file (kept)"
     )
 
 
-def _incomplete_recipes(preview: Preview) -> Iterable[str]:
-    for drink in preview.incomplete:
-        if not drink.confirmed:
-            yield f"! {drink.product} is incomplete: {'; '.join(drink.reasons)}"
-            yield f"    --confirm {shlex.quote(drink.product)}"
-    unfinished = {drink.product for drink in preview.unfinished}
-    for drink in preview.unfinished:
-        yield f"? {drink.product} has recipe lines to finish: {'; '.join(drink.lines)}"
-    for line in preview.lines:
-        if line.reading is None and line.product in unfinished:
-            yield f"    row {line.row}, {line.ingredient}: {line.reason}"
-        elif line.reading is None and not preview.errors and not preview.left_out:
-            yield f"- {line.product} without {line.ingredient}: {line.reason}"
-
-
-def _recipe_line_notes(preview: Preview) -> Iterable[str]:
-    for line in preview.lines:
-        if line.notes and line.reading is not None:
-            place = f"row {line.row}, " if line.row else ""
-            yield f"? {place}{line.product}, {line.ingredient}: {line.reading}"
-            yield from (f"    {note}" for note in line.notes)
-
-
-def _changed_products(preview: Preview) -> Iterable[str]:
-    for change in preview.changes:
-        if change.change in _MARKS:
-            yield f"{_MARKS[change.change]} {change.product} ({change.section})"
-            if change.change == "changed":
-                yield from (
-                    f"    {field.field}: {field.before or '-'} → {field.after or '-'}"
-                    for field in change.fields
-                )
-
-
-def file_content(file: Path, kind: str = "menu") -> bytes:
-    """Reads the file. Exits if it is unreadable or too large to upload."""
-    return read_upload(file, f"{kind} file", MENU_FILE_BYTES_MAX)
-
-
-def _upload(
-    merchant: Merchant,
-    file: str,
-    content: bytes,
-    *,
-    sizes: str,
-    leaves_out_faulty: bool,
-    encoding: CodePage | None,
-    more: list[tuple[str, str]],
-) -> Preview:
-    options = {"sizes": sizes, "faulty": "leave_out" if leaves_out_faulty else "refuse"}
-    query = urlencode([*(options | ({"encoding": encoding} if encoding else {})).items(), *more])
-    # Every format is sent as CSV, because the node detects the real one from the content.
-    answer = merchant.ask("POST", f"/bars/{{bar}}/menu-imports?{query}", csv=content)
-    if answer.status == 422:
-        if mapping := answer.field("mapping"):
-            for line in mapping_lines(msgspec.convert(mapping, ShownMapping), is_complete=False):
-                typer.echo(line)
-        fail(f"{file}: {describe_refusal(answer)}")
-    return msgspec.convert(accepted(answer, f"upload {file}").body, type=Preview)
-
-
-def _place(fault: Fault) -> str:
-    return f"row {fault.row}, {fault.column}" if fault.column else f"row {fault.row}"
-
-
-def _unsized(measure: Unsized) -> str:
-    size = measure.suggestion
-    example = f"{size.amount} {size.unit}" if size else "..."
-    rows = "1 line" if measure.lines == 1 else f"{measure.lines:,} lines"
-    return (
-        f"{measure.measure} has no standard size ({rows}): set yours with --sizes "
-        f"'{measure.measure}:{example}'"
-    )
+def _unsized(measure: UnsizedMeasureAnswer) -> str:
+    name, size = measure["measure"], measure["suggestion"]
+    example = f"{size['amount']} {size['unit']}" if size else "..."
+    rows = "1 line" if measure["lines"] == 1 else f"{measure['lines']:,} lines"
+    return f"{name} has no standard size ({rows}): set yours with --sizes '{name}:{example}'"

@@ -17,7 +17,6 @@ from bitebyte.cli.api_key import read_api_key, read_key_urls
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.outcome import UNKNOWN
 from bitebyte.demo.api_client import Answer, PublicApi, Unreachable
-from bitebyte.files.text.code_pages import CodePage
 
 DEADLINE_S: Final = 15.0
 """The deadline for one request, including failover. It allows for several elections."""
@@ -38,15 +37,6 @@ BarSlug = Annotated[
         "--bar",
         envvar="BITEBYTE_BAR",
         description="The bar's slug (its name in URLs). Required if you work at several bars.",
-    ),
-]
-
-Encoding = Annotated[
-    CodePage | None,
-    typer.Option(
-        description="Character encoding, such as windows-1250, if not Unicode or your"
-        " region's own.",
-        metavar="NAME",
     ),
 ]
 

@@ -9,10 +9,9 @@ from collections.abc import Generator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
-from typing import Final
+from typing import Final, cast
 lazy import zipfile
 
-import msgspec
 import typer
 
 from bitebyte.cli.errors import USAGE, fail
@@ -20,6 +19,8 @@ from bitebyte.cli.merchant_session import Merchant, accepted, describe_refusal
 from bitebyte.cli.outcome import UNKNOWN
 from bitebyte.demo.api_client import Unreachable
 from bitebyte.domain.kernel.limits import MENU_FILE_BYTES_MAX
+lazy from bitebyte.api.routes.menu.products import ProductList
+lazy from bitebyte.api.schemas.menu.imports import ArchivePhotoAnswer
 lazy from bitebyte.files.menus.archive_entries import (
     FILES_MAX,
     PHOTO_BYTES_MAX,
@@ -35,18 +36,6 @@ lazy from bitebyte.files.menus.archive_entries import (
 
 _MIB: Final = 1024 * 1024
 _GO_ON: Final = "The drinks are imported. Run the command again to upload the remaining photos"
-
-
-class WantedPhoto(msgspec.Struct, frozen=True):
-    product: str
-    entry: str
-    compact: bool
-
-
-class _Product(msgspec.Struct, frozen=True):
-    id: str
-    name: str
-    image: dict[str, object] | None
 
 
 @contextmanager
@@ -127,21 +116,19 @@ def recipes_only(files: Mapping[str, PackedFile], title: str) -> bytes:
 
 
 def upload_photos(
-    merchant: Merchant, files: Mapping[str, PackedFile], wanted: Sequence[WantedPhoto]
+    merchant: Merchant, files: Mapping[str, PackedFile], wanted: Sequence[ArchivePhotoAnswer]
 ) -> None:
     """Uploads the photos one by one. An unusable one is reported and skipped. Exits with UNKNOWN if
     the rest cannot be sent, because the menu has changed by then and a retry is safe."""
     listed = accepted(merchant.ask("GET", "/bars/{bar}/products", decides=True), "list the drinks")
-    products = msgspec.convert(listed.field("items"), list[_Product])
-    ids = {product.name: product.id for product in products if product.image is None}
-    photos = [photo for photo in wanted if photo.product in ids]
+    products = cast("ProductList", listed.body)["items"]
+    ids = {product["name"]: product["id"] for product in products if product["image"] is None}
+    photos = [photo for photo in wanted if photo["product"] in ids]
     with typer.progressbar(photos, label="Uploading photos", show_pos=True) as progress:
         skipped = [
-            f"! {photo.product} has no photo: {reason}"
+            f"! {photo['product']} has no photo: {reason}"
             for photo in progress
-            if (
-                reason := _upload_photo(merchant, ids[photo.product], photo, files.get(photo.entry))
-            )
+            if (reason := _upload_photo(merchant, ids[photo["product"]], photo, files))
         ]
     for line in skipped:
         typer.echo(line)
@@ -149,15 +136,16 @@ def upload_photos(
 
 
 def _upload_photo(
-    merchant: Merchant, product_id: str, photo: WantedPhoto, file: PackedFile | None
+    merchant: Merchant, product_id: str, photo: ArchivePhotoAnswer, files: Mapping[str, PackedFile]
 ) -> str:
     """Returns why the photo is unusable, or "" once it is stored."""
+    file = files.get(photo["entry"])
     content = file and file.read(PHOTO_BYTES_MAX)
     if not content:
         return "its file is empty or damaged"
     if len(content) > PHOTO_BYTES_MAX:
         return f"its file is larger than {PHOTO_BYTES_MAX // _MIB} MiB"
-    path = f"/products/{product_id}/image?compact={str(photo.compact).lower()}"
+    path = f"/products/{product_id}/image?compact={str(photo['compact']).lower()}"
     try:
         answer = merchant.api.request("PUT", path, image=content)
     except Unreachable as error:

@@ -2,7 +2,6 @@
 
 import asyncio
 import os
-import pty
 import sys
 from dataclasses import dataclass
 from pathlib import Path
@@ -36,26 +35,17 @@ class Terminal:
     folder: Path
     environment: dict[str, str]
 
-    async def run(
-        self, command: str, *, status: int = 0, typed: str | None = None, **variables: str
-    ) -> str:
-        """Runs a command, asserts its exit status, and returns its stdout and stderr. `typed` is
-        sent as keyboard input through a pseudo-terminal."""
-        keyboard, stdin = (None, asyncio.subprocess.DEVNULL) if typed is None else pty.openpty()
-        if keyboard is not None and typed is not None:
-            os.write(keyboard, typed.encode())
+    async def run(self, command: str, *, status: int = 0, **variables: str) -> str:
+        """Runs a command, asserts its exit status, and returns its stdout and stderr."""
         process = await asyncio.create_subprocess_exec(
             *("bash", "-euo", "pipefail", "-c", command),
             cwd=self.folder,
             env={**self.environment, **variables},
-            stdin=stdin,
+            stdin=asyncio.subprocess.DEVNULL,
             stdout=asyncio.subprocess.PIPE,
             stderr=asyncio.subprocess.STDOUT,
         )
         output, _ = await process.communicate()
-        if keyboard is not None:
-            os.close(keyboard)
-            os.close(stdin)
         text = output.decode()
         assert process.returncode == status, f"{command} ended with {process.returncode}:\n{text}"
         assert PASSWORD not in text
@@ -276,6 +266,7 @@ async def test_cli_stocktake_from_a_sheet_applies_all_counts_or_none(
             "pack": {"unit": "bottle"},
         },
     )
+    assert "--sheet" in await terminal.run("bitebyte bar stocktake", status=2)
     sheet = await terminal.run("bitebyte bar stocktake --sheet")
     assert sheet.splitlines() == ["\ufeffingredient,expected,amount,unit", "Gin,14.3,,bottle"]
     terminal.write("sheet.csv", sheet)
@@ -294,17 +285,6 @@ async def test_cli_stocktake_from_a_sheet_applies_all_counts_or_none(
     assert await on_hand() == 700_000
     stocktakes = await merchant.get(f"/bars/{bar.slug}/stocktakes")
     assert all(stocktake["finished_at"] for stocktake in stocktakes["items"])
-
-
-async def test_cli_stocktake_without_a_sheet_prompts_for_each_ingredient(
-    terminal: Terminal, merchant: Http, bar: Bar
-) -> None:
-    shown = await terminal.run("bitebyte bar stocktake", typed="two\n9 l\ny\n")
-    assert "Gin, 10000 ml expected" in shown
-    assert "amount must be a decimal number" in shown
-    assert "Gin: 9 l (-1000 ml)" in shown
-    gin = await merchant.get(f"/ingredients/{bar.gin}")
-    assert gin["stock"]["on_hand"]["amount"] == "9000"
 
 
 async def test_account_with_several_bars_must_pass_the_bar_option(

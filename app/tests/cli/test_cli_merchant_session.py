@@ -7,7 +7,7 @@ import pytest
 import typer
 from cluster_double import serve
 
-from bitebyte.cli.bar import warn_if_readable
+from bitebyte.cli.api_key import warn_if_unencrypted
 from bitebyte.cli.merchant_session import (
     Membership,
     Merchant,
@@ -37,9 +37,11 @@ def test_failed_write_exits_with_outcome_unknown_and_a_failed_read_with_the_erro
 def test_unencrypted_url_gives_a_warning_unless_it_is_loopback(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    warn_if_readable(["http://127.0.0.1:8080", "http://localhost", "https://bar.example"])
+    warn_if_unencrypted(
+        ["http://127.0.0.1:8080", "http://localhost", "https://bar.example"], "password"
+    )
     assert capsys.readouterr().err == ""
-    warn_if_readable(["http://192.168.1.7:8080"])
+    warn_if_unencrypted(["http://192.168.1.7:8080"], "password")
     assert "http://192.168.1.7:8080 is not encrypted" in capsys.readouterr().err
 
 

@@ -25,7 +25,6 @@ from bitebyte.backup import formats
 from bitebyte.backup.errors import BackupDamaged, BackupTooNew
 from bitebyte.classics.foods import FoodFinder
 from bitebyte.classics.line_name import read_line_name
-from bitebyte.cli.stocktake_sheet import Measured, ShelfIngredient, Stock, read_sheet
 from bitebyte.domain.bars.tables import CreateTable
 from bitebyte.domain.codec import CodecError
 from bitebyte.domain.inventory.barcodes import BarcodeError, parse_barcode
@@ -40,6 +39,9 @@ from bitebyte.files.menus.format_detection import choose_parser
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.recipe_lines import ReadOptions
 from bitebyte.files.money.prices import PriceError, parse_price
+from bitebyte.files.stock.amounts import StockItem
+from bitebyte.files.stock.stock_table import read_stock_file
+from bitebyte.files.tables.column_mapping import MappingOverrides
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.tables.workbook_cells import MARK
 from bitebyte.home.join_code import BadCode, Code, parse_code
@@ -149,7 +151,7 @@ _COLLECTION: Final = {
     "menu.json": _encoded(menus.DOCUMENT)[0],
 }
 _CELLS: Final = [{"name": "Menu", "rows": [["product", "price"], ["Pils", "3"]], "dates": [[1, 1]]}]
-_GIN: Final = ShelfIngredient(ID, "Gin", "ml", "exact", Stock(Measured("1", "l", 1_000_000, "ul")))
+_GIN: Final = StockItem(ID, "Gin", "ml", "ul")
 _ENTRY: Final = encode_envelope(1, 2, CreateTable(bar_id=ID, name="Window", code_key="00"))
 _FRAMES: Final = (
     frames.Hello(1, 2, 3, "node-1", "0.1.0", "127.0.0.1:1"),
@@ -199,7 +201,7 @@ PARSERS: Final[dict[str, Parser]] = {
     ),
     "recipe_collection": Parser(read_menu, (menus.archive(_COLLECTION, zipfile.ZIP_STORED),)),
     "stocktake_sheet": Parser(
-        lambda data: read_sheet(data, [_GIN]),
+        lambda data: read_stock_file(data, "stocktake", [_GIN], MappingOverrides()),
         _encoded("Item;On hand (ml);unit\nGin;1 1/2;l\n", "ingredient,amount\nGin,2.5 cl\n"),
         (SheetError,),
     ),

@@ -334,10 +334,6 @@ def single_unit(item: StockItem) -> str:
     return singles[0] if len(singles) == 1 and item.base_unit != "mpc" else "bottle"
 
 
-def quantity_of(item: StockItem, count: Fraction, unit: str, packing: Packing) -> Quantity:
-    return work_out(item, count, unit, packing).quantity
-
-
 def work_out(item: StockItem, count: Fraction, unit: str, packing: Packing) -> QuantityBreakdown:
     """Converts `count` of `unit`, which defaults to the ingredient's pack or stock unit. Sizes in
     the row take precedence over those that the bar has stored. Raises QuantityError."""

@@ -1,39 +1,36 @@
 """Stocktake sheets are read as any spreadsheet program saves them. Other files are rejected."""
 
-import pytest
-from msgspec.structs import replace
+from typing import Any
 
-from bitebyte.cli.stocktake_sheet import (
-    Conversion,
-    Measured,
-    Pack,
-    ShelfIngredient,
-    Stock,
-    read_count,
-    read_sheet,
-)
+import pytest
+
+from bitebyte.cli.bar_stock import expected_count
+from bitebyte.domain.inventory.ingredient_details import parse_conversion
+from bitebyte.domain.inventory.pack_counts import agrees
+from bitebyte.files.stock.amounts import StockItem
+from bitebyte.files.stock.stock_table import StockFile, read_stock_file
+from bitebyte.files.tables.column_mapping import MappingOverrides
 from bitebyte.files.tables.sheets import SheetError
 
-BOTTLE = Measured("700", "ml", 700_000, "ul")
-
-
-def shelved(name: str, pack: Pack | None = None) -> ShelfIngredient:
-    """Builds an ingredient that is stocked in ml and, with `pack`, bought in bottles."""
-    conversions = () if pack is None else (Conversion("1", "bottle", BOTTLE),)
-    stock = Stock(Measured("1000", "ml", 1_000_000, "ul"))
-    return ShelfIngredient(name, name, "ml", "exact", stock, conversions, pack)
-
-
-SHELF = (shelved("Gin", Pack("bottle", BOTTLE)), shelved("Crème de pêche"))
+BOTTLE = parse_conversion("1", "bottle", "700", "ml", base_unit="ul")
+SHELF = (
+    StockItem("gin", "Gin", "ml", "ul", (BOTTLE,), "bottle"),
+    StockItem("peach", "Crème de pêche", "ml", "ul"),
+    StockItem("vodka", "Водка", "ml", "ul"),
+)
 SHEET = "ingredient,expected,amount,unit\nGin,1.4,2.5,bottle\nCrème de pêche,1000,250,ml\n"
 COUNTED = [("Gin", 1_750_000), ("Crème de pêche", 250_000)]
 
 
-def counted(data: bytes) -> list[tuple[str, int]]:
+def read_sheet(data: bytes, **more: Any) -> StockFile:
+    return read_stock_file(data, "stocktake", SHELF, MappingOverrides(), **more)
+
+
+def counted(data: bytes, **more: Any) -> list[tuple[str, int]]:
     """Returns the counts in a sheet, and asserts that it has no errors."""
-    counts, faults = read_sheet(data, SHELF)
-    assert faults == ()
-    return [(count.ingredient.name, count.base) for count in counts]
+    file = read_sheet(data, **more)
+    assert file.errors == ()
+    return [(line.item.name, line.quantity.base) for line in file.lines]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
@@ -43,8 +40,7 @@ def test_sheet_is_read_in_every_common_encoding(encoding: str) -> None:
 
 def test_sheet_is_read_in_the_stated_encoding() -> None:
     data = "item;count\nВодка;5\n".encode("cp1251")
-    counts, faults = read_sheet(data, [shelved("Водка")], encoding="windows-1251")
-    assert (len(counts), faults) == (1, ())
+    assert counted(data, encoding="windows-1251") == [("Водка", 5_000)]
 
 
 @pytest.mark.parametrize(
@@ -72,21 +68,22 @@ def test_common_column_names_and_layouts_are_recognized(text: str) -> None:
 )
 def test_menu_file_is_rejected_with_an_error_that_says_it_is_a_menu(menu: str) -> None:
     with pytest.raises(SheetError, match="it is a menu"):
-        read_sheet(menu.encode(), SHELF)
+        read_sheet(menu.encode())
 
 
 def test_pdf_is_rejected_with_an_error_that_says_it_is_a_pdf() -> None:
     with pytest.raises(SheetError, match="it is a PDF"):
-        read_sheet(b"%PDF-1.7\n", SHELF)
+        read_sheet(b"%PDF-1.7\n")
 
 
-@pytest.mark.parametrize(
-    "pack", [Pack("bottle", BOTTLE), Pack("l", Measured("1", "l", 10**6, "ul"))]
-)
+@pytest.mark.parametrize(("unit", "holds"), [("bottle", 700_000), ("l", 1_000_000)])
 @pytest.mark.parametrize("ml", [0, 20, 685, 1440])
-def test_copying_the_expected_amount_is_no_variance(pack: Pack, ml: int) -> None:
-    gin = replace(shelved("Gin", pack), stock=Stock(Measured(str(ml), "ml", ml * 1000, "ul")))
-    (count,), _ = read_sheet(f"item,amount,unit\nGin,{gin.expected},{pack.unit}\n".encode(), [gin])
-    assert count.is_as_expected
-    assert read_count(gin, gin.expected).is_as_expected
-    assert not read_count(gin, f"{ml + 1} ml").is_as_expected
+def test_copying_the_expected_amount_is_no_variance(unit: str, holds: int, ml: int) -> None:
+    def is_as_expected(cells: str) -> bool:
+        (line,) = read_sheet(f"item,amount,unit\nGin,{cells}\n".encode()).lines
+        return agrees(line.quantity.base, ml * 1000, line.precision_base)
+
+    pack = {"unit": unit, "holds": {"base": holds}}
+    gin: Any = {"pack": pack, "stock": {"on_hand": {"base": ml * 1000}}}
+    assert is_as_expected(f"{expected_count(gin)},{unit}")
+    assert not is_as_expected(f"{ml + 1},ml")
