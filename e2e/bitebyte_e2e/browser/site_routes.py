@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 from pathlib import Path
 
-_ROUTE = re.compile(r'getParentRoute: \(\) => (\w+),\s+path: "([^"]+)"')
+_ROUTE = re.compile(r'\b(atRoot|withNext|forStaff|forOwners)\(\s*"([^"]+)"')
 ROUTES_MIN = 30
 """Finding fewer routes than this means that `_ROUTE` no longer matches the router's source."""
 
@@ -21,12 +21,10 @@ def every_route(site_dir: Path, known: Mapping[str, str]) -> list[str]:
 
 def route_patterns(site_dir: Path) -> list[str]:
     """Returns every route as the router declares it, such as `/work/$bar/stock`."""
-    app = site_dir.parent / "src/app"
-    files = [app / "router.tsx", *sorted(app.glob("*-routes.ts"))]
-    source = "".join(file.read_text() for file in files)
+    router = site_dir.parent / "src/app/router.tsx"
     routes = [
-        ("/work/$bar" if parent == "workBarRoute" else "") + path
-        for parent, path in _ROUTE.findall(source)
+        ("/work/$bar" if declared_with in {"forStaff", "forOwners"} else "") + path
+        for declared_with, path in _ROUTE.findall(router.read_text())
     ]
-    assert len(routes) >= ROUTES_MIN, f"only {len(routes)} routes in {files}"
+    assert len(routes) >= ROUTES_MIN, f"only {len(routes)} routes in {router}"
     return routes

@@ -28,9 +28,9 @@ _GO = """(path) => {
 _IS_THERE = """() => {
   const main = document.querySelector("main:not([data-left])");
   return main !== null && main.innerText.trim().length > 10
-    && (location.pathname === "/design" || main.querySelector('[class*="skeleton"]') === null);
+    && main.querySelector('[class*="skeleton"]') === null;
 }"""
-"""True once no loading skeleton is left. The `/design` page always shows skeletons."""
+"""True once no loading skeleton is left."""
 
 _SHOWN = """() => ({
   address: location.href,

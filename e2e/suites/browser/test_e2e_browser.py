@@ -466,8 +466,6 @@ def test_every_route_opens_for_a_merchant(
     known["tabId"] = page.request.get(f"{api}/my-tabs").json()["items"][0]["id"]
     faults: list[str] = []
     for path in every_route(site_dir, known):
-        if path == "/design":
-            continue  # The component gallery shows error states on purpose.
         page.goto(path)
         content = page.get_by_role("main")
         expect(content).to_have_text(re.compile(r".{20}", re.DOTALL))

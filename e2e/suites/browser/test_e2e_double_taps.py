@@ -52,7 +52,7 @@ _MARK_NEXT = """([overlays, buttons, seen]) => {
 }"""
 _IS_STILL = """() => document.querySelector("main") !== null && window.requestsOpen === 0
   && window.hasTapGuard
-  && (location.pathname === "/design" || document.querySelector("[class*=skeleton]") === null)"""
+  && document.querySelector("[class*=skeleton]") === null"""
 _COUNT_REQUESTS = """window.requestsOpen = 0;
 const fetchUncounted = fetch;
 window.fetch = (...request) => {

@@ -36,7 +36,7 @@ OTHER_ROUTES = {
     *("/reset-password", "/confirm-email", "/invitation", "/join/$bar"),  # Links in messages.
     "/sign-in/oidc",  # Only a single sign-on provider leads here.
     *("/t", "/bars/$bar/tables/$tableId"),  # QR codes.
-    *("/admin", f"{WORK}/admin", "/design", "/bars/$bar/pickup"),  # For other users.
+    *("/admin", f"{WORK}/admin", "/bars/$bar/pickup"),  # For other users.
 }
 """Routes that no journey has to visit. A route in none of these sets is the host's."""
 

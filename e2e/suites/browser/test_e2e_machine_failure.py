@@ -43,7 +43,7 @@ pytestmark = pytest.mark.part("browser", order=1)
 OPEN: Final = "The bar is open"
 SLUG: Final = "night-owl"
 
-UNLINKED_FOR_GUESTS: Final = re.compile("cluster|design|invitation|join|pickup|settings")
+UNLINKED_FOR_GUESTS: Final = re.compile("cluster|invitation|join|pickup|settings")
 
 SEND: Final = """python -c '
 import socket, sys

@@ -1,4 +1,5 @@
-import { lazyRouteComponent, type RouteComponent } from "@tanstack/react-router";
+import { lazyRouteComponent, useParams, type RouteComponent } from "@tanstack/react-router";
+import { createElement, type FunctionComponent } from "react";
 import type { staffChunks } from "~/app/staff-chunks";
 import { withCatalogues } from "~/lib/language";
 import { ConnectionLost } from "~/lib/problem";
@@ -30,11 +31,17 @@ export function guestPage<Module extends Record<string, unknown>, Name extends k
 
 type Chunks = typeof staffChunks;
 
-/** Like `page`, but loads through `staff-chunks.ts`. This costs one more request, and keeps the first view small. */
+/**
+ * Like `page`, but loads through `staff-chunks.ts`. This costs one more request, and keeps the first view small.
+ * The page gets the parameters of its path, such as `bar`, as props.
+ */
 export function staffPage<Chunk extends keyof Chunks>(
   chunk: Chunk,
   name: keyof Awaited<ReturnType<Chunks[Chunk]>> & string,
 ): RouteComponent {
-  const load = async (): Promise<unknown> => (await import("~/app/staff-chunks")).staffChunks[chunk]();
-  return page(load as () => Promise<Record<string, () => null>>, name as string);
+  const load = async (): Promise<{ Page: FunctionComponent }> => {
+    const pages: object = await (await import("~/app/staff-chunks")).staffChunks[chunk]();
+    return { Page: () => createElement(Reflect.get(pages, name), useParams({ strict: false })) };
+  };
+  return page(load, "Page");
 }

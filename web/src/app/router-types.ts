@@ -4,4 +4,7 @@ declare module "@tanstack/react-router" {
   interface Register {
     router: typeof router;
   }
+  interface StaticDataRouteOption {
+    isForOwners?: boolean;
+  }
 }

@@ -1,222 +1,119 @@
-import { createRootRoute, createRoute, createRouter, lazyRouteComponent } from "@tanstack/react-router";
-import { createAccountRoutes } from "~/app/account-routes";
-import { createEditorRoutes } from "~/app/editor-routes";
+import {
+  createRootRoute,
+  createRoute,
+  createRouter,
+  lazyRouteComponent,
+  type RouteComponent,
+} from "@tanstack/react-router";
+import { parseAccountSearch } from "~/app/account-search";
 import { NotFound } from "~/app/not-found";
+import { guestPage, page, staffPage } from "~/app/page-loading";
 import { RootLayout } from "~/app/root-layout";
 import { RouteError } from "~/app/route-error";
-import { createOrderRoutes } from "~/app/order-routes";
-import { createOwnerRoutes } from "~/app/owner-routes";
-import { guestPage, staffPage } from "~/app/page-loading";
 import { MenuRoute } from "~/app/routes/menu-route";
-import { createScreenRoutes } from "~/app/screen-routes";
-import { createOwnTabRoute, createTabRoutes } from "~/app/tab-routes";
-import { createTableRoutes } from "~/app/table-routes";
 
-// The menu is in the main bundle and every other page is lazy-loaded, so that guests download no staff code.
 const rootRoute = createRootRoute({ component: RootLayout, notFoundComponent: NotFound });
 
-const homeRoute = createRoute({
-  getParentRoute: () => rootRoute,
-  path: "/",
-  component: lazyRouteComponent(() => import("~/app/routes/home-route"), "HomeRoute"),
-});
+function atRoot<Path extends string>(path: Path, component: RouteComponent) {
+  return createRoute({ getParentRoute: () => rootRoute, path, component });
+}
 
-const menuRoute = createRoute({
-  getParentRoute: () => rootRoute,
-  path: "/bars/$bar",
-  component: MenuRoute,
-});
+/** A page that leads on to the path in its `next` parameter. */
+function withNext<Path extends string>(path: Path, component: RouteComponent) {
+  return createRoute({ getParentRoute: () => rootRoute, path, component, validateSearch: parseAccountSearch });
+}
 
-const cartRoute = createRoute({
-  getParentRoute: () => rootRoute,
-  path: "/bars/$bar/cart",
-  component: guestPage(() => import("~/app/routes/cart-route"), "CartRoute"),
-});
+const workBarRoute = atRoot("/work/$bar", staffPage("work", "WorkBarLayout"));
 
-const ordersRoute = createRoute({
-  getParentRoute: () => rootRoute,
-  path: "/orders",
-  component: guestPage(() => import("~/app/routes/orders-route"), "OrdersRoute"),
-});
+/** A page below `/work/$bar` for all of that bar's staff. */
+function forStaff<Path extends string>(path: Path, component: RouteComponent) {
+  return createRoute({ getParentRoute: () => workBarRoute, path, component });
+}
 
-const orderRoute = createRoute({
-  getParentRoute: () => rootRoute,
-  path: "/orders/$orderId",
-  component: guestPage(() => import("~/app/routes/orders-route"), "OrderRoute"),
-});
+/** A page below `/work/$bar` in whose place other staff are told to ask an owner. */
+function forOwners<Path extends string>(path: Path, component: RouteComponent) {
+  return createRoute({ getParentRoute: () => workBarRoute, path, component, staticData: { isForOwners: true } });
+}
 
-const adminRoute = createRoute({
-  getParentRoute: () => rootRoute,
-  path: "/admin",
-  component: staffPage("admin", "AdminRoute"),
-});
-
-const invitationRoute = createRoute({
-  getParentRoute: () => rootRoute,
-  path: "/invitation",
-  component: staffPage("admin", "InvitationRoute"),
-});
-
-const notificationSettingsRoute = createRoute({
-  getParentRoute: () => rootRoute,
-  path: "/notifications/settings",
-  component: staffPage("notificationSettings", "NotificationSettingsRoute"),
-});
-
-const notificationsRoute = createRoute({
-  getParentRoute: () => rootRoute,
-  path: "/notifications",
-  component: guestPage(() => import("~/app/routes/notifications-route"), "NotificationsRoute"),
-});
-
-const workRoute = createRoute({
-  getParentRoute: () => rootRoute,
-  path: "/work",
-  component: staffPage("work", "WorkRoute"),
-});
-
-const workBarRoute = createRoute({
-  getParentRoute: () => rootRoute,
-  path: "/work/$bar",
-  component: staffPage("work", "WorkBarLayout"),
-});
-
-const stockRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/stock",
-  component: staffPage("stock", "StockRoute"),
-});
-
-const stocktakeRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/stocktake",
-  component: staffPage("stock", "StocktakeRoute"),
-});
-
-const importPage = staffPage("stockUpload", "StockUploadRoute");
-const importRoute = createRoute({ getParentRoute: () => workBarRoute, path: "/import/$kind", component: importPage });
-
-const shoppingRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/shopping",
-  component: staffPage("stock", "ShoppingRoute"),
-});
-
-const pastStockRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/past-stock",
-  component: staffPage("stock", "PastStockRoute"),
-});
-
-const uploadRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/menu",
-  component: staffPage("upload", "UploadRoute"),
-});
-
-const staffRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/staff",
-  component: staffPage("staff", "StaffRoute"),
-});
-
-const tablesRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/tables",
-  component: staffPage("tables", "TablesRoute"),
-});
-
-const auditRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/audit",
-  component: staffPage("staff", "AuditRoute"),
-});
-
-const reportsRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/reports",
-  component: staffPage("reports", "ReportsRoute"),
-});
-
-const settingsRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/settings",
-  component: staffPage("settings", "SettingsRoute"),
-});
-
-const joinRoute = createRoute({
-  getParentRoute: () => rootRoute,
-  path: "/join/$bar",
-  component: staffPage("staff", "JoinRoute"),
-});
-
-const drinksRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/drinks",
-  component: staffPage("drinks", "DrinksRoute"),
-});
-
-const classicsRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/classics",
-  component: staffPage("classics", "ClassicsRoute"),
-});
-
-const shareRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/share",
-  component: staffPage("share", "ShareRoute"),
-});
-
-const alertsRoute = createRoute({
-  getParentRoute: () => workBarRoute,
-  path: "/alerts",
-  component: staffPage("alerts", "AlertsRoute"),
-});
-
-const designRoute = createRoute({
-  getParentRoute: () => rootRoute,
-  path: "/design",
-  component: staffPage("design", "DesignRoute"),
-});
+// The menu is in the main bundle and every other page is lazy-loaded, so that guests download no staff code.
+const loadAccount = () => import("~/app/routes/account-route");
+const loadCart = () => import("~/app/routes/cart-route");
+const loadHome = () => import("~/app/routes/home-route");
+const loadNotifications = () => import("~/app/routes/notifications-route");
+const loadOrders = () => import("~/app/routes/orders-route");
+const loadOwnTab = () => import("~/app/routes/own-tab-route");
+const loadShortLink = () => import("~/app/routes/short-link-route");
+const tabsPage = staffPage("tabs", "TabsRoute"); // Shared, so that the list keeps its search and scroll position.
 
 const routeTree = rootRoute.addChildren([
-  homeRoute,
-  menuRoute,
-  ...createScreenRoutes(rootRoute),
-  cartRoute,
-  createOwnTabRoute(rootRoute),
-  ordersRoute,
-  orderRoute,
-  ...createAccountRoutes(rootRoute),
-  adminRoute,
-  invitationRoute,
-  notificationsRoute,
-  notificationSettingsRoute,
-  joinRoute,
-  ...createTableRoutes(rootRoute),
-  designRoute,
-  workRoute,
+  atRoot("/", lazyRouteComponent(loadHome, "HomeRoute")),
+  atRoot("/bars/$bar", MenuRoute),
+  atRoot("/bars/$bar/tables/$tableId", MenuRoute), // A table's QR code.
+  atRoot("/t", guestPage(loadShortLink, "ShortLinkRoute")),
+  atRoot("/bars/$bar/cart", guestPage(loadCart, "CartRoute")),
+  atRoot("/bars/$bar/tab", page(loadOwnTab, "OwnTabRoute")), // Payment providers send guests back to this address.
+  atRoot("/orders", guestPage(loadOrders, "OrdersRoute")),
+  atRoot("/orders/$orderId", guestPage(loadOrders, "OrderRoute")),
+  atRoot("/notifications", guestPage(loadNotifications, "NotificationsRoute")),
+
+  withNext("/sign-in", page(loadAccount, "SignInRoute")),
+  withNext("/register", page(loadAccount, "RegisterRoute")),
+  atRoot("/sign-in/oidc", page(loadAccount, "OidcRoute")),
+  atRoot("/forgot-password", page(loadAccount, "ForgotPasswordRoute")),
+  atRoot("/reset-password", page(loadAccount, "ResetPasswordRoute")),
+  atRoot("/confirm-email", page(loadAccount, "ConfirmEmailRoute")),
+  atRoot("/profile", page(loadAccount, "ProfileRoute")),
+
+  atRoot("/bars/$bar/pickup", staffPage("pickup", "PickupView")),
+  atRoot("/cluster", staffPage("cluster", "ClusterRoute")),
+  atRoot("/admin", staffPage("admin", "AdminRoute")),
+  atRoot("/invitation", staffPage("admin", "InvitationRoute")),
+  atRoot("/notifications/settings", staffPage("notificationSettings", "NotificationSettingsRoute")),
+  atRoot("/join/$bar", staffPage("staff", "JoinRoute")),
+  atRoot("/work", staffPage("work", "WorkRoute")),
+
   workBarRoute.addChildren([
-    ...createOrderRoutes(workBarRoute),
-    stockRoute,
-    stocktakeRoute,
-    importRoute,
-    shoppingRoute,
-    pastStockRoute,
-    uploadRoute,
-    classicsRoute,
-    shareRoute,
-    drinksRoute,
-    alertsRoute,
-    staffRoute,
-    tablesRoute,
-    auditRoute,
-    reportsRoute,
-    settingsRoute,
-    ...createEditorRoutes(workBarRoute),
-    ...createOwnerRoutes(workBarRoute),
-    ...createTabRoutes(workBarRoute),
+    forStaff("/", staffPage("work", "BoardRoute")),
+    forStaff("/orders", staffPage("work", "HistoryRoute")),
+    forStaff("/orders/$orderId", staffPage("orderStory", "StoryView")),
+
+    forStaff("/register", staffPage("tabs", "RegisterRoute")),
+    forStaff("/tabs", tabsPage),
+    forStaff("/tabs/$tabId", tabsPage),
+    forStaff("/till", staffPage("tabs", "TillRoute")),
+    forOwners("/tab-settings", staffPage("tabs", "TabSettingsRoute")),
+
+    forStaff("/drinks", staffPage("drinks", "DrinksRoute")),
+    forOwners("/drinks/new", staffPage("drink", "NewDrinkRoute")),
+    forOwners("/drinks/order", staffPage("drink", "ArrangeRoute")),
+    forOwners("/drinks/prices", staffPage("drink", "PricesRoute")),
+    forOwners("/drinks/$productId", staffPage("drink", "DrinkRoute")),
+    forOwners("/drinks/$productId/choices", staffPage("drink", "ChoicesRoute")),
+    forOwners("/menu", staffPage("upload", "UploadRoute")),
+    forStaff("/classics", staffPage("classics", "ClassicsRoute")),
+
+    forStaff("/stock", staffPage("stock", "StockRoute")),
+    forStaff("/stock/$ingredientId", staffPage("stock", "MovementsRoute")),
+    forStaff("/stocktake", staffPage("stock", "StocktakeRoute")),
+    forStaff("/shopping", staffPage("stock", "ShoppingRoute")),
+    forStaff("/past-stock", staffPage("stock", "PastStockRoute")),
+    forStaff("/import/$kind", staffPage("stockUpload", "StockUploadRoute")),
+    forStaff("/alerts", staffPage("alerts", "AlertsRoute")),
+
+    forOwners("/reports", staffPage("reports", "ReportsRoute")),
+    forOwners("/settings", staffPage("settings", "SettingsRoute")),
+    forOwners("/setup", staffPage("settings", "SetupRoute")),
+    forOwners("/translations", staffPage("settings", "TranslationsRoute")),
+    forStaff("/share", staffPage("share", "ShareRoute")),
+    forStaff("/tables", staffPage("tables", "TablesView")),
+    forStaff("/staff", staffPage("staff", "StaffView")),
+    forOwners("/audit", staffPage("staff", "AuditRoute")),
+    forOwners("/webhooks", staffPage("webhooks", "WebhooksView")),
+    forOwners("/keys", staffPage("keys", "ApiKeysView")),
+
+    // These two are not specific to a bar, but keep the staff navigation.
+    forStaff("/admin", staffPage("admin", "AdminPage")),
+    forStaff("/notifications", staffPage("notificationSettings", "NotificationSettingsPage")),
   ]),
 ]);
 

@@ -9,7 +9,6 @@ const PATHS = {
   upload: <path d="M12 16V4m0 0L7.5 8.5M12 4l4.5 4.5M4 15v5h16v-5" />,
   share: <path d="M12 15V3.5m0 0L8 7.5M12 3.5l4 4M8 11H5v9.5h14V11h-3" />,
   bell: <path d="M6 16.5V11a6 6 0 0 1 12 0v5.5l1.5 2h-15ZM10 21h4" />,
-  table: <path d="M3 8.5h18M6 8.5V20m12-11.5V20M6 13h12" />,
   search: <path d="M11 18a7 7 0 1 0 0-14 7 7 0 0 0 0 14Zm5-2 4.5 4.5" />,
   plus: <path d="M12 5v14M5 12h14" />,
   minus: <path d="M5 12h14" />,
@@ -34,8 +33,6 @@ const PATHS = {
 } satisfies Record<string, ReactNode>;
 
 export type IconName = keyof typeof PATHS;
-
-export const ICON_NAMES = Object.keys(PATHS) as IconName[];
 
 /** A line icon. Screen readers skip it, so it needs visible text next to it or a label on its button. */
 export function Icon({ name, sizePx = 20 }: { name: IconName; sizePx?: number }) {

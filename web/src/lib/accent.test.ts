@@ -51,6 +51,15 @@ describe.each(SCHEMES)("in the %s theme", (scheme) => {
     expect(unreadable).toEqual([]);
   });
 
+  it("keeps the site's own text colours readable on every surface, and on their washes", () => {
+    const washes = { "accent-strong": "accent-wash", good: "good-wash", warn: "warn-wash", bad: "bad-wash" };
+    for (const surface of BACKGROUNDS[scheme].surfaces) {
+      for (const text of ["text", "text-muted"]) expect(contrastOf(token(text, scheme), surface)).toBeGreaterThan(4.5);
+      for (const [text, wash] of Object.entries(washes))
+        expect(contrastOf(token(text, scheme), surface, token(wash, scheme))).toBeGreaterThan(4.5);
+    }
+  });
+
   it("leaves an accent colour unchanged if it already has enough contrast", () => {
     const own = token("accent", scheme);
     expect(accentOf(own, scheme).accent).toBe(own);

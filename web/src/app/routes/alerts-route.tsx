@@ -1,15 +1,11 @@
 import { t } from "@lingui/core/macro";
-import { getRouteApi } from "@tanstack/react-router";
 import { StaffPage } from "~/components/staff/staff-page";
 import { AlertsView } from "~/features/inventory/alerts/alerts-view";
 import { NoticeLine } from "~/components/staff/notice-line";
 import { ClusterLine } from "~/features/cluster/status/cluster-line";
 import { useIsOwner } from "~/lib/session";
 
-const route = getRouteApi("/work/$bar");
-
-export function AlertsRoute() {
-  const { bar } = route.useParams();
+export function AlertsRoute({ bar }: { bar: string }) {
   const isOwner = useIsOwner(bar);
   return (
     <StaffPage title={t`Alerts`}>

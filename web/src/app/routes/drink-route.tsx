@@ -1,7 +1,6 @@
 import { t } from "@lingui/core/macro";
-import { getRouteApi, useLocation, useNavigate, useRouter } from "@tanstack/react-router";
+import { useLocation, useNavigate, useRouter, useSearch } from "@tanstack/react-router";
 import type { ReactNode } from "react";
-import { OwnersOnly } from "~/app/owners-only";
 import type { Actions } from "~/components/staff/actions";
 import { StaffPage } from "~/components/staff/staff-page";
 import { ArrangeView } from "~/features/menu/drinks/arrange-view";
@@ -18,63 +17,47 @@ declare module "@tanstack/react-router" {
 
 const useIsFromBook = () => useLocation({ select: ({ state }) => state.isFromBook === true });
 
-const barRoute = getRouteApi("/work/$bar");
-const choicesRoute = getRouteApi("/work/$bar/drinks/$productId/choices");
-const drinkRoute = getRouteApi("/work/$bar/drinks/$productId");
-
-export function NewDrinkRoute() {
-  return <EditorPage title={t`New drink`} />;
+export function NewDrinkRoute({ bar }: { bar: string }) {
+  return <EditorPage bar={bar} title={t`New drink`} />;
 }
 
-export function DrinkRoute() {
-  const { productId } = drinkRoute.useParams();
-  // The route declares no search parameters, because its definition is part of the guests' first download.
-  const { add }: { add?: unknown } = drinkRoute.useSearch();
-  const adding = Array.isArray(add) ? add.filter((name) => typeof name === "string") : undefined;
-  return <EditorPage title={t`Edit drink`} productId={productId} adding={adding} />;
+export function DrinkRoute({ bar, productId }: { bar: string; productId: string }) {
+  return <EditorPage bar={bar} title={t`Edit drink`} productId={productId} />;
 }
 
-export function ArrangeRoute() {
-  const { bar } = barRoute.useParams();
+export function ArrangeRoute({ bar }: { bar: string }) {
   const navigate = useNavigate();
   return (
-    <OwnersPage title={t`Arrange menu`}>
+    <DrinksPage bar={bar} title={t`Arrange menu`}>
       <ArrangeView bar={bar} onSaved={() => void navigate({ to: "/work/$bar/drinks", params: { bar } })} />
-    </OwnersPage>
+    </DrinksPage>
   );
 }
 
-export function ChoicesRoute() {
-  const { bar, productId } = choicesRoute.useParams();
+export function ChoicesRoute({ bar, productId }: { bar: string; productId: string }) {
   return (
-    <OwnersPage title={t`Modifiers`}>
+    <DrinksPage bar={bar} title={t`Modifiers`}>
       <ChoicesView bar={bar} productId={productId} />
-    </OwnersPage>
+    </DrinksPage>
   );
 }
 
-export function PricesRoute() {
-  const { bar } = barRoute.useParams();
+export function PricesRoute({ bar }: { bar: string }) {
   return (
-    <OwnersPage title={t`Happy hour and pricing`}>
+    <DrinksPage bar={bar} title={t`Happy hour and pricing`}>
       <PricesView bar={bar} />
-    </OwnersPage>
+    </DrinksPage>
   );
 }
 
-function EditorPage({
-  title,
-  productId,
-  adding,
-}: {
-  title: string;
-  productId?: string;
-  adding?: string[] | undefined;
-}) {
-  const { bar } = barRoute.useParams();
+function EditorPage({ bar, title, productId }: { bar: string; title: string; productId?: string }) {
+  // The route declares no search parameters, because its definition is part of the guests' first download.
+  const { add }: Record<string, unknown> = useSearch({ strict: false });
+  const adding = Array.isArray(add) ? add.filter((name) => typeof name === "string") : undefined;
   const [navigate, { history }, isFromBook] = [useNavigate(), useRouter(), useIsFromBook()];
   return (
-    <OwnersPage
+    <DrinksPage
+      bar={bar}
       title={title}
       menu={[
         productId !== undefined && {
@@ -89,12 +72,21 @@ function EditorPage({
         adding={adding}
         onSaved={() => (isFromBook ? history.back() : void navigate({ to: "/work/$bar/drinks", params: { bar } }))}
       />
-    </OwnersPage>
+    </DrinksPage>
   );
 }
 
-function OwnersPage({ title, menu, children }: { title: string; menu?: Actions; children: ReactNode }) {
-  const { bar } = barRoute.useParams();
+function DrinksPage({
+  bar,
+  title,
+  menu,
+  children,
+}: {
+  bar: string;
+  title: string;
+  menu?: Actions;
+  children: ReactNode;
+}) {
   const isFromBook = useIsFromBook();
   return (
     <StaffPage
@@ -106,7 +98,7 @@ function OwnersPage({ title, menu, children }: { title: string; menu?: Actions; 
         prefersHistory: isFromBook,
       }}
     >
-      <OwnersOnly bar={bar}>{children}</OwnersOnly>
+      {children}
     </StaffPage>
   );
 }

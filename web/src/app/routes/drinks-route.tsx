@@ -1,5 +1,4 @@
 import { t } from "@lingui/core/macro";
-import { getRouteApi } from "@tanstack/react-router";
 import { ButtonLink } from "~/components/button";
 import type { Actions } from "~/components/staff/actions";
 import { StaffPage } from "~/components/staff/staff-page";
@@ -13,10 +12,7 @@ import { usePartyMode } from "~/lib/bar";
 import { useIsHome } from "~/lib/bar-kind";
 import { useIsOwner } from "~/lib/session";
 
-const route = getRouteApi("/work/$bar");
-
-export function DrinksRoute() {
-  const { bar } = route.useParams();
+export function DrinksRoute({ bar }: { bar: string }) {
   const isOwner = useIsOwner(bar);
   const hasDrinks = useHasDrinks(bar) === true; // The empty state offers its own three actions.
   const isParty = usePartyMode(bar);

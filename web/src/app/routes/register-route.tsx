@@ -1,5 +1,4 @@
 import { t } from "@lingui/core/macro";
-import { getRouteApi } from "@tanstack/react-router";
 import { NoCharges } from "~/app/staff/no-charges";
 import { RegisterChoices } from "~/app/staff/register-choices";
 import { Main, useDocumentTitle } from "~/components/page";
@@ -12,10 +11,7 @@ import { useCharges } from "~/lib/charging";
 import { useIsOnline } from "~/lib/connection";
 import { useRegisterSetup } from "~/lib/register-setup";
 
-const route = getRouteApi("/work/$bar");
-
-export function RegisterRoute() {
-  const { bar } = route.useParams();
+export function RegisterRoute({ bar }: { bar: string }) {
   const title = t({ message: "Register", context: "point of sale" });
   const query = useCounterMenu(bar);
   useRegisterSetup(bar); // The favourites load together with the menu, so that they do not move the grid later.
@@ -29,9 +25,7 @@ export function RegisterRoute() {
         <NeedsConnection />
       ) : (
         <Loaded query={query} label={t`Loading menu`}>
-          {(menu) => (
-            <RegisterView key={bar} bar={bar} menu={menu} Choices={RegisterChoices} staff={<SwitchStaff bar={bar} />} />
-          )}
+          {(menu) => <RegisterView bar={bar} menu={menu} Choices={RegisterChoices} staff={<SwitchStaff bar={bar} />} />}
         </Loaded>
       )}
     </Main>

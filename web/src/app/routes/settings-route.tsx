@@ -1,6 +1,5 @@
 import { t } from "@lingui/core/macro";
-import { getRouteApi, useNavigate } from "@tanstack/react-router";
-import { OwnersOnly } from "~/app/owners-only";
+import { useNavigate } from "@tanstack/react-router";
 import { Redirect } from "~/components/redirect";
 import { Loaded } from "~/components/staff/section";
 import { StaffPage } from "~/components/staff/staff-page";
@@ -14,10 +13,7 @@ import { ChecklistView } from "~/features/bars/setup/checklist-view";
 import { useBar } from "~/lib/bar";
 import { useIsOwner } from "~/lib/session";
 
-const route = getRouteApi("/work/$bar");
-
-export function SettingsRoute() {
-  const { bar } = route.useParams();
+export function SettingsRoute({ bar }: { bar: string }) {
   const place = useBar(bar).data;
   const navigate = useNavigate();
   const checklist = useIsOwner(bar) &&
@@ -30,42 +26,34 @@ export function SettingsRoute() {
     };
   return (
     <StaffPage title={t`Bar settings`} menu={[checklist]}>
-      <OwnersOnly bar={bar}>
-        <DetailsForm key={bar} bar={bar} />
-        <LookView bar={bar} />
-        <SettingsView bar={bar} />
-        <RulesView bar={bar} />
-      </OwnersOnly>
+      <DetailsForm bar={bar} />
+      <LookView bar={bar} />
+      <SettingsView bar={bar} />
+      <RulesView bar={bar} />
     </StaffPage>
   );
 }
 
 /** The first page of a new bar: a venue's checklist, or a home bar's shelf. */
-export function SetupRoute() {
-  const { bar } = route.useParams();
+export function SetupRoute({ bar }: { bar: string }) {
   const place = useBar(bar);
   if (place.data?.kind === "home") return <Redirect to="/work/$bar/classics" params={{ bar }} />;
   return (
     <StaffPage title={t`Setup checklist`}>
-      <OwnersOnly bar={bar}>
-        <Loaded query={place} label={t`Loading`}>
-          {({ id }) => <ChecklistView bar={bar} barId={id} />}
-        </Loaded>
-      </OwnersOnly>
+      <Loaded query={place} label={t`Loading`}>
+        {({ id }) => <ChecklistView bar={bar} barId={id} />}
+      </Loaded>
     </StaffPage>
   );
 }
 
-export function TranslationsRoute() {
-  const { bar } = route.useParams();
+export function TranslationsRoute({ bar }: { bar: string }) {
   return (
     <StaffPage
       title={t`Translations`}
       back={{ label: t`Go to settings`, link: { to: "/work/$bar/settings", params: { bar } } }}
     >
-      <OwnersOnly bar={bar}>
-        <TranslationsView bar={bar} />
-      </OwnersOnly>
+      <TranslationsView bar={bar} />
     </StaffPage>
   );
 }

@@ -1,6 +1,5 @@
 import { t } from "@lingui/core/macro";
-import { getRouteApi, useNavigate } from "@tanstack/react-router";
-import { OwnersOnly } from "~/app/owners-only";
+import { useNavigate } from "@tanstack/react-router";
 import { ButtonLink } from "~/components/button";
 import { Page } from "~/components/page";
 import { ProviderButton } from "~/components/staff/provider-button";
@@ -8,34 +7,22 @@ import { StaffPage } from "~/components/staff/staff-page";
 import { Notice } from "~/components/states";
 import { AuditView } from "~/features/bars/staff/audit-view";
 import { JoinView } from "~/features/bars/staff/join-view";
-import { StaffView } from "~/features/bars/staff/staff-view";
 import { useBarName } from "~/lib/bar";
 import { invitationCode, useIsInvitationClosed } from "~/lib/policies";
 import { useAccount } from "~/lib/session";
 
-const staffRoute = getRouteApi("/work/$bar");
-const joinRoute = getRouteApi("/join/$bar");
+export { StaffView } from "~/features/bars/staff/staff-view";
 
-export function StaffRoute() {
-  const { bar } = staffRoute.useParams();
-  const account = useAccount();
-  return <StaffView bar={bar} accountId={account?.id ?? ""} />;
-}
-
-export function AuditRoute() {
-  const { bar } = staffRoute.useParams();
+export function AuditRoute({ bar }: { bar: string }) {
   return (
     <StaffPage title={t`Activity log`}>
-      <OwnersOnly bar={bar}>
-        <AuditView bar={bar} />
-      </OwnersOnly>
+      <AuditView bar={bar} />
     </StaffPage>
   );
 }
 
 /** The page that a staff invitation link opens. */
-export function JoinRoute() {
-  const { bar } = joinRoute.useParams();
+export function JoinRoute({ bar }: { bar: string }) {
   const navigate = useNavigate();
   const code = invitationCode(bar);
   const name = useBarName(bar);

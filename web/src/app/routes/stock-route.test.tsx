@@ -40,7 +40,11 @@ it("never gives a reloaded party page the title of the regular shopping list", a
   });
   const slug = "den";
   const root = createRootRoute();
-  const page = createRoute({ getParentRoute: () => root, path: "/work/$bar", component: ShoppingRoute });
+  const page = createRoute({
+    getParentRoute: () => root,
+    path: "/work/$bar",
+    component: () => <ShoppingRoute bar={slug} />,
+  });
   const history = createMemoryHistory({ initialEntries: [`/work/${slug}#${PARTY_LIST_HASH}`] });
   render(
     <QueryClientProvider client={new QueryClient()}>

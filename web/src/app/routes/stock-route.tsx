@@ -1,5 +1,5 @@
 import { t } from "@lingui/core/macro";
-import { getRouteApi, useLocation, useNavigate } from "@tanstack/react-router";
+import { useLocation, useNavigate } from "@tanstack/react-router";
 import { Redirect } from "~/components/redirect";
 import { Loaded } from "~/components/staff/section";
 import { StaffPage } from "~/components/staff/staff-page";
@@ -15,18 +15,13 @@ import { useIsHome } from "~/lib/bar-kind";
 import { isPlanned, PARTY_LIST_HASH, usePartyPlan } from "~/lib/party-plan";
 import { useStockLink } from "~/features/inventory/stock/stock-link";
 
-const route = getRouteApi("/work/$bar");
-const movementsRoute = getRouteApi("/work/$bar/stock/$ingredientId");
-
 /** A home bar keeps its stock on the shelf, so every link to Stock leads there. */
-export function StockRoute() {
-  const { bar } = route.useParams();
+export function StockRoute({ bar }: { bar: string }) {
   if (useIsHome(bar)) return <Redirect to="/work/$bar/classics" params={{ bar }} />;
   return <StockPage bar={bar} notice={<ToCheck bar={bar} />} />;
 }
 
-export function MovementsRoute() {
-  const { bar, ingredientId } = movementsRoute.useParams();
+export function MovementsRoute({ bar, ingredientId }: { bar: string; ingredientId: string }) {
   return (
     <StaffPage title={t`Stock history`} back={useStockLink(bar)}>
       <MovementsView bar={bar} ingredientId={ingredientId} />
@@ -34,8 +29,7 @@ export function MovementsRoute() {
   );
 }
 
-export function StocktakeRoute() {
-  const { bar } = route.useParams();
+export function StocktakeRoute({ bar }: { bar: string }) {
   const link = { to: "/work/$bar/import/$kind", params: { bar, kind: "stocktake" } } as const;
   return (
     <StaffPage title={t`Stocktake`} back={useStockLink(bar)} menu={[{ label: t`Import a stocktake`, link }]}>
@@ -45,8 +39,7 @@ export function StocktakeRoute() {
 }
 
 /** Shows what to buy now, or the party's list if the address asks for it. */
-export function ShoppingRoute() {
-  const { bar } = route.useParams();
+export function ShoppingRoute({ bar }: { bar: string }) {
   const query = usePartyPlan(bar);
   const wantsParty = useLocation({ select: ({ hash }) => hash === PARTY_LIST_HASH });
   const navigate = useNavigate();
@@ -69,8 +62,7 @@ export function ShoppingRoute() {
   return <PartyPage bar={bar} plan={plan} card={card} onShowRestocking={() => show("")} />;
 }
 
-export function PastStockRoute() {
-  const { bar } = route.useParams();
+export function PastStockRoute({ bar }: { bar: string }) {
   return (
     <StaffPage title={t`Stock by date`} back={useStockLink(bar)}>
       <PastView bar={bar} />

@@ -1,14 +1,10 @@
 import { t } from "@lingui/core/macro";
-import { getRouteApi } from "@tanstack/react-router";
 import { StaffPage } from "~/components/staff/staff-page";
 import { StockUploadView } from "~/features/menu/upload/stock-upload-view";
 import { useIngredients } from "~/features/inventory/stock/api";
 import { useStockLink } from "~/features/inventory/stock/stock-link";
 
-const route = getRouteApi("/work/$bar/import/$kind");
-
-export function StockUploadRoute() {
-  const { bar, kind: named } = route.useParams();
+export function StockUploadRoute({ bar, kind: named }: { bar: string; kind: string }) {
   const kind = named === "delivery" ? named : "stocktake";
   const { data: ingredients } = useIngredients(bar);
   const title = kind === "delivery" ? t`Import a delivery` : t`Import a stocktake`;

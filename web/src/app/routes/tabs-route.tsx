@@ -1,6 +1,4 @@
 import { t } from "@lingui/core/macro";
-import { getRouteApi, useParams } from "@tanstack/react-router";
-import { OwnersOnly } from "~/app/owners-only";
 import { NoCharges } from "~/app/staff/no-charges";
 import { Loaded } from "~/components/staff/section";
 import { StaffPage } from "~/components/staff/staff-page";
@@ -13,39 +11,31 @@ import { useCharges } from "~/lib/charging";
 
 export { RegisterRoute } from "./register-route";
 
-const route = getRouteApi("/work/$bar");
-
 function useHasNoBooks(bar: string): boolean {
   const open = useOpenTabs(bar).data;
   return useCharges(bar) === false && open?.length === 0;
 }
 
-export function TabsRoute() {
-  const { bar } = route.useParams();
-  const { tabId } = useParams({ strict: false });
+export function TabsRoute({ bar, tabId }: { bar: string; tabId?: string }) {
   useLiveBooks(bar, "staff");
   if (useHasNoBooks(bar) && tabId === undefined)
     return <NoCharges bar={bar} title={t({ message: "Tabs", context: "what guests owe" })} />;
-  return <TabsView key={bar} bar={bar} tabId={tabId} />;
+  return <TabsView bar={bar} tabId={tabId} />;
 }
 
-export function TillRoute() {
-  const { bar } = route.useParams();
+export function TillRoute({ bar }: { bar: string }) {
   useLiveBooks(bar, "staff");
   if (useHasNoBooks(bar)) return <NoCharges bar={bar} title={t`Till`} />;
-  return <TillView key={bar} bar={bar} />;
+  return <TillView bar={bar} />;
 }
 
-export function TabSettingsRoute() {
-  const { bar } = route.useParams();
+export function TabSettingsRoute({ bar }: { bar: string }) {
   const query = useBar(bar);
   return (
     <StaffPage title={t`Tabs and till`}>
-      <OwnersOnly bar={bar}>
-        <Loaded query={query} label={t`Loading`}>
-          {({ currency }) => <TabSettingsView key={bar} bar={bar} currency={currency} />}
-        </Loaded>
-      </OwnersOnly>
+      <Loaded query={query} label={t`Loading`}>
+        {({ currency }) => <TabSettingsView bar={bar} currency={currency} />}
+      </Loaded>
     </StaffPage>
   );
 }

@@ -1,6 +1,7 @@
 import { t } from "@lingui/core/macro";
-import { getRouteApi, Outlet } from "@tanstack/react-router";
+import { Outlet } from "@tanstack/react-router";
 import { Suspense, useEffect } from "react";
+import { OwnersOnly } from "~/app/owners-only";
 import { RequireSession } from "~/app/require-session";
 import { Announcer } from "~/app/staff/announcer";
 import { StaffNavigation } from "~/app/staff/navigation";
@@ -32,17 +33,15 @@ export { OwnBarShell };
 
 tellProblemsInOwnWords();
 
-const route = getRouteApi("/work/$bar");
 // Few people have two bars.
 const BarSwitch = lazyOptional(async () => (await import("~/features/bars/own-bars/bar-switch")).default);
 
 /** The layout of all staff pages of a bar. It admits only that bar's staff. */
-export function WorkBarLayout() {
-  return <RequireSession only="merchant">{() => <StaffOnly />}</RequireSession>;
+export function WorkBarLayout({ bar }: { bar: string }) {
+  return <RequireSession only="merchant">{() => <StaffOnly bar={bar} />}</RequireSession>;
 }
 
-function StaffOnly() {
-  const { bar } = route.useParams();
+function StaffOnly({ bar }: { bar: string }) {
   const profile = useProfile();
   const place = useBar(bar);
   useBarTimezone(place.data);
@@ -76,7 +75,9 @@ function StaffOnly() {
         <StaffNavigation bar={bar} />
         <UnsentWorkLine bar={bar} />
         {/* The key keeps unsaved input from following a switch to another bar. */}
-        <Outlet key={bar} />
+        <OwnersOnly key={bar} bar={bar}>
+          <Outlet />
+        </OwnersOnly>
       </>
     );
     if (!is_pin_session) return pages;
@@ -107,8 +108,7 @@ function SignOut() {
   return <Button look="quiet" wide disabled={signOut.isPending} onClick={() => signOut.mutate()}>{t`Sign out`}</Button>;
 }
 
-export function BoardRoute() {
-  const { bar } = route.useParams();
+export function BoardRoute({ bar }: { bar: string }) {
   const isOwner = useIsOwner(bar);
   // The section links and Pour depend on this. If they came later, they would move a ticket under a finger.
   if (useCharges(bar) === undefined)

@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { afterEach, expect, it, vi } from "vitest";
 import { SiteCacher } from "./site-files";
 
@@ -26,8 +26,8 @@ it("caches the site at once until a visit has cached all of it, and later only a
 });
 
 it("knows which routes are staff pages", () => {
-  const source = globSync("src/app/{router.tsx,*-routes.ts}").map((file) => readFileSync(file, "utf8"));
-  const routes = [...source.join("").matchAll(/=> rootRoute,\s+path: "([^"]+)",[^}]*?component: (\w+)/g)];
+  const source = readFileSync("src/app/router.tsx", "utf8");
+  const routes = [...source.matchAll(/(?:atRoot|withNext)\("([^"]+)", (\w+)/g)];
   expect(routes.length).toBeGreaterThan(20);
   const skipped = routes.filter(([, path = ""]) => new SiteCacher().hasSkipped(path));
   expect(skipped).toEqual(routes.filter((route) => route[2] === "staffPage"));

@@ -12,7 +12,7 @@ const BUILD = import.meta.url; // The file's name has a hash that changes with t
 /** If an earlier visit has cached the same files, the page draws first. The browser may have evicted some since. */
 const RECHECK_DELAY_MS = 5_000;
 /** The paths of the routes that are declared with `staffPage`. */
-const STAFF_PAGE = /^\/(work|admin|cluster|design|invitation|join|notifications\/settings|bars\/[^/]+\/pickup)(\/|$)/;
+const STAFF_PAGE = /^\/(work|admin|cluster|invitation|join|notifications\/settings|bars\/[^/]+\/pickup)(\/|$)/;
 const WHOLE_SITE = "all";
 
 interface SiteFiles {

@@ -7,6 +7,7 @@ import { act } from "react";
 import { createRoot } from "react-dom/client";
 import { afterEach, expect, it, vi } from "vitest";
 import { client } from "~/client/client.gen";
+import { accountStore } from "~/lib/account-store";
 import { StaffView } from "./staff-view";
 
 // The router's store is CommonJS, so in tests it bypasses the Preact alias and imports React. Give it Preact's hooks.
@@ -14,6 +15,7 @@ createRequire(import.meta.url)("react")["__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_U
 
 afterEach(() => {
   client.setConfig({ baseUrl: "" });
+  accountStore.set(null);
   vi.unstubAllGlobals();
   document.body.replaceChildren();
 });
@@ -24,9 +26,10 @@ it("offers to copy the link of an invitation", async () => {
   vi.stubGlobal("fetch", async ({ method, url }: Request) =>
     Response.json(method === "POST" ? { code: "c0de" } : { items: url.endsWith("/staff") ? staff : [] }),
   );
+  accountStore.set({ id: "ada", email: "ada@bar.test", display_name: "Ada", role: "merchant" });
   const queryClient = new QueryClient();
   queryClient.setQueryData(["staff", "bar"], staff);
-  const root = createRootRoute({ component: () => <StaffView bar="bar" accountId="ada" /> });
+  const root = createRootRoute({ component: () => <StaffView bar="bar" /> });
   const router = createRouter({ routeTree: root, history: createMemoryHistory() });
   await router.load();
   const place = document.body.appendChild(document.createElement("div"));

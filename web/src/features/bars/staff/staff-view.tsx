@@ -8,6 +8,7 @@ import { StaffPage } from "~/components/staff/staff-page";
 import { Notice, Pill } from "~/components/states";
 import { showToast } from "~/components/toasts";
 import { describeError } from "~/lib/problem";
+import { useAccount } from "~/lib/session";
 import { formatRelative, useNow } from "~/lib/time";
 import {
   invitationLink,
@@ -26,7 +27,8 @@ import { SwitchStaff } from "./switch-staff";
 const nameRole = (role: StaffRole) => (role === "owner" ? t`Owner` : t`Bartender`);
 
 /** Lists the bar's staff. Owners can also manage them here. */
-export function StaffView({ bar, accountId }: { bar: string; accountId: string }) {
+export function StaffView({ bar }: { bar: string }) {
+  const accountId = useAccount()?.id;
   const staff = useStaff(bar);
   const invite = useInvite(bar);
   const owners = staff.data?.filter(({ role }) => role === "owner") ?? [];

@@ -11,6 +11,7 @@ import { EmptyState, Pill } from "~/components/states";
 import { showToast } from "~/components/toasts";
 import { useIsHome } from "~/lib/bar-kind";
 import { describeError } from "~/lib/problem";
+import { useIsOwner } from "~/lib/session";
 import { formatRelative, useNow } from "~/lib/time";
 import { AddTablesForm } from "./add-tables-form";
 import { useBlockGuest, useGuests, useTables, type Guest } from "./api";
@@ -20,7 +21,8 @@ import { TableRow } from "./table-row";
 const onError = (error: unknown) => showToast(describeError(error), { isBad: true });
 
 /** Lists the tables with their codes and guests. */
-export function TablesView({ bar, isOwner }: { bar: string; isOwner: boolean }) {
+export function TablesView({ bar }: { bar: string }) {
+  const isOwner = useIsOwner(bar);
   const tables = useTables(bar);
   const { onlyId, printOnly } = usePrinting();
   const [isAdding, setIsAdding] = useState(false);
