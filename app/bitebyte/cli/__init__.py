@@ -1,4 +1,7 @@
-"""The `bitebyte` command line. Each command has a module that registers it; start with `serve.py`.
+"""The `bitebyte` command line. Each command has a module; start with `serve.py`.
+
+A module defines a function with the command's name or, for a group, `SUBCOMMANDS` and optionally
+the `EPILOG` of its help.
 
 Results go to stdout and errors to stderr, as one line. Each command's help lists its exit codes.
 """
@@ -8,6 +11,8 @@ from importlib import import_module
 from typing import Final
 
 import typer
+
+from bitebyte.cli.version import global_options
 
 SUMMARIES: Final = {
     "serve": "Run a bar on this machine and serve it to the local network.",
@@ -35,12 +40,8 @@ SUMMARIES: Final = {
 }
 """The first sentence of each command's help, so that `--help` need not import the commands."""
 
-_MODULES: Final = {
-    "machine": ("machine", "machine_alone"),
-    "admin": ("administration",),
-    "member": ("member", "member_bootstrap"),
-}
-"""Every other command is registered by the module of the same name."""
+_MODULES: Final = {"admin": "administration"}
+"""Every other command has the module of the same name."""
 
 app: typer.Typer
 """The whole command line, built on first use."""
@@ -57,13 +58,29 @@ def build_app(words: Collection[str]) -> typer.Typer:
         rich_markup_mode="markdown",
         pretty_exceptions_enable=False,
     )
+    built.callback()(global_options)
     for name, summary in SUMMARIES.items():
-        if name in words or name == "version":  # Its module also adds `--version`.
-            for module in _MODULES.get(name, (name,)):
-                import_module(f"{__name__}.{module}").register(built)
+        if name in words:
+            _add_command(built, name)
         else:
             built.command(name, description=summary)(_not_imported)
     return built
+
+
+def _add_command(app: typer.Typer, name: str) -> None:
+    module = import_module(f"{__name__}.{_MODULES.get(name, name)}")
+    if not hasattr(module, "SUBCOMMANDS"):
+        app.command(name)(getattr(module, name))
+        return
+    group = typer.Typer(
+        description=SUMMARIES[name],
+        epilog=getattr(module, "EPILOG", None),
+        no_args_is_help=True,
+        rich_markup_mode="markdown",
+    )
+    for subcommand, run in module.SUBCOMMANDS.items():
+        group.command(subcommand)(run)
+    app.add_typer(group, name=name)
 
 
 def _not_imported() -> None:

@@ -8,26 +8,14 @@ import typer
 
 from bitebyte.cli.account_reset import reset
 from bitebyte.cli.admin_client import AdminClient, AsJson, Refused
+from bitebyte.cli.admin_command import admin_command, call_site, home_urls, items_of, print_list
 from bitebyte.cli.errors import USAGE, fail
-from bitebyte.cli.operator_command import call_site, items_of, operator_command, print_list
 from bitebyte.domain.kernel.names import fold
 
 Email = Annotated[str, typer.Argument(description="The account's e-mail address.")]
 
 
-def register(app: typer.Typer) -> None:
-    group = typer.Typer(
-        description="Manage accounts and administrators.",
-        no_args_is_help=True,
-        rich_markup_mode="markdown",
-    )
-    group.command("list")(list_accounts)
-    for command in (promote, demote, disable, enable, sign_out, reset, delete):
-        group.command()(command)
-    app.add_typer(group, name="account")
-
-
-@operator_command
+@admin_command(home_urls)
 def list_accounts(
     client: AdminClient,
     search: Annotated[str, typer.Argument(description="Part of an address or name.")] = "",
@@ -48,7 +36,7 @@ def list_accounts(
     )
 
 
-@operator_command
+@admin_command(home_urls)
 def promote(
     client: AdminClient,
     email: Email,
@@ -66,35 +54,35 @@ def promote(
     typer.echo(f"{email} is an administrator and can open /admin on the site.")
 
 
-@operator_command
+@admin_command(home_urls)
 def demote(client: AdminClient, email: Email) -> None:
     """Remove an account's administrator rights and revoke its invitations to the site."""
     call_site(client, "PATCH", _path_of(client, email), {"is_administrator": False})
     typer.echo(f"{email} is not an administrator.")
 
 
-@operator_command
+@admin_command(home_urls)
 def disable(client: AdminClient, email: Email) -> None:
     """Sign an account out everywhere and prevent it from signing in. Its bars stay open."""
     call_site(client, "PATCH", _path_of(client, email), {"is_disabled": True})
     typer.echo(f"{email} is disabled and signed out.")
 
 
-@operator_command
+@admin_command(home_urls)
 def enable(client: AdminClient, email: Email) -> None:
     """Let a disabled account sign in again."""
     call_site(client, "PATCH", _path_of(client, email), {"is_disabled": False})
     typer.echo(f"{email} can sign in.")
 
 
-@operator_command
+@admin_command(home_urls)
 def sign_out(client: AdminClient, email: Email) -> None:
     """End all sessions of an account."""
     call_site(client, "DELETE", f"{_path_of(client, email)}/sessions")
     typer.echo(f"{email} is signed out everywhere.")
 
 
-@operator_command
+@admin_command(home_urls)
 def delete(
     client: AdminClient,
     email: Email,
@@ -130,3 +118,15 @@ def _find(client: AdminClient, email: str) -> dict[str, Any]:
         if account["email"] == fold(email):
             return account
     raise Refused("account_not_found", f"no account has the address {email}")
+
+
+SUBCOMMANDS = {
+    "list": list_accounts,
+    "promote": promote,
+    "demote": demote,
+    "disable": disable,
+    "enable": enable,
+    "sign-out": sign_out,
+    "reset": reset,
+    "delete": delete,
+}

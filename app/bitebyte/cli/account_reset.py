@@ -5,7 +5,7 @@ from typing import Annotated
 import typer
 
 from bitebyte.cli.admin_client import AdminClient
-from bitebyte.cli.operator_command import call_site, operator_command
+from bitebyte.cli.admin_command import admin_command, call_site, home_urls
 from bitebyte.config.addresses import parse_origin
 from bitebyte.domain.kernel.names import TextError, clean_email
 from bitebyte.home.messages import LOOPBACK_LINK
@@ -26,7 +26,7 @@ def _origin(text: str | None) -> str | None:
         raise typer.BadParameter(str(error)) from None
 
 
-@operator_command
+@admin_command(home_urls)
 def reset(
     client: AdminClient,
     email: Annotated[

@@ -5,7 +5,6 @@ import threading
 import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 from typing import IO, Annotated
 from urllib.parse import urlsplit
 
@@ -14,11 +13,7 @@ import typer
 
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.demo.api_client import Answer, Unreachable, call
-lazy from bitebyte.transport.tls import PeerTls, TlsConfigError
 
-ADMIN_URLS_DEFAULT = ("http://127.0.0.1:9080", "http://127.0.0.1:9081", "http://127.0.0.1:9082")
-"""The three nodes of `bitebyte demo`."""
-ADMIN_URLS_MAX = 32
 CALL_S_MAX = 10.0
 """The timeout for one request to one node, after which the next node is tried."""
 LOOK_S_MAX = 3.0
@@ -27,45 +22,7 @@ DOWNLOAD_S_MAX = 900.0
 """Generous, because a node writes a whole export before it sends the first byte."""
 PAUSE_S = 0.3
 
-AdminUrls = Annotated[
-    list[str] | None,
-    typer.Option(
-        "--admin",
-        envvar="BITEBYTE_ADMIN",
-        description="Admin URL of any node, such as http://127.0.0.1:9080. Repeatable "
-        "(space-separated in the environment).  [default: the three demo nodes]",
-        show_default=False,
-    ),
-]
-# These options share the node's environment variables, so on a node they default to its files.
-AdminCa = Annotated[
-    Path | None,
-    typer.Option(
-        "--admin-ca",
-        envvar="BITEBYTE_ADMIN_CA_FILE",
-        description="CA that issued the nodes' admin certificates.",
-    ),
-]
-AdminCert = Annotated[
-    Path | None,
-    typer.Option(
-        "--admin-cert",
-        envvar="BITEBYTE_ADMIN_CERTIFICATE_FILE",
-        description="Client certificate for the admin API.",
-    ),
-]
-AdminKey = Annotated[
-    Path | None,
-    typer.Option(
-        "--admin-key",
-        envvar="BITEBYTE_ADMIN_KEY_FILE",
-        description="Private key of the client certificate.",
-    ),
-]
 AsJson = Annotated[bool, typer.Option("--json", description="Print JSON.")]
-TimeoutS = Annotated[
-    float, typer.Option("--timeout", ge=1.0, le=86_400.0, description="Seconds to keep trying.")
-]
 
 
 class Refused(Exception):
@@ -87,7 +44,7 @@ class AdminClient:
         self, urls: Sequence[str], *, tls: ssl.SSLContext | None, timeout_s: float
     ) -> None:
         assert urls
-        self._urls = tuple(urls)
+        self.urls = tuple(urls)
         self._tls = tls
         self._turn = 0
         self._timeout_s = timeout_s
@@ -108,8 +65,8 @@ class AdminClient:
         """The last error response, preferred over another node's connection error."""
         while True:
             problem, is_unknown, has_connected = "", False, False
-            for _ in self._urls:
-                url = self._urls[self._turn % len(self._urls)]
+            for _ in self.urls:
+                url = self.urls[self._turn % len(self.urls)]
                 try:
                     answer = self._call(url, method, path, body)
                 except Unreachable as error:
@@ -133,7 +90,7 @@ class AdminClient:
     def download(self, path: str, sink: IO[bytes]) -> None:
         """Streams a response body into `sink` from a node that is ready. Raises Refused."""
         self.request("GET", "/admin/v1/readyz")
-        url = self._urls[self._turn % len(self._urls)]
+        url = self.urls[self._turn % len(self.urls)]
         try:
             _accepted(call(url, "GET", path, timeout_s=DOWNLOAD_S_MAX, tls=self._tls, sink=sink))
         except Unreachable as error:
@@ -142,12 +99,12 @@ class AdminClient:
     def begin_with(self, url: str) -> None:
         """Sends the next request to `url` first. Callers pass the leader's address, because a node
         that has not been added yet would spend its whole timeout looking for a leader."""
-        self._turn = self._urls.index(url)
+        self._turn = self.urls.index(url)
 
     def ask_all(self, path: str) -> dict[str, Answer]:
         """Queries all nodes in parallel, without retries. Returns the 200 responses by URL."""
-        with ThreadPoolExecutor(max_workers=len(self._urls)) as pool:
-            asked = {url: pool.submit(self._look, url, path) for url in self._urls}
+        with ThreadPoolExecutor(max_workers=len(self.urls)) as pool:
+            asked = {url: pool.submit(self._look, url, path) for url in self.urls}
         answers = {url: future.result() for url, future in asked.items()}
         return {url: answer for url, answer in answers.items() if answer is not None}
 
@@ -178,26 +135,16 @@ class AdminClient:
         )
 
 
+def parse_answer[Parsed](body: object, kind: type[Parsed]) -> Parsed:
+    """Validates a response body, ignoring fields that newer versions add. Raises Refused."""
+    try:
+        return msgspec.convert(body, type=kind)
+    except msgspec.ValidationError as error:
+        raise Refused("not_a_node", f"not a BiteByte admin address: {error}") from None
+
+
 def pause(seconds: float) -> None:
     threading.Event().wait(seconds)
-
-
-def open_client(
-    urls: list[str] | None,
-    ca_file: Path | None,
-    certificate_file: Path | None,
-    key_file: Path | None,
-    *,
-    timeout_s: float,
-) -> AdminClient:
-    """Builds a client from a command's options. Exits with a usage error if they are invalid."""
-    chosen = tuple(dict.fromkeys(url.rstrip("/") for url in urls or ADMIN_URLS_DEFAULT))
-    if len(chosen) > ADMIN_URLS_MAX:
-        fail(f"--admin: at most {ADMIN_URLS_MAX} addresses are allowed", exit_code=USAGE)
-    for one in chosen:
-        check_url(one, "--admin")
-    tls = _tls_context(ca_file, certificate_file, key_file)
-    return AdminClient(chosen, tls=tls, timeout_s=timeout_s)
 
 
 def check_url(text: str, option: str, *, example_port: int = 9080) -> None:
@@ -211,19 +158,6 @@ def check_url(text: str, option: str, *, example_port: int = 9080) -> None:
     if not is_usable:
         example = f"http://127.0.0.1:{example_port}"
         fail(f"{option}: {text!r} is not an address like {example}", exit_code=USAGE)
-
-
-def _tls_context(
-    ca_file: Path | None, certificate_file: Path | None, key_file: Path | None
-) -> ssl.SSLContext | None:
-    if ca_file is None and certificate_file is None and key_file is None:
-        return None
-    if ca_file is None or certificate_file is None or key_file is None:
-        fail("--admin-ca, --admin-cert and --admin-key must be set together", exit_code=USAGE)
-    try:
-        return PeerTls(ca_file, certificate_file, key_file).client_context()
-    except TlsConfigError as error:
-        fail(str(error), exit_code=USAGE)
 
 
 def _accepted(answer: Answer) -> Answer:

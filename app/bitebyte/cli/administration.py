@@ -10,14 +10,15 @@ from uuid import UUID
 import typer
 
 from bitebyte.cli.admin_client import AdminClient, AsJson, check_url
-from bitebyte.cli.errors import USAGE, fail
-from bitebyte.cli.operator_command import (
+from bitebyte.cli.admin_command import (
     SITE_PATH,
+    admin_command,
     call_site,
+    home_urls,
     items_of,
-    operator_command,
     print_list,
 )
+from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.outcome import print_json
 from bitebyte.domain.accounts.installation import QUOTA_MAX, Policy
 from bitebyte.home.messages import INVITATION_PATH, LOOPBACK_LINK
@@ -26,30 +27,7 @@ from bitebyte.service.kernel.loopback import is_loopback_url
 BarRef = Annotated[str, typer.Argument(description="The bar's slug or id.")]
 
 
-def register(app: typer.Typer) -> None:
-    group = typer.Typer(
-        description="Manage the site's policies, invitations and bars.",
-        no_args_is_help=True,
-        rich_markup_mode="markdown",
-    )
-    for command in (
-        settings,
-        invite,
-        invitations,
-        revoke,
-        bars,
-        quota,
-        suspend,
-        resume,
-        export,
-        delete,
-        log,
-    ):
-        group.command()(command)
-    app.add_typer(group, name="admin")
-
-
-@operator_command
+@admin_command(home_urls)
 def settings(
     client: AdminClient,
     *,
@@ -83,7 +61,7 @@ def settings(
         typer.echo(f"{name.removesuffix('_max').replace('_', '-')}: {value or 'no limit'}{note}")
 
 
-@operator_command
+@admin_command(home_urls)
 def invite(
     client: AdminClient,
     note: Annotated[
@@ -113,7 +91,7 @@ def invite(
     typer.echo(f"{site_url.rstrip('/')}{INVITATION_PATH}{made['code']}")
 
 
-@operator_command
+@admin_command(home_urls)
 def invitations(client: AdminClient, as_json: AsJson = False) -> None:
     """List open invitations."""
     print_list(
@@ -130,7 +108,7 @@ def invitations(client: AdminClient, as_json: AsJson = False) -> None:
     )
 
 
-@operator_command
+@admin_command(home_urls)
 def revoke(
     client: AdminClient,
     invitation: Annotated[UUID, typer.Argument(description="Its id, from `invitations`.")],
@@ -140,7 +118,7 @@ def revoke(
     typer.echo("The invitation is revoked.")
 
 
-@operator_command
+@admin_command(home_urls)
 def bars(
     client: AdminClient,
     search: Annotated[str, typer.Argument(description="Part of a name or slug.")] = "",
@@ -163,7 +141,7 @@ def bars(
     )
 
 
-@operator_command
+@admin_command(home_urls)
 def quota(
     client: AdminClient,
     bar: BarRef,
@@ -176,21 +154,21 @@ def quota(
     typer.echo(f"{bar} may store {mib} MiB." if mib else f"{bar} has the site's default quota.")
 
 
-@operator_command
+@admin_command(home_urls)
 def suspend(client: AdminClient, bar: BarRef) -> None:
     """Close a bar to guests and staff. Its data is kept."""
     call_site(client, "PATCH", _path_of(bar), {"is_suspended": True})
     typer.echo(f"{bar} is suspended.")
 
 
-@operator_command
+@admin_command(home_urls)
 def resume(client: AdminClient, bar: BarRef) -> None:
     """End a bar's suspension."""
     call_site(client, "PATCH", _path_of(bar), {"is_suspended": False})
     typer.echo(f"{bar} is active.")
 
 
-@operator_command
+@admin_command(home_urls)
 def export(client: AdminClient, bar: BarRef) -> None:
     """Write a bar's records to standard output, as a ZIP archive of JSON Lines files."""
     if sys.stdout.isatty():
@@ -198,7 +176,7 @@ def export(client: AdminClient, bar: BarRef) -> None:
     client.download(f"{SITE_PATH}{_path_of(bar)}/export", sys.stdout.buffer)
 
 
-@operator_command
+@admin_command(home_urls)
 def delete(
     client: AdminClient,
     bar: BarRef,
@@ -215,7 +193,7 @@ def delete(
     typer.echo(f"{bar} is deleted. Erasing its data starts in a minute.")
 
 
-@operator_command
+@admin_command(home_urls)
 def log(
     client: AdminClient,
     limit: Annotated[int, typer.Option(ge=1, le=100_000, description="Entries to show.")] = 50,
@@ -238,3 +216,18 @@ def log(
 
 def _path_of(bar: str) -> str:
     return f"/bars/{quote(bar, safe='', errors='replace')}"
+
+
+SUBCOMMANDS = {
+    "settings": settings,
+    "invite": invite,
+    "invitations": invitations,
+    "revoke": revoke,
+    "bars": bars,
+    "quota": quota,
+    "suspend": suspend,
+    "resume": resume,
+    "export": export,
+    "delete": delete,
+    "log": log,
+}

@@ -1,4 +1,4 @@
-"""`bitebyte backup`: registers the command group, and creates, verifies and deletes backups."""
+"""`bitebyte backup`: creates, verifies and deletes backups."""
 
 import os
 from pathlib import Path
@@ -51,20 +51,6 @@ lazy from bitebyte.service.kernel.keyring import read_key_file
 
 FLUSH_WAIT_S_MAX = 30.0
 """A running member flushes within two seconds. The rest covers elections and a slow disk."""
-
-
-def register(app: typer.Typer) -> None:
-    group = typer.Typer(
-        description="Create, verify and restore backups.",
-        no_args_is_help=True,
-        rich_markup_mode="markdown",
-    )
-    group.command("create")(create)
-    group.command("list")(list_)
-    group.command("verify")(verify)
-    group.command("restore")(restore)
-    group.command("delete-lineage")(delete_lineage)
-    app.add_typer(group, name="backup")
 
 
 def create(
@@ -255,3 +241,12 @@ def delete_lineage(
         typer.echo(f"Deleted lineage {found.id}.")
 
     run_backup_command(run, as_json=False)
+
+
+SUBCOMMANDS = {
+    "create": create,
+    "list": list_,
+    "verify": verify,
+    "restore": restore,
+    "delete-lineage": delete_lineage,
+}

@@ -25,27 +25,14 @@ from bitebyte.cli.merchant_session import (
 from bitebyte.cli.passwords import PASSWORD_VARIABLE, ask_hidden, read_password
 from bitebyte.cli.status import URLS_DEFAULT, URLS_MAX
 
-bar = typer.Typer(
-    description="Import and export menus, run stocktakes and receive deliveries.",
-    epilog=f"Scripts need not sign in: set {URL_VARIABLE}, and put an API key in {KEY_VARIABLE} or "
-    f"in the file that {FILE_VARIABLE} names.",
-    no_args_is_help=True,
-    rich_markup_mode="markdown",
+EPILOG: Final = (
+    f"Scripts need not sign in: set {URL_VARIABLE}, and put an API key in {KEY_VARIABLE} or in "
+    f"the file that {FILE_VARIABLE} names."
 )
 
 CODE_VARIABLE: Final = "BITEBYTE_CODE"
 
 
-def register(app: typer.Typer) -> None:
-    bar.command("import")(import_menu)
-    bar.command("export")(export_menu)
-    bar.command("stocktake")(stocktake)
-    bar.command("delivery")(delivery)
-    bar.command("alias")(alias)
-    app.add_typer(bar, name="bar")
-
-
-@bar.command("sign-in")
 def sign_in(
     email: Annotated[
         str,
@@ -101,7 +88,6 @@ def sign_in(
     typer.echo(f"Signed in as {email} until {answer.field('expires_at')}.")
 
 
-@bar.command("sign-out")
 def sign_out(session: SignInFile = None) -> None:
     """Revoke the session and delete the session file.
 
@@ -120,3 +106,14 @@ def sign_out(session: SignInFile = None) -> None:
 
 def _one_time_code() -> str:
     return os.environ.get(CODE_VARIABLE) or ask_hidden("One-time code", CODE_VARIABLE)
+
+
+SUBCOMMANDS = {
+    "sign-in": sign_in,
+    "sign-out": sign_out,
+    "import": import_menu,
+    "export": export_menu,
+    "stocktake": stocktake,
+    "delivery": delivery,
+    "alias": alias,
+}

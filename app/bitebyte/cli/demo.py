@@ -28,10 +28,6 @@ PORT_BASE_MAX = PORT_MAX - NODES_COUNT + 1
 SITE_DIR_DEFAULT = Path("web/dist")
 
 
-def register(app: typer.Typer) -> None:
-    app.command("demo")(demo)
-
-
 def demo(
     data: Annotated[
         Path, typer.Option(description="Folder for the nodes' databases, kept between runs.")

@@ -76,10 +76,6 @@ class DoctorTarget:
     outbound_hosts: tuple[str, ...] = ()
 
 
-def register(app: typer.Typer) -> None:
-    app.command()(doctor)
-
-
 def doctor(
     *,
     data: Annotated[

@@ -38,10 +38,6 @@ SILENCE_S: Final = 15.0
 """How long the new machine may be unreachable before the user is warned."""
 
 
-def register(app: typer.Typer) -> None:
-    app.command()(invite)
-
-
 def invite(
     data: Data = None,
     replace: Annotated[

@@ -44,10 +44,6 @@ from bitebyte.home.oidc_settings import OidcOptions
 from bitebyte.home.public_address import PublicAddress
 
 
-def register(app: typer.Typer) -> None:
-    app.command()(join)
-
-
 def join(
     code: Annotated[
         list[str],

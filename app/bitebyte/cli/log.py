@@ -11,23 +11,13 @@ from rich.table import Table
 from rich.text import Text
 
 from bitebyte.cli.admin_client import (
-    AdminCa,
-    AdminCert,
-    AdminKey,
-    AdminUrls,
+    AdminClient,
     AsJson,
-    Refused,
-    TimeoutS,
-    open_client,
+    parse_answer,
 )
+from bitebyte.cli.admin_command import admin_command, cluster_urls
 from bitebyte.cli.log_void import void
-from bitebyte.cli.outcome import print_json, reporting_outcome
-
-log = typer.Typer(
-    description="Inspect and repair the replicated log.",
-    no_args_is_help=True,
-    rich_markup_mode="markdown",
-)
+from bitebyte.cli.outcome import print_json
 
 LIMIT_MAX = 500
 VALUE_CHARACTERS_MAX = 60
@@ -60,19 +50,9 @@ class LogPage(msgspec.Struct, frozen=True):
     next: int | None = None
 
 
-def register(app: typer.Typer) -> None:
-    app.add_typer(log, name="log")
-    log.command()(void)
-
-
-@log.callback()
-def group() -> None:
-    """Makes typer treat `log` as a command group, however few subcommands it has."""
-
-
-@log.command()
+@admin_command(cluster_urls, timeout_s=10.0)
 def show(
-    admin: AdminUrls = None,
+    client: AdminClient,
     first: Annotated[
         int | None,
         typer.Option(
@@ -93,10 +73,6 @@ def show(
         ),
     ] = False,
     as_json: AsJson = False,
-    timeout_s: TimeoutS = 10.0,
-    ca: AdminCa = None,
-    cert: AdminCert = None,
-    key: AdminKey = None,
 ) -> None:
     """Show decoded log entries from the first node that responds.
 
@@ -107,24 +83,19 @@ def show(
 
     Exit codes: 0 shown; 1 refused, or no node responds; 2 usage error.
     """
-    client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
     path = f"/admin/v1/log?limit={limit}" + (f"&from={first}" if first is not None else "")
     path += "&personal=true" if personal else ""
-    with reporting_outcome(as_json=as_json):
-        body = client.request("GET", path).body
-        if as_json:
-            print_json(body)
-            return
-        try:
-            page = msgspec.convert(body, type=LogPage)
-        except msgspec.ValidationError as error:
-            raise Refused("not_a_node", f"not a BiteByte admin address: {error}") from None
-        console = Console(file=sys.stdout)
-        console.print(_described(page) if full else _overview(page, console.width))
-        if not all(row.committed for row in page.entries):
-            typer.echo(f"{OPEN_MARK} not committed yet: may still be discarded")
-        if page.next is not None:
-            typer.echo(f"more with --from {page.next}")
+    body = client.request("GET", path).body
+    if as_json:
+        print_json(body)
+        return
+    page = parse_answer(body, LogPage)
+    console = Console(file=sys.stdout)
+    console.print(_described(page) if full else _overview(page, console.width))
+    if not all(row.committed for row in page.entries):
+        typer.echo(f"{OPEN_MARK} not committed yet: may still be discarded")
+    if page.next is not None:
+        typer.echo(f"more with --from {page.next}")
 
 
 def _title(page: LogPage) -> Text:
@@ -186,3 +157,6 @@ def _line(told: list[str], count: int) -> str:
 
 def _text(value: Any) -> str:
     return value if isinstance(value, str) else msgspec.json.encode(value).decode()
+
+
+SUBCOMMANDS = {"show": show, "void": void}

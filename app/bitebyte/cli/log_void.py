@@ -1,26 +1,25 @@
 """`bitebyte log void`: skips a log entry that no member can apply."""
 
-from pathlib import Path
+from collections.abc import Sequence
 from typing import Annotated
 
 import msgspec
 import typer
 
 from bitebyte.cli.admin_client import (
-    AdminCa,
-    AdminCert,
     AdminClient,
-    AdminKey,
-    AdminUrls,
     AsJson,
-    Refused,
-    TimeoutS,
-    open_client,
+    parse_answer,
+)
+from bitebyte.cli.admin_command import (
+    DEMO_URLS,
+    AdminUrls,
+    admin_command,
+    home_urls,
 )
 from bitebyte.cli.errors import USAGE, fail
-from bitebyte.cli.home_options import Data, data_folder
-from bitebyte.cli.outcome import print_json, reporting_outcome
-from bitebyte.cli.running_bar import running_bar
+from bitebyte.cli.home_options import Data
+from bitebyte.cli.outcome import print_json
 from bitebyte.home.folder import FolderError
 
 
@@ -41,7 +40,20 @@ class HaltedMember(msgspec.Struct, frozen=True):
     halt: Halt | None
 
 
+def _find_urls(data: Data = None, admin: AdminUrls = None) -> Sequence[str]:
+    if admin and data is not None:
+        fail("use either --admin or --data, not both", exit_code=USAGE)
+    try:
+        return home_urls(data, admin)
+    except FolderError:
+        if data is not None:
+            raise
+        return DEMO_URLS
+
+
+@admin_command(_find_urls)
 def void(
+    client: AdminClient,
     index: Annotated[
         int | None,
         typer.Argument(
@@ -68,13 +80,7 @@ def void(
             "listed.",
         ),
     ] = False,
-    data: Data = None,
-    admin: AdminUrls = None,
     as_json: AsJson = False,
-    timeout_s: TimeoutS = 30.0,
-    ca: AdminCa = None,
-    cert: AdminCert = None,
-    key: AdminKey = None,
 ) -> None:
     """Void a log entry at which all members have halted, so that orders are taken again.
 
@@ -84,30 +90,17 @@ def void(
 
     Exit codes: 0 voided or shown; 1 refused, or no node responds; 2 usage error; 3 outcome unknown.
     """
-    if admin and data is not None:
-        fail("use either --admin or --data, not both", exit_code=USAGE)
-    client = open_client(admin or _home_urls(data), ca, cert, key, timeout_s=timeout_s)
-    with reporting_outcome(as_json=as_json):
-        if index is None:
-            _show(client, as_json=as_json)
-            return
-        risks = {"ignore_unreachable": ignore_unreachable, "discard_orders": discard_orders}
-        answer = client.request("POST", f"/admin/v1/log/{index}/void", risks)
-        if as_json:
-            print_json(answer.body)
-            return
-        typer.echo(f"Entry {index} is voided. Its request counts as refused.")
-        for discarded in msgspec.convert(answer.field("discarded"), type=list[str]):
-            typer.echo(f"Undone or changed: {discarded}")
-
-
-def _home_urls(data: Path | None) -> list[str] | None:
-    try:
-        return [running_bar(data_folder(data)).running.admin_url]
-    except FolderError as problem:
-        if data is not None:
-            fail(str(problem))
-        return None
+    if index is None:
+        _show(client, as_json=as_json)
+        return
+    risks = {"ignore_unreachable": ignore_unreachable, "discard_orders": discard_orders}
+    answer = client.request("POST", f"/admin/v1/log/{index}/void", risks)
+    if as_json:
+        print_json(answer.body)
+        return
+    typer.echo(f"Entry {index} is voided. Its request counts as refused.")
+    for discarded in msgspec.convert(answer.field("discarded"), type=list[str]):
+        typer.echo(f"Undone or changed: {discarded}")
 
 
 def _show(client: AdminClient, *, as_json: bool) -> None:
@@ -115,10 +108,7 @@ def _show(client: AdminClient, *, as_json: bool) -> None:
     if as_json:
         print_json(answer.body)
         return
-    try:
-        members = msgspec.convert(answer.field("members"), type=list[HaltedMember])
-    except msgspec.ValidationError as error:
-        raise Refused("not_a_node", f"not a BiteByte admin address: {error}") from None
+    members = parse_answer(answer.field("members"), list[HaltedMember])
     for member in members:
         typer.echo(f"{member.name}: {_state(member)}")
     halts = [one.halt for one in members if one.reachable]

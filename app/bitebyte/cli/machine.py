@@ -7,6 +7,7 @@ import typer
 from bitebyte.cli.admin_client import Refused, Unknown
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.home_options import Data, data_folder
+from bitebyte.cli.machine_alone import alone
 from bitebyte.cli.roster_view import MEMBERS_PATH, MemberRow, Roster, parse_roster
 from bitebyte.cli.running_bar import RunningBar, in_plain_words, running_bar
 from bitebyte.doctor.ordering import RECOVER_AT_HOME
@@ -16,18 +17,7 @@ from bitebyte.home.keepalived import NoSuchNetwork, keepalived_conf
 from bitebyte.home.messages import fault_tolerance_text
 from bitebyte.transport.peer_levels import is_too_old
 
-machine = typer.Typer(
-    description="Manage the machines of a home install, from any running machine.",
-    no_args_is_help=True,
-    rich_markup_mode="markdown",
-)
 
-
-def register(app: typer.Typer) -> None:
-    app.add_typer(machine, name="machine")
-
-
-@machine.command("list")
 def list_machines(data: Data = None) -> None:
     """List this bar's machines with their addresses and status, and say if it takes orders.
 
@@ -40,7 +30,6 @@ def list_machines(data: Data = None) -> None:
         fail(str(problem))
 
 
-@machine.command()
 def remove(
     name: Annotated[
         str,
@@ -71,7 +60,6 @@ def remove(
         fail(in_plain_words(problem))
 
 
-@machine.command()
 def keepalived(
     address: Annotated[
         str, typer.Argument(metavar="ADDRESS", description="An unused IP address on this network.")
@@ -135,3 +123,6 @@ def _state(member: MemberRow, roster: Roster) -> str:
     if member.diverged:
         return "diverged"
     return "runs" if member.state == "voter" else "catching up"
+
+
+SUBCOMMANDS = {"list": list_machines, "remove": remove, "keepalived": keepalived, "alone": alone}

@@ -10,7 +10,6 @@ import typer
 from bitebyte.cli.backup_options import PasswordFile, Store
 from bitebyte.cli.errors import fail
 from bitebyte.cli.home_options import Data, data_folder
-from bitebyte.cli.machine import machine
 from bitebyte.cli.running_bar import own_command
 from bitebyte.cli.stop_signals import run_cancelling_on_sigterm
 from bitebyte.home.backups import read_backups
@@ -46,12 +45,6 @@ To continue, run:
 DONE: Final = """\
 {name} is now the bar's only machine. Start it with `bitebyte serve`, and add machines with
 `bitebyte invite`. Former machines must join with --put-aside."""
-
-
-def register(app: typer.Typer) -> None:
-    """Adds the command to the `machine` group, which `machine.py` registers."""
-    del app
-    machine.command("alone")(alone)
 
 
 def alone(

@@ -1,7 +1,6 @@
 """`bitebyte member`: manages cluster membership and leadership."""
 
 import sys
-from collections.abc import Callable
 from typing import Annotated
 
 import msgspec
@@ -9,20 +8,15 @@ import typer
 from rich.console import Console
 
 from bitebyte.cli.admin_client import (
-    AdminCa,
-    AdminCert,
     AdminClient,
-    AdminKey,
-    AdminUrls,
     AsJson,
     Refused,
-    TimeoutS,
     Unknown,
     check_url,
-    open_client,
     pause,
 )
-from bitebyte.cli.outcome import print_json, reporting_outcome
+from bitebyte.cli.admin_command import admin_command, cluster_urls, show_progress
+from bitebyte.cli.outcome import print_json
 from bitebyte.cli.roster_view import (
     MEMBERS_PATH,
     MemberRow,
@@ -34,13 +28,6 @@ from bitebyte.cli.roster_view import (
     roster_table,
 )
 
-member = typer.Typer(
-    description="Manage cluster membership and leadership, through any node.",
-    no_args_is_help=True,
-    rich_markup_mode="markdown",
-)
-
-CHANGE_TIMEOUT_S = 30.0
 CATCH_UP_TIMEOUT_S = 600.0
 """Generous, because a new member must first receive a full snapshot."""
 LOOK_INTERVAL_S = 0.5
@@ -70,18 +57,10 @@ class Node(msgspec.Struct, frozen=True):
     peer_address: str | None = None
 
 
-def register(app: typer.Typer) -> None:
-    app.add_typer(member, name="member")
-
-
-@member.command("list")
+@admin_command(cluster_urls)
 def list_members(
-    admin: AdminUrls = None,
+    client: AdminClient,
     as_json: AsJson = False,
-    timeout_s: TimeoutS = CHANGE_TIMEOUT_S,
-    ca: AdminCa = None,
-    cert: AdminCert = None,
-    key: AdminKey = None,
 ) -> None:
     """List members with their role and replication progress.
 
@@ -95,24 +74,22 @@ def list_members(
 
     Exit codes: 0 shown; 1 no node responds; 2 usage error.
     """
-    client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
-    with reporting_outcome(as_json=as_json):
-        body = best_answer(client)
-        if as_json:
-            print_json(body)
-        else:
-            roster = parse_roster(body)
-            Console(file=sys.stdout).print(roster_table(roster))
-            typer.echo(roster.ordering.told())
+    body = best_answer(client)
+    if as_json:
+        print_json(body)
+    else:
+        roster = parse_roster(body)
+        Console(file=sys.stdout).print(roster_table(roster))
+        typer.echo(roster.ordering.told())
 
 
-@member.command()
+@admin_command(cluster_urls, timeout_s=CATCH_UP_TIMEOUT_S)
 def add(
+    client: AdminClient,
     node: Annotated[
         str,
         typer.Argument(metavar="URL", description="Admin URL of the new node."),
     ],
-    admin: AdminUrls = None,
     learner: Annotated[
         bool, typer.Option("--learner", description="Keep it as a non-voting learner.")
     ] = False,
@@ -125,34 +102,29 @@ def add(
     ] = None,
     wait: Wait = True,
     as_json: AsJson = False,
-    timeout_s: TimeoutS = CATCH_UP_TIMEOUT_S,
-    ca: AdminCa = None,
-    cert: AdminCert = None,
-    key: AdminKey = None,
 ) -> None:
     """Add a node that was started with `--join` and an empty database.
 
     The node joins as a learner. The leader promotes it to voter once it has caught up, even if this
     command is no longer waiting.
-
-    Exit codes: 0 done; 1 refused, nothing changed; 2 usage error; 3 timed out or outcome unknown
-    (safe to retry).
     """
-    client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
     check_url(node, "URL")
-    with reporting_outcome(as_json=as_json) as say:
-        roster = best_roster(client)
-        new = _ask_newcomer(client, node, roster, name=name, peer_address=peer_address)
-        body = {**_described(new), "wants_vote": not learner}
-        seen = parse_roster(client.request("POST", MEMBERS_PATH, body).body)
-        say(f"{new.name} ({new.id}) is a member; its peer address is {new.peer_address}")
-        if wait and not learner:
-            seen = _wait_voter(client, new.id, None, seen, say)
-        _tell_done(seen, new.id, as_json=as_json)
+    roster = best_roster(client)
+    new = _ask_newcomer(client, node, roster, name=name, peer_address=peer_address)
+    body = {**_described(new), "wants_vote": not learner}
+    seen = _change(client, MEMBERS_PATH, body)
+    show_progress(
+        f"{new.name} ({new.id}) is a member; its peer address is {new.peer_address}",
+        as_json=as_json,
+    )
+    if wait and not learner:
+        seen = _wait_voter(client, new.id, None, seen, as_json=as_json)
+    _tell_done(seen, new.id, as_json=as_json)
 
 
-@member.command()
+@admin_command(cluster_urls, timeout_s=CATCH_UP_TIMEOUT_S)
 def replace(
+    client: AdminClient,
     old: Annotated[
         str, typer.Argument(metavar="OLD", description="Name or id of the member to replace.")
     ],
@@ -162,102 +134,68 @@ def replace(
             metavar="NEW", description="Admin URL of the new node, or name or id of a learner."
         ),
     ],
-    admin: AdminUrls = None,
     wait: Wait = True,
     as_json: AsJson = False,
-    timeout_s: TimeoutS = CATCH_UP_TIMEOUT_S,
-    ca: AdminCa = None,
-    cert: AdminCert = None,
-    key: AdminKey = None,
 ) -> None:
     """Replace a failed or running member with a new node.
 
     The new node joins as a learner. Once it has caught up, a single membership change promotes it
     and removes the old member, so the number of voters stays the same.
-
-    Exit codes: 0 done; 1 refused, nothing changed; 2 usage error; 3 timed out or outcome unknown
-    (safe to retry).
     """
-    client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
-    with reporting_outcome(as_json=as_json) as say:
-        roster = best_roster(client)
-        if "://" in new:
-            check_url(new, "NEW")
-            coming = _ask_newcomer(client, new, roster, name=None, peer_address=None)
-        else:
-            row = roster.find(new)
-            coming = Node(roster.cluster_id, row.id, row.name, row.state, row.peer_address)
-        if "://" in new and _has_taken_place(roster, coming.id, old):
-            say(f"{old} ({coming.id}) is already the replacement")
-            _tell_done(roster, coming.id, as_json=as_json)
-            return
-        old_id = _id_of(roster, old, besides=coming.id)
-        path = f"{MEMBERS_PATH}/{old_id}/replace"
-        seen = parse_roster(client.request("POST", path, _described(coming)).body)
-        say(f"{coming.name} ({coming.id}) will replace {old}")
-        if wait:
-            seen = _wait_voter(client, coming.id, old_id, seen, say)
-        _tell_done(seen, coming.id, as_json=as_json)
+    roster = best_roster(client)
+    if "://" in new:
+        check_url(new, "NEW")
+        coming = _ask_newcomer(client, new, roster, name=None, peer_address=None)
+    else:
+        row = roster.find(new)
+        coming = Node(roster.cluster_id, row.id, row.name, row.state, row.peer_address)
+    if "://" in new and _has_taken_place(roster, coming.id, old):
+        show_progress(f"{old} ({coming.id}) is already the replacement", as_json=as_json)
+        _tell_done(roster, coming.id, as_json=as_json)
+        return
+    old_id = _id_of(roster, old, besides=coming.id)
+    path = f"{MEMBERS_PATH}/{old_id}/replace"
+    seen = _change(client, path, _described(coming))
+    show_progress(f"{coming.name} ({coming.id}) will replace {old}", as_json=as_json)
+    if wait:
+        seen = _wait_voter(client, coming.id, old_id, seen, as_json=as_json)
+    _tell_done(seen, coming.id, as_json=as_json)
 
 
-@member.command()
+@admin_command(cluster_urls, timeout_s=CATCH_UP_TIMEOUT_S)
 def promote(
+    client: AdminClient,
     who: Who,
-    admin: AdminUrls = None,
     wait: Wait = True,
     as_json: AsJson = False,
-    timeout_s: TimeoutS = CATCH_UP_TIMEOUT_S,
-    ca: AdminCa = None,
-    cert: AdminCert = None,
-    key: AdminKey = None,
 ) -> None:
-    """Promote a learner to voter once it has caught up.
-
-    Exit codes: 0 done; 1 refused, nothing changed; 2 usage error; 3 timed out or outcome unknown
-    (safe to retry).
-    """
-    client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
-    with reporting_outcome(as_json=as_json) as say:
-        member_id = _id_of(best_roster(client), who)
-        seen = parse_roster(client.request("POST", f"{MEMBERS_PATH}/{member_id}/promote").body)
-        if wait:
-            seen = _wait_voter(client, member_id, None, seen, say)
-        _tell_done(seen, member_id, as_json=as_json)
+    """Promote a learner to voter once it has caught up."""
+    member_id = _id_of(best_roster(client), who)
+    seen = _change(client, f"{MEMBERS_PATH}/{member_id}/promote")
+    if wait:
+        seen = _wait_voter(client, member_id, None, seen, as_json=as_json)
+    _tell_done(seen, member_id, as_json=as_json)
 
 
-@member.command()
+@admin_command(cluster_urls)
 def demote(
+    client: AdminClient,
     who: Who,
-    admin: AdminUrls = None,
     force: Force = False,
     as_json: AsJson = False,
-    timeout_s: TimeoutS = CHANGE_TIMEOUT_S,
-    ca: AdminCa = None,
-    cert: AdminCert = None,
-    key: AdminKey = None,
 ) -> None:
-    """Demote a voter to learner. A leader transfers leadership first.
-
-    Exit codes: 0 done; 1 refused, nothing changed; 2 usage error; 3 outcome unknown (safe to
-    retry).
-    """
-    client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
-    with reporting_outcome(as_json=as_json):
-        member_id = _id_of(best_roster(client), who)
-        path = f"{MEMBERS_PATH}/{member_id}/demote{_force(force)}"
-        _tell_done(parse_roster(client.request("POST", path).body), member_id, as_json=as_json)
+    """Demote a voter to learner. A leader transfers leadership first."""
+    member_id = _id_of(best_roster(client), who)
+    path = f"{MEMBERS_PATH}/{member_id}/demote{_force(force)}"
+    _tell_done(_change(client, path), member_id, as_json=as_json)
 
 
-@member.command()
+@admin_command(cluster_urls)
 def remove(
+    client: AdminClient,
     who: Who,
-    admin: AdminUrls = None,
     force: Force = False,
     as_json: AsJson = False,
-    timeout_s: TimeoutS = CHANGE_TIMEOUT_S,
-    ca: AdminCa = None,
-    cert: AdminCert = None,
-    key: AdminKey = None,
 ) -> None:
     """Permanently remove a member. A leader transfers leadership first.
 
@@ -267,38 +205,59 @@ def remove(
     Exit codes: 0 done; 1 refused, nothing changed; 2 usage error; 3 outcome unknown (safe to retry
     with the member id).
     """
-    client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
-    with reporting_outcome(as_json=as_json) as say:
-        member_id = _id_of(best_roster(client), who)
-        path = f"{MEMBERS_PATH}/{member_id}{_force(force)}"
-        seen = parse_roster(client.request("DELETE", path).body)
-        say(f"{who} ({member_id}) is no longer a member: its node can be stopped")
-        _tell_done(seen, member_id, as_json=as_json)
+    member_id = _id_of(best_roster(client), who)
+    path = f"{MEMBERS_PATH}/{member_id}{_force(force)}"
+    seen = parse_roster(client.request("DELETE", path).body)
+    show_progress(
+        f"{who} ({member_id}) is no longer a member: its node can be stopped", as_json=as_json
+    )
+    _tell_done(seen, member_id, as_json=as_json)
 
 
-@member.command()
+@admin_command(cluster_urls)
 def transfer(
+    client: AdminClient,
     who: Who,
-    admin: AdminUrls = None,
     as_json: AsJson = False,
-    timeout_s: TimeoutS = CHANGE_TIMEOUT_S,
-    ca: AdminCa = None,
-    cert: AdminCert = None,
-    key: AdminKey = None,
 ) -> None:
-    """Transfer leadership to a voter without interrupting orders.
+    """Transfer leadership to a voter without interrupting orders."""
+    found = best_roster(client).find(who)
+    seen = _change(client, "/admin/v1/leader/transfer", {"to": found.id})
+    _tell_done(seen, found.id, as_json=as_json)
 
-    Exit codes: 0 done; 1 refused; 2 usage error; 3 outcome unknown (safe to retry).
+
+def _bootstrap_urls(
+    node: Annotated[
+        str, typer.Argument(metavar="URL", description="Admin URL of the node to bootstrap.")
+    ],
+) -> list[str]:
+    check_url(node, "URL")
+    return [node]
+
+
+@admin_command(_bootstrap_urls)
+def bootstrap(client: AdminClient, as_json: AsJson = False) -> None:
+    """Create a cluster from a node that was started with `--join` and an empty database.
+
+    The node becomes the only voter, without a restart; add others with `member add`. Use this once
+    per cluster, never for repair: a node that already belongs to a cluster refuses.
     """
-    client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
-    with reporting_outcome(as_json=as_json):
-        found = best_roster(client).find(who)
-        body = {"to": found.id}
-        answer = client.request("POST", "/admin/v1/leader/transfer", body).body
-        _tell_done(parse_roster(answer), found.id, as_json=as_json)
+    node = _ask_who(client, client.urls[0])
+    ids = {"cluster_id": node.cluster_id, "member_id": node.id}
+    body = client.request("POST", "/admin/v1/bootstrap", ids).body
+    if as_json:
+        print_json(body)
+    else:
+        typer.echo(
+            f"{node.name} ({node.id}) is the only voter of cluster {node.cluster_id}", err=True
+        )
 
 
-def ask_who(client: AdminClient, url: str) -> Node:
+def _change(client: AdminClient, path: str, body: object = None) -> Roster:
+    return parse_roster(client.request("POST", path, body).body)
+
+
+def _ask_who(client: AdminClient, url: str) -> Node:
     """Returns the identity of the node at `url`. Raises Refused if no node responds there."""
     try:
         return msgspec.convert(client.ask_node(url, "/admin/v1/identity").body, type=Node)
@@ -315,7 +274,7 @@ def _ask_newcomer(
     peer_address: str | None,
 ) -> Node:
     """Returns the identity of the node at `url`. Raises Refused if it cannot join this cluster."""
-    said = ask_who(client, url)
+    said = _ask_who(client, url)
     if said.cluster_id != roster.cluster_id:
         raise Refused(
             "another_cluster",
@@ -363,7 +322,8 @@ def _wait_voter(
     member_id: str,
     old_id: str | None,
     seen: Roster,
-    say: Callable[[str], None],
+    *,
+    as_json: bool,
 ) -> Roster:
     """Waits until the member is a voter and any `old_id` has left. Raises Unknown on timeout."""
     told = ""
@@ -371,11 +331,11 @@ def _wait_voter(
         row = seen.member(member_id)
         has_left = old_id is None or seen.member(old_id) is None
         if row is not None and row.state == "voter" and has_left:
-            say(f"{row.name} is a voter")
+            show_progress(f"{row.name} is a voter", as_json=as_json)
             return seen
         text = f"{member_id} is not listed yet" if row is None else _progress(row, seen)
         if text != told:
-            say(text)
+            show_progress(text, as_json=as_json)
             told = text
         if client.left_s <= 0:
             raise Unknown(
@@ -412,3 +372,15 @@ def _tell_done(seen: Roster, member_id: str, *, as_json: bool) -> None:
         )
     else:
         Console(file=sys.stdout).print(roster_table(seen))
+
+
+SUBCOMMANDS = {
+    "list": list_members,
+    "add": add,
+    "replace": replace,
+    "promote": promote,
+    "demote": demote,
+    "remove": remove,
+    "transfer": transfer,
+    "bootstrap": bootstrap,
+}

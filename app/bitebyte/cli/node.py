@@ -14,10 +14,6 @@ lazy from bitebyte.main.termination_message import write_termination_message
 EXIT_BAD_CONFIG = 2
 
 
-def register(app: typer.Typer) -> None:
-    app.command()(node)
-
-
 def node(**options: object) -> None:
     """Run one member of a cluster.
 

@@ -7,10 +7,6 @@ import typer
 lazy from bitebyte.api.openapi import openapi_document
 
 
-def register(app: typer.Typer) -> None:
-    app.command("openapi")(openapi)
-
-
 def openapi() -> None:
     """Print the OpenAPI document of the HTTP API as JSON.
 

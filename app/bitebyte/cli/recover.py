@@ -36,10 +36,6 @@ Confirm = Annotated[
 ]
 
 
-def register(app: typer.Typer) -> None:
-    app.command("recover")(recover)
-
-
 def recover(
     data_dir: DataDir = None,
     database_dsn_file: DsnFile = None,

@@ -6,7 +6,7 @@ import msgspec
 from rich.console import Group, RenderableType
 from rich.text import Text
 
-from bitebyte.cli.admin_client import AdminClient, Refused
+from bitebyte.cli.admin_client import AdminClient, Refused, parse_answer
 from bitebyte.cli.fitted_table import FittedTable
 from bitebyte.doctor.ordering import OrderingStatus
 from bitebyte.node.members.outage import blocking_entry
@@ -108,11 +108,8 @@ class Roster(msgspec.Struct, frozen=True):
 
 
 def parse_roster(body: object) -> Roster:
-    """Parses a response body, ignoring fields that newer versions add. Raises Refused."""
-    try:
-        return msgspec.convert(body, type=Roster)
-    except msgspec.ValidationError as error:
-        raise Refused("not_a_node", f"not a BiteByte admin address: {error}") from None
+    """Raises Refused."""
+    return parse_answer(body, Roster)
 
 
 def best_answer(client: AdminClient) -> object:

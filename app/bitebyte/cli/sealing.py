@@ -25,18 +25,6 @@ File = Annotated[
 ]
 
 
-def register(app: typer.Typer) -> None:
-    group = typer.Typer(
-        description="Manage the keys that encrypt secrets in the database.",
-        no_args_is_help=True,
-        rich_markup_mode="markdown",
-    )
-    group.command("add-key")(add_key)
-    group.command("use-key")(use_key)
-    group.command("recover-keys")(recover_keys)
-    app.add_typer(group, name="sealing")
-
-
 def add_key(file: File) -> None:
     """Add a key, for decryption only at first. Creates the file if needed.
 
@@ -94,3 +82,6 @@ def _change(file: Path, change: Callable[[SealingKeys], SealingKeys]) -> Sealing
     except (OSError, BadKeys) as error:
         fail(f"{file} was not changed: {error}")
     return keys
+
+
+SUBCOMMANDS = {"add-key": add_key, "use-key": use_key, "recover-keys": recover_keys}

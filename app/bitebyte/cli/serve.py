@@ -12,6 +12,7 @@ from typing import Annotated, Final
 import typer
 
 from bitebyte.cli.admin_client import AdminClient, Refused, Unknown
+from bitebyte.cli.admin_command import call_site
 from bitebyte.cli.default_backups import WantsBackups, prepare_backups
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.home_ca_bundle import trusting_home_ca_bundle
@@ -34,7 +35,6 @@ from bitebyte.cli.oidc_options import (
     OidcName,
     apply_oidc_options,
 )
-from bitebyte.cli.operator_command import call_site
 from bitebyte.cli.passwords import PASSWORD_VARIABLE, read_password
 from bitebyte.cli.public_options import PublicUrl, TrustedProxy, apply_public_options
 from bitebyte.config import Address
@@ -78,10 +78,6 @@ def _parse_currency(text: str) -> str:
     if not is_currency(code):
         raise typer.BadParameter("the currency must be an ISO 4217 code, such as EUR or USD")
     return code
-
-
-def register(app: typer.Typer) -> None:
-    app.command()(serve)
 
 
 def serve(

@@ -30,18 +30,7 @@ SYSTEMD_RUNS: Final = Path("/run/systemd/system")
 """This folder exists only while systemd is running; see sd_booted(3)."""
 SYSTEMCTL_S_MAX: Final = 120.0
 
-service = typer.Typer(
-    description="Run the bar as a systemd service that starts at boot and restarts on failure.",
-    no_args_is_help=True,
-    rich_markup_mode="markdown",
-)
 
-
-def register(app: typer.Typer) -> None:
-    app.add_typer(service, name="service")
-
-
-@service.command()
 def install(
     data: Data = None,
     listen: Listen = "0.0.0.0:8080",
@@ -107,7 +96,6 @@ def install(
     )
 
 
-@service.command()
 def uninstall() -> None:
     """Stop the bar and remove its systemd service. Data and backups are kept.
 
@@ -164,3 +152,6 @@ def _systemctl(*words: str) -> None:
         fail(f"systemctl {' '.join(words)}: {error}")
     if done.returncode != 0:
         fail(f"systemctl {' '.join(words)}: {done.stderr.strip()}")
+
+
+SUBCOMMANDS = {"install": install, "uninstall": uninstall}

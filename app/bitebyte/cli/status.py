@@ -74,10 +74,6 @@ class StatusPoll(msgspec.Struct, frozen=True):
         return view is not None and view.can_serve
 
 
-def register(app: typer.Typer) -> None:
-    app.command("status")(status)
-
-
 def status(
     watch: Annotated[bool, typer.Option("--watch", description="Refresh until Ctrl-C.")] = False,
     url: Annotated[

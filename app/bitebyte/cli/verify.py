@@ -4,20 +4,15 @@ import msgspec
 import typer
 
 from bitebyte.cli.admin_client import (
-    AdminCa,
-    AdminCert,
     AdminClient,
-    AdminKey,
-    AdminUrls,
     AsJson,
-    Refused,
-    TimeoutS,
     Unknown,
-    open_client,
+    parse_answer,
     pause,
 )
+from bitebyte.cli.admin_command import admin_command, cluster_urls, show_progress
 from bitebyte.cli.errors import FAILED
-from bitebyte.cli.outcome import print_json, reporting_outcome
+from bitebyte.cli.outcome import print_json
 
 LOOK_INTERVAL_S = 0.3
 
@@ -51,17 +46,10 @@ class Verification(msgspec.Struct, frozen=True):
     is_equal: bool | None = None
 
 
-def register(app: typer.Typer) -> None:
-    app.command("verify")(verify)
-
-
+@admin_command(cluster_urls, timeout_s=120.0)
 def verify(
-    admin: AdminUrls = None,
+    client: AdminClient,
     as_json: AsJson = False,
-    timeout_s: TimeoutS = 120.0,
-    ca: AdminCa = None,
-    cert: AdminCert = None,
-    key: AdminKey = None,
 ) -> None:
     """Check that all members hold the same data at the same log index.
 
@@ -72,18 +60,15 @@ def verify(
     Exit codes: 0 all equal; 1 data or schema differs, or refused; 2 usage error; 3 not all members
     reported in time.
     """
-    client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
-    with reporting_outcome(as_json=as_json) as say:
-        begun = client.request("POST", "/admin/v1/verify").body
-        found = _parse(begun)
-        say(f"checkpoint at index {found.index:,}")
-        body = _wait(client, found)
-        found = _parse(body)
-        if as_json:
-            print_json(body)
-        else:
-            for line in verdict_lines(found):
-                typer.echo(line)
+    found = parse_answer(client.request("POST", "/admin/v1/verify").body, Verification)
+    show_progress(f"checkpoint at index {found.index:,}", as_json=as_json)
+    body = _wait(client, found)
+    found = parse_answer(body, Verification)
+    if as_json:
+        print_json(body)
+    else:
+        for line in verdict_lines(found):
+            typer.echo(line)
     if not found.is_equal:
         raise typer.Exit(FAILED)
 
@@ -121,7 +106,7 @@ def _wait(client: AdminClient, found: Verification) -> object:
     difference or raises Unknown."""
     while True:
         body = client.request("GET", f"/admin/v1/verify/{found.index}").body
-        found = _parse(body)
+        found = parse_answer(body, Verification)
         is_settled = all(member.state in ("done", "failed") for member in found.members)
         if is_settled and (found.is_equal is not None or found.is_complete):
             return body
@@ -132,10 +117,3 @@ def _wait(client: AdminClient, found: Verification) -> object:
                 return body
             raise Unknown(f"not all members have reported on index {found.index:,}: {waiting}")
         pause(LOOK_INTERVAL_S)
-
-
-def _parse(body: object) -> Verification:
-    try:
-        return msgspec.convert(body, type=Verification)
-    except msgspec.ValidationError as error:
-        raise Refused("not_a_node", f"not a BiteByte admin address: {error}") from None

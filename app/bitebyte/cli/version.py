@@ -8,11 +8,6 @@ import typer
 lazy from bitebyte import __version__
 
 
-def register(app: typer.Typer) -> None:
-    app.command("version")(version)
-    app.callback()(_global_options)
-
-
 def version() -> None:
     """Print the BiteByte and Python versions.
 
@@ -27,7 +22,7 @@ def _print_and_exit(is_requested: bool) -> None:
         raise typer.Exit
 
 
-def _global_options(
+def global_options(
     _version: Annotated[
         bool,
         typer.Option(

@@ -74,7 +74,7 @@ def test_a_home_install_remembers_complete_options_until_off(
 def test_the_doctor_prints_the_redirect_address_and_finds_a_wrong_secret(tmp_path: Path) -> None:
     """The provider's CA is named only in `settings.env`."""
     app = typer.Typer()
-    doctor.register(app)
+    app.command()(doctor.doctor)
     with providing(tmp_path) as double:
         (tmp_path / "bar").mkdir()
         bundle = os.environ.pop("SSL_CERT_FILE")  # `providing` restores the variable.
