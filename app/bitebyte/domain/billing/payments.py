@@ -8,7 +8,13 @@ from msgspec.structs import replace
 from bitebyte.domain.billing.amounts import Amount, round_cash, total_of
 from bitebyte.domain.billing.custom_amounts import ADJUSTMENTS_LEVEL, shift_away
 from bitebyte.domain.billing.receipt_lines import ITEMISING_LEVEL, itemised
-from bitebyte.domain.billing.tab import TAB_PAYMENTS_MAX, TAB_RECEIPTS_MAX, Tab, TabPayment
+from bitebyte.domain.billing.tab import (
+    SERVINGS_LEVEL,
+    TAB_PAYMENTS_MAX,
+    TAB_RECEIPTS_MAX,
+    Tab,
+    TabPayment,
+)
 from bitebyte.domain.billing.tab_writer import TabWriter, chosen, expect, expect_within, tab_full
 from bitebyte.domain.billing.till import SALES_SUMS_MAX, PaymentMethod, Receipt, ReceiptLine
 from bitebyte.domain.billing.till_requests import (
@@ -174,7 +180,9 @@ def issue(
         receipt.at_ms,
         refund_of,
     )
-    printed = itemised(tab, receipt) if has_level(books.changes, ITEMISING_LEVEL) else receipt
+    printed = receipt
+    if has_level(books.changes, ITEMISING_LEVEL):
+        printed = itemised(tab, receipt, names_comps=has_level(books.changes, SERVINGS_LEVEL))
     _book(books, replace(tab, payments=(*tab.payments, payment)), receipt, printed)
     said = {"method": receipt.method, "amount_minor": receipt.total_minor, "reason": receipt.reason}
     refunded = name_lines(books, tab, (one.number for one in receipt.lines if refund_of))

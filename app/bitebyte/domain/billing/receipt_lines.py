@@ -13,7 +13,7 @@ ITEMISING_LEVEL: Final = 8
 REDUCTIONS: Final = frozenset({TabLineKind.DISCOUNT, TabLineKind.TREAT})
 
 
-def itemised(tab: Tab, receipt: Receipt) -> Receipt:
+def itemised(tab: Tab, receipt: Receipt, *, names_comps: bool) -> Receipt:
     """Returns the receipt itemised, with unchanged totals per charge. A share of a drink keeps its
     reduced amount, and a drink that has become free is listed on the next payment."""
     reductions = defaultdict[int, list[TabLine]](list)
@@ -46,10 +46,9 @@ def itemised(tab: Tab, receipt: Receipt) -> Receipt:
         if item.amount.total_minor < 0:
             by_kind = {kind: -amount for kind, amount in by_kind.items()}
         items[number] = replace(item, amount=item.amount - sum_of(list(by_kind.values())))
-        taken_off += (
-            replace(item, kind=kind, name="", amount=amount, is_share=False)
-            for kind, amount in by_kind.items()
-        )
+        for kind, amount in by_kind.items():
+            name = item.name if names_comps and kind == TabLineKind.TREAT else ""
+            taken_off.append(replace(item, kind=kind, name=name, amount=amount, is_share=False))
     return replace(receipt, lines=(*(items[number] for number in sorted(items)), *taken_off))
 
 

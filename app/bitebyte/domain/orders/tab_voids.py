@@ -52,8 +52,7 @@ RETURNED_SALES_MAX: Final = 10
 
 
 def correct_tab_and_orders(books: TabWriter, command: CorrectTab) -> Tab:
-    """Runs `correct_tab`, then removes voided drinks from their orders. A drink split between tabs
-    stays in its order until its last share is voided."""
+    """Runs `correct_tab`, then removes voided drinks from their orders and their other tabs."""
     if not _reaches_orders(books.changes, command):
         return correct_tab(books, command)
     before = books.tab(command.tab_id)
@@ -116,7 +115,7 @@ def _remove_voided(
     order = for_amending(changes, command, stored) if is_made else stored
     amendment = Amendment(books, command, order, command.reason)
     for line in amendment.lines:
-        gone = _voided_servings(amendment, line, voided)
+        gone = _voided_servings(amendment, command, line, voided)
         if count := min(len(gone), line.unserved):
             removed = amendment.void(line, count, is_wasted=is_unserved_poured, among=gone)
             gone = [serving for serving in gone if serving not in removed]
@@ -141,17 +140,22 @@ def _remove_voided(
 
 
 def _voided_servings(
-    amendment: Amendment, line: AmendedLine, voided: set[ChargeRef]
+    amendment: Amendment, command: CorrectTab, line: AmendedLine, voided: set[ChargeRef]
 ) -> list[ChargeRef]:
-    """Returns the servings whose last share was voided. The paid share that a merge left behind is
-    on no bill of its own, so it goes with the rest."""
-    counts_merged = not has_level(amendment.changes, SERVINGS_LEVEL)
+    """Returns the servings that leave the order. A picked drink goes with all its shares.
+
+    Voiding a whole tab leaves the other parts of a split due, so a drink then goes only with its
+    last share, as it always does below `SERVINGS_LEVEL`. The paid share that a merge left behind is
+    on no bill of its own, so it goes with the rest.
+    """
+    is_by_serving = has_level(amendment.changes, SERVINGS_LEVEL)
+    is_picked = is_by_serving and bool(command.lines)
     gone = list[ChargeRef]()
     for serving in line.servings:
         shares = [part for part in amendment.charges.parts[serving] if part.is_drink]
-        billed = (share for share in shares if counts_merged or not share.is_left_by_merge)
+        billed = (share for share in shares if not (is_by_serving and share.is_left_by_merge))
         is_billed = any(share.standing.total_minor for share in billed)
-        if not is_billed and any(share.ref in voided for share in shares):
+        if (is_picked or not is_billed) and any(share.ref in voided for share in shares):
             gone.append(serving)
     return gone
 

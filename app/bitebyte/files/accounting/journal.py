@@ -45,7 +45,7 @@ def _parts_of(receipt: Receipt) -> Iterator[tuple[Sequence[object], tuple[Tax, .
         for line in receipt.lines
         if line.kind not in REDUCTIONS and line.amount.total_minor < 0
     }
-    # A receipt prints one nameless sum for its comps, and one for its discounts.
+    # A receipt does not name the drinks of its discounts, nor before level 20 those of its comps.
     names = {line.number: line.name for line in receipt.lines if line.kind not in REDUCTIONS}
     named = tuple(replace(line, name=names[line.number]) for line in receipt.lines)
     for item in items_of(replace(receipt, lines=named)):

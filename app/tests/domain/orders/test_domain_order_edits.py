@@ -83,8 +83,8 @@ def test_voiding_a_whole_tab_cancels_its_orders_and_wastes_the_made_one() -> Non
     assert bar.stock(bar.gin) == (800, 0)
 
 
-def test_a_split_drink_stays_until_its_last_share_is_voided() -> None:
-    bar = EditScene()
+def test_a_split_drink_stays_until_its_last_share_is_voided_at_level_19() -> None:
+    bar = EditScene(level=19)
     order = bar.four_gins()
     bar.split(2)
     bar.void_on_tab(1, 1)

@@ -203,6 +203,46 @@ def test_voiding_a_drink_that_a_merge_divided_takes_its_paid_share_too() -> None
     assert (bar.balances, bar.figures().net_sales_minor) == ([0, 0], 2 * 580)
 
 
+@pytest.mark.parametrize("part", [1, 3])
+def test_voiding_a_split_drink_takes_it_off_every_part(part: int) -> None:
+    bar = RoundScene(deposits=(Deposit("Glass", 100, sections=("A",)),))
+    order = bar.ring_up(2)
+    bar.split(3)
+    bar.void(1, tab=part)
+    assert (bar.left_ml(), sum(bar.balances)) == ([950, 90], 680)
+    assert bar.get_order(order.id).lines[0].quantity == 1
+    assert bar.figures() == SalesFigures(gross_sales_minor=580, voids_minor=580)
+
+
+def test_voiding_a_split_drink_leaves_a_refund_due_on_a_part_that_is_paid() -> None:
+    bar = RoundScene()
+    bar.ring_up(2)
+    bar.split(2)
+    payment = bar.pay(2)
+    bar.void(1)
+    assert (bar.left_ml(), bar.balances) == ([950, 90], [290, -290])
+    bar.refund(payment.id, amount_minor=290)
+    bar.pay()
+    assert (bar.balances, bar.figures().net_sales_minor) == ([0, 0], 580)
+
+
+def test_voiding_a_whole_part_of_a_split_leaves_the_other_parts_due() -> None:
+    bar = RoundScene()
+    bar.ring_up(2)
+    bar.split(2)
+    bar.void()
+    assert (bar.left_ml(), bar.balances) == ([900, 80], [0, 580])
+
+
+@pytest.mark.parametrize(("level", "is_named"), [(19, False), (20, True)])
+def test_a_comp_on_a_receipt_names_its_drink(level: int, is_named: bool) -> None:
+    bar = RoundScene(level=level)
+    bar.ring_up(2)
+    bar.on(1, CorrectTab, kind="treat", reason="R", lines=(1,))
+    drink, _, comp = bar.pay().lines
+    assert (comp.kind, comp.name) == ("treat", drink.name if is_named else "")
+
+
 def test_a_voided_drink_returns_its_own_substitute() -> None:
     bar = RoundScene()
     rum = bar.ingredient("Rum", "50")
