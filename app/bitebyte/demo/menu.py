@@ -4,11 +4,13 @@ import dataclasses
 from collections import defaultdict
 from collections.abc import Mapping
 
-from bitebyte.classics.drafts import classic_draft
 from bitebyte.classics.library import Classic, Kind, library
 from bitebyte.demo.choices import CHOICE_NAMES, CHOICES
 from bitebyte.demo.sized_drinks import SECTION, SIZED_DRINKS, SIZED_NAMES, sized_entry
 from bitebyte.demo.stock_file import parse_stock, priced_classics, stock_csv
+from bitebyte.domain.menu.product_details import NO_DETAILS, change_details
+from bitebyte.files.menus.classic_drinks import classic_details
+from bitebyte.files.menus.details_text import write_details
 from bitebyte.files.menus.json_normalisation import FORMAT, VERSION
 
 LANGUAGES = ("zh-CN", "de", "es", "fr")
@@ -66,18 +68,10 @@ def menu_document(currency: str) -> dict[str, object]:
 
 
 def _classic_entry(classic: Classic) -> dict[str, object]:
-    draft = classic_draft(classic, "en")
     return {
-        "name": draft.name,
-        "description": draft.description,
-        "translations": [
-            {"locale": locale, "name": name, "description": description}
-            for locale, name, description in draft.translations
-        ],
-        "glass": draft.glass,
-        "method": draft.method,
-        "tags": list(draft.tags),
-        **({"garnish": draft.garnish} if draft.garnish else {}),
+        "name": classic.name,
+        "description": classic.description,
+        **write_details(change_details(NO_DETAILS, classic_details(classic, "en"))),
         "recipe": [
             {
                 "ingredient": x.kind.name,

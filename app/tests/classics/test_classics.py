@@ -3,14 +3,13 @@
 import pytest
 
 from bitebyte.classics.brands import abv_by_name, find_kinds, identify, kind_of
-from bitebyte.classics.drafts import poured_draft
 from bitebyte.classics.garnishes import GarnishMatcher
 from bitebyte.classics.library import library
 from bitebyte.classics.shelf import Bottle, Match, Pour, typical_label
 from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.domain.kernel.languages import LANGUAGES
 from bitebyte.domain.menu.product import RecipeLine
-from bitebyte.files.menus.own_recipes import menu_of
+from bitebyte.files.menus.classic_drinks import menu_of, poured_draft
 from bitebyte.files.menus.recipe_lines import ReadOptions
 from bitebyte.read_models.garnishes import served_with
 from bitebyte.read_models.tastes import TASTES

@@ -8,18 +8,16 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bitebyte.classics.recipe_foods import CatalogueFoods
 from bitebyte.files.menus.format_detection import choose_parser
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.pasted_recipes import read_pasted
-from bitebyte.files.menus.recipe_lines import CurrentMenu, ReadOptions
+from bitebyte.files.menus.recipe_lines import ReadOptions
 from bitebyte.files.menus.recipe_text import read_recipe_text
 from bitebyte.files.menus.table_menu import parse_csv
 from bitebyte.files.menus.text_lines import TEXT_LINES_MAX
 from bitebyte.files.menus.text_menu import parse_text
 from bitebyte.files.tables.column_mapping import MappingOverrides
 
-FOODS = CatalogueFoods()
 GIN_LIME = ("2 oz gin", "1 oz lime")
 HARBOUR = {"name": "Harbour", "lines": GIN_LIME}
 
@@ -156,14 +154,12 @@ def text_of(short: str) -> str:
 def upload(short: str, **options: Any) -> ParsedMenu:
     data = text_of(short).encode()
     assert choose_parser(data) is parse_text  # Otherwise a shelf list would be refused as a menu.
-    return parse_text(
-        data, currency="EUR", options=ReadOptions(menu=CurrentMenu(foods=FOODS), **options)
-    )
+    return parse_text(data, currency="EUR", options=ReadOptions(**options))
 
 
 @pytest.mark.parametrize(("text", "recipes", "unplaced"), TEXTS.values(), ids=TEXTS)
 def test_text_is_read_as_recipes(text: str, recipes: list[dict[str, Any]], unplaced: list[str]):
-    read = read_recipe_text(text_of(text), FOODS)
+    read = read_recipe_text(text_of(text))
     fields = map(msgspec.structs.asdict, read.recipes)
     ignored = {"remarks", "rows", "is_on_sale", "is_written_out"}
     assert [{k: v for k, v in one.items() if v and k not in ignored} for one in fields] == recipes
@@ -177,11 +173,11 @@ LINES = sorted({line for text, _, _ in TEXTS.values() for line in text.split(" /
 @given(st.lists(st.sampled_from(LINES) | st.text(max_size=12), max_size=20))
 def test_every_line_of_any_text_has_exactly_one_place(lines: list[str]):
     text = "\n".join(lines)
-    read = read_recipe_text(text, FOODS)
+    read = read_recipe_text(text)
     in_recipes = [row for recipe in read.recipes for row in recipe.rows]
     assert sorted([*in_recipes, *read.headings, *read.unplaced]) == list(read.written)
     assert "".join("".join(read.written.values()).split()) == "".join(text.split())
-    assert len(read_pasted(text, FOODS).recipes) == len(read.recipes)
+    assert len(read_pasted(text).recipes) == len(read.recipes)
 
 
 def test_pasted_amounts_make_one_drink_and_the_rest_stays_visible():
@@ -191,7 +187,6 @@ def test_pasted_amounts_make_one_drink_and_the_rest_stays_visible():
             " / - 1 oz syrup 1 egg white / - a lime / --- / ## Quay / Makes 1 jug / - 6 oz gin"
             " / - lime wheel and cherry, for garnish"
         ),
-        FOODS,
     )
     harbour, quay = pasted.recipes
     amounts = [line.amount for line in harbour.lines]

@@ -7,14 +7,12 @@ import menu_samples
 import pytest
 
 from bitebyte.classics.mentions import MentionMatcher
-from bitebyte.classics.recipe_foods import CatalogueFoods
 from bitebyte.domain.menu.menu_import import ImportProduct
 from bitebyte.domain.menu.product_details import METHOD_LENGTH_MAX
 from bitebyte.files.menus.format_detection import choose_parser
 from bitebyte.files.menus.pasted_recipes import read_pasted
 from bitebyte.files.menus.recipe_lines import CurrentMenu, ReadOptions
 
-FOODS = CatalogueFoods()
 UNLISTED = MentionMatcher((), {}, {}).unlisted_foods
 LINES = "- 150 ml cola / - 20 ml rum syrup / - 1 egg white"
 LEMO = f"# Lemo / {LINES} /  / Stir. / "
@@ -22,7 +20,7 @@ LEMO = f"# Lemo / {LINES} /  / Stir. / "
 
 def drinks(text: str | bytes, **menu: Any) -> tuple[ImportProduct, ...]:
     data = text.replace(" / ", "\n").encode() if isinstance(text, str) else text
-    read = ReadOptions(menu=CurrentMenu(unlisted_foods=UNLISTED, foods=FOODS, **menu))
+    read = ReadOptions(menu=CurrentMenu(unlisted_foods=UNLISTED, **menu))
     return choose_parser(data)(data, currency="EUR", options=read).products
 
 
@@ -53,7 +51,7 @@ def test_other_text_joins_the_method_if_it_names_a_further_food(text: str, added
     expected = f"Stir.\n{added}".strip()
     assert methods(text) == [expected]
     assert methods(menu_samples.archive({"a.md": text.replace(" / ", "\n").encode()})) == [expected]
-    (pasted,) = read_pasted(text.replace(" / ", "\n"), FOODS, unlisted_foods=UNLISTED).recipes
+    (pasted,) = read_pasted(text.replace(" / ", "\n"), unlisted_foods=UNLISTED).recipes
     assert pasted.method == expected
 
 

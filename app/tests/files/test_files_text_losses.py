@@ -5,11 +5,9 @@ from typing import get_args
 
 import pytest
 
-from bitebyte.classics.recipe_foods import CatalogueFoods
 from bitebyte.files.menus.pasted_recipes import PastedText, read_pasted
 from bitebyte.files.menus.text_words import Role
 
-FOODS = CatalogueFoods()
 TEXTS_PER_LANGUAGE = 60
 
 LANGUAGES = {
@@ -87,7 +85,7 @@ def test_every_amount_is_in_a_line_or_marked(language: str):
         dice = random.Random(seed)
         text, numbers = random_text(language, dice)
         stated: dict[int, Role] = {dice.randint(1, 12): dice.choice(roles)}
-        shown = visible(read_pasted(text, FOODS, roles=stated, keeps_words=True, servings=1))
+        shown = visible(read_pasted(text, roles=stated, keeps_words=True, servings=1))
         found = "".join(x if x.isdecimal() else " " for x in shown).split()
         assert set(numbers) <= set(found), (seed, text, stated)
 
@@ -98,4 +96,4 @@ def test_every_amount_is_in_a_line_or_marked(language: str):
 )
 def test_known_ingredient_below_the_list_is_in_a_line_or_marked(name: str, layout: str):
     text = f"Harbour\n1 oz white rum\n1 oz gin\n1 orange\n{layout.format(name)}"
-    assert name.lower() in visible(read_pasted(text, FOODS)).lower()
+    assert name.lower() in visible(read_pasted(text)).lower()

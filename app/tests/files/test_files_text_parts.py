@@ -5,7 +5,6 @@ from typing import Any
 
 import pytest
 
-from bitebyte.classics.recipe_foods import CatalogueFoods
 from bitebyte.domain.menu.product_details import METHOD_LENGTH_MAX
 from bitebyte.files.measures.parser import parse_stated_sizes, read_measure
 from bitebyte.files.menus.format_detection import choose_parser
@@ -13,13 +12,12 @@ from bitebyte.files.menus.menu_builder import ParsedMenu
 from bitebyte.files.menus.pasted_recipes import PastedRecipe, read_pasted
 from bitebyte.files.menus.recipe_lines import CurrentMenu, ReadOptions
 
-FOODS = CatalogueFoods()
 GIN = ["2 oz Gin"]
 TABLE = "| Amount | Ingredient | Brand | / |--:|---|---|"
 
 
 def paste(text: str, servings: int | None = None) -> PastedRecipe:
-    (recipe,) = read_pasted(text.replace(" / ", "\n"), FOODS, servings=servings).recipes
+    (recipe,) = read_pasted(text.replace(" / ", "\n"), servings=servings).recipes
     return recipe
 
 
@@ -32,7 +30,6 @@ def lines_of(recipe: PastedRecipe) -> list[str]:
 
 def upload(text: str, **options: Any) -> ParsedMenu:
     data = text.replace(" / ", "\n").encode()
-    options.setdefault("menu", CurrentMenu(foods=FOODS))
     return choose_parser(data)(data, currency="EUR", options=ReadOptions(**options))
 
 
@@ -173,7 +170,7 @@ def test_markdown_recipe_without_a_title_is_named_after_its_file(
 
 def test_divided_line_loses_the_size_of_the_whole_batch():
     text = "Harbour\nServes 2\n4 oz gin (120 ml), chilled"
-    (line,) = read_pasted(text, FOODS, keeps_words=True).recipes[0].lines
+    (line,) = read_pasted(text, keeps_words=True).recipes[0].lines
     assert (line.amount, line.full_name) == ("2 oz", "Gin, chilled")
 
 
@@ -257,7 +254,7 @@ def test_yield_that_leaves_too_little_does_not_divide_a_file():
     ],
 )
 def test_pour_is_read_and_not_marked(text: str, lines: list[str]):
-    pasted = read_pasted(f"Harbour / {text}".replace(" / ", "\n"), FOODS)
+    pasted = read_pasted(f"Harbour / {text}".replace(" / ", "\n"))
     assert (lines_of(pasted.recipes[0]), pasted.recipes[0].is_yield_unclear) == (lines, False)
     assert not any(line.lacking for line in pasted.lines)
 

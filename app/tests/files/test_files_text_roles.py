@@ -7,12 +7,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from bitebyte.classics.library import library
-from bitebyte.classics.recipe_foods import CatalogueFoods
 from bitebyte.files.menus.pasted_recipes import PastedText, read_pasted
 from bitebyte.files.menus.recipe_text import read_recipe_text
+from bitebyte.files.menus.text_foods import names_food
 from bitebyte.files.menus.text_words import Role
 
-FOODS = CatalogueFoods()
 PAGE = (
     "Print / # Sours / ## Harbour / Serves 2 / Ingredients / 4 oz / gin / Stir in the honey."
     " / Glass: coupe / Quay: 2 oz rum, 1 oz lime. Shake. / For the syrup: / 1 cup sugar"
@@ -20,7 +19,7 @@ PAGE = (
 
 
 def paste(text: str, roles: dict[int, Role] | None = None) -> PastedText:
-    return read_pasted(text.replace(" / ", "\n"), FOODS, roles=roles or {})
+    return read_pasted(text.replace(" / ", "\n"), roles=roles or {})
 
 
 def drinks(pasted: PastedText) -> list[str]:
@@ -81,12 +80,12 @@ def test_only_an_amount_or_a_known_ingredient_is_pointed_at(text: str, lacking: 
 
 
 def test_every_kind_of_the_catalogue_is_a_food():
-    assert [name for name in library().kinds if not FOODS.names(name)] == []
+    assert [name for name in library().kinds if not names_food(name)] == []
 
 
 @settings(max_examples=60)
 @given(st.dictionaries(st.integers(1, 13), st.sampled_from(get_args(Role))))
 def test_any_roles_leave_each_line_in_one_place(roles: dict[int, Role]):
-    read = read_recipe_text(PAGE.replace(" / ", "\n"), FOODS, roles)
+    read = read_recipe_text(PAGE.replace(" / ", "\n"), roles)
     in_recipes = {row for recipe in read.recipes for row in recipe.rows}
     assert sorted([*in_recipes, *read.headings, *read.unplaced]) == list(read.written)

@@ -25,8 +25,6 @@ class DraftRecipe(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     glass: str = ""
     method: str = ""
     tags: tuple[str, ...] = ()
-    translations: tuple[tuple[str, str, str], ...] = ()
-    """The language, name and description of each."""
     abv: str = ""
     """The ABV in percent."""
     servings: tuple[str, ...] = ()

@@ -15,7 +15,7 @@ from bitebyte.files.measures.ingredient_text import (
 )
 from bitebyte.files.measures.numbers import ARTICLES
 from bitebyte.files.measures.words import DESCRIPTIONS, SILENT
-from bitebyte.files.menus.text_foods import Foods
+from bitebyte.files.menus.text_foods import is_liquid
 from bitebyte.files.menus.text_words import VERBS, any_of, is_sentence, mentions, starts_with
 from bitebyte.files.tables.headers import words_of
 
@@ -113,12 +113,12 @@ def is_same_garnish(garnish: str, name: str) -> bool:
     return any(part and (part <= listed or listed <= part) for part in said)
 
 
-def unlisted_garnish(foods: Foods, garnish: str, lines: Sequence[str]) -> str:
+def unlisted_garnish(garnish: str, lines: Sequence[str]) -> str:
     """Returns a garnish without the items that a line has already, so that none is counted twice.
     A whole `lime` in the list is not the `lime wheel` on the glass."""
     if not garnish:
         return ""
-    listed = [_stems_of_line(foods, line) for line in lines[:RECIPE_LINES_MAX]]
+    listed = [_stems_of_line(line) for line in lines[:RECIPE_LINES_MAX]]
     parts = split_garnishes(garnish) or [garnish]
     unlisted = [part for part in parts if not any(stems(part) <= line for line in listed)]
     if unlisted == parts and not any(map(_DEFINITE.match, parts)):
@@ -127,10 +127,10 @@ def unlisted_garnish(foods: Foods, garnish: str, lines: Sequence[str]) -> str:
 
 
 @lru_cache(maxsize=RECIPE_LINES_MAX)
-def _stems_of_line(foods: Foods, line: str) -> frozenset[str]:
+def _stems_of_line(line: str) -> frozenset[str]:
     found = split_ingredient(line)
     return frozenset(
-        () if foods.is_liquid(found.bare_name) else stems(f"{found.amount} {found.bare_name}")
+        () if is_liquid(found.bare_name) else stems(f"{found.amount} {found.bare_name}")
     )
 
 

@@ -32,7 +32,6 @@ from bitebyte.files.menus.remarks import (
     remarks_in,
     with_remarks,
 )
-from bitebyte.files.menus.text_foods import Foods
 from bitebyte.files.menus.text_lacking import Listed
 from bitebyte.files.menus.text_words import Role, split_line
 
@@ -80,7 +79,6 @@ class PastedText(msgspec.Struct, frozen=True, gc=False):
 
 def read_pasted(
     text: str,
-    foods: Foods,
     sizes: Mapping[str, Quantity] = NO_SIZES,
     *,
     roles: Mapping[int, Role] = NO_ROLES,
@@ -90,7 +88,7 @@ def read_pasted(
 ) -> PastedText:
     """Reads at most `PASTED_LENGTH_MAX` characters. Never fails. With `keeps_words`, a line that
     has remarks also has its `full_name`. `servings` replaces the yield that the text states."""
-    read = read_recipe_text(text, foods, roles)
+    read = read_recipe_text(text, roles)
     # The editor takes no section from a text, because a section decides the tax.
     titles = (
         n for n in read.headings if any(map(str.isalnum, read.written[n].partition("```")[0]))
@@ -100,20 +98,18 @@ def read_pasted(
         _with_remarks(_fitted(recipe, read, sizes, keeps_words, servings), recipe, unlisted_foods)
         for recipe in read.recipes
     ]
-    return PastedText(tuple(recipes), tuple(unplaced), _shown_lines(foods, read, recipes))
+    return PastedText(tuple(recipes), tuple(unplaced), _shown_lines(read, recipes))
 
 
-def _shown_lines(
-    foods: Foods, read: RecipeText, recipes: Sequence[PastedRecipe]
-) -> tuple[PastedLine, ...]:
+def _shown_lines(read: RecipeText, recipes: Sequence[PastedRecipe]) -> tuple[PastedLine, ...]:
     """A written line that holds several parts of a recipe has the role that matters most."""
     shown = {n: PastedLine(n, text, "ignored", None, ()) for n, text in read.written.items()}
     for at, lines in enumerate(read.lines):
-        position, listed, unplaced = None, Listed(foods, []), ()
+        position, listed, unplaced = None, Listed([]), ()
         if at < len(recipes):
             position, unplaced = at, recipes[at].unplaced
             texts = (text for line in read.recipes[at].lines for text in separate_lines(str(line)))
-            listed = Listed(foods, [x for x in texts if x not in unplaced], recipes[at].garnish)
+            listed = Listed([x for x in texts if x not in unplaced], recipes[at].garnish)
         lacking = listed.lacks_in(lines, read.written)
         for line in lines:
             own = "ignored" if line.role == "step" and line.text in unplaced else line.role

@@ -312,7 +312,7 @@ class _Collection:
             self._texts[name] = text
 
     def _read_text(self, name: str, text: str) -> None:
-        read = read_recipe_text(text, self._options.menu.foods)
+        read = read_recipe_text(text)
         recipes = [recipe for recipe in read.recipes if recipe.lines]
         if _ABOUT_THE_ARCHIVE.fullmatch(stem_of(name)):
             recipes = [recipe for recipe in recipes if _has_amount(recipe)]

@@ -31,7 +31,6 @@ from bitebyte.files.menus.counted_amounts import (
 )
 from bitebyte.files.menus.remarks import UnlistedFoods, no_foods
 from bitebyte.files.menus.shelf import Shelf
-from bitebyte.files.menus.text_foods import NO_FOODS, Foods
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber
 from bitebyte.files.tables.column_mapping import MappingOverrides
 from bitebyte.files.tables.headers import phrases, words_of
@@ -61,7 +60,6 @@ class CurrentMenu(msgspec.Struct, frozen=True, gc=False):
     is_party: bool = False
     """Whether a drink without a price is on sale, instead of hidden until it gets one."""
     unlisted_foods: UnlistedFoods = no_foods
-    foods: Foods = NO_FOODS
 
 
 class ReadOptions(msgspec.Struct, frozen=True, gc=False):

@@ -21,7 +21,6 @@ from bitebyte.files.menus.draft import DraftRecipe
 from bitebyte.files.menus.front_matter import FrontMatter, read_front_matter
 from bitebyte.files.menus.remarks import remarks_in
 from bitebyte.files.menus.text_draft import BuiltRecipe, build_recipe
-from bitebyte.files.menus.text_foods import Foods
 from bitebyte.files.menus.text_lines import TextLine, numbered_lines, read_lines
 from bitebyte.files.menus.text_remarks import remarks_by_recipe
 from bitebyte.files.menus.text_roles import with_roles
@@ -53,23 +52,23 @@ class RecipeText(msgspec.Struct, frozen=True, gc=False):
     """The sentences that followed an ingredient on its line, by line number."""
 
 
-def read_recipe_text(text: str, foods: Foods, roles: Mapping[int, Role] = NO_ROLES) -> RecipeText:
+def read_recipe_text(text: str, roles: Mapping[int, Role] = NO_ROLES) -> RecipeText:
     """Reads any text without failing, in time linear in its length, which the caller must bound.
     `roles` are the user's, by line number."""
     written, marked = _without_marks(numbered_lines(text))
     front = read_front_matter(written)
-    every = read_lines(foods, written, front)
+    every = read_lines(written, front)
     lines = [line for line in every if line.look != "markup"]
-    named = find_starts(foods, lines)
+    named = find_starts(lines)
     above, headings = headings_above(lines, named)
-    lines = _with_guessed_roles(foods, lines, named, headings)
+    lines = _with_guessed_roles(lines, named, headings)
     lines = _with_stated_roles(lines, {**marked, **roles}, written)
     if (corrected := _corrected_starts(lines, named)) != named:
         named = corrected
         above, headings = headings_above(lines, named)
     built, starts, strays = dict[int, BuiltRecipe](), sorted(named), list[TextLine]()
     for start, (first, end) in zip(starts, pairwise([0, *starts[1:], len(lines)]), strict=False):
-        recipe = build_recipe(foods, lines[first:end])
+        recipe = build_recipe(lines[first:end])
         lines[first:end] = recipe.lines
         if recipe.draft.name or recipe.draft.lines or recipe.draft.method:
             built[start] = recipe
@@ -84,7 +83,7 @@ def read_recipe_text(text: str, foods: Foods, roles: Mapping[int, Role] = NO_ROL
         at: replace(draft, remarks=(*asides[at], *remarks_in("\n".join(x for _, x in comments))))
         for at, (draft, _, comments) in built.items()
     }
-    recipes = _with_front_matter(list(_under_headings(foods, lines, drafts, above)), front, written)
+    recipes = _with_front_matter(list(_under_headings(lines, drafts, above)), front, written)
     placed = {number for recipe in recipes for number in recipe.rows}
     structure = [*(lines[at] for at in headings), *(x for x in every if x.look == "markup")]
     heading_numbers = {number for line in structure for number in line.numbers} - placed
@@ -110,7 +109,7 @@ def _without_marks(written: dict[int, str]) -> tuple[dict[int, str], dict[int, R
 
 
 def _with_guessed_roles(
-    foods: Foods, lines: list[TextLine], named: Mapping[int, bool], headings: set[int]
+    lines: list[TextLine], named: Mapping[int, bool], headings: set[int]
 ) -> list[TextLine]:
     result = list(lines)
     for start, end in pairwise([*named, len(lines)]):
@@ -118,7 +117,7 @@ def _with_guessed_roles(
         body = [at for at in range(start + named[start], end) if at not in headings]
         if title:
             result[start] = replace(title, role="name")
-        for at, line in zip(body, with_roles(foods, title, [lines[n] for n in body]), strict=True):
+        for at, line in zip(body, with_roles(title, [lines[n] for n in body]), strict=True):
             result[at] = line
     return result
 
@@ -156,7 +155,7 @@ def _corrected_starts(lines: Sequence[TextLine], guessed: Mapping[int, bool]) ->
 
 
 def _under_headings(
-    foods: Foods, lines: list[TextLine], drafts: dict[int, DraftRecipe], above: dict[int, list[int]]
+    lines: list[TextLine], drafts: dict[int, DraftRecipe], above: dict[int, list[int]]
 ) -> Iterator[DraftRecipe]:
     """Gives each recipe its section, and its drink's name if it is one of that drink's versions."""
     versions = find_versions(lines, {at: x.name for at, x in drafts.items()}, above)
@@ -166,10 +165,8 @@ def _under_headings(
         if at in versions:
             *headings, parent = headings
             if parent not in drinks:
-                body = with_roles(foods, lines[parent], lines[parent + 1 : at])
-                drinks[parent] = build_recipe(
-                    foods, [replace(lines[parent], role="name"), *body]
-                ).draft
+                body = with_roles(lines[parent], lines[parent + 1 : at])
+                drinks[parent] = build_recipe([replace(lines[parent], role="name"), *body]).draft
             version = _as_version(draft, drinks[parent])
         names = [
             lines[n].text.rstrip(":") for n in headings if n not in drafts and not lines[n].label

@@ -14,7 +14,6 @@ from bitebyte.files.menus.draft import DraftRecipe
 from bitebyte.files.menus.flag_columns import suggests_allergens
 from bitebyte.files.menus.garnish_text import garnish_in, unlisted_garnish
 from bitebyte.files.menus.recipe_yield import read_servings
-from bitebyte.files.menus.text_foods import Foods
 from bitebyte.files.menus.text_lacking import Listed
 from bitebyte.files.menus.text_lines import TextLine, names_part
 from bitebyte.files.menus.text_list import completed
@@ -44,9 +43,9 @@ class BuiltRecipe(NamedTuple):
     """The sentences that followed an ingredient on its line, by line number."""
 
 
-def build_recipe(foods: Foods, lines: Sequence[TextLine]) -> BuiltRecipe:
-    ingredients, comments = _ingredients(foods, lines)
-    fields, lines = _Fields(foods, ingredients), list(lines)
+def build_recipe(lines: Sequence[TextLine]) -> BuiltRecipe:
+    ingredients, comments = _ingredients(lines)
+    fields, lines = _Fields(ingredients), list(lines)
     for at in sorted(range(len(lines)), key=lambda at: _precedence(lines[at])):
         if lines[at].role in _LIMITS and not fields.put_line(lines[at]):
             lines[at] = replace(lines[at], role="ignored", is_stated=False)
@@ -89,12 +88,10 @@ def _is_step(line: TextLine) -> bool:
     return line.role == "step" or (line.role == "ingredient" and line.look == "step")
 
 
-def _ingredients(
-    foods: Foods, lines: Sequence[TextLine]
-) -> tuple[list[str], list[tuple[int, str]]]:
+def _ingredients(lines: Sequence[TextLine]) -> tuple[list[str], list[tuple[int, str]]]:
     items = [line for line in lines if line.role == "ingredient"]
-    split = {x: split_comment(foods, x.text) for x in items if x.look != "step"}
-    listed = Listed(foods, [text for text, _ in split.values()])
+    split = {x: split_comment(x.text) for x in items if x.look != "step"}
+    listed = Listed([text for text, _ in split.values()])
     texts: list[str] = []
     for line in items:
         if line in split:
@@ -105,18 +102,18 @@ def _ingredients(
         texts += found
         listed.lines += found
     steps = [line.text for line in lines if _is_step(line) and line.under != "preparation"]
-    stated = [text for step in steps for text in measured_in(foods, step)]
+    stated = [text for step in steps for text in measured_in(step)]
     texts = [text for text in texts if not is_placeholder(text)]
     comments = [(line.numbers[0], comment) for line, (_, comment) in split.items() if comment]
-    return completed(foods, texts, "\n".join(steps), stated), comments
+    return completed(texts, "\n".join(steps), stated), comments
 
 
 class _Fields:
     """Collects the texts of the fields in `_LIMITS`."""
 
-    def __init__(self, foods: Foods, ingredients: Sequence[str]) -> None:
+    def __init__(self, ingredients: Sequence[str]) -> None:
         self.texts = defaultdict[Role, list[str]](list)
-        self._foods, self._ingredients = foods, ingredients[:RECIPE_LINES_MAX]
+        self._ingredients = ingredients[:RECIPE_LINES_MAX]
         self._lists_garnish = any(split_ingredient(x).is_garnish for x in self._ingredients)
 
     def put_line(self, line: TextLine) -> bool:
@@ -124,7 +121,7 @@ class _Fields:
         text = line.text
         if line.role == "name":
             is_title = line.label or line.level or line.look == "short"
-            title = read_title(text if is_title else name_in(self._foods, text) or text)
+            title = read_title(text if is_title else name_in(text) or text)
             if not self._put("name", title.name):
                 return False
             self._put("source", title.credit or line.link)
@@ -137,7 +134,7 @@ class _Fields:
             # Eight mint leaves in the list are not also the garnish, but one cherry is.
             single = [x for x in self._ingredients if split_line(x).amount in {"", "1"}]
             garnish, is_all = garnish_in(text)
-            text = unlisted_garnish(self._foods, garnish if is_all else text.rstrip("."), single)
+            text = unlisted_garnish(garnish if is_all else text.rstrip("."), single)
         return self._put(line.role, text.strip())
 
     def take_garnish(self, step: TextLine) -> bool:
@@ -146,7 +143,7 @@ class _Fields:
         if step.under == "preparation" or self.texts["garnish"] or self._lists_garnish:
             return False
         garnish, is_all = garnish_in(step.text)
-        unlisted = unlisted_garnish(self._foods, garnish, self._ingredients)
+        unlisted = unlisted_garnish(garnish, self._ingredients)
         return self._put("garnish", unlisted) and is_all and unlisted == garnish
 
     def _put(self, role: Role, text: str) -> bool:

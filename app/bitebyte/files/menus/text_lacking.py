@@ -11,7 +11,7 @@ from bitebyte.files.measures.parser import is_same_amount
 from bitebyte.files.measures.stated_amounts import amounts_in
 from bitebyte.files.menus.garnish_text import stems, without_garnish
 from bitebyte.files.menus.recipe_lines import is_ice, is_never_stocked
-from bitebyte.files.menus.text_foods import Foods
+from bitebyte.files.menus.text_foods import foods_in
 from bitebyte.files.menus.text_lines import TextLine
 from bitebyte.files.menus.text_list import FORMS
 from bitebyte.files.menus.text_sentences import (
@@ -30,8 +30,8 @@ _LINES_MAX: Final = 2 * RECIPE_LINES_MAX
 class Listed:
     """The ingredients of one recipe, with their amounts as they were written."""
 
-    def __init__(self, foods: Foods, lines: Sequence[str], garnish: str = "") -> None:
-        self._foods, self._garnish = foods, garnish
+    def __init__(self, lines: Sequence[str], garnish: str = "") -> None:
+        self._garnish = garnish
         self.lines = [*lines, *filter(None, garnish.split("; "))]
 
     def lacks_of(self, lines: Iterable[str]) -> list[str]:
@@ -47,11 +47,11 @@ class Listed:
     def _amounts_of(self, name: str) -> Iterator[str]:
         """Yields the amount of each line that a name may mean. `Rum` may be the listed white rum,
         but `dark rum` is not, and `orange bitters` are not the listed orange."""
-        said, foods = stems(name), self._foods.in_text(name)
+        said, foods = stems(name), foods_in(name)
         poured, core = [food.keys for food in foods if food.is_liquid], said - FORMS or said
         for line in map(split_ingredient, self.lines[:_LINES_MAX]):
             own = stems(line.full_name or line.ingredient)
-            keys = [food.keys for food in self._foods.in_text(line.full_name or line.ingredient)]
+            keys = [food.keys for food in foods_in(line.full_name or line.ingredient)]
             if poured and keys:
                 is_same = any(a <= b or b <= a for a in poured for b in keys)
             else:
@@ -67,13 +67,13 @@ class Listed:
     def named_in(self, sentence: str) -> list[str]:
         """Returns a sentence's further ingredients, with their amounts if it has them."""
         measured = self._measured(sentence)
-        names = (food.text for food in self._foods.in_text(sentence))
+        names = (food.text for food in foods_in(sentence))
         return self.lacks_of((*measured, *(x for x in names if not any(x in y for y in measured))))
 
     def _measured(self, text: str) -> list[str]:
         """Leaves out what only looks like an amount, such as `a bit lighter`."""
-        lines = measured_in(self._foods, text)
-        return [x for x in lines if x[0].isnumeric() or not x.islower() or self._foods.in_text(x)]
+        lines = measured_in(text)
+        return [x for x in lines if x[0].isnumeric() or not x.islower() or foods_in(x)]
 
     def lacks_in(
         self, lines: Sequence[TextLine], written: Mapping[int, str]
@@ -97,32 +97,32 @@ class Listed:
         text, names = line.text, []
         is_aside = line.under in {"other", "preparation", "elsewhere"} or line.level or line.label
         if line.role == "ingredient" and line.look != "step":
-            head = split_comment(self._foods, text)[0]
-            names, kept = self.lacks_of([head]) or self._foods_in(head), split_ingredient(head)
+            head = split_comment(text)[0]
+            names, kept = self.lacks_of([head]) or self._unlisted_in(head), split_ingredient(head)
             is_whole = _count(head) <= _count(f"{kept.amount} {kept.full_name or kept.ingredient}")
             text = text.removeprefix(head) if is_whole and head in (*names, *self.lines) else text
         elif line.role in {"ignored", "step"} and line.look == "measured":
             names = self.lacks_of([text])
         elif line.role in {"step", "ingredient"} and line.under != "preparation":
-            names = self._foods_in(without_garnish(text))
+            names = self._unlisted_in(without_garnish(text))
         elif line.role == "ignored" and line.look != "other" and not (is_aside or is_introduction):
-            names = self._foods_in(text)
+            names = self._unlisted_in(text)
         amounts = list(self._amounts_in(text, line.label))
         names = [x for x in names if not any(x in amount for amount in amounts)]
         return [*(x for x in amounts if not any(x in name for name in names)), *names]
 
-    def _foods_in(self, text: str) -> list[str]:
-        return self.lacks_of(food.text for food in self._foods.in_text(text))
+    def _unlisted_in(self, text: str) -> list[str]:
+        return self.lacks_of(food.text for food in foods_in(text))
 
     def _amounts_in(self, text: str, label: Label | None = None) -> Iterator[str]:
         """Yields each amount unless a line has as much of the same ingredient."""
-        for found in amounts_in(spread_amounts(self._foods, text)):
+        for found in amounts_in(spread_amounts(text)):
             after = CLAUSE_END.split(re.split(r"[()]", found.after)[0], maxsplit=1)[0].rstrip()
             before = CLAUSE_END.split(found.before.rstrip(" (,:\uff1a"))[-1]
             name = split_ingredient(f"1 oz {after}").bare_name if stems(after) else before
             is_size = label in {"glass", "servings"} and not stems(name)
             is_other = is_size or is_ice(name) or is_tool(name) or mentions(name, GLASSES)
-            is_food = (stems(after) or found.is_pour) and self._foods.in_text(name)
+            is_food = (stems(after) or found.is_pour) and foods_in(name)
             own = self._amounts_of(name)
             is_listed = any(not found.is_counted or is_same_amount(found.amount, x) for x in own)
             is_listed |= f" {found.amount}{after}" in f" {self._garnish}"

@@ -20,7 +20,7 @@ from bitebyte.files.measures.ingredient_text import (
 from bitebyte.files.menus.front_matter import Field, FrontMatter, Value
 from bitebyte.files.menus.recipe_lines import is_never_stocked
 from bitebyte.files.menus.recipe_yield import read_servings
-from bitebyte.files.menus.text_foods import Foods
+from bitebyte.files.menus.text_foods import foods_in, names_food
 from bitebyte.files.menus.text_sentences import split_alternative, split_comment, spread_amounts
 from bitebyte.files.menus.text_words import (
     COUNTED,
@@ -150,9 +150,9 @@ def numbered_lines(text: str) -> dict[int, str]:
     return {number: line.rstrip() for number, line in lines if line.strip()}
 
 
-def read_lines(foods: Foods, written: dict[int, str], front: FrontMatter) -> list[TextLine]:
+def read_lines(written: dict[int, str], front: FrontMatter) -> list[TextLine]:
     """Returns at least one item for each line, and more if it holds several parts of a recipe."""
-    lines = _front_matter_lines(foods, front, written)
+    lines = _front_matter_lines(front, written)
     column: int | None = None
     previous = front.end
     for number, text in written.items():
@@ -165,7 +165,7 @@ def read_lines(foods: Foods, written: dict[int, str], front: FrontMatter) -> lis
             lines.append(line)
         elif _is_markup(text, line):
             if _UNDERLINE.fullmatch(text) and lines and lines[-1].look == "short" and not line.gap:
-                level = 0 if lines[-1].marker or foods.names(lines[-1].text) else 1 + ("-" in text)
+                level = 0 if lines[-1].marker or names_food(lines[-1].text) else 1 + ("-" in text)
                 lines[-1] = replace(lines[-1], level=lines[-1].level or level)
             lines.append(replace(line, look="markup"))
         elif column is not None:
@@ -177,8 +177,8 @@ def read_lines(foods: Foods, written: dict[int, str], front: FrontMatter) -> lis
             numbers, joined = (*above.numbers, number), f"{above.text} {line.text}"
             lines.append(replace(above, numbers=numbers, text=joined))
         else:
-            lines += _parts(foods, line)
-    return _with_amounts_joined(foods, lines)
+            lines += _parts(line)
+    return _with_amounts_joined(lines)
 
 
 def is_marked_name(line: TextLine) -> bool:
@@ -214,7 +214,7 @@ def _is_wrapped(above: TextLine, line: TextLine, written: str) -> bool:
     return bool(above.marker) and written[0].isspace() and not _AMOUNT.match(line.text)
 
 
-def _field_lines(foods: Foods, field: Field, written: dict[int, str]) -> Iterator[TextLine]:
+def _field_lines(field: Field, written: dict[int, str]) -> Iterator[TextLine]:
     """Reads a field of front matter, if its key is a known label."""
 
     def line_of(text: str, first: Value, last: Value) -> TextLine:
@@ -232,17 +232,15 @@ def _field_lines(foods: Foods, field: Field, written: dict[int, str]) -> Iterato
         yield label
         for value in values:
             for text in filter(str.strip, value.text.splitlines()):
-                yield _with_look(foods, line_of(f"- {text.removeprefix('- ')}", value, value))
+                yield _with_look(line_of(f"- {text.removeprefix('- ')}", value, value))
     else:
         joined = ", ".join(value.text for value in values)
-        yield from _parts(foods, line_of(f"{key.text}: {joined}", key, values[-1]))
+        yield from _parts(line_of(f"{key.text}: {joined}", key, values[-1]))
 
 
-def _front_matter_lines(
-    foods: Foods, front: FrontMatter, written: dict[int, str]
-) -> list[TextLine]:
+def _front_matter_lines(front: FrontMatter, written: dict[int, str]) -> list[TextLine]:
     """The keys have no order, but a recipe starts at its name. Other keys end a list."""
-    lines = [line for field in front.fields for line in _field_lines(foods, field, written)]
+    lines = [line for field in front.fields for line in _field_lines(field, written)]
     read = {number for line in lines for number in line.numbers}
     empty = {field.key.line for field in front.fields if not field.values}
     for number in (n for n in written if n <= front.end and n not in read):
@@ -278,7 +276,7 @@ def _without_markup(number: int, written: str, *, gap: int) -> TextLine:
     )
 
 
-def _parts(foods: Foods, line: TextLine) -> Iterator[TextLine]:
+def _parts(line: TextLine) -> Iterator[TextLine]:
     """Splits a line such as `Gimlet: 2 oz gin, 1 oz lime cordial. Shake.`"""
     cells = line.text.strip("| ").split(" | ")
     if len(cells) == 2 and ("|" in (line.text[0], line.text[-1]) or is_measure(cells[0])):
@@ -289,34 +287,34 @@ def _parts(foods: Foods, line: TextLine) -> Iterator[TextLine]:
         return
     listed, *rest = _LIST_END.split(re.sub(r"\.? [|•·] ", "; ", line.text), maxsplit=1)
     key = _KEY.fullmatch(listed)
-    name, listed = key.groups() if key and not _is_measured(foods, key[1]) else ("", listed)
-    items = [] if starts_with(listed, VERBS) else _items(foods, listed)
-    if labelled and (items or foods.in_text(listed) or _is_yield(labelled.text)):
+    name, listed = key.groups() if key and not _is_measured(key[1]) else ("", listed)
+    items = [] if starts_with(listed, VERBS) else _items(listed)
+    if labelled and (items or foods_in(listed) or _is_yield(labelled.text)):
         yield replace(labelled, text="")
         items = items or [item.strip() for item in split_list(labelled.text)]
     elif labelled and is_capitalised(labelled.text):
         yield replace(labelled, label="name")  # `Recipe: Dock Sour`
     elif not items:
-        yield _with_look(foods, line)
+        yield _with_look(line)
     elif name and (is_sentence(name) or starts_with(name, VERBS)):
-        yield _with_look(foods, replace(line, text=f"{name}:"))
+        yield _with_look(replace(line, text=f"{name}:"))
     elif name:
         yield replace(line, text=name, look="label", label="name")
     for text in filter(None, (*items, *rest) if items else ()):
         part = TextLine(numbers=line.numbers, text=text, marker=line.marker)
-        yield _labelled(part) or _with_look(foods, part)
+        yield _labelled(part) or _with_look(part)
 
 
-def _items(foods: Foods, text: str) -> list[str]:
+def _items(text: str) -> list[str]:
     """Returns the items of a list of several measured ingredients, or [] for any other text."""
-    text = spread_amounts(foods, text)
+    text = spread_amounts(text)
     if len(_DIGIT.findall(text)) < 2:
         return []
     listed = _DASH.sub("; ", text) if len(_DASH.findall(text)) > 1 else text
     items = [item.strip().rstrip(".") for item in split_list(_AND.sub(", ", listed))]
-    if len(items) < 2 or split_alternative(foods, text)[1]:
+    if len(items) < 2 or split_alternative(text)[1]:
         return []
-    measured = [item for item in items if _is_measured(foods, item) and " into " not in item]
+    measured = [item for item in items if _is_measured(item) and " into " not in item]
     return items if len(measured) > 1 and measured[0] == items[0] else []
 
 
@@ -363,11 +361,11 @@ def _is_yield(text: str) -> bool:
     return is_counted and len(words) <= 4 and ends_with(text.removesuffix("份"), YIELDS)
 
 
-def _with_look(foods: Foods, line: TextLine) -> TextLine:
-    return replace(line, look=_look(foods, line))
+def _with_look(line: TextLine) -> TextLine:
+    return replace(line, look=_look(line))
 
 
-def _look(foods: Foods, line: TextLine) -> Look:
+def _look(line: TextLine) -> Look:
     text, bare = line.text, _BRACKETS.sub("", line.text).strip()
     is_detail = not line.level and starts_with(text, DETAILS)
     if not text or is_detail or _ABOUT_THE_PAGE.search(text) or is_date(text):
@@ -379,22 +377,22 @@ def _look(foods: Foods, line: TextLine) -> Look:
         return "preparation"
     if 0 < line.level < BOLD or (line.level and is_short and text.istitle() and text[0].isalpha()):
         return "short"
-    if _is_measured(foods, text):
+    if _is_measured(text):
         return "measured"
     if not is_sentence(bare) and (_counts_no_food(text) or not _WORD.search(text)):
         return "other"
-    if starts_with(text, VERBS) or (ends_with(bare, VERBS) and not foods.names(bare)):
+    if starts_with(text, VERBS) or (ends_with(bare, VERBS) and not names_food(bare)):
         return "step"
     if not is_short or bare.endswith((".", "。", "?")) or is_sentence(bare):
         return "prose"
-    is_food = foods.names(bare.partition(":")[0]) or split_ingredient(text).is_optional
+    is_food = names_food(bare.partition(":")[0]) or split_ingredient(text).is_optional
     return "other" if ": " in bare and not is_food else "short"
 
 
-def _is_measured(foods: Foods, text: str) -> bool:
+def _is_measured(text: str) -> bool:
     """Detects an amount beside a known food, or a number with a unit beside any name. `Twist of
     Fate` and `Shake with ice` are neither."""
-    text = split_comment(foods, text)[0] if _AMOUNT.match(text) else text
+    text = split_comment(text)[0] if _AMOUNT.match(text) else text
     found, bare = split_ingredient(text), _BRACKETS.sub("", text)
     if len(text) > LENGTH_MAX or len(bare.split()) > _MEASURED_WORDS_MAX or split_price(text)[1]:
         return False
@@ -407,8 +405,8 @@ def _is_measured(foods: Foods, text: str) -> bool:
         return False
     name = re.sub(r" if .*", "", found.bare_name.lower())
     if _DIGIT.search(found.amount) and any(map(str.isalpha, found.amount)):
-        return foods.names(text) or not is_sentence(name.partition(" ")[0])
-    is_known = foods.names(text) or (
+        return names_food(text) or not is_sentence(name.partition(" ")[0])
+    is_known = names_food(text) or (
         not mentions(name, VERBS) and (found.is_garnish or _COUNT.fullmatch(text))
     )
     return bool(is_known) and not is_sentence(name)
@@ -436,7 +434,7 @@ def _table_row(line: TextLine, column: int) -> TextLine:
     )
 
 
-def _with_amounts_joined(foods: Foods, lines: list[TextLine]) -> list[TextLine]:
+def _with_amounts_joined(lines: list[TextLine]) -> list[TextLine]:
     """Joins each amount that a page's layout has put on a line of its own with its ingredient. That
     is the line above, if it names a food that has no amount yet, and else the line below."""
     joined: list[TextLine] = []
@@ -444,28 +442,23 @@ def _with_amounts_joined(foods: Foods, lines: list[TextLine]) -> list[TextLine]:
         above = joined[-1] if joined else line
         is_yield = len(joined) > 1 and (joined[-2].label, joined[-2].text) == ("servings", "")
         if (
-            _is_amount(foods, line)
+            _is_amount(line)
             and above.look == "short"
-            and foods.names(above.text)
+            and names_food(above.text)
             and not above.level
         ):
             amount, name = line, joined.pop()
-        elif (
-            joined
-            and _is_amount(foods, above)
-            and line.look == "short"
-            and not (is_yield or line.level)
-        ):
+        elif joined and _is_amount(above) and line.look == "short" and not (is_yield or line.level):
             amount, name = joined.pop(), line
         else:
             joined.append(line)
             continue
         numbers, text = (*above.numbers, *line.numbers), f"{amount.text} {name.text}"
-        joined.append(_with_look(foods, replace(above, numbers=numbers, text=text)))
+        joined.append(_with_look(replace(above, numbers=numbers, text=text)))
     return joined
 
 
-def _is_amount(foods: Foods, line: TextLine) -> bool:
+def _is_amount(line: TextLine) -> bool:
     is_number = is_measure(line.text) or (len(line.text) <= 3 and is_amount(line.text))
     # `1 egg white` is also a measure.
-    return is_number and not (line.label or line.level or foods.names(line.text))
+    return is_number and not (line.label or line.level or names_food(line.text))

@@ -9,7 +9,7 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.files.measures.grammar import is_dusted
 from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.menus.garnish_text import garnish_in, is_same_garnish, stems
-from bitebyte.files.menus.text_foods import Foods
+from bitebyte.files.menus.text_foods import is_liquid
 from bitebyte.files.menus.text_sentences import toppings_in
 from bitebyte.files.menus.text_words import GARNISHES, ends_with, split_line
 from bitebyte.files.tables.headers import words_of
@@ -31,7 +31,7 @@ _RINSE: Final = re.compile(
 _SIMPLE: Final = re.compile(r"\bsimple(?=$| \(|,)", re.IGNORECASE)
 
 
-def completed(foods: Foods, lines: Sequence[str], method: str, stated: Sequence[str]) -> list[str]:
+def completed(lines: Sequence[str], method: str, stated: Sequence[str]) -> list[str]:
     """Returns the same lines, with the amounts and units that the text gives elsewhere. `stated`
     are the lines that the method measures. A list stays as it is if the text has no amount."""
     garnish = garnish_in(method)[0]
@@ -42,10 +42,8 @@ def completed(foods: Foods, lines: Sequence[str], method: str, stated: Sequence[
     named = [_SIMPLE.sub(r"\g<0> syrup", line) for line in lines]
     topped = {word for topping in toppings_in(method) for word in words_of(topping)}
     return [
-        line
-        if at in measured
-        else _with_amount(foods, line, garnish, topped, is_last=at > measured[0])
-        for at, line in enumerate(_with_units(foods, named))
+        line if at in measured else _with_amount(line, garnish, topped, is_last=at > measured[0])
+        for at, line in enumerate(_with_units(named))
     ]
 
 
@@ -70,7 +68,7 @@ def _with_stated_amounts(lines: Sequence[str], stated: Sequence[str]) -> list[st
     return result
 
 
-def _with_amount(foods: Foods, line: str, garnish: str, topped: set[str], *, is_last: bool) -> str:
+def _with_amount(line: str, garnish: str, topped: set[str], *, is_last: bool) -> str:
     name = split_ingredient(line).bare_name
     if rinsed := _RINSE.fullmatch(line):
         return f"1 rinse {rinsed[1]}"
@@ -78,21 +76,21 @@ def _with_amount(foods: Foods, line: str, garnish: str, topped: set[str], *, is_
         return f"1 {line}"
     if is_dusted(words_of(name)) and not is_same_garnish(garnish, name) and "rim" not in line:
         return f"sprinkle {line}"
-    if foods.is_liquid(name):
+    if is_liquid(name):
         is_topped = not topped.isdisjoint(set(words_of(name)) - {"water", "juice", "of"})
         return f"{line}, to top" if is_topped else line
     is_garnish = (is_last and ends_with(name, GARNISHES)) or is_same_garnish(garnish, name)
     return f"{line}, for garnish" if is_garnish else line
 
 
-def _with_units(foods: Foods, lines: Sequence[str]) -> list[str]:
+def _with_units(lines: Sequence[str]) -> list[str]:
     """Reads a bartender's `2 oz gin, .75 lime, .75 simple`. Without any unit, these are parts."""
     found = [split_line(line) for line in lines]
     bare = [at for at, line in enumerate(found) if _BARE_NUMBER.fullmatch(line.amount)]
     bare = [at for at in bare if lines[at].startswith(found[at].amount)]
     units = {unit[1].lower() for line in found if (unit := _BAR_UNIT.search(line.amount))}
     # Beside `2 oz rum`, `1 ginger beer` is a bottle, unless other numbers are clearly pours.
-    liquids = [at for at in bare if foods.is_liquid(found[at].bare_name)]
+    liquids = [at for at in bare if is_liquid(found[at].bare_name)]
     has_pours = not units or any(_IS_POUR.fullmatch(found[at].amount) for at in bare)
     poured = [at for at in liquids if has_pours or found[at].amount in {"¼", "½", "1/4", "1/2"}]
     poured = [at for at in poured if len(found[at].bare_name.split()) <= _NAME_WORDS_MAX]

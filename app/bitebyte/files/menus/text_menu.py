@@ -17,7 +17,7 @@ from bitebyte.files.menus.recipe_lines import ReadOptions
 from bitebyte.files.menus.recipe_text import RecipeText, read_recipe_text
 from bitebyte.files.menus.recipe_yield import volume_ul
 from bitebyte.files.menus.table_menu import parse_csv
-from bitebyte.files.menus.text_foods import Foods
+from bitebyte.files.menus.text_foods import food_at_end, names_food
 from bitebyte.files.menus.text_lines import TEXT_LINES_MAX, numbered_lines
 from bitebyte.files.menus.text_words import SECTIONS, ends_with, split_price
 from bitebyte.files.tables.headers import read_heading, words_of
@@ -54,7 +54,7 @@ def parse_text(data: bytes, *, currency: str, options: ReadOptions) -> ParsedMen
 
 def _read(text: str, options: ReadOptions) -> RecipeText:
     """Names a Markdown file's only recipe after the file, if it has no title."""
-    read = read_recipe_text(text, options.menu.foods)
+    read = read_recipe_text(text)
     is_markdown = options.file_name.casefold().endswith(_MARKDOWN)
     match read.recipes:
         case (recipe,) if recipe.lines and not recipe.name and is_markdown:
@@ -67,7 +67,7 @@ def _read(text: str, options: ReadOptions) -> RecipeText:
 def _holds_recipes(data: bytes, options: ReadOptions, table: ParsedMenu) -> bool:
     """Any text is a table of one column, whose first line may happen to be a header. Markdown is
     also a table only if it has one of drinks."""
-    sample, foods = _sample(data, options), options.menu.foods
+    sample = _sample(data, options)
     cells = (cell for header in _TABLE_HEADER.findall(sample) for cell in header.split("|"))
     is_menu = any(read_heading(x.strip()).meaning in {"product", "recipe", "price"} for x in cells)
     is_markdown = _MARKDOWN_TITLE.search(sample) or options.file_name.casefold().endswith(_MARKDOWN)
@@ -90,7 +90,7 @@ def _holds_recipes(data: bytes, options: ReadOptions, table: ParsedMenu) -> bool
             and not is_delimited
             and (
                 (is_measured and recipe.method)
-                or _is_mixed(foods, recipe.name, texts, may_be_list=may_be_list)
+                or _is_mixed(recipe.name, texts, may_be_list=may_be_list)
             )
         ):
             return True
@@ -118,7 +118,7 @@ def _is_delimited(text: str) -> bool:
     )
 
 
-def _is_mixed(foods: Foods, name: str, lines: list[str], *, may_be_list: bool) -> bool:
+def _is_mixed(name: str, lines: list[str], *, may_be_list: bool) -> bool:
     """Tells a recipe from a heading above bottles, or above drinks with their sizes. It has pours
     before the names, or else a spirit and something else that is no spirit, without prices."""
     if read_heading(name).name == words_of(name) or ends_with(name, SECTIONS):
@@ -126,8 +126,8 @@ def _is_mixed(foods: Foods, name: str, lines: list[str], *, may_be_list: bool) -
     pours = [line for line in lines if _is_pour(line)]
     if any(not line[0].isalpha() for line in pours):
         return True
-    known = [food for line in lines if (food := foods.at_end(split_ingredient(line).bare_name))]
-    if foods.names(name) or any(split_price(line)[1] for line in lines):
+    known = [food for line in lines if (food := food_at_end(split_ingredient(line).bare_name))]
+    if names_food(name) or any(split_price(line)[1] for line in lines):
         return False
     is_mixture = {food.has_alcohol for food in known} == {True, False}
     return (is_mixture and len(known) == len(lines) and not (pours and may_be_list)) or (

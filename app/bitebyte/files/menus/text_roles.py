@@ -15,7 +15,7 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.product_details import WORDS_LENGTH_MAX
 from bitebyte.files.measures.ingredient_text import is_recipe_line, split_ingredient
 from bitebyte.files.menus.flag_columns import suggests_allergens
-from bitebyte.files.menus.text_foods import Foods
+from bitebyte.files.menus.text_foods import foods_in, names_food
 from bitebyte.files.menus.text_lacking import Listed
 from bitebyte.files.menus.text_lines import BOLD, TextLine, is_marked_name, names_part
 from bitebyte.files.menus.text_list import repeats
@@ -36,10 +36,10 @@ _SHORT_STEP_WORDS_MAX: Final = 8
 """Above the list of a recipe that has a method, a longer sentence introduces the drink."""
 
 
-def with_roles(foods: Foods, title: TextLine | None, body: Sequence[TextLine]) -> list[TextLine]:
+def with_roles(title: TextLine | None, body: Sequence[TextLine]) -> list[TextLine]:
     """Returns the lines below a title. Never fails, and takes time linear in their number."""
     lines = list(_under_labels(title, body))
-    listed = _find_list(foods, lines)
+    listed = _find_list(lines)
     first = min(listed, default=len(lines))
     has_steps = any(line.under == "step" or line.look == "step" for line in lines[first:])
     last: Role = "name" if title else "ignored"
@@ -50,14 +50,14 @@ def with_roles(foods: Foods, title: TextLine | None, body: Sequence[TextLine]) -
         role = "ingredient" if at in listed else _labelled_role(line)
         if role is None and at < first:
             is_open = may_describe or (last, line.gap) == ("description", 0)
-            role = _above_list(foods, line, has_steps=has_steps, may_describe=is_open)
+            role = _above_list(line, has_steps=has_steps, may_describe=is_open)
         last = role or _below_list(line, last)
         may_describe &= last != "description"
         lines[at] = replace(line, role=last)
-    lines = _with_measuring_steps(foods, lines)
+    lines = _with_measuring_steps(lines)
     if title is None and any(line.role == "ingredient" for line in lines):
         above = (at for at in range(first) if lines[at].role in {"ignored", "description"})
-        for at in [at for at in above if name_in(foods, lines[at].text)][-1:]:
+        for at in [at for at in above if name_in(lines[at].text)][-1:]:
             lines[at] = replace(lines[at], role="name")
     return lines
 
@@ -107,7 +107,7 @@ def _ends_label(line: TextLine, under: str | None, *, is_first: bool, may_list: 
     return under == "other" and may_list and line.look == "measured" and is_recipe_line(line.text)
 
 
-def _find_list(foods: Foods, lines: Sequence[TextLine]) -> set[int]:
+def _find_list(lines: Sequence[TextLine]) -> set[int]:
     """Returns the positions of the ingredients: the measured lines, and the names beside them."""
     free = [at for at, x in enumerate(lines) if x.under in {None, "ingredient"} and x.text]
     # A list in groups may have a syrup's amounts first, and the drink's own below `Cocktail`.
@@ -129,19 +129,17 @@ def _find_list(foods: Foods, lines: Sequence[TextLine]) -> set[int]:
             is_item = not has_method or (line.text[0].isnumeric() and not is_sentence(line.text))
         else:
             follows = listed[-1:] == [at - 1]
-            is_item = not has_method and _is_item(foods, line, above, follows, is_inside=at < end)
+            is_item = not has_method and _is_item(line, above, follows, is_inside=at < end)
         listed += [at] if is_item and not is_tool(line.text) else []
         is_step = line.look == "step" and not line.text.endswith(":")
         has_method = bool(listed) and not is_item and (has_method or is_step)
     return set(listed) - {listed[at] for at in repeats([lines[at].text for at in listed])}
 
 
-def _is_item(
-    foods: Foods, line: TextLine, above: TextLine | None, follows: bool, *, is_inside: bool
-) -> bool:
+def _is_item(line: TextLine, above: TextLine | None, follows: bool, *, is_inside: bool) -> bool:
     """Returns whether a line without an amount is an ingredient, like the one `above` it."""
-    name = split_ingredient(split_comment(foods, line.text)[0]).bare_name
-    is_food, is_bulleted = foods.names(name), line.marker.strip() not in {"", "1."}
+    name = split_ingredient(split_comment(line.text)[0]).bare_name
+    is_food, is_bulleted = names_food(name), line.marker.strip() not in {"", "1."}
     is_alike = above is not None and follows and line.marker.strip() == above.marker.strip()
     is_name = not (is_sentence(name.lower()) or (line.text.endswith(".") and not is_food))
     is_long = line.look == "prose" and is_alike and is_name and (is_bulleted or is_food)
@@ -151,7 +149,7 @@ def _is_item(
         return False
     if above is None:
         return is_food or is_bulleted or line.under == "ingredient"
-    is_listed = is_bulleted or (line.gap <= above.gap and (line.under or foods.in_text(name)))
+    is_listed = is_bulleted or (line.gap <= above.gap and (line.under or foods_in(name)))
     is_beside_list = not is_bulleted and (is_inside or (follows and is_food))
     return bool(is_alike and is_listed) or is_beside_list
 
@@ -172,14 +170,14 @@ def _labelled_role(line: TextLine) -> Role | None:
     return "step" if label == "preparation" or is_paragraph else label
 
 
-def _above_list(foods: Foods, line: TextLine, *, has_steps: bool, may_describe: bool) -> Role:
+def _above_list(line: TextLine, *, has_steps: bool, may_describe: bool) -> Role:
     is_introduction = has_steps and len(line.text.split()) > _SHORT_STEP_WORDS_MAX
     # `In a tall glass full of ice, build:`
     is_introduction &= not (line.marker or line.text.endswith(":"))
     if (line.look == "step" and not is_introduction) or (line.under and is_tool(line.text)):
         return "step"
     is_prose = line.look in {"prose", "step"} and not line.text.endswith(":")
-    if is_prose and not has_steps and measured_in(foods, line.text):
+    if is_prose and not has_steps and measured_in(line.text):
         return "step"
     is_prose &= not line.text[:1].isnumeric()
     return "description" if is_prose and may_describe and line.under is None else "ignored"
@@ -192,15 +190,15 @@ def _below_list(line: TextLine, last: Role) -> Role:
     return "step" if line.look != "other" and (is_step or continues) else "ignored"
 
 
-def _with_measuring_steps(foods: Foods, lines: list[TextLine]) -> list[TextLine]:
+def _with_measuring_steps(lines: list[TextLine]) -> list[TextLine]:
     """Beside a list, only a known food counts, and not in a suggestion or a syrup's recipe."""
     texts = [line.text for line in lines if line.role == "ingredient"]
-    listed, result = Listed(foods, texts), list(lines)
+    listed, result = Listed(texts), list(lines)
     for at, line in enumerate(lines):
         if line.role != "step" or line.under == "preparation":
             continue
         found = listed.pours_in(line.text)
-        is_sure = not mentions(line.text, HEDGES) and all(map(foods.in_text, found))
+        is_sure = not mentions(line.text, HEDGES) and all(map(foods_in, found))
         if found and (is_sure or not texts):
             result[at] = replace(line, role="ingredient", look="step")
     return result

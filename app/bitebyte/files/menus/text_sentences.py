@@ -13,7 +13,7 @@ from bitebyte.files.measures.ingredient_text import (
 )
 from bitebyte.files.measures.numbers import NUMBER_WORDS
 from bitebyte.files.menus.recipe_lines import is_never_stocked
-from bitebyte.files.menus.text_foods import Foods
+from bitebyte.files.menus.text_foods import foods_in, names_food
 from bitebyte.files.menus.text_words import VERBS, any_of, starts_with
 from bitebyte.files.vocabulary import word_table
 
@@ -82,7 +82,7 @@ def yield_in(sentence: str) -> str:
     return found[0].replace("enough ", "").replace("reicht ", "") if found else ""
 
 
-def split_alternative(foods: Foods, line: str) -> tuple[str, str]:
+def split_alternative(line: str) -> tuple[str, str]:
     """Splits `1 oz syrup or 2 tsp sugar`, because a line has one amount for all its alternatives.
     The second text is empty if no alternative has an amount of its own."""
     for gap in islice(_OR.finditer(line, 0, LENGTH_MAX), _GAPS_MAX):
@@ -90,13 +90,13 @@ def split_alternative(foods: Foods, line: str) -> tuple[str, str]:
         first = split_ingredient(head)
         is_same = split_ingredient(other).amount == first.amount and not _AND_MORE.search(other)
         if first.bare_name and is_recipe_line(other) and not is_same:
-            is_named = is_recipe_line(head) or foods.names(head)  # `1 dash or 2 dashes bitters`
+            is_named = is_recipe_line(head) or names_food(head)  # `1 dash or 2 dashes bitters`
             if is_named and not (first.is_garnish or split_ingredient(line).is_optional):
                 return head, line[gap.start() :].lstrip(", ")
     return line, ""
 
 
-def split_comment(foods: Foods, line: str) -> tuple[str, str]:
+def split_comment(line: str) -> tuple[str, str]:
     """Splits `2 oz gin: any dry one will do here`. A remark in brackets stays if it fits a name,
     unless it follows a full stop."""
     for gap in islice(_COMMENT.finditer(line, 0, LENGTH_MAX), _GAPS_MAX):
@@ -110,23 +110,23 @@ def split_comment(foods: Foods, line: str) -> tuple[str, str]:
         else:
             is_long = len(comment.partition("(")[0].split()) >= _COMMENT_WORDS_MIN
             is_comment = gap[0] == " " or (is_long and not comment.startswith(("or ", "plus ")))
-        is_named = gap[0] == ": " and foods.names(head) and not whole.amount[:1].isnumeric()
+        is_named = gap[0] == ": " and names_food(head) and not whole.amount[:1].isnumeric()
         if (is_comment and found.amount and found.ingredient) or (
             is_named and comment[:1].isalpha() and comment.endswith(".")
         ):
             mark = ", for garnish" if whole.is_garnish else " (optional)"
             return (head + mark if whole.is_optional > found.is_optional else head), comment
-    return split_alternative(foods, line)
+    return split_alternative(line)
 
 
-def spread_amounts(foods: Foods, text: str) -> str:
+def spread_amounts(text: str) -> str:
     """Rewrites `1 oz each dry and sweet vermouth` as `1 oz dry vermouth, 1 oz sweet vermouth`."""
 
     def spread(shared: re.Match[str]) -> str:
         amount = shared["amount"] or shared["each"] or "1 part"
         first, *others = re.split(r",? (?:and|&|\+) |, ", shared["names"])
         whole = " ".join([first, *"".join(others[:1]).split()[1:2]])
-        is_one_food = [food.text for food in foods.in_text(whole)] == [whole]
+        is_one_food = [food.text for food in foods_in(whole)] == [whole]
         names = (whole if is_one_food else first, *others)
         return ", ".join(
             x if starts_with(x, VERBS) or x[:1].isnumeric() else f"{amount} {x}" for x in names
@@ -135,7 +135,7 @@ def spread_amounts(foods: Foods, text: str) -> str:
     return _SHARED_AMOUNT.sub(spread, text)
 
 
-def _with_amount_first(foods: Foods, clause: str) -> str:
+def _with_amount_first(clause: str) -> str:
     """Reorders `then add the gin (2 oz)`."""
     found = _AMOUNT_BEHIND.search(clause, 0, LENGTH_MAX)
     if not found or _AMOUNT_START.search(clause, 0, found.end(1)):
@@ -145,27 +145,27 @@ def _with_amount_first(foods: Foods, clause: str) -> str:
         at for at, word in enumerate(words) if word in {"the", "your"} or starts_with(word, VERBS)
     ]
     line = " ".join([found[2], *words[max(before, default=-1) + 1 :]])
-    return line if is_recipe_line(line) and foods.names(line) else clause
+    return line if is_recipe_line(line) and names_food(line) else clause
 
 
-def measured_in(foods: Foods, sentence: str) -> list[str]:
+def measured_in(sentence: str) -> list[str]:
     """Returns the lines in `Shake 2 oz gin and 1 oz lime with ice, and top with soda`."""
     lines: list[str] = []
-    spread = spread_amounts(foods, _ALTERNATIVE.sub("", sentence))
+    spread = spread_amounts(_ALTERNATIVE.sub("", sentence))
     clauses = CLAUSE_END.split(spread, maxsplit=_CLAUSES_MAX)
-    for clause in (_with_amount_first(foods, clause) for clause in clauses):
+    for clause in (_with_amount_first(clause) for clause in clauses):
         start = _AMOUNT_START.search(clause)
-        text = split_alternative(foods, clause[start.start() :].strip())[0] if start else ""
+        text = split_alternative(clause[start.start() :].strip())[0] if start else ""
         text = text.rpartition("(")[0].rstrip() if text.count("(") > text.count(")") else text
         found = split_ingredient(text)
         is_pour = text[:1].isnumeric() and is_recipe_line(text)  # However long, it must be seen.
         is_name = is_pour or 0 < len(found.bare_name.split()) <= _NAME_WORDS_MAX
-        is_counted = text[:1] != "a" and found.amount and foods.names(text)
+        is_counted = text[:1] != "a" and found.amount and names_food(text)
         is_food = is_name and not is_never_stocked(found.bare_name)
         if is_food and (is_recipe_line(text) or is_counted) and not starts_with(text, VERBS):
             lines.append(text)
     for topping in toppings_in(sentence):
-        poured = [food.text for food in foods.in_text(topping) if food.is_liquid]
+        poured = [food.text for food in foods_in(topping) if food.is_liquid]
         if poured and not any(poured[0] in line for line in lines):
             lines.append(f"{' or '.join(poured) if ' or ' in topping else poured[0]}, to top")
     return lines

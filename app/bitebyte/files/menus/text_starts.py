@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from bitebyte.files.menus.text_foods import Foods
+from bitebyte.files.menus.text_foods import names_food
 from bitebyte.files.menus.text_lines import BOLD, TextLine, is_marked_name, names_part
 from bitebyte.files.menus.text_titles import is_credit, read_title
 from bitebyte.files.menus.text_words import (
@@ -21,7 +21,7 @@ PLAIN: Final = BOLD + 1
 """The level of a name without markup, below every heading."""
 
 
-def find_starts(foods: Foods, lines: list[TextLine]) -> dict[int, bool]:
+def find_starts(lines: list[TextLine]) -> dict[int, bool]:
     """Returns the position at which each recipe starts, and whether that line is its name."""
     starts: dict[int, bool] = {}
     title: TextLine | None = None
@@ -29,11 +29,11 @@ def find_starts(foods: Foods, lines: list[TextLine]) -> dict[int, bool]:
     for at, line in enumerate(lines):
         is_aside |= line.look == "preparation" or (line.label == "other" and not line.text)
         is_item = line.look == "short" and line.marker.strip() not in {"", "1."}
-        is_listed = line.look == "measured" or (is_item and foods.names(line.text))
+        is_listed = line.look == "measured" or (is_item and names_food(line.text))
         if not (is_listed or line.label == "ingredient") or is_tool(line.text):
             continue
         between = [n for n in range(last + 1, at) if _may_name(lines[n], title)]
-        name = _name_among(foods, lines, between, last, at)
+        name = _name_among(lines, between, last, at)
         level = title.level or PLAIN if title else PLAIN
         if name is not None and lines[name].level > level and names_part(lines[name]):
             name, is_aside = None, True
@@ -50,13 +50,11 @@ def find_starts(foods: Foods, lines: list[TextLine]) -> dict[int, bool]:
     return starts or {0: lines[0].look == "short" or is_marked_name(lines[0])} if lines else {}
 
 
-def _name_among(
-    foods: Foods, lines: list[TextLine], between: list[int], last: int, at: int
-) -> int | None:
+def _name_among(lines: list[TextLine], between: list[int], last: int, at: int) -> int | None:
     """Finds a name after the previous list, which ends at `last`, and before the list at `at`."""
     if last >= 0 and lines[last].label == "ingredient":
         return None
-    plain = [n for n in between if _is_plain_name(foods, lines, n, last, at)]
+    plain = [n for n in between if _is_plain_name(lines, n, last, at)]
     marked = [n for n in between if is_marked_name(lines[n])]
     # A credit or a subtitle below the name is often in italics or in a smaller heading.
     first = min(marked + plain, default=0)
@@ -66,22 +64,22 @@ def _name_among(
         # Other headings may stand between the name and `## Ingredients`.
         name = ([n for n in marked if lines[n].level < lines[at].level] or marked)[-1]
         plain = [n for n in plain if n > name and ends_with(lines[name].text, SECTIONS)] or [name]
-    ranks = {n: _rank(foods, lines[n].text) for n in plain}
+    ranks = {n: _rank(lines[n].text) for n in plain}
     top = max(ranks.values(), default=())
     return max((n for n in plain if ranks[n] == top != ranks.get(n - 1)), default=None)
 
 
-def _rank(foods: Foods, text: str) -> tuple[bool, ...]:
+def _rank(text: str) -> tuple[bool, ...]:
     """In order, a title is no credit or section; is called a recipe or has a word such as `Sour`;
     has capitals; and is no ingredient. Among equals, it is the first of the last group of lines."""
     name = read_title(text).name
     is_other = is_credit(name) or ends_with(name, SECTIONS)
     is_drink = is_capitalised(name) and (name != text or mentions(name, DRINK_WORDS))
-    is_food = foods.names(name)
+    is_food = names_food(name)
     return not is_other, is_drink, is_capitalised(name) and not is_food, not is_food
 
 
-def _is_plain_name(foods: Foods, lines: list[TextLine], n: int, last: int, at: int) -> bool:
+def _is_plain_name(lines: list[TextLine], n: int, last: int, at: int) -> bool:
     line, text, above = lines[n], lines[n].text, lines[max(n - 1, 0)]
     if above.label and not above.text and above.label != "button":
         return above.label == "name" and line.look == "short"
@@ -96,7 +94,7 @@ def _is_plain_name(foods: Foods, lines: list[TextLine], n: int, last: int, at: i
     is_list_below = at + 1 < len(lines) and lines[at + 1].look == "measured"
     is_set_off = line.marker != lines[at].marker or lines[at].label or line.gap > lines[last].gap
     is_title = is_list_below and is_capitalised(text) and lines[n - 2].look != "short"
-    return bool(is_set_off or is_title) and not (foods.names(text) or is_glass(text))
+    return bool(is_set_off or is_title) and not (names_food(text) or is_glass(text))
 
 
 def _may_name(line: TextLine, previous: TextLine | None) -> bool:

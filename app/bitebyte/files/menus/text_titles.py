@@ -3,7 +3,7 @@
 import re
 from typing import Final, NamedTuple
 
-from bitebyte.files.menus.text_foods import Foods
+from bitebyte.files.menus.text_foods import is_classic_drink, names_food
 from bitebyte.files.menus.text_sentences import yield_in
 from bitebyte.files.menus.text_words import (
     CREDITS,
@@ -81,7 +81,7 @@ def is_credit(text: str) -> bool:
     return bool(_DATED.fullmatch(text) or _FROM.match(text))
 
 
-def name_in(foods: Foods, sentence: str) -> str:
+def name_in(sentence: str) -> str:
     """Returns the name in `here's the Paper Plane I made:` or `El Mojito es cubano`, or ""."""
     for found in _NAMED_IN.finditer(sentence):
         has_article = sentence.startswith(("a ", "an "), found.end())  # `made a liquid Oreo`
@@ -90,8 +90,8 @@ def name_in(foods: Foods, sentence: str) -> str:
         if is_likely and len(found[1].split()) <= _NAME_WORDS_MAX and not is_sentence(found[1]):
             return found[1].strip()
     for name, verb in _CAPITALISED.findall(sentence):
-        is_known = foods.is_drink(name) or (" " in name and ends_with(name, DRINK_WORDS))
-        if is_known or (verb and " " in name and not foods.names(name)):
+        is_known = is_classic_drink(name) or (" " in name and ends_with(name, DRINK_WORDS))
+        if is_known or (verb and " " in name and not names_food(name)):
             return name
     return ""
 

@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Mapping
 
 from bitebyte.classics.mentions import MentionMatcher
-from bitebyte.classics.recipe_foods import CatalogueFoods
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.preconditions import digest_of
@@ -30,7 +29,6 @@ def current_menu(
         {key: digest_of(own) for key, own in groups.items()},
         is_party,
         MentionMatcher(ingredients, choices.contents, {}).unlisted_foods,
-        CatalogueFoods(),
     )
 
 

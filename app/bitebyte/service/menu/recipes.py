@@ -9,7 +9,6 @@ import msgspec
 from msgspec.structs import replace
 
 from bitebyte.classics.mentions import MentionMatcher
-from bitebyte.classics.recipe_foods import CatalogueFoods
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Tracking
 from bitebyte.domain.inventory.kind_commands import RecognisedField
@@ -164,7 +163,6 @@ class Recipes:
         def read() -> PastedText:
             return read_pasted(
                 text,
-                CatalogueFoods(),
                 sizes,
                 roles=roles,
                 keeps_words=bar.value.kind == "home",

@@ -12,13 +12,13 @@ from functools import partial
 import msgspec
 
 from bitebyte.classics.brands import states_abv
-from bitebyte.classics.drafts import VolumeUnit, poured_draft
+from bitebyte.classics.drafts import VolumeUnit
 from bitebyte.classics.library import Kind, library
 from bitebyte.classics.shelf import Match, typical_label
 from bitebyte.domain.kernel.languages import LANGUAGES, Language
 from bitebyte.domain.menu.lacking import lacking_lines
 from bitebyte.domain.menu.product import Product
-from bitebyte.files.menus.own_recipes import menu_of
+from bitebyte.files.menus.classic_drinks import menu_of, poured_draft
 from bitebyte.read_models.drink_labels import Label, with_default_options
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.bottle_kinds import library_kind
