@@ -15,7 +15,8 @@ from bitebyte.files.money.decimal_numbers import DecimalSign
 from bitebyte.files.text.code_pages import CodePage
 lazy from bitebyte.api.routes.inventory.stock_files import StockFileAnswer
 lazy from bitebyte.api.schemas.column_mappings import MappingAnswer
-lazy from bitebyte.api.schemas.menu.imports import ImportAnswer, ImportErrorAnswer
+lazy from bitebyte.api.schemas.file_errors import ImportErrorAnswer
+lazy from bitebyte.api.schemas.menu.imports import ImportAnswer
 
 Columns = Annotated[
     list[str] | None,

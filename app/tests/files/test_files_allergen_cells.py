@@ -9,7 +9,7 @@ from bitebyte.files.menus.format_detection import choose_parser
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.recipe_lines import ReadOptions
 from bitebyte.files.tables.column_mapping import MappingOverrides, Question
-from bitebyte.files.tables.header_words import ALLERGEN_NAMES
+from bitebyte.files.vocabulary import word_table
 
 CODES = {"a": "gluten", "c": "eggs", "g": "milk", "m": "mustard", "1": "gluten", "7": "milk"}
 
@@ -24,7 +24,7 @@ def table(*cells: str, header: str = "Allergens") -> str:
     return "\n".join((f"Name,Price,{header}", *rows))
 
 
-def questions(menu: ParsedMenu) -> tuple[Question, ...]:
+def questions(menu: ParsedMenu) -> list[Question]:
     assert menu.mapping is not None
     return menu.mapping.questions
 
@@ -49,7 +49,7 @@ def allergens(menu: ParsedMenu) -> list[set[str]]:
 )
 def test_names_are_read_without_a_question(cell: str, expected: str) -> None:
     menu = read(table(cell))
-    assert (questions(menu), allergens(menu)) == ((), [set(expected.split())])
+    assert (questions(menu), allergens(menu)) == ([], [set(expected.split())])
 
 
 @pytest.mark.parametrize(
@@ -122,7 +122,8 @@ def test_an_ingredients_cell_and_json_lists_are_split_too() -> None:
 @pytest.mark.parametrize("seed", range(10))
 def test_no_allergen_that_a_cell_names_is_lost(seed: int) -> None:
     random = Random(seed)
-    names = {name: key for key, listed in ALLERGEN_NAMES.items() for name in listed.split(", ")}
+    lists = word_table("headers", "allergens")
+    names = {name: key for key, listed in lists.items() for name in listed.split(", ")}
     meanings = names | CODES | {"no celery": "", "lupin free": ""}
     pool = [*names, *[*CODES, "no celery", "lupin free"] * 5]
     gaps = (
@@ -161,7 +162,7 @@ def test_none_is_read_in_every_language(none: str) -> None:
         "product,price,abv,allergens,ingredient,amount,contents_of,contents_abv,contents_allergens\n"
         f"Water,2,{none},{none},Soda,20 cl,,,\n,,,,,,Soda,{none},{none}"
     )
-    assert (questions(menu), menu.errors) == ((), ())
+    assert (questions(menu), menu.errors) == ([], ())
     details, (soda,) = menu.products[0].details, menu.contents
     assert details is not None
     assert (details.allergens, details.clears_abv) == ((), True)

@@ -26,7 +26,7 @@ def menu(text: str, *columns: str, header_row: int | None = None) -> ParsedMenu:
 
 def required(parsed: ParsedMenu) -> list[Question]:
     assert parsed.mapping is not None
-    return [asked for asked in parsed.mapping.questions if asked.blocks or asked.needs_confirmation]
+    return [asked for asked in parsed.mapping.questions if asked.urgency != "optional"]
 
 
 def as_suggested(text: str) -> ParsedMenu:

@@ -109,7 +109,7 @@ def test_a_key_that_an_object_lacks_changes_nothing():
 def test_a_programs_json_list_is_imported_although_a_person_would_be_asked():
     parsed = menu([PILS | {"title": "Pilsner", "qty": "two", "selling_price": 5}])
     assert [(drink.name, drink.price_minor) for drink in parsed.products] == [("Pils", 400)]
-    assert any(question.needs_confirmation for question in parsed.mapping.questions)
+    assert any(question.urgency == "needs_confirmation" for question in parsed.mapping.questions)
 
 
 def test_nested_sizes_are_one_drinks_choices():
@@ -150,7 +150,7 @@ def test_decimal_commas_separate_no_cells_and_a_code_like_name_is_a_drink():
 
 def test_descriptions_become_names_only_with_a_question():
     (question,) = menu("Description,Price⏎Crisp and light,4⏎Dark and sweet,5").mapping.questions
-    assert (question.field, question.needs_confirmation) == ("product", True)
+    assert (question.field, question.urgency) == ("product", "needs_confirmation")
 
 
 def test_the_totals_count_drinks_rather_than_rows_and_exclude_what_is_no_drink():

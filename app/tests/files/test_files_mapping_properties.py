@@ -6,6 +6,7 @@ from contextlib import suppress
 import msgspec
 import pytest
 
+from bitebyte.api.schemas.column_mappings import mapping_answer
 from bitebyte.domain.inventory.ingredient_details import parse_conversion
 from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX
 from bitebyte.domain.menu.menu_import import UNPRICED
@@ -16,10 +17,11 @@ from bitebyte.files.stock.amounts import StockItem
 from bitebyte.files.stock.stock_table import read_stock_file
 from bitebyte.files.stock.table_fields import DELIVERY, STOCKTAKE
 from bitebyte.files.tables.column_mapping import Layout, MappingOverrides
-from bitebyte.files.tables.header_words import MEANINGS
 from bitebyte.files.tables.sheets import SheetError
+from bitebyte.files.vocabulary import word_table
 
 FILES = 150
+MEANINGS = word_table("headers", "meanings")
 HEADERS = [listed.split(",")[0] for listed in MEANINGS.values()] + ["Bottles", "Gin (ml)", ""]
 QUALIFIERS = ["", "", "", "", " (cents)", " (k)", " (ml)", " 2", " [Owl]", " per l", " %"]
 CELLS = [
@@ -55,7 +57,8 @@ def test_random_menu_table_gives_storable_drinks_or_errors(seed: int) -> None:
         parsed = parse_csv(data, currency="EUR", options=ReadOptions(stated=stated))
         assert parsed.products or parsed.errors, data
         assert all(UNPRICED <= one.price_minor <= PRICE_MINOR_MAX for one in parsed.products), data
-        assert msgspec.json.encode(parsed)
+        assert msgspec.json.encode(msgspec.structs.replace(parsed, mapping=None))
+        assert msgspec.json.encode(parsed.mapping and mapping_answer(parsed.mapping))
 
 
 @pytest.mark.parametrize("seed", range(2))

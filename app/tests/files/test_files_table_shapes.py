@@ -37,7 +37,7 @@ def amounts(parsed: ParsedMenu) -> dict[str, int]:
 def test_column_of_whole_recipes_needs_no_question(recipe: str, method: str | None) -> None:
     parsed = read(f'# Exported today⏎Name,Recipe⏎Harbour,"{recipe}"⏎Shot,40 ml vodka')
     assert parsed.mapping is not None
-    assert parsed.mapping.questions == ()
+    assert parsed.mapping.questions == []
     assert amounts(parsed) == {"Gin": 30_000, "Campari": 20_000}
     harbour = parsed.products[0]
     assert (harbour.unfinished_lines, harbour.details and harbour.details.method) == ((), method)

@@ -62,7 +62,7 @@ def test_unknown_relevant_column_raises_a_question(header: str, cell: str, field
 
 def test_question_about_a_yes_no_column_quotes_a_value_and_names_the_field() -> None:
     (error,) = read("name,price,Live\nPils,4,FALSE").errors
-    assert "(FALSE) the `available` column?" in error.message
+    assert "(FALSE) be read as `available`" in error.message
 
 
 @pytest.mark.parametrize("first", [0, 1])

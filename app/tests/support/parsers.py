@@ -19,6 +19,7 @@ from bitebyte.api.http.idempotency import parse_idempotency_key
 from bitebyte.api.http.if_match import parse_if_match
 from bitebyte.api.http.strict_json import parse_json
 from bitebyte.api.http.strict_route import BODY_BYTES_MAX
+from bitebyte.api.schemas.column_mappings import mapping_answer
 from bitebyte.api.schemas.fields import INPUT_CHARACTERS_MAX
 from bitebyte.api.wire.http_protocol import HEAD_BYTES_MAX
 from bitebyte.backup import formats
@@ -117,7 +118,9 @@ def read_menu(data: bytes) -> ParsedMenu:
     codec."""
     parsed = choose_parser(data)(data, currency="EUR", options=ReadOptions())
     assert parsed.products or parsed.errors
-    msgspec.msgpack.decode(msgspec.msgpack.encode(parsed), type=ParsedMenu)
+    stored = msgspec.structs.replace(parsed, mapping=None)
+    msgspec.msgpack.decode(msgspec.msgpack.encode(stored), type=ParsedMenu)
+    msgspec.json.encode(parsed.mapping and mapping_answer(parsed.mapping))
     return parsed
 
 
@@ -202,7 +205,7 @@ PARSERS: Final[dict[str, Parser]] = {
     "recipe_collection": Parser(read_menu, (menus.archive(_COLLECTION, zipfile.ZIP_STORED),)),
     "stocktake_sheet": Parser(
         lambda data: read_stock_file(data, "stocktake", [_GIN], MappingOverrides()),
-        _encoded("Item;On hand (ml);unit\nGin;1 1/2;l\n", "ingredient,amount\nGin,2.5 cl\n"),
+        _encoded("Item;On hand (l);unit\nGin;1 1/2;l\n", "ingredient,amount\nGin,2.5 cl\n"),
         (SheetError,),
     ),
     # Fields

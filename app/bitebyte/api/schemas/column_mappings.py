@@ -13,9 +13,9 @@ from bitebyte.files.money.decimal_numbers import DecimalSign
 from bitebyte.files.tables.column_mapping import (
     COLUMNS_MAX,
     MappingOverrides,
-    MappingReport,
     Question,
     QuestionKind,
+    TableMapping,
 )
 from bitebyte.files.tables.sheets import Row
 
@@ -118,23 +118,24 @@ class MappingAnswer(TypedDict):
     top_rows: list[TableRowAnswer]
 
 
-def mapping_answer(mapping: MappingReport) -> MappingAnswer:
+def mapping_answer(mapping: TableMapping) -> MappingAnswer:
     return {
         "columns": [
             {
                 "number": column.number,
                 "header": column.header,
+                "samples": column.samples,
                 "field": column.field or None,
                 "unit": column.unit or None,
-                "samples": list(column.samples),
                 "size": column.size or None,
             }
             for column in mapping.columns
+            if column.header or any(column.values)
         ],
-        "fields": list(mapping.fields),
+        "fields": [field.name for field in mapping.layout.fields],
         "questions": [_question_answer(question) for question in mapping.questions],
         "rows": _row_answers(mapping.rows),
-        "repeatable": list(mapping.repeatable),
+        "repeatable": [field.name for field in mapping.layout.fields if field.repeats],
         "sheets": list(mapping.source.sheets),
         "sheet": mapping.source.sheet,
         "header_row": mapping.source.header_row,
@@ -154,7 +155,7 @@ def _row_answers(rows: Sequence[Row]) -> list[TableRowAnswer]:
 def _question_answer(question: Question) -> MappingQuestionAnswer:
     return {
         **copy_fields(MappingQuestionAnswer, question),
-        "required": question.blocks or question.needs_confirmation,
+        "required": question.urgency != "optional",
         "options": [
             {
                 "field": answer.field,

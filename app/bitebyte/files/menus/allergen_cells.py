@@ -12,10 +12,9 @@ from itertools import groupby
 from typing import Final, Literal, NamedTuple
 
 from bitebyte.domain.kernel.allergens import ALLERGENS
-from bitebyte.files.tables import header_words
 from bitebyte.files.tables.columns import NONE, NONE_WORDS
 from bitebyte.files.tables.corrections import list_items
-from bitebyte.files.tables.headers import Words, phrases, words_of
+from bitebyte.files.tables.headers import ALLERGEN_WORDS, Words, phrases, words_of
 from bitebyte.files.vocabulary import word_list, word_table
 
 INCOMPLETE: Final = "incomplete"
@@ -27,11 +26,7 @@ _LISTS: Final = word_table("cells", "allergen_lists")
 _ROLES: Final[tuple[_Role, ...]] = ("link", "choice", "no_before", "no_after")
 _PHRASES: Final[dict[Words, tuple[_Role, str]]] = {
     **{phrase: (role, "") for role in _ROLES for phrase in phrases(_LISTS[role])},
-    **{
-        phrase: ("name", allergen)
-        for allergen, names in header_words.ALLERGEN_NAMES.items()
-        for phrase in phrases(names)
-    },
+    **{phrase: ("name", allergen) for phrase, allergen in ALLERGEN_WORDS.items()},
 }
 _PHRASE_WORDS_MAX: Final = max(map(len, _PHRASES))
 _ITEM_LENGTH_MAX: Final = 300

@@ -5,7 +5,6 @@ from typing import Final
 
 from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.files.menus.allergen_cells import INCOMPLETE, allergen_terms, meaning_of_negation
-from bitebyte.files.tables import header_words
 from bitebyte.files.tables.cell_kinds import is_amount, is_flag, is_flag_word
 from bitebyte.files.tables.column_fit import holds_numbers
 from bitebyte.files.tables.column_mapping import (
@@ -22,7 +21,7 @@ from bitebyte.files.vocabulary import word_list
 _NO_FLAGS: Final = frozenset({"1", "-", "o", "j", "s", "t"})
 """A column of only these is a count, a size or a filler."""
 _NEVER_FLAGS: Final = frozenset(word_list("headers", "never_flags").split(", "))
-_ALLERGEN_HINTS: Final = phrases(header_words.ALLERGEN_HINTS)
+_ALLERGEN_HINTS: Final = phrases(word_list("headers", "allergen_hints"))
 _SHELLFISH: Final = "crustaceans; molluscs"
 _NEGATIONS: Final = frozenset({"out", "not", "no", "nicht", "hors", "sin"})
 _NO_ALLERGEN: Final = NONE_WORDS | {"nil", "free", "n/a", "–", "—"}
@@ -109,7 +108,7 @@ def ask_about_flags(mapping: TableMapping) -> None:
     elif mapping.is_open("available"):
         for column in mapping.free("stock")[:1]:
             if not column.heading.qualifier and column.mostly(is_flag_word):
-                mapping.suggest("available", [column], "needs_confirmation")
+                mapping.ask_whether("available", [column], urgency="needs_confirmation")
 
 
 def choose_more_allergens(mapping: TableMapping) -> None:
@@ -125,7 +124,7 @@ def choose_more_allergens(mapping: TableMapping) -> None:
         elif all(map(is_flag, column.evidence)):
             continue
         elif (words and words <= set(ALLERGENS)) or suggests_allergens(column.header):
-            mapping.ask_whether("allergens", column)
+            mapping.ask_whether("allergens", [column])
 
 
 def _ask_about_values(mapping: TableMapping) -> None:
@@ -199,7 +198,7 @@ def _ask_about_ignored(mapping: TableMapping) -> None:
         ):
             unknown.append(column)
         elif meaning in {"allergens", "brand"} or (meaning == "optional" and mapping.of("amount")):
-            mapping.ask_whether(meaning, column)
+            mapping.ask_whether(meaning, [column])
         elif (
             meaning in {"available", "archived"} and (are_flags or not holds_numbers(column))
         ) or (are_flags and (meaning == "stock" or column.hint == "in_stock")):
@@ -208,9 +207,9 @@ def _ask_about_ignored(mapping: TableMapping) -> None:
             )
             first, other = ("archived", "available") if is_negative else ("available", "archived")
             if meaning == "stock":
-                mapping.suggest(first, [column], "needs_confirmation")
+                mapping.ask_whether(first, [column], urgency="needs_confirmation")
             else:
-                mapping.ask_whether(first, column, other)
+                mapping.ask_whether(first, [column], other)
         elif are_flags and meaning not in _NEVER_FLAGS:
             unknown.append(column)
     if unknown:

@@ -485,7 +485,7 @@ class MenuBuilder:
             self.header_row,
             choices,
             tuple(one for one in self._contents if fold(one.ingredient) in known),
-            None if self.mapping is None else self.mapping.report(),
+            self.mapping,
             incomplete,
             tuple(
                 count for drink in self._drinks if not drink.is_left_out for count in drink.stock

@@ -20,7 +20,7 @@ from bitebyte.files.entry_ledger import EntryReport
 from bitebyte.files.menus.recipe_lines import (
     LineReading,
 )
-from bitebyte.files.tables.column_mapping import MappingReport
+from bitebyte.files.tables.column_mapping import TableMapping
 from bitebyte.files.text.printable import printable
 
 _NAMED_MAX: Final = 20
@@ -66,7 +66,7 @@ class ParsedMenu(msgspec.Struct, frozen=True, gc=False):
     choices: tuple[NamedChoices, ...] = ()
     """The option groups of the products for which the file defines them."""
     contents: tuple[NamedContents, ...] = ()
-    mapping: MappingReport | None = None
+    mapping: TableMapping | None = None
     incomplete: tuple[Incomplete, ...] = ()
     stock: tuple[tuple[str, int], ...] = ()
     """Pieces on hand by ingredient name, if the table has a stock column."""

@@ -163,7 +163,7 @@ def choose_prices(mapping: TableMapping) -> None:
     )
     for column in (*prices, *costs):
         if mapping.is_open("price") and column.mostly(reads_as_price) and not numbers_rows(column):
-            mapping.ask_whether("price", column)
+            mapping.ask_whether("price", [column])
 
 
 def _size_in(column: Column) -> str:
@@ -198,16 +198,8 @@ def ask_about_sizes(mapping: TableMapping) -> None:
         return
     (price,) = prices
     if _has_several_prices(price):
-        message = f"some cells of {price.quoted} have several prices: is each for one size?"
-        answers = [answer_for(field, prices) for field in (SIZE_PRICE, "price", IGNORE)]
-        mapping.ask(
-            "unsure",
-            SIZE_PRICE,
-            prices,
-            message,
-            answers,
-            "optional" if price.is_stated else "needs_confirmation",
-        )
+        urgency = "optional" if price.is_stated else "needs_confirmation"
+        mapping.ask_whether(SIZE_PRICE, prices, "price", urgency=urgency)
     more = [one for one in mapping.spare() if one.heading.meaning == "price" and _size_in(one)]
     more = [column for column in more if not _UNIT_PRICE.search(column.header)]
     if more and not price.is_stated and not mapping.is_export:
@@ -225,7 +217,9 @@ def ask_about_sizes(mapping: TableMapping) -> None:
             if not column.mostly(str.isdecimal) and not column.mostly(is_prose)
         ]
         if telling:
-            mapping.suggest("size", [min(telling, key=distinct_share)], "needs_confirmation")
+            mapping.ask_whether(
+                "size", [min(telling, key=distinct_share)], urgency="needs_confirmation"
+            )
 
 
 def _repriced_rows(mapping: TableMapping, price: Column) -> list[tuple[int, int]]:
@@ -246,7 +240,6 @@ def ask_about_cents(mapping: TableMapping, currency: str) -> None:
     if currency not in _LARGE_UNITS or not all(map(str.isdecimal, cells)):
         return
     if len(cells) > 1 and share(cells, lambda cell: len(cell) > 2) >= 0.8:
-        message = f"is {quote_columns(prices)} ({cells[0][:12]}) in cents or in {currency}?"
-        fields = ("price:cents", f"price:{currency}", IGNORE)
-        answers = [answer_for(field, prices) for field in fields]
-        mapping.ask("unsure", fields[0], prices, message, answers, "needs_confirmation")
+        mapping.ask_whether(
+            "price:cents", prices, f"price:{currency}", urgency="needs_confirmation"
+        )

@@ -181,9 +181,9 @@ def _ask_about_ingredient_headers(mapping: TableMapping) -> None:
     measured = [column for column in columns if ingredient_in_header(column)]
     if sum(kind_of(column.heading.qualifier[-1]) in _UNITS[:3] for column in measured) > 1:
         columns = [one for one in columns if one in measured or mentions_ingredient(one.header)]
-        mapping.ask_whether_all("amount", columns, "the amounts of the recipes' ingredients")
+        mapping.ask_whether("amount", columns)
     elif len(columns) > 1 and any(is_poured(column.header) for column in columns):
-        mapping.suggest("amount", columns, "needs_confirmation")
+        mapping.ask_whether("amount", columns, urgency="needs_confirmation")
 
 
 def without_repeats(columns: list[Column]) -> list[Column]:
@@ -252,7 +252,7 @@ def ask_about_units(mapping: TableMapping) -> None:
         return
     units = [column for column in mapping.spare() if column.mostly(is_unit)]
     if units and field == "amount":
-        mapping.suggest("unit", units[: len(columns)], "needs_confirmation")
+        mapping.ask_whether("unit", units[: len(columns)], urgency="needs_confirmation")
         return
     wholes = sorted(int(found[0]) if (found := _LEADING_NUMBER.match(n)) else 0 for n in bare)
     pour = wholes[len(wholes) * 2 // 3]  # A spirit's pour is about 45 ml, 4.5 cl or 1.5 oz.

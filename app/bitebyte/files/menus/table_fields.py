@@ -34,7 +34,6 @@ from bitebyte.files.menus.recipe_columns import (
     without_repeats,
 )
 from bitebyte.files.menus.recipe_yield import read_servings
-from bitebyte.files.tables import header_words
 from bitebyte.files.tables.cell_kinds import (
     is_flag_word,
     is_name,
@@ -60,9 +59,9 @@ from bitebyte.files.tables.column_mapping import (
 )
 from bitebyte.files.tables.columns import COLUMNS, CONTENTS_COLUMNS, FLAGS
 from bitebyte.files.tables.headers import (
+    SHEET_WORDS,
     UNIT_WORDS,
     allergen_in,
-    phrases,
     read_heading,
     words_of,
 )
@@ -185,7 +184,7 @@ def _choose_by_headers(mapping: TableMapping) -> None:
     if mapping.is_open("price") and mapping.is_open("ingredient"):
         for column in mapping.of("description"):
             if not column.is_stated and lists_recipes(column):
-                mapping.ask_whether("ingredient", column, "description")
+                mapping.ask_whether("ingredient", [column], "description")
     for name in ("currency", "hours", *_PLAIN):
         mapping.choose(name, fits=lambda one: is_used(one) and not is_price_of_size(one))
     _choose_steps(mapping)
@@ -236,14 +235,16 @@ def _suggest_by_values(mapping: TableMapping) -> None:
         columns = without_repeats(
             [one for one in likely["ingredient"] if one not in likely.get("product", [])[:1]]
         )
-        mapping.suggest("ingredient", columns, "needs_confirmation" if is_priced else "blocks")
+        mapping.ask_whether(
+            "ingredient", columns, urgency="needs_confirmation" if is_priced else "blocks"
+        )
     elif "price" in likely and not has_recipes:
         mapping.require("price", likely["price"])
     elif "price" in likely and mapping.is_open("price"):
-        mapping.suggest("price", likely["price"][:1], "needs_confirmation")
+        mapping.ask_whether("price", likely["price"][:1], urgency="needs_confirmation")
     if lines and "amount" in likely:
         columns = sorted(likely["amount"][: len(lines)], key=lambda column: column.number)
-        mapping.suggest("amount", columns, "needs_confirmation")
+        mapping.ask_whether("amount", columns, urgency="needs_confirmation")
     if not lines and any(
         column.heading.name or not column.header for column in mapping.of("amount")[:1]
     ):
@@ -306,7 +307,9 @@ def _suggest_texts(mapping: TableMapping) -> None:
             has_sentences = field == "description" and column.mostly(is_prose)
             matters = matters or (has_sentences and not mapping.is_export)
             if matters or has_sentences or not mapping.is_export:
-                mapping.suggest(field, [column], "needs_confirmation" if matters else "optional")
+                mapping.ask_whether(
+                    field, [column], urgency="needs_confirmation" if matters else "optional"
+                )
 
 
 def _describes_lines(mapping: TableMapping, column: Column) -> bool:
@@ -387,14 +390,12 @@ def _ask_about_quantities(mapping: TableMapping) -> None:
     asked = [one for one in asked if not one.field and not one.header.endswith("?")]
     if asked and mapping.of("price") and not mapping.of("stock"):
         others = () if mapping.of("size") else ("size",)
-        mapping.ask_whether("stock", asked[0], *others, blocks=False)
+        mapping.ask_whether("stock", asked[:1], *others, urgency="optional")
     if mapping.of("stock") or any(one.heading.meaning != "variation" for one in mapping.of("size")):
         mapping.choose("unit", fits=lambda one: all(words_of(v) in UNIT_WORDS for v in one.filled))
 
 
-MENU: Final = Layout(
-    _FIELDS, ("product", "price"), _settle, sheet_words=phrases(header_words.SHEETS["menu"])
-)
+MENU: Final = Layout(_FIELDS, ("product", "price"), _settle, sheet_words=SHEET_WORDS["menu"])
 
 
 def read_own_keys(mapping: TableMapping) -> None:
@@ -408,7 +409,7 @@ def read_own_keys(mapping: TableMapping) -> None:
             mapping.assign(column, field)
     if mapping.of("product"):
         mapping.questions = [
-            replace(question, blocks=False, needs_confirmation=True)
+            replace(question, urgency="needs_confirmation")
             if question.blocks and not question.field.startswith("allergen")
             else question
             for question in mapping.questions

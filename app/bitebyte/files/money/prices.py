@@ -6,13 +6,28 @@ from typing import Final
 
 from bitebyte.domain.kernel.currencies import EXPONENTS, exponent, format_price
 from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX
-from bitebyte.files.money.currency_signs import SIGNS, WHOLE_UNITS
 from bitebyte.files.money.decimal_numbers import (
     AmbiguousNumber,
     NotANumber,
     plain_characters,
     read_decimal,
 )
+from bitebyte.files.vocabulary import word_list, word_table
+
+
+def _by_sign() -> dict[str, frozenset[str]]:
+    found = {"$": frozenset(word_list("currencies", "dollars").split())}
+    for code, signs in word_table("currencies", "written").items():
+        found |= {sign: found.get(sign, frozenset()) | {code} for sign in signs.split()}
+    return found
+
+
+SIGNS: Final = _by_sign()
+"""The possible currencies of each symbol, from Unicode CLDR 48 in all its languages, plus words
+common on menus. Keys are case-folded and have no trailing full stop."""
+
+WHOLE_UNITS: Final = frozenset(word_list("currencies", "whole_units").split())
+"""Currencies whose ISO 4217 minor unit is no longer used in practice (CLDR cash digits)."""
 
 _LENGTH_MAX: Final = 40
 """The maximum characters in a price, including its currency."""
@@ -87,18 +102,14 @@ def _meant_by(written: str) -> frozenset[str]:
     return frozenset({sign.upper()}) if sign.upper() in EXPONENTS else SIGNS.get(sign, frozenset())
 
 
-def parse_price(text: str, currency: str) -> int:
+def parse_price(text: str, currency: str, *, decimal_sign: str = "") -> int:
     """Parses a price into minor units: `12.50` is 1250 in EUR.
 
     Accepts `12,50 €`, `EUR 1.999,00`, `CHF 14.–`, `$12` or `1 250 Ft`, up to PRICE_MINOR_MAX. Any
     symbol or code must match `currency`. Nothing is rounded or guessed: excess decimals and an
-    ambiguous `1.234` in euros are rejected. Raises PriceError or UnknownCurrency.
+    ambiguous `1.234` in euros are rejected, unless `decimal_sign` gives the file's decimal
+    separator. Raises PriceError or UnknownCurrency.
     """
-    return read_price(text, currency)
-
-
-def read_price(text: str, currency: str, *, decimal_sign: str = "") -> int:
-    """Like `parse_price`, but uses the file's decimal separator if known (`decimal_sign_of`)."""
     digits = exponent(currency)
     example = "12" if digits == 0 else "12." + "50000"[:digits]
     number = _number_of(text, currency, example)

@@ -241,7 +241,7 @@ def read_bottle_list(
     entries = ledger.close((bottle.row,) for bottle in bottles)
     if not (bottles or entries.items_left_out):
         message = "it has no bottles in it"
-        raise TableRefused(1, message, shown.report()) if shown else SheetError(1, message)
+        raise TableRefused(1, message, shown) if shown else SheetError(1, message)
     return BottleList(
         tuple(bottles), tuple(errors), (*table.notes, *entries.notes()), shown, ledger
     )

@@ -211,7 +211,7 @@ class RowCosts(msgspec.Struct, frozen=True):
         if counts and (priced_per(self.table.mapping, column) or len(parts) + is_small == 1):
             return counts[0]
         if not self.table.mapping.is_asked("total"):
-            self.table.mapping.ask_whether("total", column, blocks=False)
+            self.table.mapping.ask_whether("total", [column], urgency="optional")
         raise PriceError(
             "must be a line total, or its header say what it is for: `Price per bottle`"
         )

@@ -72,7 +72,9 @@ class RowAmounts:
             raise QuantityError("amount", either_reading(either)) from None
         except CasesOrBottles:
             if not mapping.is_asked("amount:case"):
-                mapping.ask_unit(column, "case", single)
+                mapping.ask_whether(
+                    f"{column.field}:case", [column], f"{column.field}:{single}", urgency="optional"
+                )
             raise
         return parts, unit, packing
 

@@ -172,7 +172,7 @@ def read_stock_file(
     if table.error is not None:
         raise table.error
     if is_menu(table.mapping):
-        raise TableRefused(table.header_row, str(MENU), table.mapping.report())
+        raise TableRefused(table.header_row, str(MENU), table.mapping)
     table = msgspec.structs.replace(table, notes=(*table.currency_notes(currency), *table.notes))
     if charges_tax:
         ask_about_tax(table.mapping)
@@ -219,7 +219,7 @@ class Rooms:
                     f" read. To add them up, move the rows of “{other.name}” to “{name}”, below a"
                     " row with only the room's name. To import only one, choose that sheet"
                 )
-                raise TableRefused(table.header_row, printable(message), table.mapping.report())
+                raise TableRefused(table.header_row, printable(message), table.mapping)
 
     def _has_count(self, row: Row) -> bool:
         cells = dict(enumerate(row.cells, start=1))

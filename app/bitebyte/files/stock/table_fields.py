@@ -4,8 +4,6 @@ import re
 from statistics import median_high
 from typing import Final
 
-from msgspec.structs import replace
-
 from bitebyte.files.money.prices import names_currency
 from bitebyte.files.stock.amounts import (
     CASE_SIZES,
@@ -17,7 +15,6 @@ from bitebyte.files.stock.amounts import (
 )
 from bitebyte.files.stock.fill_levels import fill_level
 from bitebyte.files.stock.shared_list import TITLES
-from bitebyte.files.tables import header_words
 from bitebyte.files.tables.cell_kinds import (
     has_number,
     is_amount,
@@ -50,6 +47,7 @@ from bitebyte.files.tables.columns import means_in_stock
 from bitebyte.files.tables.headers import (
     BEFORE_TAX,
     HEADER_LENGTH_MAX,
+    SHEET_WORDS,
     WITH_TAX,
     Words,
     phrases,
@@ -92,7 +90,6 @@ _MAY_BE_COUNTS: Final = frozenset(
     {"", "opened", "loose", "total", "expected", "available", "unit", "received", "count"}
     | {"amount", "quantity", "stock", "measure"}
 )
-_SHEETS: Final = phrases(header_words.SHEETS["stock"])
 _EACH: Final = ("each", "unit", "einheit", "unité", "unidad")
 
 
@@ -104,11 +101,11 @@ def _choose_shared(mapping: TableMapping) -> None:
     for column in mapping.of("size"):
         if column.heading.name == ("volume",) and not column.is_stated:  # Per unit or total?
             column.field = column.unit = ""
-            mapping.ask_whether("size", column)
+            mapping.ask_whether("size", [column])
     is_stated = bool(mapping.of("amount"))
     mapping.choose("unit", fits=lambda one: not holds_numbers(one) or one.mostly(is_keg_size))
     mapping.choose("amount")
-    if not mapping.of("amount") and not mapping.is_asked("amount"):
+    if mapping.is_open("amount"):
         for column in filter(holds_numbers, mapping.free("unit")):  # `Units`
             mapping.assign(column, "amount")
     if mapping.is_open("ingredient"):
@@ -216,9 +213,9 @@ def _choose_parts(mapping: TableMapping, *, is_stated: bool) -> None:
     if not is_whole:
         likely = list(dict.fromkeys([*ranked(parts, _count_fit), *parts]))
         are_rooms = all(header_says(column, _PLACES) for column in parts)
-        mapping.ask_which("amount", likely, blocks=blocks, together=are_rooms or len(headers) > 1)
-        if not blocks and not chosen and _count_fit(likely[0]) > 0.5:
-            mapping.questions[-1] = replace(mapping.questions[-1], needs_confirmation=True)
+        is_likely = not chosen and _count_fit(likely[0]) > 0.5
+        urgency = "blocks" if blocks else "needs_confirmation" if is_likely else "optional"
+        mapping.ask_which("amount", likely, urgency, together=are_rooms or len(headers) > 1)
 
 
 def _is_whole(parts: list[Column]) -> bool:
@@ -243,11 +240,8 @@ def _ask_about_sizes(mapping: TableMapping, if_unreadable: Urgency) -> None:
         if not (column.unit or has_units or may_be_packs) and column.mostly(is_bare_number):
             digits = median_high(len(re.split("[.,]", cell)[0]) for cell in column.evidence)
             likely = "ml" if digits > 2 else "cl" if digits == 2 else "l"
-            mapping.ask_unit(
-                column,
-                *dict.fromkeys((likely, "ml", "cl", "l", "oz")),
-                urgency="needs_confirmation",
-            )
+            first, *others = (f"size:{x}" for x in dict.fromkeys((likely, "ml", "cl", "l", "oz")))
+            mapping.ask_whether(first, [column], *others, urgency="needs_confirmation")
 
 
 def _ask_about_packing(mapping: TableMapping) -> None:
@@ -272,8 +266,8 @@ def _ask_about_packing(mapping: TableMapping) -> None:
             field = "per_case"
         else:
             continue
-        if not mapping.of(field) and not mapping.is_asked(field):
-            mapping.ask_whether(field, column)
+        if mapping.is_open(field):
+            mapping.ask_whether(field, [column])
 
 
 def _reads_as_count(cell: str) -> bool:
@@ -298,8 +292,7 @@ def _settle_shelf(mapping: TableMapping) -> None:
     for name in ("size", "abv", "amount", "per_case"):
         mapping.choose(name, fits=_has_values)
     for field, meaning in (("amount", "unit"), ("abv", "strength")):  # `Units`, `Proof`
-        is_open = not mapping.of(field) and not mapping.is_asked(field)
-        found = list(filter(holds_numbers, mapping.free(meaning))) if is_open else []
+        found = list(filter(holds_numbers, mapping.free(meaning))) if mapping.is_open(field) else []
         if len(found) > 1:
             mapping.ask_which(field, found)
         elif found and not _has_words(found[0]):
@@ -308,9 +301,8 @@ def _settle_shelf(mapping: TableMapping) -> None:
         _ask_about_unreadable_counts(mapping)
     _choose_parts(mapping, is_stated=is_stated)
     for column in _likely_counts(mapping)[:1] if mapping.is_open("amount") else ():
-        mapping.suggest(
-            "amount", [column], "needs_confirmation" if _count_fit(column) > 0.5 else "optional"
-        )
+        urgency = "needs_confirmation" if _count_fit(column) > 0.5 else "optional"
+        mapping.ask_whether("amount", [column], urgency=urgency)
     _ask_about_sizes(mapping, "optional")
     if mapping.is_open("abv"):
         mapping.ask_about_unreadable("abv", (), "optional")
@@ -329,7 +321,7 @@ def _choose_in_stock(mapping: TableMapping) -> None:
         if (is_mark and not heading.qualifier) or (may_be_mark and says_stock and False in marks):
             mapping.assign(column, "in_stock")
         elif is_mark or (may_be_mark and marks == {True, False}):
-            mapping.suggest("in_stock", [column], "needs_confirmation")
+            mapping.ask_whether("in_stock", [column], urgency="needs_confirmation")
 
 
 def _choose_bottle_names(mapping: TableMapping) -> None:
@@ -373,9 +365,9 @@ def _has_words(column: Column) -> bool:
 
 def _settle_delivery(mapping: TableMapping) -> None:
     _choose_shared(mapping)
-    if not mapping.of("amount") and not mapping.is_asked("amount"):
+    if mapping.is_open("amount"):
         for column in mapping.free("ordered")[:1]:
-            mapping.ask_whether("amount", column)
+            mapping.ask_whether("amount", [column])
     for column in mapping.of("amount"):  # On invoices, `Amount` can also mean the line total.
         is_money = column.filled and all(value[-3:-2] in {".", ","} for value in column.filled)
         if (
@@ -384,7 +376,7 @@ def _settle_delivery(mapping: TableMapping) -> None:
             and not (column.is_stated or column.unit)
         ):
             column.field = ""
-            mapping.ask_whether("amount", column, "total")
+            mapping.ask_whether("amount", [column], "total")
     mapping.require("amount", _likely_counts(mapping))
     _choose_totals(mapping)
     for name in ("discount", "currency"):
@@ -396,11 +388,11 @@ def _settle_delivery(mapping: TableMapping) -> None:
     if not _has_total(mapping):  # Without a total, a missed discount would go unnoticed.
         for column in mapping.free("discount"):
             if column.filled:
-                mapping.ask_whether("discount", column)
+                mapping.ask_whether("discount", [column])
         for column in mapping.of("discount"):
             if not column.is_stated and any(map(may_be_discounted, mapping.of("price"))):
                 column.field = ""
-                mapping.ask_whether("discount", column, blocks=False)
+                mapping.ask_whether("discount", [column], urgency="optional")
 
 
 def _tax_basis(column: Column) -> str:
@@ -422,7 +414,7 @@ def _choose_totals(mapping: TableMapping) -> None:
         field = _tax_basis(column)
         # `Net` alone may be a price or a total.
         if len(marked) + len(plain) == 1 and not column.heading.meaning:
-            mapping.ask_whether(field, column, "price")
+            mapping.ask_whether(field, [column], "price")
         elif not mapping.of(field):
             mapping.assign(column, field)
             column.unit = column.unit or "".join(filter(names_currency, words_of(column.header)))
@@ -431,11 +423,11 @@ def _choose_totals(mapping: TableMapping) -> None:
     mapping.choose("total", fits=lambda column: bool(column.filled) and column not in marked)
     if not _has_total(mapping) and mapping.of("amount"):
         for column in mapping.free("amount")[:1]:  # On invoices, this often means the line total.
-            mapping.ask_whether("total", column)
+            mapping.ask_whether("total", [column])
 
 
 def _has_total(mapping: TableMapping) -> bool:
-    return any(mapping.of(name) or mapping.is_asked(name) for name in ("total", "gross_total"))
+    return not (mapping.is_open("total") and mapping.is_open("gross_total"))
 
 
 def _choose_price(mapping: TableMapping) -> None:
@@ -456,7 +448,7 @@ def _choose_price(mapping: TableMapping) -> None:
         are_ones = all(value == "1" for one in mapping.of("amount") for value in one.filled)
         if not is_unit_price(column) and not are_ones:
             column.field = column.unit = ""
-            mapping.ask_whether("price", column, "total")
+            mapping.ask_whether("price", [column], "total")
 
 
 def is_unit_price(column: Column) -> bool:
@@ -535,7 +527,7 @@ def ask_about_tax(mapping: TableMapping) -> None:
         for column in mapping.of("total"):
             if not column.is_stated and not _tax_basis(column):
                 column.field = ""
-                mapping.ask_whether("total", column, "gross_total")
+                mapping.ask_whether("total", [column], "gross_total")
 
 
 def _signs(mapping: TableMapping, column: Column) -> list[str]:
@@ -556,7 +548,7 @@ STOCKTAKE: Final = Layout(
     ),
     ("ingredient", "amount"),
     _settle_stocktake,
-    sheet_words=_SHEETS,
+    sheet_words=SHEET_WORDS["stock"],
 )
 SHELF: Final = Layout(
     (
@@ -567,7 +559,7 @@ SHELF: Final = Layout(
     ),
     STOCKTAKE.needed,
     _settle_shelf,
-    sheet_words=_SHEETS,
+    sheet_words=SHEET_WORDS["stock"],
 )
 DELIVERY: Final = Layout(
     (

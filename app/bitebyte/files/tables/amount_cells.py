@@ -41,14 +41,14 @@ def apply_format_units(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> 
     """Makes the values of a workbook's columns say what its owner sees in them."""
     fill_merged_cells(mapping, sheet, rows)
     _round_calculations(mapping, sheet, rows)
-    if not sheet.has_formats and "product" not in mapping.layout.needed:
+    if not sheet.has_formats and not mapping.layout.is_menu:
         _restore_percentages(mapping)
     _append_suffixes(mapping, sheet, rows)
 
 
 def _round_calculations(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> None:
     """Rounds a menu's calculated prices as shown, and amounts only as far as they are stored."""
-    prices = {"price", "surcharge"} if "product" in mapping.layout.needed else set[str]()
+    prices = {"price", "surcharge"} if mapping.layout.is_menu else set[str]()
     for column in (one for one in mapping.columns if one.field in {"amount", *prices}):
         for at, row in enumerate(rows):
             if (cell := (row.number - 1, column.number - 1)) not in sheet.calculated:
@@ -90,7 +90,7 @@ def _append_suffixes(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> No
                 known = ("piece", column.unit, *(one.values[at] for one in units))
                 if kind_of(suffix) not in map(kind_of, known):
                     column.values[at] += f" {suffix}"
-    if "product" in mapping.layout.needed:
+    if mapping.layout.is_menu:
         return  # A menu often has its template's currency format, which only gets a warning.
     currencies = mapping.of("currency")
     for column in (one for one in mapping.columns if suffixes and one.field in _MONEY):
@@ -103,7 +103,7 @@ def _append_suffixes(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> No
 
 def price_formats(mapping: TableMapping, sheet: Sheet) -> set[str]:
     """Returns the signs in the number formats of a menu's prices."""
-    is_menu = "product" in mapping.layout.needed
+    is_menu = mapping.layout.is_menu
     prices = {column.number - 1 for column in mapping.of("price") if is_menu and not column.unit}
     return {text for _, index, text in sheet.suffixes if index in prices}
 
@@ -123,7 +123,7 @@ def unsaved_amount_notes(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -
     if not sheet.errors:
         return
     read = [column for column in mapping.columns if column.field]
-    counts = () if "product" in mapping.layout.needed else mapping.free("count", "received")
+    counts = () if mapping.layout.is_menu else mapping.free("count", "received")
     indexes = {column.number - 1 for column in (*read, *counts)}
     names = {column.number - 1 for column in read if column.field in _NAMES}
     # A row of nothing but formulas looks blank.
@@ -150,7 +150,7 @@ def formula_errors(
     """Yields a row number and message for each error in an amount, or in a factor of one."""
     columns, amounts = dict(enumerate(mapping.columns)), mapping.of("amount")
     # A count of nothing but errors looks empty, so the book stock may have been mapped instead.
-    is_chosen = "product" in mapping.layout.needed or any(one.is_stated for one in amounts)
+    is_chosen = mapping.layout.is_menu or any(one.is_stated for one in amounts)
     counts = () if is_chosen else mapping.free("count", "received")
     lost = {one.number for one in counts if one.heading.is_leading and not one.filled}
     positions = {row.number - 1: at for at, row in enumerate(rows)}
@@ -206,7 +206,7 @@ def _is_header(mapping: TableMapping, row: Row, cell: str) -> bool:
         return False
     if any(one.meaning in _NAMES and not one.label for one in map(read_heading, row.cells)):
         return True
-    is_menu = "product" in mapping.layout.needed
+    is_menu = mapping.layout.is_menu
     if is_menu or cell.casefold() in CONTAINERS.values():
         return False
     return bool(mapping.read_unit(heading.qualifier, "quantity"))  # `Cellar,Litres`

@@ -55,6 +55,8 @@ QuestionKind = Literal[
     "missing", "clash", "unsure", "stock", "decimal", "value", "sheet", "unreadable"
 ]
 Urgency = Literal["blocks", "needs_confirmation", "optional"]
+"""A file cannot be read while a question `blocks`. A person must also answer one that
+`needs_confirmation`, but a program that sends the file unattended gets its result."""
 
 
 class MappingError(ValueError):
@@ -162,10 +164,6 @@ class Column(msgspec.Struct, dict=True, eq=False):
         is_money = words in MONEY_SCALES or names_currency("".join(words))
         return words if size and is_money and words not in UNIT_WORDS else ()
 
-    def as_field(self, field: str) -> str:
-        """Returns the `Stated.columns` entry that maps this column to `field`."""
-        return f"#{self.number}={field}"
-
 
 class Answer(msgspec.Struct, frozen=True):
     """One answer to a question, which maps the columns in `numbers` to `field`."""
@@ -184,24 +182,13 @@ class Question(msgspec.Struct, frozen=True):
     """The numbers of the columns concerned."""
     message: str
     answers: tuple[Answer, ...]
-    blocks: bool = True
-    """Whether the file cannot be imported without an answer."""
+    urgency: Urgency
     value: str = ""
     """The cell's text that a `value` question is about."""
-    needs_confirmation: bool = False
-    """Whether a person should answer although the file can be read without. Programs that send
-    such a file unattended keep getting their result."""
 
-
-class MappedColumn(msgspec.Struct, frozen=True):
-    """A column as shown to the user. An empty `field` means that it is ignored."""
-
-    number: int
-    header: str
-    field: str
-    unit: str
-    samples: tuple[str, ...]
-    size: str = ""
+    @property
+    def blocks(self) -> bool:
+        return self.urgency == "blocks"
 
 
 class TableSource(msgspec.Struct, frozen=True):
@@ -215,22 +202,10 @@ class TableSource(msgspec.Struct, frozen=True):
     """The rows that can be chosen as the header."""
 
 
-class MappingReport(msgspec.Struct, frozen=True):
-    """A mapping as shown to the user."""
-
-    columns: tuple[MappedColumn, ...]
-    fields: tuple[str, ...]
-    """The fields that the user can map a column to."""
-    questions: tuple[Question, ...]
-    rows: Sequence[Row] = ()
-    repeatable: tuple[str, ...] = ()
-    source: TableSource = TableSource()
-
-
 class TableRefused(SheetError):
     """A table was found, but is usable only with another sheet, header row or mapping."""
 
-    def __init__(self, row: int, message: str, mapping: MappingReport) -> None:
+    def __init__(self, row: int, message: str, mapping: TableMapping) -> None:
         super().__init__(row, message)
         self.mapping = mapping
 
@@ -242,10 +217,14 @@ class Layout(msgspec.Struct, frozen=True):
     needed: tuple[str, ...]
     """The fields that distinguish the header row from titles and from other sheets."""
     settle: Callable[[TableMapping], None]
-    """Maps the columns, using `Mapping.choose` and the rules for this kind of table."""
+    """Maps the columns, using `TableMapping.choose` and the rules for this kind of table."""
     takes_net_prices: bool = False
     sheet_words: frozenset[Words] = frozenset()
     """The words that mark a workbook's sheet as this kind of table."""
+
+    @property
+    def is_menu(self) -> bool:
+        return "product" in self.needed
 
     def field(self, name: str) -> Field:
         return next(field for field in self.fields if field.name == name)
@@ -258,7 +237,7 @@ class TableMapping:
         self.layout = layout
         self.columns = columns
         self.questions: list[Question] = []
-        self.rows: Sequence[Row] = ()
+        self.rows: list[Row] = []
         """The corrected data rows."""
         self.source = TableSource()
         self.item_answers: dict[tuple[int, str], str] = {}
@@ -272,23 +251,6 @@ class TableMapping:
     @property
     def is_blocked(self) -> bool:
         return any(question.blocks for question in self.questions)
-
-    def report(self) -> MappingReport:
-        """Returns the mapping for display, omitting columns with neither a header nor values."""
-        return MappingReport(
-            tuple(
-                MappedColumn(
-                    one.number, one.header, one.field, one.unit, tuple(one.samples), one.size
-                )
-                for one in self.columns
-                if one.header or one.filled
-            ),
-            tuple(field.name for field in self.layout.fields),
-            tuple(self.questions),
-            self.rows,
-            tuple(field.name for field in self.layout.fields if field.repeats),
-            self.source,
-        )
 
     def of(self, field: str) -> list[Column]:
         """Returns the columns that are mapped to this field."""
@@ -396,7 +358,7 @@ class TableMapping:
         if len(best) > 1:
             self.ask_which(name, best, together=together(best))
         elif is_partial:
-            self.ask_whether(name, best[0])
+            self.ask_whether(name, best)
         else:
             self.assign(best[0], name)
 
@@ -414,7 +376,12 @@ class TableMapping:
         return field.holds != "money" or column.header.endswith("]")
 
     def ask_which(
-        self, field: str, columns: Sequence[Column], *, blocks: bool = True, together: bool = False
+        self,
+        field: str,
+        columns: Sequence[Column],
+        urgency: Urgency = "blocks",
+        *,
+        together: bool = False,
     ) -> None:
         """Asks which column is the field, also offering all of them if the field repeats. With
         `together`, that is the suggestion."""
@@ -422,7 +389,7 @@ class TableMapping:
         every = [answer_for(field, columns)] if self.layout.field(field).repeats else []
         answers = [*(every + each if together else each + every), answer_for(IGNORE, columns)]
         message = f"{quote_columns(columns)} could each be the {field}: choose which column to use"
-        self.ask("clash", field, columns, message, answers, "blocks" if blocks else "optional")
+        self.ask("clash", field, columns, message, answers, urgency)
 
     def ask_about_unreadable(self, name: str, others: Sequence[Column], urgency: Urgency) -> None:
         """Asks about a column whose header names the field, but most of whose cells are something
@@ -441,36 +408,18 @@ class TableMapping:
                 )
                 self.ask("unreadable", name, [column], message, answers, urgency, cell)
 
-    def suggest(self, field: str, columns: Sequence[Column], urgency: Urgency) -> None:
-        """Asks whether these columns together are the field, judging by their values."""
-        verb = "is" if len(columns) == 1 else "are"
-        message = f"{verb} {quote_columns(columns)} ({', '.join(columns[0].samples)}) the {field}?"
-        answers = [answer_for(field, columns), answer_for(IGNORE, columns)]
-        self.ask("unsure", field, columns, message, answers, urgency)
-
-    def ask_whether(self, field: str, column: Column, *others: str, blocks: bool = True) -> None:
-        """Asks whether a column is this field, one of `others`, or to be ignored."""
-        answers = [answer_for(name, [column]) for name in (field, *others, IGNORE)]
-        values = f" ({', '.join(column.samples)})" if column.samples else ""
-        hint = "Confirm or ignore the column" if blocks else "It is ignored unless you say so"
-        is_flag = any(one.name == field and one.holds == "flag" for one in self.layout.fields)
-        meaning = f"`{field}` column" if is_flag else field
-        message = f"is {column.quoted}{values} the {meaning}? {hint}"
-        kind = "stock" if field == "stock" else "unsure"
-        self.ask(kind, field, [column], message, answers, "blocks" if blocks else "optional")
-
-    def ask_whether_all(self, field: str, columns: Sequence[Column], meaning: str) -> None:
-        """Asks whether all these columns are this field, which `meaning` describes to the user."""
-        answers = [answer_for(name, columns) for name in (field, IGNORE)]
-        message = f"are {quote_columns(columns)} {meaning}? Confirm or ignore the columns"
-        self.ask("unsure", field, columns, message, answers, "blocks")
-
-    def ask_unit(self, column: Column, *units: str, urgency: Urgency = "optional") -> None:
-        """Asks for a column's unit. This does not block: the affected rows can be skipped."""
-        answers = [answer_for(f"{column.field}:{unit}", [column]) for unit in units]
-        answers.append(answer_for(IGNORE, [column]))
-        message = f"is the unit of {column.quoted} {' or '.join(units)}?"
-        self.ask("unsure", answers[0].field, [column], message, answers, urgency)
+    def ask_whether(
+        self, target: str, columns: Sequence[Column], *others: str, urgency: Urgency = "blocks"
+    ) -> None:
+        """Asks whether the columns together are `target`, one of `others`, or to be ignored. A
+        target is a field, perhaps with a unit: `amount:cl`."""
+        answers = [answer_for(name, columns) for name in (target, *others, IGNORE)]
+        values = f" ({', '.join(samples)})" if (samples := columns[0].samples) else ""
+        offered = " or ".join(f"`{name}`" for name in (target, *others))
+        message = f"should {quote_columns(columns)}{values} be read as {offered}, or ignored?"
+        self.ask(
+            "stock" if target == "stock" else "unsure", target, columns, message, answers, urgency
+        )
 
     def ask_meanings(
         self,
@@ -492,9 +441,8 @@ class TableMapping:
             ]
             answers.append(answer_for(IGNORE, [column]))
             message = f"what does `{value}` in {column.quoted} mean?"
-            self.questions.append(
-                Question("value", field, numbers, message, tuple(answers), not column.field, value)
-            )
+            urgency = "optional" if column.field else "blocks"
+            self.ask("value", field, [column], message, answers, urgency, value)
 
     def require(self, field: str, likely: Sequence[Column] = ()) -> None:
         """Asks for the field's column if it is unmapped, offering the `likely` ones or else any."""
@@ -519,9 +467,8 @@ class TableMapping:
         value: str = "",
     ) -> None:
         numbers = tuple(column.number for column in columns)
-        blocks, confirms = urgency == "blocks", urgency == "needs_confirmation"
         self.questions.append(
-            Question(kind, field, numbers, message, tuple(answers), blocks, value, confirms)
+            Question(kind, field, numbers, message, tuple(answers), urgency, value)
         )
 
     def ask_decimal_sign(self, column: Column, value: str) -> None:
@@ -539,8 +486,8 @@ class TableMapping:
 
 def answer_for(field: str, columns: Sequence[Column], among: Sequence[Column] = ()) -> Answer:
     """Maps `columns` to `field`. The other columns `among` them are restated, so that they stay."""
-    kept = (one.as_field(one.field) for one in among if one not in columns and not one.is_stated)
-    stated = MappingOverrides((*(column.as_field(field) for column in columns), *kept))
+    kept = (f"#{x.number}={x.field}" for x in among if x not in columns and not x.is_stated)
+    stated = MappingOverrides((*(f"#{column.number}={field}" for column in columns), *kept))
     return Answer(field, tuple(column.number for column in columns), stated)
 
 
@@ -577,11 +524,6 @@ def new_column(number: int, header: str, values: list[str], unit: str = "") -> C
     """Creates an unmapped column. `unit` comes from a row of units below the header, if any."""
     heading = read_heading(f"{header} ({unit})" if unit else header)
     return Column(number, printable(header[:HEADER_LENGTH_MAX]), heading, values)
-
-
-def named_headers(stated: MappingOverrides) -> frozenset[Words]:
-    """Returns the headers that the user's mapping refers to."""
-    return frozenset(words_of(one.rpartition("=")[0]) for one in stated.columns)
 
 
 def _state(mapping: TableMapping, statement: str) -> None:
@@ -621,7 +563,7 @@ def _state(mapping: TableMapping, statement: str) -> None:
     elif (name, unit) == ("abv", "proof"):
         column.unit = unit
     elif unit:
-        is_recipe = name == "ingredient" and "product" in mapping.layout.needed
+        is_recipe = name == "ingredient" and mapping.layout.is_menu
         holds = "quantity" if is_recipe else mapping.layout.field(name).holds
         column.unit = mapping.read_unit(words_of(unit), holds) or ""
         if not column.unit:

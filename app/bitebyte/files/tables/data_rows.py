@@ -38,7 +38,7 @@ def data_rows(
     first = titles_of(header)
     found, folded = DataRows(first), {_folded(cell) for cell in header.cells} - {""}
     columns: Sequence[int] = ()
-    is_menu, is_left_out, above = "product" in layout.needed, False, header
+    is_menu, is_left_out, above = layout.is_menu, False, header
     rows_max = MENU_FILE_LINES_MAX if is_menu else MENU_FILE_ROWS_MAX
     try:
         for row in (row for row in sheet.read() if not row.is_blank):

@@ -1,4 +1,8 @@
-"""Splits a table header into a meaning and a qualifier: `Price (cents)`, `Menge in cl`."""
+"""Splits a table header into a meaning and a qualifier: `Price (cents)`, `Menge in cl`.
+
+Matching ignores case, accents and punctuation. Besides everyday words, the vocabulary covers the
+item exports of Square, Loyverse, SumUp, Zettle, Shopify and WooCommerce.
+"""
 
 import re
 import unicodedata
@@ -12,7 +16,7 @@ from bitebyte.domain.inventory.ingredient_details import UnitConversion, spelled
 from bitebyte.domain.kernel.names import fold
 from bitebyte.files.measures.known_measures import MEASURES, Measure
 from bitebyte.files.money.decimal_numbers import plain_characters
-from bitebyte.files.tables import header_words
+from bitebyte.files.vocabulary import word_list, word_table
 
 HEADER_LENGTH_MAX: Final = 120
 """A cell with more characters than this is treated as prose, not as a header."""
@@ -69,27 +73,39 @@ def phrases(listed: str) -> frozenset[Words]:
     return frozenset(map(words_of, listed.split(",")))
 
 
-def _by_phrase(lists: dict[str, str]) -> dict[Words, str]:
+def _listed(key: str) -> frozenset[Words]:
+    return phrases(word_list("headers", key))
+
+
+def _by_phrase(key: str) -> dict[Words, str]:
+    lists = word_table("headers", key)
     return {phrase: name for name, listed in lists.items() for phrase in phrases(listed)}
 
 
-_MEANINGS: Final = _by_phrase(header_words.MEANINGS)
-_FILLERS: Final = phrases(header_words.FILLERS)
-BEFORE_TAX: Final = phrases(header_words.BEFORE_TAX)
-WITH_TAX: Final = phrases(header_words.WITH_TAX)
-RATES: Final = phrases(header_words.RATES)
-SIZE_WORDS: Final = phrases(header_words.SIZE_WORDS)
-MONEY_SCALES: Final = _by_phrase(header_words.MONEY_SCALES)
-CONTAINERS: Final = _by_phrase(header_words.CONTAINERS)
-_HINTS: Final = _by_phrase(header_words.HINTS)
-_ALLERGENS: Final = _by_phrase(header_words.ALLERGEN_NAMES)
-_ALLERGEN_FILLERS: Final = phrases(header_words.ALLERGEN_FILLERS)
+_MEANINGS: Final = _by_phrase("meanings")
+_GENERIC: Final = frozenset(
+    {"product", "recipe", "ingredient", "stock", "unit", "quantity", "amount"}
+)
+"""Meanings that lose to any other in the same header: `Item price`, `Quantity ordered`."""
+BEFORE_TAX: Final = _listed("before_tax")
+WITH_TAX: Final = _listed("with_tax")
+_FILLERS: Final = _listed("fillers") | WITH_TAX
+RATES: Final = _listed("rates")
+SIZE_WORDS: Final = _listed("size_words")
+MONEY_SCALES: Final = _by_phrase("money_scales")
+CONTAINERS: Final = _by_phrase("containers")
+_HINTS: Final = _by_phrase("hints")
+ALLERGEN_WORDS: Final = _by_phrase("allergens")
+_ALLERGEN_FILLERS: Final = _listed("allergen_fillers") | _listed("allergen_hints")
+SHEET_WORDS: Final = {
+    kind: phrases(names) for kind, names in word_table("headers", "sheets").items()
+}
 UNIT_WORDS: Final = {words_of(spelling): spelling for spelling in MEASURES} | CONTAINERS
 
 
 class Heading(msgspec.Struct, frozen=True):
     meaning: str = ""
-    """A key of `header_words.MEANINGS`, `measure` for a bare unit such as `Bottles`, or empty."""
+    """One of the vocabulary's `meanings`, `measure` for a bare unit such as `Bottles`, or empty."""
     name: Words = ()
     """The words that determined the meaning."""
     qualifier: Words = ()
@@ -179,7 +195,7 @@ def _name_in(words: Words) -> tuple[int, int] | None:
     def rank(span: tuple[int, int]) -> tuple[bool, int, bool, bool, int]:
         meaning = _MEANINGS[words[span[0] : span[1]]]
         is_last_code = meaning == "code" and span[1] == len(words)
-        is_generic = meaning in header_words.GENERIC
+        is_generic = meaning in _GENERIC
         is_subject = meaning in {"product", "recipe", "ingredient"}
         return not is_last_code, span[0] - span[1], is_subject, is_generic, span[0]
 
@@ -206,7 +222,7 @@ def without(words: Words, unwanted: frozenset[Words]) -> Words:
 
 
 def hint_in(header: str) -> str:
-    """Returns the `header_words.HINTS` key of the last word that has one. `none` overrides it."""
+    """Returns the vocabulary's hint for the last word that has one. `none` overrides it."""
     hints = [_HINTS[word,] for word in words_of_key(header) if (word,) in _HINTS]
     return "none" if "none" in hints else "".join(hints[-1:])
 
@@ -214,7 +230,7 @@ def hint_in(header: str) -> str:
 def allergen_in(text: str) -> str:
     """Returns the allergen that `Dairy` or `all_7_milk` names, but "" for `Gluten free`."""
     words = tuple(filter(str.isalpha, words_of_key(text)))
-    return _ALLERGENS.get(without(words, _ALLERGEN_FILLERS), "")
+    return ALLERGEN_WORDS.get(without(words, _ALLERGEN_FILLERS), "")
 
 
 def kind_of(unit: str) -> str:

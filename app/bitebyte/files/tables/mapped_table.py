@@ -31,7 +31,6 @@ from bitebyte.files.tables.column_mapping import (
     TableMapping,
     TableSource,
     map_columns,
-    named_headers,
     new_column,
 )
 from bitebyte.files.tables.columns import TOTALS
@@ -321,7 +320,8 @@ def _locate(
         raise MappingError(f"`sheet` must be from 1 to {max(count, 1)}")
     if stated.sheet and count:
         sheets = (sheets[stated.sheet - 1],)
-    found = find_header(sheets, layout, named_headers(stated))
+    named = frozenset(words_of(statement.rpartition("=")[0]) for statement in stated.columns)
+    found = find_header(sheets, layout, named)
     if sheets and (
         stated.header_row is not None
         or (found is None and (stated.sheet or _lists_names(sheets[0])))
@@ -346,27 +346,20 @@ def _sheet_question(found: FoundHeader, sheets: tuple[Sheet, ...], layout: Layou
         for sheet in offered
     )
     message = f"which sheet should be read: {' or '.join(f'“{one.field}”' for one in answers)}?"
-    return Question(
-        "sheet",
-        "sheet",
-        (),
-        message,
-        answers,
-        blocks=found.is_contested,
-        needs_confirmation=not is_certain,
-    )
+    urgency = "blocks" if found.is_contested else "optional" if is_certain else "needs_confirmation"
+    return Question("sheet", "sheet", (), message, answers, urgency)
 
 
 def _ends_in_a_list(titles: tuple[str, ...], layout: Layout) -> bool:
     """Detects a last header `Ingredients`, below which each row has as many cells as it needs."""
-    return "product" in layout.needed and read_heading(titles[-1]).meaning == "ingredient"
+    return layout.is_menu and read_heading(titles[-1]).meaning == "ingredient"
 
 
 def _values(rows: list[Row], at: int) -> list[str]:
     """Returns a column's values. Cells that differ only in no-break spaces or full-width digits all
     get the first one's spelling."""
     first: dict[str, str] = {}
-    cells = (unescape_cell(row.cells[at]).strip() if at < len(row.cells) else "" for row in rows)
+    cells = (unescape_cell(row.cell(at)).strip() for row in rows)
     return [
         first.setdefault(cell if cell.isascii() else cell.translate(_LOOKALIKES), cell)
         for cell in cells

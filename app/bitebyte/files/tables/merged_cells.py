@@ -57,7 +57,7 @@ def rows_under_merged_sums(mapping: TableMapping, sheet: Sheet, rows: list[Row])
 
 
 def _sums(mapping: TableMapping) -> frozenset[str]:
-    return _SUMS if "product" in mapping.layout.needed else _SUMS | {"amount"}
+    return _SUMS if mapping.layout.is_menu else _SUMS | {"amount"}
 
 
 def _is_entry(mapping: TableMapping, at: int) -> bool:

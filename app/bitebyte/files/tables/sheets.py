@@ -19,6 +19,10 @@ class Row(msgspec.Struct, frozen=True, gc=False):
     is_hidden: bool = False
     """Whether the workbook's owner hid the row, or a filter does."""
 
+    def cell(self, at: int) -> str:
+        """Returns the cell at this 0-based index. A row may end before the table's last column."""
+        return self.cells[at] if at < len(self.cells) else ""
+
     @property
     def is_blank(self) -> bool:
         """Whether the row is only whitespace, or the separator below a Markdown header."""

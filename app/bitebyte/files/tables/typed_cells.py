@@ -14,7 +14,7 @@ from bitebyte.files.money.decimal_numbers import (
     read_decimal,
     without_exponent,
 )
-from bitebyte.files.money.prices import PriceError, read_price
+from bitebyte.files.money.prices import PriceError, parse_price
 
 _GROUPED: Final = re.compile(
     r"(?P<number>[1-9][0-9]{0,2}(?:[.,' ][0-9]{3}){1,4}(?:[.,][0-9]{1,6})?)"
@@ -61,7 +61,7 @@ def read_money(cell: str, unit: str, currency: str, decimal_sign: str) -> int:
         cell, decimal_sign = _shifted(cell, scale, shift, decimal_sign), "."
     if sign and cell[-1:].isdecimal() and cell[:1].isdecimal():
         cell += f" {sign}"
-    return read_price(cell, currency, decimal_sign=decimal_sign)
+    return parse_price(cell, currency, decimal_sign=decimal_sign)
 
 
 def is_quotient(cell: str) -> bool:

@@ -41,7 +41,7 @@ from bitebyte.files.stock.bottle_list import (
 )
 from bitebyte.files.stock.plausibility import Doubt
 from bitebyte.files.stock.stock_table import StockLine
-from bitebyte.files.tables.column_mapping import MappingOverrides, MappingReport
+from bitebyte.files.tables.column_mapping import MappingOverrides, TableMapping
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.text.code_pages import usual_code_page
 from bitebyte.files.text.printable import printable
@@ -116,7 +116,7 @@ class ListPreview(msgspec.Struct, frozen=True):
     bottles: tuple[Listed, ...]
     errors: tuple[ImportRowError, ...]
     notes: tuple[str, ...]
-    mapping: MappingReport | None = None
+    mapping: TableMapping | None = None
     doubts: tuple[tuple[StockLine, Doubt], ...] = ()
     entries: EntryReport = EntryReport()
 
@@ -229,7 +229,7 @@ def _listed_kind(name: str, abv_permille: int | None) -> Kind | None:
 def _preview(
     listed: BottleList, resolver: Resolver, bar: Bar, confirmed_rows: Collection[int]
 ) -> ListPreview:
-    mapping = listed.mapping and listed.mapping.report()
+    mapping = listed.mapping
     if mapping and (asked := [one.message for one in mapping.questions if one.blocks]):
         detail = f"The list cannot be read as it is: {asked[0]}"
         raise Unmapped(detail, tuple(FieldError("", message) for message in asked), mapping)

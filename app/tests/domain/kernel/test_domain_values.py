@@ -21,7 +21,7 @@ from bitebyte.domain.kernel.units import (
     parse_quantity,
 )
 from bitebyte.files.money.decimal_numbers import decimal_sign_of
-from bitebyte.files.money.prices import PriceError, parse_price, read_price
+from bitebyte.files.money.prices import PriceError, parse_price
 
 # Units
 
@@ -186,10 +186,10 @@ def test_bad_price_is_refused_with_the_reason(text: str, currency: str, message:
 
 def test_other_prices_in_a_file_resolve_an_ambiguous_decimal_separator() -> None:
     german, english = ["7,50", "1.234", "12"], ["7.50", "1,234", "12"]
-    assert read_price("1.234", "EUR", decimal_sign=decimal_sign_of(german)) == 123_400
-    assert read_price("1,234", "EUR", decimal_sign=decimal_sign_of(english)) == 123_400
+    assert parse_price("1.234", "EUR", decimal_sign=decimal_sign_of(german)) == 123_400
+    assert parse_price("1,234", "EUR", decimal_sign=decimal_sign_of(english)) == 123_400
     with pytest.raises(PriceError, match="2 digits"):
-        read_price("1.234", "EUR", decimal_sign=decimal_sign_of(english))
+        parse_price("1.234", "EUR", decimal_sign=decimal_sign_of(english))
     assert decimal_sign_of(german + english) == ""
     assert decimal_sign_of(["1.234", "5.678", "12", "free"]) == ""
 

@@ -11,6 +11,7 @@ from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.routes.inventory.ingredients import ReceivedAheadAnswer, received_ahead_answer
 from bitebyte.api.schemas.column_mappings import MappingAnswer, StatedMapping, mapping_answer
 from bitebyte.api.schemas.file_entries import FileEntriesAnswer, entries_answer
+from bitebyte.api.schemas.file_errors import ImportErrorAnswer, error_answers
 from bitebyte.api.schemas.inventory.name_matches import NameMatchAnswer, match_answers
 from bitebyte.api.schemas.inventory.plausibility import (
     ConfirmedRows,
@@ -20,7 +21,6 @@ from bitebyte.api.schemas.inventory.plausibility import (
     readable_answer,
     working_answer,
 )
-from bitebyte.api.schemas.menu.imports import ImportErrorAnswer, error_answers
 from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer
 from bitebyte.domain.inventory.ingredient_details import spelled_unit
 from bitebyte.files.stock.stock_table import StockFileKind, StockLine
@@ -116,11 +116,10 @@ async def read_stock_file(
 
 def _file_answer(preview: StockPreview) -> StockFileAnswer:
     file = preview.file
-    mapping = file.mapping.report()
     return {
-        "mapping": mapping_answer(mapping),
+        "mapping": mapping_answer(file.mapping),
         "lines": [_line_answer(line, preview) for line in file.lines],
-        "errors": error_answers(file.errors, mapping),
+        "errors": error_answers(file.errors, file.mapping),
         "notes": list(file.notes),
         "currency": preview.currency,
         "doubts": [doubt_answer(line, doubt) for line, doubt in file.doubts],

@@ -10,8 +10,8 @@ from bitebyte.api.http.strict_route import UploadRoute
 from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.schemas.column_mappings import MappingAnswer, StatedMapping, mapping_answer
 from bitebyte.api.schemas.file_entries import FileEntriesAnswer, entries_answer
+from bitebyte.api.schemas.file_errors import ImportErrorAnswer, error_answers
 from bitebyte.api.schemas.inventory.plausibility import ConfirmedRows, DoubtAnswer, doubt_answer
-from bitebyte.api.schemas.menu.imports import ImportErrorAnswer, error_answers
 from bitebyte.domain.kernel.units import UNITS
 from bitebyte.files.measures.parser import format_amount_of
 from bitebyte.files.stock.bottle_list import ListUnit

@@ -1,12 +1,12 @@
 """Responses for a menu import: the parsed lines, the errors and the changes that it would make."""
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
 from typing import Literal, TypedDict
 
 from bitebyte.api.schemas.column_mappings import MappingAnswer, mapping_answer
 from bitebyte.api.schemas.copying import copy_fields
 from bitebyte.api.schemas.file_entries import FileEntriesAnswer, entries_answer
+from bitebyte.api.schemas.file_errors import ImportErrorAnswer, error_answers
 from bitebyte.api.schemas.inventory.name_matches import NameMatchAnswer, match_answers
 from bitebyte.api.schemas.menu.previewed_menu import PreviewedMenuAnswer, previewed_menu_answer
 from bitebyte.api.schemas.quantities import QuantityAnswer, time_answer
@@ -17,23 +17,9 @@ from bitebyte.files.measures.parser import describe_quantity, suggested_size
 from bitebyte.files.menus.import_preview import ProductChange
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.recipe_lines import LineReading
-from bitebyte.files.tables.column_mapping import MappingReport
-from bitebyte.files.tables.error_cells import ErrorCell, ErrorCells
 from bitebyte.service.kernel.offload import computed
 from bitebyte.service.kernel.reads import At
 from bitebyte.service.menu.menu_imports import ImportOutcome, Upload
-
-
-class ImportErrorAnswer(TypedDict):
-    """An error in one row. The header of a CSV is row 1. The response to a table's upload also has
-    the drink or bottle (`item`), and the text and column of the `cell`."""
-
-    row: int
-    column: str
-    message: str
-    item: str | None
-    cell: str | None
-    column_number: int | None
 
 
 class ImportSummaryAnswer(TypedDict):
@@ -275,31 +261,6 @@ def _stored_lines(menu_import: MenuImport) -> tuple[LineReading, ...]:
     )
 
 
-def error_answers(
-    errors: Sequence[ImportRowError],
-    mapping: MappingReport | None = None,
-    groups: Iterable[Sequence[int]] = (),
-    lines: Sequence[LineReading] = (),
-) -> list[ImportErrorAnswer]:
-    cells = ErrorCells(mapping, groups) if mapping and errors else None
-    typed = {(line.row, line.reason): line.typed for line in lines if line.reason}
-
-    def answer(error: ImportRowError) -> ImportErrorAnswer:
-        found = (
-            cells.find(error, typed.get((error.row, error.message), "")) if cells else ErrorCell()
-        )
-        return {
-            "row": error.row,
-            "column": error.column,
-            "message": error.message,
-            "item": found.item,
-            "cell": found.cell,
-            "column_number": found.column_number,
-        }
-
-    return list(map(answer, errors))
-
-
 def _line_answer(line: LineReading) -> ImportLineAnswer:
     quantity = line.quantity
     read = None if quantity is None else describe_quantity(quantity)
@@ -308,14 +269,7 @@ def _line_answer(line: LineReading) -> ImportLineAnswer:
         "product": line.product,
         "ingredient": line.ingredient,
         "typed": line.typed if line.row else None,
-        "quantity": None
-        if quantity is None
-        else {
-            "amount": quantity.amount,
-            "unit": quantity.unit,
-            "base": quantity.base,
-            "base_unit": quantity.base_unit,
-        },
+        "quantity": None if quantity is None else copy_fields(QuantityAnswer, quantity),
         "reading": f"{line.typed} → {read}" if read and line.typed else read,
         "optional": line.is_optional,
         "notes": list(line.notes),
