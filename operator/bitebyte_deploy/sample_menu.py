@@ -14,7 +14,6 @@ from typing import Final
 from bitebyte.demo.api_client import PublicApi
 from bitebyte.demo.bar_loader import has_ingredients, stock_bar
 from bitebyte.demo.errors import DemoError
-from bitebyte.demo.stock_file import parse_stock, stock_csv
 from bitebyte.service.bars.slugs import spell_slug
 from bitebyte_kubectl.kubectl import Failure, Kubectl
 from bitebyte_operator.administrator import GENERATE_PASSWORD
@@ -110,7 +109,7 @@ def _stock(api: PublicApi, kubectl: Kubectl, metadata: Manifest, owner: Administ
             return "Skipped: the bar already has a menu or stock."
         annotate = ("annotate", "--overwrite", f"barcluster/{metadata['name']}")
         kubectl.run(*annotate, f"{UNFINISHED}=true")
-        stock_bar(api, slug, currency=str(bar.field("currency")), stock=parse_stock(stock_csv()))
+        stock_bar(api, slug, currency=str(bar.field("currency")))
     finally:
         api.request("DELETE", "/session")
     return "Added the sample menu and stock. Check its allergens before you serve real guests."

@@ -1,6 +1,5 @@
 """`bitebyte demo`: runs three nodes with a stocked bar on this machine."""
 
-import shutil
 import sys
 from pathlib import Path
 from typing import Annotated
@@ -9,22 +8,20 @@ import typer
 
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.home_node import packaged_site
-from bitebyte.demo.cluster_file import NODES_COUNT
+from bitebyte.demo.data_folder import NODE_NAMES
 from bitebyte.demo.errors import DemoError
-from bitebyte.demo.keyboard import Keyboard, is_in_background
+from bitebyte.demo.keyboard import Keyboard
 from bitebyte.demo.plan import (
     ADMIN_PORT_DEFAULT,
     HTTP_PORT_DEFAULT,
     METRICS_PORT_DEFAULT,
     PEER_PORT_DEFAULT,
-    PORT_MAX,
     DemoOptions,
-    overlapping_ports,
 )
 from bitebyte.demo.run import run_demo
-from bitebyte.demo.screen import Screen
+from bitebyte.home.folder import FolderError
 
-PORT_BASE_MAX = PORT_MAX - NODES_COUNT + 1
+PORT_BASE_MAX = 65_536 - len(NODE_NAMES)
 SITE_DIR_DEFAULT = Path("web/dist")
 
 
@@ -92,12 +89,6 @@ def demo(
 
     Exit codes: 0 stopped on request; 1 could not run, the reason is on stderr; 2 usage error.
     """
-    if overlapping_ports(http_port, peer_port, admin_port):
-        fail("--http-port, --peer-port and --admin-port must be at least 3 apart", exit_code=USAGE)
-    if monitoring and overlapping_ports(
-        http_port, peer_port, admin_port, metrics_port, metrics_port + NODES_COUNT
-    ):
-        fail("--metrics-port must be at least 6 below or 3 above the other ports", exit_code=USAGE)
     options = DemoOptions(
         data_dir=data.resolve(),
         http_port=http_port,
@@ -107,25 +98,24 @@ def demo(
         metrics_port=metrics_port,
         rules_path=monitoring.resolve() if monitoring else None,
     )
+    ports = [port for port, _ in options.listeners()]
+    if len(set(ports)) < len(ports):
+        fail(
+            "the port options must be at least 3 apart, and --metrics-port needs 4 ports",
+            exit_code=USAGE,
+        )
     try:
-        run_demo(options, _screen(), _keyboard())
-    except DemoError as error:
+        run_demo(options, _keyboard())
+    except (DemoError, FolderError) as error:
         fail(str(error))
+    except OSError as error:
+        fail(f"{error}. If the data folder cannot be used, choose another one with --data")
 
 
 def _find_site(site_dir: Path) -> Path | None:
     if (site_dir / "index.html").is_file():
         return site_dir.resolve()
     return packaged_site() if site_dir == SITE_DIR_DEFAULT else None
-
-
-def _screen() -> Screen:
-    return Screen(
-        sys.stdout,
-        is_terminal=sys.stdout.isatty(),
-        columns=lambda: shutil.get_terminal_size().columns,
-        is_in_background=lambda: is_in_background(sys.stdout.fileno()),
-    )
 
 
 def _keyboard() -> Keyboard | None:

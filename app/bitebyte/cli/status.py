@@ -2,7 +2,6 @@
 
 import os
 import sys
-import threading
 import time
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -14,22 +13,18 @@ lazy from rich.console import Console, Group, RenderableType
 lazy from rich.live import Live
 lazy from rich.text import Text
 
-from bitebyte.cli.admin_client import check_url
+from bitebyte.cli.admin_client import check_url, pause
 from bitebyte.cli.errors import FAILED, USAGE, fail
 from bitebyte.config.hosts import join_host_port, split_host_port
 from bitebyte.demo.api_client import Unreachable, call
-from bitebyte.demo.cluster_view import (
+from bitebyte.doctor.cluster_report import (
     ClusterReport,
-    ClusterView,
     MemberReport,
     NotAClusterReport,
-    describe_reports,
-    merge,
+    best_report,
     parse_report,
-    without_silent,
 )
 lazy from bitebyte.cli.fitted_table import FittedTable
-lazy from bitebyte.doctor.ordering import OrderingStatus
 
 URLS_DEFAULT = ("http://127.0.0.1:8080", "http://127.0.0.1:8081", "http://127.0.0.1:8082")
 """The three nodes of `bitebyte demo`."""
@@ -60,18 +55,16 @@ class StatusPoll(msgspec.Struct, frozen=True):
     """The error for each URL that returned no report."""
 
     @property
-    def view(self) -> ClusterView | None:
-        """The merged reports, or None if there are none or they come from different clusters."""
-        if not self.reports or describe_reports(self.reports) is not None:
+    def report(self) -> ClusterReport | None:
+        """The best report, or None if there is none or they come from different clusters."""
+        if len({report.cluster_id for report in self.reports.values()}) != 1:
             return None
-        reports = tuple(self.reports.values())
-        return without_silent(merge(reports), reports, unreachable_count=len(self.problems))
+        return best_report(self.reports.values(), unreachable_count=len(self.problems))
 
     @property
     def can_serve(self) -> bool:
         """Whether new orders can be confirmed, according to the reachable nodes."""
-        view = self.view
-        return view is not None and view.can_serve
+        return (report := self.report) is not None and report.ordering.outage is None
 
 
 def status(
@@ -96,7 +89,7 @@ def status(
 ) -> None:
     """Show leader, term, indexes, lag and health of every node.
 
-    Queries every address and merges the responses; the highest term wins.
+    Queries every address and shows the response with the highest term, preferably the leader's.
 
     Exit codes: 0 orders are being taken; 1 they are not, or no node responds; 2 usage error.
     """
@@ -135,23 +128,20 @@ def verdict(seen: StatusPoll) -> str:
     """States whether the cluster takes orders and, if not, the reason and the remedy."""
     if not seen.reports:
         return NOBODY
-    different = describe_reports(seen.reports)
-    if different is not None:
-        return different
-    view = seen.view
-    assert view is not None
-    ordering = OrderingStatus.of(view)
+    if (report := seen.report) is None:
+        named = ", ".join(f"{url}: {said.cluster_id}" for url, said in seen.reports.items())
+        return f"the addresses belong to different clusters ({named})"
+    ordering = report.ordering
     if ordering.outage is not None:
         return f"{ordering.verdict()}.\n{ordering.next_step()}."
-    return f"{view.leader_name} leads in term {view.term}\n{ordering.told()}"
+    return f"{report.leader_name} leads in term {report.term}\n{ordering.told()}"
 
 
 def render(seen: StatusPoll) -> RenderableType:
     """Renders the table of members, followed by any unreachable nodes and databases."""
     parts: list[RenderableType] = []
-    view = seen.view
-    if view is not None:
-        parts.append(_table(view))
+    if (best := seen.report) is not None:
+        parts.append(_table(best))
     parts += [Text(f"unreachable: {problem}", style="red") for problem in seen.problems.values()]
     parts += [
         Text(f"{url}: its database refuses connections; run `bitebyte doctor` there", style="red")
@@ -161,22 +151,23 @@ def render(seen: StatusPoll) -> RenderableType:
     return Group(*parts)
 
 
-def _table(view: ClusterView) -> FittedTable:
+def _table(report: ClusterReport) -> FittedTable:
     return FittedTable(
-        f"cluster {view.cluster_id}, term {view.term}",
+        f"cluster {report.cluster_id}, term {report.term}",
         HEADINGS,
-        [_cells(member) for member in sorted(view.members, key=lambda one: one.name)],
+        [_cells(member, report) for member in sorted(report.members, key=lambda one: one.name)],
         right=NUMBERS,
     )
 
 
-def _cells(member: MemberReport) -> tuple[str | Text, ...]:
-    health = Text("healthy", style="green") if member.is_healthy else Text("no answer", style="red")
+def _cells(member: MemberReport, report: ClusterReport) -> tuple[str | Text, ...]:
+    is_up = report.is_up(member)
+    health = Text("healthy", style="green") if is_up else Text("no answer", style="red")
     if member.is_too_old:
         health = Text("too old", style="red")
-    elif member.is_healthy and member.halted_at is not None:
+    elif is_up and member.halted_at is not None:
         health = Text("halted", style="red")
-    elif member.is_healthy and member.is_diverged:
+    elif is_up and member.is_diverged:
         health = Text("diverged", style="red")
     return (
         member.name,
@@ -228,13 +219,9 @@ def _watch(urls: Sequence[str], *, interval_s: float, timeout_s: float) -> Statu
                     live.update(shown, refresh=True)
                 else:  # a pipe cannot be redrawn, and Live would print nothing until it exits
                     console.print(shown)
-                _sleep_until(began_at + interval_s)
+                pause(max(0.0, began_at + interval_s - time.monotonic()))
     except KeyboardInterrupt:
         return seen
-
-
-def _sleep_until(at: float) -> None:
-    threading.Event().wait(max(0.0, at - time.monotonic()))
 
 
 def _own_url(listen: str | None) -> str | None:

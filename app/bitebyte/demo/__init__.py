@@ -2,5 +2,5 @@
 
 Start with `run.run_demo`. It starts each node as a child process with its own embedded PostgreSQL
 and loads the bar through the public HTTP API, starting two weeks in the past (`history_clock`). It
-then shows each node's status and restarts any node that exits.
+then reports each change of a node's role, and restarts any node that exits.
 """

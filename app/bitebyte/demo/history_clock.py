@@ -5,9 +5,9 @@ demo writes a time to a file, and its nodes (`cli/demo_node.py`) use it as their
 the demo removes the file, they use the system clock.
 """
 
+import contextlib
 from pathlib import Path
 
-from bitebyte.demo.errors import DataFolderBroken
 from bitebyte.service.kernel.clock import SystemClock
 
 
@@ -18,32 +18,20 @@ class HistoryClock(SystemClock):
         self._path = data_dir / "history-clock"
         self._is_released = False
 
-    @property
-    def is_set(self) -> bool:
-        return self._read() is not None
-
     def now_ms(self) -> int:
-        if not self._is_released and (at_ms := self._read()) is not None:
-            return at_ms
+        if not self._is_released:
+            with contextlib.suppress(FileNotFoundError):
+                return int(self._path.read_bytes())
         # A node that has reached the present never reads the file again.
         self._is_released = True
         return super().now_ms()
 
     def set(self, at_ms: int) -> None:
-        """Raises DataFolderBroken. The write is atomic but not synced, since there are hundreds."""
+        """Raises OSError. The write is atomic but not synced, since there are hundreds."""
         draft = self._path.with_suffix(".new")
-        try:
-            draft.write_text(str(at_ms), encoding="ascii")
-            draft.replace(self._path)
-        except OSError as error:
-            raise DataFolderBroken(f"{self._path} cannot be written: {error.strerror}") from error
+        draft.write_text(str(at_ms), encoding="ascii")
+        draft.replace(self._path)
 
     def release(self) -> None:
         """Moves every node to the present."""
         self._path.unlink(missing_ok=True)
-
-    def _read(self) -> int | None:
-        try:
-            return int(self._path.read_bytes())
-        except FileNotFoundError, ValueError:  # A power cut can leave the file empty.
-            return None

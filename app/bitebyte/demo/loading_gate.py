@@ -6,7 +6,7 @@ from pathlib import Path
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from bitebyte.api.health import health_without_member
-from bitebyte.demo import cluster_file
+from bitebyte.demo.data_folder import read_or_draw_cluster
 from bitebyte.demo.plan import LOADER_HEADER
 
 
@@ -15,10 +15,10 @@ class LoadingGate:
     says that the bar is not loaded."""
 
     def __init__(self, data_dir: Path, app: ASGIApp) -> None:
-        self._path = data_dir / cluster_file.FILE_NAME
+        self._data_dir = data_dir
         self._app = app
         self._closed = health_without_member("the demo bar is being loaded")
-        self._is_open = not self._path.exists()
+        self._is_open = not (data_dir / "cluster.json").exists()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         await (self._app if self._admits(scope) else self._closed)(scope, receive, send)
@@ -26,5 +26,5 @@ class LoadingGate:
     def _admits(self, scope: Scope) -> bool:
         if self._is_open or LOADER_HEADER.encode() in dict(scope["headers"]):
             return True
-        self._is_open = cluster_file.decode(self._path.read_bytes()).is_bar_loaded
+        self._is_open = read_or_draw_cluster(self._data_dir).is_bar_loaded
         return self._is_open

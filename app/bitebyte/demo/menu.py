@@ -1,38 +1,15 @@
 """Builds the demo's menu in five languages: the classics in `prices.csv`, a beer and a wine."""
 
-import dataclasses
 from collections import defaultdict
-from collections.abc import Mapping
 
-from bitebyte.classics.library import Classic, Kind, library
+from bitebyte.classics.library import Classic, library
 from bitebyte.demo.choices import CHOICE_NAMES, CHOICES
 from bitebyte.demo.sized_drinks import SECTION, SIZED_DRINKS, SIZED_NAMES, sized_entry
-from bitebyte.demo.stock_file import parse_stock, priced_classics, stock_csv
+from bitebyte.demo.stock_file import StockItem, priced_classics, stock_items
 from bitebyte.domain.menu.product_details import NO_DETAILS, change_details
 from bitebyte.files.menus.classic_drinks import classic_details
 from bitebyte.files.menus.details_text import write_details
 from bitebyte.files.menus.json_normalisation import FORMAT, VERSION
-
-LANGUAGES = ("zh-CN", "de", "es", "fr")
-"""The languages besides the bar's own, English. Four is the most that a product may have."""
-
-
-@dataclasses.dataclass(frozen=True, slots=True)
-class MenuWords:
-    """The menu's translations, keyed by English name and then by language."""
-
-    names: Mapping[str, Mapping[str, str]]
-    """Section, drink and ingredient names, where they differ from the English."""
-    descriptions: Mapping[str, Mapping[str, str]]
-
-
-def menu_words() -> MenuWords:
-    known = library()
-    drinks = [classic.name for classic, _ in priced_classics()]
-    return MenuWords(
-        {name: known.names[name] for name in (*_texts(), *drinks)},
-        {name: known.descriptions[name] for name in drinks},
-    )
 
 
 def menu_document(currency: str) -> dict[str, object]:
@@ -44,26 +21,36 @@ def menu_document(currency: str) -> dict[str, object]:
     for classic, price in priced_classics():
         sections[classic.section].append(_classic_entry(classic) | {"price": price})
     sections[SECTION] += map(sized_entry, SIZED_DRINKS)
-    labels = {drink.ingredient: {"allergens": list(drink.allergens)} for drink in SIZED_DRINKS}
-    ingredients: list[dict[str, object]] = [
-        {
-            "name": item.ingredient,
-            "unit": item.unit,
-            # An automatic threshold could be above the opening stock, and raise an alert.
-            "low_stock_threshold": (
-                {"amount": item.threshold, "unit": item.unit} if item.threshold else None
-            ),
-            "contents": _contents(library().kinds[item.ingredient])
-            | labels.get(item.ingredient, {}),
-        }
-        for item in parse_stock(stock_csv())
-    ]
     return {
         "format": FORMAT,
         "version": VERSION,
         "currency": currency,
-        "ingredients": ingredients,
+        "ingredients": [_ingredient_entry(item) for item in stock_items()],
         "sections": [{"name": name, "products": products} for name, products in sections.items()],
+    }
+
+
+def _ingredient_entry(item: StockItem) -> dict[str, object]:
+    kind = library().kinds[item.ingredient]
+    labels = {drink.ingredient: drink.allergens for drink in SIZED_DRINKS}
+    contents: dict[str, object] = {"abv_permille": kind.abv_permille}
+    if (allergens := labels.get(item.ingredient, kind.allergens)) is not None:
+        contents["allergens"] = list(allergens)
+    pack_size = {"amount": item.pack_size, "unit": item.unit}
+    # An automatic threshold could be above the opening stock, and raise an alert.
+    threshold = (
+        {"low_stock_threshold": {"amount": item.threshold, "unit": item.unit}}
+        if item.threshold
+        else {"automatic_threshold": "none"}
+    )
+    return {
+        "name": item.ingredient,
+        "unit": item.unit,
+        "tracking": item.tracking,
+        **threshold,
+        "conversions": [{"amount": "1", "unit": item.pack, "equals": pack_size}],
+        "pack": {"unit": item.pack, "price_minor": int(item.pack_price_minor)},
+        "contents": contents,
     }
 
 
@@ -85,9 +72,9 @@ def _classic_entry(classic: Classic) -> dict[str, object]:
     }
 
 
-def text_translations(words: MenuWords) -> dict[str, object]:
+def text_translations() -> dict[str, object]:
     """Returns the body of `PUT /bars/{bar}/translations`: sections, ingredients and choices."""
-    names = {**words.names, **CHOICE_NAMES, **SIZED_NAMES}
+    names = {**library().names, **CHOICE_NAMES, **SIZED_NAMES}
     return {
         "items": [
             {
@@ -109,8 +96,3 @@ def _texts() -> list[str]:
     poured = [line.kind.name for classic in classics for line in classic.recipe]
     sized = [text for drink in SIZED_DRINKS for text in (drink.glass, drink.ingredient)]
     return sections + glasses + poured + sized
-
-
-def _contents(kind: Kind) -> dict[str, object]:
-    allergens = {} if kind.allergens is None else {"allergens": list(kind.allergens)}
-    return {"abv_permille": kind.abv_permille, **allergens}

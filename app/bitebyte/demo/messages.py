@@ -1,13 +1,10 @@
-"""Formats the demo's terminal output, without I/O."""
+"""The demo's terminal output."""
 
-import enum
+import contextlib
 from collections.abc import Sequence
 from urllib.parse import quote
 
-import msgspec
-
 from bitebyte.demo.bar_loader import BAR_NAME, BAR_SLUG, GUEST, MERCHANT
-from bitebyte.demo.cluster_view import MemberReport
 from bitebyte.demo.failover import Failover
 from bitebyte.demo.plan import HOST, DemoOptions, NodePlan
 
@@ -15,55 +12,10 @@ KILL_KEY = "k"
 ORDERS_PER_MINUTE = 'sum(rate(bitebyte_orders_total{outcome="accepted"}[1m])) * 60'
 
 
-class ProcessState(enum.StrEnum):
-    """The state of a node's process, as tracked by `NodeSupervisor`."""
-
-    STARTING = "starting"
-    RUNNING = "running"
-    WAITING = "waiting"
-    """The process has exited and will be restarted."""
-    STOPPED = "stopped"
-
-
-class NodeSnapshot(msgspec.Struct, frozen=True, kw_only=True):
-    """A snapshot of one node's status."""
-
-    plan: NodePlan
-    process: ProcessState
-    pid: int | None
-    member: MemberReport | None
-    """The node's entry in the cluster view, or None while it does not respond."""
-    term: int | None
-    why_not_member: str | None = None
-    """The reason that a running node gives for not being a member."""
-
-
-class StatusLine(msgspec.Struct, frozen=True):
-    """A node's status line. When output is not a terminal, it is printed only if `gist` changes."""
-
-    text: str
-    gist: str
-
-
-def status_line(sight: NodeSnapshot) -> StatusLine:
-    """Formats a node's address, role, applied index and lag."""
-    plan, member = sight.plan, None if sight.why_not_member else sight.member
-    pid = f"pid {sight.pid}" if sight.pid is not None else ""
-    if sight.process in (ProcessState.WAITING, ProcessState.STOPPED):
-        word = "down, will be restarted" if sight.process is ProcessState.WAITING else "stopped"
-    elif sight.why_not_member:
-        word = sight.why_not_member
-    elif member is None:
-        word = "starting" if sight.process is ProcessState.STARTING else "does not answer"
-    else:
-        word = f"{member.role:<10} term {sight.term}"
-    head = f"{plan.name}  {plan.url}  {word}"
-    gist = f"{head}  {pid}".rstrip()
-    if member is None or sight.process in (ProcessState.WAITING, ProcessState.STOPPED):
-        return StatusLine(text=gist, gist=gist)
-    applied = "?" if member.applied_index is None else f"{member.applied_index:,}"
-    lag = "?" if member.lag is None else f"{member.lag:,}"
-    return StatusLine(text=f"{head}  applied {applied}  lag {lag}  {pid}", gist=gist)
+def say(text: str) -> None:
+    """Drops output to a closed terminal or pipe, so that it cannot abort a shutdown."""
+    with contextlib.suppress(OSError):
+        print(text, flush=True)
 
 
 def welcome(

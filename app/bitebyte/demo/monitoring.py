@@ -4,26 +4,19 @@
 <data>/prometheus/prometheus.log   its output
 """
 
-import asyncio
 import json
-import shutil
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
 
-from bitebyte.demo.data_folder import rotate_log
-from bitebyte.demo.errors import DataFolderBroken
+from bitebyte.demo.child_process import running
+from bitebyte.demo.messages import say
 from bitebyte.demo.plan import HOST, DemoOptions, NodePlan
-from bitebyte.demo.supervisor import end_process, with_parent_death_signal
 
 SCRAPE_INTERVAL: Final = "5s"
 """Short, so that a user who kills a node sees the effect promptly."""
 STORED_BYTES_MAX: Final = "512MB"
 """Enough for weeks of metrics from three nodes."""
-
-
-def find_prometheus() -> str | None:
-    return shutil.which("prometheus")
 
 
 def prometheus_configuration(plans: Sequence[NodePlan], rules_path: Path) -> bytes:
@@ -47,28 +40,14 @@ def prometheus_configuration(plans: Sequence[NodePlan], rules_path: Path) -> byt
     return json.dumps(configuration, indent=2).encode()
 
 
-async def run_prometheus(
-    program: str,
-    options: DemoOptions,
-    plans: Sequence[NodePlan],
-    *,
-    say: Callable[[str], None],
-    stopping: asyncio.Event,
-) -> None:
-    """Runs Prometheus until the demo stops. If Prometheus exits first, the demo continues.
-
-    Requires `options.rules_path`. Raises DataFolderBroken.
-    """
+async def run_prometheus(program: str, options: DemoOptions, plans: Sequence[NodePlan]) -> None:
+    """Runs Prometheus until it exits or the task is cancelled. Requires `options.rules_path`.
+    Raises OSError."""
     assert options.rules_path is not None
     folder = options.data_dir / "prometheus"
     configuration_path, log_path = folder / "prometheus.json", folder / "prometheus.log"
-    try:
-        folder.mkdir(exist_ok=True)
-        configuration_path.write_bytes(prometheus_configuration(plans, options.rules_path))
-        rotate_log(log_path)
-        log = log_path.open("ab")
-    except OSError as error:
-        raise DataFolderBroken(f"{folder} cannot be written: {error.strerror}") from error
+    folder.mkdir(exist_ok=True)
+    configuration_path.write_bytes(prometheus_configuration(plans, options.rules_path))
     command = (
         program,
         f"--config.file={configuration_path}",
@@ -77,20 +56,6 @@ async def run_prometheus(
         f"--web.listen-address={HOST}:{options.prometheus_port}",
         "--enable-feature=exemplar-storage",
     )
-    with log:
-        process = await asyncio.create_subprocess_exec(
-            *with_parent_death_signal(command),
-            stdin=asyncio.subprocess.DEVNULL,
-            stdout=log,
-            stderr=log,
-            start_new_session=True,
-        )
-    ended, stopped = asyncio.create_task(process.wait()), asyncio.create_task(stopping.wait())
-    try:
-        await asyncio.wait((ended, stopped), return_when=asyncio.FIRST_COMPLETED)
-        if not stopping.is_set():
-            say(f"Prometheus has exited; see {log_path}. The bar keeps running without it.")
-    finally:
-        ended.cancel()
-        stopped.cancel()
-        await end_process(process)
+    async with running(command, log_path) as process:
+        await process.wait()
+    say(f"Prometheus has exited; see {log_path}. The bar keeps running without it.")

@@ -1,13 +1,12 @@
-"""Computes the addresses, folders and command lines of the demo's nodes, without I/O."""
+"""Computes the addresses, folders and command lines of the demo's nodes."""
 
 import dataclasses
-import enum
-import itertools
-from collections.abc import Collection, Mapping, Sequence
+import sys
+from collections.abc import Mapping, Sequence
 from pathlib import Path
+from typing import Literal
 
-from bitebyte.demo.cluster_file import NODES_COUNT, ClusterFile
-from bitebyte.demo.errors import DatabaseVanished
+from bitebyte.demo.data_folder import NODE_NAMES, ClusterFile
 from bitebyte.repository.postgres.own_binaries import BIN_DIR_VARIABLE
 
 HOST = "127.0.0.1"
@@ -18,7 +17,6 @@ HTTP_PORT_DEFAULT = 8080
 PEER_PORT_DEFAULT = 7080
 ADMIN_PORT_DEFAULT = 9080
 METRICS_PORT_DEFAULT = 9180
-PORT_MAX = 65_535
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -39,7 +37,20 @@ class DemoOptions:
     @property
     def prometheus_port(self) -> int:
         """The first port after the nodes' metrics ports."""
-        return self.metrics_port + NODES_COUNT
+        return self.metrics_port + len(NODE_NAMES)
+
+    def listeners(self) -> list[tuple[int, str]]:
+        """Returns every port that the demo needs, with its purpose."""
+        firsts = {"HTTP": self.http_port, "peer link": self.peer_port, "admin API": self.admin_port}
+        listeners = list[tuple[int, str]]()
+        if self.rules_path is not None:
+            firsts["metrics"] = self.metrics_port
+            listeners.append((self.prometheus_port, "Prometheus"))
+        for purpose, first in firsts.items():
+            listeners += (
+                (first + at, f"{purpose} of {name}") for at, name in enumerate(NODE_NAMES)
+            )
+        return listeners
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -68,15 +79,8 @@ class NodePlan:
         return self.data_dir / "node.log"
 
     @property
-    def database_marker_path(self) -> Path:
-        """A file that PostgreSQL keeps in every data directory it has initialised."""
-        return self.data_dir / "postgres" / "PG_VERSION"
-
-
-def overlapping_ports(*first_ports: int) -> bool:
-    """Returns whether any of the port ranges that start at these ports overlap."""
-    ordered = sorted(first_ports)
-    return any(after - before < NODES_COUNT for before, after in itertools.pairwise(ordered))
+    def has_database(self) -> bool:
+        return (self.data_dir / "postgres" / "PG_VERSION").exists()
 
 
 def plan_nodes(options: DemoOptions, cluster: ClusterFile) -> tuple[NodePlan, ...]:
@@ -95,49 +99,20 @@ def plan_nodes(options: DemoOptions, cluster: ClusterFile) -> tuple[NodePlan, ..
     )
 
 
-class StartMode(enum.StrEnum):
-    """The flag that tells a node with an empty database how to enter the cluster."""
-
-    BOOTSTRAP = "--bootstrap"
-    JOIN = "--join"
-
-
-def decide_entry(
-    plan: NodePlan, cluster: ClusterFile, *, databases: Collection[str]
-) -> StartMode | None:
-    """Returns the flag to start a node with, or None if it continues from its database.
-
-    `databases` names the nodes that have one. Only a node that has never been seen running may
-    bootstrap. Any other may have voted and confirmed orders, so without its database it must wait
-    to be re-added. Raises DatabaseVanished if a majority has lost its databases, leaving no quorum
-    to re-add them, or if one was lost before the bar was loaded.
-    """
-    if plan.name not in cluster.bootstrapped:
-        return StartMode.BOOTSTRAP
-    lost = sorted({*cluster.bootstrapped} - {*databases})
-    if 2 * len(lost) > len(cluster.members) or (lost and not cluster.is_bar_loaded):
-        raise DatabaseVanished(
-            f"missing from {plan.data_dir.parent}: the database of {' and of '.join(lost)}. The "
-            "remaining data may lack confirmed orders, so no node was started. Restore the "
-            f"folder, or delete {plan.data_dir.parent} to start over with an empty cluster."
-        )
-    return StartMode.JOIN if plan.name in lost else None
-
-
 def node_command(
     plan: NodePlan,
     plans: Sequence[NodePlan],
     *,
-    python: str,
     cluster_id: int,
     site_dir: Path | None,
-    entry: StartMode | None,
+    entry: Literal["--bootstrap", "--join"] | None,
     follows_history_clock: bool = False,
 ) -> tuple[str, ...]:
-    """Returns a node's command line. Any local user can read it, so it holds no secrets."""
+    """Returns a node's command line. Any local user can read it, so it holds no secrets. `entry`
+    tells a node with an empty database how to enter the cluster."""
     program = ("bitebyte.cli.demo_node",) if follows_history_clock else ("bitebyte", "node")
     command = [
-        *(python, "-m", *program),
+        *(sys.executable, "-m", *program),
         *("--name", plan.name),
         *("--data-dir", str(plan.data_dir)),
         *("--http-listen", f"{HOST}:{plan.http_port}"),
@@ -168,12 +143,3 @@ def node_environment(environment: Mapping[str, str]) -> dict[str, str]:
         for name, value in environment.items()
         if name == BIN_DIR_VARIABLE or not name.startswith("BITEBYTE_")
     }
-
-
-def restart_delay_s(failures_in_a_row: int) -> float:
-    """Returns the backoff before restarting a node: 3, 6, 12, 24, then 30 seconds.
-
-    This lets the user watch the cluster serve without the node, and keeps a crash loop cheap.
-    """
-    assert failures_in_a_row >= 1
-    return min(30.0, 3.0 * 2.0 ** min(failures_in_a_row - 1, 10))

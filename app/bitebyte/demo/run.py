@@ -1,54 +1,40 @@
-"""Runs the demo: starts the nodes, loads the bar, and shows their status until it is stopped."""
+"""Runs the demo: starts the nodes, loads the bar, and reports their roles until it is stopped."""
 
 import asyncio
+import contextlib
 import dataclasses
+import shutil
 import signal
-import sys
 import threading
-from collections.abc import Collection, Sequence
+import time
+from collections.abc import Sequence
 from functools import partial
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
-from bitebyte.demo import stock_file
 from bitebyte.demo.api_client import PublicApi, Unreachable, call
-from bitebyte.demo.bar_loader import is_bar_there, load_bar
-from bitebyte.demo.cluster_file import ClusterFile
-from bitebyte.demo.cluster_view import (
-    ClusterReport,
-    NotAClusterReport,
-    merge,
-    parse_report,
-)
-from bitebyte.demo.data_folder import hold, read_or_draw_cluster, rotate_log, write_cluster
-from bitebyte.demo.errors import DemoError, FailoverNotMeasured, NodesNotReady
-from bitebyte.demo.failover import Failover, FailoverMeter
+from bitebyte.demo.bar_loader import load_bar
+from bitebyte.demo.child_process import rotate_log
+from bitebyte.demo.data_folder import ClusterFile, mark_bar_loaded, read_or_draw_cluster
+from bitebyte.demo.errors import DemoError
+from bitebyte.demo.failover import Failover, measure_failover
 from bitebyte.demo.history import load_history, opening_time_ms
 from bitebyte.demo.history_clock import HistoryClock
 from bitebyte.demo.keyboard import Keyboard
 from bitebyte.demo.messages import (
     KILL_KEY,
-    NodeSnapshot,
-    ProcessState,
     failover_report,
     how_to_return,
-    status_line,
+    say,
     welcome,
     where_to_look,
 )
-from bitebyte.demo.monitoring import find_prometheus, run_prometheus
-from bitebyte.demo.plan import (
-    LOADER_HEADER,
-    DemoOptions,
-    NodePlan,
-    decide_entry,
-    node_command,
-    plan_nodes,
-)
+from bitebyte.demo.monitoring import run_prometheus
+from bitebyte.demo.plan import LOADER_HEADER, DemoOptions, NodePlan, node_command, plan_nodes
 from bitebyte.demo.ports import check_ports
 from bitebyte.demo.sample_data import load_sample_data, table_path
-from bitebyte.demo.screen import Screen
 from bitebyte.demo.site_copy import copy_site_with_logins
 from bitebyte.demo.supervisor import NodeSupervisor
+from bitebyte.home.folder import FolderError, lock_folder
 from bitebyte.service.kernel.clock import SystemClock
 
 READY_DEADLINE_S = 180.0
@@ -65,37 +51,46 @@ OUTSIDE = ("removed from the cluster", WAITS)
 """The `/readyz` reasons that persist until an administrator intervenes."""
 
 
-class _Answers(NamedTuple):
+class _Poll(NamedTuple):
     """The result of polling one node."""
 
-    report: ClusterReport | None = None
-    why_not_ready: str | None = None
-    """None if the node is ready."""
+    why_not_ready: str | None
     why_not_member: str | None = None
-    """The reason that the node gives for not being a member, if any."""
-
-    @property
-    def is_ready(self) -> bool:
-        return self.why_not_ready is None
+    cluster: Any = None
+    """The node's response to `GET /api/v1/cluster`, if it gave one."""
 
 
-def run_demo(options: DemoOptions, screen: Screen, keyboard: Keyboard | None = None) -> None:
-    """Runs until Ctrl-C or SIGTERM, or raises DemoError. Either way, all processes are stopped."""
-    with hold(options.data_dir):
+def run_demo(options: DemoOptions, keyboard: Keyboard | None = None) -> None:
+    """Runs until Ctrl-C or SIGTERM. Raises DemoError, FolderError or OSError. Either way, all
+    processes are stopped."""
+    options.data_dir.mkdir(parents=True, exist_ok=True)
+    with lock_folder(options.data_dir):
         cluster = read_or_draw_cluster(options.data_dir)
         plans = plan_nodes(options, cluster)
-        for plan in plans:
-            decide_entry(plan, cluster, databases=_databases(plans))
-        prometheus = None if options.rules_path is None else find_prometheus()
-        check_ports(plans, prometheus_port=options.prometheus_port if prometheus else None)
+        if cluster.is_bar_loaded:
+            _require_majority(plans)
+        check_ports(options)
         if options.site_dir is not None:
             site_dir = copy_site_with_logins(options.site_dir, options.data_dir)
             options = dataclasses.replace(options, site_dir=site_dir)
-        clock = HistoryClock(options.data_dir)
-        # Only a new cluster can start in the past, because log time never goes back.
-        if not _databases(plans) and not cluster.is_bar_loaded:
-            clock.set(opening_time_ms(SystemClock().now_ms()))
-        asyncio.run(_Demo(options, screen, cluster, plans, prometheus, keyboard).run())
+        if not cluster.is_bar_loaded:
+            # An interrupted load starts over. Only a new cluster can start in the past.
+            for plan in plans:
+                with contextlib.suppress(FileNotFoundError):
+                    shutil.rmtree(plan.data_dir)
+            HistoryClock(options.data_dir).set(opening_time_ms(SystemClock().now_ms()))
+        asyncio.run(_Demo(options, cluster, plans, keyboard).run())
+
+
+def _require_majority(plans: Sequence[NodePlan]) -> None:
+    """Raises DemoError if too few nodes have their databases to add the others again."""
+    lost, folder = [plan.name for plan in plans if not plan.has_database], plans[0].data_dir.parent
+    if 2 * len(lost) > len(plans):
+        raise DemoError(
+            f"missing from {folder}: the database of {' and of '.join(lost)}. The remaining data "
+            "may lack confirmed orders, so no node was started. Restore the folder, or delete "
+            f"{folder} to start over with an empty cluster."
+        )
 
 
 class _Demo:
@@ -104,105 +99,88 @@ class _Demo:
     def __init__(
         self,
         options: DemoOptions,
-        screen: Screen,
         cluster: ClusterFile,
         plans: Sequence[NodePlan],
-        prometheus: str | None,
         keyboard: Keyboard | None,
     ) -> None:
         self._options = options
-        self._screen = screen
-        self._keyboard = keyboard
         self._cluster = cluster
-        self._plans = tuple(plans)
-        self._prometheus = prometheus
-        self._stopping = asyncio.Event()
-        self._threads_stopping = threading.Event()
-        self._meter = FailoverMeter(self._plans, self._threads_stopping)
-        self._waiting = set[str]()
-        """The names of the nodes for which rejoin instructions have been printed."""
-        self._keepers = tuple(
-            NodeSupervisor(plan, command=self._command, say=screen.say, stopping=self._stopping)
-            for plan in plans
-        )
+        self._plans = plans
+        self._keyboard = keyboard
+        self._nodes = {plan.name: NodeSupervisor(plan) for plan in plans}
+        self._shown = dict[str, str]()
+        """The last status that was printed for each node."""
+        self._stopping = threading.Event()
 
     async def run(self) -> None:
-        loop = asyncio.get_running_loop()
+        serving = asyncio.create_task(self._serve())
         for number in (signal.SIGINT, signal.SIGTERM):
-            loop.add_signal_handler(number, self._stop)
-        self._screen.say(
-            f"Starting three nodes, each with its own PostgreSQL under {self._options.data_dir}."
-        )
+            asyncio.get_running_loop().add_signal_handler(number, self._stop, serving)
+        say(f"Starting three nodes, each with its own PostgreSQL under {self._options.data_dir}.")
         try:
-            async with asyncio.TaskGroup() as tasks:
-                for keeper in self._keepers:
-                    tasks.create_task(keeper.run())
-                if self._prometheus is not None:
-                    looking = run_prometheus(
-                        self._prometheus,
-                        self._options,
-                        self._plans,
-                        say=self._screen.say,
-                        stopping=self._stopping,
-                    )
-                    tasks.create_task(looking)
-                tasks.create_task(self._serve(tasks))
-        except ExceptionGroup as group:
-            problems, others = group.split(DemoError)
-            if problems is None or others is not None:
-                raise
-            raise _first(problems) from None
+            with contextlib.suppress(asyncio.CancelledError):
+                await serving
+        except* (DemoError, FolderError, OSError) as group:
+            raise group.exceptions[0] from None
         finally:
-            self._threads_stopping.set()
+            self._stopping.set()
             if self._keyboard is not None:
                 self._keyboard.restore()
-        self._screen.show(())
-        self._screen.say("All nodes have stopped.")
+        say("All nodes have stopped.")
 
-    def _stop(self) -> None:
+    def _stop(self, serving: asyncio.Task[None]) -> None:
         if self._stopping.is_set():
-            for keeper in self._keepers:
-                keeper.kill()
+            for node in self._nodes.values():
+                node.kill()
             return
-        self._screen.say("Stopping the nodes (Ctrl-C again to kill them).")
+        say("Stopping the nodes (Ctrl-C again to kill them).")
         self._stopping.set()
-        self._threads_stopping.set()
+        serving.cancel()
 
-    def _command(self, plan: NodePlan) -> Sequence[str]:
+    async def _serve(self) -> None:
+        options, keyboard = self._options, self._keyboard
+        prometheus = None if options.rules_path is None else shutil.which("prometheus")
+        async with asyncio.TaskGroup() as tasks:
+            for node in self._nodes.values():
+                tasks.create_task(node.run(partial(self._command, node)))
+            if prometheus is not None:
+                tasks.create_task(run_prometheus(prometheus, options, self._plans))
+            members = await self._until_ready()
+            table = await asyncio.to_thread(self._load_bar, members)
+            if keyboard is not None:
+                keyboard.read()  # Discards the keys that were pressed during start-up.
+                tasks.create_task(self._follow_keys(keyboard))
+            say(welcome(options, members, table, has_keyboard=keyboard is not None))
+            if options.rules_path is not None:
+                say(where_to_look(options, has_prometheus=prometheus is not None))
+            while True:
+                await self._look()
+                for plan in self._plans:
+                    await asyncio.to_thread(rotate_log, plan.log_path)
+                await asyncio.sleep(LOOK_INTERVAL_S)
+
+    def _command(self, node: NodeSupervisor) -> Sequence[str]:
+        """Only a node that has never run may bootstrap. Any other may have voted and confirmed
+        orders, so without its database it must wait to be added again."""
+        is_first_run = not self._cluster.is_bar_loaded
+        if is_first_run and node.served_pid is None:
+            entry = "--bootstrap"
+        elif node.plan.has_database:
+            entry = None
+        else:
+            _require_majority(self._plans)
+            entry = "--join"
         return node_command(
-            plan,
+            node.plan,
             self._plans,
-            python=sys.executable,
             cluster_id=self._cluster.cluster_id,
             site_dir=self._options.site_dir,
-            entry=decide_entry(plan, self._cluster, databases=_databases(self._plans)),
-            follows_history_clock=not self._cluster.is_bar_loaded,
+            entry=entry,
+            follows_history_clock=is_first_run,
         )
 
-    async def _serve(self, tasks: asyncio.TaskGroup) -> None:
-        try:
-            members = await self._until_ready()
-            if self._stopping.is_set():
-                return
-            table = await asyncio.to_thread(self._load_bar, members)
-        except DemoError:
-            if self._stopping.is_set():
-                return  # The shutdown caused the error.
-            raise
-        if self._keyboard is not None:
-            self._keyboard.read()  # Discards the keys that were pressed during start-up.
-            tasks.create_task(self._follow_keys(self._keyboard))
-        self._screen.say(welcome(self._options, members, table, has_keyboard=bool(self._keyboard)))
-        if self._options.rules_path is not None:
-            self._screen.say(where_to_look(self._options, has_prometheus=bool(self._prometheus)))
-        while not self._stopping.is_set():
-            await self._look()
-            for plan in self._plans:
-                await asyncio.to_thread(rotate_log, plan.log_path)
-            await self._pause(LOOK_INTERVAL_S)
-
     async def _follow_keys(self, keyboard: Keyboard) -> None:
-        while not self._stopping.is_set():
+        while True:
             # A pasted text that merely contains the key does not count.
             if set(keyboard.read().lower().strip()) == {KILL_KEY}:
                 try:
@@ -210,151 +188,91 @@ class _Demo:
                 except DemoError as error:
                     report = f"No failover was measured: {error}"
                 keyboard.read()  # An impatient second press must not kill the next leader.
-                if not self._stopping.is_set():
-                    self._screen.say(report)
-            await self._pause(KEY_INTERVAL_S)
+                say(report)
+            await asyncio.sleep(KEY_INTERVAL_S)
 
     async def _fail_over(self) -> Failover:
         """Kills the leader as soon as the other two nodes can form a quorum. Raises DemoError."""
-        if not all(answers.is_ready or answers.why_not_member for answers in await self._look()):
-            self._screen.say("Waiting until all three nodes are ready.")
+        say("Counting the orders, as soon as all three nodes are ready.")
         if len(await self._until_ready()) < len(self._plans):
-            raise FailoverNotMeasured("all three nodes must be members of the cluster")
-        if self._stopping.is_set():
-            raise FailoverNotMeasured("the demo is being stopped")
-        self._screen.say("Counting the orders.")
+            raise DemoError("all three nodes must be members of the cluster")
         kill = partial(asyncio.get_running_loop().call_soon_threadsafe, self._kill_leader)
-        return await asyncio.to_thread(self._meter.measure, kill)
+        return await asyncio.to_thread(measure_failover, self._plans, kill, self._stopping)
 
     def _kill_leader(self, name: str) -> None:
-        for keeper in self._keepers:
-            if keeper.plan.name == name and not self._stopping.is_set():
-                self._screen.say(f"Killing the leader, {name}.")
-                keeper.kill()
+        if not self._stopping.is_set():
+            say(f"Killing the leader, {name}.")
+            self._nodes[name].kill()
 
-    async def _until_ready(self) -> Sequence[NodePlan]:
-        """Waits until every member is ready or the demo stops, and returns the members. Nodes that
-        report that they are not members are skipped."""
-        loop = asyncio.get_running_loop()
-        give_up_at = loop.time() + READY_DEADLINE_S
+    async def _until_ready(self) -> list[NodePlan]:
+        """Waits until every member is ready, and returns the members. Nodes that report that they
+        are not members are skipped."""
+        give_up_at = time.monotonic() + READY_DEADLINE_S
         while True:
-            looked = zip(self._plans, await self._look(), strict=True)
-            members = {plan: answers for plan, answers in looked if not answers.why_not_member}
-            is_ready = all(answers.is_ready for answers in members.values())
-            has_served = all(keeper.has_served for keeper in self._keepers)
-            if self._stopping.is_set() or (is_ready and has_served):
-                return tuple(members)
-            if loop.time() > give_up_at:
-                named = "; ".join(
-                    f"{plan.name}: {answers.why_not_ready} (see {plan.log_path})"
-                    for plan, answers in members.items()
-                    if answers.why_not_ready is not None
-                )
-                raise NodesNotReady(f"not ready after {READY_DEADLINE_S:.0f} s: {named}")
-            await self._pause(0.25)
+            polls = await self._look()
+            members = [plan for plan, poll in polls.items() if not poll.why_not_member]
+            problems = [
+                f"{plan.name}: {polls[plan].why_not_ready} (see {plan.log_path})"
+                for plan in members
+                if polls[plan].why_not_ready
+            ]
+            if not problems:
+                return members
+            if time.monotonic() > give_up_at:
+                raise DemoError(f"not ready after {READY_DEADLINE_S:.0f} s: {'; '.join(problems)}")
+            await asyncio.sleep(0.25)
 
     def _load_bar(self, members: Sequence[NodePlan]) -> str | None:
         """Loads the bar if necessary, and returns the path of a table's ordering link."""
+        urls = [plan.url for plan in members]
         api = PublicApi(
-            [plan.url for plan in members],
-            deadline_s=LOAD_DEADLINE_S,
-            stopping=self._threads_stopping,
-            headers=_AS_LOADER,
+            urls, deadline_s=LOAD_DEADLINE_S, stopping=self._stopping, headers=_AS_LOADER
         )
-        if self._cluster.is_bar_loaded and is_bar_there(api):
-            return table_path(api)
-        self._screen.say(
-            "Loading the demo bar through the API: menu, stock, two weeks of sales, open orders."
-        )
-        stock = stock_file.parse_stock(stock_file.stock_csv())
-        load_bar(api, stock=stock)
-        clock = HistoryClock(self._options.data_dir)
-        if clock.is_set:
-            load_history(api, clock, stock=stock, now_ms=SystemClock().now_ms())
-        load_sample_data(api, now_ms=SystemClock().now_ms())
-        self._remember(self._cluster.with_bar_loaded())
+        if not self._cluster.is_bar_loaded:
+            say("Loading the bar through the API: menu, stock, two weeks of sales, open orders.")
+            load_bar(api)
+            load_history(api, HistoryClock(self._options.data_dir), now_ms=SystemClock().now_ms())
+            load_sample_data(api, now_ms=SystemClock().now_ms())
+            self._cluster = mark_bar_loaded(self._options.data_dir)
         return table_path(api)
 
-    async def _look(self) -> Sequence[_Answers]:
-        """Polls every node and updates the status lines."""
-        looked = await asyncio.gather(*(asyncio.to_thread(_ask, plan) for plan in self._plans))
-        for keeper, answers in zip(self._keepers, looked, strict=True):
-            if answers.report is not None and keeper.pid is not None:
-                keeper.state = ProcessState.RUNNING
-                keeper.has_served = True
-                self._remember(self._cluster.with_bootstrapped(keeper.plan.name))
-        known = [answers.report for answers in looked if answers.report is not None]
-        members = {member.name: member for member in merge(known).members} if known else {}
-        self._screen.show(
-            [
-                status_line(
-                    NodeSnapshot(
-                        plan=keeper.plan,
-                        process=keeper.state,
-                        pid=keeper.pid,
-                        member=members.get(keeper.plan.name) if answers.report else None,
-                        term=answers.report.term if answers.report else None,
-                        why_not_member=answers.why_not_member,
-                    )
-                )
-                for keeper, answers in zip(self._keepers, looked, strict=True)
-            ]
-        )
-        self._tell_how_to_return(looked, {*members})
-        return looked
-
-    def _tell_how_to_return(self, looked: Sequence[_Answers], listed: Collection[str]) -> None:
-        """Prints rejoin instructions once per waiting node, as soon as another node is ready."""
-        ready = [plan for plan, seen in zip(self._plans, looked, strict=True) if seen.is_ready]
-        for plan, seen in zip(self._plans, looked, strict=True):
-            if seen.why_not_member != WAITS:
-                self._waiting.discard(plan.name)
-            elif ready and plan.name not in self._waiting:
-                self._waiting.add(plan.name)
-                self._screen.say(how_to_return(plan, ready[0], is_listed=plan.name in listed))
-
-    def _remember(self, cluster: ClusterFile) -> None:
-        if cluster != self._cluster:
-            self._cluster = cluster
-            write_cluster(self._options.data_dir, cluster)
-
-    async def _pause(self, seconds: float) -> None:
-        try:
-            await asyncio.wait_for(self._stopping.wait(), seconds)
-        except TimeoutError:
-            return
+    async def _look(self) -> dict[NodePlan, _Poll]:
+        """Polls every node, and prints the status of those that have changed."""
+        asked = await asyncio.gather(*(asyncio.to_thread(_poll, plan) for plan in self._plans))
+        polls = dict(zip(self._plans, asked, strict=True))
+        ready = next((plan for plan in self._plans if not polls[plan].why_not_ready), None)
+        for plan, poll in polls.items():
+            node = self._nodes[plan.name]
+            if node.pid is None:
+                continue  # Its supervisor has reported the exit.
+            if poll.cluster is not None:
+                node.served_pid = node.pid
+            status = f"{plan.name}  {plan.url}  {_state(node, poll)}  pid {node.pid}"
+            if poll.why_not_member == WAITS and ready is not None:
+                is_listed = plan.name in (row["name"] for row in polls[ready].cluster["members"])
+                status += "\n" + how_to_return(plan, ready, is_listed=is_listed)
+            if status != self._shown.get(plan.name):
+                self._shown[plan.name] = status
+                say(status)
+        return polls
 
 
-def _databases(plans: Sequence[NodePlan]) -> set[str]:
-    return {plan.name for plan in plans if plan.database_marker_path.exists()}
+def _state(node: NodeSupervisor, poll: _Poll) -> str:
+    if poll.why_not_member:
+        return poll.why_not_member
+    if poll.cluster is not None:
+        return f"{poll.cluster['node']['role']:<10} term {poll.cluster['term']}"
+    return "does not answer" if node.served_pid == node.pid else "starting"
 
 
-def _ask(plan: NodePlan) -> _Answers:
+def _poll(plan: NodePlan) -> _Poll:
+    get = partial(call, plan.url, "GET", timeout_s=LOOK_TIMEOUT_S, headers=_AS_LOADER)
     try:
-        answer = call(plan.url, "GET", "/readyz", timeout_s=LOOK_TIMEOUT_S, headers=_AS_LOADER)
+        readiness, cluster = get("/readyz"), get("/api/v1/cluster")
     except Unreachable as error:
-        return _Answers(why_not_ready=str(error))
-    reasons = answer.field("reasons")
-    return _Answers(
-        report=_report(plan),
-        why_not_ready=None if answer.status == 200 else answer.text,
-        why_not_member=next(
-            (one for one in OUTSIDE if isinstance(reasons, list) and one in reasons), None
-        ),
-    )
-
-
-def _report(plan: NodePlan) -> ClusterReport | None:
-    try:
-        answer = call(
-            plan.url, "GET", "/api/v1/cluster", timeout_s=LOOK_TIMEOUT_S, headers=_AS_LOADER
-        )
-        return parse_report(answer.body) if answer.status == 200 else None
-    except Unreachable, NotAClusterReport:
-        return None
-
-
-def _first(group: BaseException) -> BaseException:
-    while isinstance(group, BaseExceptionGroup):
-        group = group.exceptions[0]
-    return group
+        return _Poll(str(error))
+    reasons: Any = readiness.field("reasons") or ()
+    why_not_member = next((reason for reason in OUTSIDE if reason in reasons), None)
+    if cluster.status != 200:
+        return _Poll(cluster.text, why_not_member)
+    return _Poll(None if readiness.status == 200 else readiness.text, why_not_member, cluster.body)

@@ -1,8 +1,4 @@
-"""Fills the demo bar with an evening's data: tables, a happy hour, sales, open tabs and orders.
-
-It uses the public API. Every step is idempotent, so the next start finishes an interrupted load
-without ordering or paying twice.
-"""
+"""Fills the demo bar with an evening's data: tables, a happy hour, sales, open tabs and orders."""
 
 from collections.abc import Generator
 from contextlib import contextmanager
@@ -11,15 +7,9 @@ from typing import Any, Final, NamedTuple
 from zoneinfo import ZoneInfo
 
 from bitebyte.demo.api_client import PublicApi
-from bitebyte.demo.bar_loader import MERCHANT, TIMEZONE
-from bitebyte.demo.owner_steps import (
-    BAR_PATH,
-    first_page,
-    open_till,
-    send,
-    set_happy_hour,
-    set_up_tabs,
-)
+from bitebyte.demo.bar_loader import BAR_PATH, TIMEZONE, by_name, every, send, sign_in
+from bitebyte.demo.errors import DemoError
+from bitebyte.demo.history import open_till, set_happy_hour
 
 TABLES: Final = ("Table 1", "Table 2", "Table 3", "Table 4", "Terrace", "Counter")
 """The first table is left free for the demo's user."""
@@ -60,67 +50,55 @@ ROUNDS: Final = (
 
 
 def load_sample_data(api: PublicApi, *, now_ms: int) -> None:
-    """Loads the data. `api` must be signed in as the owner. Raises BarNotLoaded or Unreachable."""
-    set_up_tabs(api)
-    open_till(api, key="demo-opening-float")
+    """Loads the data. `api` must be signed in as the owner. Raises DemoError."""
+    open_till(api, "demo-opening-float")
     # The happy hour starts now, because most users would miss one at a fixed time.
     hour = datetime.fromtimestamp(now_ms // 1000, ZoneInfo(TIMEZONE)).hour
     set_happy_hour(api, hour)
-    tables = {table["name"]: table for table in first_page(api, "tables")}
-    for name in TABLES:
-        if name not in tables:
-            tables[name] = send(api, "POST", f"{BAR_PATH}/tables", {"name": name})
-    drinks = {drink["name"]: drink["id"] for drink in first_page(api, "products")}
-    orders = {order["customer_name"]: order for order in first_page(api, "orders")}
-    for one in ROUNDS:
-        order = orders.get(one.guest) or _order(api, one, tables[one.table], drinks)
-        if order["status"] in _STEPS:
-            for to in _STEPS[_STEPS.index(order["status"]) + 1 : _STEPS.index(one.status) + 1]:
-                path = f"/orders/{order['id']}/transitions"
-                send(api, "POST", path, {"to": to}, unless={"invalid_transition"}, if_match="*")
-    tabs = {guest: tab for tab in first_page(api, "tabs") for guest in tab["guest_names"]}
-    for one in ROUNDS:
-        if one.paid_by and one.guest in tabs:
-            _pay(api, one, tabs[one.guest])
+    tables = {name: send(api, "POST", f"{BAR_PATH}/tables", {"name": name}) for name in TABLES}
+    drinks = by_name(api, f"{BAR_PATH}/products")
+    for round_ in ROUNDS:
+        path = f"/orders/{_order(api, round_, tables[round_.table], drinks)['id']}/transitions"
+        for to in _STEPS[1 : _STEPS.index(round_.status) + 1]:
+            send(api, "POST", path, {"to": to}, unless={"invalid_transition"}, if_match="*")
+    tabs = {guest: tab for tab in every(api, f"{BAR_PATH}/tabs") for guest in tab["guest_names"]}
+    for round_ in ROUNDS:
+        if round_.paid_by:
+            _pay(api, round_, tabs[round_.guest])
 
 
 def table_path(api: PublicApi) -> str | None:
     """Returns the URL path in the first table's QR code, or None if the user has since removed the
     table or changed the owner's credentials."""
-    if api.token is None:
-        body = {"email": MERCHANT.email, "password": MERCHANT.password}
-        token = api.request("POST", "/session", json=body).field("token")
-        api.token = token if isinstance(token, str) else None
-    tables: Any = api.request("GET", f"{BAR_PATH}/tables").field("items")
-    for table in tables or ():
-        if table["name"] == TABLES[0]:
-            return f"{BAR_PATH}/tables/{table['id']}#{table['code']}"
-    return None
+    try:
+        sign_in(api)
+        table = by_name(api, f"{BAR_PATH}/tables")[TABLES[0]]
+    except DemoError, KeyError:
+        return None
+    return f"{BAR_PATH}/tables/{table['id']}#{table['code']}"
 
 
-def _order(api: PublicApi, one: Round, table: Any, drinks: dict[str, str]) -> Any:
+def _order(api: PublicApi, round_: Round, table: Any, drinks: dict[str, Any]) -> Any:
     lines = [
-        {"product_id": drinks[name], "quantity": quantity, "note": one.note}
-        for name, quantity in one.drinks.items()
+        {"product_id": drinks[name]["id"], "quantity": quantity, "note": round_.note}
+        for name, quantity in round_.drinks.items()
     ]
-    seat = {"code": table["code"], "display_name": one.guest}
+    seat = {"code": table["code"], "display_name": round_.guest}
     with _signed_in(api, None):
         token = send(api, "POST", f"{BAR_PATH}/tables/{table['id']}/guests", seat)["token"]
     with _signed_in(api, token):
-        return send(
-            api, "POST", f"{BAR_PATH}/orders", {"lines": lines}, idempotency_key="demo-round"
-        )
+        return send(api, "POST", f"{BAR_PATH}/orders", {"lines": lines}, key="demo-round")
 
 
-def _pay(api: PublicApi, one: Round, tab: Any) -> None:
+def _pay(api: PublicApi, round_: Round, tab: Any) -> None:
     payment = {
-        "method": one.paid_by,
+        "method": round_.paid_by,
         "amount_minor": tab["balance_minor"],
-        "tip_minor": one.tip_minor,
+        "tip_minor": round_.tip_minor,
         "payments_seen": 0,
     }
     path = f"{BAR_PATH}/tabs/{tab['id']}/payments"
-    send(api, "POST", path, payment, idempotency_key=f"demo-payment-{tab['id']}")
+    send(api, "POST", path, payment, key=f"demo-payment-{tab['id']}")
 
 
 @contextmanager

@@ -11,22 +11,18 @@ from pathlib import Path
 import msgspec
 
 from bitebyte.demo.bar_loader import BAR_SLUG, GUEST, MERCHANT
-from bitebyte.demo.errors import DataFolderBroken
 
 
 def copy_site_with_logins(site_dir: Path, data_dir: Path) -> Path:
-    """Replaces the copy in `data_dir`, and returns its folder. Raises DataFolderBroken."""
+    """Replaces the copy in `data_dir`, and returns its folder. Raises OSError."""
     copy = data_dir / "demo-site"
-    try:
-        page = (site_dir / "index.html").read_bytes()
-        if copy.exists():
-            shutil.rmtree(copy)
-        # The precompressed page lacks the tag. File modes are not copied: they may be read-only.
-        skipped = shutil.ignore_patterns("index.html.br", copy.name)
-        shutil.copytree(site_dir, copy, ignore=skipped, copy_function=shutil.copyfile)
-        (copy / "index.html").write_bytes(page.replace(b"</head>", _tag() + b"</head>", 1))
-    except OSError as error:
-        raise DataFolderBroken(f"the site cannot be copied to {copy}: {error}") from error
+    page = (site_dir / "index.html").read_bytes()
+    if copy.exists():
+        shutil.rmtree(copy)
+    # The precompressed page lacks the tag. File modes are not copied: they may be read-only.
+    skipped = shutil.ignore_patterns("index.html.br", copy.name)
+    shutil.copytree(site_dir, copy, ignore=skipped, copy_function=shutil.copyfile)
+    (copy / "index.html").write_bytes(page.replace(b"</head>", _tag() + b"</head>", 1))
     return copy
 
 

@@ -4,11 +4,11 @@ import errno
 from collections.abc import Iterator
 from typing import Final
 
-from bitebyte.demo.cluster_view import ClusterReport, merge
 from bitebyte.doctor.backup_checks import judge_backups
+from bitebyte.doctor.cluster_report import ClusterReport
 from bitebyte.doctor.findings import Finding, Level, ok, problem, warning
 from bitebyte.doctor.log_time import log_time_findings
-from bitebyte.doctor.ordering import OrderingStatus, diverged_advice
+from bitebyte.doctor.ordering import diverged_advice
 from bitebyte.doctor.public_url import judge_public_site
 from bitebyte.doctor.readings import Certificate, Database, OtherNode, Peer, Port, Readings, Volume
 from bitebyte.transport.peer_levels import too_old_advice
@@ -216,7 +216,7 @@ def _running(readings: Readings) -> Iterator[Finding]:
     own = readings.own
     if own is None:
         return
-    report = next((one for one in own.members if own.node and one.id == own.node.id), None)
+    report = next((one for one in own.members if own.is_from(one.id)), None)
     if report is not None and report.version not in (None, readings.own_version):
         text = (
             f"the bar is running version {report.version}, but {readings.own_version} is installed"
@@ -242,7 +242,7 @@ def _running(readings: Readings) -> Iterator[Finding]:
 
 
 def _ordering(own: ClusterReport) -> Iterator[Finding]:
-    ordering = OrderingStatus.of(merge([own]))
+    ordering = own.ordering
     if ordering.outage is None:
         yield ok("orders", ordering.verdict())
     else:

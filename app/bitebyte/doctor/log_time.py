@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from bitebyte.demo.cluster_view import ClusterReport
+from bitebyte.doctor.cluster_report import ClusterReport
 from bitebyte.doctor.findings import Finding, problem
 
 

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from bitebyte.demo.cluster_view import ClusterView
 from bitebyte.node.members.outage import Outage, find_outage
 lazy from bitebyte.transport.peer_levels import too_old_advice
 
@@ -40,19 +39,6 @@ class OrderingStatus:
     """The members whose release is too old to work with the others."""
     diverged: tuple[str, ...] = ()
     """The members whose state differs from the others'."""
-
-    @classmethod
-    def of(cls, view: ClusterView) -> OrderingStatus:
-        voters = [one for one in view.members if one.is_voter]
-        return cls(
-            voters_up=tuple(one.name for one in voters if one.is_healthy),
-            voters_down=tuple(one.name for one in voters if not one.is_healthy),
-            has_leader=view.leader_name is not None,
-            is_read_only=view.is_read_only,
-            halted_at=view.halted_at,
-            too_old=tuple(one.name for one in view.members if one.is_too_old),
-            diverged=tuple(one.name for one in view.members if one.is_diverged),
-        )
 
     @property
     def spare(self) -> int:

@@ -7,7 +7,7 @@ from typing import Final
 
 import httpx
 
-from bitebyte.demo.cluster_view import ClusterReport, NotAClusterReport, parse_report
+from bitebyte.doctor.cluster_report import ClusterReport, NotAClusterReport, parse_report
 from bitebyte.doctor.readings import Certificate, OtherNode, Peer
 from bitebyte.transport import PeerTls, SiteTls, TlsConfigError
 from bitebyte.transport.tls import expiry_of

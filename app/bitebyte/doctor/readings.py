@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from bitebyte.demo.cluster_view import ClusterReport
+from bitebyte.doctor.cluster_report import ClusterReport
 from bitebyte.repository.postgres.permissions import AccessProblem
 from bitebyte.service.kernel.proxy_check import ProxyCheck
 

@@ -21,7 +21,7 @@ from bitebyte.home.default_store import (
     is_default_store,
     new_default_store,
 )
-from bitebyte.home.folder import FolderError, default_folder
+from bitebyte.home.folder import FolderError, default_folder, read_json
 
 STORE_VARIABLE: Final = "BITEBYTE_BACKUP_STORE"
 
@@ -92,15 +92,7 @@ def password_file_of(folder: Path) -> Path:
 
 def read_backups(folder: Path) -> BackupPlace | None:
     """Returns the saved backup settings, or None if backups are off. Raises FolderError."""
-    if are_backups_off(folder):
-        return None
-    path = folder / "backups.json"
-    try:
-        return msgspec.json.decode(path.read_bytes(), type=BackupPlace)
-    except FileNotFoundError:
-        return None
-    except (OSError, msgspec.DecodeError) as error:
-        raise FolderError(f"{path} cannot be read: {error}") from error
+    return None if are_backups_off(folder) else read_json(folder / "backups.json", BackupPlace)
 
 
 def data_option(folder: Path) -> str:

@@ -25,7 +25,6 @@ from bitebyte.home.atomic_files import replace_durably
 FORMAT: Final = "bitebyte-home"
 FORMAT_VERSION: Final = 2
 """Version 1 had no member name and supported only a single machine."""
-_ID_BITS: Final = 63
 _BAR_FILES: Final = ("node-1", "tls", "identity.json")
 
 
@@ -97,11 +96,7 @@ def read_or_create_identity(folder: Path, name: str = "node-1") -> Identity:
                 f"{folder} holds a database, but {path.name} is missing, so its bar is unknown. "
                 "Restore the file, or choose another folder with --data"
             )
-        drawn = Identity(
-            cluster_id=1 + secrets.randbelow(2**_ID_BITS - 1),
-            member_id=1 + secrets.randbelow(2**_ID_BITS - 1),
-            name=name,
-        )
+        drawn = Identity(cluster_id=draw_id(), member_id=draw_id(), name=name)
         write_identity(folder, drawn)
         return drawn
     if identity.has_left:
@@ -117,16 +112,17 @@ def read_or_create_identity(folder: Path, name: str = "node-1") -> Identity:
     return identity
 
 
+def draw_id() -> int:
+    """Returns a random cluster or member id, which is positive and fits a signed 64-bit column."""
+    return 1 + secrets.randbelow(2**63 - 1)
+
+
 def read_identity(folder: Path) -> Identity | None:
     """Reads `identity.json`, in any release's format so that old folders keep opening. Returns None
     if it is absent. Raises FolderError."""
     path = folder / "identity.json"
-    try:
-        identity = msgspec.json.decode(path.read_bytes(), type=Identity)
-    except FileNotFoundError:
+    if (identity := read_json(path, Identity)) is None:
         return None
-    except (OSError, msgspec.DecodeError) as error:
-        raise FolderError(f"{path} cannot be read: {error}") from error
     if identity.format != FORMAT or not 1 <= identity.format_version <= FORMAT_VERSION:
         raise FolderError(
             f"{path} is {identity.format} version {identity.format_version}, and this program knows"
@@ -137,23 +133,19 @@ def read_identity(folder: Path) -> Identity | None:
 
 def write_identity(folder: Path, identity: Identity) -> None:
     """Replaces `identity.json` atomically and durably. Raises FolderError."""
-    _write(folder / "identity.json", identity)
+    write_json(folder / "identity.json", identity)
 
 
 def read_running(folder: Path) -> Running:
     """Returns the addresses that the node listened on at its last start. Raises FolderError."""
-    path = folder / "running.json"
-    try:
-        return msgspec.json.decode(path.read_bytes(), type=Running)
-    except FileNotFoundError:
-        raise FolderError(f"no bar found in {folder}; choose another folder with --data") from None
-    except (OSError, msgspec.DecodeError) as error:
-        raise FolderError(f"{path} cannot be read: {error}") from error
+    if (running := read_json(folder / "running.json", Running)) is None:
+        raise FolderError(f"no bar found in {folder}; choose another folder with --data")
+    return running
 
 
 def write_running(folder: Path, running: Running) -> None:
     """Replaces `running.json`. Raises FolderError."""
-    _write(folder / "running.json", running)
+    write_json(folder / "running.json", running)
 
 
 def check_room(folder: Path) -> None:
@@ -216,7 +208,18 @@ def database_dir(folder: Path) -> Path:
     return folder / "node-1"
 
 
-def _write(path: Path, content: msgspec.Struct) -> None:
+def read_json[Content](path: Path, kind: type[Content]) -> Content | None:
+    """Returns None if the file does not exist. Raises FolderError."""
+    try:
+        return msgspec.json.decode(path.read_bytes(), type=kind)
+    except FileNotFoundError:
+        return None
+    except (OSError, msgspec.DecodeError) as error:
+        raise FolderError(f"{path} cannot be read: {error}") from error
+
+
+def write_json(path: Path, content: msgspec.Struct) -> None:
+    """Replaces the file atomically and durably. Raises FolderError."""
     encoded = msgspec.json.format(msgspec.json.encode(content), indent=2) + b"\n"
     try:
         replace_durably(path, encoded)

@@ -10,7 +10,6 @@ import pytest
 from bitebyte.api.openapi import DESCRIPTION
 from bitebyte.demo.api_client import PublicApi
 from bitebyte.demo.bar_loader import load_bar
-from bitebyte.demo.stock_file import parse_stock, stock_csv
 from bitebyte_e2e.manual.walkthrough import REPOSITORY, commands
 from bitebyte_e2e.waiting import DEADLINE_S
 
@@ -47,7 +46,7 @@ async def test_the_first_order_of_the_docs_page_is_placed_once_in_the_demo_bar(
     base_url: str,
 ) -> None:
     api = PublicApi([base_url], deadline_s=DEADLINE_S, stopping=threading.Event())
-    await asyncio.to_thread(load_bar, api, stock=parse_stock(stock_csv()))
+    await asyncio.to_thread(load_bar, api)
     (script,) = re.findall(r"```sh\n(.*?)```", DESCRIPTION, re.DOTALL)
     for _ in range(2):
         assert json.loads(await run(script, base_url)) == {"number": 1, "status": "placed"}

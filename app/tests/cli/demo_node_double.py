@@ -1,5 +1,5 @@
-"""A stub demo node that listens on the given port. With the argument `removed`, it reports that
-it was removed from the cluster."""
+"""A stub demo node that listens on the given port. A further argument is the reason why it is
+not ready."""
 
 import sys
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -17,11 +17,9 @@ class Handler(BaseHTTPRequestHandler):
     """Reports the same cluster status on every stub node."""
 
     def do_GET(self) -> None:
-        status, body = 200, cluster_body(leader="1")
+        status, body = 200, cluster_body(leader="1") | {"node": {"role": "follower"}}
         if self.path == "/readyz":
-            is_removed = "removed" in sys.argv
-            status = 503 if is_removed else 200
-            body = {"reasons": ["removed from the cluster"] if is_removed else []}
+            status, body = 503 if sys.argv[2:] else 200, {"reasons": sys.argv[2:]}
         self._answer(status, body)
 
     def do_POST(self) -> None:

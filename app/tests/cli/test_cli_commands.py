@@ -13,6 +13,7 @@ from typer.testing import CliRunner
 
 from bitebyte import __version__
 from bitebyte.cli import SUMMARIES, app
+from bitebyte.demo.data_folder import mark_bar_loaded
 from bitebyte.service.kernel.tokens import API_KEY_PREFIX
 
 RUNNER = CliRunner(env={"COLUMNS": "120", "TERM": "dumb", "NO_COLOR": "1"})
@@ -230,9 +231,9 @@ def test_the_demo_says_which_port_is_taken_and_starts_nothing(tmp_path: Path) ->
 
 
 def test_the_demo_refuses_a_cluster_whose_database_vanished(tmp_path: Path) -> None:
-    from bitebyte.demo.data_folder import read_or_draw_cluster, write_cluster
-
-    write_cluster(tmp_path, read_or_draw_cluster(tmp_path).with_bootstrapped("node-3"))
+    mark_bar_loaded(tmp_path)
+    (tmp_path / "node-1" / "postgres").mkdir(parents=True)
+    (tmp_path / "node-1" / "postgres" / "PG_VERSION").touch()
     result = RUNNER.invoke(app, ["demo", "--data", str(tmp_path)])
     assert result.exit_code == 1
-    assert "the database of node-3. The remaining data may lack confirmed orders" in result.stderr
+    assert "of node-2 and of node-3. The remaining data may lack confirmed orders" in result.stderr

@@ -11,15 +11,31 @@ import msgspec
 from bitebyte.classics.library import library
 from bitebyte.demo.bar_loader import CURRENCY
 from bitebyte.demo.choices import CHOICE_NAMES, CHOICES
-from bitebyte.demo.menu import LANGUAGES, menu_document, menu_words, text_translations
+from bitebyte.demo.menu import menu_document, text_translations
 from bitebyte.demo.sized_drinks import SIZED_DRINKS, SIZED_NAMES
-from bitebyte.demo.stock_file import StockItem, menu_csv, parse_stock, stock_csv
+from bitebyte.demo.stock_file import StockItem, priced_classics, stock_items
 from bitebyte.domain.kernel.units import parse_quantity
 from bitebyte.files.menus.json_menu import parse_json
 from bitebyte.files.menus.table_menu import parse_csv
+from bitebyte.files.tables.csv_writer import write_csv
 
 SERVINGS_MIN = 20
 PEACH = "White peach purée"
+LANGUAGES = ("zh-CN", "de", "es", "fr")
+
+
+def menu_csv() -> bytes:
+    """Returns the English menu in the CSV upload format."""
+    rows: list[tuple[object, ...]] = [
+        ("section", "product", "description", "price", "ingredient", "amount", "unit", "optional")
+    ]
+    for classic, price in priced_classics():
+        head = (classic.section, classic.name, classic.description, price)
+        for line in classic.recipe:
+            optional = "yes" if line.is_optional else ""
+            rows.append((*head, line.kind.name, line.quantity.amount, line.quantity.unit, optional))
+            head = ("", "", "", "")
+    return write_csv(rows, bom=False).encode()
 
 
 def menu_rows() -> list[dict[str, str]]:
@@ -33,7 +49,7 @@ def menu_rows() -> list[dict[str, str]]:
 
 
 def stock_by_name() -> dict[str, StockItem]:
-    return {item.ingredient: item for item in parse_stock(stock_csv())}
+    return {item.ingredient: item for item in stock_items()}
 
 
 def test_demo_menu_passes_import_validation() -> None:
@@ -58,21 +74,20 @@ def test_translated_demo_menu_has_the_products_of_the_csv_and_two_in_sizes() -> 
 
 
 def test_demo_translations_cover_exactly_the_menus_texts_in_every_language() -> None:
-    words, rows = menu_words(), menu_rows()
+    words, rows = library(), menu_rows()
     drinks = {row["product"] for row in rows}
     texts = {row["section"] for row in rows} | {row["ingredient"] for row in rows}
     glasses = {library().classics[drink].glass for drink in drinks}
     texts |= {text for drink in SIZED_DRINKS for text in (drink.ingredient, drink.glass)}
-    assert set(words.names) == drinks | texts | glasses
-    assert set(words.descriptions) == drinks
-    for drink, descriptions in words.descriptions.items():
+    for drink in drinks:
+        descriptions = words.descriptions[drink]
         assert tuple(descriptions) == LANGUAGES, drink
         assert all(10 <= len(text) <= 130 for text in descriptions.values()), drink
         assert all(text.endswith((".", "。")) for text in descriptions.values()), drink
-    assert all("zh-CN" in names for names in words.names.values()), (
+    assert all("zh-CN" in words.names[name] for name in drinks | texts | glasses), (
         "Chinese menus print all names in Chinese"
     )
-    items = text_translations(words)["items"]
+    items = text_translations()["items"]
     assert isinstance(items, list)
     assert {item["text"] for item in items} == texts | glasses | {*CHOICE_NAMES, *SIZED_NAMES}
     groups = [group for of_drink in CHOICES.values() for group in of_drink]
@@ -81,7 +96,7 @@ def test_demo_translations_cover_exactly_the_menus_texts_in_every_language() -> 
 
 
 def test_demo_drink_and_ingredient_names_are_unique_in_every_language() -> None:
-    names = menu_words().names
+    names = library().names
     for column in ("product", "ingredient"):
         own = {row[column] for row in menu_rows()}
         for language in LANGUAGES:
@@ -126,7 +141,7 @@ def test_no_product_names_an_ingredient_twice_or_only_optional_ones() -> None:
 
 def test_exactly_the_ingredients_of_the_menu_are_stocked() -> None:
     used = {row["ingredient"] for row in menu_rows()} | {one.ingredient for one in SIZED_DRINKS}
-    items = parse_stock(stock_csv())
+    items = stock_items()
     assert {item.ingredient for item in items} == used
     assert len(items) == len(used)
 
@@ -152,7 +167,7 @@ def test_the_stock_serves_every_drink_but_the_bellini_twenty_times() -> None:
 
 
 def test_only_exact_ingredients_have_a_stock() -> None:
-    for item in parse_stock(stock_csv()):
+    for item in stock_items():
         if item.tracking == "exact":
             assert parse_quantity(item.stock, item.unit).base > 0, item.ingredient
         else:

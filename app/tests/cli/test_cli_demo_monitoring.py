@@ -1,11 +1,12 @@
 """`make demo MONITORING=1` adds Prometheus, and the demo keeps running without it."""
 
 import asyncio
-import random
 from dataclasses import replace
 from pathlib import Path
 
-from bitebyte.demo.cluster_file import draw_cluster
+import pytest
+
+from bitebyte.demo.data_folder import read_or_draw_cluster
 from bitebyte.demo.messages import where_to_look
 from bitebyte.demo.monitoring import run_prometheus
 from bitebyte.demo.plan import DemoOptions, NodePlan, node_command, plan_nodes
@@ -15,17 +16,18 @@ OPTIONS = DemoOptions(data_dir=Path("data"), metrics_port=9180, rules_path=Path(
 
 
 def plans(options: DemoOptions) -> tuple[NodePlan, ...]:
-    return plan_nodes(options, draw_cluster(random.Random(7).getrandbits))
+    return plan_nodes(options, read_or_draw_cluster(options.data_dir))
 
 
-def test_demo_nodes_expose_metrics_only_when_monitoring_is_on() -> None:
-    assert "127.0.0.1:9182" in last_node_command(OPTIONS)
-    assert "--metrics-listen" not in last_node_command(replace(OPTIONS, rules_path=None))
+def test_demo_nodes_expose_metrics_only_when_monitoring_is_on(tmp_path: Path) -> None:
+    options = replace(OPTIONS, data_dir=tmp_path)
+    assert "127.0.0.1:9182" in last_node_command(options)
+    assert "--metrics-listen" not in last_node_command(replace(options, rules_path=None))
 
 
 def last_node_command(options: DemoOptions) -> tuple[str, ...]:
     nodes = plans(options)
-    return node_command(nodes[-1], nodes, python="python", cluster_id=1, site_dir=None, entry=None)
+    return node_command(nodes[-1], nodes, cluster_id=1, site_dir=None, entry=None)
 
 
 def test_demo_prints_the_prometheus_url_or_how_to_install_it() -> None:
@@ -33,16 +35,9 @@ def test_demo_prints_the_prometheus_url_or_how_to_install_it() -> None:
     assert "apt-get install prometheus" in where_to_look(OPTIONS, has_prometheus=False)
 
 
-def test_prometheus_exit_is_reported_and_does_not_stop_the_demo(tmp_path: Path) -> None:
-    options, said = replace(OPTIONS, data_dir=tmp_path), list[str]()
-
-    async def scenario() -> None:
-        stopping = asyncio.Event()
-        async with asyncio.timeout(DEADLINE_S):
-            await run_prometheus(
-                "false", options, plans(options), say=said.append, stopping=stopping
-            )
-        assert not stopping.is_set()
-
-    asyncio.run(scenario())
-    assert [str(tmp_path / "prometheus" / "prometheus.log") in text for text in said] == [True]
+def test_prometheus_exit_is_reported_and_does_not_stop_the_demo(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    options = replace(OPTIONS, data_dir=tmp_path)
+    asyncio.run(asyncio.wait_for(run_prometheus("false", options, plans(options)), DEADLINE_S))
+    assert str(tmp_path / "prometheus" / "prometheus.log") in capsys.readouterr().out

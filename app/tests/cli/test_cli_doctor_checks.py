@@ -5,8 +5,8 @@ from dataclasses import replace
 
 import pytest
 
-from bitebyte.demo.cluster_view import ClusterReport, parse_report
 from bitebyte.doctor.checks import examine
+from bitebyte.doctor.cluster_report import ClusterReport, parse_report
 from bitebyte.doctor.findings import Level
 from bitebyte.doctor.readings import (
     Backups,

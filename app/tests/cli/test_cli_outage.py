@@ -11,8 +11,8 @@ from test_cli_doctor_checks import WELL
 from typer.testing import CliRunner
 
 from bitebyte.cli import app
-from bitebyte.demo.cluster_view import parse_report
 from bitebyte.doctor.checks import examine
+from bitebyte.doctor.cluster_report import parse_report
 from bitebyte.domain.kernel.roster import LEVEL_FLOOR
 from bitebyte.home.folder import Identity, Running, write_identity, write_running
 

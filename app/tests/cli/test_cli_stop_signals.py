@@ -12,8 +12,7 @@ from pathlib import Path
 import psutil
 import pytest
 
-from bitebyte.demo.data_folder import read_or_draw_cluster, write_cluster
-from bitebyte.demo.screen import Screen
+from bitebyte.demo.messages import say
 from bitebyte_e2e.ports import free_port_block
 from bitebyte_e2e.terminal import AS_CONTROLLING_TERMINAL
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
@@ -100,8 +99,6 @@ def is_alive(process: psutil.Process) -> bool:
 
 
 def test_closed_terminal_stops_the_demo_and_the_database_of_a_killed_node(tmp_path: Path) -> None:
-    (data := tmp_path / "data").mkdir()
-    write_cluster(data, read_or_draw_cluster(data).with_bar_loaded())
     port = free_port_block(9)
     ports = (f"--http-port={port}", f"--peer-port={port + 3}", f"--admin-port={port + 6}")
     with terminal_that_closes(tmp_path, "-c", DEMO, "demo", "--data=data", *ports) as server:
@@ -120,9 +117,8 @@ def test_demo_drops_output_to_a_closed_terminal() -> None:
     master, slave = os.openpty()
     out = os.fdopen(slave, "w")
     os.close(master)
-    screen = Screen(out, is_terminal=True, columns=lambda: 80)
-    screen.say("Stopping the nodes.")
-    screen.show(())
+    with contextlib.redirect_stdout(out):
+        say("Stopping the nodes.")
     with pytest.raises(OSError, match="Input/output error"):
         out.close()
 

@@ -1,14 +1,16 @@
-"""Merging the status reports of several nodes: the newest term and the highest indexes win."""
+"""Choosing among the status reports of several nodes: the newest term, and then the leader."""
 
+import msgspec
 import pytest
 
-from bitebyte.demo.cluster_view import (
+from bitebyte.cli.status import StatusPoll, verdict
+from bitebyte.doctor.cluster_report import (
     ClusterReport,
     MemberReport,
     NotAClusterReport,
+    SelfReport,
     StateReport,
-    describe_reports,
-    merge,
+    best_report,
     parse_report,
 )
 
@@ -24,6 +26,7 @@ def report(
     indexes: tuple[Indexes, Indexes, Indexes],
     healthy: str = "123",
     cluster_id: str = "7",
+    by: str = "1",
 ) -> ClusterReport:
     """Builds a report on three members. `roles` has one letter per member: l, f, c or u."""
     words = {"l": "leader", "f": "follower", "c": "candidate", "u": "unknown"}
@@ -31,6 +34,7 @@ def report(
         cluster_id=cluster_id,
         term=term,
         leader_id=leader,
+        node=SelfReport(id=by),
         state=StateReport(index=1, hash="00"),
         members=tuple(
             MemberReport(
@@ -50,34 +54,44 @@ def report(
 NOTHING: Indexes = (None, None)
 
 
-def test_merge_completes_the_leaders_report_with_the_followers_own_indexes() -> None:
-    leader = report(term=4, leader="1", roles="lff", indexes=((20, 20), (18, 15), (18, None)))
-    follower = report(term=4, leader="1", roles="uuf", indexes=(NOTHING, NOTHING, (19, 17)))
-    view = merge([follower, leader])
+def best(reports: list[ClusterReport]) -> ClusterReport:
+    return best_report(reports, unreachable_count=0)
+
+
+def test_the_leaders_report_is_preferred_to_a_followers() -> None:
+    leader = report(term=4, leader="1", roles="lff", indexes=((20, 20), (18, 15), (19, 17)))
+    follower = report(term=4, leader="1", roles="uuf", indexes=(NOTHING, NOTHING, (19, 17)), by="3")
+    view = best([follower, leader])
     assert (view.leader_name, view.term) == ("node-1", 4)
     assert [member.applied_index for member in view.members] == [20, 15, 17]
-    assert [member.lag for member in view.members] == [0, 5, 3]
     assert [member.role for member in view.members] == ["leader", "follower", "follower"]
-    assert view.can_serve
+    assert view.ordering.outage is None
 
 
-def test_merge_ignores_a_leader_from_an_older_term() -> None:
+def test_a_member_is_too_old_if_any_node_says_so() -> None:
+    old = report(term=5, leader="1", roles="lff", indexes=(NOTHING, NOTHING, NOTHING))
+    first = msgspec.structs.replace(old.members[0], is_too_old=True)
+    new = msgspec.structs.replace(old, term=4, members=(first, *old.members[1:]))
+    assert best([new, old]).ordering.too_old == ("node-1",)
+
+
+def test_best_report_ignores_a_leader_from_an_older_term() -> None:
     cut_off = report(term=4, leader="1", roles="lff", indexes=((20, 20), (20, 20), (20, 20)))
     newer = report(term=5, leader="2", roles="flf", indexes=(NOTHING, (22, 22), (22, 21)))
-    view = merge([cut_off, newer])
+    view = best([cut_off, newer])
     assert (view.leader_name, view.term) == ("node-2", 5)
     assert [member.role for member in view.members] == ["follower", "leader", "follower"]
 
 
 def test_without_a_leader_the_cluster_cannot_serve() -> None:
-    view = merge([report(term=6, leader=None, roles="cfu", indexes=((9, 9), NOTHING, NOTHING))])
+    view = best([report(term=6, leader=None, roles="cfu", indexes=((9, 9), NOTHING, NOTHING))])
     assert view.leader_name is None
-    assert not view.can_serve
+    assert view.ordering.outage == "no_leader"
 
 
 @pytest.mark.parametrize(("healthy", "serves"), [("123", True), ("12", True), ("1", False)])
 def test_cluster_needs_a_majority_of_healthy_voters_to_serve(healthy: str, serves: bool) -> None:
-    view = merge(
+    view = best(
         [
             report(
                 term=2,
@@ -88,13 +102,7 @@ def test_cluster_needs_a_majority_of_healthy_voters_to_serve(healthy: str, serve
             )
         ]
     )
-    assert view.can_serve is serves
-
-
-def test_merge_leaves_unreported_indexes_unknown() -> None:
-    view = merge([report(term=2, leader="1", roles="uuf", indexes=(NOTHING, NOTHING, (5, 5)))])
-    assert [member.applied_index for member in view.members] == [None, None, 5]
-    assert [member.lag for member in view.members] == [None, None, 0]
+    assert (view.ordering.outage is None) is serves
 
 
 def test_reports_from_different_clusters_are_detected() -> None:
@@ -102,8 +110,8 @@ def test_reports_from_different_clusters_are_detected() -> None:
     other = report(
         term=1, leader="1", roles="lff", indexes=(NOTHING, NOTHING, NOTHING), cluster_id="8"
     )
-    assert describe_reports({"a": one, "b": one}) is None
-    assert "different clusters (a: 7, b: 8)" in (describe_reports({"a": one, "b": other}) or "")
+    assert StatusPoll({"a": one, "b": one}, {}).can_serve
+    assert "different clusters (a: 7, b: 8)" in verdict(StatusPoll({"a": one, "b": other}, {}))
 
 
 def test_parse_report_reads_a_response_and_ignores_unknown_fields() -> None:
@@ -129,10 +137,8 @@ def test_parse_report_reads_a_response_and_ignores_unknown_fields() -> None:
             "state": {"index": 4, "hash": "ab"},
         }
     )
-    member = parsed.member("node-1")
-    assert member is not None
+    [member] = parsed.members
     assert (member.is_voter, member.is_healthy, member.applied_index) == (True, True, 4)
-    assert parsed.member("node-9") is None
 
 
 @pytest.mark.parametrize("body", [None, "text", [], {}, {"cluster_id": 7}])
