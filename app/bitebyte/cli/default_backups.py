@@ -1,9 +1,7 @@
 """Turns on backups when a home install starts, unless its owner has decided otherwise."""
 
 import asyncio
-import datetime
 import os
-import time
 from pathlib import Path
 from typing import Annotated
 
@@ -19,7 +17,7 @@ from bitebyte.home.backups import (
     remember_backups,
     switch_backups,
 )
-from bitebyte.home.certificates import ensure_certificates, read_authority
+from bitebyte.home.certificates import read_authority, renew_certificates
 from bitebyte.home.container import find_mount_problem, is_in_container
 from bitebyte.home.default_store import (
     default_stores,
@@ -82,11 +80,10 @@ def _saved_password(folder: Path) -> str:
 
 
 def _generate_password(folder: Path, identity: Identity) -> str:
+    renew_certificates(folder, identity.name)
     try:
-        now = datetime.datetime.fromtimestamp(time.time(), datetime.UTC)
-        ensure_certificates(folder, identity.name, now)
         return derive_password(read_authority(folder).key)
-    except (OSError, ValueError) as error:
+    except OSError as error:
         raise FolderError(f"the certificates in {folder}/tls: {error}") from error
 
 

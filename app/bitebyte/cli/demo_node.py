@@ -13,12 +13,13 @@ from bitebyte.cli.node import config_or_exit, node_parameters
 from bitebyte.cli.server_import import import_server
 from bitebyte.demo.history_clock import HistoryClock
 lazy from bitebyte.demo.loading_gate import LoadingGate
+lazy from bitebyte.main import run
 
 
 def demo_node(**options: object) -> None:
     config = config_or_exit(options)
     assert config.data_dir is not None, "the demo gives each node a folder inside its own"
-    run = import_server()
+    import_server()
     folder = config.data_dir.parent
     raise typer.Exit(
         run(config, clock=HistoryClock(folder), middleware=partial(LoadingGate, folder))

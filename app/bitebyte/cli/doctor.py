@@ -13,11 +13,9 @@ import typer
 
 from bitebyte import __version__
 from bitebyte.cli.errors import FAILED, USAGE, fail
-from bitebyte.cli.home_ca_bundle import trusting_home_ca_bundle
 from bitebyte.cli.home_options import data_folder
 from bitebyte.cli.node import node_parameters
-from bitebyte.cli.oidc_options import chosen_oidc_options
-from bitebyte.cli.public_options import chosen_public_address
+from bitebyte.cli.site_options import choose_site_settings, trusting_home_ca_bundle
 from bitebyte.cli.status import EVERYWHERE
 from bitebyte.config import Address, ConfigProblems, NodeConfig, load_node_config
 from bitebyte.doctor.findings import Finding, Level, problem
@@ -28,16 +26,20 @@ from bitebyte.home.container import is_in_container
 from bitebyte.home.default_store import is_on_disk_of
 from bitebyte.home.first_start import machine_timezone
 from bitebyte.home.folder import FolderError, database_dir, read_or_create_identity, read_running
-from bitebyte.home.oidc_settings import OidcOptions, read_oidc_options
-from bitebyte.home.public_address import PublicAddress, read_public_address
-from bitebyte.home.settings_file import read_settings_file
+from bitebyte.home.site_settings import (
+    OidcOptions,
+    PublicAddress,
+    SiteSettings,
+    read_settings_file,
+    read_site_settings,
+)
 from bitebyte.transport import PeerTls, SiteTls
 lazy from bitebyte.doctor import machine, probes
 lazy from bitebyte.doctor.backup_store import read_backup_store
 lazy from bitebyte.doctor.checks import examine
 lazy from bitebyte.doctor.oidc import check_provider, compare_machine
 lazy from bitebyte.doctor.probes import ask_own
-lazy from bitebyte.doctor.public_url import ask_public_url
+lazy from bitebyte.doctor.public_url import check_public_url
 lazy from bitebyte.doctor.readings import Readings
 lazy from bitebyte.service.accounts.oidc_provider import OidcSettings
 
@@ -145,17 +147,18 @@ def _patient(
     is_new = not any(map(os.path.exists, (folder / "identity.json", data_dir / "postgres")))
     has_settings = os.path.isfile(folder / "settings.env")
     environment = {**(read_settings_file(folder) if has_settings else {}), **os.environ}
-    asked_url = options.get("public_url") or environment.get("BITEBYTE_PUBLIC_URL")
-    known = PublicAddress() if is_new else read_public_address(folder)
     cluster_id = None if is_new else str(read_or_create_identity(folder).cluster_id)
     if cluster_id is not None and listen == LISTEN_DEFAULT:
         site = _running_site(folder, cluster_id) or site
-    public_url = chosen_public_address(known, str(asked_url or "") or None, None).url
-    known_oidc = OidcOptions() if is_new else read_oidc_options(folder)
-    oidc_flags = OidcOptions(**{name: str(options.get(name) or "") for name in _OIDC_OPTIONS})
+    flags = SiteSettings(
+        PublicAddress(url=str(options.get("public_url") or "")),
+        OidcOptions(**{name: str(options.get(name) or "") for name in _OIDC_OPTIONS}),
+    )
+    known = SiteSettings() if is_new else read_site_settings(folder)
+    chosen = choose_site_settings(known, flags, environment)
     return DoctorTarget(
-        public_url=public_url,
-        oidc=chosen_oidc_options(known_oidc, oidc_flags, environment, public_url),
+        public_url=chosen.public.url,
+        oidc=chosen.oidc,
         cluster_id=cluster_id,
         folder=folder,
         data_dir=data_dir,
@@ -233,9 +236,9 @@ def _examine(patient: DoctorTarget, urls: list[str]) -> tuple[Finding, ...]:
     own = None
     if patient.cluster_id is not None:
         own = probes.ask_own(_urls(patient, local=True)[0], patient.cluster_id)
-    public_site = None
+    public_site = ()
     if own is not None and patient.public_url is not None:
-        public_site = ask_public_url(patient.public_url, own.cluster_id)
+        public_site = check_public_url(patient.public_url, own.cluster_id)
     with ThreadPoolExecutor(LOOKS_MAX) as pool:
         reaching = [
             pool.submit(probes.reach, name, address.host, address.port)
@@ -264,7 +267,7 @@ def _examine(patient: DoctorTarget, urls: list[str]) -> tuple[Finding, ...]:
             others=tuple(others),
             backups=_backups(patient, None if own is None else own.state.index),
             wsl_networking=machine.read_wsl_networking(),
-            public_site=public_site,
+            public_url_findings=public_site,
         )
     )
 

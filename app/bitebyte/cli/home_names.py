@@ -51,10 +51,7 @@ def local_name(authority_certificate: bytes, chosen: str | None) -> str | None:
 def name_of(folder: Path, place: ListenOptions) -> str | None:
     """Returns the bar's `.local` name, or None if it is off or the site is not on an IPv4 network.
     Without a name, nothing is multicast. Exits if the chosen name is invalid."""
-    try:
-        name = local_name(files_of(folder).ca.read_bytes(), os.environ.get(NAME_VARIABLE))
-    except ValueError as error:
-        fail(str(error), exit_code=USAGE)
+    name = backed_up_name(folder)
     return None if _phone_address(place) is None else name
 
 

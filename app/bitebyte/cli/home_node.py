@@ -1,7 +1,6 @@
 """Runs and supervises the node of a home install, for `serve` and `join`."""
 
 import contextlib
-import datetime
 import signal
 import sys
 import threading
@@ -20,13 +19,13 @@ from bitebyte.cli.errors import FAILED, USAGE, fail
 from bitebyte.cli.home_names import answer_while_leading, link_origin, name_of, site_origins
 from bitebyte.cli.home_options import ListenOptions
 from bitebyte.cli.roster_view import MEMBERS_PATH, parse_roster
-from bitebyte.cli.server_import import RunNode, import_server
+from bitebyte.cli.server_import import import_server
 from bitebyte.config import Address, ConfigProblems, NodeConfig, load_node_config
 from bitebyte.demo.api_client import Unreachable, call
 from bitebyte.home import systemd
 from bitebyte.home.addresses import interface_of
 from bitebyte.home.backups import BackupPlace, backup_options, read_backups
-from bitebyte.home.certificates import TlsFiles, ensure_certificates, read_authority
+from bitebyte.home.certificates import read_authority, renew_certificates
 from bitebyte.home.discovery import DiscoveryMessage, DiscoverySocket
 from bitebyte.home.folder import (
     FolderError,
@@ -37,9 +36,9 @@ from bitebyte.home.folder import (
     write_running,
 )
 from bitebyte.home.messages import NOT_ADDED, OPEN_AGAIN, REMOVED, WAITS
-from bitebyte.home.oidc_settings import read_oidc_options
-from bitebyte.home.public_address import read_public_address
 from bitebyte.home.site_certificate import SiteFiles, site_files
+from bitebyte.home.site_settings import read_site_settings
+lazy from bitebyte.main import run as run_node
 
 LOOK_INTERVAL_S: Final = 0.3
 """The polling interval while the node is not ready."""
@@ -102,12 +101,12 @@ class HomeNode:
     def run(self) -> int:
         """Runs the node until it is stopped, fails or is removed. Returns the exit code of
         `bitebyte node`. After HomeNodeEnds, exits with that message instead. Raises FolderError."""
-        run = import_server()
+        import_server()
         # These handlers outlive each start of the node, so a signal during a restart is not lost.
         signals = (signal.SIGTERM, signal.SIGINT)
         previous = [signal.signal(one, self._exit_on_signal) for one in signals]
         try:
-            return self._run_and_restart(run)
+            return self._run_and_restart()
         finally:
             for one, handler in zip(signals, previous, strict=True):
                 signal.signal(one, handler)
@@ -116,7 +115,7 @@ class HomeNode:
         self._must_exit = True
         self._stop()
 
-    def _run_and_restart(self, run: RunNode) -> int:
+    def _run_and_restart(self) -> int:
         while True:
             self._address = self._place.address()
             config = self._configure()
@@ -130,7 +129,7 @@ class HomeNode:
             for thread in threads:
                 thread.start()
             try:
-                exit_code = run(config, self._show_outage, stop_request=self._stop_request)
+                exit_code = run_node(config, self._show_outage, stop_request=self._stop_request)
             finally:
                 stopping.set()
             if self._problem is not None:
@@ -148,7 +147,7 @@ class HomeNode:
             _show(text)
 
     def _configure(self) -> NodeConfig:
-        tls = self._certificates()
+        tls = renew_certificates(self._folder, self._identity.name)
         identity, place = self._identity, self._place
         peer_address = f"{self._address}:{place.peer_port}"
         members = [f"{one.name}={one.member_id}@{one.peer_address}" for one in self._found.values()]
@@ -158,7 +157,6 @@ class HomeNode:
         self._backups = read_backups(self._folder)
         self._site = site_files(self._folder)
         self._name = name_of(self._folder, place)
-        public = read_public_address(self._folder)
         if self._site is not None and place.is_one_address:
             fail("a site certificate requires --listen 0.0.0.0:PORT", exit_code=USAGE)
         try:
@@ -183,9 +181,7 @@ class HomeNode:
                 link_origin=link_origin(place, self._name, is_secure=self._site is not None),
                 insecure_cookie=self._site is None,
                 require_setup_link=True,
-                public_url=public.url or "off",
-                trusted_proxy=public.trusted_proxies,
-                **read_oidc_options(self._folder).for_node(),
+                **read_site_settings(self._folder).for_node(),
                 **backup_options(self._folder, self._backups),
             )
         except ConfigProblems as problems:
@@ -201,13 +197,6 @@ class HomeNode:
             # `bitebyte node` does not offer this format, which relies on the outage notices.
             return config.model_copy(update={"log_format": "brief"})
         return config
-
-    def _certificates(self) -> TlsFiles:
-        now = datetime.datetime.fromtimestamp(time.time(), datetime.UTC)
-        try:
-            return ensure_certificates(self._folder, self._identity.name, now)
-        except (OSError, ValueError) as error:
-            raise FolderError(f"the certificates in {self._folder}/tls: {error}") from error
 
     # Background threads ---------------------------------------------------------------------
 
@@ -258,7 +247,7 @@ class HomeNode:
                 impatient_at_s = float("inf")
             if time.monotonic() > renew_at_s:
                 renew_at_s = time.monotonic() + RENEW_INTERVAL_S
-                self._certificates()
+                renew_certificates(self._folder, self._identity.name)
 
     def _own_id(self) -> int | None:
         """Returns this node's member id, or None until it responds.

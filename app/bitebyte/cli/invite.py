@@ -11,9 +11,9 @@ from bitebyte.cli.admin_client import AdminClient, Refused, Unknown, pause
 from bitebyte.cli.errors import fail
 from bitebyte.cli.home_node import LOOK_INTERVAL_S
 from bitebyte.cli.home_options import Data, data_folder
-from bitebyte.cli.oidc_options import joining_notice
 from bitebyte.cli.roster_view import MEMBERS_PATH, Roster, parse_roster
 from bitebyte.cli.running_bar import RunningBar, in_plain_words, own_command, running_bar
+from bitebyte.cli.site_options import joining_notice
 from bitebyte.home.certificates import Authority, read_authority
 from bitebyte.home.container import is_in_container
 from bitebyte.home.folder import FolderError

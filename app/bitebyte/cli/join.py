@@ -2,13 +2,13 @@
 
 import os
 import socket
+from functools import partial
 from typing import Annotated
 
 import typer
 
 from bitebyte.cli.default_backups import prepare_backups
 from bitebyte.cli.errors import USAGE, fail
-from bitebyte.cli.home_ca_bundle import trusting_home_ca_bundle
 from bitebyte.cli.home_node import HomeNode, HomeNodeEnds
 from bitebyte.cli.home_options import (
     AdminPort,
@@ -19,14 +19,15 @@ from bitebyte.cli.home_options import (
     data_folder,
     parse_listen_options,
 )
-from bitebyte.cli.oidc_options import apply_oidc_options, check_secret_file, chosen_oidc_options
-from bitebyte.cli.public_options import (
+from bitebyte.cli.serve import Greeter
+from bitebyte.cli.site_options import (
     PublicUrl,
     TrustedProxy,
-    apply_public_options,
-    chosen_public_address,
+    apply_site_options,
+    check_secret_file,
+    choose_site_settings,
+    trusting_home_ca_bundle,
 )
-from bitebyte.cli.serve import Greeter
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.home.certificates import Authority, write_authority
 from bitebyte.home.folder import FolderError, Identity, check_room, lock_folder, move_in
@@ -40,8 +41,11 @@ from bitebyte.home.invitation import (
     accepting,
 )
 from bitebyte.home.join_code import BadCode, parse_code
-from bitebyte.home.oidc_settings import OidcOptions
-from bitebyte.home.public_address import PublicAddress
+from bitebyte.home.site_settings import (
+    OidcOptions,
+    PublicAddress,
+    SiteSettings,
+)
 
 
 def join(
@@ -73,15 +77,15 @@ def join(
     """
     folder = data_folder(data)
     place = parse_listen_options(listen, peer_port, admin_port, address)
+    flags = SiteSettings(PublicAddress(url=public_url, trusted_proxies=tuple(trusted_proxy or ())))
     try:
         invitation = parse_code(" ".join(code))
         with lock_folder(folder), trusting_home_ca_bundle(folder):
             if not put_aside:
                 check_room(folder)
-            # These fail on a typo, before anything is changed.
-            public = chosen_public_address(PublicAddress(), public_url, trusted_proxy)
-            oidc = chosen_oidc_options(OidcOptions(), OidcOptions(), os.environ, public.url)
-            check_secret_file(oidc, OidcOptions())
+            # A typo must fail before anything is changed.
+            chosen = choose_site_settings(SiteSettings(), flags, os.environ)
+            check_secret_file(chosen.oidc, OidcOptions())
             host_name = socket.gethostname()
             with accepting(invitation, lambda secret: Asks(secret, host_name, LEVEL_NEWEST)) as (
                 bar,
@@ -91,37 +95,25 @@ def join(
                     cluster_id=welcome.cluster_id, member_id=None, name=welcome.name
                 )
                 move_in(folder, identity)
-                apply_public_options(folder, public_url, trusted_proxy)
-                apply_oidc_options(folder, OidcOptions())
+                apply_site_options(folder, flags)
                 write_authority(folder, Authority(welcome.certificate, welcome.key))
                 typer.echo(f"This machine is now called {welcome.name}. Creating its database.")
                 prepare_backups(folder, identity)
-                node = HomeNode(
-                    folder,
-                    identity,
-                    place,
-                    greet=Greeter(folder, place).greet,
-                    enter=_Entering(bar),
-                )
-                raise typer.Exit(node.run())
+                greet, enter = Greeter(folder, place).greet, partial(_enter, bar)
+                raise typer.Exit(HomeNode(folder, identity, place, greet=greet, enter=enter).run())
     except BadCode as problem:
         fail(f"{problem}. Check it against the code on the other machine", exit_code=USAGE)
     except (FolderError, InvitationError) as problem:
         fail(str(problem))
 
 
-class _Entering:
+def _enter(bar: Conversation, member_id: int, peer_address: str) -> None:
     """Tells the inviting machine that this node has started, and waits to be added."""
-
-    def __init__(self, bar: Conversation) -> None:
-        self._bar = bar
-
-    def __call__(self, member_id: int, peer_address: str) -> None:
-        try:
-            self._bar.say(Ready(member_id, peer_address))
-            self._bar.hear(Added, timeout_s=ADDED_S)
-        except InvitationError as problem:
-            raise HomeNodeEnds(
-                f"this machine was not added to the bar: {problem}. Run `bitebyte invite` on the "
-                "other machine again"
-            ) from problem
+    try:
+        bar.say(Ready(member_id, peer_address))
+        bar.hear(Added, timeout_s=ADDED_S)
+    except InvitationError as problem:
+        raise HomeNodeEnds(
+            f"this machine was not added to the bar: {problem}. Run `bitebyte invite` on the "
+            "other machine again"
+        ) from problem

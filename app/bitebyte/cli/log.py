@@ -5,7 +5,6 @@ from typing import Annotated, Any
 
 import msgspec
 import typer
-from rich.cells import cell_len
 from rich.console import Console, Group, RenderableType
 from rich.table import Table
 from rich.text import Text
@@ -20,7 +19,6 @@ from bitebyte.cli.log_void import void
 from bitebyte.cli.outcome import print_json
 
 LIMIT_MAX = 500
-VALUE_CHARACTERS_MAX = 60
 TOLD_ELSEWHERE = frozenset(("id", "at_ms"))
 """Fields that the overview omits, because every command has them."""
 OPEN_MARK = "*"
@@ -76,7 +74,7 @@ def show(
 ) -> None:
     """Show decoded log entries from the first node that responds.
 
-    Each entry takes one line; (+n) counts the fields that do not fit, which `--full` shows.
+    Each entry takes one line, with as many fields as fit; `--full` shows all of them.
     Passwords and sessions are always redacted, as is personal data without `--personal`.
     Uncommitted entries are marked, since they may still be discarded. Compacted entries are no
     longer available.
@@ -91,7 +89,7 @@ def show(
         return
     page = parse_answer(body, LogPage)
     console = Console(file=sys.stdout)
-    console.print(_described(page) if full else _overview(page, console.width))
+    console.print(_described(page) if full else _overview(page))
     if not all(row.committed for row in page.entries):
         typer.echo(f"{OPEN_MARK} not committed yet: may still be discarded")
     if page.next is not None:
@@ -104,19 +102,20 @@ def _title(page: LogPage) -> Text:
     return Text(text, style="italic")
 
 
-def _overview(page: LogPage, width: int) -> RenderableType:
+def _overview(page: LogPage) -> RenderableType:
     """Renders one line per entry."""
-    table = Table(box=None, pad_edge=False, padding=(0, 2, 0, 0))
-    heads = ("index", "term", "entry", "bytes")
-    cells = [
-        (f"{row.index:,}", str(row.term), _name(row), f"{row.size_bytes:,}") for row in page.entries
-    ]
-    for place, heading in enumerate(heads):
+    table = Table(box=None, pad_edge=False, padding=(0, 2, 0, 0), expand=True)
+    for heading in ("index", "term", "entry", "bytes"):
         table.add_column(heading, justify="left" if heading == "entry" else "right", no_wrap=True)
-        width -= 2 + max(len(heading), *(len(str(row[place])) for row in cells), 0)
-    table.add_column("fields", overflow="fold")
-    for row, first_cells in zip(page.entries, cells, strict=True):
-        table.add_row(*first_cells, Text(_essential(row.fields, width)))
+    table.add_column("fields", no_wrap=True, overflow="ellipsis", ratio=1)
+    for row in page.entries:
+        fields = " ".join(
+            f"{name}={_text(value)}"
+            for name, value in row.fields.items()
+            if name not in TOLD_ELSEWHERE and value not in (*EMPTY, LEFT_OUT)
+        )
+        size = f"{row.size_bytes:,}"
+        table.add_row(f"{row.index:,}", str(row.term), _name(row), size, Text(fields))
     return Group(_title(page), table)
 
 
@@ -133,26 +132,6 @@ def _described(page: LogPage) -> RenderableType:
 
 def _name(row: LogRow) -> Text:
     return Text(row.name) if row.committed else Text(f"{row.name} {OPEN_MARK}", style="yellow")
-
-
-def _essential(fields: dict[str, Any], width: int) -> str:
-    """Formats as many whole fields as fit in `width`, followed by the number omitted."""
-    said = {
-        name: _text(value)
-        for name, value in fields.items()
-        if name not in TOLD_ELSEWHERE and value not in (*EMPTY, LEFT_OUT)
-    }
-    short = [f"{n}={text}" for n, text in said.items() if len(text) <= VALUE_CHARACTERS_MAX]
-    told: list[str] = []
-    for field in short:
-        if cell_len(_line([*told, field], len(said))) <= width:
-            told.append(field)
-    return _line(told, len(said))
-
-
-def _line(told: list[str], count: int) -> str:
-    more = count - len(told)
-    return " ".join([*told, *([f"(+{more})"] if more else [])])
 
 
 def _text(value: Any) -> str:

@@ -9,6 +9,7 @@ import typer
 from bitebyte.cli.node_settings import Setting, node_settings
 from bitebyte.cli.server_import import import_server
 from bitebyte.config import ConfigProblems, NodeConfig, load_node_config
+lazy from bitebyte.main import run
 lazy from bitebyte.main.termination_message import write_termination_message
 
 EXIT_BAD_CONFIG = 2
@@ -24,7 +25,7 @@ def node(**options: object) -> None:
     the cluster (do not restart).
     """
     config = config_or_exit(options)
-    run = import_server()
+    import_server()
     raise typer.Exit(run(config))
 
 

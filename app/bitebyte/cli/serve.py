@@ -15,7 +15,6 @@ from bitebyte.cli.admin_client import AdminClient, Refused, Unknown
 from bitebyte.cli.admin_command import call_site
 from bitebyte.cli.default_backups import WantsBackups, prepare_backups
 from bitebyte.cli.errors import USAGE, fail
-from bitebyte.cli.home_ca_bundle import trusting_home_ca_bundle
 from bitebyte.cli.home_names import name_of
 from bitebyte.cli.home_node import HomeNode
 from bitebyte.cli.home_options import (
@@ -28,15 +27,17 @@ from bitebyte.cli.home_options import (
     data_folder,
     parse_listen_options,
 )
-from bitebyte.cli.oidc_options import (
+from bitebyte.cli.passwords import PASSWORD_VARIABLE, read_password
+from bitebyte.cli.site_options import (
     OidcClientId,
     OidcClientSecretFile,
     OidcIssuer,
     OidcName,
-    apply_oidc_options,
+    PublicUrl,
+    TrustedProxy,
+    apply_site_options,
+    trusting_home_ca_bundle,
 )
-from bitebyte.cli.passwords import PASSWORD_VARIABLE, read_password
-from bitebyte.cli.public_options import PublicUrl, TrustedProxy, apply_public_options
 from bitebyte.config import Address
 from bitebyte.demo.api_client import PublicApi, Unreachable
 from bitebyte.domain.accounts.installation import Policy
@@ -57,10 +58,9 @@ from bitebyte.home.messages import (
     welcome,
 )
 from bitebyte.home.names import machine_name
-from bitebyte.home.oidc_settings import OidcOptions
-from bitebyte.home.public_address import read_public_address
 from bitebyte.home.service_unit import EXIT_REMOVED
 from bitebyte.home.site_certificate import site_files, site_names
+from bitebyte.home.site_settings import OidcOptions, PublicAddress, SiteSettings, read_site_settings
 from bitebyte.home.time_sync import wait_for_time_sync
 from bitebyte.service.accounts.passwords import check_password
 from bitebyte.service.kernel.errors import Denied
@@ -133,6 +133,7 @@ def serve(
     """
     folder = data_folder(data)
     place = parse_listen_options(listen, peer_port, admin_port, address)
+    public = PublicAddress(url=public_url, trusted_proxies=tuple(trusted_proxy or ()))
     oidc = OidcOptions(
         oidc_issuer=oidc_issuer,
         oidc_client_id=oidc_client_id,
@@ -144,8 +145,7 @@ def serve(
     try:
         with lock_folder(folder), trusting_home_ca_bundle(folder):
             identity = read_or_create_identity(folder, machine_name(socket.gethostname()))
-            apply_public_options(folder, public_url, trusted_proxy)
-            apply_oidc_options(folder, oidc)
+            apply_site_options(folder, SiteSettings(public, oidc))
             opening = None
             is_new = not (identity.has_served or identity.member_id is None)
             if bar or email or is_new:
@@ -257,7 +257,7 @@ class Greeter:
     def _open_bar(self, api: PublicApi, opening: FirstBarSetup) -> None:
         """Raises Unreachable, Refused or Unknown."""
         policies = api.request("GET", "/policies")
-        is_public = read_public_address(self._folder).url is not None
+        is_public = read_site_settings(self._folder).public.url is not None
         awaits_setup = bool(policies.field("awaits_setup"))
         is_invited = awaits_setup or is_public or policies.field("bar_opening") == "invitation"
         try:
@@ -271,7 +271,7 @@ class Greeter:
     def _welcome(self, setup_path: str) -> str:
         path, port = setup_path or self._bar_path, self._place.listen.port
         is_address_guessed = False
-        if (url := read_public_address(self._folder).url) is not None:
+        if (url := read_site_settings(self._folder).public.url) is not None:
             qr = qr_text(url + path)
             text = public_welcome(url, bar_path=path, qr=qr, is_in_container=is_in_container())
         elif is_in_container():

@@ -7,9 +7,7 @@ from typing import Final
 from bitebyte.doctor.backup_checks import judge_backups
 from bitebyte.doctor.cluster_report import ClusterReport
 from bitebyte.doctor.findings import Finding, Level, ok, problem, warning
-from bitebyte.doctor.log_time import log_time_findings
 from bitebyte.doctor.ordering import diverged_advice
-from bitebyte.doctor.public_url import judge_public_site
 from bitebyte.doctor.readings import Certificate, Database, OtherNode, Peer, Port, Readings, Volume
 from bitebyte.transport.peer_levels import too_old_advice
 
@@ -81,8 +79,7 @@ def _findings(readings: Readings) -> Iterator[Finding]:
         yield _peer(peer)
     for other in readings.others:
         yield from _other(other, readings)
-    if readings.public_site is not None:
-        yield from judge_public_site(readings.public_site)
+    yield from readings.public_url_findings
     yield _phones(readings.phone_urls, readings.wsl_networking)
 
 
@@ -201,6 +198,16 @@ def _clock(*, is_kept: bool) -> Finding:
     return warning(
         "clock", "not synchronized, so the machines' clocks will drift apart", NETWORK_TIME
     )
+
+
+def log_time_findings(own: ClusterReport | None) -> Iterator[Finding]:
+    if own is not None and (time := own.future_log_time) is not None:
+        yield problem(
+            "clock",
+            f"the bar's time is {time[:10]} {time[11:16]} UTC, which is ahead of this machine's "
+            "clock: new orders get that date and do not expire",
+            "If this machine's clock is wrong, correct it. Otherwise run `bitebyte clock reset`",
+        )
 
 
 def _timezone(timezone: str) -> Finding:

@@ -4,7 +4,6 @@ import contextlib
 import ctypes
 import errno
 import os
-import re
 import socket
 import statistics
 import subprocess
@@ -12,6 +11,8 @@ import tempfile
 import time
 from pathlib import Path
 from typing import Final
+
+import psutil
 
 from bitebyte.disk_sync import sync_file
 from bitebyte.doctor.readings import Database, Port, Volume
@@ -48,7 +49,7 @@ def read_volume(folder: Path) -> Volume:
         free_bytes=room.f_bavail * room.f_frsize,
         files_max=room.f_files,
         free_files=room.f_favail,
-        file_system=_file_system(there),
+        file_system=file_system_of(there.resolve()),
         flush_s=flush_s,
         write_error=write_error,
         owner=account_name(there.stat().st_uid),
@@ -75,21 +76,13 @@ def _measure_flush_s(folder: Path) -> float:
         return statistics.median(took_s[1:] or took_s)  # the first write allocates the block
 
 
-def _file_system(folder: Path) -> str | None:
-    try:
-        return file_system_of(folder.resolve(), Path("/proc/self/mountinfo").read_text())
-    except OSError:
-        return None
-
-
-def file_system_of(path: Path, mountinfo: str) -> str | None:
-    """Returns the type of the innermost, most recent mount that contains `path`; see proc(5)."""
+def file_system_of(path: Path) -> str | None:
+    """Returns the type of the innermost, most recent mount that contains `path`, if known."""
     found: dict[int, str] = {}
-    for line in mountinfo.splitlines():
-        before, _, after = line.partition(" - ")
-        point = re.sub(r"\\(\d{3})", lambda code: chr(int(code[1], 8)), before.split()[4])
-        if path.is_relative_to(point):
-            found[len(Path(point).parts)] = after.split()[0]
+    with contextlib.suppress(OSError):
+        for mount in psutil.disk_partitions(all=True):
+            if path.is_relative_to(mount.mountpoint):
+                found[len(Path(mount.mountpoint).parts)] = mount.fstype
     return found[max(found)] if found else None
 
 
@@ -112,13 +105,10 @@ def read_database(data_dir: Path) -> Database:
 def read_memory() -> tuple[int | None, int | None]:
     """Returns the total and available memory in bytes, capped by any container limit."""
     try:
-        lines = Path("/proc/meminfo").read_text().splitlines()
+        memory = psutil.virtual_memory()
     except OSError:
         return None, None
-    counts = {
-        name: int(value.split()[0]) * 1024 for name, _, value in (x.partition(":") for x in lines)
-    }
-    whole, free = counts["MemTotal"], counts["MemAvailable"]
+    whole, free = memory.total, memory.available
     try:
         limit = int(Path("/sys/fs/cgroup/memory.max").read_text())
         taken = int(Path("/sys/fs/cgroup/memory.current").read_text())

@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 
 from bitebyte.doctor.cluster_report import ClusterReport
+from bitebyte.doctor.findings import Finding
 from bitebyte.repository.postgres.permissions import AccessProblem
-from bitebyte.service.kernel.proxy_check import ProxyCheck
 
 
 @dataclass(frozen=True)
@@ -110,20 +110,6 @@ class Backups:
 
 
 @dataclass(frozen=True)
-class PublicSite:
-    """The result of calling the public URL. With neither `error` nor `redirect` nor `check`, the
-    site responded but its event did not arrive."""
-
-    url: str
-    cluster_id: str
-    error: str | None = None
-    redirect: str | None = None
-    check: ProxyCheck | None = None
-    working_url: str | None = None
-    """After an error, the same address with the other scheme, if this bar responds there."""
-
-
-@dataclass(frozen=True)
 class Readings:
     """All readings from one run of the doctor."""
 
@@ -149,5 +135,5 @@ class Readings:
     """None if there is no bar yet."""
     wsl_networking: str | None = None
     """The networking mode of WSL 2, such as `nat` or `mirrored`. None on other systems."""
-    public_site: PublicSite | None = None
-    """None without a public URL, or if the node is not running."""
+    public_url_findings: tuple[Finding, ...] = ()
+    """Empty without a public URL, or if the node is not running."""

@@ -5,16 +5,10 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Final, NamedTuple
 
+lazy import ifaddr
+
 ROUTES: Final = Path("/proc/net/route")
 _ALONE: Final = 32
-
-
-class Found(NamedTuple):
-    """An address and the network interface that it is assigned to."""
-
-    card: str
-    address: ipaddress.IPv4Address
-    prefix: int
 
 
 class NetworkInterface(NamedTuple):
@@ -26,42 +20,42 @@ class NetworkInterface(NamedTuple):
 
 def interface_of(address: str) -> NetworkInterface | None:
     """Returns the network interface that has this address, if any."""
-    import ifaddr
-
-    for adapter in ifaddr.get_adapters():
-        for one in adapter.ips:
-            if one.ip == address:
-                interface = ipaddress.IPv4Interface(f"{address}/{one.network_prefix}")
-                return NetworkInterface(adapter.name, interface)
-    return None
+    return next((card for card in _interfaces() if str(card.interface.ip) == address), None)
 
 
 def own_addresses() -> tuple[str, ...]:
     """Returns this machine's IPv4 addresses, if any, with the preferred one first. IPv6 addresses
     are omitted because they change and are impractical to type on a phone."""
-    import ifaddr  # imported lazily, since few commands need it
+    return in_order(_interfaces(), default_route_interface(_routes()))
 
-    found = [
-        Found(adapter.name, ipaddress.IPv4Address(address.ip), address.network_prefix)
+
+def _interfaces() -> list[NetworkInterface]:
+    return [
+        NetworkInterface(
+            adapter.name, ipaddress.IPv4Interface((address.ip, address.network_prefix))
+        )
         for adapter in ifaddr.get_adapters()
         for address in adapter.ips
         if isinstance(address.ip, str)
     ]
-    return in_order(found, default_route_interface(_routes()))
 
 
-def in_order(found: Sequence[Found], card: str | None) -> tuple[str, ...]:
+def in_order(found: Sequence[NetworkInterface], card: str | None) -> tuple[str, ...]:
     """Sorts the usable addresses by preference, given the default route's interface `card`.
 
     /32 addresses come last, because they may be virtual IPs that move (`keepalived`). Before them
     come those of other interfaces, often container or VM networks that phones cannot reach.
     """
-    usable = [one for one in found if not one.address.is_loopback and not one.address.is_link_local]
     ranked = sorted(
-        usable,
-        key=lambda one: (one.prefix == _ALONE, one.card != card, not one.address.is_private),
+        found,
+        key=lambda one: (
+            one.interface.network.prefixlen == _ALONE,
+            one.name != card,
+            not one.interface.ip.is_private,
+        ),
     )
-    return tuple(dict.fromkeys(str(one.address) for one in ranked))
+    addresses = dict.fromkeys(one.interface.ip for one in ranked)
+    return tuple(str(ip) for ip in addresses if not ip.is_loopback and not ip.is_link_local)
 
 
 def default_route_interface(routes: str) -> str | None:

@@ -11,6 +11,7 @@ therefore be wiped before it is given away.
 
 import datetime
 import ipaddress
+import time
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -21,6 +22,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 
 from bitebyte.home.atomic_files import PRIVATE, replace_durably
+from bitebyte.home.folder import FolderError
 
 BEGIN: Final = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 """The start of every certificate's validity. Machines without a hardware clock boot in the past."""
@@ -58,6 +60,15 @@ def ensure_certificates(folder: Path, name: str, now: datetime.datetime) -> TlsF
         certificate = _sign(read_authority(folder), _read_key(files.key.read_bytes()), name, now)
         replace_durably(files.certificate, certificate)
     return files
+
+
+def renew_certificates(folder: Path, name: str) -> TlsFiles:
+    """Calls `ensure_certificates` with the present time. Raises FolderError."""
+    now = datetime.datetime.fromtimestamp(time.time(), datetime.UTC)
+    try:
+        return ensure_certificates(folder, name, now)
+    except (OSError, ValueError) as error:
+        raise FolderError(f"the certificates in {folder}/tls: {error}") from error
 
 
 def files_of(folder: Path) -> TlsFiles:

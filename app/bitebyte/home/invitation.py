@@ -10,7 +10,6 @@ joining machine                             inviting machine
 """
 
 import contextlib
-import datetime
 import hashlib
 import hmac
 import secrets
@@ -23,12 +22,8 @@ from pathlib import Path
 from typing import Final
 
 import msgspec
-from cryptography import x509
-from cryptography.hazmat.primitives import hashes, serialization
-from cryptography.hazmat.primitives.asymmetric import ec
-from cryptography.x509.oid import NameOID
 
-from bitebyte.home.certificates import BEGIN
+from bitebyte.home.certificates import BEGIN, ensure_certificates
 from bitebyte.home.join_code import FINGERPRINT_BYTES, SECRET_BYTES, Code
 
 TRIES_MAX: Final = 5
@@ -228,29 +223,10 @@ def _fingerprint(certificate: bytes) -> bytes:
 
 def _fresh_identity() -> tuple[ssl.SSLContext, bytes]:
     """Returns a TLS context with a single-use certificate, and that certificate's fingerprint."""
-    key = ec.generate_private_key(ec.SECP256R1())
-    name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "BiteByte invitation")])
-    certificate = (
-        x509.CertificateBuilder()
-        .subject_name(name)
-        .issuer_name(name)
-        .public_key(key.public_key())
-        .serial_number(x509.random_serial_number())
-        .not_valid_before(BEGIN)
-        .not_valid_after(BEGIN + datetime.timedelta(days=36_500))
-        .sign(key, hashes.SHA256())
-    )
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.minimum_version = ssl.TLSVersion.TLSv1_3
     # `ssl` only loads keys from files; the folder is private
     with tempfile.TemporaryDirectory() as folder:
-        file = Path(folder) / "invitation.pem"
-        encoding = serialization.Encoding.PEM
-        file.write_bytes(
-            certificate.public_bytes(encoding)
-            + key.private_bytes(
-                encoding, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
-            )
-        )
-        context.load_cert_chain(file)
-    return context, _fingerprint(certificate.public_bytes(serialization.Encoding.DER))
+        files = ensure_certificates(Path(folder), "invitation", BEGIN)
+        context.load_cert_chain(files.certificate, files.key)
+        return context, _fingerprint(ssl.PEM_cert_to_DER_cert(files.certificate.read_text()))

@@ -1,9 +1,8 @@
 """The multicast DNS responder for the bar's `.local` name (RFC 6762)."""
 
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
-if TYPE_CHECKING:
-    from zeroconf import Zeroconf
+lazy import zeroconf  # It takes 0.1 s.
 
 ADDRESS_TTL_S: Final = 10
 """How long a phone keeps the old address if it misses the new leader's announcement."""
@@ -18,14 +17,12 @@ class Responder:
         self._name = name
         self._address = address
         self._port = port
-        self._zeroconf: Zeroconf | None = None
+        self._zeroconf: zeroconf.Zeroconf | None = None
 
     def start(self) -> None:
         """Announces the address, replacing any other in caches. Idempotent. Raises OSError."""
         if self._zeroconf is not None:
             return
-        import zeroconf  # imported lazily, because it takes 0.1 s
-
         service = zeroconf.ServiceInfo(
             _SERVICE,
             f"{self._name.removesuffix('.local')}.{_SERVICE}",

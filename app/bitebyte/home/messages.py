@@ -4,6 +4,8 @@ import io
 from collections.abc import Sequence
 from typing import Final
 
+lazy import segno
+
 from bitebyte.service.kernel.loopback import is_loopback_url
 
 WAITS: Final = (
@@ -131,8 +133,6 @@ def _number(count: int) -> str:
 
 def qr_text(text: str) -> str:
     """Renders the text as a QR code for a terminal."""
-    import segno
-
     drawn = io.StringIO()
     segno.make(text, error="l", micro=False).terminal(drawn, compact=True)
     return drawn.getvalue()

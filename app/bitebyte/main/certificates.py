@@ -1,8 +1,6 @@
 """Loads the process's TLS certificates, and reloads renewed ones without a restart."""
 
 import asyncio
-import contextlib
-from collections.abc import AsyncGenerator
 from pathlib import Path
 from typing import Final
 
@@ -27,10 +25,12 @@ class Certificates:
         all_three = {"peer": self.peer, "admin": self.admin, "site": self.site}
         self.by_name = {name: tls for name, tls in all_three.items() if tls is not None}
 
-    def look(self) -> None:
-        """Reloads the certificates whose files have changed."""
-        for tls in self.by_name.values():
-            tls.look()
+    async def keep_reloading(self, every_s: float) -> None:
+        """Reloads the certificates whose files have changed, until cancelled."""
+        while True:
+            await asyncio.sleep(every_s)
+            for tls in self.by_name.values():
+                await asyncio.to_thread(tls.look)
 
 
 def _opened(
@@ -39,20 +39,3 @@ def _opened(
     if ca_file is None or certificate_file is None or key_file is None:
         return None  # validation ensures that all three or none are set
     return ReloadingTls(PeerTls(ca_file, certificate_file, key_file))
-
-
-@contextlib.asynccontextmanager
-async def renewing(certificates: Certificates, *, every_s: float) -> AsyncGenerator[None]:
-    """Polls the certificate files for the duration of the context."""
-    task = asyncio.create_task(_look(certificates, every_s))
-    try:
-        yield
-    finally:
-        task.cancel()
-        await asyncio.gather(task, return_exceptions=True)
-
-
-async def _look(certificates: Certificates, every_s: float) -> None:
-    while True:
-        await asyncio.sleep(every_s)
-        await asyncio.to_thread(certificates.look)

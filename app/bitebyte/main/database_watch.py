@@ -3,12 +3,13 @@
 import asyncio
 import contextlib
 import time
-from collections.abc import AsyncGenerator, Awaitable, Callable
+from collections.abc import Awaitable, Callable
 from typing import Final
 
 import structlog
 
 from bitebyte.domain.orders.order import QUEUED_MS_MIN
+from bitebyte.main.background import in_background
 from bitebyte.main.member import OpenMember
 from bitebyte.repository.reads.metrics import (
     DatabaseStatistics,
@@ -43,16 +44,11 @@ UNITS: Final = {"ul": "ml", "mg": "g", "mpc": "piece"}
 log = structlog.get_logger()
 
 
-@contextlib.asynccontextmanager
-async def watching_database(dsn: str, member: OpenMember, metrics: Metrics) -> AsyncGenerator[None]:
+def watching_database(
+    dsn: str, member: OpenMember, metrics: Metrics
+) -> contextlib.AbstractAsyncContextManager[None]:
     """Keeps the metrics of the database and of the flushed state up to date."""
-    watch = _Watch(DatabaseStatistics(dsn), member, metrics)
-    task = asyncio.create_task(watch.run())
-    try:
-        yield
-    finally:
-        task.cancel()
-        await asyncio.gather(task, return_exceptions=True)
+    return in_background(_Watch(DatabaseStatistics(dsn), member, metrics).run())
 
 
 class _Costly:

@@ -13,6 +13,7 @@ from typing import Final
 import structlog
 
 from bitebyte.config import NodeConfig
+from bitebyte.main.background import in_background
 from bitebyte.main.listeners import without_member
 from bitebyte.main.passive_listener import wait_for_any
 
@@ -50,9 +51,5 @@ async def unfenced(
         log.warning("node.fenced", file=str(file))
         async with without_member(http, "fenced"):
             await wait_until(fenced=False)
-    watching = asyncio.create_task(stop_when_fenced())
-    try:
+    async with in_background(stop_when_fenced()):
         yield
-    finally:
-        watching.cancel()
-        await asyncio.gather(watching, return_exceptions=True)

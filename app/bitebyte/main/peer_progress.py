@@ -7,6 +7,7 @@ from typing import Final
 
 import structlog
 
+from bitebyte.main.background import in_background
 from bitebyte.node.apply.configuration import is_voter
 from bitebyte.node.node import Node
 from bitebyte.repository.log.held_indexes import HeldIndexStore
@@ -32,12 +33,10 @@ async def persisting_peer_progress(node: Node, store: HeldIndexStore) -> AsyncGe
     notes = _Notes(node, store)
     if is_voter(node.conf_state, node.identity.member_id):
         await notes.recall()
-    saving = asyncio.create_task(notes.save_forever())
     try:
-        yield
+        async with in_background(notes.save_forever()):
+            yield
     finally:
-        saving.cancel()
-        await asyncio.gather(saving, return_exceptions=True)
         await notes.save()
 
 

@@ -34,12 +34,13 @@ from bitebyte.backup.requests import BackupRequests
 from bitebyte.config import NodeConfig
 from bitebyte.home.folder import database_dir
 from bitebyte.main.allocator import keep_heap_trimmed, return_large_blocks
+from bitebyte.main.background import in_background
 from bitebyte.main.backup_job import BackupPlan
 from bitebyte.main.backup_scheduler import keeping_backups
 from bitebyte.main.bootstrap import BootstrapCoordinator
 from bitebyte.main.bootstrap_from_backup import begin_with_backup, resume_restore
 from bitebyte.main.bootstrap_from_survivor import leave_lost_cluster
-from bitebyte.main.certificates import LOOK_EVERY_S, Certificates, renewing
+from bitebyte.main.certificates import LOOK_EVERY_S, Certificates
 from bitebyte.main.database_probe import wait_until_restart_is_due
 from bitebyte.main.database_restarts import DatabaseRestarts
 from bitebyte.main.database_watch import watching_database
@@ -179,12 +180,12 @@ class NodeProcess:
             stack.callback(asyncio.create_task(keep_heap_trimmed()).cancel)
             if self._is_measured:
                 await stack.enter_async_context(watching_runtime(self._metrics.runtime))
-            await stack.enter_async_context(self._volume.running())
+            await stack.enter_async_context(in_background(self._volume.run()))
             await stack.enter_async_context(unfenced(config, http, self._stop))
             certificates = Certificates(config)
             self._readings.watch_certificates(certificates)
-            every_s = self._certificates_every_s
-            await stack.enter_async_context(renewing(certificates, every_s=every_s))
+            reloading = certificates.keep_reloading(self._certificates_every_s)
+            await stack.enter_async_context(in_background(reloading))
             keeping = await stack.enter_async_context(leader_endpoints(config))
             ending = await self._outlast_volume(http, certificates, keeping)
         exit_code = EXIT_CODES[ending]
@@ -349,9 +350,7 @@ class NodeProcess:
                 else:
                     self._metrics.database.up.set(1)
                     return True
-                with contextlib.suppress(TimeoutError):
-                    async with asyncio.timeout(DATABASE_POLL_S):
-                        await self._stop.wait()
+                await wait_for_any(self._stop, timeout_s=DATABASE_POLL_S)
         return False
 
     async def _serve(

@@ -39,16 +39,6 @@ class VolumeWatch:
         self._sits_out = asyncio.Event()
 
     @contextlib.asynccontextmanager
-    async def running(self) -> AsyncGenerator[None]:
-        """Polls the volume for the duration of the context."""
-        task = asyncio.create_task(self._watch())
-        try:
-            yield
-        finally:
-            task.cancel()
-            await asyncio.gather(task, return_exceptions=True)
-
-    @contextlib.asynccontextmanager
     async def telling(self, member: OpenMember) -> AsyncGenerator[None]:
         """Keeps the member informed of the volume's state for the duration of the context."""
         self._member = member
@@ -67,7 +57,8 @@ class VolumeWatch:
         has_been, self._has_been_full = self._has_been_full, False
         return has_been
 
-    async def _watch(self) -> None:
+    async def run(self) -> None:
+        """Polls the volume until cancelled."""
         while True:
             await self._look()
             self._tell()

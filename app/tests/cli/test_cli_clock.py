@@ -21,8 +21,8 @@ from bitebyte.api.admin.app import create_admin_app
 from bitebyte.api.admin.clock import clock_router
 from bitebyte.api.admin.listener import serving_admin
 from bitebyte.cli import app
+from bitebyte.doctor.checks import log_time_findings
 from bitebyte.doctor.cluster_report import parse_report
-from bitebyte.doctor.log_time import log_time_findings
 from bitebyte.domain.cluster.log_time import Redating, redated
 from bitebyte.domain.invariants import check
 from bitebyte.main import OpenMember

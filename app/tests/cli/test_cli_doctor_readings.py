@@ -6,20 +6,22 @@ import os
 import socket
 from pathlib import Path
 
+import httpx
 import pytest
 from cluster_double import cluster_body, serve
 from typer.testing import CliRunner
 
 from bitebyte.cli import app
-from bitebyte.doctor import machine, probes
+from bitebyte.doctor import machine, probes, public_url
+from bitebyte.service.kernel.proxy_check import ProxyCheck
 from bitebyte_e2e.ports import free_ports
 
 MOUNTS = """\
-22 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw
-23 22 0:20 / /run rw - tmpfs tmpfs rw
-24 22 8:17 / /media/my\\040stick rw,nosuid - vfat /dev/sdb1 rw
-25 22 8:33 / /media/disk rw - xfs /dev/sdc1 rw
-26 25 0:50 / /media/disk/bar rw - nfs4 nas:/bar rw
+/dev/sda1 / ext4 rw,relatime 0 0
+tmpfs /run tmpfs rw 0 0
+/dev/sdb1 /media/my\\040stick vfat rw,nosuid 0 0
+/dev/sdc1 /media/disk xfs rw 0 0
+nas:/bar /media/disk/bar nfs4 rw 0 0
 """
 
 
@@ -32,8 +34,13 @@ MOUNTS = """\
         ("/media/disk/bar/node-1", "nfs4"),
     ],
 )
-def test_file_system_of_a_folder_is_that_of_its_innermost_mount(path: str, kind: str) -> None:
-    assert machine.file_system_of(Path(path), MOUNTS) == kind
+def test_file_system_of_a_folder_is_that_of_its_innermost_mount(
+    path: str, kind: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "self").mkdir()
+    (tmp_path / "self" / "mounts").write_text(MOUNTS)
+    monkeypatch.setattr("psutil.PROCFS_PATH", str(tmp_path))
+    assert machine.file_system_of(Path(path)) == kind
 
 
 def test_missing_folder_is_checked_through_its_nearest_existing_parent(tmp_path: Path) -> None:
@@ -146,3 +153,39 @@ def test_the_networking_mode_is_read_on_wsl_2_only(
     wslinfo.write_text("#!/bin/sh\necho mirrored\n")
     wslinfo.chmod(0o700)
     assert run_on("5.15.133.1-microsoft-standard-WSL2") == "mirrored"
+
+
+@pytest.mark.parametrize(
+    ("cluster", "event", "words"),
+    [
+        ({"cluster_id": "8"}, None, "status 200, but not from this bar"),
+        ({"cluster_id": "7"}, httpx.ReadTimeout(""), "buffers event streams"),
+        ({"cluster_id": "7"}, httpx.ReadError("reset"), "an event stream failed: reset"),
+        ({"cluster_id": "7"}, None, "was started with no public URL"),
+        ({"cluster_id": "7"}, "", "does not add the guest's address"),
+        ({"cluster_id": "7"}, "192.168.1.9", "reaches this bar, with live updates"),
+    ],
+)
+def test_doctor_judges_the_public_url(
+    cluster: object, event: Exception | str | None, words: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """`event` is the stream's failure, or the address that the proxy has forwarded."""
+
+    def first_event(_client: httpx.Client, url: str) -> ProxyCheck | None:
+        if isinstance(event, Exception):
+            raise event
+        if event is None:
+            return None
+        return ProxyCheck(
+            cluster_id="7",
+            public_url=url,
+            host="127.0.0.1",
+            forwarded_for=event,
+            untrusted_proxy=None,
+        )
+
+    monkeypatch.setattr(public_url, "_first_event", first_event)
+    monkeypatch.setattr(public_url, "ANSWER_S_MAX", 1.0)
+    with serve(cluster) as url:
+        [finding] = public_url.check_public_url(url, "7")
+    assert words in finding.text

@@ -27,7 +27,7 @@ def configured(monkeypatch: pytest.MonkeyPatch) -> list[NodeConfig]:
         configs.append(config)
         return 0
 
-    monkeypatch.setattr("bitebyte.main.run", note)
+    monkeypatch.setattr("bitebyte.cli.node.run", note)
     return configs
 
 

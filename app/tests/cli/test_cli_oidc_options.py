@@ -11,11 +11,16 @@ from oidc_double import CLIENT_ID, PUBLIC_URL, providing
 from typer.testing import CliRunner
 
 from bitebyte.cli import doctor
-from bitebyte.cli.oidc_options import apply_oidc_options, joining_notice
+from bitebyte.cli.site_options import apply_site_options, joining_notice
 from bitebyte.config import ConfigProblems, load_node_config
 from bitebyte.doctor.oidc import compare_machine
-from bitebyte.home.oidc_settings import OidcOptions, read_oidc_options
-from bitebyte.home.public_address import PublicAddress, remember_public_address
+from bitebyte.home.site_settings import (
+    OidcOptions,
+    PublicAddress,
+    SiteSettings,
+    read_site_settings,
+    remember_site_settings,
+)
 from bitebyte.service.accounts.oidc_provider import OidcSettings
 
 COMPLETE = {
@@ -49,26 +54,26 @@ def test_a_node_names_a_wrong_setting(changed: dict[str, str | None], words: str
 def test_a_home_install_remembers_complete_options_until_off(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr("bitebyte.cli.oidc_options.is_in_container", lambda: False)
+    monkeypatch.setattr("bitebyte.cli.site_options.is_in_container", lambda: False)
     with pytest.raises(typer.Exit):
-        apply_oidc_options(tmp_path, OidcOptions(**COMPLETE))
-    remember_public_address(tmp_path, PublicAddress(url=PUBLIC_URL))
+        apply_site_options(tmp_path, SiteSettings(oidc=OidcOptions(**COMPLETE)))
+    remember_site_settings(tmp_path, SiteSettings(PublicAddress(url=PUBLIC_URL)))
     with pytest.raises(typer.Exit):
-        apply_oidc_options(tmp_path, OidcOptions(oidc_client_id=CLIENT_ID))
+        apply_site_options(tmp_path, SiteSettings(oidc=OidcOptions(oidc_client_id=CLIENT_ID)))
     with pytest.raises(typer.Exit):  # Its secret file is missing.
-        apply_oidc_options(tmp_path, OidcOptions(**COMPLETE))
+        apply_site_options(tmp_path, SiteSettings(oidc=OidcOptions(**COMPLETE)))
     (secret_file := tmp_path / "secret").write_text("secret")
     usable = COMPLETE | {"oidc_client_secret_file": str(secret_file)}
-    apply_oidc_options(tmp_path, OidcOptions(**usable))
+    apply_site_options(tmp_path, SiteSettings(oidc=OidcOptions(**usable)))
     secret_file.unlink()  # A later start must not depend on it.
-    apply_oidc_options(tmp_path, OidcOptions(oidc_name="Staff ID"))
+    apply_site_options(tmp_path, SiteSettings(oidc=OidcOptions(oidc_name="Staff ID")))
     assert "Single sign-on will fail" in capsys.readouterr().err
-    assert read_oidc_options(tmp_path) == OidcOptions(**usable, oidc_name="Staff ID")
+    assert read_site_settings(tmp_path).oidc == OidcOptions(**usable, oidc_name="Staff ID")
     assert "export BITEBYTE_OIDC_NAME='Staff ID'" in joining_notice(tmp_path)
 
     monkeypatch.setenv("BITEBYTE_OIDC_ISSUER", COMPLETE["oidc_issuer"])
-    apply_oidc_options(tmp_path, OidcOptions(oidc_issuer="off"))
-    assert load_node_config(**NODE, **read_oidc_options(tmp_path).for_node()).oidc_issuer is None
+    apply_site_options(tmp_path, SiteSettings(oidc=OidcOptions(oidc_issuer="off")))
+    assert load_node_config(**NODE | read_site_settings(tmp_path).for_node()).oidc_issuer is None
 
 
 def test_the_doctor_prints_the_redirect_address_and_finds_a_wrong_secret(tmp_path: Path) -> None:

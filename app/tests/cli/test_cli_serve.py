@@ -161,7 +161,7 @@ def test_the_log_is_brief_only_in_a_terminal(
         formats.append(config.log_format)
         return 0
 
-    monkeypatch.setattr("bitebyte.cli.home_node.import_server", lambda: run)
+    monkeypatch.setattr("bitebyte.cli.home_node.run_node", run)
     monkeypatch.setattr(sys.stderr, "isatty", lambda: is_terminal)
     if variable is not None:
         monkeypatch.setenv("BITEBYTE_LOG_FORMAT", variable)
@@ -203,7 +203,7 @@ def test_a_stop_signal_ends_serve_even_during_a_restart(
         assert stop_request.done()
         return 0
 
-    monkeypatch.setattr("bitebyte.cli.home_node.import_server", lambda: run)
+    monkeypatch.setattr("bitebyte.cli.home_node.run_node", run)
     monkeypatch.setattr("bitebyte.cli.home_node.read_backups", read_backups)
     http, peer, admin = free_ports(3)
     place = parse_listen_options(f"127.0.0.1:{http}", peer, admin, None)

@@ -1,10 +1,10 @@
 """How a home machine chooses its name and the addresses that it advertises."""
 
-from ipaddress import IPv4Address
+from ipaddress import IPv4Interface
 
 import pytest
 
-from bitebyte.home.addresses import Found, default_route_interface, in_order
+from bitebyte.home.addresses import NetworkInterface, default_route_interface, in_order
 from bitebyte.home.names import machine_name
 
 ROUTES = """\
@@ -17,11 +17,11 @@ docker0\t000011AC\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0
 
 def test_addresses_are_ordered_with_the_default_route_first_and_the_shared_address_last() -> None:
     found = [
-        Found("lo", IPv4Address("127.0.0.1"), 24),
-        Found("eth0", IPv4Address("192.168.1.50"), 32),
-        Found("docker0", IPv4Address("172.17.0.1"), 24),
-        Found("wlan0", IPv4Address("192.168.1.7"), 24),
-        Found("eth0", IPv4Address("192.168.1.5"), 24),
+        NetworkInterface("lo", IPv4Interface("127.0.0.1/24")),
+        NetworkInterface("eth0", IPv4Interface("192.168.1.50/32")),
+        NetworkInterface("docker0", IPv4Interface("172.17.0.1/24")),
+        NetworkInterface("wlan0", IPv4Interface("192.168.1.7/24")),
+        NetworkInterface("eth0", IPv4Interface("192.168.1.5/24")),
     ]
     assert default_route_interface(ROUTES) == "eth0"
     assert in_order(found, "eth0") == (
@@ -30,7 +30,10 @@ def test_addresses_are_ordered_with_the_default_route_first_and_the_shared_addre
 
 
 def test_private_addresses_come_first_without_a_default_route() -> None:
-    found = [Found("a", IPv4Address("9.9.9.9"), 24), Found("b", IPv4Address("10.0.0.2"), 24)]
+    found = [
+        NetworkInterface("a", IPv4Interface("9.9.9.9/24")),
+        NetworkInterface("b", IPv4Interface("10.0.0.2/24")),
+    ]
     assert default_route_interface("") is None
     assert in_order(found, None) == ("10.0.0.2", "9.9.9.9")
 

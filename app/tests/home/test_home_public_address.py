@@ -7,9 +7,13 @@ from unittest.mock import patch
 
 import pytest
 
-from bitebyte.cli.public_options import apply_public_options
-from bitebyte.home.public_address import PublicAddress, read_public_address
-from bitebyte.home.settings_file import read_settings_file
+from bitebyte.cli.site_options import apply_site_options
+from bitebyte.home.site_settings import (
+    PublicAddress,
+    SiteSettings,
+    read_settings_file,
+    read_site_settings,
+)
 
 PUBLIC = PublicAddress(url="https://bar.example.com", trusted_proxies=("172.17.0.1/32",))
 
@@ -28,10 +32,11 @@ def test_the_address_is_remembered_except_by_a_container(
     tmp_path: Path, container: str, url: str | None, after: PublicAddress
 ) -> None:
     os.environ["BITEBYTE_CONTAINER"] = container
-    apply_public_options(tmp_path, "HTTPS://Bar.example.com:443/", ["172.17.0.1"])
-    assert read_public_address(tmp_path) == PUBLIC
-    apply_public_options(tmp_path, url, None)
-    assert read_public_address(tmp_path) == after
+    typed = PublicAddress(url="HTTPS://Bar.example.com:443/", trusted_proxies=("172.17.0.1",))
+    apply_site_options(tmp_path, SiteSettings(typed))
+    assert read_site_settings(tmp_path).public == PUBLIC
+    apply_site_options(tmp_path, SiteSettings(PublicAddress(url=url)))
+    assert read_site_settings(tmp_path).public == after
 
 
 def test_the_settings_file_applies_unless_the_environment_differs(tmp_path: Path) -> None:
@@ -40,8 +45,8 @@ def test_the_settings_file_applies_unless_the_environment_differs(tmp_path: Path
         '# BITEBYTE_LOCAL_NAME=old\n\nBITEBYTE_PUBLIC_URL="https://bar.example.com"\r\n'
         "BITEBYTE_TRUSTED_PROXY = 172.17.0.1\nBITEBYTE_NTFY_SERVER=https://ntfy.example.com\n"
     )
-    apply_public_options(tmp_path, None, None)
-    assert read_public_address(tmp_path) == PUBLIC
+    apply_site_options(tmp_path, SiteSettings())
+    assert read_site_settings(tmp_path).public == PUBLIC
     assert (os.environ["BITEBYTE_NTFY_SERVER"], os.getenv("BITEBYTE_LOCAL_NAME")) == ("off", None)
 
 
