@@ -329,8 +329,9 @@ def shop_and_pour(host: Person) -> None:
         limes.tap()
         expect(limes).to_have_attribute("aria-busy", "false")
         expect(limes).to_be_checked(checked=is_bought)
-        page.reload()
-        expect(limes).to_be_checked(checked=is_bought)
+    page.reload()
+    expect(page.get_by_test_id("party-size")).to_be_visible()
+    expect(limes).to_have_count(0)
 
     page.get_by_role("link", name=re.compile("^Orders")).tap()
     keystrokes = KeystrokeModel(page)

@@ -1,4 +1,4 @@
-"""Plans a party, and derives its shopping list from the plan, the stock and the purchases."""
+"""Plans a party, and derives its shopping list from the plan and the stock."""
 
 import asyncio
 from collections.abc import Mapping, Sequence
@@ -11,11 +11,10 @@ from bitebyte.classics.packs import Pack
 from bitebyte.classics.shelf import is_counted
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.book.party_plan import PartyPlan, PlanParty
-from bitebyte.domain.inventory.delivery import Delivery
 from bitebyte.domain.inventory.fruit import PIECE
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kinds import BarKinds
-from bitebyte.domain.inventory.reversal import first_reversal_key
+from bitebyte.domain.inventory.ledger_versions import LedgerVersion
 from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX
 from bitebyte.domain.menu.branding import BarLook
 from bitebyte.domain.menu.choices import BarChoices
@@ -33,8 +32,7 @@ from bitebyte.read_models.party_needs import (
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.bars.business_days import business_day, day_begins_at_ms
 from bitebyte.service.book.party_garnishes import UnstockedGarnish, garnish_needs
-from bitebyte.service.book.party_ticks import read_ticks
-from bitebyte.service.inventory.ingredient_views import IngredientView, views_for
+from bitebyte.service.inventory.ingredient_views import IngredientView, views_by_id, views_for
 from bitebyte.service.inventory.shopping import Shop, ShopItem, lists_ice, sold_in
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.bar_state import BarState
@@ -43,16 +41,11 @@ from bitebyte.service.kernel.catalogue import active_products, bar_choices
 from bitebyte.service.kernel.offload import computed
 from bitebyte.service.kernel.reads import At, ReadIntent
 
-_DELIVERIES_READ: Final = 200
-"""More than the items of a list. An older purchase is still in stock, but no longer listed."""
-
 _ORDERS_READ: Final = 200
 """More than wait at a party. The garnishes of further orders count once those are made."""
 
 _UNMADE: Final = tuple(one.value for one in OrderStatus if one.phase in HOLDING)
 
-_TICKED_MS_MAX: Final = 12 * 3600 * 1000
-"""How long a purchase stays listed. Unticking last week's, to clear the list, would lose stock."""
 
 _DRINKS_PER_ICE_KG: Final = 4
 """Enough to shake or stir each drink, and to fill its glass. A model-labelled estimate."""
@@ -68,10 +61,6 @@ class PartyOutlook(msgspec.Struct, frozen=True):
     """The servings of each of `drinks` that were ordered at the party, and so need no shopping."""
     to_buy: tuple[tuple[ShopItem, str], ...] = ()
     """Each item has the idempotency key for its purchase, which is the same on every device."""
-    bought: tuple[tuple[ShopItem, str], ...] = ()
-    """Each item has the id of its delivery."""
-    added: tuple[tuple[ShopItem, str], ...] = ()
-    """Each item has the idempotency key with which it was added to the shelf."""
     to_make: tuple[tuple[Ingredient, int], ...] = ()
     """House-made ingredients, with their number of batches."""
     to_check: tuple[ShopItem, ...] = ()
@@ -103,19 +92,11 @@ class PartyPlans:
         if not plan.product_ids:
             return At(PartyOutlook(plan), found.index)
         index = await self._backend.settle_flushed(intent)
-        # Purchases are read before the stock. If one arrives in between, an item keeps the key
-        # that the purchase has used, and cannot be bought twice.
-        deliveries = await self._purchases(plan)
+        # The ledgers are read before the stock. If a purchase arrives in between, its item keeps
+        # the key that the purchase has used, and cannot be bought twice.
+        keys = await self._purchase_keys(bar.id)
         unmade = await self._backend.queries.orders_of_bar(bar.id, _UNMADE, _ORDERS_READ)
         products, choices, views = (await self._backend.views.read(bar.id, _menu_rows)).value
-        since_ms, ingredients = (
-            self._backend.now_ms() - _TICKED_MS_MAX,
-            [x.ingredient for x in views],
-        )
-        ticks = await read_ticks(self._backend, plan, ingredients, deliveries, since_ms)
-        if ticks.standing and (applied_index := self._backend.node.applied_index) > index:
-            index = await self._backend.settle_flushed(ReadIntent(min_index=applied_index))
-            products, choices, views = (await self._backend.views.read(bar.id, _menu_rows)).value
         planned = [
             as_usually_ordered(one, choices.of(one.id))
             for one in products
@@ -145,14 +126,7 @@ class PartyPlans:
             plan,
             drinks,
             ordered,
-            to_buy=tuple((item, ticks.next_key(item.ingredient.id)) for item in to_buy),
-            added=tuple(
-                (shop.item(key, tick.quantity_base), tick.key)
-                for key in stock
-                for tick in ticks.standing
-                if tick.ingredient_id == key
-            ),
-            bought=await self._bought(shop, deliveries, since_ms),
+            to_buy=tuple((item, keys[x]) for item in to_buy if (x := item.ingredient.id) in keys),
             to_make=tuple(
                 (ingredient, needs[key].batches)
                 for key, ingredient in stock.items()
@@ -182,28 +156,15 @@ class PartyPlans:
         counts = {row.product_id: row.drinks for row in rows}
         return tuple(counts.get(one.id, 0) for one in products)
 
-    async def _purchases(self, plan: PartyPlan) -> list[Delivery]:
-        """Returns the deliveries of a single item since the list was started, oldest first."""
-        page = await self._backend.queries.deliveries(plan.bar_id, _DELIVERIES_READ)
-        return [
-            one
-            for one in reversed(page.items)
-            if (one.received_at_ms, one.log_index) >= (plan.list_started_at_ms, plan.log_index)
-            and len(one.lines) == 1
-        ]
-
-    async def _bought(
-        self, shop: Shop, deliveries: Sequence[Delivery], since_ms: int
-    ) -> tuple[tuple[ShopItem, str], ...]:
-        recent = [one for one in deliveries if one.received_at_ms >= since_ms]
-        reversals = await self._backend.rows(list(map(first_reversal_key, recent)))
-        standing = [one for one in recent if first_reversal_key(one) not in reversals]
-        return tuple(
-            (shop.item(key, delivery.lines[0].quantity_base), delivery.id)
-            for key in shop.views
-            for delivery in standing
-            if delivery.lines[0].ingredient_id == key
-        )
+    async def _purchase_keys(self, bar_id: str) -> dict[str, str]:
+        """Returns an idempotency key by ingredient id, which lasts until its stock changes."""
+        views = (await self._backend.views.read(bar_id, views_by_id)).value
+        rows = (await self._backend.rows(list(map(LedgerVersion.at, views)))).values()
+        ledgers = {x.ingredient_id: x.version for x in rows if isinstance(x, LedgerVersion)}
+        return {
+            key: f"party-{key}-{view.ingredient.version}-{ledgers.get(key, 0)}"
+            for key, view in views.items()
+        }
 
 
 def _items(shop: Shop, needs: Mapping[str, Need]) -> tuple[list[ShopItem], list[ShopItem]]:

@@ -2,9 +2,6 @@ from typing import Any
 
 import pytest
 from api_scene import Bar, Http, hire, new_number, open_bar, sign_up
-from night_clock import NightClock, clock, member_at_night, sign_in_again
-
-__all__ = ["clock", "member_at_night"]
 
 
 class Host:
@@ -107,35 +104,36 @@ async def test_drinks_ordered_at_the_party_count_against_its_plan(host: Host) ->
 
 async def test_bought_item_is_added_to_stock_once_and_can_be_reversed(host: Host) -> None:
     (gin,) = (await host.plan(product_ids=[host.bar.martini]))["to_buy"]
-    for _ in range(2):
-        await host.tick(gin)
-    party = await host.do("GET", "party-plan")
-    assert (party["to_buy"], listed(party["bought"])) == ([], ["Gin: 2 bottle"])
+    delivery = await host.tick(gin)
+    await host.tick(gin)
+    assert (await host.do("GET", "party-plan"))["to_buy"] == []
     assert await host.gin_ml() == "2100"
 
-    await host.do("POST", f"deliveries/{party['bought'][0]['delivery_id']}/reversal")
+    await host.do("POST", f"deliveries/{delivery['id']}/reversal")
     party = await host.do("GET", "party-plan")
-    assert (party["bought"], await host.gin_ml()) == ([], "700")
+    assert await host.gin_ml() == "700"
     await host.tick(party["to_buy"][0])
     assert await host.gin_ml() == "2100"
 
-    await host.plan(is_menu_on=True)
-    assert (await host.plan(is_menu_on=False))["bought"] == [], "the next party has a new list"
 
-
-async def test_item_is_added_to_the_shelf_once_and_can_be_unticked_repeatedly(host: Host) -> None:
-    party = await host.plan(product_ids=[host.bar.martini])
+@pytest.mark.parametrize("name", ["Gin", "Mezcal"])
+async def test_item_is_added_to_the_shelf_once_and_can_be_unticked_repeatedly(
+    host: Host, name: str
+) -> None:
+    drink = await host.drink("Neat", {"ingredient": name, "amount": "60 ml"})
+    (item,) = (await host.plan(product_ids=[drink]))["to_buy"]
+    path = f"/ingredients/{item['ingredient_id']}"
+    before = (await host.do("GET", path))["stock"]["on_hand"]["base"]
     for _ in range(5):
         for _device in range(2):
-            await host.add(party["to_buy"][0])
-        party = await host.do("GET", "party-plan")
-        assert (party["to_buy"], listed(party["added"])) == ([], ["Gin: 2 bottle"])
-        assert await host.gin_ml() == "2100"
+            await host.add(item)
+        assert (await host.do("GET", "party-plan"))["to_buy"] == []
+        added = (await host.do("GET", path))["stock"]["on_hand"]["base"] - before
+        assert added == item["quantity"]["base"]
 
-        undo = {"idempotency_key": party["added"][0]["addition_key"]}
-        await host.do("POST", "shelf/additions/undo", undo)
-        party = await host.do("GET", "party-plan")
-        assert (party["added"], await host.gin_ml()) == ([], "700")
+        await host.do("POST", "shelf/additions/undo", {"idempotency_key": item["idempotency_key"]})
+        assert (await host.do("GET", path))["stock"]["on_hand"]["base"] == before
+        (item,) = (await host.do("GET", "party-plan"))["to_buy"]
 
 
 async def test_owner_cannot_add_an_item_that_a_bartender_has_ticked(host: Host, http: Http) -> None:
@@ -149,10 +147,11 @@ async def test_owner_cannot_add_an_item_that_a_bartender_has_ticked(host: Host, 
 
 async def test_ticking_an_assumed_ingredient_makes_it_a_tracked_bottle(host: Host) -> None:
     drink = await host.drink("Neat", {"ingredient": "Mezcal", "amount": "40 ml"})
-    await host.add((await host.plan(product_ids=[drink]))["to_buy"][0])
-    party = await host.do("GET", "party-plan")
-    assert (party["to_buy"], listed(party["added"])) == ([], ["Mezcal: 2 bottle"])
-    assert party["added"][0]["is_tracked"]
+    (item,) = (await host.plan(product_ids=[drink]))["to_buy"]
+    await host.add(item)
+    assert (await host.do("GET", "party-plan"))["to_buy"] == []
+    mezcal = await host.do("GET", f"/ingredients/{item['ingredient_id']}")
+    assert (mezcal["tracking"], mezcal["stock"]["on_hand"]["base"]) == ("exact", 1_400_000)
 
 
 async def test_the_list_covers_substitutes_batches_fruit_and_garnishes(host: Host) -> None:
@@ -248,23 +247,6 @@ async def test_an_owner_pours_a_priced_drink_on_the_house(host: Host, http: Http
         (bartender, pour, "owner_required"),
     ):
         assert (await who.send("POST", "sales", body)).json()["code"] == code
-
-
-@pytest.mark.parametrize(("day", "buy"), [(0, Host.tick), (2, Host.add)])
-async def test_yesterdays_purchase_cannot_be_unticked(
-    host: Host, clock: NightClock, day: int, buy: Any
-) -> None:
-    clock.set_to(day, "16:00")
-    host.http = await sign_in_again(host.http)
-    await buy(host, (await host.plan(product_ids=[host.bar.martini]))["to_buy"][0])
-    clock.set_to(day + 1, "10:00")
-    host.http = await sign_in_again(host.http)
-    party = await host.do("GET", "party-plan")
-    assert (party["bought"] + party["added"], party["to_buy"], await host.gin_ml()) == (
-        [],
-        [],
-        "2100",
-    )
 
 
 async def test_garnish_of_waiting_orders_stays_on_the_party_list(host: Host) -> None:

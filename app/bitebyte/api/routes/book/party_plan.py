@@ -66,18 +66,6 @@ class PartyPurchaseAnswer(PartyItemAnswer):
     idempotency_key: str
 
 
-class PartyBoughtAnswer(PartyItemAnswer):
-    """A delivery of one item since the party was planned, or since its menu last ended."""
-
-    delivery_id: str
-
-
-class PartyAddedAnswer(PartyItemAnswer):
-    """An item of `to_buy` that was added to the shelf. Undo the addition with `addition_key`."""
-
-    addition_key: str
-
-
 class PartyGarnishAnswer(TypedDict):
     """A garnish to buy for `servings` drinks that the bar does not count. `fruit_count` is the
     number of whole fruit, and null for anything that is not cut from one."""
@@ -99,8 +87,6 @@ class PartyPlanAnswer(TypedDict):
     is_menu_on: bool
     drinks: list[PartyDrinkAnswer]
     to_buy: list[PartyPurchaseAnswer]
-    bought: list[PartyBoughtAnswer]
-    added: list[PartyAddedAnswer]
     to_make: list[BatchDueAnswer]
     to_check: list[PartyItemAnswer]
     garnishes: list[PartyGarnishAnswer]
@@ -141,8 +127,6 @@ def _plan_answer(outlook: PartyOutlook) -> PartyPlanAnswer:
             {**_item_answer(one), "idempotency_key": key, "restocked_ids": list(one.restocked_ids)}
             for one, key in outlook.to_buy
         ],
-        "bought": [{**_item_answer(one), "delivery_id": key} for one, key in outlook.bought],
-        "added": [{**_item_answer(item), "addition_key": key} for item, key in outlook.added],
         "to_make": [
             {"ingredient_id": one.id, "name": one.name, "batches": batches}
             for one, batches in outlook.to_make

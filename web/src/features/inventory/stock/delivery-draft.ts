@@ -40,7 +40,9 @@ export function useDeliveryDraft(bar: string): DraftState {
   return [draft, save];
 }
 
-export function lineOfPurchase({ ingredient_id: id, packs, pack_unit, quantity }: PurchaseAnswer): DraftLine {
+type Purchase = Pick<PurchaseAnswer, "ingredient_id" | "packs" | "pack_unit" | "quantity">;
+
+export function lineOfPurchase({ ingredient_id: id, packs, pack_unit, quantity }: Purchase): DraftLine {
   if (packs !== null && pack_unit !== null) return { id, amount: String(packs), unit: pack_unit, cost: null };
   return { id, amount: quantity?.amount ?? "", unit: quantity?.unit ?? "", cost: null };
 }

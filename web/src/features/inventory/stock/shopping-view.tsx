@@ -1,37 +1,25 @@
 import { plural, t } from "@lingui/core/macro";
 import { useState } from "react";
-import type { BatchDueAnswer, PurchaseAnswer, ShoppingList } from "~/client/types.gen";
+import type { BatchDueAnswer, PurchaseAnswer } from "~/client/types.gen";
 import { Button, ButtonLink } from "~/components/button";
 import { showFailure } from "~/components/staff/failure-toast";
 import { FilterBar, Segments } from "~/components/staff/filter-bar";
-import { Check } from "~/components/staff/form";
 import { List, ListRow } from "~/components/staff/list";
 import { Hint, Loaded, Section } from "~/components/staff/section";
 import { StaffPage } from "~/components/staff/staff-page";
 import { Table } from "~/components/staff/table";
 import { EmptyState } from "~/components/states";
 import { useIsHome } from "~/lib/bar-kind";
-import { compareNames } from "~/lib/formats";
 import { formatMoney } from "~/lib/money";
 import { useIsOwner } from "~/lib/session";
 import { useNow } from "~/lib/time";
 import { useStockLink } from "./stock-link";
 import { useChangeIngredient, useIngredients } from "./api";
-import { DeliveryButton } from "./delivery-dialog";
-import { useDeliveryDraft } from "./delivery-draft";
 import { useIce } from "./ice";
 import { IngredientDialog } from "./ingredient-dialog";
-import { LinkOffers } from "./links/link-offers";
 import { ShareList } from "./share-list";
-import { deliveryTicks, useShelfTicks, type Ticks } from "./shopping-ticks";
-import {
-  describeKnown,
-  describeLasting,
-  describePurchase,
-  describeRefill,
-  isEnoughKnown,
-  nameToBuy,
-} from "./shopping-words";
+import { useTicks } from "./shopping-ticks";
+import { describeKnown, describeLasting, isEnoughKnown, nameToBuy } from "./shopping-words";
 import { useForecast, useShoppingList } from "./stocktake-api";
 
 const REASONS = { out: () => t`Out`, low: () => t`Low`, runs_out: () => t`Running out` } as const;
@@ -41,17 +29,9 @@ export function ShoppingPage({ bar, onShowParty }: { bar: string; onShowParty?: 
   const [days, setDays] = useState("7");
   const [isSharing, setIsSharing] = useState(false);
   const list = useShoppingList(bar, Number(days));
-  const state = useDeliveryDraft(bar);
-  const [isHome, isOwner, shelfTicks] = [useIsHome(bar), useIsOwner(bar), useShelfTicks(bar)];
-  const isDelivery = !isHome || !isOwner || state[0].lines.length > 0; // A stored draft can still be finished.
-  const ingredients = useIngredients(bar).data;
-  const ticks = isDelivery ? deliveryTicks(state, ingredients) : shelfTicks;
-  const boughtIds = ticks.bought.map((item) => item.ingredient_id);
-  const items = [
-    ...ticks.bought,
-    ...(list.data?.items.filter((item) => !boughtIds.includes(item.ingredient_id)) ?? []),
-  ];
-  const left = items.filter((item) => !ticks.stateOf(item).isTicked);
+  const [isHome, isOwner] = [useIsHome(bar), useIsOwner(bar)];
+  const ticks = useTicks(bar, list.data?.items ?? [], isHome && isOwner);
+  const { items, lines, isDelivery } = ticks;
   const ice = useIce(bar, list.data?.needs_ice && items.length > 0 ? t`as needed` : null);
   const spans = [3, 7, 14].map(
     (count) => [String(count), plural(count, { one: "Next # day", other: "Next # days" })] as const,
@@ -60,10 +40,10 @@ export function ShoppingPage({ bar, onShowParty }: { bar: string; onShowParty?: 
     <StaffPage
       title={t`Shopping list`}
       back={useStockLink(bar)}
-      primary={isDelivery && <DeliveryButton bar={bar} state={state} />}
+      primary={ticks.button}
       menu={[
         onShowParty && { label: t`View party`, onAction: onShowParty },
-        { label: t`Share list`, isDisabled: left.length === 0, onAction: () => setIsSharing(true) },
+        { label: t`Share list`, isDisabled: lines.length === 0, onAction: () => setIsSharing(true) },
         { label: t`Import a delivery`, link: { to: "/work/$bar/import/$kind", params: { bar, kind: "delivery" } } },
       ]}
     >
@@ -77,9 +57,9 @@ export function ShoppingPage({ bar, onShowParty }: { bar: string; onShowParty?: 
             )}
             <Hint data-testid="shopping-known">{describeKnown(found)}</Hint>
             {items.length > 0 && !isDelivery && <Hint>{t`Tick an item to put it on the shelf.`}</Hint>}
-            {items.length > 0 && <Purchases bar={bar} list={{ ...found, items }} ticks={ticks} />}
+            {items.length > 0 && <Purchases bar={bar} currency={found.currency} ticks={ticks} />}
             {ice.row}
-            {boughtIds.length > 0 && <LinkOffers bar={bar} ingredientIds={boughtIds} />}
+            {ticks.offers}
             {found.to_make.length > 0 && <ToMake bar={bar} due={found.to_make} />}
             {items.length === 0 && found.to_make.length === 0 && (
               <EmptyState
@@ -92,29 +72,17 @@ export function ShoppingPage({ bar, onShowParty }: { bar: string; onShowParty?: 
           </>
         )}
       </Loaded>
-      {isSharing && (
-        <ShareList
-          lines={[...left.map((item) => `${nameToBuy(item)}: ${describePurchase(item)}`), ...ice.lines]}
-          onClose={() => setIsSharing(false)}
-        />
-      )}
+      {isSharing && <ShareList lines={[...lines, ...ice.lines]} onClose={() => setIsSharing(false)} />}
     </StaffPage>
   );
 }
 
-function Purchases({ bar, list, ticks }: { bar: string; list: ShoppingList; ticks: Ticks }) {
+type Ticks = ReturnType<typeof useTicks<PurchaseAnswer>>;
+
+function Purchases({ bar, currency, ticks }: { bar: string; currency: string; ticks: Ticks }) {
   const hours = new Map(useForecast(bar).data?.items.map((item) => [item.ingredient_id, item.hours_to_empty]));
   const now = useNow(60_000);
-  const showItem = (item: PurchaseAnswer) => {
-    const { isTicked, isLocked, result = describeRefill(item) } = ticks.stateOf(item);
-    return (
-      <Check checked={isTicked} disabled={isLocked} onChange={() => ticks.toggle(item)}>
-        {nameToBuy(item)} <Hint>{describePurchase(item)}</Hint>
-        {result !== "" && <Hint>{result}</Hint>}
-      </Check>
-    );
-  };
-  const hasCosts = list.items.some((item) => item.cost_minor !== null);
+  const hasCosts = ticks.items.some((item) => item.cost_minor !== null);
   const [ingredients = [], change] = [useIngredients(bar).data, useChangeIngredient(bar)];
   const showReason = (item: PurchaseAnswer) => {
     const ids = new Set([item.ingredient_id, ...item.restocked_ids]);
@@ -139,19 +107,19 @@ function Purchases({ bar, list, ticks }: { bar: string; list: ShoppingList; tick
   return (
     <Table
       caption={t`Shopping list`}
-      rows={list.items.toSorted((a, b) => compareNames(nameToBuy(a), nameToBuy(b)))}
+      rows={ticks.items}
       keyOf={({ ingredient_id }) => ingredient_id}
       dataOf={() => ({ "data-testid": "purchase" })}
       columns={[
-        { label: t`Buy`, value: (item) => nameToBuy(item), show: showItem, ...(hasCosts && { total: t`Total` }) },
+        { label: t`Buy`, value: (item) => nameToBuy(item), show: ticks.show, ...(hasCosts && { total: t`Total` }) },
         { label: t`Reason`, show: (item) => !ticks.bought.includes(item) && showReason(item) },
         hasCosts && {
           label: t`Cost`,
           value: ({ cost_minor }) => cost_minor,
-          show: ({ cost_minor: minor }) => (minor === null ? "–" : formatMoney(minor, list.currency)),
+          show: ({ cost_minor: minor }) => (minor === null ? "–" : formatMoney(minor, currency)),
           total: formatMoney(
-            list.items.reduce((sum, item) => sum + (item.cost_minor ?? 0), 0),
-            list.currency,
+            ticks.items.reduce((sum, item) => sum + (item.cost_minor ?? 0), 0),
+            currency,
           ),
           isNumeric: true,
         },
