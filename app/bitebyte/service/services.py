@@ -45,7 +45,6 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.tokens import TokenSource
 from bitebyte.service.menu.branding import BarLooks
 from bitebyte.service.menu.choices import Choices
-from bitebyte.service.menu.classic_details import ClassicDetails
 from bitebyte.service.menu.favourites import FavouriteDrinks
 from bitebyte.service.menu.host_notes import HostNotes
 from bitebyte.service.menu.images import Images
@@ -102,7 +101,6 @@ class Services:
     batches: Batches
     cashiers: Cashiers
     choices: Choices
-    classic_details: ClassicDetails
     cluster: Cluster
     deliveries: Deliveries
     reversals: StockReversals
@@ -253,7 +251,6 @@ def build_services(
         batches=Batches(backend, inventory),
         cashiers=Cashiers(backend, bars, passwords, new_token),
         choices=Choices(backend, bars, products),
-        classic_details=ClassicDetails(backend, bars, looks, translations),
         cluster=Cluster(backend),
         deliveries=Deliveries(backend, bars, metrics.stock),
         reversals=StockReversals(backend, bars),

@@ -237,7 +237,6 @@ MATRIX: Final[dict[str, Access]] = {
     "update_products": Access(
         OWNER, {"product_ids": ["{product_id}"], "section": "Short"}, refusals=BARTENDER_REFUSED
     ),
-    "list_classics_without_details": Access(OWNER, refusals=BARTENDER_REFUSED),
     "list_kinds": Access(STAFF),
     "list_shelf_questions": Access(OWNER, refusals=BARTENDER_REFUSED),
     "link_ingredient": Access(
@@ -274,7 +273,6 @@ MATRIX: Final[dict[str, Access]] = {
     ),
     "list_tied_classics": Access(OWNER, refusals=BARTENDER_REFUSED),
     "free_classics": Access(OWNER, refusals=BARTENDER_REFUSED),
-    "fill_in_classic_details": Access(OWNER, refusals=BARTENDER_REFUSED),
     "arrange_menu": Access(OWNER, {"sections": [{"name": "Short"}]}, refusals=BARTENDER_REFUSED),
     "get_party_plan": Access(STAFF),
     "plan_party": Access(OWNER, {"guest_count": 12}, refusals=BARTENDER_REFUSED),
@@ -756,7 +754,7 @@ KEY_READS: Final = _names("""
     get_staff_report get_stock_at get_stock_forecast get_stock_levels get_stock_use_report
     get_stocktake get_tab get_tab_settings get_tab_transfer get_tab_transfer_qr get_till
     get_till_report get_undo_refunds get_waste_report list_alerts list_audit_events list_bar_orders
-    list_classics_without_details list_club_members list_deliveries list_guests list_ingredients
+    list_club_members list_deliveries list_guests list_ingredients
     list_kinds list_my_tabs list_notes list_products list_receipts list_recipes
     list_restorable_orders list_shelf_questions list_staff list_stock_levels list_stock_movements
     list_stocktakes list_tables list_tabs list_tied_classics list_till_reports
@@ -776,7 +774,7 @@ KEY_WRITES: Final = _names("""
     change_tab change_table_code charge_tab check_payment_link check_stock_lines clear_table
     close_till commit_menu_import correct_stock_level correct_tab count_stock create_ingredient
     create_payment_link create_product create_table declare_contents dismiss_bill_request edit_order
-    fill_in_classic_details finish_stocktake free_classics limit_guests link_ingredient mail_receipt
+    finish_stocktake free_classics limit_guests link_ingredient mail_receipt
     make_batch mark_order_made merge_ingredient move_cash move_order move_tab_lines open_tab
     open_till pay_tab place_order plan_party put_bar_picture put_product_image quote_sale
     read_bottle_list read_recipe read_recipe_link

@@ -22,7 +22,7 @@ class SiteRequest(NamedTuple):
 
 
 _OF_BAR: Final = """
-alerts api-keys audit book?language=en book/history book/purchases?language=en classics/details
+alerts api-keys audit book?language=en book/history book/purchases?language=en
 classics/kinds club-members deliveries guests ingredients?limit=200 invitations kinds?language=en
 menu menu?first=true menu/search?q=gin menu-export?format=json my-tabs my-tabs/next notes
 ordering-rules orders?day_totals=true party-plan pickup price-rules products queue receipts register

@@ -384,7 +384,6 @@ class Scenario:
         await self.ask(
             "PATCH", f"{BAR}/products", {"product_ids": [cola["id"]], "status": "active"}
         )
-        await self.ask("POST", f"{BAR}/classics/details")
         await self.ask("PUT", f"/api/v1/me/favourites/{cola['id']}", token=self.guest)
         daiquiri = {"name": "Daiquiri", "recipeIngredient": ["60 ml Rum", "20 ml Lime"]}
         await self._import({"@context": "https://schema.org", "@type": "Recipe"} | daiquiri)

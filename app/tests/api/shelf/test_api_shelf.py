@@ -433,19 +433,3 @@ async def test_classics_come_with_glass_garnish_and_tastes_that_guests_can_searc
         assert await search(words) == ["Screwdriver"], words
     assert (await search("sweet"))[0] == "Roy Rogers"
     assert await search("not bitter") == ["Screwdriver", "Roy Rogers"]
-
-
-async def test_an_owner_fills_in_the_details_of_classics_that_have_none(http: Http) -> None:
-    owner, bar = await empty_bar(http)
-    await patch(owner, bar, language="de")
-    for name in ("negroni", "House special"):
-        await owner.post(f"{bar}/products", {"name": name, "section": "A", "price": "9"})
-    path = f"{bar}/classics/details"
-    assert await owner.get(path) == await owner.post(path, status=200) == {"drinks": ["negroni"]}
-    negroni = (await owner.get(f"{bar}/products"))["items"][0]
-    assert (negroni["glass"], negroni["garnish"]) == ("Tumbler", "Orangenzeste")
-    assert negroni["tags"] == ["bitter", "strong", "herbal"]
-    translated = (await owner.get(f"{bar}/menu"))["ingredient_translations"]
-    assert [one["text"] for one in translated] == ["Tumbler"]
-    await patch(owner, f"/products/{negroni['id']}", tags=[])
-    assert await owner.get(path) == {"drinks": []}

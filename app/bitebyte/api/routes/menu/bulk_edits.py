@@ -31,13 +31,6 @@ class UpdatedProductsAnswer(TypedDict):
     items: list[ProductAnswer]
 
 
-class ClassicDetailsAnswer(TypedDict):
-    """The names of drinks that are named like a classic, have no taste tag, and lack its glass or
-    garnish."""
-
-    drinks: list[str]
-
-
 @router.on("PATCH /bars/{bar}/products", "Show, hide or move products", "The updated products")
 async def update_products(
     bar: BarRef, body: ProductsPatch, caller: PinOrKey, intent: OwnRead, services: WithServices
@@ -55,22 +48,3 @@ async def update_products(
         caller, bar, intent, tuple(body.product_ids), status=body.status, section=body.section
     )
     return updated.to(lambda sold: UpdatedProductsAnswer(items=list(map(product_answer, sold))))
-
-
-@router.on("GET /bars/{bar}/classics/details", "List classics without details", "The drinks")
-async def list_classics_without_details(
-    bar: BarRef, caller: PinOrKey, intent: OwnRead, services: WithServices
-) -> At[ClassicDetailsAnswer]:
-    """Owners only. Lists the drinks that a POST to this path would change."""
-    found = await services.classic_details.lacking(caller, bar, intent)
-    return found.to(lambda names: ClassicDetailsAnswer(drinks=names))
-
-
-@router.on("POST /bars/{bar}/classics/details", "Fill in classics' details", "The changed drinks")
-async def fill_in_classic_details(
-    bar: BarRef, caller: PinOrKey, intent: OwnRead, services: WithServices
-) -> At[ClassicDetailsAnswer]:
-    """Owners only. Adds the library's model-labelled tastes, glass and garnish, with the garnish's
-    allergens. Nothing that the bar has entered is replaced."""
-    filled = await services.classic_details.fill_in(caller, bar, intent)
-    return filled.to(lambda names: ClassicDetailsAnswer(drinks=names))
