@@ -12,7 +12,7 @@ whole word elsewhere on the menu is no prefix either: "gin" finds ginger only if
 
 import re
 import unicodedata
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import Final
@@ -35,7 +35,9 @@ _PART_LENGTH_MIN: Final = 4
 CONJUNCTIONS: Final = frozenset({"and", "n", "und", "y", "et"})
 _BEERS: Final = frozenset({"beer", "beers", "bier", "ale", "ales"})
 _SOFT_BEERS: Final = frozenset({"ginger", "ingwer", "root"})
-"""After one of these, a word for beer names a soft drink. The site's `scoreOf` has the same."""
+"""After one of these, a word for beer names a soft drink."""
+_KANA_AND_HAN: Final = "\u3040-\u30ff\u3400-\u9fff"
+_WORD: Final = re.compile(rf"[{_KANA_AND_HAN}]|[^\W_{_KANA_AND_HAN}]+")
 _LETTERS_OR_DIGITS: Final = re.compile(r"\d+|\D+")
 
 
@@ -61,18 +63,7 @@ def fold_for_search(text: str) -> str:
 
 def search_words(text: str) -> list[str]:
     """Splits a text into folded words. Each Chinese or Japanese character is a word."""
-    words = list[str]()
-    word = ""
-    for character in fold_for_search(text):
-        if _stands_alone(character):
-            words += [word, character] if word else [character]
-            word = ""
-        elif character.isalnum():
-            word += character
-        elif word:
-            words.append(word)
-            word = ""
-    return [*words, word] if word else words
+    return _WORD.findall(fold_for_search(text))
 
 
 def search_terms(text: str) -> list[str]:
@@ -80,10 +71,6 @@ def search_terms(text: str) -> list[str]:
     equals "gin and tonic", and "B-52" equals "b52". The site's `searchTerms` does the same."""
     words = [part for word in search_words(text) for part in _LETTERS_OR_DIGITS.findall(word)]
     return [word for word in words if word not in CONJUNCTIONS] or words
-
-
-def _stands_alone(character: str) -> bool:
-    return "\u3040" <= character <= "\u30ff" or "\u3400" <= character <= "\u9fff"
 
 
 class SearchIndex:
@@ -134,14 +121,9 @@ class SearchIndex:
         words = list(dict.fromkeys(search_terms(query)))[:QUERY_WORDS_MAX]
         if not words:
             return []
-        scores: dict[int, int] | None = None
-        for word in words:
-            found = self._find_word(word)
-            if scores is None:
-                scores = found
-            else:
-                scores = {n: scores[n] + score for n, score in found.items() if n in scores}
-        assert scores is not None
+        scores, *others = map(self._find_word, words)
+        for found in others:
+            scores = {n: scores[n] + score for n, score in found.items() if n in scores}
         if not _BEERS.isdisjoint(words) and _SOFT_BEERS.isdisjoint(words):
             for number in self._with_soft_beer - self._with_beer:
                 scores.pop(number, None)
@@ -278,8 +260,5 @@ def is_within(first: str, second: str, errors_max: int) -> bool:
 
 def count_values(values: Iterable[Iterable[str]]) -> Iterator[tuple[str, int]]:
     """Yields each value with its number of items, most frequent first, then alphabetically."""
-    counts: dict[str, int] = {}
-    for of_one in values:
-        for value in set(of_one):
-            counts[value] = counts.get(value, 0) + 1
+    counts = Counter(value for of_one in values for value in set(of_one))
     yield from sorted(counts.items(), key=lambda item: (-item[1], item[0]))

@@ -32,7 +32,6 @@ from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.inventory.ledger import MovementKind, StockMovement
 from bitebyte.domain.inventory.movement_commands import RecordStockMovement
 from bitebyte.domain.inventory.pack_counts import typed_precision
-from bitebyte.domain.inventory.thresholds import ChosenSource
 from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.domain.kernel.units import QuantityError
 from bitebyte.domain.menu.allergen_commands import DeclareContents
@@ -88,24 +87,13 @@ class TypedPack(msgspec.Struct, frozen=True):
     """The price in minor units, or as typed text."""
 
 
-class IngredientUpdate(msgspec.Struct, frozen=True, kw_only=True):
-    """The fields to change. None leaves a field unchanged."""
+class TypedDetails(msgspec.Struct, frozen=True):
+    """The parts of an ingredient that need parsing. None leaves one unchanged."""
 
-    expected_version: int | None
-    name: str | None
-    unit: str | None
-    tracking: str | None
-    is_out: bool | None
     threshold: TypedQuantity | None
-    clears_threshold: bool
-    conversions: tuple[TypedConversion, ...] | None = None
-    pack: TypedPack | None = None
-    clears_pack: bool = False
-    barcodes: tuple[str, ...] | None = None
-    wants_threshold: bool = False
-    """Sets the default threshold if the ingredient is tracked and would have none."""
-    threshold_source: ChosenSource | None = None
-    """Lets the threshold follow the pours, or fixes it."""
+    conversions: tuple[TypedConversion, ...] | None
+    pack: TypedPack | None
+    barcodes: tuple[str, ...] | None
 
 
 class NewMovement(msgspec.Struct, frozen=True, kw_only=True):
@@ -151,19 +139,16 @@ class Inventory:
         name: str,
         unit: str,
         tracking: str,
-        threshold: TypedQuantity | None,
+        typed: TypedDetails,
         is_automatic_threshold: bool,
-        conversions: tuple[TypedConversion, ...] | None = None,
-        pack: TypedPack | None = None,
-        barcodes: tuple[str, ...] = (),
     ) -> At[IngredientView]:
         """Creates an ingredient with no stock. Raises Denied `bar_not_found`, `name_taken`,
         `barcode_taken`, `unit_mismatch` or `validation_failed`."""
         kept_in = convert(TypedQuantity("1", unit))
-        own = _conversions(conversions, kept_in.base_unit)
+        own, pack = _conversions(typed.conversions, kept_in.base_unit), typed.pack
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
         sizes = with_usual_bottle(name, kept_in.base_unit, own or (), bar.value.timezone)
-        limit = threshold and convert_threshold(threshold, kept_in.unit, sizes)
+        limit = typed.threshold and convert_threshold(typed.threshold, kept_in.unit, sizes)
         is_default = is_automatic_threshold and tracking == Tracking.EXACT
         if is_default:
             details = IngredientDetails("", own or ())
@@ -185,47 +170,49 @@ class Inventory:
         row = replace(unsaved_ingredient("", bar.value.id, name, kept_in.unit), tracking=tracking)
         recognised = await recognise_with(self._backend, bar.value.id, [IngredientView(row, None)])
         command = replace(command, recognised=recognised)
-        return await view_after(self._backend, await self._save(caller, command, barcodes or None))
+        return await view_after(
+            self._backend, await self._save(caller, command, typed.barcodes or None)
+        )
 
     async def update_ingredient(
-        self, caller: Caller, ingredient_id: str, intent: ReadIntent, update: IngredientUpdate
+        self,
+        caller: Caller,
+        intent: ReadIntent,
+        update: UpdateIngredient,
+        typed: TypedDetails,
+        *,
+        wants_threshold: bool,
     ) -> At[IngredientView]:
-        """Raises Denied `ingredient_not_found`, `name_taken`, `barcode_taken`, `stale_version`,
-        `unit_mismatch` or `validation_failed`."""
+        """Completes `update` with the parsed details. `wants_threshold` gives a tracked ingredient
+        the default threshold if it would have none. Raises Denied `ingredient_not_found`,
+        `name_taken`, `barcode_taken`, `stale_version`, `unit_mismatch` or `validation_failed`."""
         kept_in = None if update.unit is None else convert(TypedQuantity("1", update.unit))
-        view = (await self.ingredient(caller, ingredient_id, intent)).value
+        view = (await self.ingredient(caller, update.ingredient_id, intent)).value
         row, details, limit = view.ingredient, view.details, None
         bar = await self._backend.row(Bar, (row.bar_id,), intent)
         assert bar is not None, "an ingredient belongs to a bar"
-        pack_price = _pack_price(update.pack, bar.currency)
-        conversions = _conversions(update.conversions, row.base_unit)
-        if update.threshold is not None:
+        pack_price = _pack_price(typed.pack, bar.currency)
+        conversions = _conversions(typed.conversions, row.base_unit)
+        if typed.threshold is not None:
             stored = () if details is None else details.conversions
             own = stored if conversions is None else conversions
             sizes = with_usual_bottle(row.name, row.base_unit, own, bar.timezone)
-            limit = convert_threshold(update.threshold, row.unit, sizes)
+            limit = convert_threshold(typed.threshold, row.unit, sizes)
         tracking = update.tracking or row.tracking
-        wants_default = update.wants_threshold and limit is None and tracking == Tracking.EXACT
+        wants_default = wants_threshold and limit is None and tracking == Tracking.EXACT
         if wants_default or update.threshold_source == "automatic":
             limit = default_threshold(row.name, row.unit, details, bar.timezone)
-        command = UpdateIngredient(
-            ingredient_id=ingredient_id,
-            expected_version=update.expected_version,
-            name=update.name,
+        command = replace(
+            update,
             unit=None if kept_in is None else kept_in.unit,
             base_unit=None if kept_in is None else kept_in.base_unit,
-            tracking=update.tracking,
-            is_out=update.is_out,
             threshold_base=None if limit is None else limit.base,
             threshold_amount=None if limit is None else limit.amount,
             threshold_unit=None if limit is None else limit.unit,
-            clears_threshold=update.clears_threshold,
             conversions=conversions,
-            pack_unit=None if update.pack is None else update.pack.unit,
+            pack_unit=None if typed.pack is None else typed.pack.unit,
             pack_price_minor=pack_price,
-            clears_pack=update.clears_pack,
-            is_default_threshold=limit is not None and not update.threshold,
-            threshold_source=update.threshold_source,
+            is_default_threshold=limit is not None and not typed.threshold,
         )
         if view.kind is None:
             row = replace(row, name=update.name or row.name, tracking=tracking)
@@ -233,7 +220,7 @@ class Inventory:
             command = replace(command, recognised=kinds)
         elif update.tracking == Tracking.EXACT:
             command = replace(command, recognised=await recognise_tracked(self._backend, bar, view))
-        return await view_after(self._backend, await self._save(caller, command, update.barcodes))
+        return await view_after(self._backend, await self._save(caller, command, typed.barcodes))
 
     async def declare_contents(
         self,

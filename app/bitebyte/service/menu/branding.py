@@ -19,16 +19,12 @@ class BarLooks:
     _bars: Bars
 
     async def one(self, bar_id: str) -> BarLook:
-        return (await self.of((bar_id,)))[bar_id]
+        return await self._backend.row_or(BarLook(bar_id))
 
     async def of(self, bar_ids: Iterable[str]) -> dict[str, BarLook]:
-        keys = {bar_id: BarLook.at(bar_id) for bar_id in bar_ids}
-        rows = await self._backend.rows(keys.values())
-        looks = dict[str, BarLook]()
-        for bar_id, key in keys.items():
-            row = rows.get(key)
-            looks[bar_id] = row if isinstance(row, BarLook) else BarLook(bar_id)
-        return looks
+        looks = {bar_id: BarLook(bar_id) for bar_id in bar_ids}
+        rows = await self._backend.rows([look.key for look in looks.values()])
+        return looks | {row.bar_id: row for row in rows.values() if isinstance(row, BarLook)}
 
     async def change(
         self,

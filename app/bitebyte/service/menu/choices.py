@@ -17,6 +17,7 @@ from bitebyte.domain.menu.choices import (
     Choice,
     Groups,
     NamedContents,
+    ProductChoices,
     ingredients_of,
     with_ingredients,
 )
@@ -75,7 +76,6 @@ class Variant(msgspec.Struct, frozen=True):
     product: Product
     ingredient_names: tuple[str, ...]
     servings_left: int | None
-    has_undeclared: bool
     cost_minor: int | None
     label: Label = UNDECLARED
 
@@ -143,7 +143,6 @@ class _Drink:
             made,
             names_for_guests(made, (self.stock[line.ingredient_id].name for line in made.recipe)),
             servings.left if servings is not None and servings.is_makeable else 0,
-            label.is_incomplete,
             None if recipe is None else cost_minor_of(made, self.costs),
             label,
         )
@@ -259,7 +258,7 @@ class Choices:
 
     async def _drink(self, product: Product) -> _Drink:
         product = with_bottles(product, await self._backend.row_or(BarKinds(product.bar_id)))
-        groups = await self._products.groups_of(product.id)
+        groups = (await self._backend.row_or(ProductChoices(product.id, product.bar_id))).groups
         bar_id, ids = product.bar_id, set(ingredients_of(product, groups))
         read_garnish, read_mentions = await read_text_readers(self._backend, bar_id)
         ids |= garnish_ids(read_garnish(product.details.garnish))

@@ -22,9 +22,7 @@ class FavouriteDrinks:
         for one bar. Raises Denied `bar_not_found`."""
         bar = None if bar_ref is None else await self._bars.find(bar_ref, intent)
         index = await self._backend.settle(intent)
-        key = Favourites.at(caller.account_id)
-        row = (await self._backend.rows((key,))).get(key)
-        drinks = row.drinks if isinstance(row, Favourites) else ()
+        drinks = (await self._backend.row_or(Favourites(caller.account_id))).drinks
         drinks = tuple(drink for drink in drinks if caller.may_see(drink.bar_id))
         if bar is not None:
             drinks = tuple(drink for drink in drinks if drink.bar_id == bar.value.id)

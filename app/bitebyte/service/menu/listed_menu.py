@@ -23,8 +23,8 @@ from bitebyte.service.kernel.catalogue import (
     ingredient_names,
     stock_without_names,
 )
-from bitebyte.service.menu.listing import Choosable, MenuSection, build_sections
-from bitebyte.service.menu.ready_menu import ReadyMenu, prepare_menu
+from bitebyte.service.menu.listing import MenuSection, build_sections
+from bitebyte.service.menu.ready_menu import Choosable, ReadyMenu, prepare_menu
 from bitebyte.service.menu.text_readers import active_mentions, text_readers
 
 
@@ -55,17 +55,8 @@ def ready_menu(state: BarState) -> ReadyMenu:
 
 def listed_menu(state: BarState, minute: int) -> ListedMenu:
     ready, edition = state.view(ready_menu), state.view(_ready_digest)
-    sections = build_sections(
-        ready.products,
-        tuple(state.view(stock_without_names).values()),
-        minute,
-        ready.choosable,
-        ready.labels,
-        ready.heading_of,
-        ready.generic_names,
-        state.each,
-        state.view(ingredient_names),
-    )
+    stock, names = state.view(stock_without_names), state.view(ingredient_names)
+    sections = build_sections(ready, stock, names, minute, state.each)
     listed = [one for section in sections for one in section.products]
     shown = [
         (one.servings_left, one.is_available, one.offered, one.needs_choice)

@@ -18,13 +18,11 @@ from bitebyte.read_models.ingredient_names import names_for_guests
 from bitebyte.read_models.option_availability import OptionSearch, search_lines_max
 from bitebyte.read_models.servings import orderable_servings
 from bitebyte.service.kernel.bar_state import Each, each_afresh
+from bitebyte.service.menu.ready_menu import Choosable, ReadyMenu
 
 SEARCH_LINES_ON_LOOP_MAX: Final = 2_000
 """A search over this many recipe lines takes a few milliseconds. Most take far less than their
 bound, and less than handing them to a thread."""
-
-Choosable = Mapping[str, tuple[Product, Groups]]
-"""The products that have choices, by id, each with its base recipe and its choice groups."""
 
 
 class MenuProduct(msgspec.Struct, frozen=True, gc=False):
@@ -53,25 +51,19 @@ class MenuSection(msgspec.Struct, frozen=True):
 
 
 def build_sections(
-    products: tuple[Product, ...],
-    ingredients: tuple[Ingredient, ...],
+    menu: ReadyMenu,
+    stock: Mapping[str, Ingredient],
+    names: Mapping[str, str],
     minute: int = ANY_MINUTE,
-    choosable: Choosable | None = None,
-    labels: Mapping[str, Label] | None = None,
-    heading_of: Callable[[Product], str] = lambda product: product.section,
-    generic_names: Mapping[str, tuple[GenericName, ...]] | None = None,
     each: Each = each_afresh,
-    names: Mapping[str, str] | None = None,
 ) -> tuple[MenuSection, ...]:
-    """Groups products, already in menu order, into sections for that minute of the week. `names`
-    replaces the ingredients' own, by id."""
-    stock = {ingredient.id: ingredient for ingredient in ingredients}
-    names = names or {ingredient.id: ingredient.name for ingredient in ingredients}
-    minutes = {product.id: minute for product in products if product.details.hours}
-    stocked = each(_stocked, {one.id: one for one in products}, choosable or {}, stock, minutes)
+    """Lists the menu for that minute of the week. `stock` and `names` are by ingredient id."""
+    products = {product.id: product for product in menu.products}
+    minutes = {key: minute for key, product in products.items() if product.details.hours}
+    stocked = each(_stocked, products, menu.choosable, stock, minutes)
     grouped: dict[str, list[MenuProduct]] = {}
-    for listed in each(_listed, stocked, names, labels or {}, generic_names or {}).values():
-        grouped.setdefault(heading_of(listed.product), []).append(listed)
+    for listed in each(_listed, stocked, names, menu.labels, menu.generic_names).values():
+        grouped.setdefault(menu.heading_of(listed.product), []).append(listed)
     return tuple(MenuSection(name, tuple(items)) for name, items in grouped.items())
 
 
@@ -95,12 +87,12 @@ def _stocked(
 
     A product is available if any variant can be made. `minutes` has the minute of the week for
     only the products with serving hours, so that the others do not depend on the time."""
-    _, groups = choosable.get(product.id, (product, ()))
-    entry = MenuProduct(product, (), servings_left=0, is_available=False, groups=groups)
-    return (
-        with_availability(entry, choosable, stock, minutes.get(product.id, ANY_MINUTE)),
-        tuple(line.ingredient_id for line in as_poured(product, stock.get).recipe),
-    )
+    entry = with_availability(product, choosable, stock)
+    if entry.is_available and not is_served_at(
+        product.details, minutes.get(product.id, ANY_MINUTE)
+    ):
+        entry = msgspec.structs.replace(entry, is_available=False, is_outside_hours=True)
+    return entry, tuple(line.ingredient_id for line in as_poured(product, stock.get).recipe)
 
 
 def _listed(
@@ -124,33 +116,24 @@ def _listed(
 
 
 def with_availability(
-    entry: MenuProduct, choosable: Choosable, stock: Mapping[str, Ingredient], minute: int
+    product: Product, choosable: Choosable, stock: Mapping[str, Ingredient]
 ) -> MenuProduct:
-    """Returns the entry with the fields that depend on stock levels and the time."""
-    entry = _with_stock(entry, choosable, stock)
-    is_outside = entry.is_available and not is_served_at(entry.product.details, minute)
-    return msgspec.structs.replace(
-        entry, is_available=entry.is_available and not is_outside, is_outside_hours=is_outside
-    )
-
-
-def _with_stock(
-    entry: MenuProduct, choosable: Choosable, stock: Mapping[str, Ingredient]
-) -> MenuProduct:
-    product, replace = entry.product, msgspec.structs.replace
+    """Returns the product's entry with only the fields that depend on stock levels."""
     servings = orderable_servings(product, stock)
-    if not entry.groups:
+    if product.id not in choosable:
         is_available = servings.is_makeable and not product.is_eighty_sixed
-        return replace(entry, servings_left=servings.left, is_available=is_available)
-    offer = OptionSearch(*choosable[product.id], stock)
-    offered = offer.options()
-    if offered is None:
-        return replace(entry, servings_left=0, is_available=False, offered=(), needs_choice=False)
-    needs_choice = not offer.is_orderable(defaults_of(entry.groups))
-    return replace(
-        entry,
+        return MenuProduct(product, (), servings.left, is_available)
+    base, groups = choosable[product.id]
+    offer = OptionSearch(base, groups, stock)
+    if (offered := offer.options()) is None:
+        return MenuProduct(product, (), servings_left=0, is_available=False, groups=groups)
+    needs_choice = not offer.is_orderable(defaults_of(groups))
+    return MenuProduct(
+        product,
+        (),
         servings_left=None if needs_choice else servings.left,
         is_available=not product.is_eighty_sixed,
+        groups=groups,
         offered=tuple(sorted(offered)),
         needs_choice=needs_choice,
     )

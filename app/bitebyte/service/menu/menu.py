@@ -1,5 +1,6 @@
 """The menu as guests see it, with prices and availability."""
 
+from dataclasses import dataclass
 from typing import Final
 
 import msgspec
@@ -40,12 +41,12 @@ class Menu(msgspec.Struct, frozen=True):
     is_partial: bool = False
 
 
+@dataclass(frozen=True)
 class Menus:
-    def __init__(self, backend: Backend, bars: Bars, looks: BarLooks, search: MenuSearch) -> None:
-        self._backend = backend
-        self._bars = bars
-        self._looks = looks
-        self._search = search
+    _backend: Backend
+    _bars: Bars
+    _looks: BarLooks
+    _search: MenuSearch
 
     async def menu(
         self,

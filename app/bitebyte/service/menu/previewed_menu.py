@@ -43,13 +43,7 @@ def previewed_menu(
         garnishes.read,
         mentions={product.id: mentions.read(product) for product in shown},
     )
-    sections = build_sections(
-        ready.products,
-        preview.ingredients,
-        choosable=ready.choosable,
-        labels=ready.labels,
-        heading_of=ready.heading_of,
-    )
+    sections = build_sections(ready, {row.id: row for row in preview.ingredients}, names)
     shown_names = {product.name for product in shown}
     in_file = (change.product for change in preview.products if change.kind != "not_in_file")
     hidden = tuple(name for name in in_file if name not in shown_names)

@@ -50,7 +50,7 @@ async def in_force(
     backend: Backend, bar_id: str, minute: int, identify: Identify
 ) -> ActivePriceRules:
     """Returns the rules that would apply to an order at that minute of the week."""
-    rules = await _rules_of(backend, bar_id)
+    rules = await backend.row_or(PriceRules(bar_id))
     if not rules.rules:
         return ActivePriceRules()
     caller = await identify() if rules.is_personal else None
@@ -70,13 +70,7 @@ async def in_force(
 
 
 async def is_party(backend: Backend, bar_id: str) -> bool:
-    return (await _rules_of(backend, bar_id)).is_party
-
-
-async def _rules_of(backend: Backend, bar_id: str) -> PriceRules:
-    key = PriceRules.at(bar_id)
-    row = (await backend.rows((key,))).get(key)
-    return row if isinstance(row, PriceRules) else PriceRules(bar_id)
+    return (await backend.row_or(PriceRules(bar_id))).is_party
 
 
 @dataclass(frozen=True)
@@ -88,7 +82,7 @@ class Prices:
 
     async def rules(self, caller: Caller, bar_ref: str, intent: ReadIntent) -> At[PriceRules]:
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
-        return At(await _rules_of(self._backend, bar.value.id), bar.index)
+        return At(await self._backend.row_or(PriceRules(bar.value.id)), bar.index)
 
     async def replace(
         self,
@@ -116,7 +110,7 @@ class Prices:
 
         async def attempt() -> At[PriceRules]:
             unchanged = await watch_menu(backend, bar_id)
-            before = await _rules_of(backend, bar_id)
+            before = await backend.row_or(PriceRules(bar_id))
             version = before.version if expected_version is None else expected_version
             command = SetPriceRules(bar_id=bar_id, rules=change(before), expected_version=version)
             if backend.node.cluster.cluster_version >= NO_PRICE_LEVEL:
@@ -158,9 +152,8 @@ class Prices:
     async def members(self, caller: Caller, bar_ref: str, intent: ReadIntent) -> At[list[Account]]:
         """Lists the club's members, newest first."""
         bar = await self._bars.find_as_owner(caller, bar_ref, intent)
-        key = Club.at(bar.value.id)
-        club = (await self._backend.rows((key,))).get(key)
-        return At(await self._accounts(club) if isinstance(club, Club) else [], bar.index)
+        club = await self._backend.row_or(Club(bar.value.id))
+        return At(await self._accounts(club), bar.index)
 
     async def add_member(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, email: str

@@ -102,11 +102,7 @@ class RecipeHistory(msgspec.Struct, frozen=True):
 class Products:
     _backend: Backend
     _bars: Bars
-    _recipes: Recipes
-
-    @property
-    def recipe_parser(self) -> Recipes:
-        return self._recipes
+    recipe_parser: Recipes
 
     async def create(
         self,
@@ -151,7 +147,7 @@ class Products:
         price_minor = read_price(price, bar.value.currency)
         if is_unpriced and self._backend.node.cluster.cluster_version >= NO_PRICE_LEVEL:
             price_minor = UNPRICED
-        read = await self._recipes.read(bar.value.id, recipe, details=details)
+        read = await self.recipe_parser.read(bar.value.id, recipe, details=details)
         created = await self._save(
             caller,
             CreateProduct(
@@ -182,7 +178,7 @@ class Products:
             return await self._saved(done, before.currency)
         self._check_answers(before.product, update.details)
         current = before.product.recipe
-        read = await self._recipes.read(bar_id, update.recipe, current, details=update.details)
+        read = await self.recipe_parser.read(bar_id, update.recipe, current, details=update.details)
         sizes = None
         if update.sizes is not None:
             bar = await self._bars.find_as_staff(caller, bar_id, intent)
@@ -317,15 +313,9 @@ class Products:
         assert bar is not None, "a product belongs to a bar"
         return await self._sold(product, bar.currency)
 
-    async def groups_of(self, product_id: str) -> Groups:
-        """Returns a product's choice groups, without authorisation."""
-        key = ProductChoices.at(product_id)
-        row = (await self._backend.rows((key,))).get(key)
-        return row.groups if isinstance(row, ProductChoices) else ()
-
     async def _sold(self, product: Product, currency: str) -> SoldProduct:
         product = with_bottles(product, await self._backend.row_or(BarKinds(product.bar_id)))
-        groups = await self.groups_of(product.id)
+        groups = (await self._backend.row_or(ProductChoices(product.id, product.bar_id))).groups
         rows = await self._backend.rows(set(map(Ingredient.at, ingredients_of(product, groups))))
         by_id = {row.id: row for row in rows.values() if isinstance(row, Ingredient)}
         return _sold(product, {product.id: groups}, currency, by_id)
@@ -350,12 +340,6 @@ class Products:
     ) -> Done[Product]:
         """Proposes the product together with its new ingredients and any section renames."""
 
-        async def propose(command: CreateProduct | UpdateProduct | SaveProduct) -> Done[Product]:
-            if isinstance(command, CreateProduct) or isinstance(product, CreateProduct):
-                return await self._backend.propose(caller, command)
-            attempt = partial(self._propose_update, caller, bar_id, product, command)
-            return await until_unchanged(self._backend, attempt, has_callers_version=True)
-
         save = SaveProduct(
             bar_id=bar_id,
             product=product,
@@ -367,9 +351,12 @@ class Products:
             asked = {line.ingredient_id: line.kind for line in product.recipe or () if line.kind}
             recognised = await recognise_new(self._backend, bar_id, ingredients, asked)
             save = replace(save, recognised=recognised)
-        if not (ingredients or request.idempotency_key or save.recognised):
-            return await propose(product)
-        return await propose(save)
+        is_plain = not (ingredients or request.idempotency_key or save.recognised)
+        if isinstance(product, CreateProduct):
+            return await self._backend.propose(caller, product if is_plain else save)
+        command = product if is_plain else save
+        attempt = partial(self._propose_update, caller, bar_id, product, command)
+        return await until_unchanged(self._backend, attempt, has_callers_version=True)
 
     async def _propose_update(
         self,

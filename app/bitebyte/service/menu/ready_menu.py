@@ -27,8 +27,9 @@ from bitebyte.read_models.garnishes import Garnishes, GarnishReader, unmatched
 from bitebyte.read_models.ingredient_names import names_for_guests
 from bitebyte.read_models.mentions import Mentions
 from bitebyte.service.kernel.bar_state import Each, each_afresh
-from bitebyte.service.menu.listing import Choosable
 
+Choosable = Mapping[str, tuple[Product, Groups]]
+"""The products that have choices, by id, each with its base recipe and its choice groups."""
 _BottlesKey = tuple[tuple[str, ...], str, str]
 """A line's bottles, kind and unit."""
 

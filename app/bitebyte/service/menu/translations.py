@@ -27,10 +27,7 @@ class Translations:
     ) -> At[MenuTranslations]:
         """Returns all translations, for staff. Raises Denied `bar_not_found`."""
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
-        key = MenuTranslations.at(bar.value.id)
-        row = (await self._backend.rows((key,))).get(key)
-        found = row if isinstance(row, MenuTranslations) else MenuTranslations(bar.value.id)
-        return At(found, bar.index)
+        return At(await self._backend.row_or(MenuTranslations(bar.value.id)), bar.index)
 
     async def replace(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, items: tuple[TranslatedText, ...]

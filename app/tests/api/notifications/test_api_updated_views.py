@@ -206,7 +206,7 @@ async def test_a_stock_change_relists_only_the_drinks_that_can_contain_the_ingre
     await receive(evening.owner, bar.slug, vodka, 700)
     with patch.object(listing, "with_availability", wraps=listing.with_availability) as listed:
         await http.get(f"/bars/{bar.slug}/menu")
-    ids = [call.args[0].product.id for call in listed.call_args_list]
+    ids = [call.args[0].id for call in listed.call_args_list]
     assert sorted(ids) == sorted(set(evening.drinks) - {bar.martini})
 
 

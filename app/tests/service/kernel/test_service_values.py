@@ -14,6 +14,7 @@ from bitebyte.read_models.search_index import fold_for_search
 from bitebyte.service.bars.business_days import business_day
 from bitebyte.service.kernel.ids import Uuid7Source
 from bitebyte.service.menu.listing import build_sections
+from bitebyte.service.menu.ready_menu import ReadyMenu
 from bitebyte.service.orders.placement import request_hash
 
 NOON_UTC_MS = 1_800_014_400_000  # 2027-01-15 12:00
@@ -67,7 +68,9 @@ def _product(*needs: tuple[str, int, bool]) -> Product:
 
 
 def _left(product: Product, *ingredients: Ingredient) -> tuple[bool, int | None]:
-    (section,) = build_sections((product,), ingredients)
+    stock = {row.id: row for row in ingredients}
+    names = {row.id: row.name for row in ingredients}
+    (section,) = build_sections(ReadyMenu((product,), (), {}, {}), stock, names)
     (item,) = section.products
     return item.is_available, item.servings_left
 

@@ -1,6 +1,6 @@
 """Staff routes for low-stock alerts."""
 
-from typing import Annotated, Literal, TypedDict
+from typing import Annotated, Literal, TypedDict, cast
 
 from fastapi import Path, Query
 from pydantic import AfterValidator
@@ -16,6 +16,7 @@ from bitebyte.service.kernel.reads import At
 
 router = Routes("stock")
 
+StateName = Literal["open", "acknowledged", "resolved"]
 AlertId = Annotated[Id, Path(description="Id of the alert.")]
 
 
@@ -27,7 +28,7 @@ class AlertAnswer(TypedDict):
     bar_id: str
     ingredient_id: str
     ingredient_name: str
-    state: Literal["open", "acknowledged", "resolved"]
+    state: StateName
     reason: str
     available: QuantityAnswer
     threshold: QuantityAnswer | None
@@ -97,7 +98,7 @@ async def acknowledge_alert(
 def alert_answer(alert: Alert) -> AlertAnswer:
     return {
         **copy_fields(AlertAnswer, alert),
-        "state": _state(alert.state),
+        "state": cast("StateName", alert.state),
         "available": quantity_answer(alert.available, alert.base_unit),
         "threshold": None
         if alert.threshold is None
@@ -106,12 +107,6 @@ def alert_answer(alert: Alert) -> AlertAnswer:
         "acknowledged_at": _time_or_none(alert.acknowledged_at_ms),
         "resolved_at": _time_or_none(alert.resolved_at_ms),
     }
-
-
-def _state(name: str) -> Literal["open", "acknowledged", "resolved"]:
-    if name == "acknowledged":
-        return "acknowledged"
-    return "resolved" if name == "resolved" else "open"
 
 
 def _time_or_none(at_ms: int | None) -> str | None:

@@ -1,6 +1,6 @@
 """Staff routes for deliveries, which update the stock and cost of many ingredients at once."""
 
-from typing import Annotated, Self, TypedDict
+from typing import Annotated, Final, Self, TypedDict
 
 from pydantic import Field, model_validator
 
@@ -58,26 +58,22 @@ class DeliveryLineRequest(RequestModel):
         )
 
 
+_EXAMPLE_LINE: Final = {
+    "ingredient_id": "0199c82c-c000-7000-8000-000000000001",
+    "amount": "2",
+    "unit": "l",
+    "cost_minor": 3700,
+}
+DeliveryLines = Annotated[
+    list[DeliveryLineRequest],
+    Field(min_length=1, max_length=DELIVERY_LINES_MAX, examples=[[_EXAMPLE_LINE]]),
+]
+
+
 class DeliveryRequest(RequestModel):
     """The delivered items. `note` can name the supplier or invoice."""
 
-    lines: Annotated[
-        list[DeliveryLineRequest],
-        Field(
-            min_length=1,
-            max_length=DELIVERY_LINES_MAX,
-            examples=[
-                [
-                    {
-                        "ingredient_id": "0199c82c-c000-7000-8000-000000000001",
-                        "amount": "2",
-                        "unit": "l",
-                        "cost_minor": 3700,
-                    }
-                ]
-            ],
-        ),
-    ]
+    lines: DeliveryLines
     note: Reason = ""
 
 

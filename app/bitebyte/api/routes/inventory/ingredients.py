@@ -1,6 +1,6 @@
 """Staff routes for ingredients and their stock levels."""
 
-from typing import Annotated, Final, Literal, NotRequired, TypedDict
+from typing import Annotated, Final, Literal, NotRequired, TypedDict, cast
 
 from fastapi import Path, Query
 from pydantic import AfterValidator, Field, ValidationInfo, field_validator
@@ -19,6 +19,7 @@ from bitebyte.api.schemas.prices import Price, price_of
 from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer, time_answer
 from bitebyte.domain.inventory.barcodes import BARCODES_MAX, read_barcode
 from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
+from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
 from bitebyte.domain.inventory.ingredient_details import (
     CONVERSIONS_MAX,
     IngredientDetails,
@@ -30,7 +31,7 @@ from bitebyte.domain.inventory.thresholds import ChosenSource
 from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.domain.menu.product_details import ABV_PERMILLE_MAX
 from bitebyte.service.inventory.ingredient_views import IngredientView
-from bitebyte.service.inventory.ingredients import IngredientUpdate, TypedConversion, TypedPack
+from bitebyte.service.inventory.ingredients import TypedConversion, TypedDetails, TypedPack
 from bitebyte.service.inventory.typed_quantities import TypedQuantity
 from bitebyte.service.kernel.reads import At
 
@@ -282,7 +283,6 @@ async def create_ingredient(
 ) -> At[IngredientAnswer]:
     """409 `name_taken` (names are case-insensitive). 409 `barcode_taken` names the ingredient that
     has the barcode."""
-    threshold = body.low_stock_threshold
     created = await services.inventory.create_ingredient(
         caller,
         bar,
@@ -290,10 +290,7 @@ async def create_ingredient(
         name=body.name,
         unit=body.unit,
         tracking=body.tracking,
-        threshold=None if threshold is None else threshold.typed(),
-        conversions=_conversions(body.conversions),
-        pack=None if body.pack is None else body.pack.typed(),
-        barcodes=tuple(body.barcodes or ()),
+        typed=_typed_details(body),
         is_automatic_threshold="low_stock_threshold" not in body.model_fields_set,
     )
     return created.to(ingredient_answer)
@@ -351,26 +348,20 @@ async def update_ingredient(
     expected_version: ExpectedVersion,
 ) -> At[IngredientAnswer]:
     """To change stock levels, record a movement. 412 `stale_version` if `If-Match` is outdated."""
-    threshold = body.low_stock_threshold
+    cleared = {name for name in body.model_fields_set if getattr(body, name) is None}
+    update = UpdateIngredient(
+        ingredient_id=ingredient_id,
+        expected_version=expected_version,
+        name=body.name,
+        unit=body.unit,
+        tracking=body.tracking,
+        is_out=body.is_out,
+        clears_threshold="low_stock_threshold" in cleared,
+        clears_pack="pack" in cleared,
+        threshold_source=body.threshold_source,
+    )
     updated = await services.inventory.update_ingredient(
-        caller,
-        ingredient_id,
-        intent,
-        IngredientUpdate(
-            expected_version=expected_version,
-            name=body.name,
-            unit=body.unit,
-            tracking=body.tracking,
-            is_out=body.is_out,
-            threshold=None if threshold is None else threshold.typed(),
-            clears_threshold="low_stock_threshold" in body.model_fields_set and threshold is None,
-            conversions=_conversions(body.conversions),
-            pack=None if body.pack is None else body.pack.typed(),
-            clears_pack="pack" in body.model_fields_set and body.pack is None,
-            barcodes=None if body.barcodes is None else tuple(body.barcodes),
-            wants_threshold=body.default_threshold,
-            threshold_source=body.threshold_source,
-        ),
+        caller, intent, update, _typed_details(body), wants_threshold=body.default_threshold
     )
     return updated.to(ingredient_answer)
 
@@ -428,8 +419,13 @@ def bottle_kind_answer(ingredient_id: str, kind: KindBottles | None) -> BottleKi
     }
 
 
-def _conversions(body: list[ConversionRequest] | None) -> tuple[TypedConversion, ...] | None:
-    return None if body is None else tuple(conversion.typed() for conversion in body)
+def _typed_details(body: IngredientRequest | IngredientPatch) -> TypedDetails:
+    return TypedDetails(
+        body.low_stock_threshold and body.low_stock_threshold.typed(),
+        None if body.conversions is None else tuple(sent.typed() for sent in body.conversions),
+        body.pack and body.pack.typed(),
+        None if body.barcodes is None else tuple(body.barcodes),
+    )
 
 
 def ingredient_answer(view: IngredientView) -> IngredientAnswer:
@@ -443,7 +439,7 @@ def ingredient_answer(view: IngredientView) -> IngredientAnswer:
         **bottle_kind_answer(ingredient.id, view.kind),
         "also_counts_as": kind_link_answers(view),
         "assumed": view.is_assumed,
-        "tracking": _tracking(ingredient.tracking),
+        "tracking": cast("TrackingName", ingredient.tracking),
         "is_low": ingredient.tracking == Tracking.EXACT
         and threshold is not None
         and ingredient.available <= threshold,
@@ -497,9 +493,3 @@ def _pack_answer(details: IngredientDetails, ingredient: Ingredient) -> PackAnsw
         "holds": quantity_answer(details.pack_base, ingredient.base_unit, ingredient.unit),
         "price_minor": details.pack_price_minor,
     }
-
-
-def _tracking(name: str) -> TrackingName:
-    if name == "ample":
-        return "ample"
-    return "binary" if name == "binary" else "exact"

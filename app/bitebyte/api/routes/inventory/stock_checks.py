@@ -1,17 +1,15 @@
 """Routes for plausibility checks and ingredient aliases, which catch wrong stock figures."""
 
-from typing import Annotated, Literal, TypedDict
+from typing import Literal, TypedDict
 
 from fastapi import Response
-from pydantic import Field
 
 from bitebyte.api.http.deps import OwnRead, PinOrKey, WithServices
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars.bar_settings import BarRef
-from bitebyte.api.routes.inventory.deliveries import DeliveryLineRequest
+from bitebyte.api.routes.inventory.deliveries import DeliveryLines
 from bitebyte.api.schemas.fields import Id, Name, RequestModel
 from bitebyte.api.schemas.inventory.plausibility import DoubtAnswer, doubt_answer
-from bitebyte.domain.inventory.delivery import DELIVERY_LINES_MAX
 from bitebyte.service.kernel.reads import At
 
 router = Routes("stock")
@@ -21,22 +19,7 @@ class StockCheckRequest(RequestModel):
     """Lines that are about to be saved as counts or as a delivery."""
 
     kind: Literal["stocktake", "delivery"]
-    lines: Annotated[
-        list[DeliveryLineRequest],
-        Field(
-            min_length=1,
-            max_length=DELIVERY_LINES_MAX,
-            examples=[
-                [
-                    {
-                        "ingredient_id": "0199c82c-c000-7000-8000-000000000001",
-                        "amount": "2",
-                        "unit": "l",
-                    }
-                ]
-            ],
-        ),
-    ]
+    lines: DeliveryLines
 
 
 class StockCheckAnswer(TypedDict):

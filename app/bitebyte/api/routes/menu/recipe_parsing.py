@@ -9,6 +9,7 @@ from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.routes.inventory.stock_levels import UsualPackAnswer, pack_answer
 from bitebyte.api.routes.menu.products import Recipe, RecipeLineRequest, recipe_entries
+from bitebyte.api.schemas.copying import copy_fields
 from bitebyte.api.schemas.field_errors import FieldFault, field_fault
 from bitebyte.api.schemas.fields import Id, RequestModel, Section
 from bitebyte.api.schemas.menu.sizes import ReadAmountAnswer, SizesRequest, read_amount_answer
@@ -177,11 +178,10 @@ def _size_answer(size: SizeReading) -> ReadSizeAnswer:
 def _line_answer(read: ReadLine) -> ReadLineAnswer:
     line = read.line
     answer: ReadLineAnswer = {
+        **copy_fields(ReadLineAnswer, read),
         "ingredient": read.name,
-        "is_new": read.is_new,
         "unchecked": read.is_unchecked,
         "pack": pack_answer(read.pack),
-        "candidates": list(read.candidates),
         "quantity": None
         if line is None
         else {
@@ -190,7 +190,6 @@ def _line_answer(read: ReadLine) -> ReadLineAnswer:
             "base": line.quantity_base,
             "base_unit": line.base_unit,
         },
-        "notes": list(read.notes),
         "cost_minor": sum_minor([read.cost]),
     }
     if read.unsized:
@@ -290,16 +289,7 @@ def _text_answer(pasted: PastedText) -> PastedTextAnswer:
     return {
         "recipes": list(map(_pasted_answer, pasted.recipes)),
         "unplaced": list(pasted.unplaced),
-        "lines": [
-            {
-                "number": line.number,
-                "text": line.text,
-                "role": line.role,
-                "recipe": line.recipe,
-                "lacking": list(line.lacking),
-            }
-            for line in pasted.lines
-        ],
+        "lines": [copy_fields(TextLineAnswer, line) for line in pasted.lines],
     }
 
 
@@ -317,15 +307,8 @@ def _pasted_line_answer(line: DraftLine) -> PastedLineAnswer:
 
 def _pasted_answer(recipe: PastedRecipe) -> PastedRecipeAnswer:
     answer: PastedRecipeAnswer = {
-        "name": recipe.name,
-        "description": recipe.description,
-        "price": recipe.price,
+        **copy_fields(PastedRecipeAnswer, recipe),
         "lines": list(map(_pasted_line_answer, recipe.lines)),
-        "method": recipe.method,
-        "garnish": recipe.garnish,
-        "glass": recipe.glass,
-        "servings": recipe.servings,
-        "unplaced": list(recipe.unplaced),
     }
     if recipe.source:
         answer["source"] = recipe.source
