@@ -6,7 +6,6 @@ import type { Menu } from "./api";
 import type { Search } from "./search";
 import { understoodIn, useMenuSearch } from "./search-api";
 import { searchLocally } from "./search-here";
-import { otherNamesOf } from "./search-texts";
 import styles from "./filters.module.css";
 
 const TAGS_SHOWN_MAX = 12;
@@ -29,7 +28,7 @@ export default function Filters({ bar, menu, search, onChange }: FiltersProps) {
   const isAnswered = answer.data !== undefined && !answer.isError && !answer.isPaused;
   const found = isAnswered
     ? (answer.data.facets.tag ?? []).map(({ value }) => value)
-    : searchLocally(menu.sections, search, otherNamesOf(menu)).flatMap(({ tags }) => tags);
+    : searchLocally(menu, search).flatMap(({ tags }) => tags);
   // Selected filters stay visible, even if no result has them.
   const offered = [...new Set([...search.tags, ...found])];
   const tags = [

@@ -89,6 +89,20 @@ it("shows what the words avoid as filters, and drops the literal matches", async
   expect(onChange).toHaveBeenCalledWith(WHOLE_MENU);
 });
 
+it("lists only the server's results, in its order, once they arrive", async () => {
+  const page = searchFor("cola", { items: [MAI_TAI, COLA], total: 2, understood: { ...NUTS, without: [] } });
+  await waitFor(() => expect(page.textContent).toMatch(/Mai Tai:.*Cola:/));
+});
+
+it.each([
+  [1, false],
+  [201, true],
+])("adds its own matches only to results that were cut off: %i", async (total, isAdded) => {
+  const page = searchFor("cola", { items: [MAI_TAI], total, understood: { ...NUTS, without: [] } });
+  await screen.findByText(/^Mai Tai:/);
+  expect(page.textContent.includes("Cola:")).toBe(isAdded);
+});
+
 it("turns on the same diet for a typed alcohol-free search as for the filter", async () => {
   const { result } = renderHook(useDiet);
   searchFor("I'm driving", { items: [COLA], understood: { ...NUTS, without: [], alcohol_free: true } });

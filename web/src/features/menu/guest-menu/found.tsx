@@ -14,7 +14,6 @@ import { FoldedDrinks, splitSoldOut } from "./sold-out";
 import { useFound } from "./use-found";
 import { DrinkList, type DrawRow } from "./drink-list";
 
-export { prepareSearch } from "./search-texts";
 export { SoldOut } from "./sold-out";
 
 const UNFOLDED_MAX = 6; // Someone who asks for a sold-out drink by name sees it at once.

@@ -5,6 +5,7 @@ import {
   Suspense,
   useCallback,
   useDeferredValue,
+  useEffect,
   useMemo,
   useRef,
   useState,
@@ -34,7 +35,6 @@ import { SearchField } from "./search-field";
 import { SectionNav } from "./section-nav";
 import { useTonight } from "./tonight";
 import { useOpenDrink } from "./use-open-drink";
-import { loadFound, loadSheet, usePreparation } from "./use-preparation";
 import { useSearch } from "./use-search";
 import { useTopOnSearch } from "./use-top-on-search";
 import { WholeMenu } from "./whole-menu";
@@ -54,11 +54,14 @@ interface MenuViewProps {
   onAdd(drink: Drink, quantity: number, note: string, choices?: RequestedChoices): void;
 }
 
+const loadSheet = () => import("./drink-sheet");
+const loadFound = () => import("./found");
 const DrinkSheet = lazy(loadSheet);
 const Found = lazy(loadFound);
 const Filters = lazy(() => import("./filters"));
 const SoldOut = lazy(async () => ({ default: (await loadFound()).SoldOut }));
 const NO_SECTIONS: Sections = [];
+const PRELOAD_DELAY_MS = 500; // After the first paint, but before a guest is likely to tap a drink.
 
 /** The menu of a bar: sections, search, and a sheet for each drink. */
 export function MenuView({ bar, menu, tableName, hasUnconfirmedOrder, notice, InCart, onAdd }: MenuViewProps) {
@@ -105,7 +108,12 @@ export function MenuView({ bar, menu, tableName, hasUnconfirmedOrder, notice, In
     ),
     [barId, InCart, words, avoided, alcoholicIds, openDrink, addOne],
   );
-  usePreparation(menu.data);
+  useEffect(() => {
+    if (barId === "") return undefined;
+    // A failed preload is retried on first use.
+    const timer = setTimeout(() => void Promise.allSettled([loadFound(), loadSheet()]), PRELOAD_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, [barId]);
   useDocumentTitle(menu.data?.bar.name ?? t`Menu`);
 
   if (menu.isPending)

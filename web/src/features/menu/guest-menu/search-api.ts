@@ -5,7 +5,7 @@ import { unwrap } from "~/lib/api";
 import { menuOptions, notOlderThanNews } from "./api";
 import { isWholeMenu, type Search } from "./search";
 
-const FOUND_SHOWN_MAX = 200; // Only one page of results is shown; guests can narrow the search.
+const FOUND_SHOWN_MAX = 200; // The API's largest page. Beyond it, the page adds its own literal matches.
 
 /**
  * Runs the search on the server, which returns ranked drinks and facets. The query is enabled while there is a search

@@ -1,8 +1,8 @@
-import type { MenuProductAnswer as Drink } from "~/client/types.gen";
+import type { MenuAnswer as Menu, MenuProductAnswer as Drink } from "~/client/types.gen";
 import { allergyWarning } from "~/lib/allergens";
-import { foldedWords, searchTerms } from "~/lib/fold";
-import type { Search, Sections } from "./search";
-import { findExactWords, scoreOf, type OtherNames } from "./search-texts";
+import { foldedWords, matchesSearch } from "~/lib/fold";
+import { tasteWords } from "~/lib/tastes";
+import type { Search } from "./search";
 
 // Only the server understands "no egg" or "gluten-free" (query_words.py). A literal match would find the opposite.
 const NEGATION =
@@ -34,37 +34,32 @@ export function fits(drink: Drink, search: Search): boolean {
   );
 }
 
+const namesOf = (drink: Drink) => [drink, ...drink.translations].map(({ name }) => name);
+
 /**
- * Searches the loaded menu for literal matches, best first. It is instant and works offline. The server's search
- * tolerates typos, and its results are appended.
+ * Applies the filters to the loaded menu, and finds the words literally, in names first. The server's search ranks
+ * better and tolerates typos, so this one serves for words only where that has no answer.
  */
-export function searchLocally(sections: Sections, search: Search, otherNames: OtherNames): Drink[] {
-  const words = searchTerms(search.words);
-  const all = sections.flatMap(({ products }) => products);
-  const drinks = all.filter((drink) => fits(drink, search));
+export function searchLocally(menu: Menu, search: Search): Drink[] {
+  const drinks = menu.sections.flatMap(({ products }) => products).filter((drink) => fits(drink, search));
   if (search.words.trim() === "") return drinks;
-  if (words.length === 0) return []; // The search contains only punctuation.
   if (isNegated(search)) return [];
-  const exact = findExactWords(all, words, otherNames);
-  return drinks
-    .map((drink) => ({ drink, score: scoreOf(drink, words, exact, otherNames) }))
-    .filter(({ score }) => score > 0)
-    .toSorted((one, other) => other.score - one.score)
-    .map(({ drink }) => drink);
+  const otherNames = new Map(menu.ingredient_translations.map(({ text, translations }) => [text, translations]));
+  const textsOf = (drink: Drink) => [
+    ...[drink, ...drink.translations].flatMap(({ name, description }) => [name, description]),
+    ...drink.ingredients.concat(drink.summary ?? [], drink.tags, tasteWords(drink.tags), drink.glass),
+    ...drink.ingredients.flatMap((own) => otherNames.get(own) ?? []).map(({ name }) => name),
+  ];
+  const matching = (texts: typeof namesOf) =>
+    drinks.filter((drink) => matchesSearch(texts(drink).join(" "), search.words));
+  return [...new Set([...matching(namesOf), ...matching(textsOf)])];
 }
 
 /** The number of drinks that the allergen filters hide only because a declaration is missing. */
-export function countUndeclared(sections: Sections, search: Search, otherNames: OtherNames): number {
+export function countUndeclared(menu: Menu, search: Search): number {
   const { without } = search;
   if (without.length === 0) return 0;
-  return searchLocally(sections, { ...search, without: [] }, otherNames).filter(
+  return searchLocally(menu, { ...search, without: [] }).filter(
     (drink) => drink.allergens_incomplete && !without.some((one) => drink.allergens.includes(one)),
   ).length;
-}
-
-/** Appends the drinks that only the server found to the local results, so that no row moves when they arrive. */
-export function withServerResults(here: readonly Drink[], answer: readonly Drink[]): readonly Drink[] {
-  const known = new Set(here.map(({ id }) => id));
-  const more = answer.filter(({ id }) => !known.has(id));
-  return more.length === 0 ? here : [...here, ...more];
 }
