@@ -3,12 +3,18 @@ import {
   createIngredient,
   declareContents,
   getIngredient,
-  listProducts,
   listStockMovements,
   recordStockMovement,
   updateIngredient,
 } from "~/client/sdk.gen";
-import type { DeclarationRequest, IngredientAnswer, IngredientRequest, LedgerLineAnswer } from "~/client/types.gen";
+import type {
+  DeclarationRequest,
+  IngredientAnswer,
+  IngredientPatch,
+  IngredientRequest,
+  LedgerLineAnswer,
+  MovementRequest,
+} from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import { useBar } from "~/lib/bar";
 import { sortByName } from "~/lib/formats";
@@ -34,36 +40,16 @@ export function useIngredients(bar: string) {
   return useQuery({ queryKey, queryFn: () => readIngredients(bar).then(sortByName) });
 }
 
-/** The bar's drinks, for their recipes. */
-export function useProducts(bar: string) {
-  const queryKey = ["pours", bar];
-  useRefreshOn(bar, /^menu\.published/, queryKey);
-  return useQuery({ queryKey, queryFn: async () => (await unwrap(listProducts({ path: { bar } }))).items });
-}
-
-export interface Movement {
-  includes_opened?: boolean;
-  ingredient: Ingredient;
-  kind: MovementKind;
-  amount: string;
-  unit: string;
-  reason: string;
-}
-
 export function useRecordMovement(bar: string) {
   const queryClient = useQueryClient();
   return useIdempotentMutation({
-    mutationFn: ({ ingredient, ...movement }: Movement, headers) =>
+    mutationFn: (movement: MovementRequest, headers) =>
       unwrap(
         recordStockMovement({
           path: { bar },
           headers,
-          body: {
-            ingredient_id: ingredient.id,
-            ...movement,
-            // Stated for a member of release 9, whose default is false.
-            ...(movement.kind === "count" && { allow_shortfall: true }),
-          },
+          // Stated for a member of release 9, whose default is false.
+          body: { ...movement, ...(movement.kind === "count" && { allow_shortfall: true }) },
         }),
       ),
     onSettled: () => queryClient.invalidateQueries({ queryKey: ["stock", bar] }),
@@ -101,18 +87,9 @@ export function useCreateIngredient(bar: string) {
   );
 }
 
-export interface IngredientChange {
+export interface IngredientChange extends IngredientPatch {
   /** The version that the user saw, which may be outdated. */
   ingredient: Ingredient;
-  name?: string;
-  unit?: string;
-  tracking?: Ingredient["tracking"];
-  low_stock_threshold?: { amount: string; unit: string } | null;
-  threshold_source?: "automatic" | "owner";
-  is_out?: boolean;
-  conversions?: { amount: string; unit: string; equals: { amount: string; unit: string } }[];
-  pack?: { unit: string; price?: string } | null;
-  barcodes?: string[];
 }
 
 export function useChangeIngredient(bar: string) {

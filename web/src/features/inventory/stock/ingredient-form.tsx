@@ -93,7 +93,13 @@ export function IngredientForm({ bar, ingredient, currency, isOwner, onDone }: I
       const stated = kind === "receive" && movement.excludesOpened && { includes_opened: false };
       const moved =
         isMoving &&
-        (await record.mutateAsync({ ingredient, kind, ...quantity, reason: movement.reason.trim(), ...stated }));
+        (await record.mutateAsync({
+          ingredient_id: ingredient.id,
+          kind,
+          ...quantity,
+          reason: movement.reason.trim(),
+          ...stated,
+        }));
       // Set the alert level after the movement, or the empty stock would raise an alert.
       const hasNoLevel = details.typed.alertAmount === "" && details.opened.threshold_source !== "owner";
       if (isTracked && !wasTracked && hasNoLevel) await defaultThreshold.mutateAsync(ingredient);

@@ -1,6 +1,5 @@
 import { expect, it } from "vitest";
-import type { ProductAnswer } from "~/client/types.gen";
-import { countDrinksLeft, formatPacks, levelOf, levelRatio, usualPours } from "./level";
+import { formatPacks, levelOf, levelRatio } from "./level";
 
 const ml = (amount: number) => ({ amount: String(amount), unit: "ml", base: amount * 1000, base_unit: "ul" });
 const stock = (available: number) => ({
@@ -44,14 +43,4 @@ it.each([
 ])("formats %i ml in bottles as %s", (available, text) => {
   const pack = { unit: "bottle", holds: ml(700), price_minor: null };
   expect(formatPacks({ pack, unit: "ml", stock: stock(available) })).toBe(text);
-});
-
-const drink = (pourMl: number, status = "active") =>
-  ({ status, recipe: [{ ingredient_id: "gin", base: pourMl * 1000 }] }) as ProductAnswer;
-
-it("counts the drinks left by the usual pour of the drinks on the menu", () => {
-  const pours = usualPours([drink(60), drink(5), drink(45), drink(500, "archived"), drink(500, "hidden")]);
-  expect(countDrinksLeft({ tracking: "exact", stock: stock(200) }, pours.get("gin"))).toBe(4);
-  expect(countDrinksLeft({ tracking: "exact", stock: stock(200) }, pours.get("rum"))).toBeNull();
-  expect(countDrinksLeft({ tracking: "ample", stock: stock(0) }, pours.get("gin"))).toBeNull();
 });

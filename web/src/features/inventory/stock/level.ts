@@ -1,5 +1,4 @@
 import { t } from "@lingui/core/macro";
-import type { ProductAnswer } from "~/client/types.gen";
 import { describeContents } from "~/lib/label";
 import { formatQuantity } from "~/lib/quantity";
 import { isToBuy } from "~/lib/stock-levels";
@@ -45,19 +44,6 @@ export function formatPacks({ pack, unit, stock }: Pick<Ingredient, "pack" | "un
   const packs = Math.max(0, stock.available.base) / pack.holds.base;
   const amount = packs > 0 && packs < 0.1 ? packs.toPrecision(1) : packs.toFixed(1); // Never round a remainder to 0.
   return formatQuantity({ amount, unit: pack.unit });
-}
-
-/** The median pour of each ingredient among the drinks on the menu, in base units, by ingredient id. */
-export function usualPours(products: readonly Pick<ProductAnswer, "status" | "recipe">[]): Map<string, number> {
-  const pours = new Map<string, number[]>();
-  for (const { recipe } of products.filter(({ status }) => status === "active"))
-    for (const { ingredient_id: id, base } of recipe) if (base > 0) pours.set(id, [...(pours.get(id) ?? []), base]);
-  return new Map([...pours].map(([id, all]) => [id, all.toSorted((a, b) => a - b)[all.length >> 1] ?? 0]));
-}
-
-/** Null for an ingredient that is not tracked, or that no drink uses. */
-export function countDrinksLeft({ tracking, stock }: Pick<Ingredient, "tracking" | "stock">, pourBase?: number) {
-  return tracking === "exact" && pourBase ? Math.max(0, Math.floor(stock.available.base / pourBase)) : null;
 }
 
 export function describeIngredient({

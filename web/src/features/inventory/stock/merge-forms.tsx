@@ -1,7 +1,7 @@
 import { t } from "@lingui/core/macro";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { mergeIngredient, removeIngredient } from "~/client/sdk.gen";
+import { listProducts, mergeIngredient, removeIngredient } from "~/client/sdk.gen";
 import { Button } from "~/components/button";
 import { Select } from "~/components/field";
 import { Form } from "~/components/staff/form";
@@ -10,7 +10,7 @@ import { Notice } from "~/components/states";
 import { showToast } from "~/components/toasts";
 import { unwrap } from "~/lib/api";
 import { joinNames } from "~/lib/lists";
-import { useIngredients, useProducts, type Ingredient } from "./api";
+import { useIngredients, type Ingredient } from "./api";
 
 interface Props {
   bar: string;
@@ -82,11 +82,16 @@ export function RemoveForm({ bar, ingredient: { id, name }, onDone, onCancel }: 
     onDone,
   );
   // The server also checks substitutes, options and open orders, but names them only in English.
-  const drinks = useProducts(bar).data?.filter(({ recipe }) => recipe.some((line) => line.ingredient_id === id));
+  const products = useQuery({
+    queryKey: ["drinks", bar, "products"],
+    queryFn: () => unwrap(listProducts({ path: { bar } })),
+    staleTime: 0,
+  }).data?.items;
+  const drinks = products?.filter(({ recipe }) => recipe.some((line) => line.ingredient_id === id)) ?? [];
   const batches = useIngredients(bar).data?.filter((one) =>
     one.batch_recipe?.lines.some((line) => line.ingredient_id === id),
   );
-  const names = joinNames([...(drinks ?? []), ...(batches ?? [])].map((one) => one.name));
+  const names = joinNames([...drinks, ...(batches ?? [])].map((one) => one.name));
   return (
     <Form
       submit={t`Remove ingredient`}

@@ -62,7 +62,7 @@ export function useTicks<Item extends ListItem>(bar: string, listed: readonly It
       await tick?.addition?.undo();
       tick = tick ? undefined : { item, addition: await buy(item), isPending: false };
     } catch (error) {
-      if (!isProblem(error, "idempotency_key_reused")) showFailure(error); // Otherwise another device has ticked it.
+      if (!isProblem(error, "idempotency_key_reused")) showFailure(error as Error); // Otherwise another device has ticked it.
     }
     await queryClient.invalidateQueries({ queryKey: partyPlanKey(bar) });
     set(tick);

@@ -4,17 +4,9 @@ import { Table } from "~/components/staff/table";
 import { Pill } from "~/components/states";
 import { formatLocale } from "~/lib/language";
 import { formatQuantity } from "~/lib/quantity";
-import { describeShortfall } from "~/lib/stock-levels";
-import { useProducts, type Ingredient } from "./api";
-import {
-  countDrinksLeft,
-  describeIngredient,
-  formatPacks,
-  LEVEL_WORDS,
-  levelOf,
-  levelRatio,
-  usualPours,
-} from "./level";
+import { describeShortfall, useStockLevels } from "~/lib/stock-levels";
+import { type Ingredient } from "./api";
+import { describeIngredient, formatPacks, LEVEL_WORDS, levelOf, levelRatio } from "./level";
 import styles from "./stock.module.css";
 
 const URGENCY = { out: 0, low: 1, to_buy: 2, missing: 3, unchecked: 4, fine: 5, uncounted: 6 };
@@ -29,8 +21,8 @@ interface StockTableProps {
 
 /** The ingredients, with those that are out or low first. */
 export function StockTable({ bar, ingredients, onOpen }: StockTableProps) {
-  const pours = usualPours(useProducts(bar).data ?? []);
-  const drinksLeft = (one: Ingredient) => countDrinksLeft(one, pours.get(one.id));
+  const levels = new Map(useStockLevels(bar).data?.map((level) => [level.ingredient_id, level]));
+  const drinksLeft = ({ id }: Ingredient) => levels.get(id)?.drinks_left ?? null;
   return (
     <Table
       data-work
