@@ -353,7 +353,7 @@ def test_drink_photo_uploads_and_removing_a_photo_or_table_needs_confirmation(
     open_session(page, bar.merchant_email)
     page.goto(f"/work/{bar.slug}/drinks")
     page.get_by_role("link", name="Edit Americano").click()
-    page.get_by_role("button", name="Photo, ABV and allergens").click()
+    page.get_by_text("Photo, ABV and allergens", exact=True).click()
     file = {"name": "red.png", "mimeType": "image/png", "buffer": picture_of("red")}
     page.get_by_label("Upload photo").set_input_files(file)
     shown = page.get_by_role("img", name="Americano")
@@ -366,7 +366,6 @@ def test_drink_photo_uploads_and_removing_a_photo_or_table_needs_confirmation(
     page.get_by_role("button", name="Remove photo").click()
     page.get_by_role("button", name="Yes, remove").click()
     expect(shown).to_have_count(0)
-    page.keyboard.press("Escape")
     tap(page, "More", "Settings", "Tables")
     page.get_by_role("button", name="Add tables").click()
     page.get_by_label("Name").fill("Terrace")

@@ -124,10 +124,7 @@ def test_owner_creates_and_edits_a_drink_and_manages_its_ingredients(
         assert owner.small_targets() == []
         use_gin.click()
         expect(page.get_by_label("Ingredient 3", exact=True)).to_have_value("Gin")
-        for name, amount in (("Campari", "½ bottle"), ("Amalfi lemon", "Not tracked")):
-            question = page.get_by_role("group", name=f"Do you have {name}?")
-            question.get_by_text("Have it").click()
-            question.get_by_label("In stock").select_option(label=amount)
+        page.get_by_role("group", name="Do you have Campari?").get_by_text("Have it").click()
         owner.screenshot("drink-new-ingredients")
         page.get_by_role("button", name="Add to menu").click()
         expect(page.get_by_test_id("bar-drink").filter(has_text="Enzoni")).to_be_visible()
@@ -136,7 +133,7 @@ def test_owner_creates_and_edits_a_drink_and_manages_its_ingredients(
         # Start tracking the lemons' stock.
         page.goto(f"/work/{bar.slug}/stock")
         campari = page.get_by_test_id("ingredient").filter(has_text="Campari")
-        expect(campari.get_by_test_id("available")).to_have_text("32 cl")
+        expect(campari.get_by_test_id("available")).to_have_text("67 cl")
         page.get_by_role("button", name="Edit Amalfi lemon").click()
         page.get_by_text("sells out automatically").click()
         page.get_by_label("Quantity").fill("6")

@@ -1459,19 +1459,6 @@ export type ClassicAnswer = {
 };
 
 /**
- * ClassicDetailsAnswer
- *
- * The names of drinks that are named like a classic, have no taste tag, and lack its glass or
- * garnish.
- */
-export type ClassicDetailsAnswer = {
-    /**
-     * Drinks
-     */
-    drinks: Array<string>;
-};
-
-/**
  * ClassicLineAnswer
  *
  * The amount for one glass. `name` is the bottle that would be poured, or else the kind.
@@ -7020,80 +7007,6 @@ export type PackRequest = {
 };
 
 /**
- * PartyAddedAnswer
- *
- * An item of `to_buy` that was added to the shelf. Undo the addition with `addition_key`.
- */
-export type PartyAddedAnswer = {
-    /**
-     * Addition Key
-     */
-    addition_key: string;
-    /**
-     * Buy As
-     */
-    buy_as: string | null;
-    /**
-     * Ingredient Id
-     */
-    ingredient_id: string;
-    /**
-     * Is Tracked
-     */
-    is_tracked: boolean;
-    /**
-     * Name
-     */
-    name: string;
-    /**
-     * Pack Unit
-     */
-    pack_unit: string | null;
-    /**
-     * Packs
-     */
-    packs: number | null;
-    quantity: QuantityAnswer;
-};
-
-/**
- * PartyBoughtAnswer
- *
- * A delivery of one item since the party was planned, or since its menu last ended.
- */
-export type PartyBoughtAnswer = {
-    /**
-     * Buy As
-     */
-    buy_as: string | null;
-    /**
-     * Delivery Id
-     */
-    delivery_id: string;
-    /**
-     * Ingredient Id
-     */
-    ingredient_id: string;
-    /**
-     * Is Tracked
-     */
-    is_tracked: boolean;
-    /**
-     * Name
-     */
-    name: string;
-    /**
-     * Pack Unit
-     */
-    pack_unit: string | null;
-    /**
-     * Packs
-     */
-    packs: number | null;
-    quantity: QuantityAnswer;
-};
-
-/**
  * PartyDrinkAnswer
  *
  * A drink of the party. The guests' drinks are spread evenly over these. `ordered`
@@ -7181,14 +7094,6 @@ export type PartyItemAnswer = {
  * and of fruit for garnishes. `ice_kg` is an estimate, and 0 if the recipes list their ice.
  */
 export type PartyPlanAnswer = {
-    /**
-     * Added
-     */
-    added: Array<PartyAddedAnswer>;
-    /**
-     * Bought
-     */
-    bought: Array<PartyBoughtAnswer>;
     /**
      * Drinks
      */
@@ -17506,156 +17411,6 @@ export type AddClassicsResponses = {
 };
 
 export type AddClassicsResponse = AddClassicsResponses[keyof AddClassicsResponses];
-
-export type ListClassicsWithoutDetailsData = {
-    body?: never;
-    headers?: {
-        /**
-         * Bitebyte-Min-Index
-         *
-         * Wait for this log index to be applied; 503 `node_behind` on timeout.
-         */
-        'BiteByte-Min-Index'?: string;
-    };
-    path: {
-        /**
-         * Bar
-         *
-         * Id or slug of the bar.
-         */
-        bar: string;
-    };
-    query?: {
-        /**
-         * Consistency
-         *
-         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
-         */
-        consistency?: Consistency | null;
-    };
-    url: '/api/v1/bars/{bar}/classics/details';
-};
-
-export type ListClassicsWithoutDetailsErrors = {
-    /**
-     * Malformed request or missing header
-     */
-    400: ProblemAnswer;
-    /**
-     * Not signed in
-     */
-    401: ProblemAnswer;
-    /**
-     * Not found, or not visible to you
-     */
-    404: ProblemAnswer;
-    /**
-     * The URL is too long
-     */
-    414: ProblemAnswer;
-    /**
-     * Validation failed
-     */
-    422: ProblemAnswer;
-    /**
-     * No leader, node overloaded or behind, outcome unknown, or database unavailable
-     */
-    503: ProblemAnswer;
-};
-
-export type ListClassicsWithoutDetailsError = ListClassicsWithoutDetailsErrors[keyof ListClassicsWithoutDetailsErrors];
-
-export type ListClassicsWithoutDetailsResponses = {
-    /**
-     * The drinks
-     */
-    200: ClassicDetailsAnswer;
-};
-
-export type ListClassicsWithoutDetailsResponse = ListClassicsWithoutDetailsResponses[keyof ListClassicsWithoutDetailsResponses];
-
-export type FillInClassicDetailsData = {
-    body?: never;
-    headers?: {
-        /**
-         * Bitebyte-Min-Index
-         *
-         * Wait for this log index to be applied; 503 `node_behind` on timeout.
-         */
-        'BiteByte-Min-Index'?: string;
-    };
-    path: {
-        /**
-         * Bar
-         *
-         * Id or slug of the bar.
-         */
-        bar: string;
-    };
-    query?: {
-        /**
-         * Consistency
-         *
-         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
-         */
-        consistency?: Consistency | null;
-    };
-    url: '/api/v1/bars/{bar}/classics/details';
-};
-
-export type FillInClassicDetailsErrors = {
-    /**
-     * Malformed request or missing header
-     */
-    400: ProblemAnswer;
-    /**
-     * Not signed in
-     */
-    401: ProblemAnswer;
-    /**
-     * Not allowed
-     */
-    403: ProblemAnswer;
-    /**
-     * Not found, or not visible to you
-     */
-    404: ProblemAnswer;
-    /**
-     * The request body timed out
-     */
-    408: ProblemAnswer;
-    /**
-     * The body is too large
-     */
-    413: ProblemAnswer;
-    /**
-     * The URL is too long
-     */
-    414: ProblemAnswer;
-    /**
-     * The content type is not supported
-     */
-    415: ProblemAnswer;
-    /**
-     * Validation failed
-     */
-    422: ProblemAnswer;
-    /**
-     * No leader, node overloaded or behind, outcome unknown, or database unavailable
-     */
-    503: ProblemAnswer;
-};
-
-export type FillInClassicDetailsError = FillInClassicDetailsErrors[keyof FillInClassicDetailsErrors];
-
-export type FillInClassicDetailsResponses = {
-    /**
-     * The changed drinks
-     */
-    200: ClassicDetailsAnswer;
-};
-
-export type FillInClassicDetailsResponse = FillInClassicDetailsResponses[keyof FillInClassicDetailsResponses];
 
 export type ListTiedClassicsData = {
     body?: never;

@@ -29,6 +29,12 @@ export function usePartyPlan(bar: string) {
   });
 }
 
+/** Returns a function that tells whether the party menu keeps a drink from guests. */
+export function useIsLeftOut(bar: string) {
+  const plan = usePartyPlan(bar).data;
+  return ({ id }: { id: string }) => plan?.is_menu_on === true && !plan.product_ids.includes(id);
+}
+
 /** Changes the named fields of the plan. Changes are sent one after another, so the last one wins. */
 export function useChangePartyPlan(bar: string, onError: (error: Error) => void) {
   const queryClient = useQueryClient();

@@ -8,10 +8,10 @@ import {
   updateProducts,
 } from "~/client/sdk.gen";
 import type {
-  MenuReportAnswer,
   MovedDrinkAnswer,
   ProductAnswer,
   ProductPatch,
+  ProductReportAnswer,
   ProductsPatch,
 } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
@@ -23,10 +23,8 @@ import { useRefreshingMutation } from "~/lib/refreshing-mutation";
 export type Product = ProductAnswer;
 export type Moved = MovedDrinkAnswer;
 
-/** The staff report on each drink. `moved` is set if guests do not see it in its alcohol-free section. */
-export interface Report extends MenuReportAnswer {
-  products: (MenuReportAnswer["products"][number] & { moved?: Moved | undefined })[];
-}
+/** A drink in the staff's list. `moved` is set if guests do not see it in its alcohol-free section. */
+export type ListedDrink = Product & { report: ProductReportAnswer | undefined; moved: Moved | undefined };
 
 const queryKeyOf = (bar: string) => ["drinks", bar];
 
@@ -36,8 +34,13 @@ async function readDrinks(bar: string) {
     unwrap(getMenuReport({ path: { bar } })),
   ]);
   const moved = new Map(products.moved?.map((move) => [move.product_id, move]));
-  const rows = report.products.map((row) => Object.assign(row, { moved: moved.get(row.product_id) }));
-  return { products: products.items, report: { ...report, products: rows } satisfies Report };
+  const reports = new Map(report.products.map((row) => [row.product_id, row]));
+  const listed = (product: Product): ListedDrink => ({
+    ...product,
+    report: reports.get(product.id),
+    moved: moved.get(product.id),
+  });
+  return { products: products.items.map(listed), unlocks: report.unlocks };
 }
 
 /** Whether the bar has any drinks, including archived ones. Undefined while loading. */

@@ -1,28 +1,24 @@
 import { t } from "@lingui/core/macro";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { getChoices, setChoices } from "~/client/sdk.gen";
 import type { ChoicesAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
-import { Select } from "~/components/field";
-import { showFailure } from "~/components/staff/failure-toast";
 import { Form } from "~/components/staff/form";
 import { Hint } from "~/components/staff/section";
 import { ErrorState, Skeleton } from "~/components/states";
 import { showToast } from "~/components/toasts";
 import { unwrap } from "~/lib/api";
-import { joinNames } from "~/lib/lists";
+import { readStored } from "~/lib/storage";
 import type { Product } from "./api";
-import { useChoicesDraft } from "./choices-draft";
 import { CopyGroup } from "./copy-group";
-import { DraftNotice } from "./draft-notice";
+import { useDraft, type Draft } from "./draft";
 import { useKept, type Kept } from "./editor-api";
 import { GroupFields } from "./group-fields";
 import { describeFailure, errorsOf, matching, partsOf } from "./list-parts";
 import { choicesRequest, NEW_GROUP, pouredBy, typedGroups, type TypedGroup } from "./typed-choices";
 
 const GROUPS_MAX = 6; // This matches the API's limit.
-const readChoices = (productId: string) => unwrap(getChoices({ path: { product_id: productId } }));
 
 /** Edits the options that guests can choose for a drink, and their effect on its price and recipe. */
 export function ChoicesView({ bar, productId }: { bar: string; productId: string }) {
@@ -30,7 +26,7 @@ export function ChoicesView({ bar, productId }: { bar: string; productId: string
   // Do not cache the result: the form is filled only once, and must not start from stale data.
   const choices = useQuery({
     queryKey: ["drinks", bar, "choices", productId],
-    queryFn: () => readChoices(productId),
+    queryFn: () => unwrap(getChoices({ path: { product_id: productId } })),
     gcTime: 0,
   });
   const product = kept.data?.products.find(({ id }) => id === productId);
@@ -45,6 +41,9 @@ export function ChoicesView({ bar, productId }: { bar: string; productId: string
   );
 }
 
+/** A drink's unsaved modifiers, with the drink's version when editing began. */
+type ChoicesDraft = Draft<{ groups: TypedGroup[] }, number>;
+
 function ChoicesForm({
   bar,
   product,
@@ -58,16 +57,34 @@ function ChoicesForm({
 }) {
   const queryClient = useQueryClient();
   const { currency } = product;
-  const { groups, version, isOld, setGroups, reset } = useChoicesDraft(`choices.${bar}.${product.id}`, saved, currency);
+  const draftName = `choices.${bar}.${product.id}`;
+  const begin = ({ choices, version } = saved): ChoicesDraft => {
+    const start = { groups: typedGroups(choices, currency) };
+    return { typed: start, start, opened: version };
+  };
+  const { draft, edit, forget, notice } = useDraft(
+    draftName,
+    (typed) => Array.isArray(typed.groups),
+    begin,
+    (first) => withCurrentSizes(first, begin()),
+  );
+  const { groups } = draft.typed;
+  const setGroups = (changed: TypedGroup[]) => edit({ groups: changed });
+  useEffect(
+    () => () => {
+      if (readStored(draftName, Boolean)) showToast(t`The modifiers are not saved yet. Your draft is kept.`);
+    },
+    [draftName],
+  );
   const [copied, setCopied] = useState<TypedGroup | null>(null);
   const all = [...kept.names.values()];
   const save = useMutation({
     mutationFn: (lastError: unknown) => {
       const body = choicesRequest(groups, all);
-      return unwrap(setChoices({ path: { product_id: product.id }, headers: matching(version, lastError), body }));
+      return unwrap(setChoices({ path: { product_id: product.id }, headers: matching(draft.opened, lastError), body }));
     },
     onSuccess: (now) => {
-      reset(now);
+      forget(begin(now));
       showToast(t`${product.name}: saved.`);
       void queryClient.invalidateQueries({ queryKey: ["drinks", bar] });
     },
@@ -84,7 +101,7 @@ function ChoicesForm({
       onSubmit={() => save.mutate(save.error)}
     >
       <h2>{product.name}</h2>
-      {isOld && <DraftNotice onDiscard={() => reset(saved)} />}
+      {notice}
       <Hint>{t`For a mixer, type its name and an amount such as 150 ml. For a different spirit, a double or no egg, tap ⋯. Price and stock adjust to match.`}</Hint>
       {partsOf(groups, "choices", errorsOf(save.error), setGroups).map((part) => (
         <GroupFields key={part.number} part={part} pantry={pantry} onCopy={() => setCopied(part.value)} />
@@ -95,7 +112,6 @@ function ChoicesForm({
           onClick={() => setGroups([...groups, NEW_GROUP])}
         >{t`Add modifier group`}</Button>
       </div>
-      {groups.length === 0 && <CopyFrom products={kept.products} currency={currency} onCopy={setGroups} />}
       {copied !== null && (
         <CopyGroup
           bar={bar}
@@ -109,30 +125,10 @@ function ChoicesForm({
   );
 }
 
-function CopyFrom({
-  products,
-  currency,
-  onCopy,
-}: {
-  products: Product[];
-  currency: string;
-  onCopy(groups: TypedGroup[]): void;
-}) {
-  const copy = useMutation({
-    mutationFn: readChoices,
-    onSuccess: ({ choices }) => onCopy(typedGroups(choices, currency)),
-    onError: showFailure,
-  });
-  const others = products.flatMap(({ id, name, choice_groups: groups }) =>
-    groups === undefined ? [] : [[id, `${name} (${joinNames(groups)})`] as const],
-  );
-  if (others.length === 0) return null;
-  return (
-    <Select
-      label={t`Or copy modifiers from`}
-      value=""
-      options={[["", "…"], ...others]}
-      onChange={(id) => copy.mutate(id)}
-    />
-  );
+/** Sizes are edited in the drink's form, so a draft from before a later edit must not bring its own back. */
+function withCurrentSizes(draft: ChoicesDraft, current: ChoicesDraft): ChoicesDraft["typed"] {
+  if (draft.opened === current.opened) return draft.typed;
+  const sizes = current.typed.groups.filter(({ isSize }) => isSize);
+  const others = draft.typed.groups.filter(({ isSize, name }) => !isSize && name !== sizes[0]?.name);
+  return { groups: [...sizes, ...others] };
 }

@@ -1,7 +1,5 @@
-import { joinNames } from "~/lib/lists";
-import { t } from "@lingui/core/macro";
 import type { ProductPatch } from "~/client/types.gen";
-import { ALLERGENS, nameAllergen } from "~/lib/allergens";
+import { ALLERGENS } from "~/lib/allergens";
 import { changesOf } from "~/lib/save-change";
 import type { Product } from "./api";
 
@@ -12,10 +10,14 @@ export interface Details {
   abv: string;
   allergens: readonly string[];
   /** Whether to send the allergens even if they are unchanged, which completes a partial list. */
-  isConfirmed?: boolean;
+  isConfirmed?: boolean | undefined;
 }
 
-export function detailsOf({ abv_permille: permille, allergens, photo_credit: photoCredit = "" }: Product): Details {
+export function detailsOf({
+  abv_permille: permille = null,
+  allergens = [],
+  photo_credit: photoCredit = "",
+}: Partial<Product> = {}): Details {
   return { photoCredit, abv: permille === null ? "" : String(permille / 10), allergens };
 }
 
@@ -28,20 +30,9 @@ function toRequest({ photoCredit, abv, allergens }: Details) {
   } satisfies ProductPatch;
 }
 
-/** Returns the fields that were edited since the form was filled from `product`. */
-export function changedDetails(product: Product, typed: Details): ProductPatch {
+/** Returns the fields that were edited since the form was filled with `start`. */
+export function changedDetails(start: Details, typed: Details): Partial<ReturnType<typeof toRequest>> {
   const wanted = toRequest(typed);
-  const changed = changesOf(toRequest(detailsOf(product)), wanted);
+  const changed = changesOf(toRequest(start), wanted);
   return typed.isConfirmed === true ? { ...changed, allergens: wanted.allergens } : changed;
-}
-
-/** Describes the drink's value for each given API field, as in "Allergens: nuts". */
-export function describeDetails(product: Product, fields: readonly string[]): string[] {
-  const { abv, allergens } = detailsOf(product);
-  const texts = new Map([
-    ["photo_credit", `${t`Photo:`} ${product.photo_credit ?? t`not set`}`],
-    ["abv_permille", t`ABV: ${abv === "" ? t`not set` : `${abv} %`}`],
-    ["allergens", t`Allergens: ${joinNames(allergens.map(nameAllergen)) || t`none`}`],
-  ]);
-  return fields.flatMap((field) => texts.get(field) ?? []);
 }

@@ -1,5 +1,5 @@
 import { t } from "@lingui/core/macro";
-import { useState, type ReactNode } from "react";
+import { useState } from "react";
 import { barcodeDoubt, priceDoubt } from "~/components/amount-check";
 import { Field, TextArea } from "~/components/field";
 import { FieldRow, Form } from "~/components/staff/form";
@@ -12,12 +12,12 @@ import { moneyForField } from "~/lib/money";
 import { ApiProblem } from "~/lib/problem";
 import { lastSeen } from "~/lib/save-change";
 import type { Product } from "./api";
+import { DetailsFields } from "./details-fields";
 import { useDraft } from "./draft";
-import { DraftNotice } from "./draft-notice";
 import { Earnings, errorBelow, SaveFailure } from "./drink-news";
 import { useReading, useSaveDrink, type Kept } from "./editor-api";
 import { focusNextOnEnter } from "./enter-key";
-import { MovedDrinks } from "./moved-drinks";
+import { MovedNotice } from "./moved-drinks";
 import { NameField } from "./name-field";
 import { newDrink } from "./new-drink";
 import { PasteRecipe } from "./paste-recipe";
@@ -34,6 +34,7 @@ import {
   typedOf,
   typedRecipe,
   withIngredients,
+  type TypedDrink,
   type TypedLine,
 } from "./typed";
 import { withBlanksAs } from "./typed-sizes";
@@ -46,16 +47,15 @@ interface DrinkFormProps {
   /** Ingredients to start new lines with. */
   adding?: readonly string[] | undefined;
   onSaved(product: Product): void;
-  /** Shown above the save button. */
-  children: ReactNode;
 }
 
 /** The drink editor's form, with field errors and the drink's margin. */
-export function DrinkForm({ bar, kept, product, adding, onSaved, children }: DrinkFormProps) {
-  const { names, products } = kept;
+export function DrinkForm({ bar, kept, product, adding, onSaved }: DrinkFormProps) {
+  const { names, products, moved } = kept;
   const isHome = useIsHome(bar);
-  const { draft, edit, forget, removeStored, isOld, isTouched } = useDraft(
+  const { draft, edit, forget, removeStored, notice, isTouched } = useDraft<TypedDrink, Product | undefined>(
     `drink.${bar}.${product?.id ?? "new"}`,
+    (typed) => typeof typed.details?.abv === "string" && Array.isArray(typed.lines),
     () => {
       const start =
         product === undefined
@@ -63,7 +63,7 @@ export function DrinkForm({ bar, kept, product, adding, onSaved, children }: Dri
           : typedOf(product, names, product.needs_price ? "" : moneyForField(product.price_minor, product.currency));
       return { typed: start, start, opened: product };
     },
-    (typed) => withIngredients(typed, adding),
+    ({ typed }) => withIngredients(typed, adding),
   );
   const { typed, start, opened } = draft;
   // A drink without a price stays hidden until it gets one, so it keeps the price field in party mode.
@@ -126,8 +126,8 @@ export function DrinkForm({ bar, kept, product, adding, onSaved, children }: Dri
       onSubmit={() => submit()}
       onKeyDown={focusNextOnEnter}
     >
-      {isOld && <DraftNotice onDiscard={forget} />}
-      {product !== undefined && <MovedDrinks bar={bar} products={[product]} moved={kept.moved} />}
+      {notice}
+      {product !== undefined && <MovedNotice bar={bar} product={product} moved={moved} />}
       <NameField {...{ bar, products, problem, typed, edit }} sent={save.variables?.typed} onKeepBoth={submit} />
       <FieldRow>
         <SuggestField
@@ -195,11 +195,16 @@ export function DrinkForm({ bar, kept, product, adding, onSaved, children }: Dri
         error={problem?.messageAt("/description")}
         onChange={(event) => edit({ description: event.currentTarget.value })}
       />
+      <DetailsFields
+        {...{ bar, product, problem }}
+        start={start.details}
+        typed={typed.details}
+        onChange={(details) => edit({ details })}
+      />
       {opened !== undefined && <VisibilityField status={typed.status} onChange={(status) => edit({ status })} />}
       {reading !== undefined && !hidesPrice && !typed.lines.some(isUnfinished) && (
         <Earnings bar={bar} reading={reading} />
       )}
-      {children}
     </Form>
   );
 }

@@ -1,4 +1,5 @@
 import { t } from "@lingui/core/macro";
+import type { ProductReportAnswer } from "~/client/types.gen";
 import { ActionMenu } from "~/components/staff/actions";
 import { showFailure } from "~/components/staff/failure-toast";
 import { Hint } from "~/components/staff/section";
@@ -7,7 +8,7 @@ import { useKinds } from "~/lib/kinds";
 import { joinNames } from "~/lib/lists";
 import { mayChangeDrink } from "~/lib/permissions";
 import { describeServingHours } from "~/lib/serving-hours";
-import { useChangeDrink, type Product, type Report } from "./api";
+import { useChangeDrink, type ListedDrink, type Product } from "./api";
 import styles from "./drinks.module.css";
 import { describeMove, describeReason } from "./moved-drinks";
 import type { SelectionState } from "./use-selection";
@@ -27,15 +28,8 @@ export function DrinkTick({ product: { id, name }, selection }: { product: Produ
   );
 }
 
-interface DrinkNotesProps {
-  bar: string;
-  product: Product;
-  report: Report["products"][number] | undefined;
-  isLeftOut: boolean;
-}
-
-export function DrinkNotes({ bar, product, report, isLeftOut }: DrinkNotesProps) {
-  const { status, sizes } = product;
+export function DrinkNotes({ bar, product, isLeftOut }: { bar: string; product: ListedDrink; isLeftOut: boolean }) {
+  const { status, sizes, report, moved } = product;
   const groups = product.choice_groups?.filter((name) => name !== sizes?.name) ?? [];
   const untracked = joinNames((product.unfinished_lines ?? []).map(({ ingredient }) => ingredient));
   return (
@@ -46,9 +40,9 @@ export function DrinkNotes({ bar, product, report, isLeftOut }: DrinkNotesProps)
       {product.needs_price && <Hint>{t`Hidden from guests until you set a price.`}</Hint>}
       {untracked !== "" && <Hint>{t`Not tracked: ${untracked}`}</Hint>}
       {product.hours.length > 0 && <Hint>{describeServingHours(product.hours)}</Hint>}
-      {report?.moved && (
+      {moved && (
         <Hint>
-          {describeMove(product, report.moved)} {describeReason(report.moved)}
+          {describeMove(product, moved)} {describeReason(moved)}
         </Hint>
       )}
       {isLeftOut && <Hint>{t`Not at this party`}</Hint>}
@@ -62,7 +56,6 @@ export function DrinkActions({ bar, product, isOwner }: { bar: string; product: 
   const change = useChangeDrink(bar);
   const { id, name, eighty_sixed: isOff, status } = product;
   const params = { bar, productId: id };
-  const suggested = product.needs_price ? undefined : product.suggested_sizes;
   const isArchived = status === "archived";
   return (
     <ActionMenu
@@ -82,12 +75,6 @@ export function DrinkActions({ bar, product, isOwner }: { bar: string; product: 
             onAction: () => change.mutate({ product, change: { status: "active" } }, { onError: showFailure }),
           },
         isOwner && { label: t`Edit`, link: { to: "/work/$bar/drinks/$productId", params } },
-        isOwner &&
-          suggested && {
-            label: t`Use as sizes`,
-            isDisabled: change.isPending,
-            onAction: () => change.mutate({ product, change: { sizes: suggested } }, { onError: showFailure }),
-          },
         isOwner && { label: t`Modifiers`, link: { to: "/work/$bar/drinks/$productId/choices", params } },
       ]}
     />
@@ -95,7 +82,7 @@ export function DrinkActions({ bar, product, isOwner }: { bar: string; product: 
 }
 
 /** Names what the drink lacks: the kind, if any brand of it will do. */
-function Missing({ bar, product, report }: { bar: string; product: Product; report: Report["products"][number] }) {
+function Missing({ bar, product, report }: { bar: string; product: Product; report: ProductReportAnswer }) {
   const { missing, stand_ins: substitutes } = report;
   const kinds = useKinds(bar).data?.kinds.filter(({ bottles }) => bottles.length > 0);
   const instead = new Map(substitutes.map((one) => [one.missing.ingredient_id, one.instead.name]));

@@ -1,9 +1,11 @@
+import { nameAllergen } from "~/lib/allergens";
 import { joinNames } from "~/lib/lists";
 import { t } from "@lingui/core/macro";
 import { formatMoney } from "~/lib/money";
 import { wordAmount } from "~/lib/recipe-words";
 import { nameTag } from "~/lib/tastes";
 import type { Product } from "./api";
+import { detailsOf } from "./details";
 import { nameLine, type Names } from "./typed";
 
 function describeStatus(status: Product["status"]): string {
@@ -32,6 +34,7 @@ export function describeSizes({ sizes, currency }: Product): string {
 /** Describes the drink's value for each given API field, as in "Price: €11.00". */
 export function describeDrink(product: Product, fields: readonly string[], names: Names): string[] {
   const { glass, garnish, method } = product;
+  const { abv, allergens } = detailsOf(product);
   const tags = product.tags.map(nameTag).join(", ");
   const texts = new Map([
     ["name", t`Name: ${product.name}`],
@@ -44,6 +47,9 @@ export function describeDrink(product: Product, fields: readonly string[], names
     ["method", t`Method: ${method || t`not set`}`],
     ["source", `${t`Source:`} ${product.source ?? t`not set`}`],
     ["tags", t`Tags: ${tags || t`none`}`],
+    ["photo_credit", `${t`Photo:`} ${product.photo_credit ?? t`not set`}`],
+    ["abv_permille", t`ABV: ${abv === "" ? t`not set` : `${abv} %`}`],
+    ["allergens", t`Allergens: ${joinNames(allergens.map(nameAllergen)) || t`none`}`],
     ["status", t`Visibility: ${describeStatus(product.status)}`],
     ["recipe", t`Recipe: ${describeRecipe(product.recipe, names)}`],
   ]);

@@ -1,5 +1,6 @@
 import { t } from "@lingui/core/macro";
 import type { ReactNode } from "react";
+import type { UnlockAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { FilterBar, Search, Segments } from "~/components/staff/filter-bar";
 import { Hint, Loaded } from "~/components/staff/section";
@@ -9,7 +10,7 @@ import { useIsHome } from "~/lib/bar-kind";
 import { matchesSearch } from "~/lib/fold";
 import { joinNames } from "~/lib/lists";
 import { mayChangeDrink } from "~/lib/permissions";
-import { useDrinks, type Product, type Report } from "./api";
+import { useDrinks, type ListedDrink, type Product } from "./api";
 import { BulkActions } from "./bulk-actions";
 import { DrinksTable } from "./drinks-table";
 import styles from "./drinks.module.css";
@@ -44,15 +45,14 @@ function FilteredDrinks({
   isOwner,
   selection,
   products,
-  report,
-}: Omit<DrinksViewProps, "empty"> & { products: Product[]; report: Report }) {
+  unlocks,
+}: Omit<DrinksViewProps, "empty"> & { products: ListedDrink[]; unlocks: UnlockAnswer[] }) {
   const [{ query, filter, sorting }, changeView] = useListPlace(bar);
   const isParty = usePartyMode(bar);
   const isHome = useIsHome(bar);
   const all = groupBySection(products.filter(({ status }) => status !== "archived")).flatMap((one) => one.products);
   const archived = products.filter(({ status }) => status === "archived");
-  const makeable = new Set(report.products.filter((one) => one.makeable).map(({ product_id }) => product_id));
-  const unavailable = all.filter((one) => !makeable.has(one.id) || one.eighty_sixed || one.status !== "active");
+  const unavailable = all.filter((one) => !one.report?.makeable || one.eighty_sixed || one.status !== "active");
   const isFound = ({ name, section }: Product) => matchesSearch(`${name} ${section}`, query);
   const shown = { all, unavailable, archived }[filter].filter(isFound);
   const { ids, close } = selection;
@@ -81,14 +81,11 @@ function FilteredDrinks({
         </FilterBar>
       </div>
       {shown.length === 0 && <p className="aside">{t`No results.`}</p>}
-      {isHome && (
-        <HomeDrinks {...{ bar, report, isOwner, selection }} products={shown} archived={archived.filter(isFound)} />
-      )}
+      {isHome && <HomeDrinks {...{ bar, isOwner, selection }} products={shown} archived={archived.filter(isFound)} />}
       {!isHome && shown.length > 0 && (
         <DrinksTable
           bar={bar}
           products={shown}
-          report={report}
           isOwner={isOwner}
           selection={selection}
           sorting={sorting}
@@ -121,18 +118,18 @@ function FilteredDrinks({
           )}
         </SelectionBar>
       )}
-      {!isHome && <Unlocks report={report} />}
+      {!isHome && <Unlocks unlocks={unlocks} />}
     </>
   );
 }
 
-function Unlocks({ report }: { report: Report }) {
-  if (report.unlocks.length === 0) return null;
+function Unlocks({ unlocks }: { unlocks: UnlockAnswer[] }) {
+  if (unlocks.length === 0) return null;
   return (
     <Notice tone="accent">
       <p>{t`One ingredient short:`}</p>
       <ul>
-        {report.unlocks.slice(0, UNLOCKS_SHOWN_MAX).map((unlock) => (
+        {unlocks.slice(0, UNLOCKS_SHOWN_MAX).map((unlock) => (
           <li key={unlock.name}>
             <strong>{unlock.name}</strong>: {joinNames(unlock.products)}
           </li>

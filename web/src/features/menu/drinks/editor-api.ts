@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { createProduct, listProducts, listRecipes, readRecipe } from "~/client/sdk.gen";
-import type { KindAnswer, ReadingAnswer, ReadingRequest } from "~/client/types.gen";
+import type { KindAnswer, ProductPatch, ReadingAnswer, ReadingRequest } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import { fold } from "~/lib/fold";
 import { sortByName } from "~/lib/formats";
@@ -10,6 +10,7 @@ import { useKinds } from "~/lib/kinds";
 import { parseFieldProblems } from "~/lib/problem";
 import { readIngredients, saveProduct } from "~/lib/recipes";
 import type { Moved, Product } from "./api";
+import { changedDetails, detailsOf } from "./details";
 import { uploadLinkedPhoto } from "./linked-photo";
 import { useSendStockAnswers } from "./stock-answers";
 import {
@@ -19,7 +20,6 @@ import {
   KIND_PREFIX,
   nameAny,
   recipeRequest,
-  type DrinkChange,
   type Names,
   type TypedDrink,
 } from "./typed";
@@ -146,7 +146,7 @@ interface Saving {
   typed: TypedDrink;
   names: Names;
   /** The patch and the version that it is based on. Undefined for a new drink. */
-  change?: { known: Product; patch: DrinkChange } | undefined;
+  change?: { known: Product; patch: ProductPatch } | undefined;
 }
 
 /** Saves a drink and its stock answers. `onStored` runs once the drink is saved, even if the user has left the form. */
@@ -158,7 +158,13 @@ export function useSaveDrink(bar: string, onStored: () => void) {
       if (change === undefined) {
         const { unfinished_lines: _none, price, ...body } = drinkRequest(typed, names);
         const extras = { ...(price && { price }), ...(typed.photo && { photo_credit: typed.photo.credit }) };
-        return unwrap(createProduct({ path: { bar }, headers, body: { ...body, ...extras } }));
+        return unwrap(
+          createProduct({
+            path: { bar },
+            headers,
+            body: { ...body, ...changedDetails(detailsOf(), typed.details), ...extras },
+          }),
+        );
       }
       return saveProduct(change.known, change.patch, (version) => ({
         "Idempotency-Key": keyOf(headers["Idempotency-Key"], version),

@@ -11,6 +11,7 @@ const MULE = {
   description: "",
   price_minor: 900,
   currency: "EUR",
+  image: null,
   tags: [],
   recipe: [],
 };

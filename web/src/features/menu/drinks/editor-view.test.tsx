@@ -19,6 +19,7 @@ const NEGRONI = {
   currency: "EUR",
   status: "active",
   recipe_version: 1,
+  image: null,
   tags: [],
   recipe: [
     {

@@ -1,12 +1,9 @@
 import { t } from "@lingui/core/macro";
-import { useState } from "react";
-import { Button } from "~/components/button";
 import { EmptyState, ErrorState, Skeleton } from "~/components/states";
 import { useBar } from "~/lib/bar";
 import { useHasOpened } from "~/lib/form-state";
 import { useKinds } from "~/lib/kinds";
 import type { Product } from "./api";
-import { DetailsDialog } from "./details-dialog";
 import { DrinkForm } from "./drink-form";
 import { labelKinds, useKept } from "./editor-api";
 import { KIND_PREFIX, nameAny } from "./typed";
@@ -49,21 +46,6 @@ export function DrinkEditor({ bar, productId, adding, onSaved }: EditorProps) {
       product={product}
       adding={adding}
       onSaved={onSaved}
-    >
-      {product !== undefined && <More bar={bar} product={product} />}
-    </DrinkForm>
-  );
-}
-
-/** A collapsed section with the settings that few drinks need. */
-function More({ bar, product }: { bar: string; product: Product }) {
-  const [isOpen, setIsOpen] = useState(false);
-  return (
-    <div>
-      <Button aria-haspopup="dialog" onClick={() => setIsOpen(true)}>
-        {t`Photo, ABV and allergens`}
-      </Button>
-      {isOpen && <DetailsDialog bar={bar} product={product} onClose={() => setIsOpen(false)} />}
-    </div>
+    />
   );
 }

@@ -4,9 +4,9 @@ import { Disclosure, Hint } from "~/components/staff/section";
 import { usePartyMode } from "~/lib/bar";
 import { joinNames } from "~/lib/lists";
 import { formatPrice } from "~/lib/money";
-import { usePartyPlan } from "~/lib/party-plan";
+import { useIsLeftOut } from "~/lib/party-plan";
 import { mayChangeDrink } from "~/lib/permissions";
-import type { Product, Report } from "./api";
+import type { ListedDrink } from "./api";
 import { DrinkActions, DrinkNotes, DrinkTick } from "./drink-parts";
 import { describeSizes } from "./drink-words";
 import styles from "./drinks.module.css";
@@ -17,22 +17,19 @@ import type { SelectionState } from "./use-selection";
 
 interface HomeDrinksProps {
   bar: string;
-  products: readonly Product[];
-  archived: readonly Product[];
-  report: Report;
+  products: readonly ListedDrink[];
+  archived: readonly ListedDrink[];
   isOwner: boolean;
   selection: SelectionState;
 }
 
 /** A home bar's drinks, laid out like the guests' menu, with one control each. */
-export function HomeDrinks({ bar, products, archived, report, isOwner, selection }: HomeDrinksProps) {
+export function HomeDrinks({ bar, products, archived, isOwner, selection }: HomeDrinksProps) {
   const isFree = usePartyMode(bar);
-  const party = usePartyPlan(bar).data;
+  const isLeftOut = useIsLeftOut(bar);
   const summarise = useRecipeSummary(bar);
-  const reports = new Map(report.products.map((item) => [item.product_id, item]));
-  const show = (product: Product) => {
+  const show = (product: ListedDrink) => {
     const { id, name, status, eighty_sixed: isSoldOut } = product;
-    const isLeftOut = party?.is_menu_on === true && !party.product_ids.includes(id);
     const { names, kinds } = summarise(product);
     const price = isFree ? "" : describeSizes(product) || formatPrice(product.price_minor, product.currency);
     const hasSwitch = mayChangeDrink("status", isOwner) && status !== "archived" && !isSoldOut;
@@ -44,7 +41,7 @@ export function HomeDrinks({ bar, products, archived, report, isOwner, selection
         name={name}
         kinds={kinds}
         photoUrl={product.image?.small}
-        isEmpty={isSoldOut || reports.get(id)?.makeable === false}
+        isEmpty={isSoldOut || product.report?.makeable === false}
         target={isOwner && !selection.ids && { label: t`Edit ${name}`, link }}
         control={
           selection.ids ? (
@@ -53,14 +50,14 @@ export function HomeDrinks({ bar, products, archived, report, isOwner, selection
               <DrinkTick product={product} selection={selection} />
             </label>
           ) : hasSwitch ? (
-            <MenuSwitch bar={bar} product={product} isLeftOut={isLeftOut} />
+            <MenuSwitch bar={bar} product={product} isLeftOut={isLeftOut(product)} />
           ) : (
             <DrinkActions bar={bar} product={product} isOwner={isOwner} />
           )
         }
       >
         <Hint>{[price, joinNames(names)].filter(Boolean).join(" · ")}</Hint>
-        <DrinkNotes bar={bar} product={product} report={reports.get(id)} isLeftOut={isLeftOut} />
+        <DrinkNotes bar={bar} product={product} isLeftOut={isLeftOut(product)} />
       </ChapterDrink>
     );
   };

@@ -4,28 +4,16 @@ import { Notice } from "~/components/states";
 import { joinNames } from "~/lib/lists";
 import type { Moved, Product } from "./api";
 
-interface MovedDrinksProps {
-  bar: string;
-  products: readonly Product[];
-  moved: readonly Moved[];
-}
-
-/** Tells staff which of these drinks guests do not see in their alcohol-free section, and why. */
-export function MovedDrinks({ bar, products, moved }: MovedDrinksProps) {
-  const reasons = new Map(moved.map((one) => [one.product_id, one]));
-  const found = products.flatMap((product) => {
-    const reason = reasons.get(product.id);
-    return reason === undefined ? [] : { product, reason };
-  });
-  if (found.length === 0) return null;
+/** Tells staff if guests do not see the drink in its alcohol-free section, and why. */
+export function MovedNotice({ bar, product, moved }: { bar: string; product: Product; moved: readonly Moved[] }) {
+  const reason = moved.find(({ product_id: id }) => id === product.id);
+  if (reason === undefined) return null;
   return (
     <Notice tone="accent">
-      {found.map(({ product, reason }) => (
-        <p key={product.id} data-testid="moved-drink">
-          <strong>{describeMove(product, reason)}</strong> {describeReason(reason)}
-        </p>
-      ))}
-      {found.some(({ reason }) => !reason.has_alcohol && reason.unknown_strength.length > 0) && (
+      <p data-testid="moved-drink">
+        <strong>{describeMove(product, reason)}</strong> {describeReason(reason)}
+      </p>
+      {!reason.has_alcohol && reason.unknown_strength.length > 0 && (
         <ButtonLink look="quiet" to="/work/$bar/stock" params={{ bar }}>{t`View stock`}</ButtonLink>
       )}
     </Notice>

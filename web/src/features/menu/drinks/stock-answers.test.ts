@@ -4,7 +4,7 @@ import type { Product } from "./api";
 import { additionsOf } from "./stock-answers";
 import { blankLine, type StockAnswer } from "./typed";
 
-const HAVE: StockAnswer = { mode: "counted", amount: "0.5", sizeMl: "750" };
+const HAVE = "counted";
 
 function send(...answers: [id: string, stock?: StockAnswer][]) {
   const levels = [
@@ -17,8 +17,12 @@ function send(...answers: [id: string, stock?: StockAnswer][]) {
 }
 
 it("sends one addition for each mode, each ingredient once, and only for what is still assumed", () => {
-  expect(send(["mezcal", HAVE], ["fino", { ...HAVE, mode: "to_buy" }], ["mezcal", HAVE], ["mint"])).toEqual([
-    { mode: "counted", only_assumed: true, items: [{ ingredient_id: "mezcal", amount: "0.5", size_ml: 750 }] },
+  expect(send(["mezcal", HAVE], ["fino", "to_buy"], ["mezcal", HAVE], ["mint", "untracked"], ["gin"])).toEqual([
+    {
+      mode: "counted",
+      only_assumed: true,
+      items: [{ ingredient_id: "mezcal" }, { ingredient_id: "mint", unit: "unknown" }],
+    },
     { mode: "to_buy", only_assumed: true, items: [{ ingredient_id: "fino" }] },
   ]);
 });

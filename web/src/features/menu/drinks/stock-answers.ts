@@ -7,19 +7,14 @@ import { describeError } from "~/lib/problem";
 import { useAddToShelf } from "~/lib/shelf-additions";
 import { isOnShelf, type Level } from "~/lib/stock-levels";
 import type { Product } from "./api";
-import { filledLines, type StockAnswer, type TypedDrink, type TypedLine } from "./typed";
-
-function itemOf(ingredient_id: string, { mode, amount, sizeMl }: StockAnswer): ShelfItemRequest {
-  if (mode === "to_buy") return { ingredient_id };
-  if (amount === "") return { ingredient_id, unit: "unknown" };
-  return { ingredient_id, amount, size_ml: sizeMl === null ? null : Number(sizeMl) };
-}
+import { filledLines, type TypedDrink, type TypedLine } from "./typed";
 
 /** Returns the additions for the answered lines. A draft may be old, so they apply only to what is still assumed. */
 export function additionsOf(lines: readonly TypedLine[], saved: Product["recipe"], levels: readonly Level[]) {
   const answers = levels.filter(isOnShelf).flatMap(({ ingredient_id: id }) => {
     const answer = lines.find((line, place) => line.stock && saved[place]?.ingredient_id === id)?.stock;
-    return answer ? { mode: answer.mode, item: itemOf(id, answer) } : [];
+    const item: ShelfItemRequest = { ingredient_id: id, ...(answer === "untracked" && { unit: "unknown" }) };
+    return answer ? ({ mode: answer === "to_buy" ? answer : "counted", item } as const) : [];
   });
   return [...new Set(answers.map(({ mode }) => mode))].map((mode) => ({
     mode,

@@ -1,23 +1,18 @@
 import { i18n } from "@lingui/core";
 import { t } from "@lingui/core/macro";
-import type { RecipeLineRequest, SizesRequest, UnfinishedLineAnswer } from "~/client/types.gen";
+import type { ProductPatch, RecipeLineRequest, SizesRequest, UnfinishedLineAnswer } from "~/client/types.gen";
 import { fold } from "~/lib/fold";
 import { quantityForField } from "~/lib/quantity";
 import type { Product } from "./api";
+import { changedDetails, detailsOf, type Details } from "./details";
 import type { Paste } from "./pasted";
 import { servingRequest, typedServing, type Serving, type TypedServing } from "./typed-serving";
 import { sizesRequest, typedSizes, type TypedSizes } from "./typed-sizes";
 
 type KeptLine = Product["recipe"][number];
 
-/** The host's answer to "Have it" or "Need to buy". */
-export interface StockAnswer {
-  mode: "counted" | "to_buy";
-  /** The number of bottles or fruit. Empty if the ingredient stays untracked. */
-  amount: string;
-  /** Null if it does not come in bottles. */
-  sizeMl: string | null;
-}
+/** The host's answer to "Have it" or "Need to buy". What has no usual pack stays `untracked`. */
+export type StockAnswer = "counted" | "untracked" | "to_buy";
 
 /** The form state of a recipe line. */
 export interface TypedLine {
@@ -44,6 +39,7 @@ export interface TypedDrink extends TypedServing {
   section: string;
   price: string;
   description: string;
+  details: Details;
   lines: readonly TypedLine[];
   /** If there are any, they replace `price`. */
   sizes?: TypedSizes | undefined;
@@ -111,6 +107,7 @@ export const BLANK: Omit<TypedDrink, "lines"> = {
   price: "",
   description: "",
   status: "active",
+  details: detailsOf(),
   ...typedServing(),
 };
 
@@ -139,7 +136,17 @@ export function typedOf(product: Product, names: Names, price: string): TypedDri
     ...(product.unfinished_lines ?? []).map(writtenLine),
   ]);
   const sizes = product.sizes && typedSizes(product.sizes, product);
-  return { name, section, price, sizes, description, status, lines, ...typedServing(product) };
+  return {
+    name,
+    section,
+    price,
+    sizes,
+    description,
+    status,
+    lines,
+    details: detailsOf(product),
+    ...typedServing(product),
+  };
 }
 
 function writtenLine(written: UnfinishedLineAnswer): TypedLine {
@@ -216,19 +223,14 @@ export function drinkRequest(typed: TypedDrink, names: Names): DrinkRequest {
   };
 }
 
-export interface DrinkChange extends Partial<DrinkRequest> {
-  status?: Product["status"];
-}
-
 /** Returns the fields that differ from the form's initial state `before`. */
-export function changedDrink(before: TypedDrink, typed: TypedDrink, names: Names): DrinkChange {
+export function changedDrink(before: TypedDrink, typed: TypedDrink, names: Names): ProductPatch {
   const old = { ...drinkRequest(before, names), status: before.status };
   const wanted = { ...(old.sizes && { sizes: { options: [] } }), ...drinkRequest(typed, names), status: typed.status };
-  return Object.fromEntries(
-    Object.entries(wanted).filter(
-      ([name, value]) => JSON.stringify(value) !== JSON.stringify(old[name as keyof typeof old]),
-    ),
+  const changed = Object.entries(wanted).filter(
+    ([name, value]) => JSON.stringify(value) !== JSON.stringify(old[name as keyof typeof old]),
   );
+  return { ...Object.fromEntries(changed), ...changedDetails(before.details, typed.details) };
 }
 
 /** Returns the existing section's spelling of a typed name, so that "sours" becomes "Sours". */

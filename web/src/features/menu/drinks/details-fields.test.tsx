@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { client } from "~/client/client.gen";
 import type { ProductPatch } from "~/client/types.gen";
 import type { Product } from "./api";
-import { DetailsDialog } from "./details-dialog";
+import { DrinkEditor } from "./editor-view";
 
 const OPENED: Product = {
   id: "0199c82c-c000-7000-8000-000000000001",
@@ -36,7 +36,7 @@ const OPENED: Product = {
 };
 
 let stored = OPENED;
-const onClose = vi.fn();
+const onSaved = vi.fn();
 
 /** Applies a change to the fake server's drink, as any client's request would. */
 function save(change: ProductPatch): void {
@@ -44,6 +44,10 @@ function save(change: ProductPatch): void {
 }
 
 async function answer(request: Request): Promise<Response> {
+  const path = new URL(request.url).pathname;
+  if (path.endsWith("/recipe-readings")) return Response.json({ currency: "EUR", errors: [], lines: [] });
+  if (path.includes("/bars/"))
+    return Response.json({ items: path.endsWith("/products") ? [stored] : [], kinds: [], next_cursor: null });
   if (request.method === "PATCH") {
     if (request.headers.get("If-Match") !== `"${stored.version}"`)
       return Response.json({ code: "stale_version", detail: "Stale." }, { status: 412 });
@@ -54,20 +58,17 @@ async function answer(request: Request): Promise<Response> {
 
 let root: Root | undefined;
 
-async function open() {
-  const place = document.body; // A dialog is rendered in a portal, outside the page.
+async function open(isNew = false) {
+  const place = document.body;
   root = createRoot(place.appendChild(document.createElement("div")));
   const queryClient = new QueryClient();
-  /** Renders the dialog again with the current drink, as after a refetch of the list. */
-  const refresh = () =>
-    act(() =>
-      root?.render(
-        <QueryClientProvider client={queryClient}>
-          <DetailsDialog bar="bar" product={stored} onClose={onClose} />
-        </QueryClientProvider>,
-      ),
-    );
-  void refresh();
+  void act(() =>
+    root?.render(
+      <QueryClientProvider client={queryClient}>
+        <DrinkEditor bar="bar" productId={isNew ? undefined : stored.id} onSaved={onSaved} />
+      </QueryClientProvider>,
+    ),
+  );
   await waitFor(() => expect(place.querySelector("form")).not.toBeNull());
   const field = (label: string) => {
     const labels = [...place.querySelectorAll("label")];
@@ -78,7 +79,7 @@ async function open() {
   };
   return {
     place,
-    refresh,
+    refresh: () => queryClient.invalidateQueries(),
     type: (label: string, value: string) => {
       const input = field(label);
       if (input !== null) fireEvent.input(input, { target: { value } });
@@ -93,13 +94,14 @@ async function open() {
 
 beforeEach(() => {
   stored = OPENED;
-  onClose.mockClear();
+  onSaved.mockClear();
+  localStorage.clear();
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", answer);
 });
 
 afterEach(() => {
-  act(() => root?.unmount()); // An open dialog would trap the focus in other test files.
+  act(() => root?.unmount());
   client.setConfig({ baseUrl: "" });
   vi.unstubAllGlobals();
   document.body.replaceChildren();
@@ -108,49 +110,57 @@ afterEach(() => {
 it.each(["before the list shows it", "after the list shows it"])(
   "keeps an allergen that a colleague added concurrently, %s",
   async (when) => {
-    const dialog = await open();
+    const form = await open();
     save({ allergens: ["eggs", "nuts"] });
-    if (when.startsWith("after")) void dialog.refresh();
-    void dialog.type("ABV (%)", "20");
-    void dialog.submit();
-    await waitFor(() => expect(onClose).toHaveBeenCalled());
+    if (when.startsWith("after")) await form.refresh();
+    void form.type("ABV (%)", "20");
+    void form.submit();
+    await waitFor(() => expect(onSaved).toHaveBeenCalled());
     expect(stored).toMatchObject({ abv_permille: 200, allergens: ["eggs", "nuts"] });
   },
 );
 
 it("reports a conflicting edit, keeps the typed values, and saves them on a second submit", async () => {
-  const dialog = await open();
+  const form = await open();
   save({ allergens: ["eggs", "nuts"] });
-  void dialog.refresh();
-  void dialog.tick("milk");
-  void dialog.submit();
-  await waitFor(() => expect(dialog.place.textContent).toContain("Allergens: eggs, nuts"));
-  expect(dialog.place.textContent).toContain("Someone else has just changed this.");
+  await form.refresh();
+  void form.tick("milk");
+  void form.submit();
+  await waitFor(() => expect(form.place.textContent).toContain("Allergens: eggs, nuts"));
+  expect(form.place.textContent).toContain("Someone else has just changed this.");
   expect(stored.allergens).toEqual(["eggs", "nuts"]);
-  void dialog.tick("nuts");
-  void dialog.submit();
-  await waitFor(() => expect(onClose).toHaveBeenCalled());
+  void form.tick("nuts");
+  void form.submit();
+  await waitFor(() => expect(onSaved).toHaveBeenCalled());
   expect(stored.allergens).toEqual(["eggs", "milk", "nuts"]);
 });
 
-it("closes without saving if nothing was changed", async () => {
-  const dialog = await open();
-  void dialog.submit();
-  expect(onClose).toHaveBeenCalled();
-  expect(stored.version).toBe(1);
+it("declares no allergens for a new drink unless some are ticked", async () => {
+  const sent: object[] = [];
+  vi.stubGlobal("fetch", async (request: Request) => {
+    if (request.method !== "POST" || !request.url.endsWith("/products")) return answer(request);
+    sent.push((await request.json()) as object);
+    return Response.json(stored);
+  });
+  const form = await open(true);
+  void form.type("ABV (%)", "0");
+  void form.submit();
+  await waitFor(() => expect(onSaved).toHaveBeenCalled());
+  expect(sent[0]).toMatchObject({ abv_permille: 0 });
+  expect(sent[0]).not.toHaveProperty("allergens");
 });
 
 it.each([true, false])("completes a partial list of allergens only if confirmed: %s", async (isConfirmed) => {
   stored = { ...OPENED, allergens_partial: true };
   const sent: unknown[] = [];
   vi.stubGlobal("fetch", async (request: Request) => {
-    sent.push(await request.clone().json());
+    if (request.method === "PATCH") sent.push(await request.clone().json());
     return answer(request);
   });
-  const dialog = await open();
-  void dialog.type("ABV (%)", "0");
-  if (isConfirmed) void dialog.tick("It has no other allergens");
-  void dialog.submit();
-  await waitFor(() => expect(onClose).toHaveBeenCalled());
+  const form = await open();
+  void form.type("ABV (%)", "0");
+  if (isConfirmed) void form.tick("It has no other allergens");
+  void form.submit();
+  await waitFor(() => expect(onSaved).toHaveBeenCalled());
   expect(sent).toEqual([isConfirmed ? { abv_permille: 0, allergens: ["eggs"] } : { abv_permille: 0 }]);
 });
