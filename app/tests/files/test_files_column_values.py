@@ -202,7 +202,7 @@ def count_workbook(first: str, sheet: int | None = None) -> StockFile:
         first: [["Pullo", "Category", "Current Stock"], ["Tanqueray", "Gin", "5 l"]],
         "Purchases": [["Item", "Category", "Quantity"], ["Tanqueray", "Gin", "12 l"]],
     }
-    cells = json.dumps([{"name": name, "rows": rows, "dates": ()} for name, rows in sheets.items()])
+    cells = json.dumps([{"name": name, "rows": rows} for name, rows in sheets.items()])
     shelf = [StockItem("gin", "Tanqueray", "ml", "ul")]
     return read_stock_file(MARK + cells.encode(), "stocktake", shelf, MappingOverrides(sheet=sheet))
 

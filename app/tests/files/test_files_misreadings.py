@@ -127,7 +127,7 @@ def test_abv_that_may_be_a_fraction_is_refused() -> None:
 
 def test_bottle_list_reads_a_workbooks_percent_cells() -> None:
     rows = [["Name", "ABV"], ["Gin", "0.43"], ["Rum", "0.4"], ["Tonic", "0"]]
-    data = MARK + json.dumps([{"name": "Shelf", "rows": rows, "dates": []}]).encode()
+    data = MARK + json.dumps([{"name": "Shelf", "rows": rows}]).encode()
     assert [one.abv_permille for one in read_bottle_list(data).bottles] == [430, 400, 0]
 
 
@@ -258,7 +258,7 @@ def test_line_with_two_ingredients_needs_confirming(line: str, *, is_asked: bool
 
 
 def workbook(**sheets: list[list[str]]) -> str:
-    cells = [{"name": name, "rows": rows, "dates": []} for name, rows in sheets.items()]
+    cells = [{"name": name, "rows": rows} for name, rows in sheets.items()]
     return MARK.decode() + json.dumps(cells)
 
 
@@ -394,7 +394,7 @@ def test_discount_is_applied_once(header: str, cells: str, cost: int) -> None:
 
 def test_count_of_only_formula_errors_is_not_replaced_by_the_book_stock() -> None:
     rows = [["Item", "Stock (l)", "Count"], ["Gin", "4"]]
-    cells = [{"name": "Bar", "rows": rows, "dates": [], "errors": [[1, 2, "#REF!"]]}]
+    cells = [{"name": "Bar", "rows": rows, "marks": {1: {2: {"error": "#REF!"}}}}]
     assert outcome(stock(MARK.decode() + json.dumps(cells), "stocktake")) == (0, [2])
 
 

@@ -173,7 +173,8 @@ def test_every_code_page_that_may_be_stated_is_known_to_python() -> None:
 
 def workbook(*rows: list[str], dates: tuple[tuple[int, int], ...] = ()) -> bytes:
     """Builds the intermediate data that the workbook reader produces."""
-    return MARK + json.dumps([{"name": "Menu", "rows": rows, "dates": dates}]).encode()
+    marks = {row: {column: {"is_date": True}} for row, column in dates}
+    return MARK + json.dumps([{"name": "Menu", "rows": rows, "marks": marks}]).encode()
 
 
 def test_workbook_percentage_cells_are_scaled_to_percent() -> None:

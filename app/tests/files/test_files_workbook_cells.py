@@ -17,6 +17,7 @@ from bitebyte.files.menus.table_menu import parse_csv
 from bitebyte.files.stock.amounts import StockItem
 from bitebyte.files.stock.stock_table import StockFile, StockFileKind, read_stock_file
 from bitebyte.files.tables.column_mapping import MappingOverrides
+from bitebyte.files.tables.sheets import CellMarks
 from bitebyte.files.tables.workbook_cells import MARK, read_cells
 from bitebyte.service.file_io.workbooks import plain_cells
 
@@ -54,7 +55,7 @@ def xlsx(
 
 def without_formats(*rows: Sequence[str]) -> bytes:
     """Returns the cells that an xls file gives."""
-    return MARK + json.dumps([{"name": "Bar", "rows": rows, "dates": []}]).encode()
+    return MARK + json.dumps([{"name": "Bar", "rows": rows}]).encode()
 
 
 def menu(cells: bytes, *columns: str) -> ParsedMenu:
@@ -214,7 +215,19 @@ def test_hidden_rows_columns_and_sheets_of_an_xls_file_are_left_out() -> None:
 
 def test_error_that_is_stored_as_text_is_an_error() -> None:
     (sheet,) = read_cells(xlsx(["Name", "Description"], ["Gin", "#N/A"]))
-    assert (list(sheet.read())[1].cells, sheet.errors) == (("Gin",), ((1, 1, "#N/A"),))
+    _, row = sheet.read()
+    assert (row.cells, row.marks) == (("Gin",), {1: CellMarks(error="#N/A")})
+
+
+def test_formats_follow_their_cells_below_a_header_with_another_order() -> None:
+    cells = xlsx(
+        ["Item", "Count", "Note"],
+        ["Gin", Cell(2, '0 "l"')],
+        [],
+        ["Item", "Note", "Count"],
+        ["Rum", "", Cell(3, '0 "l"')],
+    )
+    assert millilitres(stock(cells, "stocktake")) == [2_000, 3_000]
 
 
 def test_merged_cell_that_starts_in_a_hidden_row_is_still_in_the_others() -> None:

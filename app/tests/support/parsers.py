@@ -153,7 +153,8 @@ _COLLECTION: Final = {
     "sour.jpg": b"",
     "menu.json": _encoded(menus.DOCUMENT)[0],
 }
-_CELLS: Final = [{"name": "Menu", "rows": [["product", "price"], ["Pils", "3"]], "dates": [[1, 1]]}]
+_MARKS: Final = {1: {1: {"is_date": True, "suffix": "€"}}}
+_CELLS: Final = [{"name": "Menu", "rows": [["product", "price"], ["Pils", "3"]], "marks": _MARKS}]
 _GIN: Final = StockItem(ID, "Gin", "ml", "ul")
 _ENTRY: Final = encode_envelope(1, 2, CreateTable(bar_id=ID, name="Window", code_key="00"))
 _FRAMES: Final = (

@@ -260,7 +260,7 @@ def _headings_among_names(table: MappedTable, rows: list[MenuRow]) -> list[MenuR
     If the first ones are in capitals, the others must be too."""
     if table.mapping.of("section") or table.mapping.is_export or table.is_json:
         return []
-    with_formulas = {row + 1 for row, _, _ in table.sheet.errors}
+    with_formulas = {row.number for row in table.rows if any(x.error for x in row.marks.values())}
     headings = [
         row
         for row, below in pairwise(rows)
@@ -311,7 +311,7 @@ class _Rows:
                     cells[column.field] = f"{before}; {text}"
                 elif (column.field, column.heading.slot) not in self._line_flags:
                     cells[column.field] = before or text
-                if column.number - 1 in row.dates and column.field in _NAMES:
+                if column.field in _NAMES and row.marks_at(column.number - 1).is_date:
                     faults.append((column.field, _DATE))
             scope = None
             if flags := [one for one in self._of["allergen"] if one.values[at].strip()]:

@@ -146,8 +146,8 @@ class RowCosts(msgspec.Struct, frozen=True):
                 raise PriceError("must not be negative")
             if column.values[self.at].strip("-–"):
                 unit = column.unit or self.table.cell("currency", self.at)
-                cell, place = column.values[self.at], (row.number - 1, column.number - 1)
-                if is_quotient(cell) or place in self.table.sheet.calculated:
+                cell = column.values[self.at]
+                if is_quotient(cell) or row.marks_at(column.number - 1).is_calculated:
                     return read_exact_money(cell, unit, self.currency)
                 return read_money(cell, unit, self.currency, self.table.decimal_sign(column))
         return None

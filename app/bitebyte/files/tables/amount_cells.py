@@ -19,8 +19,8 @@ from bitebyte.files.tables.headers import (
     without,
     words_of,
 )
-from bitebyte.files.tables.merged_cells import fill_merged_cells, rows_under_merged_sums
-from bitebyte.files.tables.sheets import Row, Sheet
+from bitebyte.files.tables.merged_cells import fill_merged_cells
+from bitebyte.files.tables.sheets import CellMarks, Row, Sheet
 from bitebyte.files.text.printable import printable
 
 _AMOUNTS: Final = frozenset({"amount", "size", "stock"})
@@ -37,28 +37,46 @@ _LISTED_ROWS_MAX: Final = 20
 """More row numbers would make a note unreadable."""
 
 
-def apply_format_units(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> None:
-    """Makes the values of a workbook's columns say what its owner sees in them."""
-    fill_merged_cells(mapping, sheet, rows)
-    _round_calculations(mapping, sheet, rows)
+def show_as_in_workbook(mapping: TableMapping, sheet: Sheet) -> list[str]:
+    """Makes the values of a workbook's columns say what its owner sees in them. Returns notes on
+    the cells that it shows, but that are read as empty."""
+    sharing = fill_merged_cells(mapping)
+    for at in range(len(mapping.rows)):
+        for column, marks in mapping.marked_cells(at):
+            if marks.is_calculated:
+                column.values[at] = _rounded(mapping, column.field, column.values[at], marks)
+            if marks.suffix and _lacks_suffix(mapping, column, at, marks.suffix):
+                column.values[at] += f" {marks.suffix}"
     if not sheet.has_formats and not mapping.layout.is_menu:
         _restore_percentages(mapping)
-    _append_suffixes(mapping, sheet, rows)
+    lost = [] if sheet.delimiter else list(_ignored_errors(mapping, sheet))
+    rows_by_note = {
+        "a count or total that is merged over several rows was read once, in the first, and not": (
+            sharing
+        ),
+        "a formula with no saved result was read as empty (open the file in a spreadsheet,"
+        " recalculate and save it),": [number for number, error in lost if error == _UNSAVED],
+        "a formula error was read as empty,": [
+            number for number, error in lost if error != _UNSAVED
+        ],
+    }
+    return [
+        f"{note} in these rows: {_list_rows(sorted(set(numbers)))}"
+        for note, numbers in rows_by_note.items()
+        if numbers
+    ]
 
 
-def _round_calculations(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> None:
+def _rounded(mapping: TableMapping, field: str, cell: str, marks: CellMarks) -> str:
     """Rounds a menu's calculated prices as shown, and amounts only as far as they are stored."""
-    prices = {"price", "surcharge"} if mapping.layout.is_menu else set[str]()
-    for column in (one for one in mapping.columns if one.field in {"amount", *prices}):
-        for at, row in enumerate(rows):
-            if (cell := (row.number - 1, column.number - 1)) not in sheet.calculated:
-                continue
-            places = sheet.calculated[cell] if column.field in prices else _AMOUNT_PLACES_MAX
-            number = _DECIMAL.fullmatch(column.values[at])
-            if number and places is not None and places < len(number[1]):
-                rounded = Decimal(number[0]).quantize(Decimal(10) ** -places, ROUND_HALF_UP)
-                # As in every other cell, a fourth decimal rules out a thousands separator.
-                column.values[at] = f"{rounded:f}0" if places == 3 else f"{rounded:f}"
+    is_price = mapping.layout.is_menu and field in {"price", "surcharge"}
+    places = marks.places if is_price else _AMOUNT_PLACES_MAX if field == "amount" else None
+    number = _DECIMAL.fullmatch(cell)
+    if not number or places is None or places >= len(number[1]):
+        return cell
+    rounded = Decimal(cell).quantize(Decimal(10) ** -places, ROUND_HALF_UP)
+    # As in every other cell, a fourth decimal rules out a thousands separator.
+    return f"{rounded:f}0" if places == 3 else f"{rounded:f}"
 
 
 def _restore_percentages(mapping: TableMapping) -> None:
@@ -77,108 +95,70 @@ def _restore_percentages(mapping: TableMapping) -> None:
             ]
 
 
-def _append_suffixes(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> None:
-    """Appends the unit or currency in a cell's format to its value, unless the table has it."""
-    suffixes = {(row + 1, column + 1): text for row, column, text in sheet.suffixes}
-    units = mapping.of("unit")
-    for column in (one for one in mapping.columns if suffixes and one.field in _AMOUNTS):
-        for at, row in enumerate(rows):
-            suffix = suffixes.get((row.number, column.number), "")
-            if column.values[at][-1:].isnumeric() and mapping.read_unit(
-                words_of(suffix), "quantity"
-            ):
-                known = ("piece", column.unit, *(one.values[at] for one in units))
-                if kind_of(suffix) not in map(kind_of, known):
-                    column.values[at] += f" {suffix}"
-    if mapping.layout.is_menu:
-        return  # A menu often has its template's currency format, which only gets a warning.
-    currencies = mapping.of("currency")
-    for column in (one for one in mapping.columns if suffixes and one.field in _MONEY):
-        for at, row in enumerate(rows):
-            suffix = suffixes.get((row.number, column.number), "")
-            is_stated = column.unit or any(one.values[at] for one in currencies)
-            if column.values[at][-1:].isdecimal() and names_currency(suffix) and not is_stated:
-                column.values[at] += f" {suffix}"
+def _lacks_suffix(mapping: TableMapping, column: Column, at: int, suffix: str) -> bool:
+    """Returns whether a number's unit or currency is only in its cell's format."""
+    if not column.values[at][-1:].isnumeric():
+        return False
+    if column.field in _AMOUNTS:
+        known = ("piece", column.unit, *(one.values[at] for one in mapping.of("unit")))
+        is_unit = bool(mapping.read_unit(words_of(suffix), "quantity"))
+        return is_unit and kind_of(suffix) not in map(kind_of, known)
+    # A menu often has its template's currency format, which only gets a warning.
+    if column.field not in _MONEY or mapping.layout.is_menu or column.unit:
+        return False
+    return names_currency(suffix) and not any(one.values[at] for one in mapping.of("currency"))
 
 
-def price_formats(mapping: TableMapping, sheet: Sheet) -> set[str]:
-    """Returns the signs in the number formats of a menu's prices."""
-    is_menu = mapping.layout.is_menu
-    prices = {column.number - 1 for column in mapping.of("price") if is_menu and not column.unit}
-    return {text for _, index, text in sheet.suffixes if index in prices}
-
-
-def list_rows(numbers: list[int]) -> str:
+def _list_rows(numbers: list[int]) -> str:
     more = f" and {len(numbers) - _LISTED_ROWS_MAX} more" if len(numbers) > _LISTED_ROWS_MAX else ""
     return ", ".join(map(str, numbers[:_LISTED_ROWS_MAX])) + more
 
 
-def unsaved_amount_notes(mapping: TableMapping, sheet: Sheet, rows: list[Row]) -> Iterator[str]:
-    """Yields notes on the cells that a workbook shows, but that were read as empty."""
-    if numbers := rows_under_merged_sums(mapping, sheet, rows):
-        yield (
-            "a count or total that is merged over several rows was read once, in the first, and"
-            f" not in these rows: {list_rows(numbers)}"
-        )
-    if not sheet.errors:
-        return
-    read = [column for column in mapping.columns if column.field]
+def _ignored_errors(mapping: TableMapping, sheet: Sheet) -> Iterator[tuple[int, str]]:
+    """Yields the row number and text of each error that matters, but does not refuse its row."""
     counts = () if mapping.layout.is_menu else mapping.free("count", "received")
-    indexes = {column.number - 1 for column in (*read, *counts)}
-    names = {column.number - 1 for column in read if column.field in _NAMES}
-    # A row of nothing but formulas looks blank.
-    blank = {row.number for row in sheet.read() if row.is_blank and not row.is_hidden}
-    data = {row.number for row in rows}.difference(dict(formula_errors(mapping, sheet, rows)))
-    lost = [
-        (row + 1, text)
-        for row, index, text in sheet.errors
-        if (row + 1 in data and index in indexes)
-        or (row + 1 in blank and index in names and row >= mapping.source.header_row)
-    ]
-    if numbers := sorted({number for number, text in lost if text == _UNSAVED}):
-        yield (
-            "a formula with no saved result was read as empty (open the file in a spreadsheet,"
-            f" recalculate and save it), in these rows: {list_rows(numbers)}"
-        )
-    if numbers := sorted({number for number, text in lost if text != _UNSAVED}):
-        yield f"a formula error was read as empty, in these rows: {list_rows(numbers)}"
+    refused = dict(formula_errors(mapping))
+    for at, row in enumerate(mapping.rows):
+        for column, marks in mapping.marked_cells(at) if row.number not in refused else ():
+            if marks.error and (column.field or column in counts):
+                yield row.number, marks.error
+    names = [column.number - 1 for column in mapping.columns if column.field in _NAMES]
+    for row in sheet.read():  # A row of nothing but formulas looks blank.
+        if row.is_blank and not row.is_hidden and row.number > mapping.source.header_row:
+            yield from ((row.number, error) for at in names if (error := row.marks_at(at).error))
 
 
-def formula_errors(
-    mapping: TableMapping, sheet: Sheet, rows: list[Row]
-) -> Iterator[tuple[int, str]]:
+def formula_errors(mapping: TableMapping) -> Iterator[tuple[int, str]]:
     """Yields a row number and message for each error in an amount, or in a factor of one."""
-    columns, amounts = dict(enumerate(mapping.columns)), mapping.of("amount")
+    amounts = mapping.of("amount")
     # A count of nothing but errors looks empty, so the book stock may have been mapped instead.
     is_chosen = mapping.layout.is_menu or any(one.is_stated for one in amounts)
     counts = () if is_chosen else mapping.free("count", "received")
-    lost = {one.number for one in counts if one.heading.is_leading and not one.filled}
-    positions = {row.number - 1: at for at, row in enumerate(rows)}
-    for row, index, text in sheet.errors:
-        column, at = columns.get(index), positions.get(row)
-        if column is None or at is None:
-            continue
-        has_amount = any(one.values[at] for one in amounts)
-        if text == _UNSAVED and not has_amount:
-            continue  # Like an empty cell, it gives no wrong amount.
-        is_factor = column.field in _FACTORS and has_amount
-        if column.field == "amount" or is_factor or column.number in lost:
-            error = f"the formula error `{printable(text[:20])}`: correct or clear the cell"
-            if text == _UNSAVED:
-                error = "a formula with no saved result: open the file in a spreadsheet and save it"
-            yield row + 1, f"{column.quoted} has {error}"
+    lost = [one for one in counts if one.heading.is_leading and not one.filled]
+    for at, row in enumerate(mapping.rows):
+        for column, marks in mapping.marked_cells(at):
+            has_amount = any(one.values[at] for one in amounts)
+            if not marks.error or (marks.error == _UNSAVED and not has_amount):
+                continue  # Like an empty cell, it gives no wrong amount.
+            is_factor = column.field in _FACTORS and has_amount
+            if column.field == "amount" or is_factor or column in lost:
+                yield row.number, f"{column.quoted} has {_describe(marks.error)}"
 
 
-def unit_changes(
-    mapping: TableMapping, rows: list[Row], repeats: list[int]
-) -> Iterator[tuple[int, str]]:
+def _describe(error: str) -> str:
+    if error == _UNSAVED:
+        return "a formula with no saved result: open the file in a spreadsheet and save it"
+    return f"the formula error `{printable(error[:20])}`: correct or clear the cell"
+
+
+def unit_changes(mapping: TableMapping, repeats: list[int]) -> Iterator[tuple[int, str]]:
     """Yields a row number and message for each bare number under a later header with another unit.
     `repeats` are the ascending numbers of rows that repeat the first header, restoring its unit."""
     units = mapping.of("unit")
     for column in (one for one in mapping.columns if one.field in _AMOUNTS):
         first = {kind_of(column.unit), _header_unit(mapping, column, column.header)}
         header_row, title = 0, ""
-        for at, (row, cell) in enumerate(zip(rows, column.values, strict=True)):
+        for at, (row, cell) in enumerate(zip(mapping.rows, column.values, strict=True)):
             if _is_header(mapping, row, cell):
                 header_row = row.number
                 title = "" if _header_unit(mapping, column, cell) in first else printable(cell)

@@ -7,7 +7,7 @@ header names. Any remaining ambiguity becomes a question, whose answers are mapp
 can send with the next upload.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property
 from typing import Final, Literal
 
@@ -37,7 +37,7 @@ from bitebyte.files.tables.headers import (
     without,
     words_of,
 )
-from bitebyte.files.tables.sheets import Row, SheetError
+from bitebyte.files.tables.sheets import CellMarks, Row, SheetError
 from bitebyte.files.text.printable import printable
 
 COLUMNS_MAX: Final = 300
@@ -251,6 +251,11 @@ class TableMapping:
     @property
     def is_blocked(self) -> bool:
         return any(question.blocks for question in self.questions)
+
+    def marked_cells(self, at: int) -> Iterator[tuple[Column, CellMarks]]:
+        """Yields the cells of row `at` that have marks."""
+        marks = self.rows[at].marks
+        return ((self.columns[x], marks[x]) for x in sorted(marks) if x < len(self.columns))
 
     def of(self, field: str) -> list[Column]:
         """Returns the columns that are mapped to this field."""

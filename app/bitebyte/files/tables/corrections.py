@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from bitebyte.files.measures.known_measures import MEASURES
 from bitebyte.files.money.prices import names_currency
 from bitebyte.files.tables.column_mapping import MappingError
-from bitebyte.files.tables.sheets import Row, Sheet
+from bitebyte.files.tables.sheets import CellMarks, Row
 
 CORRECTION: Final = re.compile(r"#([0-9]{1,3})(@[0-9]{1,7}|[:~].+)=(.*)", re.DOTALL)
 _LIST_LENGTH_MAX: Final = 300
@@ -36,11 +36,8 @@ def item_corrections(statements: Sequence[str]) -> dict[tuple[int, str], str]:
     }
 
 
-def correct_rows(
-    sheet: Sheet, rows: list[Row], width: int, statements: Sequence[str]
-) -> tuple[Sheet, list[Row]]:
-    """Returns the corrected rows, without any that became blank, and the sheet without the
-    formulas, merges and currency formats of the corrected cells. Raises MappingError."""
+def correct_rows(rows: list[Row], width: int, statements: Sequence[str]) -> list[Row]:
+    """Returns the corrected rows, without any that became blank. Raises MappingError."""
     by_number, changed = {row.number: row for row in rows}, set[tuple[int, int]]()
     width = max([width, *(len(row.cells) for row in rows)])
     for found in filter(None, map(CORRECTION.fullmatch, statements)):
@@ -48,24 +45,23 @@ def correct_rows(
         if not 0 <= at < width:
             raise MappingError(f"`#{found[1]}` must be one of the file's {width} columns")
         for number, cell in _new_cells(by_number, at, target, new).items():
-            row = by_number[number]
-            cells = (*row.cells[:at], *[""] * (at - len(row.cells)), cell, *row.cells[at + 1 :])
-            by_number[number] = replace(row, cells=cells, dates=row.dates - {at})
-            changed.add((number - 1, at))
-    if not changed:
-        return sheet, [row for row in rows if not row.is_blank]
-    merged = tuple(cell for cell in sheet.merged if cell[:2] not in changed)
-    changed |= {(row, at) for row, at, top, _ in merged if (top, at) in changed}
-    errors = tuple(error for error in sheet.errors if error[:2] not in changed)
-    calculated = {cell: places for cell, places in sheet.calculated.items() if cell not in changed}
-    kept = [row for row in by_number.values() if not row.is_blank]
-    suffixes = (
-        one
-        for one in sheet.suffixes
-        if one[:2] not in changed or not names_currency(one[2]) or one[2].casefold() in MEASURES
-    )
-    sheet = replace(sheet, errors=errors, calculated=calculated, merged=merged)
-    return replace(sheet, suffixes=tuple(suffixes)), kept
+            by_number[number] = by_number[number].with_cell(at, cell)
+            changed.add((number, at))
+    kept = (row for row in by_number.values() if not row.is_blank)
+    return [_without_outdated_marks(row, changed) if changed else row for row in kept]
+
+
+def _without_outdated_marks(row: Row, changed: set[tuple[int, int]]) -> Row:
+    """A corrected cell keeps only the unit of its format. So do the cells that are merged with it,
+    but they stay merged."""
+    marks = dict(row.marks)
+    for at, old in row.marks.items():
+        is_changed = (row.number, at) in changed
+        if is_changed or (old.merged and (old.merged[0], at) in changed):
+            is_unit = not names_currency(old.suffix) or old.suffix.casefold() in MEASURES
+            merged = None if is_changed else old.merged
+            marks[at] = CellMarks(suffix=old.suffix if is_unit else "", merged=merged)
+    return replace(row, marks=marks)
 
 
 def _new_cells(rows: dict[int, Row], at: int, target: str, new: str) -> dict[int, str]:

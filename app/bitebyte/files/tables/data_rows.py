@@ -171,5 +171,6 @@ def _moved(row: Row, columns: Sequence[int], width: int) -> Row:
             cells[columns[at]] = cell
         elif cell.strip():
             cells.append(cell)
-    dates = frozenset(column for at, column in enumerate(columns) if at in row.dates)
-    return msgspec.structs.replace(row, cells=tuple(cells), dates=dates)
+    marks = {column: row.marks[at] for at, column in enumerate(columns) if at in row.marks}
+    marks.pop(-1, None)
+    return msgspec.structs.replace(row, cells=tuple(cells), marks=marks)

@@ -11,13 +11,7 @@ import msgspec
 from bitebyte.files.entry_ledger import EntryLedger
 from bitebyte.files.money.decimal_numbers import decimal_sign_of
 from bitebyte.files.money.prices import names_currency, other_currency_in
-from bitebyte.files.tables.amount_cells import (
-    apply_format_units,
-    formula_errors,
-    price_formats,
-    unit_changes,
-    unsaved_amount_notes,
-)
+from bitebyte.files.tables.amount_cells import formula_errors, show_as_in_workbook, unit_changes
 from bitebyte.files.tables.cell_kinds import is_name, share
 from bitebyte.files.tables.column_fit import numbers_rows
 from bitebyte.files.tables.column_mapping import (
@@ -141,9 +135,11 @@ class MappedTable(msgspec.Struct, frozen=True):
             return ()
         rows = islice(self.sheet.read(), self.header_row)
         above = takewhile(lambda row: row.number < self.header_row, rows)
+        prices = [x for x in self.mapping.of("price") if self.mapping.layout.is_menu and not x.unit]
+        formats = {row.marks_at(x.number - 1).suffix for row in self.rows for x in prices}
         sources = {
             "the title mentions": [cell for row in above for cell in row.cells],
-            "the cells are formatted as": sorted(price_formats(self.mapping, self.sheet)),
+            "the cells are formatted as": sorted(formats),
         }
         return tuple(
             f"{source} `{sign}`, but the prices were read as {currency}:"
@@ -229,7 +225,7 @@ def read_table(
     if _ends_in_a_list(titles, layout):
         width = min(max((len(row.cells) for row in rows), default=0), COLUMNS_MAX)
         titles += ("",) * (width - len(titles))
-    sheet, rows = correct_rows(sheet, rows, len(titles), stated.columns)
+    rows = correct_rows(rows, len(titles), stated.columns)
     below: tuple[str, ...] = ()
     if rows and not records and _names_units(rows[0], titles):
         notes.append(f"row {rows[0].number} was read as the units of the columns")
@@ -256,10 +252,9 @@ def read_table(
     if found.rivals:
         mapping.questions.insert(0, _sheet_question(found, sheets, layout))
     notes += _notes_on_ignored(mapping)
-    apply_format_units(mapping, sheet, rows)
+    notes += show_as_in_workbook(mapping, sheet)
     _mark_proof(mapping)
-    notes += unsaved_amount_notes(mapping, sheet, rows)
-    faults = dict((*unit_changes(mapping, rows, repeats), *formula_errors(mapping, sheet, rows)))
+    faults = dict((*unit_changes(mapping, repeats), *formula_errors(mapping)))
     return MappedTable(
         mapping,
         header.number,

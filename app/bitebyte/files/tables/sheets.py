@@ -9,19 +9,44 @@ from collections.abc import Callable, Iterator
 import msgspec
 
 
+class CellMarks(msgspec.Struct, frozen=True, gc=False):
+    """The facts about a workbook's cell that its text does not show."""
+
+    is_date: bool = False
+    """Spreadsheets turn `1/2` and `5.4` into dates."""
+    error: str = ""
+    """A formula's error, or `#` if it was saved without its result. The cell reads as empty."""
+    suffix: str = ""
+    """The unit or currency in the number format, such as the `l` of `0.0 "l"`."""
+    is_calculated: bool = False
+    """Whether it is a formula whose result has decimals. The cell has every digit."""
+    places: int | None = None
+    """How many of those decimals the format shows, if that is fixed."""
+    merged: tuple[int, str] | None = None
+    """The first row's number and the text of a merged cell that extends down to this one. It reads
+    as empty until the columns are known (`merged_cells`)."""
+
+
 class Row(msgspec.Struct, frozen=True, gc=False):
     """A table row. `number` is 1-based, as in spreadsheets."""
 
     number: int
     cells: tuple[str, ...]
-    dates: frozenset[int] = frozenset()
-    """The 0-based indexes of date cells. Spreadsheets turn `1/2` and `5.4` into dates."""
+    marks: dict[int, CellMarks] = {}
+    """By the cell's 0-based index."""
     is_hidden: bool = False
     """Whether the workbook's owner hid the row, or a filter does."""
 
     def cell(self, at: int) -> str:
         """Returns the cell at this 0-based index. A row may end before the table's last column."""
         return self.cells[at] if at < len(self.cells) else ""
+
+    def with_cell(self, at: int, text: str) -> Row:
+        cells = (*map(self.cell, range(at)), text, *self.cells[at + 1 :])
+        return msgspec.structs.replace(self, cells=cells)
+
+    def marks_at(self, at: int) -> CellMarks:
+        return self.marks.get(at) or CellMarks()
 
     @property
     def is_blank(self) -> bool:
@@ -47,18 +72,5 @@ class Sheet(msgspec.Struct, frozen=True):
     name: str = ""
     delimiter: str = ""
     """Empty for a workbook."""
-    errors: tuple[tuple[int, int, str], ...] = ()
-    """The 0-based row and column, and the text, of formula errors. Their cells read as empty.
-    The text is `#` for a formula that was saved without its result."""
-    suffixes: tuple[tuple[int, int, str], ...] = ()
-    """The 0-based row and column, and the text, of format suffixes such as the `l` of `0.0 "l"`."""
-    calculated: dict[tuple[int, int], int | None] = msgspec.field(
-        default_factory=dict[tuple[int, int], int | None]
-    )
-    """The 0-based row and column of formulas whose result has decimals, and how many of them the
-    format shows, if that is fixed. The cells have every digit."""
-    merged: tuple[tuple[int, int, int, str], ...] = ()
-    """The 0-based row and column of cells that a merged cell extends down to, with its first row
-    and its text. They read as empty until the columns are known (`merged_cells`)."""
     has_formats: bool = True
     """False for an xls file, in which 40% reads as `0.4`. Elsewhere it reads as `40%`."""

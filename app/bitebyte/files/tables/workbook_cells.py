@@ -4,14 +4,11 @@ A compressed workbook can expand to any size, so a separate process converts it 
 (`service.file_io.workbooks`).
 """
 
-from collections import defaultdict
-from collections.abc import Iterator
-from functools import partial
 from typing import Final
 
 import msgspec
 
-from bitebyte.files.tables.sheets import Row, Sheet, SheetError
+from bitebyte.files.tables.sheets import CellMarks, Row, Sheet, SheetError
 from bitebyte.files.text.printable import printable
 
 _PACKED: Final = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
@@ -21,7 +18,7 @@ MARK: Final = b"\0cells of a workbook\0"
 """The prefix that marks data as the extracted cells of a workbook."""
 
 _NO_FORMATS: Final = (
-    "this kind of workbook does not show which cells are percentages or errors, and an .xlsb file"
+    "this kind of workbook does not show which cells are percentages, and an .xlsb file"
     " does not show which rows are hidden: if it has any, save it as .xlsx"
 )
 
@@ -33,11 +30,8 @@ class _Sheet(msgspec.Struct, frozen=True):
 
     name: str
     rows: tuple[tuple[str, ...], ...]
-    dates: tuple[tuple[int, int], ...]
-    errors: tuple[tuple[int, int, str], ...] = ()
-    suffixes: tuple[tuple[int, int, str], ...] = ()
-    calculated: tuple[tuple[int, int, int | None], ...] = ()
-    merged: tuple[tuple[int, int, int, str], ...] = ()
+    marks: dict[int, dict[int, CellMarks]] = {}
+    """By row, counted from 0."""
     hidden: frozenset[int] = frozenset()
     has_formats: bool = False
     hidden_columns: frozenset[int] = frozenset()
@@ -61,57 +55,19 @@ def read_cells(data: bytes) -> tuple[Sheet, ...]:
     return tuple(map(_sheet, sheets))
 
 
-def _without_hidden_columns(sheet: _Sheet) -> tuple[_Sheet, tuple[str, ...]]:
-    """Empties the hidden columns, so that the others keep their numbers. Also returns a note that
-    names them by their first cells."""
-    hidden = sheet.hidden_columns
+def _sheet(sheet: _Sheet) -> Sheet:
+    """Empties the hidden columns, so that the others keep their numbers. A note names them by their
+    first cells."""
+    hidden, rows, notes = sheet.hidden_columns, list[Row](), list[str]()
+    for index, cells in enumerate(sheet.rows):
+        shown = tuple("" if at in hidden else cell for at, cell in enumerate(cells))
+        marks = {at: known for at, known in sheet.marks.get(index, {}).items() if at not in hidden}
+        rows.append(Row(index + 1, shown, marks, index in sheet.hidden))
     firsts = (
         next((row[at] for row in sheet.rows if any(row[at : at + 1])), "") for at in sorted(hidden)
     )
-    names = [f"“{printable(first[:_QUOTED_LENGTH_MAX])}”" for first in firsts if first]
-    if not names:
-        return sheet, ()
-    visible = msgspec.structs.replace(
-        sheet,
-        rows=tuple(
-            tuple("" if at in hidden else cell for at, cell in enumerate(row)) for row in sheet.rows
-        ),
-        errors=tuple(error for error in sheet.errors if error[1] not in hidden),
-        merged=tuple(cell for cell in sheet.merged if cell[1] not in hidden),
-    )
-    return visible, (f"columns that are hidden in the workbook were left out: {', '.join(names)}",)
-
-
-def _sheet(sheet: _Sheet) -> Sheet:
-    sheet, notes = _without_hidden_columns(sheet)
+    if names := [f"“{printable(first[:_QUOTED_LENGTH_MAX])}”" for first in firsts if first]:
+        notes.append(f"columns that are hidden in the workbook were left out: {', '.join(names)}")
     if not sheet.has_formats:
-        notes += (_NO_FORMATS,)
-    return Sheet(
-        partial(_rows, sheet),
-        notes,
-        sheet.name,
-        errors=_with_merged(sheet, sheet.errors),
-        suffixes=_with_merged(sheet, sheet.suffixes),
-        calculated={(row, at): shown for row, at, shown in _with_merged(sheet, sheet.calculated)},
-        merged=sheet.merged,
-        has_formats=sheet.has_formats,
-    )
-
-
-def _with_merged[T](
-    sheet: _Sheet, marks: tuple[tuple[int, int, T], ...]
-) -> tuple[tuple[int, int, T], ...]:
-    """Extends what is known about a merged cell to each of its rows."""
-    if not sheet.merged:
-        return marks
-    known = {(row, at): mark for row, at, mark in marks}
-    known |= {(row, at): known[top, at] for row, at, top, _ in sheet.merged if (top, at) in known}
-    return tuple((row, at, mark) for (row, at), mark in known.items())
-
-
-def _rows(sheet: _Sheet) -> Iterator[Row]:
-    dates: defaultdict[int, set[int]] = defaultdict(set)
-    for row, column in sheet.dates:
-        dates[row].add(column)
-    for number, cells in enumerate(sheet.rows):
-        yield Row(number + 1, cells, frozenset(dates.get(number, ())), number in sheet.hidden)
+        notes.append(_NO_FORMATS)
+    return Sheet(lambda: iter(rows), tuple(notes), sheet.name, has_formats=sheet.has_formats)

@@ -1,10 +1,10 @@
 """A child process that reads a workbook from stdin and writes its cells to stdout as JSON.
 
-    [{"name": "Menu", "rows": [["product", "price"], ["Daiquiri", "9.5"]], "dates": [[4, 1]]}]
+    [{"name": "Menu", "rows": [["product", "price"], ["Daiquiri", "9.5"]], "marks": {}}]
 
-`files.tables.workbook_cells` describes the other keys. Calamine reports no formulas, errors, number
+`files.tables.workbook_cells` describes the other keys. Calamine reports no formulas, number
 formats, hidden rows or hidden columns, so they are read from the XML of xlsx and ods files.
-Of an xls file, only the hidden rows and columns are read.
+Of an xls file, only the hidden rows and columns are read that way.
 
 An upload may be malicious: a few kilobytes can expand to terabytes. So it is parsed outside the
 node, with limits on memory and CPU time. This module imports nothing from the node, to start
@@ -24,7 +24,7 @@ import zipfile
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from functools import cache
-from itertools import product
+from itertools import islice, product
 from pathlib import Path
 from string import digits
 from typing import Any, Final, NamedTuple
@@ -71,7 +71,7 @@ _BUILT_IN_FORMATS: Final = {
 }
 """The formats that a file need not define, without their signs (ECMA-376, part 1, 18.8.30)."""
 _NUMBER: Final = re.compile(r"-?[0-9]{1,15}(\.[0-9]+)?")
-_MORE_THAN_VALUES: Final = re.compile(rb""">#|[<:]f[ >/]|hidden=["'][1t]| ht=["']0""")
+_MORE_THAN_VALUES: Final = re.compile(rb"""[<:]f[ >/]|hidden=["'][1t]| ht=["']0""")
 _TRUE: Final = frozenset({"1", "true"})
 _ERRORS: Final = frozenset({"#N/A", "#REF!", "#VALUE!", "#DIV/0!", "#NAME?", "#NUM!", "#ERROR!"})
 """Google Sheets exports these as text."""
@@ -84,16 +84,7 @@ _ODS_COLUMN: Final = f"{_ODS_TABLE}table-column"
 _ODS_FORMULA: Final = f"{_ODS_TABLE}formula"
 _ODS_VALUE: Final = "{urn:oasis:names:tc:opendocument:xmlns:office:1.0}value"
 
-Cell = (
-    str
-    | int
-    | float
-    | bool
-    | datetime.date
-    | datetime.time
-    | datetime.datetime
-    | datetime.timedelta
-)
+Cell = str | float | datetime.date | datetime.time | datetime.timedelta
 
 
 def cell_text(value: Cell) -> str:
@@ -110,7 +101,7 @@ def cell_text(value: Cell) -> str:
         if len(decimals) == 3:
             decimals += "0"
         return f"{whole}.{decimals}" if decimals else whole
-    if isinstance(value, datetime.datetime | datetime.date):
+    if isinstance(value, datetime.date):
         return f"{value.day}-{value:%b-%Y}"
     return str(value)[:TEXT_LENGTH_MAX]
 
@@ -129,33 +120,32 @@ class _Sheet:
     def __init__(self, sheet: python_calamine.CalamineSheet) -> None:
         self.name = sheet.name
         self.rows: list[list[str]] = []
-        self.dates: list[tuple[int, int]] = []
-        self.errors: list[tuple[int, int, str]] = []
-        self.suffixes: list[tuple[int, int, str]] = []
-        self.calculated: list[tuple[int, int, int | None]] = []
-        self.merged: list[tuple[int, int, int, str]] = []
+        self.marks: dict[int, dict[int, dict[str, object]]] = {}
+        """The fields of each cell's `CellMarks`, by row and column."""
         self.hidden: list[int] = []
         self.hidden_columns: list[int] = []
         self.has_formats = False
-        first_column = (sheet.start or (0, 0))[1]
-        indent = [""] * min(first_column, COLUMNS_MAX)
-        for row, values in zip(range(ROWS_MAX), sheet.iter_rows(), strict=False):
-            self.rows.append(indent + list(map(cell_text, values[:COLUMNS_MAX])))
-            self.dates += (
-                (row, first_column + column)
-                for column, value in enumerate(values[:COLUMNS_MAX])
-                if isinstance(value, datetime.date | datetime.time | datetime.timedelta)
-            )
-            for column, text in enumerate(self.rows[row]):
-                if text in _ERRORS:
+        indent = [""] * min((sheet.start or (0, 0))[1], COLUMNS_MAX)
+        for row, values in enumerate(islice(sheet.iter_rows(preserve_errors=True), ROWS_MAX)):
+            self.rows.append(list(indent))
+            for column, value in enumerate(values[:COLUMNS_MAX], len(indent)):
+                is_error = isinstance(value, python_calamine.CellError)
+                text = cell_text(value.value if is_error else value)
+                self.rows[row].append(text)
+                if is_error or text in _ERRORS:
                     self.set_error(row, column, text)
+                elif isinstance(value, datetime.date | datetime.time | datetime.timedelta):
+                    self.mark(row, column, is_date=True)
+
+    def mark(self, row: int, column: int, **marks: object) -> None:
+        self.marks.setdefault(row, {}).setdefault(column, {}).update(marks)
 
     def text(self, row: int, column: int) -> str:
         cells = self.rows[row] if 0 <= row < len(self.rows) else ()
         return cells[column] if 0 <= column < len(cells) else ""
 
     def set_error(self, row: int, column: int, error: str) -> None:
-        self.errors.append((row, column, error))
+        self.mark(row, column, error=error)
         if self.text(row, column):
             self.rows[row][column] = ""
 
@@ -169,18 +159,20 @@ class _Sheet:
             self.rows[row][column] = f"{cell_text(percent)}%"
             return
         if shown.suffix:
-            self.suffixes.append((row, column, shown.suffix))
+            self.mark(row, column, suffix=shown.suffix)
         if is_formula and number[1]:
-            self.calculated.append((row, column, shown.places))
+            self.mark(row, column, is_calculated=True, places=shown.places)
 
     def merge(self, first: tuple[int, int], last: tuple[int, int]) -> None:
-        """Clears the values that a merged cell covers, and reports the rows that it extends to."""
+        """Clears the values that a merged cell covers, and gives its marks to each of its rows."""
         (top, left), text = first, self.text(*first)
         rows = range(top, min(last[0] + 1, len(self.rows)))
         for row, column in product(rows, range(left, min(last[1] + 1, COLUMNS_MAX))):
             if (row, column) != first and self.text(row, column):
                 self.rows[row][column] = ""
-        self.merged += ((row, left, top, text) for row in rows[1:])
+        marks = self.marks.get(top, {}).get(left, {}) | {"merged": (top + 1, text)}
+        for row in rows[1:]:
+            self.mark(row, left, **marks)
 
     def fields(self) -> dict[str, object]:
         for cells in self.rows:
@@ -220,7 +212,7 @@ def main() -> int:
     for sheet, ranges in sheets:
         for first, last in ranges:
             sheet.merge(first, last)
-    cells = json.dumps([sheet.fields() for sheet, _ in sheets])
+    cells = json.dumps([sheet.fields() for sheet, _ in sheets], separators=(",", ":"))
     if len(cells) > OUTPUT_LENGTH_MAX:
         return TOO_LARGE
     sys.stdout.write(cells)
@@ -347,9 +339,7 @@ def _read_xlsx(archive: zipfile.ZipFile, sheets: dict[str, _Sheet]) -> None:
                 column = (_column_number(cell.get("r", "").rstrip(digits)) or column + 2) - 1
                 kind, style = cell.get("t", "n"), cell.get("s", "0")
                 is_formula = cell.find(formula_tag) is not None
-                if kind == "e":
-                    sheet.set_error(row, column, cell_text(cell.findtext("{*}v") or "#N/A"))
-                elif is_formula and _lacks_result(cell, is_stale=is_stale):
+                if is_formula and _lacks_result(cell, is_stale=is_stale):
                     sheet.set_error(row, column, _UNSAVED)
                 elif kind == "n" and (is_formula or style in marked):
                     sheet.set_format(
