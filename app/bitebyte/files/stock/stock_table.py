@@ -254,13 +254,6 @@ class Rooms:
             self._ledger.leave_out((self._rows[at].number,), "not_in_stock")
         return is_absent
 
-    def notes(self) -> list[str]:
-        """Returns the note on the rows that `skip_if_absent` has left out."""
-        absent = (
-            entry for entry in self._ledger.close(()).left_out if entry.reason == "not_in_stock"
-        )
-        return list(EntryReport(left_out=tuple(absent)).notes())
-
 
 class _Reader:
     def __init__(

@@ -1,6 +1,7 @@
 """Parses amount and price cells, using their column's unit and decimal separator."""
 
 import re
+from decimal import Decimal
 from fractions import Fraction
 from typing import Final
 
@@ -92,11 +93,7 @@ def _shifted(cell: str, scale: str, shift: int, decimal_sign: str) -> str:
         number = either.whole  # Prices are never given in thousandths of a cent.
     except NotANumber:
         raise PriceError(f"must be a number, as its column is in {scale}") from None
-    whole, _, decimals = number.partition(".")
-    if shift > 0:
-        whole, decimals = whole + decimals[:shift].ljust(shift, "0"), decimals[shift:]
-    elif shift < 0:
-        whole, decimals = whole[:shift] or "0", whole[shift:].rjust(-shift, "0") + decimals
+    whole, _, decimals = f"{Decimal(number).scaleb(shift):f}".partition(".")
     decimals = decimals.rstrip("0")
     # The leading zero stops three decimals from being read as a thousands group.
     return f"0{whole}.{decimals}" if decimals else whole
