@@ -1,8 +1,10 @@
 import { plural, t } from "@lingui/core/macro";
+import type { FileEntriesAnswer, LeftOutEntryAnswer } from "~/client/types.gen";
 import { List, ListRow } from "~/components/staff/list";
 import { Disclosure, Hint } from "~/components/staff/section";
-import type { Entries, LeftOutEntry } from "~/lib/imports/entries";
+import { Notice } from "~/components/states";
 import { joinNames } from "~/lib/lists";
+import { quoteLiterals } from "~/lib/problem";
 import styles from "./imports.module.css";
 
 const ROWS_MAX = 300;
@@ -10,7 +12,7 @@ const NUMBERS_MAX = 3;
 const HEADINGS_MAX = 50;
 const OPEN_MAX = 5; // More would push the result off the screen.
 
-function describeEntry({ reason, rows }: LeftOutEntry): string {
+function describeEntry({ reason, rows }: LeftOutEntryAnswer): string {
   const reasons: Record<typeof reason, string> = {
     error: t`Has an error`,
     incomplete: t`Incomplete recipe`,
@@ -30,10 +32,17 @@ function describeEntry({ reason, rows }: LeftOutEntry): string {
   return [reasons[reason], place].filter(Boolean).join(" · ");
 }
 
+interface EntryCountProps {
+  entries: FileEntriesAnswer;
+  /** How the file was read. Those that only repeat the entries are not shown. */
+  notes: readonly string[];
+  of: "drinks" | "items";
+}
+
 /** Says how much of a file is imported, and lists everything else with its reason. */
-export function EntryCount({ entries, of }: { entries: Entries; of: "drinks" | "items" }) {
-  if (!entries) return null;
+export function EntryCount({ entries, notes, of }: EntryCountProps) {
   const { items, items_left_out: missing, left_out: leftOut, headings } = entries;
+  const remarks = notes.filter((note) => !entries.notes.includes(note));
   const total = items + missing;
   const count =
     of === "drinks"
@@ -62,6 +71,13 @@ export function EntryCount({ entries, of }: { entries: Entries; of: "drinks" | "
           </div>
           {headings.length > 0 && <Hint>{t`Read as headings: ${headingNames}`}</Hint>}
         </Disclosure>
+      )}
+      {remarks.length > 0 && (
+        <Notice tone="warn">
+          {remarks.map((note) => (
+            <p key={note}>{quoteLiterals(note)}</p>
+          ))}
+        </Notice>
       )}
     </div>
   );

@@ -1,6 +1,7 @@
 import { fireEvent, render } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
 import { FaultsList } from "./faults-list";
+import { RowEditor } from "./row-editor";
 import { NOTHING_STATED, type Mapping, type Stated } from "~/lib/imports/mapping";
 import { mappingWith } from "~/lib/imports/mapping.fixture";
 
@@ -23,7 +24,11 @@ test.each([
     message: `Gin ${row}: unit is unknown`,
   }));
   const table = { mapping: MAPPING, stated: NOTHING_STATED, isBusy: false, onChange };
-  const view = render(<FaultsList caption="" testId="" faults={faults} table={table} />);
+  const view = render(
+    <RowEditor table={table}>
+      <FaultsList caption="" testId="" faults={faults} />
+    </RowEditor>,
+  );
   expect(view.getByRole("listitem").textContent).toMatch(/^Gin 2, Gin 3.*Row 2, 3.* · A: “btls.”unit is unknown/);
   fireEvent.click(view.getByRole("button", { name: "Edit row" }));
   await vi.dynamicImportSettled();

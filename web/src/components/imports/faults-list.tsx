@@ -1,13 +1,11 @@
 import { t } from "@lingui/core/macro";
-import { useState } from "react";
-import { Button } from "~/components/button";
 import { List, ListRow } from "~/components/staff/list";
 import { Hint } from "~/components/staff/section";
 import { excerpt, headerOf, type Mapping } from "~/lib/imports/mapping";
 import { joinNames } from "~/lib/lists";
 import { quoteLiterals } from "~/lib/problem";
-import { cellsByRow, groupFaults, type Correctable, type Fault, type RowError } from "~/lib/imports/corrections";
-import { RowsDialog } from "./rows-dialog";
+import { groupFaults, type Fault, type RowError } from "~/lib/imports/corrections";
+import { EditRowButton, useRowEditing } from "./row-editor";
 import styles from "./imports.module.css";
 
 const ROWS_MAX = 300; // Further errors appear once these are corrected.
@@ -17,7 +15,6 @@ interface FaultsListProps {
   caption: string;
   faults: readonly RowError[];
   testId: string;
-  table: Correctable | undefined;
 }
 
 /** Names the row and the column, and quotes the cell, as in `Row 4 · Price: “2.5O”`. */
@@ -32,39 +29,27 @@ function reasonOf({ item, message }: Fault): string {
 }
 
 /** Lists the file's errors, once for each wrong value, and lets the user correct a table's rows. */
-export function FaultsList({ caption, faults: errors, testId, table }: FaultsListProps) {
-  const [opened, setOpened] = useState<Fault | null>(null);
+export function FaultsList({ caption, faults: errors, testId }: FaultsListProps) {
+  const { mapping } = useRowEditing();
   const faults = groupFaults(errors);
-  const cells = cellsByRow(table?.mapping);
-  const showEdit = (fault: Fault) =>
-    cells.has(fault.row) && <Button disabled={table?.isBusy} onClick={() => setOpened(fault)}>{t`Edit row`}</Button>;
   return (
     <div className={styles.long}>
       <List data-testid={testId} aria-label={caption}>
         {faults.slice(0, ROWS_MAX).map((fault, at) => (
           <ListRow
             key={at}
-            title={joinNames(fault.items, NUMBERS_MAX) || placeOf(fault, table?.mapping)}
+            title={joinNames(fault.items, NUMBERS_MAX) || placeOf(fault, mapping)}
             detail={
               <>
-                {fault.items.length > 0 && <Hint>{placeOf(fault, table?.mapping)}</Hint>}
+                {fault.items.length > 0 && <Hint>{placeOf(fault, mapping)}</Hint>}
                 {reasonOf(fault)}
               </>
             }
-            end={showEdit(fault)}
+            end={<EditRowButton row={fault.row} fault={fault} />}
           />
         ))}
       </List>
       {faults.length > ROWS_MAX && <p>{t`Showing the first ${ROWS_MAX} of ${faults.length}.`}</p>}
-      {table && opened && (
-        <RowsDialog
-          title={t`Edit row`}
-          table={table}
-          rows={[opened.row]}
-          fault={opened}
-          onClose={() => setOpened(null)}
-        />
-      )}
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { Hint } from "~/components/staff/section";
 import type { Correctable, RowError } from "~/lib/imports/corrections";
 import { excerpt, headerOf, withTarget } from "~/lib/imports/mapping";
 import { listTargets, targetOf } from "~/lib/imports/targets";
-import { RowsDialog } from "./rows-dialog";
+import { useRowEditing } from "./row-editor";
 import { TableSelect } from "./table-select";
 import styles from "./table-screen.module.css";
 
@@ -18,7 +18,7 @@ export function FileGrid({ table, errors }: { table: Correctable; errors: readon
   const { mapping, stated, isBusy, onChange } = table;
   const { rows } = mapping;
   const [limit, setLimit] = useState(FIRST_ROWS);
-  const [opened, setOpened] = useState<number | null>(null);
+  const { editTarget } = useRowEditing();
   const asked = new Set(mapping.questions.flatMap(({ numbers }) => numbers));
   const faultyRows = new Set(errors.map(({ row }) => row));
   const faultyCells = new Set(errors.map(({ row, column_number: number }) => `${number}@${row}`));
@@ -64,7 +64,7 @@ export function FileGrid({ table, errors }: { table: Correctable; errors: readon
                     data-row-target
                     aria-label={t`Edit row ${row}`}
                     aria-disabled={isBusy}
-                    onClick={() => isBusy || setOpened(row)}
+                    onClick={() => isBusy || editTarget([row])?.onAction()}
                   >
                     {row}
                   </button>
@@ -84,9 +84,6 @@ export function FileGrid({ table, errors }: { table: Correctable; errors: readon
           <Hint>{t`Showing the first ${{ ROWS_MAX: limit }} of ${rows.length}.`}</Hint>
           <Button look="quiet" onClick={() => setLimit(limit + PAGE_SIZE)}>{t`Show more`}</Button>
         </div>
-      )}
-      {opened !== null && (
-        <RowsDialog title={t`Edit row`} table={table} rows={[opened]} onClose={() => setOpened(null)} />
       )}
     </>
   );

@@ -6,24 +6,20 @@ import { Field, TextArea } from "~/components/field";
 import { Check, FieldGroup, FieldRow, Form } from "~/components/staff/form";
 import { Notice } from "~/components/states";
 import { quoteLiterals } from "~/lib/problem";
-import {
-  cellsByRow,
-  rowsWithValue,
-  withEdits,
-  type CellEdit,
-  type Correctable,
-  type Fault,
-} from "~/lib/imports/corrections";
+import { rowsWithValue, withEdits, type CellEdit, type Correctable, type Fault } from "~/lib/imports/corrections";
 import { headerOf, statedQuery } from "~/lib/imports/mapping";
 
 const ROWS_MAX = 60; // More than any drink's recipe lines or sizes.
 const QUERY_LENGTH_MAX = 3_600; // The API takes 4,096 bytes, and an upload has other parameters too.
 
-interface RowsDialogProps {
-  title: string;
-  table: Correctable;
+export interface OpenedRows {
   rows: readonly number[];
-  fault?: Fault;
+  title: string | undefined;
+  fault: Fault | undefined;
+}
+
+interface RowsDialogProps extends OpenedRows {
+  table: Correctable;
   onClose(): void;
 }
 
@@ -31,7 +27,7 @@ interface RowsDialogProps {
 export function RowsDialog({ title, table: { mapping, stated, onChange }, rows, fault, onClose }: RowsDialogProps) {
   const [edits, setEdits] = useState<readonly CellEdit[]>([]);
   const [showsAll, setShowsAll] = useState(fault?.column === "");
-  const cells = cellsByRow(mapping);
+  const cells = new Map(mapping.rows.map((found) => [found.row, found.cells]));
   const corrected = withEdits(stated, mapping, edits);
   const isTooLong = statedQuery(corrected).column.map(encodeURIComponent).join("&column=").length > QUERY_LENGTH_MAX;
   const columnAt = (number: number) =>
@@ -78,7 +74,7 @@ export function RowsDialog({ title, table: { mapping, stated, onChange }, rows, 
   };
 
   return (
-    <Dialog title={title} onClose={onClose}>
+    <Dialog title={title ?? t`Edit row`} onClose={onClose}>
       <Form
         isPinned
         submit={t`Update preview`}

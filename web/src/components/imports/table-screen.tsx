@@ -6,6 +6,7 @@ import type { Correctable, RowError } from "~/lib/imports/corrections";
 import { excerpt, withHeaderRow, withOption, withSheet, type Stated } from "~/lib/imports/mapping";
 import { FileGrid } from "./file-grid";
 import { Question } from "./question";
+import { RowEditor } from "./row-editor";
 import { TableSelect } from "./table-select";
 import styles from "./table-screen.module.css";
 
@@ -31,25 +32,27 @@ export function TableScreen({ table, errors, isLocked = false, children }: Table
   };
   return (
     <div className={styles.screen} data-widens-dialog>
-      <fieldset ref={file} tabIndex={-1} disabled={isLocked} aria-label={t`Your file`} data-testid="import-table">
-        {mapping.questions.map((question) => (
-          <Question
-            key={`${question.kind} ${question.field} ${question.numbers.join()} ${question.value}`}
-            {...{ mapping, question, isBusy }}
-            onAnswer={(option) => answer(withOption(stated, option))}
-          />
-        ))}
-        <SheetAndHeader {...table} />
-        <FileGrid table={table} errors={errors} />
-        {previous && (
-          <div>
-            <Button disabled={isBusy} onClick={() => answer(previous)}>{t`Undo last change`}</Button>
-          </div>
-        )}
-      </fieldset>
-      <div className={styles.result} aria-busy={isBusy}>
-        {children}
-      </div>
+      <RowEditor table={table}>
+        <fieldset ref={file} tabIndex={-1} disabled={isLocked} aria-label={t`Your file`} data-testid="import-table">
+          {mapping.questions.map((question) => (
+            <Question
+              key={`${question.kind} ${question.field} ${question.numbers.join()} ${question.value}`}
+              {...{ mapping, question, isBusy }}
+              onAnswer={(option) => answer(withOption(stated, option))}
+            />
+          ))}
+          <SheetAndHeader {...table} />
+          <FileGrid table={table} errors={errors} />
+          {previous && (
+            <div>
+              <Button disabled={isBusy} onClick={() => answer(previous)}>{t`Undo last change`}</Button>
+            </div>
+          )}
+        </fieldset>
+        <div className={styles.result} aria-busy={isBusy}>
+          {children}
+        </div>
+      </RowEditor>
     </div>
   );
 }

@@ -27,11 +27,6 @@ export interface Fault extends RowError {
   items: string[];
 }
 
-/** Returns each row's cells by its number. A JSON file has none. */
-export function cellsByRow(mapping: Mapping | undefined): Map<number, string[]> {
-  return new Map(mapping?.rows?.map(({ row, cells }) => [row, cells]));
-}
-
 const fold = (cell = "") => cell.trim().toLowerCase();
 
 export function rowsWithValue({ rows }: Mapping, column: number, value: string): number[] {

@@ -8,14 +8,17 @@ import { NOTHING_STATED, statedQuery, type Stated } from "~/lib/imports/mapping"
 
 export type MenuImport = ImportAnswer;
 
-/** The user's options for parsing a file. */
-export interface ReadingOptions {
-  /** The typed size of each vague measure, such as a shot. Empty ones are not sent. */
-  sizes: Readonly<Record<string, string>>;
-  leavesOutFaulty: boolean;
+/** The user's options for parsing any file. */
+export interface FileOptions {
   /** The encoding that the user chose, or null to detect it. */
   codePage: CodePage | null;
   stated: Stated;
+}
+
+export interface ReadingOptions extends FileOptions {
+  /** The typed size of each vague measure, such as a shot. Empty ones are not sent. */
+  sizes: Readonly<Record<string, string>>;
+  leavesOutFaulty: boolean;
   /** Drinks to import although their recipes are incomplete. */
   confirmed: string[];
   /** The user's own drinks that the collection's recipes replace. */
@@ -61,26 +64,18 @@ export function asBody(file: Blob) {
 }
 
 /** Uploads a file and returns a preview of its changes, without applying them. */
-export function usePreview(bar: string) {
-  return useMutation({
-    mutationFn: ({ file, options }: { file: Blob; options: ReadingOptions }) =>
-      unwrap(
-        uploadMenu({
-          path: { bar },
-          query: {
-            sizes: sizesParameter(options.sizes),
-            faulty: options.leavesOutFaulty ? "leave_out" : "refuse",
-            encoding: options.codePage ?? undefined,
-            ...statedQuery(options.stated),
-            confirm: options.confirmed,
-            replace: options.replaced,
-            alcohol_free: options.isAlcoholFree || undefined,
-            file_name: file instanceof File ? file.name : undefined,
-          },
-          ...asBody(file),
-        }),
-      ),
-  });
+export function previewMenu(bar: string, file: Blob, options: ReadingOptions) {
+  const query = {
+    ...statedQuery(options.stated),
+    encoding: options.codePage ?? undefined,
+    sizes: sizesParameter(options.sizes),
+    faulty: options.leavesOutFaulty ? "leave_out" : "refuse",
+    confirm: options.confirmed,
+    replace: options.replaced,
+    alcohol_free: options.isAlcoholFree || undefined,
+    file_name: file instanceof File ? file.name : undefined,
+  } as const;
+  return unwrap(uploadMenu({ path: { bar }, query, ...asBody(file) }));
 }
 
 /** Publishes the uploaded menu atomically. Safe to repeat. */

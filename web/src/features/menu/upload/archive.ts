@@ -14,7 +14,7 @@ import {
   type FileEntry,
 } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { RECIPE_ARCHIVE as RULES } from "~/client/recipe-archive.gen";
-import { describeLimits, UnusableFile, type PackedFile, type Source } from "./source";
+import { describeLimits, plainSource, UnusableFile, type PackedFile, type Source } from "./source";
 
 configure({ useWebWorkers: false }); // The content security policy allows no worker from a blob.
 
@@ -31,7 +31,7 @@ function packedFile(entry: FileEntry): PackedFile {
   return { size: entry.uncompressedSize, read: () => entry.getData(new BlobWriter(), { checkSignature: true }) };
 }
 
-function looseFile(content: Blob): PackedFile {
+export function looseFile(content: Blob): PackedFile {
   return { size: content.size, read: () => Promise.resolve(content) };
 }
 
@@ -127,7 +127,7 @@ async function sourceOf(title: string, packed: Files, packedSize: number): Promi
   return { title, upload: await recipesOnly(files), files };
 }
 
-async function recipesOnly(files: ReadonlyMap<string, PackedFile>): Promise<Blob> {
+export async function recipesOnly(files: ReadonlyMap<string, PackedFile>): Promise<Blob> {
   const unpacked = [...files].reduce((sum, [name, { size }]) => sum + (RECIPE.test(name) ? size : 0), 0);
   if (files.size > RULES.files_max || unpacked > RULES.unpacked_bytes_max) throw tooLarge();
   const writer = new ZipWriter(new BlobWriter(), { dataDescriptor: false, extendedTimestamp: false });
@@ -156,7 +156,7 @@ export async function fromArchive(archive: File): Promise<Source> {
   const files = await listFiles(archive).catch(() => {
     throw new UnusableFile(t`That archive is damaged. Download or create it again.`);
   });
-  if (files === null) return { title: archive.name, upload: archive, files: new Map() };
+  if (files === null) return plainSource(archive);
   if (files.size === 0) throw new UnusableFile(t`That file is empty.`);
   return sourceOf(archive.name, files, archive.size);
 }

@@ -3,8 +3,17 @@ import { DownloadLink } from "~/components/button";
 import { Section } from "~/components/staff/section";
 import { exportAddress } from "./api";
 import { describeLimits } from "./source";
-import { TEMPLATE_CSV } from "./template";
 import styles from "./upload.module.css";
+
+/** A template menu with two drinks. */
+const TEMPLATE_CSV = `section,product,description,price,ingredient,amount,unit,optional
+Sours,Daiquiri,"Rum, lime and sugar: nothing to hide behind.",9.50,White rum,60,ml,
+,,,,Lime juice,25,ml,
+,,,,Sugar syrup,15,ml,
+Long drinks,Gin and tonic,,8.00,Gin,50,ml,
+,,,,Tonic water,150,ml,
+,,,,Lime wheel,1,piece,yes
+`;
 
 // With a byte order mark, Excel keeps the file in UTF-8 when the user fills it in and saves it.
 const TEMPLATE_ADDRESS = `data:text/csv;charset=utf-8,${encodeURIComponent(`\ufeff${TEMPLATE_CSV}`)}`;

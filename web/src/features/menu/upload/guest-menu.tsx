@@ -7,8 +7,7 @@ import type {
   ProductChangeAnswer,
 } from "~/client/types.gen";
 import { Button } from "~/components/button";
-import { cellsByRow, type Correctable } from "~/lib/imports/corrections";
-import { RowsDialog } from "~/components/imports/rows-dialog";
+import { useRowEditing } from "~/components/imports/row-editor";
 import { Check } from "~/components/staff/form";
 import { List, ListRow } from "~/components/staff/list";
 import { Hint } from "~/components/staff/section";
@@ -36,13 +35,12 @@ function describeDrink({ description, ingredients, options, label }: PreviewedDr
 interface GuestMenuProps {
   menu: PreviewedMenuAnswer;
   changes: readonly ProductChangeAnswer[];
-  table: Correctable | undefined;
 }
 
 /** The menu as guests will get it. A drink that comes from a table opens its rows for correction. */
-export function GuestMenu({ menu, changes, table }: GuestMenuProps) {
+export function GuestMenu({ menu, changes }: GuestMenuProps) {
   const [limit, setLimit] = useState(PAGE_SIZE);
-  const [opened, setOpened] = useState<DrinkRowsAnswer | null>(null);
+  const { mapping, editTarget } = useRowEditing();
   const [isWhole, setIsWhole] = useState(false);
   const kept = new Set(changes.filter(({ change }) => change === "not_in_file").map(({ product }) => product));
   const { currency, sections, hidden } = menu;
@@ -52,14 +50,11 @@ export function GuestMenu({ menu, changes, table }: GuestMenuProps) {
   if (all.length === 0) return null;
   const shown = new Set(all.slice(0, limit));
   const isShown = (drink: DrinkRowsAnswer) => shown.has(drink);
-  const cells = cellsByRow(table?.mapping);
-  const targetOf = (drink: DrinkRowsAnswer) =>
-    table && cells.has(drink.rows.at(-1) ?? 0) && { isDisabled: table.isBusy, onAction: () => setOpened(drink) };
   return (
     <section className="stack" data-testid="import-menu">
       <div>
         <h3>{t`Your menu as guests will see it`}</h3>
-        {table && <Hint>{t`Select a drink from the file to correct it.`}</Hint>}
+        {mapping && <Hint>{t`Select a drink from the file to correct it.`}</Hint>}
       </div>
       {kept.size > 0 && (
         <Check
@@ -80,7 +75,7 @@ export function GuestMenu({ menu, changes, table }: GuestMenuProps) {
                   badge={!drink.available && <Pill tone="plain">{t`Sold out`}</Pill>}
                   detail={describeDrink(drink, currency)}
                   end={<span className="number">{formatPrice(drink.price_minor, currency)}</span>}
-                  target={targetOf(drink)}
+                  target={editTarget(drink.rows, drink.name)}
                 />
               ))}
             </List>
@@ -89,13 +84,10 @@ export function GuestMenu({ menu, changes, table }: GuestMenuProps) {
       {hidden.some(isShown) && <h3>{t`Hidden from guests`}</h3>}
       <List>
         {hidden.filter(isShown).map((drink) => (
-          <ListRow key={drink.name} title={drink.name} target={targetOf(drink)} />
+          <ListRow key={drink.name} title={drink.name} target={editTarget(drink.rows, drink.name)} />
         ))}
       </List>
       {all.length > limit && <Button onClick={() => setLimit(limit + PAGE_SIZE)}>{t`Show more`}</Button>}
-      {table && opened && (
-        <RowsDialog title={opened.name} table={table} rows={opened.rows} onClose={() => setOpened(null)} />
-      )}
     </section>
   );
 }

@@ -4,7 +4,7 @@ export const IMPORT: MenuImport = {
   id: "0199c82c-c000-7000-8000-000000000001",
   bar_id: "0199c82c-c000-7000-8000-000000000002",
   state: "previewed",
-  entries: null,
+  entries: { items: 1, items_left_out: 0, headings: [], left_out: [], notes: [] },
   photos: [],
   summary: {
     sections: ["Sours"],

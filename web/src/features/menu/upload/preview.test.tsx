@@ -17,7 +17,6 @@ function show(preview: MenuImport, options = DEFAULT_OPTIONS): HTMLElement {
       <QueryClientProvider client={new QueryClient()}>
         <Preview
           bar="bar"
-          table={undefined}
           preview={preview}
           options={options}
           isReading={false}

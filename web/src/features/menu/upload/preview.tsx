@@ -3,7 +3,7 @@ import { t } from "@lingui/core/macro";
 import { Plural, Trans } from "@lingui/react/macro";
 import type { ReactNode } from "react";
 import { Button } from "~/components/button";
-import { countRows, type Correctable } from "~/lib/imports/corrections";
+import { countRows } from "~/lib/imports/corrections";
 import { isBlocked } from "~/lib/imports/mapping";
 import { FormFooter } from "~/components/staff/form";
 import { Disclosure, Figures, Hint } from "~/components/staff/section";
@@ -14,7 +14,6 @@ import type { MenuImport, ReadingOptions } from "./api";
 import { Changes } from "./changes";
 import { HeldBackDrinks } from "./held-back-drinks";
 import { EntryCount } from "~/components/imports/entry-count";
-import { withoutEntryNotes } from "~/lib/imports/entries";
 import { FaultsList } from "~/components/imports/faults-list";
 import { GuestMenu } from "./guest-menu";
 import { codePageOf, nonAsciiSamples, otherNotes } from "./letters";
@@ -23,7 +22,6 @@ import { LinesTable } from "./lines-table";
 import { NameMatches } from "./name-matches";
 import { NewIngredients } from "./new-ingredients";
 import { SizesForm } from "./sizes-form";
-import { FileNotes } from "./upload-notices";
 
 const NAMES_MAX = 100; // The most names that a list shows.
 const SOLD_OUT_MAX = 12;
@@ -31,7 +29,6 @@ const UNFINISHED_OPEN_MAX = 5; // More would push the menu off the screen.
 
 interface PreviewProps {
   bar: string;
-  table: Correctable | undefined;
   preview: MenuImport;
   options: ReadingOptions;
   /** Whether the file is being parsed again, which makes this preview outdated. */
@@ -39,7 +36,8 @@ interface PreviewProps {
   isCommitting: boolean;
   error: unknown;
   onReadAgain(options: ReadingOptions): void;
-  onCommit(): void;
+  /** Undefined after the file could not be read with `options`. */
+  onCommit: (() => void) | undefined;
   onDiscard(): void;
   /** Shown above the questions. */
   children?: ReactNode;
@@ -48,7 +46,6 @@ interface PreviewProps {
 /** Previews an import: its changes and parsed recipes, or the rows with errors. */
 export function Preview({
   bar,
-  table,
   preview,
   options,
   isReading,
@@ -65,16 +62,15 @@ export function Preview({
   const isHeldBack = summary.products === 0 && summary.errors === 1 && incomplete.length > 0;
   const codePage = codePageOf(preview);
   const names = nonAsciiSamples(preview);
-  const notes = withoutEntryNotes(otherNotes(preview), preview.entries);
   const { new_ingredients: newIngredients, without_price: withoutPrice } = preview;
   const soldOutNames = soldOut.map(({ product, missing }) => `${product} (${joinNames(missing)})`);
   const read = lines.filter(({ quantity }) => quantity !== null);
-  const namelessRows = table ? countRows(leftOut.filter(({ item }) => item === null)) : 0;
+  const namelessRows = preview.mapping ? countRows(leftOut.filter(({ item }) => item === null)) : 0;
   const unchanged = preview.changes.filter(({ change }) => change === "unchanged").length;
   const faultyRows = countRows(errors);
   return (
     <div className="stack" data-testid="import-preview">
-      <EntryCount entries={preview.entries} of="drinks" />
+      {preview.entries && <EntryCount entries={preview.entries} notes={otherNotes(preview)} of="drinks" />}
       <Figures
         figures={[
           [t`New`, summary.products_created],
@@ -91,7 +87,6 @@ export function Preview({
         isBusy={isReading}
         onChange={(isAlcoholFree) => onReadAgain({ ...options, isAlcoholFree })}
       />
-      <FileNotes notes={notes} />
       {codePage !== null && names.length > 0 && (
         <LettersForm
           codePage={codePage}
@@ -117,12 +112,12 @@ export function Preview({
                   <Plural value={countRows(errors)} one="One row has errors." other="# rows have errors." />
                 )}
               </strong>{" "}
-              {table
+              {preview.mapping
                 ? t`Correct them here, or skip those drinks.`
                 : t`Correct the file and upload it again, or skip those drinks.`}
             </p>
           </Notice>
-          <FaultsList caption={t`Rows with errors`} faults={errors} table={table} testId="import-errors" />
+          <FaultsList caption={t`Rows with errors`} faults={errors} testId="import-errors" />
         </>
       )}
       {leftOut.some(({ column }) => column !== "recipe") && (
@@ -131,7 +126,7 @@ export function Preview({
           data-testid="import-left-out"
         >
           <p>{joinNames(productsLeftOut)}</p>
-          <FaultsList caption={t`Skipped rows`} faults={leftOut} table={table} testId="import-left-out-rows" />
+          <FaultsList caption={t`Skipped rows`} faults={leftOut} testId="import-left-out-rows" />
         </Disclosure>
       )}
       {isSound && withoutPrice.length > 0 && (
@@ -161,7 +156,7 @@ export function Preview({
           ))}
         </Disclosure>
       )}
-      {preview.menu && <GuestMenu menu={preview.menu} changes={preview.changes} table={table} />}
+      {preview.menu && <GuestMenu menu={preview.menu} changes={preview.changes} />}
       <NewIngredients bar={bar} names={newIngredients} onChange={() => onReadAgain(options)} />
       <LinesTable title={t`Amounts to check`} lines={read.filter(({ notes }) => notes.length > 0)} />
       <LinesTable title={t`All imported amounts`} lines={read} />
@@ -176,7 +171,7 @@ export function Preview({
       {isBlocked(preview.mapping) && <Hint>{t`Answer the questions about your file first.`}</Hint>}
       <FormFooter isPinned={isSound && !isBlocked(preview.mapping)}>
         {error !== null && <Notice tone="bad">{describeError(error)}</Notice>}
-        {isSound && (
+        {isSound && onCommit && (
           <Button look="primary" disabled={isCommitting || isReading || isBlocked(preview.mapping)} onClick={onCommit}>
             {isCommitting ? t`Publishing…` : isReading ? t`Reading file…` : t`Publish menu`}
           </Button>

@@ -1,6 +1,5 @@
 import { plural, t } from "@lingui/core/macro";
 import { RECIPE_ARCHIVE as RULES } from "~/client/recipe-archive.gen";
-import { describeInvalidFile } from "./api";
 
 const MB = 1024 * 1024;
 const ZIP_SIGNATURE = "PK\u0003\u0004";
@@ -31,7 +30,12 @@ export function describeLimits(): string {
   return t`An import can have ${files} files, ${unpacked} MB of recipes (${zipped} MB zipped), and photos of ${photo} MB each.`;
 }
 
-async function prepare(chosen: readonly File[]): Promise<Source> {
+export function plainSource(file: File): Source {
+  return { title: file.name, upload: file, files: new Map() };
+}
+
+/** Prepares the chosen files, and loads the ZIP library only if they need it. Throws `UnusableFile`. */
+export async function openSource(chosen: readonly File[]): Promise<Source> {
   const [file] = chosen;
   if (file === undefined || chosen.length > 1) {
     return (await import("./archive")).fromFiles(chosen, plural(chosen.length, { one: "# file", other: "# files" }));
@@ -40,13 +44,5 @@ async function prepare(chosen: readonly File[]): Promise<Source> {
   if ((await file.slice(0, ZIP_SIGNATURE.length).text()) === ZIP_SIGNATURE) {
     return (await import("./archive")).fromArchive(file);
   }
-  return { title: file.name, upload: file, files: new Map() };
-}
-
-/** Prepares the chosen files, and loads the ZIP library only if they need it. Throws `UnusableFile`. */
-export async function openSource(chosen: readonly File[]): Promise<Source> {
-  const source = await prepare(chosen);
-  const unfit = describeInvalidFile(source.upload);
-  if (unfit !== null) throw new UnusableFile(unfit);
-  return source;
+  return plainSource(file);
 }

@@ -4,33 +4,22 @@ import type { CountRequest, OpeningStockAnswer, StockFileAnswer } from "~/client
 import { unwrap } from "~/lib/api";
 import { useIdempotentMutation } from "~/lib/idempotent-mutation";
 import { readIngredients } from "~/lib/recipes";
-import { asBody } from "./api";
-import type { CodePage } from "./letters";
-import { statedQuery, type Stated } from "~/lib/imports/mapping";
+import { asBody, type FileOptions } from "./api";
+import { statedQuery } from "~/lib/imports/mapping";
 
 export type StockFile = StockFileAnswer;
 export type StockFileKind = "stocktake" | "delivery";
 
-export interface Reading {
-  file: File;
-  stated: Stated;
-  codePage: CodePage | null;
+export interface StockOptions extends FileOptions {
   /** The unusual rows that the user has confirmed as correct. */
   confirmed: number[];
 }
 
 /** Uploads a stock file and returns its parsed lines, without applying them. */
-export function useReadStockFile(bar: string, kind: StockFileKind) {
-  return useMutation({
-    mutationFn: ({ file, stated, codePage, confirmed }: Reading) =>
-      unwrap(
-        readStockFile({
-          path: { bar },
-          query: { kind, ...statedQuery(stated), encoding: codePage ?? undefined, confirm: confirmed },
-          ...asBody(file),
-        }),
-      ),
-  });
+export function previewStockFile(bar: string, kind: StockFileKind, file: Blob, options: StockOptions) {
+  const { stated, codePage, confirmed } = options;
+  const query = { kind, ...statedQuery(stated), encoding: codePage ?? undefined, confirm: confirmed };
+  return unwrap(readStockFile({ path: { bar }, query, ...asBody(file) }));
 }
 
 /** Records the counts in a new stocktake, so that they apply together and no colleague's stocktake is finished. */

@@ -1,9 +1,6 @@
 import { t } from "@lingui/core/macro";
-import { useState } from "react";
 import type { StockFileLineAnswer } from "~/client/types.gen";
-import { DoubtsList } from "~/components/imports/doubts-list";
-import { cellsByRow, type Correctable } from "~/lib/imports/corrections";
-import { RowsDialog } from "~/components/imports/rows-dialog";
+import { useRowEditing } from "~/components/imports/row-editor";
 import { Hint } from "~/components/staff/section";
 import { Table } from "~/components/staff/table";
 import { Notice } from "~/components/states";
@@ -11,11 +8,7 @@ import { formatMoney } from "~/lib/money";
 import { formatQuantity } from "~/lib/quantity";
 import { asSold } from "~/lib/recipe-words";
 import { formatParts } from "~/lib/imports/working";
-import { EntryCount } from "~/components/imports/entry-count";
-import { withoutEntryNotes } from "~/lib/imports/entries";
-import { FaultsList } from "~/components/imports/faults-list";
 import type { StockFile } from "./stock-api";
-import { FileNotes } from "./upload-notices";
 
 function showWorking({ parts, total, typed }: StockFileLineAnswer) {
   const working = formatParts(parts) || typed;
@@ -33,52 +26,30 @@ function showCost({ cost_minor: cost, unit_cost_minor: eachMinor }: StockFileLin
   );
 }
 
-interface StockLinesProps {
+/** Each line with its arithmetic. */
+export function StockLines({
+  file: { lines, errors, currency },
+  isDelivery,
+}: {
   file: StockFile;
   isDelivery: boolean;
-  table: Correctable;
-  onConfirm(row: number): void;
-}
-
-/** Each line with its arithmetic, and the rows that need confirming or correcting. */
-export function StockLines({ file, isDelivery, table, onConfirm }: StockLinesProps) {
-  const [opened, setOpened] = useState<readonly number[] | null>(null);
-  const { isBusy } = table;
-  const cells = cellsByRow(table.mapping);
-  const { lines, doubts, currency } = file;
-  const notes = withoutEntryNotes(file.notes, file.entries);
-  const errors = file.errors.filter(({ row }) => !doubts.some((doubt) => doubt.row === row));
+}) {
+  const { editTarget } = useRowEditing();
+  if (lines.length === 0) return errors.length === 0 && <Notice tone="warn">{t`No row has an amount.`}</Notice>;
   return (
-    <>
-      <EntryCount entries={file.entries} of="items" />
-      <FileNotes notes={notes} />
-      <DoubtsList doubts={doubts} currency={currency} table={table} onConfirm={onConfirm} />
-      {lines.length === 0 && file.errors.length === 0 && <Notice tone="warn">{t`No row has an amount.`}</Notice>}
-      {lines.length > 0 && (
-        <Table
-          data-testid="stock-lines"
-          caption={t`Preview`}
-          rows={lines}
-          keyOf={({ row }) => row}
-          targetOf={({ rows }) =>
-            cells.has(rows.at(-1) ?? 0) && { isDisabled: isBusy, onAction: () => setOpened(rows) }
-          }
-          columns={[
-            { label: t`Ingredient`, value: ({ name }) => name },
-            { label: t`Read as`, show: showWorking },
-            isDelivery
-              ? { label: t`Line total`, show: (line) => showCost(line, currency), isNumeric: true }
-              : { label: t`Stock on hand`, show: ({ on_hand }) => formatQuantity(on_hand), isNumeric: true },
-          ]}
-        />
-      )}
-      {opened && <RowsDialog title={t`Edit row`} table={table} rows={opened} onClose={() => setOpened(null)} />}
-      {errors.length > 0 && (
-        <>
-          <Notice tone="bad">{t`These rows can’t be imported:`}</Notice>
-          <FaultsList caption={t`Rows with errors`} faults={errors} table={table} testId="import-errors" />
-        </>
-      )}
-    </>
+    <Table
+      data-testid="stock-lines"
+      caption={t`Preview`}
+      rows={lines}
+      keyOf={({ row }) => row}
+      targetOf={({ rows }) => editTarget(rows)}
+      columns={[
+        { label: t`Ingredient`, value: ({ name }) => name },
+        { label: t`Read as`, show: showWorking },
+        isDelivery
+          ? { label: t`Line total`, show: (line) => showCost(line, currency), isNumeric: true }
+          : { label: t`Stock on hand`, show: ({ on_hand }) => formatQuantity(on_hand), isNumeric: true },
+      ]}
+    />
   );
 }

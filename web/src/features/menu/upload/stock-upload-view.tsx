@@ -1,22 +1,21 @@
 import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { Button, ButtonLink } from "~/components/button";
+import { StockRemarks } from "~/components/imports/stock-remarks";
 import { FormFooter } from "~/components/staff/form";
 import { IncludesOpened } from "~/components/staff/includes-opened";
-import { Section } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { isFinalRefusal } from "~/lib/failure";
 import { describeError } from "~/lib/problem";
-import { describeInvalidFile } from "./api";
+import { isBlocked, NOTHING_STATED } from "~/lib/imports/mapping";
 import { FileDrop } from "./file-drop";
-import { isEncodingError } from "./letters";
-import { LettersForm } from "./letters-form";
-import { isBlocked, NOTHING_STATED, type Stated } from "~/lib/imports/mapping";
-import { TableScreen } from "~/components/imports/table-screen";
+import { FileImport, useFileReading } from "./file-import";
 import { NameMatches } from "./name-matches";
-import { useApplyStockFile, useReadStockFile, type Reading, type StockFile, type StockFileKind } from "./stock-api";
+import { plainSource } from "./source";
+import { previewStockFile, useApplyStockFile, type StockFileKind, type StockOptions } from "./stock-api";
 import { StockLines } from "./stock-lines";
-import { Refusal } from "./upload-notices";
+
+const DEFAULT_OPTIONS: StockOptions = { stated: NOTHING_STATED, codePage: null, confirmed: [] };
 
 interface StockUploadViewProps {
   bar: string;
@@ -27,41 +26,26 @@ interface StockUploadViewProps {
 
 /** Imports a stocktake or a delivery from a file, with a preview before it is applied. */
 export function StockUploadView({ bar, kind, ingredients }: StockUploadViewProps) {
-  const [reading, setReading] = useState<Reading | null>(null);
-  // The previous preview stays visible while the file is parsed again.
-  const [shown, setShown] = useState<StockFile | null>(null);
+  const reading = useFileReading((file, changed: StockOptions) => previewStockFile(bar, kind, file, changed));
+  const { source, options, preview: shown, upload } = reading;
   const [excludedIds, setExcludedIds] = useState<string[]>([]);
-  const read = useReadStockFile(bar, kind);
   const apply = useApplyStockFile(bar, kind);
   const isDelivery = kind === "delivery";
   const choices = ingredients?.filter(({ tracking }) => isDelivery || tracking === "exact");
-  const unfit = reading === null ? null : describeInvalidFile(reading.file);
   // The delivery may have been recorded. Only an identical retry is safe, so the file cannot be changed.
   const isOpen = isDelivery && apply.isError && !isFinalRefusal(apply.error);
+  const isLocked = apply.isPending || isOpen;
 
-  const readAs = (changed: Reading) => {
-    setReading(changed);
+  // Any other change may alter what a row means, and so withdraws its confirmation.
+  const readAgain = (changed: StockOptions, confirmed: number[] = []) => {
     apply.startOver();
-    read.reset();
-    if (describeInvalidFile(changed.file) !== null) return;
-    read.mutate(changed, { onSuccess: setShown });
+    if (source) reading.read(source, { ...changed, confirmed });
   };
   const discard = () => {
-    setReading(null);
-    setShown(null);
+    reading.discard();
     setExcludedIds([]);
-    read.reset();
     apply.startOver();
   };
-
-  const isLocked = apply.isPending || isOpen;
-  const table = shown &&
-    reading && {
-      mapping: shown.mapping,
-      stated: reading.stated,
-      isBusy: read.isPending || isLocked,
-      onChange: (stated: Stated) => readAs({ ...reading, stated, confirmed: [] }),
-    };
 
   if (apply.isSuccess) {
     return (
@@ -78,31 +62,30 @@ export function StockUploadView({ bar, kind, ingredients }: StockUploadViewProps
       </Notice>
     );
   }
+  const picker = (
+    <FileDrop
+      isBusy={upload.isPending}
+      isStock
+      onFiles={([file]) => reading.read(plainSource(file), DEFAULT_OPTIONS)}
+    />
+  );
   return (
     <div className="stack">
-      {shown === null || reading === null || table === null ? (
-        <FileDrop
-          isBusy={read.isPending}
-          isStock
-          onFiles={([file]) => readAs({ file, stated: NOTHING_STATED, codePage: null, confirmed: [] })}
-        />
-      ) : (
-        <Section title={reading.file.name} data-testid="stock-preview">
-          <TableScreen table={table} errors={shown.errors} isLocked={isLocked}>
+      <FileImport reading={reading} picker={picker} isLocked={isLocked} onReadAgain={readAgain}>
+        {shown && options && (
+          <>
             <NameMatches
               bar={bar}
               matches={isOpen ? [] : shown.matches}
               choices={choices}
-              isBusy={read.isPending || apply.isPending}
-              onChange={() => readAs({ ...reading, confirmed: [] })}
+              isBusy={upload.isPending || apply.isPending}
+              onChange={() => readAgain(options)}
             />
-            {!isBlocked(shown.mapping) && !read.isError && (
-              <StockLines
-                file={shown}
-                isDelivery={isDelivery}
-                table={table}
-                onConfirm={(row) => readAs({ ...reading, confirmed: [...reading.confirmed, row] })}
-              />
+            {!isBlocked(shown.mapping) && !upload.isError && (
+              <>
+                <StockRemarks file={shown} onConfirm={(row) => readAgain(options, [...options.confirmed, row])} />
+                <StockLines file={shown} isDelivery={isDelivery} />
+              </>
             )}
             {isDelivery &&
               shown.lines.map(({ ingredient_id: id, name, received_ahead: ahead }) => (
@@ -121,7 +104,7 @@ export function StockUploadView({ bar, kind, ingredients }: StockUploadViewProps
               {shown.lines.length > 0 && !isBlocked(shown.mapping) && (
                 <Button
                   look="primary"
-                  disabled={!read.isSuccess || apply.isPending}
+                  disabled={!upload.isSuccess || apply.isPending}
                   onClick={() => apply.mutate({ file: shown, excludedIds })}
                 >
                   {shown.errors.length > 0
@@ -135,15 +118,9 @@ export function StockUploadView({ bar, kind, ingredients }: StockUploadViewProps
                 {t`Choose another file`}
               </Button>
             </FormFooter>
-          </TableScreen>
-        </Section>
-      )}
-      {unfit !== null && <Notice tone="bad">{unfit}</Notice>}
-      {reading !== null && isEncodingError(read.error) ? (
-        <LettersForm codePage={reading.codePage} names={[]} onChoose={(codePage) => readAs({ ...reading, codePage })} />
-      ) : (
-        read.isError && <Refusal error={read.error} />
-      )}
+          </>
+        )}
+      </FileImport>
     </div>
   );
 }

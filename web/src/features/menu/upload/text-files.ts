@@ -43,13 +43,7 @@ export async function withCorrections(source: Source, name: string, rows: readon
   const lines = rows.map(({ text, stated }) => (stated && text.trim() ? `${text} <!-- ${stated} -->` : text));
   const corrected = new File([BYTE_ORDER_MARK, lines.join("\n")], name);
   if (source.files.size === 0) return { ...source, upload: corrected };
-  // The upload is packed again from itself, in which the photos are empty.
-  const { fromArchive, fromFiles } = await import("./archive");
-  const { files } = await fromArchive(new File([source.upload], source.title));
-  const all = [...files].map(async ([other, file]) =>
-    other === name ? corrected : new File([await file.read()], other),
-  );
-  const { upload } = await fromFiles(await Promise.all(all), source.title);
-  const file = { size: corrected.size, read: () => Promise.resolve(corrected) };
-  return { ...source, upload, files: new Map(source.files).set(name, file) };
+  const { looseFile, recipesOnly } = await import("./archive");
+  const files = new Map(source.files).set(name, looseFile(corrected));
+  return { ...source, upload: await recipesOnly(files), files };
 }

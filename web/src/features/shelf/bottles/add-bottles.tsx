@@ -4,6 +4,7 @@ import type { BottleListAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
 import { Field, TextArea } from "~/components/field";
+import { StockRemarks } from "~/components/imports/stock-remarks";
 import { TableScreen } from "~/components/imports/table-screen";
 import { Form } from "~/components/staff/form";
 import { LabelQuestion } from "~/components/staff/label-question";
@@ -18,7 +19,6 @@ import { useReadList, useShelfSearch } from "./api";
 import { BottleFields, isFood, listChoices, type NewBottle } from "./bottle-fields";
 import type { Kind } from "~/features/inventory/stock/kinds/groups";
 import { SEARCH_LENGTH_MAX } from "~/features/inventory/stock/kinds/kind-search";
-import { ListRemarks } from "./list-remarks";
 import { describeMatch, ListedBottles } from "./listed-bottles";
 import { useAddBottles } from "./use-add-bottles";
 import type { Additions } from "./use-additions";
@@ -172,9 +172,7 @@ function BottleList(props: Props) {
     <div className="stack">
       <TableScreen table={table} errors={shown?.errors ?? []} isLocked={adding.status.isPending}>
         {read.isError && !isBlocked(mappingOf(read.error)) && <Notice tone="bad">{describeError(read.error)}</Notice>}
-        {shown && (
-          <ListRemarks list={shown} table={table} onConfirm={(row) => readAs(list, stated, [...confirm, row])} />
-        )}
+        {shown && <StockRemarks file={shown} onConfirm={(row) => readAs(list, stated, [...confirm, row])} />}
         <ListedBottles
           {...adding}
           levels={props.levels}
