@@ -70,12 +70,11 @@ export function IngredientForm({ bar, ingredient, currency, isOwner, onDone }: I
   const [wasTracked] = useState(ingredient.tracking === "exact");
   const isTracked = details.typed.tracking === "exact";
   const { kind } = movement;
-  const quantity = { amount: readAmount(movement.amount), unit: movement.unit };
-  const isMoving = isTracked && quantity.amount !== "";
-  const lines = [{ ingredient_id: ingredient.id, ...quantity }];
+  const line = { ingredient_id: ingredient.id, amount: readAmount(movement.amount), unit: movement.unit };
+  const isMoving = isTracked && line.amount !== "";
   const check = useStockCheck(
     bar,
-    isMoving && kind !== "waste" ? { kind: kind === "count" ? "stocktake" : "delivery", lines } : null,
+    isMoving && kind !== "waste" ? { kind: kind === "count" ? "stocktake" : "delivery", lines: [line] } : null,
   );
 
   const save = useMutation({
@@ -92,14 +91,7 @@ export function IngredientForm({ bar, ingredient, currency, isOwner, onDone }: I
       }
       const stated = kind === "receive" && movement.excludesOpened && { includes_opened: false };
       const moved =
-        isMoving &&
-        (await record.mutateAsync({
-          ingredient_id: ingredient.id,
-          kind,
-          ...quantity,
-          reason: movement.reason.trim(),
-          ...stated,
-        }));
+        isMoving && (await record.mutateAsync({ ...line, kind, reason: movement.reason.trim(), ...stated }));
       // Set the alert level after the movement, or the empty stock would raise an alert.
       const hasNoLevel = details.typed.alertAmount === "" && details.opened.threshold_source !== "owner";
       if (isTracked && !wasTracked && hasNoLevel) await defaultThreshold.mutateAsync(ingredient);
