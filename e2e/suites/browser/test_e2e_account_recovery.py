@@ -59,9 +59,11 @@ def add_second_factor(client: Client) -> list[str]:
 
 
 def submit(page: Page, button: str, **fields: str) -> None:
+    submit_button = page.get_by_role("button", name=button, exact=True)
+    form = page.locator("form").filter(has=submit_button)
     for name, value in fields.items():
-        page.locator(f"input[name={name}]").fill(value)
-    page.get_by_role("button", name=button, exact=True).click()
+        form.locator(f"input[name={name}]").fill(value)
+    submit_button.click()
 
 
 def expect_text_and_check_layout(person: Person, text: str, screenshot: str) -> None:
@@ -106,7 +108,7 @@ def test_mistyped_address_is_corrected_without_a_mail_server(
     page.wait_for_url(lambda url: "/sign-in" not in url)
     page.goto("/profile")
     page.get_by_text("Change email address").click()
-    submit(page, "Save email address", new_email=email, email_password=PASSWORD)
+    submit(page, "Save email address", new_email=email, current_password=PASSWORD)
     expect(page.get_by_text(f"Signed in as {email}")).to_be_visible()
     expect_text_and_check_layout(person, f"sign in with {email}", "corrected-address")
 
@@ -174,7 +176,7 @@ def test_user_resets_the_password_by_email_and_changes_the_email_address(
 
         page.goto(f"{cluster.urls['node-1']}/profile")
         page.get_by_text("Change email address").click()
-        submit(page, "Send confirmation link", new_email=moved, email_password=NEW_PASSWORD)
+        submit(page, "Send confirmation link", new_email=moved, current_password=NEW_PASSWORD)
         expect_text_and_check_layout(person, f"on its way to {moved}", "profile")
         page.goto(smtp.wait_for(moved).get_content().split()[-1])
         submit(page, "Confirm email address")

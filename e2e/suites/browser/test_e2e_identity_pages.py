@@ -108,7 +108,7 @@ def test_an_owner_links_by_password_and_is_never_sent_to_another_site(
 
     page.goto("/profile")
     page.get_by_text("Unlink single sign-on").click()
-    page.locator("[name=unlink_password]").fill(PASSWORD)
+    fill(page.get_by_role("region", name="Single sign-on"), "Current password", PASSWORD)
     tap(page, "Unlink", "Link Staff ID")
     page.wait_for_url("**/sign-in/oidc")
     fill(page, "Current password", PASSWORD)

@@ -31,12 +31,12 @@ BARTENDER_ROUTES = {
     )
 }
 OTHER_ROUTES = {
-    *("/", "/work", WORK, "/notifications/settings"),  # They lead on to another page.
+    *("/", "/work", WORK),  # They lead on to another page.
     f"{WORK}/setup",  # It leads a home bar on to its shelf.
     *("/reset-password", "/confirm-email", "/invitation", "/join/$bar"),  # Links in messages.
     "/sign-in/oidc",  # Only a single sign-on provider leads here.
     *("/t", "/bars/$bar/tables/$tableId"),  # QR codes.
-    *("/admin", f"{WORK}/admin", "/bars/$bar/pickup"),  # For other users.
+    *("/admin", "/bars/$bar/pickup"),  # For other users.
 }
 """Routes that no journey has to visit. A route in none of these sets is the host's."""
 
@@ -156,7 +156,7 @@ def change_settings(host: Journey, visit: int) -> None:
     expect(page.get_by_test_id("api-key-token")).to_have_count(0)
     host.visit(f"{WORK}/audit", "Activity log")
     expect(page.get_by_text("revoked an API key: Stock script")).to_have_count(visit)
-    host.visit(f"{WORK}/notifications", "Notification settings")
+    host.visit("/notifications/settings", "Notification settings")
     host.visit("/cluster", "Cluster")
 
 

@@ -110,10 +110,6 @@ const routeTree = rootRoute.addChildren([
     forOwners("/audit", staffPage("staff", "AuditRoute")),
     forOwners("/webhooks", staffPage("webhooks", "WebhooksView")),
     forOwners("/keys", staffPage("keys", "ApiKeysView")),
-
-    // These two are not specific to a bar, but keep the staff navigation.
-    forStaff("/admin", staffPage("admin", "AdminPage")),
-    forStaff("/notifications", staffPage("notificationSettings", "NotificationSettingsPage")),
   ]),
 ]);
 

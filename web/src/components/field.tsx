@@ -1,18 +1,24 @@
-import { useId, type InputHTMLAttributes, type TextareaHTMLAttributes } from "react";
+import { useId, type InputHTMLAttributes, type ReactNode, type TextareaHTMLAttributes } from "react";
 import { AmountCheck } from "~/components/amount-check";
 import styles from "./field.module.css";
 
-type FieldProps = InputHTMLAttributes<HTMLInputElement> & {
+interface Notes {
   label: string;
   hint?: string | undefined;
   /** The validation error. Screen readers announce it with the field. */
   error?: string | undefined;
-  /** A warning that the user must confirm. By default, decimal fields warn about values that look like a barcode. */
-  doubt?: string | undefined;
-};
+}
 
-/** A labelled text field with its hint and its error. */
-export function Field({ label, hint, error, doubt, ...rest }: FieldProps) {
+type ControlAttributes = Pick<InputHTMLAttributes<Element>, "id" | "className" | "aria-invalid" | "aria-describedby">;
+
+interface LabelledProps extends Notes {
+  /** Shown last, below the error or hint. */
+  after?: ReactNode;
+  children(attributes: ControlAttributes): ReactNode;
+}
+
+/** A control between its label and its error or hint. */
+function Labelled({ label, hint, error, after, children }: LabelledProps) {
   const id = useId();
   const note = error ?? hint;
   return (
@@ -20,22 +26,36 @@ export function Field({ label, hint, error, doubt, ...rest }: FieldProps) {
       <label className={styles.label} htmlFor={id}>
         {label}
       </label>
-      <input
-        {...rest}
-        id={id}
-        className={styles.input}
-        aria-invalid={error === undefined ? undefined : true}
-        aria-describedby={note === undefined ? undefined : `${id}-note`}
-      />
+      {children({
+        id,
+        className: styles.input,
+        "aria-invalid": error === undefined ? undefined : true,
+        "aria-describedby": note === undefined ? undefined : `${id}-note`,
+      })}
       {note !== undefined && (
         <p id={`${id}-note`} className={error === undefined ? styles.hint : styles.error}>
           {note}
         </p>
       )}
-      {(doubt !== undefined || rest.inputMode === "decimal") && (
-        <AmountCheck typed={String(rest.value ?? "")} doubt={doubt} />
-      )}
+      {after}
     </div>
+  );
+}
+
+interface FieldProps extends InputHTMLAttributes<HTMLInputElement>, Notes {
+  /** A warning that the user must confirm. By default, decimal fields warn about values that look like a barcode. */
+  doubt?: string | undefined;
+}
+
+/** A labelled text field with its hint and its error. */
+export function Field({ label, hint, error, doubt, ...rest }: FieldProps) {
+  const check = (doubt !== undefined || rest.inputMode === "decimal") && (
+    <AmountCheck typed={String(rest.value ?? "")} doubt={doubt} />
+  );
+  return (
+    <Labelled label={label} hint={hint} error={error} after={check}>
+      {(own) => <input {...rest} {...own} />}
+    </Labelled>
   );
 }
 
@@ -44,29 +64,12 @@ export function Input(props: InputHTMLAttributes<HTMLInputElement> & { "aria-lab
   return <input {...props} className={styles.input} />;
 }
 
-type TextAreaProps = TextareaHTMLAttributes<HTMLTextAreaElement> & { label: string; error?: string | undefined };
-
 /** A labelled multi-line text field. */
-export function TextArea({ label, error, ...rest }: TextAreaProps) {
-  const id = useId();
+export function TextArea({ label, hint, error, ...rest }: TextareaHTMLAttributes<HTMLTextAreaElement> & Notes) {
   return (
-    <div className={styles.field}>
-      <label className={styles.label} htmlFor={id}>
-        {label}
-      </label>
-      <textarea
-        {...rest}
-        id={id}
-        className={styles.input}
-        aria-invalid={error === undefined ? undefined : true}
-        aria-describedby={error === undefined ? undefined : `${id}-note`}
-      />
-      {error !== undefined && (
-        <p id={`${id}-note`} className={styles.error}>
-          {error}
-        </p>
-      )}
-    </div>
+    <Labelled label={label} hint={hint} error={error}>
+      {(own) => <textarea {...rest} {...own} />}
+    </Labelled>
   );
 }
 
@@ -80,32 +83,23 @@ interface SelectProps {
 }
 
 export function Select({ label, value, options, onChange, lock }: SelectProps) {
-  const id = useId();
   return (
-    <div className={styles.field}>
-      <label className={styles.label} htmlFor={id}>
-        {label}
-      </label>
-      <select
-        id={id}
-        className={styles.input}
-        value={value}
-        disabled={lock !== undefined}
-        aria-describedby={lock && `${id}-note`}
-        onChange={(event) => onChange(event.currentTarget.value)}
-      >
-        {options.map(([option, text]) => (
-          <option key={option} value={option}>
-            {text}
-          </option>
-        ))}
-      </select>
-      {lock && (
-        <p id={`${id}-note`} className={styles.hint}>
-          {lock}
-        </p>
+    <Labelled label={label} hint={lock || undefined}>
+      {(own) => (
+        <select
+          {...own}
+          value={value}
+          disabled={lock !== undefined}
+          onChange={(event) => onChange(event.currentTarget.value)}
+        >
+          {options.map(([option, text]) => (
+            <option key={option} value={option}>
+              {text}
+            </option>
+          ))}
+        </select>
       )}
-    </div>
+    </Labelled>
   );
 }
 

@@ -1,13 +1,4 @@
 import { MINOR_UNIT_DIGITS } from "~/client/currencies.gen";
-import { fold, matchesSearch } from "~/lib/fold";
-
-export interface Currency {
-  code: string;
-  /** The currency's name in the browser's language. */
-  name: string;
-  /** The folded search text: the code, the local and English names, and the symbol. */
-  words: string;
-}
 
 /**
  * The countries of currencies that are shared, or whose code has an ambiguous prefix. Every other code starts with its
@@ -38,31 +29,11 @@ const BY_REGION = new Map([
   ...Object.entries(SHARED).flatMap(([code, regions]) => regions.split(" ").map((region) => [region, code] as const)),
 ]);
 
-/** Lists all supported currencies, sorted by name. */
-export function listCurrencies(languages: readonly string[] = navigator.languages): Currency[] {
-  const names = new Intl.DisplayNames([...languages], { type: "currency" });
-  const english = new Intl.DisplayNames("en", { type: "currency" });
-  return CODES.map((code) => {
-    const name = names.of(code) ?? code;
-    return { code, name, words: fold(`${code} ${name} ${english.of(code)} ${signOf(code)}`) };
-  }).toSorted((a, b) => a.name.localeCompare(b.name, [...languages]));
-}
-
-/** Returns the currencies that match `words`, with an exact code match first. */
-export function findCurrencies(currencies: readonly Currency[], words: string): Currency[] {
-  const wanted = fold(words.trim());
-  return currencies
-    .filter((one) => matchesSearch(one.words, wanted))
-    .toSorted((a, b) => Number(fold(b.code) === wanted) - Number(fold(a.code) === wanted));
-}
-
-function signOf(code: string): string {
-  const parts = new Intl.NumberFormat(undefined, {
-    style: "currency",
-    currency: code,
-    currencyDisplay: "narrowSymbol",
-  }).formatToParts(0);
-  return parts.find(({ type }) => type === "currency")?.value ?? "";
+/** Lists the codes of all supported currencies with labels such as "Euro (EUR)", sorted by label. */
+export function listCurrencies(language: string): [code: string, label: string][] {
+  const names = new Intl.DisplayNames(language, { type: "currency" });
+  const listed = CODES.map((code): [string, string] => [code, `${names.of(code)} (${code})`]);
+  return listed.toSorted(([, one], [, other]) => one.localeCompare(other, language));
 }
 
 /** Guesses the bar's currency from the device's time zone, or else from its language. */

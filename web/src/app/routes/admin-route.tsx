@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 import { useNavigate } from "@tanstack/react-router";
-import { AtOwnBar } from "~/app/staff/at-own-bar";
+import { RequireSession } from "~/app/require-session";
 import { Page } from "~/components/page";
 import { Redirect } from "~/components/redirect";
 import { StaffPage } from "~/components/staff/staff-page";
@@ -20,24 +20,20 @@ tellProblemsInOwnWords();
 
 export function AdminRoute() {
   return (
-    <AtOwnBar to="/work/$bar/admin">
-      <AdminPage />
-    </AtOwnBar>
-  );
-}
-
-export function AdminPage() {
-  return (
-    <StaffPage title={t`Administration`}>
-      <AdminView>
-        <LastRestore />
-        <BackupStatus>
-          <BackupLocation />
-        </BackupStatus>
-        <MailSettings />
-        <ServiceSettings />
-      </AdminView>
-    </StaffPage>
+    <RequireSession>
+      {() => (
+        <StaffPage title={t`Administration`}>
+          <AdminView>
+            <LastRestore />
+            <BackupStatus>
+              <BackupLocation />
+            </BackupStatus>
+            <MailSettings />
+            <ServiceSettings />
+          </AdminView>
+        </StaffPage>
+      )}
+    </RequireSession>
   );
 }
 

@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 import { Outlet } from "@tanstack/react-router";
-import { Suspense, useEffect } from "react";
+import { useEffect } from "react";
 import { OwnersOnly } from "~/app/owners-only";
 import { RequireSession } from "~/app/require-session";
 import { Announcer } from "~/app/staff/announcer";
@@ -12,6 +12,7 @@ import { Page } from "~/components/page";
 import { EmptyState, ErrorState, Skeleton } from "~/components/states";
 import { Button, ButtonLink } from "~/components/button";
 import { useSignOut } from "~/features/accounts/account/api";
+import { BarSwitch } from "~/features/bars/own-bars/bar-switch";
 import { LowStockStrip } from "~/features/inventory/alerts/low-stock-strip";
 import { BoardView } from "~/features/orders/board/board-view";
 import type { AddUndoStep } from "~/features/orders/board/use-moves";
@@ -25,16 +26,12 @@ import { useBar } from "~/lib/bar";
 import { useBarTimezone } from "~/lib/bar-timezone";
 import { useCharges } from "~/lib/charging";
 import { rememberWorkBar } from "~/lib/last-work-bar";
-import { lazyOptional } from "~/lib/lazy-optional";
 import { useIsOwner, useProfile } from "~/lib/session";
 import { tellProblemsInOwnWords } from "~/features/kernel/problems/words";
 
 export { OwnBarShell };
 
 tellProblemsInOwnWords();
-
-// Few people have two bars.
-const BarSwitch = lazyOptional(async () => (await import("~/features/bars/own-bars/bar-switch")).default);
 
 /** The layout of all staff pages of a bar. It admits only that bar's staff. */
 export function WorkBarLayout({ bar }: { bar: string }) {
@@ -66,11 +63,7 @@ function StaffOnly({ bar }: { bar: string }) {
   if (isStaff) {
     const pages = (
       <>
-        {bars.length > 1 && (
-          <Suspense>
-            <BarSwitch bar={bar} bars={bars} />
-          </Suspense>
-        )}
+        {bars.length > 1 && <BarSwitch bar={bar} bars={bars} />}
         <Announcer bar={bar} />
         <StaffNavigation bar={bar} />
         <UnsentWorkLine bar={bar} />

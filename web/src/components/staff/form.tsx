@@ -11,7 +11,7 @@ import { Notice } from "~/components/states";
 import { ApiProblem, describeError } from "~/lib/problem";
 import styles from "./form.module.css";
 
-interface FormProps extends Omit<FormHTMLAttributes<HTMLFormElement>, "onSubmit"> {
+export interface FormProps extends Omit<FormHTMLAttributes<HTMLFormElement>, "onSubmit"> {
   /** The label of the form's one submit button. */
   submit: string;
   /** The mutation that the form starts. */
@@ -23,6 +23,8 @@ interface FormProps extends Omit<FormHTMLAttributes<HTMLFormElement>, "onSubmit"
   isDisabled?: boolean;
   /** Keeps the button in view while a long form scrolls. */
   isPinned?: boolean;
+  /** Gives the button the full width, on a page that is only this form. */
+  isLarge?: boolean;
   /** Use `secondary` where the page has another primary action. */
   look?: "primary" | "secondary" | "danger";
   /** Further buttons, such as Cancel. */
@@ -39,6 +41,7 @@ export function Form(props: FormProps) {
     notice,
     isDisabled,
     isPinned,
+    isLarge,
     look = "primary",
     actions,
     onSubmit,
@@ -71,7 +74,14 @@ export function Form(props: FormProps) {
       <FormFooter isPinned={isPinned}>
         {notice}
         {error !== null && error !== shownAtFields && <Notice tone="bad">{failure || describeError(error)}</Notice>}
-        <Button type="submit" look={look} disabled={isPending || isDisabled} aria-busy={isPending}>
+        <Button
+          type="submit"
+          look={look}
+          large={isLarge}
+          wide={isLarge}
+          disabled={isPending || isDisabled}
+          aria-busy={isPending}
+        >
           {submit}
         </Button>
         {actions}

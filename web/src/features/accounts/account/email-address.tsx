@@ -2,13 +2,11 @@ import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { Button } from "~/components/button";
 import { Field } from "~/components/field";
-import { CurrentPassword } from "~/components/staff/current-password";
-import { Form } from "~/components/staff/form";
+import { ConfirmedForm } from "~/components/staff/current-password";
 import { Disclosure, Section } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { fieldError } from "~/lib/field-error";
 import { describeError } from "~/lib/problem";
-import { useIdentity } from "~/lib/single-sign-on";
 import { useChangeEmail, useEmail, useRecoveryOptions, useVerifyEmail } from "./recovery-api";
 
 /** Verifies or changes the account's address. Without a mail server, a change takes effect at once. */
@@ -43,18 +41,15 @@ function LinkSent({ email }: { email: string }) {
 
 function ChangeForm({ sendsMail }: { sendsMail: boolean }) {
   const [email, setEmail] = useState("");
-  const [password, setPassword] = useState("");
   const change = useChangeEmail();
-  const { mustConfirm } = useIdentity();
-  const submit = () => {
-    change.mutate({ email: email.trim(), current_password: password }, { onSuccess: () => setPassword("") });
-  };
+  const submit = (password: string, onSuccess: () => void) =>
+    change.mutate({ email: email.trim(), current_password: password }, { onSuccess });
   return (
-    <Form
+    <ConfirmedForm
       submit={sendsMail ? t`Send confirmation link` : t`Save email address`}
       look="secondary"
       status={change}
-      isDisabled={mustConfirm}
+
       onSubmit={submit}
     >
       <Field
@@ -67,18 +62,12 @@ function ChangeForm({ sendsMail }: { sendsMail: boolean }) {
         error={fieldError(change.error, "/email")}
         onChange={(event) => setEmail(event.currentTarget.value)}
       />
-      <CurrentPassword
-        name="email_password"
-        value={password}
-        error={fieldError(change.error, "/current_password")}
-        onChange={setPassword}
-      />
       {change.isSuccess &&
         (sendsMail ? (
           <LinkSent email={change.variables.email} />
         ) : (
           <Notice tone="good">{t`From now on, sign in with ${{ email: change.variables.email }}.`}</Notice>
         ))}
-    </Form>
+    </ConfirmedForm>
   );
 }

@@ -1,9 +1,8 @@
 import { t } from "@lingui/core/macro";
-import { useState, type FormEvent } from "react";
-import { Button } from "~/components/button";
-import { Field } from "~/components/field";
+import { useState } from "react";
+import { Form } from "~/components/staff/form";
 import { ErrorState, Notice, Skeleton } from "~/components/states";
-import { describeError } from "~/lib/problem";
+import { EmailField } from "./credential-fields";
 import { useRecoveryOptions, useRequestResetLink } from "./recovery-api";
 
 const COMMAND = "bitebyte account reset EMAIL";
@@ -25,26 +24,13 @@ export function ForgotPasswordForm() {
     );
   }
   const email = request.variables ?? "";
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    request.mutate(typed.trim());
-  };
+  const submit = () => request.mutate(typed.trim());
   return (
-    <form className="stack" onSubmit={submit}>
-      <Field
-        label={t`Email`}
-        type="email"
-        name="email"
-        autoComplete="username"
-        required
-        value={typed}
-        onChange={(event) => setTyped(event.currentTarget.value)}
-      />
+    <Form isLarge submit={t`Send reset link`} status={request} onSubmit={submit}>
+      <EmailField value={typed} onChange={setTyped} />
       {request.isSuccess && (
         <Notice tone="good">{t`If ${email} has an account, a link is on its way. It works for an hour. If nothing arrives, check your spam folder or ask the administrator.`}</Notice>
       )}
-      {request.isError && <Notice tone="bad">{describeError(request.error)}</Notice>}
-      <Button type="submit" look="primary" large wide disabled={request.isPending}>{t`Send reset link`}</Button>
-    </form>
+    </Form>
   );
 }

@@ -1,11 +1,8 @@
 import { t } from "@lingui/core/macro";
-import { useState } from "react";
-import { CurrentPassword } from "~/components/staff/current-password";
-import { Form } from "~/components/staff/form";
+import { ConfirmedForm } from "~/components/staff/current-password";
 import { ProviderButton } from "~/components/staff/provider-button";
 import { Disclosure, Section } from "~/components/staff/section";
 import { Notice } from "~/components/states";
-import { fieldError } from "~/lib/field-error";
 import { useIdentity } from "~/lib/single-sign-on";
 import { useUnlinkIdentity } from "./provider-api";
 
@@ -29,18 +26,15 @@ export function LinkedIdentity({ isAdministrator }: { isAdministrator: boolean }
 }
 
 function Unlinking() {
-  const [password, setPassword] = useState("");
   const unlink = useUnlinkIdentity();
   return (
     <Disclosure title={t`Unlink single sign-on`}>
-      <Form submit={t`Unlink`} look="secondary" status={unlink} onSubmit={() => unlink.mutate(password)}>
-        <CurrentPassword
-          name="unlink_password"
-          value={password}
-          error={fieldError(unlink.error, "/current_password")}
-          onChange={setPassword}
-        />
-      </Form>
+      <ConfirmedForm
+        submit={t`Unlink`}
+        look="secondary"
+        status={unlink}
+        onSubmit={(password) => unlink.mutate(password)}
+      />
     </Disclosure>
   );
 }

@@ -72,7 +72,7 @@ export function OneTimeCodes({ isOn }: { isOn: boolean }) {
             />
           </>
         ) : (
-          <CurrentPassword label={t`Your password`} name="password" value={password} onChange={setPassword} />
+          <CurrentPassword label={t`Your password`} value={password} onChange={setPassword} />
         )}
       </Form>
     </Section>

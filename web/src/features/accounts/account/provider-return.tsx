@@ -2,16 +2,15 @@ import { t } from "@lingui/core/macro";
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import type { OidcTokenAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
-import { Field } from "~/components/field";
-import { CurrentPassword } from "~/components/staff/current-password";
+import { ConfirmedForm } from "~/components/staff/current-password";
 import { Form } from "~/components/staff/form";
 import { ProviderButton } from "~/components/staff/provider-button";
 import { Notice, Skeleton } from "~/components/states";
 import { showToast } from "~/components/toasts";
-import { fieldError } from "~/lib/field-error";
 import { describeError, isProblem } from "~/lib/problem";
 import { useAccount } from "~/lib/session";
 import type { ProviderVisit } from "~/lib/single-sign-on";
+import { CodeField } from "./credential-fields";
 import { useConfirmIdentity, useLinkIdentity, useProviderSignIn, useRedeemCode } from "./provider-api";
 import { RegisterForm } from "./register-form";
 import { SignInForm } from "./sign-in-form";
@@ -95,15 +94,7 @@ function SigningIn({ visit, token, onDone }: StepProps) {
   if (!asksForCode) return <Waiting />;
   return (
     <Form submit={t`Sign in`} status={{ isPending: signIn.isPending, error }} onSubmit={submit}>
-      <Field
-        label={t`Verification code`}
-        hint={t`Use your authenticator app or a recovery code.`}
-        name="code"
-        autoComplete="one-time-code"
-        required
-        value={code}
-        onChange={(event) => setCode(event.currentTarget.value)}
-      />
+      <CodeField value={code} onChange={setCode} />
     </Form>
   );
 }
@@ -136,16 +127,14 @@ function FirstVisit({ visit, token, onDone }: StepProps) {
 }
 
 function Linking({ visit, token, onDone }: StepProps) {
-  const [password, setPassword] = useState("");
   const link = useLinkIdentity(token.id_token);
   if (link.isSuccess) return <Linked onDone={onDone} />;
   if (isProblem(link.error, "oidc_expired", "identity_taken"))
     return <Failure visit={visit}>{describeError(link.error)}</Failure>;
   return (
-    <Form submit={t`Link account`} status={link} onSubmit={() => link.mutate(password)}>
+    <ConfirmedForm submit={t`Link account`} status={link} onSubmit={(password) => link.mutate(password)}>
       <p>{t`Enter your password for this site once, to link your account.`}</p>
-      <CurrentPassword value={password} error={fieldError(link.error, "/current_password")} onChange={setPassword} />
-    </Form>
+    </ConfirmedForm>
   );
 }
 

@@ -1,16 +1,18 @@
 import { t } from "@lingui/core/macro";
-import { useState, type FormEvent, type ReactNode } from "react";
+import { useState, type ReactNode } from "react";
 import type { OidcTokenAnswer } from "~/client/types.gen";
-import { Button } from "~/components/button";
 import { Choice, Field } from "~/components/field";
 import { Redirect } from "~/components/redirect";
 import { SetupNotice } from "~/components/setup-notice";
+import { Form } from "~/components/staff/form";
 import { Notice } from "~/components/states";
+import { fieldError } from "~/lib/field-error";
 import { invitationCode, useIsInvitationClosed, usePolicies } from "~/lib/policies";
-import { ApiProblem, describeError, isProblem } from "~/lib/problem";
+import { isProblem } from "~/lib/problem";
 import { useAccount } from "~/lib/session";
 import { lastMenu } from "~/lib/visit";
 import { useRegister, type Role } from "./api";
+import { EmailField, NewPasswordField } from "./credential-fields";
 
 /** Returns the invitation to send with the registration. A staff invitation is included only if registration requires
  * one. Otherwise it is accepted later, on its own page. */
@@ -49,21 +51,18 @@ export function RegisterForm({ next, identity, restart, onDone }: RegisterFormPr
   const asksRole = policies.bar_opening === "anyone" && !/^\/(join|orders)\//.test(next ?? "");
   const role = asksRole ? chosenRole : "customer";
   const register = useRegister(identity?.id_token);
-  const problem = register.error instanceof ApiProblem ? register.error : undefined;
-  const isEmailTaken = isProblem(problem, "email_taken");
+  const { error } = register;
+  const isEmailTaken = isProblem(error, "email_taken");
   const emailTaken =
     identity === undefined
       ? t`An account with this email already exists. Sign in instead.`
       : t`An account with this email already exists. Link it instead.`;
-  const isAtField = isEmailTaken || (problem?.errors.length ?? 0) > 0;
 
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () =>
     register.mutate(
       { display_name: displayName.trim(), email: email.trim(), password, role, ...(invitation && { invitation }) },
       { onSuccess: () => invitation === undefined && onDone(role) },
     );
-  };
 
   if (register.isSuccess && invitation !== undefined)
     return <Redirect to={account?.role === "merchant" ? "/work" : "/"} />;
@@ -77,7 +76,13 @@ export function RegisterForm({ next, identity, restart, onDone }: RegisterFormPr
   if (policies.registration === "invitation" && invitation === undefined)
     return <Notice tone="plain">{t`You need an invitation. Ask this site’s administrator for a link.`}</Notice>;
   return (
-    <form className="stack" onSubmit={submit}>
+    <Form
+      isLarge
+      submit={t`Create account`}
+      status={register}
+      actions={isProblem(error, "oidc_expired") && restart}
+      onSubmit={submit}
+    >
       {asksRole && (
         <Choice
           legend={t`I want to`}
@@ -98,40 +103,19 @@ export function RegisterForm({ next, identity, restart, onDone }: RegisterFormPr
         required
         maxLength={120}
         value={displayName}
-        error={problem?.messageAt("/display_name")}
+        error={fieldError(error, "/display_name")}
         onChange={(event) => setDisplayName(event.currentTarget.value)}
       />
-      <Field
-        label={t`Email`}
-        type="email"
-        name="email"
-        autoComplete="username"
-        required
-        maxLength={254}
-        value={email}
-        error={isEmailTaken ? emailTaken : problem?.messageAt("/email")}
-        onChange={(event) => setEmail(event.currentTarget.value)}
-      />
+      <EmailField value={email} error={isEmailTaken ? emailTaken : fieldError(error, "/email")} onChange={setEmail} />
       {identity === undefined && (
-        <Field
+        <NewPasswordField
           label={t`Password`}
-          hint={t`At least 8 characters.`}
-          type="password"
           name="password"
-          autoComplete="new-password"
-          required
-          minLength={8}
-          maxLength={128}
           value={password}
-          error={problem?.messageAt("/password")}
-          onChange={(event) => setPassword(event.currentTarget.value)}
+          error={fieldError(error, "/password")}
+          onChange={setPassword}
         />
       )}
-      {register.isError && !isAtField && <Notice tone="bad">{describeError(register.error)}</Notice>}
-      {isProblem(problem, "oidc_expired") && restart}
-      <Button type="submit" look="primary" large wide disabled={register.isPending}>
-        {register.isPending ? t`Creating your account…` : t`Create account`}
-      </Button>
-    </form>
+    </Form>
   );
 }

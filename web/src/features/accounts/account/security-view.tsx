@@ -1,8 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { Button } from "~/components/button";
-import { Field } from "~/components/field";
-import { CurrentPassword } from "~/components/staff/current-password";
+import { ConfirmedForm, CurrentPassword } from "~/components/staff/current-password";
 import { FieldRow, Form } from "~/components/staff/form";
 import { List, ListRow } from "~/components/staff/list";
 import { Disclosure, Section } from "~/components/staff/section";
@@ -13,6 +12,7 @@ import { describeError } from "~/lib/problem";
 import { useProfile } from "~/lib/session";
 import { useIdentity } from "~/lib/single-sign-on";
 import { formatRelative, useNow } from "~/lib/time";
+import { NewPasswordField } from "./credential-fields";
 import { useChangePassword, useDeleteAccount, useEndAllSessions, useEndSession, useSessions } from "./security-api";
 import { nameDevice } from "./device-name";
 import { EmailAddress } from "./email-address";
@@ -63,19 +63,7 @@ function PasswordForm() {
       >
         <FieldRow isWide>
           <CurrentPassword value={current} error={errorAt("/current_password")} onChange={setCurrent} />
-          <Field
-            label={t`New password`}
-            hint={t`At least 8 characters.`}
-            type="password"
-            name="new_password"
-            autoComplete="new-password"
-            minLength={8}
-            maxLength={128}
-            required
-            value={next}
-            error={errorAt("/new_password") ?? errorAt("/password")}
-            onChange={(event) => setNext(event.currentTarget.value)}
-          />
+          <NewPasswordField value={next} error={errorAt("/new_password") ?? errorAt("/password")} onChange={setNext} />
         </FieldRow>
       </Form>
     </Section>
@@ -83,28 +71,19 @@ function PasswordForm() {
 }
 
 function Deletion() {
-  const [password, setPassword] = useState("");
   const deletion = useDeleteAccount();
-  const { isConfirmed } = useIdentity();
   return (
     <Disclosure title={t`Delete your account`}>
-      <Form
+      <ConfirmedForm
         submit={t`Delete permanently`}
         look="danger"
         status={deletion}
-        isDisabled={password === "" && !isConfirmed}
-        onSubmit={() => deletion.mutate(password)}
+        onSubmit={(password) => deletion.mutate(password)}
       >
         <p>
           {t`Your name, email address and sign-in details will be permanently deleted. Bars keep your past orders, without your name.`}
         </p>
-        <CurrentPassword
-          name="deletion_password"
-          value={password}
-          error={fieldError(deletion.error, "/current_password")}
-          onChange={setPassword}
-        />
-      </Form>
+      </ConfirmedForm>
     </Disclosure>
   );
 }

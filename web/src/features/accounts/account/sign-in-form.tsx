@@ -1,10 +1,10 @@
 import { t } from "@lingui/core/macro";
-import { useState, type FormEvent } from "react";
-import { Button } from "~/components/button";
+import { useState } from "react";
 import { Field } from "~/components/field";
-import { Notice } from "~/components/states";
+import { Form } from "~/components/staff/form";
 import { ApiProblem, describeError, isProblem } from "~/lib/problem";
 import { useSignIn } from "./api";
+import { CodeField, EmailField } from "./credential-fields";
 
 function describe(error: unknown): string {
   if (isProblem(error, "invalid_credentials")) return t`Incorrect email or password.`;
@@ -18,29 +18,26 @@ export function SignInForm({ knownEmail = "", onDone }: { knownEmail?: string; o
   const [code, setCode] = useState("");
   const [asksForCode, setAsksForCode] = useState(false);
   const signIn = useSignIn();
+  const error = isProblem(signIn.error, "second_factor_required") ? null : signIn.error;
 
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () =>
     signIn.mutate(
       { email: email.trim(), password, code },
       {
         onSuccess: () => onDone(password),
-        onError: (error) => setAsksForCode((asked) => asked || isProblem(error, "second_factor_required")),
+        onError: (refusal) => setAsksForCode((asked) => asked || isProblem(refusal, "second_factor_required")),
       },
     );
-  };
 
   return (
-    <form className="stack" onSubmit={submit}>
-      <Field
-        label={t`Email`}
-        type="email"
-        name="email"
-        autoComplete="username"
-        required
-        value={email}
-        onChange={(event) => setEmail(event.currentTarget.value)}
-      />
+    <Form
+      isLarge
+      submit={t`Sign in`}
+      status={{ isPending: signIn.isPending, error }}
+      failure={describe(error)}
+      onSubmit={submit}
+    >
+      <EmailField value={email} onChange={setEmail} />
       <Field
         label={t`Password`}
         type="password"
@@ -50,23 +47,7 @@ export function SignInForm({ knownEmail = "", onDone }: { knownEmail?: string; o
         value={password}
         onChange={(event) => setPassword(event.currentTarget.value)}
       />
-      {asksForCode && (
-        <Field
-          label={t`Verification code`}
-          hint={t`Use your authenticator app or a recovery code.`}
-          name="code"
-          autoComplete="one-time-code"
-          required
-          value={code}
-          onChange={(event) => setCode(event.currentTarget.value)}
-        />
-      )}
-      {signIn.isError && !isProblem(signIn.error, "second_factor_required") && (
-        <Notice tone="bad">{describe(signIn.error)}</Notice>
-      )}
-      <Button type="submit" look="primary" large wide disabled={signIn.isPending}>
-        {signIn.isPending ? t`Signing in…` : t`Sign in`}
-      </Button>
-    </form>
+      {asksForCode && <CodeField value={code} onChange={setCode} />}
+    </Form>
   );
 }

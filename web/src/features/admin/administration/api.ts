@@ -1,8 +1,7 @@
 import { keepPreviousData, useInfiniteQuery, useMutation, useQueryClient } from "@tanstack/react-query";
 import { exportManagedBar } from "~/client/sdk.gen";
-import { showToast } from "~/components/toasts";
+import { showFailure } from "~/components/staff/failure-toast";
 import { unwrap } from "~/lib/api";
-import { describeError } from "~/lib/problem";
 import { saveFile } from "~/lib/save-file";
 
 const PAGE_SIZE = 10; // Small, because the server computes the storage use of each listed bar.
@@ -28,7 +27,7 @@ export function useChange<Output, Input = void>(name: string, change: (input: In
   const queryClient = useQueryClient();
   return useMutation({
     mutationFn: change,
-    onError: (error) => showToast(describeError(error), { isBad: true }),
+    onError: showFailure,
     onSuccess: () => queryClient.invalidateQueries({ queryKey: ["admin", name] }),
   });
 }

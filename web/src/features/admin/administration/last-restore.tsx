@@ -3,11 +3,10 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { confirmRestore, getRestore } from "~/client/sdk.gen";
 import type { LockoutAnswer, RestoreAnswer } from "~/client/types.gen";
 import { ConfirmButton } from "~/components/confirm-button";
+import { showFailure } from "~/components/staff/failure-toast";
 import { Section } from "~/components/staff/section";
 import { Notice } from "~/components/states";
-import { showToast } from "~/components/toasts";
 import { unwrap } from "~/lib/api";
-import { describeError } from "~/lib/problem";
 import { useProfile } from "~/lib/session";
 import { formatDayAndClock } from "~/lib/time";
 import styles from "./last-restore.module.css";
@@ -59,7 +58,7 @@ export function RestoreNotice() {
   const queryClient = useQueryClient();
   const confirm = useMutation({
     mutationFn: () => unwrap(confirmRestore()),
-    onError: (error) => showToast(describeError(error), { isBad: true }),
+    onError: showFailure,
     onSuccess: () => queryClient.invalidateQueries({ queryKey: ["me"] }),
   });
   return (

@@ -1,23 +1,17 @@
 import { t } from "@lingui/core/macro";
 import { useMutation } from "@tanstack/react-query";
-import { useState } from "react";
 import { createManagedResetLink } from "~/client/sdk.gen";
-import { CurrentPassword } from "~/components/staff/current-password";
-import { Form } from "~/components/staff/form";
+import { ConfirmedForm } from "~/components/staff/current-password";
 import { Secret } from "~/components/staff/secret";
 import { unwrap } from "~/lib/api";
-import { fieldError } from "~/lib/field-error";
-import { useIdentity } from "~/lib/single-sign-on";
 
 /** Creates a password reset link for the administrator to hand over. */
 export function ResetLinkForm({ accountId }: { accountId: string }) {
-  const [password, setPassword] = useState("");
   const create = useMutation({
-    mutationFn: () =>
+    mutationFn: (password: string) =>
       unwrap(createManagedResetLink({ path: { account_id: accountId }, body: { current_password: password } })),
     gcTime: 0,
   });
-  const { mustConfirm } = useIdentity();
   if (create.isSuccess) {
     return (
       <Secret text={create.data.path} testId="reset-link">
@@ -26,14 +20,13 @@ export function ResetLinkForm({ accountId }: { accountId: string }) {
     );
   }
   return (
-    <Form submit={t`Create reset link`} status={create} isDisabled={mustConfirm} onSubmit={() => create.mutate()}>
+    <ConfirmedForm
+      submit={t`Create reset link`}
+      passwordLabel={t`Your own password`}
+      status={create}
+      onSubmit={(password) => create.mutate(password)}
+    >
       <p>{t`Anyone with the link can set this account’s password, so check who is asking. It works once, within an hour.`}</p>
-      <CurrentPassword
-        label={t`Your own password`}
-        value={password}
-        error={fieldError(create.error, "/current_password")}
-        onChange={setPassword}
-      />
-    </Form>
+    </ConfirmedForm>
   );
 }

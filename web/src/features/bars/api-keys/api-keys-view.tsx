@@ -3,13 +3,12 @@ import { useState } from "react";
 import type { NewApiKeyAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
+import { showFailure } from "~/components/staff/failure-toast";
 import { List, ListRow } from "~/components/staff/list";
 import { Secret } from "~/components/staff/secret";
 import { Hint, Loaded } from "~/components/staff/section";
 import { StaffPage } from "~/components/staff/staff-page";
 import { Notice, Pill } from "~/components/states";
-import { showToast } from "~/components/toasts";
-import { describeError } from "~/lib/problem";
 import { formatRelative, useNow } from "~/lib/time";
 import { useApiKeys, useRevokeApiKey, type ApiKey } from "./api";
 import { listAccess, NewKeyForm } from "./new-key-form";
@@ -79,11 +78,7 @@ function KeyRow({ apiKey, bar, now, onRevoked }: KeyRowProps) {
             text: t`Anything that uses this key loses access immediately.`,
           },
           // Not `mutate`: the row is gone by the time that its callbacks would run.
-          onAction: () =>
-            void revoke.mutateAsync(id).then(
-              () => onRevoked(id),
-              (error: unknown) => showToast(describeError(error), { isBad: true }),
-            ),
+          onAction: () => void revoke.mutateAsync(id).then(() => onRevoked(id), showFailure),
         },
       ]}
     >

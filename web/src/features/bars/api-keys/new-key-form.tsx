@@ -2,10 +2,8 @@ import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import type { NewApiKeyAnswer } from "~/client/types.gen";
 import { Choice, Field } from "~/components/field";
-import { CurrentPassword } from "~/components/staff/current-password";
-import { Form } from "~/components/staff/form";
+import { ConfirmedForm } from "~/components/staff/current-password";
 import { fieldError } from "~/lib/field-error";
-import { useIdentity } from "~/lib/single-sign-on";
 import { useCreateApiKey, type KeyAccess } from "./api";
 
 export const listAccess = (): readonly (readonly [KeyAccess, string, string])[] => [
@@ -24,11 +22,10 @@ export function NewKeyForm({ bar, onCreated }: NewKeyFormProps) {
   const create = useCreateApiKey(bar);
   const [name, setName] = useState("");
   const [access, setAccess] = useState<KeyAccess>("read_only");
-  const [password, setPassword] = useState("");
-  const { mustConfirm } = useIdentity();
-  const submit = () => create.mutate({ name, access, current_password: password }, { onSuccess: onCreated });
+  const submit = (password: string) =>
+    create.mutate({ name, access, current_password: password }, { onSuccess: onCreated });
   return (
-    <Form submit={t`Create key`} status={create} isDisabled={mustConfirm} onSubmit={submit}>
+    <ConfirmedForm submit={t`Create key`} status={create} onSubmit={submit}>
       <Field
         label={t`Name`}
         hint={t`The activity log shows this name for what the key does.`}
@@ -39,7 +36,6 @@ export function NewKeyForm({ bar, onCreated }: NewKeyFormProps) {
         error={fieldError(create.error, "/name")}
       />
       <Choice legend={t`Access`} name="access" value={access} options={listAccess()} onChange={setAccess} />
-      <CurrentPassword value={password} onChange={setPassword} error={fieldError(create.error, "/current_password")} />
-    </Form>
+    </ConfirmedForm>
   );
 }

@@ -2,20 +2,7 @@ import { t } from "@lingui/core/macro";
 import { localized } from "~/lib/formats";
 import { formatTimeOfDay } from "~/lib/time";
 
-const HOURS = [
-  "00:00",
-  "01:00",
-  "02:00",
-  "03:00",
-  "04:00",
-  "05:00",
-  "06:00",
-  "07:00",
-  "08:00",
-  "09:00",
-  "10:00",
-  "11:00",
-];
+const HOURS = Array.from({ length: 12 }, (_, hour) => `${String(hour).padStart(2, "0")}:00`);
 
 const longDay = localized(
   (locale) => new Intl.DateTimeFormat(locale, { weekday: "long", day: "numeric", month: "long", timeZone: "UTC" }),

@@ -8,11 +8,11 @@ import { ErrorState, Notice, Skeleton } from "~/components/states";
 import { showToast } from "~/components/toasts";
 import { LANGUAGES } from "~/client/languages.gen";
 import { Hint, Section } from "~/components/staff/section";
+import { accentProperties } from "~/lib/accent";
 import { useBar, useChangeBar } from "~/lib/bar";
 import { LANGUAGE_NAMES } from "~/lib/language";
 import { describeError } from "~/lib/problem";
 import { useChangeBarPicture, type Bar, type PictureRole } from "./api";
-import { MenuPreview } from "./menu-preview";
 import styles from "./look.module.css";
 
 const FIRST_COLOR = "#7c2230"; // The colour picker starts at the site's default accent.
@@ -50,15 +50,17 @@ function LookPanel({ bar }: { bar: Bar }) {
       },
     );
   const id = useId();
+  const color = picked ?? saved;
+  // The section's own buttons show the colour as guests will get it.
+  const preview = color !== null && { "data-accent": color, style: Object.fromEntries(accentProperties(color)) };
   return (
-    <Section title={t`Branding`}>
-      <MenuPreview bar={bar} color={picked ?? saved} />
+    <Section title={t`Branding`} {...preview}>
       <div className={styles.color}>
         <label htmlFor={id}>{t`Colour`}</label>
         <input
           id={id}
           type="color"
-          value={picked ?? saved ?? FIRST_COLOR}
+          value={color ?? FIRST_COLOR}
           onChange={(event) => setPicked(event.currentTarget.value)}
         />
         {picked !== null && picked !== saved && (
@@ -102,6 +104,7 @@ const PICTURE_WORDS = {
 function PictureChoice({ bar, kind }: { bar: Bar; kind: PictureRole }) {
   const change = useChangeBarPicture(bar.slug, kind);
   const words = PICTURE_WORDS[kind];
+  const picture = bar.look[kind];
   return (
     <div className="cluster">
       <FileField
@@ -110,7 +113,8 @@ function PictureChoice({ bar, kind }: { bar: Bar; kind: PictureRole }) {
         disabled={change.isPending}
         onFile={(file) => change.mutate(file)}
       />
-      {bar.look[kind] !== null && (
+      {picture !== null && <img src={picture.small} alt="" className={styles.picture} />}
+      {picture !== null && (
         <ConfirmButton
           look="quiet"
           label={words.remove()}

@@ -1,6 +1,7 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { getOrderingRules, limitGuests, listTables, unblockCustomer, updateOrderingRules } from "~/client/sdk.gen";
 import { unwrap } from "~/lib/api";
+import { useRefreshingMutation } from "~/lib/refreshing-mutation";
 import { changesOf } from "~/lib/save-change";
 
 export interface Limits {
@@ -25,24 +26,21 @@ export function useOrderingRules(bar: string) {
   });
 }
 
-function useRulesChange<Input>(change: (input: Input) => Promise<unknown>) {
-  const queryClient = useQueryClient();
-  return useMutation({
-    mutationFn: change,
-    onSettled: () => queryClient.invalidateQueries({ queryKey: ["ordering-rules"] }),
-  });
-}
-
 /** Sends only what differs from `before`. */
 export function useSaveLimits(bar: string, before: Limits) {
-  return useRulesChange(async ({ open_drinks_max, guests_and_members_only, ...table }: Limits) => {
-    const path = { bar };
-    const rules = changesOf(before, { open_drinks_max, guests_and_members_only });
-    if (Object.keys(changesOf(before, table)).length > 0) await unwrap(limitGuests({ path, body: table }));
-    if (Object.keys(rules).length > 0) await unwrap(updateOrderingRules({ path, body: rules }));
-  });
+  return useRefreshingMutation(
+    ["ordering-rules"],
+    async ({ open_drinks_max, guests_and_members_only, ...table }: Limits) => {
+      const path = { bar };
+      const rules = changesOf(before, { open_drinks_max, guests_and_members_only });
+      if (Object.keys(changesOf(before, table)).length > 0) await unwrap(limitGuests({ path, body: table }));
+      if (Object.keys(rules).length > 0) await unwrap(updateOrderingRules({ path, body: rules }));
+    },
+  );
 }
 
 export function useUnblockCustomer(bar: string) {
-  return useRulesChange((customer_id: string) => unwrap(unblockCustomer({ path: { bar, customer_id } })));
+  return useRefreshingMutation(["ordering-rules"], (customer_id: string) =>
+    unwrap(unblockCustomer({ path: { bar, customer_id } })),
+  );
 }

@@ -1,15 +1,12 @@
 import { t } from "@lingui/core/macro";
 import { Select } from "~/components/field";
+import { showFailure } from "~/components/staff/failure-toast";
 import { Check } from "~/components/staff/form";
 import { Hint, Section } from "~/components/staff/section";
 import { ErrorState, Skeleton } from "~/components/states";
-import { showToast } from "~/components/toasts";
 import { useBar, useChangeBar } from "~/lib/bar";
-import { describeError } from "~/lib/problem";
 import { formatTimeOfDay, useNow } from "~/lib/time";
 import { changesFrom, dayBegins } from "./day-begins";
-
-const onError = (problem: unknown) => showToast(describeError(problem), { isBad: true });
 
 /** The settings for the start of the business day and for party mode. */
 export function SettingsView({ bar }: { bar: string }) {
@@ -21,7 +18,7 @@ export function SettingsView({ bar }: { bar: string }) {
   const time = formatTimeOfDay(data.day_begins_at);
   const isMidnight = data.day_begins_at === "00:00";
   const from = changesFrom(data.day_begins_from, data.timezone, now);
-  const change = (day_begins_at: string) => set.mutate({ day_begins_at }, { onError });
+  const change = (day_begins_at: string) => set.mutate({ day_begins_at }, { onError: showFailure });
 
   return (
     <>
@@ -47,7 +44,7 @@ export function SettingsView({ bar }: { bar: string }) {
         <Check
           checked={data.party_mode}
           disabled={set.isPending}
-          onChange={(event) => set.mutate({ party_mode: event.currentTarget.checked }, { onError })}
+          onChange={(event) => set.mutate({ party_mode: event.currentTarget.checked }, { onError: showFailure })}
         >
           {t`Drinks are free, and no prices are shown.`}
           <Hint>{t`Your prices come back when you turn this off. Drinks added in party mode are then hidden until you set a price.`}</Hint>

@@ -1,20 +1,21 @@
 import { t } from "@lingui/core/macro";
 import { Trans } from "@lingui/react/macro";
-import { useState, type FormEvent } from "react";
+import { useMemo, useState } from "react";
 import { Button } from "~/components/button";
-import { Field } from "~/components/field";
+import { Field, Select } from "~/components/field";
 import { KindChoice } from "~/components/kind-choice";
+import { Form } from "~/components/staff/form";
 import { Disclosure } from "~/components/staff/section";
 import { SetupNotice } from "~/components/setup-notice";
 import { Notice } from "~/components/states";
 import type { BarKind } from "~/lib/bar-kind";
+import { fieldError } from "~/lib/field-error";
+import { formatLocale } from "~/lib/language";
 import { usePolicies } from "~/lib/policies";
-import { ApiProblem, describeError } from "~/lib/problem";
 import { useProfile } from "~/lib/session";
 import { useFreeSlug, useOpenBar } from "./api";
 import styles from "./bar-setup.module.css";
-import { deviceTimezone, guessCurrency } from "~/lib/currencies";
-import { CurrencyField } from "./currency-field";
+import { deviceTimezone, guessCurrency, listCurrencies } from "~/lib/currencies";
 
 /** Creates a bar. Only the name is required; the other fields have guessed defaults. */
 export function CreateBarForm({ onDone }: { onDone?(slug: string): void }) {
@@ -25,22 +26,20 @@ export function CreateBarForm({ onDone }: { onDone?(slug: string): void }) {
   const [kind, setKind] = useState<BarKind>("home");
   const [ownAddress, setOwnAddress] = useState<string | null>(null);
   const [currency, setCurrency] = useState(() => guessCurrency(timezone));
+  const currencies = useMemo(() => listCurrencies(formatLocale()), []);
   const open = useOpenBar();
   const free = useFreeSlug(ownAddress ?? name);
-  const problem = open.error instanceof ApiProblem ? open.error : undefined;
-  const nameError = problem?.messageAt("/name");
-  const addressError = ownAddress === null ? undefined : problem?.messageAt("/slug");
+  const nameError = fieldError(open.error, "/name");
+  const addressError = ownAddress === null ? undefined : fieldError(open.error, "/slug");
   const isTaken = ownAddress !== null && ownAddress !== "" && free?.startsWith(`${ownAddress}-`) === true;
 
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () =>
     open.mutate(
       { name: name.trim(), kind, address: ownAddress, currency, timezone },
       { onSuccess: ({ slug }) => onDone?.(slug) },
     );
-  };
 
-  const currencyField = <CurrencyField value={currency} onChange={setCurrency} />;
+  const currencyField = <Select label={t`Currency`} value={currency} options={currencies} onChange={setCurrency} />;
 
   if (!isAllowed && open.isIdle && policies.awaits_setup) return <SetupNotice />;
   if (!isAllowed && open.isIdle)
@@ -52,7 +51,7 @@ export function CreateBarForm({ onDone }: { onDone?(slug: string): void }) {
       </Notice>
     );
   return (
-    <form className={styles.form} onSubmit={submit}>
+    <Form isLarge submit={t`Create bar`} status={open} onSubmit={submit}>
       <Field
         label={t`Bar name`}
         placeholder={t`The Late Lime`}
@@ -100,12 +99,6 @@ export function CreateBarForm({ onDone }: { onDone?(slug: string): void }) {
       ) : (
         <Disclosure title={t`Currency, if you add prices later: ${currency}`}>{currencyField}</Disclosure>
       )}
-      {open.isError && nameError === undefined && addressError === undefined && (
-        <Notice tone="bad">{describeError(open.error)}</Notice>
-      )}
-      <Button type="submit" look="primary" large wide disabled={open.isPending}>
-        {open.isPending ? t`Creating…` : t`Create bar`}
-      </Button>
-    </form>
+    </Form>
   );
 }

@@ -11,6 +11,7 @@ import {
 } from "~/client/sdk.gen";
 import type { ColleagueAnswer, InvitationAnswer, ListAuditEventsData } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
+import { useRefreshingMutation } from "~/lib/refreshing-mutation";
 
 export type Colleague = ColleagueAnswer;
 export type Invitation = InvitationAnswer;
@@ -32,32 +33,29 @@ export function useInvitations(bar: string, isOwner: boolean) {
   });
 }
 
-/** Runs a staff mutation, and then refetches the staff lists. */
-function useStaffChange<Input, Output>(bar: string, change: (input: Input) => Promise<Output>) {
-  const queryClient = useQueryClient();
-  return useMutation({
-    mutationFn: change,
-    onSettled: () => queryClient.invalidateQueries({ queryKey: ["staff", bar] }),
-  });
-}
-
 export function useInvite(bar: string) {
-  return useStaffChange(bar, (role: StaffRole) => unwrap(inviteStaff({ path: { bar }, body: { role } })));
+  return useRefreshingMutation(["staff", bar], (role: StaffRole) =>
+    unwrap(inviteStaff({ path: { bar }, body: { role } })),
+  );
 }
 
 export function useWithdraw(bar: string) {
-  return useStaffChange(bar, ({ id }: Invitation) => unwrap(withdrawInvitation({ path: { bar, invitation_id: id } })));
+  return useRefreshingMutation(["staff", bar], ({ id }: Invitation) =>
+    unwrap(withdrawInvitation({ path: { bar, invitation_id: id } })),
+  );
 }
 
 export function useChangeRole(bar: string) {
-  return useStaffChange(bar, ({ account_id, role }: Pick<Colleague, "account_id" | "role">) =>
+  return useRefreshingMutation(["staff", bar], ({ account_id, role }: Pick<Colleague, "account_id" | "role">) =>
     unwrap(changeStaffRole({ path: { bar, account_id }, body: { role } })),
   );
 }
 
 export function useRemove(bar: string) {
-  return useStaffChange(bar, ({ account_id, ...query }: { account_id: string; replace_permanent_codes: boolean }) =>
-    unwrap(removeStaff({ path: { bar, account_id }, query })),
+  return useRefreshingMutation(
+    ["staff", bar],
+    ({ account_id, ...query }: { account_id: string; replace_permanent_codes: boolean }) =>
+      unwrap(removeStaff({ path: { bar, account_id }, query })),
   );
 }
 

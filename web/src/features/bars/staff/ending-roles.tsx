@@ -2,11 +2,8 @@ import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { Choice } from "~/components/field";
 import type { Action } from "~/components/staff/actions";
-import { showToast } from "~/components/toasts";
-import { describeError } from "~/lib/problem";
+import { showFailure } from "~/components/staff/failure-toast";
 import { useChangeRole, useRemove, type Colleague } from "./api";
-
-const onError = (error: unknown) => showToast(describeError(error), { isBad: true });
 
 const describeRevoked = ({ display_name: name }: Colleague) =>
   t`Invitations, API keys, webhooks and any payment provider that ${name} set up will be removed.`;
@@ -22,7 +19,7 @@ export function useChangeRoleAction(bar: string, one: Colleague): Action {
     confirm: isOwner
       ? { question: t`Make ${name} a bartender?`, answer: t`Change role`, text: describeRevoked(one) }
       : undefined,
-    onAction: () => changeRole.mutate({ account_id, role: isOwner ? "bartender" : "owner" }, { onError }),
+    onAction: () => changeRole.mutate({ account_id, role: isOwner ? "bartender" : "owner" }, { onError: showFailure }),
   };
 }
 
@@ -59,6 +56,9 @@ export function useRemoveAction(bar: string, one: Colleague, isSelf: boolean): A
       ),
     },
     onAction: () =>
-      remove.mutate({ account_id: one.account_id, replace_permanent_codes: codes === "replace" }, { onError }),
+      remove.mutate(
+        { account_id: one.account_id, replace_permanent_codes: codes === "replace" },
+        { onError: showFailure },
+      ),
   };
 }

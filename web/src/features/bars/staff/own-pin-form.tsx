@@ -4,10 +4,9 @@ import { setPin } from "~/client/sdk.gen";
 import { Button } from "~/components/button";
 import { Field } from "~/components/field";
 import { CurrentPassword } from "~/components/staff/current-password";
-import { Notice } from "~/components/states";
+import { Form } from "~/components/staff/form";
 import { showToast } from "~/components/toasts";
 import { unwrap } from "~/lib/api";
-import { describeError } from "~/lib/problem";
 import { useChangeRegister, useOwnCashier } from "~/lib/register-setup";
 import { useIdentity } from "~/lib/single-sign-on";
 import { PIN_INPUT } from "./pin-pad";
@@ -28,14 +27,15 @@ export function OwnPinForm({ bar, onDone }: { bar: string; onDone(): void }) {
         onDone();
       },
     });
+  const removal = hasPin && (
+    <Button
+      look="danger"
+      disabled={(password === "" && !isConfirmed) || change.isPending}
+      onClick={() => save(null)}
+    >{t`Remove PIN`}</Button>
+  );
   return (
-    <form
-      className="stack"
-      onSubmit={(event) => {
-        event.preventDefault();
-        save(typed);
-      }}
-    >
+    <Form submit={t`Save`} status={change} isDisabled={mustConfirm} actions={removal} onSubmit={() => save(typed)}>
       <CurrentPassword value={password} onChange={setPassword} />
       <Field
         label={t`New PIN`}
@@ -46,15 +46,6 @@ export function OwnPinForm({ bar, onDone }: { bar: string; onDone(): void }) {
         value={typed}
         onChange={(event) => setTyped(event.currentTarget.value)}
       />
-      {change.isError && <Notice tone="bad">{describeError(change.error)}</Notice>}
-      <Button type="submit" look="primary" large wide disabled={change.isPending || mustConfirm}>{t`Save`}</Button>
-      {hasPin && (
-        <Button
-          look="danger"
-          disabled={(password === "" && !isConfirmed) || change.isPending}
-          onClick={() => save(null)}
-        >{t`Remove PIN`}</Button>
-      )}
-    </form>
+    </Form>
   );
 }

@@ -1,10 +1,9 @@
 import { t } from "@lingui/core/macro";
 import { setStaffPermissions } from "~/client/sdk.gen";
+import { showFailure } from "~/components/staff/failure-toast";
 import { Check } from "~/components/staff/form";
-import { showToast } from "~/components/toasts";
 import { unwrap } from "~/lib/api";
 import { useCharges } from "~/lib/charging";
-import { describeError } from "~/lib/problem";
 import { useChangeRegister, useRegisterSetup } from "~/lib/register-setup";
 
 /** Lets an owner set one bartender's permissions. */
@@ -17,11 +16,7 @@ export function Permissions({ bar, accountId }: { bar: string; accountId: string
   return (
     <Check
       checked={change.isPending ? change.variables : cashier.may_close_till}
-      onChange={(event) =>
-        change.mutate(event.currentTarget.checked, {
-          onError: (error) => showToast(describeError(error), { isBad: true }),
-        })
-      }
+      onChange={(event) => change.mutate(event.currentTarget.checked, { onError: showFailure })}
     >{t`Can close the till`}</Check>
   );
 }

@@ -1,12 +1,12 @@
 import { t } from "@lingui/core/macro";
 import { Button } from "~/components/button";
 import { ConfirmButton } from "~/components/confirm-button";
+import { showFailure } from "~/components/staff/failure-toast";
 import { List, ListRow } from "~/components/staff/list";
 import { Secret } from "~/components/staff/secret";
 import { Hint, Loaded, Section } from "~/components/staff/section";
 import { StaffPage } from "~/components/staff/staff-page";
 import { Notice, Pill } from "~/components/states";
-import { showToast } from "~/components/toasts";
 import { describeError } from "~/lib/problem";
 import { useAccount } from "~/lib/session";
 import { formatRelative, useNow } from "~/lib/time";
@@ -80,8 +80,6 @@ export function StaffView({ bar }: { bar: string }) {
   );
 }
 
-const onError = (error: unknown) => showToast(describeError(error), { isBad: true });
-
 interface PersonProps {
   one: Colleague;
   bar: string;
@@ -127,7 +125,7 @@ function Invitations({ bar }: { bar: string }) {
                 disabled={withdraw.isPending}
                 question={t`Revoke this invitation?`}
                 answer={t`Revoke invitation`}
-                onConfirm={() => withdraw.mutate(one, { onError })}
+                onConfirm={() => withdraw.mutate(one, { onError: showFailure })}
               >
                 {t`The invitation link will stop working immediately.`}
               </ConfirmButton>

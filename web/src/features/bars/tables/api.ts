@@ -1,4 +1,4 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import {
   blockGuest,
   changeTableCode,
@@ -12,6 +12,7 @@ import {
 import type { GuestAnswer, TableAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import { isProblem } from "~/lib/problem";
+import { useRefreshingMutation } from "~/lib/refreshing-mutation";
 
 export type Table = TableAnswer;
 export type Guest = GuestAnswer;
@@ -35,18 +36,9 @@ export function useGuests(bar: string) {
   });
 }
 
-/** Runs a mutation of tables or their guests, and then refetches both. */
-function useTablesChange<Input, Output>(bar: string, change: (input: Input) => Promise<Output>) {
-  const queryClient = useQueryClient();
-  return useMutation({
-    mutationFn: change,
-    onSettled: () => queryClient.invalidateQueries({ queryKey: ["tables", bar] }),
-  });
-}
-
 /** Adds tables in order. Names are unique at a bar, so repeating it, even after a failure part-way, adds each once. */
 export function useAddTables(bar: string) {
-  return useTablesChange(bar, async (names: readonly string[]) => {
+  return useRefreshingMutation(["tables", bar], async (names: readonly string[]) => {
     for (const name of names) {
       try {
         await unwrap(createTable({ path: { bar }, body: { name } }));
@@ -58,16 +50,20 @@ export function useAddTables(bar: string) {
 }
 
 export function useRemoveTable(bar: string) {
-  return useTablesChange(bar, ({ id }: Table) => unwrap(removeTable({ path: { bar, table_id: id } })));
+  return useRefreshingMutation(["tables", bar], ({ id }: Table) =>
+    unwrap(removeTable({ path: { bar, table_id: id } })),
+  );
 }
 
 export function useChangeCode(bar: string) {
-  return useTablesChange(bar, ({ id }: Table) => unwrap(changeTableCode({ path: { bar, table_id: id } })));
+  return useRefreshingMutation(["tables", bar], ({ id }: Table) =>
+    unwrap(changeTableCode({ path: { bar, table_id: id } })),
+  );
 }
 
 /** Switches a table's code between permanent and daily. */
 export function useSwitchCodeKind(bar: string) {
-  return useTablesChange(bar, ({ id, code_kind }: Table) =>
+  return useRefreshingMutation(["tables", bar], ({ id, code_kind }: Table) =>
     unwrap(
       setTableCodeKind({
         path: { bar, table_id: id },
@@ -78,9 +74,9 @@ export function useSwitchCodeKind(bar: string) {
 }
 
 export function useClearTable(bar: string) {
-  return useTablesChange(bar, ({ id }: Table) => unwrap(clearTable({ path: { bar, table_id: id } })));
+  return useRefreshingMutation(["tables", bar], ({ id }: Table) => unwrap(clearTable({ path: { bar, table_id: id } })));
 }
 
 export function useBlockGuest(bar: string) {
-  return useTablesChange(bar, ({ id }: Guest) => unwrap(blockGuest({ path: { guest_id: id } })));
+  return useRefreshingMutation(["tables", bar], ({ id }: Guest) => unwrap(blockGuest({ path: { guest_id: id } })));
 }

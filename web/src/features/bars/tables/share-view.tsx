@@ -1,23 +1,19 @@
 import { t } from "@lingui/core/macro";
 import { useEffect, type ReactNode } from "react";
-import { Button, ButtonLink } from "~/components/button";
+import { Button } from "~/components/button";
 import { Chip } from "~/components/chips";
-import { CopyButton } from "~/components/copy-button";
-import { Hint, Loaded } from "~/components/staff/section";
-import { SharedLink } from "~/components/staff/shared-link";
+import { showFailure } from "~/components/staff/failure-toast";
+import { Loaded } from "~/components/staff/section";
 import { StaffPage } from "~/components/staff/staff-page";
 import { EmptyState, Notice, Skeleton } from "~/components/states";
-import { showToast } from "~/components/toasts";
 import { useBar, useChangeBar } from "~/lib/bar";
 import { useIsHome } from "~/lib/bar-kind";
 import { describeError } from "~/lib/problem";
 import { useIsOwner } from "~/lib/session";
-import { useChangeCode, useAddTables, useTables, type Table } from "./api";
+import { useChangeCode, useAddTables, useTables } from "./api";
 import { PrintSheet, usePrinting } from "./print-sheet";
 import styles from "./share.module.css";
-import { describeExpiry, linkOf, QrCode } from "./table-code";
-
-const onError = (error: unknown) => showToast(describeError(error), { isBad: true });
+import { TableCode, type TableCodeProps } from "./table-code";
 
 /** Shows the QR code and link to the menu. They belong to the bar's first table, which only a venue sees. */
 export function ShareView({ bar, children }: { bar: string; children?: ReactNode }) {
@@ -34,7 +30,7 @@ export function ShareView({ bar, children }: { bar: string; children?: ReactNode
         table && { label: t`Print`, onAction: () => printOnly(table.id) },
         table && {
           label: t`Replace link`,
-          onAction: () => changeCode.mutate(table, { onError }),
+          onAction: () => changeCode.mutate(table, { onError: showFailure }),
           confirm: {
             question: t`Replace the link and QR code?`,
             answer: t`Replace link`,
@@ -58,51 +54,15 @@ export function ShareView({ bar, children }: { bar: string; children?: ReactNode
   );
 }
 
-interface InvitationProps {
-  bar: string;
-  table: Table;
-  readAt: number;
-}
-
-function Invitation({ bar, table, readAt }: InvitationProps) {
+function Invitation({ bar, table, readAt }: TableCodeProps) {
   const isHome = useIsHome(bar);
   return (
     <div className={styles.invitation}>
       <p>{t`Guests scan the code or open the link. They don’t need an account or an app.`}</p>
       {!isHome && <strong>{t`This is the code for “${table.name}”. Whoever uses it orders to that table.`}</strong>}
-      <SharedLink>{(origin) => <CodeAndLink {...{ bar, table, readAt, origin }} />}</SharedLink>
+      <TableCode bar={bar} table={table} readAt={readAt} />
       <PrintSheet bar={bar} tables={[table]} readAt={readAt} />
     </div>
-  );
-}
-
-function CodeAndLink({ bar, table, readAt, origin }: InvitationProps & { origin: string }) {
-  const name = useBar(bar).data?.name ?? "";
-  const link = linkOf(origin, bar, table);
-  const canShare = "share" in navigator; // Only over HTTPS, and not in every desktop browser.
-  const share = () =>
-    // oxlint-disable-next-line baseline-js/use-baseline -- Guarded by `canShare`.
-    navigator.share({ title: name, text: t`Order your drinks at ${name}`, url: link }).catch((error: unknown) => {
-      const isDismissed = error instanceof DOMException && error.name === "AbortError";
-      if (!isDismissed) showToast(t`Sharing didn’t work. Copy the link instead.`, { isBad: true });
-    });
-  return (
-    <>
-      <QrCode bar={bar} table={table} readAt={readAt} origin={origin} />
-      <p className={styles.link} data-testid="menu-link">
-        {link.split(/(?=#)/).map((part) => (
-          <span key={part}>{part}</span>
-        ))}
-      </p>
-      {table.code_kind === "daily" && <Hint>{describeExpiry(table)}</Hint>}
-      <div className={styles.actions}>
-        {canShare && <Button look="primary" onClick={() => void share()}>{t`Share link`}</Button>}
-        <CopyButton look={canShare ? "secondary" : "primary"} text={link} label={t`Copy link`} done={t`Link copied.`} />
-        <ButtonLink to="/bars/$bar/tables/$tableId" params={{ bar, tableId: table.id }} hash={table.code}>
-          {t`View as guest`}
-        </ButtonLink>
-      </div>
-    </>
   );
 }
 
@@ -135,7 +95,7 @@ function Listing({ bar }: { bar: string }) {
         label={t`List this bar on the site’s front page`}
         checked={isListed}
         disabled={change.isPending}
-        onChange={() => change.mutate({ is_listed: !isListed }, { onError })}
+        onChange={() => change.mutate({ is_listed: !isListed }, { onError: showFailure })}
       />
     </div>
   );

@@ -2,21 +2,17 @@ import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
+import { showFailure } from "~/components/staff/failure-toast";
 import { ListRow } from "~/components/staff/list";
 import { showToast } from "~/components/toasts";
-import { describeError } from "~/lib/problem";
-import { useChangeCode, useClearTable, useRemoveTable, useSwitchCodeKind, type Table } from "./api";
-import { describeExpiry, describeUse, TableCode } from "./table-code";
+import { useChangeCode, useClearTable, useRemoveTable, useSwitchCodeKind } from "./api";
+import styles from "./share.module.css";
+import { describeExpiry, describeUse, TableCode, type TableCodeProps } from "./table-code";
 
-const onError = (error: unknown) => showToast(describeError(error), { isBad: true });
 const onCleared = () => showToast(t`Table cleared. The next guests start a new tab.`);
 
-interface TableRowProps {
-  bar: string;
+interface TableRowProps extends TableCodeProps {
   isOwner: boolean;
-  table: Table;
-  /** The time when the code was fetched, in Unix milliseconds. */
-  readAt: number;
   onPrint(): void;
 }
 
@@ -46,14 +42,14 @@ export function TableRow({ bar, isOwner, table, readAt, onPrint }: TableRowProps
         {
           label: t`Clear table`,
           isDisabled: clear.isPending,
-          onAction: () => clear.mutate(table, { onError, onSuccess: onCleared }),
+          onAction: () => clear.mutate(table, { onError: showFailure, onSuccess: onCleared }),
         },
         { label: t`Print`, onAction: onPrint },
-        { label: t`New code`, confirm: replacing, onAction: () => changeCode.mutate(table, { onError }) },
+        { label: t`New code`, confirm: replacing, onAction: () => changeCode.mutate(table, { onError: showFailure }) },
         isOwner && {
           label: isDaily ? t`Make permanent` : t`Change daily`,
           confirm: { ...replacing, text: `${otherKind} ${replacing.text}` },
-          onAction: () => switchKind.mutate(table, { onError }),
+          onAction: () => switchKind.mutate(table, { onError: showFailure }),
         },
         isOwner && {
           label: t`Remove`,
@@ -63,13 +59,17 @@ export function TableRow({ bar, isOwner, table, readAt, onPrint }: TableRowProps
             answer: t`Remove table`,
             text: t`The table’s code, including printed copies, will stop working immediately. If you add the table again, it gets a new code.`,
           },
-          onAction: () => remove.mutate(table, { onError }),
+          onAction: () => remove.mutate(table, { onError: showFailure }),
         },
       ]}
     >
       {showsCode && (
         <Dialog title={table.name} onClose={() => setShowsCode(false)}>
-          <TableCode bar={bar} table={table} readAt={readAt} onPrint={onPrint} />
+          <div className={styles.invitation}>
+            <strong className={`number ${styles.code}`}>{table.code}</strong>
+            <TableCode bar={bar} table={table} readAt={readAt} />
+            <Button onClick={onPrint}>{t`Print`}</Button>
+          </div>
         </Dialog>
       )}
     </ListRow>

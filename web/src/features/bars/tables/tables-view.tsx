@@ -3,22 +3,19 @@ import { useState } from "react";
 import { Button } from "~/components/button";
 import { ConfirmButton } from "~/components/confirm-button";
 import { Dialog } from "~/components/dialog";
+import { showFailure } from "~/components/staff/failure-toast";
 import { List, ListRow } from "~/components/staff/list";
 import { Loaded, Section } from "~/components/staff/section";
 import { LoopbackLine } from "~/components/staff/shared-link";
 import { StaffPage } from "~/components/staff/staff-page";
 import { EmptyState, Pill } from "~/components/states";
-import { showToast } from "~/components/toasts";
 import { useIsHome } from "~/lib/bar-kind";
-import { describeError } from "~/lib/problem";
 import { useIsOwner } from "~/lib/session";
 import { formatRelative, useNow } from "~/lib/time";
 import { AddTablesForm } from "./add-tables-form";
 import { useBlockGuest, useGuests, useTables, type Guest } from "./api";
 import { PrintSheet, usePrinting } from "./print-sheet";
 import { TableRow } from "./table-row";
-
-const onError = (error: unknown) => showToast(describeError(error), { isBad: true });
 
 /** Lists the tables with their codes and guests. */
 export function TablesView({ bar }: { bar: string }) {
@@ -76,38 +73,36 @@ export function TablesView({ bar }: { bar: string }) {
 }
 
 function Guests({ bar }: { bar: string }) {
-  const guests = useGuests(bar);
-  const now = useNow(60_000);
-  if (guests.data === undefined || guests.data.length === 0) return null;
+  const guests = useGuests(bar).data ?? [];
   return (
-    <Section title={t`Guests`}>
-      <List>
-        {guests.data.map((guest) => (
-          <GuestRow key={guest.id} bar={bar} guest={guest} now={now} />
-        ))}
-      </List>
-    </Section>
+    guests.length > 0 && (
+      <Section title={t`Guests`}>
+        <GuestList bar={bar} guests={guests} />
+      </Section>
+    )
   );
 }
 
 function HomeGuests({ bar }: { bar: string }) {
-  const now = useNow(60_000);
   return (
     <StaffPage title={t`Guests`}>
       <Loaded query={useGuests(bar)} label={t`Loading guests`}>
-        {(guests) =>
-          guests.length === 0 ? (
-            <EmptyState title={t`No guests yet`}>{t`Guests appear here once they order.`}</EmptyState>
-          ) : (
-            <List>
-              {guests.map((guest) => (
-                <GuestRow key={guest.id} bar={bar} guest={guest} now={now} isHome />
-              ))}
-            </List>
-          )
-        }
+        {(guests) => <GuestList bar={bar} guests={guests} isHome />}
       </Loaded>
     </StaffPage>
+  );
+}
+
+function GuestList({ bar, guests, isHome }: { bar: string; guests: Guest[]; isHome?: boolean }) {
+  const now = useNow(60_000);
+  if (guests.length === 0)
+    return <EmptyState title={t`No guests yet`}>{t`Guests appear here once they order.`}</EmptyState>;
+  return (
+    <List>
+      {guests.map((guest) => (
+        <GuestRow key={guest.id} bar={bar} guest={guest} now={now} isHome={isHome} />
+      ))}
+    </List>
   );
 }
 
@@ -131,7 +126,7 @@ function GuestRow({ bar, guest, now, isHome }: { bar: string; guest: Guest; now:
             disabled={block.isPending}
             question={t`Block ${guest.display_name}?`}
             answer={t`Block`}
-            onConfirm={() => block.mutate(guest, { onError })}
+            onConfirm={() => block.mutate(guest, { onError: showFailure })}
           >
             {isHome
               ? t`They’ll be signed out, and you get a new link to share. This can’t be undone.`

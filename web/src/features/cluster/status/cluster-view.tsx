@@ -1,12 +1,12 @@
 import { t } from "@lingui/core/macro";
+import { List, ListRow } from "~/components/staff/list";
 import { Figures, Hint, Section } from "~/components/staff/section";
-import { Notice, Skeleton } from "~/components/states";
+import { Notice, Pill, Skeleton } from "~/components/states";
 import { barTimeFormat, useNow } from "~/lib/time";
 import { describeFault } from "./changes";
 import { Diagram } from "./diagram";
-import { describeOutage, formatCount } from "./labels";
-import { MemberCards } from "./member-cards";
-import { isReachable, type Snapshot } from "./snapshot";
+import { describeOutage, formatCount, labelFault, labelRole, toneOf } from "./labels";
+import { isReachable, type Member, type Snapshot } from "./snapshot";
 import { useWatch, type Change } from "./watch";
 import { describeMachines } from "./words";
 import styles from "./cluster-view.module.css";
@@ -61,7 +61,11 @@ export function ClusterView() {
           </div>
         )}
       </div>
-      <MemberCards members={members} {...shown} />
+      <List aria-label={t`Cluster members`}>
+        {members.map((member) => (
+          <MemberRow key={member.id} member={member} hasPeers={hasPeers} {...shown} />
+        ))}
+      </List>
     </>
   );
 }
@@ -78,6 +82,36 @@ function Summary({ snapshot: { health, members }, nowMs }: { snapshot: Snapshot;
       {text}
     </Notice>
   ));
+}
+
+interface MemberRowProps {
+  member: Member;
+  hasPeers: boolean;
+  isStale: boolean;
+  servingId: string | null;
+}
+
+function MemberRow({ member, hasPeers, isStale, servingId }: MemberRowProps) {
+  const isCurrent = !isStale && isReachable(member);
+  const fact = (label: string, known: string | number | null) => {
+    const value = typeof known === "number" ? formatCount(known) : known;
+    return `${label}: ${isCurrent || value === null ? (value ?? t`Unknown`) : t`was ${value}`}`;
+  };
+  const facts = [
+    hasPeers && fact(t`Role`, isCurrent ? labelRole(member.role) : null),
+    fact(t`Log position`, member.position),
+    hasPeers && fact(t`Lag`, member.lag),
+    fact(t`Version`, member.version),
+    member.id === servingId && t`This page`,
+  ];
+  return (
+    <ListRow
+      aria-label={member.name}
+      title={member.name}
+      badge={<Pill tone={isStale ? "plain" : toneOf(member)}>{isStale ? t`Unknown` : labelFault(member.fault)}</Pill>}
+      detail={facts.filter(Boolean).join(" · ")}
+    />
+  );
 }
 
 function Changes({ changes }: { changes: Change[] }) {

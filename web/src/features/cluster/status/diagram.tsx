@@ -49,7 +49,7 @@ interface DiagramProps {
   isStale: boolean;
 }
 
-/** Draws the members and the leader's replication to them. Screen readers get the same facts from the cards. */
+/** Draws the members and the leader's replication to them. Screen readers get the same facts from the list. */
 export function Diagram({ snapshot: { members, leader }, servingId, isStale }: DiagramProps) {
   const placed = placeMembers(members);
   const source = placed.find(({ member }) => member === leader);
