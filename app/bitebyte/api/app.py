@@ -18,7 +18,7 @@ from bitebyte.api.http.admission_control import AdmissionControl
 from bitebyte.api.http.cors import PREFLIGHT_HEADERS, MemberOrigins
 from bitebyte.api.http.deps import AppState
 from bitebyte.api.http.dispatch import Dispatcher
-from bitebyte.api.http.errors import problem_of_database, problem_of_node_error
+from bitebyte.api.http.errors import problem_of_outage
 from bitebyte.api.http.event_stream import OpenStreams
 from bitebyte.api.http.exception_handlers import add_exception_handlers
 from bitebyte.api.http.headers import common_headers
@@ -156,7 +156,7 @@ def create_app(
             await send({"type": "http.response.start", "status": 204, "headers": PREFLIGHT_HEADERS})
             await send({"type": "http.response.body", "body": b""})
         elif node.has_lost_database and path.startswith(API_PREFIX):
-            await send_problem(send, problem_of_database(LockLost(), scope["state"]["request_id"]))
+            await send_problem(send, problem_of_outage(LockLost(), scope["state"]["request_id"]))
         elif path == DOCS_PATH:
             scope[IS_SITE] = True
             await site({**scope, "path": DOCS_FILE}, receive, send)
@@ -167,9 +167,7 @@ def create_app(
                 try:
                     await node.wait_for_floor(timeout_s=FLOOR_WAIT_S_MAX)
                 except NodeError as error:
-                    await send_problem(
-                        send, problem_of_node_error(error, scope["state"]["request_id"])
-                    )
+                    await send_problem(send, problem_of_outage(error, scope["state"]["request_id"]))
                     return
             await routes(scope, receive, send)
         else:

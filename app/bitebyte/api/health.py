@@ -18,12 +18,6 @@ DATABASE_LOST: Final = "it has lost the connection to its PostgreSQL"
 def health_routes(node: Node, *, prefix: str = "") -> list[Route]:
     """Returns the `/livez` and `/readyz` routes under `prefix`."""
 
-    async def live(request: Request) -> Response:
-        # Checks neither peers nor the database: a restart would fix neither, and a probe that fails
-        # on every node would restart them all at once.
-        del request
-        return JSONResponse({"status": "live"})
-
     async def ready(request: Request) -> Response:
         del request
         if node.is_caught_up:
@@ -31,7 +25,7 @@ def health_routes(node: Node, *, prefix: str = "") -> list[Route]:
         return JSONResponse({"status": "not_ready", "reasons": _reasons(node)}, 503)
 
     return [
-        Route(f"{prefix}/livez", live, methods=["GET"]),
+        Route(f"{prefix}/livez", _live, methods=["GET"]),
         Route(f"{prefix}/readyz", ready, methods=["GET"]),
     ]
 
@@ -39,10 +33,6 @@ def health_routes(node: Node, *, prefix: str = "") -> list[Route]:
 def health_without_member(reason: str) -> ASGIApp:
     """Returns probes for a process with no running member: live, but not ready because of `reason`.
     This state can last minutes, during which a failing liveness probe would kill the process."""
-
-    async def live(request: Request) -> Response:
-        del request
-        return JSONResponse({"status": "live"})
 
     async def not_ready(scope: Scope, receive: Receive, send: Send) -> None:
         if "text/html" in Headers(scope=scope).get("accept", "") and scope["path"] != "/readyz":
@@ -52,7 +42,14 @@ def health_without_member(reason: str) -> ASGIApp:
             answer = JSONResponse({"status": "not_ready", "reasons": [reason]}, 503)
         await answer(scope, receive, send)
 
-    return Router([Route("/livez", live, methods=["GET"])], default=not_ready)
+    return Router([Route("/livez", _live, methods=["GET"])], default=not_ready)
+
+
+async def _live(request: Request) -> Response:
+    # Checks neither peers nor the database: a restart would fix neither, and a probe that fails on
+    # every node would restart them all at once.
+    del request
+    return JSONResponse({"status": "live"})
 
 
 def _reasons(node: Node) -> list[str]:

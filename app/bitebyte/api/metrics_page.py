@@ -4,6 +4,8 @@ guests should not see. It responds in any state of the node."""
 from collections.abc import Callable
 from typing import Final
 
+from starlette.requests import Request
+from starlette.responses import PlainTextResponse, Response
 from starlette.types import Receive, Scope, Send
 
 from bitebyte.telemetry.exposition import expose
@@ -21,29 +23,17 @@ class MetricsPage:
         self._refresh = refresh
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        del receive
-        if scope["type"] != "http":
-            return
-        if scope["path"] != PATH:
-            await _answer(send, 404, f"Only {PATH} is served on this port.\n".encode())
-        elif scope["method"] not in ("GET", "HEAD"):
-            await _answer(send, 405, b"GET is what works here.\n", ((b"allow", b"GET, HEAD"),))
-        else:
-            accept = dict(scope["headers"]).get(b"accept", b"").decode("latin-1")
-            self._refresh()
-            body, content_type, used_s = await expose(self._metrics.registry, accept)
-            self._metrics.runtime.scrape_duration.set(used_s)
-            await _answer(send, 200, body, content_type=content_type)
+        if scope["type"] == "http":
+            answer = await self._respond(Request(scope))
+            await answer(scope, receive, send)
 
-
-async def _answer(
-    send: Send,
-    status: int,
-    body: bytes,
-    headers: tuple[tuple[bytes, bytes], ...] = (),
-    *,
-    content_type: str = "text/plain; charset=utf-8",
-) -> None:
-    own = ((b"content-type", content_type.encode()), (b"content-length", b"%d" % len(body)))
-    await send({"type": "http.response.start", "status": status, "headers": [*own, *headers]})
-    await send({"type": "http.response.body", "body": body})
+    async def _respond(self, request: Request) -> Response:
+        if request.scope["path"] != PATH:
+            return PlainTextResponse(f"Only {PATH} is served on this port.\n", 404)
+        if request.method not in ("GET", "HEAD"):
+            return PlainTextResponse("GET is what works here.\n", 405, {"Allow": "GET, HEAD"})
+        self._refresh()
+        accept = request.headers.get("accept", "")
+        body, content_type, used_s = await expose(self._metrics.registry, accept)
+        self._metrics.runtime.scrape_duration.set(used_s)
+        return Response(body, headers={"Content-Type": content_type})

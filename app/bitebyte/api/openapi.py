@@ -1,80 +1,18 @@
 """Collects the routers and builds the OpenAPI document, from which the site's client is
 generated."""
 
+import pkgutil
+from collections.abc import Iterator
+from importlib import import_module
 from typing import Any
 
 from fastapi import FastAPI
 from pydantic import TypeAdapter
+from starlette.routing import BaseRoute
 
+from bitebyte.api import routes
 from bitebyte.api.http.response_types import ProblemAnswer
 from bitebyte.api.http.routing import LazyRoute
-from bitebyte.api.routes.accounts import oidc, profile, recovery, security, session_handover
-from bitebyte.api.routes.admin import backups, moderation, policies, restores
-from bitebyte.api.routes.bars import api_keys, audit_log, bar_settings, staff, tables
-from bitebyte.api.routes.billing import payments, settings, tabs, till
-from bitebyte.api.routes.book import party_plan, recipe_book
-from bitebyte.api.routes.cluster import status as cluster
-from bitebyte.api.routes.inventory import (
-    alerts,
-    batches,
-    deliveries,
-    ingredients,
-    merges,
-    movements,
-    reversals,
-    stock_checks,
-    stock_files,
-    stock_levels,
-    stock_outlook,
-    stocktakes,
-    threshold_offers,
-)
-from bitebyte.api.routes.menu import (
-    arrangement,
-    bulk_edits,
-    choices,
-    favourites,
-    guest_menu,
-    host_notes,
-    images,
-    imports,
-    margins,
-    price_rules,
-    products,
-    recipe_kinds,
-    recipe_links,
-    recipe_parsing,
-    search,
-    translations,
-)
-from bitebyte.api.routes.notifications import (
-    destinations,
-    event_streams,
-    inbox,
-    live,
-    mail,
-    push,
-    webhooks,
-)
-from bitebyte.api.routes.orders import (
-    customer_rules,
-    edits,
-    history,
-    lifecycle,
-    queue,
-    quotes,
-    story,
-)
-from bitebyte.api.routes.sales import counter_sales, register, reports
-from bitebyte.api.routes.shelf import (
-    bottle_lists,
-    counts_as,
-    kind_review,
-    shelf,
-    shelf_additions,
-    shelf_links,
-    to_check,
-)
 from bitebyte.api.schemas.field_errors import values_by_code
 from bitebyte.api.schemas.fields import REQUIRED_MARK
 from bitebyte.domain.bars.permissions import BARTENDER_PRODUCT_FIELDS
@@ -140,88 +78,19 @@ def build_api(*, is_lazy: bool = False) -> FastAPI:
         redirect_slashes=False,
         telemetry={"tracing": False, "metrics": False, "logs": False},  # `EdgeMiddleware` does it.
     )
-    for noun in (
-        profile,
-        recovery,
-        favourites,
-        security,
-        session_handover,
-        oidc,
-        bar_settings,
-        staff,
-        api_keys,
-        tables,
-        audit_log,
-        policies,
-        moderation,
-        restores,
-        backups,
-        guest_menu,
-        recipe_kinds,
-        customer_rules,
-        lifecycle,
-        history,
-        edits,
-        queue,
-        ingredients,
-        movements,
-        deliveries,
-        reversals,
-        merges,
-        batches,
-        stocktakes,
-        stock_files,
-        stock_checks,
-        stock_outlook,
-        stock_levels,
-        alerts,
-        threshold_offers,
-        products,
-        quotes,
-        story,
-        imports,
-        margins,
-        reports,
-        search,
-        images,
-        arrangement,
-        party_plan,
-        host_notes,
-        recipe_book,
-        bulk_edits,
-        translations,
-        shelf,
-        bottle_lists,
-        shelf_additions,
-        shelf_links,
-        counts_as,
-        kind_review,
-        to_check,
-        choices,
-        price_rules,
-        recipe_parsing,
-        recipe_links,
-        settings,
-        tabs,
-        payments,
-        counter_sales,
-        register,
-        till,
-        inbox,
-        push,
-        webhooks,
-        destinations,
-        mail,
-        event_streams,
-        live,
-        cluster,
-    ):
-        # Avoid include_router, which nests routers. A 405 must list the methods of all routes that
-        # share a path.
-        for route in noun.router.routes:
-            built = route.build() if isinstance(route, LazyRoute) and not is_lazy else route
-            api.router.routes.append(built)
+    # Avoid include_router, which nests routers. A 405 must list the methods of all routes that
+    # share a path.
+    for route in _declared_routes():
+        built = route.build() if isinstance(route, LazyRoute) and not is_lazy else route
+        api.router.routes.append(built)
     return api
+
+
+def _declared_routes() -> Iterator[BaseRoute]:
+    """Yields the routes of every module under `routes` that has a `router`, by module name."""
+    for module in pkgutil.walk_packages(routes.__path__, f"{routes.__name__}."):
+        if (router := getattr(import_module(module.name), "router", None)) is not None:
+            yield from router.routes
 
 
 def openapi_document(*, version: str = API_VERSION) -> dict[str, Any]:

@@ -28,6 +28,7 @@ from bitebyte.api.admin.certificates import certificates_router
 from bitebyte.api.admin.clock import clock_router
 from bitebyte.api.admin.generated_keys import generated_keys_router
 from bitebyte.api.admin.password_resets import password_resets_router
+from bitebyte.api.admin.state import Diagnosis
 from bitebyte.api.health import DATABASE_LOST
 from bitebyte.api.metrics_page import MetricsPage
 from bitebyte.backup.requests import BackupRequests
@@ -394,11 +395,13 @@ class NodeProcess:
                 member.database.log,
                 is_tls=self._config.admin_ca_file is not None,
                 found=self._founding.found,
-                setup_problem=lambda: member.setup.problem if member.setup else "",
-                settings_problem=lambda: member.managed.problem if member.managed else "",
-                key_check=member.key_check,
-                oidc_check=member.oidc_check,
-                restore=restore,
+                diagnose=lambda: Diagnosis(
+                    setup_problem=member.setup.problem if member.setup else "",
+                    settings_problem=member.managed.problem if member.managed else "",
+                    oidc_problem=member.oidc_check.problem if member.oidc_check else None,
+                    encryption=member.key_check.report() if member.key_check else None,
+                    restore=restore,
+                ),
                 of_process=[
                     administration_router(member.app.services),
                     backups_router(backups),

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 import threading
 from pathlib import Path
 from typing import Any
@@ -12,6 +13,7 @@ from api_operations import DOCUMENT
 from api_scene import BarScene, Http, order, try_order
 from member_waiting import until
 from pydantic import TypeAdapter
+from starlette.routing import Route
 
 from bitebyte import __version__
 from bitebyte.api import app
@@ -54,6 +56,15 @@ async def test_openapi_document_is_built_once_on_first_request_without_blocking_
 async def test_the_document_that_a_node_serves_differs_only_in_its_version() -> None:
     served = json.loads(await asyncio.to_thread(app._encoded_document))
     assert served == DOCUMENT | {"info": DOCUMENT["info"] | {"version": __version__}}
+
+
+async def test_no_route_hides_behind_an_earlier_one_with_a_parameter() -> None:
+    routes = [route for route in build_api(is_lazy=True).routes if isinstance(route, Route)]
+    for route in routes:
+        path = re.sub(r"\{[^}]+\}", "1", route.path)
+        same_method = (other for other in routes if other.methods == route.methods)
+        assert next(other for other in same_method if other.path_regex.match(path)) is route, path
+    assert len({(route.path, *(route.methods or ())) for route in routes}) == len(routes)
 
 
 async def test_every_operation_is_named_tagged_and_explained() -> None:

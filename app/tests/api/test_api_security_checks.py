@@ -14,7 +14,7 @@ import structlog
 from api_scene import PASSWORD, BarScene, Http, new_number, order, sign_up
 from fastapi import FastAPI, Request
 
-from bitebyte.api.http.cookies import session_cookie
+from bitebyte.api.http.cookies import SESSION_COOKIE
 from bitebyte.api.http.deps import AppState, address_of, expects_https
 from bitebyte.api.http.event_stream import OpenStreams
 from bitebyte.api.http.settings import ApiSettings
@@ -93,7 +93,7 @@ async def test_customer_responses_have_no_staff_only_fields(scene: BarScene) -> 
 
 @pytest.mark.security_check(31)
 async def test_https_session_cookie_is_secure_and_host_only() -> None:
-    cookie = session_cookie("t", age_s_max=1, is_secure=True)
+    cookie = SESSION_COOKIE.header("t", age_s_max=1, is_secure=True)
     assert cookie.startswith("__Host-")
     assert {"Path=/", "HttpOnly", "SameSite=Lax", "Secure"} <= set(cookie.split("; "))
     assert "Domain" not in cookie

@@ -125,8 +125,9 @@ def read_menu(data: bytes) -> ParsedMenu:
 
 
 def _read_cookies(header: str) -> None:
-    cookies.devices_of(header, is_secure=False)
-    index = cookies.index_of_cookie(cookies.cookie_value(header, cookies.INDEX_COOKIE) or "", 1)
+    cookies.devices_of_cookie(cookies.cookie_value(header, cookies.DEVICE_COOKIE.plain_name) or "")
+    value = cookies.cookie_value(header, cookies.INDEX_COOKIE.plain_name)
+    index = cookies.index_of_cookie(value or "", 1)
     assert 0 <= index <= cookies.INDEX_MAX
 
 

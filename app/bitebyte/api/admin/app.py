@@ -10,14 +10,12 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from bitebyte.api.admin import halts, identity, log_pages, members, snapshots, verification
 from bitebyte.api.admin.bootstrap import BootstrapCallback, bootstrap_router
 from bitebyte.api.admin.problems import add_admin_exception_handlers
-from bitebyte.api.admin.state import AdminState, StoredEntries
+from bitebyte.api.admin.state import AdminState, Diagnosis, StoredEntries
 from bitebyte.api.health import health_routes
 from bitebyte.api.http.errors import problem_of_denied
 from bitebyte.api.http.headers import SECURITY_HEADERS
 from bitebyte.api.http.middleware import EdgeMiddleware, send_problem
 from bitebyte.node.node import Node
-from bitebyte.service.accounts.oidc_check import OidcCheck
-from bitebyte.service.admin.key_check import KeyCheck
 from bitebyte.service.kernel.errors import Denied
 
 ADMIN_PATH: Final = "/admin/v1"
@@ -32,11 +30,7 @@ def create_admin_app(
     is_tls: bool,
     found: BootstrapCallback | None = None,
     of_process: Iterable[APIRouter] = (),
-    setup_problem: Callable[[], str] = str,
-    settings_problem: Callable[[], str] = str,
-    key_check: KeyCheck | None = None,
-    restore: object = None,
-    oidc_check: OidcCheck | None = None,
+    diagnose: Callable[[], Diagnosis] = Diagnosis,
 ) -> ASGIApp:
     """Returns the admin API of a running node.
 
@@ -44,9 +38,7 @@ def create_admin_app(
     exists only if `found` is given. `of_process` adds routes for components outside the node.
     """
     api = FastAPI(title="BiteByte admin API", openapi_url=None, docs_url=None, redoc_url=None)
-    api.state.admin = AdminState(
-        node, entries, setup_problem, settings_problem, key_check, restore, oidc_check
-    )
+    api.state.admin = AdminState(node, entries, diagnose)
     add_admin_exception_handlers(api)
     for part in (identity, members, log_pages, halts, verification, snapshots):
         api.include_router(part.router, prefix=ADMIN_PATH)

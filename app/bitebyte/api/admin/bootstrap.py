@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable
 
 from fastapi import APIRouter, Response
 
-from bitebyte.api.admin.fields import TIMEOUT_S_DEFAULT, ClusterIdText, MemberIdText, TimeoutS
+from bitebyte.api.admin.fields import TIMEOUT_S_DEFAULT, IdText, TimeoutS
 from bitebyte.api.admin.identity import identity_answer
 from bitebyte.api.http.strict_route import StrictRoute
 from bitebyte.api.schemas.fields import RequestModel
@@ -21,8 +21,8 @@ BootstrapCallback = Callable[[BootstrapCommand], Awaitable[Node]]
 class BootstrapOrder(RequestModel):
     """The cluster id and the waiting member's id, as reported by `GET /admin/v1/identity`."""
 
-    cluster_id: ClusterIdText
-    member_id: MemberIdText
+    cluster_id: IdText
+    member_id: IdText
 
 
 def bootstrap_router(found: BootstrapCallback) -> APIRouter:

@@ -11,20 +11,14 @@ TIMEOUT_S_DEFAULT: Final = 10.0
 TIMEOUT_S_MAX: Final = 60.0
 
 
-def _check_cluster_id(text: str) -> str:
+def _check_id(text: str) -> str:
     if not (text.isascii() and text.isdigit() and 0 < int(text) <= MEMBER_ID_MAX):
-        raise ValueError("must be the decimal id of a cluster, as text")
+        raise ValueError("must be a decimal id, as text")
     return text
 
 
-def _check_member_id(text: str) -> str:
-    if not (text.isascii() and text.isdigit() and 0 < int(text) <= MEMBER_ID_MAX):
-        raise ValueError("must be the decimal id of a member, as text")
-    return text
-
-
-ClusterIdText = Annotated[str, Field(max_length=19), AfterValidator(_check_cluster_id)]
-MemberIdText = Annotated[str, Field(max_length=19), AfterValidator(_check_member_id)]
+IdText = Annotated[str, Field(max_length=19), AfterValidator(_check_id)]
+"""The id of a cluster or a member."""
 MemberIdPath = Annotated[int, Path(gt=0, le=MEMBER_ID_MAX, description="Id of a member.")]
 
 TimeoutS = Annotated[

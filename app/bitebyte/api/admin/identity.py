@@ -1,14 +1,14 @@
 """Reports a node's identity. This works before the node is added, which requires knowing its id."""
 
+from collections.abc import Callable
+
 from fastapi import APIRouter, Response
 
 from bitebyte import __version__
-from bitebyte.api.admin.state import WithAdmin
+from bitebyte.api.admin.state import Diagnosis, WithAdmin
 from bitebyte.api.http.response_types import JsonAnswer
 from bitebyte.api.http.strict_route import StrictRoute
 from bitebyte.node.node import Node
-from bitebyte.service.accounts.oidc_check import OidcProblem
-from bitebyte.service.admin.key_check import KeyReport
 from bitebyte.service.cluster.health_summary import backups_of
 from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.transport.frames import BackupReport
@@ -20,26 +20,10 @@ router = APIRouter(route_class=StrictRoute)
 async def get_identity(admin: WithAdmin) -> Response:
     """Returns this node's identity from memory, without needing a leader. Ids are strings because
     they have 63 bits. `state` is the membership state; `removed` is permanent."""
-    encryption = admin.key_check.report() if admin.key_check else None
-    return identity_answer(
-        admin.node,
-        admin.setup_problem(),
-        admin.settings_problem(),
-        encryption,
-        admin.restore,
-        oidc_problem=admin.oidc_check.problem if admin.oidc_check else None,
-    )
+    return identity_answer(admin.node, admin.diagnose)
 
 
-def identity_answer(
-    node: Node,
-    setup_problem: str = "",
-    settings_problem: str = "",
-    encryption: KeyReport | None = None,
-    restore: object = None,
-    *,
-    oidc_problem: OidcProblem | None = None,
-) -> Response:
+def identity_answer(node: Node, diagnose: Callable[[], Diagnosis] = Diagnosis) -> Response:
     status = node.status()
     own = next(member for member in status.members if member.id == status.member_id)
     last_term, last_index = node.last_durable
@@ -58,14 +42,10 @@ def identity_answer(
             "applied_at_ms": node.applied_at_ms,
             "volume": node.keeper.own_volume,
             "halt": node.halting.own,
-            "setup_problem": setup_problem,
-            "settings_problem": settings_problem,
-            "oidc_problem": oidc_problem,
             "backups": backups_of(backups, now_ms=SystemClock().now_ms()),
             "store_shared_with": () if backups is None else backups.store_shared_with,
             "recovery_window": _recovery_window(backups),
-            "encryption": encryption,
-            "restore": restore,
+            **diagnose()._asdict(),
         },
         index=status.applied_index,
     )

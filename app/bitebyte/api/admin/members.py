@@ -9,8 +9,8 @@ from bitebyte.api.admin.fields import (
     TIMEOUT_S_DEFAULT,
     Confirmed,
     Force,
+    IdText,
     MemberIdPath,
-    MemberIdText,
     TimeoutS,
 )
 from bitebyte.api.admin.state import AdminState, WithAdmin
@@ -30,7 +30,7 @@ ADDRESS_LENGTH_MAX = 255 + 8
 class NewMember(RequestModel):
     """A node, as reported by its `GET /admin/v1/identity`."""
 
-    id: MemberIdText
+    id: IdText
     name: Annotated[str, Field(min_length=1, max_length=NAME_LENGTH_MAX)]
     peer_address: Annotated[str, Field(min_length=1, max_length=ADDRESS_LENGTH_MAX)]
 
@@ -44,7 +44,7 @@ class AddMember(NewMember):
 class TransferLeader(RequestModel):
     """`to` is the id of the new leader."""
 
-    to: MemberIdText
+    to: IdText
 
 
 class MemberAnswer(TypedDict):

@@ -1,11 +1,10 @@
 """Maps node errors to problem documents that tell an operator what to do."""
 
-from http import HTTPStatus
 from typing import Final
 
 from fastapi import FastAPI, Request, Response
 
-from bitebyte.api.http.errors import Problem, problem
+from bitebyte.api.http.errors import OUTAGES, OutageWords, Problem, problem, problem_of_outage
 from bitebyte.api.http.exception_handlers import add_exception_handlers, request_id_of
 from bitebyte.api.http.response_types import ProblemResponse
 from bitebyte.node.types import (
@@ -21,9 +20,8 @@ from bitebyte.node.types import (
     VolumeFull,
 )
 
-RETRY: Final = ((b"retry-after", b"1"),)
-
-_TEXTS: Final[dict[type[NodeError], tuple[str, str]]] = {
+_TEXTS: Final[OutageWords] = {
+    **OUTAGES,
     NoLeader: (
         "no_leader",
         "No leader was found in time, so nothing was changed. A majority of the voters is "
@@ -66,10 +64,7 @@ def problem_of(error: NodeError, request_id: str) -> Problem:
         return problem(error.code, _sentence(str(error)), request_id=request_id)
     if isinstance(error, NotYetSupported):
         return problem("not_yet_supported", _sentence(str(error)), request_id=request_id)
-    code, text = _TEXTS[type(error)]
-    answer = problem(code, text, request_id=request_id, headers=RETRY)
-    assert answer.status == HTTPStatus.SERVICE_UNAVAILABLE, "none of these is anybody's fault"
-    return answer
+    return problem_of_outage(error, request_id, _TEXTS)
 
 
 def _sentence(text: str) -> str:

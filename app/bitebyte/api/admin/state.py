@@ -2,14 +2,14 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Annotated, Protocol
+from typing import Annotated, NamedTuple, Protocol
 
 from fastapi import Depends, Request
 
 from bitebyte.node.node import Node
 from bitebyte.raft.types import Entry
-from bitebyte.service.accounts.oidc_check import OidcCheck
-from bitebyte.service.admin.key_check import KeyCheck
+from bitebyte.service.accounts.oidc_check import OidcProblem
+from bitebyte.service.admin.key_check import KeyReport
 
 
 class StoredEntries(Protocol):
@@ -31,26 +31,28 @@ class StoredEntries(Protocol):
         ...
 
 
+class Diagnosis(NamedTuple):
+    """The part of `GET /identity` that comes from the process around the node."""
+
+    setup_problem: str = ""
+    """Why `--setup-dir` could not be used, or an empty string."""
+    settings_problem: str = ""
+    """Why `--managed-settings-file` could not be applied, or an empty string."""
+    oidc_problem: OidcProblem | None = None
+    encryption: KeyReport | None = None
+    restore: object = None
+    """A JSON-encodable report on the backup that this member restored, if it did."""
+
+
 @dataclass(frozen=True)
 class AdminState:
     node: Node
     entries: StoredEntries
-    setup_problem: Callable[[], str] = str
-    """Returns why `--setup-dir` could not be used, or an empty string."""
-    settings_problem: Callable[[], str] = str
-    """Returns why `--managed-settings-file` could not be applied, or an empty string."""
-    key_check: KeyCheck | None = None
-    restore: object = None
-    """A JSON-encodable report on the backup that this member restored, if it did."""
-    oidc_check: OidcCheck | None = None
-
-
-def admin_state(request: Request) -> AdminState:
-    return request.app.state.admin
+    diagnose: Callable[[], Diagnosis]
 
 
 async def _state(request: Request) -> AdminState:
-    return admin_state(request)
+    return request.app.state.admin
 
 
 WithAdmin = Annotated[AdminState, Depends(_state)]

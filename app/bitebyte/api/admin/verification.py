@@ -1,6 +1,6 @@
 """Admin routes for checkpoints: every member hashes its database at the same log index."""
 
-from typing import Annotated, Final, TypedDict
+from typing import Annotated, TypedDict
 
 from fastapi import APIRouter, Path, Response
 
@@ -11,6 +11,7 @@ from bitebyte.api.admin.checkpoint_comparison import (
     state_of,
 )
 from bitebyte.api.admin.fields import TIMEOUT_S_DEFAULT, TimeoutS
+from bitebyte.api.admin.log_pages import INDEX_MAX
 from bitebyte.api.admin.state import AdminState, WithAdmin
 from bitebyte.api.http.response_types import JsonAnswer
 from bitebyte.api.http.strict_route import StrictRoute
@@ -18,8 +19,6 @@ from bitebyte.domain.cluster.membership import Checkpoint
 from bitebyte.transport.frames import CheckpointReport
 
 router = APIRouter(route_class=StrictRoute)
-
-INDEX_MAX: Final = 2**63 - 1
 
 
 class CheckedMember(TypedDict):
@@ -34,13 +33,6 @@ class CheckedMember(TypedDict):
     error: str | None
 
 
-class DifferenceAnswer(TypedDict):
-    """Each group lists members that agree with each other. The largest group comes first."""
-
-    kind: str
-    groups: list[list[str]]
-
-
 class VerificationAnswer(TypedDict):
     """`is_equal` is null if no difference is known but the comparison is incomplete: a member has
     not reported yet, or the databases have different schema versions."""
@@ -49,7 +41,8 @@ class VerificationAnswer(TypedDict):
     is_complete: bool
     is_equal: bool | None
     members: list[CheckedMember]
-    differences: list[DifferenceAnswer]
+    differences: list[dict[str, object]]
+    """The fields of each `Difference`."""
 
 
 @router.post("/verify")
@@ -79,9 +72,7 @@ def _answer(admin: AdminState, index: int) -> VerificationAnswer:
         "is_complete": is_complete,
         "is_equal": False if found else True if is_complete and is_one_schema else None,
         "members": checked,
-        "differences": [
-            {"kind": one.kind, "groups": [list(group) for group in one.groups]} for one in found
-        ],
+        "differences": [one._asdict() for one in found],
     }
 
 

@@ -14,7 +14,7 @@ from typing import Final
 
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from bitebyte.api.http.errors import problem_of_node_error
+from bitebyte.api.http.errors import problem_of_outage
 from bitebyte.api.http.load_shedding import RefusalThrottle
 from bitebyte.api.http.middleware import HEALTH_PATHS, send_problem
 from bitebyte.api.http.request_meter import ROUTE
@@ -58,7 +58,7 @@ class AdmissionControl:
             await self._wait(placing)
         else:
             busy = Busy("Too many requests are waiting.")
-            await send_problem(send, problem_of_node_error(busy, scope["state"]["request_id"]))
+            await send_problem(send, problem_of_outage(busy, scope["state"]["request_id"]))
             return
         await self._inner(scope, partial(self._receive, receive), send)
 
@@ -74,7 +74,7 @@ class AdmissionControl:
 
     async def _shed(self, placing: OrderPlacement, scope: Scope, send: Send) -> None:
         scope[ROUTE] = _ORDERS_ROUTE
-        refusal = problem_of_node_error(placing.turn_away(), scope["state"]["request_id"])
+        refusal = problem_of_outage(placing.turn_away(), scope["state"]["request_id"])
         connection: dict[str, float] = scope.get(CONNECTION_STATE, {})
         now_s, refused_s = asyncio.get_running_loop().time(), connection.get("refused_s", -math.inf)
         delay_s = self._pace.take_delay_s(now_s, refused_s=refused_s)

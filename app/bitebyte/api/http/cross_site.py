@@ -8,7 +8,7 @@ sends neither is not a browser.
 from collections.abc import Iterable
 from urllib.parse import urlsplit
 
-from bitebyte.api.http.cookies import PLAIN_SESSION_COOKIE
+from bitebyte.api.http.cookies import SESSION_COOKIE
 from bitebyte.service.kernel.errors import Denied
 
 
@@ -38,7 +38,7 @@ def is_from_browser(headers: Iterable[tuple[bytes, bytes]]) -> bool:
 
 def has_session_cookie(cookie_header: bytes) -> bool:
     """Returns whether the header may contain a session cookie."""
-    return PLAIN_SESSION_COOKIE.encode() in cookie_header  # Also a suffix of the secure name.
+    return SESSION_COOKIE.plain_name.encode() in cookie_header  # The secure name has it too.
 
 
 def _host_of(origin: bytes) -> str:

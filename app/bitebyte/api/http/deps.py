@@ -4,7 +4,7 @@ import re
 from typing import Annotated, Final
 
 import msgspec
-from fastapi import Depends, Header, Query, Request, Security
+from fastapi import Depends, Header, Query, Request, Response, Security
 from fastapi.security import APIKeyCookie, HTTPBearer
 from pydantic import WithJsonSchema
 
@@ -13,11 +13,11 @@ from bitebyte.api.http.body_memory_budget import BodyMemoryBudget
 from bitebyte.api.http.compression import ResponseBodyCache
 from bitebyte.api.http.cookies import (
     INDEX_COOKIE,
-    SECURE_SESSION_COOKIE,
+    SESSION_COOKIE,
+    Cookie,
     cookie_value,
     index_of_cookie,
     parse_index,
-    session_cookie_name,
 )
 from bitebyte.api.http.cors import MemberOrigins
 from bitebyte.api.http.event_stream import OpenStreams
@@ -77,7 +77,7 @@ async def _services(request: Request) -> Services:
 
 _bearer = HTTPBearer(auto_error=False, description="An API key, or the `token` of `POST /session`.")
 _cookie = APIKeyCookie(
-    name=SECURE_SESSION_COOKIE,
+    name=SESSION_COOKIE.secure_name,
     auto_error=False,
     description="Set by `POST /session`. On plain HTTP its name is `bitebyte_session`.",
 )
@@ -92,7 +92,7 @@ def token_of(request: Request) -> str | None:
     if authorization is not None:
         scheme, _, token = authorization.partition(" ")
         return token.strip() if scheme.lower() == "bearer" else ""
-    return cookie_token_of(request)
+    return read_cookie(request, SESSION_COOKIE)
 
 
 def expects_https(request: Request) -> bool:
@@ -100,9 +100,15 @@ def expects_https(request: Request) -> bool:
     return is_https(request, app_state(request).settings)
 
 
-def cookie_token_of(request: Request) -> str | None:
-    name = session_cookie_name(is_secure=expects_https(request))
+def read_cookie(request: Request, cookie: Cookie) -> str | None:
+    name = cookie.name(is_secure=expects_https(request))
     return cookie_value(request.headers.get("cookie", ""), name)
+
+
+def set_cookie(request: Request, answer: Response, cookie: Cookie, value: str, age_s: int) -> None:
+    """Adds the cookie to `answer`. An age of 0 deletes it."""
+    header = cookie.header(value, age_s_max=age_s, is_secure=expects_https(request))
+    answer.headers.append("Set-Cookie", header)
 
 
 def address_of(request: Request) -> str:
@@ -160,7 +166,7 @@ async def _min_index(
         if index is None:
             raise Denied("min_index_invalid", f"{MIN_INDEX_HEADER} must be a log index.")
         return index
-    value = cookie_value(request.headers.get("cookie", ""), INDEX_COOKIE)
+    value = cookie_value(request.headers.get("cookie", ""), INDEX_COOKIE.plain_name)
     return 0 if value is None else index_of_cookie(value, app_state(request).cluster_id)
 
 

@@ -25,7 +25,7 @@ from bitebyte.node.types import (
     TooFarBehind,
     VolumeFull,
 )
-from bitebyte.repository.errors import DatabaseUnavailable, InvalidCursor
+from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.service.file_io.unmapped_table import Unmapped
 from bitebyte.service.kernel.errors import Busy, Denied
 
@@ -250,6 +250,53 @@ PROBLEMS: Final[dict[str, tuple[int, str]]] = {
 UNLISTED_STATUS: Final = 409
 """The status for a code that only a newer leader knows, during a rolling upgrade."""
 
+OutageWords = Mapping[type[Exception], tuple[str, str]]
+"""The code and detail for each kind of error. `{reason}` stands for the error's own text."""
+
+_NO_LEADER: Final = (
+    "no_leader",
+    "The cluster has no leader right now. Nothing was written. Try again in a second.",
+)
+_OVERLOADED: Final = (
+    "overloaded",
+    "This node is overloaded. Nothing was written. Try again in a second.",
+)
+OUTAGES: Final[OutageWords] = {
+    NoLeader: _NO_LEADER,
+    NodeStopped: _NO_LEADER,
+    Overloaded: _OVERLOADED,
+    Busy: _OVERLOADED,
+    VolumeFull: ("volume_full", "{reason}. Nothing was written."),
+    OutcomeUnknown: (
+        "outcome_unknown",
+        "The outcome is unknown. It is safe to retry on any node with the same Idempotency-Key.",
+    ),
+    TooFarBehind: (
+        "node_behind",
+        "This node has not caught up with what you have already seen. Nothing was written. "
+        "Try again, or use another node.",
+    ),
+    Halted: (
+        "halted",
+        "This node is read-only after an internal error, until an administrator intervenes. "
+        "Nothing was written.",
+    ),
+    NotYetSupported: (
+        "not_yet_supported",
+        "Not all cluster members support this yet: an upgrade is in progress. Nothing was "
+        "written. Try again when it is finished.",
+    ),
+    CannotJudge: (
+        "database_unavailable",
+        "The database of this node is damaged. Nothing was written. Try another node.",
+    ),
+    DatabaseUnavailable: (
+        "database_unavailable",
+        "This node's PostgreSQL is not responding. Nothing was written. Try again, or use another "
+        "node.",
+    ),
+}
+
 
 class Problem(msgspec.Struct, frozen=True):
     """An encoded error response."""
@@ -343,71 +390,13 @@ def problem_of_denied(denied: Denied, request_id: str) -> Problem:
     )
 
 
-def problem_of_node_error(error: NodeError | Busy, request_id: str) -> Problem:
-    """Returns the 503 problem for a node error, with `Retry-After`."""
-    retry = ((b"retry-after", b"1"),)
-    if isinstance(error, OutcomeUnknown):
-        return problem(
-            "outcome_unknown",
-            "The outcome is unknown. It is safe to retry on any node with the same "
-            "Idempotency-Key.",
-            request_id=request_id,
-            headers=retry,
-        )
-    if isinstance(error, TooFarBehind):
-        return problem(
-            "node_behind",
-            "This node has not caught up with what you have already seen. Nothing was written. "
-            "Try again, or use another node.",
-            request_id=request_id,
-            headers=retry,
-        )
-    if isinstance(error, (Overloaded, Busy)):
-        return problem(
-            "overloaded",
-            "This node is overloaded. Nothing was written. Try again in a second.",
-            request_id=request_id,
-            headers=retry,
-        )
-    if isinstance(error, VolumeFull):
-        detail = f"{str(error).capitalize()}. Nothing was written."
-        return problem("volume_full", detail, request_id=request_id, headers=retry)
-    if isinstance(error, Halted):
-        detail = (
-            "This node is read-only after an internal error, until an administrator intervenes. "
-            "Nothing was written."
-        )
-        return problem("halted", detail, request_id=request_id, headers=retry)
-    if isinstance(error, CannotJudge):
-        detail = "The database of this node is damaged. Nothing was written. Try another node."
-        return problem("database_unavailable", detail, request_id=request_id, headers=retry)
-    if isinstance(error, NotYetSupported):
-        return problem(
-            "not_yet_supported",
-            "Not all cluster members support this yet: an upgrade is in progress. Nothing was "
-            "written. Try again when it is finished.",
-            request_id=request_id,
-            headers=retry,
-        )
-    assert isinstance(error, (NoLeader, NodeStopped)), f"unmapped: {type(error).__name__}"
-    return problem(
-        "no_leader",
-        "The cluster has no leader right now. Nothing was written. Try again in a second.",
-        request_id=request_id,
-        headers=retry,
-    )
-
-
-def problem_of_database(error: DatabaseUnavailable, request_id: str) -> Problem:
-    """Returns the problem for a failed database read. The cause is only logged."""
-    del error
-    return problem(
-        "database_unavailable",
-        "This node's PostgreSQL is not responding. Nothing was written. Try again, or use another "
-        "node.",
-        request_id=request_id,
-        headers=((b"retry-after", b"1"),),
-    )
+def problem_of_outage(
+    error: NodeError | Busy | DatabaseUnavailable, request_id: str, words: OutageWords = OUTAGES
+) -> Problem:
+    """Returns the 503 problem for a temporary condition, with `Retry-After`."""
+    code, detail = next(words[kind] for kind in type(error).__mro__ if kind in words)
+    detail = detail.format(reason=str(error).capitalize())
+    return problem(code, detail, request_id=request_id, headers=((b"retry-after", b"1"),))
 
 
 def problem_of_unforeseen(request_id: str) -> Problem:
@@ -419,17 +408,11 @@ def problem_of_unforeseen(request_id: str) -> Problem:
     )
 
 
-def problem_of_invalid_cursor(error: InvalidCursor, request_id: str) -> Problem:
-    del error
+def problem_of_invalid_cursor(request_id: str) -> Problem:
+    message = "must be the `next_cursor` of an earlier page of this list"
     return problem(
         "validation_failed",
         "The cursor is not valid for this list.",
         request_id=request_id,
-        errors=[
-            {
-                "pointer": "/cursor",
-                "in": "query",
-                "message": "must be the `next_cursor` of an earlier page of this list",
-            }
-        ],
+        errors=[{"pointer": "/cursor", "in": "query", "message": message}],
     )

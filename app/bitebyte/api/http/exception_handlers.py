@@ -16,10 +16,9 @@ from bitebyte.api.http.deps import address_of, app_state, is_public, token_of
 from bitebyte.api.http.errors import (
     Problem,
     problem,
-    problem_of_database,
     problem_of_denied,
     problem_of_invalid_cursor,
-    problem_of_node_error,
+    problem_of_outage,
     problem_of_status,
     problem_of_unforeseen,
 )
@@ -78,13 +77,12 @@ def _log_if_suspect(request: Request, code: str) -> None:
 def problem_of_foreseen(error: Exception, request_id: str) -> Problem:
     if isinstance(error, Denied):
         return problem_of_denied(error, request_id)
-    if isinstance(error, (NodeError, Busy)):
-        return problem_of_node_error(error, request_id)
     if isinstance(error, InvalidCursor):
-        return problem_of_invalid_cursor(error, request_id)
-    assert isinstance(error, DatabaseUnavailable), "the last of EXPECTED_ERRORS"
-    log.warning("http.database_unavailable", reason=str(error), request_id=request_id)
-    return problem_of_database(error, request_id)
+        return problem_of_invalid_cursor(request_id)
+    if isinstance(error, DatabaseUnavailable):  # Only the log gets the cause.
+        log.warning("http.database_unavailable", reason=str(error), request_id=request_id)
+    assert isinstance(error, NodeError | Busy | DatabaseUnavailable), "the rest of EXPECTED_ERRORS"
+    return problem_of_outage(error, request_id)
 
 
 async def _on_unforeseen(request: Request, error: Exception) -> Response:

@@ -1,6 +1,7 @@
 """Parses the `Idempotency-Key` header (draft-ietf-httpapi-idempotency-key-header)."""
 
 import re
+from collections.abc import Awaitable, Callable
 from typing import Annotated, Final
 
 from fastapi import Depends, Header
@@ -46,37 +47,28 @@ OptionalKey = Annotated[str, Depends(_optional_key)]
 """An empty string if the request has no key."""
 
 
-async def _required_key(
-    idempotency_key: Annotated[
-        str | None,
-        WithJsonSchema(required_text(f"^{IDEMPOTENCY_KEY.pattern}$")),
-        Header(
-            alias="Idempotency-Key",
-            description="Required; a UUID is recommended. A key takes effect once per bar, whoever "
-            "retries it, and never expires.",
-        ),
-    ] = None,
-) -> str:
-    return parse_idempotency_key(idempotency_key)
+def _required_key(description: str) -> Callable[..., Awaitable[str]]:
+    async def required_key(
+        idempotency_key: Annotated[
+            str | None,
+            WithJsonSchema(required_text(f"^{IDEMPOTENCY_KEY.pattern}$")),
+            Header(
+                alias="Idempotency-Key",
+                description=f"Required; a UUID is recommended. {description}",
+            ),
+        ] = None,
+    ) -> str:
+        return parse_idempotency_key(idempotency_key)
+
+    return required_key
 
 
-RequiredKey = Annotated[str, Depends(_required_key)]
-"""A key that is scoped to the bar and never expires. Used by tabs and the till."""
+_FOR_EVER: Final = "A key takes effect once per bar, whoever retries it, and never expires."
+RequiredKey = Annotated[str, Depends(_required_key(_FOR_EVER))]
+"""Used by tabs and the till."""
 
-
-async def _required_account_key(
-    idempotency_key: Annotated[
-        str | None,
-        WithJsonSchema(required_text(f"^{IDEMPOTENCY_KEY.pattern}$")),
-        Header(
-            alias="Idempotency-Key",
-            description="Required; a UUID is recommended. For 24 hours, a retry by any of the "
-            "bar's staff with the same key returns the original result.",
-        ),
-    ] = None,
-) -> str:
-    return parse_idempotency_key(idempotency_key)
-
-
-RequiredAccountKey = Annotated[str, Depends(_required_account_key)]
-"""A key that is honoured for 24 hours. Used by deliveries and batches."""
+_FOR_A_DAY: Final = (
+    "For 24 hours, a retry by any of the bar's staff with the same key returns the original result."
+)
+RequiredAccountKey = Annotated[str, Depends(_required_key(_FOR_A_DAY))]
+"""Used by deliveries and batches."""

@@ -9,7 +9,7 @@ from typing import Final
 
 from starlette.requests import HTTPConnection
 
-from bitebyte.api.http.cookies import SECURE_SESSION_COOKIE, cookie_value
+from bitebyte.api.http.cookies import SESSION_COOKIE, cookie_value
 from bitebyte.api.http.settings import ApiSettings
 from bitebyte.service.accounts.throttle import parse_address
 from bitebyte.service.kernel.loopback import is_loopback_url
@@ -108,5 +108,5 @@ def _shows_a_proxy(request: HTTPConnection) -> bool:
     return (
         any(name in headers for name in _PROXY_HEADERS)
         or headers.get("origin", "").startswith("https://")
-        or cookie_value(headers.get("cookie", ""), SECURE_SESSION_COOKIE) is not None
+        or cookie_value(headers.get("cookie", ""), SESSION_COOKIE.secure_name) is not None
     )

@@ -1,10 +1,12 @@
 """Response classes, and the schema of error responses."""
 
-from collections.abc import AsyncIterable, Mapping
+from collections.abc import Mapping
+from contextlib import AbstractAsyncContextManager, nullcontext
 from typing import Final, Literal, NotRequired, TypedDict
 
 import msgspec
-from starlette.responses import Response, StreamingResponse
+from starlette.responses import ContentStream, Response, StreamingResponse
+from starlette.types import Receive, Scope, Send
 
 from bitebyte.api.http.errors import Problem
 from bitebyte.api.http.headers import Header
@@ -95,10 +97,17 @@ class FileAnswer(Response):
 
 
 class StreamedFile(StreamingResponse):
-    """A download that is sent while it is written."""
+    """A download that is sent while it is written or read. It exits `source` at the end, even if
+    the client has disconnected."""
 
     def __init__(
-        self, pieces: AsyncIterable[bytes], media_type: str, *, index: int, name: str
+        self,
+        pieces: ContentStream,
+        media_type: str,
+        *,
+        index: int,
+        name: str,
+        source: AbstractAsyncContextManager[object] | None = None,
     ) -> None:
         headers = {
             INDEX_HEADER: str(index),
@@ -106,6 +115,11 @@ class StreamedFile(StreamingResponse):
             "Content-Disposition": f'attachment; filename="{name}"',
         }
         super().__init__(pieces, media_type=media_type, headers=headers)
+        self._source = source or nullcontext()
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        async with self._source:
+            await super().__call__(scope, receive, send)
 
 
 class NoContent(Response):

@@ -190,19 +190,5 @@ class Accounts:
             )
         return newest.version, tuple(bar.id for bar in bars)
 
-    async def update_profile(
-        self,
-        caller: Caller,
-        *,
-        display_name: str | None,
-        locale: str | None,
-        units: str | None,
-        allergens: tuple[str, ...] | None,
-    ) -> At[Account]:
-        """Updates the caller's profile. None leaves a field unchanged."""
-        return await self._backend.propose(
-            caller,
-            UpdateProfile(
-                display_name=display_name, locale=locale, units=units, allergens=allergens
-            ),
-        )
+    async def update_profile(self, caller: Caller, change: UpdateProfile) -> At[Account]:
+        return await self._backend.propose(caller, change)

@@ -31,7 +31,12 @@ from bitebyte.service.accounts.id_tokens import IdClaims, Profile
 from bitebyte.service.accounts.oidc_provider import OidcProvider
 from bitebyte.service.accounts.passwords import Passwords
 from bitebyte.service.accounts.second_factor import prove
-from bitebyte.service.accounts.sessions import SignedIn, not_authenticated, session_lifetime_ms
+from bitebyte.service.accounts.sessions import (
+    SignedIn,
+    counting_sign_in,
+    not_authenticated,
+    session_lifetime_ms,
+)
 from bitebyte.service.accounts.throttle import AttemptThrottle, source_of, throttled_name
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
@@ -45,7 +50,6 @@ CALLS_MAX: Final = 40
 CALLS_PER_ADDRESS_MAX: Final = 10
 """The limits on requests that wait for the provider. A bar's whole staff may share one address."""
 
-_OUTCOMES: Final = {"too_many_attempts": "throttled", "second_factor_required": "code_needed"}
 
 log = structlog.get_logger()
 
@@ -99,7 +103,7 @@ class SingleSignOn:
         self._passwords = passwords
         self._throttle = AttemptThrottle(backend)
         self._new_token = new_token
-        self._sign_ins = metrics.sign_ins
+        self._metrics = metrics
         self._calls = OutboundCallLimiter(total_max=CALLS_MAX, each_max=CALLS_PER_ADDRESS_MAX)
 
     async def begin(self, address: str, *, is_fresh: bool) -> tuple[str, str]:
@@ -127,7 +131,7 @@ class SingleSignOn:
 
     async def sign_in(self, browser: Browser, id_token: str, *, code: str) -> At[SignedIn]:
         """Raises Denied `too_many_attempts`, or as `OpenIdentitySession` is refused."""
-        with self._counting():
+        with counting_sign_in(self._metrics):
             proof = await self._verify(browser, id_token)
             await self._backend.catch_up()
             account = await self._account_of(proof)
@@ -141,7 +145,7 @@ class SingleSignOn:
         proof = await self._verify(browser, id_token)
         await self._backend.catch_up()
         account = await self._account_of(proof) or await self._create(browser, proof, new)
-        with self._counting():
+        with counting_sign_in(self._metrics):
             return await self._open(browser, account, proof, "")
 
     async def status(self, caller: Caller, intent: ReadIntent) -> At[IdentityStatus]:
@@ -251,18 +255,6 @@ class SingleSignOn:
         except Denied as denied:
             log.warning("oidc.failed", code=denied.code, reason=denied.detail, address=address)
             raise
-
-    @contextlib.contextmanager
-    def _counting(self) -> Generator[None]:
-        outcome = "failed"
-        try:
-            yield
-            outcome = "signed_in"
-        except Denied as denied:
-            outcome = _OUTCOMES.get(denied.code, "refused")
-            raise
-        finally:
-            self._sign_ins.at(outcome).inc()
 
 
 def _proof_of(claims: IdClaims) -> IdentityProof:

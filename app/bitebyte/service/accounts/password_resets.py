@@ -10,7 +10,7 @@ from typing import Final
 import msgspec
 import structlog
 
-from bitebyte.domain.accounts.account import EMAIL_SCOPE, Account
+from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.accounts.account_links import (
     LINK_INVALID,
     RESETS,
@@ -22,12 +22,12 @@ from bitebyte.domain.accounts.recovery import ResetPassword
 from bitebyte.domain.accounts.recovery_links import GrantReset, IssueMailedLink
 from bitebyte.domain.accounts.second_factor import SecondFactor
 from bitebyte.domain.kernel.ids import is_id
-from bitebyte.domain.kernel.names import NameClaim, fold
 from bitebyte.service.accounts.credentials import replace_password
 from bitebyte.service.accounts.mailed_links import mail_link
 from bitebyte.service.accounts.mails import account_mail, link_origin
 from bitebyte.service.accounts.passwords import Passwords
 from bitebyte.service.accounts.second_factor import prove
+from bitebyte.service.accounts.sessions import account_of_email
 from bitebyte.service.accounts.throttle import AttemptThrottle, throttled_name
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
@@ -175,10 +175,7 @@ class PasswordResets:
 
     async def _account_of(self, email: str) -> Account | None:
         await self._backend.catch_up()
-        claim = await self._backend.row(NameClaim, (EMAIL_SCOPE, fold(email)), _CAUGHT_UP)
-        if claim is None or not claim.holder_id:
-            return None
-        return await self._backend.row(Account, (claim.holder_id,), _CAUGHT_UP)
+        return await account_of_email(self._backend, email)
 
 
 def _path(account_id: str, secret: str) -> str:

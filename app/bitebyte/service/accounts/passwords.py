@@ -7,7 +7,7 @@ and one lane. A hash takes about 20 ms of one core.
 import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from functools import cache, partial
+from functools import cache
 from importlib.machinery import PathFinder
 from importlib.util import find_spec, module_from_spec
 from typing import Final
@@ -84,17 +84,16 @@ class Passwords:
     async def hash_new(self, password: str, *, email: str, pointer: str = "/password") -> str:
         """Validates a new password and returns its hash as a PHC string. Raises Denied
         `validation_failed` if it is guessable, or Busy."""
-        check = partial(check_password, email=email, pointer=pointer)
 
-        def hash_checked(password: str, _: str) -> str:
-            check(password)
+        def hash_checked() -> str:
+            check_password(password, email=email, pointer=pointer)
             return self._hasher.hash(password)
 
-        return await self._in_pool(hash_checked, password, "")
+        return await self._in_pool(hash_checked)
 
     async def hash(self, password: str) -> str:
         """Returns the hash as a PHC string. Raises Busy if the queue is full."""
-        return await self._in_pool(self._hash_now, password, "")
+        return await self._in_pool(self._hasher.hash, password)
 
     async def verify(self, password: str, password_hash: str | None) -> bool:
         """Returns whether `password` matches the hash. Raises Busy if the queue is full.
@@ -102,8 +101,8 @@ class Passwords:
         A missing or empty hash never matches but takes as long as a real comparison, so that timing
         does not reveal unknown accounts.
         """
-        verdict = await self._in_pool(self._verify_now, password, password_hash or self._decoy_hash)
-        return verdict == "match" and bool(password_hash)
+        is_match = await self._in_pool(self._matches, password, password_hash or self._decoy_hash)
+        return is_match and bool(password_hash)
 
     async def renew(self, password: str, password_hash: str) -> str:
         """Rehashes a verified password with the current parameters. Returns an empty string if the
@@ -116,24 +115,18 @@ class Passwords:
         """Cancels queued work without waiting for the hashes in progress."""
         self._pool.shutdown(wait=False, cancel_futures=True)
 
-    async def _in_pool(
-        self, work: Callable[[str, str], str], password: str, password_hash: str
-    ) -> str:
+    async def _in_pool[*Args, R](self, work: Callable[[*Args], R], *arguments: *Args) -> R:
         if self._waiting >= QUEUE_MAX:
             raise Busy("Too many people are signing in at this moment. Try again in a second.")
         self._waiting += 1
         try:
             loop = asyncio.get_running_loop()
-            return await loop.run_in_executor(self._pool, work, password, password_hash)
+            return await loop.run_in_executor(self._pool, work, *arguments)
         finally:
             self._waiting -= 1
 
-    def _hash_now(self, password: str, _: str) -> str:
-        return self._hasher.hash(password)
-
-    def _verify_now(self, password: str, password_hash: str) -> str:
+    def _matches(self, password: str, password_hash: str) -> bool:
         try:
-            self._hasher.verify(password_hash, password)
+            return self._hasher.verify(password_hash, password)
         except VerificationError, InvalidHashError:
-            return "mismatch"
-        return "match"
+            return False

@@ -65,10 +65,6 @@ class SecondFactors:
 
     _backend: Backend
 
-    async def is_active(self, account_id: str, intent: ReadIntent) -> bool:
-        factor = await self._backend.row(SecondFactor, (account_id,), intent)
-        return factor is not None and factor.is_active
-
     async def offer(self, account: Account) -> At[Offer]:
         """Creates a secret, which takes effect once `activate` has verified a code from it. Raises
         Denied `second_factor_active`."""

@@ -6,12 +6,13 @@ nodes at once. A node that has lost contact with the leader catches up before it
 
 import asyncio
 import contextlib
+from collections.abc import Generator
 from typing import Final
 
 import msgspec
 import structlog
 
-from bitebyte.domain.accounts.account import Account, Role
+from bitebyte.domain.accounts.account import EMAIL_SCOPE, Account, Role
 from bitebyte.domain.accounts.identities import AccountIdentity
 from bitebyte.domain.accounts.second_factor import SecondFactor
 from bitebyte.domain.accounts.sessions import (
@@ -86,7 +87,7 @@ class Sessions:
         self._passwords = passwords
         self._throttle = throttle
         self._new_token = new_token
-        self._sign_ins = metrics.sign_ins
+        self._metrics = metrics
         self._notes: dict[str, asyncio.Task[None]] = {}
 
     async def sign_in(
@@ -108,38 +109,21 @@ class Sessions:
         wrong password), `second_factor_required` or `second_factor_invalid` (both only after a
         correct password), or `too_many_attempts`; or Busy.
         """
-        outcome = "failed"
-        try:
+        with counting_sign_in(self._metrics):
             # The account, its password or the device may be newer than this node's state.
             await self._backend.catch_up()
-            signed_in = await self._sign_in(email, password, code, address, user_agent, devices)
-            outcome = "signed_in"
-        except Denied as denied:
-            outcome = _REFUSALS.get(denied.code, "refused")
-            raise
-        finally:
-            self._sign_ins.at(outcome).inc()
-        return signed_in
-
-    async def _sign_in(
-        self,
-        email: str,
-        password: str,
-        code: str,
-        address: str,
-        user_agent: str,
-        devices: tuple[str, ...],
-    ) -> At[SignedIn]:
-        account = await self._account_of_email(fold(email))
-        device = await self._known_device(account, devices)
-        name = fold(email) if account is None else throttled_name(account)
-        async with self._throttle.guarding(name, address, device=device) as still_allowed:
-            verified = await self._verify(password, account)
-            if account is None or not verified:
-                log.info("session.refused", address=address, is_known=account is not None)
-                raise Denied("invalid_credentials", "The e-mail address or the password is wrong.")
-            await still_allowed()
-            signed_in = await self._open(account, password, code=code, user_agent=user_agent)
+            account = await account_of_email(self._backend, email)
+            device = await self._known_device(account, devices)
+            name = fold(email) if account is None else throttled_name(account)
+            async with self._throttle.guarding(name, address, device=device) as still_allowed:
+                verified = await self._verify(password, account)
+                if account is None or not verified:
+                    log.info("session.refused", address=address, is_known=account is not None)
+                    raise Denied(
+                        "invalid_credentials", "The e-mail address or the password is wrong."
+                    )
+                await still_allowed()
+                signed_in = await self._open(account, password, code=code, user_agent=user_agent)
         log.info("session.opened", account_id=account.id, address=address)
         return At(msgspec.structs.replace(signed_in.value, known_device=device), signed_in.index)
 
@@ -362,15 +346,6 @@ class Sessions:
             password, None if account is None else account.password_hash
         )
 
-    async def _account_of_email(self, email: str) -> Account | None:
-        claim_key = Key(NameClaim.KIND, ("email", email))
-        claim = (await self._backend.node.rows((claim_key,))).get(claim_key)
-        if not isinstance(claim, NameClaim) or not claim.holder_id:
-            return None
-        account_key = Key(Account.KIND, (claim.holder_id,))
-        account = (await self._backend.node.rows((account_key,))).get(account_key)
-        return account if isinstance(account, Account) else None
-
     async def _open(
         self, account: Account, password: str, *, code: str, user_agent: str
     ) -> At[SignedIn]:
@@ -393,6 +368,28 @@ class Sessions:
             ),
         )
         return At(SignedIn(token=token, session=opened.value, account=account), opened.index)
+
+
+@contextlib.contextmanager
+def counting_sign_in(metrics: RequestMetrics) -> Generator[None]:
+    """Wraps an attempt to sign in, and counts its outcome."""
+    outcome = "failed"
+    try:
+        yield
+        outcome = "signed_in"
+    except Denied as denied:
+        outcome = _REFUSALS.get(denied.code, "refused")
+        raise
+    finally:
+        metrics.sign_ins.at(outcome).inc()
+
+
+async def account_of_email(backend: Backend, email: str) -> Account | None:
+    """Returns the account with this address, as far as this node knows."""
+    claim = await backend.row_or(NameClaim(EMAIL_SCOPE, fold(email), ""))
+    if not claim.holder_id:
+        return None
+    return await backend.row(Account, (claim.holder_id,), ReadIntent(denies_at_once=True))
 
 
 def session_lifetime_ms(account: Account) -> int:

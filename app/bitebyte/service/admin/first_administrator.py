@@ -4,12 +4,11 @@ from dataclasses import dataclass, field
 
 import structlog
 
-from bitebyte.domain.accounts.account import EMAIL_SCOPE, Account
 from bitebyte.domain.accounts.installation import SETUP_LINK_LEVEL, Installation, Policy
 from bitebyte.domain.admin.first_administrator import AwaitFirstOwner, CreateAdministrator
 from bitebyte.domain.kernel.limits import NEW_BAR_OPEN_DRINKS_MAX
-from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.service.accounts.passwords import Passwords
+from bitebyte.service.accounts.sessions import account_of_email
 from bitebyte.service.bars.bar_settings import BarSettings
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.bars.slugs import spell_slug
@@ -127,8 +126,7 @@ class FirstStart:
             await self._bar_settings.cap_new_bar(owner, opened, NEW_BAR_OPEN_DRINKS_MAX)
 
     async def _password_hash(self, setup: Setup) -> str:
-        claim = await self._backend.row_or(NameClaim(EMAIL_SCOPE, setup.email, ""))
-        account = await self._backend.row(Account, (claim.holder_id,), ReadIntent())
+        account = await account_of_email(self._backend, setup.email)
         if account and await self._passwords.verify(setup.password, account.password_hash):
             return account.password_hash
         return await self._passwords.hash_new(setup.password, email=setup.email)

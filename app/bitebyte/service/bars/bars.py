@@ -4,8 +4,6 @@ from collections.abc import Awaitable, Callable, Iterable
 from functools import partial
 from typing import Final
 
-from msgspec.structs import replace
-
 from bitebyte.domain.accounts.moderation_status import BAR_SUSPENDED, BarStanding
 from bitebyte.domain.bars.bar import Bar, BarKind
 from bitebyte.domain.bars.bar_commands import OpenBar, SetOrdering
@@ -62,15 +60,20 @@ class Bars:
         Business days start at `day_begins_at` (HH:MM). The default is `NEW_BARS_BEGIN_AT`. Raises
         Denied `slug_taken` or `merchant_required`.
         """
-        create = partial(
-            self._create,
-            caller,
-            name=name,
-            currency=currency,
-            timezone=timezone,
-            day_begins_at=day_begins_at,
-            kind=kind,
-        )
+
+        async def create(free_slug: str, *, once: CreationKey | None) -> At[Bar]:
+            async with self.quotas.opening_bar(caller.account_id) as unchanged:
+                command = OpenBar(
+                    name=name,
+                    slug=free_slug,
+                    currency=currency,
+                    timezone=timezone,
+                    day_begins_at=day_begins_at or NEW_BARS_BEGIN_AT,
+                    kind=kind,
+                    once=once,
+                    unchanged=unchanged,
+                )
+                return await self._backend.propose(caller, command)
 
         async def find(bar_id: str) -> Bar:
             return (await self.find_as_owner(caller, bar_id, ReadIntent())).value
@@ -85,48 +88,22 @@ class Bars:
         )
 
     async def _at_free_slug(
-        self, create: Callable[..., Awaitable[At[Bar]]], name: str, slug: str | None
+        self, create: Callable[[str], Awaitable[At[Bar]]], name: str, slug: str | None
     ) -> At[Bar]:
         seen = ReadIntent()
         for tries_left in reversed(range(ADDRESS_TRIES_MAX)):
             free = slug or (await self.addresses.propose(name, seen)).value
             try:
-                return await until_unchanged(self._backend, partial(create, slug=free))
+                return await until_unchanged(self._backend, partial(create, free))
             except Denied as denied:
                 if slug is not None or denied.code != "slug_taken" or not tries_left:
                     raise
                 seen = ReadIntent(min_index=denied.index or 0)
         raise AssertionError("the last try returns or raises")
 
-    async def _create(
-        self,
-        caller: Caller,
-        *,
-        name: str,
-        slug: str,
-        currency: str,
-        timezone: str,
-        day_begins_at: str | None,
-        kind: BarKind = "venue",
-        once: CreationKey | None = None,
-    ) -> At[Bar]:
-        command = OpenBar(
-            name=name,
-            slug=slug,
-            currency=currency,
-            timezone=timezone,
-            day_begins_at=day_begins_at or NEW_BARS_BEGIN_AT,
-            kind=kind,
-            once=once,
-        )
-        async with self.quotas.opening_bar(caller.account_id) as unchanged:
-            return await self._backend.propose(caller, replace(command, unchanged=unchanged))
-
     async def business_days(self, bar_id: str) -> BusinessDays:
         """Returns the bar's current setting for the start of its business days."""
-        key = BusinessDays.at(bar_id)
-        row = (await self._backend.node.rows((key,))).get(key)
-        return _days_in(row, bar_id)
+        return await self._backend.row_or(BusinessDays(bar_id))
 
     async def business_days_of(self, bar_ids: Iterable[str]) -> dict[str, BusinessDays]:
         keys = {bar_id: BusinessDays.at(bar_id) for bar_id in bar_ids}
@@ -253,14 +230,10 @@ class Bars:
             return found
         bar_id = bar_ref
         if not is_id(bar_ref):
-            key = _slug_key(bar_ref)
-            claim = (await self._backend.node.rows((key,))).get(key)
-            if not isinstance(claim, NameClaim) or not claim.holder_id:
-                return None
-            bar_id = claim.holder_id
-        key = Key(Bar.KIND, (bar_id,))
-        bar = (await self._backend.node.rows((key,))).get(key)
-        return bar if isinstance(bar, Bar) else None
+            bar_id = (await self._backend.row_or(NameClaim("slug", bar_ref, ""))).holder_id
+        if not bar_id:
+            return None
+        return await self._backend.row(Bar, (bar_id,), ReadIntent(denies_at_once=True))
 
 
 def bar_not_found() -> Denied:

@@ -5,14 +5,17 @@ from typing import Annotated, Final, TypedDict
 from fastapi import Request
 from pydantic import Field
 
-from bitebyte.api.http.cookies import oidc_cookie, oidc_secret_of
+from bitebyte.api.http.cookies import (
+    OIDC_COOKIE,
+)
 from bitebyte.api.http.deps import (
     OwnRead,
     SignedIn,
     WithServices,
     address_of,
-    expects_https,
     limit_rate,
+    read_cookie,
+    set_cookie,
     user_agent_of,
 )
 from bitebyte.api.http.response_types import JsonAnswer
@@ -141,7 +144,7 @@ async def start_oidc(
     limit_rate(request, "sign-ins")
     secret, url = await oidc.begin(address_of(request), is_fresh=body.is_fresh)
     answer = JsonAnswer(OidcStartAnswer(url=url), index=services.cluster.applied_index)
-    answer.headers.append("Set-Cookie", _cookie(request, secret, COOKIE_AGE_S))
+    set_cookie(request, answer, OIDC_COOKIE, secret, COOKIE_AGE_S)
     return answer
 
 
@@ -160,7 +163,7 @@ async def redeem_oidc_code(
         email=found.email,
     )
     answer = JsonAnswer(token, index=services.cluster.applied_index)
-    answer.headers.append("Set-Cookie", _cookie(request, browser.secret, COOKIE_AGE_S))
+    set_cookie(request, answer, OIDC_COOKIE, browser.secret, COOKIE_AGE_S)
     return answer
 
 
@@ -273,20 +276,16 @@ def _configured(services: Services) -> SingleSignOn:
 
 def _browser(request: Request) -> Browser:
     """Identifies the sign-in by its cookie, and counts the step against the client's rate limit."""
-    secret = oidc_secret_of(request.headers.get("cookie", ""), is_secure=expects_https(request))
+    secret = read_cookie(request, OIDC_COOKIE) or ""
     if not is_token(secret):
         raise Denied(*EXPIRED)
     limit_rate(request, "sign-ins")
     return Browser(secret, address_of(request), user_agent_of(request))
 
 
-def _cookie(request: Request, secret: str, age_s_max: int) -> str:
-    return oidc_cookie(secret, age_s_max=age_s_max, is_secure=expects_https(request))
-
-
 async def _finish(request: Request, opened: At[NewSession]) -> JsonAnswer[SessionAnswer]:
     answer = await hand_over_session(request, opened)
-    answer.headers.append("Set-Cookie", _cookie(request, "", 0))
+    set_cookie(request, answer, OIDC_COOKIE, "", 0)
     return answer
 
 

@@ -6,7 +6,12 @@ from fastapi import Request, Response
 from pydantic import Field
 
 from bitebyte.api.http.access_rules import Access
-from bitebyte.api.http.cookies import device_cookie, devices_of, session_cookie
+from bitebyte.api.http.cookies import (
+    DEVICE_COOKIE,
+    SESSION_COOKIE,
+    cookie_of_devices,
+    devices_of_cookie,
+)
 from bitebyte.api.http.cross_site import is_from_browser
 from bitebyte.api.http.deps import (
     OwnRead,
@@ -15,9 +20,10 @@ from bitebyte.api.http.deps import (
     WithState,
     address_of,
     app_state,
-    cookie_token_of,
     expects_https,
     limit_rate,
+    read_cookie,
+    set_cookie,
     user_agent_of,
 )
 from bitebyte.api.http.response_types import JsonAnswer
@@ -26,7 +32,7 @@ from bitebyte.api.schemas.copying import copy_fields
 from bitebyte.api.schemas.fields import Email, Name, Password, PasswordAttempt, RequestModel
 from bitebyte.api.schemas.menu.product_details import AllergenName
 from bitebyte.api.schemas.quantities import time_answer
-from bitebyte.domain.accounts.account import Account
+from bitebyte.domain.accounts.account import Account, UpdateProfile
 from bitebyte.domain.kernel.languages import Language
 from bitebyte.service.accounts.accounts import Membership
 from bitebyte.service.accounts.sessions import DEVICE_KNOWN_S, session_lifetime_ms
@@ -214,8 +220,7 @@ async def sign_in(
     `second_factor_required`: retry with a `code`. 429 `too_many_attempts`: too many failures from
     your IP address; other clients' failures do not block a browser that has signed in to this
     account before."""
-    is_secure = expects_https(request)
-    devices = devices_of(request.headers.get("cookie", ""), is_secure=is_secure)
+    devices = devices_of_cookie(read_cookie(request, DEVICE_COOKIE) or "")
     signed_in = await state.services.sessions.sign_in(
         body.email,
         body.password,
@@ -227,8 +232,7 @@ async def sign_in(
     answer = await hand_over_session(request, signed_in)
     others = tuple(device for device in devices if device != signed_in.value.known_device)
     known = (signed_in.value.session.token_hash, *others)
-    remembered = device_cookie(known, age_s_max=DEVICE_KNOWN_S, is_secure=is_secure)
-    answer.headers.append("Set-Cookie", remembered)
+    set_cookie(request, answer, DEVICE_COOKIE, cookie_of_devices(known), DEVICE_KNOWN_S)
     return answer
 
 
@@ -241,9 +245,7 @@ async def sign_out(
     """Revokes the current session."""
     index = await state.services.sessions.sign_out(caller)
     answer = Response(status_code=204, headers={"BiteByte-Index": str(index)})
-    answer.headers.append(
-        "Set-Cookie", session_cookie("", age_s_max=0, is_secure=expects_https(request))
-    )
+    set_cookie(request, answer, SESSION_COOKIE, "", 0)
     return answer
 
 
@@ -282,14 +284,9 @@ async def update_profile(
     body: ProfileUpdate, caller: SignedIn, services: WithServices
 ) -> At[AccountAnswer]:
     """Updates only the fields in the body."""
-    updated = await services.accounts.update_profile(
-        caller,
-        display_name=body.display_name,
-        locale=body.locale,
-        units=body.units,
-        allergens=None if body.allergens is None else tuple(body.allergens),
-    )
-    return updated.to(account_answer)
+    allergens = None if body.allergens is None else tuple(body.allergens)
+    change = UpdateProfile(**body.model_dump(exclude={"allergens"}), allergens=allergens)
+    return (await services.accounts.update_profile(caller, change)).to(account_answer)
 
 
 async def hand_over_session(request: Request, opened: At[NewSession]) -> JsonAnswer[SessionAnswer]:
@@ -300,26 +297,21 @@ async def hand_over_session(request: Request, opened: At[NewSession]) -> JsonAns
     while the client uses the tokens of several accounts.
     """
     state, signed_in = app_state(request), opened.value
-    is_secure = expects_https(request)
-    if is_from_browser(request.headers.raw) and (replaced := cookie_token_of(request)):
+    if is_from_browser(request.headers.raw) and (replaced := read_cookie(request, SESSION_COOKIE)):
         await state.services.sessions.end_replaced(replaced)
     answer = JsonAnswer(
         SessionAnswer(
             token=signed_in.token,
             expires_at=time_answer(signed_in.session.expires_at_ms),
             account=account_answer(signed_in.account),
-            is_cookie_secure=is_secure,
+            is_cookie_secure=expects_https(request),
         ),
         index=opened.index,
         status=201,
         is_write=True,
     )
-    cookie = session_cookie(
-        signed_in.token,
-        age_s_max=session_lifetime_ms(signed_in.account) // 1000,
-        is_secure=is_secure,
-    )
-    answer.headers.append("Set-Cookie", cookie)
+    age_s = session_lifetime_ms(signed_in.account) // 1000
+    set_cookie(request, answer, SESSION_COOKIE, signed_in.token, age_s)
     return answer
 
 

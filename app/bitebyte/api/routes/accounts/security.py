@@ -1,21 +1,20 @@
 """Routes for an account's sessions, password, two-factor authentication and deletion."""
 
-import base64
 from typing import Annotated, TypedDict
 
 from fastapi import Path, Request
 from pydantic import Field
 
-from bitebyte.api.http.cookies import session_cookie
+from bitebyte.api.http.cookies import SESSION_COOKIE
 from bitebyte.api.http.deps import (
     OwnRead,
     SignedIn,
     WithServices,
     WithState,
     address_of,
-    expects_https,
+    set_cookie,
 )
-from bitebyte.api.http.qr_codes import qr_svg
+from bitebyte.api.http.qr_codes import qr_data_url
 from bitebyte.api.http.response_types import NoContent
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.accounts.profile import AccountAnswer, account_answer
@@ -101,9 +100,7 @@ async def list_sessions(
 async def end_all_sessions(request: Request, caller: SignedIn, state: WithState) -> NoContent:
     """Includes the current session."""
     answer = NoContent(index=await state.services.sessions.end_all(caller))
-    answer.headers.append(
-        "Set-Cookie", session_cookie("", age_s_max=0, is_secure=expects_https(request))
-    )
+    set_cookie(request, answer, SESSION_COOKIE, "", 0)
     return answer
 
 
@@ -147,9 +144,7 @@ async def delete_account(
         caller, body.current_password, address=address_of(request)
     )
     answer = NoContent(index=await state.services.accounts.delete(account))
-    answer.headers.append(
-        "Set-Cookie", session_cookie("", age_s_max=0, is_secure=expects_https(request))
-    )
+    set_cookie(request, answer, SESSION_COOKIE, "", 0)
     return answer
 
 
@@ -169,11 +164,10 @@ async def offer_second_factor(
         caller, body.current_password, address=address_of(request)
     )
     offered = await services.second_factors.offer(account)
-    picture = base64.b64encode(qr_svg(offered.value.uri)).decode()
     answer: SecondFactorAnswer = {
         "secret": offered.value.secret,
         "uri": offered.value.uri,
-        "qr": f"data:image/svg+xml;base64,{picture}",
+        "qr": qr_data_url(offered.value.uri),
     }
     return At(answer, offered.index)
 

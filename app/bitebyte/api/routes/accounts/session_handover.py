@@ -5,8 +5,16 @@ from typing import Annotated, TypedDict
 from fastapi import Request
 
 from bitebyte.api.http.access_rules import Access
-from bitebyte.api.http.cookies import session_cookie
-from bitebyte.api.http.deps import SignedIn, WithState, cookie_token_of, expects_https, token_of
+from bitebyte.api.http.cookies import (
+    SESSION_COOKIE,
+)
+from bitebyte.api.http.deps import (
+    SignedIn,
+    WithState,
+    read_cookie,
+    set_cookie,
+    token_of,
+)
 from bitebyte.api.http.response_types import JsonAnswer
 from bitebyte.api.http.routing import Routes
 from bitebyte.service.kernel.errors import Denied
@@ -31,13 +39,12 @@ async def hand_over_own_session(
     over, such as behind an ingress, so that scripts cannot read the cookie there."""
     if state.pages is None or not state.pages.addresses_for(request.headers.raw):
         raise Denied("not_found", "Pages opened at this address do not move between members.")
-    token, in_cookie = token_of(request), cookie_token_of(request)
+    token, in_cookie = token_of(request), read_cookie(request, SESSION_COOKIE)
     assert token, "the caller is signed in"
     answer = JsonAnswer(HandoverAnswer(token=token), index=state.services.cluster.applied_index)
     if token != in_cookie:
         if in_cookie:
             await state.services.sessions.end_replaced(in_cookie)
         age_s = state.services.sessions.remaining_ms(caller) // 1000
-        cookie = session_cookie(token, age_s_max=age_s, is_secure=expects_https(request))
-        answer.headers.append("Set-Cookie", cookie)
+        set_cookie(request, answer, SESSION_COOKIE, token, age_s)
     return answer

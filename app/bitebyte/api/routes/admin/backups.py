@@ -4,13 +4,12 @@ import contextlib
 from typing import Final, TypedDict
 
 from fastapi import Response
-from starlette.responses import StreamingResponse
-from starlette.types import Receive, Scope, Send
 
 from bitebyte.api.http.deps import SignedIn, WithServices
+from bitebyte.api.http.response_types import StreamedFile
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.schemas.copying import copy_fields
-from bitebyte.service.admin.site_backups import BackupFile, BackupLocation
+from bitebyte.service.admin.site_backups import BackupLocation
 from bitebyte.service.kernel.reads import At
 
 router = Routes("administration")
@@ -51,23 +50,9 @@ async def get_backup_location(caller: SignedIn, services: WithServices) -> At[Ba
 )
 async def download_backup(caller: SignedIn, services: WithServices) -> Response:
     """Administrators only. It is encrypted with the backup password. 404 `backup_not_found`."""
-    return _Download(await services.backups.download(caller))
-
-
-class _Download(StreamingResponse):
-    """A download that closes its source, even if the client disconnects."""
-
-    def __init__(self, file: BackupFile) -> None:
-        headers = {
-            "Content-Disposition": f'attachment; filename="{file.name}"',
-            "Cache-Control": "no-store",
-        }
-        super().__init__(file.content, headers=headers, media_type=_TAR)
-        self._content = file.content
-
-    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        async with contextlib.aclosing(self._content):
-            await super().__call__(scope, receive, send)
+    file = await services.backups.download(caller)
+    index, source = services.cluster.applied_index, contextlib.aclosing(file.content)
+    return StreamedFile(file.content, _TAR, index=index, name=file.name, source=source)
 
 
 def _location_answer(location: BackupLocation) -> BackupLocationAnswer:

@@ -1,14 +1,13 @@
 """Routes with which administrators manage all accounts and bars."""
 
+from contextlib import AsyncExitStack
 from functools import partial
-from typing import IO, Annotated, Final, TypedDict
+from typing import Annotated, Final, TypedDict
 
 from fastapi import Path, Query, Response
-from starlette.responses import StreamingResponse
-from starlette.types import Receive, Scope, Send
 
 from bitebyte.api.http.deps import Paging, SignedIn, WithServices
-from bitebyte.api.http.response_types import NoContent
+from bitebyte.api.http.response_types import NoContent, StreamedFile
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.admin.policies import Quota
 from bitebyte.api.routes.bars.audit_log import AuditPage, event_answer
@@ -156,7 +155,12 @@ async def delete_managed_bar(bar: BarRef, caller: SignedIn, services: WithServic
 async def export_managed_bar(bar: BarRef, caller: SignedIn, services: WithServices) -> Response:
     """Administrators only. Secrets are left out. 409 `export_too_large`."""
     found, file = await services.moderation.export_bar(caller, bar)
-    return _Download(file, f"{found.slug}.zip")
+    source, size_bytes = AsyncExitStack(), file.tell()
+    source.enter_context(file).seek(0)
+    chunks, index = iter(partial(file.read, _CHUNK_BYTES), b""), services.cluster.applied_index
+    answer = StreamedFile(chunks, _ZIP, index=index, name=f"{found.slug}.zip", source=source)
+    answer.headers["Content-Length"] = str(size_bytes)
+    return answer
 
 
 @router.on("GET /admin/audit", "List what administrators did", "A page of the audit log", 403)
@@ -167,25 +171,6 @@ async def list_admin_events(
     found = await services.moderation.audit(caller, limit=page.limit, cursor=page.cursor)
     items = [event_answer(event, found.value.names) for event in found.value.page.items]
     return At({"items": items, "next_cursor": found.value.page.next_cursor}, found.index)
-
-
-class _Download(StreamingResponse):
-    """A download that closes its file, even if the client disconnects."""
-
-    def __init__(self, file: IO[bytes], name: str) -> None:
-        headers = {
-            "Content-Length": str(file.tell()),
-            "Content-Disposition": f'attachment; filename="{name}"',
-            "Cache-Control": "no-store",
-        }
-        file.seek(0)
-        chunks = iter(partial(file.read, _CHUNK_BYTES), b"")
-        super().__init__(chunks, headers=headers, media_type=_ZIP)
-        self._file = file
-
-    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        with self._file:
-            await super().__call__(scope, receive, send)
 
 
 def _account_answer(managed: ManagedAccount) -> ManagedAccountAnswer:
