@@ -23,6 +23,8 @@ export function useWorkBarInBackground(): string | null {
   if (!isStaff || pathname.startsWith("/work/")) return null;
   const bar = lastWorkBar();
   const own = bars?.find(({ id, slug }) => bar === slug || bar === id);
+  // A link can open these settings on a device that has not worked at a bar.
+  if (own === undefined && /^\/(admin|notifications\/settings)$/.test(pathname)) return bars?.[0]?.slug ?? null;
   const isOut = /^\/(bars|orders)\b/.test(pathname) && menu !== null && menu !== own?.slug;
   return own === undefined || isOut ? null : bar;
 }
