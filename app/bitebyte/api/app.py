@@ -47,7 +47,7 @@ from bitebyte.service.kernel.keyring import Keyring
 from bitebyte.service.kernel.tokens import TokenSource, new_token
 from bitebyte.service.outbound.page_client import PageClient
 from bitebyte.service.outbound.public_client import PublicClient
-from bitebyte.service.services import Services, build_services
+from bitebyte.service.services import Services
 from bitebyte.telemetry.metrics import Metrics
 from bitebyte.telemetry.order_lines import OrderLineLimit
 from bitebyte.telemetry.tracing import Tracer
@@ -115,7 +115,7 @@ def create_app(
     metrics = metrics or Metrics()
     clock, ids = clock or SystemClock(), ids or Uuid7Source()
     public_url = settings.public_url
-    services = build_services(
+    services = Services(
         Backend(
             node=node,
             queries=queries,

@@ -1,8 +1,5 @@
 """Wires together all use cases of one node."""
 
-from dataclasses import dataclass, field
-from functools import cached_property
-
 from bitebyte.service.accounts.accounts import Accounts
 from bitebyte.service.accounts.administrators import Administrators
 from bitebyte.service.accounts.email_addresses import EmailAddresses
@@ -91,225 +88,108 @@ from bitebyte.service.shelf.to_check import ToCheck
 from bitebyte.telemetry.metrics import Metrics
 
 
-@dataclass(frozen=True)
 class Services:
-    accounts: Accounts
-    administrators: Administrators
-    alerts: Alerts
-    bar_settings: BarSettings
-    bars: Bars
-    batches: Batches
-    cashiers: Cashiers
-    choices: Choices
-    cluster: Cluster
-    deliveries: Deliveries
-    reversals: StockReversals
-    merges: IngredientMerges
-    destinations: Destinations
-    email_addresses: EmailAddresses
-    events: Events
-    favourites: FavouriteDrinks
-    first_start: FirstStart
-    images: Images
-    inbox: Inbox
-    inventory: Inventory
-    looks: BarLooks
-    mail_setup: MailSetup
-    mailer: Mailer
-    menu_imports: MenuImports
-    stock_files: StockFiles
-    menu_reports: MenuReports
-    menu_search: MenuSearch
-    menus: Menus
-    moderation: Moderation
-    order_meter: OrderMeter
-    ordering: Ordering
-    order_edits: OrderEdits
-    password_resets: PasswordResets
-    placing: OrderPlacement
-    payment_links: PaymentLinks
-    policies: Policies
-    prices: Prices
-    products: Products
-    push: PushSubscribing
-    queueing: Queueing
-    quoting: Quoting
-    receipt_mail: ReceiptMail
-    recipe_kinds: RecipeKinds
-    recipe_links: RecipeLinks
-    recipes: Recipes
-    reports: Reports
-    sales: Sales
-    second_factors: SecondFactors
-    sessions: Sessions
-    own_bottles: OwnBottles
-    shelves: Shelves
-    staff: Staffing
-    stock_levels: StockLevels
-    stock_outlook: StockOutlook
-    stocktakes: Stocktakes
-    tables: Tables
-    tabs: Tabs
-    till_exports: TillExports
-    translations: Translations
-    webhooks: WebhookEndpoints
-    file_thread: FileThread = field(default_factory=FileThread)
-    oidc: SingleSignOn | None = None
-    """None unless an OpenID Connect provider is configured."""
+    """One instance of each use case. Each is built after those that it uses."""
 
-    @cached_property
-    def gate(self) -> AccessGate:
-        """The access gate. It is not a field, so that `Services` cannot be built without it."""
-        return AccessGate(self.bars.backend, self.bars)
+    def __init__(
+        self,
+        backend: Backend,
+        *,
+        new_token: TokenSource,
+        metrics: Metrics,
+        webhook_client: PublicClient,
+        page_client: PageClient | None = None,
+        oidc: OidcProvider | None = None,
+    ) -> None:
+        self.administrators = administrators = Administrators(backend)
+        self.bars = bars = Bars(backend)
+        self.cluster = Cluster(backend)
+        self.file_thread = file_thread = FileThread()
+        self.mailer = mailer = Mailer(backend, webhook_client)
+        passwords, throttle = Passwords(), AttemptThrottle(backend)
 
-    @cached_property
-    def backups(self) -> SiteBackups:
-        return SiteBackups(self.bars.backend, self.administrators)
+        self.accounts = Accounts(backend, passwords, throttle)
+        self.email_addresses = EmailAddresses(backend, mailer, new_token)
+        self.oidc = oidc and SingleSignOn(backend, oidc, passwords, new_token, metrics.requests)
+        """None unless an OpenID Connect provider is configured."""
+        self.password_resets = PasswordResets(backend, passwords, throttle, mailer, new_token)
+        self.second_factors = SecondFactors(backend)
+        self.sessions = Sessions(backend, passwords, throttle, new_token, metrics.requests)
 
-    @cached_property
-    def order_search(self) -> OrderSearch:
-        return OrderSearch(self.bars.backend, self.bars, self.ordering, self.file_thread)
+        self.api_keys = ApiKeys(backend, bars)
+        self.bar_settings = BarSettings(backend, bars)
+        self.staff = Staffing(backend, bars, new_token)
+        self.tables = Tables(backend, bars, throttle, new_token)
 
-    @cached_property
-    def order_stories(self) -> OrderStories:
-        return OrderStories(self.bars.backend, self.bars, self.ordering, self.tabs)
+        self.gate = AccessGate(backend, bars)
+        backend.admit = self.gate.admit_command
+        self.backups = SiteBackups(backend, administrators)
+        self.first_start = FirstStart(backend, bars, self.bar_settings, passwords)
+        self.moderation = Moderation(backend, administrators, bars, BarExports(backend))
+        self.policies = Policies(backend, administrators, new_token)
 
-    @cached_property
-    def shelf_additions(self) -> ShelfAdditions:
-        return ShelfAdditions(self.bars.backend, self.bars, self.shelves, self.stock_levels)
+        self.inventory = Inventory(backend, bars, metrics.stock)
+        self.alerts = Alerts(backend, bars)
+        self.batches = Batches(backend, self.inventory)
+        self.deliveries = Deliveries(backend, bars, metrics.stock)
+        self.merges = IngredientMerges(backend, bars)
+        self.reversals = StockReversals(backend, bars)
+        self.stock_files = StockFiles(backend, bars, file_thread)
+        self.stock_levels = StockLevels(backend, bars, self.inventory, metrics.stock)
+        self.stock_outlook = StockOutlook(backend, bars)
+        self.stocktakes = Stocktakes(backend, bars)
+        self.threshold_offers = ThresholdOffers(backend, bars)
 
-    @property
-    def api_keys(self) -> ApiKeys:
-        return ApiKeys(self.bars.backend, self.bars)
+        self.recipes = Recipes(backend, bars, file_thread)
+        self.products = Products(backend, bars, self.recipes)
+        self.looks = BarLooks(backend, bars)
+        self.translations = Translations(backend, bars)
+        self.choices = Choices(backend, bars, self.products)
+        self.favourites = FavouriteDrinks(backend, bars)
+        self.host_notes = HostNotes(backend, bars, self.products, self.inventory)
+        self.images = Images(backend, bars, self.products)
+        self.menu_imports = MenuImports(backend, bars, file_thread)
+        self.menu_reports = MenuReports(backend, bars)
+        self.menu_search = MenuSearch(backend, bars)
+        self.menus = Menus(backend, bars, self.looks, self.menu_search)
+        self.prices = Prices(backend, bars)
+        self.recipe_kinds = RecipeKinds(backend, bars)
+        self.recipe_links = RecipeLinks(bars, self.images, file_thread, page_client)
 
-    @property
-    def kind_changes(self) -> KindChanges:
-        return KindChanges(self.bars.backend, self.bars)
+        self.party_plans = PartyPlans(backend, bars)
+        self.recipe_books = RecipeBooks(backend, bars)
 
-    @property
-    def to_check(self) -> ToCheck:
-        return ToCheck(self.bars.backend, self.bars, self.kind_changes)
+        self.shelves = Shelves(
+            backend, bars, self.inventory, self.menu_imports, self.looks, self.translations
+        )
+        self.kind_changes = KindChanges(backend, bars)
+        self.own_bottles = OwnBottles(backend, bars, file_thread)
+        self.shelf_additions = ShelfAdditions(backend, bars, self.shelves, self.stock_levels)
+        self.shelf_links = ShelfLinks(backend, bars, self.merges, self.products)
+        self.to_check = ToCheck(backend, bars, self.kind_changes)
 
-    @property
-    def shelf_links(self) -> ShelfLinks:
-        return ShelfLinks(self.bars.backend, self.bars, self.merges, self.products)
+        self.payment_links = PaymentLinks(backend, webhook_client)
+        self.tabs = Tabs(backend, bars)
 
-    @property
-    def host_notes(self) -> HostNotes:
-        return HostNotes(self.bars.backend, self.bars, self.products, self.inventory)
+        self.order_meter = OrderMeter(metrics.orders)
+        self.ordering = Ordering(backend, bars, self.order_meter)
+        self.order_edits = OrderEdits(backend, bars, self.ordering, self.tabs)
+        self.order_search = OrderSearch(backend, bars, self.ordering, file_thread)
+        self.order_stories = OrderStories(backend, bars, self.ordering, self.tabs)
+        self.placing = OrderPlacement(backend, bars, self.order_meter)
+        self.queueing = Queueing(backend, bars, self.ordering)
+        self.quoting = Quoting(backend, bars)
 
-    @property
-    def recipe_books(self) -> RecipeBooks:
-        return RecipeBooks(self.bars.backend, self.bars)
+        self.cashiers = Cashiers(backend, bars, passwords, new_token)
+        self.reports = Reports(backend, bars)
+        self.sales = Sales(backend, bars, self.tabs, self.order_meter)
+        self.till_exports = TillExports(backend, bars)
 
-    @property
-    def threshold_offers(self) -> ThresholdOffers:
-        return ThresholdOffers(self.bars.backend, self.bars)
-
-    @cached_property
-    def party_plans(self) -> PartyPlans:
-        return PartyPlans(self.bars.backend, self.bars)
-
-
-def build_services(
-    backend: Backend,
-    *,
-    new_token: TokenSource,
-    metrics: Metrics,
-    webhook_client: PublicClient,
-    page_client: PageClient | None = None,
-    oidc: OidcProvider | None = None,
-) -> Services:
-    administrators = Administrators(backend)
-    bars = Bars(backend)
-    backend.admit = AccessGate(backend, bars).admit_command
-    bar_settings = BarSettings(backend, bars)
-    passwords = Passwords()
-    throttle = AttemptThrottle(backend)
-    order_meter = OrderMeter(metrics.orders)
-    menu_search = MenuSearch(backend, bars)
-    ordering = Ordering(backend, bars, order_meter)
-    file_thread = FileThread()
-    recipes = Recipes(backend, bars, file_thread)
-    products = Products(backend, bars, recipes)
-    images = Images(backend, bars, products)
-    tabs = Tabs(backend, bars)
-    looks = BarLooks(backend, bars)
-    inventory = Inventory(backend, bars, metrics.stock)
-    stock_levels = StockLevels(backend, bars, inventory, metrics.stock)
-    menu_imports = MenuImports(backend, bars, file_thread)
-    translations = Translations(backend, bars)
-    mailer, mail_quota = Mailer(backend, webhook_client), MailQuota(backend.clock)
-    courier = Courier(backend, webhook_client, mailer)
-    push = PushSubscribing(backend, webhook_client)
-    return Services(
-        accounts=Accounts(backend, passwords, throttle),
-        administrators=administrators,
-        alerts=Alerts(backend, bars),
-        bar_settings=bar_settings,
-        bars=bars,
-        batches=Batches(backend, inventory),
-        cashiers=Cashiers(backend, bars, passwords, new_token),
-        choices=Choices(backend, bars, products),
-        cluster=Cluster(backend),
-        deliveries=Deliveries(backend, bars, metrics.stock),
-        reversals=StockReversals(backend, bars),
-        merges=IngredientMerges(backend, bars),
-        destinations=Destinations(backend, administrators, mailer, courier, push, mail_quota),
-        email_addresses=EmailAddresses(backend, mailer, new_token),
-        events=Events(backend, bars),
-        favourites=FavouriteDrinks(backend, bars),
-        file_thread=file_thread,
-        first_start=FirstStart(backend, bars, bar_settings, passwords),
-        images=images,
-        inbox=Inbox(backend),
-        inventory=inventory,
-        looks=looks,
-        mail_setup=MailSetup(backend, administrators, mailer, webhook_client),
-        mailer=mailer,
-        stock_files=StockFiles(backend, bars, file_thread),
-        menu_imports=menu_imports,
-        menu_reports=MenuReports(backend, bars),
-        menu_search=menu_search,
-        menus=Menus(backend, bars, looks, menu_search),
-        moderation=Moderation(backend, administrators, bars, BarExports(backend)),
-        oidc=oidc and SingleSignOn(backend, oidc, passwords, new_token, metrics.requests),
-        order_meter=order_meter,
-        ordering=ordering,
-        order_edits=OrderEdits(backend, bars, ordering, Tabs(backend, bars)),
-        placing=OrderPlacement(backend, bars, order_meter),
-        password_resets=PasswordResets(backend, passwords, throttle, mailer, new_token),
-        payment_links=PaymentLinks(backend, webhook_client),
-        policies=Policies(backend, administrators, new_token),
-        prices=Prices(backend, bars),
-        products=products,
-        push=push,
-        queueing=Queueing(backend, bars, ordering),
-        quoting=Quoting(backend, bars),
-        receipt_mail=ReceiptMail(Tabs(backend, bars), bars, mailer, mail_quota),
-        recipe_kinds=RecipeKinds(backend, bars),
-        recipe_links=RecipeLinks(bars, images, file_thread, page_client),
-        recipes=recipes,
-        reports=Reports(backend, bars),
-        sales=Sales(backend, bars, tabs, order_meter),
-        second_factors=SecondFactors(backend),
-        sessions=Sessions(backend, passwords, throttle, new_token, metrics.requests),
-        own_bottles=OwnBottles(backend, bars, file_thread),
-        shelves=Shelves(
-            backend,
-            bars,
-            inventory,
-            menu_imports,
-            looks,
-            translations,
-        ),
-        staff=Staffing(backend, bars, new_token),
-        stock_levels=stock_levels,
-        stock_outlook=StockOutlook(backend, bars),
-        stocktakes=Stocktakes(backend, bars),
-        tables=Tables(backend, bars, throttle, new_token),
-        tabs=tabs,
-        till_exports=TillExports(backend, bars),
-        translations=translations,
-        webhooks=WebhookEndpoints(backend, bars, new_token, webhook_client),
-    )
+        courier, quota = Courier(backend, webhook_client, mailer), MailQuota(backend.clock)
+        self.push = PushSubscribing(backend, webhook_client)
+        self.destinations = Destinations(backend, administrators, mailer, courier, self.push, quota)
+        self.events = Events(backend, bars)
+        self.inbox = Inbox(backend)
+        self.mail_setup = MailSetup(backend, administrators, mailer, webhook_client)
+        self.receipt_mail = ReceiptMail(self.tabs, bars, mailer, quota)
+        self.webhooks = WebhookEndpoints(backend, bars, new_token, webhook_client)

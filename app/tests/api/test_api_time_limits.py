@@ -19,7 +19,7 @@ from bitebyte.service.kernel.reads import ReadIntent
 from bitebyte.service.kernel.tokens import new_token, token_hash
 from bitebyte.service.orders.order_expiry import OrderExpiry
 from bitebyte.service.outbound.public_client import PublicClient
-from bitebyte.service.services import Services, build_services
+from bitebyte.service.services import Services
 from bitebyte.telemetry.metrics import Metrics
 
 
@@ -43,7 +43,7 @@ def _later_backend(member: OpenMember, hours: int) -> Backend:
 
 
 def _later(member: OpenMember, hours: int) -> Services:
-    return build_services(
+    return Services(
         _later_backend(member, hours),
         new_token=new_token,
         metrics=Metrics(),

@@ -40,7 +40,6 @@ class Bars:
 
     @property
     def backend(self) -> Backend:
-        """Exposed so that `Services.gate` can build the access gate."""
         return self._backend
 
     async def open(

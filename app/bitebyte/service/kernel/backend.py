@@ -70,7 +70,7 @@ class Backend(Reader):
         self.requires_setup_link = requires_setup_link
         self.has_setup_folder = has_setup_folder
         self.admit: Callable[[Command[Any]], Awaitable[None]] | None = None
-        """A hook that raises Denied to block a command. `build_services` sets it."""
+        """A hook that raises Denied to block a command. `Services` sets it."""
         self.managed = ManagedSettings()
         self.repeating = asyncio.Lock()
         """Held by `until_unchanged` while it repeats a request."""

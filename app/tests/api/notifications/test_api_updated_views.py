@@ -3,7 +3,8 @@
 import json
 import random
 from collections import Counter
-from dataclasses import dataclass, field, replace
+from copy import copy
+from dataclasses import dataclass, field
 from typing import Any
 from unittest.mock import patch
 
@@ -174,8 +175,9 @@ async def test_an_updated_view_equals_one_built_from_scratch(
             menu = await backend.views.read(bar.id, listed_menu, minute)
             assert menu.value == (await fresh.views.read(bar.id, listed_menu, minute)).value
 
-            menus = Menus(fresh, bars, services.looks, MenuSearch(fresh, bars))
-            shown = await live_views.MenuView(replace(services, menus=menus), bar.id).read()
+            uncached = copy(services)
+            uncached.menus = Menus(fresh, bars, services.looks, MenuSearch(fresh, bars))
+            shown = await live_views.MenuView(uncached, bar.id).read()
             await menu_page.until(as_json(shown).__eq__)
 
             listed = await owner.get(f"/bars/{bar.slug}/queue")

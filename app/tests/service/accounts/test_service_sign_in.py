@@ -272,7 +272,7 @@ async def test_a_password_matches_its_own_hash_and_an_unknown_account_matches_no
 async def test_sign_ins_beyond_the_hashing_queue_are_refused_as_busy(monkeypatch) -> None:
     passwords, queued = Passwords(), threading.Event()
     # A hash that ended before the last sign-in began would free its place.
-    monkeypatch.setattr(passwords, "_verify_now", lambda *_: queued.wait() and "mismatch")
+    monkeypatch.setattr(passwords, "_matches", lambda *_: not queued.wait())
     tries = [
         asyncio.create_task(passwords.verify("x", "$not$a$hash")) for _ in range(QUEUE_MAX + 20)
     ]
