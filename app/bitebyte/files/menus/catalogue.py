@@ -11,7 +11,7 @@ from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.menu.choices import BarChoices
 from bitebyte.domain.menu.menu_import import ImportStatus
 from bitebyte.domain.menu.product import Product, ProductStatus
-from bitebyte.files.menus.details_text import DetailsError
+from bitebyte.files.menus.json_fields import DetailsError
 from bitebyte.read_models.menu_sections import menu_sections
 
 STATUS: Final = "menu_status"

@@ -1,13 +1,12 @@
 """Parses and serialises option groups and ingredient contents, for menu files and the API."""
 
 from collections.abc import Callable, Mapping
-from typing import Annotated, Any, Final, Literal
+from typing import Annotated, Any
 
 import msgspec
 
 from bitebyte.domain.inventory.batch_contents import AnyContents, BatchContents
 from bitebyte.domain.inventory.ingredient_details import IngredientUnits
-from bitebyte.domain.inventory.kinds import BAR_BOTTLES_MAX, KindBottles
 from bitebyte.domain.kernel.currencies import format_price
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX, PRICE_MINOR_MAX
 from bitebyte.domain.kernel.names import TextError, clean_text, fold
@@ -27,12 +26,12 @@ from bitebyte.domain.menu.choices import (
     Option,
     RecipeChange,
 )
-from bitebyte.domain.menu.menu_import import ImportKind
 from bitebyte.domain.menu.product_details import ProductDetails, details_error
 from bitebyte.domain.menu.size_measures import measures_of
 from bitebyte.files.measures.parser import NO_SIZES
 from bitebyte.files.menus.allergen_cells import listed_allergens
-from bitebyte.files.menus.details_text import DetailsError, convert_fields
+from bitebyte.files.menus.details_text import Abv
+from bitebyte.files.menus.json_fields import DetailsError, ExactFields, read_value
 from bitebyte.files.menus.recipe_lines import LineRefused, read_amount
 from bitebyte.files.money.prices import PriceError, parse_price
 from bitebyte.files.tables.columns import NONE
@@ -43,11 +42,7 @@ _Short = Annotated[str, msgspec.Meta(max_length=NAME_LENGTH_MAX)]
 _UnitsOf = Callable[[str], IngredientUnits | None]
 
 
-class _Written(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
-    pass
-
-
-class _Change(_Written, frozen=True):
+class _Change(ExactFields, frozen=True):
     kind: ChangeKind
     ingredient: str = ""
     replacement: str = ""
@@ -56,7 +51,7 @@ class _Change(_Written, frozen=True):
     unit: _Short = ""
 
 
-class _Option(_Written, frozen=True):
+class _Option(ExactFields, frozen=True):
     name: str
     price_minor: Annotated[int, msgspec.Meta(ge=-PRICE_MINOR_MAX, le=PRICE_MINOR_MAX)] = 0
     price: _Short = ""
@@ -66,7 +61,7 @@ class _Option(_Written, frozen=True):
     unit: _Short = ""
 
 
-class _Group(_Written, frozen=True):
+class _Group(ExactFields, frozen=True):
     name: str
     options: Annotated[tuple[_Option, ...], msgspec.Meta(max_length=OPTIONS_MAX)]
     min: _Count = 0
@@ -75,42 +70,13 @@ class _Group(_Written, frozen=True):
     measures: _Short = ""
 
 
-class _Product(_Written, frozen=True):
-    choices: Annotated[tuple[_Group, ...], msgspec.Meta(max_length=GROUPS_MAX)]
+_Groups = Annotated[tuple[_Group, ...], msgspec.Meta(max_length=GROUPS_MAX)]
 
 
-class _Contents(_Written, frozen=True):
-    abv_permille: int | Literal["none"] | None = None
+class _Contents(ExactFields, frozen=True):
+    abv_permille: Abv = None
     allergens: tuple[str, ...] | None = None
     abv_is_estimate: bool = False
-
-
-class _Ingredient(_Written, frozen=True):
-    contents: _Contents
-
-
-class _Bottle(_Written, frozen=True):
-    kind: str
-    is_kept: bool | None = None
-    preference: Annotated[int, msgspec.Meta(ge=1, le=BAR_BOTTLES_MAX)] | None = None
-
-
-KIND_FIELDS: Final = _Bottle.__struct_fields__
-
-
-def read_kind(fields: Mapping[str, Any], spelled: Callable[[str], str]) -> ImportKind | None:
-    """Parses the `KIND_FIELDS` of an ingredient, if it has any. Raises DetailsError."""
-    if not (written := {name: fields[name] for name in KIND_FIELDS if name in fields}):
-        return None
-    bottle = convert_fields(written, _Bottle)
-    return ImportKind(spelled(_name("kind", bottle.kind)), bottle.is_kept, bottle.preference)
-
-
-def write_kind(ingredient_id: str, kind: KindBottles | None) -> dict[str, Any]:
-    if kind is None:
-        return {}
-    preference = kind.bottle_ids.index(ingredient_id) + 1
-    return msgspec.to_builtins(_Bottle(kind.name, ingredient_id in kind.kept_ids, preference))
 
 
 def read_choices(
@@ -139,7 +105,7 @@ def read_choices(
             ),
             group.is_size,
         )
-        for at, group in enumerate(convert_fields({"choices": written}, _Product).choices)
+        for at, group in enumerate(read_value(written, _Groups, "choices"))
     )
 
 
@@ -172,7 +138,7 @@ def write_measured(measures: Measured | None) -> str:
 
 def read_contents(ingredient: str, written: Any) -> NamedContents:
     """Parses an ingredient's ABV and allergens. Raises DetailsError."""
-    said = convert_fields({"contents": written}, _Ingredient).contents
+    said: _Contents = read_value(written, _Contents, "contents")
     abv = None if said.abv_permille == NONE else said.abv_permille
     allergens = said.allergens and tuple(x for x in listed_allergens(said.allergens) if x != NONE)
     fault = details_error(ProductDetails(abv_permille=abv, allergens=allergens or ()))
@@ -189,7 +155,7 @@ def write_contents(contents: AnyContents | None) -> dict[str, Any]:
     if isinstance(contents, BatchContents) and contents.allergens is None:
         return {}  # A batch with an undeclared component has no label to export.
     written = _Contents(contents.abv_permille, contents.allergens, contents.abv_is_estimate)
-    return msgspec.to_builtins(_Ingredient(written))
+    return {"contents": msgspec.to_builtins(written)}
 
 
 def write_choices(groups: Groups) -> Any:

@@ -2,31 +2,37 @@
 
     "glass": "coupe", "method": "shake", "abv_permille": 245, "tags": ["sour"],
     "allergens": ["eggs"], "hours": [{"days": ["fri", "sat"], "from": "18:00", "until": "02:00"}],
-    "translations": [{"locale": "de", "name": "...", "description": "..."}]
+    "translations": [{"locale": "de", "name": "...", "description": "..."}],
+    "source": "...", "photo_credit": "...", "not_in_drink": [{"name": "egg", "quote": "..."}]
 
-Cells look like `24.5`, `sour; classic` or `fri sat 18:00-02:00`. Tables have no translations.
+Cells look like `24.5`, `sour; classic` or `fri sat 18:00-02:00`. Tables lack the last four.
 The JSON field `garnish` is the column `garnish_text`, because the column `garnish` marks a line.
 """
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from fractions import Fraction
-from typing import Any, Final, Literal
+from typing import Annotated, Any, Final, Literal
 
 import msgspec
+from msgspec.structs import astuple, replace
 
 from bitebyte.domain.kernel.languages import is_language_tag
 from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX, NAME_LENGTH_MAX
 from bitebyte.domain.kernel.names import TextError, clean_text
 from bitebyte.domain.menu.product_details import (
+    ABV_PERMILLE_MAX,
     METHOD_LENGTH_MAX,
     NO_DETAILS,
+    NOT_IN_DRINK_MAX,
     PHOTO_CREDIT_LENGTH_MAX,
+    QUOTE_LENGTH_MAX,
     SOURCE_LENGTH_MAX,
     TAG_LENGTH_MAX,
     WORDS_LENGTH_MAX,
     DetailsChange,
     ProductDetails,
+    QuotedFood,
     Translation,
     UnfinishedLine,
     WeeklyHours,
@@ -34,14 +40,12 @@ from bitebyte.domain.menu.product_details import (
     details_error,
 )
 from bitebyte.files.menus.allergen_cells import INCOMPLETE, listed_allergens
+from bitebyte.files.menus.json_fields import DetailsError, ExactFields, Fields, read_value
 from bitebyte.files.money.decimal_numbers import plain_characters, without_exponent
 from bitebyte.files.tables.columns import NONE, NONE_WORDS
 from bitebyte.files.tables.corrections import list_items
 
 DAYS: Final = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
-DETAIL_FIELDS: Final = (
-    "glass", "method", "abv_permille", "tags", "allergens", "hours", "translations", "garnish",
-)  # fmt: skip
 DETAIL_COLUMNS: Final = ("glass", "method", "abv", "tags", "allergens", "hours", "garnish_text")
 
 EITHER: Final = " or "
@@ -54,132 +58,105 @@ _CLOCK: Final = re.compile(r"([01][0-9]|2[0-3]):([0-5][0-9])")
 _SPAN: Final = re.compile(r"((?:[a-z]{3} )+)([0-9:]{5}) ?[-–] ?([0-9:]{5})")
 
 
-class DetailsError(ValueError):
-    """A product detail is invalid. The message says what `field` allows."""
-
-    def __init__(self, field: str, message: str) -> None:
-        self.field = field
-        super().__init__(message)
+Abv = Annotated[int, msgspec.Meta(ge=0, le=ABV_PERMILLE_MAX)] | Literal["none"] | None
+_Quote = Annotated[str, msgspec.Meta(max_length=QUOTE_LENGTH_MAX)]
 
 
-class _Hours(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    days: list[str]
+class _Hours(ExactFields, frozen=True):
+    days: tuple[str, ...]
     start: str = msgspec.field(name="from")
     until: str
 
 
-class _Translation(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+class _Translation(ExactFields, frozen=True, omit_defaults=False):
     locale: str
     name: str
     description: str = ""
 
 
-class _Document(msgspec.Struct, frozen=True):
+class _Food(ExactFields, frozen=True):
+    name: _Quote
+    quote: _Quote
+
+
+class _Details(Fields, frozen=True):
+    """The details as they are written. None leaves one unchanged."""
+
     glass: str | None = None
     method: str | None = None
     garnish: str | None = None
-    abv_permille: int | Literal["none"] | None = None
-    tags: list[str] | None = None
-    allergens: list[str] | None = None
-    hours: list[_Hours] | None = None
-    translations: list[_Translation] | None = None
-
-
-def convert_fields[T](fields: dict[str, Any], kind: type[T]) -> T:
-    """Converts JSON fields to `kind`. Raises DetailsError for the first invalid one."""
-    try:
-        return msgspec.convert(fields, kind)
-    except msgspec.ValidationError as error:
-        message, _, path = str(error).partition(" - at `$.")
-        field = path.rstrip("`").replace("[", "/").replace("]", "").replace(".", "/")
-        raise DetailsError(field, f"is not what is wanted here ({message})") from None
-    except UnicodeEncodeError:
-        raise DetailsError("", "must not contain half of a surrogate pair") from None
-
-
-def read_details(fields: dict[str, Any]) -> DetailsChange | None:
-    """Parses a product's JSON detail fields, or returns None if absent. Raises DetailsError."""
-    said = {name: fields[name] for name in DETAIL_FIELDS if name in fields}
-    if not said:
-        return None
-    document = convert_fields(said, _Document)
-    allergens = document.allergens and listed_allergens(document.allergens)
-    change = details_change(
-        glass=document.glass,
-        method=document.method,
-        garnish=document.garnish,
-        abv_permille=None if document.abv_permille == NONE else document.abv_permille,
-        clears_abv=document.abv_permille == NONE,
-        tags=document.tags,
-        allergens=_without_marks(allergens),
-        hours=_each(document.hours, msgspec.structs.astuple),
-        translations=_each(document.translations, msgspec.structs.astuple),
+    abv_permille: Abv = None
+    tags: tuple[str, ...] | None = None
+    allergens: tuple[str, ...] | None = None
+    hours: tuple[_Hours, ...] | None = None
+    translations: tuple[_Translation, ...] | None = None
+    source: str | None = None
+    photo_credit: str | None = None
+    not_in_drink: Annotated[tuple[_Food, ...], msgspec.Meta(max_length=NOT_IN_DRINK_MAX)] | None = (
+        None
     )
-    return msgspec.structs.replace(change, has_partial_allergens=INCOMPLETE in (allergens or ()))
 
 
-def _without_marks(items: Sequence[str] | None) -> tuple[str, ...] | None:
-    return None if items is None else tuple(x for x in items if x not in {INCOMPLETE, NONE})
+DETAIL_FIELDS: Final = _Details.__struct_fields__
+
+
+def read_details(
+    fields: Mapping[str, Any], unfinished_lines: Sequence[UnfinishedLine] | None = None
+) -> DetailsChange | None:
+    """Parses a product's JSON detail fields, or returns None if absent. Raises DetailsError."""
+    said: _Details = read_value({name: fields.get(name) for name in DETAIL_FIELDS}, _Details)
+    said = replace(said, allergens=said.allergens and listed_allergens(said.allergens))
+    change = replace(_change_of(said), unfinished_lines=_each(unfinished_lines, _clean_line))
+    return None if change == DetailsChange() else change
+
+
+def _change_of(said: _Details) -> DetailsChange:
+    """Validates the details. Raises DetailsError."""
+    allergens = said.allergens
+    change = DetailsChange(
+        glass=_text("glass", said.glass, WORDS_LENGTH_MAX),
+        method=_method(said.method),
+        garnish=_text("garnish", said.garnish, WORDS_LENGTH_MAX),
+        abv_permille=None if said.abv_permille == NONE else said.abv_permille,
+        clears_abv=said.abv_permille == NONE,
+        tags=_each(said.tags, _tag),
+        allergens=allergens and tuple(x for x in allergens if x not in {INCOMPLETE, NONE}),
+        has_partial_allergens=INCOMPLETE in (allergens or ()),
+        hours=_each(said.hours, lambda span: parse_hours(span.days, span.start, span.until)),
+        translations=_each(said.translations, _translation),
+        source=_text("source", said.source, SOURCE_LENGTH_MAX),
+        photo_credit=_text("photo_credit", said.photo_credit, PHOTO_CREDIT_LENGTH_MAX),
+        not_in_drink=_each(said.not_in_drink, _quoted_food),
+    )
+    if fault := details_error(change_details(NO_DETAILS, change)):
+        raise DetailsError(*fault)
+    return change
 
 
 def _allergen_items(details: ProductDetails) -> tuple[str, ...]:
     return (*details.allergens, INCOMPLETE) if details.has_partial_allergens else details.allergens
 
 
-def details_change(
-    *,
-    glass: str | None,
-    method: str | None,
-    abv_permille: int | None = None,
-    clears_abv: bool = False,
-    tags: Sequence[str] | None,
-    allergens: Sequence[str] | None,
-    hours: Sequence[tuple[Sequence[str], str, str]] | None = None,
-    translations: Sequence[tuple[str, str, str]] | None,
-    garnish: str | None = None,
-    unfinished_lines: tuple[UnfinishedLine, ...] | None = None,
-    source: str | None = None,
-    photo_credit: str | None = None,
-) -> DetailsChange:
-    """Validates raw values and builds a change. `hours` are (days, start, end), and `translations`
-    are (language, name, description). Raises DetailsError."""
-    return _checked(
-        DetailsChange(
-            glass=_text("glass", glass, WORDS_LENGTH_MAX),
-            method=_method(method),
-            garnish=_text("garnish", garnish, WORDS_LENGTH_MAX),
-            abv_permille=abv_permille,
-            clears_abv=clears_abv,
-            tags=_each(tags, parse_tag),
-            allergens=_each(allergens, str),
-            hours=_each(hours, lambda span: parse_hours(*span)),
-            translations=_each(translations, lambda said: parse_translation(*said)),
-            unfinished_lines=_each(unfinished_lines, _clean_line),
-            source=_text("source", source, SOURCE_LENGTH_MAX),
-            photo_credit=_text("photo_credit", photo_credit, PHOTO_CREDIT_LENGTH_MAX),
-        )
-    )
-
-
 def write_details(details: ProductDetails) -> dict[str, Any]:
     """The inverse of `read_details`. Empty fields are omitted."""
-    document: dict[str, Any] = {
-        "glass": details.glass,
-        "method": details.method,
-        "garnish": details.garnish,
-        "abv_permille": details.abv_permille,
-        "tags": list(details.tags),
-        "allergens": list(_allergen_items(details)),
-        "hours": [
-            _Hours(days_of(span), clock_of(span.from_minute), clock_of(span.until_minute))
+    written = _Details(
+        glass=details.glass,
+        method=details.method,
+        garnish=details.garnish,
+        abv_permille=details.abv_permille,
+        tags=details.tags,
+        allergens=_allergen_items(details),
+        hours=tuple(
+            _Hours(tuple(days_of(span)), clock_of(span.from_minute), clock_of(span.until_minute))
             for span in details.hours
-        ],
-        "translations": [
-            _Translation(one.locale, one.name, one.description) for one in details.translations
-        ],
-    }
-    fields = msgspec.to_builtins(document)
-    return {name: value for name, value in fields.items() if value not in ("", None, [])}
+        ),
+        translations=tuple(_Translation(*astuple(x)) for x in details.translations),
+        source=details.source,
+        photo_credit=details.photo_credit,
+        not_in_drink=tuple(_Food(food.name, food.quote) for food in details.not_in_drink),
+    )
+    fields = msgspec.json.decode(msgspec.json.encode(written))
+    return {name: value for name, value in fields.items() if value not in ("", [])}
 
 
 def days_of(span: WeeklyHours) -> list[str]:
@@ -194,22 +171,16 @@ def read_cells(
     Raises DetailsError."""
     if not cells:
         return None
-    abv = read_abv(cells.get("abv", ""))
-    allergens = list_items(cells.get("allergens", "")) or None
-    return _checked(
-        DetailsChange(
-            glass=_text("glass", _unwrapped(cells.get("glass")), WORDS_LENGTH_MAX),
-            method=_method(cells.get("method")),
-            garnish=_text("garnish_text", _unwrapped(cells.get("garnish_text")), WORDS_LENGTH_MAX),
-            abv_permille=None if abv == NONE else abv,
-            clears_abv=abv == NONE,
-            tags=_each(_parts(cells.get("tags")), parse_tag),
-            allergens=_without_marks(allergens),
-            has_partial_allergens=INCOMPLETE in (allergens or ()),
-            allergen_scope=allergen_scope,
-            hours=_each(_parts(cells.get("hours")), _parse_span),
-        )
+    said = _Details(
+        glass=_unwrapped(cells.get("glass")),
+        method=cells.get("method"),
+        garnish=_text("garnish_text", _unwrapped(cells.get("garnish_text")), WORDS_LENGTH_MAX),
+        abv_permille=read_abv(cells.get("abv", "")),
+        tags=_parts(cells.get("tags")),
+        allergens=tuple(list_items(cells.get("allergens", ""))) or None,
+        hours=_each(_parts(cells.get("hours")), _span),
     )
+    return replace(_change_of(said), allergen_scope=allergen_scope)
 
 
 def write_cells(details: ProductDetails) -> dict[str, str]:
@@ -232,8 +203,7 @@ def abv_cell(permille: int | None) -> str:
     return "" if permille is None else f"{permille // 10}.{permille % 10}".removesuffix(".0")
 
 
-def parse_tag(text: str) -> str:
-    """Validates a tag. Raises DetailsError."""
+def _tag(text: str) -> str:
     tag = _text("tags", text, TAG_LENGTH_MAX) or ""
     if not tag or ";" in tag:
         raise DetailsError("tags", "must be words without a semicolon")
@@ -248,36 +218,35 @@ def parse_hours(days: Sequence[str], start: str, until: str) -> WeeklyHours:
     return WeeklyHours(numbers, _minute(start), _minute(until))
 
 
-def parse_translation(locale: str, name: str, description: str) -> Translation:
-    """Validates a translated name and description. Raises DetailsError."""
-    if not is_language_tag(locale):
+def _translation(said: _Translation) -> Translation:
+    if not is_language_tag(said.locale):
         raise DetailsError("translations", "must say a language, such as `de` or `zh-CN`")
-    translated = _text("translations", name, NAME_LENGTH_MAX)
-    if not translated:
+    if not (name := _text("translations", said.name, NAME_LENGTH_MAX)):
         raise DetailsError("translations", "must have a name")
-    return Translation(
-        locale, translated, _text("translations", description, DESCRIPTION_LENGTH_MAX) or ""
-    )
+    description = _text("translations", said.description, DESCRIPTION_LENGTH_MAX)
+    return Translation(said.locale, name, description or "")
 
 
-def _checked(change: DetailsChange) -> DetailsChange:
-    fault = details_error(change_details(NO_DETAILS, change))
-    if fault is not None:
-        raise DetailsError(*fault)
-    return change
+def _quoted_food(food: _Food) -> QuotedFood:
+    """The texts must stay exactly as they are to match the method, so they are only validated."""
+    if not all(
+        _text("not_in_drink", x, QUOTE_LENGTH_MAX, allows_newlines=True) for x in astuple(food)
+    ):
+        raise DetailsError("not_in_drink", "must have a name and a quote")
+    return QuotedFood(food.name, food.quote)
 
 
-def _each(items: Sequence[Any] | None, parse: Callable[[Any], Any]) -> Any:
+def _each[T, R](items: Sequence[T] | None, parse: Callable[[T], R]) -> tuple[R, ...] | None:
     return None if items is None else tuple(map(parse, items))
 
 
-def _parts(cell: str | None) -> list[str] | None:
-    return None if cell is None else [part.strip() for part in cell.split(";") if part.strip()]
+def _parts(cell: str | None) -> tuple[str, ...] | None:
+    return None if cell is None else tuple(filter(None, map(str.strip, cell.split(";"))))
 
 
 def _clean_line(line: UnfinishedLine) -> UnfinishedLine:
     amount = _text("unfinished_lines", line.amount, NAME_LENGTH_MAX)
-    return msgspec.structs.replace(line, amount=amount)
+    return replace(line, amount=amount)
 
 
 def _steps(text: str) -> list[str]:
@@ -346,11 +315,11 @@ def parse_abv(text: str) -> int:
     return max(int(permille + Fraction(1, 2)), int(permille > 0))
 
 
-def _parse_span(text: str) -> WeeklyHours:
+def _span(text: str) -> _Hours:
     match = _SPAN.fullmatch(" ".join(text.casefold().split()))
     if match is None:
         raise DetailsError("hours", "must be days and times, such as `fri sat 18:00-02:00`")
-    return parse_hours(match[1].split(), match[2], match[3])
+    return _Hours(tuple(match[1].split()), match[2], match[3])
 
 
 def _minute(text: str) -> int:

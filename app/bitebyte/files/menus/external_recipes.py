@@ -37,7 +37,7 @@ from bitebyte.files.measures.ingredient_text import (
 )
 from bitebyte.files.measures.numbers import ARTICLES
 from bitebyte.files.menus.allergen_cells import allergen_terms
-from bitebyte.files.menus.details_text import DetailsError, read_cells
+from bitebyte.files.menus.details_text import parse_abv
 from bitebyte.files.menus.draft import DraftRecipe
 from bitebyte.files.menus.draft_drink import DraftDrink, left_out, take_draft
 from bitebyte.files.menus.garnish_text import separate_lines, split_garnishes, without_lead_in
@@ -141,7 +141,6 @@ def _take(reader: MenuBuilder, recipe: DraftRecipe, currency: str) -> None:
         garnish = without_lead_in(garnish)
     description = plain_text(recipe.description, DESCRIPTION_LENGTH_MAX)
     steps = plain_text(recipe.method, METHOD_LENGTH_MAX)
-    details = _with_credits(_details(recipe, garnish, steps), recipe)
     drink = DraftDrink(
         name=title,
         section=plain_text(recipe.section, SECTION_LENGTH_MAX) or SECTION_WITHOUT_A_NAME,
@@ -152,7 +151,7 @@ def _take(reader: MenuBuilder, recipe: DraftRecipe, currency: str) -> None:
         lacks_recipe=not said,
         names=names,
         garnish=garnish,
-        details=_with_allergens(reader, details, recipe),
+        details=_details(reader, recipe, garnish, steps),
         remarks=_remarks(recipe, steps, description),
     )
     take_draft(reader, drink, currency)
@@ -172,22 +171,6 @@ def _remarks(recipe: DraftRecipe, steps: str, description: str) -> list[Remark]:
 
 def _whole(text: str) -> str:
     return plain_text(text, len(text) + METHOD_LENGTH_MAX)
-
-
-def _with_allergens(
-    reader: MenuBuilder, details: DetailsChange | None, recipe: DraftRecipe
-) -> DetailsChange | None:
-    """Adds the stated allergens. A term that is none of them holds the drink back."""
-    if not recipe.allergens:
-        return details
-    terms = [term for term in allergen_terms(", ".join(recipe.allergens)) if term != NONE]
-    unknown = [term for term in terms if term not in ALLERGENS]
-    report_unread_allergens(reader, unknown)
-    return msgspec.structs.replace(
-        details or DetailsChange(),
-        allergens=tuple(term for term in terms if term in ALLERGENS),
-        has_partial_allergens=bool(unknown),
-    )
 
 
 def _report_unread_keys(reader: MenuBuilder, recipe: DraftRecipe) -> None:
@@ -258,36 +241,32 @@ def _garnish_line(text: str) -> DraftLine:
     return DraftLine(found.ingredient, amount, is_optional=True, is_garnish=True)
 
 
-def _read_abv(text: str) -> str:
+def _read_abv(text: str) -> int | None:
     # Ignore an ABV below 1: it may be a fraction, or the other program's value for "unknown".
     abv = _ABV.match(text.strip())
-    return f"{abv[1]}.{abv[2] or 0}" if abv is not None and 0 < int(abv[1]) < 100 else ""
+    return parse_abv(f"{abv[1]}.{abv[2] or 0}") if abv and 0 < int(abv[1]) < 100 else None
 
 
-def _details(recipe: DraftRecipe, garnish: str, method: str) -> DetailsChange | None:
-    """Returns the details, or None if they are invalid. Missing ones are left unchanged."""
+def _details(
+    reader: MenuBuilder, recipe: DraftRecipe, garnish: str, method: str
+) -> DetailsChange | None:
+    """Missing details are left unchanged. A term that is no allergen holds the drink back."""
     tags = dict.fromkeys(plain_text(tag.replace(";", " "), TAG_LENGTH_MAX) for tag in recipe.tags)
-    cells = {
-        "glass": plain_text(recipe.glass, WORDS_LENGTH_MAX),
-        "method": method,
-        "garnish_text": plain_text(garnish, WORDS_LENGTH_MAX),
-        "abv": _read_abv(recipe.abv),
-        "tags": "; ".join([tag for tag in tags if tag][:TAGS_MAX]),
-    }
-    try:
-        return read_cells({column: cell for column, cell in cells.items() if cell})
-    except DetailsError:
-        return None
-
-
-def _with_credits(details: DetailsChange | None, recipe: DraftRecipe) -> DetailsChange | None:
-    if not (recipe.source or recipe.photo_credit):
-        return details
-    return msgspec.structs.replace(
-        details or DetailsChange(),
+    terms = [term for term in allergen_terms(", ".join(recipe.allergens)) if term != NONE]
+    unknown = [term for term in terms if term not in ALLERGENS]
+    report_unread_allergens(reader, unknown)
+    details = DetailsChange(
+        glass=plain_text(recipe.glass, WORDS_LENGTH_MAX) or None,
+        method=method or None,
+        garnish=plain_text(garnish, WORDS_LENGTH_MAX) or None,
+        abv_permille=_read_abv(recipe.abv),
+        tags=tuple(filter(None, tags))[:TAGS_MAX] or None,
+        allergens=tuple(x for x in terms if x in ALLERGENS) if recipe.allergens else None,
+        has_partial_allergens=bool(unknown),
         source=_credit(recipe.source, SOURCE_LENGTH_MAX) or None,
         photo_credit=_credit(recipe.photo_credit, PHOTO_CREDIT_LENGTH_MAX) or None,
     )
+    return None if details == DetailsChange() else details
 
 
 def _credit(text: str, length_max: int) -> str:

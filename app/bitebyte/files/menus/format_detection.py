@@ -8,13 +8,8 @@ import re
 from functools import partial
 from typing import Final, Protocol
 
-from bitebyte.files.menus.json_menu import (
-    is_exported_markdown,
-    is_yaml_recipe,
-    parse_exported_markdown,
-    parse_json,
-    parse_yaml,
-)
+from bitebyte.files.menus.apps.bar_assistant import markdown_recipe
+from bitebyte.files.menus.json_menu import is_yaml_recipe, parse_json
 from bitebyte.files.menus.menu_builder import MenuBuilder
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.recipe_archive import is_recipe_archive, parse_archive
@@ -23,6 +18,7 @@ from bitebyte.files.menus.text_menu import parse_text
 from bitebyte.files.menus.web_page import parse_page
 from bitebyte.files.tables.json_reader import is_json
 from bitebyte.files.text.file_kinds import ARCHIVE, HEAD_BYTES_MAX, YAML, FileKind, recognise
+from bitebyte.files.text.yaml_values import load_yaml
 
 _PAGE: Final = re.compile(rb"[\xef\xbb\xbf\xfe\xff\s]*<")
 
@@ -39,9 +35,9 @@ def choose_parser(data: bytes) -> Parse:
     if (kind is None or kind is ARCHIVE) and is_recipe_archive(data):
         return parse_archive
     if kind is YAML or (kind is None and is_yaml_recipe(data)):
-        return parse_yaml
-    if is_exported_markdown(data):
-        return parse_exported_markdown
+        return partial(parse_json, load=load_yaml)
+    if data.startswith(b"# ") and markdown_recipe(data.decode(errors="replace")):
+        return partial(parse_json, load=markdown_recipe)
     if kind is not None:
         return partial(_refuse, kind)
     if is_json(data):

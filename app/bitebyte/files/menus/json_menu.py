@@ -1,39 +1,19 @@
-"""Parses and exports the JSON menu format: ingredients, then products by section.
-
-    {"format": "bitebyte-menu", "version": 1, "currency": "EUR",
-     "ingredients": [{"name", "unit", "tracking", "kind", "is_kept", "preference", "assumed",
-                      "low_stock_threshold": {"amount", "unit"} | null, "automatic_threshold",
-                      "conversions": [{"amount", "unit", "equals": {"amount", "unit"}}],
-                      "pack": {"unit", "price_minor"} | null}],
-     "sections": [{"name", "products": [{"name", "description", "price_minor",
-                   "recipe": [{"ingredient", "amount", "unit", "optional", "garnish",
-                               "substitutes": [name], "kind", "written"}]}]}]}
-
-Products also have `choices`, the fields in `details_text` and a `menu_status`, and need only a
-name. Ingredients have `contents` (see `choices_text`), and the fields in `shelf_fields`.
-`book_fields` adds sources and notes.
-Amounts are decimal strings; recipes also accept anything that `measures` parses.
-
-These fields are optional: `ingredients`, `tracking` (default exact), `low_stock_threshold` (default
-none), `conversions` and `pack` (the bar's values are kept), `description`, `recipe` and `optional`.
-`automatic_threshold` repeats an automatic threshold as text, so that an edit to it can be told.
-Duplicate fields, NaN, Infinity, and unknown fields that hold a list or object are errors.
-"""
+"""Parses and exports JSON menus, whose fields `json_format` declares."""
 
 import json
 import re
-from collections.abc import Callable, Collection, Generator, Iterable
+from collections.abc import Callable, Collection, Generator, Iterable, Sequence
 from contextlib import contextmanager, suppress
-from typing import Annotated, Any, Final, cast
+from typing import Any, Final, cast
 
-from msgspec import Meta, ValidationError, convert
+from msgspec import to_builtins
 from msgspec.structs import replace
 
 from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.fruit import FRUIT_OF_KIND
 from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
 from bitebyte.domain.inventory.ingredient_details import (
-    CONVERSIONS_MAX,
     IngredientDetails,
     IngredientUnits,
     UnitConversion,
@@ -43,40 +23,31 @@ from bitebyte.domain.inventory.ingredient_details import (
     parse_own_conversion,
     spelled_unit,
 )
+from bitebyte.domain.inventory.kind_links import with_stored_links
 from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.kernel.limits import (
     MENU_FILE_LINES_MAX,
-    MENU_FILE_ROWS_MAX,
-    PRICE_MINOR_MAX,
     RECIPE_LINES_MAX,
-    SUBSTITUTES_MAX,
 )
-from bitebyte.domain.kernel.units import KNOWN_UNITS, QuantityError, Unit, find_unit, format_amount
+from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.kernel.units import KNOWN_UNITS, Unit, find_unit, format_amount
 from bitebyte.domain.menu.choices import NO_CHOICES, BarChoices, Groups, with_ingredients
-from bitebyte.domain.menu.menu_import import UNPRICED, ImportIngredient
+from bitebyte.domain.menu.menu_import import (
+    UNPRICED,
+    ClassicNote,
+    ImportIngredient,
+    ImportKind,
+    ImportLink,
+    ImportShelf,
+)
 from bitebyte.domain.menu.product import Product, RecipeLine
-from bitebyte.domain.menu.product_details import UnfinishedLine
+from bitebyte.domain.menu.product_details import LineStock, UnfinishedLine
 from bitebyte.domain.menu.variants import written_volume
 from bitebyte.files.measures.draft_line import DraftLine
 from bitebyte.files.measures.ingredient_text import split_ingredient
-from bitebyte.files.menus.apps.bar_assistant import markdown_recipe
-from bitebyte.files.menus.book_fields import (
-    NO_BOOK,
-    OF_A_PRODUCT,
-    ExportedBook,
-    read_classic_note,
-    read_note,
-    read_rating,
-    with_book_details,
-)
+from bitebyte.files.menus.book_fields import NO_BOOK, ExportedBook, with_usable_book_fields
 from bitebyte.files.menus.catalogue import STATUS, ExportScope, exported_sections, write_status
-from bitebyte.files.menus.choices_text import (
-    KIND_FIELDS,
-    read_kind,
-    write_choices,
-    write_contents,
-    write_kind,
-)
+from bitebyte.files.menus.choices_text import write_choices, write_contents
 from bitebyte.files.menus.counted_amounts import with_yields
 from bitebyte.files.menus.details_text import (
     DETAIL_FIELDS,
@@ -91,9 +62,20 @@ from bitebyte.files.menus.external_recipes import (
     report_unread_allergens,
     take_recipes,
 )
+from bitebyte.files.menus.json_fields import Fields, read_fields
+from bitebyte.files.menus.json_format import (
+    Amount,
+    Conversion,
+    IngredientFields,
+    LineFields,
+    Link,
+    MenuFields,
+    NoteFields,
+    ProductFields,
+    SectionFields,
+)
 from bitebyte.files.menus.json_normalisation import (
     FORMAT,
-    KEEPS_SECTION,
     VERSION,
     is_whole_menu,
     normalise_menu,
@@ -109,68 +91,21 @@ from bitebyte.files.menus.json_recipes import (
 from bitebyte.files.menus.menu_builder import MenuBuilder
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.recipe_lines import NO_OPTIONS, ReadOptions
-from bitebyte.files.menus.shelf_fields import SHELF_FIELDS, read_needs, read_shelf, write_shelf
 from bitebyte.files.menus.table_menu import parse_csv
+from bitebyte.files.money.decimal_numbers import plain_characters
 from bitebyte.files.money.prices import check_currency, parse_price
 from bitebyte.files.tables.headers import stored_unit
 from bitebyte.files.tables.json_records import flat_cells
 from bitebyte.files.text.file_kinds import HEAD_BYTES_MAX
 from bitebyte.files.text.file_text import NotText, decode
-from bitebyte.files.text.json_values import items_of
-from bitebyte.files.text.lenient_json import TOO_DEEP, Number, Object, Unreadable, load_json
+from bitebyte.files.text.json_values import amount_of, items_of, text_of
+from bitebyte.files.text.lenient_json import TOO_DEEP, Object, Unreadable, load_json
 from bitebyte.files.text.yaml_values import load_yaml
 
-_TEXTS: Final = (
-    "name", "description", "price", "abv", STATUS, "ingredient", "amount", "unit", "kind", "written"
-)  # fmt: skip
-_PRICE: Final = Annotated[int, Meta(ge=0, le=PRICE_MINOR_MAX)]
-_NAMES: Final = Annotated[list[str], Meta(max_length=SUBSTITUTES_MAX)]
-_TYPES: Final[dict[str, tuple[Any, str]]] = {
-    **dict.fromkeys(_TEXTS, (str, "a string")),
-    **dict.fromkeys(("assumed", "optional", "garnish"), (bool, "true or false")),
-    **dict.fromkeys(("sections", "products", "recipe"), (list, "a list")),
-    **{
-        name: (Annotated[list[Any], Meta(max_length=count)], f"a list of at most {count}")
-        for name, count in (
-            ("ingredients", MENU_FILE_LINES_MAX),
-            ("classic_notes", MENU_FILE_ROWS_MAX),
-            ("conversions", CONVERSIONS_MAX),
-        )
-    },
-    "automatic_threshold": (str, "text, as in an export"),
-    "price_minor": (_PRICE, f"an integer from 0 to {PRICE_MINOR_MAX}"),
-    "substitutes": (_NAMES, f"a list of at most {SUBSTITUTES_MAX} names of ingredients"),
-    "tracking": (Tracking, f"one of {', '.join(Tracking)}"),
-}
-"""The type of each field that `_fields` checks, and its description in an error."""
-_QUANTITY: Final = ("amount", "unit")
+_NO_NOTE: Final = (0, "")
 _YAML_INGREDIENTS: Final = re.compile(rb"^[ -]{0,20}ingredients:", re.MULTILINE)
 _CLOSING_RULE: Final = re.compile(rb"\n---\Z")
 """Matches the end of a Markdown recipe that is all front matter."""
-
-
-def parse_json(data: bytes, *, currency: str, options: ReadOptions = NO_OPTIONS) -> ParsedMenu:
-    """Parses a file for a bar that sells in `currency`.
-
-    Invalid content never raises; it is reported in `errors`. There, `row` is the 1-based number of
-    the product or ingredient (the line, for a syntax error), and `column` is a JSON pointer.
-    JSON that is neither in this format nor has recipes is read as a table.
-    """
-    return _parse(data, load_json, currency, options)
-
-
-def parse_yaml(data: bytes, *, currency: str, options: ReadOptions) -> ParsedMenu:
-    """Parses YAML as `parse_json` parses the same document in JSON."""
-    return _parse(data, load_yaml, currency, options)
-
-
-def parse_exported_markdown(data: bytes, *, currency: str, options: ReadOptions) -> ParsedMenu:
-    """Parses a recipe in Bar Assistant's Markdown as the same recipe in its JSON."""
-    return _parse(data, markdown_recipe, currency, options)
-
-
-def is_exported_markdown(data: bytes) -> bool:
-    return data.startswith(b"# ") and bool(markdown_recipe(data.decode(errors="replace")))
 
 
 def is_yaml_recipe(data: bytes) -> bool:
@@ -183,16 +118,27 @@ def is_yaml_recipe(data: bytes) -> bool:
     return False
 
 
-def _parse(
-    data: bytes, load: Callable[[str], Any], currency: str, options: ReadOptions
+def parse_json(
+    data: bytes,
+    *,
+    currency: str,
+    options: ReadOptions = NO_OPTIONS,
+    load: Callable[[str], Any] = load_json,
 ) -> ParsedMenu:
+    """Parses a file for a bar that sells in `currency`. `load` may read another notation of the
+    same values, such as YAML.
+
+    Invalid content never raises; it is reported in `errors`. There, `row` is the 1-based number of
+    the product or ingredient (the line, for a syntax error), and `column` is a JSON pointer.
+    JSON that is neither in this format nor has recipes is read as a table.
+    """
     reader = MenuBuilder(options)
     text = reader.decode(data)
     if text is None:
         return reader.finish()
     try:
         document = load(text)
-        menu = normalise_menu(document, currency)
+        menu = normalise_menu(document)
         drinks = recipes_by_record(document) if menu is None else []
     except Unreadable as error:
         reader.fault("", str(error), row=error.line)
@@ -201,7 +147,7 @@ def _parse(
         reader.fault("", TOO_DEEP)
         return reader.finish()
     if menu is not None:
-        read_menu_document(reader, menu, currency)
+        read_menus(reader, [menu], currency)
     elif drinks:
         for number, (record, _) in enumerate(drinks, start=1):
             reader.ledger.enter(number, tuple(flat_cells(record.fields).values()))
@@ -234,119 +180,103 @@ def is_menu_document(data: bytes) -> bool:
         return False
 
 
-def read_menu_document(reader: MenuBuilder, document: Any, currency: str) -> int:
-    """Reads a normalised menu, and returns the number of its products."""
-    reader.path = "/"
-    required = ("format", "version", "currency", "sections")
-    fields = _fields(reader, document, required, ("ingredients", "classic_notes"))
-    if fields is None:
-        return 0
-    if fields["format"] != FORMAT:
-        reader.fault("format", f"must be {FORMAT!r}")
-    if fields["version"] != VERSION or isinstance(fields["version"], bool):
-        reader.fault("version", f"must be {VERSION}")
-    _check_currency(reader, fields, currency)
-    for index, item in enumerate(fields.get("ingredients", [])):
+def read_menus(reader: MenuBuilder, documents: Iterable[Object], currency: str) -> int:
+    """Reads normalised menus as one, in which an ingredient has its first file's definition.
+    Returns the number of products."""
+    sections, defined = list[Any](), set[str]()
+    ingredients = list[Any]()
+    for document in documents:
+        reader.path, reader.row = "/", 1
+        if (menu := _fields(reader, document, MenuFields)) is None:
+            continue
+        _check_currency(reader, menu.currency, document, currency)
+        for index, item in enumerate(menu.classic_notes):
+            with _inside(reader, f"classic_notes/{index}/"):
+                note = _fields(reader, item, NoteFields)
+                if note and (name := reader.name("name", note.name)):
+                    reader.classic_notes[name] = ClassicNote(name, note.rating, note.private_note)
+        sections += menu.sections
+        ingredients += (item for item in menu.ingredients if fold(text_of(item)) not in defined)
+        defined.update(fold(text_of(item)) for item in menu.ingredients)
+    for index, item in enumerate(ingredients):
         reader.row, reader.path = index + 1, f"/ingredients/{index}/"
-        _read_ingredient(reader, item)
-    reader.path, reader.row = "/", 1
-    for index, item in enumerate(fields.get("classic_notes", [])):
-        with _inside(reader, f"classic_notes/{index}/"):
-            if note := _fields(reader, item, ("name",), ("rating", "private_note")):
-                read_classic_note(reader, note)
-    return _read_sections(reader, fields["sections"], currency)
+        if fields := _fields(reader, item, IngredientFields):
+            with reader.reporting():
+                _read_ingredient(reader, fields)
+    reader.row = 1
+    return _read_sections(reader, sections, currency)
 
 
-def _read_ingredient(reader: MenuBuilder, item: Any) -> None:
-    allowed = (
-        "tracking",
-        "low_stock_threshold",
-        "automatic_threshold",
-        "conversions",
-        "pack",
-        "assumed",
-    )
-    others = ("contents", "tasting_note", *KIND_FIELDS, *SHELF_FIELDS)
-    fields = _fields(reader, item, ("name", "unit"), allowed, others)
-    if fields is None:
-        return
-    name = reader.name("name", fields["name"])
-    try:
-        unit = find_unit(fields["unit"])
-    except QuantityError as error:
-        reader.fault("unit", str(error))
-        return
+def _read_ingredient(reader: MenuBuilder, fields: IngredientFields) -> None:
+    """Raises QuantityError for its unit."""
+    name, unit = reader.name("name", fields.name), find_unit(fields.unit)
     conversions = None
-    if "conversions" in fields:
-        conversions = _read_conversions(reader, fields["conversions"], unit.base_unit)
+    if fields.conversions is not None:
+        conversions = _read_conversions(reader, fields.conversions, unit)
     kept = reader.conversions_of(name or "") if conversions is None else conversions
-    threshold = _read_threshold(reader, fields.get("low_stock_threshold"), unit, kept)
-    pack = _read_pack(reader, fields.get("pack"), unit.base_unit, conversions or ())
-    kind = shelf = None
-    with reader.reporting():
-        kind = read_kind(fields, lambda text: reader.kind("kind", text))
-        shelf = read_shelf(reader, fields)
-    if name is not None:
-        if "contents" in fields:
-            reader.contents(name, fields["contents"])
-        reader.ingredient(
-            ImportIngredient(
-                name,
-                unit.code,
-                unit.base_unit,
-                fields.get("tracking", Tracking.EXACT.value),
-                *threshold,
-                conversions,
-                *pack,
-                kind,
-                fields.get("assumed", False),
-                fields.get("automatic_threshold") == _threshold_text(*threshold[1:]),
-                read_note(reader, fields, "tasting_note"),
-                shelf,
+    threshold = _read_threshold(reader, fields.low_stock_threshold, unit, kept)
+    if pack := fields.pack:
+        with _inside(reader, "pack/"):
+            convert_to_base_unit(
+                "1", pack.unit, base_unit=unit.base_unit, conversions=conversions or ()
             )
+    kind = None
+    if (fields.kind, fields.is_kept, fields.preference) != (None, None, None):
+        kind = ImportKind(
+            reader.name("kind", fields.kind or "") or "", fields.is_kept, fields.preference
         )
+    links = tuple(
+        ImportLink(asked, link.type, link.whole_kind, link.rank, link.order)
+        for link in fields.counts_as
+        if (asked := reader.kind("counts_as", link.kind))
+    )
+    reading = fields.recognised_as and reader.kind("recognised_as", fields.recognised_as)
+    shelf = ImportShelf(fields.owned, fields.is_out, fields.is_replaced, reading, links)
+    if name is None:
+        return
+    if fields.contents is not None:
+        reader.contents(name, fields.contents)
+    reader.ingredient(
+        ImportIngredient(
+            name,
+            unit.code,
+            unit.base_unit,
+            fields.tracking,
+            *threshold,
+            conversions,
+            pack_unit=pack and pack.unit,
+            pack_price_minor=pack and pack.price_minor,
+            kind=kind,
+            is_assumed=fields.assumed,
+            is_automatic_threshold=fields.automatic_threshold == _threshold_text(*threshold[1:]),
+            tasting_note=fields.tasting_note,
+            shelf=None if shelf == ImportShelf() else shelf,
+        )
+    )
 
 
 def _read_conversions(
-    reader: MenuBuilder, items: list[Any], base_unit: str
+    reader: MenuBuilder, items: Sequence[Conversion], unit: Unit
 ) -> tuple[UnitConversion, ...]:
     conversions = dict[str, UnitConversion]()
     for index, item in enumerate(items):
         with _inside(reader, f"conversions/{index}/"):
-            fields = _fields(reader, item, (*_QUANTITY, "equals"))
-            if fields is None:
-                continue
-            with _inside(reader, "equals/"):
-                equals = _fields(reader, fields["equals"], _QUANTITY)
-            if equals is None:
-                continue
             conversion = parse_own_conversion(
-                fields["amount"], fields["unit"], equals["amount"], equals["unit"],
-                base_unit=base_unit, others=conversions.values(),
+                item.amount, item.unit, item.equals.amount, item.equals.unit,
+                base_unit=unit.base_unit, others=conversions.values(),
             )  # fmt: skip
             if conversions.setdefault(conversion.unit, conversion) is not conversion:
                 reader.fault("unit", f"{conversion.unit} is there more than once")
     return tuple(conversions.values())
 
 
-def _read_pack(
-    reader: MenuBuilder, item: Any, base_unit: str, conversions: tuple[UnitConversion, ...]
-) -> tuple[str | None, int | None]:
-    """Parses the unit and price of the ingredient's purchase pack; both are None if absent."""
-    with _inside(reader, "pack/"):
-        if item is not None and (pack := _fields(reader, item, ("unit",), ("price_minor",))):
-            convert_to_base_unit("1", pack["unit"], base_unit=base_unit, conversions=conversions)
-            return pack["unit"], pack.get("price_minor")
-    return None, None
-
-
 def _read_threshold(
-    reader: MenuBuilder, item: Any, unit: Unit, conversions: tuple[UnitConversion, ...]
+    reader: MenuBuilder, item: Amount | None, unit: Unit, conversions: tuple[UnitConversion, ...]
 ) -> tuple[int | None, str | None, str | None]:
     with _inside(reader, "low_stock_threshold/"):
-        if item is not None and _fields(reader, item, _QUANTITY):
+        if item is not None:
             base_unit = unit.base_unit
-            typed = item["amount"], stored_unit(item["unit"], base_unit, conversions)
+            typed = item.amount, stored_unit(item.unit, base_unit, conversions)
             found = convert_typed(
                 *typed, base_unit=base_unit, conversions=conversions, allows_zero=True
             )
@@ -374,12 +304,11 @@ def _read_sections(reader: MenuBuilder, sections: list[Any], currency: str) -> i
     line_count = 0
     for section_index, item in enumerate(sections):
         reader.path = f"/sections/{section_index}/"
-        fields = _fields(reader, item, ("name", "products"), ("currency",))
-        if fields is None:
+        if (fields := _fields(reader, item, SectionFields)) is None:
             continue
-        _check_currency(reader, fields, currency)
-        section = reader.section("name", fields["name"])
-        for index, product in enumerate(fields["products"]):
+        _check_currency(reader, fields.currency, item, currency)
+        section = reader.section("name", fields.name)
+        for index, product in enumerate(fields.products):
             product_count += 1
             reader.row = product_count
             reader.begin_product()
@@ -398,76 +327,97 @@ def _read_product(reader: MenuBuilder, section: str | None, item: Any, currency:
     given = cast("Object", item) if isinstance(item, dict) else {}
     said, flags = servings_in(given), sale_flags_in(given)
     names = _bare_names(given.get("ingredients"))
-    allowed = ("price", "price_minor", "description", "recipe", "abv", STATUS)
-    others = ("choices", "currency", KEEPS_SECTION, *DETAIL_FIELDS, *OF_A_PRODUCT, *said, *flags)
-    fields = _fields(
-        reader, item, ("name",), allowed, (*others, "ingredients") if names else others
-    )
-    if fields is None:
+    others = (*DETAIL_FIELDS, *said, *flags, *(["ingredients"] if names else ()))
+    given = with_usable_book_fields(reader, given)
+    if (fields := _fields(reader, given or item, ProductFields, others)) is None:
         return 0
-    reader.title(fields["name"])
+    reader.title(fields.name)
     if False in flags.values():
-        reader.off_sale(fields["name"].strip())
+        reader.off_sale(fields.name.strip())
         return 0
     for field in (field for field, flag in flags.items() if flag is None):
         reader.fault(field, "must be true or false")
-    _check_currency(reader, fields, currency)
-    price_minor = _read_price(reader, given, fields, currency)
-    details = None
+    _check_currency(reader, fields.currency, given, currency)
+    price_minor, details = fields.price_minor, None
+    with reader.reporting("price"):
+        if given.get("price_minor") in (None, ""):
+            price_minor = UNPRICED if fields.price is None else parse_price(fields.price, currency)
     with reader.reporting():
-        (percent,) = abv_percentages([fields.get("abv") or ""])
-        abv = {"abv_permille": read_abv(percent)} if percent else {}
-        details = with_book_details(reader, read_details(abv | fields), fields)
-    recipe = fields.get("recipe", [])
+        (percent,) = abv_percentages([fields.abv])
+        is_stated = given.get("abv_permille") not in (None, "")
+        details = read_details(given if is_stated else given | {"abv_permille": read_abv(percent)})
     *_, servings = 1, *(reader.servings(field, text) for field, text in said.items())
-    if "ingredients" in fields and not names:
+    if given.get("ingredients") is not None and not names:
         reader.loss("`ingredients` is not read; the format has a list `recipe`")
-    report_unread_allergens(reader, (key for key in allergen_keys_in(fields) if key != "allergens"))
+    report_unread_allergens(reader, (key for key in allergen_keys_in(given) if key != "allergens"))
+    recipe = fields.recipe or ()
     lines = _read_recipe(reader, recipe, servings)
-    if not (has_recipe := "recipe" in fields or "choices" in fields):
+    if not (has_recipe := fields.recipe is not None or fields.choices is not None):
         lines = [free_text_line(reader, text) for text in names if text.strip()]
     drink = DraftDrink(
-        name=fields["name"],
+        name=fields.name,
         section=section,
-        description=fields.get("description", ""),
+        description=fields.description or "",
         price_minor=price_minor,
         lines=lines,
         left_out=left_out(
-            section=KEEPS_SECTION in fields,
-            description=not ("description" in fields or names),
+            section=fields.keeps_section,
+            description=fields.description is None and not names,
             lines=not (has_recipe or names),
         ),
         names=names,
         details=details,
-        choices=fields.get("choices"),
-        status=fields.get(STATUS, ""),
-        rating=read_rating(reader, fields),
-        note=read_note(reader, fields),
+        choices=fields.choices,
+        status=fields.menu_status,
+        rating=fields.rating,
+        note=fields.private_note,
     )
     take_draft(reader, drink, currency)
     return len(recipe) + len(names)
 
 
-def _read_recipe(reader: MenuBuilder, recipe: list[Any], servings: int) -> list[DraftLine]:
+def _read_recipe(reader: MenuBuilder, recipe: Sequence[Any], servings: int) -> list[DraftLine]:
     lines = list[DraftLine]()
     for index, item in enumerate(recipe):
         with _inside(reader, f"recipe/{index}/"):
-            if line := _read_recipe_line(reader, item, servings):
-                lines.append(replace(line, path=reader.path))
+            if type(item) is str:  # A `Number` is no line.
+                lines.append(replace(free_text_line(reader, item, servings), path=reader.path))
+            elif fields := _fields(reader, item, LineFields):
+                lines.append(_draft_line(reader, fields, servings))
     return lines
+
+
+def _draft_line(reader: MenuBuilder, fields: LineFields, servings: int) -> DraftLine:
+    needs = None
+    if fields.needs is not None:
+        kinds = (reader.kind("needs", kind) for kind in fields.needs.kinds)
+        needs = LineStock(fields.needs.ingredient, kinds=tuple(filter(None, kinds)))
+    return DraftLine(
+        fields.ingredient,
+        fields.amount,
+        fields.unit,
+        is_optional=fields.optional,
+        is_garnish=fields.garnish,
+        substitutes=fields.substitutes,
+        servings=servings,
+        kind=fields.kind and reader.kind("kind", fields.kind),
+        written=fields.written,
+        needs=needs,
+        path=reader.path,
+    )
 
 
 def _bare_names(value: Any) -> list[str]:
     """Returns the items of a list such as `["Gin", "Campari"]`, or [] if any has an amount."""
     items = cast("list[Any]", value) if isinstance(value, list) else []
-    are_names = all(_is(one, str) and not split_ingredient(one).amount for one in items)
+    are_names = all(type(item) is str and not split_ingredient(item).amount for item in items)
     return items if are_names and len(items) <= RECIPE_LINES_MAX else []
 
 
-def _check_currency(reader: MenuBuilder, fields: Object, currency: str) -> None:
-    if "currency" in fields and _has_price(fields):
+def _check_currency(reader: MenuBuilder, written: str, item: Any, currency: str) -> None:
+    if written and _has_price(item):
         with reader.reporting("currency"):
-            check_currency(str(fields["currency"]), currency)
+            check_currency(plain_characters(written), currency)
 
 
 def _has_price(value: Any, field: str = "") -> bool:
@@ -476,75 +426,19 @@ def _has_price(value: Any, field: str = "") -> bool:
         return any(_has_price(inner, name) for name, inner in cast("Object", value).items())
     if isinstance(value, list):
         return any(map(_has_price, cast("list[Any]", value)))
-    return field in {"price", "price_minor"} and value not in (None, 0, "0", "")
+    return field in {"price", "price_minor"} and bool(amount_of(value))
 
 
-def _read_price(reader: MenuBuilder, given: Object, valid: Object, currency: str) -> int | None:
-    """Parses `price_minor`, or else the text in `price`. Returns None if it is invalid."""
-    if "price_minor" in given:
-        return valid.get("price_minor")
-    with reader.reporting("price"):
-        return parse_price(valid["price"], currency) if "price" in valid else UNPRICED
-    return None
-
-
-def _read_recipe_line(reader: MenuBuilder, item: Any, servings: int) -> DraftLine | None:
-    if _is(item, str):
-        return free_text_line(reader, item, servings)
-    allowed = (*_QUANTITY, "optional", "garnish", "substitutes", "kind", "written")
-    if (fields := _fields(reader, item, ("ingredient",), allowed, ("needs",))) is None:
-        return None
-    return DraftLine(
-        fields["ingredient"],
-        fields.get("amount", ""),
-        fields.get("unit", ""),
-        is_optional=fields.get("optional", False),
-        is_garnish=fields.get("garnish", False),
-        substitutes=tuple(fields.get("substitutes", ())),
-        servings=servings,
-        kind=reader.kind("kind", fields["kind"]) if "kind" in fields else None,
-        written=fields.get("written"),
-        needs=read_needs(reader, fields),
-    )
-
-
-def _fields(
-    reader: MenuBuilder,
-    item: Any,
-    required: Collection[str],
-    allowed: Collection[str] = (),
-    others: Collection[str] = (),
-) -> Object | None:
-    """Returns an object's fields, without those that lack their `_TYPES`, and records the errors.
-    The `others` are checked by their own parsers. Returns None if a text or a required field is
-    unusable. Unknown scalars are ignored with a note, but an unknown list or object is an error,
-    since it may be a misnamed recipe."""
-    if not isinstance(item, dict):
-        reader.fault("", "must be an object")
-        return None
-    fields = cast("Object", item)
-    errors = {name: "is missing" for name in required if name not in fields}
-    for name, value in fields.items():
-        if name in required or name in allowed:
-            if name in _TYPES and not _is(value, _TYPES[name][0]):
-                errors[name] = f"must be {_TYPES[name][1]}"
-        elif name not in others and isinstance(value, list | dict):
-            reader.fault(name, "is not a field of the format")
-        elif name not in others:
-            reader.overlook(name)
-    for name, message in errors.items():
-        reader.fault(name, message)
-    if errors.keys() & {*required, *_TEXTS}:
-        return None
-    return {name: value for name, value in fields.items() if name not in errors}
-
-
-def _is(value: Any, kind: Any) -> bool:
-    try:
-        convert(value, kind)
-    except ValidationError, UnicodeEncodeError:
-        return False
-    return not isinstance(value, Number)
+def _fields[T: Fields](
+    reader: MenuBuilder, item: Any, kind: type[T], others: Collection[str] = ()
+) -> T | None:
+    """Reads an object, and records its errors."""
+    if isinstance(item, dict):
+        item = with_usable_book_fields(reader, cast("Object", item))
+    fields, errors = read_fields(item, kind, reader.overlook, others)
+    for error in errors:
+        reader.fault(error.field, str(error))
+    return fields
 
 
 def to_json(
@@ -566,6 +460,7 @@ def to_json(
         x.id: IngredientUnits(x.base_unit, with_yields(x.name, x.unit, own.get(x.id, ())))
         for x in kept
     }
+    classic_notes = [{"name": x} | _note_document(*note) for x, note in book.classics.items()]
     document = {
         "format": FORMAT,
         "version": VERSION,
@@ -573,9 +468,8 @@ def to_json(
         "ingredients": [
             _ingredient_document(ingredient, said.get(ingredient.id))
             | write_contents(choices.contents.get(ingredient.id))
-            | write_kind(ingredient.id, kinds.kind_of(ingredient.id))
-            | book.of_ingredient(ingredient.id)
-            | write_shelf(ingredient, choices.declared.get(ingredient.id), kinds)
+            | _filled(tasting_note=book.notes.get(ingredient.id, _NO_NOTE)[1])
+            | _shelf_document(ingredient, choices.declared.get(ingredient.id), kinds)
             for ingredient in kept
         ],
         "sections": [
@@ -585,14 +479,15 @@ def to_json(
                     _product_document(
                         product, names, units, choices.of(product.id), bool(kinds.kinds)
                     )
-                    | book.of_product(product)
+                    | _filled(image=book.photos.get(product.id))
+                    | _note_document(*book.notes.get(product.id, _NO_NOTE))
                     | ({STATUS: write_status(product)} if scope == "catalogue" else {})
                     for product in listed
                 ],
             }
             for section, listed in exported_sections(products, scope)
         ],
-        **book.of_menu(),
+        **_filled(classic_notes=classic_notes),
     }
     return json.dumps(document, ensure_ascii=False, indent=2) + "\n"
 
@@ -629,6 +524,40 @@ def _ingredient_document(ingredient: Ingredient, details: IngredientDetails | No
     return document
 
 
+def _shelf_document(
+    bottle: Ingredient, label: IngredientContents | None, kinds: BarKinds
+) -> Object:
+    """The links of a whole kind are written on its first bottle."""
+    document, sources = dict[str, Any](), {("", bottle.id)}
+    if kind := kinds.kind_of(bottle.id):
+        place = kind.bottle_ids.index(bottle.id) + 1
+        document = {"kind": kind.name, "is_kept": bottle.id in kind.kept_ids, "preference": place}
+        if place == 1:
+            sources.add((kind.name, ""))
+    if label and label.counts_as is not None:
+        document["recognised_as"] = label.counts_as
+    is_tracked = bottle.tracking == Tracking.EXACT
+    return document | _filled(
+        assumed=bottle.is_assumed and not is_tracked,
+        owned=is_tracked and bottle.is_assumed is False,
+        is_out=bottle.is_out,
+        is_replaced=kind and bottle.id in kind.replaced_ids,
+        counts_as=[
+            to_builtins(Link(link.asked, link.type, bool(link.source_kind), link.rank, order))
+            for order, link in enumerate(with_stored_links(kinds).links or ())
+            if (link.source_kind, link.bottle_id) in sources
+        ],
+    )
+
+
+def _note_document(rating: int, text: str) -> Object:
+    return _filled(rating=rating, private_note=text)
+
+
+def _filled(**fields: Any) -> Object:
+    return {name: value for name, value in fields.items() if value}
+
+
 def _product_document(
     product: Product,
     names: dict[str, str],
@@ -646,11 +575,7 @@ def _product_document(
             *(_line_document(line, names, uses_kinds) for line in lines),
             *(_unfinished_document(line, names) for line in product.details.unfinished_lines),
         ],
-        **(
-            {"choices": write_choices(with_ingredients(groups, names.__getitem__))}
-            if groups
-            else {}
-        ),
+        **_filled(choices=write_choices(with_ingredients(groups, names.__getitem__))),
     }
 
 
@@ -686,10 +611,8 @@ def _line_document(line: RecipeLine, names: dict[str, str], uses_kinds: bool) ->
     }
     if line.kind or uses_kinds:  # An empty kind ties the line to its bottle.
         document["kind"] = line.kind
-    if line.wording:
-        document["written"] = line.wording.text
-    if line.is_garnish:
-        document["garnish"] = True
-    if line.substitute_ids:
-        document["substitutes"] = [names[substitute_id] for substitute_id in line.substitute_ids]
-    return document
+    return document | _filled(
+        written=line.wording and line.wording.text,
+        garnish=line.is_garnish,
+        substitutes=[names[substitute_id] for substitute_id in line.substitute_ids],
+    )

@@ -33,11 +33,12 @@ from bitebyte.domain.menu.menu_import import (
     KeptField,
     NamedChoices,
 )
+from bitebyte.domain.menu.product_details import LineStock
 from bitebyte.files.entry_ledger import EntryLedger, EntryReport
 from bitebyte.files.measures.draft_line import DraftLine
 from bitebyte.files.menus.choices_text import read_choices, read_contents
-from bitebyte.files.menus.details_text import DetailsError
 from bitebyte.files.menus.implied_ingredients import implied_by
+from bitebyte.files.menus.json_fields import DetailsError
 from bitebyte.files.menus.line_details import import_line, line_report, unfit_substitute
 from bitebyte.files.menus.parsed_menu import Incomplete, ParsedMenu, names_note
 from bitebyte.files.menus.recipe_lines import ReadOptions
@@ -273,6 +274,7 @@ class MenuBuilder:
             ingredient=name,
             substitutes=substitutes,
             kind=self._stated_kind(name, draft.kind),
+            needs=draft.needs and self._needed(draft.needs),
             row=self.row,
             path=self.path,
         )
@@ -292,7 +294,7 @@ class MenuBuilder:
         """An empty kind ties a line to the bottle that it names, but `gin` and `gin or vodka` name
         none. A table's cell is often empty just because nobody filled it in."""
         if kind != "" or len(name) > NAME_LENGTH_MAX:
-            return kind
+            return kind and self._spelled(kind)
         match, worded = self._shelf.match(name), self._shelf.worded(name)
         is_own = fold(self._shelf.own_name(name)) in self._shelf.stock
         is_open = (match.kind and match.bottles) or (worded and worded.wording.alternatives)
@@ -314,9 +316,19 @@ class MenuBuilder:
         return self._spellings.setdefault(name, self._shelf.own_name(name))
 
     def kind(self, column: str, value: str) -> str:
-        """Validates a stated kind, which may be empty, and returns the bar's spelling of it."""
-        name = value.strip() and (self.name(column, value) or "")
-        return name and (self._shelf.kind_called(name).kind or name)
+        """Validates a stated kind, which may be empty."""
+        return value.strip() and (self.name(column, value) or "")
+
+    def _spelled(self, kind: str) -> str:
+        return kind and (self._shelf.kind_called(kind).kind or kind)
+
+    def _needed(self, needs: LineStock) -> LineStock | None:
+        """An ingredient that the file does not define is left for the bar to find by the line's
+        words."""
+        name, kinds = needs.ingredient_id, tuple(map(self._spelled, needs.kinds))
+        if fold(name) in self._shelf.defined:
+            return LineStock(name, self._shelf.stock[fold(name)].base_unit, kinds)
+        return None if name else LineStock(kinds=kinds)
 
     def lines_of(self, today: ImportProduct) -> list[ResolvedLine]:
         """Copies the current recipe, so that importing a price list leaves it unchanged."""
@@ -330,11 +342,6 @@ class MenuBuilder:
     def conversions_of(self, ingredient: str) -> tuple[UnitConversion, ...]:
         stock = self._shelf.stock.get(fold(ingredient))
         return stock.conversions if stock else ()
-
-    def defined_base_unit(self, ingredient: str) -> str:
-        """Returns "" unless the file defines this ingredient."""
-        folded = fold(ingredient)
-        return self._shelf.stock[folded].base_unit if folded in self._shelf.defined else ""
 
     def today(self, name: str) -> ImportProduct | None:
         """Returns the product of that name on the current menu, if any."""
@@ -394,6 +401,12 @@ class MenuBuilder:
             ingredient = replace(
                 ingredient, pack_unit=stock.pack[0], pack_price_minor=stock.pack[1]
             )
+        if kind := ingredient.kind:
+            ingredient = replace(ingredient, kind=replace(kind, name=self._spelled(kind.name)))
+        if shelf := ingredient.shelf:
+            links = tuple(replace(link, asked=self._spelled(link.asked)) for link in shelf.links)
+            reading = shelf.reading and self._spelled(shelf.reading)
+            ingredient = replace(ingredient, shelf=replace(shelf, reading=reading, links=links))
         self._ingredients.append(ingredient)
         if (conversions := ingredient.conversions) is not None:
             self._shelf.stock[folded] = replace(stock, conversions=conversions)

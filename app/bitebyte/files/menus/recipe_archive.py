@@ -48,8 +48,8 @@ from bitebyte.files.menus.archive_entries import (
 from bitebyte.files.menus.archive_photos import PhotoFinder, label_of, linked_photos, stem_of
 from bitebyte.files.menus.draft import DraftPhoto, DraftRecipe
 from bitebyte.files.menus.external_recipes import content_of, take_recipes
-from bitebyte.files.menus.json_menu import read_menu_document
-from bitebyte.files.menus.json_normalisation import FORMAT, VERSION, normalise_menu
+from bitebyte.files.menus.json_menu import read_menus
+from bitebyte.files.menus.json_normalisation import normalise_menu
 from bitebyte.files.menus.json_recipes import all_recipes
 from bitebyte.files.menus.menu_builder import MIB, MenuBuilder
 from bitebyte.files.menus.parsed_menu import ArchivePhoto, ParsedMenu
@@ -108,14 +108,12 @@ def parse_archive(data: bytes, *, currency: str, options: ReadOptions) -> Parsed
     reader = MenuBuilder(options)
     try:
         entries = with_bundles_opened(_files_in(data), len(data))
-        found = _Collection(reader, PhotoFinder(entries.keys()), currency)
+        found = _Collection(reader, PhotoFinder(entries.keys()))
         found.read(entries)
     except TooLarge as error:
         reader.fault_of_file(str(error))
         return reader.finish()
-    count = 0
-    if found.menus:
-        count = read_menu_document(reader, _joined(found.menus, currency), currency)
+    count = read_menus(reader, found.menus, currency)
     reader.path = ""
     recipes = (replace(recipe, rows=(row,)) for row, recipe in enumerate(found.recipes, count + 1))
     take_recipes(reader, recipes, currency)
@@ -168,7 +166,7 @@ def read_shelf_files(data: bytes) -> list[OwnedBottle]:
 class _Collection:
     """Sorts an archive's files into recipes, menus in BiteByte's format, and faults."""
 
-    def __init__(self, reader: MenuBuilder, finder: PhotoFinder, currency: str) -> None:
+    def __init__(self, reader: MenuBuilder, finder: PhotoFinder) -> None:
         self.recipes: list[DraftRecipe] = []
         self.menus: list[Object] = []
         self.faults: list[tuple[str, str]] = []
@@ -177,7 +175,7 @@ class _Collection:
         """The entry of each drink's photo, by the drink's folded name."""
         self.renamed: list[str] = []
         self._reader, self._finder = reader, finder
-        self._currency, self._options = currency, reader.options
+        self._options = reader.options
         self._by_name: dict[str, DraftRecipe] = {}
         self._texts: dict[str, str] = {}
         self._documents: dict[str, str] = {}
@@ -283,7 +281,7 @@ class _Collection:
         if is_backup(document):
             self.faults.append((name, f"{name} is a backup. In Mealie, export the recipes instead"))
             return
-        menu = normalise_menu(document, self._currency)
+        menu = normalise_menu(document)
         if menu is not None and not _OF_A_PACK.search(name):
             self.menus.append(menu)
             for product in _products_of(menu):
@@ -404,27 +402,3 @@ def _has_amount(recipe: DraftRecipe) -> bool:
 def _products_of(menu: Object) -> Iterator[Object]:
     for section in objects_of(menu.get("sections")):
         yield from objects_of(section.get("products"))
-
-
-def _is_joinable(menu: Object, currency: str) -> bool:
-    """Checks the parts of a menu that `_joined` discards."""
-    lists = menu.get("sections"), menu.get("ingredients", [])
-    return (menu["format"], menu["version"], menu["currency"]) == (
-        FORMAT,
-        VERSION,
-        currency,
-    ) and all(value == objects_of(value) for value in lists)
-
-
-def _joined(menus: list[Object], currency: str) -> Object:
-    """Joins menus into one, in which an ingredient has its first definition. A malformed menu is
-    returned alone, so that its fault is reported."""
-    sections: list[Object] = []
-    ingredients: dict[str, Object] = {}
-    for menu in menus:
-        if len(menus) == 1 or not _is_joinable(menu, currency):
-            return menu
-        sections += objects_of(menu["sections"])
-        for ingredient in objects_of(menu.get("ingredients")):
-            ingredients.setdefault(fold(str(ingredient.get("name"))), ingredient)
-    return menus[0] | {"sections": sections, "ingredients": list(ingredients.values())}

@@ -7,13 +7,14 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from bitebyte.files.menus.details_text import DetailsError, read_cells
+from bitebyte.files.menus.details_text import read_cells
 from bitebyte.files.menus.flag_columns import (
     ask_about_flags,
     choose_allergens,
     choose_flags,
     choose_more_allergens,
 )
+from bitebyte.files.menus.json_fields import DetailsError
 from bitebyte.files.menus.price_columns import (
     ask_about_sizes,
     choose_prices,

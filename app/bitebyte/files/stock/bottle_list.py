@@ -27,7 +27,8 @@ from bitebyte.files.measures.numbers import NumberError, read_number
 from bitebyte.files.measures.parser import format_amount_of
 from bitebyte.files.measures.tokens import tokenize
 from bitebyte.files.measures.words import AFTER_A_NAME
-from bitebyte.files.menus.details_text import DetailsError, abv_percentages, parse_abv
+from bitebyte.files.menus.details_text import abv_percentages, parse_abv
+from bitebyte.files.menus.json_fields import DetailsError
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber, plain_characters
 from bitebyte.files.stock.amounts import (
     MIXED_WHOLE_PART,

@@ -38,7 +38,7 @@ from bitebyte.domain.menu.variants import (
 )
 from bitebyte.files.measures.regional_sizes import regional_sizes
 from bitebyte.files.menus.choices_text import read_choices
-from bitebyte.files.menus.details_text import DetailsError
+from bitebyte.files.menus.json_fields import DetailsError
 from bitebyte.read_models.drink_labels import (
     UNDECLARED,
     Label,

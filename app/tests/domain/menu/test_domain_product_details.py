@@ -19,13 +19,13 @@ from bitebyte.domain.menu.product_details import (
 from bitebyte.files.menus.details_text import (
     DETAIL_COLUMNS,
     DETAIL_FIELDS,
-    DetailsError,
     read_cells,
     read_details,
     write_cells,
     write_details,
 )
 from bitebyte.files.menus.import_preview import preview_commit
+from bitebyte.files.menus.json_fields import DetailsError
 from bitebyte.files.menus.json_menu import parse_json, to_json
 from bitebyte.files.menus.table_menu import parse_csv, to_csv
 from bitebyte.read_models.servings import cost_minor_of, orderable_servings, poured_substitutes

@@ -19,7 +19,8 @@ from bitebyte.domain.menu.prices import (
     RuleKind,
 )
 from bitebyte.domain.menu.product_details import HOURS_MAX, ProductDetails
-from bitebyte.files.menus.details_text import DetailsError, parse_hours
+from bitebyte.files.menus.details_text import parse_hours
+from bitebyte.files.menus.json_fields import DetailsError
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.kernel.errors import Denied
 

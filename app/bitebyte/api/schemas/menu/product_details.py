@@ -26,7 +26,8 @@ from bitebyte.domain.menu.product_details import (
     UnfinishedLine,
 )
 from bitebyte.domain.menu.product_image import ImageRef
-from bitebyte.files.menus.details_text import DetailsError, clock_of, days_of, details_change
+from bitebyte.files.menus.details_text import clock_of, days_of, read_details
+from bitebyte.files.menus.json_fields import DetailsError
 from bitebyte.service.kernel.errors import Denied
 
 AllergenName = Literal[
@@ -127,29 +128,12 @@ class DetailsRequest(RequestModel):
 
     def details(self) -> DetailsChange | None:
         """Returns the requested change, or None. Raises Denied `validation_failed`."""
-        hours, translations = self.hours, self.translations
+        fields = self.model_dump(by_alias=True, exclude={"not_in_drink"})
+        if "abv_permille" in self.model_fields_set and self.abv_permille is None:
+            fields["abv_permille"] = "none"  # Null leaves only the lists and texts unchanged.
+        lines = self.unfinished_lines
         try:
-            change = details_change(
-                glass=self.glass,
-                method=self.method,
-                garnish=self.garnish,
-                source=self.source,
-                photo_credit=self.photo_credit,
-                abv_permille=self.abv_permille,
-                # Null clears the ABV, but leaves the lists and texts unchanged.
-                clears_abv="abv_permille" in self.model_fields_set and self.abv_permille is None,
-                tags=self.tags,
-                allergens=self.allergens,
-                hours=None
-                if hours is None
-                else [(span.days, span.start, span.until) for span in hours],
-                translations=None
-                if translations is None
-                else [(said.locale, said.name, said.description) for said in translations],
-                unfinished_lines=None
-                if self.unfinished_lines is None
-                else tuple(typed.line() for typed in self.unfinished_lines),
-            )
+            change = read_details(fields, None if lines is None else [x.line() for x in lines])
         except DetailsError as error:
             raise Denied(
                 "validation_failed",
@@ -158,8 +142,8 @@ class DetailsRequest(RequestModel):
             ) from None
         if self.not_in_drink is not None:
             foods = dict.fromkeys(QuotedFood(food.name, food.quote) for food in self.not_in_drink)
-            change = replace(change, not_in_drink=tuple(foods))
-        return None if change == DetailsChange() else change
+            change = replace(change or DetailsChange(), not_in_drink=tuple(foods))
+        return change
 
 
 HoursAnswer = TypedDict("HoursAnswer", {"days": list[str], "from": str, "until": str})
