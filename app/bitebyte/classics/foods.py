@@ -68,24 +68,47 @@ class _Word(NamedTuple):
     end: int
 
 
-class _Lists(NamedTuple):
-    """The lists of `foods.toml`."""
+class FoodLists:
+    """The lists of `foods.toml`, which explains them, by the comparable words of each name."""
 
-    foods: Mapping[Words, Food]
-    possible: Mapping[Words, Food]
-    """The same foods and more, each with all that some brands or recipes of it contain."""
-    drinks: Mapping[Words, Food]
-    listed: frozenset[Words]
-    common_words: frozenset[Words]
-    exact_words: frozenset[str]
-    equipment: frozenset[Words]
-    absent_before: frozenset[Words]
-    absent_after: frozenset[Words]
-    doubted_before: frozenset[Words]
-    compared_before: frozenset[Words]
-    conjunctions: frozenset[Words]
-    compound_parts: Mapping[str, Food]
-    acceptances: frozenset[Words]
+    def __init__(self) -> None:
+        path = resources.files("bitebyte.classics").joinpath("foods.toml")
+        data: dict[str, Any] = tomllib.loads(path.read_text(encoding="utf-8"))
+        named = [*ALLERGEN_NAMES.items(), *data["foods"].items(), ("", data["harmless"])]
+        self.listed = dict(_foods(named))
+        """The foods whose allergens are certain, unlike those of a kind."""
+        self.foods, of_kinds = dict(self.listed), list(_kind_foods())
+        for words, food in of_kinds:
+            # A kind's allergens cover all its brands, so they are only possible in a listed food.
+            keys = food.keys | self.foods.get(words, food).keys
+            self.foods[words] = self.listed.get(words, food)._replace(keys=keys)
+        self.possible = dict(self.foods)
+        """The same foods and more, each with all that some brands or recipes of it contain."""
+        for words, food in (*dict(of_kinds).items(), *_foods(data["possible"].items())):
+            self.possible[words] = either(food, self.possible.get(words, food))
+        self.first_words = first_words_of(self.possible)
+        self.drinks = dict(_foods(data["drinks"].items()))
+        """The words that imply alcohol or an allergen only in a drink's or option's name."""
+        self.first_words_of_drinks = first_words_of(self.drinks)
+        self.common_words = _listed(f"{data['common_words']},{data['exact_words']}")
+        self.exact_words = frozenset(data["exact_words"].casefold().split(", "))
+        self.equipment = _listed(data["equipment"])
+        negations = {name_words(" ".join(phrase)) for phrase in NEGATIONS_BEFORE}
+        self.absent_before = _listed(f"{data['absent_before']},{data['equipment_for']}") | negations
+        self.absent_after = _listed(",".join((data["absent_after"], *NEGATIONS_AFTER)))
+        self.doubted_before = _listed(data["doubted_before"])
+        self.compared_before = _listed(data["compared_before"])
+        self.conjunctions = _listed(data["conjunctions"])
+        parts = sorted(_listed(data["compound_parts"]))
+        self.compound_parts = {part: self.possible[(part,)] for (part,) in parts}
+        self.acceptances = _listed(data["acceptances"])
+        """The words by which an option takes what its group offers."""
+        self.articles = name_words("the your der die das den dem el la los las le les")
+
+
+@functools.cache
+def food_lists() -> FoodLists:
+    return FoodLists()
 
 
 def either(food: Food, other: Food) -> Food:
@@ -160,17 +183,17 @@ class FoodFinder:
                     and _is_alcohol_free(text, words, first, after)
                 ):
                     food = food._replace(has_alcohol=False)
-                is_definite = first > 0 and texts[first - 1] in _articles()
+                is_definite = first > 0 and texts[first - 1] in food_lists().articles
                 yield NamedFood(food, texts[first:after], start, end, is_definite)
 
     def _runs(self, texts: Words, own: Mapping[Words, Food]) -> Iterator[tuple[Food, int, int]]:
         """Yields each food with the index of its first word and the index after its last."""
-        known, first = _lists().possible, 0
+        lists, first = food_lists(), 0
         while first < len(texts):
             food, after = _compound(texts[first]), first + 1
-            if texts[first] in _first_words() or texts[first] in self._first_words:
+            if texts[first] in lists.first_words or texts[first] in self._first_words:
                 for end in range(min(first + _NAME_WORDS_MAX, len(texts)), first, -1):
-                    if found := own.get(texts[first:end]) or known.get(texts[first:end]):
+                    if found := own.get(texts[first:end]) or lists.possible.get(texts[first:end]):
                         food, after = found, end
                         break
             if food is not None:
@@ -182,39 +205,8 @@ def first_words_of(names: Iterable[Words]) -> dict[str, bool]:
     return {words[0]: True for words in names if words}
 
 
-def usual_food(name: str) -> Food | None:
-    """Returns the library's food of exactly this name, with all that it may contain."""
-    return _lists().possible.get(name_words(name))
-
-
-def certain_allergens(words: Words) -> tuple[str, ...]:
-    """Returns the allergens that every food of this name has."""
-    lists = _lists()
-    return lists.foods[words].allergens if words in lists.listed else ()
-
-
-def usual_foods() -> Mapping[Words, Food]:
-    """Returns all of the library's foods, by the comparable words of each name."""
-    return _lists().foods
-
-
-def named_drinks() -> Mapping[Words, Food]:
-    """Returns the words that imply alcohol or an allergen only in a drink's or option's name."""
-    return _lists().drinks
-
-
-def acceptances() -> frozenset[Words]:
-    """Returns the words by which an option takes what its group offers."""
-    return _lists().acceptances
-
-
-def listed_names() -> frozenset[Words]:
-    """Returns the names of the foods whose allergens are certain, unlike those of a kind."""
-    return _lists().listed
-
-
 def _is_absent(texts: Words, first: int, after: int) -> bool:
-    lists, rest = _lists(), texts[after:]
+    lists, rest = food_lists(), texts[after:]
     # In `a wine or highball glass`, both words describe the glass.
     is_glass = rest[:1] in lists.equipment or (rest[:1] == ("or",) and rest[2:3] in lists.equipment)
     return (
@@ -228,7 +220,7 @@ def _is_absent(texts: Words, first: int, after: int) -> bool:
 
 def _is_absence_doubted(texts: Words, first: int, after: int) -> bool:
     """`Not nut-free` and `can be made without egg` both warn of the food."""
-    lists = _lists()
+    lists = food_lists()
 
     def starts(end: int, phrases: frozenset[Words]) -> list[int]:
         return [at for at in range(end)[-_ABSENT_WORDS_MAX:] if texts[at:end] in phrases]
@@ -240,7 +232,7 @@ def _is_absence_doubted(texts: Words, first: int, after: int) -> bool:
 
 def _is_compared(texts: Words, first: int, after: int) -> bool:
     """`Notes of cherry and almond` adds no almond, but `notes of cherry and almond flakes` may."""
-    lists, end = _lists(), first
+    lists, end = food_lists(), first
     if end and texts[end - 1 : end] in lists.conjunctions:
         if texts[after:] and texts[after : after + 1] not in lists.conjunctions:
             return False
@@ -252,7 +244,7 @@ def _is_compared(texts: Words, first: int, after: int) -> bool:
 
 
 def _is_taste(word: str) -> bool:
-    lists = _lists()
+    lists = food_lists()
     return (
         word in vocabulary().flavours or (word,) in lists.possible or (word,) in lists.conjunctions
     )
@@ -260,7 +252,7 @@ def _is_taste(word: str) -> bool:
 
 def _is_common_word(written: str) -> bool:
     # Comparable words have no plural, which is all that tells `bitters` from `bitter`.
-    lists, folded = _lists(), written.casefold()
+    lists, folded = food_lists(), written.casefold()
     is_food = folded.endswith("ers") or folded in lists.exact_words
     return not is_food and name_words(written) in lists.common_words
 
@@ -285,49 +277,7 @@ def _parts(word: str) -> Words:
 
 @functools.lru_cache(maxsize=_WORDS_CACHED_MAX)
 def _compound(word: str) -> Food | None:
-    return next((food for part, food in _lists().compound_parts.items() if part in word), None)
-
-
-@functools.cache
-def _articles() -> frozenset[str]:
-    return frozenset(name_words("the your der die das den dem el la los las le les"))
-
-
-@functools.cache
-def _first_words() -> frozenset[str]:
-    return frozenset(words[0] for words in _lists().possible)
-
-
-@functools.cache
-def _lists() -> _Lists:
-    path = resources.files("bitebyte.classics").joinpath("foods.toml")
-    data: dict[str, Any] = tomllib.loads(path.read_text(encoding="utf-8"))
-    plain = dict(_foods([*ALLERGEN_NAMES.items(), *data["foods"].items(), ("", data["harmless"])]))
-    foods, of_kinds = dict(plain), list(_kind_foods())
-    for words, food in of_kinds:
-        # A kind's allergens cover all its brands, so they are only possible in a listed food.
-        known = plain.get(words, food)
-        foods[words] = known._replace(keys=food.keys | foods.get(words, food).keys)
-    possible = dict(foods)
-    for words, food in (*dict(of_kinds).items(), *_foods(data["possible"].items())):
-        possible[words] = either(food, possible.get(words, food))
-    return _Lists(
-        foods,
-        possible,
-        dict(_foods(data["drinks"].items())),
-        frozenset(plain),
-        _listed(f"{data['common_words']},{data['exact_words']}"),
-        frozenset(data["exact_words"].casefold().split(", ")),
-        _listed(data["equipment"]),
-        _listed(f"{data['absent_before']},{data['equipment_for']}")
-        | {name_words(" ".join(phrase)) for phrase in NEGATIONS_BEFORE},
-        _listed(",".join((data["absent_after"], *NEGATIONS_AFTER))),
-        _listed(data["doubted_before"]),
-        _listed(data["compared_before"]),
-        _listed(data["conjunctions"]),
-        {part: possible[(part,)] for (part,) in sorted(_listed(data["compound_parts"]))},
-        _listed(data["acceptances"]),
-    )
+    return next((food for part, food in food_lists().compound_parts.items() if part in word), None)
 
 
 def _foods(lists: Iterable[tuple[str, str]]) -> Iterator[tuple[Words, Food]]:

@@ -12,12 +12,9 @@ from bitebyte.classics.foods import (
     Food,
     FoodFinder,
     NamedFood,
-    acceptances,
-    certain_allergens,
     either,
     first_words_of,
-    named_drinks,
-    usual_food,
+    food_lists,
     with_families,
 )
 from bitebyte.classics.library import library
@@ -74,7 +71,8 @@ def foods_in_prose(text: str, own: _Own, first_words: Mapping[str, bool]) -> _Fo
 
 
 def foods_in_name(name: str, own: _Own, first_words: Mapping[str, bool]) -> _Found:
-    foods, words = _chained(own, named_drinks()), _chained(_first_words_of_drinks(), first_words)
+    lists = food_lists()
+    foods, words = _chained(own, lists.drinks), _chained(lists.first_words_of_drinks, first_words)
     return _declarable(FoodFinder(foods, words), name)
 
 
@@ -282,11 +280,6 @@ def _flavours_of(bottle: _Bottle) -> tuple[str, ...]:
     return (*name_words(bottle.name), *(_words_of_kind(bottle.kind) if is_known else ()))
 
 
-@functools.cache
-def _first_words_of_drinks() -> dict[str, bool]:
-    return first_words_of(named_drinks())
-
-
 _label_words: Final = cached(label_words)
 
 
@@ -311,7 +304,9 @@ def _accepts(option: Option) -> bool:
     if not _REFUSALS.isdisjoint(words[:1]) or says_alcohol_free(option.name):
         return False
     has_amount = re.search(r"[1-9]", option.name) is not None
-    return not option.is_default or has_amount or any((word,) in acceptances() for word in words)
+    return (
+        not option.is_default or has_amount or any((x,) in food_lists().acceptances for x in words)
+    )
 
 
 def _changed_ids(option: Option) -> set[str]:
@@ -332,7 +327,7 @@ def _promised(name: str, found: Iterable[NamedFood], flavours: set[str]) -> tupl
 
 def _own_food(name: str, keys: frozenset[str], declared: AnyContents | None) -> Food:
     """The bar's declaration replaces what is usual for the name."""
-    usual = usual_food(name) or _named_by(name)
+    usual = food_lists().possible.get(name_words(name)) or _named_by(name)
     is_abv_open = declared is None or declared.abv_permille is None
     are_allergens_open = declared is None or declared.allergens is None
     allergens = {*known_allergens(declared), *(usual.allergens if are_allergens_open else ())}
@@ -364,7 +359,8 @@ def _beyond_own_label(named: NamedFood, product: Product) -> tuple[str, ...]:
     food only may contain: a `Red wine` with sulphites is not asked about eggs."""
     if product.recipe or set(named.food.allergens).isdisjoint(product.details.allergens):
         return named.food.allergens
-    return certain_allergens(named.words)
+    certain = food_lists().listed.get(named.words)
+    return certain.allergens if certain else ()
 
 
 def _definite(word: str) -> str:

@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Sequence
 from typing import Final, NamedTuple
 
-from bitebyte.classics.foods import listed_names, usual_foods
+from bitebyte.classics.foods import food_lists
 from bitebyte.classics.vocabulary import Words, cached, name_words
 from bitebyte.read_models.alcohol_free_sections import is_promise
 from bitebyte.read_models.search_exclusions import (
@@ -163,7 +163,7 @@ def read_tokens(query: str, is_menu_word: Callable[[str], bool]) -> list[Token]:
 
 def is_alcoholic_drink(token: Token) -> bool:
     """Returns whether a search term is a spirit, a wine or a beer, by its kind or its brand."""
-    food = usual_foods().get(_stems(token.text.split()))
+    food = food_lists().foods.get(_stems(token.text.split()))
     return food is not None and food.has_alcohol
 
 
@@ -303,10 +303,10 @@ def _foods() -> dict[Words, tuple[str, ...]]:
     """Maps each food to the allergens that it names, which are none for most."""
     named = {
         words: food.allergens
-        for words, food in usual_foods().items()
+        for words, food in food_lists().foods.items()
         if food.allergens
         and not food.has_alcohol
-        and (words in listed_names() or not _ALLERGEN_KINDS.isdisjoint(food.keys))
+        and (words in food_lists().listed or not _ALLERGEN_KINDS.isdisjoint(food.keys))
     }
     named |= {name_words(x): of for of, names in _MORE_NAMES.items() for x in names.split(",")}
     parts = [(" ".join(words), set(of)) for words, of in named.items()]
@@ -317,7 +317,7 @@ def _foods() -> dict[Words, tuple[str, ...]]:
     # Hazelnut liqueur is left to be read by its parts. Coconut milk is not, as it has no milk.
     return {
         words: ()
-        for words, food in usual_foods().items()
+        for words, food in food_lists().foods.items()
         if not food.allergens or not has_part(" ".join(words), food.allergens)
     } | named
 

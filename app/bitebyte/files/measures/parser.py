@@ -14,7 +14,13 @@ from typing import Final
 import msgspec
 
 from bitebyte.domain.kernel.limits import QUANTITY_BASE_MAX
-from bitebyte.domain.kernel.units import Quantity, format_amount, parse_quantity
+from bitebyte.domain.kernel.units import (
+    KNOWN_UNITS,
+    Quantity,
+    divide_half_up,
+    format_amount,
+    parse_quantity,
+)
 from bitebyte.files.measures.grammar import Grammar
 from bitebyte.files.measures.known_measures import UNSIZED_NAMES
 from bitebyte.files.measures.term import MeasureRefused, Term
@@ -24,9 +30,6 @@ NO_SIZES: Final[Mapping[str, Quantity]] = {}
 _ANY_SIZES: Final[Mapping[str, Quantity]] = dict.fromkeys(
     ("part", "shot"), parse_quantity("45", "ml")
 )
-_EXACT_UNITS: Final = {"ul": "ml", "mg": "g", "mpc": "piece"}
-"""The units in which three decimals represent any base quantity exactly."""
-
 _SIGNS: Final = {"ul": "µl", "mg": "mg", "mpc": "thousandths of a piece"}
 _MONTHS: Final = words(
     "jan feb mar mär apr may mai jun jul aug sep sept oct okt nov dec dez janv févr avr juil août "
@@ -90,7 +93,7 @@ def is_same_amount(text: str, other: str) -> bool:
 
 def _quantity_of(term: Term, notes: list[str]) -> Quantity:
     exact = term.base
-    base = (2 * exact.numerator + exact.denominator) // (2 * exact.denominator)
+    base = divide_half_up(exact.numerator, exact.denominator)
     sign = _SIGNS[term.base_unit]
     if base < 1:
         raise MeasureRefused(f"{term} is less than can be measured")
@@ -101,7 +104,7 @@ def _quantity_of(term: Term, notes: list[str]) -> Quantity:
     amount = format_amount_of(term.count)
     quantity = parse_quantity(amount, term.unit) if amount != "0" else None
     if quantity is None or quantity.base != base:
-        unit = _EXACT_UNITS[term.base_unit]
+        unit = KNOWN_UNITS[term.base_unit]
         quantity = parse_quantity(format_amount(base, unit), unit)
     assert quantity.base == base, "three decimals say every base quantity"
     return quantity
@@ -117,7 +120,7 @@ def format_amount_of(count: Fraction) -> str:
 def describe_quantity(quantity: Quantity) -> str:
     """Formats a quantity in its own, standard and base units: `1.5 oz = 45 ml (45,000 µl)`."""
     text = f"{quantity.amount} {quantity.unit}"
-    known = _EXACT_UNITS[quantity.base_unit]
+    known = KNOWN_UNITS[quantity.base_unit]
     if quantity.unit != known:
         text += f" = {format_amount(quantity.base, known)} {known}"
     return f"{text} ({quantity.base:,} {_SIGNS[quantity.base_unit]})"

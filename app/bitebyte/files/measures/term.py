@@ -16,11 +16,12 @@ _SAME_WITHIN: Final = Fraction(1, 5)
 class MeasureRefused(ValueError):
     """An amount cannot be parsed. The message says why and what to write instead.
 
-    If the only problem is a measure without a size, `unsized` names that measure.
+    If the only problem is a measure without a size, `unsized` names that measure. `column`
+    is `unit` if a unit that stands in a field of its own is at fault.
     """
 
-    def __init__(self, message: str, *, unsized: str = "") -> None:
-        self.unsized = unsized
+    def __init__(self, message: str, *, unsized: str = "", column: str = "amount") -> None:
+        self.unsized, self.column = unsized, column
         super().__init__(message)
 
 

@@ -29,10 +29,11 @@ from bitebyte.domain.menu.choices import (
 from bitebyte.domain.menu.product_details import ProductDetails, details_error
 from bitebyte.domain.menu.size_measures import measures_of
 from bitebyte.files.measures.parser import NO_SIZES
+from bitebyte.files.measures.term import MeasureRefused
 from bitebyte.files.menus.allergen_cells import listed_allergens
 from bitebyte.files.menus.details_text import Abv
 from bitebyte.files.menus.json_fields import DetailsError, ExactFields, read_value
-from bitebyte.files.menus.recipe_lines import LineRefused, read_amount
+from bitebyte.files.menus.recipe_lines import read_amount
 from bitebyte.files.money.prices import PriceError, parse_price
 from bitebyte.files.tables.columns import NONE
 
@@ -118,7 +119,7 @@ def read_size_amount(
         return None
     try:
         return read_amount(amount, unit, "", sizes).quantity
-    except LineRefused as refused:
+    except MeasureRefused as refused:
         raise DetailsError(field, str(refused)) from None
 
 
@@ -250,7 +251,7 @@ def _change(
         read = read_amount(
             change.amount, change.unit, poured, sizes, units_of(fold(poured))
         ).quantity
-    except LineRefused as refused:
+    except MeasureRefused as refused:
         raise DetailsError(f"{field}/amount", str(refused)) from None
     return RecipeChange(*said, read.amount, read.unit, read.base_unit, read.base)
 

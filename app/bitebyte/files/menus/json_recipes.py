@@ -31,7 +31,8 @@ from bitebyte.files.menus.remarks import Remark, remarks_in, remarks_in_credit
 from bitebyte.files.tables.columns import FLAGS, means_on_sale
 from bitebyte.files.tables.headers import allergen_in, hint_in, read_heading
 from bitebyte.files.tables.json_records import Form, Record, find_records, has_price
-from bitebyte.files.text.json_values import amount_of, items_of, text_of
+from bitebyte.files.text.json_values import amount_of, items_of, objects_of, text_of
+from bitebyte.files.text.lenient_json import Object
 from bitebyte.files.vocabulary import word_list, word_table
 
 COCKTAILDB_LINES: Final = 15
@@ -47,8 +48,6 @@ _READ_KEYS: Final = ("price", "currency", "section", "garnish", "abv", *_SOURCE_
 _SERVINGS: Final = frozenset(word_list("recipes", "servings").split())
 _METHOD_KEYS: Final = tuple(word_list("recipes", "methods").split())
 _METADATA: Final = frozenset(word_list("recipes", "metadata").split())
-
-Object = dict[str, Any]
 
 
 def find_recipes(document: Any) -> Iterator[DraftRecipe]:
@@ -123,9 +122,7 @@ def _reader_of(fields: Object) -> Callable[[], DraftRecipe] | None:
     nested, ingredients = fields.get("recipe"), fields.get("ingredients")
     if isinstance(nested, dict) and isinstance(ingredients, list):
         names = {
-            text_of(one.get("_id")): text_of(one.get("name"))
-            for one in cast("list[Any]", ingredients)
-            if isinstance(one, dict)
+            text_of(one.get("_id")): text_of(one.get("name")) for one in objects_of(ingredients)
         }
         return partial(_mixed, cast("Object", nested), names)
     ingredients = ingredients or fields.get("recipeIngredient")
@@ -166,36 +163,21 @@ def _is_of_allergens(key: str, value: Any) -> bool:
     return is_marked or suggests_allergens(key)
 
 
-def _ignored_keys(fields: Object) -> tuple[str, ...]:
-    """Returns the keys of the filled fields that are neither read nor only for their program."""
-    read = {
-        _lines_key(fields),
-        *servings_in(fields),
-        *sale_flags_in(fields),
-        *_READ_KEYS,
-        *_METHOD_KEYS,
-    }
-    return tuple(
+def _other_keys(fields: Object) -> list[str]:
+    """Returns the keys of the filled fields, except the lines, the yield and a program's own."""
+    read = {_lines_key(fields), *servings_in(fields)}
+    return [
         key
         for key, value in fields.items()
-        if value
-        and key not in read
-        and key.casefold().removeprefix("recipe").strip("_") not in _METADATA
-        if read_heading(key).meaning != "code"
-        and hint_in(key) != "none"
-        and not key.endswith("_at")
-    )
+        if value and key not in read
+        if key.casefold().removeprefix("recipe").strip("_") not in _METADATA
+    ]
 
 
-def _unread_keys(fields: Object) -> tuple[str, ...]:
-    """Returns the keys of unread fields that would change the recipe."""
-    read = {_lines_key(fields), *servings_in(fields), *allergen_keys_in(fields)}
-    return tuple(
-        key
-        for key, value in fields.items()
-        if key not in read and key.casefold().removeprefix("recipe").strip("_") not in _METADATA
-        if value and _changes_recipe(fields, key)
-    )
+def _is_ignored(key: str) -> bool:
+    """Returns whether a field is not read, and is neither an id nor a time stamp."""
+    is_technical = read_heading(key).meaning == "code" or hint_in(key) == "none"
+    return not (key in _READ_KEYS or key in _METHOD_KEYS or is_technical or key.endswith("_at"))
 
 
 def _changes_recipe(fields: Object, key: str) -> bool:
@@ -334,6 +316,12 @@ def _cocktaildb(fields: Object) -> DraftRecipe:
 
 def _mixed(fields: Object, names: dict[str, str]) -> DraftRecipe:
     """Parses a generic recipe, whose ingredients are objects or free text."""
+    others, flags, allergen_keys = (
+        _other_keys(fields),
+        sale_flags_in(fields),
+        allergen_keys_in(fields),
+    )
+    ignored = tuple(key for key in others if key not in flags and _is_ignored(key))
     return DraftRecipe(
         name=_title(fields),
         lines=tuple(_lines(fields.get(_lines_key(fields)), names)),
@@ -347,12 +335,14 @@ def _mixed(fields: Object, names: dict[str, str]) -> DraftRecipe:
         method=_method(fields),
         tags=_words(fields.get("tags")),
         abv=text_of(fields.get("abv")),
-        allergen_keys=allergen_keys_in(fields),
-        unread_keys=_unread_keys(fields),
-        ignored_keys=_ignored_keys(fields),
-        is_on_sale=False not in sale_flags_in(fields).values(),
+        allergen_keys=allergen_keys,
+        unread_keys=tuple(
+            x for x in others if x not in allergen_keys and _changes_recipe(fields, x)
+        ),
+        ignored_keys=ignored,
+        is_on_sale=False not in flags.values(),
         source=_source(fields),
-        remarks=_remarks(fields, _ignored_keys(fields)),
+        remarks=_remarks(fields, ignored),
         photos=_photos(fields),
     )
 

@@ -155,10 +155,6 @@ class MenuBuilder:
         if len(self._overlooked) < _OVERLOOKED_MAX:
             self._overlooked[printable(field[:NAME_LENGTH_MAX])] = None
 
-    def note_names(self, note: str, names: list[str]) -> None:
-        """Adds a note that lists these drinks, if there are any."""
-        self.notes += names_note(note, names)
-
     def remark(self, note: str, name: str = "") -> None:
         """Adds `name`, or else the current product, to the list that follows this note."""
         self._remarks[note].append(name or self._drink.title)
@@ -459,7 +455,7 @@ class MenuBuilder:
         self.end_products()
         self.path = ""
         for note, titles in self._remarks.items():
-            self.note_names(note, titles)
+            self.notes += names_note(note, titles)
         if self._overlooked:
             names = ", ".join(f"`{name}`" for name in self._overlooked)
             self.notes.append(f"unknown fields were ignored: {names}")

@@ -52,7 +52,7 @@ from bitebyte.files.menus.json_menu import read_menus
 from bitebyte.files.menus.json_normalisation import normalise_menu
 from bitebyte.files.menus.json_recipes import all_recipes
 from bitebyte.files.menus.menu_builder import MIB, MenuBuilder
-from bitebyte.files.menus.parsed_menu import ArchivePhoto, ParsedMenu
+from bitebyte.files.menus.parsed_menu import ArchivePhoto, ParsedMenu, names_note
 from bitebyte.files.menus.recipe_lines import ReadOptions
 from bitebyte.files.menus.recipe_text import read_recipe_text
 from bitebyte.files.menus.text_lines import TEXT_LINES_MAX, numbered_lines
@@ -123,7 +123,9 @@ def parse_archive(data: bytes, *, currency: str, options: ReadOptions) -> Parsed
     reader.end_products()
     if not (found.menus or found.recipes or found.faults):
         reader.fault("", _why_empty(entries), row=1)
-    reader.note_names("renamed, because another file has a drink of the same name", found.renamed)
+    reader.notes += names_note(
+        "renamed, because another file has a drink of the same name", found.renamed
+    )
     used = set(found.photos.values())
     unused = [name for name in entries if is_photo(name) and name not in used]
     for name in unused:

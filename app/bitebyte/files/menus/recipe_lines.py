@@ -99,16 +99,6 @@ class LineReading(msgspec.Struct, frozen=True, gc=False):
     reason: str = ""
 
 
-class LineRefused(ValueError):
-    """A line's amount cannot be parsed. `column` is `amount` or `unit`. If the only problem is a
-    measure without a size, `unsized` names that measure."""
-
-    def __init__(self, column: str, message: str, unsized: str) -> None:
-        self.column = column
-        self.unsized = unsized
-        super().__init__(message)
-
-
 def read_amount(
     amount: str,
     unit: str,
@@ -117,7 +107,7 @@ def read_amount(
     kept: IngredientUnits | None = None,
 ) -> Reading:
     """Parses a recipe line's amount. The ingredient's own conversions in `kept` take precedence
-    over standard measures. Raises LineRefused."""
+    over standard measures. Raises MeasureRefused."""
     with suppress(AmbiguousNumber):  # Resolving this takes the rest of the table.
         amount = without_grouping(amount)
     if kept is None:
@@ -161,7 +151,7 @@ def _read_amount(amount: str, unit: str, ingredient: str, sizes: Mapping[str, Qu
     except MeasureRefused as refused:
         quoted = printable(typed_text(amount, unit)[:TYPED_LENGTH_MAX])
         reason = f"`{quoted}`: {refused}" if quoted else str(refused)
-        raise LineRefused(column, reason, refused.unsized) from None
+        raise MeasureRefused(reason, unsized=refused.unsized, column=column) from None
 
 
 def is_never_stocked(ingredient: str) -> bool:

@@ -41,7 +41,7 @@ from bitebyte.files.menus.counted_amounts import (
     whole_piece_notes,
     with_cut,
 )
-from bitebyte.files.menus.recipe_lines import LineRefused, is_ice, read_amount
+from bitebyte.files.menus.recipe_lines import is_ice, read_amount
 from bitebyte.files.menus.recipe_yield import per_serving
 from bitebyte.files.menus.shelf import AT_THIS_BAR, Match, Shelf, Stock, WordedName
 from bitebyte.files.tables.headers import with_brand
@@ -200,7 +200,7 @@ def _is_measured_as(worded: WordedName, line: DraftLine, shelf: Shelf) -> bool:
 
 def _base_unit(line: DraftLine, name: str, units: IngredientUnits | None, shelf: Shelf) -> str:
     """Returns the base unit of the line's amount, or "" if it cannot be read."""
-    with suppress(LineRefused):
+    with suppress(MeasureRefused):
         return read_amount(line.amount, line.unit, name, shelf.sizes, units).quantity.base_unit
     return ""
 
@@ -272,11 +272,11 @@ def _measure(line: ResolvedLine, plain: DraftLine, shelf: Shelf) -> None:
     try:
         try:
             reading = read_amount(plain.amount, plain.unit, counted, shelf.sizes, units)
-        except LineRefused:  # The recipe's name may be countable where the bottle's is not.
+        except MeasureRefused:  # The recipe's name may be countable where the bottle's is not.
             if line.name == line.ingredient:
                 raise
             reading = read_amount(plain.amount, plain.unit, line.name, shelf.sizes, units)
-    except LineRefused as refused:
+    except MeasureRefused as refused:
         line.question = Question(str(refused), refused.column, refused.unsized)
         return
     # A wedge comes from a `lemon`, also where the bar calls it `Lemon juice`.

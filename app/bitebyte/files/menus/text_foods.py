@@ -4,7 +4,7 @@ import functools
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
-from bitebyte.classics.foods import Food, FoodFinder, usual_foods, with_families
+from bitebyte.classics.foods import Food, FoodFinder, food_lists, with_families
 from bitebyte.classics.library import library
 from bitebyte.classics.vocabulary import Words, name_words, vocabulary
 from bitebyte.files.measures.ingredient_text import LENGTH_MAX, split_ingredient
@@ -69,7 +69,7 @@ def food_at_end(name: str) -> FoodName | None:
     if not words or (ends_with(name, DRINK_WORDS) and name not in library().kinds):
         return None
     for ending in (words[-length:] for length in range(_NAME_WORDS_MAX, 0, -1)):
-        if food := usual_foods().get(ending) or _produce().get(ending):
+        if food := food_lists().foods.get(ending) or _produce().get(ending):
             return _named(name, ending, food)
     last = words[-1]
     is_general = last in known.forms or last in known.cuts or last in known.flavours
@@ -97,7 +97,7 @@ def _named(text: str, words: Words, food: Food) -> FoodName:
 @functools.cache
 def _produce() -> Mapping[Words, Food]:
     """Returns the fruit, herbs and spices that are no kind of their own."""
-    names = vocabulary().plain_garnishes - vocabulary().no_garnishes - usual_foods().keys()
+    names = vocabulary().plain_garnishes - vocabulary().no_garnishes - food_lists().foods.keys()
     return {
         words: Food(frozenset({" ".join(words)}))
         for words in names

@@ -156,15 +156,14 @@ def parse_page(data: bytes, *, currency: str, options: ReadOptions) -> ParsedMen
     text = reader.decode(data, declared=declared_charset(data))
     if text is None:
         return reader.finish()
-    recipes = recipes_in(text)
-    if not recipes:
+    if recipes := recipes_in(text):
+        take_recipes(reader, recipes, currency)
+    else:
         reader.fault(
             "",
             "it is a web page without a machine-readable recipe. Save the page of a single "
             "recipe, or type the drink in",
         )
-        return reader.finish()
-    take_recipes(reader, recipes, currency)
     return reader.finish()
 
 

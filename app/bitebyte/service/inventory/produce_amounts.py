@@ -14,8 +14,9 @@ from bitebyte.domain.inventory.fruit import FRUIT_OF_KIND, Yield
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.units import Quantity, QuantityError
 from bitebyte.files.measures.parser import NO_SIZES, format_amount_of
+from bitebyte.files.measures.term import MeasureRefused
 from bitebyte.files.menus.counted_amounts import counts_whole
-from bitebyte.files.menus.recipe_lines import LineRefused, read_amount
+from bitebyte.files.menus.recipe_lines import read_amount
 from bitebyte.files.menus.shelf import FreshLine
 from bitebyte.files.tables import headers
 from bitebyte.service.inventory.ingredient_views import IngredientView, is_measured_in
@@ -41,7 +42,7 @@ def restate_produce(
         return None
     try:
         reading = read_amount(amount, "", name, NO_SIZES)
-    except LineRefused, QuantityError:
+    except MeasureRefused, QuantityError:
         return None
     typed = reading.quantity
     if typed.base_unit == "ul" and fruit and not cut and form not in fruit.parts:
