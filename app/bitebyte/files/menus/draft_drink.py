@@ -12,10 +12,10 @@ from bitebyte.domain.menu.menu_import import UNPRICED, ImportProduct, KeptField
 from bitebyte.domain.menu.product_details import DetailsChange
 from bitebyte.files.measures.draft_line import DraftLine
 from bitebyte.files.menus.catalogue import read_status
-from bitebyte.files.menus.draft_sizes import DraftSizes, SizedDrink
 from bitebyte.files.menus.menu_builder import MenuBuilder
 from bitebyte.files.menus.remarks import Remark, line_remark, with_remarks
 from bitebyte.files.menus.resolve import ResolvedLine
+from bitebyte.files.menus.sizes import DraftSizes, SizedDrink
 from bitebyte.files.menus.unfinished_lines import with_names
 from bitebyte.files.text.plain_text import plain_text
 

@@ -14,16 +14,12 @@ from bitebyte.files.measures.draft_line import DraftLine
 from bitebyte.files.menus.catalogue import STATUS
 from bitebyte.files.menus.details_text import DETAIL_COLUMNS, read_cells
 from bitebyte.files.menus.draft_drink import DraftDrink, left_out, take_draft
-from bitebyte.files.menus.draft_sizes import DraftSizes
 from bitebyte.files.menus.external_recipes import report_second_ingredient
 from bitebyte.files.menus.json_normalisation import SECTION_WITHOUT_A_NAME
 from bitebyte.files.menus.menu_builder import MenuBuilder
 from bitebyte.files.menus.price_columns import OPEN_PRICES, named_prices, split_prices
 from bitebyte.files.menus.remarks import remarks_in
-from bitebyte.files.menus.sizes import (
-    GROUP,
-    Size,
-)
+from bitebyte.files.menus.sizes import GROUP, DraftSizes, Size
 from bitebyte.files.menus.table_rows import MenuRow
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber, plain_characters
 from bitebyte.files.money.prices import PriceError
