@@ -9,6 +9,7 @@ from bar_scene import BarScene, contents, import_menu, takes
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from bitebyte.domain.inventory.ingredient import Tracking
 from bitebyte.domain.kernel.limits import MENU_FILE_BYTES_MAX
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.units import UNITS
@@ -261,6 +262,12 @@ def test_a_document_describes_ingredients_and_products() -> None:
         (with_product(price_minor=True), "/sections/0/products/0/price_minor"),
         (with_product(name=None), "/sections/0/products/0/name"),
         (with_product(description="\x00"), "/sections/0/products/0/description"),
+        (with_product(hours=[{"days": ["fri"]}]), "/sections/0/products/0/hours/0/from"),
+        (with_product(tags="sour, classic"), "/sections/0/products/0/tags"),
+        (
+            document(ingredients=[{"name": "Gin", "unit": "ml", "contents": {"alergens": "nuts"}}]),
+            "/ingredients/0/contents/alergens",
+        ),
         (with_product(recipe="gin"), "/sections/0/products/0/recipe"),
         (
             with_product(recipe=[{"ingredient": "Gin", "amount": [60], "unit": "ml"}]),
@@ -282,6 +289,12 @@ def test_json_menu_error_has_a_pointer_to_the_field(value: Any, column: str) -> 
     assert [error.column for error in read_json(value).errors] == [column]
 
 
+@pytest.mark.parametrize("tracking", Tracking)
+def test_every_tracking_mode_can_be_imported(tracking: Tracking) -> None:
+    parsed = read_json(document(ingredients=[{"name": "Gin", "unit": "ml", "tracking": tracking}]))
+    assert (parsed.errors, parsed.ingredients[0].tracking) == ((), tracking)
+
+
 def resaved_menus() -> dict[str, Any]:
     """Returns variants of the same menu, as other programs would save it."""
     plain = document()
@@ -297,6 +310,7 @@ def resaved_menus() -> dict[str, Any]:
         "numbers with decimals": with_product(price_minor=950.0, recipe=[line | {"amount": 60.0}]),
         "text as numbers": with_product(recipe=[line]),
         "nulls": with_product(description=None, glass=None, translations=None),
+        "blanks": with_product(hours="", allergens="", abv_permille=""),
         "no currency": {name: plain[name] for name in ("ingredients", "sections", "version")},
         "a price as people write it": with_product(price="9,50 €")
         | {"$schema": "https://example.org", "currency": "eur"},

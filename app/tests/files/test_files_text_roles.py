@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from bitebyte.classics.library import library
 from bitebyte.files.menus.pasted_recipes import PastedText, read_pasted
 from bitebyte.files.menus.recipe_text import read_recipe_text
-from bitebyte.files.menus.text_foods import names_food
+from bitebyte.files.menus.text_foods import ends_in_food
 from bitebyte.files.menus.text_words import Role
 
 PAGE = (
@@ -80,7 +80,7 @@ def test_only_an_amount_or_a_known_ingredient_is_pointed_at(text: str, lacking: 
 
 
 def test_every_kind_of_the_catalogue_is_a_food():
-    assert [name for name in library().kinds if not names_food(name)] == []
+    assert [name for name in library().kinds if not ends_in_food(name)] == []
 
 
 @settings(max_examples=60)
@@ -89,3 +89,28 @@ def test_any_roles_leave_each_line_in_one_place(roles: dict[int, Role]):
     read = read_recipe_text(PAGE.replace(" / ", "\n"), roles)
     in_recipes = {row for recipe in read.recipes for row in recipe.rows}
     assert sorted([*in_recipes, *read.headings, *read.unplaced]) == list(read.written)
+
+
+@pytest.mark.parametrize(
+    "between",
+    [
+        "Gin and Tonic",
+        "gin and tonic",
+        "Shake and strain. / Tequila Cranberry",
+        "Stir. / dock two",
+        " / Highball",
+    ],
+)
+def test_second_recipe_is_found_without_a_blank_line(between: str):
+    text = f"Harbour / 60 ml rum / 25 ml lime juice / {between} / 50 ml gin / 100 ml tonic water"
+    recipes = read_pasted(text.replace(" / ", "\n")).recipes
+    assert [(recipe.name, len(recipe.lines)) for recipe in recipes] == [
+        ("Harbour", 2),
+        (between.rpartition(" / ")[2], 2),
+    ]
+
+
+@pytest.mark.parametrize("between", ["Soda water", "Lemonade", "Muddle. / mint leaves"])
+def test_ingredient_without_an_amount_starts_no_recipe(between: str):
+    text = f"Harbour / 60 ml rum / 25 ml lime juice / {between} / 10 ml gin / 5 ml sugar syrup"
+    assert len(read_pasted(text.replace(" / ", "\n")).recipes) == 1

@@ -6,6 +6,7 @@ from typing import Final, NamedTuple
 
 from bitebyte.classics.foods import Food, FoodFinder, food_lists, with_families
 from bitebyte.classics.library import library
+from bitebyte.classics.shelf import classic_named
 from bitebyte.classics.vocabulary import Words, name_words, vocabulary
 from bitebyte.files.measures.ingredient_text import LENGTH_MAX, split_ingredient
 from bitebyte.files.measures.words import DESCRIPTIONS, PREPARATION
@@ -34,7 +35,7 @@ class FoodName(NamedTuple):
     has_alcohol: bool = False
 
 
-def names_food(line: str) -> bool:
+def ends_in_food(line: str) -> bool:
     """Detects `Soda water` and `2 mint sprigs (slapped)`, but not `Gin Fizz`."""
     return food_at_end(split_ingredient(line).bare_name or line) is not None
 
@@ -45,7 +46,8 @@ def is_liquid(name: str) -> bool:
 
 
 def is_classic_drink(name: str) -> bool:
-    classic = library().classics.get(name)
+    """Detects a mixed drink of the library, under any of its names."""
+    classic = classic_named(name)
     return classic is not None and len(classic.recipe) > 1
 
 

@@ -20,7 +20,7 @@ from bitebyte.files.measures.ingredient_text import (
 from bitebyte.files.menus.front_matter import Field, FrontMatter, Value
 from bitebyte.files.menus.recipe_lines import is_never_stocked
 from bitebyte.files.menus.recipe_yield import read_servings
-from bitebyte.files.menus.text_foods import foods_in, names_food
+from bitebyte.files.menus.text_foods import ends_in_food, foods_in
 from bitebyte.files.menus.text_sentences import split_alternative, split_comment, spread_amounts
 from bitebyte.files.menus.text_words import (
     COUNTED,
@@ -165,7 +165,7 @@ def read_lines(written: dict[int, str], front: FrontMatter) -> list[TextLine]:
             lines.append(line)
         elif _is_markup(text, line):
             if _UNDERLINE.fullmatch(text) and lines and lines[-1].look == "short" and not line.gap:
-                level = 0 if lines[-1].marker or names_food(lines[-1].text) else 1 + ("-" in text)
+                level = 0 if lines[-1].marker or ends_in_food(lines[-1].text) else 1 + ("-" in text)
                 lines[-1] = replace(lines[-1], level=lines[-1].level or level)
             lines.append(replace(line, look="markup"))
         elif column is not None:
@@ -381,11 +381,11 @@ def _look(line: TextLine) -> Look:
         return "measured"
     if not is_sentence(bare) and (_counts_no_food(text) or not _WORD.search(text)):
         return "other"
-    if starts_with(text, VERBS) or (ends_with(bare, VERBS) and not names_food(bare)):
+    if starts_with(text, VERBS) or (ends_with(bare, VERBS) and not ends_in_food(bare)):
         return "step"
     if not is_short or bare.endswith((".", "。", "?")) or is_sentence(bare):
         return "prose"
-    is_food = names_food(bare.partition(":")[0]) or split_ingredient(text).is_optional
+    is_food = ends_in_food(bare.partition(":")[0]) or split_ingredient(text).is_optional
     return "other" if ": " in bare and not is_food else "short"
 
 
@@ -405,8 +405,8 @@ def _is_measured(text: str) -> bool:
         return False
     name = re.sub(r" if .*", "", found.bare_name.lower())
     if _DIGIT.search(found.amount) and any(map(str.isalpha, found.amount)):
-        return names_food(text) or not is_sentence(name.partition(" ")[0])
-    is_known = names_food(text) or (
+        return ends_in_food(text) or not is_sentence(name.partition(" ")[0])
+    is_known = ends_in_food(text) or (
         not mentions(name, VERBS) and (found.is_garnish or _COUNT.fullmatch(text))
     )
     return bool(is_known) and not is_sentence(name)
@@ -444,7 +444,7 @@ def _with_amounts_joined(lines: list[TextLine]) -> list[TextLine]:
         if (
             _is_amount(line)
             and above.look == "short"
-            and names_food(above.text)
+            and ends_in_food(above.text)
             and not above.level
         ):
             amount, name = line, joined.pop()
@@ -461,4 +461,4 @@ def _with_amounts_joined(lines: list[TextLine]) -> list[TextLine]:
 def _is_amount(line: TextLine) -> bool:
     is_number = is_measure(line.text) or (len(line.text) <= 3 and is_amount(line.text))
     # `1 egg white` is also a measure.
-    return is_number and not (line.label or line.level or names_food(line.text))
+    return is_number and not (line.label or line.level or ends_in_food(line.text))

@@ -17,7 +17,7 @@ from bitebyte.files.menus.recipe_lines import ReadOptions
 from bitebyte.files.menus.recipe_text import RecipeText, read_recipe_text
 from bitebyte.files.menus.recipe_yield import volume_ul
 from bitebyte.files.menus.table_menu import parse_csv
-from bitebyte.files.menus.text_foods import food_at_end, names_food
+from bitebyte.files.menus.text_foods import ends_in_food, food_at_end
 from bitebyte.files.menus.text_lines import TEXT_LINES_MAX, numbered_lines
 from bitebyte.files.menus.text_words import SECTIONS, ends_with, split_price
 from bitebyte.files.tables.headers import read_heading, words_of
@@ -127,7 +127,7 @@ def _is_mixed(name: str, lines: list[str], *, may_be_list: bool) -> bool:
     if any(not line[0].isalpha() for line in pours):
         return True
     known = [food for line in lines if (food := food_at_end(split_ingredient(line).bare_name))]
-    if names_food(name) or any(split_price(line)[1] for line in lines):
+    if ends_in_food(name) or any(split_price(line)[1] for line in lines):
         return False
     is_mixture = {food.has_alcohol for food in known} == {True, False}
     return (is_mixture and len(known) == len(lines) and not (pours and may_be_list)) or (

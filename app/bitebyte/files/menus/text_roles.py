@@ -15,7 +15,7 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.product_details import WORDS_LENGTH_MAX
 from bitebyte.files.measures.ingredient_text import is_recipe_line, split_ingredient
 from bitebyte.files.menus.flag_columns import suggests_allergens
-from bitebyte.files.menus.text_foods import foods_in, names_food
+from bitebyte.files.menus.text_foods import ends_in_food, foods_in
 from bitebyte.files.menus.text_lacking import Listed
 from bitebyte.files.menus.text_lines import BOLD, TextLine, is_marked_name, names_part
 from bitebyte.files.menus.text_list import repeats
@@ -139,7 +139,7 @@ def _find_list(lines: Sequence[TextLine]) -> set[int]:
 def _is_item(line: TextLine, above: TextLine | None, follows: bool, *, is_inside: bool) -> bool:
     """Returns whether a line without an amount is an ingredient, like the one `above` it."""
     name = split_ingredient(split_comment(line.text)[0]).bare_name
-    is_food, is_bulleted = names_food(name), line.marker.strip() not in {"", "1."}
+    is_food, is_bulleted = ends_in_food(name), line.marker.strip() not in {"", "1."}
     is_alike = above is not None and follows and line.marker.strip() == above.marker.strip()
     is_name = not (is_sentence(name.lower()) or (line.text.endswith(".") and not is_food))
     is_long = line.look == "prose" and is_alike and is_name and (is_bulleted or is_food)

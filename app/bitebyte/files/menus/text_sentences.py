@@ -13,7 +13,7 @@ from bitebyte.files.measures.ingredient_text import (
 )
 from bitebyte.files.measures.numbers import NUMBER_WORDS
 from bitebyte.files.menus.recipe_lines import is_never_stocked
-from bitebyte.files.menus.text_foods import foods_in, names_food
+from bitebyte.files.menus.text_foods import ends_in_food, foods_in
 from bitebyte.files.menus.text_words import VERBS, any_of, starts_with
 from bitebyte.files.vocabulary import word_table
 
@@ -90,7 +90,7 @@ def split_alternative(line: str) -> tuple[str, str]:
         first = split_ingredient(head)
         is_same = split_ingredient(other).amount == first.amount and not _AND_MORE.search(other)
         if first.bare_name and is_recipe_line(other) and not is_same:
-            is_named = is_recipe_line(head) or names_food(head)  # `1 dash or 2 dashes bitters`
+            is_named = is_recipe_line(head) or ends_in_food(head)  # `1 dash or 2 dashes bitters`
             if is_named and not (first.is_garnish or split_ingredient(line).is_optional):
                 return head, line[gap.start() :].lstrip(", ")
     return line, ""
@@ -110,7 +110,7 @@ def split_comment(line: str) -> tuple[str, str]:
         else:
             is_long = len(comment.partition("(")[0].split()) >= _COMMENT_WORDS_MIN
             is_comment = gap[0] == " " or (is_long and not comment.startswith(("or ", "plus ")))
-        is_named = gap[0] == ": " and names_food(head) and not whole.amount[:1].isnumeric()
+        is_named = gap[0] == ": " and ends_in_food(head) and not whole.amount[:1].isnumeric()
         if (is_comment and found.amount and found.ingredient) or (
             is_named and comment[:1].isalpha() and comment.endswith(".")
         ):
@@ -145,7 +145,7 @@ def _with_amount_first(clause: str) -> str:
         at for at, word in enumerate(words) if word in {"the", "your"} or starts_with(word, VERBS)
     ]
     line = " ".join([found[2], *words[max(before, default=-1) + 1 :]])
-    return line if is_recipe_line(line) and names_food(line) else clause
+    return line if is_recipe_line(line) and ends_in_food(line) else clause
 
 
 def measured_in(sentence: str) -> list[str]:
@@ -160,7 +160,7 @@ def measured_in(sentence: str) -> list[str]:
         found = split_ingredient(text)
         is_pour = text[:1].isnumeric() and is_recipe_line(text)  # However long, it must be seen.
         is_name = is_pour or 0 < len(found.bare_name.split()) <= _NAME_WORDS_MAX
-        is_counted = text[:1] != "a" and found.amount and names_food(text)
+        is_counted = text[:1] != "a" and found.amount and ends_in_food(text)
         is_food = is_name and not is_never_stocked(found.bare_name)
         if is_food and (is_recipe_line(text) or is_counted) and not starts_with(text, VERBS):
             lines.append(text)

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from bitebyte.files.menus.text_foods import names_food
+from bitebyte.files.menus.text_foods import ends_in_food, is_classic_drink
 from bitebyte.files.menus.text_lines import BOLD, TextLine, is_marked_name, names_part
 from bitebyte.files.menus.text_titles import is_credit, read_title
 from bitebyte.files.menus.text_words import (
@@ -29,7 +29,7 @@ def find_starts(lines: list[TextLine]) -> dict[int, bool]:
     for at, line in enumerate(lines):
         is_aside |= line.look == "preparation" or (line.label == "other" and not line.text)
         is_item = line.look == "short" and line.marker.strip() not in {"", "1."}
-        is_listed = line.look == "measured" or (is_item and names_food(line.text))
+        is_listed = line.look == "measured" or (is_item and ends_in_food(line.text))
         if not (is_listed or line.label == "ingredient") or is_tool(line.text):
             continue
         between = [n for n in range(last + 1, at) if _may_name(lines[n], title)]
@@ -75,7 +75,7 @@ def _rank(text: str) -> tuple[bool, ...]:
     name = read_title(text).name
     is_other = is_credit(name) or ends_with(name, SECTIONS)
     is_drink = is_capitalised(name) and (name != text or mentions(name, DRINK_WORDS))
-    is_food = names_food(name)
+    is_food = ends_in_food(name)
     return not is_other, is_drink, is_capitalised(name) and not is_food, not is_food
 
 
@@ -88,13 +88,29 @@ def _is_plain_name(lines: list[TextLine], n: int, last: int, at: int) -> bool:
         return False
     if line.marker and line.marker in {lines[at].marker, lines[last].marker if last >= 0 else ""}:
         return not n and ends_with(text, DRINK_WORDS)
+    is_list_below = at + 1 < len(lines) and lines[at + 1].look == "measured"
+    if last >= 0 and is_list_below and n + 1 == at and _begins_next_drink(line, above):
+        return True
     # Some pages leave a blank line after every line, so only a wider gap sets a name apart.
     if last < 0 or (line.gap > min(lines[last].gap, lines[at].gap) and lines[at].gap <= line.gap):
-        return last < 0 or not is_glass(text)
-    is_list_below = at + 1 < len(lines) and lines[at + 1].look == "measured"
+        return (
+            last < 0 or not is_glass(text) or (is_list_below and n + 1 == at and not lines[at].gap)
+        )
     is_set_off = line.marker != lines[at].marker or lines[at].label or line.gap > lines[last].gap
     is_title = is_list_below and is_capitalised(text) and lines[n - 2].look != "short"
-    return bool(is_set_off or is_title) and not (names_food(text) or is_glass(text))
+    return bool(is_set_off or is_title) and not (ends_in_food(text) or is_glass(text))
+
+
+def _begins_next_drink(line: TextLine, above: TextLine) -> bool:
+    """Detects a name that looks like an ingredient, such as `Gin and Tonic`, between two lists. It
+    is a classic's, or follows the end of a method."""
+    is_after_method = above.look == "step" and above.text.endswith((".", "。"))
+    is_title = " " in line.text and is_capitalised(line.text) and not line.text.islower()
+    is_name = not (is_glass(line.text) or names_part(line)) and (
+        is_title or not ends_in_food(line.text)
+    )
+    # A single word, such as `Lemonade`, may be the ingredient.
+    return (is_after_method and is_name) or (" " in line.text and is_classic_drink(line.text))
 
 
 def _may_name(line: TextLine, previous: TextLine | None) -> bool:

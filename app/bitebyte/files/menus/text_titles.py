@@ -3,7 +3,7 @@
 import re
 from typing import Final, NamedTuple
 
-from bitebyte.files.menus.text_foods import is_classic_drink, names_food
+from bitebyte.files.menus.text_foods import ends_in_food, is_classic_drink
 from bitebyte.files.menus.text_sentences import yield_in
 from bitebyte.files.menus.text_words import (
     CREDITS,
@@ -91,7 +91,7 @@ def name_in(sentence: str) -> str:
             return found[1].strip()
     for name, verb in _CAPITALISED.findall(sentence):
         is_known = is_classic_drink(name) or (" " in name and ends_with(name, DRINK_WORDS))
-        if is_known or (verb and " " in name and not names_food(name)):
+        if is_known or (verb and " " in name and not ends_in_food(name)):
             return name
     return ""
 
