@@ -26,7 +26,7 @@ from bitebyte.domain.menu.product_details import (
     UnfinishedLine,
 )
 from bitebyte.domain.menu.product_image import ImageRef
-from bitebyte.files.menus.details_text import clock_of, days_of, read_details
+from bitebyte.files.menus.details_text import DETAIL_FIELDS, clock_of, days_of, read_details
 from bitebyte.files.menus.json_fields import DetailsError
 from bitebyte.service.kernel.errors import Denied
 
@@ -128,7 +128,7 @@ class DetailsRequest(RequestModel):
 
     def details(self) -> DetailsChange | None:
         """Returns the requested change, or None. Raises Denied `validation_failed`."""
-        fields = self.model_dump(by_alias=True, exclude={"not_in_drink"})
+        fields = self.model_dump(by_alias=True, include=set(DETAIL_FIELDS) - {"not_in_drink"})
         if "abv_permille" in self.model_fields_set and self.abv_permille is None:
             fields["abv_permille"] = "none"  # Null leaves only the lists and texts unchanged.
         lines = self.unfinished_lines
