@@ -1,8 +1,8 @@
 import { plural, t } from "@lingui/core/macro";
-import type { FileEntriesAnswer, LeftOutEntryAnswer } from "~/client/types.gen";
 import { List, ListRow } from "~/components/staff/list";
 import { Disclosure, Hint } from "~/components/staff/section";
 import { Notice } from "~/components/states";
+import type { Entries } from "~/lib/imports/entries";
 import { joinNames } from "~/lib/lists";
 import { quoteLiterals } from "~/lib/problem";
 import styles from "./imports.module.css";
@@ -12,7 +12,7 @@ const NUMBERS_MAX = 3;
 const HEADINGS_MAX = 50;
 const OPEN_MAX = 5; // More would push the result off the screen.
 
-function describeEntry({ reason, rows }: LeftOutEntryAnswer): string {
+function describeEntry({ reason, rows }: Entries["left_out"][number]): string {
   const reasons: Record<typeof reason, string> = {
     error: t`Has an error`,
     incomplete: t`Incomplete recipe`,
@@ -33,7 +33,7 @@ function describeEntry({ reason, rows }: LeftOutEntryAnswer): string {
 }
 
 interface EntryCountProps {
-  entries: FileEntriesAnswer;
+  entries: Entries;
   /** How the file was read. Those that only repeat the entries are not shown. */
   notes: readonly string[];
   of: "drinks" | "items";

@@ -1,8 +1,8 @@
 import { t } from "@lingui/core/macro";
-import type { StockFileAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Hint } from "~/components/staff/section";
 import { Notice } from "~/components/states";
+import type { StockReading } from "~/lib/imports/entries";
 import { formatParts } from "~/lib/imports/working";
 import { describeDoubt } from "~/lib/stock-doubts";
 import { EntryCount } from "./entry-count";
@@ -11,8 +11,7 @@ import { EditRowButton, useRowEditing } from "./row-editor";
 import styles from "./imports.module.css";
 
 interface StockRemarksProps {
-  /** A shelf list has no costs, and so no currency. */
-  file: Pick<StockFileAnswer, "entries" | "notes" | "doubts" | "errors"> & { currency?: string };
+  file: StockReading;
   onConfirm(row: number): void;
 }
 
