@@ -17,6 +17,7 @@ from bitebyte.cli.api_key import read_api_key, read_key_urls
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.outcome import UNKNOWN
 from bitebyte.demo.api_client import Answer, PublicApi, Unreachable
+from bitebyte.home.atomic_files import PRIVATE, replace_durably
 
 DEADLINE_S: Final = 15.0
 """The deadline for one request, including failover. It allows for several elections."""
@@ -111,15 +112,7 @@ def session_path(chosen: Path | None) -> Path:
 def keep_session(path: Path, session: MerchantSession) -> None:
     """Replaces the session file atomically. Others can never read it. Raises OSError."""
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-    new = path.with_name(f"{path.name}.{os.getpid()}")
-    descriptor = os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
-    try:
-        with os.fdopen(descriptor, "wb") as file:
-            file.write(msgspec.json.encode(session))
-        new.replace(path)
-    except OSError:
-        new.unlink(missing_ok=True)
-        raise
+    replace_durably(path, msgspec.json.encode(session), mode=PRIVATE)
 
 
 def load_session(path: Path) -> MerchantSession:

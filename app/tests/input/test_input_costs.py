@@ -89,7 +89,10 @@ GROWING: dict[str, tuple[int, Callable[[int], bytes]]] = {
             {f"cocktails/{one['name']}/data.json": _json(one) for one in _recipes(n)}
         ),
     ),
-    "stocktake_sheet": (100, lambda n: b"item,count\n" + b"Rum,2.5\n" * n),
+    "stocktake_sheet": (
+        100,
+        lambda n: b"item,count,room\n" + b"".join(b"Gin,2.5,Room %d\n" % i for i in range(n)),
+    ),
     "strict_json": (100, lambda n: _json([{"id": ID, "note": "kühl", "n": [1]}] * n)),
     "if_match": (3, lambda n: b'"17", ' * n),
     "cookie": (10, lambda n: b"a=b; " * n),

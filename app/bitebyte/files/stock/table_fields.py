@@ -25,7 +25,6 @@ from bitebyte.files.tables.cell_kinds import (
 )
 from bitebyte.files.tables.column_fit import (
     choose_names,
-    confirm_names,
     distinct_share,
     filled_share,
     has_clear_lead,
@@ -132,7 +131,7 @@ def _take_brand_as_name(mapping: TableMapping) -> None:
     if not any(column.hint == "name" or column.heading.meaning == "product" for column in names):
         mapping.assign(brands[0], "ingredient")
         if names and mapping.layout is SHELF:
-            confirm_names(mapping, "ingredient", [names[0], brands[0]])
+            mapping.ask_which("ingredient", [names[0], brands[0]], "needs_confirmation")
 
 
 def _has_values(column: Column) -> bool:
@@ -335,7 +334,7 @@ def _choose_bottle_names(mapping: TableMapping) -> None:
     if mapping.is_open("ingredient") and (likely := list(ranked(named, name_fit))):
         mapping.assign(likely[0], "ingredient")
         if not has_clear_lead(likely):
-            confirm_names(mapping, "ingredient", likely)
+            mapping.ask_which("ingredient", likely[:3], "needs_confirmation")
     mapping.choose("brand", fits=_has_values)
     for name in mapping.of("ingredient"):
         texts = [column for column in mapping.spare() if column.mostly(is_name)]

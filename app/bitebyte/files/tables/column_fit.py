@@ -9,13 +9,7 @@ from itertools import pairwise, product
 from typing import Final
 
 from bitebyte.files.tables.cell_kinds import is_code, is_name, is_prose, is_unit, share
-from bitebyte.files.tables.column_mapping import (
-    IGNORE,
-    Column,
-    TableMapping,
-    answer_for,
-    quote_columns,
-)
+from bitebyte.files.tables.column_mapping import Column, TableMapping
 
 Fit = Callable[[Column], float]
 
@@ -138,10 +132,10 @@ def choose_names(mapping: TableMapping, field: str) -> None:
             mapping.assign(described[0], field)
             # An invoice calls its names descriptions, but a menu has both.
             if field == "product" or described[0].mostly(is_prose):
-                confirm_names(mapping, field, described[:1])
+                mapping.ask_which(field, described[:1], "needs_confirmation")
         elif not described[0].mostly(is_prose):
             mapping.assign(described[0], field)
-            confirm_names(mapping, field, [likely[0], described[0]])
+            mapping.ask_which(field, [likely[0], described[0]], "needs_confirmation")
     else:
         mapping.choose(field, fits=is_titled)
 
@@ -156,11 +150,3 @@ def settle_names(mapping: TableMapping, field: str, likely: Sequence[Column]) ->
     if likely and has_clear_lead(likely) and any(one.heading.meaning for one in mapping.columns):
         mapping.assign(likely[0], field)
     mapping.require(field, likely)
-
-
-def confirm_names(mapping: TableMapping, field: str, likely: Sequence[Column]) -> None:
-    """Asks which column has the names, although one of them is mapped."""
-    rivals = likely[:_RIVALS_MAX]
-    answers = [*(answer_for(field, [column]) for column in rivals), answer_for(IGNORE, rivals)]
-    message = f"are the names in {quote_columns(rivals, 'or')}?"
-    mapping.ask("clash", field, rivals, message, answers, "needs_confirmation")

@@ -393,7 +393,7 @@ class TableMapping:
         each = [answer_for(field, [one]) for one in columns[:_QUOTED_MAX]]
         every = [answer_for(field, columns)] if self.layout.field(field).repeats else []
         answers = [*(every + each if together else each + every), answer_for(IGNORE, columns)]
-        message = f"{quote_columns(columns)} could each be the {field}: choose which column to use"
+        message = f"which column should be read as `{field}`: {quote_columns(columns, 'or')}?"
         self.ask("clash", field, columns, message, answers, urgency)
 
     def ask_about_unreadable(self, name: str, others: Sequence[Column], urgency: Urgency) -> None:
