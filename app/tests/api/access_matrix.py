@@ -652,7 +652,6 @@ ELSEWHERE: Final[dict[str, str]] = {
     "resolve_table_link": "for whoever has a table's code: test_api_tables.py",
     "propose_slug": "open to all who are signed in: test_api_slugs.py",
     "end_all_sessions": "ends the session that asks: test_api_account_security.py",
-    "get_stock_levels": "for owners; names an ingredient in its query: test_api_reports.py",
     "check_payment_link": "needs a provider: test_api_payment_links.py",
     "get_payment_link_qr": "needs a provider: test_api_payment_links.py",
     "stream_bar_events": "never ends: test_api_events.py",
@@ -751,7 +750,7 @@ KEY_READS: Final = _names("""
     get_menu_import get_menu_report get_order get_order_story get_ordering_rules get_party_plan
     get_place_in_queue get_price_rules get_product get_profile get_queue get_receipt
     get_receipt_file get_register get_sales_by_hour get_sales_report get_shelf get_shopping_list
-    get_staff_report get_stock_at get_stock_forecast get_stock_levels get_stock_use_report
+    get_staff_report get_stock_at get_stock_forecast get_stock_use_report
     get_stocktake get_tab get_tab_settings get_tab_transfer get_tab_transfer_qr get_till
     get_till_report get_undo_refunds get_waste_report list_alerts list_audit_events list_bar_orders
     list_club_members list_deliveries list_guests list_ingredients

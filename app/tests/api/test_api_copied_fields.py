@@ -23,6 +23,9 @@ def members(hint: Any) -> tuple[Any, ...]:
 def field_type(row: Any, name: str) -> Any:
     """Returns the type of a field or property, or None if the row has neither."""
     row, *others = (one for one in members(row) if one is not NoneType)
+    if not others and (generic := get_origin(row)):
+        hint = field_type(generic, name)
+        return dict(zip(generic.__type_params__, get_args(row), strict=True)).get(hint, hint)
     if others or not isinstance(row, type):
         return None
     found = getattr(row, name, None)
@@ -60,6 +63,8 @@ def check(node: ast.AST, names: Names, module: Names) -> Iterator[list[str]]:
             names = dict(module[name].__annotations__)
         case ast.Assign(targets=[ast.Name(id=name)], value=value):
             names[name] = type_of(value, names)
+        case ast.AnnAssign(target=ast.Name(id=name), annotation=ast.Name(id=hint)):
+            names[name] = module.get(hint)
         case ast.Assign(targets=[ast.Tuple(elts=targets)], value=ast.Tuple(elts=values)):
             for target, value in zip(targets, values, strict=True):
                 names[ast.unparse(target)] = type_of(value, names)

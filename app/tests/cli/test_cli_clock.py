@@ -132,8 +132,10 @@ def test_clock_reset_corrects_future_dates_and_keeps_orders_and_idempotency_keys
             kept = await owner.get(f"/orders/{told['id']}")
             assert (kept["number"], kept["lines"]) == (told["number"], told["lines"])
         assert not any("before-the-boot-0" in row.key.parts for row in rows), "it had expired"
-        overdue = await member.database.queries.order_ids_overdue(now_ms + HOUR_MS, 10)
-        assert {during["id"], after["id"]} <= set(overdue)
+        assert bar.id in await member.database.queries.bar_ids_overdue(now_ms + HOUR_MS)
+        waiting = await member.database.queries.orders_of_bar(bar.id, ["placed"], 10)
+        overdue = {one.id for one in waiting.items if one.updated_at_ms <= now_ms + HOUR_MS // 2}
+        assert {during["id"], after["id"]} <= overdue
         assert "corrected date: 0." in (await reset(member, "--yes")).output
 
     async def main() -> None:

@@ -282,18 +282,15 @@ async def test_malformed_ids_find_nothing(database: Database) -> None:
         assert (await queries.movements(bad, GIN_ID, 10)).items == ()
         assert await queries.products(bad, statuses=tuple(ProductStatus)) == ()
         assert await queries.bars_of_member(bad) == ()
-        assert await queries.member_role(BAR_ID, bad) is None
 
 
-async def test_membership_can_be_looked_up_by_account_and_by_bar(database: Database) -> None:
+async def test_membership_can_be_looked_up_by_account(database: Database) -> None:
     bars = [build_bar(numbered_id(600 + n), name) for n, name in enumerate(("Zoo", "attic", "Bay"))]
     members = [BarMember(bar.id, OWNER_ID, "owner") for bar in bars[:2]]
     await store(database, [*bars, *members])
 
     assert await database.queries.bars_of_member(OWNER_ID) == (bars[1], bars[0])
     assert await database.queries.bars_of_member(CUSTOMER_ID) == ()
-    assert await database.queries.member_role(bars[0].id, OWNER_ID) == "owner"
-    assert await database.queries.member_role(bars[2].id, OWNER_ID) is None
 
 
 async def test_queries_cannot_write(database: Database) -> None:
@@ -301,7 +298,7 @@ async def test_queries_cannot_write(database: Database) -> None:
         await database.queries._pool.execute("DELETE FROM orders")
 
 
-WHOLLY_READ = {"_ORDERS_OVERDUE": ("bars",), "_BARS_OVERDUE": ("bars",), "_WEBHOOKS": ("webhooks",)}
+WHOLLY_READ = {"_BARS_OVERDUE": ("bars",), "_WEBHOOKS": ("webhooks",)}
 """The queries that must scan a whole table: each bar has its own deadline for accepting orders,
 and the leader sends the webhooks of all bars."""
 
@@ -312,6 +309,8 @@ async def test_queries_are_planned_on_indexes(database: Database) -> None:
         for name, value in vars(queries_module).items()
         if isinstance(value, str) and "SELECT" in value
     }
+    timelines = queries_module._TIME_COLUMNS.keys() - {queries_module.ALERTS, queries_module.ORDERS}
+    statements |= {f"_all_{table.name}": queries_module._by_time(table) for table in timelines}
     assert len(statements) >= 11
     async with database.queries._pool.acquire() as connection:
         await connection.execute("SET plan_cache_mode = force_generic_plan")

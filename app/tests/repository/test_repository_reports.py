@@ -41,7 +41,7 @@ async def test_sales_are_grouped_by_business_day_not_by_timestamp(database: Data
         for n, (day, at_ms) in enumerate(zip(days, times, strict=True))
     ]
     await store(database, *orders)
-    index, rows = await database.queries.reports.sales(BAR_ID, SPAN)
+    index, (rows, *_) = await database.queries.reports.sales(BAR_ID, SPAN, [BEGIN_MS, END_MS])
     assert index == 1
     told = [(row.business_day, row.orders, row.total_minor) for row in rows if not row.product_id]
     assert told == [(order.business_day, 1, order.total_minor) for order in orders[1:3]]
@@ -58,30 +58,10 @@ async def test_sales_by_hour_uses_the_hour_when_an_order_was_placed(database: Da
         for n, at_ms in enumerate(times)
     ]
     await store(database, *orders)
-    hours_ms = [BEGIN_MS, BEGIN_MS + 10, BEGIN_MS + 20]
-    _, rows = await database.queries.reports.sales_by_hour(BAR_ID, SPAN, hours_ms)
-    assert [(row.hour_number, row.orders) for row in rows] == [(0, 2), (1, 1), (2, 1)]
-    assert sum(row.total_minor for row in rows) == 4 * orders[0].total_minor
-
-
-async def test_stock_history_is_per_movement_or_per_day_whichever_has_fewer_points(
-    database: Database,
-) -> None:
-    times = (BEGIN_MS + 5, BEGIN_MS + 15, BEGIN_MS + 16, BEGIN_MS + 99)
-    moved = [
-        msgspec.structs.replace(
-            build_movement(numbered_id(100 + n), at_ms=at_ms), ingredient_id=GIN_ID, delta_base=-10
-        )
-        for n, at_ms in enumerate(times)
-    ]
-    await store(database, build_ingredient(GIN_ID), *moved)
-    for days, told in (
-        (2, [(10, -10), (20, -20), (21, -10)]),
-        (3, [(5, -10), (15, -10), (16, -10)]),
-    ):
-        days_ms = [BEGIN_MS + 10 * n for n in range(days + 1)]
-        _, rows = await database.queries.reports.stock_steps(BAR_ID, GIN_ID, days_ms)
-        assert [((row.at_ms or 0) - BEGIN_MS, row.delta) for row in rows[:3]] == told
+    hours = [(BEGIN_MS, 23), (BEGIN_MS + 10, 0), (BEGIN_MS + 20, 1)]
+    _, rows = await database.queries.reports.sales_by_hour(BAR_ID, SPAN, hours)
+    assert [(row.hour, row.orders) for row in rows] == [(23, 2), (0, 1), (1, 1)]
+    assert sum(row.revenue_minor for row in rows) == 4 * orders[0].total_minor
 
 
 async def test_rare_waste_reasons_are_combined_into_one_row(database: Database) -> None:
@@ -109,9 +89,10 @@ async def test_report_that_times_out_raises_report_too_large(
     async with other.transaction():
         await other.execute("LOCK TABLE orders IN ACCESS EXCLUSIVE MODE")
         with pytest.raises(ReportTooLarge):
-            await database.queries.reports.sales(BAR_ID, SPAN)
+            await database.queries.reports.sales(BAR_ID, SPAN, [BEGIN_MS, END_MS])
     await other.close()
-    assert await database.queries.reports.sales(BAR_ID, SPAN) == (0, [])
+    index, (rows, *_) = await database.queries.reports.sales(BAR_ID, SPAN, [BEGIN_MS, END_MS])
+    assert (index, rows) == (0, [])
 
 
 async def test_report_with_too_many_rows_raises_report_too_large(

@@ -3,13 +3,11 @@
 from collections.abc import Sequence
 from typing import Final
 
-import asyncpg
-
 from bitebyte.domain.accounts.installation import INSTALLATION_ID
 from bitebyte.domain.accounts.sessions import PIN_AGENT
 from bitebyte.domain.kernel.ids import is_id
 from bitebyte.domain.orders.status import HOLDING, statuses_in
-from bitebyte.repository.availability import reaching_the_database
+from bitebyte.repository.reads.reader import Reader
 
 WORKPLACES_MAX: Final = 200
 """The number of bars at which a password change revokes credentials. The oldest bars are taken, so
@@ -88,71 +86,57 @@ LIMIT $3
 """
 
 
-class AccessQueries:
+class AccessQueries(Reader):
     """Follows the conventions of `queries`, except that bar ids must be well-formed."""
-
-    def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
 
     async def grant_ids(self, bar_ids: Sequence[str], account_id: str) -> tuple[str, ...]:
         """Returns the ids of the audit events in which the account set a payment provider or added
         itself to the club. Only each bar's latest event of each kind is considered."""
         if not is_id(account_id):
             return ()
-        with reaching_the_database():
-            return tuple(row[0] for row in await self._pool.fetch(_GRANTS, bar_ids, account_id))
+        return await self._column(_GRANTS, bar_ids, account_id)
 
     async def tenure_ms(self, bar_id: str, account_id: str) -> range:
         """Returns the span from first joining or founding the bar to the last staff change."""
-        with reaching_the_database():
-            (row,) = await self._pool.fetch(_TENURE, bar_id, account_id)
+        (row,) = await self._fetch(_TENURE, bar_id, account_id)
         return range(row[0], row[1] + 1)
 
     async def has_ordered(self, bar_id: str, account_id: str) -> bool:
-        with reaching_the_database():
-            return is_id(account_id) and bool(
-                await self._pool.fetch(_HAS_ORDERED, bar_id, account_id)
-            )
+        return is_id(account_id) and bool(await self._fetch(_HAS_ORDERED, bar_id, account_id))
 
     async def order_without_table(self, bar_id: str, account_id: str, business_day: str) -> str:
         """Returns the id of such an order of the account on that day, or ""."""
-        return "".join(await self._texts(_ORDER_WITHOUT_TABLE, bar_id, account_id, business_day))
+        return "".join(await self._column(_ORDER_WITHOUT_TABLE, bar_id, account_id, business_day))
 
     async def unmade_order_ids(self, account_id: str) -> tuple[str, ...]:
         """Returns the account's unmade orders, except at bars where it works or has worked."""
-        return await self._texts(_UNMADE_OF_CUSTOMER, statuses_in(HOLDING), account_id)
+        return await self._column(_UNMADE_OF_CUSTOMER, statuses_in(HOLDING), account_id)
 
     async def orphaned_order_ids(self) -> tuple[str, ...]:
         """Like `unmade_order_ids`, for all deleted accounts, newest first."""
-        return await self._texts(_UNMADE_OF_DELETED, statuses_in(HOLDING))
+        return await self._column(_UNMADE_OF_DELETED, statuses_in(HOLDING))
 
     async def open_tab_ids(self, account_id: str) -> tuple[str, ...]:
         """Returns the open tabs that the account has ordered on, at all bars."""
-        return await self._texts(_OPEN_TABS, account_id)
+        return await self._column(_OPEN_TABS, account_id)
 
     async def workplace_ids(self, account_id: str) -> tuple[str, ...]:
         """Returns the ids of the bars where the account works, including suspended ones."""
-        return await self._texts(_WORKPLACES, account_id)
+        return await self._column(_WORKPLACES, account_id)
 
     async def handed_over_sessions(self, account_id: str, now_ms: int) -> tuple[str, ...]:
         """Returns the token hashes of other people's PIN sessions on the account's devices. All
         sessions on a device inherit the first one's expiry, which identifies the device."""
-        return await self._texts(_HANDED_OVER, account_id, now_ms, PIN_AGENT)
+        return await self._column(_HANDED_OVER, account_id, now_ms, PIN_AGENT)
 
     async def granted_resets(self, administrator_id: str, since_ms: int) -> tuple[str, ...]:
         """Returns the ids of the accounts for which the administrator has issued a reset link."""
-        return await self._texts(_GRANTED_RESETS, administrator_id, since_ms)
-
-    async def _texts(self, query: str, *arguments: object) -> tuple[str, ...]:
-        with reaching_the_database():
-            return tuple(row[0] for row in await self._pool.fetch(query, *arguments))
+        return await self._column(_GRANTED_RESETS, administrator_id, since_ms)
 
     async def expired_sessions(
         self, *, of_guests_before_ms: int, of_accounts_before_ms: int, limit: int
     ) -> tuple[str, ...]:
         """Returns the token hashes of sessions that expired before the given times."""
-        with reaching_the_database():
-            rows = await self._pool.fetch(
-                _EXPIRED_SESSIONS, of_guests_before_ms, of_accounts_before_ms, limit
-            )
-        return tuple(row[0] for row in rows)
+        return await self._column(
+            _EXPIRED_SESSIONS, of_guests_before_ms, of_accounts_before_ms, limit
+        )

@@ -2,14 +2,13 @@
 
 from typing import Any, Final
 
-import asyncpg
 import msgspec
 
 from bitebyte.domain.audit import ABOUT_A_PERSON
 from bitebyte.domain.kernel.audit_event import AuditEvent
-from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.reads.cursors import TimeCursor, decode_cursor, encode_cursor
 from bitebyte.repository.reads.log_order import compared_with, order_by
+from bitebyte.repository.reads.reader import Reader
 from bitebyte.repository.reads.word_match import matches_words, word_patterns
 from bitebyte.repository.tables import AUDIT_EVENTS
 from bitebyte.repository.types import Page
@@ -69,14 +68,11 @@ GROUP BY bar_id
 """
 
 
-class AuditSearch:
-    def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
-
+class AuditSearch(Reader):
     async def bulk_answer_times(self) -> dict[str, list[int]]:
         """Returns, by bar, the times of the changes to several bottles that are not marked as
         declaring allergens. That includes all below `SINGLE_GUESSES_LEVEL`."""
-        return {row[0]: row[1] for row in await self._pool.fetch(_BULK_ANSWERS)}
+        return {row[0]: row[1] for row in await self._fetch(_BULK_ANSWERS)}
 
     async def page(
         self, bar_id: str, wanted: AuditFilter, limit: int, cursor: str | None
@@ -92,11 +88,11 @@ class AuditSearch:
             wanted.text_means,
             sorted(ABOUT_A_PERSON),
         )
-        with reaching_the_database():
-            last = await self._pool.fetchrow(_LAST_SCANNED, bar_id, *after, ENTRIES_SCANNED_MAX - 1)
-            rows = await self._pool.fetch(
-                _MATCHES, bar_id, *after, *(last or _OLDEST), limit + 1, *conditions
-            )
+        scanned = await self._fetch(_LAST_SCANNED, bar_id, *after, ENTRIES_SCANNED_MAX - 1)
+        last = scanned[0] if scanned else None
+        rows = await self._fetch(
+            _MATCHES, bar_id, *after, *(last or _OLDEST), limit + 1, *conditions
+        )
         items: tuple[Any, ...] = tuple(map(AUDIT_EVENTS.to_entity, rows[:limit]))
         end = (items[-1].at_ms, items[-1].id) if len(rows) > limit else last
         return Page(items, None if end is None else encode_cursor(TimeCursor("audit", *end)))

@@ -8,11 +8,10 @@ from collections.abc import AsyncGenerator, Iterable, Iterator, Sequence
 from itertools import chain
 from typing import Any, Final
 
-import asyncpg
-
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.repository.availability import reaching_the_database
+from bitebyte.repository.reads.reader import Reader
 from bitebyte.repository.tables import TABLES, Table
 
 _UNREGISTERED: Final = """(
@@ -79,12 +78,9 @@ def _size_query(table: Table) -> str:
     return f"(SELECT coalesce(sum({size}), 0) FROM {table.name} WHERE {_CONDITIONS[table]})"
 
 
-class BarRows:
+class BarRows(Reader):
     """Reads the flushed state. Raises DatabaseUnavailable. Each generator holds a connection and a
     consistent view until it is closed."""
-
-    def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
 
     async def size_bytes(self, bar_id: str) -> int:
         """Returns the stored size of the bar's values, without indexes or row headers. Slow."""

@@ -2,11 +2,10 @@
 
 from typing import Final
 
-import asyncpg
-
 from bitebyte.domain.cluster.log_time import KEPT_AS_ISSUED, is_time_field
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.repository.availability import reaching_the_database
+from bitebyte.repository.reads.reader import Reader
 from bitebyte.repository.tables import ORDERS, TABLES, Table
 
 _MAY_TAKE_LONG: Final = "SET LOCAL statement_timeout = '60s'; SET LOCAL enable_seqscan = on"
@@ -32,11 +31,8 @@ SELECT coalesce(max(number), 0) FROM orders WHERE bar_id = $1 AND business_day =
 """
 
 
-class FutureRows:
+class FutureRows(Reader):
     """Reads the flushed state. Raises DatabaseUnavailable."""
-
-    def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
 
     async def keys(self, now_ms: int, day_last: str) -> list[Key]:
         """Returns the keys of rows with a time after `now_ms`, and of orders with a business day

@@ -154,11 +154,6 @@ ORDER BY told.at_ms DESC, told.source_id DESC, told.nth DESC LIMIT {NOTIFICATION
 """
 
 
-async def notifications_of(pool: asyncpg.Pool, account_id: str) -> tuple[Notification, ...]:
-    """Returns up to NOTIFICATIONS_MAX notifications, newest first. Raises DatabaseUnavailable."""
-    return (await inbox_sources(pool, account_id)).newest()
-
-
 async def inbox_sources(pool: asyncpg.Pool, account_id: str) -> InboxSources:
     """Raises DatabaseUnavailable."""
     if not is_id(account_id):

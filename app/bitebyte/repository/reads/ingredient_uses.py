@@ -1,14 +1,12 @@
 """Finds the rows that name an ingredient, for a merge or a removal."""
 
-from typing import Any, Final
-
-import asyncpg
+from typing import Final
 
 from bitebyte.domain.inventory.aliases import alias_scope
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.orders.expired_restore import RESTORE_WITHIN_MS
 from bitebyte.domain.orders.status import OPEN, RECALL_WITHIN_MS, OrderStatus
-from bitebyte.repository.availability import reaching_the_database
+from bitebyte.repository.reads.reader import Reader
 
 _PLACED_WITHIN_MS: Final = 2 * 24 * 3600 * 1000
 """Bounds the scan for orders that have just ended, because only the time of placing is indexed."""
@@ -40,10 +38,7 @@ ORDER BY placed_at_ms, id LIMIT $3
 _ALIASES: Final = "SELECT name FROM name_claims WHERE scope = $1 AND holder_id = $2 ORDER BY name"
 
 
-class IngredientUses:
-    def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
-
+class IngredientUses(Reader):
     async def product_ids(self, one: Ingredient, limit: int) -> tuple[str, ...]:
         """Returns the drinks of any status that have it in their recipe or options, by name."""
         return await self._column(_PRODUCTS, one.bar_id, one.id, limit)
@@ -59,7 +54,3 @@ class IngredientUses:
 
     async def aliases(self, one: Ingredient) -> tuple[str, ...]:
         return await self._column(_ALIASES, alias_scope(one.bar_id), one.id)
-
-    async def _column(self, query: str, *arguments: Any) -> tuple[str, ...]:
-        with reaching_the_database():
-            return tuple(row[0] for row in await self._pool.fetch(query, *arguments))

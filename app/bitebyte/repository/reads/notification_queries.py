@@ -2,9 +2,7 @@
 
 from typing import Final
 
-import asyncpg
-
-from bitebyte.repository.availability import reaching_the_database
+from bitebyte.repository.reads.reader import Reader
 
 _RECIPIENTS: Final = """
 SELECT account_id::text FROM recipients
@@ -29,23 +27,17 @@ ORDER BY placed_at_ms, number LIMIT 1
 """
 
 
-class NotificationQueries:
+class NotificationQueries(Reader):
     """Follows the conventions of `queries`, except that ids must be well-formed."""
 
-    def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
-
-    async def account_ids(self, after: str | None, limit: int) -> list[str]:
+    async def account_ids(self, after: str | None, limit: int) -> tuple[str, ...]:
         """Returns the ids of accounts that have a notification destination, in order."""
-        with reaching_the_database():
-            return [row[0] for row in await self._pool.fetch(_RECIPIENTS, after, limit)]
+        return await self._column(_RECIPIENTS, after, limit)
 
-    async def account_ids_with_services(self, limit: int) -> list[str]:
+    async def account_ids_with_services(self, limit: int) -> tuple[str, ...]:
         """Returns the ids of accounts for which an administrator has added a service."""
-        with reaching_the_database():
-            return [row[0] for row in await self._pool.fetch(_WITH_SERVICES, limit)]
+        return await self._column(_WITH_SERVICES, limit)
 
     async def waiting_order_number(self, bar_id: str, from_ms: int, until_ms: int) -> int | None:
         """Returns the number of an early order in the period that no person has accepted yet."""
-        with reaching_the_database():
-            return await self._pool.fetchval(_WAITING, bar_id, from_ms, until_ms)
+        return await self._value(_WAITING, bar_id, from_ms, until_ms)

@@ -3,9 +3,7 @@
 from collections.abc import Collection
 from typing import Final
 
-import asyncpg
-
-from bitebyte.repository.availability import reaching_the_database
+from bitebyte.repository.reads.reader import Reader
 
 OPENING_COUNTS: Final = """
 SELECT counted.movement_id FROM (
@@ -41,17 +39,13 @@ GROUP BY 1, 2 HAVING bool_or(is_opening)
 """
 
 
-class OpeningCountQueries:
+class OpeningCountQueries(Reader):
     """Ids must be well-formed."""
-
-    def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
 
     async def variances(
         self, bar_id: str, stocktake_ids: Collection[str]
     ) -> dict[tuple[str, str], int]:
         """Returns the variance without the opening stock, for each stocktake line that has some.
         The key is the ids of the stocktake and the ingredient."""
-        with reaching_the_database():
-            records = await self._pool.fetch(_STOCKTAKE_VARIANCES, bar_id, list(stocktake_ids))
+        records = await self._fetch(_STOCKTAKE_VARIANCES, bar_id, list(stocktake_ids))
         return {(record[0], record[1]): record[2] for record in records}

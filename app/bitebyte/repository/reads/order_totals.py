@@ -2,12 +2,11 @@
 
 from collections.abc import Collection
 
-import asyncpg
 import msgspec
 
 from bitebyte.domain.orders.status import LOST, statuses_in
-from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.reads.order_filter import OrderFilter, order_condition
+from bitebyte.repository.reads.reader import Reader
 
 
 class DayTotal(msgspec.Struct, frozen=True):
@@ -22,10 +21,7 @@ class DayTotal(msgspec.Struct, frozen=True):
     """The value of the other orders, before comps and refunds."""
 
 
-class OrderTotals:
-    def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
-
+class OrderTotals(Reader):
     async def of_days(
         self, bar_id: str, days: Collection[str], statuses: Collection[str], wanted: OrderFilter
     ) -> tuple[DayTotal, ...]:
@@ -39,8 +35,7 @@ FROM orders WHERE bar_id = $1 AND business_day = ANY ($2::text[])
 AND (cardinality($3::text[]) = 0 OR status = ANY ($3::text[])) AND {condition}
 GROUP BY business_day, currency ORDER BY business_day DESC, currency
 """
-        with reaching_the_database():
-            rows = await self._pool.fetch(
-                query, bar_id, list(days), list(statuses), statuses_in(LOST), *arguments
-            )
+        rows = await self._fetch(
+            query, bar_id, list(days), list(statuses), statuses_in(LOST), *arguments
+        )
         return tuple(DayTotal(*row) for row in rows)

@@ -34,24 +34,19 @@ from bitebyte.domain.menu.product import Product, ProductStatus, RecipeRevision
 from bitebyte.domain.notifications.webhook import Webhooks
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.status import OrderStatus
-from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.reads.access_queries import AccessQueries
 from bitebyte.repository.reads.audit_search import AuditSearch
 from bitebyte.repository.reads.bar_rows import BarRows
 from bitebyte.repository.reads.cursors import NameCursor, TimeCursor, decode_cursor, encode_cursor
 from bitebyte.repository.reads.future_rows import FutureRows
-from bitebyte.repository.reads.inbox import (
-    InboxSources,
-    Notification,
-    inbox_sources,
-    notifications_of,
-)
+from bitebyte.repository.reads.inbox import InboxSources, Notification, inbox_sources
 from bitebyte.repository.reads.ingredient_uses import IngredientUses
 from bitebyte.repository.reads.log_order import compared_with, order_by
 from bitebyte.repository.reads.notification_queries import NotificationQueries
 from bitebyte.repository.reads.opening_counts import OpeningCountQueries
 from bitebyte.repository.reads.order_filter import ALL_ORDERS, OrderFilter, order_condition
 from bitebyte.repository.reads.order_totals import OrderTotals
+from bitebyte.repository.reads.reader import Reader
 from bitebyte.repository.reads.reports import CLOCKS_APART_MS_MAX, ReportQueries
 from bitebyte.repository.reads.reversal_queries import NET_MOVEMENTS, ReversalQueries
 from bitebyte.repository.reads.shift_queries import ShiftQueries
@@ -87,23 +82,21 @@ _FIRST_AT_MS: Final = -1
 _LAST_AT_MS: Final = 2**63 - 1
 
 
-def _of_overdue(column: str, order: str) -> str:
-    """Builds a query for the orders that have waited for `Bar.order_wait_s` at the time $1."""
-    wait_s = f"CASE bars.kind WHEN 'home' THEN {HOME_ORDER_WAIT_S} ELSE bars.accept_within_s END"
-    return f"""
-SELECT {column} FROM bars CROSS JOIN LATERAL (
-    SELECT id, placed_at_ms FROM orders
-    WHERE bar_id = bars.id AND status = 'placed'
-    AND placed_at_ms <= $1 - {wait_s} * 1000
-    AND updated_at_ms <= $1 - {wait_s} * 1000
-    ORDER BY placed_at_ms LIMIT $2
-) AS overdue ORDER BY {order}
-"""
+_TIME_COLUMNS: Final = {
+    ALERTS: "opened_at_ms",
+    AUDIT_EVENTS: "at_ms",
+    DELIVERIES: "received_at_ms",
+    GUESTS: "joined_at_ms",
+    ORDERS: "placed_at_ms",
+    STOCK_MOVEMENTS: "at_ms",
+    STOCKTAKES: "started_at_ms",
+}
 
 
-def _by_time(table: Table, time_column: str, where: str, *, oldest_first: bool = False) -> str:
+def _by_time(table: Table, where: str = "bar_id = $1", *, oldest_first: bool = False) -> str:
     """Builds a query ordered by time: $1 is the filter, ($2, $3) the cursor and $4 the limit."""
     compare, direction = (">", "ASC") if oldest_first else ("<", "DESC")
+    time_column = _TIME_COLUMNS[table]
     return (
         f"SELECT {table.select_list} FROM {table.name}"
         f" WHERE {where} AND {compared_with(table, time_column, compare, '$2', '$3')}"
@@ -112,26 +105,17 @@ def _by_time(table: Table, time_column: str, where: str, *, oldest_first: bool =
 
 
 def _by_state_and_time(
-    table: Table,
-    state_column: str,
-    time_column: str,
-    *,
-    oldest_first: bool = False,
-    where: str = "true",
+    table: Table, state_column: str, *, oldest_first: bool = False, where: str = "true"
 ) -> str:
     """Builds a query like `_by_time` for the states in $5. It reads one page per state in index
     order and merges them, because a single scan over all states would have to sort every row."""
     direction = "ASC" if oldest_first else "DESC"
-    of_state = _by_time(
-        table,
-        time_column,
-        f"bar_id = $1 AND {state_column} = wanted_state AND {where}",
-        oldest_first=oldest_first,
-    ).replace(f"SELECT {table.select_list}", "SELECT *")
+    where = f"bar_id = $1 AND {state_column} = wanted_state AND {where}"
+    of_state = _by_time(table, where, oldest_first=oldest_first).replace(table.select_list, "*", 1)
     return (
         f"SELECT {table.select_list}"
         f" FROM unnest($5::text[]) AS wanted_state CROSS JOIN LATERAL ({of_state}) AS {table.name}"
-        f" {order_by(table, time_column, direction)} LIMIT $4"
+        f" {order_by(table, _TIME_COLUMNS[table], direction)} LIMIT $4"
     )
 
 
@@ -202,10 +186,7 @@ _RECIPE_REVISIONS: Final = f"""
 SELECT {RECIPE_REVISIONS.select_list} FROM recipe_revisions WHERE product_id = $1
 ORDER BY recipe_version DESC LIMIT {PAGE_ITEMS_MAX}
 """
-_MOVEMENTS_OF_BAR: Final = _by_time(STOCK_MOVEMENTS, "at_ms", "bar_id = $1")
-_MOVEMENTS_OF_INGREDIENT: Final = _by_time(
-    STOCK_MOVEMENTS, "at_ms", "ingredient_id = $1 AND bar_id = $5"
-)
+_MOVEMENTS_OF_INGREDIENT: Final = _by_time(STOCK_MOVEMENTS, "ingredient_id = $1 AND bar_id = $5")
 _STOCK_AT: Final = f"""
 SELECT {INGREDIENTS.select_list}, (on_hand - coalesce(later.delta, 0))::bigint,
        {STOCK_MOVEMENTS.select_list}
@@ -249,8 +230,6 @@ SELECT id::text, name FROM ingredients WHERE counted_at_ms = 0 AND id IN (
     AND id NOT IN (SELECT reversing_id FROM stock_reversals WHERE bar_id = $1)
 ) ORDER BY name_folded, id
 """
-_STOCKTAKES: Final = _by_time(STOCKTAKES, "started_at_ms", "bar_id = $1")
-_DELIVERIES: Final = _by_time(DELIVERIES, "received_at_ms", "bar_id = $1")
 _BARS_OF_CUSTOMER: Final = f"""
 SELECT bar_id FROM orders WHERE customer_id = $1
 GROUP BY bar_id ORDER BY max(placed_at_ms) DESC LIMIT {PAGE_ITEMS_MAX}
@@ -275,27 +254,32 @@ SELECT {ORDERS.select_list} FROM unnest($2::text[]) AS wanted_state CROSS JOIN L
     {order_by(ORDERS, "placed_at_ms", "DESC")} LIMIT $3
 ) AS orders
 """
-_ORDERS_OVERDUE: Final = _of_overdue("overdue.id::text", "overdue.placed_at_ms LIMIT $2")
-_BARS_OVERDUE: Final = _of_overdue("bars.id::text", "bars.id")
-_ALERTS: Final = _by_state_and_time(ALERTS, "state", "opened_at_ms")
-_GUESTS_OF_BAR: Final = _by_time(GUESTS, "joined_at_ms", "bar_id = $1")
-_AUDIT_OF_BAR: Final = _by_time(AUDIT_EVENTS, "at_ms", "bar_id = $1")
+_WAIT_S: Final = (
+    f"CASE bars.kind WHEN 'home' THEN {HOME_ORDER_WAIT_S} ELSE bars.accept_within_s END"
+)
+_BARS_OVERDUE: Final = f"""
+SELECT bars.id::text FROM bars CROSS JOIN LATERAL (
+    SELECT FROM orders WHERE bar_id = bars.id AND status = 'placed'
+    AND placed_at_ms <= $1 - {_WAIT_S} * 1000 AND updated_at_ms <= $1 - {_WAIT_S} * 1000
+    ORDER BY placed_at_ms LIMIT 1
+) AS overdue ORDER BY bars.id
+"""
+_ALERTS: Final = _by_state_and_time(ALERTS, "state")
 _WEBHOOKS: Final = f"SELECT {WEBHOOKS.select_list} FROM webhooks WHERE webhooks::text <> '[]'"
 _WEBHOOK_COUNT: Final = """
 SELECT coalesce(sum(json_array_length(webhooks)), 0)::bigint
 FROM bar_members JOIN webhooks USING (bar_id) WHERE account_id = $1 AND role = 'owner'
 """
-_MEMBER_ROLE: Final = "SELECT role FROM bar_members WHERE bar_id = $1 AND account_id = $2"
 
 _ALL_STATUSES: Final = tuple(status.value for status in OrderStatus)
 _ALL_STATES: Final = tuple(state.value for state in AlertState)
 
 
-class Queries:
+class Queries(Reader):
     """Lists and searches. Safe for concurrent use: 4 queries run at once, and others wait."""
 
     def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
+        super().__init__(pool)
         self.access = AccessQueries(pool)
         self.audit_search = AuditSearch(pool)
         self.order_totals = OrderTotals(pool)
@@ -341,8 +325,7 @@ class Queries:
         )
 
     async def owned_bar_count(self, account_id: str) -> int:
-        with reaching_the_database():
-            return await self._pool.fetchval(_OWNED_BAR_COUNT, account_id)
+        return await self._value(_OWNED_BAR_COUNT, account_id)
 
     async def bars_of_member(self, account_id: str) -> tuple[Bar, ...]:
         """Returns the first 200 bars that the account works at, by folded name."""
@@ -412,17 +395,13 @@ class Queries:
         kinds = rows[0] if rows else BarKinds(bar_id)
         return tuple(with_bottles(product, kinds) for product in products)
 
-    async def bars_without_pours(self, after_id: str | None, limit: int) -> list[str]:
+    async def bars_without_pours(self, after_id: str | None, limit: int) -> Sequence[str]:
         """Returns the next ids of the bars whose `MenuPours` are incomplete."""
-        with reaching_the_database():
-            rows = await self._pool.fetch(_BARS_WITHOUT_POURS, after_id or UUID(int=0), limit)
-        return [row[0] for row in rows]
+        return await self._column(_BARS_WITHOUT_POURS, after_id or UUID(int=0), limit)
 
-    async def bars_with_unlinked_lines(self, after_id: str | None, limit: int) -> list[str]:
+    async def bars_with_unlinked_lines(self, after_id: str | None, limit: int) -> Sequence[str]:
         """Returns the next ids of the bars that have unfinished lines without `stock`."""
-        with reaching_the_database():
-            rows = await self._pool.fetch(_BARS_WITH_UNLINKED_LINES, after_id or UUID(int=0), limit)
-        return [row[0] for row in rows]
+        return await self._column(_BARS_WITH_UNLINKED_LINES, after_id or UUID(int=0), limit)
 
     async def recipe_revisions(self, product_id: str) -> tuple[RecipeRevision, ...]:
         """Returns the product's last 200 recipes, newest first."""
@@ -432,22 +411,18 @@ class Queries:
         self, bar_id: str, ingredient_id: str | None, limit: int, cursor: str | None = None
     ) -> Page[StockMovement]:
         """Returns the stock ledger of a bar or of one of its ingredients, newest first."""
-        after = _decode_time_cursor(cursor, "movements")
-        mark = _by_time_of("movements", lambda movement: movement.at_ms)
         if ingredient_id is None:
-            return await self._page(
-                STOCK_MOVEMENTS, mark, limit, _MOVEMENTS_OF_BAR, *after, ids=(bar_id,)
-            )
+            return await self._timeline(STOCK_MOVEMENTS, "movements", bar_id, limit, cursor)
         if not is_id(bar_id):
             return Page((), None)
-        return await self._page(
+        return await self._timeline(
             STOCK_MOVEMENTS,
-            mark,
+            "movements",
+            ingredient_id,
             limit,
+            cursor,
             _MOVEMENTS_OF_INGREDIENT,
-            *after,
-            ids=(ingredient_id,),
-            more=(bar_id,),
+            bar_id,
         )
 
     async def stock_at(self, bar_id: str, at_ms: int) -> tuple[PastStock, ...]:
@@ -457,8 +432,7 @@ class Queries:
         """
         if not is_id(bar_id):
             return ()
-        with reaching_the_database():
-            rows = await self._pool.fetch(_STOCK_AT, bar_id, at_ms)
+        rows = await self._fetch(_STOCK_AT, bar_id, at_ms)
         width = len(INGREDIENTS.entity.__struct_fields__)
         return tuple(
             PastStock(
@@ -477,8 +451,7 @@ class Queries:
         """
         used: dict[str, dict[int, int]] = {}
         if is_id(bar_id):
-            with reaching_the_database():
-                rows = await self._pool.fetch(_USED_BY_DAY, bar_id, begins_ms)
+            rows = await self._fetch(_USED_BY_DAY, bar_id, begins_ms)
             for ingredient_id, day, quantity in rows:
                 used.setdefault(ingredient_id, {})[day] = quantity
         return used
@@ -487,32 +460,26 @@ class Queries:
         """Returns when the bar made its first drink, or None if it has made none."""
         if not is_id(bar_id):
             return None
-        with reaching_the_database():
-            return await self._pool.fetchval(_FIRST_CONSUMED, bar_id)
+        return await self._value(_FIRST_CONSUMED, bar_id)
 
     async def counted_before_upgrade(self, order: Order, poured_at_ms: int) -> dict[str, str]:
         """Returns the names, by id, of the order's ingredients whose count since the pour is only
         in the ledger. A count below `SHORTFALL_LEVEL` did not set `counted_at_ms`."""
         values = (order.bar_id, order.id, poured_at_ms, order.updated_at_ms)
-        with reaching_the_database():
-            rows = await self._pool.fetch(_COUNTED_BEFORE_UPGRADE, *values)
+        rows = await self._fetch(_COUNTED_BEFORE_UPGRADE, *values)
         return {row[0]: row[1] for row in rows}
 
     async def stocktakes(
         self, bar_id: str, limit: int, cursor: str | None = None
     ) -> Page[Stocktake]:
         """Returns the bar's stocktakes, newest first."""
-        after = _decode_time_cursor(cursor, "stocktakes")
-        mark = _by_time_of("stocktakes", lambda stocktake: stocktake.started_at_ms)
-        return await self._page(STOCKTAKES, mark, limit, _STOCKTAKES, *after, ids=(bar_id,))
+        return await self._timeline(STOCKTAKES, "stocktakes", bar_id, limit, cursor)
 
     async def deliveries(
         self, bar_id: str, limit: int, cursor: str | None = None
     ) -> Page[Delivery]:
         """Returns the bar's deliveries, newest first."""
-        after = _decode_time_cursor(cursor, "deliveries")
-        mark = _by_time_of("deliveries", lambda delivery: delivery.received_at_ms)
-        return await self._page(DELIVERIES, mark, limit, _DELIVERIES, *after, ids=(bar_id,))
+        return await self._timeline(DELIVERIES, "deliveries", bar_id, limit, cursor)
 
     async def orders_of_customer(
         self,
@@ -522,17 +489,15 @@ class Queries:
         wanted: OrderFilter = ALL_ORDERS,
     ) -> Page[Order]:
         """Returns the customer's orders at all bars, newest first."""
-        after = _decode_time_cursor(cursor, "orders_of_customer")
-        mark = _by_time_of("orders_of_customer", lambda order: order.placed_at_ms)
         where, more = order_condition(wanted, bars=_BARS_OF_CUSTOMER, first=5)
-        query = _by_time(ORDERS, "placed_at_ms", f"customer_id = $1 AND {where}")
-        return await self._page(ORDERS, mark, limit, query, *after, ids=(account_id,), more=more)
+        query = _by_time(ORDERS, f"customer_id = $1 AND {where}")
+        return await self._timeline(
+            ORDERS, "orders_of_customer", account_id, limit, cursor, query, *more
+        )
 
     async def bar_ids_of_customer(self, account_id: str) -> tuple[str, ...]:
         """Returns the last 200 bars at which the customer ordered, the most recent first."""
-        with reaching_the_database():
-            rows = await self._pool.fetch(_BARS_OF_CUSTOMER, account_id)
-        return tuple(str(row[0]) for row in rows)
+        return tuple(map(str, await self._column(_BARS_OF_CUSTOMER, account_id)))
 
     async def orders_of_bar(
         self,
@@ -549,31 +514,20 @@ class Queries:
         """Returns the bar's orders in `statuses` (all if empty), newest first by default. A cursor
         is valid only for the direction that produced it. The times limit when they were placed."""
         name = "orders_oldest_first" if oldest_first else "orders"
-        after = _decode_time_cursor(cursor, name, oldest_first=oldest_first)
         if wanted.days is not None and is_id(bar_id):
-            with reaching_the_database():
-                (times,) = await self._pool.fetch(_TIMES_OF_DAYS, bar_id, *wanted.days)
+            (times,) = await self._fetch(_TIMES_OF_DAYS, bar_id, *wanted.days)
             from_ms, before_ms = max(from_ms, times[0]), min(before_ms, times[1])
         condition, arguments = order_condition(wanted, bars="$1", first=8)
         where = f"placed_at_ms >= $6 AND placed_at_ms < $7 AND {condition}"
-        query = _by_state_and_time(
-            ORDERS, "status", "placed_at_ms", oldest_first=oldest_first, where=where
-        )
-        mark = _by_time_of(name, lambda order: order.placed_at_ms)
+        query = _by_state_and_time(ORDERS, "status", oldest_first=oldest_first, where=where)
         more = (sorted(set(statuses)) or _ALL_STATUSES, from_ms, before_ms, *arguments)
-        return await self._page(ORDERS, mark, limit, query, *after, ids=(bar_id,), more=more)
-
-    async def order_ids_overdue(self, at_ms: int, limit: int) -> tuple[str, ...]:
-        """Returns the ids of orders at any bar that were not accepted in time, oldest first."""
-        with reaching_the_database():
-            rows = await self._pool.fetch(_ORDERS_OVERDUE, at_ms, limit)
-        return tuple(row[0] for row in rows)
+        return await self._timeline(
+            ORDERS, name, bar_id, limit, cursor, query, *more, oldest_first=oldest_first
+        )
 
     async def bar_ids_overdue(self, at_ms: int) -> tuple[str, ...]:
-        """Returns the sorted ids of the bars that have an overdue order."""
-        with reaching_the_database():
-            rows = await self._pool.fetch(_BARS_OVERDUE, at_ms, 1)
-        return tuple(row[0] for row in rows)
+        """Returns the sorted ids of the bars with an order that has waited for `order_wait_s`."""
+        return await self._column(_BARS_OVERDUE, at_ms)
 
     async def latest_orders_by_status(self, bar_id: str, limit: int) -> tuple[Order, ...]:
         """Returns the bar's newest `limit` orders in each status."""
@@ -583,30 +537,24 @@ class Queries:
         self, bar_id: str, states: Collection[str], limit: int, cursor: str | None = None
     ) -> Page[Alert]:
         """Returns the bar's low-stock alerts in `states` (all if empty), newest first."""
-        after = _decode_time_cursor(cursor, "alerts")
-        mark = _by_time_of("alerts", lambda alert: alert.opened_at_ms)
         wanted = sorted(set(states)) or _ALL_STATES
-        return await self._page(ALERTS, mark, limit, _ALERTS, *after, ids=(bar_id,), more=(wanted,))
+        return await self._timeline(ALERTS, "alerts", bar_id, limit, cursor, _ALERTS, wanted)
 
     async def guests_of_bar(
         self, bar_id: str, limit: int, cursor: str | None = None
     ) -> Page[Guest]:
         """Returns the bar's table guests, most recent arrival first."""
-        after = _decode_time_cursor(cursor, "guests")
-        mark = _by_time_of("guests", lambda guest: guest.joined_at_ms)
-        return await self._page(GUESTS, mark, limit, _GUESTS_OF_BAR, *after, ids=(bar_id,))
+        return await self._timeline(GUESTS, "guests", bar_id, limit, cursor)
 
     async def audit_of_bar(
         self, bar_id: str, limit: int, cursor: str | None = None
     ) -> Page[AuditEvent]:
         """Returns the bar's audit log, newest first."""
-        after = _decode_time_cursor(cursor, "audit")
-        mark = _by_time_of("audit", lambda event: event.at_ms)
-        return await self._page(AUDIT_EVENTS, mark, limit, _AUDIT_OF_BAR, *after, ids=(bar_id,))
+        return await self._timeline(AUDIT_EVENTS, "audit", bar_id, limit, cursor)
 
     async def notifications(self, account_id: str) -> tuple[Notification, ...]:
         """Returns the account's inbox, newest first."""
-        return await notifications_of(self._pool, account_id)
+        return (await self.inbox_sources(account_id)).newest()
 
     async def inbox_sources(self, account_id: str) -> InboxSources:
         """Returns the account's inbox in a form that can be updated."""
@@ -618,8 +566,7 @@ class Queries:
 
     async def webhook_count(self, owner_id: str) -> int:
         """Returns the total number of webhooks at the bars that the account owns."""
-        with reaching_the_database():
-            return await self._pool.fetchval(_WEBHOOK_COUNT, owner_id)
+        return await self._value(_WEBHOOK_COUNT, owner_id)
 
     async def rows_of_kind(self, kind: str, after: str | None, limit: int) -> tuple[Entity, ...]:
         """Returns rows in key order, starting after the key `after`. The key must have one part."""
@@ -631,21 +578,33 @@ class Queries:
         )
         return await self._all(table, query, (), limit, *values)
 
-    async def member_role(self, bar_id: str, account_id: str) -> str | None:
-        """Returns the account's role at the bar, or None if it has never been a member."""
-        if not (is_id(bar_id) and is_id(account_id)):
-            return None
-        with reaching_the_database():
-            return await self._pool.fetchval(_MEMBER_ROLE, bar_id, account_id)
-
     async def _all(
         self, table: Table, query: str, ids: Sequence[str], *more: Any
     ) -> tuple[Any, ...]:
-        if not all(map(is_id, ids)):
-            return ()
-        with reaching_the_database():
-            rows = await self._pool.fetch(query, *ids, *more)
-        return tuple(map(table.to_entity, rows))
+        return await self._entities(table, query, *ids, *more) if all(map(is_id, ids)) else ()
+
+    async def _timeline(
+        self,
+        table: Table,
+        of_list: str,
+        owner_id: str,
+        limit: int,
+        cursor: str | None,
+        query: str = "",
+        *more: Any,
+        oldest_first: bool = False,
+    ) -> Page[Any]:
+        """Returns a page of a `_by_time` query, by default that for all rows of a bar."""
+        after = (_FIRST_AT_MS, _FIRST_ID) if oldest_first else (_LAST_AT_MS, _LAST_ID)
+        if cursor is not None:
+            last = decode_cursor(cursor, TimeCursor, of_list)
+            after = (last.at_ms, last.id)
+
+        def mark(item: Any) -> str:
+            return encode_cursor(TimeCursor(of_list, getattr(item, _TIME_COLUMNS[table]), item.id))
+
+        query = query or _by_time(table)
+        return await self._page(table, mark, limit, query, *after, ids=(owner_id,), more=more)
 
     async def _page(
         self,
@@ -661,8 +620,7 @@ class Queries:
         assert 1 <= limit <= PAGE_ITEMS_MAX, "the API bounds the limit"
         if not all(map(is_id, ids)):
             return Page((), None)
-        with reaching_the_database():
-            rows = await self._pool.fetch(query, *ids, *after, limit + 1, *more)
+        rows = await self._fetch(query, *ids, *after, limit + 1, *more)
         items = tuple(map(table.to_entity, rows[:limit]))
         return Page(items, mark(items[-1]) if len(rows) > limit else None)
 
@@ -674,18 +632,5 @@ def _decode_name_cursor(cursor: str | None, of_list: str) -> tuple[str, str]:
     return after.name_folded, after.id
 
 
-def _decode_time_cursor(
-    cursor: str | None, of_list: str, *, oldest_first: bool = False
-) -> tuple[int, str]:
-    if cursor is None:
-        return (_FIRST_AT_MS, _FIRST_ID) if oldest_first else (_LAST_AT_MS, _LAST_ID)
-    after = decode_cursor(cursor, TimeCursor, of_list)
-    return after.at_ms, after.id
-
-
 def _by_name(of_list: str) -> Callable[[Bar | Ingredient], str]:
     return lambda item: encode_cursor(NameCursor(of_list, fold(item.name), item.id))
-
-
-def _by_time_of(of_list: str, at_ms: Callable[[Any], int]) -> Callable[[Any], str]:
-    return lambda item: encode_cursor(TimeCursor(of_list, at_ms(item), item.id))

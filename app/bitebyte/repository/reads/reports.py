@@ -23,6 +23,7 @@ from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.errors import ReportTooLarge
 from bitebyte.repository.reads.open_tab_sales import OPEN_TAB_SALES, OpenTabRow
 from bitebyte.repository.reads.opening_counts import OPENING_COUNTS
+from bitebyte.repository.reads.reader import Reader
 from bitebyte.repository.reads.reversal_queries import NET_MOVEMENTS
 from bitebyte.repository.reads.sales_ledger import BY_DAY_AND_PRODUCT, BY_REPORT_AND_DAY, LedgerRow
 from bitebyte.repository.reads.sold_drinks import (
@@ -105,13 +106,13 @@ FROM orders, json_array_elements(lines) AS line
 WHERE bar_id = $1 AND status = ANY ($2::text[]) GROUP BY 1
 """
 _SALES_BY_HOUR: Final = """
-SELECT business_day, greatest(width_bucket(placed_at_ms, $7::bigint[]) - 1, 0) AS hour_number,
-       count(DISTINCT id) AS orders, sum((line.value ->> 2)::bigint)::bigint AS drinks,
-       sum((line.value ->> 4)::bigint)::bigint AS total_minor
+SELECT business_day, ($8::int[])[greatest(width_bucket(placed_at_ms, $7::bigint[]), 1)] AS hour,
+       count(DISTINCT id) AS orders, sum((line.value ->> 2)::bigint)::bigint AS sold,
+       sum((line.value ->> 4)::bigint)::bigint AS revenue_minor
 FROM orders CROSS JOIN LATERAL json_array_elements(lines) AS line (value)
 WHERE bar_id = $1 AND status = ANY ($2::text[])
 AND business_day BETWEEN $3 AND $4 AND placed_at_ms >= $5 AND placed_at_ms < $6
-GROUP BY 1, 2 ORDER BY 1, 2
+GROUP BY 1, 2 ORDER BY 1, min(placed_at_ms)
 """
 # A line's item 6 is a number or a `LineTerms` array: 1 the choices, 3 regular price, 4 the rule.
 _TERMS: Final = f"""
@@ -187,22 +188,6 @@ WHERE bar_id = $1 AND created_at_ms < $3
 AND ((tracking = 'exact' AND removed_at_ms = 0) OR moved.ingredient_id IS NOT NULL)
 ORDER BY name_folded, ingredients.id
 """
-_STOCK_STEPS: Final = f"""
-WITH moved AS (
-    SELECT at_ms, delta_base, count(*) FILTER (WHERE at_ms < $4) OVER () AS movements
-    FROM ({NET_MOVEMENTS}) AS net_movements WHERE ingredient_id = $2 AND at_ms >= ($3::bigint[])[1]
-), steps AS (
-    SELECT CASE
-               WHEN at_ms >= $4 THEN $4 + 1
-               WHEN movements < cardinality($3::bigint[]) THEN at_ms
-               ELSE ($3::bigint[])[width_bucket(at_ms, $3::bigint[]) + 1]
-           END AS at_ms, sum(delta_base)::bigint AS delta
-    FROM moved GROUP BY 1
-)
-SELECT ingredients.id::text AS ingredient_id, name, unit, base_unit, on_hand, at_ms, delta
-FROM ingredients LEFT JOIN steps ON true
-WHERE bar_id = $1 AND ingredients.id = $2 ORDER BY at_ms
-"""
 _WASTE: Final = f"""
 WITH wasted AS (
     SELECT ingredient_id, reason, at_ms, -delta_base AS quantity,
@@ -222,9 +207,6 @@ GROUP BY ingredients.id, frequent.reason
 ORDER BY name_folded, ingredients.id, frequent.reason NULLS LAST
 """
 
-Losses = Sequence[Sequence[int]]
-"""Pairs of a time and a quantity in base units."""
-
 
 class DaySpan(msgspec.Struct, frozen=True, gc=False):
     """An inclusive range of business days, and the time range [from_ms, to_ms) that they cover."""
@@ -233,6 +215,12 @@ class DaySpan(msgspec.Struct, frozen=True, gc=False):
     last_day: str
     from_ms: int
     to_ms: int
+
+    @property
+    def of_orders(self) -> tuple[str, str, int, int]:
+        """The days, and the times between which their orders can have been placed."""
+        margin_ms = CLOCKS_APART_MS_MAX
+        return self.first_day, self.last_day, self.from_ms - margin_ms, self.to_ms + margin_ms
 
 
 class DrinksMadeRow(msgspec.Struct, frozen=True, gc=False):
@@ -268,11 +256,10 @@ class HourSalesRow(msgspec.Struct, frozen=True, gc=False):
     """Totals for the sold orders that were placed in one hour of a business day."""
 
     business_day: str
-    hour_number: int
-    """The index into the requested hours."""
+    hour: int
     orders: int
-    drinks: int
-    total_minor: int
+    sold: int
+    revenue_minor: int
 
 
 class TermsRow(msgspec.Struct, frozen=True, gc=False):
@@ -306,22 +293,8 @@ class StockUseRow(msgspec.Struct, frozen=True, gc=False):
     """The net correction from stocktakes. Negative if stock was missing."""
     counts: int
     """The number of stocktakes that counted the ingredient."""
-    missing: Losses = ()
-
-
-class StockStepRow(msgspec.Struct, frozen=True, gc=False):
-    """The change in an ingredient's stock since the previous step, in base units."""
-
-    ingredient_id: str
-    name: str
-    unit: str
-    base_unit: str
-    on_hand: int
-    """The current stock, not the stock at this step."""
-    at_ms: int | None
-    """The end of the step. A time after the requested period stands for all later movements. None
-    if there has been no movement since the period began."""
-    delta: int | None
+    missing: Sequence[Sequence[int]] = ()
+    """For each count: its time, and the quantity that was missing."""
 
 
 class WasteRow(msgspec.Struct, frozen=True, gc=False):
@@ -344,37 +317,24 @@ SalesRows = tuple[
 ]
 
 
-class ReportQueries:
+class ReportQueries(Reader):
     """Each method returns the log index that it read at, and the rows. All of them raise
     DatabaseUnavailable or ReportTooLarge."""
 
-    def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
-
-    async def sales(self, bar_id: str, span: DaySpan) -> tuple[int, list[SalesRow]]:
-        """Returns order totals for the business days in `span`, by day and by product."""
-        index, (orders, _) = await self.sales_and_ledger(bar_id, span)
-        return index, orders
-
-    async def sales_and_ledger(
-        self, bar_id: str, span: DaySpan
-    ) -> tuple[int, tuple[list[SalesRow], list[LedgerRow]]]:
-        """Returns the rows of `sales` and the sales ledger for `span`, by day and by product."""
-        async with self._snapshot() as connection:
-            return await connection.fetchval(_INDEX), await _sales(connection, bar_id, span)
-
-    async def sales_with_till(
+    async def sales(
         self, bar_id: str, span: DaySpan, days_ms: Sequence[int]
     ) -> tuple[int, SalesRows]:
-        """Returns the rows of `sales_and_ledger`, what is unpaid on open tabs, the takings and the
-        daily reports. `days_ms` holds each day's start and the last day's end."""
+        """Returns the orders, the sales ledger and what is unpaid on open tabs, by day and by
+        product, then the takings and the daily reports. `days_ms` holds each day's start and the
+        last day's end."""
         days, table = (span.first_day, span.last_day), TABLES[TillReport.KIND]
         closings = (
             f"SELECT {table.select_list} FROM {table.name}"
             f" WHERE bar_id = $1 AND business_day BETWEEN $2 AND $3 LIMIT {ROWS_MAX + 1}"
         )
         async with self._snapshot() as connection:
-            orders, ledger = await _sales(connection, bar_id, span)
+            orders = await _rows(connection, SalesRow, _SALES, bar_id, _STATUSES, *span.of_orders)
+            ledger = await _rows(connection, LedgerRow, BY_DAY_AND_PRODUCT, bar_id, *days)
             unpaid = await _rows(connection, OpenTabRow, OPEN_TAB_SALES, bar_id, *days, days_ms)
             takings = await _rows(connection, TakingsRow, TAKINGS, bar_id, *days)
             rows = map(table.to_entity, await connection.fetch(closings, bar_id, *days))
@@ -385,8 +345,7 @@ class ReportQueries:
 
     async def sold_drinks(self, bar_id: str, span: DaySpan) -> tuple[int, SoldDrinkRows]:
         """Returns the drinks that were made during `span`, with their ingredients and charges."""
-        times_ms = (span.from_ms - CLOCKS_APART_MS_MAX, span.to_ms + CLOCKS_APART_MS_MAX)
-        values = (bar_id, statuses_in(MADE), span.first_day, span.last_day, *times_ms)
+        values = (bar_id, statuses_in(MADE), *span.of_orders)
         async with self._snapshot() as connection:
             rows = SoldDrinkRows(
                 await _rows(connection, SoldLineRow, SOLD_LINES, *values),
@@ -450,42 +409,20 @@ class ReportQueries:
             return await connection.fetchval(_INDEX), rows
 
     async def sales_by_hour(
-        self, bar_id: str, span: DaySpan, hours_ms: Sequence[int]
+        self, bar_id: str, span: DaySpan, hours: Sequence[tuple[int, int]]
     ) -> tuple[int, list[HourSalesRow]]:
-        """Returns sales by day and hour of ordering. `hours_ms` holds each hour's start time. The
-        first and last hours also include any earlier or later orders."""
-        return await self._read(
-            HourSalesRow,
-            _SALES_BY_HOUR,
-            bar_id,
-            _SOLD,
-            span.first_day,
-            span.last_day,
-            span.from_ms - CLOCKS_APART_MS_MAX,
-            span.to_ms + CLOCKS_APART_MS_MAX,
-            hours_ms,
-        )
+        """Returns sales by day and hour of ordering. `hours` holds each hour's start time and its
+        number on the clock. The first and last also include any earlier or later orders."""
+        values = (bar_id, _SOLD, *span.of_orders, *zip(*hours, strict=True))
+        return await self._read(HourSalesRow, _SALES_BY_HOUR, *values)
 
     async def terms(self, bar_id: str, span: DaySpan) -> tuple[int, list[TermsRow]]:
         """Returns sales by option and by price rule, under the names that they had at the time."""
-        times_ms = (span.from_ms - CLOCKS_APART_MS_MAX, span.to_ms + CLOCKS_APART_MS_MAX)
-        return await self._read(
-            TermsRow, _TERMS, bar_id, _SOLD, span.first_day, span.last_day, *times_ms
-        )
+        return await self._read(TermsRow, _TERMS, bar_id, _SOLD, *span.of_orders)
 
     async def stock_use(self, bar_id: str, span: DaySpan) -> tuple[int, list[StockUseRow]]:
         """Returns the usage of ingredients that are tracked exactly or have moved, by name."""
         return await self._read(StockUseRow, _STOCK_USE, bar_id, span.from_ms, span.to_ms)
-
-    async def stock_steps(
-        self, bar_id: str, ingredient_id: str, days_ms: Sequence[int]
-    ) -> tuple[int, list[StockStepRow]]:
-        """Returns an ingredient's stock changes per movement, or per day if that gives fewer rows.
-        `days_ms` holds each day's start and the last day's end. An unknown ingredient has no rows.
-        """
-        return await self._read(
-            StockStepRow, _STOCK_STEPS, bar_id, ingredient_id, days_ms, days_ms[-1]
-        )
 
     async def waste(self, bar_id: str, span: DaySpan) -> tuple[int, list[WasteRow]]:
         """Returns the waste during `span`, by ingredient and reason."""
@@ -509,15 +446,6 @@ class ReportQueries:
                         yield connection
                 except asyncpg.QueryCanceledError as error:
                     raise ReportTooLarge(f"summing up took longer than {REPORT_S_MAX} s") from error
-
-
-async def _sales(
-    connection: Any, bar_id: str, span: DaySpan
-) -> tuple[list[SalesRow], list[LedgerRow]]:
-    days = (span.first_day, span.last_day)
-    times_ms = (span.from_ms - CLOCKS_APART_MS_MAX, span.to_ms + CLOCKS_APART_MS_MAX)
-    orders = await _rows(connection, SalesRow, _SALES, bar_id, _STATUSES, *days, *times_ms)
-    return orders, await _rows(connection, LedgerRow, BY_DAY_AND_PRODUCT, bar_id, *days)
 
 
 async def _rows[RowT](connection: Any, kind: type[RowT], query: str, *values: Any) -> list[RowT]:

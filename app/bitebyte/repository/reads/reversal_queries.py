@@ -1,17 +1,15 @@
 """Queries about reversed stock entries, following the conventions of `queries`."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from itertools import starmap
 from typing import Final
-
-import asyncpg
 
 from bitebyte.domain.inventory.cost_reversal import PackResize
 from bitebyte.domain.inventory.delivery import Delivery
 from bitebyte.domain.inventory.ledger import StockMovement
 from bitebyte.domain.inventory.reversal import StockReversal
 from bitebyte.domain.inventory.reversal_commands import LaterEntries
-from bitebyte.repository.availability import reaching_the_database
+from bitebyte.repository.reads.reader import Reader
 from bitebyte.repository.tables import DELIVERIES, STOCK_REVERSALS
 
 NET_MOVEMENTS: Final = """
@@ -135,49 +133,40 @@ GROUP BY 1 ORDER BY 1
 """
 
 
-class ReversalQueries:
+class ReversalQueries(Reader):
     """Ids must be well-formed."""
 
-    def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
-
-    async def of_movements(self, bar_id: str, ids: Collection[str]) -> list[StockReversal]:
+    async def of_movements(self, bar_id: str, ids: Collection[str]) -> Sequence[StockReversal]:
         """Returns the reversals in which these movements are either the reversed or the new one."""
-        with reaching_the_database():
-            records = await self._pool.fetch(_OF_MOVEMENTS, bar_id, list(ids))
-        rows = map(STOCK_REVERSALS.to_entity, records)
-        return [row for row in rows if isinstance(row, StockReversal)]
+        return await self._entities(STOCK_REVERSALS, _OF_MOVEMENTS, bar_id, list(ids))
 
-    async def deliveries_near(self, bar_id: str, movement_ids: Collection[str]) -> list[Delivery]:
+    async def deliveries_near(
+        self, bar_id: str, movement_ids: Collection[str]
+    ) -> Sequence[Delivery]:
         """Returns the deliveries whose ids have the timestamp of one of these movements' ids."""
         prefixes = sorted({one[:_ID_TIMESTAMP_LENGTH] for one in movement_ids})
-        with reaching_the_database():
-            records = await self._pool.fetch(_DELIVERIES_NEAR, bar_id, prefixes)
-        return [row for row in map(DELIVERIES.to_entity, records) if isinstance(row, Delivery)]
+        return await self._entities(DELIVERIES, _DELIVERIES_NEAR, bar_id, prefixes)
 
     async def restocked_ids(self, bar_id: str, movement_ids: Collection[str]) -> tuple[str, ...]:
         """Returns the ingredients of these movements that have received other stock, which is not
         reversed, since the count that each movement is or follows."""
-        with reaching_the_database():
-            records = await self._pool.fetch(_RESTOCKED, bar_id, list(movement_ids))
-        return tuple(record[0] for record in records)
+        return await self._column(_RESTOCKED, bar_id, list(movement_ids))
 
     async def later_entries(
         self, movements: Collection[StockMovement], delivery_id: str | None
     ) -> tuple[LaterEntries, ...]:
         """Returns what followed a delivery's movements, or a single one, for each ingredient."""
         first = next(iter(movements))
-        with reaching_the_database():
-            records = await self._pool.fetch(
-                _LATER,
-                first.bar_id,
-                sorted({one.ingredient_id for one in movements}),
-                delivery_id or first.id,
-                first.at_ms,
-                delivery_id is not None,
-                first.log_index,
-                first.count_number is None,
-            )
+        records = await self._fetch(
+            _LATER,
+            first.bar_id,
+            sorted({one.ingredient_id for one in movements}),
+            delivery_id or first.id,
+            first.at_ms,
+            delivery_id is not None,
+            first.log_index,
+            first.count_number is None,
+        )
         return tuple(
             LaterEntries(*ids, resizes=tuple(starmap(PackResize, resizes)))
             for *ids, resizes in records

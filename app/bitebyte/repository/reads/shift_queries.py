@@ -1,16 +1,9 @@
 """Queries on daily reports and their receipts, for exports that date each posting separately."""
 
-import asyncpg
-
-from bitebyte.repository.availability import reaching_the_database
+from bitebyte.repository.reads.reader import Reader
 
 
-class ShiftQueries:
-    """All methods raise DatabaseUnavailable."""
-
-    def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
-
+class ShiftQueries(Reader):
     async def report_days(self, bar_id: str, first_day: str, last_day: str) -> tuple[str, str]:
         """Widens a range of days to the previous and next reports, whose shifts may overlap it."""
         query = """
@@ -18,8 +11,7 @@ class ShiftQueries:
                    coalesce(min(business_day) FILTER (WHERE business_day > $3), $3)
             FROM till_reports WHERE bar_id = $1
         """
-        with reaching_the_database():
-            ((first, last),) = await self._pool.fetch(query, bar_id, first_day, last_day)
+        ((first, last),) = await self._fetch(query, bar_id, first_day, last_day)
         return first, last
 
     async def receipt_days(self, bar_id: str, report_number: int) -> set[str]:
@@ -27,5 +19,4 @@ class ShiftQueries:
         query = (
             "SELECT DISTINCT business_day FROM receipts WHERE bar_id = $1 AND report_number = $2"
         )
-        with reaching_the_database():
-            return {day for (day,) in await self._pool.fetch(query, bar_id, report_number)}
+        return {day for (day,) in await self._fetch(query, bar_id, report_number)}

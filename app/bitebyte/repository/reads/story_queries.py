@@ -1,14 +1,12 @@
 """Queries for one order's story. Each is an index lookup, whatever the size of the database."""
 
-from typing import Any, Final
-
-import asyncpg
+from typing import Final
 
 from bitebyte.domain.inventory.ledger import Alert, AlertState, StockMovement
 from bitebyte.domain.menu.product import RecipeRevision
 from bitebyte.domain.orders.order import Order
-from bitebyte.repository.availability import reaching_the_database
-from bitebyte.repository.tables import ALERTS, RECIPE_REVISIONS, STOCK_MOVEMENTS, Table
+from bitebyte.repository.reads.reader import Reader
+from bitebyte.repository.tables import ALERTS, RECIPE_REVISIONS, STOCK_MOVEMENTS
 
 # An order moves stock only at one of its steps, so the ledger needs no index by order.
 _MOVEMENTS: Final = f"""
@@ -30,31 +28,22 @@ WHERE (product_id, recipe_version) IN (SELECT * FROM unnest($1::uuid[], $2::bigi
 """
 
 
-class StoryQueries:
-    """All methods raise DatabaseUnavailable."""
-
-    def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
-
-    async def movements(self, order: Order, limit: int) -> list[StockMovement]:
+class StoryQueries(Reader):
+    async def movements(self, order: Order, limit: int) -> tuple[StockMovement, ...]:
         """Returns the order's ledger entries, oldest first."""
-        return await self._all(STOCK_MOVEMENTS, _MOVEMENTS, *_steps_of(order), limit)
+        return await self._entities(STOCK_MOVEMENTS, _MOVEMENTS, *_steps_of(order), limit)
 
-    async def alerts(self, order: Order, limit: int) -> list[Alert]:
+    async def alerts(self, order: Order, limit: int) -> tuple[Alert, ...]:
         """Returns the alerts that name the order, and those that name none but were opened at the
         time of one of its steps."""
         states = [state.value for state in AlertState]
-        return await self._all(ALERTS, _ALERTS, *_steps_of(order), limit, states)
+        return await self._entities(ALERTS, _ALERTS, *_steps_of(order), limit, states)
 
-    async def revisions(self, order: Order) -> list[RecipeRevision]:
+    async def revisions(self, order: Order) -> tuple[RecipeRevision, ...]:
         """Returns the recipes with which the order's drinks were sold."""
         ids = [line.product_id for line in order.lines]
         versions = [line.recipe_version for line in order.lines]
-        return await self._all(RECIPE_REVISIONS, _REVISIONS, ids, versions)
-
-    async def _all(self, table: Table, query: str, *values: object) -> list[Any]:
-        with reaching_the_database():
-            return list(map(table.to_entity, await self._pool.fetch(query, *values)))
+        return await self._entities(RECIPE_REVISIONS, _REVISIONS, ids, versions)
 
 
 def _steps_of(order: Order) -> tuple[str, list[int], str]:

@@ -10,8 +10,8 @@ from bitebyte.domain.billing.payment_links import PaymentLink
 from bitebyte.domain.billing.tab import Tab, TabLine
 from bitebyte.domain.billing.tab_storage import with_rounds
 from bitebyte.domain.billing.till import Receipt, TillReport
-from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.reads.cursors import TimeCursor, decode_cursor, encode_cursor
+from bitebyte.repository.reads.reader import Reader
 from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import Page
 
@@ -40,11 +40,8 @@ def _whole_tab(record: asyncpg.Record) -> Tab:
     return with_rounds(row, _decode_rounds(rounds))
 
 
-class TabQueries:
+class TabQueries(Reader):
     """Pages are sorted by number, highest first. Ids must be well-formed."""
-
-    def __init__(self, pool: asyncpg.Pool) -> None:
-        self._pool = pool
 
     async def tabs(
         self, bar_id: str, status: str, limit: int, cursor: str | None, number: int | None = None
@@ -111,5 +108,4 @@ class TabQueries:
         if kind == Tab.KIND:
             columns, decode = f"{columns}, {_LATER_ROUNDS}", _whole_tab
         query = f"SELECT {columns} FROM {table.name} WHERE {rest}"
-        with reaching_the_database():
-            return map(decode, await self._pool.fetch(query, *values))
+        return map(decode, await self._fetch(query, *values))

@@ -162,7 +162,7 @@ class PaymentLinks:
         return tab is not None and link.amount_minor > tab.balance_minor
 
     async def _provider(self, bar: Bar) -> PaymentProvider:
-        settings = await self._tabs.row_or(TabSettings(bar.id))
+        settings = await self._backend.row_or(TabSettings(bar.id))
         if settings.provider not in PROVIDERS:
             raise ProviderError("This bar has no payment provider.")
         url = settings.provider_url

@@ -112,16 +112,10 @@ class Tabs:
         complete = msgspec.structs.replace(command, at_ms=at_ms, request=request, **found_out)
         return await self._backend.propose(by, complete)
 
-    async def row_or[E: Entity](self, empty: E) -> E:
-        """Returns this node's row with the key of `empty`, or `empty` if there is none."""
-        row = (await self._backend.rows((empty.key,))).get(empty.key, empty)
-        assert isinstance(row, type(empty))
-        return row
-
     async def public_settings(self, bar_ref: str, intent: ReadIntent) -> At[TabSettings]:
         """Returns the settings without authorisation. Expose only their public fields."""
         bar = await self._bars.find(bar_ref, intent)
-        return At(await self.row_or(TabSettings(bar.value.id)), bar.index)
+        return At(await self._backend.row_or(TabSettings(bar.value.id)), bar.index)
 
     async def settings(self, asking: BarRequestContext) -> At[TabSettings]:
         return await self.public_settings((await self._as_staff(asking)).id, asking.intent)
@@ -141,7 +135,7 @@ class Tabs:
 
     async def of_order(self, order_id: str) -> list[Tab]:
         """Returns every tab that the order has been on, without authorisation."""
-        ids = (await self.row_or(OrderTabs(order_id))).tab_ids
+        ids = (await self._backend.row_or(OrderTabs(order_id))).tab_ids
         return [tab for one in ids if (tab := await load_tab(self._backend, one)) is not None]
 
     async def of_tab[E: Entity](
@@ -233,7 +227,7 @@ class Tabs:
 
     async def till(self, asking: BarRequestContext) -> At[Seen[Till]]:
         bar = await self._bars.find_as_staff(asking.caller, asking.bar_ref, asking.intent)
-        till = await self.row_or(Till(bar.value.id))
+        till = await self._backend.row_or(Till(bar.value.id))
         return At(await self._seen(asking, bar.value, till, [till]), bar.index)
 
     async def reports(
@@ -266,11 +260,11 @@ class Tabs:
         self, asking: BarRequestContext, bar: Bar, it: T, rows: Sequence[Entity]
     ) -> Seen[T]:
         viewer_id = asking.caller.account_id
-        is_staff = bool((await self.row_or(BarMember(bar.id, viewer_id, ""))).role)
+        is_staff = bool((await self._backend.row_or(BarMember(bar.id, viewer_id, ""))).role)
         people = {Account.at(one) for one in _people_in(rows) if one and is_staff}
         accounts = (await self._backend.rows(people)).values()
         names = {one.id: one.display_name for one in accounts if isinstance(one, Account)}
-        holder = await self.row_or(TabHolder(bar.id, viewer_id))
+        holder = await self._backend.row_or(TabHolder(bar.id, viewer_id))
         return Seen(it, bar, viewer_id, is_staff, names, holder.tab_id)
 
 

@@ -29,28 +29,6 @@ from bitebyte.service.outbound.public_client import (
 PART_PAUSE_S: Final = 0.5
 """The pause between the parts of a message. A Discord webhook accepts five requests in 2 s."""
 
-PLUGINS: Final = {
-    "ntfy": "ntfy:NotifyNtfy",
-    "ntfys": "ntfy:NotifyNtfy",
-    "tgram": "telegram:NotifyTelegram",
-    "hassio": "home_assistant:NotifyHomeAssistant",
-    "hassios": "home_assistant:NotifyHomeAssistant",
-    "gotify": "gotify:NotifyGotify",
-    "gotifys": "gotify:NotifyGotify",
-    "pover": "pushover:NotifyPushover",
-    "discord": "discord:NotifyDiscord",
-    "slack": "slack:NotifySlack",
-    "signal": "signal_api:NotifySignalAPI",
-    "signals": "signal_api:NotifySignalAPI",
-    "bark": "bark:NotifyBark",
-    "barks": "bark:NotifyBark",
-    "wecombot": "wecombot:NotifyWeComBot",
-    "feishu": "feishu:NotifyFeishu",
-    "dingtalk": "dingtalk:NotifyDingTalk",
-}
-"""The plugin for each scheme in SERVICES. Given a URL, Apprise would import all 200 of its plugins
-to find that one, which takes seconds of CPU without a bytecode cache."""
-
 _ACCEPTED: Final = AttemptResult("accepted", 0, 0)
 
 
@@ -113,8 +91,9 @@ class CheckedTransport(BaseAdapter):
 
 
 def load_plugin(url: str, asset: apprise.AppriseAsset) -> apprise.NotifyBase | None:
-    """Does what `Apprise.instantiate` does, but imports one plugin. None if the URL is invalid."""
-    plugin = pkgutil.resolve_name(f"apprise.plugins.{PLUGINS[url.partition('://')[0]]}")
+    """Does what `Apprise.instantiate` does, but imports one plugin instead of all 200, which takes
+    seconds of CPU without a bytecode cache. None if the URL is invalid."""
+    plugin = pkgutil.resolve_name(f"apprise.plugins.{SERVICES[url.partition('://')[0]].plugin}")
     try:
         # `/#` begins the name of a channel, not a fragment.
         arguments = plugin.parse_url(url.replace("/#", "/%23"))

@@ -16,6 +16,8 @@ _MARKUP_BYTES_MAX: Final = 32
 
 
 class ChatService(msgspec.Struct, frozen=True):
+    plugin: str
+    """Its class in `apprise.plugins`."""
     message_bytes_max: int
     """The limit on title plus body in UTF-8 bytes, which is also safe where characters count."""
     success: tuple[str, int] | None = None
@@ -25,33 +27,36 @@ class ChatService(msgspec.Struct, frozen=True):
 
 
 _NTFY: Final = ChatService(
+    "ntfy:NotifyNtfy",
     2500,
     limit_error="The ntfy server's message limit was reached. ntfy.sh allows 250 messages a day,"
     " for all phones together. New orders still appear on the board.",
 )
 """ntfy takes 4,096 bytes of text but only 8,192 of JSON, where escaping can triple the size."""
 
-_BARK: Final = ChatService(2000, ("code", 200))
+_BARK: Final = ChatService("bark:NotifyBark", 2000, ("code", 200))
 """Apple's 4,096 bytes include Bark's own fields."""
 
 SERVICES: Final = {
     "ntfy": _NTFY,
     "ntfys": _NTFY,
-    "tgram": ChatService(3500, ("ok", True)),  # The limit is 4,096, but Apprise adds markup.
-    "hassio": ChatService(2000),  # It may pass the text on to a phone, within Apple's limit.
-    "hassios": ChatService(2000),
-    "gotify": ChatService(4096),
-    "gotifys": ChatService(4096),
-    "pover": ChatService(1024, ("status", 1)),
-    "discord": ChatService(2000),
-    "slack": ChatService(3000, ("ok", True)),
-    "signal": ChatService(2000),
-    "signals": ChatService(2000),
+    # The limit is 4,096, but Apprise adds markup.
+    "tgram": ChatService("telegram:NotifyTelegram", 3500, ("ok", True)),
+    # It may pass the text on to a phone, within Apple's limit.
+    "hassio": ChatService("home_assistant:NotifyHomeAssistant", 2000),
+    "hassios": ChatService("home_assistant:NotifyHomeAssistant", 2000),
+    "gotify": ChatService("gotify:NotifyGotify", 4096),
+    "gotifys": ChatService("gotify:NotifyGotify", 4096),
+    "pover": ChatService("pushover:NotifyPushover", 1024, ("status", 1)),
+    "discord": ChatService("discord:NotifyDiscord", 2000),
+    "slack": ChatService("slack:NotifySlack", 3000, ("ok", True)),
+    "signal": ChatService("signal_api:NotifySignalAPI", 2000),
+    "signals": ChatService("signal_api:NotifySignalAPI", 2000),
     "bark": _BARK,
     "barks": _BARK,
-    "wecombot": ChatService(2048, ("errcode", 0)),
-    "feishu": ChatService(4096, ("code", 0)),
-    "dingtalk": ChatService(4096, ("errcode", 0)),
+    "wecombot": ChatService("wecombot:NotifyWeComBot", 2048, ("errcode", 0)),
+    "feishu": ChatService("feishu:NotifyFeishu", 4096, ("code", 0)),
+    "dingtalk": ChatService("dingtalk:NotifyDingTalk", 4096, ("errcode", 0)),
 }
 """The services by URL scheme. Their Apprise plugins reach the network only through `requests`,
 whereas other plugins open sockets or run programs."""

@@ -50,8 +50,7 @@ class WebhookEndpoints:
         return At(await self._all(bar.value.id), bar.index)
 
     async def _all(self, bar_id: str) -> tuple[Webhook, ...]:
-        row = (await self._backend.rows((Webhooks(bar_id).key,))).values()
-        return next((one.webhooks for one in row if isinstance(one, Webhooks)), ())
+        return (await self._backend.row_or(Webhooks(bar_id))).webhooks
 
     async def add(
         self,
@@ -68,7 +67,7 @@ class WebhookEndpoints:
         bar = await self._bars.find_as_owner(caller, bar_ref, intent)
 
         async def find(webhook_id: str) -> Webhook | None:
-            for webhook in (await self._backend.row_or(Webhooks(bar.value.id))).webhooks:
+            for webhook in await self._all(bar.value.id):
                 if webhook.id == webhook_id:
                     place = webhook_place(bar.value.id, webhook.url)
                     secret = self._backend.keyring.open(webhook.secret, place)

@@ -38,6 +38,7 @@ from bitebyte.service.orders.tab_labels import tab_labels
 TRANSITION_ATTEMPTS_MAX: Final = 5
 """Attempts at a change without an expected version, which can conflict with concurrent ones."""
 
+type StatusChange = TransitionOrder | RecallOrder | RestoreOrder | MarkOrderMade
 OpenKind = Literal["queued", "left_over"]
 
 
@@ -69,11 +70,10 @@ class Ordering:
         order = await self._backend.row(Order, (order_id,), intent)
         if order is None:
             raise order_not_found()
-        if order.customer_id == caller.account_id:
-            return At(await self._seen_by_customer(order), index)
-        if not await self._bars.is_staff(caller, order.bar_id, intent):
+        is_own = order.customer_id == caller.account_id
+        if not is_own and not await self._bars.is_staff(caller, order.bar_id, intent):
             raise order_not_found()
-        return At(await self._seen_by_staff(order), index)
+        return At(await self._seen_by(caller, order), index)
 
     def is_current(self, order: Order) -> bool:
         """Returns whether this exact object is still the node's in-memory row."""
@@ -119,14 +119,13 @@ class Ordering:
         rows = await self._backend.rows([Account.at(one) for one in customer_ids])
         return {row.id: row.display_name for row in rows.values() if isinstance(row, Account)}
 
-    async def _seen_by_customer(self, order: Order) -> SeenOrder:
+    async def _seen_by(self, caller: Caller, order: Order) -> SeenOrder:
+        """The caller must be the order's customer or staff."""
+        if order.customer_id != caller.account_id:
+            return (await self.named((order,)))[0]
         (labels,) = await labels_of_orders(self._backend, (order,))
         is_left_over = bool(await self.left_over_ids((order,)))
         return SeenOrder(order, is_staff=False, labels=labels, is_left_over=is_left_over)
-
-    async def _seen_by_staff(self, order: Order) -> SeenOrder:
-        (seen,) = await self.named((order,))
-        return seen
 
     async def history(
         self,
@@ -190,134 +189,48 @@ class Ordering:
 
         return read_page
 
-    async def transition(
-        self,
-        caller: Caller,
-        order_id: str,
-        *,
-        to: str,
-        expected_version: int | None,
-        reason: str,
-        disposition: tuple[str, ...],
-    ) -> At[SeenOrder]:
-        """Changes an order's status. If `expected_version` is None, any version is accepted.
-
-        Raises Denied `order_not_found`, `stale_version`, `invalid_transition`, `forbidden` or
-        `disposition_required`.
-        """
-        await check_may_move(self._backend, order_id, caller.account_id)
-        move = partial(
-            self._transition, caller, order_id, to=to, reason=reason, disposition=disposition
-        )
-        return await self._at_version(caller, order_id, expected_version, move)
-
-    async def recall(
-        self,
-        caller: Caller,
-        order_id: str,
-        *,
-        to: str,
-        expected_version: int | None,
-        reason: str,
-    ) -> At[SeenOrder]:
-        """Undoes the staff's last status change. If `to` is not empty, the recall must lead to that
-        status. If `expected_version` is None, any version is accepted.
-
-        Raises Denied `order_not_found`, `forbidden`, `stale_version`, `invalid_transition`,
-        `stock_corrected` or `stock_limit_exceeded`.
-        """
-        move = partial(self._recall, caller, order_id, to=to, reason=reason)
-        return await self._at_version(caller, order_id, expected_version, move)
-
-    async def restore(
-        self, caller: Caller, order_id: str, *, expected_version: int | None
-    ) -> At[SeenOrder]:
-        """Restores an expired order as accepted. If `expected_version` is None, any version is
-        accepted. Raises any refusal of `RestoreOrder`."""
-
-        async def move(version: int) -> At[SeenOrder]:
-            command = RestoreOrder(order_id=order_id, expected_version=version)
-            restored = await self._backend.propose(caller, command)
-            self._meter.note_restored(restored.value)
-            return await self._seen_by_mover(caller, restored)
-
-        return await self._at_version(caller, order_id, expected_version, move)
-
-    async def mark_made(
-        self, caller: Caller, order_id: str, *, expected_version: int | None
-    ) -> At[SeenOrder]:
-        """Completes an unmade order in one step. If `expected_version` is None, any version is
-        accepted. Raises any refusal of `MarkOrderMade`."""
-
-        async def move(version: int) -> At[SeenOrder]:
-            order = await self._backend.row(
-                Order, (order_id,), ReadIntent(Consistency.LINEARIZABLE)
-            )
-            ends_ms = order and await day_of_last_change_ends_ms(self._backend, order)
-            command = MarkOrderMade(
-                order_id=order_id, expected_version=version, day_ends_at_ms=ends_ms
-            )
-            made = await self._backend.propose(caller, command)
-            await self._note_moved(made.value)
-            return await self._seen_by_mover(caller, made)
-
-        return await self._at_version(caller, order_id, expected_version, move)
-
-    async def _at_version(
+    async def move(
         self,
         caller: Caller,
         order_id: str,
         expected_version: int | None,
-        move: Callable[[int], Awaitable[At[SeenOrder]]],
+        command: Callable[..., StatusChange],
     ) -> At[SeenOrder]:
+        """Changes an order's status with the `command` for its id and version. If
+        `expected_version` is None, any version is accepted. Raises the command's refusals."""
+        command = partial(command, order_id=order_id)
         if expected_version is not None:
-            return await move(expected_version)
+            return await self._move(caller, command(expected_version=expected_version))
         for _ in range(TRANSITION_ATTEMPTS_MAX):
             seen = await self.one(caller, order_id, ReadIntent())
             try:
-                return await move(seen.value.order.version)
+                return await self._move(caller, command(expected_version=seen.value.order.version))
             except Denied as denied:
                 if denied.code != "stale_version":
                     raise
             await self._backend.catch_up()
         raise Busy("The order is being updated. Try again in a second.")
 
-    async def _transition(
-        self,
-        caller: Caller,
-        order_id: str,
-        expected_version: int,
-        *,
-        to: str,
-        reason: str,
-        disposition: tuple[str, ...],
-    ) -> At[SeenOrder]:
-        moved = await self._backend.propose(
-            caller,
-            TransitionOrder(
-                order_id=order_id,
-                to=to,
-                expected_version=expected_version,
-                reason=reason,
-                disposition=disposition,
-            ),
-        )
-        await self._note_moved(moved.value)
-        return await self._seen_by_mover(caller, moved)
-
-    async def _note_moved(self, order: Order) -> None:
-        self._meter.note_moved(order, was_left_over=await predates_queue(self._backend, order))
-
-    async def _recall(
-        self, caller: Caller, order_id: str, expected_version: int, *, to: str, reason: str
-    ) -> At[SeenOrder]:
-        await self._refuse_if_corrected(caller, order_id)
-        recalled = await self._backend.propose(
-            caller,
-            RecallOrder(order_id=order_id, expected_version=expected_version, to=to, reason=reason),
-        )
-        self._meter.note_recalled(recalled.value)
-        return await self._seen_by_mover(caller, recalled)
+    async def _move(self, caller: Caller, command: StatusChange) -> At[SeenOrder]:
+        backend, order_id = self._backend, command.order_id
+        if isinstance(command, TransitionOrder):
+            await check_may_move(backend, order_id, caller.account_id)
+        elif isinstance(command, RecallOrder):
+            await self._refuse_if_corrected(caller, order_id)
+        elif isinstance(command, MarkOrderMade):
+            unmade = await backend.row(Order, (order_id,), ReadIntent(Consistency.LINEARIZABLE))
+            ends_ms = unmade and await day_of_last_change_ends_ms(backend, unmade)
+            command = msgspec.structs.replace(command, day_ends_at_ms=ends_ms)
+        moved = await backend.propose(caller, command)
+        order = moved.value
+        if isinstance(command, RecallOrder):
+            self._meter.note_recalled(order)
+        elif isinstance(command, RestoreOrder):
+            self._meter.note_restored(order)
+        else:
+            self._meter.note_moved(order, was_left_over=await predates_queue(backend, order))
+        # The domain accepted the command, so the caller is either the customer or staff.
+        return At(await self._seen_by(caller, order), moved.index)
 
     async def _refuse_if_corrected(self, caller: Caller, order_id: str) -> None:
         """Refuses to recall an order of an earlier release if a count from below `SHORTFALL_LEVEL`
@@ -337,13 +250,6 @@ class Ordering:
                 f"Counted since the order was {order.status}: {', '.join(names)}. The order can "
                 "no longer be recalled.",
             )
-
-    async def _seen_by_mover(self, caller: Caller, moved: At[Order]) -> At[SeenOrder]:
-        order = moved.value
-        # The domain accepted the command, so the caller is either the customer or staff.
-        if order.customer_id == caller.account_id:
-            return At(await self._seen_by_customer(order), moved.index)
-        return At(await self._seen_by_staff(order), moved.index)
 
 
 def order_not_found() -> Denied:

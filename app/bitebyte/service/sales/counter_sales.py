@@ -148,7 +148,7 @@ class Sales:
     async def _current(
         self, order: Order, paid_at_ms: int | None
     ) -> tuple[Tab | None, Receipt | None]:
-        tab_ids = (await self._tabs.row_or(OrderTabs(order.id))).tab_ids
+        tab_ids = (await self._backend.row_or(OrderTabs(order.id))).tab_ids
         tab = await load_tab(self._backend, tab_ids[0]) if tab_ids else None
         for payment in tab.payments if tab else ():
             if payment.at_ms == paid_at_ms:

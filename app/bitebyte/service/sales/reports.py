@@ -7,8 +7,8 @@ quantities are integers, and every drink and millilitre is in exactly one column
 import asyncio
 import contextlib
 import datetime
+from collections import defaultdict
 from collections.abc import Awaitable, Callable, Collection, Generator, Iterable
-from fractions import Fraction
 from typing import Final
 
 import msgspec
@@ -26,10 +26,8 @@ from bitebyte.repository.reads.reports import (
     CLOCKS_APART_MS_MAX,
     DaySpan,
     HourSalesRow,
-    Losses,
     SalesRow,
     SalesRows,
-    StockStepRow,
     StockUseRow,
     TermsRow,
     WasteRow,
@@ -52,10 +50,12 @@ PERIOD_DAYS_DEFAULT: Final = 7
 WAITING_EACH_MAX: Final = 4
 """The maximum number of queued reports per account. Each may take seconds."""
 
-ShiftSales = dict[int, dict[str, SalesFigures]]
-"""Sales figures by daily report number, and then by business day in order."""
-ShiftStaff = dict[int, list[StaffTakingsRow]]
-"""Each person's sales and tips, by daily report number."""
+
+class Shift(msgspec.Struct, frozen=True):
+    """The sales behind a daily report: by business day in order, and by person."""
+
+    days: dict[str, SalesFigures] = msgspec.field(default_factory=dict[str, SalesFigures])
+    staff: list[StaffTakingsRow] = msgspec.field(default_factory=list[StaffTakingsRow])
 
 
 class Period(msgspec.Struct, frozen=True):
@@ -63,6 +63,12 @@ class Period(msgspec.Struct, frozen=True):
 
     first: datetime.date
     last: datetime.date
+
+
+class Report[T](msgspec.Struct, frozen=True):
+    bar: Bar
+    period: Period
+    content: T
 
 
 class Drinks(msgspec.Struct, frozen=True, gc=False):
@@ -116,11 +122,9 @@ class ProductSales(msgspec.Struct, frozen=True):
     drinks: Drinks
 
 
-class SalesReport(msgspec.Struct, frozen=True):
+class Sales(msgspec.Struct, frozen=True):
     """The same sales in two breakdowns: by day and by product."""
 
-    bar: Bar
-    period: Period
     days: tuple[DaySales, ...]
     products_by_section: tuple[ProductSales, ...]
     other: SalesFigures = NO_SALES
@@ -164,44 +168,6 @@ class SalesReport(msgspec.Struct, frozen=True):
         return sections
 
 
-class CostReport(msgspec.Struct, frozen=True):
-    bar: Bar
-    period: Period
-    goods: CostOfGoods
-
-
-class StaffReport(msgspec.Struct, frozen=True):
-    bar: Bar
-    period: Period
-    rows: tuple[StaffTakingsRow, ...]
-
-
-class HourSales(msgspec.Struct, frozen=True):
-    """The sold drinks from the orders that were placed in one hour."""
-
-    business_day: str
-    hour: int
-    """The hour in the bar's local time, 0 to 23."""
-    orders: int
-    drinks: Drinks
-
-
-class HourlyReport(msgspec.Struct, frozen=True):
-    """The hours that had sales, in chronological order."""
-
-    bar: Bar
-    period: Period
-    hours: tuple[HourSales, ...]
-
-
-class ChoicesReport(msgspec.Struct, frozen=True):
-    """The options that guests chose, and the discounts that price rules gave."""
-
-    bar: Bar
-    period: Period
-    rows: tuple[TermsRow, ...]
-
-
 class StockUse(msgspec.Struct, frozen=True):
     """An ingredient's movements over a period. Its closing stock is opening + received - consumed -
     wasted + adjusted + variance."""
@@ -213,26 +179,6 @@ class StockUse(msgspec.Struct, frozen=True):
     there was no count or the cost is unknown."""
 
 
-class StockUseReport(msgspec.Struct, frozen=True):
-    """The stock use of every tracked ingredient."""
-
-    bar: Bar
-    period: Period
-    items: tuple[StockUse, ...]
-
-
-class StockLevels(msgspec.Struct, frozen=True):
-    """An ingredient's stock on hand as a step function. There is a point at the start of the
-    period, at most one per day, and one at the end of the period or now."""
-
-    ingredient_id: str
-    name: str
-    unit: str
-    base_unit: str
-    points: tuple[tuple[int, int], ...]
-    """Pairs of a timestamp and a quantity in base units."""
-
-
 class Waste(msgspec.Struct, frozen=True):
     """The waste of one ingredient for one reason."""
 
@@ -240,12 +186,6 @@ class Waste(msgspec.Struct, frozen=True):
     cost_minor: int | None
     """The value at the cost when it was wasted, or None if no cost was known."""
     is_partly_priced: bool = False
-
-
-class WasteReport(msgspec.Struct, frozen=True):
-    bar: Bar
-    period: Period
-    items: tuple[Waste, ...]
 
 
 class Reports:
@@ -259,157 +199,99 @@ class Reports:
 
     async def sales(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, period: Period | None
-    ) -> At[SalesReport]:
+    ) -> At[Report[Sales]]:
         """Counts orders by the business day of placing, and money by the day of booking."""
 
-        async def query(bar: Bar, span: DaySpan) -> tuple[int, SalesRows]:
-            days_ms = await self._days_ms(bar, span)
-            return await self._backend.queries.reports.sales_with_till(bar.id, span, days_ms)
+        async def query(bar: Bar, span: DaySpan) -> tuple[int, Sales]:
+            index, rows = await self._backend.queries.reports.sales(
+                bar.id, span, await self._days_ms(bar, span)
+            )
+            return index, _sales(rows)
 
-        bar, period, index, (rows, ledger, unpaid, takings, closed) = await self._ask(
-            caller, bar_ref, intent, period, query
-        )
-        others = (row.figures for row in ledger if not row.business_day and not row.product_id)
-        unnamed = [row for row in unpaid if not row.business_day and not row.product_id]
-        report = SalesReport(
-            bar,
-            period,
-            _days([*rows, *ledger, *unpaid]),
-            _products([*rows, *ledger, *unpaid]),
-            sum(others, NO_SALES),
-            sum(row.due_minor for row in unnamed if row.is_in_period),
-            sum(row.due_minor for row in unnamed if not row.is_in_period),
-            tuple(takings),
-            sum(one.difference_minor for one in closed) if closed else None,
-            sum(row.refunds_due_minor for row in unpaid if row.business_day),
-        )
-        return At(report, index)
+        return await self._ask(caller, bar_ref, intent, period, query)
 
     async def cost_of_goods(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, period: Period | None
-    ) -> At[CostReport]:
+    ) -> At[Report[CostOfGoods]]:
         """Reports the cost and margin of the drinks that `sales` counts as sold."""
-        backend = self._backend
 
         async def query(bar: Bar, span: DaySpan) -> tuple[int, CostOfGoods]:
-            index, rows = await backend.queries.reports.sold_drinks(bar.id, span)
-            costs = await costs_since(backend, bar.id, span.from_ms - CLOCKS_APART_MS_MAX)
-            ever = await backend.queries.ingredients_all(bar.id, with_removed=True)
+            index, rows = await self._backend.queries.reports.sold_drinks(bar.id, span)
+            costs = await costs_since(self._backend, bar.id, span.from_ms - CLOCKS_APART_MS_MAX)
+            ever = await self._backend.queries.ingredients_all(bar.id, with_removed=True)
             by_id = {one.id: one for one in ever}
             return index, await asyncio.to_thread(cost_of_goods, rows, costs, by_id)
 
-        bar, period, index, goods = await self._ask(caller, bar_ref, intent, period, query)
-        return At(CostReport(bar, period, goods), index)
+        return await self._ask(caller, bar_ref, intent, period, query)
 
-    async def shift_sales(self, bar_id: str, numbers: Collection[int]) -> ShiftSales:
-        """Returns the sales of the numbered shifts, without authorisation."""
-        shifts: ShiftSales = {number: {} for number in numbers}
+    async def shifts(self, bar_id: str, numbers: Collection[int]) -> dict[int, Shift]:
+        """Returns the sales of the shifts with these report numbers, without authorisation."""
+        shifts = defaultdict[int, Shift](Shift)
         if numbers:
             await self._backend.settle_flushed(ReadIntent())
             with refusing_large_reports():
-                _, rows = await self._backend.queries.reports.shifts(
+                _, ledger = await self._backend.queries.reports.shifts(
                     bar_id, min(numbers), max(numbers)
                 )
-            for row in rows:
-                days = shifts.setdefault(row.report_number, {})
+                _, staff = await self._backend.queries.reports.staff_by_report(
+                    bar_id, min(numbers), max(numbers)
+                )
+            for row in ledger:
+                days = shifts[row.report_number].days
                 days[row.business_day] = days.get(row.business_day, NO_SALES) + row.figures
-        return shifts
+            for person in staff:
+                shifts[int(person.group)].staff.append(person)
+        return {number: shifts[number] for number in numbers}
 
     async def staff(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, period: Period | None
-    ) -> At[StaffReport]:
+    ) -> At[Report[list[StaffTakingsRow]]]:
         """Reports the sales and tips that each person took, by the day of booking."""
-        query = self._backend.queries.reports.staff
-        bar, period, index, rows = await self._ask(
-            caller, bar_ref, intent, period, lambda bar, span: query(bar.id, span)
+        return await self._ask(
+            caller,
+            bar_ref,
+            intent,
+            period,
+            lambda bar, span: self._backend.queries.reports.staff(bar.id, span),
         )
-        return At(StaffReport(bar, period, tuple(rows)), index)
-
-    async def shift_staff(self, bar_id: str, numbers: Collection[int]) -> ShiftStaff:
-        """Returns each person's takings in the numbered shifts, without authorisation."""
-        shifts: ShiftStaff = {number: [] for number in numbers}
-        if numbers:
-            await self._backend.settle_flushed(ReadIntent())
-            with refusing_large_reports():
-                _, rows = await self._backend.queries.reports.staff_by_report(
-                    bar_id, min(numbers), max(numbers)
-                )
-            for row in rows:
-                shifts.setdefault(int(row.group), []).append(row)
-        return shifts
 
     async def sales_by_hour(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, period: Period | None
-    ) -> At[HourlyReport]:
+    ) -> At[Report[list[HourSalesRow]]]:
         """Groups sales by hour of ordering. An hour that daylight saving repeats is merged."""
-        hours = list[tuple[int, int]]()
 
         async def query(bar: Bar, span: DaySpan) -> tuple[int, list[HourSalesRow]]:
             days = await self._bars.business_days(bar.id)
-            hours.extend(hours_between(span.from_ms, span.to_ms, bar.timezone, days))
-            begins_ms = [begins_ms for begins_ms, _ in hours]
-            return await self._backend.queries.reports.sales_by_hour(bar.id, span, begins_ms)
+            hours = list(hours_between(span.from_ms, span.to_ms, bar.timezone, days))
+            return await self._backend.queries.reports.sales_by_hour(bar.id, span, hours)
 
-        bar, period, index, rows = await self._ask(caller, bar_ref, intent, period, query)
-        sales: dict[tuple[str, int], HourSales] = {}
-        for row in rows:
-            hour = hours[row.hour_number][1]
-            known = sales.get((row.business_day, hour))
-            orders, drinks = (0, Drinks()) if known is None else (known.orders, known.drinks)
-            sales[row.business_day, hour] = HourSales(
-                row.business_day,
-                hour,
-                orders + row.orders,
-                drinks + Drinks(sold=row.drinks, revenue_minor=row.total_minor),
-            )
-        return At(HourlyReport(bar, period, tuple(sales.values())), index)
+        return await self._ask(caller, bar_ref, intent, period, query)
 
     async def choices(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, period: Period | None
-    ) -> At[ChoicesReport]:
+    ) -> At[Report[list[TermsRow]]]:
         """Reports the choices and discounts of the drinks that `sales` counts as sold."""
-        query = self._backend.queries.reports.terms
-        bar, period, index, rows = await self._ask(
-            caller, bar_ref, intent, period, lambda bar, span: query(bar.id, span)
+        return await self._ask(
+            caller,
+            bar_ref,
+            intent,
+            period,
+            lambda bar, span: self._backend.queries.reports.terms(bar.id, span),
         )
-        return At(ChoicesReport(bar, period, tuple(rows)), index)
 
     async def stock_use(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, period: Period | None
-    ) -> At[StockUseReport]:
+    ) -> At[Report[tuple[StockUse, ...]]]:
         """Reports the stock that recipes used, and what stocktakes found missing beyond that."""
         query = self._valued(self._backend.queries.reports.stock_use, _stock_use)
-        bar, period, index, items = await self._ask(caller, bar_ref, intent, period, query)
-        return At(StockUseReport(bar, period, items), index)
-
-    async def stock_levels(
-        self,
-        caller: Caller,
-        bar_ref: str,
-        intent: ReadIntent,
-        period: Period | None,
-        *,
-        ingredient_id: str,
-    ) -> At[StockLevels]:
-        """Also raises Denied `ingredient_not_found`."""
-        days_ms = list[int]()
-
-        async def query(bar: Bar, span: DaySpan) -> tuple[int, list[StockStepRow]]:
-            days_ms.extend(await self._days_ms(bar, span))
-            return await self._backend.queries.reports.stock_steps(bar.id, ingredient_id, days_ms)
-
-        _, _, index, rows = await self._ask(caller, bar_ref, intent, period, query)
-        if not rows:
-            raise Denied("ingredient_not_found", "This ingredient does not exist in this bar.")
-        return At(_stock_levels(rows, days_ms[0], days_ms[-1], self._backend.now_ms()), index)
+        return await self._ask(caller, bar_ref, intent, period, query)
 
     async def waste(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, period: Period | None
-    ) -> At[WasteReport]:
+    ) -> At[Report[tuple[Waste, ...]]]:
         """Reports wasted stock with its reasons and cost."""
         query = self._valued(self._backend.queries.reports.waste, _waste, _priced_times)
-        bar, period, index, items = await self._ask(caller, bar_ref, intent, period, query)
-        return At(WasteReport(bar, period, items), index)
+        return await self._ask(caller, bar_ref, intent, period, query)
 
     async def _days_ms(self, bar: Bar, span: DaySpan) -> list[int]:
         """Returns the start of each day of the span, and the end of the last."""
@@ -444,7 +326,7 @@ class Reports:
         intent: ReadIntent,
         period: Period | None,
         query: Callable[[Bar, DaySpan], Awaitable[tuple[int, T]]],
-    ) -> tuple[Bar, Period, int, T]:
+    ) -> At[Report[T]]:
         bar = (await self._bars.find_as_owner(caller, bar_ref, intent)).value
         await self._backend.settle_flushed(intent)
         days = await self._bars.business_days(bar.id)
@@ -454,8 +336,8 @@ class Reports:
         span = _span(period, bar.timezone, days)
         with refusing_large_reports():
             async with self._turns.of(caller):
-                index, rows = await query(bar, span)
-        return bar, period, index, rows
+                index, content = await query(bar, span)
+        return At(Report(bar, period, content), index)
 
 
 @contextlib.contextmanager
@@ -475,6 +357,22 @@ def _span(period: Period, timezone: str, days: BusinessDays) -> DaySpan:
         period.last.isoformat(),
         day_begins_at_ms(period.first, timezone, days),
         day_begins_at_ms(after, timezone, days),
+    )
+
+
+def _sales(found: SalesRows) -> Sales:
+    rows, ledger, unpaid, takings, closed = found
+    others = (row.figures for row in ledger if not row.business_day and not row.product_id)
+    unnamed = [row for row in unpaid if not row.business_day and not row.product_id]
+    return Sales(
+        _days([*rows, *ledger, *unpaid]),
+        _products([*rows, *ledger, *unpaid]),
+        sum(others, NO_SALES),
+        sum(row.due_minor for row in unnamed if row.is_in_period),
+        sum(row.due_minor for row in unnamed if not row.is_in_period),
+        tuple(takings),
+        sum(one.difference_minor for one in closed) if closed else None,
+        sum(row.refunds_due_minor for row in unpaid if row.business_day),
     )
 
 
@@ -520,7 +418,9 @@ def _products(rows: Iterable[SalesRow | LedgerRow | OpenTabRow]) -> tuple[Produc
 
 def _stock_use(row: StockUseRow, costs: CostHistory) -> StockUse:
     came = row.received + row.adjusted + row.variance
-    cost_minor = total_value_minor(_values(row.ingredient_id, row.missing, costs))
+    cost_minor = total_value_minor(
+        [cost_of(lost, costs.cost_at(row.ingredient_id, at_ms)) for at_ms, lost in row.missing]
+    )
     return StockUse(row, row.closing - came + row.consumed + row.wasted, cost_minor)
 
 
@@ -537,24 +437,3 @@ def _waste(row: WasteRow, costs: CostHistory) -> Waste:
     ]
     cost_minor = total_value_minor(values)
     return Waste(row, cost_minor, cost_minor is not None and None in values)
-
-
-def _values(ingredient_id: str, losses: Losses, costs: CostHistory) -> list[Fraction | None]:
-    return [cost_of(quantity, costs.cost_at(ingredient_id, at_ms)) for at_ms, quantity in losses]
-
-
-def _stock_levels(rows: list[StockStepRow], from_ms: int, to_ms: int, now_ms: int) -> StockLevels:
-    """Computes past levels backwards from the current stock on hand."""
-    last = rows[-1]
-    end_ms = max(min(to_ms, now_ms), from_ms)
-    level = last.on_hand
-    points = list[tuple[int, int]]()
-    for row in reversed(rows):
-        if row.at_ms is not None and row.at_ms <= to_ms:
-            points.append((min(row.at_ms, end_ms), level))
-        level -= row.delta or 0
-    points.append((from_ms, level))
-    points.reverse()
-    if points[-1][0] < end_ms:
-        points.append((end_ms, points[-1][1]))
-    return StockLevels(last.ingredient_id, last.name, last.unit, last.base_unit, tuple(points))

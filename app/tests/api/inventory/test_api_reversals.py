@@ -154,8 +154,6 @@ async def test_reversal_after_a_recount_keeps_the_count_and_removes_the_false_va
     assert (await cellar.read("reports/stock-use"))["variance_cost_minor"] == -value_minor
     assert (await cellar.owner.get(stocktake))["variance_value_minor"] == value_minor
     assert (await cellar.owner.get(recount))["variance_value_minor"] == 0
-    levels = await cellar.read(f"reports/stock-levels?ingredient_id={cellar.bar.gin}")
-    assert max(point["on_hand"]["base"] for point in levels["points"]) == 685_000
 
 
 @pytest.mark.parametrize("is_recounted", [False, True])

@@ -131,29 +131,6 @@ async def test_stock_use_report_matches_the_ledger_and_adds_up(merchant: Http, b
     assert gin["variance_cost_minor"] == report["variance_cost_minor"] == 900
 
 
-async def test_stock_level_report_ends_with_the_current_stock(
-    merchant: Http, bar: Bar, scene: BarScene
-) -> None:
-    path = f"/bars/{bar.slug}/reports/stock-levels?ingredient_id={bar.gin}"
-    levels = await merchant.get(path)
-    gin = await merchant.get(f"/ingredients/{bar.gin}")
-    assert (levels["ingredient_id"], levels["name"], levels["unit"]) == (bar.gin, "Gin", "ml")
-    assert levels["points"][0]["on_hand"]["base"] == 0
-    assert levels["points"][-1]["on_hand"] == gin["stock"]["on_hand"]
-    times = [point["at"] for point in levels["points"]]
-    assert times == sorted(times)
-    past = await merchant.get(f"{path}&first_day=2020-01-01&last_day=2020-01-02")
-    assert [point["on_hand"]["base"] for point in past["points"]] == [0, 0]
-    theirs = f"/bars/{scene.bar.slug}/reports/stock-levels?ingredient_id="
-    for who, ingredient_id, status in (
-        (scene.merchant, scene.bar.gin, 200),
-        (scene.merchant, bar.gin, 404),
-        (scene.bartender, scene.bar.gin, 403),
-        (scene.customer, scene.bar.gin, 404),
-    ):
-        assert (await who.send("GET", theirs + ingredient_id)).status_code == status
-
-
 async def test_waste_report_lists_reasons_and_costs(merchant: Http, bar: Bar) -> None:
     report = await merchant.get(f"/bars/{bar.slug}/reports/waste")
     told = {

@@ -16,6 +16,7 @@ from webhook_receiver import Receiver, receiving
 
 from bitebyte.service.notifications import apprise_process
 from bitebyte.service.notifications.apprise_job import SCHEMES, Job, run_job
+from bitebyte.service.notifications.chat_services import SERVICES
 from bitebyte.service.outbound.public_client import AttemptResult, PublicClient
 from bitebyte_e2e.waiting import DEADLINE_S
 
@@ -174,7 +175,7 @@ async def test_url_check_refuses_undeliverable_urls_without_sending(service: Rec
 
 @pytest.mark.parametrize("scheme", SCHEMES)
 def test_each_scheme_has_the_plugin_that_declares_it(scheme: str) -> None:
-    plugin = pkgutil.resolve_name(f"apprise.plugins.{apprise_process.PLUGINS[scheme]}")
+    plugin = pkgutil.resolve_name(f"apprise.plugins.{SERVICES[scheme].plugin}")
     assert scheme in plugin.schemas(plugin)
 
 

@@ -30,7 +30,6 @@ from bitebyte.api.schemas.fields import Description, Id, Reason, RequestModel
 from bitebyte.domain.billing.payment_links import AddPaymentLink, PaymentLink
 from bitebyte.domain.billing.payments import CertifyReceipt, PayTab
 from bitebyte.domain.billing.refunds import RefundPayment
-from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.billing.till import PaymentMethod, Receipt
 from bitebyte.files.accounting.receipt_text import receipt_text
 from bitebyte.service.billing.payment_codes import (
@@ -168,7 +167,7 @@ async def get_tab_transfer(
     """Does not record a payment. Staff do that once the money arrives."""
     found = await services.tabs.tab(asking, tab_id)
     tab, bar = found.value.it, found.value.bar
-    terms = (await services.tabs.row_or(TabSettings(bar.id))).terms
+    terms = (await services.tabs.public_settings(bar.id, asking.intent)).value.terms
     scheme, amount_minor = transfer_scheme(terms), amount_minor or tab.balance_minor
     if scheme is None:
         raise Denied("transfers_off", "This bar has not set up a bank account for transfers.")

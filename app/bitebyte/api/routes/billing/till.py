@@ -25,7 +25,7 @@ from bitebyte.service.billing.tabs import Seen
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At
 from bitebyte.service.sales.datev import DatevClient
-from bitebyte.service.sales.reports import ShiftSales, ShiftStaff
+from bitebyte.service.sales.reports import Shift
 from bitebyte.service.services import Services
 
 router = Routes("till")
@@ -205,9 +205,8 @@ async def list_till_reports(
     """Owners only. Reports are numbered without gaps."""
     found = await services.tabs.reports(asking, page.limit, page.cursor)
     numbers = [one.number for one in found.value.it.items]
-    sales = await services.reports.shift_sales(found.value.bar.id, numbers)
-    staff = await services.reports.shift_staff(found.value.bar.id, numbers)
-    items = [_report_answer(found.value, sales, staff, one) for one in found.value.it.items]
+    shifts = await services.reports.shifts(found.value.bar.id, numbers)
+    items = [_report_answer(found.value, one, shifts[one.number]) for one in found.value.it.items]
     return At(TillReportPage(items=items, next_cursor=found.value.it.next_cursor), found.index)
 
 
@@ -270,23 +269,18 @@ async def export_till(
 
 
 async def _shown_till(services: Services, found: At[Seen[Till]]) -> At[TillAnswer]:
-    shift = (found.value.bar.id, [found.value.it.shift.number])
-    sales = await services.reports.shift_sales(*shift)
-    staff = await services.reports.shift_staff(*shift)
-    return found.to(lambda seen: _till_answer(seen, sales, staff))
+    number = found.value.it.shift.number
+    shifts = await services.reports.shifts(found.value.bar.id, [number])
+    return found.to(lambda seen: _till_answer(seen, seen.it, shifts[number]))
 
 
 async def _shown_report(services: Services, found: At[Seen[TillReport]]) -> At[TillReportAnswer]:
-    shift = (found.value.bar.id, [found.value.it.number])
-    sales = await services.reports.shift_sales(*shift)
-    staff = await services.reports.shift_staff(*shift)
-    return found.to(lambda seen: _report_answer(seen, sales, staff, seen.it))
+    number = found.value.it.number
+    shifts = await services.reports.shifts(found.value.bar.id, [number])
+    return found.to(lambda seen: _report_answer(seen, seen.it, shifts[number]))
 
 
-def _till_answer(
-    seen: Seen[Any], sales: ShiftSales, staff: ShiftStaff, report: TillReport | None = None
-) -> TillAnswer:
-    till: Till | TillReport = report or seen.it
+def _till_answer(seen: Seen[Any], till: Till | TillReport, sales: Shift) -> TillAnswer:
     shift = till.shift
     number_first, number_last = shift.receipt_range or (None, None)
     return {
@@ -328,21 +322,18 @@ def _till_answer(
         "unpaid_before_minor": shift.unpaid_before_minor,
         "unpaid_minor": shift.unpaid_minor,
         "open_tab_count": till.open_tab_count,
-        **figures_answer(sum(sales[shift.number].values(), NO_SALES)),
+        **figures_answer(sum(sales.days.values(), NO_SALES)),
         "days": [
-            {"business_day": day, **figures_answer(figures)}
-            for day, figures in sales[shift.number].items()
+            {"business_day": day, **figures_answer(figures)} for day, figures in sales.days.items()
         ],
-        "staff": list(map(staff_takings_answer, staff[shift.number])),
+        "staff": list(map(staff_takings_answer, sales.staff)),
     }
 
 
-def _report_answer(
-    seen: Seen[Any], sales: ShiftSales, staff: ShiftStaff, report: TillReport
-) -> TillReportAnswer:
+def _report_answer(seen: Seen[Any], report: TillReport, sales: Shift) -> TillReportAnswer:
     return {
         **copy_fields(TillReportAnswer, report),
-        **_till_answer(seen, sales, staff, report),
+        **_till_answer(seen, report, sales),
         "closed_at": time_answer(report.closed_at_ms),
         "closed_by_name": seen.names.get(report.closed_by, ""),
     }

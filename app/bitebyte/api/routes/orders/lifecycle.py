@@ -26,7 +26,9 @@ from bitebyte.api.schemas.menu.labels import LabelAnswer, label_answer
 from bitebyte.api.schemas.quantities import time_answer
 from bitebyte.domain.kernel.limits import ORDER_LINE_QUANTITY_MAX, ORDER_LINES_MAX
 from bitebyte.domain.menu.variants import Recipe
+from bitebyte.domain.orders.expired_restore import RestoreOrder
 from bitebyte.domain.orders.line_pricing import LineChoices
+from bitebyte.domain.orders.made_earlier import MarkOrderMade
 from bitebyte.domain.orders.order import (
     LineChangeKind,
     Order,
@@ -34,7 +36,9 @@ from bitebyte.domain.orders.order import (
     OrderLine,
     OrderLineInput,
 )
+from bitebyte.domain.orders.recalls import RecallOrder
 from bitebyte.domain.orders.status import OrderStatus
+from bitebyte.domain.orders.transitions import TransitionOrder
 from bitebyte.read_models.order_notifications import drink_changes
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At
@@ -283,16 +287,10 @@ async def move_order(
     Customers can cancel until preparation starts. At a bar that nobody is tending, a placed order
     becomes `expired`, unless staff entered it or it is paid for. Cancelling or abandoning a partly
     served order voids the rest and completes it. 409 `invalid_transition`."""
-    expected_version = version_in(if_match)
     disposition = body.disposition or ()
-    moved = await services.ordering.transition(
-        caller,
-        order_id,
-        to=body.to,
-        expected_version=expected_version,
-        reason=body.reason,
-        disposition=(disposition,) if isinstance(disposition, str) else tuple(disposition),
-    )
+    dispositions = (disposition,) if isinstance(disposition, str) else tuple(disposition)
+    command = partial(TransitionOrder, to=body.to, reason=body.reason, disposition=dispositions)
+    moved = await services.ordering.move(caller, order_id, version_in(if_match), command)
     return moved.to(seen_order_answer)
 
 
@@ -317,13 +315,8 @@ async def recall_order(
     → preparing, completed → ready (see `recall` in `x-order-states`). Recalling a ready order turns
     its consumed stock back into a reservation; stock that has since been counted stays as counted.
     409 `invalid_transition`, or `stock_corrected` if release 4 or older recorded that count."""
-    recalled = await services.ordering.recall(
-        caller,
-        order_id,
-        to=body.to or "",
-        expected_version=version_in(if_match),
-        reason=body.reason,
-    )
+    command = partial(RecallOrder, to=body.to or "", reason=body.reason)
+    recalled = await services.ordering.move(caller, order_id, version_in(if_match), command)
     return recalled.to(seen_order_answer)
 
 
@@ -343,9 +336,7 @@ async def restore_order(
     """Staff only, within an hour of the expiry. The order keeps its number and prices, and its tabs
     are charged again. 409 `invalid_transition`; 409 `insufficient_stock` with `shortages`; 409
     `product_not_available` if a drink has left the menu or its recipe has changed."""
-    restored = await services.ordering.restore(
-        caller, order_id, expected_version=version_in(if_match)
-    )
+    restored = await services.ordering.move(caller, order_id, version_in(if_match), RestoreOrder)
     return restored.to(seen_order_answer)
 
 
@@ -366,9 +357,7 @@ async def mark_order_made(
     `is_left_over`. Its guest is not notified, its tab is unchanged, and stock that was counted
     after its last status change stays as counted. Drinks that were added, served or moved to that
     bottle since are still deducted. 409 `invalid_transition`."""
-    made = await services.ordering.mark_made(
-        caller, order_id, expected_version=version_in(if_match)
-    )
+    made = await services.ordering.move(caller, order_id, version_in(if_match), MarkOrderMade)
     return made.to(seen_order_answer)
 
 

@@ -4,7 +4,7 @@ Each report reflects a single log index, which is given in `BiteByte-Index`.
 """
 
 from collections.abc import Iterable
-from typing import Annotated, Final, Literal
+from typing import Annotated, Any, Final, Literal
 
 from fastapi import Query, Response
 
@@ -14,7 +14,6 @@ from bitebyte.api.http.response_types import FileAnswer
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.http.spreadsheets import CSV, ByteOrderMark
 from bitebyte.api.routes.bars.bar_settings import BarRef
-from bitebyte.api.schemas.fields import Id
 from bitebyte.api.schemas.sales.reports import (
     ChoicesReportAnswer,
     CostReportAnswer,
@@ -22,7 +21,6 @@ from bitebyte.api.schemas.sales.reports import (
     Row,
     SalesReportAnswer,
     StaffReportAnswer,
-    StockLevelsAnswer,
     StockUseReportAnswer,
     WasteReportAnswer,
     choices_report_answer,
@@ -31,14 +29,13 @@ from bitebyte.api.schemas.sales.reports import (
     other_sales_rows,
     sales_answer,
     staff_report_answer,
-    stock_levels_answer,
     stock_use_answer,
     table_csv,
     waste_answer,
 )
-from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.sales.ledger import SalesFigures
 from bitebyte.service.kernel.reads import At
+from bitebyte.service.sales.reports import Report
 
 router = Routes("reports")
 Format = Annotated[
@@ -91,7 +88,7 @@ async def get_sales_report(
     answer = sales_answer(found.value)
     if format == "json":
         return At(answer, found.index)
-    other = other_sales_rows(found.value)
+    other = other_sales_rows(found.value.content)
     rows = {
         "day": answer["days"],
         "section": [*answer["sections"], *other],
@@ -101,7 +98,7 @@ async def get_sales_report(
     columns = (*SALES_COLUMNS[by], "currency", *SalesFigures.__struct_fields__, "open_tabs_minor")
     if by == "day":
         columns += ("orders_sold",)
-    return _file(found.value.bar, f"sales-by-{by}", rows[by], columns, found.index, bom=bom)
+    return _file(found, f"sales-by-{by}", rows[by], columns, bom=bom)
 
 
 @router.on(
@@ -125,7 +122,7 @@ async def get_cost_of_goods(
     answer = cost_answer(found.value)
     if format == "json":
         return At(answer, found.index)
-    return _file(found.value.bar, "margins", answer["drinks"], MARGIN_COLUMNS, found.index, bom=bom)
+    return _file(found, "margins", answer["drinks"], MARGIN_COLUMNS, bom=bom)
 
 
 @router.on(
@@ -183,30 +180,7 @@ async def get_stock_use_report(
     answer = stock_use_answer(found.value)
     if format == "json":
         return At(answer, found.index)
-    return _file(
-        found.value.bar, "stock-use", answer["items"], STOCK_USE_COLUMNS, found.index, bom=bom
-    )
-
-
-@router.on(
-    "GET /bars/{bar}/reports/stock-levels",
-    "Get an ingredient's stock history",
-    "Stock on hand over time",
-    403,
-)
-async def get_stock_levels(
-    bar: BarRef,
-    caller: PinOrKey,
-    intent: OwnRead,
-    period: WithDays,
-    services: WithServices,
-    ingredient_id: Annotated[Id, Query(description="Id of the ingredient.")],
-) -> At[StockLevelsAnswer]:
-    """Owners only. 404 `ingredient_not_found`; 422 `report_too_large` if it takes too long."""
-    found = await services.reports.stock_levels(
-        caller, bar, intent, period, ingredient_id=ingredient_id
-    )
-    return found.to(stock_levels_answer)
+    return _file(found, "stock-use", answer["items"], STOCK_USE_COLUMNS, bom=bom)
 
 
 @router.on(
@@ -230,11 +204,12 @@ async def get_waste_report(
     answer = waste_answer(found.value)
     if format == "json":
         return At(answer, found.index)
-    return _file(found.value.bar, "waste", answer["items"], WASTE_COLUMNS, found.index, bom=bom)
+    return _file(found, "waste", answer["items"], WASTE_COLUMNS, bom=bom)
 
 
 def _file(
-    bar: Bar, name: str, rows: Iterable[Row], columns: Iterable[str], index: int, *, bom: bool
+    found: At[Report[Any]], name: str, rows: Iterable[Row], columns: Iterable[str], *, bom: bool
 ) -> Response:
+    bar = found.value.bar
     content = table_csv(rows, columns, bar.currency, bom=bom)
-    return FileAnswer(content, CSV, index=index, name=f"{bar.slug}-{name}.csv")
+    return FileAnswer(content, CSV, index=found.index, name=f"{bar.slug}-{name}.csv")

@@ -274,19 +274,11 @@ def receipt_answer(seen: Seen[Any], one: Receipt | None = None) -> ReceiptAnswer
     receipt: Receipt = one or seen.it
     items, tendered_minor = items_of(receipt), receipt.tendered_minor
     return {
-        "id": receipt.id,
-        "number": receipt.number,
+        **copy_fields(ReceiptAnswer, receipt),
         "title": title_of(receipt),
-        "is_adjustment": receipt.is_adjustment,
         "refund_of_number": receipt.refund_of_number or None,
-        "report_number": receipt.report_number,
-        "tab_id": receipt.tab_id,
-        "tab_number": receipt.tab_number,
         "at": time_answer(receipt.at_ms),
-        "business_day": receipt.business_day,
         "seller": SellerAnswer(**asdict(receipt.seller)),
-        "billed_to": receipt.billed_to,
-        "currency": receipt.currency,
         "items": [
             {
                 "kind": TabLineKind(item.first.kind),
@@ -302,15 +294,9 @@ def receipt_answer(seen: Seen[Any], one: Receipt | None = None) -> ReceiptAnswer
         ],
         "taxes": tax_sums_answer((line.taxes, line.amount) for line in receipt.lines),
         "added_tax_minor": receipt.amount_minor - sum(item.price_minor for item in items),
-        "amount_minor": receipt.amount_minor,
-        "tip_minor": receipt.tip_minor,
-        "rounding_minor": receipt.rounding_minor,
-        "total_minor": receipt.total_minor,
         "method": PaymentMethod(receipt.method),
         "tendered_minor": tendered_minor or None,
         "change_minor": tendered_minor - receipt.total_minor if tendered_minor else None,
-        "reference": receipt.reference,
-        "certification": receipt.certification,
         "actor_name": seen.names.get(receipt.actor_id, ""),
         "reason": receipt.reason if seen.is_staff else "",
     }

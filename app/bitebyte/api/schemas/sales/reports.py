@@ -4,26 +4,22 @@ from collections.abc import Iterable, Mapping
 from typing import Any, TypedDict
 
 from bitebyte.api.schemas.copying import copy_fields
-from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer, time_answer
+from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer
 from bitebyte.api.schemas.sales.figures import SalesFiguresAnswer, figures_answer
 from bitebyte.api.schemas.sales.staff import StaffTakingsAnswer, staff_takings_answer
-from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.billing.till import PaymentMethod
 from bitebyte.files.tables.csv_writer import write_csv
 from bitebyte.files.tables.formula_escaping import escape_cell
+from bitebyte.service.sales.cost_of_goods import CostOfGoods
 from bitebyte.service.sales.reports import (
-    ChoicesReport,
-    CostReport,
     Drinks,
-    HourlyReport,
-    Period,
-    SalesReport,
-    StaffReport,
-    StockLevels,
+    HourSalesRow,
+    Report,
+    Sales,
+    StaffTakingsRow,
     StockUse,
-    StockUseReport,
+    TermsRow,
     Waste,
-    WasteReport,
 )
 
 Row = Mapping[str, Any]
@@ -226,23 +222,6 @@ class StockUseReportAnswer(PeriodAnswer):
     variance_cost_minor: int
 
 
-class StockPointAnswer(TypedDict):
-    """Stock on hand from this time until the next point."""
-
-    at: str
-    on_hand: QuantityAnswer
-
-
-class StockLevelsAnswer(TypedDict):
-    """Up to 368 points, from the start of the period to its end or now. There is one per movement
-    or, if there are more movements than days, one at the end of each day with movements."""
-
-    ingredient_id: str
-    name: str
-    unit: str
-    points: list[StockPointAnswer]
-
-
 class WasteAnswer(TypedDict):
     """Waste of one ingredient for one reason; rare reasons are grouped under null. `cost_minor` is
     at the cost when it was wasted, and null if there was none. An `abandoned` order has the reason
@@ -264,9 +243,9 @@ class WasteReportAnswer(PeriodAnswer):
     unpriced: int
 
 
-def choices_report_answer(report: ChoicesReport) -> ChoicesReportAnswer:
+def choices_report_answer(report: Report[list[TermsRow]]) -> ChoicesReportAnswer:
     return {
-        **_period_answer(report.bar, report.period),
+        **_period_answer(report),
         "options": [
             {
                 "product_id": row.product_id,
@@ -277,7 +256,7 @@ def choices_report_answer(report: ChoicesReport) -> ChoicesReportAnswer:
                 "extra_minor": row.difference_minor,
                 "is_size": row.is_size,
             }
-            for row in report.rows
+            for row in report.content
             if row.product_id
         ],
         "price_rules": [
@@ -287,58 +266,48 @@ def choices_report_answer(report: ChoicesReport) -> ChoicesReportAnswer:
                 "revenue_minor": row.revenue_minor,
                 "reduction_minor": -row.difference_minor,
             }
-            for row in report.rows
+            for row in report.content
             if not row.product_id
         ],
     }
 
 
-def sales_answer(report: SalesReport) -> SalesReportAnswer:
+def sales_answer(report: Report[Sales]) -> SalesReportAnswer:
+    sales = report.content
     return {
-        **_period_answer(report.bar, report.period),
+        **_period_answer(report),
         "total": {
-            "orders": report.orders,
-            "orders_sold": report.orders_sold,
-            **_drinks_answer(report.total),
+            "orders": sales.orders,
+            "orders_sold": sales.orders_sold,
+            **_drinks_answer(sales.total),
         },
         "days": [
-            {
-                "business_day": day.business_day,
-                "orders": day.orders,
-                "orders_sold": day.orders_sold,
-                **_drinks_answer(day.drinks),
-            }
-            for day in report.days
+            {**copy_fields(DaySalesAnswer, day), **_drinks_answer(day.drinks)} for day in sales.days
         ],
         "sections": [
             {"section": section, **_drinks_answer(drinks)}
-            for section, drinks in report.sections.items()
+            for section, drinks in sales.sections.items()
         ],
         "products": [
-            {
-                "product_id": product.product_id,
-                "name": product.name,
-                "section": product.section,
-                **_drinks_answer(product.drinks),
-            }
-            for product in report.products
+            {**copy_fields(ProductSalesAnswer, one), **_drinks_answer(one.drinks)}
+            for one in sales.products
         ],
-        "other": figures_answer(report.other),
-        "refunds_due_minor": report.refunds_due_minor,
-        "other_open_tabs_minor": report.other_open_tabs_minor,
-        "open_tabs_of_other_days_minor": report.open_tabs_of_other_days_minor,
+        "other": figures_answer(sales.other),
+        "refunds_due_minor": sales.refunds_due_minor,
+        "other_open_tabs_minor": sales.other_open_tabs_minor,
+        "open_tabs_of_other_days_minor": sales.open_tabs_of_other_days_minor,
         "takings": [
             {"method": PaymentMethod(row.method), "total_minor": row.total_minor}
-            for row in report.takings
+            for row in sales.takings
         ],
-        "till_difference_minor": report.till_difference_minor,
+        "till_difference_minor": sales.till_difference_minor,
     }
 
 
-def cost_answer(report: CostReport) -> CostReportAnswer:
-    goods = report.goods
+def cost_answer(report: Report[CostOfGoods]) -> CostReportAnswer:
+    goods = report.content
     return {
-        **_period_answer(report.bar, report.period),
+        **_period_answer(report),
         "sold": goods.sold,
         "revenue_excl_tax_minor": goods.revenue_excl_tax_minor,
         "cost_minor": goods.cost_minor,
@@ -352,62 +321,37 @@ def cost_answer(report: CostReport) -> CostReportAnswer:
     }
 
 
-def staff_report_answer(report: StaffReport) -> StaffReportAnswer:
-    return {
-        **_period_answer(report.bar, report.period),
-        "staff": list(map(staff_takings_answer, report.rows)),
-    }
+def staff_report_answer(report: Report[list[StaffTakingsRow]]) -> StaffReportAnswer:
+    return {**_period_answer(report), "staff": list(map(staff_takings_answer, report.content))}
 
 
-def other_sales_rows(report: SalesReport) -> list[Row]:
+def other_sales_rows(sales: Sales) -> list[Row]:
     """Returns the unnamed row, if any, that makes the products or sections add up to the total."""
-    other = Drinks(figures=report.other, open_tabs_minor=report.other_open_tabs_minor)
+    other = Drinks(figures=sales.other, open_tabs_minor=sales.other_open_tabs_minor)
     return [] if other == Drinks() else [{"section": "", "name": "", **_drinks_answer(other)}]
 
 
-def hourly_answer(report: HourlyReport) -> HourlyReportAnswer:
+def hourly_answer(report: Report[list[HourSalesRow]]) -> HourlyReportAnswer:
+    hours = [copy_fields(HourSalesAnswer, row) for row in report.content]
+    return {**_period_answer(report), "hours": hours}
+
+
+def stock_use_answer(report: Report[tuple[StockUse, ...]]) -> StockUseReportAnswer:
     return {
-        **_period_answer(report.bar, report.period),
-        "hours": [
-            {
-                "business_day": hour.business_day,
-                "hour": hour.hour,
-                "orders": hour.orders,
-                "sold": hour.drinks.sold,
-                "revenue_minor": hour.drinks.revenue_minor,
-            }
-            for hour in report.hours
-        ],
+        **_period_answer(report),
+        "items": [_stock_use_answer(item) for item in report.content],
+        "variance_cost_minor": sum(item.variance_cost_minor or 0 for item in report.content),
     }
 
 
-def stock_use_answer(report: StockUseReport) -> StockUseReportAnswer:
+def waste_answer(report: Report[tuple[Waste, ...]]) -> WasteReportAnswer:
     return {
-        **_period_answer(report.bar, report.period),
-        "items": [_stock_use_answer(item) for item in report.items],
-        "variance_cost_minor": sum(item.variance_cost_minor or 0 for item in report.items),
-    }
-
-
-def stock_levels_answer(levels: StockLevels) -> StockLevelsAnswer:
-    return {
-        **copy_fields(StockLevelsAnswer, levels),
-        "points": [
-            {
-                "at": time_answer(at_ms),
-                "on_hand": quantity_answer(on_hand, levels.base_unit, levels.unit),
-            }
-            for at_ms, on_hand in levels.points
-        ],
-    }
-
-
-def waste_answer(report: WasteReport) -> WasteReportAnswer:
-    return {
-        **_period_answer(report.bar, report.period),
-        "items": [_waste_answer(item) for item in report.items],
-        "cost_minor": sum(item.cost_minor or 0 for item in report.items),
-        "unpriced": sum(item.cost_minor is None or item.is_partly_priced for item in report.items),
+        **_period_answer(report),
+        "items": [_waste_answer(item) for item in report.content],
+        "cost_minor": sum(item.cost_minor or 0 for item in report.content),
+        "unpriced": sum(
+            item.cost_minor is None or item.is_partly_priced for item in report.content
+        ),
     }
 
 
@@ -427,11 +371,11 @@ def _cell(value: object) -> object:
     return escape_cell(value) if isinstance(value, str) else value
 
 
-def _period_answer(bar: Bar, period: Period) -> PeriodAnswer:
+def _period_answer(report: Report[Any]) -> PeriodAnswer:
     return {
-        "first_day": period.first.isoformat(),
-        "last_day": period.last.isoformat(),
-        "currency": bar.currency,
+        "first_day": report.period.first.isoformat(),
+        "last_day": report.period.last.isoformat(),
+        "currency": report.bar.currency,
     }
 
 

@@ -6,7 +6,6 @@ import {
   getSalesByHour,
   getSalesReport,
   getStaffReport,
-  getStockLevels,
   getStockUseReport,
   getWasteReport,
 } from "~/client/sdk.gen";
@@ -35,7 +34,7 @@ export interface Period {
   to: string;
 }
 
-const queryOf = (period: Period | null) => period ?? {};
+const request = (bar: string, period: Period | null) => ({ path: { bar }, query: period ?? {} });
 const daysOf = (period: Period | null) => (period === null ? {} : { first_day: period.from, last_day: period.to });
 
 function withSortedItems<Report extends { items: { name: string }[] }>(report: Report): Report {
@@ -57,80 +56,39 @@ export function useReportRefresh(bar: string, today: string): void {
   }, [bar, today, queryClient]);
 }
 
-export function useSales(bar: string, period: Period | null, enabled = true) {
+/** Loads a report in its turn, and shows the previous period's until it arrives. */
+function useReport<Report>(
+  name: string,
+  bar: string,
+  period: Period | null,
+  read: () => Promise<Report>,
+  enabled = true,
+) {
   return useQuery({
-    queryKey: ["reports", bar, "sales", period],
-    queryFn: ({ signal }) =>
-      queueReport(signal, () => unwrap(getSalesReport({ path: { bar }, query: queryOf(period) }))),
+    queryKey: ["reports", bar, name, period],
+    queryFn: ({ signal }) => queueReport(signal, read),
     enabled,
     placeholderData: keepPreviousData,
   });
 }
 
-export function useCostOfGoods(bar: string, period: Period | null) {
-  return useQuery({
-    queryKey: ["reports", bar, "cost-of-goods", period],
-    queryFn: ({ signal }) =>
-      queueReport(signal, () => unwrap(getCostOfGoods({ path: { bar }, query: queryOf(period) }))),
-    placeholderData: keepPreviousData,
-  });
-}
+export const useSales = (bar: string, period: Period | null, enabled = true) =>
+  useReport("sales", bar, period, () => unwrap(getSalesReport(request(bar, period))), enabled);
 
-export function useStaffReport(bar: string, period: Period | null) {
-  return useQuery({
-    queryKey: ["reports", bar, "staff", period],
-    queryFn: ({ signal }) =>
-      queueReport(signal, () => unwrap(getStaffReport({ path: { bar }, query: queryOf(period) }))),
-    placeholderData: keepPreviousData,
-  });
-}
+export const useCostOfGoods = (bar: string, period: Period | null) =>
+  useReport("cost-of-goods", bar, period, () => unwrap(getCostOfGoods(request(bar, period))));
 
-export function useChoicesReport(bar: string, period: Period | null) {
-  return useQuery({
-    queryKey: ["reports", bar, "choices", period],
-    queryFn: ({ signal }) =>
-      queueReport(signal, () => unwrap(getChoicesReport({ path: { bar }, query: queryOf(period) }))),
-    placeholderData: keepPreviousData,
-  });
-}
+export const useStaffReport = (bar: string, period: Period | null) =>
+  useReport("staff", bar, period, () => unwrap(getStaffReport(request(bar, period))));
 
-export function useSalesByHour(bar: string, period: Period | null) {
-  return useQuery({
-    queryKey: ["reports", bar, "hours", period],
-    queryFn: ({ signal }) =>
-      queueReport(signal, () => unwrap(getSalesByHour({ path: { bar }, query: daysOf(period) }))),
-    placeholderData: keepPreviousData,
-  });
-}
+export const useChoicesReport = (bar: string, period: Period | null) =>
+  useReport("choices", bar, period, () => unwrap(getChoicesReport(request(bar, period))));
 
-export function useStockUse(bar: string, period: Period | null) {
-  return useQuery({
-    queryKey: ["reports", bar, "stock-use", period],
-    queryFn: ({ signal }) =>
-      queueReport(signal, () => unwrap(getStockUseReport({ path: { bar }, query: queryOf(period) }))),
-    select: withSortedItems,
-    placeholderData: keepPreviousData,
-  });
-}
+export const useSalesByHour = (bar: string, period: Period | null) =>
+  useReport("hours", bar, period, () => unwrap(getSalesByHour({ path: { bar }, query: daysOf(period) })));
 
-/** Loads one ingredient's stock levels over time. The query is disabled until an ingredient is selected. */
-export function useStockLevels(bar: string, ingredientId: string | undefined, period: Period | null) {
-  return useQuery({
-    queryKey: ["reports", bar, "stock-levels", ingredientId, period],
-    queryFn: ({ signal }) =>
-      queueReport(signal, () =>
-        unwrap(getStockLevels({ path: { bar }, query: { ingredient_id: ingredientId ?? "", ...daysOf(period) } })),
-      ),
-    enabled: ingredientId !== undefined,
-  });
-}
+export const useStockUse = (bar: string, period: Period | null) =>
+  useReport("stock-use", bar, period, () => unwrap(getStockUseReport(request(bar, period))).then(withSortedItems));
 
-export function useWaste(bar: string, period: Period | null) {
-  return useQuery({
-    queryKey: ["reports", bar, "waste", period],
-    queryFn: ({ signal }) =>
-      queueReport(signal, () => unwrap(getWasteReport({ path: { bar }, query: queryOf(period) }))),
-    select: withSortedItems,
-    placeholderData: keepPreviousData,
-  });
-}
+export const useWaste = (bar: string, period: Period | null) =>
+  useReport("waste", bar, period, () => unwrap(getWasteReport(request(bar, period))).then(withSortedItems));

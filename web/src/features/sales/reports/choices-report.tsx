@@ -7,8 +7,6 @@ import { useChoicesReport, type Period } from "./api";
 import { FiguresTable, moneyColumn } from "./figures-table";
 import { Finding } from "./finding";
 import { useKindWords, type KindWords } from "./kind-words";
-import { Ranking } from "./ranking";
-import { countDrinks } from "./words";
 
 type Shown = ChoicesReportAnswer & { words: KindWords };
 
@@ -34,11 +32,10 @@ function ByOption({ options, currency, words }: Shown) {
   );
   return (
     <Finding topic={t`Modifiers`} says={t`Modifiers added ${sum} at regular prices`}>
-      <Ranking items={rows.map(({ key, sold }) => ({ key, name: key, size: sold, text: countDrinks(sold) }))} />
       <FiguresTable
         caption={t`Modifiers`}
         fileName={t`Modifiers`}
-        rows={rows}
+        rows={rows.toSorted((left, right) => right.sold - left.sold)}
         keyOf={({ key }) => key}
         columns={[
           { label: t`Drink`, value: ({ product }) => product },
@@ -60,18 +57,10 @@ function ByRule({ price_rules: rules, currency, words }: Shown) {
   return (
     <Finding topic={topic} says={t`Guests saved ${sum} on regular prices`}>
       <Hint>{t`Gross sales already use these lower prices. “Discounts” only counts those given at the till.`}</Hint>
-      <Ranking
-        items={rules.map(({ name, reduction_minor: size }) => ({
-          key: name,
-          name,
-          size,
-          text: formatMoney(size, currency),
-        }))}
-      />
       <FiguresTable
         caption={topic}
         fileName={topic}
-        rows={rules}
+        rows={rules.toSorted((left, right) => right.reduction_minor - left.reduction_minor)}
         keyOf={({ name }) => name}
         columns={[
           { label: t`Name`, value: ({ name }) => name },

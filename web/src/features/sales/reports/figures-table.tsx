@@ -12,7 +12,12 @@ export type Column<Row> = TableColumn<Row> & {
   isExportOnly?: boolean;
 };
 
-export function moneyColumn<Row>(label: string, currency: string, minorOf: (row: Row) => number | null): Column<Row> {
+export function moneyColumn<Row>(
+  label: string,
+  currency: string,
+  minorOf: (row: Row) => number | null,
+  format = formatMoney,
+): Column<Row> {
   return {
     label,
     value: (row) => {
@@ -21,7 +26,7 @@ export function moneyColumn<Row>(label: string, currency: string, minorOf: (row:
     },
     show: (row) => {
       const minor = minorOf(row);
-      return minor === null ? "–" : formatMoney(minor, currency);
+      return minor === null ? "–" : format(minor, currency);
     },
   };
 }

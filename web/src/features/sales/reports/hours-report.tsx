@@ -1,8 +1,8 @@
 import { t } from "@lingui/core/macro";
 import { ErrorState, Skeleton } from "~/components/states";
-import { formatPrice, moneyForField } from "~/lib/money";
+import { formatPrice } from "~/lib/money";
 import { useSalesByHour, type Period } from "./api";
-import { FiguresTable } from "./figures-table";
+import { FiguresTable, moneyColumn } from "./figures-table";
 import { Finding, NoSales } from "./finding";
 import { addUpHours, busiestHour, openDays, openHours, type HourOfWeek } from "./hours";
 import { useKindWords } from "./kind-words";
@@ -33,11 +33,7 @@ export function HoursReport({ bar, period }: { bar: string; period: Period | nul
           { label: t`Hour`, value: ({ hour }) => hour, show: ({ hour }) => formatHour(hour) },
           { label: t`Orders`, value: ({ orders }) => orders },
           { label: words.sold, value: ({ sold }) => sold },
-          {
-            label: t`Order value (${currency})`,
-            value: ({ revenueMinor }) => Number(moneyForField(revenueMinor, currency)),
-            show: ({ revenueMinor }) => formatPrice(revenueMinor, currency),
-          },
+          moneyColumn<HourOfWeek>(t`Order value (${currency})`, currency, (row) => row.revenueMinor, formatPrice),
         ]}
       />
     </Finding>

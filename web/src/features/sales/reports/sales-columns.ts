@@ -1,9 +1,9 @@
 import { t } from "@lingui/core/macro";
 import { createElement } from "react";
-import { formatMoney, formatPrice, moneyForField } from "~/lib/money";
+import { formatMoney, formatPrice } from "~/lib/money";
 import { collectedLines, netSalesLines } from "~/lib/sales-figures";
 import type { Drinks, Sales } from "./api";
-import type { Column } from "./figures-table";
+import { moneyColumn, type Column } from "./figures-table";
 import type { KindWords } from "./kind-words";
 import { usesTill } from "./sales-summary";
 import { describeUnsold } from "./words";
@@ -15,11 +15,8 @@ import styles from "./reports.module.css";
  */
 export function drinkColumns<Row extends Drinks>(sales: Sales & { words: KindWords }): Column<Row>[] {
   const { total, currency, words } = sales;
-  const money = (label: string, minorOf: (row: Row) => number, format = formatMoney): Column<Row> => ({
-    label: `${label} (${currency})`,
-    value: (row) => Number(moneyForField(minorOf(row), currency)),
-    show: (row) => format(minorOf(row), currency),
-  });
+  const money = (label: string, minorOf: (row: Row) => number, format = formatMoney) =>
+    moneyColumn(`${label} (${currency})`, currency, minorOf, format);
   const lines = [...netSalesLines(total), ...collectedLines(total)];
   return [
     { label: words.sold, value: ({ sold }) => sold },

@@ -133,22 +133,15 @@ function ByDrink(sales: Shown) {
 }
 
 function BySection(sales: Shown) {
-  const { sections, currency, words } = sales;
-  const best = sections.toSorted((left, right) => right.revenue_minor - left.revenue_minor)[0];
+  const { currency, words } = sales;
+  const sections = sales.sections.toSorted((left, right) => right.revenue_minor - left.revenue_minor);
+  const [best] = sections;
   if (best === undefined) return null;
   return (
     <Finding
       topic={t`Menu sections`}
       says={t`Top section by order value: ${best.section}, ${formatMoney(best.revenue_minor, currency)}`}
     >
-      <Ranking
-        items={sections.map(({ section, revenue_minor }) => ({
-          key: section,
-          name: section,
-          size: revenue_minor,
-          text: formatMoney(revenue_minor, currency),
-        }))}
-      />
       <FiguresTable
         caption={words.bySection}
         fileName={words.bySection}

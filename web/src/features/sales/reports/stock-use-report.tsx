@@ -1,24 +1,15 @@
 import { t } from "@lingui/core/macro";
-import { useState } from "react";
 import type { QuantityAnswer } from "~/client/types.gen";
-import { Select } from "~/components/field";
 import { Hint } from "~/components/staff/section";
 import { ErrorState, Skeleton } from "~/components/states";
-import { formatMoney, moneyForField } from "~/lib/money";
-import { formatRounded, type Quantity } from "~/lib/quantity";
-import { formatDayAndClock, wallClockMs } from "~/lib/time";
-import { useStockLevels, useStockUse, type Period, type StockUse } from "./api";
-import { FiguresTable, type Column } from "./figures-table";
+import { formatMoney } from "~/lib/money";
+import { formatRounded } from "~/lib/quantity";
+import { useStockUse, type Period, type StockUse } from "./api";
+import { FiguresTable, moneyColumn, type Column } from "./figures-table";
 import { Finding } from "./finding";
 import { useKindWords, type KindWords } from "./kind-words";
-import { LevelChart } from "./level-chart";
 import { inReportUnit, reportUnit, sumShortages } from "./stock-figures";
 import styles from "./reports.module.css";
-
-interface ReportProps {
-  bar: string;
-  period: Period | null;
-}
 
 const hasMoved = ({ expected_use: used, received, wasted, adjusted, variance }: StockUse) =>
   variance !== null || [used, received, wasted, adjusted].some(({ base }) => base !== 0);
@@ -32,8 +23,8 @@ function describeMissing(moved: readonly StockUse[], currency: string, words: Ki
   return words.describeMissing(count, formatMoney(minor, currency));
 }
 
-/** Reports the expected use according to recipes, the stocktake variance, and stock levels over time. */
-export function StockUseReport({ bar, period }: ReportProps) {
+/** Reports the expected use according to recipes, and the stocktake variance. */
+export function StockUseReport({ bar, period }: { bar: string; period: Period | null }) {
   const use = useStockUse(bar, period);
   const words = useKindWords(bar);
   if (use.isPending) return <Skeleton rows={5} label={t`Loading ingredients`} />;
@@ -43,19 +34,16 @@ export function StockUseReport({ bar, period }: ReportProps) {
   if (moved.length === 0) return null;
   const says = describeMissing(moved, currency, words);
   return (
-    <>
-      <LevelReport bar={bar} period={period} moved={moved} />
-      <Finding topic={t`Ingredients`} says={says}>
-        <Hint>{words.explainVariance}</Hint>
-        <FiguresTable
-          caption={t`Ingredient usage`}
-          fileName={t`Ingredient usage`}
-          rows={moved}
-          keyOf={({ ingredient_id }) => ingredient_id}
-          columns={listColumns(currency, words)}
-        />
-      </Finding>
-    </>
+    <Finding topic={t`Ingredients`} says={says}>
+      <Hint>{words.explainVariance}</Hint>
+      <FiguresTable
+        caption={t`Ingredient usage`}
+        fileName={t`Ingredient usage`}
+        rows={moved}
+        keyOf={({ ingredient_id }) => ingredient_id}
+        columns={listColumns(currency, words)}
+      />
+    </Finding>
   );
 }
 
@@ -89,70 +77,6 @@ function listColumns(currency: string, words: KindWords): Column<StockUse>[] {
     amountColumn(t`Adjusted`, ({ adjusted }) => adjusted),
     amountColumn(words.variance, ({ variance }) => variance),
     amountColumn(words.closing, ({ closing }) => closing),
-    {
-      label: `${words.variance} (${currency})`,
-      value: ({ variance_cost_minor: minor }) => (minor === null ? null : -Number(moneyForField(minor, currency))),
-      show: ({ variance_cost_minor: minor }) => (minor === null ? "–" : formatMoney(-minor || 0, currency)),
-    },
+    moneyColumn(`${words.variance} (${currency})`, currency, ({ variance_cost_minor: cost }) => cost && -cost),
   ];
-}
-
-function describeLevel(name: string, from: Quantity & { base: number }, to: Quantity & { base: number }): string {
-  const [before, after] = [formatRounded(from), formatRounded(to)];
-  if (to.base < from.base) return t`${name} went down from ${before} to ${after}`;
-  if (to.base > from.base) return t`${name} went up from ${before} to ${after}`;
-  return t`${name} is unchanged at ${after}`;
-}
-
-/** Returns the fraction of the available stock that was used, from 0 to 1. */
-const share = ({ expected_use: used, opening, received }: StockUse) =>
-  used.base / Math.max(1, opening.base + received.base);
-
-/** Charts one ingredient over the period. The default is the one with the largest fraction used. */
-function LevelReport({ bar, period, moved }: ReportProps & { moved: readonly StockUse[] }) {
-  const [chosen, setChosen] = useState<string | null>(null);
-  const item =
-    moved.find(({ ingredient_id }) => ingredient_id === chosen) ??
-    moved.toSorted((left, right) => share(right) - share(left))[0];
-  const levels = useStockLevels(bar, item?.ingredient_id, period);
-  if (item === undefined) return null;
-  const points = (levels.data?.points ?? []).map(({ at, on_hand }) => ({ at, on_hand: inReportUnit(on_hand) }));
-  const says = describeLevel(item.name, inReportUnit(item.opening), inReportUnit(item.closing));
-  return (
-    <Finding topic={t`Stock over time`} says={says}>
-      <Select
-        label={t`Ingredient`}
-        value={item.ingredient_id}
-        options={moved.map(({ ingredient_id, name }) => [ingredient_id, name])}
-        onChange={setChosen}
-      />
-      {levels.isPending && <Skeleton rows={3} label={t`Loading stock`} />}
-      {levels.isError && <ErrorState error={levels.error} onRetry={() => void levels.refetch()} />}
-      {points.length > 0 && (
-        <>
-          <LevelChart
-            label={says}
-            points={points.map(({ at, on_hand }) => ({
-              at: new Date(wallClockMs(Date.parse(at))),
-              amount: Number(on_hand.amount),
-            }))}
-          />
-          <FiguresTable
-            caption={t`${item.name} over time`}
-            fileName={item.name}
-            rows={points}
-            keyOf={({ at }) => at}
-            columns={[
-              { label: t`From`, value: ({ at }) => at, show: ({ at }) => formatDayAndClock(at) },
-              {
-                label: t`On hand (${reportUnit(item.unit)})`,
-                value: ({ on_hand }) => Number(on_hand.amount),
-                show: ({ on_hand }) => formatRounded(on_hand),
-              },
-            ]}
-          />
-        </>
-      )}
-    </Finding>
-  );
 }

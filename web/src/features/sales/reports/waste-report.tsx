@@ -1,12 +1,12 @@
 import { t } from "@lingui/core/macro";
 import { Hint } from "~/components/staff/section";
 import { ErrorState, Skeleton } from "~/components/states";
-import { formatMoney, moneyForField } from "~/lib/money";
+import { formatMoney } from "~/lib/money";
 import { formatRounded } from "~/lib/quantity";
 import { useWaste, type Period, type Waste } from "./api";
-import { FiguresTable } from "./figures-table";
+import { FiguresTable, moneyColumn } from "./figures-table";
 import { Finding } from "./finding";
-import { Ranking } from "./ranking";
+import { Ranking, type Ranked } from "./ranking";
 import { inReportUnit, reportUnit } from "./stock-figures";
 
 function nameReason(reason: string | null): string {
@@ -15,13 +15,13 @@ function nameReason(reason: string | null): string {
 }
 
 /** Sums the cost of waste by reason, where prices are known. */
-function addUpReasons(items: readonly Waste[]): { name: string; costMinor: number }[] {
+function rankReasons(items: readonly Waste[], currency: string): Ranked[] {
   const sums = new Map<string, number>();
   for (const { reason, cost_minor: costMinor } of items) {
     const name = nameReason(reason);
     sums.set(name, (sums.get(name) ?? 0) + (costMinor ?? 0));
   }
-  return [...sums].map(([name, costMinor]) => ({ name, costMinor }));
+  return [...sums].map(([name, size]) => ({ key: name, name, size, text: formatMoney(size, currency) }));
 }
 
 /** Reports waste and its cost by reason. */
@@ -31,8 +31,8 @@ export function WasteReport({ bar, period }: { bar: string; period: Period | nul
   if (waste.data === undefined) return <ErrorState error={waste.error} onRetry={() => void waste.refetch()} />;
   const { items, currency, cost_minor: costMinor, unpriced } = waste.data;
   if (items.length === 0) return <Finding topic={t`Wasted`} says={t`No waste recorded`} />;
-  const reasons = addUpReasons(items);
-  const worst = reasons.toSorted((left, right) => right.costMinor - left.costMinor)[0];
+  const reasons = rankReasons(items, currency);
+  const worst = reasons.toSorted((left, right) => right.size - left.size)[0];
   const total = formatMoney(costMinor, currency);
   const says =
     worst === undefined || costMinor === 0
@@ -40,16 +40,7 @@ export function WasteReport({ bar, period }: { bar: string; period: Period | nul
       : t`Waste totalled ${total}. Top reason: ${worst.name}`;
   return (
     <Finding topic={t`Wasted`} says={says}>
-      {costMinor > 0 && (
-        <Ranking
-          items={reasons.map(({ name, costMinor: size }) => ({
-            key: name,
-            name,
-            size,
-            text: formatMoney(size, currency),
-          }))}
-        />
-      )}
+      {costMinor > 0 && <Ranking items={reasons} />}
       {unpriced > 0 && (
         <Hint>
           {t`Some ingredients had no cost when they were wasted. Enter pack costs on each ingredient to value future waste.`}
@@ -69,11 +60,7 @@ export function WasteReport({ bar, period }: { bar: string; period: Period | nul
             show: ({ quantity }) => formatRounded(inReportUnit(quantity)),
           },
           { label: t`Unit`, value: ({ unit }) => reportUnit(unit) },
-          {
-            label: t`Cost (${currency})`,
-            value: ({ cost_minor }) => (cost_minor === null ? null : Number(moneyForField(cost_minor, currency))),
-            show: ({ cost_minor }) => (cost_minor === null ? "–" : formatMoney(cost_minor, currency)),
-          },
+          moneyColumn(t`Cost (${currency})`, currency, (item) => item.cost_minor),
         ]}
       />
     </Finding>
