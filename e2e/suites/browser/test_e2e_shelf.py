@@ -280,7 +280,7 @@ def test_host_gets_low_stock_warnings_and_corrects_levels_with_single_taps(
 
         page.goto("/notifications")
         expect(page.get_by_text("Gin has run out. Affects Negroni")).to_be_visible()
-        page.get_by_role("link", name="View alerts").first.tap()
+        page.get_by_role("link", name="Gin has run out").tap()
         expect(correction(page, "Tonic water", "It’s empty")).to_be_visible()
         expect(correction(page, "Tonic water", "There is still some")).to_be_hidden()
         correction(page, "Tonic water", "It’s empty").tap()

@@ -1,16 +1,17 @@
 import { t } from "@lingui/core/macro";
 import { useState } from "react";
-import { addPhoneDestination, removeDestination, sendTestNotification } from "~/client/sdk.gen";
+import { addPhoneDestination } from "~/client/sdk.gen";
 import type { PhoneTopicAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
-import { ConfirmButton } from "~/components/confirm-button";
 import { CopyButton } from "~/components/copy-button";
 import { Segments } from "~/components/staff/filter-bar";
+import { List } from "~/components/staff/list";
 import { Hint, Section } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { unwrap } from "~/lib/api";
 import { describeError } from "~/lib/problem";
-import { useChange, useDestinations, type Destination } from "./api";
+import { useChange, useDestinations } from "./api";
+import { DestinationRow } from "./delivery-row";
 import styles from "./phone-alerts.module.css";
 
 /** Sends new orders to the ntfy app, which needs no HTTPS. `isSetUpOnly` is for a page that lists the destination. */
@@ -38,7 +39,9 @@ export function PhoneAlerts({ isSetUpOnly = false }: { isSetUpOnly?: boolean }) 
           <Button disabled={add.isPending} onClick={() => add.mutate()}>{t`Alert my phone`}</Button>
         </div>
       ) : (
-        <Controls phone={phone} />
+        <List>
+          <DestinationRow one={phone} />
+        </List>
       )}
     </Section>
   );
@@ -79,37 +82,6 @@ function Subscription({ topic }: { topic: PhoneTopicAnswer }) {
         </li>
         <li>{t`Send a test.`}</li>
       </ol>
-    </>
-  );
-}
-
-function Controls({ phone }: { phone: Destination }) {
-  const path = { destination_id: phone.id };
-  const test = useChange(() => unwrap(sendTestNotification({ path })));
-  const remove = useChange(() => unwrap(removeDestination({ path })));
-  const failure = remove.error ?? test.error;
-  const error = test.data?.error ?? phone.error;
-  return (
-    <>
-      {error !== null && <Notice tone="bad">{t`Not delivered: ${error}`}</Notice>}
-      {error === null && test.isSuccess && (
-        <Notice tone="good">{t`Test sent. If it has arrived on your phone, you’re done.`}</Notice>
-      )}
-      {failure !== null && <Notice tone="bad">{describeError(failure)}</Notice>}
-      <div className="cluster">
-        <Button disabled={test.isPending} onClick={() => test.mutate()}>
-          {test.isPending ? t`Sending…` : t`Send test`}
-        </Button>
-        <ConfirmButton
-          label={t`Turn off alerts`}
-          disabled={remove.isPending}
-          question={t`Turn off phone alerts?`}
-          answer={t`Yes, turn off`}
-          onConfirm={() => remove.mutate()}
-        >
-          {t`No more alerts will be sent there.`}
-        </ConfirmButton>
-      </div>
     </>
   );
 }

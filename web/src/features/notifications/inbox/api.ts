@@ -1,4 +1,4 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { listNotifications, readAllNotifications, readNotification } from "~/client/sdk.gen";
 import type { NotificationAnswer } from "~/client/types.gen";
@@ -6,6 +6,7 @@ import { unwrap } from "~/lib/api";
 import { useTopic } from "~/lib/live";
 import { useRefreshOnOwn } from "~/lib/refresh-on";
 import { refreshQueries } from "~/lib/refresh-queries";
+import { useRefreshingMutation } from "~/lib/refreshing-mutation";
 import { useAccount } from "~/lib/session";
 
 export type Notification = NotificationAnswer;
@@ -46,10 +47,7 @@ export function useUnreadCount(): number {
 
 /** Marks one notification as read, or all of them if none is given. */
 export function useMarkRead() {
-  const queryClient = useQueryClient();
-  return useMutation({
-    mutationFn: (one?: Notification) =>
-      unwrap(one === undefined ? readAllNotifications() : readNotification({ path: { notification_id: one.id } })),
-    onSettled: () => queryClient.invalidateQueries({ queryKey: ["notifications"] }),
-  });
+  return useRefreshingMutation(["notifications"], (one: Notification | undefined) =>
+    unwrap(one === undefined ? readAllNotifications() : readNotification({ path: { notification_id: one.id } })),
+  );
 }

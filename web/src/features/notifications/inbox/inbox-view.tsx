@@ -1,15 +1,14 @@
 import { t } from "@lingui/core/macro";
-import { Button, ButtonLink } from "~/components/button";
-import { EmptyState, ErrorState, Skeleton } from "~/components/states";
-import { showToast } from "~/components/toasts";
+import { Button } from "~/components/button";
+import { List, ListRow } from "~/components/staff/list";
+import { EmptyState, ErrorState, Pill, Skeleton } from "~/components/states";
+import type { Destination } from "~/components/staff/actions";
+import { showFailure } from "~/components/staff/failure-toast";
 import { describeChanges } from "~/lib/order-status";
-import { describeError } from "~/lib/problem";
-import { guardTaps } from "~/lib/tap-guard";
 import { describeLevel, useAlertedLevels } from "~/lib/stock-levels";
 import { formatRelative, useNow } from "~/lib/time";
 import { useInbox, useMarkRead, type Notification } from "./api";
 import { describe } from "./words";
-import styles from "./inbox.module.css";
 
 /** Lists the account's notifications, newest first. */
 export function InboxView() {
@@ -26,11 +25,10 @@ export function InboxView() {
       </EmptyState>
     );
   }
-  const read = (one?: Notification) =>
-    markRead.mutate(one, { onError: (error) => showToast(describeError(error), { isBad: true }) });
+  const read = (one?: Notification) => markRead.mutate(one, { onError: showFailure });
   return (
-    <>
-      <div className={styles.top}>
+    <div className="stack">
+      <div className="cluster centred">
         <p role="status">{unread === 0 ? t`You’re all caught up.` : t`${unread} unread`}</p>
         {unread > 0 && (
           <Button disabled={markRead.isPending} onClick={() => read()}>
@@ -38,73 +36,53 @@ export function InboxView() {
           </Button>
         )}
       </div>
-      <ul ref={guardTaps} className={styles.notifications}>
-        {items.map((one) => (
-          <Row key={one.id} one={one} now={now} onRead={() => read(one)} />
-        ))}
-      </ul>
-    </>
+      <List>
+        {items.map((one) => {
+          const Shown = one.kind === "stock.low" ? StockRow : Row;
+          return <Shown key={one.id} one={one} now={now} onRead={() => read(one)} />;
+        })}
+      </List>
+    </div>
   );
 }
 
-function Row({ one, now, onRead }: { one: Notification; now: number; onRead(): void }) {
+interface RowProps {
+  one: Notification;
+  now: number;
+  onRead(): void;
+}
+
+function Row({ one, now, onRead, title = describe(one) }: RowProps & { title?: string | undefined }) {
   const { reason } = one;
   const bar = one.bar.name;
   const when = formatRelative(one.at, now);
   return (
-    <li className={styles.notification} data-testid="notification" data-read={one.is_read}>
-      <span className={styles.words}>
-        <strong>
-          {!one.is_read && <span className="visually-hidden">{t`Unread:`} </span>}
-          {one.kind === "stock.low" ? <StockStatus one={one} /> : describe(one)}
-        </strong>
-        {one.changes && <span>{describeChanges(one.changes)}</span>}
-        {one.kind.startsWith("order.") && reason !== "" && <span>{t`“${reason}”`}</span>}
-        <span className={styles.detail}>{t`${bar}, ${when}`}</span>
-      </span>
-      <span
-        onClickCapture={() => {
-          if (!one.is_read) onRead();
-        }}
-      >
-        <Subject one={one} />
-      </span>
-    </li>
+    <ListRow
+      data-testid="notification"
+      title={title}
+      badge={!one.is_read && <Pill tone="accent">{t`Unread`}</Pill>}
+      detail={t`${bar}, ${when}`}
+      target={{ link: subjectOf(one) }}
+      onClickCapture={() => one.is_read || onRead()}
+    >
+      {one.changes && <span>{describeChanges(one.changes)}</span>}
+      {one.kind.startsWith("order.") && reason !== "" && <span>{t`“${reason}”`}</span>}
+    </ListRow>
   );
 }
 
 /** Describes the ingredient's current stock, rather than its stock when the alert was raised. */
-function StockStatus({ one }: { one: Notification }) {
-  const { data: levels } = useAlertedLevels(one.bar.slug);
-  if (levels === undefined) return describe(one);
-  const level = levels.find(({ alert }) => alert?.id === one.id);
-  const name = one.subject_name;
-  return level === undefined ? t`${name} is no longer low.` : describeLevel(level);
+function StockRow(props: RowProps) {
+  const { id, bar, subject_name: name } = props.one;
+  const { data: levels } = useAlertedLevels(bar.slug);
+  const level = levels?.find(({ alert }) => alert?.id === id);
+  return <Row {...props} title={levels && (level ? describeLevel(level) : t`${name} is no longer low.`)} />;
 }
 
-/** A link to the page that the notification is about. */
-function Subject({ one: { kind, bar, subject_id: id } }: { one: Notification }) {
-  if (kind.startsWith("order."))
-    return (
-      <ButtonLink to="/orders/$orderId" params={{ orderId: id }}>
-        {t`See order`}
-      </ButtonLink>
-    );
-  if (kind.startsWith("stock."))
-    return (
-      <ButtonLink to="/work/$bar/alerts" params={{ bar: bar.slug }}>
-        {t`View alerts`}
-      </ButtonLink>
-    );
-  if (kind.startsWith("webhook."))
-    return (
-      <ButtonLink to="/work/$bar/webhooks" params={{ bar: bar.slug }}>
-        {t`View webhooks`}
-      </ButtonLink>
-    );
-  return (
-    <ButtonLink to="/work/$bar/staff" params={{ bar: bar.slug }}>
-      {t`View staff`}
-    </ButtonLink>
-  );
+/** Returns the page that the notification is about. */
+function subjectOf({ kind, bar, subject_id: orderId }: Notification): Destination {
+  if (kind.startsWith("order.")) return { to: "/orders/$orderId", params: { orderId } };
+  const params = { bar: bar.slug };
+  if (kind.startsWith("stock.")) return { to: "/work/$bar/alerts", params };
+  return { to: kind.startsWith("webhook.") ? "/work/$bar/webhooks" : "/work/$bar/staff", params };
 }

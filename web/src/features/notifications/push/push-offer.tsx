@@ -4,7 +4,6 @@ import { Notice } from "~/components/states";
 import { describeError } from "~/lib/problem";
 import { findPushSupport, type PushSupport } from "~/lib/push";
 import { usePush } from "./api";
-import styles from "./push.module.css";
 
 /** The advice to show for each reason why push notifications are unavailable. */
 const INSTEAD: Record<Exclude<PushSupport, "possible">, () => string> = {
@@ -20,12 +19,12 @@ const INSTEAD: Record<Exclude<PushSupport, "possible">, () => string> = {
 export function PushOffer() {
   const { told, begin, end } = usePush();
   const support = findPushSupport();
-  if (support !== "possible") return <p className={styles.instead}>{INSTEAD[support]()}</p>;
+  if (support !== "possible") return <p className="aside">{INSTEAD[support]()}</p>;
   if (told.isPending) return null;
   const id = told.data ?? null;
   const error = begin.error ?? end.error;
   return (
-    <div className={styles.offer} data-testid="push-offer">
+    <div className="aside stack" data-testid="push-offer">
       {id === null ? (
         <Button wide disabled={begin.isPending} onClick={() => begin.mutate()}>
           {t`Notify me when it’s ready`}

@@ -1,7 +1,8 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQuery } from "@tanstack/react-query";
 import { addWebhook, changeWebhook, listWebhooks, removeWebhook, deliverTestEvent } from "~/client/sdk.gen";
 import type { NewWebhook, WebhookAnswer, WebhookTestAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
+import { useRefreshingMutation } from "~/lib/refreshing-mutation";
 
 export type Webhook = WebhookAnswer;
 export type TestAnswer = WebhookTestAnswer;
@@ -17,27 +18,20 @@ export function useWebhooks(bar: string) {
   });
 }
 
-/** Wraps a change to a webhook, and refetches the list afterwards. */
-function useWebhookChange<Input, Output>(bar: string, change: (input: Input) => Promise<Output>) {
-  const queryClient = useQueryClient();
-  return useMutation({
-    mutationFn: change,
-    onSettled: () => queryClient.invalidateQueries({ queryKey: ["webhooks", bar] }),
-  });
-}
-
 export function useAddWebhook(bar: string) {
-  return useWebhookChange(bar, (body: NewWebhook) => unwrap(addWebhook({ path: { bar }, body })));
+  return useRefreshingMutation(["webhooks", bar], (body: NewWebhook) => unwrap(addWebhook({ path: { bar }, body })));
 }
 
 export function useSwitchWebhook(bar: string) {
-  return useWebhookChange(bar, ({ id, isOn }: { id: string; isOn: boolean }) =>
+  return useRefreshingMutation(["webhooks", bar], ({ id, isOn }: { id: string; isOn: boolean }) =>
     unwrap(changeWebhook({ path: { bar, webhook_id: id }, body: { is_on: isOn } })),
   );
 }
 
 export function useRemoveWebhook(bar: string) {
-  return useWebhookChange(bar, (id: string) => unwrap(removeWebhook({ path: { bar, webhook_id: id } })));
+  return useRefreshingMutation(["webhooks", bar], (id: string) =>
+    unwrap(removeWebhook({ path: { bar, webhook_id: id } })),
+  );
 }
 
 export function useTestWebhook(bar: string) {

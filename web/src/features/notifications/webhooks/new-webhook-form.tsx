@@ -25,16 +25,7 @@ export function NewWebhookForm({ bar, onAdded }: NewWebhookFormProps) {
   const add = useAddWebhook(bar);
   const [url, setUrl] = useState("");
   const [events, setEvents] = useState<readonly WebhookEvent[]>(["order.placed", "stock.low"]);
-  const submit = () => {
-    add.mutate(
-      { url, events: [...events] },
-      {
-        onSuccess: ({ secret }) => {
-          onAdded(secret ?? "");
-        },
-      },
-    );
-  };
+  const submit = () => add.mutate({ url, events: [...events] }, { onSuccess: ({ secret }) => onAdded(secret ?? "") });
   return (
     <Form submit={t`Add`} status={add} isDisabled={events.length === 0} onSubmit={submit}>
       <Field

@@ -2,13 +2,12 @@ import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
+import { showFailure } from "~/components/staff/failure-toast";
 import { List, ListRow } from "~/components/staff/list";
 import { Secret } from "~/components/staff/secret";
 import { Disclosure, Hint, Loaded } from "~/components/staff/section";
 import { StaffPage } from "~/components/staff/staff-page";
 import { Notice, Pill } from "~/components/states";
-import { showToast } from "~/components/toasts";
-import { describeError } from "~/lib/problem";
 import { formatRelative, useNow } from "~/lib/time";
 import { useRemoveWebhook, useSwitchWebhook, useTestWebhook, useWebhooks, type TestAnswer, type Webhook } from "./api";
 import { listEvents, NewWebhookForm } from "./new-webhook-form";
@@ -84,8 +83,6 @@ export function WebhooksView({ bar }: { bar: string }) {
   );
 }
 
-const onError = (error: unknown) => showToast(describeError(error), { isBad: true });
-
 function WebhookRow({ one, bar, now }: { one: Webhook; bar: string; now: number }) {
   const change = useSwitchWebhook(bar);
   const remove = useRemoveWebhook(bar);
@@ -100,11 +97,15 @@ function WebhookRow({ one, bar, now }: { one: Webhook; bar: string; now: number 
       badge={<Pill tone={TONES[one.state]}>{nameState(one.state)}</Pill>}
       detail={one.events.map((event) => names.get(event) ?? event).join(" · ")}
       menu={[
-        { label: t`Send test event`, isDisabled: test.isPending, onAction: () => test.mutate(one.id, { onError }) },
+        {
+          label: t`Send test event`,
+          isDisabled: test.isPending,
+          onAction: () => test.mutate(one.id, { onError: showFailure }),
+        },
         {
           label: isOn ? t`Turn off` : t`Turn on`,
           isDisabled: change.isPending,
-          onAction: () => change.mutate({ id: one.id, isOn: !isOn }, { onError }),
+          onAction: () => change.mutate({ id: one.id, isOn: !isOn }, { onError: showFailure }),
         },
         {
           label: t`Remove`,
@@ -115,7 +116,7 @@ function WebhookRow({ one, bar, now }: { one: Webhook; bar: string; now: number 
             answer: t`Yes, remove`,
             text: t`No more events will be sent, including missed ones. The signing secret will be permanently deleted.`,
           },
-          onAction: () => remove.mutate(one.id, { onError }),
+          onAction: () => remove.mutate(one.id, { onError: showFailure }),
         },
       ]}
     >

@@ -2,10 +2,9 @@ import { t } from "@lingui/core/macro";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { blockCustomer } from "~/client/sdk.gen";
 import { ConfirmButton } from "~/components/confirm-button";
-import { showToast } from "~/components/toasts";
+import { showFailure } from "~/components/staff/failure-toast";
 import { unwrap } from "~/lib/api";
 import { useBar } from "~/lib/bar";
-import { describeError } from "~/lib/problem";
 import { useAccount, useIsOwner } from "~/lib/session";
 import type { Order } from "./api";
 
@@ -21,7 +20,7 @@ export function BlockCustomer({ order }: { order: Order }) {
   const block = useMutation({
     mutationFn: () => unwrap(blockCustomer({ path: { bar, customer_id } })),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: ["ordering-rules"] }),
-    onError: (error) => showToast(describeError(error), { isBad: true }),
+    onError: showFailure,
   });
   if (!isVenue || !isOwner || isOwnOrder || !name) return null;
   if (block.isSuccess) return <p role="status">{t`${name} can no longer order here.`}</p>;

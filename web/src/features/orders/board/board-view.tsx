@@ -7,6 +7,7 @@ import { PageHeader } from "~/components/staff/staff-page";
 import { staleClass } from "~/components/stale-notice";
 import { ErrorState, Skeleton } from "~/components/states";
 import { useIsHome } from "~/lib/bar-kind";
+import { useArrivals } from "~/lib/order-arrivals";
 import { useNow } from "~/lib/time";
 import { SCREEN_HEARTBEAT_MS, useIsStale } from "~/lib/use-is-stale";
 import { useWakeLock } from "~/lib/wake-lock";
@@ -26,7 +27,6 @@ import { useBottleQuestion } from "./other-bottle";
 import { pedalMove } from "./pedal";
 import { stillToMake } from "./line-edits";
 import { findHeldBack } from "./rounds";
-import { useArrivals } from "./use-arrivals";
 import { RecipeDialog, type OpenRecipe } from "./recipe-dialog";
 import { useBoardNames, useRecipes } from "~/lib/recipes";
 import { TotalsBar } from "./totals-bar";
@@ -39,6 +39,7 @@ import { useTickets } from "./use-tickets";
 import styles from "./board.module.css";
 
 const NOTHING: readonly Order[] = [];
+const HIGHLIGHT_MS = 6_000;
 const AGES_MS = 5_000; // Order ages are shown in whole minutes.
 
 interface BoardViewProps {
@@ -55,7 +56,8 @@ export function BoardView({ bar, pour, notices }: BoardViewProps) {
   const isStale = useIsStale(orders, SCREEN_HEARTBEAT_MS);
   useDocumentTitle(t`Orders`);
   useWakeLock(useDeviceSettings().staysAwake);
-  const arrivals = useArrivals(orders.data);
+  const ids = orders.data?.map(({ id }) => id);
+  const arrivals = useArrivals(ids, HIGHLIGHT_MS);
   const now = useNow(AGES_MS);
   const isHome = useIsHome(bar);
   const { move: moveNow, lastStep, addStep, movingIds } = useMoves(bar, isHome);
@@ -66,7 +68,7 @@ export function BoardView({ bar, pour, notices }: BoardViewProps) {
   const { density, isWide } = useBoardLayout(orders.data?.length ?? 0, newCount);
   const names = useBoardNames(bar);
   const recipes = useRecipes(bar).data;
-  const batch = useBatch(bar, orders.data ?? NOTHING);
+  const batch = useBatch(orders.data ?? NOTHING);
   const [recipe, setRecipe] = useState<OpenRecipe | null>(null);
   const [dialog, setDialog] = useState<"keys" | "options" | null>(null);
   const [showsTotals, setShowsTotals] = useState(false);

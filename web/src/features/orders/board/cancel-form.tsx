@@ -5,7 +5,6 @@ import { Button } from "~/components/button";
 import { Choice, Field } from "~/components/field";
 import { cancellationStatus, statusTexts } from "~/lib/order-status";
 import type { Disposition, Move, Order } from "./api";
-import styles from "./dialogs.module.css";
 
 export const REASON_LENGTH_MAX = 280;
 
@@ -27,7 +26,7 @@ export function CancelForm({ order, onMove, onClose }: CancelFormProps) {
   const reasons = [t`We ran out of something`, t`The bar is closing`, t`Ordered by mistake`];
 
   return (
-    <div className={styles.form}>
+    <div className="stack">
       <Field
         label={t`Reason`}
         hint={t`The guest will see this.`}
@@ -35,7 +34,7 @@ export function CancelForm({ order, onMove, onClose }: CancelFormProps) {
         value={reason}
         onChange={(event) => setReason(event.currentTarget.value)}
       />
-      <div className={styles.reasons}>
+      <div className="cluster">
         {reasons.map((text) => (
           <Button key={text} onClick={() => setReason(text)}>
             {text}

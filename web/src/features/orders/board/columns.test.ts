@@ -1,20 +1,12 @@
 import { expect, it } from "vitest";
 import { ORDER_STATUSES } from "~/lib/order-status";
-import type { Order } from "./api";
-import { COLUMNS, findArrivals, formatWait, isIn, urgencyOf } from "./columns";
+import { COLUMNS, formatWait, isIn, urgencyOf } from "./columns";
 
-const order = (id: string, status: Order["status"] = "placed") => ({ id, status }) as Order;
 const now = Date.parse("2026-01-01T12:00:00Z");
 
 it("has a column for each open order status", () => {
   const shown = ORDER_STATUSES.filter((status) => COLUMNS.some((column) => isIn(column, { status })));
   expect(shown.toSorted()).toEqual(["accepted", "placed", "preparing", "ready"]);
-});
-
-it("reports only unseen new orders as arrivals, and none on the first load", () => {
-  expect(findArrivals([order("a")], null)).toEqual([]);
-  expect(findArrivals([order("a"), order("b")], new Set(["a"]))).toEqual(["b"]);
-  expect(findArrivals([order("a"), order("back again", "ready")], new Set(["a"]))).toEqual([]);
 });
 
 it.each([

@@ -70,12 +70,3 @@ export function formatWait(order: Pick<Order, "placed_at">, nowMs: number): stri
   const age = Math.max(0, Math.floor((nowMs - Date.parse(order.placed_at)) / MINUTE_MS));
   return age > MINUTES_MAX ? hours().format(age / 60) : minutes().format(age);
 }
-
-/**
- * Returns the ids of the new orders that are not in `seen`. Nothing counts as an arrival on the first load, and neither
- * does a completed order that is recalled to Ready.
- */
-export function findArrivals(orders: readonly Order[], seen: ReadonlySet<string> | null): string[] {
-  const waiting = orders.filter(isNew);
-  return seen === null ? [] : waiting.map(({ id }) => id).filter((id) => !seen.has(id));
-}

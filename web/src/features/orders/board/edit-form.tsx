@@ -17,7 +17,6 @@ import { useEditOrder, useIsLabelLoading } from "./edits-api";
 import { actionsFor, describeEdit, nameAction, rangeOf, type Action } from "./line-edits";
 import { ReplacementCheck } from "./replacement-check";
 import { ReplacementFields, type Replacement } from "./replacement-fields";
-import styles from "./dialogs.module.css";
 
 interface EditFormProps {
   order: Order;
@@ -39,7 +38,7 @@ export function EditForm(props: EditFormProps) {
   const actions = actionsFor(line, order.status);
   const action = actions.find((one) => one === wanted) ?? actions[0];
   return (
-    <div className={styles.form}>
+    <div className="stack">
       <Chips legend={t`Drink`}>
         {order.lines.map((one, at) => (
           <Chip

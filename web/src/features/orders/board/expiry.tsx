@@ -1,14 +1,14 @@
 import { plural, t } from "@lingui/core/macro";
 import { Button } from "~/components/button";
+import { List } from "~/components/staff/list";
 import { LineNotice } from "~/components/staff/notice-line";
+import { Notice } from "~/components/states";
 import { showToast } from "~/components/toasts";
 import type { OrderNames } from "~/lib/order-names";
 import { describeError, isProblem } from "~/lib/problem";
-import { guardTaps } from "~/lib/tap-guard";
 import { formatClock } from "~/lib/time";
 import { useRestorableOrders, useRestoreOrder, type Order } from "./api";
-import { destinationOf } from "./destination";
-import styles from "./expiry.module.css";
+import { OrderRow } from "./order-row";
 
 /** Warns that orders are about to expire, and explains how to prevent it. */
 export function ExpiryWarning({ orders, now }: { orders: readonly Order[]; now: number }) {
@@ -50,11 +50,11 @@ export function ExpiredOrders({ bar, names, working }: ExpiredOrdersProps) {
       tone="bad"
       label={plural(expired.length, { one: "Restore # expired order", other: "Restore # expired orders" })}
     >
-      <ul ref={guardTaps} className={styles.expired}>
+      <List>
         {expired.map((order) => (
           <ExpiredOrder key={order.id} bar={bar} names={names} working={working} order={order} />
         ))}
-      </ul>
+      </List>
     </LineNotice>
   );
 }
@@ -75,23 +75,18 @@ function ExpiredOrder({ bar, names, working, order }: ExpiredOrdersProps & { ord
       { isBad: true },
     );
   };
+  const button = (
+    <Button
+      aria-label={t`Restore order ${number}`}
+      disabled={restore.isPending}
+      onClick={() => restore.mutate(order, { onError })}
+    >
+      {t({ message: "Restore", context: "Expired order" })}
+    </Button>
+  );
   return (
-    <li>
-      <strong className={`${styles.number} number`}>{number}</strong>
-      <span className={styles.words}>
-        <strong>{[destinationOf(order), order.customer_name].filter(Boolean).join(" · ")}</strong>
-        <span>
-          {order.lines.map((line) => `${line.quantity} × ${names.drink(line.product_id, line.name).text}`).join(", ")}
-        </span>
-        {newer !== undefined && <em>{t`This guest has since placed order ${newer}.`}</em>}
-      </span>
-      <Button
-        aria-label={t`Restore order ${number}`}
-        disabled={restore.isPending}
-        onClick={() => restore.mutate(order, { onError })}
-      >
-        {t({ message: "Restore", context: "Expired order" })}
-      </Button>
-    </li>
+    <OrderRow order={order} names={names} end={button}>
+      {newer !== undefined && <Notice tone="warn">{t`This guest has since placed order ${newer}.`}</Notice>}
+    </OrderRow>
   );
 }

@@ -1,7 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
-import styles from "./dialogs.module.css";
+import { List, ListRow } from "~/components/staff/list";
 
 /** The board's keyboard shortcuts and their descriptions. */
 const keys = (): [keys: string[], meaning: string][] => [
@@ -21,19 +21,14 @@ const keys = (): [keys: string[], meaning: string][] => [
 export function KeysDialog({ onClose }: { onClose(): void }) {
   return (
     <Dialog title={t`Keyboard shortcuts`} onClose={onClose}>
-      <dl className={styles.keys}>
-        {keys().map(([names, meaning]) => (
-          <div key={meaning}>
-            <dt>
-              {names.map((name) => (
-                <kbd key={name}>{name}</kbd>
-              ))}
-            </dt>
-            <dd>{meaning}</dd>
-          </div>
-        ))}
-      </dl>
-      <Button look="primary" large wide onClick={onClose}>{t`Back to board`}</Button>
+      <div className="stack">
+        <List>
+          {keys().map(([names, meaning]) => (
+            <ListRow key={meaning} title={meaning} end={<kbd>{names.join(" / ")}</kbd>} />
+          ))}
+        </List>
+        <Button look="primary" large wide onClick={onClose}>{t`Back to board`}</Button>
+      </div>
     </Dialog>
   );
 }

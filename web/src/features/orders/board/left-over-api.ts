@@ -1,4 +1,4 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
 import { listBarOrders, markOrderMade, moveOrder } from "~/client/sdk.gen";
 import type { OrderAnswer as Order } from "~/client/types.gen";
@@ -8,6 +8,7 @@ import { changeOrderStatus } from "~/lib/order-change";
 import { cancellationStatus } from "~/lib/order-status";
 import { isProblem } from "~/lib/problem";
 import { useRefreshOn } from "~/lib/refresh-on";
+import { useRefreshingMutation } from "~/lib/refreshing-mutation";
 
 const PAGE_SIZE = 200;
 /** Only older orders can be left over. The server requires two hours; this allows for a wrong clock. */
@@ -40,7 +41,7 @@ export function useLeftOverOrders(bar: string, queue: readonly Order[]) {
 }
 
 /** For a ready order, which is known to be made, `isYes` means that it was picked up. */
-export interface Answer {
+interface Answer {
   orders: readonly Order[];
   isYes: boolean;
 }
@@ -62,9 +63,5 @@ async function closeAll(bar: string, { orders, isYes }: Answer): Promise<void> {
 
 /** Closes left-over orders. Those that fail stay in the list. */
 export function useCloseLeftOver(bar: string) {
-  const queryClient = useQueryClient();
-  return useMutation({
-    mutationFn: (answer: Answer) => closeAll(bar, answer),
-    onSettled: () => queryClient.invalidateQueries({ queryKey: ["left-over", bar] }),
-  });
+  return useRefreshingMutation(["left-over", bar], (answer: Answer) => closeAll(bar, answer));
 }

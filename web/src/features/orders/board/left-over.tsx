@@ -2,15 +2,14 @@ import { plural, t } from "@lingui/core/macro";
 import type { OrderAnswer as Order } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { ConfirmButton } from "~/components/confirm-button";
+import { List } from "~/components/staff/list";
 import { LineNotice } from "~/components/staff/notice-line";
 import { Notice } from "~/components/states";
 import type { OrderNames } from "~/lib/order-names";
 import { describeError } from "~/lib/problem";
-import { guardTaps } from "~/lib/tap-guard";
 import { formatDayAndClock } from "~/lib/time";
-import { destinationOf } from "./destination";
-import { useCloseLeftOver, useLeftOverOrders, type Answer } from "./left-over-api";
-import styles from "./left-over.module.css";
+import { useCloseLeftOver, useLeftOverOrders } from "./left-over-api";
+import { OrderRow } from "./order-row";
 
 /** Asks whether the orders that are still open from an earlier business day were made. */
 export function LeftOverOrders({ bar, names, queue }: { bar: string; names: OrderNames; queue: readonly Order[] }) {
@@ -20,6 +19,20 @@ export function LeftOverOrders({ bar, names, queue }: { bar: string; names: Orde
   const orders = page.items;
   const unmade = orders.filter(({ status }) => status !== "ready");
   const count = orders.length;
+  const answersFor = (order: Order) => {
+    const { number } = order;
+    const [yes, no] = order.status === "ready" ? [t`Picked up`, t`Not picked up`] : [t`Made`, t`Not made`];
+    return [yes, no].map((label) => (
+      <Button
+        key={label}
+        aria-label={`${label}: ${t`Order ${number}`}`}
+        disabled={close.isPending}
+        onClick={() => close.mutate({ orders: [order], isYes: label === yes })}
+      >
+        {label}
+      </Button>
+    ));
+  };
   return (
     <LineNotice
       tone="warn"
@@ -31,7 +44,7 @@ export function LeftOverOrders({ bar, names, queue }: { bar: string; names: Orde
         {page.next_cursor !== null && t`More will follow.`}
       </p>
       {count > 1 && (
-        <div className={styles.answers}>
+        <div className="cluster">
           <ConfirmButton
             look="quiet"
             label={t`All made`}
@@ -57,47 +70,13 @@ export function LeftOverOrders({ bar, names, queue }: { bar: string; names: Orde
         </div>
       )}
       {close.isError && <Notice tone="bad">{describeError(close.error)}</Notice>}
-      <ul ref={guardTaps} className={styles.orders}>
+      <List>
         {orders.map((order) => (
-          <Row key={order.id} order={order} names={names} isBusy={close.isPending} onAnswer={close.mutate} />
+          <OrderRow key={order.id} order={order} names={names} end={answersFor(order)}>
+            <small>{formatDayAndClock(order.placed_at)}</small>
+          </OrderRow>
         ))}
-      </ul>
+      </List>
     </LineNotice>
-  );
-}
-
-interface RowProps {
-  order: Order;
-  names: OrderNames;
-  isBusy: boolean;
-  onAnswer(answer: Answer): void;
-}
-
-function Row({ order, names, isBusy, onAnswer }: RowProps) {
-  const { number } = order;
-  const [yes, no] = order.status === "ready" ? [t`Picked up`, t`Not picked up`] : [t`Made`, t`Not made`];
-  const title = t`Order ${number}`;
-  return (
-    <li>
-      <span className={styles.words}>
-        <strong>{[title, destinationOf(order), order.customer_name].filter(Boolean).join(" · ")}</strong>
-        <span>
-          {order.lines.map((line) => `${line.quantity} × ${names.drink(line.product_id, line.name).text}`).join(", ")}
-        </span>
-        <small>{formatDayAndClock(order.placed_at)}</small>
-      </span>
-      <span className={styles.answers}>
-        {[yes, no].map((label) => (
-          <Button
-            key={label}
-            aria-label={`${label}: ${title}`}
-            disabled={isBusy}
-            onClick={() => onAnswer({ orders: [order], isYes: label === yes })}
-          >
-            {label}
-          </Button>
-        ))}
-      </span>
-    </li>
   );
 }

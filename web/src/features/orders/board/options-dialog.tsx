@@ -1,6 +1,8 @@
 import { t } from "@lingui/core/macro";
 import { Dialog } from "~/components/dialog";
 import { Select } from "~/components/field";
+import { Check } from "~/components/staff/form";
+import { Hint } from "~/components/staff/section";
 import { playChime } from "~/lib/chime";
 import { useIsOwner } from "~/lib/session";
 import { canStayAwake, useIsAwake } from "~/lib/wake-lock";
@@ -8,9 +10,7 @@ import type { Order } from "./api";
 import { changeDeviceSettings, parseSettings, useDeviceSettings } from "./device-settings";
 import { OrderingRules } from "./ordering-rules";
 import { PedalChoice } from "./pedal-choice";
-import { Switch } from "./switch";
 import { TicketOptions } from "./ticket-options";
-import styles from "./dialogs.module.css";
 
 function whyScreenSleeps(): string {
   if (canStayAwake()) return t`Not active: the screen may turn off. Tap the screen, or turn off battery saving.`;
@@ -30,7 +30,7 @@ export function OptionsDialog({ bar, orders, onClose }: OptionsDialogProps) {
   const isOwner = useIsOwner(bar);
   return (
     <Dialog title={t`Board options`} onClose={onClose}>
-      <div className={styles.form}>
+      <div className="stack">
         <h3>{t`On this device`}</h3>
         <Select
           label={t`Ticket size`}
@@ -43,29 +43,26 @@ export function OptionsDialog({ bar, orders, onClose }: OptionsDialogProps) {
           ]}
           onChange={(value) => changeDeviceSettings({ density: parseSettings({ density: value }).density })}
         />
-        <Switch
-          label={t`Use keyboard shortcuts`}
-          hint={t`Press ? on the board to see all shortcuts.`}
-          isOn={hasKeys}
-          onChange={(isOn) => changeDeviceSettings({ hasKeys: isOn })}
-        />
+        <Check checked={hasKeys} onChange={({ target }) => changeDeviceSettings({ hasKeys: target.checked })}>
+          {t`Use keyboard shortcuts`} <Hint>{t`Press ? on the board to see all shortcuts.`}</Hint>
+        </Check>
         <PedalChoice />
-        <Switch
-          label={t`Play a sound for new orders`}
-          hint={t`On an iPhone, silent mode mutes the sound for new orders.`}
-          isOn={chimes}
-          onChange={(isOn) => {
-            changeDeviceSettings({ chimes: isOn });
-            if (isOn) playChime();
+        <Check
+          checked={chimes}
+          onChange={({ target }) => {
+            changeDeviceSettings({ chimes: target.checked });
+            if (target.checked) playChime();
           }}
-        />
-        <Switch
-          label={t`Keep screen on`}
-          hint={canStayAwake() && !isRefused ? undefined : whyScreenSleeps()}
-          isOn={staysAwake && canStayAwake()}
-          isDisabled={!canStayAwake()}
-          onChange={(isOn) => changeDeviceSettings({ staysAwake: isOn })}
-        />
+        >
+          {t`Play a sound for new orders`} <Hint>{t`On an iPhone, silent mode mutes the sound for new orders.`}</Hint>
+        </Check>
+        <Check
+          checked={staysAwake && canStayAwake()}
+          disabled={!canStayAwake()}
+          onChange={({ target }) => changeDeviceSettings({ staysAwake: target.checked })}
+        >
+          {t`Keep screen on`} {(!canStayAwake() || isRefused) && <Hint>{whyScreenSleeps()}</Hint>}
+        </Check>
         <TicketOptions orders={orders} />
         {isOwner && <OrderingRules bar={bar} />}
       </div>

@@ -6,7 +6,7 @@ import type { OrderNames } from "~/lib/order-names";
 import { nextStatuses, statusTexts } from "~/lib/order-status";
 import { formatClock } from "~/lib/time";
 import type { Move, Order } from "./api";
-import { formatWait, urgencyOf, type Column, type Urgency } from "./columns";
+import { formatWait, isNew, urgencyOf, type Column, type Urgency } from "./columns";
 import type { Density } from "./density";
 import { destinationOf } from "./destination";
 import { OrderDialog } from "./order-dialog";
@@ -19,7 +19,7 @@ import styles from "./card.module.css";
 /** The state and callbacks that all cards on the board share. */
 export interface BoardContext {
   bar: string;
-  arrivals: ReadonlySet<string>;
+  arrivals: readonly string[];
   movingIds: ReadonlySet<string>;
   departed: readonly Departed[];
   /** The orders of the selected batch. */
@@ -62,7 +62,7 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
       data-status={status}
       data-urgency={urgency}
       data-short={order.lacks !== undefined}
-      data-arrival={arrivals.has(id)}
+      data-arrival={isNew(order) && arrivals.includes(id)}
       data-marked={marked.includes(order)}
       aria-label={t`Order ${number}`}
     >

@@ -1,9 +1,8 @@
 import { plural, t } from "@lingui/core/macro";
 import { Select } from "~/components/field";
-import { showToast } from "~/components/toasts";
+import { Check } from "~/components/staff/form";
+import { showFailure } from "~/components/staff/failure-toast";
 import { useBar, useChangeBar } from "~/lib/bar";
-import { describeError } from "~/lib/problem";
-import { Switch } from "./switch";
 
 const WAITS_MINUTES = [1, 2, 5, 10, 15, 30, 60];
 const OPEN_ORDERS = [0, 1, 2, 3, 5, 10];
@@ -19,17 +18,14 @@ export function OrderingRules({ bar }: { bar: string }) {
   const set = useChangeBar(bar);
   if (data === undefined) return null;
   const waitMinutes = data.accept_within_s / 60;
-  const change = (body: Parameters<typeof set.mutate>[0]) =>
-    set.mutate(body, { onError: (error) => showToast(describeError(error), { isBad: true }) });
+  const change = (body: Parameters<typeof set.mutate>[0]) => set.mutate(body, { onError: showFailure });
 
   return (
     <>
       <h3>{t`Incoming orders`}</h3>
-      <Switch
-        label={t`Accept orders automatically`}
-        isOn={data.auto_accept}
-        onChange={(isOn) => change({ auto_accept: isOn })}
-      />
+      <Check checked={data.auto_accept} onChange={({ target }) => change({ auto_accept: target.checked })}>
+        {t`Accept orders automatically`}{" "}
+      </Check>
       {!data.auto_accept && data.kind === "venue" && (
         <Select
           label={t`If nobody tends the bar, orders expire after`}

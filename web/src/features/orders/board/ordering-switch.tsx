@@ -1,9 +1,8 @@
 import { t } from "@lingui/core/macro";
 import { Button } from "~/components/button";
 import { LineNotice } from "~/components/staff/notice-line";
-import { showToast } from "~/components/toasts";
+import { showFailure } from "~/components/staff/failure-toast";
 import { useBar, useChangeBar } from "~/lib/bar";
-import { describeError } from "~/lib/problem";
 
 /** Whether ordering is paused, and the action that changes that. Undefined until the bar has loaded. */
 export function useOrderingSwitch(bar: string) {
@@ -11,11 +10,7 @@ export function useOrderingSwitch(bar: string) {
   const set = useChangeBar(bar);
   if (data === undefined) return undefined;
   const isPaused = data.ordering_state === "paused";
-  const onAction = () =>
-    set.mutate(
-      { ordering_state: isPaused ? "open" : "paused" },
-      { onError: (error) => showToast(describeError(error), { isBad: true }) },
-    );
+  const onAction = () => set.mutate({ ordering_state: isPaused ? "open" : "paused" }, { onError: showFailure });
   return { isPaused, label: isPaused ? t`Resume ordering` : t`Pause ordering`, isDisabled: set.isPending, onAction };
 }
 

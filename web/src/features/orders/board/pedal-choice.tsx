@@ -3,7 +3,6 @@ import { useEffect, useState } from "react";
 import { Button } from "~/components/button";
 import { changeDeviceSettings, useDeviceSettings } from "./device-settings";
 import { isFree } from "./pedal";
-import styles from "./dialogs.module.css";
 
 /** Records the key that a foot pedal sends. To the browser, a pedal is a keyboard with one key. */
 export function PedalChoice() {
@@ -30,13 +29,13 @@ export function PedalChoice() {
     setIsListening(true);
   };
   return (
-    <div className={styles.form}>
+    <div className="stack">
       <p>
         {pedal === null
           ? t`Use a foot pedal to mark the oldest order ready or start the next one.`
           : t`The foot pedal (key “${pedal}”) marks the oldest order ready or starts the next one.`}
       </p>
-      <div className={styles.reasons}>
+      <div className="cluster">
         <Button onClick={listen}>{isListening ? t`Press the pedal now…` : t`Set up foot pedal`}</Button>
         {pedal !== null && (
           <Button look="quiet" onClick={() => changeDeviceSettings({ pedal: null })}>{t`Remove pedal`}</Button>

@@ -2,13 +2,16 @@ import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { BothNames } from "~/components/both-names";
 import { Button } from "~/components/button";
+import { Chip, Chips } from "~/components/chips";
 import { Dialog } from "~/components/dialog";
+import styles from "~/components/staff/recipe-card.module.css";
+import { Hint, Loaded } from "~/components/staff/section";
 import { UnitChoice } from "~/components/staff/unit-choice";
-import { ErrorState, Notice, Skeleton } from "~/components/states";
+import { Notice } from "~/components/states";
 import { showToast } from "~/components/toasts";
+import { showFailure } from "~/components/staff/failure-toast";
 import { describeChoices, withChoices } from "~/lib/choices";
 import type { OrderNames } from "~/lib/order-names";
-import { describeError } from "~/lib/problem";
 import { describeContents } from "~/lib/label";
 import { mayChangeDrink } from "~/lib/permissions";
 import { useRecipeUnit } from "~/lib/recipe-unit";
@@ -17,7 +20,6 @@ import { describeSubstitutions } from "~/lib/substitutions";
 import type { Order } from "./api";
 import { useRecipes, useSellOut, type Product, type Recipes } from "~/lib/recipes";
 import { scaledRecipe, unfinishedLines, withNotes } from "~/lib/scaled-recipe";
-import styles from "./recipe.module.css";
 
 export type RecipeLine = Pick<
   Order["lines"][number],
@@ -48,45 +50,47 @@ export function RecipeDialog({ bar, names, lines, first, onClose }: RecipeDialog
   if (line === undefined) return null;
   const { quantity, note, substitutions } = line;
   const { text: name, own } = names.drink(line.product_id, line.name);
-  const chosen = describeChoices(line.choices, names);
-  const product = recipes.data?.products.get(line.product_id);
+  const notes = [describeChoices(line.choices, names), note, describeSubstitutions(substitutions, quantity, names)];
+  const nameLine = (other: RecipeLine) =>
+    `${other.quantity} × ${withChoices(names.drink(other.product_id, other.name).text, other.choices, names)}`;
+  const show = (loaded: Recipes) => {
+    const product = loaded.products.get(line.product_id);
+    if (product === undefined) return <Notice tone="warn">{t`This drink is no longer on the menu.`}</Notice>;
+    const recipe = withNotes(line.recipe ?? product.recipe, product.recipe);
+    return (
+      <>
+        <Recipe product={{ ...product, recipe }} quantity={quantity} recipes={loaded} names={names} />
+        <SellOut bar={bar} product={product} name={name} />
+      </>
+    );
+  };
   return (
     <Dialog title={t`${quantity} × ${name}`} onClose={onClose}>
-      <div className={styles.recipe} data-testid="recipe">
+      <div className="stack" data-testid="recipe">
         {own !== null && <p lang={own.lang}>{own.text}</p>}
         {lines.length > 1 && (
-          <div className={styles.others} role="group" aria-label={t`Drinks in this order`}>
+          <Chips legend={t`Drinks in this order`}>
             {lines.map((other, index) => (
-              <Button key={index} aria-pressed={index === shown} onClick={() => setShown(index)}>
-                {t`${other.quantity} × ${withChoices(names.drink(other.product_id, other.name).text, other.choices, names)}`}
-              </Button>
+              <Chip
+                key={index}
+                type="radio"
+                name="line"
+                label={nameLine(other)}
+                checked={index === shown}
+                onChange={() => setShown(index)}
+              />
             ))}
-          </div>
+          </Chips>
         )}
-        {chosen !== "" && <p className={styles.note}>{chosen}</p>}
-        {note !== "" && <p className={styles.note}>{note}</p>}
-        {substitutions !== undefined && substitutions.length > 0 && (
-          <p className={styles.note}>{describeSubstitutions(substitutions, quantity, names)}</p>
-        )}
+        {notes.filter(Boolean).map((text) => (
+          <Notice key={text} tone="warn">
+            {text}
+          </Notice>
+        ))}
         {line.isTotal !== true && <p>{describeContents(line.label)}</p>}
-        {recipes.isPending && <Skeleton rows={3} label={t`Loading recipe`} />}
-        {recipes.isError && recipes.data === undefined && (
-          <ErrorState error={recipes.error} onRetry={() => void recipes.refetch()} />
-        )}
-        {recipes.data !== undefined && product === undefined && (
-          <Notice tone="warn">{t`This drink is no longer on the menu.`}</Notice>
-        )}
-        {recipes.data !== undefined && product !== undefined && (
-          <>
-            <Recipe
-              product={{ ...product, recipe: withNotes(line.recipe ?? product.recipe, product.recipe) }}
-              quantity={quantity}
-              recipes={recipes.data}
-              names={names}
-            />
-            <SellOut bar={bar} product={product} name={name} />
-          </>
-        )}
+        <Loaded query={recipes} label={t`Loading recipe`}>
+          {show}
+        </Loaded>
       </div>
     </Dialog>
   );
@@ -109,13 +113,13 @@ function Recipe({ product, quantity, recipes, names }: RecipeProps) {
   ];
   return (
     <>
-      <ul className={styles.ingredients}>
+      <ul className={styles.lines}>
         {lines.map(({ id, amount, name, detail }, index) => (
           <li key={`${id} ${index}`}>
             <strong className="number">{amount}</strong>
             <span>
               <BothNames name={names.ingredient(name)} />
-              {detail !== "" && <small>{detail}</small>}
+              {detail !== "" && <Hint>{detail}</Hint>}
             </span>
           </li>
         ))}
@@ -138,7 +142,7 @@ function SellOut({ bar, product, name }: { bar: string; product: Product; name: 
       { product, isSoldOut: becomesSoldOut },
       {
         onSuccess: () => showToast(becomesSoldOut ? t`${name} is marked sold out.` : t`${name} is available again.`),
-        onError: (error) => showToast(describeError(error), { isBad: true }),
+        onError: showFailure,
       },
     );
   return (

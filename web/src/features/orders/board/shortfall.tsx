@@ -9,18 +9,15 @@ import { OtherBottle } from "./other-bottle";
 
 const LACKING_NAMED_MAX = 3;
 
-/** Names the ingredients that a ticket lacks, and offers another bottle, or to reject or cancel it. */
-export function Shortfall({
-  bar,
-  order,
-  names,
-  onCancel,
-}: {
+interface ShortfallProps {
   bar: string;
   order: Order;
   names: OrderNames;
   onCancel(): void;
-}) {
+}
+
+/** Names the ingredients that a ticket lacks, and offers another bottle, or to reject or cancel it. */
+export function Shortfall({ bar, order, names, onCancel }: ShortfallProps) {
   const { number, status, lacks } = order;
   if (lacks === undefined) return null;
   const ingredients = joinNames(

@@ -1,9 +1,10 @@
 import { t } from "@lingui/core/macro";
 import { Trans } from "@lingui/react/macro";
 import { Select } from "~/components/field";
+import { Check } from "~/components/staff/form";
+import { Hint } from "~/components/staff/section";
 import type { Order } from "./api";
 import { changeDeviceSettings, useDeviceSettings } from "./device-settings";
-import { Switch } from "./switch";
 import { markPrinted, withoutTicket } from "./tickets";
 
 /** The settings for a receipt printer connected to this device. */
@@ -21,20 +22,21 @@ export function TicketOptions({ orders }: { orders: readonly Order[] }) {
         ]}
         onChange={(value) => changeDeviceSettings({ paper: value === "58" ? "58" : "80" })}
       />
-      <Switch
-        label={t`Print accepted orders automatically`}
-        hint={
+      <Check
+        checked={printsTickets}
+        onChange={({ target }) => {
+          markPrinted(withoutTicket(orders, [])); // Do not print orders that are already accepted.
+          changeDeviceSettings({ printsTickets: target.checked });
+        }}
+      >
+        {t`Print accepted orders automatically`}{" "}
+        <Hint>
           <Trans>
             Your browser will ask before each print. To print straight to the default printer, start Chrome or Chromium
             with <code>--kiosk-printing</code>. Turn this on for one device only.
           </Trans>
-        }
-        isOn={printsTickets}
-        onChange={(isOn) => {
-          markPrinted(withoutTicket(orders, [])); // Do not print orders that are already accepted.
-          changeDeviceSettings({ printsTickets: isOn });
-        }}
-      />
+        </Hint>
+      </Check>
     </>
   );
 }

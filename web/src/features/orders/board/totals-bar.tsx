@@ -5,7 +5,7 @@ import type { OrderNames } from "~/lib/order-names";
 import { guardTaps } from "~/lib/tap-guard";
 import type { Move } from "./api";
 import type { RecipeLine } from "./recipe-dialog";
-import { batchSteps, type Total } from "./totals";
+import { batchSteps } from "./totals";
 import type { Batch } from "./use-batch";
 import styles from "./totals.module.css";
 
@@ -18,13 +18,8 @@ interface TotalsBarProps {
 
 /** Shows the totals still to make. Tapping a total selects its orders, and another tap advances them all. */
 export function TotalsBar({ batch, names, onMove, onRecipe }: TotalsBarProps) {
-  const { drinks, shared, chosen, marked } = batch;
+  const { drinks, chosen, marked } = batch;
   if (drinks.length === 0) return null;
-  const toMake = drinks.map((total) => ({
-    ...total,
-    name: withChoices(names.drink(total.line.product_id, total.name).text, total.line.choices, names),
-  }));
-  const toFetch = shared.map((total) => ({ ...total, name: names.ingredient(total.name).text }));
   return (
     <section ref={guardTaps} className={styles.bar} aria-label={t`All-day counts`} data-testid="totals">
       {batchSteps(marked).map((moves) => (
@@ -32,7 +27,7 @@ export function TotalsBar({ batch, names, onMove, onRecipe }: TotalsBarProps) {
           {describeStep(moves)}
         </Button>
       ))}
-      {chosen !== undefined && drinks.includes(chosen) && (
+      {chosen !== undefined && (
         <Button
           onClick={() =>
             onRecipe({ ...chosen.line, quantity: chosen.servings, note: "", substitutions: [], isTotal: true })
@@ -42,8 +37,21 @@ export function TotalsBar({ batch, names, onMove, onRecipe }: TotalsBarProps) {
         </Button>
       )}
       <div className={styles.row}>
-        <Row label={t`To make`} totals={toMake} batch={batch} />
-        {shared.length > 0 && <Row label={t`Drinks with`} totals={toFetch} batch={batch} />}
+        <h2 className={styles.label}>{t`To make`}</h2>
+        {drinks.map(({ id, name, servings, line }, index) => (
+          <button
+            key={id}
+            type="button"
+            className={styles.total}
+            aria-pressed={id === chosen?.id}
+            data-total
+            data-key={index === 0 ? "t" : undefined}
+            onClick={() => batch.choose(id === chosen?.id ? null : id)}
+          >
+            <span className={`${styles.servings} number`}>{servings}</span>{" "}
+            {withChoices(names.drink(line.product_id, name).text, line.choices, names)}
+          </button>
+        ))}
       </div>
     </section>
   );
@@ -53,28 +61,4 @@ function describeStep(moves: readonly Move[]): string {
   return moves[0]?.to === "preparing"
     ? plural(moves.length, { one: "Start # order", other: "Start # orders" })
     : plural(moves.length, { one: "Mark # order ready", other: "Mark # orders ready" });
-}
-
-function Row({ label, totals, batch }: { label: string; totals: readonly Total[]; batch: Batch }) {
-  return (
-    <>
-      <h2 className={styles.label}>{label}</h2>
-      {totals.map(({ id, name, servings }, index) => {
-        const isChosen = id === batch.chosen?.id;
-        return (
-          <button
-            key={id}
-            type="button"
-            className={styles.total}
-            aria-pressed={isChosen}
-            data-total
-            data-key={index === 0 ? "t" : undefined}
-            onClick={() => batch.choose(isChosen ? null : id)}
-          >
-            <span className={`${styles.servings} number`}>{servings}</span> {name}
-          </button>
-        );
-      })}
-    </>
-  );
 }

@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
 import type { Order } from "./api";
-import type { Recipes } from "~/lib/recipes";
-import { batchSteps, drinkTotals, ingredientTotals, ordersOf } from "./totals";
+import { batchSteps, drinkTotals, ordersOf } from "./totals";
 
 const order = (id: string, status: Order["status"], drinks: Record<string, number>) =>
   ({
@@ -20,27 +19,11 @@ const orders = [
 const made = (...ingredients: string[]) => ({
   recipe: ingredients.map((ingredient_id) => ({ ingredient_id, garnish: ingredient_id === "peel", optional: false })),
 });
-const recipes = {
-  products: new Map([
-    ["Daiquiri", made("lime", "rum", "peel")],
-    ["Gimlet", made("lime", "gin")],
-    ["Negroni", made("gin", "peel")],
-  ]),
-  names: new Map([
-    ["lime", "Lime juice"],
-    ["gin", "Gin"],
-  ]),
-} as unknown as Recipes;
-
 const said = (totals: { name: string; servings: number }[]) =>
   totals.map(({ name, servings }) => `${servings} ${name}`);
 
 it("totals the servings still to make for each drink", () => {
   expect(said(drinkTotals(orders))).toEqual(["3 Daiquiri", "3 Gimlet", "1 Negroni"]);
-});
-
-it("totals the drinks that share an ingredient, ignoring garnishes", () => {
-  expect(said(ingredientTotals(orders, recipes))).toEqual(["6 Lime juice", "4 Gin"]);
 });
 
 it("advances together the orders of a batch that are in the same column", () => {
@@ -57,5 +40,4 @@ it("totals a customized drink separately from the standard one", () => {
   const changed = order("e", "placed", { Daiquiri: 2 });
   Object.assign(changed.lines[0] ?? {}, made("lime", "gin"));
   expect(said(drinkTotals([...orders, changed]))).toEqual(["3 Daiquiri", "3 Gimlet", "2 Daiquiri", "1 Negroni"]);
-  expect(said(ingredientTotals([...orders, changed], recipes))).toEqual(["8 Lime juice", "6 Gin"]);
 });

@@ -14,7 +14,7 @@ import { describeError, isProblem } from "~/lib/problem";
 import { checkLine, describeRetry, labelOf } from "./cart-facts";
 import { CartLineRow } from "./cart-line-row";
 import { countInCart, keyOfLine, useCart, type CartLine } from "./cart";
-import { allowSubstitutes, replaceDrink, setQuantity } from "./cart-lines";
+import { changeLine } from "./cart-lines";
 import { Checkout, type CheckoutProps } from "./checkout";
 import { EmptyCart } from "./empty-cart";
 import { usePlaceOrder } from "./place-order";
@@ -78,9 +78,9 @@ export function CartView({ barId, bar, offered, names, currency, isHome = false,
   if (placed !== undefined) return <Skeleton rows={2} label={t`Order placed`} />;
   if (lines.length === 0) return <EmptyCart barId={barId} bar={bar} />;
 
-  const change = (index: number, quantity: number) => {
+  const change = (index: number, changed: Partial<CartLine>) => {
     reset();
-    setQuantity(barId, index, quantity);
+    changeLine(barId, index, changed);
   };
 
   const labelAt = (line: CartLine, index: number) =>
@@ -130,11 +130,8 @@ export function CartView({ barId, bar, offered, names, currency, isHome = false,
               replaced={describeSubstitutions(quoted?.substitutions, line.quantity, names)}
               contents={describeContents(label)}
               warning={allergyWarning(label, avoided)}
-              onChange={(quantity) => change(index, quantity)}
-              onAllowSubstitutes={(isAllowed) => {
-                reset();
-                allowSubstitutes(barId, index, isAllowed);
-              }}
+              onChange={(quantity) => change(index, { quantity })}
+              onAllowSubstitutes={(isAllowed) => change(index, { noSubstitutes: !isAllowed })}
             >
               {isInTrouble && !isLocked && (
                 <WaysOut
@@ -146,11 +143,8 @@ export function CartView({ barId, bar, offered, names, currency, isHome = false,
                   offered={offered}
                   avoided={avoided}
                   names={names}
-                  onChange={(quantity) => change(index, quantity)}
-                  onReplace={({ id, name }) => {
-                    reset();
-                    replaceDrink(barId, index, id, name);
-                  }}
+                  onChange={(quantity) => change(index, { quantity })}
+                  onReplace={({ id, name }) => change(index, { productId: id, name, choices: undefined })}
                 />
               )}
             </CartLineRow>

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { accountStore, endSession, type Account } from "~/lib/account-store";
 import { addToCart, cartOf, countInCart } from "./cart";
-import { allowSubstitutes, setQuantity, toRequest } from "./cart-lines";
+import { changeLine, toRequest } from "./cart-lines";
 import { beginSubmission, endSubmission, resendPolicy } from "./submission";
 
 const line = (name: string, quantity = 1, note = "") => ({ productId: `id-${name}`, name, quantity, note });
@@ -40,13 +40,13 @@ describe("the cart", () => {
         .get()
         .lines.map((one) => toRequest(one).allow_substitutes);
     expect(asked()).toEqual([false, undefined]);
-    allowSubstitutes(bar, 0, true);
+    changeLine(bar, 0, { noSubstitutes: false });
     expect(asked()).toEqual([true, undefined]);
   });
 
   it("removes a line when its quantity is set to zero", () => {
     addToCart(bar, line("Negroni"));
-    setQuantity(bar, 0, 0);
+    changeLine(bar, 0, { quantity: 0 });
     expect(cartOf(bar).get().lines).toEqual([]);
   });
 

@@ -6,11 +6,13 @@ import { StaleNotice, staleClass } from "~/components/stale-notice";
 import { ErrorState } from "~/components/states";
 import { useBar } from "~/lib/bar";
 import { playChime, prepareChime, useIsChimeMuted } from "~/lib/chime";
+import { useArrivals } from "~/lib/order-arrivals";
 import { SCREEN_HEARTBEAT_MS, useIsStale } from "~/lib/use-is-stale";
 import { useWakeLock } from "~/lib/wake-lock";
 import { usePickup } from "./api";
-import { useCalled } from "./use-called";
 import styles from "./pickup.module.css";
+
+const CALLED_MS = 15_000; // Long enough for a guest to notice.
 
 /**
  * The pickup screen, which shows guests the orders in progress and ready. It runs unattended; its only interaction is
@@ -20,7 +22,7 @@ export function PickupView({ bar }: { bar: string }) {
   const pickup = usePickup(bar);
   const isStale = useIsStale(pickup, SCREEN_HEARTBEAT_MS);
   const name = useBar(bar).data?.name ?? "";
-  const called = useCalled(pickup.data?.ready, playChime);
+  const called = useArrivals(pickup.data?.ready, CALLED_MS, playChime);
   const isMuted = useIsChimeMuted();
   useEffect(prepareChime, []);
   useWakeLock(true);

@@ -66,7 +66,7 @@ function Payment({ bar, story: { order, payment } }: { bar: string; story: Order
       {payment === null ? (
         <Hint>{t`This order was not on a tab, so no payment is recorded.`}</Hint>
       ) : (
-        <div className={styles.tabs}>
+        <div className="cluster">
           {payment.tabs.map(({ id, number }) => (
             <ButtonLink key={id} to="/work/$bar/tabs/$tabId" params={{ bar, tabId: id }}>
               {t`Tab ${number}`}

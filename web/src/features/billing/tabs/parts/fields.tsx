@@ -1,7 +1,7 @@
 import { t } from "@lingui/core/macro";
 import type { ComponentProps, KeyboardEvent, ReactNode } from "react";
 import { Field } from "~/components/field";
-import { Form } from "~/components/staff/form";
+import { Check as Checkbox, Form } from "~/components/staff/form";
 import { Hint } from "~/components/staff/section";
 import { barcodeDoubt } from "~/components/amount-check";
 import { minorUnitDigits, moneyForField } from "~/lib/money";
@@ -58,12 +58,9 @@ export function MoneyField({ currency, error, usualMinorMax = 0, ...rest }: Mone
 
 export function Check({ label, hint, value, onChange }: Controlled<boolean> & { hint?: string }) {
   return (
-    <label className={styles.check}>
-      <input type="checkbox" checked={value} onChange={(event) => onChange(event.currentTarget.checked)} />
-      <span>
-        {label} {hint !== undefined && <Hint>{hint}</Hint>}
-      </span>
-    </label>
+    <Checkbox checked={value} onChange={(event) => onChange(event.currentTarget.checked)}>
+      {label} {hint !== undefined && <Hint>{hint}</Hint>}
+    </Checkbox>
   );
 }
 

@@ -1,9 +1,9 @@
 import { t } from "@lingui/core/macro";
 import type { UseInfiniteQueryResult } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { Button } from "~/components/button";
 import { Search } from "~/components/staff/filter-bar";
 import { Loaded } from "~/components/staff/section";
+import { ShowOlder } from "~/components/staff/show-older";
 
 interface PagedProps<T> {
   query: UseInfiniteQueryResult<T[]>;
@@ -32,12 +32,7 @@ export function Paged<T>({ query, number, children }: PagedProps<T>) {
       {(items) => (
         <>
           {items.length === 0 ? <p className="aside">{empty}</p> : children(items)}
-          {query.hasNextPage && (
-            <Button
-              disabled={query.isFetchingNextPage}
-              onClick={() => void query.fetchNextPage()}
-            >{t`Show older`}</Button>
-          )}
+          <ShowOlder query={query} />
         </>
       )}
     </Loaded>

@@ -1,12 +1,11 @@
 import { t } from "@lingui/core/macro";
 import { useMutation, useQuery } from "@tanstack/react-query";
-import { useState, type FormEvent } from "react";
+import { useState } from "react";
 import { getRecoveryOptions, mailReceipt } from "~/client/sdk.gen";
-import { Button } from "~/components/button";
 import { Field } from "~/components/field";
+import { Form } from "~/components/staff/form";
 import { Notice } from "~/components/states";
 import { unwrap } from "~/lib/api";
-import { describeError } from "~/lib/problem";
 
 /** Asks the server to email a receipt. Renders nothing if no mail server is configured. */
 export function MailReceipt({ bar, receiptId }: { bar: string; receiptId: string }) {
@@ -19,13 +18,9 @@ export function MailReceipt({ bar, receiptId }: { bar: string; receiptId: string
     mutationFn: (email: string) => unwrap(mailReceipt({ path: { bar, receipt_id: receiptId }, body: { email } })),
   });
   if (hasServer.data !== true) return null;
-  const error = send.isError ? describeError(send.error) : send.data?.error;
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    send.mutate(address);
-  };
+  const error = send.data?.error;
   return (
-    <form className="stack" onSubmit={submit}>
+    <Form submit={t`Send receipt`} look="secondary" status={send} onSubmit={() => send.mutate(address)}>
       <Field
         label={t`Email the receipt to`}
         type="email"
@@ -36,9 +31,6 @@ export function MailReceipt({ bar, receiptId }: { bar: string; receiptId: string
       />
       {error === null && <Notice tone="good">{t`Receipt sent.`}</Notice>}
       {error && <Notice tone="bad">{t`Not delivered: ${error}`}</Notice>}
-      <Button type="submit" disabled={send.isPending}>
-        {send.isPending ? t`Sending…` : t`Send receipt`}
-      </Button>
-    </form>
+    </Form>
   );
 }
