@@ -17,9 +17,7 @@ async () => {
   const nameOf = (control) => quote(control.ariaLabel ?? control.labels?.[0]?.textContent ?? control.textContent);
 
   const isForScreenReaders = (element) => styleOf(element).clipPath === "inset(50%)" || element.matches(".skip-link");
-  const isChartRuler = (element) => element.id === "__react_svg_text_measurement_id"; // visx measures labels with it.
   const isShown = (element) =>
-    !isChartRuler(element) &&
     element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&
     !ancestry(element).some(isForScreenReaders);
   // A fixed or sticky bar may cover the page, because the page scrolls out from under it.

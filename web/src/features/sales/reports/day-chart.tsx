@@ -1,14 +1,9 @@
-import { AxisBottom, AxisLeft } from "@visx/axis";
-import { scaleBand, scaleLinear } from "@visx/scale";
-import { Bar } from "@visx/shape";
-import { formatTick, formatShortDay } from "./words";
-import { TickLabel } from "./tick-label";
-import { useWidth } from "./use-width";
+import { formatShortDay, formatTick } from "./words";
 import styles from "./reports.module.css";
 
 const HEIGHT = 110;
-const ROOM = { left: 44, bottom: 28, top: 10 };
-const LABEL_PX = 52; // The width of a date label.
+const ROOM = { top: 18, bottom: 22 }; // For the labels.
+const LABELS_MAX = 5; // As many dates as fit across a phone.
 
 interface DayChartProps {
   /** The chart's description for screen readers. */
@@ -16,52 +11,39 @@ interface DayChartProps {
   days: readonly { day: string; value: number; isMarked: boolean }[];
 }
 
-/** A bar chart with one bar per day. */
+/** A bar chart with one bar per day, and a line at the highest value. */
 export function DayChart({ label, days }: DayChartProps) {
-  const [ref, width] = useWidth();
-  const x = scaleBand({ domain: days.map(({ day }) => day), range: [ROOM.left, width], padding: 0.25 });
   const values = days.map(({ value }) => value);
   // Net sales are negative on a day of refunds.
-  const y = scaleLinear({
-    domain: [Math.min(0, ...values), Math.max(1, ...values)],
-    range: [HEIGHT - ROOM.bottom, ROOM.top],
-    nice: true,
-  });
-  const labelled = Math.max(1, Math.floor((width - ROOM.left) / LABEL_PX));
-  const every = Math.ceil(days.length / labelled);
+  const [least, most] = [Math.min(0, ...values), Math.max(1, ...values)];
+  const x = (place: number) => `${(place / days.length) * 100}%`;
+  const y = (value: number) => ROOM.top + ((most - value) / (most - least)) * (HEIGHT - ROOM.top - ROOM.bottom);
+  const every = Math.ceil(days.length / LABELS_MAX);
+  // Of a long period, the first and last days are too narrow to have a label centred under them.
+  const edge = Math.floor(days.length / 9);
+  const last = days.length - 1 - edge;
+  const isLabelled = (index: number) => index >= edge && index <= last && (last - index) % every === 0;
   return (
-    <div ref={ref} className={styles.chart}>
-      <svg width={width} height={HEIGHT} role="img" aria-label={label}>
-        <AxisLeft
-          scale={y}
-          left={ROOM.left}
-          numTicks={2}
-          hideAxisLine
-          tickFormat={(value) => (Number.isInteger(value.valueOf()) ? formatTick(value.valueOf()) : "")}
-          tickLineProps={{ className: styles.grid ?? "", x2: width - ROOM.left }}
-          tickComponent={TickLabel}
-          tickLabelProps={{ textAnchor: "end", dx: -6, dy: 4 }}
-        />
-        {days.map(({ day, value, isMarked }) => (
-          <Bar
-            key={day}
-            x={x(day) ?? 0}
+    <svg width="100%" height={HEIGHT} role="img" aria-label={label} className={styles.chart}>
+      <text y={ROOM.top - 5}>{formatTick(most)}</text>
+      <line x2="100%" y1={y(most)} y2={y(most)} />
+      <line x2="100%" y1={y(0)} y2={y(0)} />
+      {days.map(({ day, value, isMarked }, index) => (
+        <g key={day}>
+          <rect
+            x={x(index + 0.125)}
             y={y(Math.max(0, value))}
-            width={x.bandwidth()}
+            width={x(0.75)}
             height={Math.abs(y(0) - y(value))}
             className={isMarked ? styles.best : styles.bar}
           />
-        ))}
-        <AxisBottom
-          scale={x}
-          top={HEIGHT - ROOM.bottom}
-          hideTicks
-          tickValues={days.filter((_, index) => (days.length - 1 - index) % every === 0).map(({ day }) => day)}
-          tickFormat={formatShortDay}
-          tickComponent={TickLabel}
-          tickLabelProps={{ textAnchor: "middle", dy: 4 }}
-        />
-      </svg>
-    </div>
+          {isLabelled(index) && (
+            <text x={x(index + 0.5)} y={HEIGHT - 4} textAnchor="middle">
+              {formatShortDay(day)}
+            </text>
+          )}
+        </g>
+      ))}
+    </svg>
   );
 }

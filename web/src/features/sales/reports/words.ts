@@ -72,7 +72,7 @@ export function formatHour(hour: number): string {
   return hourOfDay().format(SUNDAY + (hour % 24) * HOUR_MS);
 }
 
-/** Formats an axis tick compactly, as in `600K`, because there is room for only four characters. */
+/** Formats a chart's highest value compactly, as in `600K`. */
 export function formatTick(value: number): string {
   return tick().format(value);
 }
