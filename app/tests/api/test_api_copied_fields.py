@@ -23,7 +23,7 @@ def members(hint: Any) -> tuple[Any, ...]:
 def field_type(row: Any, name: str) -> Any:
     """Returns the type of a field or property, or None if the row has neither."""
     row, *others = (one for one in members(row) if one is not NoneType)
-    if not others and (generic := get_origin(row)):
+    if not others and getattr(generic := get_origin(row), "__type_params__", ()):
         hint = field_type(generic, name)
         return dict(zip(generic.__type_params__, get_args(row), strict=True)).get(hint, hint)
     if others or not isinstance(row, type):

@@ -1,8 +1,6 @@
 """Tests that user text is escaped in every output, using names that contain injection payloads."""
 
 import csv
-import email
-import email.policy
 import io
 import re
 import zipfile
@@ -108,25 +106,11 @@ async def test_a_workbook_holds_no_formula(evening: Evening) -> None:
         assert b"<f>" not in workbook.read("xl/worksheets/sheet1.xml")
 
 
-async def test_receipt_is_plain_text_and_cannot_inject_mail_headers(evening: Evening) -> None:
-    path = f"GET /receipts/{evening.receipt_id}/file"
-    paper = await evening.at.send(f"{path}?format=text")
+async def test_receipt_is_plain_text(evening: Evening) -> None:
+    paper = await evening.at.send(f"GET /receipts/{evening.receipt_id}/file")
     assert paper.headers["Content-Type"] == "text/plain; charset=utf-8"
     assert NAME in paper.text
     assert paper.text.replace("\n", "").isprintable()
-    draft = await evening.at.send(f"{path}?format=mail")
-    mail = email.message_from_bytes(draft.content, policy=email.policy.SMTP)
-    assert mail["Subject"].endswith(NAME)
-    assert (mail["Bcc"], mail.get_content_type()) == (None, "text/plain")
-
-
-async def test_an_encoded_word_in_the_sellers_name_adds_no_header(scene: BarScene) -> None:
-    at = await open_counter(scene, seller={"name": "=?utf-8?q?x=0D=0ABcc:_a@example.org?="})
-    receipt = await at.pay(await at.drink())
-    draft = await at.send(f"GET /receipts/{receipt['id']}/file?format=mail")
-    mail = email.message_from_bytes(draft.content, policy=email.policy.SMTP)
-    assert mail["Bcc"] is None
-    assert "x=0D=0ABcc:_a@example.org" in mail["Subject"]
 
 
 @pytest.mark.parametrize("sign", ["\x1b", "\x1d", "\x9b", "\r", "\u202e", "\u2028"], ids=ascii)

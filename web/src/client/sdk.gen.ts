@@ -1571,9 +1571,9 @@ export const certifyReceipt = <ThrowOnError extends boolean = false>(options: Op
 });
 
 /**
- * Get a receipt to print or e-mail
+ * Get a receipt to print
  *
- * `text` is 42 columns wide, for receipt printers. `mail` is an e-mail draft.
+ * The text is 42 columns wide, for receipt printers.
  */
 export const getReceiptFile = <ThrowOnError extends boolean = false>(options: Options<GetReceiptFileData, ThrowOnError>): RequestResult<GetReceiptFileResponses, GetReceiptFileErrors, ThrowOnError> => (options.client ?? client).get<GetReceiptFileResponses, GetReceiptFileErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {

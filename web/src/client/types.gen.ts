@@ -22031,10 +22031,6 @@ export type GetReceiptFileData = {
     };
     query?: {
         /**
-         * Format
-         */
-        format?: 'text' | 'mail';
-        /**
          * Consistency
          *
          * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.

@@ -1,4 +1,4 @@
-"""Builds every mail, whether sent or downloaded as a draft, and prevents header injection."""
+"""Builds every mail, and prevents header injection."""
 
 import contextlib
 import datetime
@@ -41,25 +41,13 @@ def one_line(text: str) -> str:
 
 def compose(mail: Mail, sender: str, now_ms: int) -> EmailMessage:
     """Builds a message to send. Raises ValueError for an unusable address."""
-    message, own = _message(mail.subject, mail.text), mailbox(sender)
+    message, own = EmailMessage(SMTP), mailbox(sender)
+    # The library would decode `=?utf-8?q?=0A?=` in a name into a real line break.
+    message["Subject"] = one_line(mail.subject).replace("=?", "= ?")
+    message.set_content(mail.text, cte="quoted-printable")
     message["From"] = Address("BiteByte", own.username, own.domain)
     message["To"] = mailbox(mail.to)
     message["Date"] = datetime.datetime.fromtimestamp(now_ms // 1000, datetime.UTC)
     message["Message-ID"] = make_msgid(domain=own.domain)
     message["Auto-Submitted"] = "auto-generated"
-    return message
-
-
-def compose_draft(subject: str, text: str) -> bytes:
-    """Builds a file that mail programs open as an unsent message without a recipient."""
-    message = _message(subject, text)
-    message["X-Unsent"] = "1"
-    return message.as_bytes()
-
-
-def _message(subject: str, text: str) -> EmailMessage:
-    message = EmailMessage(SMTP)
-    # The library would decode `=?utf-8?q?=0A?=` in a name into a real line break.
-    message["Subject"] = one_line(subject).replace("=?", "= ?")
-    message.set_content(text, cte="quoted-printable")
     return message

@@ -7,7 +7,7 @@ from typing import Final
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.billing.till import Receipt, Shift, TillReport
 from bitebyte.files.accounting.journal import StaffDay, journal_csv, receipts_csv, staff_csv
-from bitebyte.files.accounting.receipt_text import local_time, receipt_text, title_of
+from bitebyte.files.accounting.receipt_text import local_time
 from bitebyte.read_models.shift_days import report_by_day
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.bars.business_days import business_day
@@ -15,7 +15,6 @@ from bitebyte.service.billing.tabs import BarRequestContext
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Busy, Denied
 from bitebyte.service.kernel.reads import At
-from bitebyte.service.outbound.mail_message import compose_draft
 from bitebyte.service.sales.datev import DatevClient, datev_file
 from bitebyte.service.sales.reports import Period, refusing_large_reports
 
@@ -128,9 +127,3 @@ class TillExports:
                     "report_too_large", "The export is too large. Choose a shorter period."
                 )
         return rows
-
-
-def receipt_mail(receipt: Receipt, timezone: str) -> bytes:
-    """Returns an RFC 5322 draft of a receipt, so that BiteByte never sees the guest's address."""
-    subject = f"{title_of(receipt)} {receipt.number}, {receipt.seller.name}"
-    return compose_draft(subject, receipt_text(receipt, timezone))

@@ -1,6 +1,4 @@
 import asyncio
-import email
-import email.policy
 
 from api_scene import BarScene, Http, advance, order, set_up_table, sign_up, sit_down
 from stream_steps import watch
@@ -118,9 +116,6 @@ async def test_receipt_lists_each_tax_and_does_not_change_with_later_settings(
         "   with tax                          31.04",
         "Signed 77",
     ]
-    draft = (await at.send(f"GET {path}/file?format=mail")).content
-    mail = email.message_from_bytes(draft, policy=email.policy.default)
-    assert mail.get_content().splitlines() == text.splitlines()
 
 
 async def test_bank_transfer_payload_follows_the_epc_and_upi_formats(scene: BarScene) -> None:

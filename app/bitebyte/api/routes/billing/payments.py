@@ -39,7 +39,6 @@ from bitebyte.service.billing.payment_codes import (
 )
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At
-from bitebyte.service.sales.exports import receipt_mail
 
 router = Routes("tabs")
 
@@ -282,25 +281,19 @@ async def get_receipt(
 
 @router.on(
     "GET /bars/{bar}/receipts/{receipt_id}/file",
-    "Get a receipt to print or e-mail",
+    "Get a receipt to print",
     "The receipt",
     401,
-    content={"text/plain": _TEXT, "message/rfc822": _TEXT},
+    content={"text/plain": _TEXT},
 )
 async def get_receipt_file(
-    asking: PinOrKeyAtBar,
-    receipt_id: ReceiptId,
-    services: WithServices,
-    form: Annotated[Literal["text", "mail"], Query(alias="format")] = "text",
+    asking: PinOrKeyAtBar, receipt_id: ReceiptId, services: WithServices
 ) -> FileAnswer:
-    """`text` is 42 columns wide, for receipt printers. `mail` is an e-mail draft."""
+    """The text is 42 columns wide, for receipt printers."""
     found = await services.tabs.of_tab(asking, Receipt, receipt_id)
     receipt, bar, index = found.value.it, found.value.bar, found.index
     zone = (await services.bars.business_days(bar.id)).timezone_at(receipt.at_ms, bar.timezone)
-    if form == "text":
-        return FileAnswer(receipt_text(receipt, zone), "text/plain; charset=utf-8", index=index)
-    name = f"receipt-{receipt.number}.eml"
-    return FileAnswer(receipt_mail(receipt, zone), "message/rfc822", index=index, name=name)
+    return FileAnswer(receipt_text(receipt, zone), "text/plain; charset=utf-8", index=index)
 
 
 @router.on(

@@ -11,7 +11,7 @@ import { joinNames } from "~/lib/lists";
 import { formatMoney } from "~/lib/money";
 import type { OrderNames } from "~/lib/order-names";
 import { describeError, isProblem } from "~/lib/problem";
-import { checkLine, describeRetry, labelOf } from "./cart-facts";
+import { checkLine, describeRetry, labelOf, shortagesOf } from "./cart-facts";
 import { CartLineRow } from "./cart-line-row";
 import { countInCart, keyOfLine, useCart, type CartLine } from "./cart";
 import { changeLine } from "./cart-lines";
@@ -20,7 +20,6 @@ import { EmptyCart } from "./empty-cart";
 import { usePlaceOrder } from "./place-order";
 import { useQuote } from "./quote";
 import { useIsJoining } from "./seat";
-import { readShortages, shortagesOf } from "./shortage";
 import { describeSubstitutions } from "~/lib/substitutions";
 import styles from "./cart.module.css";
 import { UnresolvedOrder } from "./unresolved-order";
@@ -55,8 +54,7 @@ export function CartView({ barId, bar, offered, names, currency, isHome = false,
     !isLocked && placed === undefined,
     offered,
   );
-  const refused = shortagesOf(error);
-  const shortages = refused.length > 0 ? refused : readShortages(quote?.shortages);
+  const shortages = shortagesOf(error, quote);
   const isPaused = quote?.ordering_state === "paused";
   const totalMinor = lines.reduce((sum, { productId, choices, quantity }) => {
     const drink = offered.get(productId);
@@ -70,7 +68,7 @@ export function CartView({ barId, bar, offered, names, currency, isHome = false,
 
   // The button is pinned, so the reason for a refusal may be off the screen.
   const list = useRef<HTMLUListElement>(null);
-  const isShort = refused.length > 0;
+  const isShort = shortagesOf(error).length > 0;
   useEffect(() => {
     if (isShort) list.current?.querySelector("[role=alert]")?.scrollIntoView({ block: "center" });
   }, [isShort]);
@@ -93,7 +91,7 @@ export function CartView({ barId, bar, offered, names, currency, isHome = false,
   });
   const rows = lines.map((line, index) => checkLine(line, offered.get(line.productId), quotedAt(index), shortages));
   // A shortage is explained once: on its line, or here if only the lines together are too much.
-  const lacking = rows.some((row) => row.isInTrouble) ? [] : shortages.map(({ name }) => names.ingredient(name).text);
+  const lacking = rows.some((row) => row.isInTrouble) ? [] : shortages.map((name) => names.ingredient(name).text);
   const summary = (
     <>
       {!isUncertain && <OutageNotice hasUnconfirmedOrder={sent !== null} />}

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { QuoteLineAnswer } from "~/client/types.gen";
 import { parseProblem } from "~/lib/problem";
-import { checkLine } from "./cart-facts";
-import { shortagesOf, shortIngredients } from "./shortage";
+import { checkLine, shortagesOf } from "./cart-facts";
+import type { OfferedDrink } from "./ways-out";
 
 const refusal = parseProblem(409, {
   code: "insufficient_stock",
@@ -18,12 +18,15 @@ const refusal = parseProblem(409, {
 });
 
 it("names each short ingredient", () => {
-  expect(shortagesOf(refusal)).toEqual([{ name: "Lime juice" }]);
+  expect(shortagesOf(refusal)).toEqual(["Lime juice"]);
 });
 
 it("finds which of a drink's ingredients are short", () => {
-  expect(shortIngredients(["White rum", "Lime juice"], shortagesOf(refusal))).toEqual(["Lime juice"]);
-  expect(shortIngredients(["Gin"], shortagesOf(refusal))).toEqual([]);
+  const line = { productId: "one", name: "One", quantity: 1, note: "" };
+  const shortOf = (...ingredients: string[]) =>
+    checkLine(line, { ingredients } as unknown as OfferedDrink, undefined, shortagesOf(refusal)).short;
+  expect(shortOf("White rum", "Lime juice")).toEqual(["Lime juice"]);
+  expect(shortOf("Gin")).toEqual([]);
 });
 
 it("blames a line with options only for its own shortage", () => {
@@ -35,7 +38,7 @@ it("blames a line with options only for its own shortage", () => {
     choices: [{ group: "Size", options: ["Pint"] }],
   };
   const quoted = { servings_left: 1, short_ingredients: ["Ale"] } as QuoteLineAnswer;
-  expect(checkLine(line, undefined, quoted, [{ name: "Ale" }, { name: "Lime juice" }]).short).toEqual(["Ale"]);
+  expect(checkLine(line, undefined, quoted, ["Ale", "Lime juice"]).short).toEqual(["Ale"]);
 });
 
 it("finds no shortages in a refusal that is not about stock", () => {
