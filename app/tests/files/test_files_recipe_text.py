@@ -240,7 +240,12 @@ def test_file_is_recognised_as_recipes(text: str):
     ],
 )
 def test_table_or_list_is_not_taken_for_recipes(text: str):
-    assert upload(text) == parse_csv(text_of(text).encode(), currency="EUR")
+    parsed, table = upload(text), parse_csv(text_of(text).encode(), currency="EUR")
+    assert repr(parsed.mapping and parsed.mapping.columns) == repr(
+        table.mapping and table.mapping.columns
+    )
+    # A mapping is equal only to itself.
+    assert msgspec.structs.replace(parsed, mapping=table.mapping) == table
 
 
 @pytest.mark.parametrize("file_name", ["menu.csv", ""])

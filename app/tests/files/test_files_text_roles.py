@@ -110,7 +110,7 @@ def test_second_recipe_is_found_without_a_blank_line(between: str):
     ]
 
 
-@pytest.mark.parametrize("between", ["Soda water", "Lemonade", "Muddle. / mint leaves"])
+@pytest.mark.parametrize("between", ["Soda water", "Ginger Beer", "Muddle. / mint leaves"])
 def test_ingredient_without_an_amount_starts_no_recipe(between: str):
     text = f"Harbour / 60 ml rum / 25 ml lime juice / {between} / 10 ml gin / 5 ml sugar syrup"
     assert len(read_pasted(text.replace(" / ", "\n")).recipes) == 1
