@@ -9,9 +9,8 @@ import msgspec
 
 from bitebyte_kubectl.cluster import ClusterState
 from bitebyte_kubectl.kubectl import Failure
-from bitebyte_operator.model import RecoveryOffer
 from bitebyte_operator.model.admin_requests import FENCE, HIBERNATE, RECOVER, REPLACE, TRANSFER
-from bitebyte_operator.model.status import AVAILABLE
+from bitebyte_operator.model.status import AVAILABLE, RecoveryOffer
 
 
 class AdminRequest(msgspec.Struct, frozen=True, kw_only=True):

@@ -7,7 +7,9 @@ import msgspec
 from bitebyte_kubectl.kubectl import CallFailed, Failure, Kubectl
 from bitebyte_operator.decide.backup_health import backups_off_message
 from bitebyte_operator.decide.recovery_window import log_gap_message
-from bitebyte_operator.model import BarCluster, MemberRecord, Pod, StatusRecord
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.observed import Pod
+from bitebyte_operator.model.status import MemberRecord, StatusRecord
 from bitebyte_operator.parsing import UnreadableBarCluster, read_cluster, read_pod
 from bitebyte_operator.resources.naming import Manifest, Naming
 from bitebyte_operator.status import UnreadableStatus, read_status

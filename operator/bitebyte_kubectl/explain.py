@@ -13,8 +13,8 @@ from bitebyte_kubectl.cluster import ClusterState
 from bitebyte_kubectl.operator_liveness import OPERATORS, OperatorLiveness
 from bitebyte_operator.decide.diagnosis import why_not_running, with_reason
 from bitebyte_operator.decide.remedies import CHART
-from bitebyte_operator.model import Pod, StatusRecord
-from bitebyte_operator.model.status import AVAILABLE, INITIALIZED, READY, Problem
+from bitebyte_operator.model.observed import Pod
+from bitebyte_operator.model.status import AVAILABLE, INITIALIZED, READY, Problem, StatusRecord
 from bitebyte_operator.model.summaries import Sentence, split_sentences, summarize
 from bitebyte_operator.resources.naming import Naming
 

@@ -5,13 +5,16 @@ from collections.abc import Iterable, Sequence
 from bitebyte_kubectl.cluster import ClusterState
 from bitebyte_kubectl.operator_liveness import OperatorLiveness
 from bitebyte_operator.decide import remedies
-from bitebyte_operator.model import Condition, MemberRecord, RecoveryOffer, StatusRecord
 from bitebyte_operator.model.status import (
     AVAILABLE,
     BACKED_UP,
     OPERATOR_CONFLICT,
     PROGRESSING,
     READY,
+    Condition,
+    MemberRecord,
+    RecoveryOffer,
+    StatusRecord,
 )
 from bitebyte_operator.timestamps import to_text
 

@@ -9,12 +9,13 @@ from typing import Final
 from bitebyte_operator import administrator, generated_key, leader_endpoint, tls_secrets
 from bitebyte_operator.admin_client import AdminClient, AdminNotNow, AdminRefused, PodAddress
 from bitebyte_operator.kube import Kube, KubeConflict, KubeRefused, KubeUnavailable
-from bitebyte_operator.model import (
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.observed import ObjectRef
+from bitebyte_operator.model.steps import (
     AddFinalizer,
     AddLearner,
     AdoptClaim,
     ApplyObjects,
-    BarCluster,
     DeleteClaim,
     DeletePod,
     DeleteStatefulSet,
@@ -25,7 +26,6 @@ from bitebyte_operator.model import (
     LatchFences,
     LatchImages,
     LatchRecovery,
-    ObjectRef,
     OrderBootstrap,
     OrphanPods,
     PublishLeader,
@@ -43,8 +43,8 @@ from bitebyte_operator.model import (
 )
 from bitebyte_operator.observe import Observation, Observer
 from bitebyte_operator.parsing import FINALIZER
-from bitebyte_operator.resources import Naming, OperatorEnvironment
-from bitebyte_operator.resources.naming import CLUSTER_ID, RETIRED_MEMBER
+from bitebyte_operator.resources.naming import CLUSTER_ID, RETIRED_MEMBER, Naming
+from bitebyte_operator.resources.owned import OperatorEnvironment
 from bitebyte_operator.resources.pruning import CLAIM, missing_annotations
 from bitebyte_operator.settled import ref_of
 

@@ -12,15 +12,18 @@ from typing import Any, Final
 import aiohttp
 import msgspec
 
-from bitebyte_operator.model import ConfirmedMembers, Identity, Member, VolumeUsage
 from bitebyte_operator.model.backups import BackupResponse
 from bitebyte_operator.model.copies import Copy
 from bitebyte_operator.model.observed import (
     BackupHealth,
+    ConfirmedMembers,
     EncryptionHealth,
     Halt,
+    Identity,
+    Member,
     OidcProblem,
     RestoreReport,
+    VolumeUsage,
     WindowReport,
 )
 from bitebyte_operator.resources.naming import ADMIN_PORT

@@ -4,8 +4,8 @@ import secrets
 from typing import Final
 
 from bitebyte_operator.kube import Kube, KubeForbidden
-from bitebyte_operator.model import BarCluster
-from bitebyte_operator.resources import Manifest
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.resources.naming import Manifest
 
 GENERATE_PASSWORD: Final = "bitebyte.io/generate-password"
 """The Secret belongs to the user, so the operator writes to it only if it has this annotation."""

@@ -24,13 +24,16 @@ from bitebyte_operator.decide.corrections import correction_event
 from bitebyte_operator.decide.stuck_steps import describe_step
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube, KubeError
-from bitebyte_operator.metrics import Metrics, Outcome
-from bitebyte_operator.model import ApplyObjects, BarCluster, Decision, StatusRecord, Step, Wait
-from bitebyte_operator.model.status import DEGRADED
+from bitebyte_operator.metrics.catalogue import Outcome
+from bitebyte_operator.metrics.recording import Metrics
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.status import DEGRADED, StatusRecord
+from bitebyte_operator.model.steps import ApplyObjects, Step, Wait
 from bitebyte_operator.observe import Observation, Observer
 from bitebyte_operator.ownership import Ownership
 from bitebyte_operator.parsing import UnreadableBarCluster, read_cluster
-from bitebyte_operator.resources import OperatorEnvironment
+from bitebyte_operator.resources.owned import OperatorEnvironment
 from bitebyte_operator.rotation.rotator import Rotator
 from bitebyte_operator.routes import RouteRegistry
 from bitebyte_operator.scheduling import Lane, LaneLimiter, ReconcileScheduler

@@ -8,7 +8,8 @@ from typing import Final
 import structlog
 
 from bitebyte_operator.kube import Kube, KubeAlreadyExists, KubeError
-from bitebyte_operator.model import BarCluster, Event
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.decision import Event
 from bitebyte_operator.resources.naming import FIELD_MANAGER, Manifest
 from bitebyte_operator.timestamps import to_micro_text
 

@@ -14,8 +14,9 @@ from typing import Final, Literal
 
 from bitebyte_operator.admin_client import AdminClient, AdminError, PodAddress
 from bitebyte_operator.kube import Kube
-from bitebyte_operator.model import BarCluster, Observed
-from bitebyte_operator.resources import Manifest, Naming
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.observed import Observed
+from bitebyte_operator.resources.naming import Manifest, Naming
 from bitebyte_operator.resources.pod import ENCRYPTION_KEYS_FILE
 from bitebyte_operator.resources.pruning import NO_PRUNE, missing_annotations
 

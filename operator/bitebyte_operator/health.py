@@ -8,7 +8,7 @@ from typing import Final
 import msgspec
 from aiohttp import web
 
-from bitebyte_operator.metrics import Metrics
+from bitebyte_operator.metrics.recording import Metrics
 
 REQUEST_S_MAX: Final = 5.0
 REQUEST_BYTES_MAX: Final = 8192

@@ -17,7 +17,8 @@ from kubernetes.aio.dynamic.client import DynamicClient
 from kubernetes.aio.dynamic.resource import Resource, Subresource
 
 from bitebyte_operator import __version__
-from bitebyte_operator.connection import Connection, Login, NoConnection
+from bitebyte_operator.connection.info import Connection, NoConnection
+from bitebyte_operator.connection.login import Login
 from bitebyte_operator.resources.naming import FIELD_MANAGER, Manifest
 
 CALL_S_MAX: Final = 5.0

@@ -6,9 +6,10 @@ from typing import Final, NamedTuple
 
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.kube import Kube
-from bitebyte_operator.model import BarCluster, PublishLeader
+from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.observed import StaleEndpoint
-from bitebyte_operator.resources import Manifest, Naming
+from bitebyte_operator.model.steps import PublishLeader
+from bitebyte_operator.resources.naming import Manifest, Naming
 
 PUBLISH_S_MAX: Final = 20.0
 """The time that a new leader gets to publish its address, which allows for a few retries."""

@@ -15,7 +15,9 @@ import structlog
 
 from bitebyte_operator import __version__
 from bitebyte_operator.backups.runner import BackupRunner
-from bitebyte_operator.connection import ConnectionLoader, Login, NoConnection
+from bitebyte_operator.connection.info import NoConnection
+from bitebyte_operator.connection.loader import ConnectionLoader
+from bitebyte_operator.connection.login import Login
 from bitebyte_operator.controller import Context, Controller
 from bitebyte_operator.crd_check import CrdCheck
 from bitebyte_operator.events import EventPoster
@@ -23,9 +25,9 @@ from bitebyte_operator.health import Health, serving_health
 from bitebyte_operator.kube import Kube
 from bitebyte_operator.lease import Lease, LeaseLost
 from bitebyte_operator.logs import configure_logs
-from bitebyte_operator.metrics import Metrics
+from bitebyte_operator.metrics.recording import Metrics
 from bitebyte_operator.namespace_access import NamespaceAccess
-from bitebyte_operator.resources import OperatorEnvironment
+from bitebyte_operator.resources.owned import OperatorEnvironment
 from bitebyte_operator.settings import Settings, SettingsProblems, read_settings
 from bitebyte_operator.tracing import Tracer, note_call
 from bitebyte_operator.watches import watch

@@ -11,7 +11,7 @@ import structlog
 
 from bitebyte_operator.crd_check import MATCHES_NOTHING, RETRY_S, WatchMissing
 from bitebyte_operator.kube import Kube, KubeError, KubeForbidden
-from bitebyte_operator.metrics import Metrics
+from bitebyte_operator.metrics.recording import Metrics
 
 log = structlog.get_logger()
 

@@ -21,33 +21,33 @@ from bitebyte_operator.drift import DriftTracker, applied_digest, with_digest
 from bitebyte_operator.kube import Kube, KubeError
 from bitebyte_operator.leader_endpoint import EndpointCheck, LeaderEndpoint
 from bitebyte_operator.machines import Machine, Machines
-from bitebyte_operator.model import (
-    BarCluster,
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.copies import Copy
+from bitebyte_operator.model.observed import (
     Claim,
+    Collision,
     ConfirmedMembers,
+    Drift,
     Identity,
     MembershipUnknown,
     ObjectRef,
     Observed,
     Pod,
 )
-from bitebyte_operator.model.copies import Copy
-from bitebyte_operator.model.observed import Collision, Drift
 from bitebyte_operator.pod_rejections import PodRejections
 from bitebyte_operator.reference_checks import ReferenceChecker
 from bitebyte_operator.release_checks import ReleaseChecks
-from bitebyte_operator.resources import (
-    OPERATOR_TLS,
-    Manifest,
-    Naming,
+from bitebyte_operator.resources import pruning
+from bitebyte_operator.resources.naming import Manifest, Naming
+from bitebyte_operator.resources.owned import (
     OperatorEnvironment,
     conflict_message,
     owned_kinds,
     owned_objects,
-    pruning,
 )
 from bitebyte_operator.resources.pod import with_strict_spread
 from bitebyte_operator.resources.pruning import CLAIM
+from bitebyte_operator.resources.secrets import OPERATOR_TLS
 from bitebyte_operator.routes import RouteRegistry
 from bitebyte_operator.settled import SettledObjects, ref_of
 from bitebyte_operator.volumes import Volumes

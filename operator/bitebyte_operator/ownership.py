@@ -13,11 +13,12 @@ import structlog
 from bitebyte_operator.decide.operator_conflict import CHALLENGE_REASON, challenge_condition
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube
-from bitebyte_operator.model import Condition, Event, StatusRecord
-from bitebyte_operator.model.status import OPERATOR_CONFLICT
+from bitebyte_operator.model.decision import Event
+from bitebyte_operator.model.status import OPERATOR_CONFLICT, Condition, StatusRecord
 from bitebyte_operator.parsing import controller_of, read_cluster
-from bitebyte_operator.resources import Manifest, OperatorEnvironment
+from bitebyte_operator.resources.naming import Manifest
 from bitebyte_operator.resources.network_policy import admitted_operator_namespace
+from bitebyte_operator.resources.owned import OperatorEnvironment
 from bitebyte_operator.status import read_status, status_patch
 
 log = structlog.get_logger()

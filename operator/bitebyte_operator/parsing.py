@@ -6,8 +6,9 @@ from typing import Any, Final
 import msgspec
 
 from bitebyte_operator.crashes import read_crash
-from bitebyte_operator.model import BarCluster, BarClusterSpec, Claim, Pod, StatefulSet
 from bitebyte_operator.model.admin_requests import AdminRequests
+from bitebyte_operator.model.cluster import BarCluster, BarClusterSpec
+from bitebyte_operator.model.observed import Claim, Pod, StatefulSet
 from bitebyte_operator.model.quantities import to_bytes
 from bitebyte_operator.resources.naming import (
     BARCLUSTER_UID,

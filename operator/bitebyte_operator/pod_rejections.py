@@ -10,8 +10,8 @@ from collections.abc import Callable, Sequence
 from typing import Final
 
 from bitebyte_operator.kube import Kube, KubeError
-from bitebyte_operator.model import BarCluster, Pod, StatefulSet
-from bitebyte_operator.model.observed import UNLABELLED_POD
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.observed import UNLABELLED_POD, Pod, StatefulSet
 from bitebyte_operator.resources.naming import Manifest, Naming
 
 ABSENT_S_MIN: Final = 5.0

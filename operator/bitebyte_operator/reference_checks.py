@@ -10,8 +10,8 @@ import msgspec
 
 from bitebyte_operator.certificates import Credential
 from bitebyte_operator.kube import Kube, KubeForbidden, KubeRefused, KubeUnavailable
-from bitebyte_operator.model import BarCluster, Claim
-from bitebyte_operator.model.observed import MissingReference, Reference
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.observed import Claim, MissingReference, Reference
 from bitebyte_operator.resources.naming import Manifest
 from bitebyte_operator.resources.references import references_of
 from bitebyte_operator.site_certificate import certificate_problem

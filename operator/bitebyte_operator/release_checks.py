@@ -7,8 +7,9 @@ import msgspec
 
 from bitebyte_operator import parsing
 from bitebyte_operator.kube import Kube, KubeRefused
-from bitebyte_operator.model import BarCluster, EndReleaseCheck, StartReleaseCheck
+from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.releases import CheckRun, Images, Release, ReleaseCheck
+from bitebyte_operator.model.steps import EndReleaseCheck, StartReleaseCheck
 from bitebyte_operator.pod_rejections import rejection_of
 from bitebyte_operator.resources.naming import Manifest, Naming
 from bitebyte_operator.resources.release_check import (

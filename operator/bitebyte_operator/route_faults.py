@@ -5,7 +5,7 @@ from typing import Final
 
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.kube import Kube, KubeForbidden
-from bitebyte_operator.model import BarCluster
+from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.resources.naming import Manifest, Naming
 
 GATEWAY: Final = "gateway"

@@ -15,7 +15,7 @@ import structlog
 from bitebyte_operator import http_routes
 from bitebyte_operator.decide.collisions import find_collision
 from bitebyte_operator.kube import Kube, KubeError, KubeForbidden, KubeNotFound, KubeUnavailable
-from bitebyte_operator.model import BarCluster
+from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.observed import Collision, Route
 from bitebyte_operator.resources.ingress import build_ingress
 from bitebyte_operator.resources.naming import APP, Manifest, Naming

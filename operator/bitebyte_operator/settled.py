@@ -11,7 +11,7 @@ import msgspec
 
 from bitebyte_operator.drift import Differences, applied_digest, differences
 from bitebyte_operator.kube import Kube, KubeError
-from bitebyte_operator.model import ObjectRef
+from bitebyte_operator.model.observed import ObjectRef
 from bitebyte_operator.resources.naming import Manifest
 
 CONTESTED_AFTER_APPLIES: Final = 5

@@ -4,7 +4,8 @@ from typing import Any, Final
 
 import msgspec
 
-from bitebyte_operator.model import BarCluster, StatusRecord
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.status import StatusRecord
 from bitebyte_operator.resources.naming import Manifest
 from bitebyte_operator.timestamps import to_seconds, to_text
 

@@ -33,17 +33,16 @@ from bitebyte_operator.certificates import (
 )
 from bitebyte_operator.kube import Kube, KubeAlreadyExists
 from bitebyte_operator.model.observed import Drift, ObjectRef
-from bitebyte_operator.resources import (
+from bitebyte_operator.resources.naming import Manifest, Naming
+from bitebyte_operator.resources.owned import conflict_message
+from bitebyte_operator.resources.secrets import (
     ADMIN_CA,
     ADMIN_TLS,
     OPERATOR_TLS,
     PEER_CA,
     PEER_TLS,
-    Manifest,
-    Naming,
     build_authority_secret,
     build_leaf_secret,
-    conflict_message,
 )
 
 AUTHORITIES: Final = (PEER_CA, ADMIN_CA)

@@ -13,7 +13,7 @@ from typing import Final, Protocol
 
 import msgspec
 
-from bitebyte_operator.model import Step, Wait
+from bitebyte_operator.model.steps import Step, Wait
 
 CALLS_MAX: Final = 200
 """The maximum number of requests recorded per trace. A typical reconciliation makes 30."""

@@ -10,15 +10,9 @@ from typing import Final
 import msgspec
 
 from bitebyte_operator.kube import Kube, KubeForbidden, KubeRefused
-from bitebyte_operator.model import (
-    BarCluster,
-    Claim,
-    ConfirmedMembers,
-    GrowClaim,
-    Observed,
-    ReleaseClaim,
-    Volume,
-)
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.observed import Claim, ConfirmedMembers, Observed, Volume
+from bitebyte_operator.model.steps import GrowClaim, ReleaseClaim
 from bitebyte_operator.resources.naming import APP, KEPT_FOR, RETIRED_MEMBER, Manifest
 
 RETRY_AFTER_S: Final = 120.0

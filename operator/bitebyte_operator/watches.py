@@ -12,9 +12,10 @@ from typing import Final
 
 import kopf
 
-from bitebyte_operator.connection import Connection, Login, NoConnection
+from bitebyte_operator.connection.info import Connection, NoConnection
+from bitebyte_operator.connection.login import Login
 from bitebyte_operator.controller import Controller
-from bitebyte_operator.metrics import Metrics
+from bitebyte_operator.metrics.recording import Metrics
 from bitebyte_operator.model.status import READY
 from bitebyte_operator.resources.metadata import digest_of
 from bitebyte_operator.resources.naming import APP, FIELD_MANAGER

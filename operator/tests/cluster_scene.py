@@ -18,10 +18,11 @@ from bitebyte_e2e.apiserver.fake_nodes import AdminServer, FakeCluster, FakeNode
 from bitebyte_operator import tls_secrets
 from bitebyte_operator.act import StepExecutor
 from bitebyte_operator.kube import Kube
-from bitebyte_operator.model import BarCluster, Step
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.steps import Step
 from bitebyte_operator.observe import Observation, Observer
-from bitebyte_operator.resources import Naming, OperatorEnvironment
-from bitebyte_operator.resources.naming import ADMIN_PORT
+from bitebyte_operator.resources.naming import ADMIN_PORT, Naming
+from bitebyte_operator.resources.owned import OperatorEnvironment
 
 ENVIRONMENT = OperatorEnvironment(operator_namespace="operators")
 POD_NETWORK = "127.100.0."

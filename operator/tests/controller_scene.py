@@ -12,8 +12,8 @@ from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.controller import Context, Controller
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube
-from bitebyte_operator.metrics import Metrics
-from bitebyte_operator.resources import OperatorEnvironment
+from bitebyte_operator.metrics.recording import Metrics
+from bitebyte_operator.resources.owned import OperatorEnvironment
 from bitebyte_operator.trace_export import TraceExport
 from bitebyte_operator.tracing import Tracer, note_call
 

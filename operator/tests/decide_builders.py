@@ -9,26 +9,28 @@ from collections.abc import Iterable, Sequence
 import msgspec
 
 from bitebyte_operator.decide import decide
-from bitebyte_operator.model import (
-    BarCluster,
-    BarClusterSpec,
-    Bootstrap,
+from bitebyte_operator.model.cluster import BarCluster, BarClusterSpec
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.observed import (
     Claim,
-    Condition,
     ConfirmedMembers,
-    Decision,
     Identity,
     Member,
-    MemberRecord,
     MembershipUnknown,
     ObjectRef,
     Observed,
-    Operation,
     Pod,
     StatefulSet,
+)
+from bitebyte_operator.model.status import (
+    CONDITION_TYPES,
+    INITIALIZED,
+    Bootstrap,
+    Condition,
+    MemberRecord,
+    Operation,
     StatusRecord,
 )
-from bitebyte_operator.model.status import CONDITION_TYPES, INITIALIZED
 
 NAME = "night-owl"
 CLUSTER_ID = "4242"

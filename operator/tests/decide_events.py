@@ -6,7 +6,7 @@ import msgspec
 from decide_observations import decision_in, is_unscheduled
 from decide_world import AGE_S, NAME, Disk, Member, Node, Scenario, Set, World, is_old, settled
 
-from bitebyte_operator.model import StatusRecord
+from bitebyte_operator.model.status import StatusRecord
 
 
 def progress(world: World, scenario: Scenario) -> Iterator[tuple[str, World]]:

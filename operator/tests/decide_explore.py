@@ -10,7 +10,8 @@ from decide_observations import decision_in, partial_observations
 from decide_steps import act, write_status
 from decide_world import Scenario, World, empty
 
-from bitebyte_operator.model import Decision, Wait
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.steps import Wait
 
 
 class Exploration(NamedTuple):

@@ -4,11 +4,11 @@ state, not against what `decide` has observed."""
 from decide_repair_invariants import broken_by_repair, is_repaired
 from decide_world import NAME, Scenario, World, is_old, ordinal_of
 
-from bitebyte_operator.model import (
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.steps import (
     AddFinalizer,
     AddLearner,
     ApplyObjects,
-    Decision,
     DeleteClaim,
     DeletePod,
     DeleteStatefulSet,

@@ -7,25 +7,27 @@ from decide_builders import condition
 from decide_world import AGE_S, FRESH_ID, NAME, NOW_S, RECOVERED_ID, Disk, Node, Scenario, World
 
 from bitebyte_operator.decide import decide
-from bitebyte_operator.model import (
+from bitebyte_operator.model.admin_requests import AdminRequests
+from bitebyte_operator.model.cluster import (
     BarCluster,
     BarClusterSpec,
+    PostgresSpec,
+    StorageSpec,
+    UpdateSpec,
+)
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.observed import (
     Claim,
     ConfirmedMembers,
-    Decision,
     Identity,
     MembershipUnknown,
     ObjectRef,
     Observed,
     Pod,
-    PostgresSpec,
     StatefulSet,
-    StorageSpec,
-    UpdateSpec,
     Volume,
 )
-from bitebyte_operator.model import Member as SeenMember
-from bitebyte_operator.model.admin_requests import AdminRequests
+from bitebyte_operator.model.observed import Member as SeenMember
 from bitebyte_operator.model.quantities import GIB
 
 

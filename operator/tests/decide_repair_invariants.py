@@ -2,9 +2,9 @@
 
 from decide_world import FRESH_ID, Scenario, World, ordinal_of
 
-from bitebyte_operator.model import (
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.steps import (
     AdoptClaim,
-    Decision,
     DeletePod,
     GrowClaim,
     LatchFences,

@@ -4,18 +4,23 @@ import msgspec
 from decide_observations import claim_version, pod_version
 from decide_world import Member, Scenario, Set, World, ordinal_of, settled
 
-from bitebyte_operator.model import (
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.status import (
+    DEGRADED,
+    INITIALIZED,
+    Condition,
+    MemberRecord,
+    StatusRecord,
+)
+from bitebyte_operator.model.steps import (
     AddFinalizer,
     AddLearner,
     AdoptClaim,
     ApplyObjects,
-    Condition,
-    Decision,
     DeleteClaim,
     DeletePod,
     DeleteStatefulSet,
     GrowClaim,
-    MemberRecord,
     OrderBootstrap,
     OrphanPods,
     ReleaseClaim,
@@ -24,11 +29,9 @@ from bitebyte_operator.model import (
     ReplaceMember,
     SetReplicas,
     StampClaim,
-    StatusRecord,
     TransferLeader,
     WithdrawLearner,
 )
-from bitebyte_operator.model.status import DEGRADED, INITIALIZED
 
 
 def canonical_status(status: StatusRecord) -> StatusRecord:

@@ -13,7 +13,7 @@ visits every reachable state and checks `decide_invariants` and `decide_repair_i
 from collections.abc import Callable
 from typing import NamedTuple
 
-from bitebyte_operator.model import Operation, StatusRecord
+from bitebyte_operator.model.status import Operation, StatusRecord
 
 NAME = "bar"
 NOW_S = 0.0

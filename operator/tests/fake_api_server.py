@@ -12,7 +12,8 @@ from typing import Any
 
 from aiohttp import web
 
-from bitebyte_operator.connection import Connection, Login
+from bitebyte_operator.connection.info import Connection
+from bitebyte_operator.connection.login import Login
 from bitebyte_operator.kube import Kube, path_of
 
 Manifest = dict[str, Any]

@@ -14,12 +14,11 @@ from bitebyte_e2e.apiserver.fake_nodes import FakeNode
 from bitebyte_operator.act import StepDropped, is_race
 from bitebyte_operator.decide import decide
 from bitebyte_operator.kube import KubeConflict, KubeRefused
-from bitebyte_operator.model import (
+from bitebyte_operator.model.observed import ConfirmedMembers, ObjectRef
+from bitebyte_operator.model.steps import (
     AddFinalizer,
     ApplyObjects,
-    ConfirmedMembers,
     DeletePod,
-    ObjectRef,
     OrderBootstrap,
     RemoveFinalizer,
     RemoveMember,
@@ -31,7 +30,7 @@ from bitebyte_operator.model import (
     WithdrawLearner,
 )
 from bitebyte_operator.observe import DRIFT_CHECK_S
-from bitebyte_operator.resources import Manifest
+from bitebyte_operator.resources.naming import Manifest
 
 pytestmark = pytest.mark.part("components", order=2)
 

@@ -31,8 +31,9 @@ from bitebyte_operator.decide.availability import CERTIFICATES_LOAD_S_MAX
 from bitebyte_operator.decide.corrections import correction_event
 from bitebyte_operator.decide.crashes import MEMORY_LIMITS
 from bitebyte_operator.kube import path_of
-from bitebyte_operator.model import OrphanPods, Pod
+from bitebyte_operator.model.observed import Pod
 from bitebyte_operator.model.quantities import GIB
+from bitebyte_operator.model.steps import OrphanPods
 from bitebyte_operator.observe import DRIFT_CHECK_S
 from bitebyte_operator.parsing import read_stateful_set
 from bitebyte_operator.pod_rejections import ABSENT_S_MIN

@@ -11,11 +11,12 @@ from test_operator_observe import names, settle
 
 from bitebyte_operator.decide.collisions import find_collision
 from bitebyte_operator.kube import path_of
-from bitebyte_operator.model import ApplyObjects, BarCluster, SetReplicas
 from bitebyte_operator.model.admin_requests import AdminRequests
+from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.observed import Route
-from bitebyte_operator.resources import Naming
+from bitebyte_operator.model.steps import ApplyObjects, SetReplicas
 from bitebyte_operator.resources.ingress import build_ingress
+from bitebyte_operator.resources.naming import Naming
 from bitebyte_operator.routes import LISTING_AGE_S_MAX, RouteRegistry
 
 HOST = "bar.example.com"

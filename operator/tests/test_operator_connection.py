@@ -11,14 +11,10 @@ import yaml
 
 from bitebyte_e2e.apiserver.api_server import CertificateAuthority
 from bitebyte_e2e.waiting import DEADLINE_S
-from bitebyte_operator.connection import (
-    Connection,
-    ConnectionLoader,
-    Login,
-    NoConnection,
-    exec_plugin,
-)
-from bitebyte_operator.connection.login import FILES_S_MAX, RENEW_BEFORE_S
+from bitebyte_operator.connection import exec_plugin
+from bitebyte_operator.connection.info import Connection, NoConnection
+from bitebyte_operator.connection.loader import ConnectionLoader
+from bitebyte_operator.connection.login import FILES_S_MAX, RENEW_BEFORE_S, Login
 
 VERSION = "client.authentication.k8s.io/v1"
 SECRET = "not-for-the-log"

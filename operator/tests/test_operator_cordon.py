@@ -9,7 +9,8 @@ from msgspec.structs import replace
 
 from bitebyte_operator.kube import Kube
 from bitebyte_operator.machines import FORBIDDEN_RETRY_S, REFRESH_S, Machine, Machines
-from bitebyte_operator.model import Observed, TransferLeader, Wait
+from bitebyte_operator.model.observed import Observed
+from bitebyte_operator.model.steps import TransferLeader, Wait
 
 CORDONS = {"x": True, ".": False, "?": None}
 PODS = [{"spec": {"nodeName": "a"}}]

@@ -5,8 +5,9 @@ from decide_builders import barcluster, decided, message, observation, pod, reas
 from msgspec.structs import replace
 from test_operator_hidden_failures import screens
 
-from bitebyte_operator.model import DeletePod, Pod
-from bitebyte_operator.resources import Manifest, Naming
+from bitebyte_operator.model.observed import Pod
+from bitebyte_operator.model.steps import DeletePod
+from bitebyte_operator.resources.naming import Manifest, Naming
 from bitebyte_operator.resources.stateful_set import build_stateful_set
 
 

@@ -22,7 +22,8 @@ from decide_builders import (
     voter,
 )
 
-from bitebyte_operator.model import (
+from bitebyte_operator.model.status import CONDITION_TYPES, INITIALIZED, StatusRecord
+from bitebyte_operator.model.steps import (
     AddFinalizer,
     ApplyObjects,
     DeletePod,
@@ -30,10 +31,8 @@ from bitebyte_operator.model import (
     LatchClusterId,
     OrderBootstrap,
     SetReplicas,
-    StatusRecord,
     Wait,
 )
-from bitebyte_operator.model.status import CONDITION_TYPES, INITIALIZED
 
 NOT_BOOTSTRAPPED = previous_status(initialized=False, bootstrap=None)
 BOOTSTRAP_REQUESTED = previous_status(initialized=False)

@@ -16,8 +16,8 @@ from decide_builders import (
 from msgspec.structs import replace
 
 from bitebyte_kubectl.kubectl import Kubectl
-from bitebyte_operator.model import DeletePod, Pod, Wait
-from bitebyte_operator.model.observed import Halt
+from bitebyte_operator.model.observed import Halt, Pod
+from bitebyte_operator.model.steps import DeletePod, Wait
 
 
 def halted(ordinal: int, index: int = 77, **more: bool) -> Pod:

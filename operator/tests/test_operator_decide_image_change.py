@@ -26,21 +26,19 @@ from msgspec.structs import replace
 from test_operator_hidden_failures import screens
 
 from bitebyte_operator.decide import REQUEUE_IN_PROGRESS_S, remedies
-from bitebyte_operator.model import (
-    BarCluster,
-    ConfirmedMembers,
-    Decision,
+from bitebyte_operator.model.admin_requests import AdminRequests
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.observed import ConfirmedMembers, Observed, Pod
+from bitebyte_operator.model.releases import CheckRun, Images, Release, ReleaseCheck
+from bitebyte_operator.model.status import StatusRecord
+from bitebyte_operator.model.steps import (
     EndReleaseCheck,
     LatchImages,
-    Observed,
-    Pod,
     SetReplicas,
     StartReleaseCheck,
-    StatusRecord,
     Wait,
 )
-from bitebyte_operator.model.admin_requests import AdminRequests
-from bitebyte_operator.model.releases import CheckRun, Images, Release, ReleaseCheck
 
 RUNNING = Images(node="bar:2", postgres="database:1")
 WANTED = Images(node="bar:3", postgres="database:1")

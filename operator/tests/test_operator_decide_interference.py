@@ -19,13 +19,14 @@ from decide_world import NAME, DesiredSpec, Scenario, Storage, World
 
 from bitebyte_operator.attempts import STUCK_AFTER_S, Attempts
 from bitebyte_operator.decide.stuck_steps import describe_step
-from bitebyte_operator.model import (
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.observed import ObjectRef
+from bitebyte_operator.model.status import DEGRADED
+from bitebyte_operator.model.steps import (
     AddFinalizer,
     ApplyObjects,
-    Decision,
     DeletePod,
     GrowClaim,
-    ObjectRef,
     OrphanPods,
     ReleaseClaim,
     SetReplicas,
@@ -33,7 +34,6 @@ from bitebyte_operator.model import (
     Step,
     Wait,
 )
-from bitebyte_operator.model.status import DEGRADED
 
 pytestmark = pytest.mark.part("components", order=2)
 

@@ -20,11 +20,9 @@ from decide_builders import (
 )
 
 from bitebyte_operator.decide import remedies
-from bitebyte_operator.model import (
+from bitebyte_operator.model.observed import Member, Observed, Pod
+from bitebyte_operator.model.steps import (
     DeletePod,
-    Member,
-    Observed,
-    Pod,
     RemoveMember,
     ReplaceMember,
     SetReplicas,

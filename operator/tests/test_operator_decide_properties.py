@@ -20,39 +20,46 @@ from hypothesis import HealthCheck, event, given, settings
 from hypothesis import strategies as st
 
 from bitebyte_operator.decide import decide
-from bitebyte_operator.model import (
-    AddLearner,
-    ApplyObjects,
-    BarCluster,
-    Bootstrap,
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.observed import (
     Claim,
     ConfirmedMembers,
-    DeleteClaim,
-    DeletePod,
-    DeleteStatefulSet,
     Identity,
-    LatchBootstrap,
-    LatchClusterId,
     Member,
-    MemberRecord,
     MembershipUnknown,
     ObjectRef,
     Observed,
-    Operation,
-    OrderBootstrap,
     Pod,
+    StatefulSet,
+)
+from bitebyte_operator.model.status import (
+    CONDITION_TYPES,
+    DEGRADED,
+    INITIALIZED,
+    PROGRESSING,
+    Bootstrap,
+    MemberRecord,
+    Operation,
+    StatusRecord,
+)
+from bitebyte_operator.model.steps import (
+    AddLearner,
+    ApplyObjects,
+    DeleteClaim,
+    DeletePod,
+    DeleteStatefulSet,
+    LatchBootstrap,
+    LatchClusterId,
+    OrderBootstrap,
     RemoveFinalizer,
     RemoveMember,
     ReplaceMember,
     SetReplicas,
-    StatefulSet,
-    StatusRecord,
     Step,
     TransferLeader,
     Wait,
     WithdrawLearner,
 )
-from bitebyte_operator.model.status import CONDITION_TYPES, DEGRADED, INITIALIZED, PROGRESSING
 
 pytestmark = pytest.mark.part("components", order=2)
 

@@ -21,16 +21,10 @@ from decide_builders import (
 from msgspec.structs import replace
 
 from bitebyte_operator.decide import remedies
-from bitebyte_operator.model import (
-    GrowClaim,
-    LatchRecovery,
-    ReleaseClaim,
-    Volume,
-    VolumeUsage,
-    Wait,
-)
 from bitebyte_operator.model.admin_requests import AdminRequests
+from bitebyte_operator.model.observed import Volume, VolumeUsage
 from bitebyte_operator.model.quantities import GIB
+from bitebyte_operator.model.steps import GrowClaim, LatchRecovery, ReleaseClaim, Wait
 
 VOLUME = Volume(name="pv-2", resource_version="1", is_kept=False)
 

@@ -17,8 +17,8 @@ from decide_builders import (
     voters,
 )
 
-from bitebyte_operator.model import ApplyObjects, Wait
 from bitebyte_operator.model.status import CONDITION_TYPES
+from bitebyte_operator.model.steps import ApplyObjects, Wait
 
 
 def test_idle_cluster_gets_no_status_change_or_event() -> None:

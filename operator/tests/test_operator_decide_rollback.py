@@ -18,7 +18,9 @@ from decide_builders import (
 from msgspec.structs import replace
 from test_operator_hidden_failures import screens, warnings_of
 
-from bitebyte_operator.model import ConfirmedMembers, Decision, DeletePod, Wait
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.observed import ConfirmedMembers
+from bitebyte_operator.model.steps import DeletePod, Wait
 
 LEVEL = 20
 NEW_ID = "902"

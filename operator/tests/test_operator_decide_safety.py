@@ -23,7 +23,8 @@ from decide_builders import (
     voters,
 )
 
-from bitebyte_operator.model import (
+from bitebyte_operator.model.status import INITIALIZED, StatusRecord
+from bitebyte_operator.model.steps import (
     AddFinalizer,
     ApplyObjects,
     DeleteClaim,
@@ -32,7 +33,6 @@ from bitebyte_operator.model import (
     RemoveFinalizer,
     Wait,
 )
-from bitebyte_operator.model.status import INITIALIZED, StatusRecord
 
 
 def test_no_step_is_taken_without_a_quorum() -> None:

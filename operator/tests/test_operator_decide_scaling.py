@@ -23,7 +23,7 @@ from decide_builders import (
     voters,
 )
 
-from bitebyte_operator.model import (
+from bitebyte_operator.model.steps import (
     AddLearner,
     DeletePod,
     RemoveMember,

@@ -24,8 +24,9 @@ from decide_builders import (
     voters,
 )
 
-from bitebyte_operator.model import DeletePod, Observed, RemoveMember, TransferLeader, Wait
+from bitebyte_operator.model.observed import Observed
 from bitebyte_operator.model.status import DEGRADED, Problem
+from bitebyte_operator.model.steps import DeletePod, RemoveMember, TransferLeader, Wait
 
 
 def restarted(seen: Observed, replicas: int = 3, **more: object) -> str | None:

@@ -10,7 +10,8 @@ from msgspec.structs import replace
 
 from bitebyte.service.kernel.encryption_keys import parse_keys
 from bitebyte_operator.generated_key import new_key_file
-from bitebyte_operator.model import ApplyObjects, ObjectRef
+from bitebyte_operator.model.observed import ObjectRef
+from bitebyte_operator.model.steps import ApplyObjects
 
 pytestmark = pytest.mark.part("components")
 

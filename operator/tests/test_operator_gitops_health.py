@@ -23,7 +23,7 @@ from test_operator_backups import BAR, NOW, run_backup, scheduled
 from bitebyte_cluster.install import install_programs
 from bitebyte_cluster.paths import default_paths
 from bitebyte_operator.backups.schedules import plan
-from bitebyte_operator.model import Decision
+from bitebyte_operator.model.decision import Decision
 from bitebyte_operator.status import write_status
 
 pytestmark = pytest.mark.part("gitops-health")

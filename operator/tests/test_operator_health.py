@@ -8,7 +8,7 @@ import pytest
 
 from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator import health
-from bitebyte_operator.metrics import Metrics
+from bitebyte_operator.metrics.recording import Metrics
 
 OPENMETRICS = "application/openmetrics-text"
 

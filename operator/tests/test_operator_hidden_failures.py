@@ -29,10 +29,12 @@ from test_operator_observe import settle
 from bitebyte_kubectl.explain import explanation
 from bitebyte_kubectl.status_tables import format_status
 from bitebyte_operator.decide import remedies
-from bitebyte_operator.metrics import Metrics
-from bitebyte_operator.model import BarCluster, Decision, DeletePod, MembershipUnknown, Pod, Wait
+from bitebyte_operator.metrics.recording import Metrics
 from bitebyte_operator.model.admin_requests import AdminRequests
-from bitebyte_operator.model.observed import BackupHealth, EncryptionHealth
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.observed import BackupHealth, EncryptionHealth, MembershipUnknown, Pod
+from bitebyte_operator.model.steps import DeletePod, Wait
 from bitebyte_operator.status import read_status, write_status
 
 BACKED_UP = barcluster(backup={"store": "s3://bucket/owl", "secretName": "backups"})

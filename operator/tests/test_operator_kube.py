@@ -6,7 +6,8 @@ from collections.abc import AsyncGenerator
 import pytest
 from fake_api_server import FakeApiServer, Refused, fake_api_server
 
-from bitebyte_operator.connection import Connection, Login
+from bitebyte_operator.connection.info import Connection
+from bitebyte_operator.connection.login import Login
 from bitebyte_operator.controller import NotLeading
 from bitebyte_operator.kube import ATTEMPTS_MAX, Kube, KubeUnavailable
 

@@ -7,8 +7,8 @@ from test_operator_observe import settle
 
 from bitebyte_operator.kube import KubeConflict
 from bitebyte_operator.leader_endpoint import PUBLISH_S_MAX, LeaderEndpoint
-from bitebyte_operator.model import PublishLeader
 from bitebyte_operator.model.observed import StaleEndpoint
+from bitebyte_operator.model.steps import PublishLeader
 
 SLICE = ("EndpointSlice", "bars", "night-owl-leader")
 OLD_IP, NEW_IP = "10.0.0.1", "10.0.0.2"

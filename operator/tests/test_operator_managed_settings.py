@@ -6,7 +6,8 @@ from decide_builders import barcluster, decided, message, observation, pod, reas
 from msgspec.structs import replace
 
 from bitebyte.api.routes.notifications.mail import MailServerRequest
-from bitebyte_operator.resources import Manifest, OperatorEnvironment, owned_objects
+from bitebyte_operator.resources.naming import Manifest
+from bitebyte_operator.resources.owned import OperatorEnvironment, owned_objects
 
 MAIL = {"host": "smtp.example.com", "port": 2525, "sender": "bar@example.com", "secretName": "smtp"}
 SPEC = {"mail": MAIL, "ingress": {"host": "bar.example.com"}, "policies": {"barOpening": "nobody"}}

@@ -19,8 +19,8 @@ from decide_builders import (
 from msgspec.structs import replace
 from test_operator_observe import settle
 
-from bitebyte_operator.model import ObjectRef, Pod, Wait
-from bitebyte_operator.model.observed import StuckStep
+from bitebyte_operator.model.observed import ObjectRef, Pod, StuckStep
+from bitebyte_operator.model.steps import Wait
 from bitebyte_operator.parsing import read_pod
 
 PAUSED = "its database has not responded for 71.5 s"

@@ -3,8 +3,8 @@
 import msgspec
 import pytest
 
-from bitebyte_operator.model import BarCluster, BarClusterSpec, StatusRecord
-from bitebyte_operator.model.status import INITIALIZED, Condition
+from bitebyte_operator.model.cluster import BarCluster, BarClusterSpec
+from bitebyte_operator.model.status import INITIALIZED, Condition, StatusRecord
 
 SPEC = {
     "image": "bar:1",

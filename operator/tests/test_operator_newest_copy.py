@@ -30,17 +30,12 @@ from bitebyte.backup import copies as original
 from bitebyte_kubectl.status_tables import format_offer
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.adoption import RESUME_S_MAX
-from bitebyte_operator.model import (
-    Decision,
-    LatchClusterId,
-    LatchRecovery,
-    Pod,
-    SetReplicas,
-    copies,
-)
+from bitebyte_operator.model import copies
 from bitebyte_operator.model.admin_requests import AdminRequests
 from bitebyte_operator.model.copies import Copy
-from bitebyte_operator.model.observed import RestoreReport
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.observed import Pod, RestoreReport
+from bitebyte_operator.model.steps import LatchClusterId, LatchRecovery, SetReplicas
 from bitebyte_operator.parsing import read_pod
 
 LINEAGE = f"{int(CLUSTER_ID):016x}"

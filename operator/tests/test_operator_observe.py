@@ -3,9 +3,10 @@
 from cluster_scene import CLUSTER_ID, ENVIRONMENT, Scene
 
 from bitebyte_operator.drift import with_digest
-from bitebyte_operator.model import ApplyObjects, ConfirmedMembers, MembershipUnknown, ObjectRef
+from bitebyte_operator.model.observed import ConfirmedMembers, MembershipUnknown, ObjectRef
+from bitebyte_operator.model.steps import ApplyObjects
 from bitebyte_operator.observe import DRIFT_CHECK_S
-from bitebyte_operator.resources import owned_objects
+from bitebyte_operator.resources.owned import owned_objects
 
 
 async def settle(scene: Scene, pods: int = 3) -> None:

@@ -10,7 +10,7 @@ from test_operator_managed_settings import objects
 
 from bitebyte.config import load_node_config
 from bitebyte_operator.model.observed import OidcProblem
-from bitebyte_operator.resources import Manifest
+from bitebyte_operator.resources.naming import Manifest
 from bitebyte_operator.resources.references import references_of
 
 OIDC = {"issuer": "https://id.example.com/realms/staff", "clientId": "bar", "secretName": "sso"}

@@ -22,8 +22,9 @@ from test_kubectl_bar import ALIVE, cluster_state_with
 from bitebyte_kubectl.advice import ADVICE
 from bitebyte_kubectl.explain import explanation
 from bitebyte_kubectl.status_tables import format_status
-from bitebyte_operator.model import Recovery, ReleaseClaim
 from bitebyte_operator.model.admin_requests import AdminRequests
+from bitebyte_operator.model.status import Recovery
+from bitebyte_operator.model.steps import ReleaseClaim
 from bitebyte_operator.resources.naming import KEPT_FOR
 
 

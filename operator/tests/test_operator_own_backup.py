@@ -20,10 +20,10 @@ from test_operator_hidden_failures import BACKED_UP, MADE_AT_MS, reporting, with
 from bitebyte_kubectl.backups import lineage_warning, restored_manifest
 from bitebyte_kubectl.cluster import ClusterState
 from bitebyte_kubectl.kubectl import Failure
-from bitebyte_operator.model import BarCluster, StatusRecord
+from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.copies import Copy
 from bitebyte_operator.model.observed import BackupHealth
-from bitebyte_operator.model.status import OwnBackup
+from bitebyte_operator.model.status import OwnBackup, StatusRecord
 from bitebyte_operator.status import write_status
 
 STORE = {"store": "s3://bucket/owl", "secretName": "backups"}

@@ -10,7 +10,8 @@ from bitebyte_operator.decide.operator_conflict import EXPIRES_AFTER_S, challeng
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.ownership import CHALLENGE_EVERY_S, OWNER, TAKE_OVER_S, Ownership
 from bitebyte_operator.parsing import read_cluster
-from bitebyte_operator.resources import Manifest, OperatorEnvironment, owned_objects
+from bitebyte_operator.resources.naming import Manifest
+from bitebyte_operator.resources.owned import OperatorEnvironment, owned_objects
 from bitebyte_operator.status import read_status, status_patch
 
 

@@ -6,7 +6,7 @@ from bitebyte_kubectl.cluster import ClusterState
 from bitebyte_kubectl.kubectl import Kubectl
 from bitebyte_kubectl.operator_liveness import OperatorLiveness
 from bitebyte_kubectl.status_tables import format_status
-from bitebyte_operator.model import Observed
+from bitebyte_operator.model.observed import Observed
 from bitebyte_operator.parsing import read_pod
 
 

@@ -5,7 +5,8 @@ from pathlib import Path
 
 from test_operator_resources import SPEC, objects_of, values
 
-from bitebyte_operator.resources import Manifest, OperatorEnvironment
+from bitebyte_operator.resources.naming import Manifest
+from bitebyte_operator.resources.owned import OperatorEnvironment
 
 ROOT = Path(__file__).resolve().parents[2]
 

@@ -4,7 +4,7 @@ import pytest
 from decide_builders import decided, observation, pod, reasons
 from msgspec.structs import replace
 
-from bitebyte_operator.model import Pod
+from bitebyte_operator.model.observed import Pod
 
 
 def current(ordinal: int) -> Pod:

@@ -6,8 +6,8 @@ from msgspec.structs import replace
 from test_operator_hidden_failures import BACKED_UP, reporting, screens, warnings_of
 
 from bitebyte_operator.decide.recovery_window import REFRESH_S
-from bitebyte_operator.model import Decision, Observed
-from bitebyte_operator.model.observed import BackupHealth, WindowReport
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.observed import BackupHealth, Observed, WindowReport
 from bitebyte_operator.status import read_status, write_status
 from bitebyte_operator.timestamps import to_text
 

@@ -27,9 +27,9 @@ from test_operator_observe import names, settle
 from test_operator_schema import CRD_FILE, Schema, properties_of
 
 from bitebyte_kubectl.status_tables import format_status
-from bitebyte_operator.model import Observed, ReleaseClaim, ReplaceMember, SetReplicas, Volume, Wait
 from bitebyte_operator.model.admin_requests import AdminRequests
-from bitebyte_operator.model.observed import MissingReference
+from bitebyte_operator.model.observed import MissingReference, Observed, Volume
+from bitebyte_operator.model.steps import ReleaseClaim, ReplaceMember, SetReplicas, Wait
 from bitebyte_operator.pod_rejections import ABSENT_S_MIN
 from bitebyte_operator.reference_checks import RECHECK_MISSING_S, RECHECK_S, ReferenceChecker
 from bitebyte_operator.resources.references import REFERENCE_FIELDS, references_of

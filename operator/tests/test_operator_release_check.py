@@ -13,7 +13,7 @@ from bitebyte.domain.kernel.roster import LEVEL_FLOOR, LEVEL_NEWEST
 from bitebyte_e2e.nodes.released_program import PREVIOUS_RELEASE, REPOSITORY, unpack_release
 from bitebyte_operator.model.releases import CheckRun
 from bitebyte_operator.release_checks import read_run
-from bitebyte_operator.resources import Manifest, Naming
+from bitebyte_operator.resources.naming import Manifest, Naming
 from bitebyte_operator.resources.release_check import CONTAINER, SCRIPT, build_release_check
 
 ANSWER = json.dumps({"version": "0.9.0", "level": 19, "levelFloor": 0})

@@ -10,10 +10,10 @@ import yaml
 
 from bitebyte.api.http.routing import LazyRoute
 from bitebyte.api.openapi import build_api
-from bitebyte_operator.model import BarCluster, BarClusterSpec
-from bitebyte_operator.resources import Naming, OperatorEnvironment, owned_kinds, owned_objects
+from bitebyte_operator.model.cluster import BarCluster, BarClusterSpec
 from bitebyte_operator.resources.ingress import BODY_MIB_MAX
-from bitebyte_operator.resources.naming import Manifest
+from bitebyte_operator.resources.naming import Manifest, Naming
+from bitebyte_operator.resources.owned import OperatorEnvironment, owned_kinds, owned_objects
 from bitebyte_operator.resources.pod import GRACE_PERIOD_S, SHUTDOWN_DELAY_S
 from bitebyte_operator.resources.pruning import NO_PRUNE
 

@@ -16,7 +16,7 @@ from bitebyte_operator.certificates import make_authority, make_leaf
 from bitebyte_operator.model.admin_requests import AdminRequests
 from bitebyte_operator.observe import CONFLICT_RECHECK_S
 from bitebyte_operator.reference_checks import RECHECK_MISSING_S
-from bitebyte_operator.resources import Naming
+from bitebyte_operator.resources.naming import Naming
 from bitebyte_operator.route_faults import gateway_faults
 from bitebyte_operator.watches import needs_drift_check
 

@@ -11,7 +11,8 @@ import yaml
 from source_version import LENGTH_MAX
 
 from bitebyte_operator.decide.status import version_range
-from bitebyte_operator.model import BarClusterSpec, StatusRecord
+from bitebyte_operator.model.cluster import BarClusterSpec
+from bitebyte_operator.model.status import StatusRecord
 
 CHARTS = Path(__file__).resolve().parents[2] / "charts"
 CRD_FILE = CHARTS / "bitebyte-operator" / "files" / "barcluster-crd.yaml"

@@ -23,8 +23,9 @@ from test_operator_observe import names, settle
 
 from bitebyte_operator.attempts import STUCK_AFTER_ATTEMPTS, STUCK_AFTER_S, Attempts
 from bitebyte_operator.kube import KubeError, KubeUnavailable
-from bitebyte_operator.model import ApplyObjects, DeletePod, OrphanPods, Pod, SetReplicas, Wait
+from bitebyte_operator.model.observed import Pod
 from bitebyte_operator.model.quantities import GIB
+from bitebyte_operator.model.steps import ApplyObjects, DeletePod, OrphanPods, SetReplicas, Wait
 from bitebyte_operator.observe import DRIFT_CHECK_S, Observer
 from bitebyte_operator.resources.pod import HOSTNAME
 from bitebyte_operator.settled import CONTESTED_AFTER_APPLIES

@@ -11,7 +11,7 @@ from decide_builders import (
     voter,
 )
 
-from bitebyte_operator.model import StatusRecord
+from bitebyte_operator.model.status import StatusRecord
 from bitebyte_operator.status import (
     UnreadableStatus,
     is_same_status,

@@ -27,8 +27,9 @@ from test_operator_causes import crashed
 from test_operator_hidden_failures import screens
 
 from bitebyte_operator.decide.diagnosis import UNSCHEDULABLE_S_MAX, why_not_running
-from bitebyte_operator.model import AddLearner, Decision, DeletePod, Observed, Pod
-from bitebyte_operator.model.observed import MissingReference, Reference
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.observed import MissingReference, Observed, Pod, Reference
+from bitebyte_operator.model.steps import AddLearner, DeletePod
 
 SINGLE = barcluster(1)
 NO_MATCH = "0/3 nodes are available: 3 node(s) didn't match Pod's node affinity/selector"

@@ -8,7 +8,7 @@ from decide_builders import barcluster
 from fake_api_server import FakeApiServer, kube_of
 
 from bitebyte_operator.kube import Kube
-from bitebyte_operator.resources import Manifest, Naming
+from bitebyte_operator.resources.naming import Manifest, Naming
 from bitebyte_operator.tls_secrets import SecretConflict, find_missing, make_secret, secret_names
 
 NAMING = Naming(barcluster())

@@ -14,12 +14,13 @@ import httpx
 from aiohttp import web
 
 from bitebyte_e2e.apiserver.api_server import ApiServer
-from bitebyte_operator.connection import Connection, Login
+from bitebyte_operator.connection.info import Connection
+from bitebyte_operator.connection.login import Login
 from bitebyte_operator.controller import Context, Controller
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube
-from bitebyte_operator.metrics import Metrics
-from bitebyte_operator.resources import OperatorEnvironment
+from bitebyte_operator.metrics.recording import Metrics
+from bitebyte_operator.resources.owned import OperatorEnvironment
 
 POLL_S = 0.05
 ACCOUNT = "system:serviceaccount:operators:bitebyte-operator"

@@ -4,8 +4,8 @@ from typing import Any
 
 import msgspec
 
-from bitebyte_operator.model import BarCluster, BarClusterSpec
-from bitebyte_operator.resources import OperatorEnvironment, owned_objects
+from bitebyte_operator.model.cluster import BarCluster, BarClusterSpec
+from bitebyte_operator.resources.owned import OperatorEnvironment, owned_objects
 
 Json = dict[str, Any]
 

@@ -26,12 +26,14 @@ from bitebyte_e2e.apiserver.operator_process import OperatorProcess, running_ope
 from bitebyte_e2e.k8s.audit import AuditLog
 from bitebyte_e2e.waiting import pause, wait_until
 from bitebyte_operator import tls_secrets
-from bitebyte_operator.connection import ConnectionLoader, Login
+from bitebyte_operator.connection.loader import ConnectionLoader
+from bitebyte_operator.connection.login import Login
 from bitebyte_operator.drift import with_digest
 from bitebyte_operator.kube import Kube
-from bitebyte_operator.model import Bootstrap, Condition, StatusRecord
+from bitebyte_operator.model.status import Bootstrap, Condition, StatusRecord
 from bitebyte_operator.parsing import read_cluster
-from bitebyte_operator.resources import Naming, OperatorEnvironment, owned_objects
+from bitebyte_operator.resources.naming import Naming
+from bitebyte_operator.resources.owned import OperatorEnvironment, owned_objects
 from bitebyte_operator.status import status_patch
 
 BARS = int(os.environ.get("BITEBYTE_E2E_BARS", "1000"))

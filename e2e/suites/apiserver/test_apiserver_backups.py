@@ -27,7 +27,8 @@ from bitebyte_e2e.manual.walkthrough import blocks, commands
 from bitebyte_e2e.servers.fake_s3 import FakeS3, running_fake_s3
 from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.backups.runner import OUTCOME, BackupRunner
-from bitebyte_operator.connection import ConnectionLoader, Login
+from bitebyte_operator.connection.loader import ConnectionLoader
+from bitebyte_operator.connection.login import Login
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube
 

@@ -23,10 +23,12 @@ from bitebyte_e2e.apiserver.operator_process import OperatorProcess
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_operator import kube as kube_module
 from bitebyte_operator import watches
-from bitebyte_operator.connection import Connection, ConnectionLoader, Login
+from bitebyte_operator.connection.info import Connection
+from bitebyte_operator.connection.loader import ConnectionLoader
+from bitebyte_operator.connection.login import Login
 from bitebyte_operator.controller import Controller
 from bitebyte_operator.kube import Kube, KubeUnavailable
-from bitebyte_operator.metrics import Metrics
+from bitebyte_operator.metrics.recording import Metrics
 
 FLOW = "flowcontrol.apiserver.k8s.io/v1"
 RBAC = "rbac.authorization.k8s.io/v1"

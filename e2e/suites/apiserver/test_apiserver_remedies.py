@@ -31,8 +31,7 @@ from bitebyte_e2e.k8s.recommended import BACKED_UP, WITHOUT_AN_OPERATOR
 from bitebyte_e2e.manual.walkthrough import REPOSITORY, blocks, commands
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_operator.decide import remedies
-from bitebyte_operator.model import BarCluster
-from bitebyte_operator.model.cluster import RecoverySpec
+from bitebyte_operator.model.cluster import BarCluster, RecoverySpec
 from bitebyte_operator.parsing import read_cluster
 
 pytestmark = pytest.mark.part("apiserver-and-tooling", order=4)

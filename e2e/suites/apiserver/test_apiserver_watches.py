@@ -20,7 +20,7 @@ from bitebyte_e2e.apiserver.api_server import ApiServer
 from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
 from bitebyte_e2e.apiserver.operator_process import OperatorProcess, running_operator
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
-from bitebyte_operator.connection import ConnectionLoader
+from bitebyte_operator.connection.loader import ConnectionLoader
 
 NAME = "blind"
 OF_BAR = f'resource_name="{NAME}",resource_namespace="default"'

@@ -5,8 +5,8 @@ import msgspec
 import pytest
 import yaml
 
-from bitebyte_operator.model import BarCluster, BarClusterSpec
-from bitebyte_operator.resources import OperatorEnvironment, owned_kinds, owned_objects
+from bitebyte_operator.model.cluster import BarCluster, BarClusterSpec
+from bitebyte_operator.resources.owned import OperatorEnvironment, owned_kinds, owned_objects
 
 pytestmark = pytest.mark.part("product")
 

@@ -26,7 +26,6 @@ from bitebyte_operator.kube import (
     KubeNotFound,
     KubeRefused,
 )
-from bitebyte_operator.model import BarCluster, Event
 from bitebyte_operator.model.backups import (
     BackupResponse,
     BackupSource,
@@ -35,8 +34,12 @@ from bitebyte_operator.model.backups import (
     BarBackupStatus,
     ScheduleStatus,
 )
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.decision import Event
 from bitebyte_operator.ownership import find_owner
-from bitebyte_operator.resources import OPERATOR_TLS, Manifest, Naming, OperatorEnvironment
+from bitebyte_operator.resources.naming import Manifest, Naming
+from bitebyte_operator.resources.owned import OperatorEnvironment
+from bitebyte_operator.resources.secrets import OPERATOR_TLS
 from bitebyte_operator.status import read_status
 
 API_VERSION: Final = "bitebyte.io/v1alpha1"

@@ -18,14 +18,11 @@ from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.status import status_after
 from bitebyte_operator.decide.stuck_steps import choose, describe_step
 from bitebyte_operator.decide.verdict import Refusal, Verdict
-from bitebyte_operator.model import (
-    BarCluster,
-    Decision,
-    Observed,
-    Operation,
-    StatusRecord,
-    Wait,
-)
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.decision import Decision
+from bitebyte_operator.model.observed import Observed
+from bitebyte_operator.model.status import Operation, StatusRecord
+from bitebyte_operator.model.steps import Wait
 
 REQUEUE_AFTER_STEP_S: Final = 1.0
 REQUEUE_IN_PROGRESS_S: Final = 2.0

@@ -6,8 +6,8 @@ import msgspec
 
 from bitebyte_operator.decide.situation import Situation, quorum_of
 from bitebyte_operator.decide.status import LAG_UNKNOWN
-from bitebyte_operator.model import Member, MemberRecord, StatusRecord
-from bitebyte_operator.model.status import INITIALIZED
+from bitebyte_operator.model.observed import Member
+from bitebyte_operator.model.status import INITIALIZED, MemberRecord, StatusRecord
 
 RESUME_S_MAX: Final = 300.0
 """The time that pods get to start on existing volumes, before their absence counts as an outage."""

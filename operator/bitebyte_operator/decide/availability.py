@@ -16,8 +16,8 @@ from bitebyte_operator.decide.recovery import recovery_offer
 from bitebyte_operator.decide.restores import start_over_advice
 from bitebyte_operator.decide.situation import Situation, quorum_of
 from bitebyte_operator.decide.verdict import ConditionState, Degradation
-from bitebyte_operator.model import Member, MembershipUnknown, Operation
-from bitebyte_operator.model.status import AVAILABLE, INITIALIZED, PROGRESSING
+from bitebyte_operator.model.observed import Member, MembershipUnknown
+from bitebyte_operator.model.status import AVAILABLE, INITIALIZED, PROGRESSING, Operation
 from bitebyte_operator.model.summaries import shorten
 
 CERTIFICATES_LOAD_S_MAX: Final = 300.0

@@ -6,7 +6,7 @@ from typing import Final
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Degradation
-from bitebyte_operator.model import Claim, VolumeUsage
+from bitebyte_operator.model.observed import Claim, VolumeUsage
 from bitebyte_operator.model.quantities import GIB, to_bytes, to_quantity
 
 FREE_PERCENT_MIN: Final = 20

@@ -23,7 +23,6 @@ from bitebyte_operator.decide.placement import placement_warning
 from bitebyte_operator.decide.restores import restore_skipped, start_over_advice
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import ConditionState, Degradation, Refusal
-from bitebyte_operator.model import Condition, Operation
 from bitebyte_operator.model.status import (
     AVAILABLE,
     BACKED_UP,
@@ -34,6 +33,8 @@ from bitebyte_operator.model.status import (
     PROGRESSING,
     READY,
     STALLED,
+    Condition,
+    Operation,
 )
 
 MESSAGE_LENGTH_MAX: Final = 4096

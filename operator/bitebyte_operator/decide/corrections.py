@@ -3,8 +3,9 @@
 from collections.abc import Sequence
 
 from bitebyte_operator.decide.situation import Situation
-from bitebyte_operator.model import ApplyObjects, Event, ObjectRef, SetReplicas, Step
-from bitebyte_operator.model.observed import Drift
+from bitebyte_operator.model.decision import Event
+from bitebyte_operator.model.observed import Drift, ObjectRef
+from bitebyte_operator.model.steps import ApplyObjects, SetReplicas, Step
 
 
 def drift_undone_by(step: Step, situation: Situation) -> tuple[Drift, ...]:

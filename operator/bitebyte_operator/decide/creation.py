@@ -14,14 +14,12 @@ from bitebyte_operator.decide.own_backup import own_backup
 from bitebyte_operator.decide.restores import start_over_advice
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict
-from bitebyte_operator.model import (
-    Claim,
+from bitebyte_operator.model.observed import Claim, Identity, Pod
+from bitebyte_operator.model.steps import (
     DeletePod,
-    Identity,
     LatchBootstrap,
     LatchClusterId,
     OrderBootstrap,
-    Pod,
     Step,
     Wait,
 )

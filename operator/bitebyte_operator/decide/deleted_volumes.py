@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.situation import Situation, quorum_of
 from bitebyte_operator.decide.verdict import Degradation
-from bitebyte_operator.model import Pod
+from bitebyte_operator.model.observed import Pod
 
 
 def pods_with_deleted_claims(situation: Situation) -> list[Pod]:

@@ -5,8 +5,8 @@ from typing import Final
 
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Verdict
-from bitebyte_operator.model import (
-    Claim,
+from bitebyte_operator.model.observed import Claim
+from bitebyte_operator.model.steps import (
     DeleteClaim,
     DeleteStatefulSet,
     RemoveFinalizer,

@@ -16,10 +16,15 @@ from bitebyte_operator.decide.managed_settings import settings_degradations
 from bitebyte_operator.decide.single_sign_on import oidc_degradations
 from bitebyte_operator.decide.situation import Situation, quorum_of
 from bitebyte_operator.decide.verdict import Degradation
-from bitebyte_operator.model import ConfirmedMembers, Member, Operation, Pod
 from bitebyte_operator.model.admin_requests import FENCE
-from bitebyte_operator.model.observed import QUOTA_REJECTION, UNLABELLED_POD
-from bitebyte_operator.model.status import DEGRADED
+from bitebyte_operator.model.observed import (
+    QUOTA_REJECTION,
+    UNLABELLED_POD,
+    ConfirmedMembers,
+    Member,
+    Pod,
+)
+from bitebyte_operator.model.status import DEGRADED, Operation
 from bitebyte_operator.model.summaries import shorten
 
 FAILING_REASONS: Final = frozenset(

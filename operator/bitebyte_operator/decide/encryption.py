@@ -7,8 +7,8 @@ from collections.abc import Iterator
 
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Degradation
-from bitebyte_operator.model import Pod
 from bitebyte_operator.model.admin_requests import LOST_KEYS
+from bitebyte_operator.model.observed import Pod
 
 
 def encryption_degradations(situation: Situation) -> Iterator[Degradation]:

@@ -6,8 +6,16 @@ from typing import Final
 from bitebyte_operator.decide.backup_health import backups_off_message
 from bitebyte_operator.decide.conditions import OPERATION_REASONS
 from bitebyte_operator.decide.recovery_window import log_gap_message
-from bitebyte_operator.model import Event, Operation, StatusRecord
-from bitebyte_operator.model.status import AVAILABLE, BACKED_UP, DEGRADED, INITIALIZED, PROGRESSING
+from bitebyte_operator.model.decision import Event
+from bitebyte_operator.model.status import (
+    AVAILABLE,
+    BACKED_UP,
+    DEGRADED,
+    INITIALIZED,
+    PROGRESSING,
+    Operation,
+    StatusRecord,
+)
 
 REPORTED_ELSEWHERE: Final = {
     AVAILABLE: {

@@ -7,8 +7,9 @@ from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.safety_checks import stop_blocker, transfer_leadership
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Refusal, Verdict
-from bitebyte_operator.model import DeletePod, Fence, LatchFences
 from bitebyte_operator.model.admin_requests import FENCE
+from bitebyte_operator.model.status import Fence
+from bitebyte_operator.model.steps import DeletePod, LatchFences
 
 
 def lift_fences(situation: Situation) -> Verdict | None:

@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Degradation, Plan, Verdict
-from bitebyte_operator.model import DeletePod, Pod, Wait
+from bitebyte_operator.model.observed import Pod
+from bitebyte_operator.model.steps import DeletePod, Wait
 
 
 def _responding_voters(situation: Situation) -> list[Pod]:

@@ -2,8 +2,8 @@
 
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Refusal, Verdict
-from bitebyte_operator.model import SetReplicas, Wait
 from bitebyte_operator.model.admin_requests import HIBERNATE
+from bitebyte_operator.model.steps import SetReplicas, Wait
 
 
 def stop_all_pods_while_hibernated(situation: Situation) -> Verdict | Refusal | None:

@@ -12,14 +12,14 @@ from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.diagnosis import UNSCHEDULABLE_S_MAX, WAITING_TEXT_MAX
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import ConditionState, Plan, Verdict
-from bitebyte_operator.model import (
+from bitebyte_operator.model.releases import CheckRun, Images, Release
+from bitebyte_operator.model.steps import (
     EndReleaseCheck,
     LatchImages,
     SetReplicas,
     StartReleaseCheck,
     Wait,
 )
-from bitebyte_operator.model.releases import CheckRun, Images, Release
 from bitebyte_operator.model.summaries import as_clause, shorten
 
 _UNCHANGED: Final = "The members keep their image."

@@ -4,8 +4,8 @@ from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.safety_checks import is_change_in_flight
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Refusal, Verdict
-from bitebyte_operator.model import TransferLeader
 from bitebyte_operator.model.admin_requests import TRANSFER
+from bitebyte_operator.model.steps import TransferLeader
 
 
 def transfer_as_requested(situation: Situation) -> Verdict | Refusal | None:

@@ -3,7 +3,7 @@ a member or volume, so they also run while the cluster is degraded."""
 
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Verdict
-from bitebyte_operator.model import (
+from bitebyte_operator.model.steps import (
     AddFinalizer,
     ApplyObjects,
     PublishLeader,

@@ -2,7 +2,7 @@
 
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Verdict
-from bitebyte_operator.model import Operation
+from bitebyte_operator.model.status import Operation
 
 
 def operation_after(situation: Situation, verdict: Verdict) -> Operation | None:

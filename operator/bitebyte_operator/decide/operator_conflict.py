@@ -6,8 +6,8 @@ from typing import Final
 import msgspec
 
 from bitebyte_operator.decide.situation import Situation
-from bitebyte_operator.model import BarCluster, Condition
-from bitebyte_operator.model.status import OPERATOR_CONFLICT
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.status import OPERATOR_CONFLICT, Condition
 
 CHALLENGE_REASON: Final = "AwaitingOwner"
 EXPIRES_AFTER_S: Final = 180.0

@@ -2,7 +2,7 @@
 
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Verdict
-from bitebyte_operator.model import Wait
+from bitebyte_operator.model.steps import Wait
 
 
 def change_nothing_while_paused(situation: Situation) -> Verdict | None:

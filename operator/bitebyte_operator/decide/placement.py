@@ -7,7 +7,7 @@ from typing import Final
 
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.situation import Situation, quorum_of
-from bitebyte_operator.model import Pod
+from bitebyte_operator.model.observed import Pod
 
 REDUNDANT_VOTERS_MIN: Final = 3
 """Fewer voters tolerate no failure, wherever they run."""

@@ -3,7 +3,8 @@
 from bitebyte_operator.decide.diagnosis import NOT_RUNNING_REASONS
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Verdict
-from bitebyte_operator.model import DeletePod, Pod, Wait
+from bitebyte_operator.model.observed import Pod
+from bitebyte_operator.model.steps import DeletePod, Wait
 
 
 def touch_nothing_without_a_leader(situation: Situation) -> Verdict | None:

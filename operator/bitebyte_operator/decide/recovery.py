@@ -13,20 +13,17 @@ import msgspec
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Verdict
 from bitebyte_operator.decide.volume_replacement import release
-from bitebyte_operator.model import (
+from bitebyte_operator.model.copies import Copy, choose_copy, describe_risks
+from bitebyte_operator.model.observed import Identity
+from bitebyte_operator.model.status import CopyRecord, Recovery, RecoveryOffer, Survivor
+from bitebyte_operator.model.steps import (
     AdoptClaim,
     DeletePod,
     DeleteStatefulSet,
-    Identity,
     LatchRecovery,
-    Recovery,
-    RecoveryOffer,
     Step,
-    Survivor,
     Wait,
 )
-from bitebyte_operator.model.copies import Copy, choose_copy, describe_risks
-from bitebyte_operator.model.status import CopyRecord
 
 LINEAGES_MAX: Final = 16
 """Keeps the list within the CRD's limit. A node lists its own lineage first, then the newest."""

@@ -2,8 +2,9 @@
 
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Verdict
-from bitebyte_operator.model import DeletePod, Identity, Pod, Wait
+from bitebyte_operator.model.observed import Identity, Pod
 from bitebyte_operator.model.status import OperationType
+from bitebyte_operator.model.steps import DeletePod, Wait
 
 
 def is_retired(pod: Pod, identity: Identity, situation: Situation) -> bool:

@@ -10,8 +10,8 @@ import shlex
 from collections.abc import Mapping
 from typing import Final
 
-from bitebyte_operator.model import BarCluster
 from bitebyte_operator.model.admin_requests import ALLOW_DOWNTIME, FORCE_IMAGE, RECOVER, REPLACE
+from bitebyte_operator.model.cluster import BarCluster
 
 RECOVERY: Final = "docs/operating/kubernetes-recovery.md"
 """The manual page on recovering from quorum loss."""

@@ -11,10 +11,9 @@ from bitebyte_operator.decide.safety_checks import is_change_in_flight, may_remo
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.upgrade import unsettled_pod
 from bitebyte_operator.decide.verdict import Plan, Verdict
-from bitebyte_operator.model import (
+from bitebyte_operator.model.observed import Member, Pod
+from bitebyte_operator.model.steps import (
     DeletePod,
-    Member,
-    Pod,
     RemoveMember,
     ReplaceMember,
     Wait,

@@ -4,8 +4,9 @@ from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.diagnosis import degradations
 from bitebyte_operator.decide.situation import Situation, quorum_of
 from bitebyte_operator.decide.verdict import Degradation
-from bitebyte_operator.model import Member, TransferLeader
+from bitebyte_operator.model.observed import Member
 from bitebyte_operator.model.status import OperationType
+from bitebyte_operator.model.steps import TransferLeader
 
 
 def is_change_in_flight(situation: Situation) -> bool:

@@ -3,17 +3,14 @@
 from bitebyte_operator.decide.safety_checks import is_change_in_flight, may_remove, obstacle
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict
-from bitebyte_operator.model import (
+from bitebyte_operator.model.observed import UNKNOWN_MEMBER, Member, Pod, StatefulSet
+from bitebyte_operator.model.steps import (
     DeletePod,
-    Member,
-    Pod,
     RemoveMember,
     SetReplicas,
     StampClaim,
-    StatefulSet,
     TransferLeader,
 )
-from bitebyte_operator.model.observed import UNKNOWN_MEMBER
 
 
 def release_the_last_pod(situation: Situation) -> Verdict | None:

@@ -10,7 +10,8 @@ from bitebyte_operator.decide.rejoining import is_retired, restart_to_rejoin
 from bitebyte_operator.decide.safety_checks import obstacle
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict
-from bitebyte_operator.model import AddLearner, Pod, SetReplicas, Wait
+from bitebyte_operator.model.observed import Pod
+from bitebyte_operator.model.steps import AddLearner, SetReplicas, Wait
 
 
 def add_members(situation: Situation) -> Verdict | Refusal | None:

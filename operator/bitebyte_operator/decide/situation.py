@@ -3,20 +3,18 @@
 from functools import cached_property
 from typing import Final
 
-from bitebyte_operator.model import (
-    BarCluster,
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.observed import (
     Claim,
     ConfirmedMembers,
     Identity,
     Member,
     Observed,
-    Operation,
     Pod,
     StatefulSet,
-    StatusRecord,
 )
 from bitebyte_operator.model.quantities import to_bytes
-from bitebyte_operator.model.status import AVAILABLE
+from bitebyte_operator.model.status import AVAILABLE, Operation, StatusRecord
 
 REPLICAS_MAX: Final = 7
 """The CRD's maximum. A member with a higher ordinal was not created by the operator."""

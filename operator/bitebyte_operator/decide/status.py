@@ -19,22 +19,25 @@ from bitebyte_operator.decide.recovery_window import last_log_gap, recovery_wind
 from bitebyte_operator.decide.restores import initial_data, restore_record, restore_skipped
 from bitebyte_operator.decide.situation import LAG_ENTRIES_MAX, Situation
 from bitebyte_operator.decide.verdict import Refusal
-from bitebyte_operator.model import (
+from bitebyte_operator.model.observed import Member
+from bitebyte_operator.model.releases import Images
+from bitebyte_operator.model.status import (
     Bootstrap,
+    Explanation,
+    LeaderRecord,
+    MemberRecord,
+    Operation,
+    Problem,
+    StatusRecord,
+)
+from bitebyte_operator.model.steps import (
     LatchBootstrap,
     LatchClusterId,
     LatchFences,
     LatchImages,
     LatchRecovery,
-    LeaderRecord,
-    Member,
-    MemberRecord,
-    Operation,
-    StatusRecord,
     Step,
 )
-from bitebyte_operator.model.releases import Images
-from bitebyte_operator.model.status import Explanation, Problem
 from bitebyte_operator.model.summaries import summary_of
 
 LAG_UNKNOWN: Final = -1

@@ -4,8 +4,8 @@ be caused by full volumes."""
 from bitebyte_operator.decide.capacity import wanted_size_bytes
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Verdict
-from bitebyte_operator.model import GrowClaim, OrphanPods, Wait
 from bitebyte_operator.model.quantities import to_quantity
+from bitebyte_operator.model.steps import GrowClaim, OrphanPods, Wait
 
 
 def renew_the_claim_template(situation: Situation) -> Verdict | None:

@@ -5,7 +5,8 @@ from bitebyte_operator.decide.encryption import key_problem, stops_rollout
 from bitebyte_operator.decide.safety_checks import is_change_in_flight, may_restart, obstacle
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict
-from bitebyte_operator.model import DeletePod, Member, Pod, Step, TransferLeader, Wait
+from bitebyte_operator.model.observed import Member, Pod
+from bitebyte_operator.model.steps import DeletePod, Step, TransferLeader, Wait
 
 
 def upgrade_one_pod(situation: Situation) -> Verdict | Refusal | None:

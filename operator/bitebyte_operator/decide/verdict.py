@@ -5,8 +5,8 @@ from collections.abc import Callable
 import msgspec
 
 from bitebyte_operator.decide.situation import Situation
-from bitebyte_operator.model import Step
 from bitebyte_operator.model.status import ConditionStatus, OperationType
+from bitebyte_operator.model.steps import Step
 
 
 class Plan(msgspec.Struct, frozen=True, kw_only=True):

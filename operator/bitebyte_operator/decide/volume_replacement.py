@@ -13,9 +13,9 @@ from bitebyte_operator.decide.safety_checks import (
 )
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict
-from bitebyte_operator.model import Claim, DeletePod, Member, Pod, ReleaseClaim, Step, Wait
 from bitebyte_operator.model.admin_requests import REPLACE
-from bitebyte_operator.model.observed import UNKNOWN_MEMBER
+from bitebyte_operator.model.observed import UNKNOWN_MEMBER, Claim, Member, Pod
+from bitebyte_operator.model.steps import DeletePod, ReleaseClaim, Step, Wait
 
 
 def end_pods_of_released_claims(situation: Situation) -> Verdict | Refusal | None:

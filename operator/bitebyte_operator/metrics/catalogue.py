@@ -11,8 +11,8 @@ from bitebyte_operator.metrics.definitions import (
     gauge,
     histogram,
 )
-from bitebyte_operator.model import Step
 from bitebyte_operator.model.status import CONDITION_TYPES
+from bitebyte_operator.model.steps import Step
 
 RECONCILE_BUCKETS_S: Final = (0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0)
 CALL_BUCKETS_S: Final = (0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0)

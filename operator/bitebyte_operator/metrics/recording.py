@@ -18,8 +18,9 @@ from prometheus_client.exposition import choose_encoder
 from bitebyte_operator.metrics import catalogue
 from bitebyte_operator.metrics.catalogue import CATALOGUE, Outcome
 from bitebyte_operator.metrics.definitions import BARCLUSTER, Kind, Metric
-from bitebyte_operator.model import BarCluster, Observed, StatusRecord
-from bitebyte_operator.model.status import CONDITION_TYPES, PROGRESSING, READY
+from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.observed import Observed
+from bitebyte_operator.model.status import CONDITION_TYPES, PROGRESSING, READY, StatusRecord
 
 Key = tuple[str, str]
 """The namespace and name of a BarCluster."""

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from bitebyte_operator.model import BarCluster
+from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.resources.managed_settings import build_managed_settings
 from bitebyte_operator.resources.naming import Manifest, Naming
 

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from bitebyte_operator.model import IngressSpec
+from bitebyte_operator.model.cluster import IngressSpec
 from bitebyte_operator.resources.naming import Manifest, Naming
 
 BODY_MIB_MAX: Final = 11

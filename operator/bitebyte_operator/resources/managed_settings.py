@@ -2,7 +2,7 @@
 
 import msgspec
 
-from bitebyte_operator.model import BarClusterSpec
+from bitebyte_operator.model.cluster import BarClusterSpec
 from bitebyte_operator.resources.naming import Manifest
 
 

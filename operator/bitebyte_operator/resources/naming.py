@@ -2,7 +2,7 @@
 
 from typing import Any, Final
 
-from bitebyte_operator.model import BarCluster
+from bitebyte_operator.model.cluster import BarCluster
 
 Manifest = dict[str, Any]
 """A Kubernetes object as a dictionary."""

@@ -3,7 +3,7 @@
 from typing import Final
 from urllib.parse import urlsplit
 
-from bitebyte_operator.model import BarClusterSpec
+from bitebyte_operator.model.cluster import BarClusterSpec
 from bitebyte_operator.resources.naming import (
     ADMIN_PORT,
     HTTP_PORT,

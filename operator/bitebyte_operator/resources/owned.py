@@ -4,7 +4,7 @@ from typing import Final
 
 import msgspec
 
-from bitebyte_operator.model import BarCluster
+from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.resources.config_map import build_config_map
 from bitebyte_operator.resources.disruption_budget import build_pod_disruption_budget
 from bitebyte_operator.resources.endpoint_slice import build_leader_endpoint_slice

@@ -4,8 +4,13 @@ from typing import Final
 
 import msgspec
 
-from bitebyte_operator.model import BackupSpec, BarCluster
-from bitebyte_operator.model.cluster import CaBundleSpec, OidcSpec, RecoverySpec
+from bitebyte_operator.model.cluster import (
+    BackupSpec,
+    BarCluster,
+    CaBundleSpec,
+    OidcSpec,
+    RecoverySpec,
+)
 from bitebyte_operator.resources.config_map import DSN_FILE, HBA_FILE, SETTINGS_FILE
 from bitebyte_operator.resources.managed_settings import mail_credentials_dir
 from bitebyte_operator.resources.naming import (

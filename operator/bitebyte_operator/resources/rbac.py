@@ -1,6 +1,6 @@
 """The pods' RBAC objects, which allow only reading and writing the leader's EndpointSlice."""
 
-from bitebyte_operator.model import BarClusterSpec
+from bitebyte_operator.model.cluster import BarClusterSpec
 from bitebyte_operator.resources.naming import Manifest, Naming
 
 RBAC = "rbac.authorization.k8s.io"

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 import msgspec
 
-from bitebyte_operator.model import BarCluster
+from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.observed import HeldKind, Reference
 from bitebyte_operator.resources.pod import BACKUP_PASSWORD, ENCRYPTION_KEYS_FILE
 

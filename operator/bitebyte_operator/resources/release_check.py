@@ -5,7 +5,7 @@ A StatefulSet creates it, because the operator has no permission to create pods.
 
 from typing import Final
 
-from bitebyte_operator.model import BarCluster
+from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.quantities import to_thousandths
 from bitebyte_operator.resources.metadata import digest_of
 from bitebyte_operator.resources.naming import APP, FIELD_MANAGER, Manifest, Naming

@@ -1,4 +1,4 @@
-from bitebyte_operator.model import BarCluster
+from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.resources.metadata import build_pod_metadata
 from bitebyte_operator.resources.naming import (
     BARCLUSTER_UID,
