@@ -8,7 +8,7 @@ from typing import Final
 
 from bitebyte_operator import administrator, generated_key, leader_endpoint, tls_secrets
 from bitebyte_operator.admin_client import AdminClient, AdminNotNow, AdminRefused, PodAddress
-from bitebyte_operator.kube import Kube, KubeConflict, KubeRefused, KubeUnavailable
+from bitebyte_operator.kube import Kube, KubeRefused, KubeUnavailable
 from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.observed import ObjectRef
 from bitebyte_operator.model.steps import (
@@ -44,7 +44,6 @@ from bitebyte_operator.model.steps import (
 from bitebyte_operator.observe import Observation, Observer
 from bitebyte_operator.parsing import FINALIZER
 from bitebyte_operator.resources.naming import CLUSTER_ID, RETIRED_MEMBER, Naming
-from bitebyte_operator.resources.owned import OperatorEnvironment
 from bitebyte_operator.resources.pruning import CLAIM, missing_annotations
 from bitebyte_operator.settled import ref_of
 
@@ -61,16 +60,10 @@ class StepExecutor:
     """Executes steps for one BarCluster."""
 
     def __init__(
-        self,
-        kube: Kube,
-        observer: Observer,
-        environment: OperatorEnvironment,
-        *,
-        utc_now: Callable[[], datetime.datetime],
+        self, kube: Kube, observer: Observer, *, utc_now: Callable[[], datetime.datetime]
     ) -> None:
         self._kube = kube
         self._observer = observer
-        del environment  # The observer builds the manifests.
         self._utc_now = utc_now
         self.written: Final[set[ObjectRef]] = set()
         """The objects that a step has changed since the caller last cleared this set."""
@@ -364,8 +357,3 @@ def _target(step: _Deletion, cluster: BarCluster) -> tuple[str, str]:
             return "PersistentVolumeClaim", step.name
         case DeleteStatefulSet() | OrphanPods():
             return "StatefulSet", cluster.name
-
-
-def is_race(error: Exception) -> bool:
-    """Returns whether the error comes from a harmless concurrent change."""
-    return isinstance(error, KubeConflict | StepDropped)

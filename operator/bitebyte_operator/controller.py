@@ -14,8 +14,10 @@ from typing import Final
 
 import msgspec
 import structlog
+from opentelemetry.trace import NoOpTracer, Tracer
 
-from bitebyte_operator.act import StepDropped, StepExecutor, is_race
+from bitebyte_operator import tracing
+from bitebyte_operator.act import StepDropped, StepExecutor
 from bitebyte_operator.admin_client import AdminError
 from bitebyte_operator.attempts import Attempts
 from bitebyte_operator.decide import REQUEUE_IDLE_S, decide
@@ -23,12 +25,13 @@ from bitebyte_operator.decide.backup_health import FAILURE_REASONS
 from bitebyte_operator.decide.corrections import correction_event
 from bitebyte_operator.decide.stuck_steps import describe_step
 from bitebyte_operator.events import EventPoster
-from bitebyte_operator.kube import Kube, KubeError
+from bitebyte_operator.kube import Kube, KubeConflict, KubeError
+from bitebyte_operator.metrics import catalogue
 from bitebyte_operator.metrics.catalogue import Outcome
 from bitebyte_operator.metrics.recording import Metrics
-from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.cluster import BarCluster, Key
 from bitebyte_operator.model.decision import Decision
-from bitebyte_operator.model.status import DEGRADED, StatusRecord
+from bitebyte_operator.model.status import DEGRADED
 from bitebyte_operator.model.steps import ApplyObjects, Step, Wait
 from bitebyte_operator.observe import Observation, Observer
 from bitebyte_operator.ownership import Ownership
@@ -38,7 +41,6 @@ from bitebyte_operator.rotation.rotator import Rotator
 from bitebyte_operator.routes import RouteRegistry
 from bitebyte_operator.scheduling import Lane, LaneLimiter, ReconcileScheduler
 from bitebyte_operator.status import UnreadableStatus, is_same_status, read_status, status_patch
-from bitebyte_operator.tracing import ReconcileTrace, Tracer
 
 log = structlog.get_logger()
 
@@ -66,9 +68,6 @@ EXTERNAL_REASONS: Final = FAILURE_REASONS | {
 """Problems that can affect all clusters at once and need no repair. They stay in the routine lane,
 so that they neither flood the API server nor delay the clusters that do need one."""
 
-Key = tuple[str, str]
-"""The namespace and name of a BarCluster."""
-
 
 class NotLeading(Exception):
     """This operator no longer holds the Lease."""
@@ -81,7 +80,7 @@ class Context:
     kube: Kube
     events: EventPoster
     metrics: Metrics
-    tracer: Tracer = dataclasses.field(default_factory=Tracer)
+    tracer: Tracer = dataclasses.field(default_factory=NoOpTracer)
     environment: OperatorEnvironment
     may_act: Callable[[], bool]
     """Checked before each mutating request to the API server or a node."""
@@ -177,8 +176,7 @@ class Reconciler:
         self._is_idle = False
         self._attempts = Attempts()
         self._reconcile_start_s: float | None = None
-        self._last_exported: tuple[int, int] | None = None
-        """The trace and span ids of the last exported reconciliation."""
+        self._tracer = tracing.ReconcileTracer(context.tracer, *key)
         self._watched_generation = 0
         self._watch_behind_since_s: float | None = None
         self._observer = Observer(
@@ -188,9 +186,7 @@ class Reconciler:
             utc_now=context.utc_now,
             routes=routes,
         )
-        self._executor = StepExecutor(
-            context.kube, self._observer, context.environment, utc_now=context.utc_now
-        )
+        self._executor = StepExecutor(context.kube, self._observer, utc_now=context.utc_now)
         self._rotator = Rotator(context.kube, context.events, self._observer, context.utc_now)
         self._task = asyncio.create_task(self._run(), name=self.name)
 
@@ -228,7 +224,8 @@ class Reconciler:
                 count += 1
                 structlog.contextvars.bind_contextvars(reconcile=count)
                 async with self._scheduler.slot(delay_s, lane) as acquired_lane:
-                    delay_s, failures = await self._reconcile_traced(failures)
+                    with self._tracer.reconciliation():
+                        delay_s, failures = await self._reconcile_guarded(failures)
                     if self._is_owned_elsewhere:  # Alerts must use only the owner's series.
                         self._context.metrics.forget(self._key)
                     if self._observer.admin is not None:
@@ -242,59 +239,31 @@ class Reconciler:
         self._context.metrics.forget(self._key)
         log.info("barcluster.gone")
 
-    async def _reconcile_traced(self, failures: int) -> tuple[float | None, int]:
-        """Runs `_reconcile_guarded` in a trace."""
-        namespace, name = self._key
-        attributes = {"k8s.namespace.name": namespace, "bitebyte.barcluster.name": name}
-        with self._context.tracer.trace_reconcile(attributes, self._last_exported) as trace:
-            outcome = await self._reconcile_guarded(failures, trace)
-        if trace is not None and trace.should_export:
-            self._last_exported = (trace.trace_id, trace.span_id)
-        return outcome
-
-    async def _reconcile_guarded(
-        self, failures: int, trace: ReconcileTrace | None
-    ) -> tuple[float | None, int]:
+    async def _reconcile_guarded(self, failures: int) -> tuple[float | None, int]:
         """Returns the next delay (None if the BarCluster is gone) and the consecutive failures."""
         metrics = self._context.metrics
         self._reconcile_start_s = began_s = self._context.monotonic()
         metrics.begin_reconcile(self._key, self._context.now_s())
         outcome = Outcome.CONFLICT  # Also used if the operator stops mid-reconciliation.
         try:
-            delay_s = await self._reconcile(trace)
+            delay_s = await self._reconcile()
             outcome = Outcome.SUCCESS
             return delay_s, 0
-        except EXPECTED_ERRORS as e:
-            outcome = Outcome.CONFLICT if is_race(e) else Outcome.ERROR
-            if trace is not None:
-                trace.fail(type(e).__name__)
-            return self._after_failure(e, failures), failures + 1
         except NotLeading:
             return BACKOFF_S_MAX, 0
         except Exception as error:  # noqa: BLE001  a bug met by one BarCluster must not end the others
-            outcome = Outcome.BUG
-            if trace is not None:
-                trace.fail(type(error).__name__)
-            return self._after_failure(error, failures), failures + 1
+            outcome = _report_failure(error)
+            return self._backoff_s(failures), failures + 1
         finally:
             metrics.end_reconcile(self._key, outcome, self._context.monotonic() - began_s)
             self._reconcile_start_s = None
-
-    def _after_failure(self, error: Exception, failures: int) -> float:
-        if is_race(error):
-            log.info("step.dropped", reason=str(error))
-        elif not isinstance(error, EXPECTED_ERRORS):
-            log.error("pass.broken", exc_info=error)
-        else:
-            log.warning("pass.failed", kind=type(error).__name__, reason=str(error))
-        return self._backoff_s(failures)
 
     def _backoff_s(self, failures: int) -> float:
         """Returns an exponential backoff, with jitter so that clusters do not retry together."""
         longest = min(BACKOFF_S_MAX, BACKOFF_S_MIN * 2.0 ** min(failures, 10))
         return longest * self._context.rng.uniform(0.5, 1.0)
 
-    async def _reconcile(self, trace: ReconcileTrace | None) -> float | None:
+    async def _reconcile(self) -> float | None:
         manifest = await self._context.kube.get("BarCluster", *self._key)
         if manifest is None:
             return None
@@ -316,8 +285,7 @@ class Reconciler:
         stuck = self._attempts.stuck(self._context.monotonic())
         observed = msgspec.structs.replace(observation.observed, stuck_steps=stuck)
         decision = decide(cluster, observed, before, self._context.now_s(), fresh_id)
-        if trace is not None:
-            trace.decide(cluster.generation, decision.rule, decision.step)
+        tracing.note_decision(cluster.generation, decision.rule, decision.step)
         self._context.require_lease()
         if not is_same_status(manifest, decision.status):
             cluster = read_cluster(
@@ -360,10 +328,9 @@ class Reconciler:
         try:
             if not isinstance(step, Wait):
                 log.info("step.begun", step=kind, rule=decision.rule, **_log_fields(step))
-                await self._executor.execute(
-                    step, cluster, observation, _cluster_id(decision.status)
-                )
-                self._context.metrics.count_step(kind)
+                cluster_id = decision.status.cluster_id or ""
+                await self._executor.execute(step, cluster, observation, cluster_id)
+                self._context.metrics.series(catalogue.STEPS, kind).inc()
         finally:
             if undone := [one for one in decision.drift if one.ref in self._executor.written]:
                 await self._context.events.post(cluster, correction_event(undone))
@@ -379,8 +346,16 @@ def _is_idle(decision: Decision) -> bool:
     return is_healthy and decision.requeue_after_s >= REQUEUE_IDLE_S
 
 
-def _cluster_id(status: StatusRecord) -> str:
-    return status.cluster_id or ""
+def _report_failure(error: Exception) -> Outcome:
+    tracing.note_failure(error)
+    if isinstance(error, KubeConflict | StepDropped):  # A harmless concurrent change.
+        log.info("step.dropped", reason=str(error))
+        return Outcome.CONFLICT
+    if isinstance(error, EXPECTED_ERRORS):
+        log.warning("pass.failed", kind=type(error).__name__, reason=str(error))
+        return Outcome.ERROR
+    log.error("pass.broken", exc_info=error)
+    return Outcome.BUG
 
 
 def _log_fields(step: Step) -> dict[str, object]:

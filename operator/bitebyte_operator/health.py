@@ -2,10 +2,9 @@
 
 import asyncio
 import contextlib
-from collections.abc import AsyncGenerator, Callable
+from collections.abc import AsyncGenerator, Callable, Mapping
 from typing import Final
 
-import msgspec
 from aiohttp import web
 
 from bitebyte_operator.metrics.recording import Metrics
@@ -16,19 +15,12 @@ CONNECTIONS_MAX: Final = 32
 """Enough for a kubelet and a few scrapers. Further connections are closed at once."""
 
 
-class Health(msgspec.Struct, frozen=True):
-    """The liveness and readiness checks. Each returns an error message, or "" if it passes."""
-
-    why_not_alive: Callable[[], str]
-    why_not_ready: Callable[[], str]
-
-
 @contextlib.asynccontextmanager
 async def serving_health(
-    health: Health, metrics: Metrics, *, host: str, port: int
+    probes: Mapping[str, Callable[[], str]], metrics: Metrics, *, host: str, port: int
 ) -> AsyncGenerator[int]:
-    """Runs the server while the context is open, and yields its port. Raises OSError."""
-    probes = {"/livez": health.why_not_alive, "/readyz": health.why_not_ready}
+    """Runs the server while the context is open, and yields its port. `probes` has the check
+    for each path, which returns an error message, or "" if it passes. Raises OSError."""
 
     async def respond(request: web.BaseRequest) -> web.Response:
         if request.method not in ("GET", "HEAD"):

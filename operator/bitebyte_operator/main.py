@@ -8,10 +8,12 @@ import random
 import signal
 import sys
 import time
-from collections.abc import Callable, Generator
+import uuid
+from collections.abc import Generator
 from typing import Final
 
 import structlog
+from opentelemetry.trace import NoOpTracer, Tracer
 
 from bitebyte_operator import __version__
 from bitebyte_operator.backups.runner import BackupRunner
@@ -19,17 +21,16 @@ from bitebyte_operator.connection.info import NoConnection
 from bitebyte_operator.connection.loader import ConnectionLoader
 from bitebyte_operator.connection.login import Login
 from bitebyte_operator.controller import Context, Controller
-from bitebyte_operator.crd_check import CrdCheck
 from bitebyte_operator.events import EventPoster
-from bitebyte_operator.health import Health, serving_health
+from bitebyte_operator.health import serving_health
 from bitebyte_operator.kube import Kube
 from bitebyte_operator.lease import Lease, LeaseLost
 from bitebyte_operator.logs import configure_logs
+from bitebyte_operator.metrics import catalogue
 from bitebyte_operator.metrics.recording import Metrics
-from bitebyte_operator.namespace_access import NamespaceAccess
-from bitebyte_operator.resources.owned import OperatorEnvironment
 from bitebyte_operator.settings import Settings, SettingsProblems, read_settings
-from bitebyte_operator.tracing import Tracer, note_call
+from bitebyte_operator.tracing import note_call
+from bitebyte_operator.watch_access import WatchAccess
 from bitebyte_operator.watches import watch
 
 log = structlog.get_logger()
@@ -71,19 +72,19 @@ def run() -> None:
 @contextlib.contextmanager
 def _tracing(settings: Settings) -> Generator[Tracer]:
     if not settings.is_tracing:
-        yield Tracer()
+        yield NoOpTracer()
         return
     # Imported lazily, because the SDK costs startup time and memory.
     from bitebyte_operator.trace_export import exporting
 
     resource = {
         "service.name": "bitebyte-operator",
-        "service.namespace": settings.namespace,
+        "service.namespace": settings.environment.operator_namespace,
         "service.instance.id": settings.pod_name,
         "service.version": __version__,
     }
-    with exporting(settings.otlp_endpoint, resource) as export:
-        yield Tracer(export)
+    with exporting(settings.otlp_endpoint, resource) as tracer:
+        yield tracer
 
 
 async def serve(settings: Settings, tracer: Tracer) -> int:
@@ -102,29 +103,37 @@ async def serve(settings: Settings, tracer: Tracer) -> int:
     kube = Kube(login, count_call)
     # A separate connection pool, so that Lease renewals never queue behind other requests.
     lease_kube = Kube(login, count_call)
+    environment, holder = settings.environment, f"{settings.pod_name}_{uuid.uuid4()}"
     lease = Lease(
         lease_kube,
-        namespace=settings.namespace,
-        name=settings.lease_name,
-        holder=settings.holder,
+        namespace=environment.operator_namespace,
+        name=environment.operator_name,
+        holder=holder,
         now_s=time.time,
         monotonic=time.monotonic,
     )
-    context = _context(settings, kube, metrics, tracer, may_act=lambda: lease.is_held)
-    controller = Controller(context)
-    backups = BackupRunner(kube, context.events, context.utc_now, context.environment)
-    crd = CrdCheck(kube, settings.watch_namespaces)
-    access = NamespaceAccess(kube, settings.watch_namespaces, metrics)
-    health = Health(
-        why_not_alive=lambda: controller.liveness_error,
-        why_not_ready=lambda: access.problem or crd.problem or _readiness_error(lease),
+    context = Context(
+        kube=kube,
+        events=EventPoster(kube, instance=settings.pod_name, now_s=time.time),
+        metrics=metrics,
+        tracer=tracer,
+        environment=environment,
+        may_act=lambda: lease.is_held,
+        rng=random.SystemRandom(),
     )
+    controller = Controller(context)
+    backups = BackupRunner(kube, context.events, context.utc_now, environment)
+    access = WatchAccess(kube, environment.watched_namespaces, metrics)
+    probes = {
+        "/livez": lambda: controller.liveness_error,
+        "/readyz": lambda: access.problem or _readiness_error(lease),
+    }
     try:
         async with serving_health(
-            health, metrics, host=settings.http_host, port=settings.http_port
+            probes, metrics, host=settings.http_host, port=settings.http_port
         ):
-            log.info("operator.started", holder=settings.holder)
-            return await _lead(login, controller, backups, crd, access, lease, metrics, stop)
+            log.info("operator.started", holder=holder)
+            return await _lead(login, controller, backups, access, lease, metrics, stop)
     finally:
         await lease_kube.close()
         await kube.close()
@@ -135,34 +144,34 @@ async def _lead(
     login: Login,
     controller: Controller,
     backups: BackupRunner,
-    crd: CrdCheck,
-    access: NamespaceAccess,
+    access: WatchAccess,
     lease: Lease,
     metrics: Metrics,
     stop: asyncio.Event,
 ) -> int:
     stopping = asyncio.create_task(stop.wait())
-    acquiring = asyncio.create_task(_acquire(lease, crd, access))
+    acquiring = asyncio.create_task(_acquire(lease, access))
     await asyncio.wait((stopping, acquiring), return_when=asyncio.FIRST_COMPLETED)
     if not acquiring.done():
         await _cancel(acquiring)
         return 0
     acquiring.result()
-    metrics.record_leadership(is_leader=True)
+    metrics.series(catalogue.IS_LEADER).set(1)
     keeping = asyncio.create_task(lease.keep())
     backing_up = asyncio.create_task(backups.run(access.configured))
 
     async def watch_allowed_namespaces() -> None:
         # Chosen only now, because a standby may have waited for months.
-        await watch(login, controller, metrics, await access.choose(), stop, crd.note_watch_event)
+        namespaces = await access.choose()
+        await watch(login, controller, metrics, namespaces, stop, access.note_watch_event)
 
     watching = asyncio.create_task(watch_allowed_namespaces())
-    guards = (asyncio.create_task(crd.guard()), asyncio.create_task(access.guard()))
+    guards = [asyncio.create_task(one()) for one in (access.guard_crd, access.guard_namespaces)]
     await asyncio.wait((stopping, keeping, watching, *guards), return_when=asyncio.FIRST_COMPLETED)
     ended = next((guard for guard in guards if guard.done()), watching)
     for guard in guards:
         guard.cancel()
-    metrics.record_leadership(is_leader=False)
+    metrics.series(catalogue.IS_LEADER).set(0)
     await _cancel(backing_up)
     if keeping.done():
         with contextlib.suppress(LeaseLost):
@@ -180,39 +189,11 @@ async def _lead(
     return 0 if is_stop_requested else FAILED
 
 
-async def _acquire(lease: Lease, crd: CrdCheck, access: NamespaceAccess) -> None:
+async def _acquire(lease: Lease, access: WatchAccess) -> None:
     """Waits for a namespace and the CRD first, so that an operator that cannot work does not hold
     the Lease."""
-    await access.wait_for_any()
-    await crd.wait_until_served()
+    await access.wait_until_possible()
     await lease.acquire()
-
-
-def _context(
-    settings: Settings,
-    kube: Kube,
-    metrics: Metrics,
-    tracer: Tracer,
-    *,
-    may_act: Callable[[], bool],
-) -> Context:
-    return Context(
-        kube=kube,
-        events=EventPoster(kube, instance=settings.pod_name, now_s=time.time),
-        metrics=metrics,
-        tracer=tracer,
-        environment=OperatorEnvironment(
-            operator_namespace=settings.namespace,
-            operator_name=settings.lease_name,
-            watched_namespaces=settings.watch_namespaces,
-            api_server_ports=settings.api_server_ports,
-            metrics_from=settings.metrics_from,
-            is_ipv6=settings.is_ipv6,
-            may_read_nodes=settings.read_nodes,
-        ),
-        may_act=may_act,
-        rng=random.SystemRandom(),
-    )
 
 
 def _readiness_error(lease: Lease) -> str:

@@ -15,7 +15,7 @@ import structlog
 from bitebyte_operator import http_routes
 from bitebyte_operator.decide.collisions import find_collision
 from bitebyte_operator.kube import Kube, KubeError, KubeForbidden, KubeNotFound, KubeUnavailable
-from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.cluster import BarCluster, Key
 from bitebyte_operator.model.observed import Collision, Route
 from bitebyte_operator.resources.ingress import build_ingress
 from bitebyte_operator.resources.naming import APP, Manifest, Naming
@@ -34,9 +34,6 @@ SHARED_HOST: Final = "spec.ingress.host"
 """The entry in bitebyte.io/skip-reference-checks with which a cluster accepts a collision."""
 
 _INSTANCE: Final = "app.kubernetes.io/instance"
-
-Key = tuple[str, str]
-"""The namespace and name of a BarCluster."""
 
 
 class RouteRegistry:
@@ -64,7 +61,7 @@ class RouteRegistry:
     async def check(self, cluster: BarCluster) -> Collision | None:
         """Returns the cluster's collision, or else reserves its names. Detaches or reattaches its
         HTTPRoute accordingly. Raises KubeError."""
-        key, wanted = (cluster.namespace, cluster.name), _wanted_ingress(cluster)
+        key, wanted = cluster.key, _wanted_ingress(cluster)
         if SHARED_HOST in cluster.requests.unchecked_fields:
             self._granted.pop(key, None)
             self._results.pop(key, None)
@@ -87,7 +84,7 @@ class RouteRegistry:
 
     def http_routes_of(self, cluster: BarCluster) -> list[Manifest]:
         """Returns the cluster's HTTPRoutes from the latest listing."""
-        return self._http_routes.get((cluster.namespace, cluster.name), [])
+        return self._http_routes.get(cluster.key, [])
 
     def forget(self, key: Key) -> None:
         """Releases the reservation of a cluster that this operator no longer manages."""
@@ -97,7 +94,7 @@ class RouteRegistry:
 
     async def _update_http_routes(self, cluster: BarCluster) -> None:
         """Refreshes an old listing, and patches the cluster's HTTPRoutes if they need it."""
-        key = (cluster.namespace, cluster.name)
+        key = cluster.key
         if self._monotonic() >= self._listed_s + LISTING_AGE_S_MAX:
             await self._list(newer_than=self._newest_listing)
         is_backing_off = (

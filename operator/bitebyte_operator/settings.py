@@ -2,11 +2,13 @@
 
 import ipaddress
 import socket
-import uuid
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any, Final, Literal, get_args
 
 import msgspec
+
+from bitebyte_operator.resources.naming import OPERATOR_APP, Manifest
+from bitebyte_operator.resources.owned import OperatorEnvironment
 
 LogFormat = Literal["json", "console"]
 LogLevel = Literal["debug", "info", "warning", "error"]
@@ -19,128 +21,100 @@ class SettingsProblems(Exception):
 
 
 class Settings(msgspec.Struct, frozen=True, kw_only=True):
-    """All settings. For example, `lease_name` is read from BITEBYTE_OPERATOR_LEASE_NAME."""
+    """All settings. For example, `pod_name` is read from BITEBYTE_OPERATOR_POD_NAME."""
 
-    namespace: str
-    """The operator's own namespace, which holds the Lease and is allowed to reach the admin API."""
-
-    watch_namespaces: tuple[str, ...]
-    """The namespaces to manage; by default, the operator's own. An empty value means all
-    namespaces, which requires a ClusterRole."""
-
-    lease_name: str = "bitebyte-operator"
-
+    environment: OperatorEnvironment
     pod_name: str
     """Identifies this operator in events and the Lease. It defaults to the host name."""
-
-    holder: str
-    """The Lease holder's identity: the pod name plus a random suffix that is unique per process."""
-
-    is_ipv6: bool = False
-    """Whether pods' primary addresses are IPv6, inferred from the operator's own POD_IP."""
-
-    http_host: str = "0.0.0.0"
-    http_port: int = 8081
+    http_host: str
+    http_port: int
     """The port for /metrics, /livez and /readyz."""
-
-    api_server_ports: tuple[int, ...] = (443, 6443)
-    """The ports on which members may reach the API server: its Service's port and its own."""
-
-    metrics_from: tuple[dict[str, Any], ...] = ()
-    """The NetworkPolicy peers that may read the members' metrics, given as a JSON list."""
-
-    read_nodes: bool = False
-    """Whether the operator may read Node objects to find their zones and cordons."""
-
-    otlp_endpoint: str = ""
+    otlp_endpoint: str
     """The base URL of an OTLP/HTTP collector. It defaults to OTEL_EXPORTER_OTLP_ENDPOINT, unless
     OTEL_EXPORTER_OTLP_TRACES_ENDPOINT is set, which the SDK reads itself."""
-
-    is_tracing: bool = False
+    is_tracing: bool
     """Whether a collector is configured and no standard OTEL variable disables tracing."""
+    log_format: LogFormat
+    log_level: LogLevel
 
-    log_format: LogFormat = "json"
-    log_level: LogLevel = "info"
 
-
-def read_settings(environment: Mapping[str, str]) -> Settings:
+def read_settings(variables: Mapping[str, str]) -> Settings:
     """Parses and validates the settings. Raises SettingsProblems."""
     problems: list[str] = []
 
-    def given(name: str, default: str) -> str:
-        return environment.get(f"{PREFIX}{name}", default)
+    def given(name: str, default: str = "") -> str:
+        return variables.get(f"{PREFIX}{name}", default)
 
-    namespace = given("NAMESPACE", "")
-    if not namespace:
+    def parsed[T](name: str, parse: Callable[[str], T], default: str, expected: str) -> T:
+        try:
+            return parse(given(name, default))
+        except ValueError:
+            problems.append(f"{PREFIX}{name} must be {expected}")
+            return parse(default)
+
+    def chosen(name: str, default: str, allowed: tuple[str, ...]) -> Any:
+        if (value := given(name, default)) not in allowed:
+            problems.append(f"{PREFIX}{name} must be one of {', '.join(allowed)}, not {value!r}")
+        return value
+
+    if not (namespace := given("NAMESPACE")):
         problems.append(f"{PREFIX}NAMESPACE must name the namespace that the operator runs in")
-    pod_name = given("POD_NAME", "") or socket.gethostname()
-    is_ipv6 = False
-    try:
-        is_ipv6 = ipaddress.ip_address(given("POD_IP", "") or "0.0.0.0").version == 6
-    except ValueError:
-        problems.append(f"{PREFIX}POD_IP must be an IPv4 or IPv6 address")
-    host, _, port = given("HTTP_LISTEN", "[::]:8081" if is_ipv6 else "0.0.0.0:8081").rpartition(":")
-    host = host.removeprefix("[").removesuffix("]")
-    if not host or not (port.isascii() and port.isdigit() and int(port) <= 65535):
-        problems.append(f"{PREFIX}HTTP_LISTEN must be host:port, such as 0.0.0.0:8081")
-        port = "0"
-    api_server_ports = given("API_SERVER_PORTS", "443,6443").split(",")
-    if not all(_is_port(one.strip()) for one in api_server_ports):
-        problems.append(f"{PREFIX}API_SERVER_PORTS must be a comma-separated list of ports")
-        api_server_ports = []
-    metrics_from = _parse_peers(given("METRICS_FROM", "[]"))
-    if metrics_from is None:
-        problems.append(f"{PREFIX}METRICS_FROM must be a JSON list of NetworkPolicy peers")
-    traces_url = environment.get("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "")
-    base_url = "" if traces_url else environment.get("OTEL_EXPORTER_OTLP_ENDPOINT", "")
-    otlp_endpoint = given("OTLP_ENDPOINT", base_url)
-    is_tracing = (
-        bool(given("OTLP_ENDPOINT", traces_url or base_url))
-        and environment.get("OTEL_SDK_DISABLED", "").strip().lower() != "true"
-        and environment.get("OTEL_TRACES_EXPORTER") != "none"
+    watched = (name.strip() for name in given("WATCH_NAMESPACES", namespace).split(","))
+    environment = OperatorEnvironment(
+        operator_namespace=namespace,
+        operator_name=given("LEASE_NAME", OPERATOR_APP),
+        watched_namespaces=tuple(filter(None, watched)),
+        api_server_ports=parsed(
+            "API_SERVER_PORTS", _ports, "443,6443", "a comma-separated list of ports"
+        ),
+        metrics_from=parsed("METRICS_FROM", _peers, "[]", "a JSON list of NetworkPolicy peers"),
+        is_ipv6=parsed("POD_IP", _is_ipv6, "", "an IPv4 or IPv6 address"),
+        may_read_nodes=chosen("READ_NODES", "false", ("true", "false")) == "true",
     )
+    any_address = "[::]:8081" if environment.is_ipv6 else "0.0.0.0:8081"
+    host, port = parsed("HTTP_LISTEN", _address, any_address, "host:port, such as 0.0.0.0:8081")
+    traces_url = variables.get("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "")
+    base_url = "" if traces_url else variables.get("OTEL_EXPORTER_OTLP_ENDPOINT", "")
+    otlp_endpoint = given("OTLP_ENDPOINT", base_url)
     if otlp_endpoint and not otlp_endpoint.startswith(("http://", "https://")):
         problems.append(f"{PREFIX}OTLP_ENDPOINT must be a URL such as http://collector:4318")
-    log_format, log_level = given("LOG_FORMAT", "json"), given("LOG_LEVEL", "info")
-    read_nodes = given("READ_NODES", "false")
-    for name, value, allowed in (
-        ("READ_NODES", read_nodes, ("true", "false")),
-        ("LOG_FORMAT", log_format, get_args(LogFormat)),
-        ("LOG_LEVEL", log_level, get_args(LogLevel)),
-    ):
-        if value not in allowed:
-            problems.append(f"{PREFIX}{name} must be one of {', '.join(allowed)}, not {value!r}")
+    settings = Settings(
+        environment=environment,
+        pod_name=given("POD_NAME") or socket.gethostname(),
+        http_host=host,
+        http_port=port,
+        otlp_endpoint=otlp_endpoint,
+        is_tracing=bool(given("OTLP_ENDPOINT", traces_url or base_url))
+        and variables.get("OTEL_SDK_DISABLED", "").strip().lower() != "true"
+        and variables.get("OTEL_TRACES_EXPORTER") != "none",
+        log_format=chosen("LOG_FORMAT", "json", get_args(LogFormat)),
+        log_level=chosen("LOG_LEVEL", "info", get_args(LogLevel)),
+    )
     if problems:
         raise SettingsProblems("\n".join(problems))
-    watched = given("WATCH_NAMESPACES", namespace)
-    return msgspec.convert(
-        {
-            "namespace": namespace,
-            "watch_namespaces": tuple(one.strip() for one in watched.split(",") if one.strip()),
-            "lease_name": given("LEASE_NAME", "bitebyte-operator"),
-            "pod_name": pod_name,
-            "holder": f"{pod_name}_{uuid.uuid4()}",
-            "read_nodes": read_nodes == "true",
-            "is_ipv6": is_ipv6,
-            "http_host": host,
-            "http_port": int(port),
-            "api_server_ports": tuple(int(one) for one in api_server_ports),
-            "metrics_from": metrics_from,
-            "otlp_endpoint": otlp_endpoint,
-            "is_tracing": is_tracing,
-            "log_format": log_format,
-            "log_level": log_level,
-        },
-        Settings,
-    )
+    return settings
 
 
-def _parse_peers(text: str) -> list[dict[str, Any]] | None:
-    try:
-        return msgspec.json.decode(text, type=list[dict[str, Any]])
-    except msgspec.DecodeError:
-        return None
+def _is_ipv6(text: str) -> bool:
+    return bool(text) and ipaddress.ip_address(text).version == 6
 
 
-def _is_port(text: str) -> bool:
-    return text.isascii() and text.isdigit() and 1 <= int(text) <= 65535
+def _peers(text: str) -> tuple[Manifest, ...]:
+    return msgspec.json.decode(text, type=tuple[Manifest, ...])
+
+
+def _address(text: str) -> tuple[str, int]:
+    host, _, port = text.rpartition(":")
+    if not (host := host.removeprefix("[").removesuffix("]")):
+        raise ValueError("there is no host")
+    return host, _port(port, lowest=0)
+
+
+def _ports(text: str) -> tuple[int, ...]:
+    return tuple(_port(port.strip(), lowest=1) for port in text.split(","))
+
+
+def _port(text: str, *, lowest: int) -> int:
+    if not (text.isascii() and text.isdigit() and lowest <= int(text) <= 65535):
+        raise ValueError("this is not a port")
+    return int(text)

@@ -5,13 +5,13 @@ cluster four times a minute, and those traces would be noise.
 """
 
 import contextlib
-import random
+import dataclasses
 import time
-from collections.abc import Generator, Mapping
+from collections.abc import Generator
 from contextvars import ContextVar
-from typing import Final, Protocol
+from typing import Final, NamedTuple
 
-import msgspec
+from opentelemetry import trace
 
 from bitebyte_operator.model.steps import Step, Wait
 
@@ -19,93 +19,91 @@ CALLS_MAX: Final = 200
 """The maximum number of requests recorded per trace. A typical reconciliation makes 30."""
 
 
-class Call(msgspec.Struct, frozen=True):
-    """One API server request."""
+class _Call(NamedTuple):
+    """One API server request. It becomes a span only if its trace is exported."""
 
     name: str
-    """The verb and resource, such as `patch statefulsets`."""
     outcome: str
     start_ns: int
     end_ns: int
 
 
-class ReconcileTrace:
-    """The trace of one reconciliation, filled in while it runs."""
-
-    def __init__(self, trace_id: int, span_id: int, start_ns: int) -> None:
-        self.trace_id = trace_id
-        self.span_id = span_id
-        self.start_ns = start_ns
-        self.end_ns = 0
-        self.attributes: dict[str, str | int] = {}
-        self.error_type = ""
-        self.should_export = False
-        """Whether to export the trace, because the reconciliation took a step or failed."""
-        self.calls: list[Call] = []
-        self.previous: tuple[int, int] | None = None
-        """The trace and span ids of this BarCluster's last exported reconciliation."""
-
-    def decide(self, generation: int, rule: str, step: Step) -> None:
-        """Records the rule and step that were chosen."""
-        self.should_export = not isinstance(step, Wait)
-        self.attributes["bitebyte.barcluster.generation"] = generation
-        self.attributes["bitebyte.rule"] = rule
-        self.attributes["bitebyte.step"] = type(step).__name__
-
-    def fail(self, error_type: str) -> None:
-        self.should_export = True
-        self.error_type = error_type
+@dataclasses.dataclass
+class _Trace:
+    span: trace.Span
+    calls: list[_Call]
+    should_export: bool = False
 
 
-class Exporter(Protocol):
-    """Receives finished traces, without blocking."""
-
-    def put(self, finished: ReconcileTrace) -> None: ...
+_current: ContextVar[_Trace | None] = ContextVar("bitebyte_operator_trace", default=None)
 
 
-_current: ContextVar[ReconcileTrace | None] = ContextVar("bitebyte_operator_pass", default=None)
+class ReconcileTracer:
+    """Traces one BarCluster's reconciliations, and links each exported trace to the one before."""
 
-
-class Tracer:
-    """Creates a trace for each reconciliation if it has an exporter. Use it in one event loop."""
-
-    def __init__(self, exporter: Exporter | None = None) -> None:
-        self._exporter = exporter
-        self._random = random.Random()
+    def __init__(self, tracer: trace.Tracer, namespace: str, name: str) -> None:
+        self._tracer = tracer
+        self._attributes = {"k8s.namespace.name": namespace, "bitebyte.barcluster.name": name}
+        self._links: list[trace.Link] = []
 
     @contextlib.contextmanager
-    def trace_reconcile(
-        self, attributes: Mapping[str, str | int], previous: tuple[int, int] | None
-    ) -> Generator[ReconcileTrace | None]:
-        """Traces the enclosed reconciliation. Yields None if tracing is disabled."""
-        if self._exporter is None:
-            yield None
-            return
-        bits = self._random.getrandbits
-        found = ReconcileTrace(bits(128) or 1, bits(64) or 1, time.time_ns())
-        found.attributes.update(attributes)
-        found.previous = previous
-        token = _current.set(found)
-        try:
-            yield found
-        finally:
-            _current.reset(token)
-            found.end_ns = time.time_ns()
-            if found.should_export:
-                self._exporter.put(found)
+    def reconciliation(self) -> Generator[None]:
+        """Traces the enclosed reconciliation. The SDK exports only the spans that are ended."""
+        span = self._tracer.start_span(
+            "reconcile BarCluster", attributes=self._attributes, links=self._links
+        )
+        current = _Trace(span, calls=[])
+        with _current.set(current):
+            try:
+                yield
+            finally:
+                if current.should_export:
+                    self._export(current)
+
+    def _export(self, finished: _Trace) -> None:
+        parent = trace.set_span_in_context(finished.span)
+        for call in finished.calls:
+            attributes = {"bitebyte.outcome": call.outcome}
+            child = self._tracer.start_span(
+                call.name, parent, trace.SpanKind.CLIENT, attributes, start_time=call.start_ns
+            )
+            if call.outcome not in ("ok", "not_found"):
+                _fail(child, call.outcome)
+            child.end(call.end_ns)
+        finished.span.end()
+        self._links = [trace.Link(finished.span.get_span_context())]
+
+
+def note_decision(generation: int, rule: str, step: Step) -> None:
+    if (current := _current.get()) is not None:
+        current.should_export = not isinstance(step, Wait)
+        current.span.set_attribute("bitebyte.barcluster.generation", generation)
+        current.span.set_attribute("bitebyte.rule", rule)
+        current.span.set_attribute("bitebyte.step", type(step).__name__)
+
+
+def note_failure(error: Exception) -> None:
+    if (current := _current.get()) is not None:
+        current.should_export = True
+        _fail(current.span, type(error).__name__)
 
 
 def note_call(name: str, outcome: str, duration_s: float) -> None:
-    """Adds a finished API server request to the current task's trace, if there is one."""
+    """Adds a finished API server request, such as `patch statefulsets`, to the task's trace."""
     current = _current.get()
-    if current is not None and len(current.calls) < CALLS_MAX:
+    if current is not None and current.span.is_recording() and len(current.calls) < CALLS_MAX:
         now_ns = time.time_ns()
-        current.calls.append(Call(name, outcome, now_ns - int(duration_s * 1e9), now_ns))
+        current.calls.append(_Call(name, outcome, now_ns - int(duration_s * 1e9), now_ns))
 
 
 def trace_labels() -> dict[str, str]:
     """Returns the current reconciliation's `trace_id` and `span_id`, formatted for log lines."""
     current = _current.get()
-    if current is None:
+    if current is None or not (ids := current.span.get_span_context()).is_valid:
         return {}
-    return {"trace_id": f"{current.trace_id:032x}", "span_id": f"{current.span_id:016x}"}
+    return {"trace_id": f"{ids.trace_id:032x}", "span_id": f"{ids.span_id:016x}"}
+
+
+def _fail(span: trace.Span, error_type: str) -> None:
+    span.set_attribute("error.type", error_type)
+    span.set_status(trace.StatusCode.ERROR)

@@ -70,7 +70,7 @@ class Scene:
         assert isinstance(loop, PodNetworkLoop)
         self._routes = loop.routes
         self.observer = Observer(kube, ENVIRONMENT, monotonic=lambda: self.clock_s, utc_now=utc_now)
-        self.executor = StepExecutor(kube, self.observer, ENVIRONMENT, utc_now=utc_now)
+        self.executor = StepExecutor(kube, self.observer, utc_now=utc_now)
 
     async def observe(self) -> Observation:
         return await self.observer.observe(self.cluster, CLUSTER_ID)

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable
 
 from fake_api_server import FakeApiServer
-from opentelemetry.sdk.trace import ReadableSpan
+from opentelemetry.sdk.trace import ReadableSpan, TracerProvider
 from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 
@@ -14,8 +14,7 @@ from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube
 from bitebyte_operator.metrics.recording import Metrics
 from bitebyte_operator.resources.owned import OperatorEnvironment
-from bitebyte_operator.trace_export import TraceExport
-from bitebyte_operator.tracing import Tracer, note_call
+from bitebyte_operator.tracing import note_call
 
 KEY = ("bars", "night-owl")
 BAR = {
@@ -39,15 +38,15 @@ class ControllerScene:
         self.metrics = Metrics()
         self.may_act = True
         self.exporter = InMemorySpanExporter()
-        resource = {"service.name": "bitebyte-operator"}
-        export = TraceExport(SimpleSpanProcessor(self.exporter), resource)
+        provider = TracerProvider(shutdown_on_exit=False)
+        provider.add_span_processor(SimpleSpanProcessor(self.exporter))
         self.kube = Kube(server.login(), self._count_call)
         self.controller = Controller(
             Context(
                 kube=self.kube,
                 events=EventPoster(self.kube, instance="operator-1", now_s=lambda: 1_800_000_000),
                 metrics=self.metrics,
-                tracer=Tracer(export),
+                tracer=provider.get_tracer("bitebyte_operator"),
                 environment=OperatorEnvironment(operator_namespace="operators"),
                 may_act=lambda: self.may_act,
                 rng=random.Random(1),

@@ -11,7 +11,7 @@ from fake_api_server import Refused
 from test_operator_observe import settle
 
 from bitebyte_e2e.apiserver.fake_nodes import FakeNode
-from bitebyte_operator.act import StepDropped, is_race
+from bitebyte_operator.act import StepDropped
 from bitebyte_operator.decide import decide
 from bitebyte_operator.kube import KubeConflict, KubeRefused
 from bitebyte_operator.model.observed import ConfirmedMembers, ObjectRef
@@ -38,7 +38,6 @@ pytestmark = pytest.mark.part("components", order=2)
 async def expect_race(step: Awaitable[None]) -> str:
     with pytest.raises((KubeConflict, StepDropped)) as caught:
         await step
-    assert is_race(caught.value)
     return str(caught.value)
 
 

@@ -14,7 +14,7 @@ OPENMETRICS = "application/openmetrics-text"
 
 
 def serving() -> contextlib.AbstractAsyncContextManager[int]:
-    unready = health.Health(lambda: "", lambda: "no API server")
+    unready = {"/livez": lambda: "", "/readyz": lambda: "no API server"}
     return health.serving_health(unready, Metrics(), host="127.0.0.1", port=0)
 
 

@@ -9,8 +9,7 @@ from decide_builders import NOW_S, barcluster, decided, observation, pod, previo
 from msgspec.structs import replace
 from test_operator_documentation import condition_table_rows
 
-from bitebyte_operator.metrics.catalogue import CATALOGUE, PHASES, Outcome
-from bitebyte_operator.metrics.definitions import BARCLUSTER, Kind
+from bitebyte_operator.metrics.catalogue import BARCLUSTER, CATALOGUE, PHASES, Kind, Outcome
 from bitebyte_operator.metrics.recording import Metrics
 from bitebyte_operator.metrics.reference_page import write_page
 from bitebyte_operator.model.admin_requests import AdminRequests

@@ -7,8 +7,11 @@ PORTS = "BITEBYTE_OPERATOR_API_SERVER_PORTS"
 
 
 def test_api_server_ports_have_defaults_and_can_be_overridden() -> None:
-    assert read_settings(NEEDED).api_server_ports == (443, 6443)
-    assert read_settings(NEEDED | {PORTS: "443, 16443"}).api_server_ports == (443, 16443)
+    assert read_settings(NEEDED).environment.api_server_ports == (443, 6443)
+    assert read_settings(NEEDED | {PORTS: "443, 16443"}).environment.api_server_ports == (
+        443,
+        16443,
+    )
 
 
 @pytest.mark.parametrize("ports", ["", "https", "0", "65536", "443,", "-1"])
@@ -28,8 +31,8 @@ def test_listen_address_follows_the_pods_ip_family() -> None:
 
 def test_scrapers_are_a_json_list_and_there_are_none_by_default() -> None:
     name = "BITEBYTE_OPERATOR_METRICS_FROM"
-    assert read_settings(NEEDED).metrics_from == ()
+    assert read_settings(NEEDED).environment.metrics_from == ()
     given = read_settings(NEEDED | {name: '[{"podSelector": {}}]'})
-    assert given.metrics_from == ({"podSelector": {}},)
+    assert given.environment.metrics_from == ({"podSelector": {}},)
     with pytest.raises(SettingsProblems, match=name):
         read_settings(NEEDED | {name: "monitoring"})

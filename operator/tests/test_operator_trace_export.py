@@ -15,7 +15,6 @@ from bitebyte_e2e.monitoring.otlp_receiver import receiving
 from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator import trace_export
 from bitebyte_operator.settings import read_settings
-from bitebyte_operator.tracing import ReconcileTrace
 
 REQUIRED = {"BITEBYTE_OPERATOR_NAMESPACE": "bars"}
 
@@ -24,8 +23,8 @@ SILENCE_S = 0.1
 
 
 def export_one(endpoint: str) -> None:
-    with trace_export.exporting(endpoint, {"service.name": "bitebyte-operator"}) as export:
-        export.put(ReconcileTrace(1, 2, 3))
+    with trace_export.exporting(endpoint, {"service.name": "bitebyte-operator"}) as tracer:
+        tracer.start_span("reconcile BarCluster").end()
 
 
 def test_the_variables_choose_endpoint_service_name_and_sampler(

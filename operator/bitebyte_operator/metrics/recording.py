@@ -16,16 +16,11 @@ from prometheus_client import (
 from prometheus_client.exposition import choose_encoder
 
 from bitebyte_operator.metrics import catalogue
-from bitebyte_operator.metrics.catalogue import CATALOGUE, Outcome
-from bitebyte_operator.metrics.definitions import BARCLUSTER, Kind, Metric
-from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.metrics.catalogue import BARCLUSTER, CATALOGUE, Metric, Outcome
+from bitebyte_operator.model.cluster import BarCluster, Key
 from bitebyte_operator.model.observed import Observed
 from bitebyte_operator.model.status import CONDITION_TYPES, PROGRESSING, READY, StatusRecord
 
-Key = tuple[str, str]
-"""The namespace and name of a BarCluster."""
-
-_METRIC_TYPES: Final = {Kind.COUNTER: Counter, Kind.GAUGE: Gauge}
 _VALUE_OF_CONDITION: Final = {"True": 1, "False": 0}
 UNKNOWN: Final = -1
 
@@ -47,61 +42,57 @@ class Metrics:
         encode, content_type = choose_encoder(accept)
         return encode(self._registry), content_type
 
+    def series[C: Counter | Gauge | Histogram](self, metric: Metric[C], *labels: str) -> C:
+        """Returns the metric's series with these label values, and creates it if needed."""
+        collector = self._collectors[metric.name]
+        return collector.labels(*labels) if labels else collector
+
     # Operator-wide metrics ------------------------------------------------------------------------
-
-    def record_leadership(self, *, is_leader: bool) -> None:
-        self._gauge(catalogue.IS_LEADER).set(is_leader)
-
-    def record_skipped_namespaces(self, count: int) -> None:
-        self._gauge(catalogue.SKIPPED_NAMESPACES).set(count)
 
     def count_call(self, verb: str, outcome: str, duration_s: float) -> None:
         """Records one API server request."""
-        self._counter(catalogue.API_REQUESTS, verb, outcome).inc()
-        self._histogram(catalogue.API_REQUEST_DURATION, verb).observe(duration_s)
+        self.series(catalogue.API_REQUESTS, verb, outcome).inc()
+        self.series(catalogue.API_REQUEST_DURATION, verb).observe(duration_s)
 
     def count_event(self, kind: str, now_s: float) -> None:
-        self._counter(catalogue.WATCH_EVENTS, kind).inc()
-        self._gauge(catalogue.WATCH_LAST_EVENT).set(now_s)
-
-    def count_step(self, step: str) -> None:
-        self._counter(catalogue.STEPS, step).inc()
+        self.series(catalogue.WATCH_EVENTS, kind).inc()
+        self.series(catalogue.WATCH_LAST_EVENT).set(now_s)
 
     # Per-BarCluster metrics -----------------------------------------------------------------------
 
     def begin(self, key: Key) -> None:
         """Initialises the series of a newly managed BarCluster."""
         for outcome in Outcome:
-            self._counter(catalogue.RECONCILES, *key, outcome)
+            self.series(catalogue.RECONCILES, *key, outcome)
         # Set now, so that the staleness alert also fires if no reconciliation ever succeeds.
-        self._gauge(catalogue.LAST_SUCCESS, *key).set_to_current_time()
+        self.series(catalogue.LAST_SUCCESS, *key).set_to_current_time()
 
     def begin_reconcile(self, key: Key, now_s: float) -> None:
         """Records the start of a reconciliation. The caller must also call `end_reconcile`."""
-        self._gauge(catalogue.RECONCILE_START, *key).set(now_s)
+        self.series(catalogue.RECONCILE_START, *key).set(now_s)
 
     def end_reconcile(self, key: Key, outcome: Outcome, duration_s: float) -> None:
         self._collectors[catalogue.RECONCILE_START.name].remove(*key)
-        self._counter(catalogue.RECONCILES, *key, outcome).inc()
-        self._histogram(catalogue.RECONCILE_DURATION).observe(duration_s)
+        self.series(catalogue.RECONCILES, *key, outcome).inc()
+        self.series(catalogue.RECONCILE_DURATION).observe(duration_s)
 
     def record_read(self, cluster: BarCluster, before: StatusRecord, *, watch_lag_s: float) -> None:
         """Records the state that was read at the start of a reconciliation."""
-        key = (cluster.namespace, cluster.name)
+        key = cluster.key
         lag = cluster.generation - before.observed_generation
-        self._gauge(catalogue.GENERATION_LAG, *key).set(lag)
-        self._gauge(catalogue.WATCH_LAG, *key).set(watch_lag_s)
-        self._gauge(catalogue.IS_COPY, *key).set(cluster.is_test_copy)
+        self.series(catalogue.GENERATION_LAG, *key).set(lag)
+        self.series(catalogue.WATCH_LAG, *key).set(watch_lag_s)
+        self.series(catalogue.IS_COPY, *key).set(cluster.is_test_copy)
         self._record_conditions(key, before)
         if cluster.deletion_requested_s is not None:
-            requested = self._gauge(catalogue.DELETION_REQUESTED, *key)
+            requested = self.series(catalogue.DELETION_REQUESTED, *key)
             requested.set(cluster.deletion_requested_s)
 
     def record(
         self, cluster: BarCluster, observed: Observed, status: StatusRecord, now_s: float
     ) -> None:
         """Records the state after a successful reconciliation."""
-        key = (cluster.namespace, cluster.name)
+        key = cluster.key
         newest = observed.stateful_set.update_revision if observed.stateful_set else ""
         current = sum(pod.revision == newest for pod in observed.pods)
         members = {
@@ -113,36 +104,30 @@ class Metrics:
             "learners": status.learners,
         }
         for state, count in members.items():
-            self._gauge(catalogue.MEMBERS, *key, state).set(count)
+            self.series(catalogue.MEMBERS, *key, state).set(count)
         self._record_conditions(key, status)
         progressing = status.condition(PROGRESSING)
         phase_now = progressing.reason if progressing is not None else ""
         for phase in catalogue.PHASES:
-            self._gauge(catalogue.PHASE, *key, phase).set(phase == phase_now)
+            self.series(catalogue.PHASE, *key, phase).set(phase == phase_now)
         is_upgrading = current < len(observed.pods) or phase_now == "Upgrading"
-        self._gauge(catalogue.UPGRADE_IN_PROGRESS, *key).set(is_upgrading)
+        self.series(catalogue.UPGRADE_IN_PROGRESS, *key).set(is_upgrading)
         tolerance = math.nan if status.are_members_unreachable else status.fault_tolerance
-        self._gauge(catalogue.FAULT_TOLERANCE, *key).set(tolerance)
-        self._gauge(catalogue.GENERATION_LAG, *key).set(0)
-        self._gauge(catalogue.LAST_SUCCESS, *key).set(now_s)
+        self.series(catalogue.FAULT_TOLERANCE, *key).set(tolerance)
+        self.series(catalogue.GENERATION_LAG, *key).set(0)
+        self.series(catalogue.LAST_SUCCESS, *key).set(now_s)
 
     def record_change(self, before: StatusRecord, after: StatusRecord, now_s: float) -> None:
         """Records the convergence time if a status update has made the cluster ready."""
         previous, current = before.condition(READY), after.condition(READY)
-        if (
-            previous is None
-            or current is None
-            or (previous.status, current.status) == ("True", "True")
-        ):
-            return
-        if current.status == "True":
+        if previous and current and previous.status != "True" and current.status == "True":
             duration_s = max(0.0, now_s - previous.last_transition_s)
-            self._histogram(catalogue.CONVERGENCE_DURATION).observe(duration_s)
+            self.series(catalogue.CONVERGENCE_DURATION).observe(duration_s)
 
     def _record_conditions(self, key: Key, status: StatusRecord) -> None:
         for condition in filter(None, map(status.condition, CONDITION_TYPES)):
             value = _VALUE_OF_CONDITION.get(condition.status, UNKNOWN)
-            self._gauge(catalogue.CONDITION, *key, condition.type).set(value)
+            self.series(catalogue.CONDITION, *key, condition.type).set(value)
 
     def forget(self, key: Key) -> None:
         """Removes all series of a deleted BarCluster."""
@@ -151,34 +136,12 @@ class Metrics:
             if metric.is_per_cluster:
                 self._collectors[metric.name].remove_by_labels(labels)
 
-    def _make(self, metric: Metric) -> Counter | Gauge | Histogram:
-        if metric.kind is Kind.HISTOGRAM:
-            collector = Histogram(
-                metric.name,
-                metric.help,
-                metric.label_names,
-                buckets=metric.buckets,
-                registry=self._registry,
-            )
-        else:
-            metric_type = _METRIC_TYPES[metric.kind]
-            collector = metric_type(
-                metric.name, metric.help, metric.label_names, registry=self._registry
-            )
+    def _make(self, metric: Metric[Any]) -> Counter | Gauge | Histogram:
+        buckets = {"buckets": metric.buckets} if metric.buckets else {}
+        collector = metric.collector(
+            metric.name, metric.help, metric.label_names, registry=self._registry, **buckets
+        )
         if metric.labels and not metric.is_per_cluster:
             for values in itertools.product(*(label.values for label in metric.labels)):
                 collector.labels(*values)
         return collector
-
-    def _counter(self, metric: Metric, *labels: str) -> Counter:
-        return self._series(metric, labels)
-
-    def _gauge(self, metric: Metric, *labels: str) -> Gauge:
-        return self._series(metric, labels)
-
-    def _histogram(self, metric: Metric, *labels: str) -> Histogram:
-        return self._series(metric, labels)
-
-    def _series(self, metric: Metric, labels: tuple[str, ...]) -> Any:
-        collector = self._collectors[metric.name]
-        return collector.labels(*labels) if labels else collector

@@ -1,10 +1,9 @@
 """Generates docs/reference/metrics-operator.md from the catalogue, for `make reference`."""
 
 from collections.abc import Iterable
-from typing import Final
+from typing import Any, Final
 
-from bitebyte_operator.metrics.catalogue import CATALOGUE
-from bitebyte_operator.metrics.definitions import BARCLUSTER, Kind, Label, Metric
+from bitebyte_operator.metrics.catalogue import BARCLUSTER, CATALOGUE, Kind, Label, Metric
 
 _HEAD: Final = (
     "# Operator metrics\n\n"
@@ -32,12 +31,12 @@ def write_page() -> str:
     return _HEAD + _section("Operator", own) + _section("Per BarCluster", of_clusters) + _FOOT
 
 
-def _section(title: str, metrics: Iterable[Metric]) -> str:
+def _section(title: str, metrics: Iterable[Metric[Any]]) -> str:
     rows = "".join(map(_row, metrics))
     return f"\n## {title}\n\n| name | type | labels | meaning |\n|---|---|---|---|\n{rows}"
 
 
-def _row(metric: Metric) -> str:
+def _row(metric: Metric[Any]) -> str:
     labels = "<br>".join(_label(label) for label in metric.labels if label not in BARCLUSTER)
     about = metric.help
     if metric.kind is Kind.HISTOGRAM:

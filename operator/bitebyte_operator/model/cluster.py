@@ -8,6 +8,8 @@ from bitebyte_operator.model.admin_requests import AdminRequests
 from bitebyte_operator.model.releases import Images
 from bitebyte_operator.model.status import Recovery
 
+Key = tuple[str, str]
+"""The namespace and name of a BarCluster."""
 JsonMap = dict[str, Any]
 """A fragment of a Kubernetes manifest that is passed through unchanged."""
 
@@ -264,6 +266,10 @@ class BarCluster(msgspec.Struct, frozen=True, kw_only=True):
     """Whether Helm uses server-side apply, which is new in Helm 4."""
     is_hibernated_by_helm: bool = False
     """Whether the release's values, rather than a later command, set `spec.hibernated`."""
+
+    @property
+    def key(self) -> Key:
+        return self.namespace, self.name
 
     @property
     def is_test_copy(self) -> bool:

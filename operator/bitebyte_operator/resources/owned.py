@@ -27,12 +27,13 @@ class OperatorEnvironment(msgspec.Struct, frozen=True, kw_only=True):
     """Facts about the Kubernetes cluster and the operator's installation."""
 
     operator_namespace: str
+    """It holds the Lease, and is allowed to reach the admin API."""
 
     operator_name: str = OPERATOR_APP
     """The name of the Lease, which all replicas and versions of one installation share."""
 
     watched_namespaces: tuple[str, ...] = ()
-    """Empty means all namespaces."""
+    """Empty means all namespaces, which requires a ClusterRole."""
 
     api_server_ports: tuple[int, ...] = (443, 6443)
     """The API server's ports before and after Service translation. A NetworkPolicy may see
@@ -46,6 +47,7 @@ class OperatorEnvironment(msgspec.Struct, frozen=True, kw_only=True):
     IPv6."""
 
     may_read_nodes: bool = False
+    """Whether the operator may read Node objects to find their zones and cordons."""
 
     @property
     def operator_id(self) -> str:
